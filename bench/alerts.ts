@@ -2,22 +2,22 @@
  * Benchmarks the CPU time of `sentinelsim alerts`: 40 rules against every fault of a deployment with two
  * masters, 20 runs per fault. On two cores the elapsed time is half the CPU time. Writes JSON to stdout.
  */
-import { faultPlays } from '../src/analysis/alerts/faultPlays.ts';
-import { faultsOf } from '../src/analysis/alerts/faults.ts';
-import { sortFiles } from '../src/analysis/alerts/files.ts';
-import { usualInstallation } from '../src/analysis/alerts/installation.ts';
-import { watching } from '../src/analysis/alerts/playing.ts';
+import { buildFaultRuns } from '../src/analysis/alerts/faultPlays.ts';
+import { listAlertFaults } from '../src/analysis/alerts/faults.ts';
+import { loadAlertInputs } from '../src/analysis/alerts/files.ts';
+import { defaultPrometheusSetup } from '../src/analysis/alerts/installation.ts';
+import { createAlertWorker } from '../src/analysis/alerts/playing.ts';
 import { prepare } from '../src/input/load/prepare.ts';
-import { tuneCollector } from '../src/ui/cli/collector.ts';
+import { tuneV8ForManyRuns } from '../src/ui/cli/collector.ts';
 
-tuneCollector();
+tuneV8ForManyRuns();
 
 const RULES = 40;
 const RUNS = Number(process.argv[2] ?? 20);
 /** Fault duration, as used for alert rules with a `for` of one minute. */
 const FAULT_SEC = 240;
 
-const { groups } = sortFiles(
+const { groups } = loadAlertInputs(
   ['examples/alerts/redis-sentinel.yml', 'examples/alerts/six-triggers.yml'],
   [],
 ).book;
@@ -29,10 +29,10 @@ const benchmarkRules = Array.from({ length: RULES }, (_, index) => {
 
 const prepared = prepare('test/deployments/two-masters');
 const { deployment } = prepared.scenario;
-const installation = usualInstallation(deployment);
-const faults = faultsOf(deployment, FAULT_SEC * 1_000_000);
-const faultRuns = faultPlays(prepared, faults, installation, FAULT_SEC);
-const runTask = watching({
+const installation = defaultPrometheusSetup(deployment);
+const faults = listAlertFaults(deployment, FAULT_SEC * 1_000_000);
+const faultRuns = buildFaultRuns(prepared, faults, installation, FAULT_SEC);
+const runTask = createAlertWorker({
   ...{ runs: faultRuns, installation, seed: 1, phaseCount: 1 },
   groups: [{ name: 'many', everyMs: null, rules: benchmarkRules }],
 });

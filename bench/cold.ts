@@ -28,7 +28,7 @@ function measureCpuMs(args: readonly string[]): number {
  * Returns the minimum CPU time of several runs, measured in alternation with an empty Node process as the
  * baseline.
  */
-export function coldStart(target: string) {
+export function measureColdStart(target: string) {
   const runTimesMs: number[] = [];
   const emptyTimesMs: number[] = [];
   for (let repeat = 0; repeat < REPEATS; repeat++) {

@@ -10,8 +10,8 @@ import { brotliCompressSync, gzipSync } from 'node:zlib';
 import { type Browser, type CDPSession, chromium, type Page } from 'playwright-core';
 import { buildLab } from '../scripts/lab/build.ts';
 import { prepare } from '../src/input/load/prepare.ts';
-import { exhibitScript } from '../src/ui/lab/exhibitScripts.ts';
-import { ownExhibit } from '../src/ui/lab/ownExhibit.ts';
+import { inputScript } from '../src/ui/lab/exhibitScripts.ts';
+import { createLabInput } from '../src/ui/lab/ownExhibit.ts';
 import { chromiumPath } from '../test/support/chromium.ts';
 import { removeTemporaryFolders, temporaryFolder } from '../test/support/temporaryFolder.ts';
 
@@ -146,7 +146,7 @@ const compressedSize = (compress: (file: Buffer) => Buffer) =>
 const loads: { readonly processorMs: number; readonly wallMs: number }[] = [];
 for (let load = 0; load < LOADS; load++) loads.push(await measureColdLoad(url));
 
-writeFileSync(join(folder, 'start.js'), exhibitScript(ownExhibit(prepare('bench/lab.yaml'), 1)));
+writeFileSync(join(folder, 'start.js'), inputScript(createLabInput(prepare('bench/lab.yaml'), 1)));
 const browser = await launch();
 const page = await openPage(browser, url);
 await page.waitForSelector('.beats li');

@@ -8,10 +8,10 @@ import { writeFileSync } from 'node:fs';
 import { createQueue, dequeue, enqueue } from '../src/engine/eventQueue.ts';
 import { prepare } from '../src/input/load/prepare.ts';
 import { simulate } from '../src/simulation/run/simulate.ts';
-import { tuneCollector } from '../src/ui/cli/collector.ts';
-import { coldStart } from './cold.ts';
+import { tuneV8ForManyRuns } from '../src/ui/cli/collector.ts';
+import { measureColdStart } from './cold.ts';
 
-tuneCollector();
+tuneV8ForManyRuns();
 
 const REPEATS = 200;
 const WARM_UP_RUNS = 1500;
@@ -97,7 +97,7 @@ const result = {
     timesRealTime: Math.round(testSample.simulatedMs / test.medianMs),
     nanosecondsAnEvent: nsPerEvent(test, testSample.handledEvents),
   },
-  coldStart: coldStart('examples/redis-ha'),
+  coldStart: measureColdStart('examples/redis-ha'),
   ...(memoryRuns > 0
     ? { memory: { runs: memoryRuns, heapBeforeMb: Math.round(before), heapAfterMb: Math.round(after) } }
     : {}),

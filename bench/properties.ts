@@ -8,9 +8,9 @@ import { catalogue, judgeRun, runOf } from '../properties/index.ts';
 import { median } from '../src/domain/metrics/quantile.ts';
 import { prepare } from '../src/input/load/prepare.ts';
 import { Simulation } from '../src/simulation/run/simulation.ts';
-import { tuneCollector } from '../src/ui/cli/collector.ts';
+import { tuneV8ForManyRuns } from '../src/ui/cli/collector.ts';
 
-tuneCollector();
+tuneV8ForManyRuns();
 
 const RUNS = 256;
 const BATCHES = 9;

@@ -10,12 +10,12 @@ import { requestWords } from './requestWords.ts';
 const FIRST_PORT = 32_768;
 const PORT_COUNT = 28_232;
 
-export function addressOf({ ip, connection }: Pick<ClientFacts, 'ip' | 'connection'>): string {
+export function addressOf({ ip, connection }: Pick<ClientListEntry, 'ip' | 'connection'>): string {
   return `${ip}:${FIRST_PORT + ((connection * 2) % PORT_COUNT)}`;
 }
 
 /** The properties of a connection that CLIENT LIST shows. */
-export interface ClientFacts {
+export interface ClientListEntry {
   readonly connection: ConnectionId;
   readonly ip: string;
   readonly name: string;
@@ -30,7 +30,7 @@ export interface ClientFacts {
   readonly user: string;
 }
 
-export function clientLine(host: Host, localPort: number, client: ClientFacts): string {
+export function formatClientListLine(host: Host, localPort: number, client: ClientListEntry): string {
   const localAddress = host.localAddress(client.connection);
   return [
     `id=${client.connection} addr=${addressOf(client)} laddr=${localAddress}:${localPort} fd=${client.connection + 7}`,

@@ -2,10 +2,10 @@
  * Preconditions under which a property can be checked, with their descriptions. Each depends only on the
  * scenario, so it is decided before the run.
  */
-import { greatest, type RedisNode, type SentinelNode } from '../src/domain/deployment/deployment.ts';
+import { maxMasterSetting, type RedisNode, type SentinelNode } from '../src/domain/deployment/deployment.ts';
 import type { Action, NetworkPlan, Scenario } from '../src/domain/scenario/scenario.ts';
 
-export const ARENAS = {
+export const PRECONDITIONS = {
   always: 'Whatever is done.',
   unattended:
     'Until somebody types a command, a disk is full or a name does not resolve; every Sentinel can write its file.',
@@ -13,7 +13,7 @@ export const ARENAS = {
   healed: 'Where all that is done is undone, and the time follows in which a cluster converges.',
 } as const;
 
-export type Precondition = keyof typeof ARENAS;
+export type Precondition = keyof typeof PRECONDITIONS;
 
 const OPERATOR_ACTIONS: ReadonlySet<Action['do']> = new Set(['command', 'redis-cli', 'disk', 'names']);
 const CRASH_AND_START_ACTIONS: ReadonlySet<Action['do']> = new Set(['kill', 'power-off', 'start']);
@@ -22,7 +22,7 @@ function isLossless({ lossPerMillion = 0, overrides }: NetworkPlan): boolean {
   return lossPerMillion === 0 && overrides.every(({ lossPerMillion: own = 0 }) => own === 0);
 }
 
-export function canWrite(nodes: readonly (RedisNode | SentinelNode)[]): boolean {
+export function haveWritableConfigs(nodes: readonly (RedisNode | SentinelNode)[]): boolean {
   return nodes.every(({ configFile }) => configFile === 'writable');
 }
 
@@ -33,7 +33,7 @@ export function canWrite(nodes: readonly (RedisNode | SentinelNode)[]): boolean 
 function hasTimeToConverge({ deployment, timeline, durationUs }: Scenario): boolean {
   const endsUs = timeline.map(({ atUs, verb }) => atUs + (('forUs' in verb ? verb.forUs : null) ?? 0));
   const neededMs =
-    90_000 + 2 * greatest(deployment, 'downAfterMs') + 10 * greatest(deployment, 'failoverTimeoutMs');
+    90_000 + 2 * maxMasterSetting(deployment, 'downAfterMs') + 10 * maxMasterSetting(deployment, 'failoverTimeoutMs');
   return timeline.length > 0 && durationUs - Math.max(...endsUs) >= 1000 * neededMs;
 }
 
@@ -41,7 +41,7 @@ function hasTimeToConverge({ deployment, timeline, durationUs }: Scenario): bool
  * Time at which the precondition stops holding, in microseconds after time zero. 0 if it never holds,
  * infinity if it holds throughout.
  */
-export function leftAtUs(precondition: Precondition, scenario: Scenario): number {
+export function preconditionEndUs(precondition: Precondition, scenario: Scenario): number {
   const { timeline, network, deployment } = scenario;
   const firstActionUs = (breaksPrecondition: (verb: Action) => boolean) =>
     timeline.find(({ verb }) => breaksPrecondition(verb))?.atUs ?? Number.POSITIVE_INFINITY;
@@ -49,7 +49,7 @@ export function leftAtUs(precondition: Precondition, scenario: Scenario): number
     case 'always':
       return Number.POSITIVE_INFINITY;
     case 'unattended':
-      return canWrite(deployment.sentinels) ? firstActionUs((verb) => OPERATOR_ACTIONS.has(verb.do)) : 0;
+      return haveWritableConfigs(deployment.sentinels) ? firstActionUs((verb) => OPERATOR_ACTIONS.has(verb.do)) : 0;
     case 'calm':
       return isLossless(network) ? firstActionUs((verb) => !CRASH_AND_START_ACTIONS.has(verb.do)) : 0;
     case 'healed':
@@ -59,5 +59,5 @@ export function leftAtUs(precondition: Precondition, scenario: Scenario): number
 
 /** True if the `unattended` precondition holds for the whole run. */
 export function isUnattended(scenario: Scenario): boolean {
-  return leftAtUs('unattended', scenario) === Number.POSITIVE_INFINITY;
+  return preconditionEndUs('unattended', scenario) === Number.POSITIVE_INFINITY;
 }

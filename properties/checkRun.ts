@@ -7,44 +7,44 @@ import type { SimulationEvent } from '../src/engine/world.ts';
 import { Experiment } from '../src/experiment/runner/experiment.ts';
 import type { RunResult } from '../src/simulation/run/simulate.ts';
 import type { Simulation } from '../src/simulation/run/simulation.ts';
-import { beginInsideArena } from './insideArena.ts';
-import { Interference } from './interference.ts';
+import { createGuardedChecker } from './insideArena.ts';
+import { InterferenceTracker } from './interference.ts';
 import type { CheckContext, Checker, Property, Verdict } from './property.ts';
 
 const PROBE_INTERVAL_US = 1_000_000;
 
-export interface Judgement {
+export interface PropertyResult {
   readonly property: Property;
   readonly verdict: Verdict;
 }
 
-export interface JudgedRun extends Pick<RunResult, 'simulatedMs' | 'handledEvents'> {
-  readonly judgements: readonly Judgement[];
+export interface EvaluatedRun extends Pick<RunResult, 'simulatedMs' | 'handledEvents'> {
+  readonly judgements: readonly PropertyResult[];
 }
 
 /** Verdicts together with the run result. `document` is built on first access. */
-export interface CheckedRun extends RunResult, JudgedRun {}
+export interface CheckedRun extends RunResult, EvaluatedRun {}
 
 /**
  * Intercepts events on their way from the simulation to the checkers, so that tests can drop, alter or add
  * events.
  */
-export type Between = (
+export type EventInterceptor = (
   simEvent: SimulationEvent,
   context: CheckContext,
   dispatch: (forwarded: SimulationEvent) => void,
 ) => void;
 
 /** Attaches one checker per property to a simulation that has not advanced yet. */
-export class Inspection {
+export class CheckerSet {
   readonly context: CheckContext;
   readonly #properties: readonly Property[];
   readonly #checkers: readonly Checker[];
   readonly #listeners = new Map<EventName, Checker[]>();
 
-  constructor(simulation: Simulation, properties: readonly Property[], interceptor: Between | null = null) {
+  constructor(simulation: Simulation, properties: readonly Property[], interceptor: EventInterceptor | null = null) {
     const { prepared, seed, cluster, zeroUs, bus } = simulation;
-    const interference = new Interference(cluster.world);
+    const interference = new InterferenceTracker(cluster.world);
     const lookAt = (atUs: number, callback: () => void) => simulation.at(atUs - zeroUs, callback);
     const context = { prepared, seed, cluster, zeroUs, interference, lookAt };
     this.context = context;
@@ -67,7 +67,7 @@ export class Inspection {
     for (const checker of checkers) checker.announced(simEvent);
   }
 
-  evaluate(run: RunDocument): Judgement[] {
+  evaluate(run: RunDocument): PropertyResult[] {
     return this.#properties.map((property, index) => ({
       property,
       verdict: this.#checkers[index]!.end(run),
@@ -75,7 +75,7 @@ export class Inspection {
   }
 
   #createChecker(property: Property): Checker {
-    const checker = beginInsideArena(property, this.context);
+    const checker = createGuardedChecker(property, this.context);
     for (const event of property.hears) {
       const checkers = this.#listeners.get(event);
       if (checkers === undefined) this.#listeners.set(event, [checker]);
@@ -132,12 +132,12 @@ export function checkRun(prepared: PreparedRun, seed: number, properties: readon
  * Like {@link checkRun}, but returns only the verdicts and run counters, with no run result. Used by
  * searches.
  */
-export function judgeRun(prepared: PreparedRun, seed: number, properties: readonly Property[]): JudgedRun {
+export function evaluateRun(prepared: PreparedRun, seed: number, properties: readonly Property[]): EvaluatedRun {
   return evaluateExperiment(new Experiment(prepared, seed), properties);
 }
 
-function evaluateExperiment(experiment: Experiment, properties: readonly Property[]): JudgedRun {
-  const checkerSet = new Inspection(experiment.simulation, properties);
+function evaluateExperiment(experiment: Experiment, properties: readonly Property[]): EvaluatedRun {
+  const checkerSet = new CheckerSet(experiment.simulation, properties);
   const simulation = experiment.run();
   const { world } = simulation.cluster;
   const judgements = checkerSet.evaluate(simulation.said);

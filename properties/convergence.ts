@@ -5,11 +5,11 @@ import { type SentinelState, sentinelViews } from '../models/sentinel/index.ts';
 import { masterByName } from '../models/sentinel/state.ts';
 import type { Deployment } from '../src/domain/deployment/deployment.ts';
 import { nodeAt } from '../src/simulation/run/addresses.ts';
-import { groupOf } from '../src/simulation/run/roles.ts';
-import { canWrite, isUnattended } from './arena.ts';
-import { masterNamed } from './courses.ts';
-import { entries, sentinels, servers } from './look.ts';
-import { type CheckContext, type Checker, Findings, type Property, UNJUDGED } from './property.ts';
+import { rootsByServer } from '../src/simulation/run/roles.ts';
+import { haveWritableConfigs, isUnattended } from './arena.ts';
+import { masterNameOf } from './courses.ts';
+import { instancesOf, runningSentinels, runningServers } from './look.ts';
+import { type CheckContext, type Checker, Findings, type Property, NOOP_CHECKER } from './property.ts';
 
 /** Latency, jitter and loss of every network path, as one comparable string. */
 function networkConditionsText({ cluster }: CheckContext): string {
@@ -36,12 +36,12 @@ function isHealed(context: CheckContext, initialConditions: string): boolean {
   const { network, machines, names } = cluster.world.state;
   const nodeCount = deployment.redis.length + deployment.sentinels.length;
   return (
-    servers(cluster).length + sentinels(cluster).length === nodeCount &&
+    runningServers(cluster).length + runningSentinels(cluster).length === nodeCount &&
     network.paths.every(({ cuts }) => cuts === 0) &&
     networkConditionsText(context) === initialConditions &&
     network.isolation.every((number) => number === 0) &&
     machines.every(({ diskWritable, name }) => diskWritable && names.has(name)) &&
-    sentinels(cluster).every(
+    runningSentinels(cluster).every(
       ({ process, state }) => !state.tilt && monitorsAllMasters(deployment, process.name, state),
     )
   );
@@ -52,10 +52,10 @@ function isHealed(context: CheckContext, initialConditions: string): boolean {
  * Sentinels with a wrong view.
  */
 function findFinalProblems({ cluster }: CheckContext): string[] {
-  const groups = groupOf(cluster);
+  const groups = rootsByServer(cluster);
   const problems: string[] = [];
   const masters = new Map<string, string[]>();
-  for (const { process, state } of servers(cluster)) {
+  for (const { process, state } of runningServers(cluster)) {
     const group = groups.get(process.name)!;
     if (!masters.has(group)) masters.set(group, []);
     if (!isReplica(state)) masters.get(group)!.push(process.name);
@@ -65,7 +65,7 @@ function findFinalProblems({ cluster }: CheckContext): string[] {
     if (names.length !== 1)
       problems.push(`${names.length} masters where ${group} began: ${names.join(', ')}`);
   }
-  for (const { process, state } of sentinels(cluster)) {
+  for (const { process, state } of runningSentinels(cluster)) {
     for (const view of sentinelViews(state)) {
       const { ip, host, port } = view.address;
       const reportedMaster = nodeAt(cluster, { host: ip, port }, process.name) ?? host;
@@ -89,8 +89,8 @@ const MAX_WRITE_GAP_US = 10_000_000;
  * flaps between accepting and refusing writes.
  */
 function refusesWritesPermanently({ cluster }: CheckContext): boolean {
-  const groups = groupOf(cluster);
-  return servers(cluster).some(({ process, state }) => {
+  const groups = rootsByServer(cluster);
+  return runningServers(cluster).some(({ process, state }) => {
     const group = groups.get(process.name);
     const others = [...groups.values()].filter((each) => each === group).length - 1;
     const { minReplicasToWrite, minReplicasMaxLagSec } = state.config;
@@ -120,8 +120,8 @@ function describeStalledClients(context: CheckContext): string[] {
  */
 function hasSplitEpoch({ cluster }: CheckContext): boolean {
   const ipByEpoch = new Map<string, string>();
-  return sentinels(cluster).some(({ state }) =>
-    entries(state, state.masterIds).some(({ name, configEpoch, address }) => {
+  return runningSentinels(cluster).some(({ state }) =>
+    instancesOf(state, state.masterIds).some(({ name, configEpoch, address }) => {
       const key = `${name} ${configEpoch}`;
       const other = ipByEpoch.get(key) ?? address.ip;
       ipByEpoch.set(key, other);
@@ -139,7 +139,7 @@ function convergenceChecker(context: CheckContext, allowSplit: boolean): Checker
   const elections = new Map<string, number>();
   return {
     announced(simEvent) {
-      const name = masterNamed(simEvent);
+      const name = masterNameOf(simEvent);
       elections.set(name, (elections.get(name) ?? 0) + 1);
     },
     end() {
@@ -180,8 +180,8 @@ export const convergence: Property = {
   holds: true,
   begin(context) {
     const { scenario } = context.cluster;
-    const isApplicable = isUnattended(scenario) && canWrite(scenario.deployment.redis);
-    return isApplicable ? convergenceChecker(context, true) : UNJUDGED;
+    const isApplicable = isUnattended(scenario) && haveWritableConfigs(scenario.deployment.redis);
+    return isApplicable ? convergenceChecker(context, true) : NOOP_CHECKER;
   },
 };
 

@@ -2,19 +2,19 @@
 import type { EventName } from '../models/events.ts';
 import { parseInstance, parseSwitch } from '../src/domain/document/payload.ts';
 import type { SimulationEvent } from '../src/engine/world.ts';
-import { isAlive, isOwnVote, lifeOfSpeaker, type Speaker, speakerOf } from './look.ts';
+import { isIncarnationRunning, isOwnVote, incarnationIdOf, type EmittingSentinel, emittingSentinelOf } from './look.ts';
 import { type CheckContext, type Checker, Findings } from './property.ts';
 import { TICK_US } from './ticks.ts';
 
 /** A deadline, tracked separately for each Sentinel and master. */
-export interface Course {
+export interface Deadline {
   readonly startedBy: EventName;
   /** Events that meet the deadline. */
   readonly metBy: readonly EventName[];
   /** Events that cancel the deadline. */
   readonly cancelledBy: readonly EventName[];
   /** Time limit in microseconds, excluding the tick tolerance. Null if no limit applies. */
-  limitUs(emitter: Speaker, context: CheckContext, begins: SimulationEvent): number | null;
+  limitUs(emitter: EmittingSentinel, context: CheckContext, begins: SimulationEvent): number | null;
   /**
    * If set, the deadline is also cancelled by any timeline action, or when another deadline of this kind
    * starts.
@@ -23,17 +23,17 @@ export interface Course {
 }
 
 /** Name of the master that an event refers to. Empty for events about the Sentinel as a whole. */
-export function masterNamed({ event, message }: SimulationEvent): string {
+export function masterNameOf({ event, message }: SimulationEvent): string {
   return event === '+switch-master' ? parseSwitch(message).master : parseInstance(message).master;
 }
 
 /** The events that a checker of these deadlines must subscribe to. */
-export function heardBy(deadlines: readonly Course[]): EventName[] {
+export function deadlineEvents(deadlines: readonly Deadline[]): EventName[] {
   return [...new Set(deadlines.flatMap(({ startedBy, metBy, cancelledBy }) => [startedBy, ...metBy, ...cancelledBy]))];
 }
 
 /** Creates a checker that verifies that all the given deadlines are met. */
-export function courseChecker(context: CheckContext, deadlines: readonly Course[]): Checker {
+export function deadlineChecker(context: CheckContext, deadlines: readonly Deadline[]): Checker {
   const { cluster, interference, lookAt } = context;
   const findings = new Findings();
   // S-TILT-1: a resumed process reads its queued input before its next tick notices the pause, so look back
@@ -46,15 +46,15 @@ export function courseChecker(context: CheckContext, deadlines: readonly Course[
   );
   const start = (simEvent: SimulationEvent, key: string, index: number) => {
     const { process, node, atUs } = simEvent;
-    const emitter = speakerOf(cluster, simEvent);
+    const emitter = emittingSentinelOf(cluster, simEvent);
     const baseLimitUs = emitter === null ? null : deadlines[index]!.limitUs(emitter, context, simEvent);
     if (baseLimitUs === null) return;
     const limitUs = baseLimitUs + TICK_US;
     const started = { sinceUs: atUs, limitUs };
-    const incarnationId = lifeOfSpeaker(cluster, simEvent);
+    const incarnationId = incarnationIdOf(cluster, simEvent);
     pending[index]!.set(key, started);
     lookAt(atUs + limitUs + 1, () => {
-      if (pending[index]!.get(key) !== started || !isAlive(cluster, process, incarnationId)) return;
+      if (pending[index]!.get(key) !== started || !isIncarnationRunning(cluster, process, incarnationId)) return;
       if (!isUndisturbed(process, atUs)) return;
       findings.expectAtMost(limitUs + 1, limitUs, `${node} waits for ${deadlines[index]!.metBy[0]}`);
     });
@@ -65,13 +65,13 @@ export function courseChecker(context: CheckContext, deadlines: readonly Course[
   return {
     announced(simEvent) {
       const { event, process, node, atUs } = simEvent;
-      const incarnationId = lifeOfSpeaker(cluster, simEvent);
+      const incarnationId = incarnationIdOf(cluster, simEvent);
       if (event === '+vote-for-leader') {
         // S-VOTE-4: voting for another Sentinel moves the failover start time.
         if (!isOwnVote(cluster, simEvent)) cancelByPrefix(`${incarnationId} `);
         return;
       }
-      const key = `${incarnationId} ${masterNamed(simEvent)}`;
+      const key = `${incarnationId} ${masterNameOf(simEvent)}`;
       deadlines.forEach(({ startedBy, metBy, cancelledBy, isCancelledByActivity = false }, index) => {
         const started = pending[index]!.get(key);
         if (metBy.includes(event) || cancelledBy.includes(event)) pending[index]!.delete(key);

@@ -6,8 +6,8 @@ import { createStream, drawBelow, type RandomStream } from '../models/random.ts'
 import type { Action, Target } from '../src/domain/scenario/scenario.ts';
 import type { SimulationEvent, World } from '../src/engine/world.ts';
 import { Simulation } from '../src/simulation/run/simulation.ts';
-import { type CheckContext, type Checker, Findings, type Property, UNJUDGED } from './property.ts';
-import { remainsOf } from './remains.ts';
+import { type CheckContext, type Checker, Findings, type Property, NOOP_CHECKER } from './property.ts';
+import { clusterFingerprint } from './remains.ts';
 
 /** A second simulation or a fork of the world is expensive, so only one run in this many is checked. */
 const SAMPLE_ONE_IN = 128;
@@ -45,7 +45,7 @@ function areEqual(one: readonly number[], other: readonly number[]): boolean {
 }
 
 function replayChecker({ prepared, seed, cluster }: CheckContext): Checker {
-  if (!isSampled(createStream(seed, 'properties/replay'))) return UNJUDGED;
+  if (!isSampled(createStream(seed, 'properties/replay'))) return NOOP_CHECKER;
   const events = recordEvents(cluster.world);
   return {
     announced() {},
@@ -55,7 +55,7 @@ function replayChecker({ prepared, seed, cluster }: CheckContext): Checker {
       replay.runTo();
       const difference = firstDifference(events, replayedEvents);
       if (difference !== null) return { violation: `first under a checker: ${difference}`, witnessed: true };
-      const same = areEqual(remainsOf(cluster), remainsOf(replay.cluster));
+      const same = areEqual(clusterFingerprint(cluster), clusterFingerprint(replay.cluster));
       return { violation: same ? null : 'the same is announced, but not the same is left', witnessed: true };
     },
   };
@@ -84,7 +84,7 @@ const UNIVERSAL_ACTIONS: readonly ((target: Target) => Action)[] = [
 
 function causalityChecker({ prepared, seed, cluster, zeroUs }: CheckContext): Checker {
   const random = createStream(seed, 'properties/cause');
-  if (!isSampled(random)) return UNJUDGED;
+  if (!isSampled(random)) return NOOP_CHECKER;
   const events = recordEvents(cluster.world);
   return {
     announced() {},
@@ -143,13 +143,13 @@ class ForkComparison {
     this.#untilUs = untilUs;
     this.#forkEvents = recordEvents(fork);
     fork.runUntil(untilUs - 1);
-    this.#forkFingerprint = remainsOf({ ...cluster, world: fork });
+    this.#forkFingerprint = clusterFingerprint({ ...cluster, world: fork });
     this.#runEvents = recordEvents(world);
     world.bus.on('acting', () => {
       this.#untilUs = Math.min(this.#untilUs, world.nowUs);
     });
     lookAt(untilUs, () => {
-      if (this.#untilUs === untilUs) this.#runFingerprint = remainsOf(cluster);
+      if (this.#untilUs === untilUs) this.#runFingerprint = clusterFingerprint(cluster);
     });
   }
 
@@ -171,7 +171,7 @@ function forkChecker(context: CheckContext): Checker {
   const random = createStream(seed, 'properties/fork');
   const startedUs = Math.max(0, ...scenario.clients.map(({ fromUs }) => fromUs));
   const spanUs = scenario.durationUs - startedUs - FORK_DURATION_US;
-  if (!isSampled(random) || spanUs <= 0) return UNJUDGED;
+  if (!isSampled(random) || spanUs <= 0) return NOOP_CHECKER;
   const findings = new Findings();
   let comparison: ForkComparison | null = null;
   lookAt(zeroUs + startedUs + 1 + drawBelow(random, spanUs), () => {

@@ -5,9 +5,9 @@
 import type { EventName } from '../models/events.ts';
 import { MASTER_DOWN, O_DOWN, S_DOWN } from '../models/sentinel/flags.ts';
 import { parseInstance } from '../src/domain/document/payload.ts';
-import { entries, lifeOfSpeaker, speakerOf } from './look.ts';
+import { instancesOf, incarnationIdOf, emittingSentinelOf } from './look.ts';
 import { Findings, type Property } from './property.ts';
-import { A_TICK, TICK_US } from './ticks.ts';
+import { TICK_TEXT, TICK_US } from './ticks.ts';
 
 export const odownNeedsQuorum: Property = {
   name: 'odown-needs-quorum',
@@ -15,7 +15,7 @@ export const odownNeedsQuorum: Property = {
   arena: 'calm',
   assumptions: [],
   parameters: ['quorum'],
-  formula: `reports ≥ quorum, each of age ≤ 5 × ask-period (1 s) + ${A_TICK}`,
+  formula: `reports ≥ quorum, each of age ≤ 5 × ask-period (1 s) + ${TICK_TEXT}`,
   witness: 'a Sentinel announced +odown',
   rules: ['S-ODOWN-1', 'S-ODOWN-4', 'S-ASK-2'],
   holds: true,
@@ -24,13 +24,13 @@ export const odownNeedsQuorum: Property = {
     const findings = new Findings();
     return {
       announced(simEvent) {
-        const emitter = speakerOf(cluster, simEvent);
+        const emitter = emittingSentinelOf(cluster, simEvent);
         if (emitter === null) return;
         findings.witness();
         const { state, master, wallUs } = emitter;
         const { node } = simEvent;
         const limitUs = 5 * state.periods.askMs * 1000 + TICK_US;
-        const reports = entries(state, master.sentinelIds).filter(({ flags }) => (flags & MASTER_DOWN) !== 0);
+        const reports = instancesOf(state, master.sentinelIds).filter(({ flags }) => (flags & MASTER_DOWN) !== 0);
         for (const { name, lastMasterDownReplyUs } of reports)
           findings.expectAtMost(wallUs - lastMasterDownReplyUs, limitUs, `${node} counts a report of ${name}`);
         if ((master.flags & S_DOWN) === 0 || 1 + reports.length < master.quorum) {
@@ -59,14 +59,14 @@ export const noFailoverWithoutOdown: Property = {
       announced(simEvent) {
         const { event, message, node } = simEvent;
         const fields = message.split(' ');
-        const incarnationId = lifeOfSpeaker(cluster, simEvent);
+        const incarnationId = incarnationIdOf(cluster, simEvent);
         const masterName = event === '+switch-master' ? fields[0]! : parseInstance(message).master;
         const key = `${incarnationId} ${masterName}`;
         if (event === '+odown') odownKeys.add(key);
         else if (event !== '+try-failover') odownKeys.delete(key);
         else {
           findings.witness();
-          const emitter = speakerOf(cluster, simEvent);
+          const emitter = emittingSentinelOf(cluster, simEvent);
           const isDown = emitter !== null && (emitter.master.flags & O_DOWN) !== 0 && odownKeys.has(key);
           if (!isDown) findings.violate(`${node} starts a failover of ${masterName} without ODOWN`);
         }
@@ -98,7 +98,7 @@ export const onePromotionAConfigEpoch: Property = {
     const overtakenAttempts = new Set<string>();
     return {
       announced(simEvent) {
-        const emitter = speakerOf(cluster, simEvent);
+        const emitter = emittingSentinelOf(cluster, simEvent);
         if (emitter === null) return;
         const attempt = `${emitter.incarnationId} ${emitter.master.name} ${emitter.master.failoverEpoch}`;
         if (simEvent.event === '+elected-leader') {
@@ -163,7 +163,7 @@ export const noActionInTilt: Property = {
     return {
       announced(simEvent) {
         const { event, node, message } = simEvent;
-        const incarnationId = lifeOfSpeaker(cluster, simEvent);
+        const incarnationId = incarnationIdOf(cluster, simEvent);
         if (event === '+tilt') {
           findings.witness();
           inTilt.add(incarnationId);

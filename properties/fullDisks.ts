@@ -1,8 +1,8 @@
 /** Property: a master with a full disk stops accepting writes. */
 import type { RedisState } from '../models/redis/index.ts';
 import type { Scenario } from '../src/domain/scenario/scenario.ts';
-import { servers } from './look.ts';
-import { type CheckContext, type Checker, Findings, type Property, UNJUDGED } from './property.ts';
+import { runningServers } from './look.ts';
+import { type CheckContext, type Checker, Findings, type Property, NOOP_CHECKER } from './property.ts';
 
 function hasFullDiskAction({ timeline }: Scenario): boolean {
   return timeline.some(({ verb }) => verb.do === 'disk' && verb.full);
@@ -19,7 +19,7 @@ function hasPersistenceError({ config, persistence }: RedisState): boolean {
 }
 
 function diskChecker({ cluster }: CheckContext): Checker {
-  if (!hasFullDiskAction(cluster.scenario)) return UNJUDGED;
+  if (!hasFullDiskAction(cluster.scenario)) return NOOP_CHECKER;
   const findings = new Findings();
   const { machines } = cluster.world.state;
   /**
@@ -31,7 +31,7 @@ function diskChecker({ cluster }: CheckContext): Checker {
     announced() {},
     probed() {
       const keyCounts = new Map<RedisState['config'], number>();
-      for (const { process, state } of servers(cluster)) {
+      for (const { process, state } of runningServers(cluster)) {
         const { config, keyspace } = state;
         if (
           config.replicaof !== null ||

@@ -2,7 +2,7 @@
 import type { RedisDisk } from '../models/redis/spec.ts';
 import type { RedisState } from '../models/redis/state.ts';
 import type { SimulationEvent } from '../src/engine/world.ts';
-import { servers } from './look.ts';
+import { runningServers } from './look.ts';
 import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
 
 /**
@@ -52,7 +52,7 @@ function fullSyncChecker({ cluster }: CheckContext): Checker {
   const { redis } = cluster.scenario.deployment;
   const findings = new Findings();
   const records: (ReplicationRecord | undefined)[] = [];
-  for (const { process, state } of servers(cluster)) {
+  for (const { process, state } of runningServers(cluster)) {
     const isMaster = state.config.replicaof === null;
     records[cluster.processByName.get(process.name)!] = { isMaster, hasPosition: isMaster, former: null };
   }

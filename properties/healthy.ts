@@ -8,9 +8,9 @@ import { type Instance, linkOf, masterByName } from '../models/sentinel/state.ts
 import { parseVote } from '../src/domain/document/payload.ts';
 import type { SimulationEvent } from '../src/engine/world.ts';
 import type { Cluster } from '../src/simulation/run/cluster.ts';
-import { entries, hears, processBehind, roundTripUs, type Speaker, speakerOf } from './look.ts';
+import { instancesOf, isReachable, processIndexOf, roundTripUs, type EmittingSentinel, emittingSentinelOf } from './look.ts';
 import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
-import { A_TICK, TICK_US } from './ticks.ts';
+import { TICK_TEXT, TICK_US } from './ticks.ts';
 
 /** Another Sentinel that is reachable from the one that emitted the event. */
 interface ReachablePeer {
@@ -22,12 +22,12 @@ interface ReachablePeer {
   readonly pendingCommands: number;
 }
 
-function reachablePeers(cluster: Cluster, emitter: Speaker): ReachablePeer[] {
+function reachablePeers(cluster: Cluster, emitter: EmittingSentinel): ReachablePeer[] {
   const { master, state: own } = emitter;
-  return entries(own, master.sentinelIds)
-    .filter((entry) => hears(cluster, emitter, entry))
+  return instancesOf(own, master.sentinelIds)
+    .filter((entry) => isReachable(cluster, emitter, entry))
     .flatMap((entry) => {
-      const process = processBehind(cluster, entry, emitter.node);
+      const process = processIndexOf(cluster, entry, emitter.node);
       const state = cluster.world.state.processes[process]!.state as SentinelState;
       const record = masterByName(state, master.name);
       const { pendingCommands } = linkOf(own, entry);
@@ -55,7 +55,7 @@ function candidateChecker({ cluster, lookAt }: CheckContext): Checker {
     const { process, atUs, node } = simEvent;
     const isUncontested = atUs - lastAttemptUs > RIVAL_WINDOW_US;
     lastAttemptUs = atUs;
-    const emitter = speakerOf(cluster, simEvent);
+    const emitter = emittingSentinelOf(cluster, simEvent);
     if (emitter === null || !isUncontested) return;
     const { master, state } = emitter;
     const { currentEpoch: epoch, myId: candidate } = state;
@@ -108,7 +108,7 @@ export const loneCandidate: Property = {
     'nothing is done until the limit, and no Sentinel switches, votes for another or hears of a greater epoch or of one more Sentinel; without a rival: no other attempt within a second',
   ],
   parameters: ['quorum'],
-  formula: `${ELECTION_TICKS} × ${A_TICK} + 2 × the round trip`,
+  formula: `${ELECTION_TICKS} × ${TICK_TEXT} + 2 × the round trip`,
   witness: 'a candidate had no rival and enough voters',
   rules: ['S-START-5', 'S-ASK-3', 'S-VOTE-1', 'S-VOTE-3', 'S-ELECT-1', 'S-ELECT-2'],
   holds: true,
@@ -134,7 +134,7 @@ export const switchFollowed: Property = {
     'nothing is done until the limit; no answer is outstanding on the connection of the leader, which would put off its hello (S-PERIOD-6), and who hears it has no failover of its own',
   ],
   parameters: [],
-  formula: `${PROPAGATION_TICKS} × ${A_TICK} + the round trip`,
+  formula: `${PROPAGATION_TICKS} × ${TICK_TEXT} + the round trip`,
   witness: 'a Sentinel heard the leader after a promotion',
   rules: ['S-PERIOD-7', 'S-HELLO-2', 'S-HELLO-10', 'S-SWITCH-1'],
   holds: true,
@@ -147,7 +147,7 @@ export const switchFollowed: Property = {
         const { process, atUs, node } = simEvent;
         // Earlier than the event's timestamp if the process first waits for a disk write (S-TIMER-3).
         const emittedUs = cluster.world.nowUs;
-        const emitter = speakerOf(cluster, simEvent);
+        const emitter = emittingSentinelOf(cluster, simEvent);
         if (emitter === null) return;
         const { name, failoverEpoch: epoch } = emitter.master;
         for (const { process: other, state, record, pendingCommands } of reachablePeers(cluster, emitter)) {

@@ -2,7 +2,7 @@
 import type { End } from '../models/network/connection.ts';
 import type { RedisState } from '../models/redis/index.ts';
 import type { Process } from '../src/engine/worldState.ts';
-import { eachServer } from './look.ts';
+import { forEachServer } from './look.ts';
 import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
 
 /** True if the process has handled all input that has reached it. */
@@ -49,7 +49,7 @@ function offsetChecker({ cluster }: CheckContext): Checker {
   return {
     announced() {},
     probed(nowUs) {
-      eachServer(cluster, (state, process) => checkServer(process, state, nowUs));
+      forEachServer(cluster, (state, process) => checkServer(process, state, nowUs));
     },
     end: () => findings.verdict(),
   };

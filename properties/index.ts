@@ -16,11 +16,27 @@ export { type PhaseConstraints, phasedClusterOf, phasedRunOf } from '../src/expe
 export type { ArbitraryRun } from '../src/experiment/arbitraries/printed.ts';
 export { deploymentOf, type TopologyConstraints } from '../src/experiment/arbitraries/topologies.ts';
 export { catalogue } from './catalogue.ts';
-export { type CheckedRun, checkRun, type JudgedRun, type Judgement, judgeRun } from './checkRun.ts';
-export type { CheckContext, Checker, Observed, Property, Verdict } from './property.ts';
+export { type CheckedRun, checkRun, type EvaluatedRun, type PropertyResult, evaluateRun } from './checkRun.ts';
+export type { CheckContext, Checker, TimingObservation, Property, Verdict } from './property.ts';
 export {
   protocolPropertiesOf,
   /** @deprecated Use `protocolPropertiesOf`. */
   protocolPropertiesOf as lawsOf,
   violationOf,
 } from './protocolPropertiesOf.ts';
+export type {
+  /** @deprecated Use `EvaluatedRun`. */
+  EvaluatedRun as JudgedRun,
+} from './checkRun.ts';
+export type {
+  /** @deprecated Use `PropertyResult`. */
+  PropertyResult as Judgement,
+} from './checkRun.ts';
+export {
+  /** @deprecated Use `evaluateRun`. */
+  evaluateRun as judgeRun,
+} from './checkRun.ts';
+export type {
+  /** @deprecated Use `TimingObservation`. */
+  TimingObservation as Observed,
+} from './property.ts';

@@ -1,15 +1,15 @@
 /** Restricts a checker to the part of a run in which its property's precondition holds. */
-import { leftAtUs } from './arena.ts';
-import { type CheckContext, type Checker, type Property, UNJUDGED } from './property.ts';
+import { preconditionEndUs } from './arena.ts';
+import { type CheckContext, type Checker, type Property, NOOP_CHECKER } from './property.ts';
 
 /**
  * Creates the property's checker. It receives no events, probes or callbacks once the precondition stops
  * holding.
  */
-export function beginInsideArena(property: Property, context: CheckContext): Checker {
+export function createGuardedChecker(property: Property, context: CheckContext): Checker {
   const { cluster, zeroUs, lookAt } = context;
-  const endUs = zeroUs + leftAtUs(property.arena, cluster.scenario);
-  if (endUs <= zeroUs) return UNJUDGED;
+  const endUs = zeroUs + preconditionEndUs(property.arena, cluster.scenario);
+  if (endUs <= zeroUs) return NOOP_CHECKER;
   if (endUs === Number.POSITIVE_INFINITY) return property.begin(context);
   const preconditionHolds = () => cluster.world.nowUs < endUs;
   const checker = property.begin({

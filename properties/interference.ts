@@ -5,16 +5,16 @@ import type { World } from '../src/engine/world.ts';
 import type { ProcessStatus } from '../src/engine/worldState.ts';
 
 /** Status and clock offset of a process after a timeline action changed either of them. */
-export interface Touch {
+export interface ProcessChange {
   readonly atUs: number;
   readonly status: ProcessStatus;
   readonly clockOffsetUs: number;
 }
 
-export class Interference {
+export class InterferenceTracker {
   readonly #world: World;
   /** Changes per process, oldest first. The first entry is the state before any action. */
-  readonly #changes: readonly Touch[][];
+  readonly #changes: readonly ProcessChange[][];
 
   constructor(world: World) {
     this.#world = world;
@@ -31,7 +31,7 @@ export class Interference {
   }
 
   /** The last three entries for a process, newest first. */
-  lastTouches(process: number): readonly Touch[] {
+  lastTouches(process: number): readonly ProcessChange[] {
     return this.#changes[process]!.slice(-3).reverse();
   }
 
@@ -49,7 +49,7 @@ export class Interference {
     return status === current.status && clockOffsetUs === current.clockOffsetUs;
   }
 
-  #snapshot(process: number, atUs: number): Touch {
+  #snapshot(process: number, atUs: number): ProcessChange {
     const { machines, processes } = this.#world.state;
     const { status, machine } = processes[process]!;
     return { atUs, status, clockOffsetUs: machines[machine]!.clockOffsetUs };

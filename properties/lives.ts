@@ -16,7 +16,7 @@ export interface Restart {
  * Returns a handler that must receive every `ready` event. It calls `onRestart` for each restarted server,
  * before that server does anything else.
  */
-export function restartsOf(
+export function createRestartDetector(
   { cluster, lookAt }: CheckContext,
   onRestart: (restart: Restart) => void,
 ): (ready: SimulationEvent) => void {
@@ -39,7 +39,7 @@ export function restartsOf(
 }
 
 /** Returns a predicate that is true for every server that one of these timeline targets may refer to. */
-export function aimedAt({ cluster }: CheckContext, targets: readonly Target[]): (node: string) => boolean {
+export function targetMatcher({ cluster }: CheckContext, targets: readonly Target[]): (node: string) => boolean {
   const { boxes } = cluster.scenario.deployment;
   const names = new Set(targets.flat().flatMap((name) => boxes.get(name) ?? [name]));
   const hasRoleTarget = [...names].some((name) => name.startsWith('@'));

@@ -10,7 +10,7 @@ import { nodeAt } from '../src/simulation/run/addresses.ts';
 import type { Cluster } from '../src/simulation/run/cluster.ts';
 
 /** The Sentinel that emitted an event, with its record of the master that the event refers to. */
-export interface Speaker {
+export interface EmittingSentinel {
   readonly node: string;
   readonly state: SentinelState;
   readonly master: Instance;
@@ -24,7 +24,7 @@ export interface Speaker {
 const MAX_PROCESSES = 100_000;
 
 /** Combines a number and a process index into one unique key. */
-export function pairOf(one: number, process: number): number {
+export function pairKey(one: number, process: number): number {
   return one * MAX_PROCESSES + process;
 }
 
@@ -34,24 +34,24 @@ function isSentinel({ scenario }: Cluster, process: number): boolean {
 }
 
 /** Identifies the current incarnation (one start-to-exit lifetime) of the process that emitted the event. */
-export function lifeOfSpeaker(cluster: Cluster, { process }: Pick<SimulationEvent, 'process'>): number {
-  return pairOf(cluster.world.state.processes[process]!.incarnation, process);
+export function incarnationIdOf(cluster: Cluster, { process }: Pick<SimulationEvent, 'process'>): number {
+  return pairKey(cluster.world.state.processes[process]!.incarnation, process);
 }
 
 /** True if the process is running and has not restarted since `incarnationId` was taken. */
-export function isAlive(cluster: Cluster, process: number, incarnationId: number): boolean {
+export function isIncarnationRunning(cluster: Cluster, process: number, incarnationId: number): boolean {
   const { status } = cluster.world.state.processes[process]!;
-  return status === 'running' && lifeOfSpeaker(cluster, { process }) === incarnationId;
+  return status === 'running' && incarnationIdOf(cluster, { process }) === incarnationId;
 }
 
 /** Wall clock of the emitting process at the time of the event, in microseconds. */
-export function wallOf({ world }: Cluster, { process, atUs }: SimulationEvent): number {
+export function eventWallUs({ world }: Cluster, { process, atUs }: SimulationEvent): number {
   const { machines, processes } = world.state;
   return atUs + machines[processes[process]!.machine]!.clockOffsetUs;
 }
 
 /** State of the Sentinel that emitted the event. Null if the process is not a Sentinel or has no state. */
-export function sentinelOf(cluster: Cluster, { process }: SimulationEvent): SentinelState | null {
+export function sentinelStateOf(cluster: Cluster, { process }: SimulationEvent): SentinelState | null {
   if (!isSentinel(cluster, process)) return null;
   return cluster.world.state.processes[process]!.state as SentinelState | null;
 }
@@ -60,21 +60,21 @@ export function sentinelOf(cluster: Cluster, { process }: SimulationEvent): Sent
  * The emitting Sentinel, for events whose payload describes an instance. Null if it has no record of that
  * master.
  */
-export function speakerOf(cluster: Cluster, simEvent: SimulationEvent): Speaker | null {
-  return speakerAbout(cluster, simEvent, parseInstance(simEvent.message).master);
+export function emittingSentinelOf(cluster: Cluster, simEvent: SimulationEvent): EmittingSentinel | null {
+  return emittingSentinelFor(cluster, simEvent, parseInstance(simEvent.message).master);
 }
 
 /** The emitting Sentinel with its record of the named master. Null if it has no such record. */
-export function speakerAbout(cluster: Cluster, simEvent: SimulationEvent, name: string): Speaker | null {
-  const state = sentinelOf(cluster, simEvent);
+export function emittingSentinelFor(cluster: Cluster, simEvent: SimulationEvent, name: string): EmittingSentinel | null {
+  const state = sentinelStateOf(cluster, simEvent);
   const master = state === null ? null : masterByName(state, name);
   if (state === null || master === null) return null;
   return {
     node: simEvent.node,
     state,
     master,
-    wallUs: wallOf(cluster, simEvent),
-    incarnationId: lifeOfSpeaker(cluster, simEvent),
+    wallUs: eventWallUs(cluster, simEvent),
+    incarnationId: incarnationIdOf(cluster, simEvent),
   };
 }
 
@@ -90,7 +90,7 @@ function runningProcesses<State>({ world }: Cluster, from: number, until: number
 }
 
 /** Every running Redis server with its process, in deployment order. */
-export function servers(cluster: Cluster) {
+export function runningServers(cluster: Cluster) {
   return runningProcesses<RedisState>(cluster, 0, cluster.scenario.deployment.redis.length);
 }
 
@@ -98,7 +98,7 @@ export function servers(cluster: Cluster) {
  * Calls `visit` for every running Redis server. Allocates no list, because probes call it every simulated
  * second.
  */
-export function eachServer(
+export function forEachServer(
   { world, scenario }: Cluster,
   visit: (state: RedisState, process: Process, index: number) => void,
 ): void {
@@ -112,28 +112,28 @@ export function eachServer(
 }
 
 /** Every running Sentinel with its process, in deployment order. */
-export function sentinels(cluster: Cluster) {
+export function runningSentinels(cluster: Cluster) {
   const { redis, sentinels: all } = cluster.scenario.deployment;
   return runningProcesses<SentinelState>(cluster, redis.length, redis.length + all.length);
 }
 
 /** Resolves instance ids to the Sentinel's instance records. */
-export function entries(state: SentinelState, ids: readonly number[]): Instance[] {
+export function instancesOf(state: SentinelState, ids: readonly number[]): Instance[] {
   return ids.map((id) => state.instances[id]!);
 }
 
 /** Wall clock of a process at simulation time `nowUs`, in microseconds. */
-export function wallAt({ world }: Cluster, process: Process, nowUs: number): number {
+export function processWallUs({ world }: Cluster, process: Process, nowUs: number): number {
   return nowUs + world.state.machines[process.machine]!.clockOffsetUs;
 }
 
 /** True if the Sentinel that emitted this vote voted for itself. */
 export function isOwnVote(cluster: Cluster, vote: SimulationEvent): boolean {
-  return parseVote(vote.message).candidate === sentinelOf(cluster, vote)?.myId;
+  return parseVote(vote.message).candidate === sentinelStateOf(cluster, vote)?.myId;
 }
 
 /** Index of the process that an instance's address leads to, as seen from `node`. -1 if there is none. */
-export function processBehind(cluster: Cluster, { address }: Instance, node: string): number {
+export function processIndexOf(cluster: Cluster, { address }: Instance, node: string): number {
   const { ip, hostname, port } = address;
   const name = nodeAt(cluster, { host: ip === '' ? hostname : ip, port }, node);
   return name === undefined ? -1 : (cluster.processByName.get(name) ?? -1);
@@ -151,9 +151,9 @@ export function roundTripUs({ world }: Cluster, one: number, other: number): num
  * True if the instance's process is running, and the Sentinel is connected and has received a PONG since that
  * process started.
  */
-export function hears(cluster: Cluster, { node, state, wallUs }: Speaker, instance: Instance): boolean {
+export function isReachable(cluster: Cluster, { node, state, wallUs }: EmittingSentinel, instance: Instance): boolean {
   const { processes, nowUs } = cluster.world.state;
-  const other = processes[processBehind(cluster, instance, node)];
+  const other = processes[processIndexOf(cluster, instance, node)];
   const { disconnected, lastPongUs } = linkOf(state, instance);
   return other?.status === 'running' && !disconnected && nowUs - (wallUs - lastPongUs) > other.stoppedAtUs;
 }

@@ -6,14 +6,14 @@ import { TIMEOUT_LATENESS_US } from '../models/client/discovery.ts';
 import type { ClientState } from '../models/client/state.ts';
 import type { EventName } from '../models/events.ts';
 import { hasKey, type RedisState } from '../models/redis/index.ts';
-import { eachLostWrite, type LostWrite } from '../src/domain/document/lostWrites.ts';
+import { findLostWrites, type LostWrite } from '../src/domain/document/lostWrites.ts';
 import type { RunDocument } from '../src/domain/document/runDocument.ts';
 import type { Scenario } from '../src/domain/scenario/scenario.ts';
-import { notedIn } from '../src/simulation/run/addresses.ts';
+import { createEndpointResolver } from '../src/simulation/run/addresses.ts';
 import { firstMaster } from '../src/simulation/run/groups.ts';
-import { historyOf } from '../src/simulation/run/history.ts';
-import { groupOf, processOf, singleMaster } from '../src/simulation/run/roles.ts';
-import { moment } from '../src/util/text/numbers.ts';
+import { lossContextOf } from '../src/simulation/run/history.ts';
+import { rootsByServer, processOf, singleMaster } from '../src/simulation/run/roles.ts';
+import { formatTime } from '../src/util/text/numbers.ts';
 import { toMs } from '../src/util/time.ts';
 import { type CheckContext, type Checker, Findings, type Property, type Verdict } from './property.ts';
 
@@ -41,7 +41,7 @@ function findLosses(context: CheckContext, run: RunDocument, isUnbroken: boolean
   const { cluster, zeroUs } = context;
   const master = singleMaster(cluster, firstMaster(cluster.scenario.deployment));
   // With several replication groups, the only live master may not be the one that the clients wrote to.
-  if (master === null || new Set(groupOf(cluster).values()).size > 1) return null;
+  if (master === null || new Set(rootsByServer(cluster).values()).size > 1) return null;
   const masterState = processOf(cluster, master).state as RedisState;
   if (masterState.load !== null) return null;
   const clients = cluster.scenario.clients.flatMap(({ name }) => {
@@ -53,10 +53,10 @@ function findLosses(context: CheckContext, run: RunDocument, isUnbroken: boolean
   // lost.
   if (isUnbroken && masterState.keyspace.map.size >= acknowledged)
     return clients.map((client) => ({ client, lost: [] }));
-  const history = historyOf(cluster, zeroUs, run, master);
+  const history = lossContextOf(cluster, zeroUs, run, master);
   return clients.map((client) => ({
     client,
-    lost: eachLostWrite(client, (key) => hasKey(masterState, key), history),
+    lost: findLostWrites(client, (key) => hasKey(masterState, key), history),
   }));
 }
 
@@ -112,7 +112,7 @@ function checkLossClass(
   const isUnavailable = isDownOrLoading(by, run);
   const breaks = historyBreakTimes(by, run);
   if (!isUnavailable && !breaks.some((at) => at >= t - graceMs)) {
-    findings.violate(`${by} at ${moment(t)}: ${reason}, yet it kept its history`);
+    findings.violate(`${by} at ${formatTime(t)}: ${reason}, yet it kept its history`);
   }
   if (reason !== 'unexplained' || isUnavailable) return;
   // The cause is determined when the acknowledgement arrives, and by then the server's role may have changed.
@@ -141,7 +141,7 @@ function checkLossWindow(
   findings: Findings,
 ): void {
   const graceMs = maxInFlightMs(context.prepared.scenario);
-  const resolveNode = notedIn(context.cluster);
+  const resolveNode = createEndpointResolver(context.cluster);
   const lostKeys = new Set(lost.map(({ t, by }) => `${t} ${by}`));
   const segments = new Map<string, HistorySegment>();
   client.ackedAtUs.forEach((ackedUs, index) => {
@@ -160,7 +160,7 @@ function checkLossWindow(
     if (lostKeys.has(`${t} ${by}`)) segment.firstLostMs ??= t;
     else if (segment.firstLostMs !== null) {
       findings.violate(
-        `${by} at ${moment(t)}: kept, though its write of ${moment(segment.firstLostMs)} is lost`,
+        `${by} at ${formatTime(t)}: kept, though its write of ${formatTime(segment.firstLostMs)} is lost`,
       );
     }
   });
@@ -233,7 +233,7 @@ export const noLostWrite: Property = {
       const lost = (losses ?? []).flatMap((loss) => loss.lost);
       const [first] = lost;
       const violation =
-        first === undefined ? null : `${lost.length} lost, the first at ${moment(first.t)} on ${first.by}`;
+        first === undefined ? null : `${lost.length} lost, the first at ${formatTime(first.t)} on ${first.by}`;
       const acknowledged = losses?.some(({ client }) => client.ackedSequences.length > 0) ?? false;
       return { violation, witnessed: acknowledged };
     }),

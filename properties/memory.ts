@@ -4,11 +4,11 @@
  */
 import type { SentinelState } from '../models/sentinel/index.ts';
 import { masterByName } from '../models/sentinel/state.ts';
-import type { Place } from '../src/domain/deployment/whereabouts.ts';
+import type { HostPort } from '../src/domain/deployment/whereabouts.ts';
 import { parseSwitch, parseVote } from '../src/domain/document/payload.ts';
 import type { SimulationEvent } from '../src/engine/world.ts';
 import { nodeAt } from '../src/simulation/run/addresses.ts';
-import { entries, lifeOfSpeaker, sentinelOf } from './look.ts';
+import { instancesOf, incarnationIdOf, sentinelStateOf } from './look.ts';
 import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
 
 /** State observed in a Sentinel that must survive its restart. */
@@ -18,7 +18,7 @@ interface DurableState {
   currentEpoch: number;
   votedEpoch: number;
   /** By master name: the address and configuration epoch of the last switch. */
-  readonly switched: Map<string, { readonly to: Place; readonly configEpoch: number }>;
+  readonly switched: Map<string, { readonly to: HostPort; readonly configEpoch: number }>;
 }
 
 /** Describes each part of the expected state that the Sentinel has lost. */
@@ -28,7 +28,7 @@ function describeLostState(
   durable: DurableState,
   state: SentinelState,
 ): string[] {
-  const votes = entries(state, state.masterIds).map(({ leaderEpoch }) => leaderEpoch);
+  const votes = instancesOf(state, state.masterIds).map(({ leaderEpoch }) => leaderEpoch);
   const lost: string[] = [];
   if (state.myId !== durable.myId) lost.push('its id');
   if (state.currentEpoch < durable.currentEpoch) lost.push(`epoch ${durable.currentEpoch}`);
@@ -69,9 +69,9 @@ function persistenceChecker(context: CheckContext): Checker {
 
   return {
     announced(simEvent) {
-      const state = sentinelOf(cluster, simEvent);
+      const state = sentinelStateOf(cluster, simEvent);
       if (state === null) return;
-      const incarnationId = lifeOfSpeaker(cluster, simEvent);
+      const incarnationId = incarnationIdOf(cluster, simEvent);
       const { process } = simEvent;
       let durable = durableStates.get(process);
       if (durable === undefined) {

@@ -5,10 +5,10 @@ import type { PreparedRun } from '../src/domain/scenario/preparedRun.ts';
 import type { SimulationEvent } from '../src/engine/world.ts';
 import type { Cluster } from '../src/simulation/run/cluster.ts';
 import type { Precondition } from './arena.ts';
-import type { Interference } from './interference.ts';
+import type { InterferenceTracker } from './interference.ts';
 
 /** A time limit that a run was checked against, and the run's worst observation. Both in milliseconds. */
-export interface Observed {
+export interface TimingObservation {
   readonly bound: number;
   /** The observation that came closest to the limit, or exceeded it the most. */
   readonly tightest: number;
@@ -19,7 +19,7 @@ export interface Verdict {
   readonly violation: string | null;
   /** True if the run exercised the property, so that a pass is not vacuous. */
   readonly witnessed: boolean;
-  readonly observed?: Observed;
+  readonly observed?: TimingObservation;
 }
 
 /** The run that a checker observes. A checker may read everything but must change nothing. */
@@ -29,7 +29,7 @@ export interface CheckContext {
   readonly cluster: Cluster;
   /** Time zero of the scenario, in microseconds of simulation time. */
   readonly zeroUs: number;
-  readonly interference: Interference;
+  readonly interference: InterferenceTracker;
   /** Schedules a callback at simulation time `atUs`, before any other event at that time. */
   lookAt(atUs: number, callback: () => void): void;
 }
@@ -70,7 +70,7 @@ export interface Property {
 }
 
 /** Checker for runs to which a property does not apply. Reports neither a violation nor a witness. */
-export const UNJUDGED: Checker = { announced() {}, end: () => ({ violation: null, witnessed: false }) };
+export const NOOP_CHECKER: Checker = { announced() {}, end: () => ({ violation: null, witnessed: false }) };
 
 /**
  * Collects a checker's results: the first violation, whether the property was exercised, and the tightest
@@ -78,7 +78,7 @@ export const UNJUDGED: Checker = { announced() {}, end: () => ({ violation: null
  */
 export class Findings {
   #violation: string | null = null;
-  #observed: Observed | null = null;
+  #observed: TimingObservation | null = null;
   #witnesses = 0;
 
   violate(text: string): void {
@@ -94,7 +94,7 @@ export class Findings {
    * set. Arguments are in microseconds.
    */
   observe(us: number, boundUs: number, isLower = false): void {
-    const margin = (observed: Observed) =>
+    const margin = (observed: TimingObservation) =>
       isLower ? observed.tightest - observed.bound : observed.bound - observed.tightest;
     const observed = { bound: boundUs / 1000, tightest: us / 1000 };
     if (this.#observed === null || margin(observed) < margin(this.#observed)) this.#observed = observed;

@@ -5,12 +5,12 @@ import type { Deployment } from '../src/domain/deployment/deployment.ts';
 import { type RunConstraints, runOf } from '../src/experiment/arbitraries/clusters.ts';
 import type { ArbitraryRun } from '../src/experiment/arbitraries/printed.ts';
 import { catalogue } from './catalogue.ts';
-import { judgeRun } from './checkRun.ts';
+import { evaluateRun } from './checkRun.ts';
 import type { Property } from './property.ts';
 
 /** Checks one property on one run and describes the violation. Null if the property holds. */
 export function violationOf(property: Property, { prepared, seed }: ArbitraryRun): string | null {
-  return judgeRun(prepared, seed, [property]).judgements[0]!.verdict.violation;
+  return evaluateRun(prepared, seed, [property]).judgements[0]!.verdict.violation;
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Property: `parallel-syncs` limits how many replicas are pointed to the new master at once (S-RECONF-3). */
 import { RECONF_INPROG, RECONF_SENT, UPDATE_CONFIG } from '../models/sentinel/flags.ts';
-import { entries, speakerOf } from './look.ts';
+import { instancesOf, emittingSentinelOf } from './look.ts';
 import { Findings, type Property } from './property.ts';
 
 export const parallelSyncs: Property = {
@@ -24,14 +24,14 @@ export const parallelSyncs: Property = {
       announced(simEvent) {
         if (simEvent.event === '+set') wasReconfigured = true;
         if (wasReconfigured && simEvent.event !== '+slave-reconf-sent') return;
-        const emitter = speakerOf(cluster, simEvent);
+        const emitter = emittingSentinelOf(cluster, simEvent);
         if (emitter === null) return;
         const { state, master } = emitter;
         // S-TIMER-8: only one master is switched per tick. Until then, the flags still show the final
         // REPLICAOF to all remaining replicas (S-RECONF-6).
         if (master.failoverState === UPDATE_CONFIG) return;
         findings.witness();
-        const inProgress = entries(state, master.replicaIds).filter(
+        const inProgress = instancesOf(state, master.replicaIds).filter(
           ({ flags }) => (flags & (RECONF_SENT | RECONF_INPROG)) !== 0,
         );
         if (inProgress.length > master.parallelSyncs) {

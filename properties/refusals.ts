@@ -3,7 +3,7 @@ import type { ClientState } from '../models/client/state.ts';
 import type { RedisState } from '../models/redis/index.ts';
 import type { RedisDisk } from '../models/redis/spec.ts';
 import type { SimulationEvent } from '../src/engine/world.ts';
-import { servers, wallAt } from './look.ts';
+import { runningServers, processWallUs } from './look.ts';
 import { type CheckContext, Findings, type Property } from './property.ts';
 
 /**
@@ -25,7 +25,7 @@ function checkRefusal(
   const state = server.state as RedisState | null;
   if (state === null) return;
   findings.witness();
-  const good = countGoodReplicas(state, wallAt(cluster, server, atUs));
+  const good = countGoodReplicas(state, processWallUs(cluster, server, atUs));
   const { minReplicasToWrite } = state.config;
   if (good >= minReplicasToWrite) {
     findings.violate(`${node} refuses writes with ${good} good replicas of ${minReplicasToWrite}`);
@@ -42,7 +42,7 @@ class FirstRefusal {
 
   constructor(context: CheckContext) {
     this.#context = context;
-    const isRefusing = servers(context.cluster).some(({ state }) => state.fenced);
+    const isRefusing = runningServers(context.cluster).some(({ state }) => state.fenced);
     this.#firstUs = isRefusing ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
   }
 
@@ -93,7 +93,7 @@ export const refusedForAReason: Property = {
         if (simEvent.event === 'writes-refused') checkRefusal(context, simEvent, findings);
       },
       end() {
-        for (const { process, state } of servers(context.cluster)) {
+        for (const { process, state } of runningServers(context.cluster)) {
           if (state.fenced && state.config.replicaof !== null)
             findings.violate(`${process.name} refuses writes for want of replicas, and is one`);
         }

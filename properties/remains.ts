@@ -3,7 +3,7 @@ import type { ClientState } from '../models/client/state.ts';
 import type { RedisState } from '../models/redis/index.ts';
 import type { SentinelState } from '../models/sentinel/index.ts';
 import type { Cluster } from '../src/simulation/run/cluster.ts';
-import { sentinels, servers } from './look.ts';
+import { runningSentinels, runningServers } from './look.ts';
 
 function clientNumbers(cluster: Cluster): number[] {
   return cluster.scenario.clients.flatMap(({ name }) => {
@@ -32,12 +32,12 @@ function sentinelNumbers({ currentEpoch, masterIds, instances, previousTimeUs }:
  * Fingerprint of the state that accumulates during a run: random streams, incarnations, offsets, epochs and
  * acknowledgements.
  */
-export function remainsOf(cluster: Cluster): number[] {
+export function clusterFingerprint(cluster: Cluster): number[] {
   const { processes } = cluster.world.state;
   return [
     ...processes.flatMap(({ incarnation, wakeAtUs }) => [incarnation, wakeAtUs]),
-    ...servers(cluster).flatMap(({ state }) => serverNumbers(state)),
-    ...sentinels(cluster).flatMap(({ state }) => sentinelNumbers(state)),
+    ...runningServers(cluster).flatMap(({ state }) => serverNumbers(state)),
+    ...runningSentinels(cluster).flatMap(({ state }) => sentinelNumbers(state)),
     ...clientNumbers(cluster),
   ];
 }

@@ -2,8 +2,8 @@
 import type { RedisState } from '../models/redis/index.ts';
 import type { Keyspace } from '../models/redis/keyspace.ts';
 import type { Scenario } from '../src/domain/scenario/scenario.ts';
-import { aimedAt, type Restart, restartsOf } from './lives.ts';
-import { eachServer } from './look.ts';
+import { targetMatcher, type Restart, createRestartDetector } from './lives.ts';
+import { forEachServer } from './look.ts';
 import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
 
 type ReplicaOf = RedisState['config']['replicaof'];
@@ -30,7 +30,7 @@ function targetsWithUnsavedRole({ timeline }: Scenario) {
 function roleChecker(context: CheckContext): Checker {
   const { scenario } = context.cluster;
   const findings = new Findings();
-  const mayHaveUnsavedRole = aimedAt(context, targetsWithUnsavedRole(scenario));
+  const mayHaveUnsavedRole = targetMatcher(context, targetsWithUnsavedRole(scenario));
   const checkRestart = ({ process, node, before, after }: Restart) => {
     const isWritable = before.configFile === 'writable';
     if (isWritable && mayHaveUnsavedRole(node)) return;
@@ -42,7 +42,7 @@ function roleChecker(context: CheckContext): Checker {
     if (!isSameRole(role, expectedRole))
       findings.violate(`${node} comes back as ${formatRole(role)}, not ${formatRole(expectedRole)}`);
   };
-  return { announced: restartsOf(context, checkRestart), end: () => findings.verdict() };
+  return { announced: createRestartDetector(context, checkRestart), end: () => findings.verdict() };
 }
 
 export const restartKeepsTheRole: Property = {
@@ -187,7 +187,7 @@ function dataChecker(context: CheckContext): Checker {
   const { network, machines, processes } = cluster.world.state;
   const { redis } = cluster.scenario.deployment;
   const findings = new Findings();
-  const isRestored = aimedAt(
+  const isRestored = targetMatcher(
     context,
     cluster.scenario.timeline.flatMap(({ verb }) => (verb.do === 'restore' ? [verb.target] : [])),
   );
@@ -203,7 +203,7 @@ function dataChecker(context: CheckContext): Checker {
     if (missingCount > 0)
       findings.violate(`${node} comes back without ${missingCount} keys that were on its disk`);
   };
-  const onReady = restartsOf(context, checkRestart);
+  const onReady = createRestartDetector(context, checkRestart);
   return {
     announced(simEvent) {
       const { event, process, node } = simEvent;
@@ -220,7 +220,7 @@ function dataChecker(context: CheckContext): Checker {
       }
     },
     probed() {
-      eachServer(cluster, (state, _process, index) => persisted[index]!.probe(state));
+      forEachServer(cluster, (state, _process, index) => persisted[index]!.probe(state));
     },
     acted() {
       for (let process = 0; process < redis.length; process++) {

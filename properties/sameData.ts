@@ -2,7 +2,7 @@
 import { createStream, drawBelow } from '../models/random.ts';
 import type { RedisState } from '../models/redis/index.ts';
 import { type Keyspace, keyspaceSize } from '../models/redis/keyspace.ts';
-import { eachServer } from './look.ts';
+import { forEachServer } from './look.ts';
 import { type CheckContext, Findings, type Property } from './property.ts';
 
 /**
@@ -31,7 +31,7 @@ function dataDifference(one: Keyspace, other: Keyspace): string | null {
 function compareServers({ cluster }: CheckContext, diff: KeyspaceDiff, findings: Findings): void {
   const states: RedisState[] = [];
   const names: string[] = [];
-  eachServer(cluster, (state, { name }) => {
+  forEachServer(cluster, (state, { name }) => {
     if (state.load !== null) return;
     const matchIndex = states.findIndex(
       ({ offset, replId }) => offset === state.offset && replId === state.replId,

@@ -4,11 +4,11 @@
  */
 import { O_DOWN, S_DOWN } from '../models/sentinel/flags.ts';
 import { type Instance, linkOf } from '../models/sentinel/state.ts';
-import { entries, type Speaker, speakerOf } from './look.ts';
+import { instancesOf, type EmittingSentinel, emittingSentinelOf } from './look.ts';
 import { Findings, type Property } from './property.ts';
 
 /** Lists the reasons why a replica is not eligible for promotion (S-SELECT-2). */
-function disqualifications({ state, master, wallUs }: Speaker, replica: Instance): string[] {
+function disqualifications({ state, master, wallUs }: EmittingSentinel, replica: Instance): string[] {
   const { periods } = state;
   const link = linkOf(state, replica);
   const masterDown = (master.flags & S_DOWN) !== 0;
@@ -49,10 +49,10 @@ export const bestReplica: Property = {
     const findings = new Findings();
     return {
       announced(simEvent) {
-        const emitter = speakerOf(cluster, simEvent);
+        const emitter = emittingSentinelOf(cluster, simEvent);
         if (emitter === null) return;
         const [, name] = simEvent.message.split(' ');
-        const replicas = entries(emitter.state, emitter.master.replicaIds);
+        const replicas = instancesOf(emitter.state, emitter.master.replicaIds);
         const chosen = replicas.find((replica) => replica.name === name);
         if (chosen === undefined) {
           findings.violate(`${simEvent.node} chooses ${name}, which it does not know`);

@@ -1,7 +1,7 @@
 /** Property: a server that is asked to shut down first waits for its replicas to catch up. */
 import type { RedisState } from '../models/redis/index.ts';
 import type { SimulationEvent } from '../src/engine/world.ts';
-import { wallOf } from './look.ts';
+import { eventWallUs } from './look.ts';
 import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
 
 /** A shutdown in progress. */
@@ -35,7 +35,7 @@ function shutdownChecker({ cluster }: CheckContext): Checker {
     const laggingCount = replicas.filter(({ ackOffset }) => ackOffset !== offset).length;
     if (
       laggingCount > 0 &&
-      wallOf(cluster, simEvent) - pending.wallUs < config.shutdownTimeoutSec * 1_000_000
+      eventWallUs(cluster, simEvent) - pending.wallUs < config.shutdownTimeoutSec * 1_000_000
     ) {
       findings.violate(`${node} ends before ${laggingCount} of its replicas have everything`);
     }
@@ -46,7 +46,7 @@ function shutdownChecker({ cluster }: CheckContext): Checker {
       // Sentinels emit shutdown events too.
       if (process >= redis.length) return;
       const pending = pendingShutdowns.get(process);
-      const wallUs = wallOf(cluster, simEvent);
+      const wallUs = eventWallUs(cluster, simEvent);
       if (event === 'shutdown-requested') {
         pendingShutdowns.set(process, { wallUs, keys: null });
       } else if (event === 'shutdown-waits') {

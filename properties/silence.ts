@@ -6,10 +6,10 @@ import { MASTER, MASTER_REBOOT, O_DOWN, S_DOWN } from '../models/sentinel/flags.
 import { pingPeriodMs } from '../models/sentinel/pacing.ts';
 import { type Instance, linkOf, masterByName, type SentinelState } from '../models/sentinel/state.ts';
 import type { Cluster } from '../src/simulation/run/cluster.ts';
-import { moment } from '../src/util/text/numbers.ts';
-import { entries, processBehind, sentinels, speakerOf, wallAt } from './look.ts';
+import { formatTime } from '../src/util/text/numbers.ts';
+import { instancesOf, processIndexOf, runningSentinels, emittingSentinelOf, processWallUs } from './look.ts';
 import { Findings, type Property } from './property.ts';
-import { A_TICK, TICK_US } from './ticks.ts';
+import { TICK_TEXT, TICK_US } from './ticks.ts';
 
 export const sdownWithin: Property = {
   name: 'sdown-within',
@@ -17,7 +17,7 @@ export const sdownWithin: Property = {
   arena: 'calm',
   assumptions: ['a master that reports slave, or that reboots, is down by other limits (S-SDOWN-5)'],
   parameters: ['down-after-milliseconds'],
-  formula: `down-after-milliseconds < silence ≤ down-after-milliseconds + ${A_TICK}`,
+  formula: `down-after-milliseconds < silence ≤ down-after-milliseconds + ${TICK_TEXT}`,
   witness: 'a Sentinel announced +sdown by silence',
   rules: ['S-SDOWN-1', 'S-SDOWN-5', 'S-SDOWN-9', 'S-TIMER-2'],
   holds: true,
@@ -26,11 +26,11 @@ export const sdownWithin: Property = {
     const findings = new Findings();
     return {
       announced(simEvent) {
-        const emitter = speakerOf(cluster, simEvent);
+        const emitter = emittingSentinelOf(cluster, simEvent);
         if (emitter === null) return;
         const { state, master, wallUs } = emitter;
         const [, name] = simEvent.message.split(' ');
-        const instance = [master, ...entries(state, [...master.replicaIds, ...master.sentinelIds])].find(
+        const instance = [master, ...instancesOf(state, [...master.replicaIds, ...master.sentinelIds])].find(
           (each) => each.name === name,
         );
         if (instance === undefined || isDownByRole(instance)) return;
@@ -38,7 +38,7 @@ export const sdownWithin: Property = {
         const silentUs = wallUs - (actPingUs !== 0 ? actPingUs : disconnected ? lastAvailUs : wallUs);
         const downAfterUs = instance.downAfterMs * 1000;
         const text = `${simEvent.node}: ${name} is down`;
-        if (silentUs <= downAfterUs) findings.violate(`${text} after ${moment(silentUs / 1000)}`);
+        if (silentUs <= downAfterUs) findings.violate(`${text} after ${formatTime(silentUs / 1000)}`);
         else findings.expectAtMost(silentUs, downAfterUs + TICK_US, text);
       },
       end: () => findings.verdict(),
@@ -51,7 +51,7 @@ function isDownByRole({ flags, roleReported }: Instance): boolean {
   return (flags & MASTER) !== 0 && (roleReported !== MASTER || (flags & MASTER_REBOOT) !== 0);
 }
 
-type RunningSentinel = ReturnType<typeof sentinels>[number];
+type RunningSentinel = ReturnType<typeof runningSentinels>[number];
 
 /**
  * How long the instance's process has been down with no valid reply seen by the Sentinel. 0 if the process is
@@ -59,11 +59,11 @@ type RunningSentinel = ReturnType<typeof sentinels>[number];
  */
 function deadForUs(cluster: Cluster, { process, state }: RunningSentinel, instance: Instance): number {
   const { processes, nowUs } = cluster.world.state;
-  const target = processes[processBehind(cluster, instance, process.name)];
+  const target = processes[processIndexOf(cluster, instance, process.name)];
   if (target?.status !== 'down') return 0;
   return Math.min(
     nowUs - target.stoppedAtUs,
-    wallAt(cluster, process, nowUs) - linkOf(state, instance).lastAvailUs,
+    processWallUs(cluster, process, nowUs) - linkOf(state, instance).lastAvailUs,
   );
 }
 
@@ -80,7 +80,7 @@ export const deadAreDown: Property = {
   arena: 'calm',
   assumptions: ['looked at once a second'],
   parameters: ['down-after-milliseconds'],
-  formula: `down-after-milliseconds + min(down-after-milliseconds, 1 s) + ${DETECTION_TICKS} × ${A_TICK}`,
+  formula: `down-after-milliseconds + min(down-after-milliseconds, 1 s) + ${DETECTION_TICKS} × ${TICK_TEXT}`,
   witness: 'somebody was dead, and down for a Sentinel',
   rules: ['S-SDOWN-1', 'S-SDOWN-2', 'S-SDOWN-5', 'S-PERIOD-5', 'S-PING-1'],
   holds: true,
@@ -90,7 +90,7 @@ export const deadAreDown: Property = {
     return {
       announced() {},
       probed() {
-        for (const sentinel of sentinels(cluster)) {
+        for (const sentinel of runningSentinels(cluster)) {
           const { process, state } = sentinel;
           for (const instance of state.instances) {
             if (
@@ -129,9 +129,9 @@ export const odownWithin: Property = {
     const mustHaveDetected = (sentinel: RunningSentinel, master: Instance) =>
       deadForUs(cluster, sentinel, master) > detectionLimitUs(sentinel.state, master) + AGREEMENT_US;
     const isConnected = ({ process, state }: RunningSentinel, master: Instance, { myId }: SentinelState) =>
-      entries(state, master.sentinelIds).some((entry) => {
+      instancesOf(state, master.sentinelIds).some((entry) => {
         const { disconnected, ccConnUs } = linkOf(state, entry);
-        const connectedUs = wallAt(cluster, process, cluster.world.nowUs) - ccConnUs;
+        const connectedUs = processWallUs(cluster, process, cluster.world.nowUs) - ccConnUs;
         return entry.runId === myId && !disconnected && connectedUs > AGREEMENT_US;
       });
     const checkOdown = (sentinel: RunningSentinel, master: Instance, all: readonly RunningSentinel[]) => {
@@ -149,9 +149,9 @@ export const odownWithin: Property = {
       // Only a witness: a missing +odown means no failover, which a later probe detects.
       announced: () => findings.witness(),
       probed() {
-        const all = sentinels(cluster);
+        const all = runningSentinels(cluster);
         for (const sentinel of all) {
-          for (const master of entries(sentinel.state, sentinel.state.masterIds)) {
+          for (const master of instancesOf(sentinel.state, sentinel.state.masterIds)) {
             if (mustHaveDetected(sentinel, master)) checkOdown(sentinel, master, all);
           }
         }

@@ -1,9 +1,9 @@
 /** Properties of TILT mode: when it begins and how long it lasts (S-TILT-1..3). */
 import type { SentinelState } from '../models/sentinel/index.ts';
-import type { Touch } from './interference.ts';
-import { isAlive, lifeOfSpeaker, sentinelOf, wallOf } from './look.ts';
+import type { ProcessChange } from './interference.ts';
+import { isIncarnationRunning, incarnationIdOf, sentinelStateOf, eventWallUs } from './look.ts';
 import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
-import { A_TICK, TICK_US } from './ticks.ts';
+import { TICK_TEXT, TICK_US } from './ticks.ts';
 
 export const tiltLasts: Property = {
   name: 'tilt-lasts',
@@ -12,7 +12,7 @@ export const tiltLasts: Property = {
   arena: 'always',
   assumptions: ['by the wall clock of the Sentinel, which keeps its masters'],
   parameters: [],
-  formula: `tilt-period (30 s) ≤ time since the last +tilt ≤ tilt-period + ${A_TICK}`,
+  formula: `tilt-period (30 s) ≤ time since the last +tilt ≤ tilt-period + ${TICK_TEXT}`,
   witness: 'TILT ended, or should have',
   rules: ['S-TILT-1', 'S-TILT-2', 'S-TILT-3'],
   holds: true,
@@ -24,9 +24,9 @@ export const tiltLasts: Property = {
     return {
       announced(simEvent) {
         const { event, process, atUs, node } = simEvent;
-        const incarnationId = lifeOfSpeaker(cluster, simEvent);
-        const wallUs = wallOf(cluster, simEvent);
-        const periodUs = 1000 * (sentinelOf(cluster, simEvent)?.periods.tiltPeriodMs ?? 0);
+        const incarnationId = incarnationIdOf(cluster, simEvent);
+        const wallUs = eventWallUs(cluster, simEvent);
+        const periodUs = 1000 * (sentinelStateOf(cluster, simEvent)?.periods.tiltPeriodMs ?? 0);
         const sinceUs = lastTiltUs.get(incarnationId);
         if (event === '-tilt' && sinceUs !== undefined)
           findings.expectAtLeast(wallUs - sinceUs, periodUs, `TILT of ${node}`);
@@ -38,7 +38,7 @@ export const tiltLasts: Property = {
         lastTiltUs.set(incarnationId, wallUs);
         lookAt(atUs + periodUs + TICK_US + 1, () => {
           const isUndisturbed =
-            isAlive(cluster, process, incarnationId) && interference.isFreeSince(process, atUs);
+            isIncarnationRunning(cluster, process, incarnationId) && interference.isFreeSince(process, atUs);
           if (isUndisturbed && lastTiltUs.get(incarnationId) === wallUs)
             findings.violate(`TILT of ${node} does not end`);
         });
@@ -52,7 +52,7 @@ export const tiltLasts: Property = {
  * True if the latest change is a clock jump or pause that the next tick must detect (S-TIMER-2, S-TIMER-6).
  * False if another change within one tick may have cancelled it out.
  */
-function isAnomaly([latest, previous, oldest]: readonly Touch[], triggerUs: number): boolean {
+function isAnomaly([latest, previous, oldest]: readonly ProcessChange[], triggerUs: number): boolean {
   if (latest === undefined || previous === undefined || latest.status !== 'running') return false;
   const jumpUs = latest.clockOffsetUs - previous.clockOffsetUs;
   const lastedUs = latest.atUs - previous.atUs;
@@ -68,9 +68,9 @@ function tiltEntryChecker({ cluster, interference, lookAt }: CheckContext): Chec
   /** Several slow DNS lookups in a row block a Sentinel like a SIGSTOP, and can also cause TILT. */
   let isDnsSlow = false;
   const expectTilt = (process: number, nowUs: number) => {
-    const incarnationId = lifeOfSpeaker(cluster, { process });
+    const incarnationId = incarnationIdOf(cluster, { process });
     lookAt(nowUs + TICK_US + 1, () => {
-      if (!isAlive(cluster, process, incarnationId) || !interference.isFreeSince(process, nowUs + 1)) return;
+      if (!isIncarnationRunning(cluster, process, incarnationId) || !interference.isFreeSince(process, nowUs + 1)) return;
       findings.witness();
       if ((enteredUs.get(process) ?? 0) >= nowUs) return;
       findings.violate(`${cluster.world.state.processes[process]!.name} does not enter TILT`);
@@ -79,7 +79,7 @@ function tiltEntryChecker({ cluster, interference, lookAt }: CheckContext): Chec
   return {
     announced(simEvent) {
       const { process, atUs, node } = simEvent;
-      const state = sentinelOf(cluster, simEvent);
+      const state = sentinelStateOf(cluster, simEvent);
       if (state === null) return;
       enteredUs.set(process, atUs);
       findings.witness();
@@ -113,7 +113,7 @@ export const tiltForAReason: Property = {
     'no look-up of a name takes its time: several in a row are a reason, too',
   ],
   parameters: [],
-  formula: `tilt-trigger (2 s) + ${A_TICK}; back: by more than ${A_TICK}`,
+  formula: `tilt-trigger (2 s) + ${TICK_TEXT}; back: by more than ${TICK_TEXT}`,
   witness: 'a Sentinel entered TILT, or had to',
   rules: ['S-TILT-1', 'S-TIMER-2', 'S-TIMER-6'],
   holds: true,

@@ -9,36 +9,36 @@ import { FAST_INFO_MS, MAX_DESYNC_MS } from '../models/sentinel/periods.ts';
 import { masterByName } from '../models/sentinel/state.ts';
 import { parseVote } from '../src/domain/document/payload.ts';
 import type { SimulationEvent } from '../src/engine/world.ts';
-import { type Course, courseChecker, heardBy, masterNamed } from './courses.ts';
+import { type Deadline, deadlineChecker, deadlineEvents, masterNameOf } from './courses.ts';
 import {
-  entries,
-  hears,
+  instancesOf,
+  isReachable,
   isOwnVote,
-  lifeOfSpeaker,
-  processBehind,
+  incarnationIdOf,
+  processIndexOf,
   roundTripUs,
-  type Speaker,
-  sentinelOf,
-  sentinels,
-  speakerOf,
-  wallOf,
+  type EmittingSentinel,
+  sentinelStateOf,
+  runningSentinels,
+  emittingSentinelOf,
+  eventWallUs,
 } from './look.ts';
 import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
-import { A_TICK, TICK_US } from './ticks.ts';
+import { TICK_TEXT, TICK_US } from './ticks.ts';
 
 /** Events after which a Sentinel's own failover is superseded by a new configuration. */
 const SUPERSEDING_EVENTS: readonly EventName[] = ['+switch-master', '+config-update-from'];
 
 function deadlineProperty(
   property: Omit<Property, 'assumptions' | 'holds' | 'hears' | 'begin'>,
-  deadlines: readonly Course[],
+  deadlines: readonly Deadline[],
 ): Property {
   return {
     ...property,
     assumptions: ['its Sentinel is not stopped, nor its clock set, meanwhile'],
     holds: true,
-    hears: heardBy(deadlines),
-    begin: (context) => courseChecker(context, deadlines),
+    hears: deadlineEvents(deadlines),
+    begin: (context) => deadlineChecker(context, deadlines),
   };
 }
 
@@ -48,7 +48,7 @@ export const electionWithin = deadlineProperty(
     statement: 'An attempt is elected or given up in time, unless its Sentinel votes for another meanwhile.',
     arena: 'unattended',
     parameters: ['failover-timeout'],
-    formula: `min(10 s, failover-timeout) + 1 s (drawn) + ${A_TICK}`,
+    formula: `min(10 s, failover-timeout) + 1 s (drawn) + ${TICK_TEXT}`,
     witness: 'an attempt was elected or given up',
     rules: ['S-FSM-3', 'S-START-3', 'S-VOTE-4'],
   },
@@ -63,7 +63,7 @@ export const electionWithin = deadlineProperty(
   ],
 );
 
-const failoverTimeoutUs = ({ master }: Speaker) => 1000 * master.failoverTimeoutMs;
+const failoverTimeoutUs = ({ master }: EmittingSentinel) => 1000 * master.failoverTimeoutMs;
 
 export const promotionWithin = deadlineProperty(
   {
@@ -72,7 +72,7 @@ export const promotionWithin = deadlineProperty(
       'A chosen replica is told in time, and then seen as a master in time; otherwise it is given up by then.',
     arena: 'unattended',
     parameters: ['failover-timeout'],
-    formula: `failover-timeout + ${A_TICK}, each`,
+    formula: `failover-timeout + ${TICK_TEXT}, each`,
     witness: 'a chosen replica was told, seen as a master, or given up',
     rules: ['S-FSM-5', 'S-FSM-6'],
   },
@@ -98,7 +98,7 @@ export const promotedSoon = deadlineProperty(
     statement: 'A replica that was told to be a master, and is heard, is seen as one after its next INFO.',
     arena: 'calm',
     parameters: [],
-    formula: `INFO period in a failover (1 s) + 2 × ${A_TICK} + 2 × the round trip, where failover-timeout is longer`,
+    formula: `INFO period in a failover (1 s) + 2 × ${TICK_TEXT} + 2 × the round trip, where failover-timeout is longer`,
     witness: 'a replica was told that was heard',
     rules: ['S-FSM-5', 'S-PERIOD-3', 'S-ROLE-4'],
   },
@@ -113,10 +113,10 @@ export const promotedSoon = deadlineProperty(
         // A second leader would make the replica replicate from the one it chose itself.
         const isFailingOver = ({ state: each }: { state: SentinelState }) =>
           ((masterByName(each, master.name)?.flags ?? 0) & FAILOVER_IN_PROGRESS) !== 0;
-        if (sentinels(cluster).filter(isFailingOver).length > 1) return null;
+        if (runningSentinels(cluster).filter(isFailingOver).length > 1) return null;
         const replica = state.instances[master.promotedSlaveId];
-        if (replica === undefined || replica === null || !hears(cluster, emitter, replica)) return null;
-        const tripUs = roundTripUs(cluster, process, processBehind(cluster, replica, emitter.node));
+        if (replica === undefined || replica === null || !isReachable(cluster, emitter, replica)) return null;
+        const tripUs = roundTripUs(cluster, process, processIndexOf(cluster, replica, emitter.node));
         const limitUs = 1000 * FAST_INFO_MS + TICK_US + 2 * tripUs;
         return limitUs + TICK_US < failoverTimeoutUs(emitter) ? limitUs : null;
       },
@@ -131,7 +131,7 @@ export const switchWithin = deadlineProperty(
       'A promotion ends in the leader’s switch in time, unless the promoted replica goes down again.',
     arena: 'unattended',
     parameters: ['failover-timeout'],
-    formula: `failover-timeout + ${A_TICK} for each master that is watched`,
+    formula: `failover-timeout + ${TICK_TEXT} for each master that is watched`,
     witness: 'a leader switched',
     rules: ['S-RECONF-6', 'S-RECONF-8', 'S-SWITCH-2', 'S-TIMER-8'],
   },
@@ -144,7 +144,7 @@ export const switchWithin = deadlineProperty(
       cancelledBy: ['+sdown', '+config-update-from'],
       limitUs: (emitter) => {
         const { state, master } = emitter;
-        const isReplicaDown = entries(state, master.replicaIds).some(({ flags }) => (flags & S_DOWN) !== 0);
+        const isReplicaDown = instancesOf(state, master.replicaIds).some(({ flags }) => (flags & S_DOWN) !== 0);
         return isReplicaDown ? null : failoverTimeoutUs(emitter) + (state.masterIds.length - 1) * TICK_US;
       },
     },
@@ -159,14 +159,14 @@ function retryChecker({ cluster }: CheckContext): Checker {
    */
   const starts = new Map<string, { readonly wallUs: number; readonly voted: number }>();
   const onVote = (simEvent: SimulationEvent) => {
-    const state = sentinelOf(cluster, simEvent)!;
+    const state = sentinelStateOf(cluster, simEvent)!;
     if (isOwnVote(cluster, simEvent)) return;
     const { candidate, epoch } = parseVote(simEvent.message);
     // The vote event names no master, so find the master record that changed.
-    for (const { name, leader, leaderEpoch } of entries(state, state.masterIds)) {
-      const key = `${lifeOfSpeaker(cluster, simEvent)} ${name}`;
+    for (const { name, leader, leaderEpoch } of instancesOf(state, state.masterIds)) {
+      const key = `${incarnationIdOf(cluster, simEvent)} ${name}`;
       const isFresh = leader === candidate && leaderEpoch === epoch && starts.get(key)?.voted !== epoch;
-      if (isFresh) starts.set(key, { wallUs: wallOf(cluster, simEvent), voted: epoch });
+      if (isFresh) starts.set(key, { wallUs: eventWallUs(cluster, simEvent), voted: epoch });
     }
   };
   return {
@@ -175,9 +175,9 @@ function retryChecker({ cluster }: CheckContext): Checker {
         onVote(simEvent);
         return;
       }
-      const key = `${lifeOfSpeaker(cluster, simEvent)} ${masterNamed(simEvent)}`;
+      const key = `${incarnationIdOf(cluster, simEvent)} ${masterNameOf(simEvent)}`;
       const before = starts.get(key);
-      const emitter = simEvent.event === '+try-failover' ? speakerOf(cluster, simEvent) : null;
+      const emitter = simEvent.event === '+try-failover' ? emittingSentinelOf(cluster, simEvent) : null;
       if (emitter === null) {
         starts.delete(key);
         return;
@@ -232,7 +232,7 @@ export const oneStepATick: Property = {
     return {
       announced(simEvent) {
         const step = STEPS.indexOf(simEvent.event);
-        const key = `${lifeOfSpeaker(cluster, simEvent)} ${masterNamed(simEvent)}`;
+        const key = `${incarnationIdOf(cluster, simEvent)} ${masterNameOf(simEvent)}`;
         const before = last.get(key);
         last.set(key, { step, atUs: simEvent.atUs });
         if (before === undefined || before.step !== step - 1) return;

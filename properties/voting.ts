@@ -3,7 +3,7 @@ import type { EventName } from '../models/events.ts';
 import type { SentinelState } from '../models/sentinel/index.ts';
 import type { Instance } from '../models/sentinel/state.ts';
 import { parseInstance, parseVote } from '../src/domain/document/payload.ts';
-import { entries, lifeOfSpeaker, sentinelOf, sentinels, speakerOf } from './look.ts';
+import { instancesOf, incarnationIdOf, sentinelStateOf, runningSentinels, emittingSentinelOf } from './look.ts';
 import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
 
 interface Vote {
@@ -40,7 +40,7 @@ export const oneVoteAnEpoch: Property = {
     const last = new Map<string, Vote>();
     return {
       announced(simEvent) {
-        const state = sentinelOf(cluster, simEvent);
+        const state = sentinelStateOf(cluster, simEvent);
         if (state === null) return;
         const { node } = simEvent;
         const { candidate, epoch } = parseVote(simEvent.message);
@@ -48,7 +48,7 @@ export const oneVoteAnEpoch: Property = {
         if (epoch !== state.currentEpoch) {
           findings.violate(`${node} votes in epoch ${epoch}, its own being ${state.currentEpoch}`);
         }
-        const master = findVotedRecord(entries(state, state.masterIds), vote, last, node);
+        const master = findVotedRecord(instancesOf(state, state.masterIds), vote, last, node);
         if (master === undefined) {
           findings.violate(`${node} votes again in epoch ${epoch}`);
           return;
@@ -84,7 +84,7 @@ export const oneLeaderAnEpoch: Property = {
     const leaders = new Map<string, string>();
     return {
       announced(simEvent) {
-        const emitter = speakerOf(cluster, simEvent);
+        const emitter = emittingSentinelOf(cluster, simEvent);
         if (emitter === null) return;
         const { state, master } = emitter;
         const { currentEpoch } = state;
@@ -125,7 +125,7 @@ export const electionNeedsMajority: Property = {
           ballots.set(message, (ballots.get(message) ?? new Set()).add(node));
           return;
         }
-        const emitter = speakerOf(cluster, simEvent);
+        const emitter = emittingSentinelOf(cluster, simEvent);
         if (emitter === null) return;
         findings.witness();
         const { state, master } = emitter;
@@ -174,7 +174,7 @@ function epochChecker({ cluster }: CheckContext): Checker {
   };
   const checkEpochs = (node: string, incarnationId: number, state: SentinelState) => {
     checkMonotonic(node, node, state.currentEpoch);
-    for (const { name, configEpoch } of entries(state, state.masterIds)) {
+    for (const { name, configEpoch } of instancesOf(state, state.masterIds)) {
       checkMonotonic(`${incarnationId} ${name}`, `${node} of ${name}`, configEpoch);
       if (configEpoch > state.currentEpoch)
         findings.violate(`${node} in epoch ${state.currentEpoch} has ${name} of epoch ${configEpoch}`);
@@ -183,9 +183,9 @@ function epochChecker({ cluster }: CheckContext): Checker {
   return {
     announced(simEvent) {
       const { event, node, message } = simEvent;
-      const state = sentinelOf(cluster, simEvent);
+      const state = sentinelStateOf(cluster, simEvent);
       if (state === null) return;
-      const incarnationId = lifeOfSpeaker(cluster, simEvent);
+      const incarnationId = incarnationIdOf(cluster, simEvent);
       // S-ROLE-4: a promotion sets the configuration epoch to that of the attempt, even if a greater one was
       // received since.
       if (event === '+promoted-slave') last.delete(`${incarnationId} ${parseInstance(message).master}`);
@@ -197,9 +197,9 @@ function epochChecker({ cluster }: CheckContext): Checker {
       lastNewEpoch.set(node, epoch);
     },
     acted() {
-      for (const { process, state } of sentinels(cluster)) {
+      for (const { process, state } of runningSentinels(cluster)) {
         const index = cluster.processByName.get(process.name)!;
-        checkEpochs(process.name, lifeOfSpeaker(cluster, { process: index }), state);
+        checkEpochs(process.name, incarnationIdOf(cluster, { process: index }), state);
       }
     },
     end: () => findings.verdict(),

@@ -5,10 +5,10 @@
 
 import type { RedisState } from '../models/redis/index.ts';
 import type { Scenario } from '../src/domain/scenario/scenario.ts';
-import { groupOf } from '../src/simulation/run/roles.ts';
+import { rootsByServer } from '../src/simulation/run/roles.ts';
 import { SECOND_US } from '../src/util/time.ts';
-import { eachServer, servers, wallAt } from './look.ts';
-import { type CheckContext, type Checker, Findings, type Property, UNJUDGED } from './property.ts';
+import { forEachServer, runningServers, processWallUs } from './look.ts';
+import { type CheckContext, type Checker, Findings, type Property, NOOP_CHECKER } from './property.ts';
 
 function requiresReplicas({ config }: RedisState): boolean {
   return config.minReplicasToWrite > 0 && config.minReplicasMaxLagSec > 0;
@@ -40,7 +40,7 @@ function goodReplicaChecker({ cluster }: CheckContext): Checker {
       const state = target.state as RedisState | null;
       if (state !== null && event === 'writes-accepted') {
         checkNoNewWrites(process, state);
-        const tooOld = lagSec(state, wallAt(cluster, target, atUs)) > state.config.minReplicasMaxLagSec;
+        const tooOld = lagSec(state, processWallUs(cluster, target, atUs)) > state.config.minReplicasMaxLagSec;
         if (requiresReplicas(state) && tooOld)
           findings.violate(`${node} accepts writes with too few good replicas`);
       }
@@ -101,7 +101,7 @@ export const fencedInTime: Property = {
     const checkAckAge = (process: number, state: RedisState, nowUs: number) => {
       const { replicaof, minReplicasMaxLagSec } = state.config;
       if (!requiresReplicas(state) || replicaof !== null || state.load !== null) return;
-      const wallUs = wallAt(cluster, processes[process]!, nowUs);
+      const wallUs = processWallUs(cluster, processes[process]!, nowUs);
       const lag = lagSec(state, wallUs);
       if (lag <= minReplicasMaxLagSec || lag === Number.POSITIVE_INFINITY) return;
       const limitUs = (minReplicasMaxLagSec + 1) * SECOND_US + RECOUNT_INTERVAL_US;
@@ -118,7 +118,7 @@ export const fencedInTime: Property = {
           checkAckAge(process, processes[process]!.state as RedisState, atUs);
       },
       probed(nowUs) {
-        eachServer(cluster, (state, _process, index) => {
+        forEachServer(cluster, (state, _process, index) => {
           if (!state.fenced) checkAckAge(index, state, nowUs);
         });
       },
@@ -135,12 +135,12 @@ function hasManualRoleChange({ timeline }: Scenario): boolean {
 }
 
 function writableChecker({ cluster }: CheckContext): Checker {
-  if (hasManualRoleChange(cluster.scenario)) return UNJUDGED;
+  if (hasManualRoleChange(cluster.scenario)) return NOOP_CHECKER;
   const findings = new Findings();
-  const groups = groupOf(cluster);
+  const groups = rootsByServer(cluster);
   const checkWritable = () => {
     const writable = new Map<string, string>();
-    for (const { process, state } of servers(cluster)) {
+    for (const { process, state } of runningServers(cluster)) {
       if (state.config.replicaof !== null || state.fenced || state.load !== null) continue;
       const group = groups.get(process.name)!;
       const other = writable.get(group);

@@ -4,8 +4,8 @@
  * appended.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { judged } from './alerts/collections.ts';
-import { withCollections } from './alerts/table.ts';
+import { evaluateCollections } from './alerts/collections.ts';
+import { withCollectionsTable } from './alerts/table.ts';
 
 const PAGE = 'docs/alerts.md';
 const RUNS = 20;
@@ -14,5 +14,5 @@ const OWN_COLLECTIONS = [
   '[redis-sentinel.yml](../examples/alerts/redis-sentinel.yml)=examples/alerts/redis-sentinel.yml',
 ];
 
-const collections = judged([...process.argv.slice(2), ...OWN_COLLECTIONS], RUNS);
-writeFileSync(PAGE, withCollections(readFileSync(PAGE, 'utf8'), collections));
+const collections = evaluateCollections([...process.argv.slice(2), ...OWN_COLLECTIONS], RUNS);
+writeFileSync(PAGE, withCollectionsTable(readFileSync(PAGE, 'utf8'), collections));

@@ -1,6 +1,6 @@
 /** Regenerates the table of lint rules in docs/check.md: `npx tsx scripts/check.ts`. */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { withTable } from './check/table.ts';
+import { withLintRulesTable } from './check/table.ts';
 
 const PAGE = 'docs/check.md';
-writeFileSync(PAGE, withTable(readFileSync(PAGE, 'utf8')));
+writeFileSync(PAGE, withLintRulesTable(readFileSync(PAGE, 'utf8')));

@@ -3,15 +3,15 @@
  * the page is out of date.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { CONFIGURATIONS, PLAIN } from './clients/configurations.ts';
-import { measure, measureAll } from './clients/measure.ts';
-import { GUARD, GUARDED, type Guarded, pageText } from './clients/page.ts';
+import { CONFIGURATIONS, DEFAULT_CONFIGURATIONS } from './clients/configurations.ts';
+import { measureClients, measureAll } from './clients/measure.ts';
+import { MIN_REPLICAS_SETTING, MIN_REPLICAS_FAULTS, type MinReplicasResults, pageText } from './clients/page.ts';
 
 const PAGE = new URL('../docs/clients.md', import.meta.url);
 
 const minReplicasResults = Object.fromEntries(
-  GUARDED.map((fault) => [fault, measure(fault, PLAIN, [GUARD])]),
-) as Guarded;
+  MIN_REPLICAS_FAULTS.map((fault) => [fault, measureClients(fault, DEFAULT_CONFIGURATIONS, [MIN_REPLICAS_SETTING])]),
+) as MinReplicasResults;
 const text = pageText(measureAll(CONFIGURATIONS), minReplicasResults);
 
 if (!process.argv.includes('--check')) {

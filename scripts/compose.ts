@@ -8,7 +8,7 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { ComposeService } from '../src/input/compose/project.ts';
 import { readProject } from '../src/input/compose/readProject.ts';
-import { type Problems, STAND_IN } from '../src/util/parsing/problems.ts';
+import { type Problems, SUBSTITUTE_FILE_RULE } from '../src/util/parsing/problems.ts';
 
 /** A service as `docker compose config --format json` prints it. */
 interface ReferenceService {
@@ -61,7 +61,7 @@ function differencesIn(folder: string, [program, ...args]: readonly string[]): s
   const problems: Problems = [];
   const project = readProject([folder], {}, problems);
   // Skip projects where the loader substitutes an example file for .env, which Compose does not do.
-  if (problems.some(({ rule }) => rule === STAND_IN)) return [];
+  if (problems.some(({ rule }) => rule === SUBSTITUTE_FILE_RULE)) return [];
   const rejection = problems.find(
     ({ severity, message }) => severity === 'error' || /Compose refuses/.test(message),
   );

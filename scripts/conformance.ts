@@ -5,7 +5,7 @@
  * on less than 97 % of its measures, or all together on less than 98 %.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { LEAST_SHARE, shareThatAgrees } from '../src/analysis/compare/comparison.ts';
+import { MIN_AGREEING_SHARE, agreeingShare } from '../src/analysis/compare/comparison.ts';
 import { comparisonText, shareText } from '../src/ui/report/compare/table.ts';
 import { compareScenario, SCENARIOS } from '../test/conformance/suite.ts';
 import { summaryTable } from './conformance/summaryTable.ts';
@@ -55,6 +55,6 @@ if (wantsTable) {
     `${agreeing.length} of ${all.length} measures of ${names.length} scenarios agree (${shareText(agreeing.length, all.length)}).\n`,
   );
 }
-const failing = comparisons.filter(({ measures }) => shareThatAgrees(measures) < LEAST_SHARE);
+const failing = comparisons.filter(({ measures }) => agreeingShare(measures) < MIN_AGREEING_SHARE);
 for (const { name } of failing) process.stderr.write(`${name} agrees on less than 97 %\n`);
 if (failing.length > 0 || agreeing.length < all.length * MIN_OVERALL_SHARE) process.exitCode = 1;

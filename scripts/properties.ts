@@ -7,16 +7,16 @@ import { Command, CommanderError } from 'commander';
 import { saveCounterexamples } from '../src/analysis/test/counterexamples.ts';
 import type { SearchPlan } from '../src/analysis/test/plan.ts';
 import { search } from '../src/analysis/test/search.ts';
-import { MOST_RUNS, readFirstSeed, readRuns, wholeNumber } from '../src/ui/cli/arguments/numbers.ts';
-import { readTime } from '../src/ui/cli/arguments/testArguments.ts';
-import { tuneCollector } from '../src/ui/cli/collector.ts';
-import { judgeLaws } from '../src/ui/cli/judgeLaws.ts';
-import { checkFolder } from '../src/ui/cli/outFiles.ts';
-import { printComplaint, printText, startProgress, wantsColour } from '../src/ui/cli/printing.ts';
-import { lawsThatHold, propertyNamed } from '../src/ui/cli/testPlan.ts';
+import { MAX_RUNS, parseFirstSeed, parseRunCount, integerParser } from '../src/ui/cli/arguments/numbers.ts';
+import { parseTimeLimitMs } from '../src/ui/cli/arguments/testArguments.ts';
+import { tuneV8ForManyRuns } from '../src/ui/cli/collector.ts';
+import { evaluateProperties } from '../src/ui/cli/judgeLaws.ts';
+import { assertWritableFolder } from '../src/ui/cli/outFiles.ts';
+import { printToStderr, printText, startProgress, wantsColour } from '../src/ui/cli/printing.ts';
+import { propertiesThatHold, propertyNamed } from '../src/ui/cli/testPlan.ts';
 import { UsageError } from '../src/ui/cli/usageError.ts';
-import { searchText } from '../src/ui/report/test/testReport.ts';
-import { count, span } from '../src/util/text/numbers.ts';
+import { searchReportText } from '../src/ui/report/test/testReport.ts';
+import { pluralize, formatMs } from '../src/util/text/numbers.ts';
 import { createPaint } from '../src/util/text/paint.ts';
 
 interface Options {
@@ -34,10 +34,10 @@ const DEFAULT_TIME_MS = 60_000;
 const program = new Command('npm run properties --')
   .exitOverride()
   .description('looks for arbitrary clusters, with arbitrary faults, that break a law of Sentinel')
-  .option('--time <duration>', 'begin no new run after this (default: 60s, unless --runs is given)', readTime)
-  .option('--runs <n>', 'number of runs', readRuns)
-  .option('--seed <n>', 'the search is a function of it and of the number of runs', readFirstSeed, 1)
-  .option('--workers <n>', 'processes (default: one a core)', wholeNumber(1, 256))
+  .option('--time <duration>', 'begin no new run after this (default: 60s, unless --runs is given)', parseTimeLimitMs)
+  .option('--runs <n>', 'number of runs', parseRunCount)
+  .option('--seed <n>', 'the search is a function of it and of the number of runs', parseFirstSeed, 1)
+  .option('--workers <n>', 'processes (default: one a core)', integerParser(1, 256))
   .option(
     '--property <name>',
     'only this law (repeatable)',
@@ -52,10 +52,10 @@ async function main({ time, runs, seed, workers, property, out }: Options): Prom
     space: { kind: 'clusters' },
     seed,
     questions: [],
-    properties: selected.length > 0 ? selected : lawsThatHold(),
+    properties: selected.length > 0 ? selected : propertiesThatHold(),
     requirements: [],
   };
-  checkFolder('--out', out);
+  assertWritableFolder('--out', out);
   const controller = new AbortController();
   process.once('SIGINT', () => controller.abort());
   const output = {
@@ -64,7 +64,7 @@ async function main({ time, runs, seed, workers, property, out }: Options): Prom
     colour: wantsColour(process.stdout, true, process.env),
   };
   const timeMs = time ?? (runs === undefined ? DEFAULT_TIME_MS : null);
-  const bar = startProgress(output, runs ?? MOST_RUNS, timeMs);
+  const bar = startProgress(output, runs ?? MAX_RUNS, timeMs);
   const startedAt = performance.now();
   let loggedAt = startedAt;
   const progress = (done: number, note: string) => {
@@ -73,37 +73,37 @@ async function main({ time, runs, seed, workers, property, out }: Options): Prom
     // Without a terminal, log one progress line per minute.
     if (process.stderr.isTTY || now - loggedAt < LOG_INTERVAL_MS) return;
     loggedAt = now;
-    printComplaint(
+    printToStderr(
       output,
-      `${span(now - startedAt)}: ${count(done, 'run')}${note === '' ? '' : `, ${note}`}`,
+      `${formatMs(now - startedAt)}: ${pluralize(done, 'run')}${note === '' ? '' : `, ${note}`}`,
     );
   };
   const worker = new URL('../dist/worker.js', import.meta.url);
   const searchOptions = {
-    runs: runs ?? MOST_RUNS,
+    runs: runs ?? MAX_RUNS,
     timeMs,
     processes: workers ?? null,
     worker,
-    evaluateProperties: judgeLaws,
+    evaluateProperties,
     progress,
   };
   const result = await search(plan, searchOptions, controller.signal).finally(bar.clear);
   const saved = saveCounterexamples(result.findings, plan, out);
   const last = seed + result.runs - 1;
-  const about = `${count(result.runs, 'run')} with random faults, an eighth of them healed, seeds ${seed} to ${last}`;
+  const about = `${pluralize(result.runs, 'run')} with random faults, an eighth of them healed, seeds ${seed} to ${last}`;
   const next = ['npm', 'run', 'properties', '--', '--seed', String(seed + result.runs), '--time', '30m'];
   const context = { target: 'random clusters', about, seed, next, unasked: [] };
-  printText(output, searchText(result, saved, context, createPaint(output.colour)));
+  printText(output, searchReportText(result, saved, context, createPaint(output.colour)));
   if (result.interrupted) return 130;
   return saved.length > 0 ? 1 : 0;
 }
 
-tuneCollector();
+tuneV8ForManyRuns();
 try {
   process.exitCode = await main(program.parse().opts<Options>());
 } catch (error) {
   if (error instanceof UsageError) {
-    printComplaint({ out: process.stdout, err: process.stderr, colour: false }, error.message);
+    printToStderr({ out: process.stdout, err: process.stderr, colour: false }, error.message);
     process.exitCode = 2;
   } else if (error instanceof CommanderError) process.exitCode = error.exitCode === 0 ? 0 : 2;
   else throw error;

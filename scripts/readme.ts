@@ -1,9 +1,9 @@
 /** Updates the command output shown in the README: `tsx scripts/readme.ts`, after `npm run build`. */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { shownBlocks } from './readme/console.ts';
+import { runConsoleBlocks } from './readme/console.ts';
 
 const readme = readFileSync('README.md', 'utf8');
-const updated = shownBlocks(readme).reduce(
+const updated = runConsoleBlocks(readme).reduce(
   (text, { block, command, printed }) =>
     text.replace(block, () => `\`\`\`console\n$ ${command}\n${printed}\n\`\`\``),
   readme,

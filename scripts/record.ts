@@ -6,7 +6,7 @@
 import { setMaxListeners } from 'node:events';
 import { UsageError } from '../src/ui/cli/usageError.ts';
 import { formatDiagnostic, InputError } from '../src/util/parsing/diagnostic.ts';
-import { readRecordArguments } from './record/arguments.ts';
+import { parseRecordArguments } from './record/arguments.ts';
 import { recordAll } from './record/recordAll.ts';
 
 const EXIT_BAD_INPUT = 2;
@@ -20,7 +20,7 @@ setMaxListeners(0, controller.signal);
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => controller.abort());
 
 async function main(): Promise<number> {
-  const request = readRecordArguments(process.argv.slice(2));
+  const request = parseRecordArguments(process.argv.slice(2));
   if (typeof request === 'string') {
     process.stdout.write(request);
     return 0;

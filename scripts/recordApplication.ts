@@ -9,7 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { runInThisContext } from 'node:vm';
 import type { ApplicationSpec } from '../models/client/libraries/application.ts';
 import { type WriteRecord, writeKey } from '../models/client/state.ts';
-import { receivedBy, type TaskCommand, wantedBy } from '../models/client/tasks.ts';
+import { createReceived, type TaskCommand, receivedKindOf } from '../models/client/tasks.ts';
 import type { ClientStart } from './record/clients.ts';
 import { nowUs, waitUntil } from './record/clock.ts';
 
@@ -171,7 +171,7 @@ if (first.done !== true) {
     ackedAtUs: [],
     ackedBy: [],
     refused: [],
-    received: receivedBy(wantedBy(task)),
+    received: createReceived(receivedKindOf(task)),
   };
   const running = run(start, record);
   // Exit with an error, because a crashed application would otherwise look like an endless outage.

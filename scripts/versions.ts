@@ -12,9 +12,9 @@ import { defaultRedisConfig } from '../models/redis/config.ts';
 import { parseLines } from '../src/domain/deployment/confFile.ts';
 import { applyRedisLines } from '../src/domain/deployment/redisConf.ts';
 import type { ServerVersion } from '../src/domain/deployment/serverVersion.ts';
-import { isFrom } from '../src/domain/deployment/versions.ts';
+import { isVersionAtLeast } from '../src/domain/deployment/versions.ts';
 import { hasErrors, type Problems } from '../src/util/parsing/problems.ts';
-import { serverOf, versionOf } from './record/programs.ts';
+import { toServerVersion, versionOf } from './record/programs.ts';
 
 /**
  * Builds config lines to test: each directive with its default value, and an ACL user line that denies each
@@ -25,12 +25,12 @@ function buildConfigLines(query: (...args: string[]) => string[], server: Server
   const directives = pairs.flatMap((name, index) => {
     const value = pairs[index + 1];
     // Before 7.0 this directive was accepted only by CONFIG SET.
-    if (name === 'watchdog-period' && !isFrom(server, '7.0')) return [];
+    if (name === 'watchdog-period' && !isVersionAtLeast(server, '7.0')) return [];
     return index % 2 === 0 && value
       ? [`${name} ${name === 'proc-title-template' ? `"${value}"` : value}`]
       : [];
   });
-  const commands = isFrom(server, '7.0') ? query('COMMAND', 'LIST') : [];
+  const commands = isVersionAtLeast(server, '7.0') ? query('COMMAND', 'LIST') : [];
   const denied = [...commands, ...query('ACL', 'CAT').map((category) => `@${category}`)];
   return [...directives, ...denied.map((name) => `user somebody -${name}`)];
 }
@@ -60,7 +60,7 @@ async function configLinesFromServer(program: string, server: ServerVersion): Pr
 
 for (const program of process.argv.slice(2)) {
   const name = versionOf(program);
-  const server = serverOf(name);
+  const server = toServerVersion(name);
   const lines = await configLinesFromServer(program, server);
   const rejected = lines.filter((line) => isRejected(line, server));
   process.stdout.write(`${name}: ${lines.length - rejected.length} of ${lines.length} lines are taken\n`);

@@ -26,3 +26,15 @@ export {
 export type { MasterVerdict, StepVerdict } from './simulation/run/steps.ts';
 export { type Diagnostic, formatDiagnostic, InputError, type Position } from './util/parsing/diagnostic.ts';
 export { VERSION } from './util/version.ts';
+export type {
+  /** @deprecated Use `EventMatcher`. */
+  EventMatcher as Moment,
+} from './domain/scenario/scenario.ts';
+export type {
+  /** @deprecated Use `actionDurationUs`. */
+  actionDurationUs as forUsOf,
+} from './domain/scenario/scenario.ts';
+export type {
+  /** @deprecated Use `eventsWithStartUp`. */
+  eventsWithStartUp as fromTheStart,
+} from './domain/scenario/scenario.ts';

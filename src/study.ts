@@ -1,8 +1,8 @@
 /** Studies as a library: `sentinelsim/study`. */
 
 export type * from './analysis/study/answer.ts';
-export { onCores } from './analysis/study/cores.ts';
-export { type Exploring, explore } from './analysis/study/explore.ts';
+export { createLocalExecutor } from './analysis/study/cores.ts';
+export { type ExploreOptions, explore } from './analysis/study/explore.ts';
 export type {
   Job,
   JobExecutor,
@@ -17,13 +17,37 @@ export {
   /** @deprecated Use `runJob`. */
   runJob as playJob,
 } from './analysis/study/work.ts';
-export type { Length } from './experiment/faults/lengths.ts';
+export type { DurationDistribution } from './experiment/faults/lengths.ts';
 export type {
-  Fault,
-  Per,
+  YearlyFault,
+  RateScope,
   StudyFaultKind,
   /** @deprecated Use `StudyFaultKind`. */
   StudyFaultKind as MishapName,
 } from './experiment/faults/yearlyRates.ts';
 export { PRESETS } from './experiment/faults/yearlyRates.ts';
 export type { Outcome, YearFigure } from './experiment/runner/outcome.ts';
+export {
+  /** @deprecated Use `createLocalExecutor`. */
+  createLocalExecutor as onCores,
+} from './analysis/study/cores.ts';
+export type {
+  /** @deprecated Use `ExploreOptions`. */
+  ExploreOptions as Exploring,
+} from './analysis/study/explore.ts';
+export type {
+  /** @deprecated Use `DurationDistribution`. */
+  DurationDistribution as Length,
+} from './experiment/faults/lengths.ts';
+export type {
+  /** @deprecated Use `YearlyFault`. */
+  YearlyFault as Fault,
+} from './experiment/faults/yearlyRates.ts';
+export type {
+  /** @deprecated Use `RateScope`. */
+  RateScope as Per,
+} from './experiment/faults/yearlyRates.ts';
+export type {
+  /** @deprecated Use `YearFigureDescription`. */
+  YearFigureDescription as YearFigureWords,
+} from './analysis/study/answer.ts';

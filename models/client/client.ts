@@ -14,22 +14,22 @@ import {
   discoverNext,
   forgetSentinelConnection,
   onDiscoveryReply,
-  type Progress,
+  type DiscoveryProgress,
   startDiscovery,
 } from './discovery.ts';
 import {
   createReader,
-  isReading,
+  isReaderConnection,
   onReaderConnected,
   onReaderLost,
   onReaderReply,
   readerDueUs,
   wakeReader,
 } from './reading.ts';
-import { CONNECT_FAILURES, countRefusal, errorKind, type OwnRefusal } from './refusals.ts';
+import { CONNECT_FAILURES, countRefusal, errorKind, type ClientErrorKind } from './refusals.ts';
 import { type ClientSpec, type ClientState, createClientState, writeKey } from './state.ts';
-import { isSubscription, onSubscriptionLost, onSwitchAnnounced, subscribe } from './subscription.ts';
-import { receive, requestOf, wantedBy } from './tasks.ts';
+import { isSubscription, onSubscriptionLost, onSwitchMaster, subscribe } from './subscription.ts';
+import { recordReceived, requestOf, receivedKindOf } from './tasks.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 
@@ -54,7 +54,7 @@ function connectDirectly(state: ClientState, host: Host, node: { host: string; p
   sendWrite(state, host);
 }
 
-function onDiscoveryProgress(state: ClientState, host: Host, progress: Progress): void {
+function onDiscoveryProgress(state: ClientState, host: Host, progress: DiscoveryProgress): void {
   if (progress === 'found') sendWrite(state, host);
   else if (progress === 'failed') failWrite(state, host, 'NOMASTER');
 }
@@ -75,7 +75,7 @@ function replyTimeoutUs({ task, timeoutUs }: ClientState): number | null {
 
 function onReply(state: ClientState, host: Host, reply: Message): void {
   if (reply.kind === 'error') onErrorReply(state, host, reply);
-  else if (wantedBy(state.task) !== null) onDataReply(state, host, reply);
+  else if (receivedKindOf(state.task) !== null) onDataReply(state, host, reply);
   else {
     state.ackedSequences.push(state.sequence);
     state.ackedAtUs.push(host.nowUs);
@@ -89,7 +89,7 @@ function onReply(state: ClientState, host: Host, reply: Message): void {
  * otherwise the next command is sent immediately.
  */
 function onDataReply(state: ClientState, host: Host, reply: Message): void {
-  receive(state.task, state.received!, host, reply);
+  recordReceived(state.task, state.received!, host, reply);
   state.nextWriteUs = host.nowUs;
   if (state.task.command === 'SUBSCRIBE') state.replyDeadlineUs = NEVER;
   else endWrite(state, host);
@@ -101,7 +101,7 @@ function onErrorReply(state: ClientState, host: Host, reply: Extract<Reply, { ki
   failWrite(state, host, kind);
 }
 
-function failWrite(state: ClientState, host: Host, kind: OwnRefusal | string): void {
+function failWrite(state: ClientState, host: Host, kind: ClientErrorKind | string): void {
   countRefusal(state.refused, host, kind);
   endWrite(state, host);
 }
@@ -139,9 +139,9 @@ function scheduleWake(state: ClientState, host: Host): void {
   host.wakeAt(dueUs);
 }
 
-function onConnectionLost(state: ClientState, host: Host, connection: ConnectionId, kind: OwnRefusal): void {
+function onConnectionLost(state: ClientState, host: Host, connection: ConnectionId, kind: ClientErrorKind): void {
   const { reader } = state;
-  if (reader !== null && isReading(reader, connection)) {
+  if (reader !== null && isReaderConnection(reader, connection)) {
     onReaderLost(state, host, reader, kind);
   } else if (state.discovery?.connection === connection) {
     onDiscoveryProgress(state, host, discoverNext(state, host));
@@ -168,7 +168,7 @@ export const clientBehaviour: Behaviour<ClientSpec, ClientState, null> = {
     const { discovery, reader } = state;
     if (discovery?.connection === connection && discovery.step === 'checking') {
       checkRole(state, host, discovery);
-    } else if (reader !== null && isReading(reader, connection)) {
+    } else if (reader !== null && isReaderConnection(reader, connection)) {
       onReaderConnected(state, host, reader);
       scheduleWake(state, host);
     }
@@ -190,10 +190,10 @@ export const clientBehaviour: Behaviour<ClientSpec, ClientState, null> = {
       else onReply(state, host, message);
     } else if (state.discovery?.connection === connection) {
       onDiscoveryProgress(state, host, onDiscoveryReply(state, host, message as Reply));
-    } else if (state.reader !== null && isReading(state.reader, connection)) {
+    } else if (state.reader !== null && isReaderConnection(state.reader, connection)) {
       onReaderReply(state, host, state.reader, message as Reply);
     } else if (isSubscription(state, connection) && message.kind === 'message') {
-      onSwitchAnnounced(state, host);
+      onSwitchMaster(state, host);
     }
     scheduleWake(state, host);
   },

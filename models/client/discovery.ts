@@ -18,14 +18,14 @@ export { TIMEOUT_LATENESS_US };
 const ROLE: Request = { kind: 'ROLE' };
 
 /** The status of a discovery after one step. */
-export type Progress = 'pending' | 'found' | 'failed';
+export type DiscoveryProgress = 'pending' | 'found' | 'failed';
 
 /** Starts a discovery at the first Sentinel. */
-export function startDiscovery(state: ClientState, host: Host): Progress {
+export function startDiscovery(state: ClientState, host: Host): DiscoveryProgress {
   return askSentinel(state, host, 0);
 }
 
-function askSentinel(state: ClientState, host: Host, sentinel: number): Progress {
+function askSentinel(state: ClientState, host: Host, sentinel: number): DiscoveryProgress {
   if (sentinel >= state.sentinels.length) {
     state.discovery = null;
     return 'failed';
@@ -61,7 +61,7 @@ function sentinelConnection(state: ClientState, host: Host, sentinel: number): C
 }
 
 /** Gives up on the current Sentinel, or on the node it reported, and asks the next Sentinel. */
-export function discoverNext(state: ClientState, host: Host): Progress {
+export function discoverNext(state: ClientState, host: Host): DiscoveryProgress {
   const { sentinel, step, connection } = state.discovery!;
   host.close(connection);
   if (step === 'asking') forgetSentinelConnection(state, connection);
@@ -81,7 +81,7 @@ export function forgetSentinelConnection(state: ClientState, connection: Connect
  * Handles a reply during discovery. On `found`, the checked connection has become the client's data
  * connection.
  */
-export function onDiscoveryReply(state: ClientState, host: Host, reply: Reply): Progress {
+export function onDiscoveryReply(state: ClientState, host: Host, reply: Reply): DiscoveryProgress {
   const discovery = state.discovery!;
   if (discovery.step === 'asking' && state.sentinelGreetings[discovery.sentinel]! > 0) {
     state.sentinelGreetings[discovery.sentinel]!--;
@@ -94,8 +94,8 @@ export function onDiscoveryReply(state: ClientState, host: Host, reply: Reply): 
   return discovery.step === 'asking' ? onAddress(state, host, reply) : onRole(state, host, reply);
 }
 
-function onAddress(state: ClientState, host: Host, reply: Reply): Progress {
-  const [ip, port] = textsOf(reply);
+function onAddress(state: ClientState, host: Host, reply: Reply): DiscoveryProgress {
+  const [ip, port] = bulkStringsOf(reply);
   const address = typeof ip === 'string' ? host.resolve(ip) : null;
   const discovery = state.discovery!;
   if (address === null) return askSentinel(state, host, discovery.sentinel + 1);
@@ -116,10 +116,10 @@ function discoveryDeadlineUs(state: ClientState, host: Host): number {
   return host.nowUs + DISCOVERY_TIMEOUT_US + drawBelow(state.timer, TIMEOUT_LATENESS_US);
 }
 
-function onRole(state: ClientState, host: Host, reply: Reply): Progress {
+function onRole(state: ClientState, host: Host, reply: Reply): DiscoveryProgress {
   // If an ACL denies ROLE, the client trusts the Sentinel.
   const isDenied = reply.kind === 'error' && reply.text.startsWith('NOPERM');
-  if (!isDenied && textsOf(reply)[0] !== 'master') return discoverNext(state, host);
+  if (!isDenied && bulkStringsOf(reply)[0] !== 'master') return discoverNext(state, host);
   const discovery = state.discovery!;
   state.connection = discovery.connection;
   state.connectedTo = discovery.address;
@@ -132,7 +132,7 @@ function onRole(state: ClientState, host: Host, reply: Reply): Progress {
  * Returns the items of an array reply as strings, with null for items that are not bulk strings. Empty for
  * other replies.
  */
-export function textsOf(reply: Reply): (string | null)[] {
+export function bulkStringsOf(reply: Reply): (string | null)[] {
   if (reply.kind !== 'array' || reply.items === null) return [];
   return reply.items.map((item) => (item.kind === 'bulk' ? item.text : null));
 }

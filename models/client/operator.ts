@@ -9,12 +9,12 @@ import { authenticate } from './authenticate.ts';
 import {
   type CliCall,
   type CliEnd,
-  type CliOrder,
+  type CliRequest,
   callCli,
   cliDueUs,
-  goOn,
-  greet,
-  takeAnswer,
+  wakeCli,
+  onCliConnected,
+  onCliReply,
 } from './redisCli.ts';
 
 /** Replies that take longer than this are discarded. */
@@ -40,19 +40,19 @@ export interface OperatorJob {
 /**
  * The operator's record of jobs. It is stored as the process's disk, so it survives a restart of the machine.
  */
-export type OperatorNotes = OperatorJob[];
+export type OperatorJobLog = OperatorJob[];
 
 export interface OperatorState {
   readonly port: number;
   readonly user: string | null;
   readonly password: string | null;
-  readonly jobs: OperatorNotes;
+  readonly jobs: OperatorJobLog;
   /** The redis-cli calls that are still running. */
   readonly calls: CliCall[];
 }
 
 /** Sends commands to the operator's node over loopback. Returns the index of the new job in `state.jobs`. */
-export function operate(state: OperatorState, host: Host, requests: readonly Request[]): number {
+export function sendOperatorCommands(state: OperatorState, host: Host, requests: readonly Request[]): number {
   const connection = host.connect(LOOPBACK, state.port);
   const skipReplies = authenticate(host, connection, state.password, state.user);
   for (const request of requests) host.send(connection, request);
@@ -67,7 +67,7 @@ export function operate(state: OperatorState, host: Host, requests: readonly Req
 }
 
 /** Runs redis-cli on the operator's machine. */
-export function runCli(state: OperatorState, host: Host, request: CliOrder): CliCall {
+export function runCli(state: OperatorState, host: Host, request: CliRequest): CliCall {
   const call = callCli(host, request);
   if (call.ended === null) state.calls.push(call);
   updateCalls(state, host);
@@ -91,14 +91,14 @@ function endCall(state: OperatorState, host: Host, connection: ConnectionId, rea
   updateCalls(state, host);
 }
 
-export const operatorBehaviour: Behaviour<OperatorSpec, OperatorState, OperatorNotes> = {
+export const operatorBehaviour: Behaviour<OperatorSpec, OperatorState, OperatorJobLog> = {
   format: () => [],
   boot: ({ port, user, password }, jobs) => ({ port, user, password, jobs, calls: [] }),
   accepted() {},
   connected(state, host, connection) {
     const call = findCall(state, connection);
     if (call === undefined) return;
-    greet(call, host);
+    onCliConnected(call, host);
     updateCalls(state, host);
   },
   failed: endCall,
@@ -106,7 +106,7 @@ export const operatorBehaviour: Behaviour<OperatorSpec, OperatorState, OperatorN
   receive(state, host, connection, message) {
     const call = findCall(state, connection);
     if (call !== undefined) {
-      takeAnswer(call, host, message);
+      onCliReply(call, host, message);
       updateCalls(state, host);
       return;
     }
@@ -120,7 +120,7 @@ export const operatorBehaviour: Behaviour<OperatorSpec, OperatorState, OperatorN
     if (job.replies.length === job.expected) host.close(connection);
   },
   wake(state, host) {
-    for (const call of state.calls) goOn(call, host);
+    for (const call of state.calls) wakeCli(call, host);
     updateCalls(state, host);
   },
   resumed() {},

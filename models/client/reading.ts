@@ -9,10 +9,10 @@ import type { ConnectionId, Host } from '../process.ts';
 import { drawBelow, drawFrom } from '../random.ts';
 import { authenticate } from './authenticate.ts';
 import { TIMEOUT_LATENESS_US, TIMER_LATENESS_US } from './calibration.ts';
-import { countRefusal, errorKind, type OwnRefusal } from './refusals.ts';
+import { countRefusal, errorKind, type ClientErrorKind } from './refusals.ts';
 import { onSearchReply, searchNext, startSearch } from './replicaSearch.ts';
 import { type ClientSpec, type ClientState, type Reader, writeKey } from './state.ts';
-import { receive, type Task } from './tasks.ts';
+import { recordReceived, type Task } from './tasks.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 const READ: Task = { command: 'GET', name: '', timeoutMs: 0 };
@@ -102,7 +102,7 @@ function failIfSearchExhausted(state: ClientState, host: Host, reader: Reader): 
   if (reader.search === null) failRead(state, host, reader, 'NOREPLICA');
 }
 
-function failRead(state: ClientState, host: Host, reader: Reader, kind: OwnRefusal | string): void {
+function failRead(state: ClientState, host: Host, reader: Reader, kind: ClientErrorKind | string): void {
   countRefusal(state.refused, host, kind);
   endRead(reader, host);
 }
@@ -120,7 +120,7 @@ function dropConnection(reader: Reader, host: Host): void {
 }
 
 /** True if `connection` belongs to the reader or to its replica search. */
-export function isReading(reader: Reader, connection: ConnectionId): boolean {
+export function isReaderConnection(reader: Reader, connection: ConnectionId): boolean {
   return reader.connection === connection || reader.search?.connection === connection;
 }
 
@@ -133,7 +133,7 @@ export function onReaderConnected(state: ClientState, host: Host, reader: Reader
 }
 
 /** Handles a failed or closed connection of the reader. */
-export function onReaderLost(state: ClientState, host: Host, reader: Reader, kind: OwnRefusal): void {
+export function onReaderLost(state: ClientState, host: Host, reader: Reader, kind: ClientErrorKind): void {
   if (reader.search !== null) {
     searchNext(reader, host);
     failIfSearchExhausted(state, host, reader);
@@ -157,7 +157,7 @@ export function onReaderReply(state: ClientState, host: Host, reader: Reader, re
 
 function onReadReply(state: ClientState, host: Host, reader: Reader, reply: Reply): void {
   if (reply.kind !== 'error') {
-    receive(READ, state.received!, host, reply);
+    recordReceived(READ, state.received!, host, reply);
     endRead(reader, host);
     return;
   }

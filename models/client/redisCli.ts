@@ -7,7 +7,7 @@ import { parseRequest } from '../parseRequest.ts';
 import type { CloseReason, ConnectFailure, ConnectionId, Host } from '../process.ts';
 import { authenticate } from './authenticate.ts';
 
-export interface CliOrder {
+export interface CliRequest {
   readonly host: string;
   readonly port: number;
   /** Null for the default user. */
@@ -25,7 +25,7 @@ export interface CliOrder {
 }
 
 /** One command and its replies. A subscription has many replies. */
-export interface Exchange {
+export interface CliExchange {
   readonly words: readonly string[];
   readonly sentUs: number;
   /** The time of the first reply. Null if there is none yet. */
@@ -34,12 +34,12 @@ export interface Exchange {
 }
 
 export interface CliCall {
-  readonly order: CliOrder;
+  readonly order: CliRequest;
   readonly connection: ConnectionId | null;
   /** The number of outstanding replies to AUTH and SELECT. `greeted` holds those that have arrived. */
   greetings: number;
   readonly greeted: Message[];
-  readonly exchanges: Exchange[];
+  readonly exchanges: CliExchange[];
   /** When the next command is sent. Infinity while a reply is awaited. */
   nextUs: number;
   readonly giveUpUs: number;
@@ -49,7 +49,7 @@ export interface CliCall {
 
 export type CliEnd = 'done' | 'interrupted' | ConnectFailure | CloseReason;
 
-function createCall(request: CliOrder, connection: ConnectionId | null, giveUpUs: number): CliCall {
+function createCall(request: CliRequest, connection: ConnectionId | null, giveUpUs: number): CliCall {
   return {
     order: request,
     connection,
@@ -63,12 +63,12 @@ function createCall(request: CliOrder, connection: ConnectionId | null, giveUpUs
 }
 
 /** Returns a call that failed before it had a connection. */
-export function failedCall(request: CliOrder, reason: ConnectFailure): CliCall {
+export function failedCall(request: CliRequest, reason: ConnectFailure): CliCall {
   return { ...createCall(request, null, 0), ended: reason };
 }
 
 /** Starts redis-cli. The returned call collects the replies as the simulation runs. */
-export function callCli(host: Host, request: CliOrder): CliCall {
+export function callCli(host: Host, request: CliRequest): CliCall {
   const address = host.resolve(request.host);
   if (address === null) return failedCall(request, 'unresolvable');
   return createCall(request, host.connect(address, request.port), host.nowUs + request.patienceUs);
@@ -77,7 +77,7 @@ export function callCli(host: Host, request: CliOrder): CliCall {
 /**
  * Sends AUTH and SELECT if needed, otherwise the first command. Called once the connection is established.
  */
-export function greet(call: CliCall, host: Host): void {
+export function onCliConnected(call: CliCall, host: Host): void {
   const { user, password, database } = call.order;
   call.greetings = authenticate(host, call.connection!, password, user);
   if (database > 0) {
@@ -127,7 +127,7 @@ function withTypedArgs(message: Message, words: readonly string[]): Message {
   return isUnknown ? unknownCommand({ kind: 'UNKNOWN', words }) : message;
 }
 
-export function takeAnswer(call: CliCall, host: Host, message: Message): void {
+export function onCliReply(call: CliCall, host: Host, message: Message): void {
   if (call.greetings > 0) {
     call.greeted.push(message);
     if (--call.greetings === 0) sendNext(call, host);
@@ -146,7 +146,7 @@ export function cliDueUs({ nextUs, giveUpUs }: CliCall): number {
   return Math.min(nextUs, giveUpUs);
 }
 
-export function goOn(call: CliCall, host: Host): void {
+export function wakeCli(call: CliCall, host: Host): void {
   if (call.giveUpUs <= host.nowUs) endCall(call, host, 'interrupted');
   else if (call.nextUs <= host.nowUs) sendNext(call, host);
 }

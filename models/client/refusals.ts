@@ -16,10 +16,10 @@ export interface Refusals {
  * An error that the client detects itself, as opposed to a Redis error reply. NOREPLICA: no node to read from
  * was found.
  */
-export type OwnRefusal = 'NOMASTER' | 'NOREPLICA' | 'TIMEOUT' | 'CLOSED' | 'REFUSED' | 'UNREACHABLE';
+export type ClientErrorKind = 'NOMASTER' | 'NOREPLICA' | 'TIMEOUT' | 'CLOSED' | 'REFUSED' | 'UNREACHABLE';
 
 /** The client's error kind for each reason why a connection attempt can fail. */
-export const CONNECT_FAILURES: Record<ConnectFailure, OwnRefusal> = {
+export const CONNECT_FAILURES: Record<ConnectFailure, ClientErrorKind> = {
   refused: 'REFUSED',
   'timed-out': 'TIMEOUT',
   unreachable: 'UNREACHABLE',
@@ -27,7 +27,7 @@ export const CONNECT_FAILURES: Record<ConnectFailure, OwnRefusal> = {
 };
 
 /** Counts one failure at the current time. */
-export function countRefusal(refused: Refusals[], host: Host, kind: OwnRefusal | string): void {
+export function countRefusal(refused: Refusals[], host: Host, kind: ClientErrorKind | string): void {
   const refusals = refused.find((known) => known.kind === kind);
   if (refusals === undefined) {
     refused.push({ kind, count: 1, firstUs: host.nowUs, lastUs: host.nowUs });

@@ -7,7 +7,7 @@ import type { ConnectionId, Host } from '../process.ts';
 import { drawFrom, type RandomStream } from '../random.ts';
 import { TIMER_LATENESS_US } from './calibration.ts';
 import type { Refusals } from './refusals.ts';
-import { type Received, receivedBy, type Task, wantedBy } from './tasks.ts';
+import { type Received, createReceived, type Task, receivedKindOf } from './tasks.ts';
 
 /** A Sentinel's address and credentials, as configured in a client. */
 export interface SentinelAddress {
@@ -183,7 +183,7 @@ export function createClientState(spec: ClientSpec, host: Host, reader: Reader |
     ackedAtUs: [],
     ackedBy: [],
     refused: [],
-    received: receivedBy(spec.reads === null ? wantedBy(spec.task) : 'read'),
+    received: createReceived(spec.reads === null ? receivedKindOf(spec.task) : 'read'),
     subscriptions: spec.subscribe ? spec.sentinels.map(() => 0) : [],
     timer,
     timerLatenessUs: drawFrom(timer, TIMER_LATENESS_US),

@@ -38,7 +38,7 @@ export function onSubscriptionLost(state: ClientState, host: Host, connection: C
 }
 
 /** Closes an idle data connection immediately. One with a write in flight stays open for the reply. */
-export function onSwitchAnnounced(state: ClientState, host: Host): void {
+export function onSwitchMaster(state: ClientState, host: Host): void {
   if (state.connection === 0 || state.awaitingReply) return;
   host.close(state.connection);
   state.connection = 0;

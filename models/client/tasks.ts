@@ -15,11 +15,11 @@ export interface Task {
 }
 
 /** The kind of data that a consuming client receives. */
-export type Wanted = 'read' | 'job' | 'message';
+export type ReceivedKind = 'read' | 'job' | 'message';
 
 interface CommandDefinition {
   /** The kind of data that the command receives. Null for a write command. */
-  readonly receives: Wanted | null;
+  readonly receives: ReceivedKind | null;
   request(task: Task, key: string): Request;
   /** Extracts the received value from a message. Null if the message carries none. */
   extractValue?(task: Task, message: Message): string | null;
@@ -60,24 +60,24 @@ export function requestOf(task: Task, key: string): Request {
   return COMMANDS[task.command].request(task, key);
 }
 
-export function wantedBy({ command }: Task): Wanted | null {
+export function receivedKindOf({ command }: Task): ReceivedKind | null {
   return COMMANDS[command].receives;
 }
 
 /** The data that a client has received, with arrival times. */
 export interface Received {
-  readonly wanted: Wanted;
+  readonly wanted: ReceivedKind;
   readonly atUs: number[];
   /** The payloads of jobs and messages, each of which names the sending client and its sequence number. */
   readonly texts: string[];
 }
 
-export function receivedBy(wanted: Wanted | null): Received | null {
+export function createReceived(wanted: ReceivedKind | null): Received | null {
   return wanted === null ? null : { wanted, atUs: [], texts: [] };
 }
 
 /** Records the value in a message. Returns false if the message carries no value for this task. */
-export function receive(task: Task, received: Received, host: Host, message: Message): boolean {
+export function recordReceived(task: Task, received: Received, host: Host, message: Message): boolean {
   const text = COMMANDS[task.command].extractValue?.(task, message) ?? null;
   if (text === null) return false;
   received.atUs.push(host.nowUs);
@@ -86,4 +86,4 @@ export function receive(task: Task, received: Received, host: Host, message: Mes
 }
 
 /** The delay before a consuming application (BLPOP, SUBSCRIBE) retries after an error. */
-export const RETRY_US = 100_000;
+export const CONSUMER_RETRY_US = 100_000;

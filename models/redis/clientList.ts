@@ -1,5 +1,5 @@
 /** CLIENT LIST of a server. */
-import { type ClientFacts, commandOf, clientLine as lineOf } from '../clientLine.ts';
+import { type ClientListEntry, commandOf, formatClientListLine as lineOf } from '../clientLine.ts';
 import { entriesOf } from '../connectionTable.ts';
 import type { Host } from '../process.ts';
 import { unixSeconds } from './clock.ts';
@@ -38,7 +38,7 @@ function masterLine(state: RedisState, host: Host): string[] {
   const { link, config } = state;
   if (link.phase !== 'connected') return [];
   const connection = link.connection!;
-  const facts: ClientFacts = {
+  const facts: ClientListEntry = {
     connection,
     ip: host.peerAddress(connection),
     name: '',

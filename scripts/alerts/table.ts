@@ -2,13 +2,13 @@
  * Renders alert rule collections side by side as a Markdown table, between two marker comments of a docs
  * page.
  */
-import { type FaultVerdict, isAlerted, type Verdicts } from '../../src/analysis/alerts/verdicts.ts';
-import type { Collection } from './collections.ts';
+import { type FaultVerdict, isAlerted, type AlertVerdicts } from '../../src/analysis/alerts/verdicts.ts';
+import type { EvaluatedCollection } from './collections.ts';
 
 const BEGIN = '<!-- collections -->';
 const END = '<!-- /collections -->';
 
-function cellOf(verdict: FaultVerdict, verdicts: Verdicts): string {
+function cellOf(verdict: FaultVerdict, verdicts: AlertVerdicts): string {
   const { first, firstS, told } = verdict;
   if (first === null || firstS === null) return '**none**';
   if (!isAlerted(verdict, verdicts)) return `**in ${told} of ${verdicts.runs} runs**`;
@@ -17,8 +17,8 @@ function cellOf(verdict: FaultVerdict, verdicts: Verdicts): string {
 
 const formatNames = (names: readonly string[] = []) => names.join(', ') || '–';
 
-function tableText(collections: readonly Collection[]): string {
-  const rowOf = (name: string, cellFor: (collection: Collection) => string) =>
+function tableText(collections: readonly EvaluatedCollection[]): string {
+  const rowOf = (name: string, cellFor: (collection: EvaluatedCollection) => string) =>
     `| ${[name, ...collections.map(cellFor)].join(' | ')} |`;
   const [first] = collections;
   const faults = first!.verdicts.faults.map(({ fault }) => fault.name);
@@ -40,7 +40,7 @@ function tableText(collections: readonly Collection[]): string {
   ].join('\n');
 }
 
-export function withCollections(page: string, collections: readonly Collection[]): string {
+export function withCollectionsTable(page: string, collections: readonly EvaluatedCollection[]): string {
   const from = page.indexOf(BEGIN) + BEGIN.length;
   return `${page.slice(0, from)}\n${tableText(collections)}\n${page.slice(page.indexOf(END))}`;
 }

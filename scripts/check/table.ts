@@ -3,8 +3,8 @@
  * page.
  */
 
-import { RULES } from '../../src/analysis/check/catalogue.ts';
-import { UNPLAYED } from '../../src/input/lint/rule.ts';
+import { LINT_RULES } from '../../src/analysis/check/catalogue.ts';
+import { NOT_SIMULATED_REASONS } from '../../src/input/lint/rule.ts';
 
 const BEGIN = '<!-- rules -->';
 const END = '<!-- /rules -->';
@@ -19,7 +19,7 @@ function escapeCell(text: string): string {
 }
 
 function tableText(): string {
-  const rows = RULES.map(({ id, severity, when, costs, fix, source }) =>
+  const rows = LINT_RULES.map(({ id, severity, when, costs, fix, source }) =>
     [`\`${id}\``, severity, when, costs, fix, source].map(escapeCell).join(' | '),
   );
   return [
@@ -31,9 +31,9 @@ function tableText(): string {
 
 /** Table rows for the rules that have no simulated evidence, grouped by reason. */
 function notSimulatedRows(): string {
-  return Object.entries(UNPLAYED)
+  return Object.entries(NOT_SIMULATED_REASONS)
     .map(([reason, text]) => {
-      const ids = RULES.flatMap((rule) =>
+      const ids = LINT_RULES.flatMap((rule) =>
         'unplayed' in rule && rule.unplayed === reason ? `\`${rule.id}\`` : [],
       );
       return `| ${text} | ${ids.join(', ')} |`;
@@ -42,7 +42,7 @@ function notSimulatedRows(): string {
 }
 
 /** Returns the page with its tables regenerated from the current rules. */
-export function withTable(page: string): string {
+export function withLintRulesTable(page: string): string {
   const from = page.indexOf(BEGIN) + BEGIN.length;
   return `${page.slice(0, from)}\n${tableText()}\n\n${NOT_SIMULATED_HEADER}\n${notSimulatedRows()}\n${page.slice(page.indexOf(END))}`;
 }

@@ -3,7 +3,7 @@
  * options.
  */
 import { findLibrary, LIBRARIES } from '../../models/client/libraries/index.ts';
-import { MENDS } from '../../src/domain/clients/mends.ts';
+import { OPTION_FIXES } from '../../src/domain/clients/mends.ts';
 
 export type Options = Readonly<Record<string, unknown>>;
 
@@ -18,7 +18,7 @@ export interface Configuration {
 
 export const CONFIGURATIONS: readonly Configuration[] = Object.keys(LIBRARIES).flatMap((library) => {
   const { version } = findLibrary(library)!;
-  return [{}, ...(MENDS[library] ?? [])].map((options, index) => ({
+  return [{}, ...(OPTION_FIXES[library] ?? [])].map((options, index) => ({
     client: `${library}-${index}`,
     library,
     version,
@@ -27,4 +27,4 @@ export const CONFIGURATIONS: readonly Configuration[] = Object.keys(LIBRARIES).f
 });
 
 /** Each library with its default options. */
-export const PLAIN = CONFIGURATIONS.filter(({ options }) => Object.keys(options).length === 0);
+export const DEFAULT_CONFIGURATIONS = CONFIGURATIONS.filter(({ options }) => Object.keys(options).length === 0);

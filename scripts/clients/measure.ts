@@ -1,7 +1,7 @@
 /**
  * Measures the downtime and lost writes of each client configuration under each fault, as medians over seeds.
  */
-import { figuresOf } from '../../src/domain/metrics/figures.ts';
+import { runMetricsOf } from '../../src/domain/metrics/figures.ts';
 import { downtimeMs } from '../../src/domain/metrics/outage.ts';
 import { median } from '../../src/domain/metrics/quantile.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
@@ -17,7 +17,7 @@ export interface Outcome {
   readonly lost: number;
 }
 
-export interface Measured {
+export interface FaultResult {
   /** The time from the fault until the first Sentinel reports the new master. Null if no failover happens. */
   readonly switchMs: number | null;
   /** The outcomes by client name. */
@@ -31,15 +31,15 @@ export function medianOutcome(outcomes: readonly Outcome[]): Outcome {
   };
 }
 
-export function measure(
+export function measureClients(
   name: FaultName,
   configurations: readonly Configuration[],
   serverLines: readonly string[] = [],
-): Measured {
+): FaultResult {
   const scenario = scenarioOf(name, configurations, serverLines);
   const runs = Array.from({ length: SEEDS }, (_, index) => {
     const { document } = simulate({ scenario, isDeployment: false, path: name }, index + 1);
-    return { clients: document.clients, switchMs: figuresOf(document).switch };
+    return { clients: document.clients, switchMs: runMetricsOf(document).switch };
   });
   const switches = runs.flatMap(({ switchMs }) => (switchMs === null ? [] : [switchMs]));
   const outcomes = configurations.map(({ client }, index) => {
@@ -50,8 +50,8 @@ export function measure(
   return { switchMs: switches.length === 0 ? null : median(switches), outcomes: new Map(outcomes) };
 }
 
-export type Table = Readonly<Record<FaultName, Measured>>;
+export type FaultResults = Readonly<Record<FaultName, FaultResult>>;
 
-export function measureAll(configurations: readonly Configuration[]): Table {
-  return Object.fromEntries(FAULT_NAMES.map((name) => [name, measure(name, configurations)])) as Table;
+export function measureAll(configurations: readonly Configuration[]): FaultResults {
+  return Object.fromEntries(FAULT_NAMES.map((name) => [name, measureClients(name, configurations)])) as FaultResults;
 }

@@ -1,19 +1,19 @@
 /**
  * Renders docs/clients.md. Every figure in it comes from simulations, recordings or the scenario definitions.
  */
-import { writtenOptions } from '../../src/domain/clients/writing.ts';
-import { between, list, roughly, setting } from '../../src/util/text/numbers.ts';
-import { type Chosen, choose } from './choice.ts';
+import { formatLibraryOptions } from '../../src/domain/clients/writing.ts';
+import { formatTimeRange, formatList, formatRoughTime, formatExactMs } from '../../src/util/text/numbers.ts';
+import { type Recommendation, recommendOptions } from './choice.ts';
 import type { Configuration } from './configurations.ts';
 import { CLUSTER, FAULT_NAMES, FAULTS, type Fault, type FaultName } from './faults.ts';
-import { type Measured, type Outcome, SEEDS, type Table } from './measure.ts';
+import { type FaultResult, type Outcome, SEEDS, type FaultResults } from './measure.ts';
 import { recordedOutcome } from './recorded.ts';
-import { pathsOf, writingOf } from './writing.ts';
+import { optionPathsOf, snippetOf } from './writing.ts';
 
 /** The server setting whose effect the page shows in a separate table. */
-export const GUARD = 'min-replicas-to-write 1';
-export const GUARDED = ['hang', 'planned'] as const satisfies readonly FaultName[];
-export type Guarded = Readonly<Record<(typeof GUARDED)[number], Measured>>;
+export const MIN_REPLICAS_SETTING = 'min-replicas-to-write 1';
+export const MIN_REPLICAS_FAULTS = ['hang', 'planned'] as const satisfies readonly FaultName[];
+export type MinReplicasResults = Readonly<Record<(typeof MIN_REPLICAS_FAULTS)[number], FaultResult>>;
 
 const MASTER_FAILURES = FAULT_NAMES.filter((name) => FAULTS[name].isMasterFailure);
 
@@ -36,24 +36,24 @@ const MINUTES_FROM_MS = 120_000;
 
 function waitText(waitMs: number): string {
   if (waitMs < MIN_GAP_MS) return 'none';
-  return waitMs < MINUTES_FROM_MS ? roughly(waitMs) : `${Math.round(waitMs / 60_000)} min`;
+  return waitMs < MINUTES_FROM_MS ? formatRoughTime(waitMs) : `${Math.round(waitMs / 60_000)} min`;
 }
 
 export const outcomeText = ({ waitMs, lost }: Outcome) =>
   lost === 0 ? waitText(waitMs) : `${waitText(waitMs)}, ${lost} lost`;
 
-function longestWaitMs(results: Table, { client }: Configuration): number {
+function longestWaitMs(results: FaultResults, { client }: Configuration): number {
   return Math.max(...MASTER_FAILURES.map((fault) => results[fault].outcomes.get(client)!.waitMs));
 }
 
 // --- Summary: libraries that stay on a dead master --------------------------------------------------------------
 
-const isStuck = (results: Table, fault: FaultName, { waitMs }: Outcome) =>
+const isStuck = (results: FaultResults, fault: FaultName, { waitMs }: Outcome) =>
   FAULTS[fault].isMasterFailure && waitMs > STUCK_FACTOR * results[fault].switchMs!;
 
 const code = (text: string) => `\`${text}\``;
 
-function recommendationTable(results: Table, recommendations: readonly Chosen[]): string {
+function recommendationTable(results: FaultResults, recommendations: readonly Recommendation[]): string {
   const head = [
     'after the death of a master',
     'the longest wait as it comes',
@@ -70,32 +70,32 @@ function recommendationTable(results: Table, recommendations: readonly Chosen[])
 }
 
 const optionsSummary = ({ library, options }: Configuration) =>
-  writtenOptions(library, options).map(code).join(', ');
+  formatLibraryOptions(library, options).map(code).join(', ');
 
-function isStuckInAnyFault(results: Table, { client }: Configuration): boolean {
+function isStuckInAnyFault(results: FaultResults, { client }: Configuration): boolean {
   return MASTER_FAILURES.some((fault) => isStuck(results, fault, results[fault].outcomes.get(client)!));
 }
 
-const noRecommendationText = (results: Table, plain: Configuration) =>
+const noRecommendationText = (results: FaultResults, plain: Configuration) =>
   isStuckInAnyFault(results, plain) ? 'Nothing that was tried.' : 'Nothing has to be set.';
 
-function introduction(results: Table, recommendations: readonly Chosen[]): string {
+function introduction(results: FaultResults, recommendations: readonly Recommendation[]): string {
   const switches = MASTER_FAILURES.map((fault) => results[fault].switchMs!);
   const stuck = recommendations
     .filter(({ defaults }) => isStuckInAnyFault(results, defaults))
     .map(({ defaults }) => ({ name: defaults.library, waitMs: longestWaitMs(results, defaults) }));
-  const names = list(stuck.filter(({ waitMs }) => waitMs >= MINUTES_FROM_MS).map(({ name }) => name));
+  const names = formatList(stuck.filter(({ waitMs }) => waitMs >= MINUTES_FROM_MS).map(({ name }) => name));
   const others = stuck
     .filter(({ waitMs }) => waitMs < MINUTES_FROM_MS)
     .map(({ name, waitMs }) => `, **${name}** for ${waitText(waitMs)}`);
-  return `When a master dies, Sentinel names another one after ${between(Math.min(...switches), Math.max(...switches))}. Your application
+  return `When a master dies, Sentinel names another one after ${formatTimeRange(Math.min(...switches), Math.max(...switches))}. Your application
 follows when its client library notices, and that may take much longer: without further options **${names}** can stay with a dead
 master for minutes${others.join('')}. These options mend it; what they cost stands below.`;
 }
 
 // --- The table of libraries and faults --------------------------------------------------------------------------
 
-function rowsOf(results: Table, { defaults, recommended }: Chosen): string[][] {
+function rowsOf(results: FaultResults, { defaults, recommended }: Recommendation): string[][] {
   const simulated = (configuration: Configuration) =>
     FAULT_NAMES.map((fault) => {
       const outcome = results[fault].outcomes.get(configuration.client)!;
@@ -114,7 +114,7 @@ function rowsOf(results: Table, { defaults, recommended }: Chosen): string[][] {
   ];
 }
 
-function faultTable(results: Table, recommendations: readonly Chosen[]): string {
+function faultTable(results: FaultResults, recommendations: readonly Recommendation[]): string {
   const head = ['', ...FAULT_NAMES.map((fault) => FAULTS[fault].title)];
   return tableOf(
     head,
@@ -124,12 +124,12 @@ function faultTable(results: Table, recommendations: readonly Chosen[]): string 
 
 // --- The section for one library --------------------------------------------------------------------------------
 
-function librarySection(results: Table, { defaults, recommended }: Chosen): string {
+function librarySection(results: FaultResults, { defaults, recommended }: Recommendation): string {
   const { library } = defaults;
   const title = `### ${library}`;
   if (recommended === null) return `${title}\n\n${noRecommendationText(results, defaults)}`;
-  const snippet = writingOf(library);
-  const costs = pathsOf(recommended.options).flatMap((path) => {
+  const snippet = snippetOf(library);
+  const costs = optionPathsOf(recommended.options).flatMap((path) => {
     const cost = snippet.costs[path];
     return cost === undefined ? [] : [`- ${cost}`];
   });
@@ -140,14 +140,14 @@ function librarySection(results: Table, { defaults, recommended }: Chosen): stri
 // --- The effect of min-replicas-to-write ------------------------------------------------------------------------
 
 function minReplicasTable(
-  results: Table,
-  minReplicasResults: Guarded,
-  recommendations: readonly Chosen[],
+  results: FaultResults,
+  minReplicasResults: MinReplicasResults,
+  recommendations: readonly Recommendation[],
 ): string {
-  const head = GUARDED.flatMap((fault) => [FAULTS[fault].title as string, `with ${code(GUARD)}`]);
+  const head = MIN_REPLICAS_FAULTS.flatMap((fault) => [FAULTS[fault].title as string, `with ${code(MIN_REPLICAS_SETTING)}`]);
   const rows = recommendations.map(({ defaults }) => [
     nameOf(defaults),
-    ...GUARDED.flatMap((fault) =>
+    ...MIN_REPLICAS_FAULTS.flatMap((fault) =>
       [results, minReplicasResults].map((each) => outcomeText(each[fault].outcomes.get(defaults.client)!)),
     ),
   ]);
@@ -156,12 +156,12 @@ function minReplicasTable(
 
 // --- The page ---------------------------------------------------------------------------------------------------
 
-export function pageText(results: Table, minReplicasResults: Guarded): string {
-  const recommendations = choose(results);
+export function pageText(results: FaultResults, minReplicasResults: MinReplicasResults): string {
+  const recommendations = recommendOptions(results);
   const faults = FAULT_NAMES.map((name) => {
     const { title, description, writeMs }: Fault = FAULTS[name];
     const pace =
-      writeMs === undefined ? '' : ` This run is long, and applications write every ${setting(writeMs)}.`;
+      writeMs === undefined ? '' : ` This run is long, and applications write every ${formatExactMs(writeMs)}.`;
     return `- **${title}**: ${description}${pace}`;
   });
   const { downAfterSec, failoverTimeoutSec, writeMs } = CLUSTER;
@@ -185,15 +185,15 @@ ${recommendations.map((each) => librarySection(results, each)).join('\n\n')}
 ## What only the servers can do
 
 A master that was replaced takes writes until it hears of it: after it has hung, and after every \`SENTINEL FAILOVER\`. Applications that still have a
-connection to it lose what they write there. With ${code(GUARD)} in the \`redis.conf\` of every server it refuses most of these writes: the
+connection to it lose what they write there. With ${code(MIN_REPLICAS_SETTING)} in the \`redis.conf\` of every server it refuses most of these writes: the
 application waits longer, but it knows.
 
 ${minReplicasTable(results, minReplicasResults, recommendations)}
 
 ## How this was measured
 
-One master, two replicas and three Sentinels, each on a machine of its own; quorum 2, \`down-after-milliseconds\` ${setting(downAfterSec * 1000)},
-\`failover-timeout\` ${setting(failoverTimeoutSec * 1000)}. Every application writes a key of its own every ${setting(writeMs)}, the next one when the last is answered or has failed. All
+One master, two replicas and three Sentinels, each on a machine of its own; quorum 2, \`down-after-milliseconds\` ${formatExactMs(downAfterSec * 1000)},
+\`failover-timeout\` ${formatExactMs(failoverTimeoutSec * 1000)}. Every application writes a key of its own every ${formatExactMs(writeMs)}, the next one when the last is answered or has failed. All
 of them are played side by side by the simulator, each fault with ${SEEDS} seeds; the table has the medians. In half of the seeds an application's machine is very busy
 (\`busy\`, [waiting.md](waiting.md)): node-redis then has a gap in a planned failover, and on a quiet one mostly none.
 

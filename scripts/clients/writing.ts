@@ -3,12 +3,12 @@
  * options.
  */
 import {
-  builderCalls,
-  fields,
-  keywords,
-  literal,
-  properties,
-  setterCalls,
+  javaBuilderCalls,
+  goFields,
+  pythonKeywordArgs,
+  jsLiteral,
+  jsProperties,
+  javaSetterCalls,
 } from '../../src/domain/clients/writing.ts';
 import type { Options } from './configurations.ts';
 
@@ -35,13 +35,13 @@ const endpoints = multilineItems(
 );
 
 const call = (name: string, first: string, options: unknown) =>
-  `${name}(${[first, ...keywords(options)].join(', ')})`;
+  `${name}(${[first, ...pythonKeywordArgs(options)].join(', ')})`;
 
 /** Formats a Java method chain, one call per line. */
 const methodChain = (calls: readonly string[]) => calls.map((each) => `\n    .${each}`).join('');
 
 const withCalls = (options: Options) =>
-  builderCalls(options).map((each) => `with${each[0]!.toUpperCase()}${each.slice(1)}`);
+  javaBuilderCalls(options).map((each) => `with${each[0]!.toUpperCase()}${each.slice(1)}`);
 
 // --- Libraries --------------------------------------------------------------------------------------------------
 
@@ -56,7 +56,7 @@ const SNIPPETS: Readonly<Record<string, Snippet>> = {
 const redis = new Redis({
   name: 'mymaster',
   sentinels: [${endpoints}
-  ],${multilineItems(properties(options), '  ')}
+  ],${multilineItems(jsProperties(options), '  ')}
 });`,
     costs: {
       failoverDetector: '`failoverDetector`: each client keeps a connection to every Sentinel.',
@@ -72,7 +72,7 @@ const redis = new Redis({
 const redis = createSentinel({
   name: 'mymaster',
   sentinelRootNodes: [${endpoints}
-  ],${multilineItems(properties(options), '  ')}
+  ],${multilineItems(jsProperties(options), '  ')}
 });
 redis.on('error', console.error);
 await redis.connect();`,
@@ -102,7 +102,7 @@ redis = ${call('sentinel.master_for', "'mymaster'", master_for)}`,
         ...withCalls(others),
         'build()',
       ];
-      const socket = ['SocketOptions.builder()', ...builderCalls(socketOptions), 'build()'].join('.');
+      const socket = ['SocketOptions.builder()', ...javaBuilderCalls(socketOptions), 'build()'].join('.');
       const client = ['ClientOptions.builder()', `socketOptions(${socket})`, 'build()'].join('.');
       return `RedisURI uri = RedisURI.Builder.sentinel("${HOSTS[0]}", "mymaster")${methodChain(uri)};
 RedisClient client = RedisClient.create();
@@ -122,7 +122,7 @@ ${socketOptions === undefined ? '' : `client.setOptions(${client});\n`}var conne
 config.useSentinelServers()${methodChain([
       'setMasterName("mymaster")',
       `addSentinelAddress(${HOSTS.map((host) => `"redis://${host}:26379"`).join(', ')})`,
-      ...setterCalls(options),
+      ...javaSetterCalls(options),
     ])};
 RedissonClient redisson = Redisson.create(config);`,
     costs: { connectTimeout: CONNECT_COST },
@@ -139,7 +139,7 @@ crash that takes up to a second longer than the table says. A master that is unr
 
 client := redis.NewFailoverClient(&redis.FailoverOptions{
 \tMasterName:    "mymaster",
-\tSentinelAddrs: []string{${HOSTS.map((host) => `"${host}:26379"`).join(', ')}},${multilineItems(fields(options), '\t')}
+\tSentinelAddrs: []string{${HOSTS.map((host) => `"${host}:26379"`).join(', ')}},${multilineItems(goFields(options), '\t')}
 })`,
     costs: {
       DialTimeout:
@@ -155,18 +155,18 @@ function scenarioSnippet(library: string): Snippet {
   return {
     language: 'yaml',
     code: (options) =>
-      `clients:\n  - { name: app, like: ${library}, options: ${literal(options)}, write: 20ms }`,
+      `clients:\n  - { name: app, like: ${library}, options: ${jsLiteral(options)}, write: 20ms }`,
     costs: {},
   };
 }
 
-export const writingOf = (library: string): Snippet => SNIPPETS[library] ?? scenarioSnippet(library);
+export const snippetOf = (library: string): Snippet => SNIPPETS[library] ?? scenarioSnippet(library);
 
 /** Returns the dotted paths of all options that are set. */
-export function pathsOf(options: Options, prefix = ''): string[] {
+export function optionPathsOf(options: Options, prefix = ''): string[] {
   return Object.entries(options).flatMap(([name, value]) =>
     typeof value === 'object' && value !== null && !Array.isArray(value)
-      ? pathsOf(value as Options, `${prefix}${name}.`)
+      ? optionPathsOf(value as Options, `${prefix}${name}.`)
       : [`${prefix}${name}`],
   );
 }

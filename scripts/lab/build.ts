@@ -6,11 +6,11 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { type BuildOptions, build, type Plugin, transform } from 'esbuild';
 import { prepare } from '../../src/input/load/prepare.ts';
-import type { Listed } from '../../src/ui/lab/exhibit.ts';
-import { exhibitScript, listScript } from '../../src/ui/lab/exhibitScripts.ts';
+import type { InputListEntry } from '../../src/ui/lab/exhibit.ts';
+import { inputScript, inputListScript } from '../../src/ui/lab/exhibitScripts.ts';
 import { loadLesson } from '../../src/ui/lab/lesson.ts';
-import { ownExhibit } from '../../src/ui/lab/ownExhibit.ts';
-import { readCatalogue } from '../rules/catalogue.ts';
+import { createLabInput } from '../../src/ui/lab/ownExhibit.ts';
+import { parseRuleCatalogue } from '../rules/catalogue.ts';
 
 const PAGE_FOLDER = 'src/ui/lab/page';
 const BUILD_DEFAULTS: BuildOptions = {
@@ -83,7 +83,7 @@ async function lazyModuleScript(entry: string, globalName: string): Promise<stri
 
 /** A script that maps each protocol rule id to its text. */
 function rulesScript(): string {
-  const { rules } = readCatalogue(readFileSync('docs/rules.md', 'utf8'));
+  const { rules } = parseRuleCatalogue(readFileSync('docs/rules.md', 'utf8'));
   const texts = Object.fromEntries(rules.map(({ id, title }) => [id, title]));
   return `globalThis.sentinelsimRules = ${JSON.stringify(texts)};\n`;
 }
@@ -94,13 +94,13 @@ const LESSONS_FOLDER = 'examples/lessons';
 function writeLessons(folder: string): void {
   mkdirSync(`${folder}/lessons`, { recursive: true });
   const names = readdirSync(LESSONS_FOLDER).filter((name) => name.endsWith('.md'));
-  const lessons = names.sort().map((name): Listed => {
+  const lessons = names.sort().map((name): InputListEntry => {
     const labInput = loadLesson(`${LESSONS_FOLDER}/${name}`, prepare);
     const file = `lessons/${name.replace(/\.md$/, '.js')}`;
-    writeFileSync(`${folder}/${file}`, exhibitScript(labInput));
+    writeFileSync(`${folder}/${file}`, inputScript(labInput));
     return { title: labInput.title, file };
   });
-  writeFileSync(`${folder}/lessons.js`, listScript(lessons, 'Lesson'));
+  writeFileSync(`${folder}/lessons.js`, inputListScript(lessons, 'Lesson'));
 }
 
 /** Escapes code so that it cannot end the inline script element. */
@@ -136,5 +136,5 @@ export async function buildLab(folder: string): Promise<void> {
     plugins: [nodeShims],
   });
   writeFileSync(`${folder}/files.js`, files);
-  writeFileSync(`${folder}/start.js`, exhibitScript(ownExhibit(prepare('examples/redis-ha'), 1)));
+  writeFileSync(`${folder}/start.js`, inputScript(createLabInput(prepare('examples/redis-ha'), 1)));
 }

@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { build, type Plugin } from 'esbuild';
-import { mutated, ROOT } from './apply.ts';
+import { applyMutant, ROOT } from './apply.ts';
 import type { Mutant } from './mutant.ts';
 import { NEVER_ENDS } from './outcome.ts';
 
@@ -20,7 +20,7 @@ function mutationPlugin(mutant: Mutant): Plugin {
     name: 'fault',
     setup({ onLoad }) {
       onLoad({ filter: /\.ts$/ }, ({ path }) =>
-        path === mutatedPath ? { contents: mutated(mutant, readFileSync(path, 'utf8')), loader: 'ts' } : null,
+        path === mutatedPath ? { contents: applyMutant(mutant, readFileSync(path, 'utf8')), loader: 'ts' } : null,
       );
     },
   };

@@ -18,7 +18,7 @@ function parsePositiveInteger(text: string): number {
   return Number(text);
 }
 
-export function readOptions(args: readonly string[]): Options {
+export function parseOptions(args: readonly string[]): Options {
   return new Command('mutants')
     .description(
       'Puts deliberate faults into models/, one at a time, and shows which properties of properties/ and which tests catch them.\n' +
@@ -36,7 +36,7 @@ export function readOptions(args: readonly string[]): Options {
     .opts<Options>();
 }
 
-export function chosen({ only, every }: Options): Mutant[] {
+export function selectMutants({ only, every }: Options): Mutant[] {
   const matching = MUTANTS.filter(({ id, file }) => id.includes(only) || file.includes(only));
   return matching.filter((_, index) => index % every === 0);
 }

@@ -6,7 +6,7 @@ export const THROWS = '(throws)';
 /** Reported instead of a property or test name if the simulation timed out. */
 export const NEVER_ENDS = '(never-ends)';
 
-export interface Outcome {
+export interface MutantOutcome {
   readonly mutant: Mutant;
   /** Names of the properties that caught the mutant. Empty if none did. */
   readonly properties: readonly string[];
@@ -17,21 +17,21 @@ export interface Outcome {
   readonly test?: string | null;
 }
 
-export function isCaught({ properties, test }: Outcome): boolean {
+export function isCaught({ properties, test }: MutantOutcome): boolean {
   return properties.length > 0 || (test !== null && test !== undefined);
 }
 
 /** Minimum fraction of mutants that must be caught. */
-export const LEAST_SHARE = 0.95;
+export const MIN_CAUGHT_FRACTION = 0.95;
 
-export function shareCaught(outcomes: readonly Outcome[]): number {
+export function caughtFraction(outcomes: readonly MutantOutcome[]): number {
   return outcomes.filter(isCaught).length / outcomes.length;
 }
 
 const percent = (part: number, total: number) => `${((100 * part) / total).toFixed(1)} %`;
 
 /** One-line summary: `N mutants: ...`. */
-export function summary(outcomes: readonly Outcome[]): string {
+export function formatSummary(outcomes: readonly MutantOutcome[]): string {
   const byProperties = outcomes.filter(({ properties }) => properties.length > 0).length;
   const caught = outcomes.filter(isCaught).length;
   const total = outcomes.length;

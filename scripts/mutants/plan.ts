@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { DEFAULT_CONDITIONS } from '../../src/domain/scenario/defaults.ts';
 import type { TimelineEntry } from '../../src/domain/scenario/scenario.ts';
 import { clusterOf, runOf } from '../../src/experiment/arbitraries/clusters.ts';
-import { KINDS_BY_ARENA } from '../../src/experiment/arbitraries/kinds.ts';
+import { KINDS_BY_PRECONDITION } from '../../src/experiment/arbitraries/kinds.ts';
 import { phasedClusterOf } from '../../src/experiment/arbitraries/phases.ts';
 import type { ArbitraryRun } from '../../src/experiment/arbitraries/printed.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
@@ -75,7 +75,7 @@ function runKinds(): RunKind[] {
     { runs: clusterOf({ ...smallCluster, kinds: RESTART_FAULTS, durationMs: 45_000 }), count: 100 },
     { runs: clusterOf({ ...smallCluster, kinds: ['disk', 'save'], durationMs: 40_000 }), count: 40 },
     // Random faults followed by full repair, to check convergence.
-    { runs: phasedClusterOf({ ...size, kinds: KINDS_BY_ARENA.unattended, chaosMs: 15_000 }), count: 60 },
+    { runs: phasedClusterOf({ ...size, kinds: KINDS_BY_PRECONDITION.unattended, chaosMs: 15_000 }), count: 60 },
   ];
 }
 

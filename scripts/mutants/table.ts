@@ -1,8 +1,8 @@
 /** Reads and writes the table in docs/mutants.md that shows what catches each mutant. */
 import { MUTANTS } from './list.ts';
 import type { Mutant } from './mutant.ts';
-import type { Outcome } from './outcome.ts';
-import { EXPLANATIONS } from './survivors.ts';
+import type { MutantOutcome } from './outcome.ts';
+import { SURVIVOR_EXPLANATIONS } from './survivors.ts';
 
 const START = '<!-- mutants -->\n';
 const END = '<!-- end mutants -->';
@@ -12,9 +12,9 @@ const SURVIVES = 'survives';
 const NOT_RUN = 'not run';
 
 /** By mutant id: the text of the table's last column, "caught by". */
-export type Verdicts = ReadonlyMap<string, string>;
+export type MutantVerdicts = ReadonlyMap<string, string>;
 
-export function readVerdicts(page: string): Verdicts {
+export function readVerdicts(page: string): MutantVerdicts {
   const [, table = ''] = page.split(START);
   return new Map([...table.split(END)[0]!.matchAll(ROW)].map(([, id, verdict]) => [id!, verdict!]));
 }
@@ -25,14 +25,14 @@ export function propertiesIn(verdict: string): string[] {
   return isNotByProperty ? [] : verdict.split(', ');
 }
 
-export function survives(verdict: string): boolean {
+export function isSurvivor(verdict: string): boolean {
   return verdict.startsWith(SURVIVES) || verdict === NOT_RUN;
 }
 
-function verdictOf({ mutant, properties, test }: Outcome): string {
+function verdictOf({ mutant, properties, test }: MutantOutcome): string {
   if (properties.length > 0) return properties.join(', ');
   if (test === undefined) return NOT_RUN;
-  if (test === null) return `${SURVIVES}: ${EXPLANATIONS[mutant.id] ?? 'not explained'}`;
+  if (test === null) return `${SURVIVES}: ${SURVIVOR_EXPLANATIONS[mutant.id] ?? 'not explained'}`;
   return `${BY_TEST}${test
     .split(' › ')[0]!
     .replace(/^test\//, '')
@@ -48,7 +48,7 @@ const percent = (part: number, total: number) => `${((100 * part) / total).toFix
 function formatScores(verdicts: readonly string[]): string {
   const total = verdicts.length;
   const byProperties = verdicts.filter((verdict) => propertiesIn(verdict).length > 0).length;
-  const survived = verdicts.filter(survives).length;
+  const survived = verdicts.filter(isSurvivor).length;
   return (
     `${total} faults: properties catch ${byProperties} (${percent(byProperties, total)}), tests alone ` +
     `${total - byProperties - survived}, survivors: ${survived}; ${percent(total - survived, total)} are caught.`
@@ -68,7 +68,7 @@ function propertyRows(verdicts: readonly string[]): string[] {
  * Returns the page updated with these outcomes. Mutants that were not run keep their rows; rows of deleted
  * mutants are removed.
  */
-export function withOutcomes(page: string, outcomes: readonly Outcome[]): string {
+export function withOutcomes(page: string, outcomes: readonly MutantOutcome[]): string {
   const verdicts = new Map(readVerdicts(page));
   for (const outcome of outcomes) verdicts.set(outcome.mutant.id, verdictOf(outcome));
   const all = MUTANTS.map(({ id }) => verdicts.get(id) ?? NOT_RUN);

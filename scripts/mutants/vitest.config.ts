@@ -1,6 +1,6 @@
 /** The tests, with the fault that the variable MUTANT names in its model. */
 import { defineConfig, type Plugin } from 'vitest/config';
-import { mutatedFile, ROOT } from './apply.ts';
+import { readMutatedFile, ROOT } from './apply.ts';
 import { MUTANTS } from './list.ts';
 
 const mutant = MUTANTS.find(({ id }) => id === process.env.MUTANT);
@@ -9,7 +9,7 @@ if (mutant === undefined) throw new Error(`no mutant is called ${process.env.MUT
 const fault: Plugin = {
   name: 'fault',
   enforce: 'pre',
-  load: (path) => (path.split('?')[0] === `${ROOT}${mutant.file}` ? mutatedFile(mutant) : null),
+  load: (path) => (path.split('?')[0] === `${ROOT}${mutant.file}` ? readMutatedFile(mutant) : null),
 };
 
 export default defineConfig({

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 
-export interface ShownBlock {
+export interface ConsoleBlock {
   /** The whole block as it appears in the README, including its fences. */
   readonly block: string;
   readonly command: string;
@@ -29,7 +29,7 @@ function outputOf(command: string): string {
   return stdout.replace(MACHINE_DEPENDENT_LINES, '').trimEnd();
 }
 
-export function shownBlocks(readme: string): ShownBlock[] {
+export function runConsoleBlocks(readme: string): ConsoleBlock[] {
   return [...readme.matchAll(/```console\n\$ (npx sentinelsim .*)\n([\s\S]*?)```/g)].map((match) => ({
     block: match[0],
     command: match[1]!,

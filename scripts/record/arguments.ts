@@ -1,6 +1,6 @@
 /** Parses the command line of `npm run record`. */
-import { wholeNumber } from '../../src/ui/cli/arguments/numbers.ts';
-import { quietProgram } from '../../src/ui/cli/arguments/quietProgram.ts';
+import { integerParser } from '../../src/ui/cli/arguments/numbers.ts';
+import { createQuietProgram } from '../../src/ui/cli/arguments/quietProgram.ts';
 
 export interface RecordRequest {
   readonly path: string;
@@ -45,20 +45,20 @@ interface Options {
  * Returns the parsed request, or the help text if the arguments ask for help.
  * @throws UsageError if the arguments are invalid.
  */
-export function readRecordArguments(args: readonly string[]): RecordRequest | string {
+export function parseRecordArguments(args: readonly string[]): RecordRequest | string {
   let request: RecordRequest | null = null;
-  const { program, parse } = quietProgram('npm run record --');
+  const { program, parse } = createQuietProgram('npm run record --');
   program
     .argument('<scenario>', 'a scenario file')
     .option('--out <file>', 'write one run document a line to this file instead of standard output')
-    .option('--runs <n>', 'number of recordings', wholeNumber(1, MAX_RUNS), 1)
+    .option('--runs <n>', 'number of recordings', integerParser(1, MAX_RUNS), 1)
     .option(
       '--seed <n>',
       'seed of the first: settling time, phase of the clients',
-      wholeNumber(0, 2 ** 31),
+      integerParser(0, 2 ** 31),
       1,
     )
-    .option('--parallel <n>', 'clusters side by side', wholeNumber(1, MAX_PARALLEL), DEFAULT_PARALLEL)
+    .option('--parallel <n>', 'clusters side by side', integerParser(1, MAX_PARALLEL), DEFAULT_PARALLEL)
     .option('--redis-server <path>', 'the server to record', 'redis-server')
     .option('--redis-sentinel <path>', 'the Sentinel to record', 'redis-sentinel')
     .option('--quiet', 'no progress on standard error')

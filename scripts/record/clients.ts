@@ -9,7 +9,7 @@ import type { ApplicationSpec } from '../../models/client/libraries/application.
 import type { ClientSpec, WriteRecord } from '../../models/client/state.ts';
 import { UsageError } from '../../src/ui/cli/usageError.ts';
 import type { Network } from './network.ts';
-import type { Plan, PlannedClient } from './plan.ts';
+import type { RecordingPlan, PlannedClient } from './plan.ts';
 import type { SocketProcess } from './socketHost.ts';
 
 /** The start message that a client process reads on standard input. Times are wall-clock microseconds. */
@@ -69,13 +69,13 @@ function unsupportedTaskError({ name, task }: ApplicationSpec): UsageError {
   );
 }
 
-export class Clients {
+export class ClientProcesses {
   readonly #children = new Map<string, ChildProcess>();
 
   /**
    * Spawns the client processes, which wait for their start message. Compiled programs are built in `folder`.
    */
-  launch(plan: Plan, network: Network, folder: string): void {
+  launch(plan: RecordingPlan, network: Network, folder: string): void {
     for (const client of plan.clients) {
       const { name, machine } = client;
       const [file, args] = network.command(machine, ...commandFor(client, folder));
@@ -88,7 +88,7 @@ export class Clients {
 
   begin(
     client: PlannedClient,
-    plan: Plan,
+    plan: RecordingPlan,
     network: Network,
     times: { startUs: number; endUs: number },
   ): void {

@@ -5,13 +5,13 @@ import { defaultRedisConfig, type RedisConfig } from '../../models/redis/config.
 import { canonicalDirective, getDirectives } from '../../models/redis/directives.ts';
 import type { MonitoredMaster, SentinelConfig } from '../../models/sentinel/config.ts';
 import type { ServerVersion } from '../../src/domain/deployment/serverVersion.ts';
-import { knows } from '../../src/domain/deployment/versionWords.ts';
+import { supportsName } from '../../src/domain/deployment/versionWords.ts';
 
 /** Returns the real address for a hostname. An unknown hostname is returned unchanged. */
-export type Resolve = (host: string) => string;
+export type ResolveHost = (host: string) => string;
 
 /** The settings that the recorder chooses for a process: its socket, working directory and bind address. */
-export interface Place {
+export interface ProcessLocation {
   readonly socketPath: string;
   readonly folder: string;
   /** The address to listen on and connect from. Null for all addresses. */
@@ -41,7 +41,7 @@ function quote(text: string): string {
   return `"${text.replace(/[\\"]/g, '\\$&').replace(/\n/g, '\\n')}"`;
 }
 
-function locationLines(port: number, { socketPath, folder, bind }: Place): string[] {
+function locationLines(port: number, { socketPath, folder, bind }: ProcessLocation): string[] {
   return [
     `port ${port}`,
     `dir ${quote(folder)}`,
@@ -66,7 +66,7 @@ function changedLines(config: RedisConfig): string[] {
   ];
 }
 
-export function redisConfLines(config: RedisConfig, location: Place, resolve: Resolve): string[] {
+export function redisConfLines(config: RedisConfig, location: ProcessLocation, resolve: ResolveHost): string[] {
   const { replicaof } = config;
   return [
     ...locationLines(config.port, location),
@@ -77,7 +77,7 @@ export function redisConfLines(config: RedisConfig, location: Place, resolve: Re
   ];
 }
 
-function masterLines(master: MonitoredMaster, resolve: Resolve): string[] {
+function masterLines(master: MonitoredMaster, resolve: ResolveHost): string[] {
   const { name } = master;
   const set = (option: string, value: string | number) => `sentinel ${option} ${name} ${value}`;
   return [
@@ -100,7 +100,7 @@ function masterLines(master: MonitoredMaster, resolve: Resolve): string[] {
   ];
 }
 
-export function sentinelConfLines(config: SentinelConfig, location: Place, resolve: Resolve): string[] {
+export function sentinelConfLines(config: SentinelConfig, location: ProcessLocation, resolve: ResolveHost): string[] {
   const yesNo = (on: boolean) => (on ? 'yes' : 'no');
   return [
     ...locationLines(config.port, location),
@@ -122,6 +122,6 @@ export function sentinelConfLines(config: SentinelConfig, location: Place, resol
  * Drops the directives that this server version does not know; a server older than 7.0 would refuse to start
  * with them.
  */
-export function knownTo(server: ServerVersion, lines: readonly string[]): string[] {
-  return lines.filter((line) => knows(server, 'redis.conf', line.split(' ')[0]!) !== false);
+export function filterSupportedLines(server: ServerVersion, lines: readonly string[]): string[] {
+  return lines.filter((line) => supportsName(server, 'redis.conf', line.split(' ')[0]!) !== false);
 }

@@ -9,7 +9,7 @@ import type { RespJson } from '../../src/domain/document/runDocument.ts';
 import { encodeRequest, ReplyReader } from './resp.ts';
 
 /** A node's Unix socket and password. */
-export interface ControlPoint {
+export interface ControlSocket {
   readonly socketPath: string;
   /** Empty if the node requires no password. */
   readonly password: string;
@@ -20,8 +20,8 @@ const REPLY_TIMEOUT_MS = 1000;
 /**
  * Sends the requests and returns their replies in order. Null if the node is down or does not answer in time.
  */
-export function converse(
-  { socketPath, password }: ControlPoint,
+export function sendRequests(
+  { socketPath, password }: ControlSocket,
   requests: readonly (readonly string[])[],
   timeoutMs = REPLY_TIMEOUT_MS,
 ): Promise<readonly Reply[] | null> {
@@ -48,12 +48,12 @@ export function converse(
 }
 
 /** Sends one request and returns its reply as JSON. Null if the node is down or does not answer in time. */
-export async function ask(
-  control: ControlPoint,
+export async function sendRequest(
+  control: ControlSocket,
   args: readonly string[],
   timeoutMs?: number,
 ): Promise<RespJson> {
-  const replies = await converse(control, [args], timeoutMs);
+  const replies = await sendRequests(control, [args], timeoutMs);
   return replies === null ? null : replyJson(replies[0]!);
 }
 

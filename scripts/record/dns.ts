@@ -24,12 +24,12 @@ function parseLabels(query: Buffer): { readonly labels: readonly string[]; reado
 }
 
 /** Returns the queried hostname in lower case. */
-export function nameIn(query: Buffer): string {
+export function queriedHostname(query: Buffer): string {
   return parseLabels(query).labels.join('.').toLowerCase();
 }
 
 /** Builds the response to a query. A null `address` gives NXDOMAIN. */
-export function answerTo(query: Buffer, address: string | null): Buffer {
+export function buildDnsResponse(query: Buffer, address: string | null): Buffer {
   const { end } = parseLabels(query);
   const hasAnswer = address !== null && query.readUInt16BE(end) === TYPE_A;
   const header = Buffer.alloc(HEADER_BYTES);

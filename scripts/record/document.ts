@@ -2,39 +2,39 @@
 import type { WriteRecord } from '../../models/client/state.ts';
 import { measureClient } from '../../src/domain/document/clients.ts';
 import { failoversOf } from '../../src/domain/document/failovers.ts';
-import { countedByReason, eachLostWrite } from '../../src/domain/document/lostWrites.ts';
+import { summarizeLostWrites, findLostWrites } from '../../src/domain/document/lostWrites.ts';
 import type { FinalView, RunAction, RunDocument } from '../../src/domain/document/runDocument.ts';
-import { processesOf } from '../../src/simulation/run/cluster.ts';
-import { judgeExpectations } from '../../src/simulation/run/expectations.ts';
+import { clientProcessNames } from '../../src/simulation/run/cluster.ts';
+import { evaluateExpectations } from '../../src/simulation/run/expectations.ts';
 import { toRunEvents } from '../../src/simulation/run/recorder.ts';
 import type { LoggedEvent } from './logEvents.ts';
-import type { Plan } from './plan.ts';
+import type { RecordingPlan } from './plan.ts';
 
 /**
  * A client's final record, and the keys of its writes that the master has. `kept` is null unless there is
  * exactly one master.
  */
-export interface SeenClient {
+export interface ObservedClient {
   readonly state: WriteRecord;
   readonly startUs: number;
   readonly kept: ReadonlySet<string> | null;
 }
 
 /** Everything observed in one recorded run. Times are wall-clock microseconds. */
-export interface Seen {
+export interface Observations {
   readonly version: string;
   readonly zeroUs: number;
   readonly endUs: number;
   /** The log events of all nodes, grouped by node. */
   readonly logged: readonly LoggedEvent[];
   readonly actions: readonly RunAction[];
-  readonly clients: readonly SeenClient[];
+  readonly clients: readonly ObservedClient[];
   readonly final: readonly FinalView[];
   /** Maps an address or Sentinel id to a node name. */
   readonly names: ReadonlyMap<string, string>;
 }
 
-export function documentOf({ scenario, seed }: Plan, observations: Seen): RunDocument {
+export function buildRecordedDocument({ scenario, seed }: RecordingPlan, observations: Observations): RunDocument {
   const { zeroUs, endUs, actions, final, names } = observations;
   const loggedEvents = [...observations.logged]
     .filter(({ atUs }) => atUs <= endUs)
@@ -51,15 +51,15 @@ export function documentOf({ scenario, seed }: Plan, observations: Seen): RunDoc
   const history = { events, actions, zeroUs, nodeAtEndpoint, isEvicted, servers, master };
   const all = observations.clients.map(({ state }) => state);
   const clients = scenario.clients.flatMap((client) => {
-    const names = processesOf(client);
+    const names = clientProcessNames(client);
     const processes = observations.clients.filter(({ state }) => names.includes(state.name));
     if (processes.length === 0) return [];
     const lost = processes.flatMap(({ state, kept }) =>
-      kept === null ? [] : eachLostWrite(state, (key) => kept.has(key), history),
+      kept === null ? [] : findLostWrites(state, (key) => kept.has(key), history),
     );
     const { startUs, kept } = processes[0]!;
     const records = processes.map(({ state }) => state);
-    return [measureClient(records, kept && countedByReason(lost), { zeroUs, startUs, endUs }, all)];
+    return [measureClient(records, kept && summarizeLostWrites(lost), { zeroUs, startUs, endUs }, all)];
   });
   return {
     schema: 'sentinelsim/run/1',
@@ -74,13 +74,13 @@ export function documentOf({ scenario, seed }: Plan, observations: Seen): RunDoc
     failovers,
     clients,
     final,
-    expectations: judgeExpectations(scenario.expect, { events, actions, failovers, clients, final }),
+    expectations: evaluateExpectations(scenario.expect, { events, actions, failovers, clients, final }),
     unmodelled: unrecordedSettings(scenario),
   };
 }
 
 /** Lists the scenario settings that a recording cannot reproduce. */
-function unrecordedSettings({ deployment, clients }: Plan['scenario']): string[] {
+function unrecordedSettings({ deployment, clients }: RecordingPlan['scenario']): string[] {
   const readOnlyNodes = [...deployment.redis, ...deployment.sentinels].filter(
     ({ configFile }) => configFile !== 'writable',
   );

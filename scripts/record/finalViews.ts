@@ -3,15 +3,15 @@ import type { Reply } from '../../models/commands.ts';
 import type { RedisNode, SentinelNode } from '../../src/domain/deployment/deployment.ts';
 import { replyJson } from '../../src/domain/document/replyJson.ts';
 import type { FinalView } from '../../src/domain/document/runDocument.ts';
-import { converse, infoFields } from './control.ts';
-import type { Plan } from './plan.ts';
-import type { Servers } from './servers.ts';
+import { sendRequests, infoFields } from './control.ts';
+import type { RecordingPlan } from './plan.ts';
+import type { ServerProcesses } from './servers.ts';
 
 type NamesByAddress = ReadonlyMap<string, string>;
 
 export async function finalViews(
-  plan: Plan,
-  servers: Servers,
+  plan: RecordingPlan,
+  servers: ServerProcesses,
   namesByAddress: NamesByAddress,
 ): Promise<FinalView[]> {
   const views = await Promise.all(plan.nodes.map((node) => finalView(node, servers, namesByAddress)));
@@ -20,13 +20,13 @@ export async function finalViews(
 
 async function finalView(
   node: RedisNode | SentinelNode,
-  servers: Servers,
+  servers: ServerProcesses,
   namesByAddress: NamesByAddress,
 ): Promise<FinalView[]> {
   const down: FinalView[] = [{ node: node.name, down: true }];
   if (!servers.isResponsive(node.name)) return down;
   const requests = node.kind === 'redis' ? [['INFO'], ['DBSIZE']] : [['SENTINEL', 'MASTERS']];
-  const replies = await converse(servers.controlOf(node.name), requests);
+  const replies = await sendRequests(servers.controlOf(node.name), requests);
   if (replies === null) return down;
   return node.kind === 'redis'
     ? [redisView(node.name, replies, namesByAddress)]

@@ -8,7 +8,7 @@ import { createInterface } from 'node:readline';
 /** A command with one line of output, which signals that all earlier commands are done. */
 const SYNC_COMMAND = 'link show lo';
 
-export class Ip {
+export class IpBatch {
   readonly #child: ChildProcessWithoutNullStreams;
   readonly #outputLines: AsyncIterator<string>;
   readonly #end: Promise<unknown>;
@@ -41,8 +41,8 @@ export class Ip {
 }
 
 /** Runs the commands in a new `ip` process, which then exits. */
-export async function ip(lines: readonly string[], namespace: string | null): Promise<void> {
-  const program = new Ip(namespace);
+export async function runIpCommands(lines: readonly string[], namespace: string | null): Promise<void> {
+  const program = new IpBatch(namespace);
   try {
     await program.run(lines);
   } finally {

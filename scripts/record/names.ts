@@ -8,10 +8,10 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Network } from './network.ts';
-import type { Plan, PlannedMachine } from './plan.ts';
+import type { RecordingPlan, PlannedMachine } from './plan.ts';
 
 /** Pairs of a hostname and either its address or the delay in milliseconds after which its lookup fails. */
-export type NameChange = readonly (readonly [string, string | number])[];
+export type DnsUpdate = readonly (readonly [string, string | number])[];
 
 export const NAME_SERVER: PlannedMachine = { name: 'name server', address: '10.77.255.254' };
 
@@ -20,12 +20,12 @@ const RESOLV_CONF = `nameserver ${NAME_SERVER.address}\nsearch .\noptions timeou
 /** The bind mount affects only this program, because `ip netns exec` creates a mount namespace. */
 const WITH_RESOLV_CONF = 'mount --bind "$0" /etc/resolv.conf && exec "$@"';
 
-export class Names {
+export class NameServer {
   readonly #addresses: ReadonlyMap<string, string>;
   readonly #server: ChildProcess;
   readonly #resolvConf: string;
 
-  constructor(plan: Plan, network: Network, folder: string) {
+  constructor(plan: RecordingPlan, network: Network, folder: string) {
     this.#addresses = plan.namesToAddresses(network);
     this.#resolvConf = join(folder, 'resolv.conf');
     writeFileSync(this.#resolvConf, RESOLV_CONF);
@@ -53,7 +53,7 @@ export class Names {
     );
   }
 
-  async #change(change: NameChange): Promise<void> {
+  async #change(change: DnsUpdate): Promise<void> {
     const done = once(this.#server.stdout!, 'data');
     this.#server.stdin!.write(`${JSON.stringify(change)}\n`);
     await done;

@@ -5,7 +5,7 @@
  * its cable. Machines isolated together move to a separate bridge, like pulling the cable between two
  * switches.
  */
-import { Ip, ip } from './ip.ts';
+import { IpBatch, runIpCommands } from './ip.ts';
 import type { Network, Path } from './network.ts';
 import type { PlannedMachine } from './plan.ts';
 
@@ -13,21 +13,21 @@ const DEAD_LINK_ADDRESS = '02:de:ad:00:00:00';
 const SHARED_SUBNET = '10.77.';
 
 /** True if this process can create network namespaces, bridges and veth pairs. */
-export async function canHaveNamespaces(): Promise<boolean> {
+export async function canCreateNamespaces(): Promise<boolean> {
   if (process.platform !== 'linux' || process.getuid?.() !== 0) return false;
   const name = `sentinelsim-${process.pid}-try`;
   try {
-    await ip([`netns add ${name}`], null);
+    await runIpCommands([`netns add ${name}`], null);
   } catch {
     return false;
   }
   try {
-    await ip(['link add e0 type veth peer name p0', 'link add b0 type bridge'], name);
+    await runIpCommands(['link add e0 type veth peer name p0', 'link add b0 type bridge'], name);
     return true;
   } catch {
     return false;
   } finally {
-    await ip([`netns del ${name}`], null);
+    await runIpCommands([`netns del ${name}`], null);
   }
 }
 
@@ -42,7 +42,7 @@ class NamespaceNetwork implements Network {
   readonly #hub: string;
   readonly #machines: ReadonlyMap<string, NetworkedMachine>;
   /** The `ip` process of each namespace. */
-  readonly #programs = new Map<string, Ip>();
+  readonly #programs = new Map<string, IpBatch>();
   /** The number of bridges besides the shared one. */
   #bridges = 0;
 
@@ -55,11 +55,11 @@ class NamespaceNetwork implements Network {
 
   async open(): Promise<void> {
     const allMachines = [...this.#machines.values()];
-    await ip(
+    await runIpCommands(
       [`netns add ${this.#hub}`, ...allMachines.map(({ namespace }) => `netns add ${namespace}`)],
       null,
     );
-    await ip(
+    await runIpCommands(
       [
         ...bridgeLines('b0'),
         ...allMachines.flatMap(({ namespace, port, linkAddress }) => [
@@ -70,7 +70,7 @@ class NamespaceNetwork implements Network {
       this.#hub,
     );
     for (const entry of allMachines) {
-      const program = new Ip(entry.namespace);
+      const program = new IpBatch(entry.namespace);
       this.#programs.set(entry.namespace, program);
       await program.run(interfaceLines(entry, allMachines));
     }
@@ -88,11 +88,11 @@ class NamespaceNetwork implements Network {
   async isolate(machines: readonly string[]): Promise<void> {
     const ports = machines.map((machine) => this.#machine(machine).port);
     if (ports.length === 1) {
-      await ip([`link set ${ports[0]!} down`], this.#hub);
+      await runIpCommands([`link set ${ports[0]!} down`], this.#hub);
       return;
     }
     const bridge = `b${++this.#bridges}`;
-    await ip(
+    await runIpCommands(
       [...bridgeLines(bridge), ...ports.map((port) => `link set ${port} master ${bridge}`)],
       this.#hub,
     );
@@ -100,7 +100,7 @@ class NamespaceNetwork implements Network {
 
   async rejoin(machines: readonly string[]): Promise<void> {
     const ports = machines.map((machine) => this.#machine(machine).port);
-    await ip(
+    await runIpCommands(
       ports.flatMap((port) => [`link set ${port} master b0`, `link set ${port} up`]),
       this.#hub,
     );
@@ -129,7 +129,7 @@ class NamespaceNetwork implements Network {
   async close(): Promise<void> {
     for (const program of this.#programs.values()) program.end();
     const names = [...[...this.#machines.values()].map(({ namespace }) => namespace), this.#hub];
-    await Promise.allSettled(names.map((name) => ip([`netns del ${name}`], null)));
+    await Promise.allSettled(names.map((name) => runIpCommands([`netns del ${name}`], null)));
   }
 
   #machine(machine: string): NetworkedMachine {

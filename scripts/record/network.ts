@@ -20,31 +20,31 @@ export interface Path {
 }
 
 /** The paths that a change has newly blocked and newly opened. */
-export interface CutChange {
+export interface PathChanges {
   readonly blocked: readonly Path[];
   readonly opened: readonly Path[];
 }
 
 /** Counts overlapping partitions per path. A path reopens when all its partitions are healed. */
-export class Cuts {
+export class PartitionCounter {
   readonly #counts = new Map<string, { readonly path: Path; readonly count: number }>();
 
   /** Adds (`by` = 1) or removes (`by` = -1) one partition between two groups. */
-  change(from: readonly string[], to: readonly string[], by: 1 | -1, bothWays: boolean): CutChange {
+  change(from: readonly string[], to: readonly string[], by: 1 | -1, bothWays: boolean): PathChanges {
     return this.#set(pathsOf(from, to, bothWays), (count) => Math.max(0, count + by));
   }
 
   /** Heals all partitions between two groups. */
-  clear(left: readonly string[], right: readonly string[]): CutChange {
+  clear(left: readonly string[], right: readonly string[]): PathChanges {
     return this.#set(pathsOf(left, right, true), () => 0);
   }
 
-  clearAll(): CutChange {
+  clearAll(): PathChanges {
     const paths = [...this.#counts.values()].map(({ path }) => path);
     return this.#set(paths, () => 0);
   }
 
-  #set(paths: readonly Path[], next: (count: number) => number): CutChange {
+  #set(paths: readonly Path[], next: (count: number) => number): PathChanges {
     const blocked: Path[] = [];
     const opened: Path[] = [];
     for (const path of paths) {

@@ -7,7 +7,7 @@ import type { ClientSpec } from '../../models/client/state.ts';
 import { bitsOf, within } from '../../models/random.ts';
 import type { RedisNode, SentinelNode } from '../../src/domain/deployment/deployment.ts';
 import type { Scenario } from '../../src/domain/scenario/scenario.ts';
-import { createCluster, processesOf } from '../../src/simulation/run/cluster.ts';
+import { createCluster, clientProcessNames } from '../../src/simulation/run/cluster.ts';
 import type { Network } from './network.ts';
 
 /** A simulated machine, recorded as one network namespace or one loopback address. */
@@ -26,7 +26,7 @@ export interface PlannedClient {
   readonly fromUs: number;
 }
 
-export interface Plan {
+export interface RecordingPlan {
   readonly scenario: Scenario;
   readonly seed: number;
   readonly settleUs: number;
@@ -42,12 +42,12 @@ export interface Plan {
   namesToAddresses(network: Network): Map<string, string>;
 }
 
-export function planOf(scenario: Scenario, seed: number): Plan {
+export function planRecording(scenario: Scenario, seed: number): RecordingPlan {
   const { world, processByName } = createCluster(scenario, seed, { literalTicks: false });
   const { machines, programs, aliases } = world.plan;
   const { deployment } = scenario;
   const clients = scenario.clients.flatMap((client) =>
-    processesOf(client).flatMap((name): PlannedClient[] => {
+    clientProcessNames(client).flatMap((name): PlannedClient[] => {
       const process = processByName.get(name);
       if (process === undefined) return [];
       const { spec, machine } = programs[process]!;

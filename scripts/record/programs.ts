@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import type { ServerVersion } from '../../src/domain/deployment/serverVersion.ts';
 import { UsageError } from '../../src/ui/cli/usageError.ts';
 
-export interface Programs {
+export interface RedisBinaries {
   readonly server: string;
   readonly sentinel: string;
   /** The version as in a run result's `source`, such as `redis 7.0.15`. */
@@ -11,7 +11,7 @@ export interface Programs {
 }
 
 /** Checks that both executables can be started, and reads the server's version. */
-export function findPrograms(server: string, sentinel: string): Programs {
+export function findBinaries(server: string, sentinel: string): RedisBinaries {
   const version = versionOf(server);
   versionOf(sentinel);
   return { server, sentinel, version };
@@ -41,7 +41,7 @@ export function parseVersion(line: string): string {
  * Converts the result of `parseVersion` to a product and version numbers. An unknown version counts as the
  * latest.
  */
-export function serverOf(version: string): ServerVersion {
+export function toServerVersion(version: string): ServerVersion {
   const numbers = /\d+(?:\.\d+)*/.exec(version)?.[0].split('.').map(Number) ?? [];
   return { product: version.startsWith('valkey') ? 'valkey' : 'redis', version: numbers };
 }

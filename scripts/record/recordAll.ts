@@ -10,10 +10,10 @@ import { loadScenarioOrDeployment } from '../../src/input/load/load.ts';
 import { UsageError } from '../../src/ui/cli/usageError.ts';
 import type { RecordRequest } from './arguments.ts';
 import { hasLoopbackAddresses } from './loopback.ts';
-import { canHaveNamespaces } from './namespaces.ts';
-import { findPrograms } from './programs.ts';
-import { recordRun, type Studio } from './recordRun.ts';
-import { refuseUnrecordable } from './refusals.ts';
+import { canCreateNamespaces } from './namespaces.ts';
+import { findBinaries } from './programs.ts';
+import { recordRun, type RecordingContext } from './recordRun.ts';
+import { assertRecordable } from './refusals.ts';
 
 /** Returns the exit status. `log` receives progress lines. */
 export async function recordAll(
@@ -22,9 +22,9 @@ export async function recordAll(
   interrupted: AbortSignal,
 ): Promise<number> {
   const scenario = readScenario(request.path);
-  const programs = findPrograms(request.server, request.sentinel);
-  const hasNamespaces = await canHaveNamespaces();
-  refuseUnrecordable(request.path, scenario, hasNamespaces);
+  const programs = findBinaries(request.server, request.sentinel);
+  const hasNamespaces = await canCreateNamespaces();
+  assertRecordable(request.path, scenario, hasNamespaces);
   if (!hasNamespaces && !(await hasLoopbackAddresses())) {
     throw new UsageError(
       'error: recording needs network namespaces (root on Linux) or the loopback addresses 127.77.0.1 and above (Linux)',
@@ -32,7 +32,7 @@ export async function recordAll(
   }
   const isRealTime = requestRealTimePriority();
   const out = request.out === null ? 1 : openOutput(request.out);
-  const context: Studio = {
+  const context: RecordingContext = {
     scenario,
     programs,
     hasNamespaces,

@@ -5,32 +5,32 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { textsOf } from '../../models/client/discovery.ts';
+import { bulkStringsOf } from '../../models/client/discovery.ts';
 import { type WriteRecord, writeKey } from '../../models/client/state.ts';
 import type { Reply } from '../../models/commands.ts';
 import type { FinalView, RunDocument } from '../../src/domain/document/runDocument.ts';
 import type { Scenario } from '../../src/domain/scenario/scenario.ts';
-import { Clients } from './clients.ts';
+import { ClientProcesses } from './clients.ts';
 import { nowUs, waitUntil } from './clock.ts';
-import { converse } from './control.ts';
-import { documentOf, type SeenClient } from './document.ts';
+import { sendRequests } from './control.ts';
+import { buildRecordedDocument, type ObservedClient } from './document.ts';
 import { finalViews, singleMasterOf } from './finalViews.ts';
 import { type LoggedEvent, readLog } from './logEvents.ts';
 import { openLoopback } from './loopback.ts';
-import { NAME_SERVER, Names } from './names.ts';
+import { NAME_SERVER, NameServer } from './names.ts';
 import { openNamespaces } from './namespaces.ts';
 import type { Network } from './network.ts';
-import { type Plan, planOf } from './plan.ts';
-import type { Programs } from './programs.ts';
-import { Roles } from './roles.ts';
-import { Servers } from './servers.ts';
+import { type RecordingPlan, planRecording } from './plan.ts';
+import type { RedisBinaries } from './programs.ts';
+import { TargetResolver } from './roles.ts';
+import { ServerProcesses } from './servers.ts';
 import { startDataNodes, startSentinels } from './start.ts';
-import { Timeline } from './timeline.ts';
+import { TimelineRunner } from './timeline.ts';
 
 /** The settings that all runs of a recording share. */
-export interface Studio {
+export interface RecordingContext {
   readonly scenario: Scenario;
-  readonly programs: Programs;
+  readonly programs: RedisBinaries;
   readonly hasNamespaces: boolean;
   readonly interrupted: AbortSignal;
   log(seed: number, text: string): void;
@@ -38,12 +38,12 @@ export interface Studio {
 
 /** The resources of one running cluster. */
 interface Session {
-  readonly context: Studio;
-  readonly plan: Plan;
+  readonly context: RecordingContext;
+  readonly plan: RecordingPlan;
   readonly network: Network;
-  readonly names: Names | null;
-  readonly servers: Servers;
-  readonly clients: Clients;
+  readonly names: NameServer | null;
+  readonly servers: ServerProcesses;
+  readonly clients: ClientProcesses;
   /** The temporary directory of this run. */
   readonly folder: string;
 }
@@ -53,21 +53,21 @@ interface Session {
  * removed when it ends, even after an error.
  * @throws the abort reason, or an Error that describes the failed system operation.
  */
-export async function recordRun(context: Studio, seed: number, slot: number): Promise<RunDocument> {
-  const plan = planOf(context.scenario, seed);
+export async function recordRun(context: RecordingContext, seed: number, slot: number): Promise<RunDocument> {
+  const plan = planRecording(context.scenario, seed);
   const folder = mkdtempSync(join(tmpdir(), 'sentinelsim-record-'));
-  const clients = new Clients();
+  const clients = new ClientProcesses();
   let network: Network | null = null;
-  let names: Names | null = null;
-  let servers: Servers | null = null;
+  let names: NameServer | null = null;
+  let servers: ServerProcesses | null = null;
   try {
     const machines = plan.usesHostnames ? [...plan.machines, NAME_SERVER] : plan.machines;
     network = context.hasNamespaces
       ? await openNamespaces(`sentinelsim-${process.pid}-${slot}`, machines)
       : openLoopback(slot, machines);
-    if (plan.usesHostnames) names = new Names(plan, network, folder);
+    if (plan.usesHostnames) names = new NameServer(plan, network, folder);
     await names?.open();
-    servers = new Servers(plan, network, names, context.programs, folder);
+    servers = new ServerProcesses(plan, network, names, context.programs, folder);
     return await runSession({ context, plan, network, names, servers, clients, folder });
   } finally {
     clients.kill();
@@ -97,8 +97,8 @@ async function runSession(session: Session): Promise<RunDocument> {
   });
   const addresses = plan.namesToAddresses(network);
   const namesByAddress = new Map(plan.machines.map(({ name }) => [network.addressOf(name), name]));
-  const roles = new Roles(plan, servers, namesByAddress);
-  const timeline = new Timeline({ servers, network, names, roles, addresses }, zeroUs);
+  const roles = new TargetResolver(plan, servers, namesByAddress);
+  const timeline = new TimelineRunner({ servers, network, names, roles, addresses }, zeroUs);
   const entries = scenario.timeline.filter(({ atUs }) => atUs <= scenario.durationUs);
   // Timeline entries with negative times run before time zero.
   await Promise.all([timeline.run(entries, context.interrupted), logStart(session, zeroUs)]);
@@ -109,7 +109,7 @@ async function runSession(session: Session): Promise<RunDocument> {
   }
 
   const final = await finalViews(plan, servers, namesByAddress);
-  return documentOf(plan, {
+  return buildRecordedDocument(plan, {
     version: context.programs.version,
     zeroUs,
     endUs,
@@ -126,14 +126,14 @@ async function logStart({ context, plan }: Session, zeroUs: number): Promise<voi
   context.log(plan.seed, `recording for ${(plan.scenario.durationUs / 1e6).toFixed(1)} s`);
 }
 
-function collectLoggedEvents(plan: Plan, servers: Servers): LoggedEvent[] {
+function collectLoggedEvents(plan: RecordingPlan, servers: ServerProcesses): LoggedEvent[] {
   const exits = servers.exits.map(
     ({ node, atUs, status }): LoggedEvent => ({ atUs, node, event: 'exited', message: String(status) }),
   );
   return [...plan.nodes.flatMap(({ name }) => readLog(servers.log(name), name)), ...exits];
 }
 
-function sentinelIds(plan: Plan, servers: Servers): [string, string][] {
+function sentinelIds(plan: RecordingPlan, servers: ServerProcesses): [string, string][] {
   return plan.scenario.deployment.sentinels.flatMap(({ name }): [string, string][] => {
     const id = servers.idOf(name);
     return id === null ? [] : [[id, name]];
@@ -146,7 +146,7 @@ async function observeClients(
   { clients, servers }: Session,
   started: readonly { readonly name: string; readonly startUs: number }[],
   final: readonly FinalView[],
-): Promise<SeenClient[]> {
+): Promise<ObservedClient[]> {
   const master = singleMasterOf(final);
   const ended = await Promise.all(
     started.map(async ({ name, startUs }) => ({ startUs, state: await clients.finish(name) })),
@@ -165,7 +165,7 @@ async function observeClients(
  * still queued or already consumed.
  */
 async function findSurvivingWrites(
-  servers: Servers,
+  servers: ServerProcesses,
   master: string,
   state: WriteRecord,
   received: readonly string[],
@@ -175,11 +175,11 @@ async function findSurvivingWrites(
   if (keys.length === 0 || command === 'PUBLISH') return new Set(keys);
   if (command === 'RPUSH') {
     const [queue] =
-      (await converse(servers.controlOf(master), [['LRANGE', name, '0', '-1']], KEY_CHECK_TIMEOUT_MS)) ?? [];
-    return new Set([...received, ...textsOf(queue!)].filter((text) => text !== null));
+      (await sendRequests(servers.controlOf(master), [['LRANGE', name, '0', '-1']], KEY_CHECK_TIMEOUT_MS)) ?? [];
+    return new Set([...received, ...bulkStringsOf(queue!)].filter((text) => text !== null));
   }
   const requests = keys.map((key) => ['EXISTS', key]);
-  const replies = await converse(servers.controlOf(master), requests, KEY_CHECK_TIMEOUT_MS);
+  const replies = await sendRequests(servers.controlOf(master), requests, KEY_CHECK_TIMEOUT_MS);
   if (replies === null) throw new Error(`${master} did not answer when it was asked for its keys`);
   const exists = (reply: Reply | undefined) => reply?.kind === 'integer' && reply.value === 1;
   return new Set(keys.filter((_, index) => exists(replies[index])));

@@ -5,7 +5,7 @@
 import { lookUp } from '../../models/lookUp.ts';
 import { isActionName } from '../../src/domain/scenario/actionSyntax.ts';
 import type { Scenario } from '../../src/domain/scenario/scenario.ts';
-import { addError, type Problems, startOf, throwErrors } from '../../src/util/parsing/problems.ts';
+import { addError, type Problems, fileStart, throwIfErrors } from '../../src/util/parsing/problems.ts';
 import { readText } from '../../src/util/parsing/source.ts';
 import { child, itemsOf, readYaml, type YamlEntry, type YamlNode } from '../../src/util/parsing/yamlTree.ts';
 
@@ -32,18 +32,18 @@ const MAX_NATIVE_LATENCY_US = 200;
  * Checks that a scenario can be recorded.
  * @throws InputError with a diagnostic for each feature that cannot.
  */
-export function refuseUnrecordable(path: string, scenario: Scenario, hasNamespaces: boolean): void {
+export function assertRecordable(path: string, scenario: Scenario, hasNamespaces: boolean): void {
   const source = readText(path);
   const problems: Problems = [];
   const root = ('text' in source ? readYaml(source.text, path, problems) : null) ?? undefined;
   for (const entry of itemsOf(child(root, 'timeline'))) checkEntry(entry, hasNamespaces, problems);
   checkNetworkConditions(child(root, 'network'), scenario, problems);
   if (scenario.deployment.sentinels.length === 0 && scenario.deployment.redis.length === 0) {
-    addError(problems, startOf(path), 'there is nothing to start', {
+    addError(problems, fileStart(path), 'there is nothing to start', {
       expected: 'a Redis node or a sentinel',
     });
   }
-  throwErrors(problems);
+  throwIfErrors(problems);
 }
 
 function checkEntry(entry: YamlNode, hasNamespaces: boolean, problems: Problems): void {

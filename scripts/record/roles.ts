@@ -1,21 +1,21 @@
 /** Resolves timeline targets such as `@master` and `@leader` to node names, by querying the running nodes. */
 import type { RespJson } from '../../src/domain/document/runDocument.ts';
 import type { Target } from '../../src/domain/scenario/scenario.ts';
-import { ask } from './control.ts';
+import { sendRequest } from './control.ts';
 import { readLog } from './logEvents.ts';
-import type { Plan } from './plan.ts';
-import type { Servers } from './servers.ts';
+import type { RecordingPlan } from './plan.ts';
+import type { ServerProcesses } from './servers.ts';
 
 /** A short timeout, so that a busy process does not delay the timeline. */
 const QUERY_TIMEOUT_MS = 100;
 
-export class Roles {
-  readonly #plan: Plan;
-  readonly #servers: Servers;
+export class TargetResolver {
+  readonly #plan: RecordingPlan;
+  readonly #servers: ServerProcesses;
   /** Maps a real address to a node name. */
   readonly #namesByAddress: ReadonlyMap<string, string>;
 
-  constructor(plan: Plan, servers: Servers, namesByAddress: ReadonlyMap<string, string>) {
+  constructor(plan: RecordingPlan, servers: ServerProcesses, namesByAddress: ReadonlyMap<string, string>) {
     this.#plan = plan;
     this.#servers = servers;
     this.#namesByAddress = namesByAddress;
@@ -80,7 +80,7 @@ export class Roles {
   }
 
   async #ask(name: string, args: readonly string[]): Promise<RespJson> {
-    return this.#servers.isResponsive(name) ? ask(this.#servers.controlOf(name), args, QUERY_TIMEOUT_MS) : null;
+    return this.#servers.isResponsive(name) ? sendRequest(this.#servers.controlOf(name), args, QUERY_TIMEOUT_MS) : null;
   }
 
   #lastLeader(): string | undefined {

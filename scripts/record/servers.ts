@@ -7,12 +7,12 @@ import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, write
 import { join } from 'node:path';
 import type { RedisNode, SentinelNode } from '../../src/domain/deployment/deployment.ts';
 import { nowUs } from './clock.ts';
-import { knownTo, type Place, type Resolve, redisConfLines, sentinelConfLines } from './configFiles.ts';
-import type { ControlPoint } from './control.ts';
-import type { Names } from './names.ts';
+import { filterSupportedLines, type ProcessLocation, type ResolveHost, redisConfLines, sentinelConfLines } from './configFiles.ts';
+import type { ControlSocket } from './control.ts';
+import type { NameServer } from './names.ts';
 import type { Network } from './network.ts';
-import type { Plan } from './plan.ts';
-import { type Programs, serverOf } from './programs.ts';
+import type { RecordingPlan } from './plan.ts';
+import { type RedisBinaries, toServerVersion } from './programs.ts';
 
 /** A process exit that was not caused by SIGKILL. */
 export interface Exit {
@@ -21,31 +21,31 @@ export interface Exit {
   readonly status: number;
 }
 
-export class Servers {
+export class ServerProcesses {
   readonly exits: Exit[] = [];
-  readonly #plan: Plan;
+  readonly #plan: RecordingPlan;
   readonly #network: Network;
-  readonly #programs: Programs;
+  readonly #programs: RedisBinaries;
   readonly #folder: string;
   /** Null if the nodes are configured with addresses instead of hostnames. */
-  readonly #names: Names | null;
+  readonly #names: NameServer | null;
   readonly #children = new Map<string, ChildProcess>();
   readonly #paused = new Set<string>();
 
-  constructor(plan: Plan, network: Network, names: Names | null, programs: Programs, folder: string) {
+  constructor(plan: RecordingPlan, network: Network, names: NameServer | null, programs: RedisBinaries, folder: string) {
     this.#plan = plan;
     this.#network = network;
     this.#programs = programs;
     this.#folder = folder;
     this.#names = names;
     const addresses = plan.namesToAddresses(network);
-    const resolve: Resolve = (host) => (names === null ? (addresses.get(host) ?? host) : host);
+    const resolve: ResolveHost = (host) => (names === null ? (addresses.get(host) ?? host) : host);
     for (const node of plan.nodes) this.#writeFiles(node, resolve);
   }
 
-  #writeFiles(node: RedisNode | SentinelNode, resolve: Resolve): void {
+  #writeFiles(node: RedisNode | SentinelNode, resolve: ResolveHost): void {
     mkdirSync(this.#folderOf(node.name));
-    const location: Place = {
+    const location: ProcessLocation = {
       folder: this.#folderOf(node.name),
       socketPath: this.#socketOf(node.name),
       bind: this.#network.hasNamespaces ? null : this.#network.addressOf(node.name),
@@ -54,7 +54,7 @@ export class Servers {
       node.kind === 'redis'
         ? redisConfLines(node.config, location, resolve)
         : sentinelConfLines(node.config, location, resolve);
-    const supported = knownTo(serverOf(this.#programs.version), lines);
+    const supported = filterSupportedLines(toServerVersion(this.#programs.version), lines);
     writeFileSync(this.#confOf(node.name), `${supported.join('\n')}\n`);
   }
 
@@ -123,7 +123,7 @@ export class Servers {
     );
   }
 
-  controlOf(name: string): ControlPoint {
+  controlOf(name: string): ControlSocket {
     return { socketPath: this.#socketOf(name), password: this.node(name).config.requirepass };
   }
 

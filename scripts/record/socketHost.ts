@@ -5,7 +5,7 @@ import type { EventName } from '../../models/events.ts';
 import type { Behaviour, ConnectFailure, ConnectionId, Host } from '../../models/process.ts';
 import { createStream, type RandomStream } from '../../models/random.ts';
 import { requestWords } from '../../models/requestWords.ts';
-import { pushOf } from './clientWire.ts';
+import { toPubSubMessage } from './clientWire.ts';
 import { nowUs } from './clock.ts';
 import { encodeRequest, ReplyReader } from './resp.ts';
 
@@ -231,7 +231,7 @@ export class SocketHost<Spec, State> implements Host {
   #onData(id: ConnectionId, connection: Connection, chunk: Buffer): void {
     for (const reply of connection.reader.read(chunk)) {
       if (!this.#isCurrent(id, connection)) return;
-      const message = connection.subscribed ? pushOf(reply) : reply;
+      const message = connection.subscribed ? toPubSubMessage(reply) : reply;
       this.#behaviour.receive(this.state, this, id, message);
     }
   }

@@ -1,14 +1,14 @@
 /** Starts a real cluster in the same order as src/simulation/run/start.ts starts a simulated one. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ask, converse, infoFields } from './control.ts';
-import type { Plan } from './plan.ts';
-import type { Servers } from './servers.ts';
+import { sendRequest, sendRequests, infoFields } from './control.ts';
+import type { RecordingPlan } from './plan.ts';
+import type { ServerProcesses } from './servers.ts';
 
 const POLL_MS = 100;
 const STARTUP_TIMEOUT_MS = 60_000;
 
 /** Starts the masters, loads the data set, then starts the replicas and waits until they are in sync. */
-export async function startDataNodes(plan: Plan, servers: Servers, interrupted: AbortSignal): Promise<void> {
+export async function startDataNodes(plan: RecordingPlan, servers: ServerProcesses, interrupted: AbortSignal): Promise<void> {
   const { redis } = plan.scenario.deployment;
   const masters = redis.filter(({ config }) => config.replicaof === null).map(({ name }) => name);
   const replicas = redis.filter(({ config }) => config.replicaof !== null).map(({ name }) => name);
@@ -24,7 +24,7 @@ export async function startDataNodes(plan: Plan, servers: Servers, interrupted: 
  * Starts the Sentinels and waits until each answers or has exited. A busy machine takes seconds to start
  * them, and their ten-second periods count from that moment.
  */
-export async function startSentinels(plan: Plan, servers: Servers, interrupted: AbortSignal): Promise<void> {
+export async function startSentinels(plan: RecordingPlan, servers: ServerProcesses, interrupted: AbortSignal): Promise<void> {
   const names = plan.scenario.deployment.sentinels.map(({ name }) => name);
   for (const name of names) servers.start(name);
   for (const name of names)
@@ -41,12 +41,12 @@ async function pollUntil(condition: () => Promise<boolean>, interrupted: AbortSi
   }
 }
 
-async function answersPing(servers: Servers, name: string): Promise<boolean> {
-  return (await ask(servers.controlOf(name), ['PING'])) === 'PONG';
+async function answersPing(servers: ServerProcesses, name: string): Promise<boolean> {
+  return (await sendRequest(servers.controlOf(name), ['PING'])) === 'PONG';
 }
 
-async function hasInfoField(servers: Servers, name: string, field: string, value: string): Promise<boolean> {
-  const info = await ask(servers.controlOf(name), ['INFO']);
+async function hasInfoField(servers: ServerProcesses, name: string, field: string, value: string): Promise<boolean> {
+  const info = await sendRequest(servers.controlOf(name), ['INFO']);
   return infoFields(info).get(field) === value;
 }
 
@@ -55,8 +55,8 @@ async function hasInfoField(servers: Servers, name: string, field: string, value
  * through a rewrite.
  */
 async function loadDataset(
-  plan: Plan,
-  servers: Servers,
+  plan: RecordingPlan,
+  servers: ServerProcesses,
   name: string,
   interrupted: AbortSignal,
 ): Promise<void> {
@@ -64,13 +64,13 @@ async function loadDataset(
   const node = servers.node(name);
   if (keys === 0 || node.kind !== 'redis') return;
   const control = servers.controlOf(name);
-  await converse(
+  await sendRequests(
     control,
     [['DEBUG', 'POPULATE', String(keys), 'key', String(valueBytes)]],
     STARTUP_TIMEOUT_MS,
   );
   if (!node.config.appendonly) return;
-  await converse(control, [['BGREWRITEAOF']]);
+  await sendRequests(control, [['BGREWRITEAOF']]);
   await pollUntil(() => hasInfoField(servers, name, 'aof_rewrite_scheduled', '0'), interrupted);
   await pollUntil(() => hasInfoField(servers, name, 'aof_rewrite_in_progress', '0'), interrupted);
 }

@@ -1,23 +1,23 @@
 /** Runs a scenario's timeline on real processes and records each action with its time. */
 
-import { argumentsOf } from '../../src/domain/document/actions/descriptions.ts';
+import { recordedArgsOf } from '../../src/domain/document/actions/descriptions.ts';
 import type { RespJson, RunAction } from '../../src/domain/document/runDocument.ts';
 import type { Action, TimelineEntry } from '../../src/domain/scenario/scenario.ts';
 import { toMs } from '../../src/util/time.ts';
 import { nowUs, waitUntil } from './clock.ts';
-import { ask } from './control.ts';
-import type { Names } from './names.ts';
-import { type CutChange, Cuts, type Network } from './network.ts';
-import type { Roles } from './roles.ts';
-import type { Servers } from './servers.ts';
+import { sendRequest } from './control.ts';
+import type { NameServer } from './names.ts';
+import { type PathChanges, PartitionCounter, type Network } from './network.ts';
+import type { TargetResolver } from './roles.ts';
+import type { ServerProcesses } from './servers.ts';
 
 /** The running cluster that a timeline acts on. */
-export interface Stage {
-  readonly servers: Servers;
+export interface RecordedCluster {
+  readonly servers: ServerProcesses;
   readonly network: Network;
   /** Null if the nodes are configured with addresses instead of hostnames. */
-  readonly names: Names | null;
-  readonly roles: Roles;
+  readonly names: NameServer | null;
+  readonly roles: TargetResolver;
   /** Maps a hostname to its address. */
   readonly addresses: ReadonlyMap<string, string>;
 }
@@ -35,9 +35,9 @@ interface PerformedAction extends Omit<RunAction, 'reply'> {
 
 type Groups = readonly (readonly string[])[];
 
-export class Timeline {
-  readonly #cluster: Stage;
-  readonly #partitions = new Cuts();
+export class TimelineRunner {
+  readonly #cluster: RecordedCluster;
+  readonly #partitions = new PartitionCounter();
   readonly #zeroUs: number;
   readonly #performed: PerformedAction[] = [];
   readonly #targets = new Map<Step, Groups>();
@@ -46,7 +46,7 @@ export class Timeline {
    */
   latenessUs = 0;
 
-  constructor(cluster: Stage, zeroUs: number) {
+  constructor(cluster: RecordedCluster, zeroUs: number) {
     this.#cluster = cluster;
     this.#zeroUs = zeroUs;
   }
@@ -117,7 +117,7 @@ export class Timeline {
         return this.#command(names, action.words);
       case 'names':
         await this.#cluster.names!.set(machines, action.afterUs);
-        return this.#record(action.do, argumentsOf(action, groups));
+        return this.#record(action.do, recordedArgsOf(action, groups));
       default:
         throw new Error(`${action.do} cannot be recorded`);
     }
@@ -162,7 +162,7 @@ export class Timeline {
     );
   }
 
-  async #changePaths({ blocked, opened }: CutChange): Promise<void> {
+  async #changePaths({ blocked, opened }: PathChanges): Promise<void> {
     const { network } = this.#cluster;
     if (blocked.length > 0) await network.block(blocked, true);
     if (opened.length > 0) await network.block(opened, false);
@@ -173,7 +173,7 @@ export class Timeline {
     const { servers, addresses } = this.#cluster;
     for (const name of names) {
       const atUs = nowUs();
-      const reply = ask(servers.controlOf(name), withAddresses(args, addresses));
+      const reply = sendRequest(servers.controlOf(name), withAddresses(args, addresses));
       this.#performed.push({ t: toMs(atUs - this.#zeroUs), do: 'command', args: [name, ...args], reply });
     }
   }

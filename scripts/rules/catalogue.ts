@@ -1,5 +1,5 @@
 /** Parses the protocol rules and quirks in docs/rules.md. */
-import { idsIn } from './ids.ts';
+import { findRuleIds } from './ids.ts';
 
 export interface Rule {
   readonly id: string;
@@ -14,7 +14,7 @@ export interface Quirk {
   readonly title: string;
 }
 
-export interface Catalogue {
+export interface RuleCatalogue {
   readonly rules: readonly Rule[];
   readonly quirks: readonly Quirk[];
 }
@@ -23,7 +23,7 @@ const RULE = /^- \*\*([^*]+)\*\* (.+?)(?: ← (.+))?$/;
 const QUIRK = /^(\d+)\. (.+)$/;
 
 /** @throws Error if a list item is neither a rule nor a quirk, or if an id occurs twice. */
-export function readCatalogue(text: string): Catalogue {
+export function parseRuleCatalogue(text: string): RuleCatalogue {
   const rules: Rule[] = [];
   const quirks: Quirk[] = [];
   const seenIds = new Set<string>();
@@ -34,7 +34,7 @@ export function readCatalogue(text: string): Catalogue {
       const id = rule[1]!;
       if (seenIds.has(id)) throw new Error(`docs/rules.md:${index + 1}: ${id} stands twice`);
       seenIds.add(id);
-      rules.push({ id, title: rule[2]!, follows: idsIn(rule[3] ?? '') });
+      rules.push({ id, title: rule[2]!, follows: findRuleIds(rule[3] ?? '') });
     } else if (quirk !== null) {
       quirks.push({ number: Number(quirk[1]), title: quirk[2]! });
     } else if (line.startsWith('- ')) {

@@ -4,11 +4,11 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Catalogue, readCatalogue } from './catalogue.ts';
-import { idsIn } from './ids.ts';
-import { readSources, testTitles, withoutTexts } from './sources.ts';
+import { type RuleCatalogue, parseRuleCatalogue } from './catalogue.ts';
+import { findRuleIds } from './ids.ts';
+import { readSources, testTitles, withoutLiterals } from './sources.ts';
 
-export interface Evidence {
+export interface RuleCitations {
   /** By rule id: the files in models/ and src/ that cite the rule in a comment. */
   readonly files: ReadonlyMap<string, readonly string[]>;
   /** By rule id: the files with a test that has the id in its title. */
@@ -21,12 +21,12 @@ export interface Evidence {
   readonly inPart: ReadonlyMap<string, string>;
 }
 
-export type Standing = 'tested' | 'follows' | 'unmodelled' | 'missing';
+export type RuleStatus = 'tested' | 'follows' | 'unmodelled' | 'missing';
 
-export interface Row {
+export interface CoverageRow {
   readonly id: string;
   readonly title: string;
-  readonly status: Standing;
+  readonly status: RuleStatus;
   readonly files: readonly string[];
   readonly tests: readonly string[];
   readonly follows: readonly string[];
@@ -37,7 +37,7 @@ export interface Row {
 }
 
 export interface Coverage {
-  readonly rows: readonly Row[];
+  readonly rows: readonly CoverageRow[];
   readonly quirks: number;
   /** One line per coverage problem. Empty if everything is covered. */
   readonly problems: readonly string[];
@@ -59,11 +59,11 @@ function sectionText(heading: string, text: string): string {
  * Parses one list in the "Rules" section of docs/fidelity.md into reasons by rule id. An item looks like `-
  * S-SCRIPT-3..6: reason` and may continue on indented lines.
  */
-export function readDeclared(text: string, heading: 'Not modelled' | 'In part'): Map<string, string> {
+export function parseUnmodelledRules(text: string, heading: 'Not modelled' | 'In part'): Map<string, string> {
   const list = sectionText(`### ${heading}`, sectionText('## Rules', text));
   const reasons = new Map<string, string>();
   for (const [, ids, reason] of list.matchAll(/^- ([^:]+): ([^\n]+(?:\n {2}[^\n]+)*)/gm)) {
-    for (const id of idsIn(ids!)) reasons.set(id, reason!.replaceAll(/\s+/g, ' '));
+    for (const id of findRuleIds(ids!)) reasons.set(id, reason!.replaceAll(/\s+/g, ' '));
   }
   return reasons;
 }
@@ -75,32 +75,32 @@ function quirksIn(title: string): number[] {
 /**
  * Collects the rule citations in sources, test titles and docs/fidelity.md under the project folder `root`.
  */
-export function collectEvidence(root: string): Evidence {
+export function collectCitations(root: string): RuleCitations {
   const files = new Map<string, string[]>();
   const tests = new Map<string, string[]>();
   const quirks = new Set<number>();
   for (const source of [...readSources(root, 'models'), ...readSources(root, 'src')]) {
-    for (const id of idsIn(withoutTexts(source))) addTo(files, id, source.path);
+    for (const id of findRuleIds(withoutLiterals(source))) addTo(files, id, source.path);
   }
   for (const source of readSources(root, 'test').filter(({ path }) => path.endsWith('.test.ts'))) {
     for (const title of testTitles(source)) {
-      for (const id of idsIn(title)) addTo(tests, id, source.path);
+      for (const id of findRuleIds(title)) addTo(tests, id, source.path);
       for (const number of quirksIn(title)) quirks.add(number);
     }
   }
   const fidelity = readFileSync(join(root, 'docs/fidelity.md'), 'utf8');
-  const unmodelled = readDeclared(fidelity, 'Not modelled');
-  return { files, tests, quirks, unmodelled, inPart: readDeclared(fidelity, 'In part') };
+  const unmodelled = parseUnmodelledRules(fidelity, 'Not modelled');
+  return { files, tests, quirks, unmodelled, inPart: parseUnmodelledRules(fidelity, 'In part') };
 }
 
-function statusOf(row: Omit<Row, 'status'>): Standing {
+function statusOf(row: Omit<CoverageRow, 'status'>): RuleStatus {
   if (row.reason !== '') return 'unmodelled';
   if (row.tests.length === 0) return 'missing';
   if (row.files.length > 0) return 'tested';
   return row.follows.length > 0 ? 'follows' : 'missing';
 }
 
-function rowsOf({ rules }: Catalogue, citations: Evidence): Row[] {
+function rowsOf({ rules }: RuleCatalogue, citations: RuleCitations): CoverageRow[] {
   return rules.map(({ id, title, follows }) => {
     const files = citations.files.get(id) ?? [];
     const tests = citations.tests.get(id) ?? [];
@@ -110,7 +110,7 @@ function rowsOf({ rules }: Catalogue, citations: Evidence): Row[] {
   });
 }
 
-function findProblem(row: Row, rows: ReadonlyMap<string, Row>): string | null {
+function findProblem(row: CoverageRow, rows: ReadonlyMap<string, CoverageRow>): string | null {
   const { id, files, tests, follows } = row;
   if (row.status === 'unmodelled') {
     const isImplemented = files.length > 0 && tests.length > 0;
@@ -129,7 +129,7 @@ function findProblem(row: Row, rows: ReadonlyMap<string, Row>): string | null {
 }
 
 /** Reports cited ids that are not in the catalogue, which usually means a typo. */
-function findUnknownIds({ rules }: Catalogue, { files, tests, unmodelled, inPart }: Evidence): string[] {
+function findUnknownIds({ rules }: RuleCatalogue, { files, tests, unmodelled, inPart }: RuleCitations): string[] {
   const known = new Set(rules.map(({ id }) => id));
   const cited = [...files, ...tests].map(([id, paths]) => [id, paths[0]!] as const);
   const declared = [...unmodelled.keys(), ...inPart.keys()].map((id) => [id, 'docs/fidelity.md'] as const);
@@ -139,7 +139,7 @@ function findUnknownIds({ rules }: Catalogue, { files, tests, unmodelled, inPart
 }
 
 /** Computes the coverage of a rule catalogue from the collected citations. */
-export function judge(catalogue: Catalogue, citations: Evidence): Coverage {
+export function evaluateCoverage(catalogue: RuleCatalogue, citations: RuleCitations): Coverage {
   const rows = rowsOf(catalogue, citations);
   const byId = new Map(rows.map((row) => [row.id, row]));
   const untested = catalogue.quirks.filter(({ number }) => !citations.quirks.has(number));
@@ -153,6 +153,6 @@ export function judge(catalogue: Catalogue, citations: Evidence): Coverage {
 
 /** Computes the rule coverage of the project in the folder `root`. */
 export function ruleCoverage(root: string): Coverage {
-  const catalogue = readCatalogue(readFileSync(join(root, 'docs/rules.md'), 'utf8'));
-  return judge(catalogue, collectEvidence(root));
+  const catalogue = parseRuleCatalogue(readFileSync(join(root, 'docs/rules.md'), 'utf8'));
+  return evaluateCoverage(catalogue, collectCitations(root));
 }

@@ -16,6 +16,6 @@ function expandRange(first: string, last: string | undefined): string[] {
 }
 
 /** The distinct rule ids in a text, with ranges expanded, in order of first appearance. */
-export function idsIn(text: string): string[] {
+export function findRuleIds(text: string): string[] {
   return [...new Set([...text.matchAll(ID)].flatMap(([, first, last]) => expandRange(first!, last)))];
 }

@@ -35,7 +35,7 @@ function isTextLiteral(node: ts.Node): boolean {
  * Blanks out string, template and regex literals, so that any remaining rule id is in a comment. Ids that are
  * only printed do not count as citations.
  */
-export function withoutTexts(source: Source): string {
+export function withoutLiterals(source: Source): string {
   let text = source.text;
   const visit = (node: ts.Node): void => {
     if (!isTextLiteral(node)) {

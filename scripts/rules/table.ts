@@ -1,5 +1,5 @@
 /** Renders the rule coverage as a text table, 100 columns wide. */
-import type { Coverage, Row, Standing } from './coverage.ts';
+import type { Coverage, CoverageRow, RuleStatus } from './coverage.ts';
 
 const ID_WIDTH = 16;
 const FILES_WIDTH = 42;
@@ -31,14 +31,14 @@ function testFileLabels(paths: readonly string[]): string[] {
   );
 }
 
-function formatRow(row: Row): string {
+function formatRow(row: CoverageRow): string {
   const id = clip(row.inPart ? `${row.id} ~` : row.id, ID_WIDTH);
   if (row.status === 'unmodelled') return `${id} ${clip(`not modelled: ${row.reason}`, 83)}`;
   const files = row.files.length > 0 ? row.files.map(shortFile) : [`← ${row.follows.join(', ')}`];
   return `${id} ${formatList(files, FILES_WIDTH)} ${formatList(testFileLabels(row.tests), TESTS_WIDTH)}`;
 }
 
-function countWithStatus(rows: readonly Row[], status: Standing): number {
+function countWithStatus(rows: readonly CoverageRow[], status: RuleStatus): number {
   return rows.filter((row) => row.status === status).length;
 }
 

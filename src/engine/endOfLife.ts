@@ -5,7 +5,7 @@ import type { Process, WorldState } from './worldState.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 
-export function endLife(target: Process, atUs: number): void {
+export function terminateProcess(target: Process, atUs: number): void {
   if (target.status === 'running') target.stoppedAtUs = atUs;
   target.status = 'down';
   target.state = null;
@@ -20,7 +20,7 @@ export function endLife(target: Process, atUs: number): void {
 }
 
 /** Closes every connection that the process still has open, as its kernel would. */
-export function closeAll(state: WorldState, process: number, atUs: number): void {
+export function closeAllConnections(state: WorldState, process: number, atUs: number): void {
   for (const connection of state.connections) {
     const end = connection === null ? undefined : openEndOf(connection.ends, process);
     if (end !== undefined) closeEnd(state, end, atUs);

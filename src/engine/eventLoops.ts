@@ -11,16 +11,16 @@ import type {
   Host,
   Signal,
 } from '../../models/process.ts';
-import { closeAll, endLife } from './endOfLife.ts';
+import { closeAllConnections, terminateProcess } from './endOfLife.ts';
 import { enqueue } from './eventQueue.ts';
-import { leaveUnread, queueMessages, queueStimulus, WAKING_US } from './inbox.ts';
-import { packed } from './packed.ts';
+import { requeueUnread, queueMessages, queueStimulus, WAKEUP_LATENCY_US } from './inbox.ts';
+import { mapPacked } from './packed.ts';
 import type { Program } from './program.ts';
-import { isOneRead } from './reading.ts';
+import { fitsOneRead } from './reading.ts';
 import type { TransportListener } from './transport/ends.ts';
 import { type WorldAccess, WorldHost } from './worldHost.ts';
 import type { Process, Stimulus } from './worldState.ts';
-import { writeReplies, writeRequests, writeTo } from './writing.ts';
+import { writeReplies, writeRequests, writeAfterRead } from './writing.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 const PORTS = 65_536;
@@ -40,7 +40,7 @@ export class EventLoops implements TransportListener {
   constructor(world: WorldAccess, programs: readonly Program[]) {
     this.world = world;
     this.host = new WorldHost(world);
-    this.behaviours = packed(programs, ({ behaviour }) => behaviour);
+    this.behaviours = mapPacked(programs, ({ behaviour }) => behaviour);
     programs.forEach(({ machine, port }, process) => {
       if (port > 0) this.listeners.set(machine * PORTS + port, process);
     });
@@ -73,7 +73,7 @@ export class EventLoops implements TransportListener {
 
   onMessages(process: number, connection: ConnectionId, messages: readonly unknown[]): void {
     const target = this.processAt(process);
-    if (this.isReady(target) && isOneRead(messages)) {
+    if (this.isReady(target) && fitsOneRead(messages)) {
       target.wokenUs = this.world.state.nowUs;
       this.receive(process, target, connection, messages);
     } else this.receiveLater(process, target, connection, messages);
@@ -104,7 +104,7 @@ export class EventLoops implements TransportListener {
     }
     const readUs = this.host.nowUs;
     this.end(process, target);
-    writeTo(this.world, target, connection, readUs);
+    writeAfterRead(this.world, target, connection, readUs);
   }
 
   // --- Stimuli from outside the cluster
@@ -183,13 +183,13 @@ export class EventLoops implements TransportListener {
 
   private runTurns(process: number, target: Process): void {
     const { inbox } = target;
-    target.wokenUs = -WAKING_US;
+    target.wokenUs = -WAKEUP_LATENCY_US;
     if (target.hasRunTimers) this.beginTurn(target);
     do {
       while (target.turn > 0 && this.isFree(target)) {
         target.turn--;
         const stimulus = inbox.shift()!;
-        if (stimulus.kind === 'messages') leaveUnread(target, stimulus);
+        if (stimulus.kind === 'messages') requeueUnread(target, stimulus);
         this.dispatch(process, target, stimulus);
       }
       if (!this.isFree(target)) return;
@@ -289,7 +289,7 @@ export class EventLoops implements TransportListener {
   private exit(process: number, target: Process, status: number): void {
     const atUs = this.host.nowUs;
     this.world.announce(process, atUs, 'exited', String(status));
-    endLife(target, atUs);
-    closeAll(this.world.state, process, atUs);
+    terminateProcess(target, atUs);
+    closeAllConnections(this.world.state, process, atUs);
   }
 }

@@ -1,13 +1,13 @@
 /** The queue of stimuli that wait while a process is stopped or busy. */
 import type { ConnectionId } from '../../models/process.ts';
-import { oneRead } from './reading.ts';
+import { messagesInOneRead } from './reading.ts';
 import type { Process, Stimulus } from './worldState.ts';
 
 /**
  * The time from the input that wakes a process until the process polls all its input, as measured on the
  * recording machine.
  */
-export const WAKING_US = 200;
+export const WAKEUP_LATENCY_US = 200;
 
 /**
  * Queues messages, appending them to any that already wait on the same connection, because one read returns
@@ -34,7 +34,7 @@ export function queueMessages(
 export function queueStimulus(target: Process, stimulus: Stimulus, nowUs: number): void {
   if (target.status !== 'running' && target.status !== 'stopped') return;
   target.inbox.push(stimulus);
-  if (nowUs - target.wokenUs <= WAKING_US) target.turn++;
+  if (nowUs - target.wokenUs <= WAKEUP_LATENCY_US) target.turn++;
 }
 
 /**
@@ -49,11 +49,11 @@ export function interruptWait(target: Process): void {
 }
 
 /** Requeues the messages that exceed one read for the next turn, unless the connection ends in this turn. */
-export function leaveUnread(
+export function requeueUnread(
   { inbox, turn }: Process,
   { connection, messages }: Stimulus & { kind: 'messages' },
 ): void {
-  const taken = oneRead(messages);
+  const taken = messagesInOneRead(messages);
   if (taken === messages.length) return;
   if (inbox.some((other) => other.kind !== 'signal' && other.connection === connection)) return;
   inbox.splice(turn, 0, { kind: 'messages', connection, messages: messages.splice(taken) });

@@ -1,7 +1,7 @@
 /** Starts, pauses, resumes and kills processes. */
 
 import { bitsOf, type Range, within } from '../../models/random.ts';
-import { closeAll, endLife } from './endOfLife.ts';
+import { closeAllConnections, terminateProcess } from './endOfLife.ts';
 import type { EventLoops } from './eventLoops.ts';
 import { enqueue } from './eventQueue.ts';
 import { interruptWait } from './inbox.ts';
@@ -36,7 +36,7 @@ export class ProcessLifecycle {
     if (target.status !== 'down') return;
     // If the teardown of an earlier kill is still pending, close the old connections now, as the kernel
     // would.
-    closeAll(state, process, state.nowUs);
+    closeAllConnections(state, process, state.nowUs);
     target.status = 'booting';
     target.incarnation++;
     const soloBootUs = this.draw(target, 'boot', this.programs[process]!.bootUs);
@@ -64,14 +64,14 @@ export class ProcessLifecycle {
     const { state } = this.world;
     const target = this.processAt(process);
     if (target.status === 'down') return;
-    endLife(target, state.nowUs);
+    terminateProcess(target, state.nowUs);
     const teardownUs = this.draw(target, 'teardown', this.programs[process]!.killTeardownUs);
     enqueue(state.queue, state.nowUs + teardownUs, 1, 'teardown', process, target.incarnation, null, null);
   }
 
   onTeardown(process: number, incarnation: number): void {
     const { state } = this.world;
-    if (this.processAt(process).incarnation === incarnation) closeAll(state, process, state.nowUs);
+    if (this.processAt(process).incarnation === incarnation) closeAllConnections(state, process, state.nowUs);
   }
 
   /** Ends a process by power loss. Unsynced data is lost, and peers are not notified. */
@@ -79,7 +79,7 @@ export class ProcessLifecycle {
     const target = this.processAt(process);
     const program = this.programs[process]!;
     const { nowUs } = this.world.state;
-    if (target.status !== 'down') endLife(target, nowUs);
+    if (target.status !== 'down') terminateProcess(target, nowUs);
     program.behaviour.powerLoss(program.spec, target.disk, nowUs, target.stoppedAtUs);
   }
 

@@ -5,12 +5,12 @@ import type { Message } from '../../models/commands.ts';
 const INFO_REPLIES_PER_READ = 3;
 
 /** True if one read returns all of these messages. */
-export function isOneRead(messages: readonly unknown[]): boolean {
-  return messages.length <= INFO_REPLIES_PER_READ || oneRead(messages) === messages.length;
+export function fitsOneRead(messages: readonly unknown[]): boolean {
+  return messages.length <= INFO_REPLIES_PER_READ || messagesInOneRead(messages) === messages.length;
 }
 
 /** Returns how many of these messages one read returns. */
-export function oneRead(messages: readonly unknown[]): number {
+export function messagesInOneRead(messages: readonly unknown[]): number {
   let infos = 0;
   for (let i = 0; i < messages.length; i++) {
     if ((messages[i] as Message).kind !== 'info') continue;

@@ -11,7 +11,7 @@ export const NO_ROUTE = -1;
 export const DROPPED = -2;
 
 /** The destination of a connection. */
-export interface Way {
+export interface Route {
   /** The index of the destination machine, {@link NO_ROUTE} or {@link DROPPED}. */
   readonly machine: number;
   readonly port: number;
@@ -25,7 +25,7 @@ export interface Routes {
   /** The index of the host's machine. -1 if no node runs on the host and no port is published. */
   readonly host: number;
   /** Published `address:port` on the host → the machine and port that it forwards to. */
-  readonly published: ReadonlyMap<string, Pick<Way, 'machine' | 'port'>>;
+  readonly published: ReadonlyMap<string, Pick<Route, 'machine' | 'port'>>;
   /**
    * The host's address on its container networks. Connections from or through the host appear to come from
    * this address.
@@ -36,7 +36,7 @@ export interface Routes {
 }
 
 /** Applies published ports and the gateway to a route. `flat` is the route that a flat network would give. */
-export function wayBy({ host, published, gateway }: Routes, from: number, address: string, flat: Way): Way {
+export function resolveRoute({ host, published, gateway }: Routes, from: number, address: string, flat: Route): Route {
   const endpoint = `${flat.isLoopback ? LOOPBACK : address}:${flat.port}`;
   const forwardTarget = flat.isLoopback && from !== host ? undefined : published.get(endpoint);
   if (forwardTarget !== undefined) return { ...flat, ...forwardTarget, gateway };
@@ -47,12 +47,12 @@ export function wayBy({ host, published, gateway }: Routes, from: number, addres
  * Returns the route, with {@link DROPPED} as its machine if the two machines share no network. Routes through
  * the host always work.
  */
-export function passable({ networks }: Routes, from: number, route: Way): Way {
+export function applyNetworkIsolation({ networks }: Routes, from: number, route: Route): Route {
   if (route.machine < 0 || from === route.machine || route.gateway !== null) return route;
   return canMeet(networks[from], networks[route.machine]) ? route : { ...route, machine: DROPPED };
 }
 
 /** True if the hostname of machine `to` resolves on machine `from`. */
-export function knowsName({ networks }: Routes, from: number, to: number): boolean {
+export function canResolveName({ networks }: Routes, from: number, to: number): boolean {
   return to < 0 || from === to || knowsNames(networks[from], networks[to]);
 }

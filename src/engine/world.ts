@@ -21,15 +21,15 @@ import { EventLoops } from './eventLoops.ts';
 import { dequeue, type EventKind, enqueue, peek, type QueuedEvent } from './eventQueue.ts';
 import { ProcessLifecycle } from './lives.ts';
 import type { WorldPlan } from './program.ts';
-import { NO_ROUTE, type Way, wayBy } from './routes.ts';
-import type { Traffic } from './traffic.ts';
+import { NO_ROUTE, type Route, resolveRoute } from './routes.ts';
+import type { TrafficObserver } from './traffic.ts';
 import { onConnected, onConnectFailed, onSynArrives, onSynRetry } from './transport/connecting.ts';
 import { onKeepAlive } from './transport/keepAlive.ts';
 import { loseAcknowledgements, resumeProbing } from './transport/networkChanges.ts';
 import { onRetransmit } from './transport/retransmitting.ts';
-import { onDeliver, vanishEnd } from './transport/sending.ts';
+import { onDeliver, dropEndSilently } from './transport/sending.ts';
 import type { LogEntry } from './worldHost.ts';
-import { createState, type WorldState } from './worldState.ts';
+import { createWorldState, type WorldState } from './worldState.ts';
 
 /** The events on the world's bus. Without subscribers they cost almost nothing. */
 export type WorldEvents = {
@@ -63,7 +63,7 @@ export class World {
    * Observes all traffic. A field instead of a bus event, so that without an observer a message costs one
    * comparison.
    */
-  traffic: Traffic | null = null;
+  traffic: TrafficObserver | null = null;
   /** The logs of all processes. Null if logs are not collected. */
   logs: LogEntry[] | null = null;
   /**
@@ -75,7 +75,7 @@ export class World {
   private readonly lifecycle: ProcessLifecycle;
   private readonly machineByAddress: ReadonlyMap<string, number>;
 
-  constructor(plan: WorldPlan, state: WorldState = createState(plan)) {
+  constructor(plan: WorldPlan, state: WorldState = createWorldState(plan)) {
     this.plan = plan;
     this.state = state;
     this.loops = new EventLoops(this, plan.programs);
@@ -122,11 +122,11 @@ export class World {
   /**
    * Returns the route from a machine to an address and port, whether or not packets currently get through.
    */
-  wayTo(address: string, port: number, from: number): Way {
+  wayTo(address: string, port: number, from: number): Route {
     const isLocal = leadsBack(address);
     const machine = isLocal ? from : this.machineAt(address);
     const flat = { machine, port, isLoopback: isLocal, gateway: null };
-    return this.plan.routes === undefined ? flat : wayBy(this.plan.routes, from, address, flat);
+    return this.plan.routes === undefined ? flat : resolveRoute(this.plan.routes, from, address, flat);
   }
 
   /**
@@ -218,7 +218,7 @@ export class World {
     });
     for (const connection of this.state.connections) {
       if (connection === null) continue;
-      for (const end of connection.ends) if (end.machine === machine) vanishEnd(this.state, end);
+      for (const end of connection.ends) if (end.machine === machine) dropEndSilently(this.state, end);
     }
   }
 

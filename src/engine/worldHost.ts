@@ -9,8 +9,8 @@ import type { End } from '../../models/network/connection.ts';
 import type { ConnectionId, Host, KeepAlive } from '../../models/process.ts';
 import { createStream, type RandomStream } from '../../models/random.ts';
 import type { WorldPlan } from './program.ts';
-import { knowsName, passable, type Way } from './routes.ts';
-import type { Traffic } from './traffic.ts';
+import { canResolveName, applyNetworkIsolation, type Route } from './routes.ts';
+import type { TrafficObserver } from './traffic.ts';
 import { openConnection } from './transport/connecting.ts';
 import { closeEnd, transmit } from './transport/sending.ts';
 import type { MachineState, Process, WorldState } from './worldState.ts';
@@ -28,12 +28,12 @@ export type LogEntry = { readonly wallUs: number; readonly process: number } & (
 export interface WorldAccess {
   readonly state: WorldState;
   readonly plan: WorldPlan;
-  readonly traffic: Traffic | null;
+  readonly traffic: TrafficObserver | null;
   readonly logs: LogEntry[] | null;
   /** Returns the index of the machine with this address. Negative if there is none. */
   machineAt(address: string): number;
   /** Returns the route from a machine to an address and port. */
-  wayTo(address: string, port: number, from: number): Way;
+  wayTo(address: string, port: number, from: number): Route;
   /** Returns the time that a lookup of this hostname takes to fail, or null if it resolves. */
   failingLookupUs(hostName: string, address: string): number | null;
   announce(process: number, atUs: number, event: EventName, message: string): void;
@@ -127,14 +127,14 @@ export class WorldHost implements Host {
   /** True if the hostname of the machine with this address resolves on the current machine. */
   private canResolve(address: string): boolean {
     const { routes } = this.world.plan;
-    return routes === undefined || knowsName(routes, this.target!.machine, this.world.machineAt(address));
+    return routes === undefined || canResolveName(routes, this.target!.machine, this.world.machineAt(address));
   }
 
   connect(address: string, port: number, keepAlive: KeepAlive | null = null): ConnectionId {
     const { state, plan } = this.world;
     const from = this.target!.machine;
     const route = this.world.wayTo(address, port, from);
-    const reachableRoute = plan.routes === undefined ? route : passable(plan.routes, from, route);
+    const reachableRoute = plan.routes === undefined ? route : applyNetworkIsolation(plan.routes, from, route);
     return openConnection(state, this.current, reachableRoute, this.nowUs, keepAlive);
   }
 

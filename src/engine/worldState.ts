@@ -6,7 +6,7 @@ import type { Connection, End } from '../../models/network/connection.ts';
 import type { CloseReason, ConnectFailure, ConnectionId, Signal } from '../../models/process.ts';
 import { below, bitsOf } from '../../models/random.ts';
 import { createQueue, type EventQueue } from './eventQueue.ts';
-import { packed } from './packed.ts';
+import { mapPacked } from './packed.ts';
 import type { WorldPlan } from './program.ts';
 
 /**
@@ -36,7 +36,7 @@ export interface Process {
   /** True if the process ran its timers last and will poll its input next. */
   hasRunTimers: boolean;
   /** Output that was sent but not yet written to the socket, in order. Only used with `writesWhenPolled`. */
-  readonly unwritten: Unwritten[];
+  readonly unwritten: PendingWrite[];
   /** When input last woke the idle process. */
   wokenUs: number;
   /** The time until which the process is blocked. */
@@ -50,7 +50,7 @@ export interface Process {
   wakeQueuedUs: number;
 }
 
-export interface Unwritten {
+export interface PendingWrite {
   readonly end: End;
   readonly messages: unknown[];
 }
@@ -93,7 +93,7 @@ export interface WorldState {
 const WALL_CLOCK_START_US = 1_000_000_000;
 
 /** Creates the initial state, in which all processes are down. */
-export function createState(plan: WorldPlan): WorldState {
+export function createWorldState(plan: WorldPlan): WorldState {
   const clockOffsetUs = WALL_CLOCK_START_US + below(bitsOf(plan.seed, 'wall-clock'), 1_000_000);
   const names = new Map([['localhost', LOOPBACK]]);
   for (const [alias, address] of plan.aliases) if (!isNumeric(alias)) names.set(alias, address);
@@ -105,13 +105,13 @@ export function createState(plan: WorldPlan): WorldState {
     nowUs: 0,
     seed: plan.seed,
     queue: createQueue(),
-    machines: packed(plan.machines, ({ name, address }) => ({
+    machines: mapPacked(plan.machines, ({ name, address }) => ({
       name,
       address,
       clockOffsetUs,
       diskWritable: true,
     })),
-    processes: packed(plan.programs, (program) => ({
+    processes: mapPacked(plan.programs, (program) => ({
       name: program.name,
       machine: program.machine,
       port: program.port,
@@ -133,7 +133,7 @@ export function createState(plan: WorldPlan): WorldState {
     })),
     connections: [],
     network: createNetwork(
-      packed(plan.machines, ({ name }) => name),
+      mapPacked(plan.machines, ({ name }) => name),
       plan.network,
       plan.seed,
     ),

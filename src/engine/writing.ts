@@ -39,7 +39,7 @@ function write(
 }
 
 /** Writes the pending output of an outgoing connection that has just been read. */
-export function writeTo(world: WorldAccess, target: Process, connection: ConnectionId, atUs: number): void {
+export function writeAfterRead(world: WorldAccess, target: Process, connection: ConnectionId, atUs: number): void {
   if (target.unwritten.length > 0) write(world, target, atUs, isOutgoingJustRead, connection);
 }
 

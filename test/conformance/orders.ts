@@ -1,5 +1,5 @@
 /** Extracts the sequence of events that each Sentinel logs during a failover, and checks their order. */
-import { labelOf } from '../../src/analysis/compare/measures.ts';
+import { eventLabelOf } from '../../src/analysis/compare/measures.ts';
 import type { ObservedEvent } from '../../src/analysis/compare/observed.ts';
 
 export type SentinelRole = 'leader' | 'voter';
@@ -20,7 +20,7 @@ export function failoverSequences(events: readonly ObservedEvent[]): Record<Sent
     sequences[sequence.includes('+elected-leader') ? 'leader' : 'voter'].push(sequence);
   };
   for (const event of events) {
-    const label = labelOf(event);
+    const label = eventLabelOf(event);
     if (!FAILOVER_EVENTS.test(label)) continue;
     const known = open.get(event.node) ?? [];
     // Skip the end of a down state that is left over from an earlier attempt.
@@ -64,7 +64,7 @@ export function sharedOrder(sequences: readonly (readonly string[])[]): Set<stri
 }
 
 /** Returns the pairs of the shared order that a sequence violates. */
-export function brokenOrder(sequence: readonly string[], shared: ReadonlySet<string>): string[] {
+export function orderViolations(sequence: readonly string[], shared: ReadonlySet<string>): string[] {
   return orderedPairs(sequence)
     .map(([a, b]) => `${b} < ${a}`)
     .filter((reversed) => shared.has(reversed));

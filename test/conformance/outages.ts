@@ -1,10 +1,10 @@
 /**
  * Compares the write outages and lost writes of recorded applications with simulations of the same scenario.
  */
-import { actOf, meaningOf } from '../../src/domain/document/actions/actions.ts';
+import { toRecordedAction, meaningOf } from '../../src/domain/document/actions/actions.ts';
 import { downtimeMs } from '../../src/domain/metrics/outage.ts';
 import { median } from '../../src/domain/metrics/quantile.ts';
-import { forUsOf, type Scenario, type TimelineEntry } from '../../src/domain/scenario/scenario.ts';
+import { actionDurationUs, type Scenario, type TimelineEntry } from '../../src/domain/scenario/scenario.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import type { RecordedRun } from './recordings.ts';
 
@@ -54,9 +54,9 @@ export function compareOutages(
 /** Gives a timed fault the duration that it had in the recording, because the recorder wakes late. */
 function withRecordedDuration({ actions = [] }: RecordedRun, { atUs, verb }: TimelineEntry): TimelineEntry {
   const begun = actions.find((action) => action.do === verb.do);
-  const endedBy = meaningOf(actOf(verb))?.endedBy;
+  const endedBy = meaningOf(toRecordedAction(verb))?.endedBy;
   const ended = actions.find((action) => action.do === endedBy && action.t > (begun?.t ?? 0));
-  if (forUsOf(verb) === null || begun === undefined || ended === undefined) return { atUs, verb };
+  if (actionDurationUs(verb) === null || begun === undefined || ended === undefined) return { atUs, verb };
   const forMs = Math.round((ended.t - begun.t) / RECORDING_PRECISION_MS) * RECORDING_PRECISION_MS;
   return { atUs, verb: { ...verb, forUs: forMs * 1000 } as typeof verb };
 }

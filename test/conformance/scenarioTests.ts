@@ -1,7 +1,7 @@
 /** The per-scenario conformance tests, shared by the quick sample and the slow full comparison. */
 import { describe, expect, test } from 'vitest';
-import { LEAST_SHARE, shareThatAgrees } from '../../src/analysis/compare/comparison.ts';
-import { brokenOrder, type SentinelRole, sharedOrder } from './orders.ts';
+import { MIN_AGREEING_SHARE, agreeingShare } from '../../src/analysis/compare/comparison.ts';
+import { orderViolations, type SentinelRole, sharedOrder } from './orders.ts';
 import { compareOutages, mediansAgree } from './outages.ts';
 import { readRuns, SEEDS, scenarioOf } from './recordings.ts';
 import { compareScenario, recordedSequences, type ScenarioComparison } from './suite.ts';
@@ -30,7 +30,7 @@ export function defineMeasureTests(names: readonly string[]): void {
           .filter(({ agreement }) => !agreement.agrees)
           .map(({ subject, part }) => `${subject} ${part}`);
         expect(measures.length).toBeGreaterThan(15);
-        expect(shareThatAgrees(measures), differing.join(', ')).toBeGreaterThanOrEqual(LEAST_SHARE);
+        expect(agreeingShare(measures), differing.join(', ')).toBeGreaterThanOrEqual(MIN_AGREEING_SHARE);
       },
       TIMEOUT_MS,
     );
@@ -63,7 +63,7 @@ export function defineOrderTests(names: readonly string[]): void {
       (name) => {
         expect(findUncoveredSequences(name, role).sort()).toEqual(listedRows(`${role} sequence`, name));
         const sequences = comparisonOf(name).simulatedSequences.flatMap((run) => run[role]);
-        expect(sequences.flatMap((sequence) => brokenOrder(sequence, shared))).toEqual([]);
+        expect(sequences.flatMap((sequence) => orderViolations(sequence, shared))).toEqual([]);
       },
     );
   });

@@ -1,12 +1,12 @@
 /** Compares the failover times that a study simulates for a master crash with recordings of real clusters. */
 import { describe, expect, test } from 'vitest';
-import { DEATH } from '../../src/analysis/study/trials.ts';
-import { drawn } from '../../src/analysis/study/work.ts';
-import { greatest } from '../../src/domain/deployment/deployment.ts';
+import { PERMANENT_CRASH } from '../../src/analysis/study/trials.ts';
+import { sampleRun } from '../../src/analysis/study/work.ts';
+import { maxMasterSetting } from '../../src/domain/deployment/deployment.ts';
 import { failoversOf } from '../../src/domain/document/failovers.ts';
 import { failoverTimeMs, promotionsOf } from '../../src/domain/metrics/figures.ts';
 import { measureFault } from '../../src/experiment/runner/measureFault.ts';
-import { studyOf } from '../analysis/study/asking.ts';
+import { exampleStudy } from '../analysis/study/asking.ts';
 import { RECORDED_CLUSTERS, readRecordings, SEEDS, scenarioOf } from './recordings.ts';
 import { formatUncoveredRow, formatUncoveredTime, listedRows } from './uncovered.ts';
 
@@ -18,7 +18,7 @@ function recordedFailovers(): { name: string; ms: number }[] {
   return RECORDED_CLUSTERS.flatMap((name) => {
     const { deployment } = scenarioOf(name);
     const { redis, sentinels } = deployment;
-    if (redis.length !== 3 || sentinels.length !== 3 || greatest(deployment, 'downAfterMs') !== 5000)
+    if (redis.length !== 3 || sentinels.length !== 3 || maxMasterSetting(deployment, 'downAfterMs') !== 5000)
       return [];
     const names = sentinels.map((sentinel) => sentinel.name);
     return readRecordings(name).flatMap(({ events, actions }) => {
@@ -33,10 +33,10 @@ function recordedFailovers(): { name: string; ms: number }[] {
 }
 
 function simulatedFailoversMs(): number[] {
-  const [variant] = studyOf(['down-after-milliseconds=5000']).variants;
+  const [variant] = exampleStudy(['down-after-milliseconds=5000']).variants;
   const { scenario } = variant!;
   return Array.from({ length: SEEDS }, (_, run) => {
-    const { injections, seed } = drawn(scenario, DEATH, 1, run);
+    const { injections, seed } = sampleRun(scenario, PERMANENT_CRASH, 1, run);
     return measureFault(scenario, injections, seed).failover!;
   });
 }

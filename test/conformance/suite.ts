@@ -1,8 +1,8 @@
 /** Compares the recordings of a scenario with simulations of the same scenario. */
 import { readdirSync } from 'node:fs';
 import { type ComparedMeasure, compareRuns } from '../../src/analysis/compare/comparison.ts';
-import { comparedDocument, Observer } from '../../src/analysis/compare/document.ts';
-import type { Observed } from '../../src/analysis/compare/observed.ts';
+import { comparedDocumentSchema, RunNormalizer } from '../../src/analysis/compare/document.ts';
+import type { ObservedRun } from '../../src/analysis/compare/observed.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import { failoverSequences, type SentinelRole } from './orders.ts';
 import { readRecordings, scenarioOf } from './recordings.ts';
@@ -26,12 +26,12 @@ export interface ScenarioComparison {
 export function compareScenario(name: string, seeds: number): ScenarioComparison {
   const recordings = readRecordings(name);
   const scenario = scenarioOf(name);
-  const observer = new Observer(scenario);
+  const observer = new RunNormalizer(scenario);
   const prepared = { scenario, isDeployment: false, path: name };
-  const observe = (document: unknown) => observer.normalize(comparedDocument.parse(document));
+  const observe = (document: unknown) => observer.normalize(comparedDocumentSchema.parse(document));
   const recorded = recordings.map(observe);
   const hasOnlyClients = recorded.every(({ events, finalFacts }) => events.length + finalFacts.length === 0);
-  const asRecorded = (run: Observed) => (hasOnlyClients ? { ...run, events: [], finalFacts: [] } : run);
+  const asRecorded = (run: ObservedRun) => (hasOnlyClients ? { ...run, events: [], finalFacts: [] } : run);
   const simulated = Array.from({ length: seeds }, (_, index) =>
     asRecorded(observe(simulate(prepared, index + 1).document)),
   );

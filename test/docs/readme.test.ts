@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { shownBlocks } from '../../scripts/readme/console.ts';
+import { runConsoleBlocks } from '../../scripts/readme/console.ts';
 import { parseScenario } from '../../src/input/load/load.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 
@@ -15,7 +15,7 @@ function codeBlocks(language: string): string[] {
 }
 
 test('the README shows the current output of each command', () => {
-  const shown = shownBlocks(readme);
+  const shown = runConsoleBlocks(readme);
   expect(shown.map(({ command }) => command.split(' ')[2])).toEqual(['run', 'rehearse', 'test']);
   for (const { shown: text, printed } of shown) expect(text).toBe(printed);
 });

@@ -3,8 +3,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { LIBRARIES } from '../../models/client/libraries/index.ts';
 import type { RunClient } from '../../src/domain/document/runDocument.ts';
-import { roughly } from '../../src/util/text/numbers.ts';
-import { play } from '../support/play.ts';
+import { formatRoughTime } from '../../src/util/text/numbers.ts';
+import { simulateTimeline } from '../support/play.ts';
 
 const PAGE = 'docs/waiting.md';
 const DURATION_S = 90;
@@ -28,7 +28,7 @@ function outageText({ received }: RunClient): string {
   const [first, ...others] = received!.gaps.filter(([, until]) => until > 0);
   let [from, until] = first!;
   for (const gap of others) if (gap[0] - until < 1000) until = gap[1];
-  return until >= DURATION_S * 1000 ? `**over ${DURATION_S} s**` : roughly(until - from);
+  return until >= DURATION_S * 1000 ? `**over ${DURATION_S} s**` : formatRoughTime(until - from);
 }
 
 function tableText(): string {
@@ -37,7 +37,7 @@ function tableText(): string {
     { name: 'speaker', discover: 'sentinel', publish: 'news', write: '100ms' },
   ];
   const columns = Object.values(FAULTS).map((timeline) => {
-    const { clients } = play({ clients: [...senders, ...BLOCKING_CLIENTS], timeline, durationS: DURATION_S });
+    const { clients } = simulateTimeline({ clients: [...senders, ...BLOCKING_CLIENTS], timeline, durationS: DURATION_S });
     return new Map(clients.slice(senders.length).map((client) => [client.name, outageText(client)]));
   });
   const rows = BLOCKING_CLIENTS.map(({ name, like }) => [

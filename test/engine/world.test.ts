@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { World } from '../../src/engine/world.ts';
-import { play } from '../support/play.ts';
+import { simulateTimeline } from '../support/play.ts';
 import { connect, type ProbeState, ping, probeWorld, seenBy } from '../support/probe.ts';
 
 function busyWorld(): World {
@@ -82,7 +82,7 @@ test('six processes started together share two cores and take three times as lon
       { at: '0s', kill: allNodes },
       { at: '1s', start: names },
     ];
-    const { events } = play({ timeline, durationS: 2 });
+    const { events } = simulateTimeline({ timeline, durationS: 2 });
     return events.find(({ node, event, t }) => node === 'r1' && event === 'ready' && t > 0)!.t - 1000;
   });
   expect(Math.abs(together! - 3 * alone!)).toBeLessThanOrEqual(3);

@@ -5,9 +5,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { splitWords } from '../../src/input/compose/reading/words.ts';
+import { splitCommandLine } from '../../src/input/compose/reading/words.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
-import { readArguments } from '../../src/ui/cli/arguments/arguments.ts';
+import { parseArguments } from '../../src/ui/cli/arguments/arguments.ts';
 
 const FOLDER = 'examples/ci';
 const workflow = parse(readFileSync(`${FOLDER}/.github/workflows/failover.yml`, 'utf8'));
@@ -37,9 +37,9 @@ describe('the project in examples/ci', () => {
 
   it.each(commands)('%s is a valid command line', (command) => {
     const expanded = command.replace(/\$\{\{ github\.run_id \}\}/, '15838347532');
-    const { words } = splitWords(expanded)!;
+    const { words } = splitCommandLine(expanded)!;
     const start = words.indexOf('sentinelsim');
-    expect(readArguments(words.slice(start + 1))).toMatchObject({ command: 'test', target: '.' });
+    expect(parseArguments(words.slice(start + 1))).toMatchObject({ command: 'test', target: '.' });
   });
 
   it('depends on the same versions as this package', () => {

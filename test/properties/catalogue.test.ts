@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { runOf } from '../../src/experiment/arbitraries/clusters.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
-import { witnesses } from './witnesses.ts';
+import { countWitnesses } from './witnesses.ts';
 
 const { deployment } = prepare('examples/redis-ha').scenario;
 /** Not exercised here: it needs a long quiet period, and servers with writable config files. */
@@ -17,7 +17,7 @@ const RARELY_EXERCISED: ReadonlySet<string> = new Set([
 ]);
 
 test('1 master, 2 replicas, 3 sentinels: the properties hold under random faults, and the runs exercise them', () => {
-  const counts = witnesses(runOf(deployment, { durationMs: 34_000 }), 1200);
+  const counts = countWitnesses(runOf(deployment, { durationMs: 34_000 }), 1200);
   for (const [name, count] of counts) {
     if (name !== NOT_EXERCISED)
       expect(count, `witnesses of ${name}`).toBeGreaterThanOrEqual(

@@ -2,13 +2,13 @@
 import { expect, test } from 'vitest';
 import { clusterOf } from '../../src/experiment/arbitraries/clusters.ts';
 import { phasedClusterOf } from '../../src/experiment/arbitraries/phases.ts';
-import { witnesses } from './witnesses.ts';
+import { countWitnesses } from './witnesses.ts';
 
 /** Properties that are exercised by dedicated runs, or on the example deployment. */
 const EXERCISED_ELSEWHERE = ['convergence', 'full-disk-takes-no-writes', 'shutdown-waits'];
 
 test('1 to 3 masters, 0 to 6 replicas, 1 to 9 sentinels: the properties hold under random faults', () => {
-  const counts = witnesses(clusterOf(), 450);
+  const counts = countWitnesses(clusterOf(), 450);
   for (const [name, count] of counts) {
     if (!EXERCISED_ELSEWHERE.includes(name)) expect(count, `witnesses of ${name}`).toBeGreaterThanOrEqual(2);
   }
@@ -20,5 +20,5 @@ test('1 or 2 masters, 0 to 3 replicas: after faults, repair and a quiet period, 
     replicas: { min: 0, max: 3 },
     sentinels: { min: 1, max: 5 },
   });
-  expect(witnesses(runs, 200).get('convergence')).toBeGreaterThan(80);
+  expect(countWitnesses(runs, 200).get('convergence')).toBeGreaterThan(80);
 });

@@ -1,10 +1,10 @@
 /** Checks that docs/properties.md matches the property catalogue. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { ARENAS } from '../../properties/arena.ts';
+import { PRECONDITIONS } from '../../properties/arena.ts';
 import { catalogue } from '../../properties/catalogue.ts';
 import type { Property } from '../../properties/property.ts';
-import { aboutProperty } from '../../src/ui/report/test/aboutProperty.ts';
+import { describeProperty } from '../../src/ui/report/test/aboutProperty.ts';
 
 const PAGE = 'docs/properties.md';
 const BEGIN = '<!-- catalogue -->\n';
@@ -20,7 +20,7 @@ function formatRow({ name, statement, arena, holds, counterexample }: Property):
 const CATALOGUE_TABLES = [
   '| arena | where a law is judged |',
   '|---|---|',
-  ...Object.entries(ARENAS).map(([name, meaning]) => `| ${name} | ${meaning} |`),
+  ...Object.entries(PRECONDITIONS).map(([name, meaning]) => `| ${name} | ${meaning} |`),
   '',
   '| law | what it says | arena | verdict |',
   '|---|---|---|---|',
@@ -54,8 +54,8 @@ test("--about prints a property's statement, formula, assumptions, witness, prec
     property.formula!,
     ...property.assumptions,
     property.witness,
-    ARENAS.unattended,
+    PRECONDITIONS.unattended,
     'R-CLK-1',
   ])
-    expect(aboutProperty(property).replace(/\s+/g, ' ')).toContain(part);
+    expect(describeProperty(property).replace(/\s+/g, ' ')).toContain(part);
 });

@@ -7,7 +7,7 @@ import { drawUint32 } from '../../models/random.ts';
 import type { RedisState } from '../../models/redis/index.ts';
 import type { SentinelState } from '../../models/sentinel/index.ts';
 import { catalogue } from '../../properties/catalogue.ts';
-import { Inspection } from '../../properties/checkRun.ts';
+import { CheckerSet } from '../../properties/checkRun.ts';
 import type { CheckContext, Verdict } from '../../properties/property.ts';
 import type { RunDocument } from '../../src/domain/document/runDocument.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
@@ -515,7 +515,7 @@ function evaluateMutant(
   const durationUs = durationMs === undefined ? base.scenario.durationUs : durationMs * 1000;
   const prepared = { ...base, scenario: { ...base.scenario, durationUs } };
   const simulation = new Simulation(prepared, seed);
-  const checkerSet = new Inspection(simulation, [property], intercept);
+  const checkerSet = new CheckerSet(simulation, [property], intercept);
   simulation.runTo();
   return checkerSet.evaluate(after(simulation.document(), checkerSet.context))[0]!.verdict;
 }

@@ -11,7 +11,7 @@ const properties = catalogue.filter(({ holds }) => holds);
  * Asserts that no property is violated, prints the simulation speed, and returns the number of runs that
  * exercised each property.
  */
-export function witnesses(runs: fc.Arbitrary<ArbitraryRun>, numRuns: number): ReadonlyMap<string, number> {
+export function countWitnesses(runs: fc.Arbitrary<ArbitraryRun>, numRuns: number): ReadonlyMap<string, number> {
   const counts = new Map(properties.map(({ name }) => [name, 0]));
   let simulatedMs = 0;
   const before = process.cpuUsage();

@@ -5,30 +5,30 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { LIBRARIES } from '../../models/client/libraries/index.ts';
-import { CONFIGURATIONS, PLAIN } from '../../scripts/clients/configurations.ts';
-import { measure } from '../../scripts/clients/measure.ts';
+import { CONFIGURATIONS, DEFAULT_CONFIGURATIONS } from '../../scripts/clients/configurations.ts';
+import { measureClients } from '../../scripts/clients/measure.ts';
 import { linkOf, outcomeText } from '../../scripts/clients/page.ts';
-import { writingOf } from '../../scripts/clients/writing.ts';
-import { MENDS } from '../../src/domain/clients/mends.ts';
+import { snippetOf } from '../../scripts/clients/writing.ts';
+import { OPTION_FIXES } from '../../src/domain/clients/mends.ts';
 
 const REGENERATE_HINT = 'npx tsx scripts/clients.ts writes it anew';
 const page = readFileSync('docs/clients.md', 'utf8');
-const planned = measure('planned', CONFIGURATIONS).outcomes;
+const planned = measureClients('planned', CONFIGURATIONS).outcomes;
 
 test('every modelled library has a section', () => {
   for (const library of Object.keys(LIBRARIES)) expect(page, REGENERATE_HINT).toContain(`\n### ${library}\n`);
 });
 
 test('every recommended option has a code sample, and its library lists the trade-offs', () => {
-  for (const [library, all] of Object.entries(MENDS)) {
-    const { code, costs } = writingOf(library);
+  for (const [library, all] of Object.entries(OPTION_FIXES)) {
+    const { code, costs } = snippetOf(library);
     for (const options of all) expect(code(options)).toContain('mymaster');
     expect(Object.keys(costs).length).toBeGreaterThan(0);
   }
 });
 
 describe('1 master, 2 replicas, 3 sentinels, SENTINEL FAILOVER', () => {
-  test.each(PLAIN)('the page shows the outcome for an application that uses $library', (configuration) => {
+  test.each(DEFAULT_CONFIGURATIONS)('the page shows the outcome for an application that uses $library', (configuration) => {
     const rows = page.split('\n').filter((line) => line.startsWith(`| ${linkOf(configuration)} |`));
     expect(rows.at(-1), REGENERATE_HINT).toContain(`| ${outcomeText(planned.get(configuration.client)!)} |`);
   });
@@ -36,7 +36,7 @@ describe('1 master, 2 replicas, 3 sentinels, SENTINEL FAILOVER', () => {
   test.each(CONFIGURATIONS)(
     '$client has the same outcome alone as alongside all other clients',
     (configuration) => {
-      const alone = measure('planned', [configuration]).outcomes;
+      const alone = measureClients('planned', [configuration]).outcomes;
       const [one, other] = [alone, planned].map((outcomes) =>
         outcomeText(outcomes.get(configuration.client)!),
       );

@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-export interface Shape {
+export interface DeploymentShape {
   readonly masters?: number;
   /** The number of replicas per master. */
   readonly replicas: number;
@@ -16,7 +16,7 @@ export interface Shape {
  * Writes the deployment to `folder` and returns the folder. `a1` is the first master, `a2` its first replica,
  * `b1` the second master.
  */
-export function writeDeployment(folder: string, shape: Shape): string {
+export function writeDeployment(folder: string, shape: DeploymentShape): string {
   const { masters = 1, replicas, sentinels, quorum = 2, lines = [] } = shape;
   const services: string[] = [];
   const add = (name: string, program: 'redis-server' | 'redis-sentinel', conf: readonly string[]) => {

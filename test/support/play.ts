@@ -3,7 +3,7 @@ import type { FinalView, RunDocument, RunEvent } from '../../src/domain/document
 import { parseScenario } from '../../src/input/load/load.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 
-export interface Plan {
+export interface TimelinePlan {
   readonly timeline: readonly object[];
   /** Extra redis.conf lines for all servers; `r1` to `r3` add lines for one server. */
   readonly redis?: readonly string[];
@@ -22,7 +22,7 @@ export interface Plan {
 
 export const APP = { name: 'app', discover: 'sentinel', write: '20ms' };
 
-export function play(plan: Plan): RunDocument {
+export function simulateTimeline(plan: TimelinePlan): RunDocument {
   const { redis = [], clients = [APP], durationS = 30, downAfterMs = 5000 } = plan;
   const sentinel = [
     'sentinel resolve-hostnames yes',
@@ -51,8 +51,8 @@ export function play(plan: Plan): RunDocument {
   return simulate({ scenario, isDeployment: false, path: '' }, plan.seed ?? 1).document;
 }
 
-export const told = (run: RunDocument, event: string, node?: string): RunEvent[] =>
+export const eventsNamed = (run: RunDocument, event: string, node?: string): RunEvent[] =>
   run.events.filter((each) => each.event === event && (node === undefined || each.node === node));
 
-export const final = (run: RunDocument, node: string): FinalView =>
+export const finalViewOf = (run: RunDocument, node: string): FinalView =>
   run.final.find((view) => view.node === node)!;

@@ -6,7 +6,7 @@ import { Lab } from './sentinelLab.ts';
 import type { LabPlan } from './sentinelWorld.ts';
 import { addressOf, downAnswer, idOf, masterInfo, portOf, replicaInfo } from './wire.ts';
 
-export interface Sizes {
+export interface ClusterOptions {
   readonly replicas?: number;
   readonly sentinels?: number;
   readonly peers?: number;
@@ -19,13 +19,13 @@ export interface Sizes {
   readonly nodeLines?: { readonly [name: string]: readonly string[] };
 }
 
-export type Setting = Sizes & Omit<LabPlan, 'redis' | 'sentinels' | 'actors'>;
+export type ClusterSetup = ClusterOptions & Omit<LabPlan, 'redis' | 'sentinels' | 'actors'>;
 
-export const names = (letter: string, count: number, from = 1) =>
+export const numberedNames = (letter: string, count: number, from = 1) =>
   Array.from({ length: count }, (_, index) => `${letter}${from + index}`);
 
 /** Returns the `sentinel monitor mymaster` line and its settings. */
-export function monitorLines(master: string, options: Sizes = {}): string[] {
+export function monitorLines(master: string, options: ClusterOptions = {}): string[] {
   return [
     `sentinel monitor mymaster ${addressOf(master)} ${portOf(master)} ${options.quorum ?? 2}`,
     `sentinel down-after-milliseconds mymaster ${options.downAfterMs ?? 3000}`,
@@ -38,9 +38,9 @@ export function monitorLines(master: string, options: Sizes = {}): string[] {
  * Returns a healthy cluster of servers `r1` (the master), `r2`… and Sentinels `s1`…, in which discovery is
  * complete.
  */
-export function cluster(setup: Setting = {}): Lab {
-  const redisNames = names('r', 1 + (setup.replicas ?? 2));
-  const sentinelNames = names('s', setup.sentinels ?? 3);
+export function settledCluster(setup: ClusterSetup = {}): Lab {
+  const redisNames = numberedNames('r', 1 + (setup.replicas ?? 2));
+  const sentinelNames = numberedNames('s', setup.sentinels ?? 3);
   const extraLines = (name: string) => setup.nodeLines?.[name] ?? [];
   const lab = new Lab({
     ...setup,
@@ -64,9 +64,9 @@ export function cluster(setup: Setting = {}): Lab {
  * Sentinels `p1`… that are listed in its configuration file. All links are connected, and `s1` has read every
  * server's INFO.
  */
-export function stage(setup: Setting & { readonly settleMs?: number } = {}): Lab {
-  const replicas = names('n', setup.replicas ?? 2, 2);
-  const peers = names('p', setup.peers ?? 2);
+export function scriptedCluster(setup: ClusterSetup & { readonly settleMs?: number } = {}): Lab {
+  const replicas = numberedNames('n', setup.replicas ?? 2, 2);
+  const peers = numberedNames('p', setup.peers ?? 2);
   const known = peers.map(
     (peer) => `sentinel known-sentinel mymaster ${addressOf(peer)} ${portOf(peer)} ${idOf(peer)}`,
   );

@@ -13,9 +13,9 @@ import {
   TIMER_SLACK,
   WAKEUP_SLICE_US,
 } from '../calibration.ts';
-import { countRefusal, errorKind, type OwnRefusal } from '../refusals.ts';
+import { countRefusal, errorKind, type ClientErrorKind } from '../refusals.ts';
 import { type SentinelAddress, type WriteRecord, writeKey } from '../state.ts';
-import { receive, receivedBy, requestOf, type Task, wantedBy } from '../tasks.ts';
+import { recordReceived, createReceived, requestOf, type Task, receivedKindOf } from '../tasks.ts';
 import type { OptionTable } from './options.ts';
 
 export const NEVER = Number.POSITIVE_INFINITY;
@@ -39,11 +39,11 @@ export interface ApplicationSpec {
    * The range from which {@link Application.busy} is drawn. Null if the scenario does not specify the CPU
    * load.
    */
-  readonly busy: Shares | null;
+  readonly busy: CpuLoadRange | null;
 }
 
 /** A range of CPU load, as fractions of time from 0 to 1. */
-export interface Shares {
+export interface CpuLoadRange {
   readonly least: number;
   readonly most: number;
 }
@@ -87,7 +87,7 @@ export interface Library<LibraryState> {
     application: Application<LibraryState>,
     host: Host,
     connection: ConnectionId,
-    reason: OwnRefusal,
+    reason: ClientErrorKind,
   ): void;
   receive(
     application: Application<LibraryState>,
@@ -118,7 +118,7 @@ export function createApplication<LibraryState>(
     ackedAtUs: [],
     ackedBy: [],
     refused: [],
-    received: receivedBy(wantedBy(spec.task)),
+    received: createReceived(receivedKindOf(spec.task)),
     spec,
     state: library.create(spec),
     isWriting: false,
@@ -162,7 +162,7 @@ export function acknowledge(application: Application, host: Host): void {
  */
 function completeRead(application: Application, host: Host): void {
   const { task, received, lastMessage, lastMessageConnection } = application;
-  receive(task, received!, host, lastMessage!);
+  recordReceived(task, received!, host, lastMessage!);
   if (task.command === 'SUBSCRIBE') {
     application.subscription = lastMessageConnection;
     return;
@@ -177,7 +177,7 @@ export function endSubscription(application: Application, host: Host): void {
   if (application.isWriting) endWrite(application, host);
 }
 
-export function reject(application: Application, host: Host, kind: OwnRefusal | string): void {
+export function reject(application: Application, host: Host, kind: ClientErrorKind | string): void {
   countRefusal(application.refused, host, kind);
   endWrite(application, host);
 }
@@ -192,11 +192,11 @@ function endWrite(application: Application, host: Host): void {
  * Completes write number `sequence` with a reply or an error. Does nothing if the application has already
  * seen that write complete, for example by a timeout while the library still had it queued.
  */
-export function settle(
+export function settleWrite(
   application: Application,
   host: Host,
   sequence: number,
-  reply: Reply | OwnRefusal,
+  reply: Reply | ClientErrorKind,
 ): void {
   if (!application.isWriting || sequence !== application.sequence) return;
   if (typeof reply === 'string') reject(application, host, reply);
@@ -241,7 +241,7 @@ function oversleepUs(application: Application, delayUs: number): number {
 
 // --- CPU contention ---------------------------------------------------------------------------------------------
 
-function drawCpuLoad(rng: RandomStream, machines: readonly Shares[]): number {
+function drawCpuLoad(rng: RandomStream, machines: readonly CpuLoadRange[]): number {
   const uniform = (drawUint32(rng) / 0x100000000) * machines.length;
   const { least, most } = machines[Math.floor(uniform)]!;
   return least + (most - least) * (uniform % 1);
@@ -268,7 +268,7 @@ function drawRunQueueLength({ busy, schedulerRng }: Application): number {
  * Blocks the application for a computation that takes `durationUs` on an idle machine, plus the time spent in
  * the run queue.
  */
-export function compute(application: Application, host: Host, durationUs: number): void {
+export function spendCpuTime(application: Application, host: Host, durationUs: number): void {
   let elapsedUs = 0;
   for (let restUs = durationUs; restUs > 0; restUs -= TIME_SLICE_US) {
     elapsedUs += Math.min(restUs, TIME_SLICE_US) * (1 + drawRunQueueLength(application));
@@ -280,7 +280,7 @@ export function compute(application: Application, host: Host, durationUs: number
  * The delay caused by `durationUs` of work in helper threads, which run in parallel only while a core is
  * free.
  */
-export function helpersCostUs(application: Application, durationUs: number): number {
+export function helperThreadDelayUs(application: Application, durationUs: number): number {
   return hasExplicitLoad(application) ? Math.round(durationUs * application.busy) : 0;
 }
 
@@ -292,7 +292,7 @@ export interface Endpoint {
 }
 
 /** A connection opened by a client library. */
-export interface Line {
+export interface Link {
   /** 0 if the connection has closed. */
   connection: ConnectionId;
   readonly endpoint: Endpoint;
@@ -300,27 +300,27 @@ export interface Line {
   handshakeReplies: number;
 }
 
-export function isSame(one: Endpoint, other: Endpoint): boolean {
+export function isSameEndpoint(one: Endpoint, other: Endpoint): boolean {
   return one.host === other.host && one.port === other.port;
 }
 
 /** Starts connecting to `endpoint`. Returns null if the hostname does not resolve. */
-export function openLine(host: Host, endpoint: Endpoint, keepAlive: KeepAlive | null = null): Line | null {
+export function openLink(host: Host, endpoint: Endpoint, keepAlive: KeepAlive | null = null): Link | null {
   const address = host.resolve(endpoint.host);
   if (address === null) return null;
   return { connection: host.connect(address, endpoint.port, keepAlive), endpoint, handshakeReplies: 0 };
 }
 
-export function closeLine(host: Host, link: Line | null): void {
+export function closeLink(host: Host, link: Link | null): void {
   if (link !== null && link.connection !== 0) host.close(link.connection);
 }
 
 /**
  * Sends the connection handshake: AUTH if needed, and one command that stands for HELLO and CLIENT SETINFO.
  */
-export function greet(
+export function sendHandshake(
   host: Host,
-  link: Line,
+  link: Link,
   { user, password }: { readonly user: string | null; readonly password: string | null },
 ): void {
   link.handshakeReplies = 1 + authenticate(host, link.connection, password, user);

@@ -7,7 +7,7 @@ import type { Message } from '../../commands.ts';
 import type { Behaviour, ConnectionId, Host } from '../../process.ts';
 import { smallInteger } from '../../smallInteger.ts';
 import { CONNECT_FAILURES } from '../refusals.ts';
-import { receive } from '../tasks.ts';
+import { recordReceived } from '../tasks.ts';
 import {
   type Application,
   type ApplicationSpec,
@@ -105,7 +105,7 @@ function dispatchMessage(
     application.lastMessage = message;
     application.lastMessageConnection = connection;
     library.receive(application, host, connection, message);
-  } else receive(application.task, application.received!, host, message);
+  } else recordReceived(application.task, application.received!, host, message);
   if (application.subscription === connection) library.subscriptionMessage?.(application, host);
 }
 

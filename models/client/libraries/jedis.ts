@@ -5,34 +5,34 @@
  */
 import type { Message, Reply } from '../../commands.ts';
 import type { ConnectionId, Host } from '../../process.ts';
-import { textsOf } from '../discovery.ts';
-import { errorKind, type OwnRefusal } from '../refusals.ts';
+import { bulkStringsOf } from '../discovery.ts';
+import { errorKind, type ClientErrorKind } from '../refusals.ts';
 import type { SentinelAddress } from '../state.ts';
 import {
   type Application,
   type ApplicationSpec,
   acknowledge,
-  closeLine,
+  closeLink,
   type Endpoint,
-  greet,
-  isSame,
+  sendHandshake,
+  isSameEndpoint,
   type Library,
-  type Line,
+  type Link,
   NEVER,
-  openLine,
+  openLink,
   reject,
   sendWrite,
   setTimer,
   stopTimer,
 } from './application.ts';
-import { inert, milliseconds, type OptionsOf, optionsInForce } from './options.ts';
+import { ignoredOption, milliseconds, type OptionsOf, resolveOptions } from './options.ts';
 
 const CLIENT = {
   connectionTimeoutMillis: milliseconds(2000),
   socketTimeoutMillis: milliseconds(2000),
   blockingSocketTimeoutMillis: milliseconds(0),
-  clientName: inert,
-  database: inert,
+  clientName: ignoredOption,
+  database: ignoredOption,
 };
 
 /** The options of the builder and of the `SentineledConnectionProvider` constructor. */
@@ -47,7 +47,7 @@ const TIMER = { blocked: 0, listeners: 1 } as const;
 /** A thread that monitors one Sentinel. */
 interface Listener {
   readonly address: SentinelAddress;
-  link: Line | null;
+  link: Link | null;
   /** True once the Sentinel has answered the query for the master. */
   hasMasterReply: boolean;
   /** When the connection or query times out or, while disconnected, when the thread reconnects. */
@@ -58,7 +58,7 @@ interface JedisState {
   readonly options: OptionsOf<typeof OPTIONS>;
   readonly listeners: readonly Listener[];
   master: Endpoint | null;
-  link: Line | null;
+  link: Link | null;
 
   /** True if the server has closed the idle connection, which the next call discovers. */
   isStale: boolean;
@@ -68,7 +68,7 @@ type Client = Application<JedisState>;
 
 function createState({ options, sentinels }: ApplicationSpec): JedisState {
   return {
-    options: optionsInForce(OPTIONS, options),
+    options: resolveOptions(OPTIONS, options),
     listeners: sentinels.map((address) => ({ address, link: null, hasMasterReply: false, dueUs: NEVER })),
     master: null,
     link: null,
@@ -80,7 +80,7 @@ function createState({ options, sentinels }: ApplicationSpec): JedisState {
 
 function listen(client: Client, host: Host, listener: Listener): void {
   listener.hasMasterReply = false;
-  listener.link = openLine(host, listener.address);
+  listener.link = openLink(host, listener.address);
   const { connectionTimeoutMillis } = client.state.options.sentinelClientConfig;
   listener.dueUs = host.nowUs + (connectionTimeoutMillis || NEVER);
   if (listener.link === null) stopListening(client, host, listener);
@@ -88,7 +88,7 @@ function listen(client: Client, host: Host, listener: Listener): void {
 
 /** Disconnects a listener, which reconnects after `subscribeRetryWaitTimeMillis`. */
 function stopListening(client: Client, host: Host, listener: Listener): void {
-  closeLine(host, listener.link);
+  closeLink(host, listener.link);
   listener.link = null;
   listener.dueUs = host.nowUs + client.state.options.subscribeRetryWaitTimeMillis;
 }
@@ -114,7 +114,7 @@ function onSentinelMessage(client: Client, host: Host, listener: Listener, messa
     if (--link.handshakeReplies > 0) return;
     host.send(link.connection, { kind: 'SENTINEL', words: ['GET-MASTER-ADDR-BY-NAME', masterName] });
   } else if (!listener.hasMasterReply) {
-    const [address, port] = textsOf(message as Reply);
+    const [address, port] = bulkStringsOf(message as Reply);
     listener.hasMasterReply = true;
     listener.dueUs = NEVER;
     host.send(link.connection, { kind: 'SUBSCRIBE', channels: ['+switch-master'] });
@@ -128,7 +128,7 @@ function onSentinelMessage(client: Client, host: Host, listener: Listener, messa
 /** Switches to a new master. An idle connection is closed; one in use stays open until its reply arrives. */
 function changeMaster(client: Client, host: Host, master: Endpoint): void {
   const { state } = client;
-  if (state.master !== null && isSame(state.master, master)) return;
+  if (state.master !== null && isSameEndpoint(state.master, master)) return;
   const isFirst = state.master === null;
   state.master = master;
   if (isFirst && client.isWriting) write(client, host);
@@ -148,7 +148,7 @@ function write(client: Client, host: Host): void {
     send(client, host);
     return;
   }
-  state.link = openLine(host, state.master);
+  state.link = openLink(host, state.master);
   if (state.link === null) fail(client, host, 'UNREACHABLE');
   else setTimer(client, host, TIMER.blocked, state.options.clientConfig.connectionTimeoutMillis || null);
 }
@@ -179,17 +179,17 @@ function onReply(client: Client, host: Host, reply: Reply): void {
   stopTimer(client, TIMER.blocked);
   if (reply.kind === 'error') reject(client, host, errorKind(reply.text));
   else acknowledge(client, host);
-  if (!isSame(link.endpoint, state.master!)) dropConnection(client, host);
+  if (!isSameEndpoint(link.endpoint, state.master!)) dropConnection(client, host);
 }
 
-function fail(client: Client, host: Host, reason: OwnRefusal): void {
+function fail(client: Client, host: Host, reason: ClientErrorKind): void {
   stopTimer(client, TIMER.blocked);
   dropConnection(client, host);
   reject(client, host, reason);
 }
 
 function dropConnection({ state }: Client, host: Host): void {
-  closeLine(host, state.link);
+  closeLink(host, state.link);
   state.link = null;
   state.isStale = false;
 }
@@ -215,13 +215,13 @@ export const jedis: Library<JedisState> = {
     const { state, spec } = client;
     if (state.link?.connection === connection) {
       client.connectedTo = `${state.link.endpoint.host}:${state.link.endpoint.port}`;
-      greet(host, state.link, spec);
+      sendHandshake(host, state.link, spec);
       awaitReply(client, host);
       return;
     }
     const listener = findListener(state, connection);
     if (listener === undefined) return;
-    greet(host, listener.link!, listener.address);
+    sendHandshake(host, listener.link!, listener.address);
     listener.dueUs = host.nowUs + (state.options.sentinelClientConfig.socketTimeoutMillis || NEVER);
     scheduleListeners(client);
   },

@@ -9,27 +9,27 @@ import type { Message, Reply } from '../../commands.ts';
 import type { ConnectionId, Host } from '../../process.ts';
 import { drawBelow } from '../../random.ts';
 import { LETTUCE_RECONNECT_CPU_US } from '../calibration.ts';
-import { textsOf } from '../discovery.ts';
+import { bulkStringsOf } from '../discovery.ts';
 import type { SentinelAddress } from '../state.ts';
 import {
   type Application,
   type ApplicationSpec,
-  closeLine,
-  compute,
+  closeLink,
+  spendCpuTime,
   type Endpoint,
-  greet,
-  isSame,
+  sendHandshake,
+  isSameEndpoint,
   type Library,
-  type Line,
+  type Link,
   NEVER,
-  openLine,
+  openLink,
   reject,
   sendWrite,
   setTimer,
-  settle,
+  settleWrite,
   stopTimer,
 } from './application.ts';
-import { duration, flag, inert, type OptionsOf, oneOf, optionsInForce } from './options.ts';
+import { duration, flag, ignoredOption, type OptionsOf, oneOf, resolveOptions } from './options.ts';
 import { endpointsOf } from './sentinelReplies.ts';
 
 /** The options, named after Lettuce's builder methods. */
@@ -40,9 +40,9 @@ const OPTIONS = {
   clientOptions: {
     autoReconnect: flag(true),
     disconnectedBehavior: oneOf(['DEFAULT', 'ACCEPT_COMMANDS', 'REJECT_COMMANDS']),
-    pingBeforeActivateConnection: inert,
+    pingBeforeActivateConnection: ignoredOption,
     /** `keepAlive(true)` starts probing after two hours; `KeepAliveOptions` are not modelled. */
-    socketOptions: { connectTimeout: duration('10s', '0s'), keepAlive: flag(false), tcpNoDelay: inert },
+    socketOptions: { connectTimeout: duration('10s', '0s'), keepAlive: flag(false), tcpNoDelay: ignoredOption },
   },
   clientResources: { reconnectDelay: duration(null, 'Delay.exponential()') },
 };
@@ -68,14 +68,14 @@ interface LettuceState {
   /** The index of the queried Sentinel, and whether it has accepted the connection. */
   sentinelIndex: number;
   isReached: boolean;
-  sentinel: Line | null;
+  sentinel: Link | null;
   /** Connections subscribed to Sentinel events (`MasterReplica` only). */
-  listeners: Line[];
+  listeners: Link[];
   /** The newly reported master, while the old one is still being checked. */
   newMaster: Endpoint | null;
-  oldMasterCheck: Line | null;
+  oldMasterCheck: Link | null;
   masterAddress: Endpoint | null;
-  master: Line | null;
+  master: Link | null;
   isReady: boolean;
   attempts: number;
   /** Sequence numbers of the writes that the master has not answered, oldest first. */
@@ -86,7 +86,7 @@ type Client = Application<LettuceState>;
 
 function createState({ options, sentinels }: ApplicationSpec): LettuceState {
   return {
-    options: optionsInForce(OPTIONS, options),
+    options: resolveOptions(OPTIONS, options),
     sentinels,
     startedUs: 0,
     sentinelIndex: 0,
@@ -116,14 +116,14 @@ function askSentinel(client: Client, host: Host, index: number): void {
     onLookupFailed(client, host);
     return;
   }
-  state.sentinel = openLine(host, sentinel);
+  state.sentinel = openLink(host, sentinel);
   if (state.sentinel === null) askSentinel(client, host, index + 1);
   else setTimer(client, host, TIMER.sentinelQuery, connectTimeout(state));
 }
 
 function closeSentinel(client: Client, host: Host): void {
   stopTimer(client, TIMER.sentinelQuery);
-  closeLine(host, client.state.sentinel);
+  closeLink(host, client.state.sentinel);
   client.state.sentinel = null;
 }
 
@@ -154,7 +154,7 @@ function onSentinelReply(client: Client, host: Host, reply: Reply): void {
     onReplicas(client, host, reply);
     return;
   }
-  const [address, port] = textsOf(reply);
+  const [address, port] = bulkStringsOf(reply);
   const reported = port === undefined ? null : { host: address!, port: Number(port) };
   if (reported !== null && isNewMaster(state, reported)) {
     state.newMaster = reported;
@@ -167,7 +167,7 @@ function onSentinelReply(client: Client, host: Host, reply: Reply): void {
 }
 
 const isNewMaster = ({ options, masterAddress }: LettuceState, reported: Endpoint) =>
-  options.connect === 'MasterReplica' && masterAddress !== null && !isSame(masterAddress, reported);
+  options.connect === 'MasterReplica' && masterAddress !== null && !isSameEndpoint(masterAddress, reported);
 
 // --- Switching to a new master (MasterReplica) ------------------------------------------------------------------
 
@@ -178,10 +178,10 @@ const isNewMaster = ({ options, masterAddress }: LettuceState, reported: Endpoin
 function onReplicas(client: Client, host: Host, reply: Reply): void {
   const { state } = client;
   closeSentinel(client, host);
-  closeLine(host, state.oldMasterCheck);
+  closeLink(host, state.oldMasterCheck);
   const replicas = endpointsOf(reply, ['s_down', 'o_down', 'disconnected']);
-  const isChecked = replicas.some((each) => isSame(each, state.masterAddress!));
-  state.oldMasterCheck = isChecked ? openLine(host, state.masterAddress!) : null;
+  const isChecked = replicas.some((each) => isSameEndpoint(each, state.masterAddress!));
+  state.oldMasterCheck = isChecked ? openLink(host, state.masterAddress!) : null;
   if (state.oldMasterCheck === null) changeMaster(client, host);
   else setTimer(client, host, TIMER.checking, connectTimeout(state));
 }
@@ -190,7 +190,7 @@ function onReplicas(client: Client, host: Host, reply: Reply): void {
 function changeMaster(client: Client, host: Host): void {
   const { state } = client;
   const newMaster = state.newMaster!;
-  closeLine(host, state.oldMasterCheck);
+  closeLink(host, state.oldMasterCheck);
   state.oldMasterCheck = null;
   state.newMaster = null;
   stopTimer(client, TIMER.checking);
@@ -214,12 +214,12 @@ const REPLICA_EVENTS = [
 ];
 
 function listen({ state }: Client, host: Host): void {
-  const links = state.sentinels.map((sentinel) => openLine(host, sentinel));
+  const links = state.sentinels.map((sentinel) => openLink(host, sentinel));
   state.listeners = links.filter((link) => link !== null);
 }
 
 /** Schedules a topology refresh on a relevant event. Further events before the refresh do not postpone it. */
-function onSentinelEvent(client: Client, host: Host, link: Line, message: Message): void {
+function onSentinelEvent(client: Client, host: Host, link: Link, message: Message): void {
   if (message.kind !== 'message') {
     if (link.handshakeReplies > 0 && --link.handshakeReplies === 0)
       host.send(link.connection, { kind: 'PSUBSCRIBE', patterns: ['*'] });
@@ -243,7 +243,7 @@ function refresh(client: Client, host: Host): void {
 function connect(client: Client, host: Host, endpoint: Endpoint): void {
   const { state } = client;
   state.masterAddress = endpoint;
-  state.master = openLine(host, endpoint);
+  state.master = openLink(host, endpoint);
   if (state.master === null) onMasterLost(client, host);
   else setTimer(client, host, TIMER.connecting, connectTimeout(state));
 }
@@ -251,7 +251,7 @@ function connect(client: Client, host: Host, endpoint: Endpoint): void {
 function dropMaster(client: Client, host: Host): void {
   const { state } = client;
   stopTimer(client, TIMER.connecting);
-  closeLine(host, state.master);
+  closeLink(host, state.master);
   state.master = null;
   state.isReady = false;
   state.sent = [];
@@ -280,7 +280,7 @@ function reconnectLater({ state, timers }: Client, host: Host): void {
  * Reconnects. A `MasterReplica` connection is bound to one server; `RedisClient` asks the Sentinels again.
  */
 function reconnect(client: Client, host: Host): void {
-  compute(client, host, LETTUCE_RECONNECT_CPU_US);
+  spendCpuTime(client, host, LETTUCE_RECONNECT_CPU_US);
   const { masterAddress, options } = client.state;
   if (options.connect === 'MasterReplica' && masterAddress !== null) connect(client, host, masterAddress);
   else askSentinel(client, host, 0);
@@ -292,7 +292,7 @@ function onMasterReply(client: Client, host: Host, reply: Reply): void {
   if (link.handshakeReplies === 0) {
     const sequence = state.sent.shift()!;
     if (sequence === client.sequence) stopTimer(client, TIMER.command);
-    settle(client, host, sequence, reply);
+    settleWrite(client, host, sequence, reply);
     return;
   }
   if (--link.handshakeReplies > 0) return;
@@ -348,19 +348,19 @@ export const lettuce: Library<LettuceState> = {
   connected(client, host, connection) {
     const { state, spec } = client;
     if (state.master?.connection === connection) {
-      greet(host, state.master, spec);
+      sendHandshake(host, state.master, spec);
       setTimer(client, host, TIMER.connecting, state.options.timeout);
     } else if (state.oldMasterCheck?.connection === connection) {
-      greet(host, state.oldMasterCheck, spec);
+      sendHandshake(host, state.oldMasterCheck, spec);
       setTimer(client, host, TIMER.checking, state.options.timeout);
     } else if (state.sentinel?.connection === connection) {
       state.isReached = true;
-      greet(host, state.sentinel, state.sentinels[state.sentinelIndex]!);
+      sendHandshake(host, state.sentinel, state.sentinels[state.sentinelIndex]!);
       setTimer(client, host, TIMER.sentinelQuery, state.options.timeout);
     } else {
       const link = findListener(state, connection);
-      const address = state.sentinels.find((each) => link !== undefined && isSame(each, link.endpoint));
-      if (link !== undefined) greet(host, link, address!);
+      const address = state.sentinels.find((each) => link !== undefined && isSameEndpoint(each, link.endpoint));
+      if (link !== undefined) sendHandshake(host, link, address!);
     }
   },
 
@@ -393,6 +393,6 @@ export const lettuce: Library<LettuceState> = {
   ],
 };
 
-function findListener({ listeners }: LettuceState, connection: ConnectionId): Line | undefined {
+function findListener({ listeners }: LettuceState, connection: ConnectionId): Link | undefined {
   return listeners.find((link) => link.connection === connection);
 }

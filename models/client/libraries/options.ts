@@ -39,7 +39,7 @@ export const milliseconds = numeric(1000, 'a number of milliseconds');
 export const seconds = numeric(1_000_000, 'a number of seconds');
 export const count = numeric(1, 'a number');
 
-export const wholeWithin = (min: number, max: number, option: Option<number>): Option<number> => ({
+export const integerInRange = (min: number, max: number, option: Option<number>): Option<number> => ({
   ...option,
   expected: `a whole number from ${min} to ${max}`,
   read: (input) =>
@@ -94,7 +94,7 @@ export function flag(fallback: boolean): Option<boolean> {
 }
 
 /** An option that takes a list of values from `known`. The default is the empty list. */
-export function words(known: readonly string[]): Option<readonly string[]> {
+export function listOf(known: readonly string[]): Option<readonly string[]> {
   return {
     fallback: [],
     expected: `a list of ${known.join(', ')}`,
@@ -116,17 +116,17 @@ export function oneOf<Word extends string>(known: readonly [Word, ...Word[]]): O
 }
 
 /** An option that is accepted with any value and ignored, because it does not affect an outage. */
-export const inert: Option<null> = {
+export const ignoredOption: Option<null> = {
   fallback: null,
   expected: 'anything',
   read: () => ({ value: null }),
 };
 
 /** Returns the effective options: the given values, completed with the defaults. */
-export function optionsInForce<Table extends OptionTable>(table: Table, input: unknown): OptionsOf<Table> {
+export function resolveOptions<Table extends OptionTable>(table: Table, input: unknown): OptionsOf<Table> {
   const given = (input ?? {}) as Readonly<Record<string, unknown>>;
   const values = Object.entries(table).map(([name, entry]) => {
-    if (!isOption(entry)) return [name, optionsInForce(entry, given[name])] as const;
+    if (!isOption(entry)) return [name, resolveOptions(entry, given[name])] as const;
     const read = name in given ? entry.read(given[name]) : null;
     return [name, read === null ? entry.fallback : read.value] as const;
   });

@@ -7,44 +7,44 @@
 import type { Reply } from '../../commands.ts';
 import type { Host } from '../../process.ts';
 import { drawBelow } from '../../random.ts';
-import { textsOf } from '../discovery.ts';
-import { errorKind, type OwnRefusal } from '../refusals.ts';
+import { bulkStringsOf } from '../discovery.ts';
+import { errorKind, type ClientErrorKind } from '../refusals.ts';
 import type { SentinelAddress } from '../state.ts';
 import {
   type Application,
   type ApplicationSpec,
   acknowledge,
-  closeLine,
+  closeLink,
   type Endpoint,
-  greet,
-  isSame,
+  sendHandshake,
+  isSameEndpoint,
   type Library,
-  type Line,
-  openLine,
+  type Link,
+  openLink,
   reject,
   sendWrite,
   setTimer,
   stopTimer,
 } from './application.ts';
-import { count, inert, milliseconds, type OptionsOf, optionsInForce } from './options.ts';
+import { count, ignoredOption, milliseconds, type OptionsOf, resolveOptions } from './options.ts';
 
 const COMMON = {
   scanInterval: milliseconds(1000),
   timeout: milliseconds(3000),
   connectTimeout: milliseconds(10_000),
-  checkSentinelsList: inert,
-  checkSlaveStatusWithSyncing: inert,
-  sentinelsDiscovery: inert,
-  failedSlaveCheckInterval: inert,
-  failedSlaveReconnectionInterval: inert,
-  idleConnectionTimeout: inert,
-  keepAlive: inert,
-  masterConnectionMinimumIdleSize: inert,
-  masterConnectionPoolSize: inert,
-  pingConnectionInterval: inert,
-  readMode: inert,
-  subscriptionMode: inert,
-  tcpNoDelay: inert,
+  checkSentinelsList: ignoredOption,
+  checkSlaveStatusWithSyncing: ignoredOption,
+  sentinelsDiscovery: ignoredOption,
+  failedSlaveCheckInterval: ignoredOption,
+  failedSlaveReconnectionInterval: ignoredOption,
+  idleConnectionTimeout: ignoredOption,
+  keepAlive: ignoredOption,
+  masterConnectionMinimumIdleSize: ignoredOption,
+  masterConnectionPoolSize: ignoredOption,
+  pingConnectionInterval: ignoredOption,
+  readMode: ignoredOption,
+  subscriptionMode: ignoredOption,
+  tcpNoDelay: ignoredOption,
 };
 
 /** The setters of `SentinelServersConfig`. */
@@ -81,9 +81,9 @@ interface RedissonState {
   /** The Sentinels still to ask in this scan, in random order. */
   toAsk: SentinelAddress[];
   queriedSentinel: SentinelAddress | null;
-  sentinel: Line | null;
+  sentinel: Link | null;
   masterAddress: Endpoint | null;
-  master: Line | null;
+  master: Link | null;
   isReady: boolean;
   step: 'connection' | 'reply' | 'pause';
   attempt: number;
@@ -95,17 +95,17 @@ type Client = Application<RedissonState>;
 
 function retriesOf({ options, version }: ApplicationSpec) {
   if (version === '3.47') {
-    const { retryAttempts, retryInterval } = optionsInForce(OPTIONS_3_47, options);
+    const { retryAttempts, retryInterval } = resolveOptions(OPTIONS_3_47, options);
     return { retryAttempts, baseDelayUs: null, maxDelayUs: retryInterval };
   }
-  const { retryAttempts, retryDelay } = optionsInForce(OPTIONS, options);
+  const { retryAttempts, retryDelay } = resolveOptions(OPTIONS, options);
   return { retryAttempts, baseDelayUs: retryDelay.baseDelay, maxDelayUs: retryDelay.maxDelay };
 }
 
 function createState(spec: ApplicationSpec): RedissonState {
   const { options, sentinels } = spec;
   return {
-    options: optionsInForce(COMMON, options),
+    options: resolveOptions(COMMON, options),
     ...retriesOf(spec),
     sentinels,
     toAsk: [],
@@ -136,14 +136,14 @@ function askNextSentinel(client: Client, host: Host): void {
     scheduleScan(client, host);
     return;
   }
-  state.sentinel = openLine(host, state.queriedSentinel);
+  state.sentinel = openLink(host, state.queriedSentinel);
   if (state.sentinel === null) askNextSentinel(client, host);
   else setTimer(client, host, TIMER.sentinelQuery, state.options.connectTimeout);
 }
 
 function closeSentinel(client: Client, host: Host): void {
   stopTimer(client, TIMER.sentinelQuery);
-  closeLine(host, client.state.sentinel);
+  closeLink(host, client.state.sentinel);
   client.state.sentinel = null;
 }
 
@@ -166,7 +166,7 @@ function onSentinelReply(client: Client, host: Host, reply: Reply): void {
   }
   closeSentinel(client, host);
   scheduleScan(client, host);
-  const [address, port] = textsOf(reply);
+  const [address, port] = bulkStringsOf(reply);
   if (port !== undefined) changeMaster(client, host, { host: address!, port: Number(port) });
 }
 
@@ -176,7 +176,7 @@ function onSentinelReply(client: Client, host: Host, reply: Reply): void {
 function changeMaster(client: Client, host: Host, endpoint: Endpoint): void {
   const { state } = client;
   if (state.masterAddress !== null) {
-    if (isSame(state.masterAddress, endpoint)) return;
+    if (isSameEndpoint(state.masterAddress, endpoint)) return;
     dropMaster(client, host);
   }
   state.masterAddress = endpoint;
@@ -187,7 +187,7 @@ function changeMaster(client: Client, host: Host, endpoint: Endpoint): void {
 
 function connect(client: Client, host: Host): void {
   const { state } = client;
-  state.master = openLine(host, state.masterAddress!);
+  state.master = openLink(host, state.masterAddress!);
   if (state.master === null) onConnectFailed(client, host, 'UNREACHABLE');
   else setTimer(client, host, TIMER.connecting, state.options.connectTimeout);
 }
@@ -200,13 +200,13 @@ function dropMaster(client: Client, host: Host): void {
   const { state } = client;
   if (state.step === 'connection') state.step = 'pause';
   stopTimer(client, TIMER.connecting);
-  closeLine(host, state.master);
+  closeLink(host, state.master);
   state.master = null;
   state.isReady = false;
   state.sent = [];
 }
 
-function onConnectFailed(client: Client, host: Host, reason: OwnRefusal): void {
+function onConnectFailed(client: Client, host: Host, reason: ClientErrorKind): void {
   const { state } = client;
   const isLast = state.step === 'connection' && state.attempt >= state.retryAttempts;
   dropMaster(client, host);
@@ -261,7 +261,7 @@ function pause(client: Client, host: Host): void {
   setTimer(client, host, TIMER.command, retryDelayUs(client));
 }
 
-function fail(client: Client, host: Host, reason: OwnRefusal | string): void {
+function fail(client: Client, host: Host, reason: ClientErrorKind | string): void {
   stopTimer(client, TIMER.command);
   reject(client, host, reason);
 }
@@ -320,9 +320,9 @@ export const redisson: Library<RedissonState> = {
   connected(client, host, connection) {
     const { state, spec } = client;
     if (state.master?.connection === connection) {
-      greet(host, state.master, spec);
+      sendHandshake(host, state.master, spec);
     } else if (state.sentinel?.connection === connection) {
-      greet(host, state.sentinel, state.queriedSentinel!);
+      sendHandshake(host, state.sentinel, state.queriedSentinel!);
       setTimer(client, host, TIMER.sentinelQuery, state.options.timeout);
     }
   },

@@ -3,7 +3,7 @@ import type { Reply } from '../../commands.ts';
 import { wordBehind } from '../../replyMap.ts';
 import type { Endpoint } from './application.ts';
 
-export interface Told {
+export interface InstanceInfo {
   readonly name: string;
   readonly endpoint: Endpoint;
   readonly flags: readonly string[];
@@ -11,7 +11,7 @@ export interface Told {
 }
 
 /** Parses one instance from a list of field names and values. Null for an error or an empty reply. */
-export function toldOf(reply: Reply): Told | null {
+export function parseInstance(reply: Reply): InstanceInfo | null {
   const name = wordBehind(reply, 'name');
   if (name === '') return null;
   return {
@@ -23,18 +23,18 @@ export function toldOf(reply: Reply): Told | null {
 }
 
 /** Parses a list of instances. */
-export function allTold(reply: Reply): Told[] {
+export function parseInstances(reply: Reply): InstanceInfo[] {
   if (reply.kind !== 'array') return [];
-  return (reply.items ?? []).map(toldOf).filter((instance) => instance !== null);
+  return (reply.items ?? []).map(parseInstance).filter((instance) => instance !== null);
 }
 
-export function hasFlag({ flags }: Told, unwanted: readonly string[]): boolean {
+export function hasFlag({ flags }: InstanceInfo, unwanted: readonly string[]): boolean {
   return unwanted.some((flag) => flags.includes(flag));
 }
 
 /** Returns the addresses of the listed instances that have none of the `unwanted` flags. */
 export function endpointsOf(reply: Reply, unwanted: readonly string[]): Endpoint[] {
-  return allTold(reply)
+  return parseInstances(reply)
     .filter((instance) => !hasFlag(instance, unwanted))
     .map(({ endpoint }) => endpoint);
 }

@@ -1,6 +1,6 @@
 /** What only people ask a Sentinel, beside SENTINEL itself: who is connected, who may do what. */
 import { userLine, usersOf } from '../../acl/userLine.ts';
-import { addressOf, type ClientFacts, clientLine, commandOf } from '../../clientLine.ts';
+import { addressOf, type ClientListEntry, formatClientListLine, commandOf } from '../../clientLine.ts';
 import { errorReply, type Reply } from '../../commands.ts';
 import { entriesOf } from '../../connectionTable.ts';
 import { lookUp } from '../../lookUp.ts';
@@ -15,7 +15,7 @@ type Run = (state: SentinelState, host: Host, client: Client, args: readonly str
 const COMMAND_COUNT = 15;
 const SECOND_US = 1_000_000;
 
-function factsOf(host: Host, client: Client): ClientFacts {
+function factsOf(host: Host, client: Client): ClientListEntry {
   const { connection, name, user, channels, patterns, last } = client;
   return {
     connection,
@@ -34,7 +34,7 @@ function factsOf(host: Host, client: Client): ClientFacts {
 }
 
 function lines({ port }: SentinelState, host: Host, clients: readonly Client[]): Reply {
-  return bulk(clients.map((client) => `${clientLine(host, port, factsOf(host, client))}\n`).join(''));
+  return bulk(clients.map((client) => `${formatClientListLine(host, port, factsOf(host, client))}\n`).join(''));
 }
 
 const SUBCOMMANDS: Readonly<Record<string, Readonly<Record<string, Run>>>> = {

@@ -260,7 +260,7 @@ const addresses = mutantsOf('sentinel/address.ts', [
   },
 ]);
 
-export const aftermath: readonly Mutant[] = [
+export const sentinelRoleAndStateMutants: readonly Mutant[] = [
   ...slaveof,
   ...roles,
   ...switching,

@@ -211,7 +211,7 @@ const pacing = mutantsOf('sentinel/pacing.ts', [
   },
 ]);
 
-export const clocksAndLinks: readonly Mutant[] = [
+export const sentinelTimerAndLinkMutants: readonly Mutant[] = [
   ...timer,
   ...ticks,
   ...tilt,

@@ -154,4 +154,4 @@ const failoverStart = mutantsOf('sentinel/starting.ts', [
   },
 ]);
 
-export const elections: readonly Mutant[] = [...quorum, ...voting, ...election, ...failoverStart];
+export const sentinelElectionMutants: readonly Mutant[] = [...quorum, ...voting, ...election, ...failoverStart];

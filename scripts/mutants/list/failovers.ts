@@ -199,4 +199,4 @@ const reconfiguration = mutantsOf('sentinel/reconfiguration.ts', [
   },
 ]);
 
-export const failovers: readonly Mutant[] = [...failover, ...selection, ...reconfiguration];
+export const sentinelFailoverMutants: readonly Mutant[] = [...failover, ...selection, ...reconfiguration];

@@ -260,7 +260,7 @@ const downReplies = mutantsOf('sentinel/commands/isMasterDown.ts', [
   },
 ]);
 
-export const knowledge: readonly Mutant[] = [
+export const sentinelMonitoringMutants: readonly Mutant[] = [
   ...info,
   ...helloReception,
   ...hello,

@@ -276,7 +276,7 @@ const fullSync = mutantsOf('redis/fullSync.ts', [
   },
 ]);
 
-export const replication: readonly Mutant[] = [
+export const redisReplicationMutants: readonly Mutant[] = [
   ...backlog,
   ...psync,
   ...roles,

@@ -304,7 +304,7 @@ const info = mutantsOf('redis/info.ts', [
   },
 ]);
 
-export const serving: readonly Mutant[] = [
+export const redisServerMutants: readonly Mutant[] = [
   ...load,
   ...server,
   ...refusals,

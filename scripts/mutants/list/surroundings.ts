@@ -110,7 +110,7 @@ const subscription = mutantsOf('client/subscription.ts', [
   },
 ]);
 
-export const surroundings: readonly Mutant[] = [
+export const networkAndClientMutants: readonly Mutant[] = [
   ...conditions,
   ...timers,
   ...neighbour,

@@ -3,13 +3,13 @@
  * has HELP and TYPE lines, timestamps in whole seconds and an EOF marker.
  */
 
-import { EXPORTED } from './exporter/questions.ts';
-import type { Fault } from './faults.ts';
-import type { Installation } from './installation.ts';
-import { monitor } from './monitoring.ts';
-import type { Played } from './playing.ts';
-import { type Labels, NAME } from './promql/labels.ts';
-import { put, Store } from './promql/store.ts';
+import { EXPORTED_METRICS } from './exporter/questions.ts';
+import type { AlertFault } from './faults.ts';
+import type { PrometheusSetup } from './installation.ts';
+import { simulateMonitoredRun } from './monitoring.ts';
+import type { AlertRun } from './playing.ts';
+import { type Labels, NAME_LABEL } from './promql/labels.ts';
+import { appendSample, SeriesStore } from './promql/store.ts';
 import { Scraper } from './scraping.ts';
 
 /** Gap between two runs, so that queries about one run do not see samples of the previous one. */
@@ -27,28 +27,28 @@ const isTimestampMetric = (metric: string) => /_(timestamp|start_time)_seconds$/
  * time.
  */
 function concatenateRuns(
-  runs: readonly Played[],
-  faults: readonly Fault[],
-  setup: Installation,
+  runs: readonly AlertRun[],
+  faults: readonly AlertFault[],
+  setup: PrometheusSetup,
   seed: number,
-): { readonly store: Store; readonly zeroUnixMs: number } {
-  const all = new Store();
+): { readonly store: SeriesStore; readonly zeroUnixMs: number } {
+  const all = new SeriesStore();
   let [shiftMs, zeroUnixMs] = [0, 0];
   for (const [index, { prepared }] of runs.entries()) {
-    const monitoring = monitor(prepared, setup, EXPORTED, seed);
-    const store = new Store();
+    const monitoring = simulateMonitoredRun(prepared, setup, EXPORTED_METRICS, seed);
+    const store = new SeriesStore();
     new Scraper(store, monitoring).storeUntil(monitoring.endMs);
     for (const { labels, atMs, values } of store.all()) {
       const series = all.seriesOf(labels);
-      const addedSec = isTimestampMetric(labels[NAME]!) ? shiftMs / 1000 : 0;
+      const addedSec = isTimestampMetric(labels[NAME_LABEL]!) ? shiftMs / 1000 : 0;
       values.forEach((value, each) => {
-        put(series, value === null ? null : value + addedSec, atMs[each]! + shiftMs);
+        appendSample(series, value === null ? null : value + addedSec, atMs[each]! + shiftMs);
       });
     }
     const fault = faults[index];
     if (fault !== undefined) {
-      const series = all.seriesOf({ [NAME]: FAULT_METRIC, fault: fault.name });
-      for (let atMs = 0; atMs <= monitoring.endMs; atMs += FAULT_STEP_MS) put(series, 1, atMs + shiftMs);
+      const series = all.seriesOf({ [NAME_LABEL]: FAULT_METRIC, fault: fault.name });
+      for (let atMs = 0; atMs <= monitoring.endMs; atMs += FAULT_STEP_MS) appendSample(series, 1, atMs + shiftMs);
     }
     zeroUnixMs = monitoring.zeroUnixMs;
     shiftMs += monitoring.endMs + (monitoring.zeroUs - monitoring.sinceUs) / 1000 + RUN_GAP_MS;
@@ -59,7 +59,7 @@ function concatenateRuns(
 const escapeLabelValue = (text: string) =>
   text.replace(/[\\"\n]/g, (char) => (char === '\n' ? '\\n' : `\\${char}`));
 
-function seriesText({ [NAME]: name = '', ...labels }: Labels): string {
+function seriesText({ [NAME_LABEL]: name = '', ...labels }: Labels): string {
   const pairs = Object.entries(labels).filter(([, text]) => text !== '');
   return `${name}{${pairs.map(([label, text]) => `${label}="${escapeLabelValue(text)}"`).join(',')}}`;
 }
@@ -69,9 +69,9 @@ function seriesText({ [NAME]: name = '', ...labels }: Labels): string {
  * scenario.
  */
 export function* metricsText(
-  runs: readonly Played[],
-  faults: readonly Fault[],
-  setup: Installation,
+  runs: readonly AlertRun[],
+  faults: readonly AlertFault[],
+  setup: PrometheusSetup,
   seed: number,
 ): Generator<string> {
   const { store, zeroUnixMs } = concatenateRuns(runs, faults, setup, seed);

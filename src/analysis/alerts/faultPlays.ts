@@ -1,20 +1,20 @@
 /** Turns faults on a deployment into runs that Prometheus monitors. */
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { type Fault, HEALTHY, withFault } from './faults.ts';
-import type { Installation } from './installation.ts';
-import { monitored } from './monitoring.ts';
-import type { Played } from './playing.ts';
+import { type AlertFault, HEALTHY_BASELINE, withFault } from './faults.ts';
+import type { PrometheusSetup } from './installation.ts';
+import { withExporters } from './monitoring.ts';
+import type { AlertRun } from './playing.ts';
 
 /** Returns one run per fault. `forSec` is how long each fault stays unrepaired. */
-export function faultPlays(
+export function buildFaultRuns(
   prepared: PreparedRun,
-  faults: readonly Fault[],
-  setup: Installation,
+  faults: readonly AlertFault[],
+  setup: PrometheusSetup,
   forSec: number,
-): Played[] {
+): AlertRun[] {
   return faults.map((fault) => ({
-    prepared: monitored(withFault(prepared, fault, forSec), setup, 0),
+    prepared: withExporters(withFault(prepared, fault, forSec), setup, 0),
     application: fault.group,
-    isHealthy: fault === HEALTHY,
+    isHealthy: fault === HEALTHY_BASELINE,
   }));
 }

@@ -18,10 +18,10 @@ import {
   slowCommand,
 } from '../../experiment/faults/catalogue.ts';
 import { beginAt, during } from '../../experiment/faults/schedule.ts';
-import { type Group, groupsOf } from '../../simulation/run/groups.ts';
+import { type MasterGroup, masterGroupsOf } from '../../simulation/run/groups.ts';
 import { SECOND_US } from '../../util/time.ts';
 
-export interface Fault {
+export interface AlertFault {
   /** Unique name, as used by `--except`. */
   readonly name: string;
   /** The name without the master suffix, so equal for all masters. */
@@ -36,7 +36,7 @@ export interface Fault {
 }
 
 interface FaultTargets {
-  readonly group: Group;
+  readonly group: MasterGroup;
   readonly master: string;
   readonly replicas: readonly string[];
   /** All replicas and Sentinels of the master. */
@@ -47,7 +47,7 @@ interface FaultTargets {
   readonly forUs: number;
 }
 
-type FaultPlan = Pick<Fault, 'text' | 'timeline'>;
+type FaultPlan = Pick<AlertFault, 'text' | 'timeline'>;
 
 /** Returns the Sentinels to crash so that the rest has no majority. */
 function sentinelsToCrash({ group: { sentinels } }: FaultTargets): readonly string[] {
@@ -114,11 +114,11 @@ function rollingRestart({ group, master, replicas }: FaultTargets): TimelineEntr
   );
 }
 
-function failoverAt({ name, sentinels }: Group, atUs: number): TimelineEntry[] {
+function failoverAt({ name, sentinels }: MasterGroup, atUs: number): TimelineEntry[] {
   return beginAt(plannedFailover([sentinels[0]!], name), atUs);
 }
 
-function targetsOf({ redis }: Deployment, group: Group, forUs: number): FaultTargets {
+function targetsOf({ redis }: Deployment, group: MasterGroup, forUs: number): FaultTargets {
   const { master, servers, sentinels } = group;
   const config = redis.find((node) => node.name === master)?.config;
   const replicas = servers.filter((server) => server !== master);
@@ -130,7 +130,7 @@ function targetsOf({ redis }: Deployment, group: Group, forUs: number): FaultTar
   };
 }
 
-function faultsOfGroup(targets: FaultTargets): Omit<Fault, 'group' | 'kind'>[] {
+function faultsOfGroup(targets: FaultTargets): Omit<AlertFault, 'group' | 'kind'>[] {
   const faults = Object.entries(FAULTS).flatMap(([name, buildPlan]) => {
     const plan = buildPlan(targets);
     return plan === null ? [] : { name, ...plan };
@@ -142,7 +142,7 @@ function faultsOfGroup(targets: FaultTargets): Omit<Fault, 'group' | 'kind'>[] {
   ];
 }
 
-export const HEALTHY: Fault = {
+export const HEALTHY_BASELINE: AlertFault = {
   ...{ name: 'healthy', kind: 'healthy', text: 'a healthy week', isHarmless: true },
   ...{ group: 0, timeline: [] },
 };
@@ -151,8 +151,8 @@ export const HEALTHY: Fault = {
  * Returns the healthy baseline and the faults of every master. Except for the first master, fault names end
  * with the master's name.
  */
-export function faultsOf(deployment: Deployment, forUs: number): Fault[] {
-  const faults = groupsOf(deployment).flatMap((group, index) =>
+export function listAlertFaults(deployment: Deployment, forUs: number): AlertFault[] {
+  const faults = masterGroupsOf(deployment).flatMap((group, index) =>
     faultsOfGroup(targetsOf(deployment, group, forUs)).map((fault) => ({
       ...fault,
       group: index,
@@ -160,14 +160,14 @@ export function faultsOf(deployment: Deployment, forUs: number): Fault[] {
       name: index === 0 ? fault.name : `${fault.name}-${group.name}`,
     })),
   );
-  return [HEALTHY, ...faults];
+  return [HEALTHY_BASELINE, ...faults];
 }
 
 /** Client write interval: short enough to measure downtime in seconds. */
 const WRITE_INTERVAL_US = SECOND_US / 2;
 
 /** Returns a scenario in which the fault starts at time zero and that lasts at least `forSec`. */
-export function withFault(prepared: PreparedRun, { timeline }: Fault, forSec: number): PreparedRun {
+export function withFault(prepared: PreparedRun, { timeline }: AlertFault, forSec: number): PreparedRun {
   const { scenario } = prepared;
   const lastUs = Math.max(0, ...timeline.map(({ atUs }) => atUs));
   const durationUs = Math.max(forSec * SECOND_US, lastUs + 2 * RESTART_INTERVAL_US);

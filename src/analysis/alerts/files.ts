@@ -3,23 +3,23 @@
  * scenario.
  */
 import { dirname, join } from 'node:path';
-import { addError, inputError, type Problems, startOf, throwErrors } from '../../util/parsing/problems.ts';
+import { addError, toInputError, type Problems, fileStart, throwIfErrors } from '../../util/parsing/problems.ts';
 import { pathKind, readYamlText } from '../../util/parsing/source.ts';
 import { readYaml } from '../../util/parsing/yamlTree.ts';
 import type { PrometheusConfig } from './prometheus/config.ts';
 import { isPrometheusConfig, readPrometheusConfig } from './prometheus/readConfig.ts';
-import { ruleFilesOf } from './prometheus/ruleFiles.ts';
-import { isRuleFile, readRules, withoutStrangers } from './rules/read.ts';
-import type { RuleBook } from './rules/rule.ts';
+import { findRuleFiles } from './prometheus/ruleFiles.ts';
+import { isRuleFile, readRules, mergeSupportedRules } from './rules/read.ts';
+import type { RuleSet } from './rules/rule.ts';
 
 type ClassifiedFile =
-  | { readonly kind: 'rules'; readonly path: string; readonly book: RuleBook }
+  | { readonly kind: 'rules'; readonly path: string; readonly book: RuleSet }
   | { readonly kind: 'config'; readonly path: string; readonly config: PrometheusConfig }
   /** `parseProblems`: the YAML errors of the file, if any. */
   | { readonly kind: 'other'; readonly path: string; readonly parseProblems: Problems };
 
-export interface Sorted {
-  readonly book: RuleBook;
+export interface AlertInputs {
+  readonly book: RuleSet;
   /** The prometheus.yml that was passed or found next to the other files. Null if there is none. */
   readonly config: PrometheusConfig | null;
   /** Paths that are neither rule files nor a prometheus.yml. */
@@ -30,8 +30,8 @@ function classifyFile(path: string, problems: Problems): ClassifiedFile {
   if (pathKind(path) === 'folder') return { kind: 'other', path, parseProblems: [] };
   const opened = readYamlText(path);
   if ('error' in opened) {
-    addError(problems, startOf(path), opened.error, { hint: opened.hint });
-    throw inputError(problems);
+    addError(problems, fileStart(path), opened.error, { hint: opened.hint });
+    throw toInputError(problems);
   }
   const parseProblems: Problems = [];
   const root = readYaml(opened.text, path, parseProblems);
@@ -62,12 +62,12 @@ function findConfigNear(paths: readonly string[], problems: Problems): Prometheu
 /**
  * Reads and classifies the files. Rule files on the command line replace the `rule_files` of prometheus.yml.
  */
-export function sortFiles(paths: readonly string[], problems: Problems): Sorted {
+export function loadAlertInputs(paths: readonly string[], problems: Problems): AlertInputs {
   const classified = paths.map((path) => classifyFile(path, problems));
   const [explicitConfig = null] = classified.flatMap((each) => (each.kind === 'config' ? each.config : []));
   const config = explicitConfig ?? findConfigNear(paths, problems);
   const explicitRules = classified.flatMap((each) => (each.kind === 'rules' ? each.book : []));
-  const files = explicitRules.length > 0 || config === null ? [] : ruleFilesOf(config, problems);
+  const files = explicitRules.length > 0 || config === null ? [] : findRuleFiles(config, problems);
   const configuredRules = files
     .map((path) => classifyFile(path, problems))
     .flatMap((each) => (each.kind === 'rules' ? each.book : []));
@@ -75,8 +75,8 @@ export function sortFiles(paths: readonly string[], problems: Problems): Sorted 
   // Only one file can be the deployment, so another is probably a malformed rule or config file: report the
   // YAML errors.
   if (others.length > 1) problems.push(...others.flatMap(({ parseProblems }) => parseProblems));
-  const ruleSet = withoutStrangers([...explicitRules, ...configuredRules], problems);
-  throwErrors(problems);
+  const ruleSet = mergeSupportedRules([...explicitRules, ...configuredRules], problems);
+  throwIfErrors(problems);
   return {
     book: ruleSet,
     config,

@@ -1,17 +1,17 @@
 /** Evaluates rules on the scrapes of one run and records which alerts fire, when, and for which node. */
-import { EXPORTED } from './exporter/questions.ts';
-import { extendBack } from './history.ts';
-import { evenly, type Monitoring } from './monitoring.ts';
+import { EXPORTED_METRICS } from './exporter/questions.ts';
+import { extrapolateBackward } from './history.ts';
+import { lowDiscrepancy, type MonitoredRun } from './monitoring.ts';
 import { selectorsOf } from './promql/expression.ts';
-import { Store } from './promql/store.ts';
-import { type Firing, RunningGroup } from './rules/groups.ts';
-import type { Group } from './rules/rule.ts';
+import { SeriesStore } from './promql/store.ts';
+import { type Firing, GroupEvaluator } from './rules/groups.ts';
+import type { RuleGroup } from './rules/rule.ts';
 import { Scraper } from './scraping.ts';
 
 const GROUP_PHASE_STEP = 0.618;
 
 /** An alert that fired in a run at or after time zero. Times are milliseconds after time zero. */
-export interface Fired {
+export interface FiredAlert {
   readonly alert: string;
   /** The alert's `instance` label. Null if it has none. */
   readonly node: string | null;
@@ -20,64 +20,64 @@ export interface Fired {
 }
 
 /** Returns how far the rules look back: the longest range plus offset of any selector, in milliseconds. */
-function maxLookbackMs(groups: readonly Group[]): number {
+function maxLookbackMs(groups: readonly RuleGroup[]): number {
   const selectors = groups.flatMap(({ rules }) => rules.flatMap(({ expression }) => selectorsOf(expression)));
   return Math.max(0, ...selectors.map(({ rangeMs, offsetMs }) => (rangeMs ?? 0) + offsetMs));
 }
 
 /** Returns the Redis exporter metrics that the rules use, without the `redis_` prefix. */
-export function metricsOf(groups: readonly Group[]): ReadonlySet<string> {
+export function metricsUsedBy(groups: readonly RuleGroup[]): ReadonlySet<string> {
   const selectors = groups.flatMap(({ rules }) => rules.flatMap(({ expression }) => selectorsOf(expression)));
   const names = selectors.map(({ metric }) => metric);
-  if (names.includes(null)) return EXPORTED;
+  if (names.includes(null)) return EXPORTED_METRICS;
   return new Set(names.flatMap((name) => (name!.startsWith('redis_') ? name!.slice('redis_'.length) : [])));
 }
 
 /** The state of Prometheus after evaluating the rules over a whole run. */
-export interface Watch {
-  readonly store: Store;
-  readonly running: readonly RunningGroup[];
+export interface RuleEvaluation {
+  readonly store: SeriesStore;
+  readonly running: readonly GroupEvaluator[];
   /** How far the rules look back. */
   readonly rangeMs: number;
   /** Alerts that fired at or after time zero. */
-  readonly fired: readonly Fired[];
+  readonly fired: readonly FiredAlert[];
 }
 
 function scheduleGroups(
-  { zeroUs, sinceUs }: Monitoring,
-  groups: readonly Group[],
+  { zeroUs, sinceUs }: MonitoredRun,
+  groups: readonly RuleGroup[],
   everyMs: number,
   seed: number,
-): readonly RunningGroup[] {
+): readonly GroupEvaluator[] {
   const startMs = Math.ceil((sinceUs - zeroUs) / 1000);
   return groups.map((group, index) => {
     const intervalMs = group.everyMs ?? everyMs;
     // In Prometheus the offset between two groups depends only on their names, so it is the same for all
     // seeds.
-    const phase = evenly(seed, 0.569840291) + index * GROUP_PHASE_STEP;
-    return new RunningGroup(group, intervalMs, startMs + Math.floor((phase % 1) * intervalMs));
+    const phase = lowDiscrepancy(seed, 0.569840291) + index * GROUP_PHASE_STEP;
+    return new GroupEvaluator(group, intervalMs, startMs + Math.floor((phase % 1) * intervalMs));
   });
 }
 
 /**
  * Evaluates all groups to the end of the run. `everyMs` is the evaluation interval of groups that set none.
  */
-export function watch(
-  monitoring: Monitoring,
-  groups: readonly Group[],
+export function evaluateRules(
+  monitoring: MonitoredRun,
+  groups: readonly RuleGroup[],
   everyMs: number,
   seed: number,
-): Watch {
+): RuleEvaluation {
   const { zeroUs, sinceUs, zeroUnixMs, endMs } = monitoring;
-  const store = new Store();
+  const store = new SeriesStore();
   const scraper = new Scraper(store, monitoring);
   const rangeMs = maxLookbackMs(groups);
   if (rangeMs > (zeroUs - sinceUs) / 1000) {
     scraper.storeUntil(0);
-    extendBack(store, rangeMs);
+    extrapolateBackward(store, rangeMs);
   }
   const running = scheduleGroups(monitoring, groups, everyMs, seed);
-  const fired = new Map<string, Fired>();
+  const fired = new Map<string, FiredAlert>();
   const onFiring = ({ alert, labels, atMs }: Firing) => {
     if (atMs < 0) return;
     const node = labels.instance ?? null;

@@ -5,7 +5,7 @@ import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { Relabeling } from './prometheus/relabel.ts';
 import type { Labels } from './promql/labels.ts';
 
-export interface Target {
+export interface ScrapeTarget {
   /**
    * The node whose exporter is scraped. Null for any other target; such a target always answers, or never if
    * `isDown` is set.
@@ -20,8 +20,8 @@ export interface Target {
   readonly relabelings: readonly Relabeling[];
 }
 
-export interface Installation {
-  readonly targets: readonly Target[];
+export interface PrometheusSetup {
+  readonly targets: readonly ScrapeTarget[];
   /** Evaluation interval of rule groups that set none. */
   readonly evaluateEveryMs: number;
   /** Path of the prometheus.yml. Null if the defaults are used. */
@@ -33,7 +33,7 @@ const DEFAULT_INTERVAL_MS = 15_000;
 const DEFAULT_TIMEOUT_MS = 10_000;
 
 /** Returns one target per node, with the node's name as `instance`. */
-export function everyNode({ redis, sentinels }: Deployment, everyMs: number, timeoutMs: number): Target[] {
+export function targetsForAllNodes({ redis, sentinels }: Deployment, everyMs: number, timeoutMs: number): ScrapeTarget[] {
   return [...redis, ...sentinels].map(({ kind, name }) => ({
     node: name,
     labels: { instance: name, job: kind },
@@ -41,7 +41,7 @@ export function everyNode({ redis, sentinels }: Deployment, everyMs: number, tim
   }));
 }
 
-export function usualInstallation(deployment: Deployment): Installation {
-  const targets = everyNode(deployment, DEFAULT_INTERVAL_MS, DEFAULT_TIMEOUT_MS);
+export function defaultPrometheusSetup(deployment: Deployment): PrometheusSetup {
+  const targets = targetsForAllNodes(deployment, DEFAULT_INTERVAL_MS, DEFAULT_TIMEOUT_MS);
   return { targets, evaluateEveryMs: DEFAULT_INTERVAL_MS, path: null };
 }

@@ -6,7 +6,7 @@
 import { unixUs } from '../../../models/calendar.ts';
 import type { ClientSpec } from '../../../models/client/state.ts';
 import { below, bitsOf } from '../../../models/random.ts';
-import { operatorAt } from '../../domain/deployment/credentials.ts';
+import { operatorCredentials } from '../../domain/deployment/credentials.ts';
 import { DEFAULT_CLIENT } from '../../domain/scenario/defaults.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
@@ -20,15 +20,15 @@ import {
   exporterBehaviour,
   type Scrape,
 } from './exporter/exporter.ts';
-import { questionsFor } from './exporter/questions.ts';
-import type { Installation, Target } from './installation.ts';
+import { queriesFor } from './exporter/questions.ts';
+import type { PrometheusSetup, ScrapeTarget } from './installation.ts';
 
 /** Minimum time that Prometheus has been running before time zero. */
 const LEAD_MS = 90_000;
 /** Minimum number of scrapes of each target before time zero. */
 const LEAD_SCRAPES = 2;
 /** Time after the last timeline entry within which the resulting alerts fire and resolve. */
-export const AFTERMATH_MS = 150_000;
+export const ALERT_TAIL_MS = 150_000;
 const SETTLE_SPREAD_US = 10_000_000;
 
 /** Prefix of exporter names. No node or client can have such a name. */
@@ -37,11 +37,11 @@ const EXPORTER_NAME_PREFIX = 'exporter of ';
 /** A scrape target that is a node, with the process name of its exporter. */
 interface Exporter {
   readonly name: string;
-  readonly target: Target & { readonly node: string };
+  readonly target: ScrapeTarget & { readonly node: string };
 }
 
 /** Returns one exporter per node target. A node that several jobs scrape gets several exporters. */
-function exportersOf({ targets }: Installation): Exporter[] {
+function exportersOf({ targets }: PrometheusSetup): Exporter[] {
   const countByNode = new Map<string, number>();
   return targets.flatMap((target) => {
     const { node } = target;
@@ -69,7 +69,7 @@ function placeholderClients(
       name,
       at: index === 0 ? null : exporters[0]!.name,
       ...(node.kind === 'redis' ? { discover: null, connect: node.name } : { discover: [node.name] }),
-      ...operatorAt(node),
+      ...operatorCredentials(node),
       writeUs: target.everyMs * 1000,
       fromUs: -leadMs * 1000,
     };
@@ -80,7 +80,7 @@ function placeholderClients(
  * Adds the exporters to a scenario, and enough time before time zero for their first scrapes.
  * @param aftermathMs how long the run continues after the last timeline entry
  */
-export function monitored(prepared: PreparedRun, setup: Installation, aftermathMs: number): PreparedRun {
+export function withExporters(prepared: PreparedRun, setup: PrometheusSetup, aftermathMs: number): PreparedRun {
   const { scenario } = prepared;
   const longestMs = Math.max(...setup.targets.map(({ everyMs }) => everyMs));
   const leadMs = Math.max(LEAD_MS, LEAD_SCRAPES * longestMs);
@@ -102,7 +102,7 @@ export function monitored(prepared: PreparedRun, setup: Installation, aftermathM
 }
 
 /** Returns a low-discrepancy value in [0, 1): consecutive seeds fill the gaps that earlier seeds left. */
-export function evenly(seed: number, step: number): number {
+export function lowDiscrepancy(seed: number, step: number): number {
   return (seed * step) % 1;
 }
 
@@ -114,14 +114,14 @@ export function evenly(seed: number, step: number): number {
 function phaseUs(seed: number, target: string, everyMs: number): number {
   const everyUs = everyMs * 1000;
   const widthUs = 1 + below(bitsOf(seed, 'scrape/width'), everyUs);
-  const firstUs = Math.floor(evenly(seed, 0.754877666) * everyUs);
+  const firstUs = Math.floor(lowDiscrepancy(seed, 0.754877666) * everyUs);
   return (firstUs + below(bitsOf(seed, `scrape/${target}`), widthUs)) % everyUs;
 }
 
 /** Returns a function that replaces each placeholder client with the exporter program. */
 function createExporterInstaller(seed: number, exporters: readonly Exporter[], wanted: ReadonlySet<string>) {
   const targets = new Map(exporters.map(({ name, target }) => [name, target]));
-  const queries = questionsFor(wanted);
+  const queries = queriesFor(wanted);
   return (client: Program): Program => {
     const target = targets.get(client.name);
     if (target === undefined) return client;
@@ -139,11 +139,11 @@ function createExporterInstaller(seed: number, exporters: readonly Exporter[], w
 }
 
 export interface TargetScrape {
-  readonly target: Target;
+  readonly target: ScrapeTarget;
   readonly scrape: Scrape;
 }
 
-export interface Monitoring {
+export interface MonitoredRun {
   /** Sorted by end time. */
   readonly scrapes: readonly TargetScrape[];
   /** The Redis exporter metrics to collect, without the `redis_` prefix. */
@@ -157,7 +157,7 @@ export interface Monitoring {
 }
 
 /** Generates the scrapes of a target that is not a node's exporter. Either all succeed or all fail. */
-function syntheticScrapes(target: Target, index: number, seed: number, sinceUs: number, endUs: number) {
+function syntheticScrapes(target: ScrapeTarget, index: number, seed: number, sinceUs: number, endUs: number) {
   const scrapes: TargetScrape[] = [];
   const everyUs = target.everyMs * 1000;
   const outcome = target.isDown ? 'silent' : 'answered';
@@ -173,12 +173,12 @@ function syntheticScrapes(target: Target, index: number, seed: number, sinceUs: 
 }
 
 /** Simulates a run prepared by {@link monitored} to its end and collects the scrapes. */
-export function monitor(
+export function simulateMonitoredRun(
   prepared: PreparedRun,
-  setup: Installation,
+  setup: PrometheusSetup,
   wanted: ReadonlySet<string>,
   seed: number,
-): Monitoring {
+): MonitoredRun {
   const exporters = exportersOf(setup);
   const simulation = new Experiment(prepared, seed, {
     literalTicks: false,

@@ -3,17 +3,17 @@
  * that has disappeared.
  */
 import { emitMetrics } from './exporter/metrics.ts';
-import type { Target } from './installation.ts';
-import type { Monitoring, TargetScrape } from './monitoring.ts';
-import { relabeled } from './prometheus/relabel.ts';
-import { type Labels, NAME } from './promql/labels.ts';
-import { put, type Series, type Store } from './promql/store.ts';
+import type { ScrapeTarget } from './installation.ts';
+import type { MonitoredRun, TargetScrape } from './monitoring.ts';
+import { applyRelabelings } from './prometheus/relabel.ts';
+import { type Labels, NAME_LABEL } from './promql/labels.ts';
+import { appendSample, type Series, type SeriesStore } from './promql/store.ts';
 
 /** Added to the uptime of servers that never restarted, so that they appear to have run for weeks. */
 const EXTRA_UPTIME_SEC = 2_000_000;
 
 interface TargetState {
-  readonly target: Target;
+  readonly target: ScrapeTarget;
   readonly up: Series;
   /**
    * Cache of series, keyed by metric name and the exporter's label values. Null for a series dropped by
@@ -25,12 +25,12 @@ interface TargetState {
 }
 
 export class Scraper {
-  readonly #store: Store;
-  readonly #monitoring: Monitoring;
-  readonly #targetStates = new Map<Target, TargetState>();
+  readonly #store: SeriesStore;
+  readonly #monitoring: MonitoredRun;
+  readonly #targetStates = new Map<ScrapeTarget, TargetState>();
   #next = 0;
 
-  constructor(store: Store, monitoring: Monitoring) {
+  constructor(store: SeriesStore, monitoring: MonitoredRun) {
     this.#store = store;
     this.#monitoring = monitoring;
   }
@@ -63,7 +63,7 @@ export class Scraper {
       if (!wanted.has(name)) return;
       const series = this.#seriesOf(state, name, sampleLabels);
       if (series === null) return;
-      put(series, value, atMs);
+      appendSample(series, value, atMs);
       state.last.add(series);
     };
     const isTimedOut = scrape.outcome === 'silent';
@@ -72,14 +72,14 @@ export class Scraper {
       const ageSec = (uptimeSec: number) => (uptimeSec > runSec ? EXTRA_UPTIME_SEC + laterMs / 1000 : 0);
       emitMetrics(scrape, wanted, (atMs + zeroUnixMs) / 1000, ageSec, append);
     }
-    for (const series of before) if (!state.last.has(series)) put(series, null, atMs);
-    put(state.up, isTimedOut ? 0 : 1, atMs);
+    for (const series of before) if (!state.last.has(series)) appendSample(series, null, atMs);
+    appendSample(state.up, isTimedOut ? 0 : 1, atMs);
   }
 
-  #stateOf(target: Target): TargetState {
+  #stateOf(target: ScrapeTarget): TargetState {
     let state = this.#targetStates.get(target);
     if (state === undefined) {
-      const up = this.#store.seriesOf({ ...target.labels, [NAME]: 'up' });
+      const up = this.#store.seriesOf({ ...target.labels, [NAME_LABEL]: 'up' });
       state = { target, up, series: new Map(), last: new Set() };
       this.#targetStates.set(target, state);
     }
@@ -92,8 +92,8 @@ export class Scraper {
     for (const label in sampleLabels) key += `\u0000${sampleLabels[label]}`;
     let series = cache.get(key);
     if (series === undefined) {
-      const labels = relabeled(
-        { ...sampleLabels, ...target.labels, [NAME]: `redis_${name}` },
+      const labels = applyRelabelings(
+        { ...sampleLabels, ...target.labels, [NAME_LABEL]: `redis_${name}` },
         target.relabelings,
       );
       series = labels === null ? null : this.#store.seriesOf(labels);

@@ -1,10 +1,10 @@
 /**
  * Summarizes many runs of one scenario: which alerts fire, in what share of the runs, and from when to when.
  */
-import type { Fired } from './firings.ts';
+import type { FiredAlert } from './firings.ts';
 
 /** Minimum, median and maximum, in seconds after time zero. */
-export type Spread = readonly [number, number, number];
+export type MinMedianMax = readonly [number, number, number];
 
 export interface AlertTimes {
   readonly alert: string;
@@ -12,20 +12,20 @@ export interface AlertTimes {
   readonly node?: string;
   /** Share of the runs in which the alert fires, from 0 to 1. */
   readonly runs: number;
-  readonly firstS: Spread;
-  readonly lastS: Spread;
+  readonly firstS: MinMedianMax;
+  readonly lastS: MinMedianMax;
 }
 
 /** Converts times in milliseconds to whole seconds, rounding outward so that the range covers every run. */
-function minMedianMaxOf(times: readonly number[]): Spread {
+function minMedianMaxOf(times: readonly number[]): MinMedianMax {
   const sorted = [...times].sort((one, other) => one - other);
   const median = sorted[(sorted.length - 1) >> 1]!;
   return [Math.floor(sorted[0]! / 1000), Math.round(median / 1000), Math.ceil(sorted.at(-1)! / 1000)];
 }
 
 /** Returns one summary per alert and node, sorted by alert name and then by node. */
-export function tallied(runs: readonly (readonly Fired[])[]): AlertTimes[] {
-  const byAlert = new Map<string, Fired[]>();
+export function summarizeAlertTimes(runs: readonly (readonly FiredAlert[])[]): AlertTimes[] {
+  const byAlert = new Map<string, FiredAlert[]>();
   for (const fired of runs.flat()) {
     const key = `${fired.alert}\n${fired.node ?? ''}`;
     byAlert.set(key, [...(byAlert.get(key) ?? []), fired]);

@@ -2,20 +2,20 @@
  * Assesses alert coverage: for each fault, which alerts fire and when; for each alert, which faults it
  * detects.
  */
-import type { Fault } from './faults.ts';
-import type { Watched } from './playing.ts';
-import type { Late } from './quietWeek.ts';
-import type { RuleBook } from './rules/rule.ts';
-import { type AlertTimes, type Spread, tallied } from './tally.ts';
+import type { AlertFault } from './faults.ts';
+import type { AlertRunResult } from './playing.ts';
+import type { IdleAlert } from './quietWeek.ts';
+import type { RuleSet } from './rules/rule.ts';
+import { type AlertTimes, type MinMedianMax, summarizeAlertTimes } from './tally.ts';
 
 export interface FaultVerdict {
-  readonly fault: Pick<Fault, 'name' | 'text'>;
+  readonly fault: Pick<AlertFault, 'name' | 'text'>;
   /** Number of runs in which at least one alert fires for the fault. */
   readonly told: number;
   /** The alert that most often fires first. Null if no alert ever fires. */
   readonly first: string | null;
   /** Time until the first alert, whichever it is. Null if no alert ever fires. */
-  readonly firstS: Spread | null;
+  readonly firstS: MinMedianMax | null;
   /** The longest time without an acknowledged write, in the worst run. Null if no application writes. */
   readonly waitMs: number | null;
   /** Whether, in any run, writes keep failing until the fault is repaired. */
@@ -23,7 +23,7 @@ export interface FaultVerdict {
   readonly alerts: readonly AlertTimes[];
 }
 
-export interface Verdicts {
+export interface AlertVerdicts {
   readonly runs: number;
   readonly faults: readonly FaultVerdict[];
   /** Alert name → the fault kinds for which it fires. */
@@ -39,12 +39,12 @@ export interface FalseAlarms {
   /** Alerts that fire on a healthy cluster with writes going on. */
   readonly always: readonly string[];
   /** Alerts that fire after hours without writes. */
-  readonly late: readonly Late[];
+  readonly late: readonly IdleAlert[];
   /** Routine operation, such as a rolling restart → the alerts that fire during it. */
   readonly during: Readonly<Record<string, readonly string[]>>;
 }
 
-type FaultResults = readonly (readonly [Fault, readonly Watched[]])[];
+type FaultResults = readonly (readonly [AlertFault, readonly AlertRunResult[]])[];
 
 const alertsIn = (results: FaultResults): ReadonlySet<string> =>
   new Set(results.flatMap(([, runs]) => runs.flatMap(({ fired }) => fired.map(({ alert }) => alert))));
@@ -53,8 +53,8 @@ const alertsIn = (results: FaultResults): ReadonlySet<string> =>
  * Summarizes the runs of one fault. Alerts in `noise` also fire on a healthy cluster, so they do not count.
  */
 function verdictOf(
-  { name, text }: Fault,
-  runs: readonly Watched[],
+  { name, text }: AlertFault,
+  runs: readonly AlertRunResult[],
   noise: ReadonlySet<string>,
 ): FaultVerdict {
   const relevantAlerts = runs.map(({ fired }) =>
@@ -64,7 +64,7 @@ function verdictOf(
   const counts = new Map<string, number>();
   for (const { alert } of firsts) counts.set(alert, (counts.get(alert) ?? 0) + 1);
   const [mostFrequent] = [...counts].sort(([, one], [, other]) => other - one);
-  const [times] = tallied([firsts.map((each) => ({ ...each, alert: '', node: null }))]);
+  const [times] = summarizeAlertTimes([firsts.map((each) => ({ ...each, alert: '', node: null }))]);
   const waits = runs.flatMap(({ waitMs }) => waitMs ?? []);
   return {
     fault: { name, text },
@@ -73,7 +73,7 @@ function verdictOf(
     firstS: times?.firstS ?? null,
     waitMs: waits.length === 0 ? null : Math.max(...waits),
     isOpen: runs.some(({ isOpen }) => isOpen),
-    alerts: tallied(relevantAlerts),
+    alerts: summarizeAlertTimes(relevantAlerts),
   };
 }
 
@@ -110,7 +110,7 @@ function resolvesEarly(alert: string, harmful: FaultResults): boolean {
 }
 
 /** Computes the verdicts. `results` pairs each fault with its runs. */
-export function judge(results: FaultResults, { groups }: RuleBook): Verdicts {
+export function assessAlerts(results: FaultResults, { groups }: RuleSet): AlertVerdicts {
   const harmless = results.filter(([{ isHarmless }]) => isHarmless);
   const harmful = results.filter(([{ isHarmless }]) => !isHarmless);
   const always = alertsIn(harmless.filter(([{ timeline }]) => timeline.length === 0));
@@ -134,6 +134,6 @@ export function judge(results: FaultResults, { groups }: RuleBook): Verdicts {
 }
 
 /** Whether the fault raises an alert in every run. */
-export function isAlerted({ told }: FaultVerdict, { runs }: Verdicts): boolean {
+export function isAlerted({ told }: FaultVerdict, { runs }: AlertVerdicts): boolean {
   return told === runs;
 }

@@ -1,5 +1,5 @@
 /** All lint rules, the most harmful first. Findings of equal severity are reported in this order. */
-import type { Rule } from '../../input/lint/rule.ts';
+import type { LintRule } from '../../input/lint/rule.ts';
 import { aclTooWide } from '../../input/lint/rules/aclTooWide.ts';
 import { addressNotFixed } from '../../input/lint/rules/addressNotFixed.ts';
 import { backlogSmall } from '../../input/lint/rules/backlogSmall.ts';
@@ -62,7 +62,7 @@ import { versionNotPinned } from '../../input/lint/rules/versionNotPinned.ts';
 import { versionOutdated } from '../../input/lint/rules/versionOutdated.ts';
 import { slowerThanPromised } from './slowerThanPromised.ts';
 
-export const RULES: readonly Rule[] = [
+export const LINT_RULES: readonly LintRule[] = [
   doesNotStart,
   badDirective,
   hostnameNotResolved,

@@ -2,11 +2,11 @@
 
 import type { Finding } from '../../input/lint/find.ts';
 import type { Edit } from '../../input/lint/rule.ts';
-import { valueChange } from '../../input/lint/values.ts';
+import { findValueChange } from '../../input/lint/values.ts';
 import { readText } from '../../util/parsing/source.ts';
 
 /** The replacement of one line by zero or more lines. */
-export interface Change {
+export interface LineChange {
   /** 1-based line number. */
   readonly line: number;
   readonly before: string;
@@ -16,19 +16,19 @@ export interface Change {
 export interface ChangedFile {
   readonly file: string;
   readonly text: string;
-  readonly changes: readonly Change[];
+  readonly changes: readonly LineChange[];
 }
 
 /**
  * Converts an edit to a line change. Null if the line has changed since it was read, or if the directive is
  * embedded in other text and the edit changes more than its value.
  */
-function changeOf(edit: Edit, fileLines: readonly string[]): Change | null {
+function changeOf(edit: Edit, fileLines: readonly string[]): LineChange | null {
   const { at, original, lines } = edit;
   const before = fileLines[at.line - 1];
   if (before === undefined) return null;
   if (before.trim() !== original) {
-    const value = /\.ya?ml$/.test(at.file) ? valueChange(edit, fileLines) : null;
+    const value = /\.ya?ml$/.test(at.file) ? findValueChange(edit, fileLines) : null;
     return value === null ? null : { ...value, after: [value.after] };
   }
   const indent = before.slice(0, before.length - before.trimStart().length);
@@ -44,7 +44,7 @@ function applyEdits(file: string, edits: readonly Edit[]): ChangedFile | null {
   if ('error' in opened) return null;
   const lineEnding = opened.text.includes('\r\n') ? '\r\n' : '\n';
   const fileLines = opened.text.split(lineEnding);
-  const changes = new Map<number, Change>();
+  const changes = new Map<number, LineChange>();
   for (const edit of edits) {
     const change = changeOf(edit, fileLines);
     const isSame = change?.after.join('\n') === change?.before;
@@ -55,7 +55,7 @@ function applyEdits(file: string, edits: readonly Edit[]): ChangedFile | null {
   return { file, text, changes: [...changes.values()].sort((a, b) => a.line - b.line) };
 }
 
-export function mended(findings: readonly Finding[]): readonly ChangedFile[] {
+export function applyFixes(findings: readonly Finding[]): readonly ChangedFile[] {
   const edits = findings.flatMap((finding) => finding.edits);
   return [...new Set(edits.map(({ at }) => at.file))]
     .map((file) =>

@@ -1,10 +1,10 @@
 /** Loads a deployment for `check`. Tolerates errors and reads as much of the deployment as possible. */
-import { readBoxes } from '../../domain/deployment/boxes.ts';
-import { FLAT } from '../../domain/deployment/deployment.ts';
+import { readHostGroups } from '../../domain/deployment/boxes.ts';
+import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { checkStructure } from '../../domain/deployment/structure.ts';
-import { type LintContext, siteOf } from '../../input/lint/site.ts';
-import { containersOf, type Found, readFiles } from '../../input/load/loadDeployment.ts';
+import { type LintContext, createLintContext } from '../../input/lint/site.ts';
+import { composeDetailsOf, type DeploymentSource, readDeploymentSource } from '../../input/load/loadDeployment.ts';
 import { type Diagnostic, InputError } from '../../util/parsing/diagnostic.ts';
 import { hasErrors, type Problems } from '../../util/parsing/problems.ts';
 import { pathKind } from '../../util/parsing/source.ts';
@@ -31,33 +31,33 @@ function contextForRejectedFile(error: unknown, path: string): LintContext {
     sentinels: [],
     aliases: none,
     addresses: none,
-    wiring: FLAT,
+    wiring: FLAT_NETWORK,
     problems,
   };
-  return siteOf(draft, none, null);
+  return createLintContext(draft, none, null);
 }
 
 const NO_DEPLOYMENT = /^(?:this is no compose file|the file has no services|cannot read|the file is)/;
 
 /** @throws InputError if the path holds no deployment. */
-export function inspect(path: string, options: LoadOptions): LintContext {
-  let files: Found;
+export function loadLintContext(path: string, options: LoadOptions): LintContext {
+  let files: DeploymentSource;
   try {
-    files = readFiles(path, options, true);
+    files = readDeploymentSource(path, options, true);
   } catch (error) {
     return contextForRejectedFile(error, path);
   }
   return contextFromFiles(files);
 }
 
-function contextFromFiles({ draft: rawDraft, boxes, compose }: Found): LintContext {
+function contextFromFiles({ draft: rawDraft, boxes, compose }: DeploymentSource): LintContext {
   const { sentinels, redis, problems } = rawDraft;
   // If no Sentinel could be read because of errors, the monitored masters are unknown.
   const areSentinelsRead = sentinels.length === 0 ? !hasErrors(problems) : true;
   const draft = checkStructure(rawDraft, areSentinelsRead, true);
   const names = [...redis, ...sentinels].map(({ node }) => node.name);
   const hostGroupProblems: Problems = [];
-  const hostGroups = readBoxes(boxes, names, hostGroupProblems);
+  const hostGroups = readHostGroups(boxes, names, hostGroupProblems);
   problems.push(...hostGroupProblems);
-  return siteOf(draft, hostGroups, compose === undefined ? null : containersOf(compose));
+  return createLintContext(draft, hostGroups, compose === undefined ? null : composeDetailsOf(compose));
 }

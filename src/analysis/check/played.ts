@@ -2,19 +2,19 @@
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { RunDocument } from '../../domain/document/runDocument.ts';
-import { preparedFrom } from '../../domain/scenario/preparedRun.ts';
+import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { hasRecentAck } from '../../experiment/runner/clientProbes.ts';
 import { Experiment } from '../../experiment/runner/experiment.ts';
-import type { Fault, Played } from '../../input/lint/fault.ts';
+import type { FindingFault, SimulatedCost } from '../../input/lint/fault.ts';
 import { type LintContext, nameOf } from '../../input/lint/site.ts';
-import { failoverTest } from '../../simulation/run/failoverTest.ts';
-import { recordsOf } from '../../simulation/run/losses.ts';
-import { type MasterPlan, plansOf } from '../../simulation/run/masterPlans.ts';
+import { failoverTestScenario } from '../../simulation/run/failoverTest.ts';
+import { writeRecordsOf } from '../../simulation/run/losses.ts';
+import { type FailoverTestPlan, failoverTestPlansOf } from '../../simulation/run/masterPlans.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import { OUTAGES } from './outages/catalogue.ts';
 import type { FaultContext, FaultSchedule } from './outages/outage.ts';
-import { deploymentOf, heirIn, withHeir, without } from './staging.ts';
+import { buildSimulatedDeployment, chooseNextMaster, withPreferredReplica, withoutNodes } from './staging.ts';
 
 const SEED = 1;
 
@@ -33,17 +33,17 @@ const RECENT_ACK_US = 500_000;
 function runUntilWritable(experiment: Experiment, application: ClientPlan, fromUs: number): Simulation {
   const { cluster } = experiment.simulation;
   const isWritable = (): boolean =>
-    recordsOf(cluster, application).some((record) => hasRecentAck(cluster, record, RECENT_ACK_US));
+    writeRecordsOf(cluster, application).some((record) => hasRecentAck(cluster, record, RECENT_ACK_US));
   return experiment.runUntil({ fromUs, stepUs: STEP_US, stopWhen: isWritable });
 }
 
 function faultContextOf(
   deployment: Deployment,
-  { group, crashAt, backAt }: MasterPlan,
-  fault: Fault,
+  { group, crashAt, backAt }: FailoverTestPlan,
+  fault: FindingFault,
 ): FaultContext | null {
   const { master } = group;
-  const nextMaster = heirIn(deployment, group, fault.nextMasterCandidates ?? [master]);
+  const nextMaster = chooseNextMaster(deployment, group, fault.nextMasterCandidates ?? [master]);
   if (nextMaster === undefined) return null;
   return {
     ...group,
@@ -74,14 +74,14 @@ class CostSimulator {
   readonly #mastersWithoutFailover = new Set<string>();
 
   constructor(context: LintContext) {
-    this.#deployment = deploymentOf(context);
+    this.#deployment = buildSimulatedDeployment(context);
   }
 
-  cost(fault: Fault): Played | null {
+  cost(fault: FindingFault): SimulatedCost | null {
     if (this.#deployment === null || fault.group === undefined) return null;
     const master = nameOf(fault.group.master);
-    const deployment = without(this.#deployment, fault.unusableNodes ?? [], [master]);
-    const plan = plansOf(deployment).find((each) => each.group.master === master);
+    const deployment = withoutNodes(this.#deployment, fault.unusableNodes ?? [], [master]);
+    const plan = failoverTestPlansOf(deployment).find((each) => each.group.master === master);
     const faultContext = plan === undefined ? null : faultContextOf(deployment, plan, fault);
     if (faultContext === null) return null;
     const { schedule, cost: readCost, involvesFailover, modifyDeployment } = OUTAGES[fault.outage];
@@ -93,7 +93,7 @@ class CostSimulator {
     const exists = (name: string) =>
       [...deployment.redis, ...deployment.sentinels].some((node) => node.name === name);
     if (!faultContext.nodes.every(exists)) return null;
-    const biased = withHeir(deployment, faultContext);
+    const biased = withPreferredReplica(deployment, faultContext);
     const result = this.#simulate(
       modifyDeployment?.(biased, faultContext) ?? biased,
       schedule(faultContext),
@@ -120,7 +120,7 @@ class CostSimulator {
     deployment: Deployment,
     schedule: FaultSchedule,
     client: string,
-    fault: Fault,
+    fault: FindingFault,
     { nextMaster, nodes }: FaultContext,
   ): CachedRun | null {
     const variant = OUTAGES[fault.outage].modifyDeployment === undefined ? null : [fault.outage, nodes];
@@ -128,7 +128,7 @@ class CostSimulator {
     const cached = this.#runs.get(key);
     const isOverBudget = this.#runs.size === MAX_RUNS || this.#events > MAX_EVENTS;
     if (cached !== undefined || isOverBudget) return cached ?? null;
-    const test = failoverTest(deployment);
+    const test = failoverTestScenario(deployment);
     const application = test.clients.find(({ name }) => name === client)!;
     const scenario = {
       ...test,
@@ -136,7 +136,7 @@ class CostSimulator {
       clients: [{ ...application, ...schedule.client }],
       timeline: schedule.timeline,
     };
-    const experiment = new Experiment(preparedFrom(scenario), SEED);
+    const experiment = new Experiment(prepareScenario(scenario), SEED);
     const simulation =
       schedule.outageStartMs === undefined
         ? experiment.run()
@@ -154,7 +154,7 @@ const simulators = new WeakMap<LintContext, CostSimulator>();
  * Returns the simulated cost of a fault. Null if the fault cannot be simulated, the run shows no effect, or
  * the budget is used up.
  */
-export function costOf(context: LintContext, fault: Fault): Played | null {
+export function simulateCost(context: LintContext, fault: FindingFault): SimulatedCost | null {
   const simulator = simulators.get(context) ?? new CostSimulator(context);
   simulators.set(context, simulator);
   return simulator.cost(fault);

@@ -1,15 +1,15 @@
 /**
  * Lint rule: a simulated master crash causes more downtime than the `promise` under `x-sentinelsim` allows.
  */
-import type { Fault } from '../../input/lint/fault.ts';
-import type { PlayedRule } from '../../input/lint/rule.ts';
+import type { FindingFault } from '../../input/lint/fault.ts';
+import type { SimulatedRule } from '../../input/lint/rule.ts';
 import { nameOf } from '../../input/lint/site.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
 import { parseDuration } from '../../util/text/durations.ts';
-import { setting } from '../../util/text/numbers.ts';
-import { costOf } from './played.ts';
+import { formatExactMs } from '../../util/text/numbers.ts';
+import { simulateCost } from './played.ts';
 
-export const slowerThanPromised: PlayedRule = {
+export const slowerThanPromised: SimulatedRule = {
   id: 'slower-than-promised',
   severity: 'warning',
   when: 'The compose file promises, under x-sentinelsim, that writes are possible again within a time, and a crash of the master takes longer.',
@@ -21,10 +21,10 @@ export const slowerThanPromised: PlayedRule = {
     const promisedUs = node?.kind === 'scalar' ? parseDuration(node.text) : null;
     if (node === undefined || promisedUs === null) return [];
     return context.groups.flatMap((group) => {
-      const fault: Fault = { outage: 'death', group };
-      const downtimeMs = costOf(context, fault)?.withoutWritesMs;
+      const fault: FindingFault = { outage: 'death', group };
+      const downtimeMs = simulateCost(context, fault)?.withoutWritesMs;
       if (downtimeMs === undefined || downtimeMs * 1000 <= promisedUs) return [];
-      const message = `Writes are promised again ${setting(promisedUs / 1000)} after ${nameOf(group.master)} dies, and it can take longer.`;
+      const message = `Writes are promised again ${formatExactMs(promisedUs / 1000)} after ${nameOf(group.master)} dies, and it can take longer.`;
       return [{ at: node.at, message, fault }];
     });
   },

@@ -4,10 +4,10 @@
  */
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
-import { fileOf, keptBy } from '../../input/lint/rewriting.ts';
+import { sentinelConfigKey, configPersistenceOf } from '../../input/lint/rewriting.ts';
 import { type LintContext, nameOf } from '../../input/lint/site.ts';
-import { refusedIn } from '../../input/lint/starting.ts';
-import type { Group } from '../../simulation/run/groups.ts';
+import { findNodesFailingToStart } from '../../input/lint/starting.ts';
+import type { MasterGroup } from '../../simulation/run/groups.ts';
 
 /**
  * Marks a node's config file as not replaceable if a restart loses its rewrites, e.g. because a start script
@@ -18,7 +18,7 @@ function withLostRewrites<Draft extends RedisDraft | SentinelDraft>(
   draft: Draft,
 ): Draft['node'] {
   const { node } = draft;
-  const { loss } = keptBy(context, draft);
+  const { loss } = configPersistenceOf(context, draft);
   const isLost = node.configFile === 'writable' && loss !== null;
   return isLost ? { ...node, configFile: 'not-replaceable' } : node;
 }
@@ -37,7 +37,7 @@ function withSharedId(node: SentinelNode, file: string, files: readonly string[]
  * Removes the named nodes. Those among `masters` stay but are made unreachable, because the other nodes still
  * try to connect to them.
  */
-export function without(
+export function withoutNodes(
   deployment: Deployment,
   names: readonly string[],
   masters: readonly string[],
@@ -57,11 +57,11 @@ export function without(
  * Returns the deployment to simulate. Null if it is unclear which nodes would start, or if an application
  * would have no node to connect to.
  */
-export function deploymentOf(context: LintContext): Deployment | null {
+export function buildSimulatedDeployment(context: LintContext): Deployment | null {
   const { draft, boxes, compose } = context;
-  const failedNodes = refusedIn(context);
+  const failedNodes = findNodesFailingToStart(context);
   if (failedNodes === null) return null;
-  const files = draft.sentinels.map((each) => fileOf(context, each));
+  const files = draft.sentinels.map((each) => sentinelConfigKey(context, each));
   const full: Deployment = {
     name: 'check',
     redis: draft.redis.map((each) => withLostRewrites(context, each) as RedisNode),
@@ -78,7 +78,7 @@ export function deploymentOf(context: LintContext): Deployment | null {
   const masters = context.groups
     .map(({ master }) => nameOf(master))
     .filter((name) => failedNodes.includes(name));
-  const rest = without(full, failedNodes, masters);
+  const rest = withoutNodes(full, failedNodes, masters);
   // Without Sentinels, applications connect to the master directly, so the master must start.
   const isUsable = rest.redis.length > 0 && (masters.length === 0 || rest.sentinels.length > 0);
   return isUsable ? rest : null;
@@ -93,9 +93,9 @@ function makeUnreachable(node: RedisNode, names: readonly string[]): RedisNode {
  * Picks the next master from `candidates`: the current master if listed, otherwise a replica that the
  * Sentinels may promote. Undefined if there is none.
  */
-export function heirIn(
+export function chooseNextMaster(
   { redis }: Deployment,
-  { master, servers, sentinels }: Group,
+  { master, servers, sentinels }: MasterGroup,
   candidates: readonly string[],
 ): string | undefined {
   if (candidates.includes(master)) return master;
@@ -114,7 +114,7 @@ export function heirIn(
  * Makes the Sentinels prefer the intended replica. Among replicas of equal priority their choice would be
  * random.
  */
-export function withHeir(
+export function withPreferredReplica(
   deployment: Deployment,
   { master, nextMaster }: { readonly master: string; readonly nextMaster: string },
 ): Deployment {

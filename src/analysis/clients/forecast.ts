@@ -4,24 +4,24 @@
  */
 /** The simulated outcome of each fault for one application and its client library. */
 
-import { isStaying, mendsOf } from '../../domain/clients/mends.ts';
+import { isStickyLibrary, clientFixesOf } from '../../domain/clients/mends.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, LibraryPlan } from '../../domain/scenario/scenario.ts';
 import type { Application } from '../../experiment/runner/applications.ts';
 import {
-  type Candidate,
-  FAULT_NAMES,
-  type FaultName,
-  isPrompt,
-  type Outcome,
-  outcomesOf,
-  type Trial,
+  type ObservedClient,
+  CLIENT_FAULT_NAMES,
+  type ClientFaultName,
+  hasRecoveredPromptly,
+  type ClientOutcome,
+  measureClientOutcomes,
+  type ClientExperimentSetup,
 } from '../../experiment/runner/clientOutcomes.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
-import { isWaitingForReturn } from '../../simulation/run/steps.ts';
+import { isDownUntilRestart } from '../../simulation/run/steps.ts';
 
 export interface Forecast extends Application {
-  readonly outcomes: Readonly<Record<FaultName, Outcome>>;
+  readonly outcomes: Readonly<Record<ClientFaultName, ClientOutcome>>;
   /** True if the client finds the new master promptly under every fault. */
   readonly recoversPromptly: boolean;
   /** The recommended options and the longest wait with them. Null if no fix is needed or none was found. */
@@ -54,7 +54,7 @@ export function forecastsOf(
   applications: readonly Application[],
 ): Forecasts | null {
   const test = tests.find(
-    (each) => each.heir !== null && each.isWritable && !isWaitingForReturn(document, each),
+    (each) => each.heir !== null && each.isWritable && !isDownUntilRestart(document, each),
   );
   if (test === undefined) return null;
   const { master, servers, client, tookMs } = test;
@@ -75,17 +75,17 @@ type Outcomes = Forecast['outcomes'];
  * suffices, because it includes the recommended fix for the libraries that are known to need one.
  */
 function forecastsFor(
-  trial: Trial,
+  trial: ClientExperimentSetup,
   baseClient: ClientPlan,
   applications: readonly Application[],
 ): Forecast[] {
   const cases = applications.map((application) => {
     const client = clientOf(baseClient, application.library);
-    const fixes = mendsOf(client).map((fix) => ({
+    const fixes = clientFixesOf(client).map((fix) => ({
       ...fix,
       client: clientOf(baseClient, fix.client.library!),
     }));
-    return { application, client, fixes, likely: isStaying(application.library) ? fixes.slice(0, 1) : [] };
+    return { application, client, fixes, likely: isStickyLibrary(application.library) ? fixes.slice(0, 1) : [] };
   });
   const likely = cases.flatMap((each) => each.likely);
   const firstBatch = simulateClients(trial, cases, likely);
@@ -118,24 +118,24 @@ function forecastsFor(
   );
 }
 
-type Clients = readonly Pick<Candidate, 'client'>[];
+type Clients = readonly Pick<ObservedClient, 'client'>[];
 
 /**
  * Simulates all clients together and returns the outcomes by client name. A client in `fixCandidates` is
  * dropped after its first slow recovery, unless it is also in `applications`.
  */
 function simulateClients(
-  trial: Trial,
+  trial: ClientExperimentSetup,
   applications: Clients,
   fixCandidates: Clients,
 ): ReadonlyMap<string, Outcomes> {
-  const candidates = new Map<string, Candidate>();
+  const candidates = new Map<string, ObservedClient>();
   for (const { client } of fixCandidates) candidates.set(client.name, { client, dropsIfSlow: true });
   for (const { client } of applications) candidates.set(client.name, { client, dropsIfSlow: false });
   if (candidates.size === 0) return new Map();
-  const outcomesByFault = outcomesOf(trial, [...candidates.values()], trial.promptMs + TIMEOUT_MS);
+  const outcomesByFault = measureClientOutcomes(trial, [...candidates.values()], trial.promptMs + TIMEOUT_MS);
   const outcomesFor = (name: string) =>
-    Object.fromEntries(FAULT_NAMES.map((fault) => [fault, outcomesByFault[fault].get(name)])) as Outcomes;
+    Object.fromEntries(CLIENT_FAULT_NAMES.map((fault) => [fault, outcomesByFault[fault].get(name)])) as Outcomes;
   return new Map([...candidates.keys()].map((name) => [name, outcomesFor(name)]));
 }
 
@@ -143,10 +143,10 @@ function simulateClients(
  * True if the client recovers promptly from every fault. A dropped client has no outcome for the later
  * faults.
  */
-function alwaysRecoversPromptly(outcomes: Partial<Outcomes>, { promptMs }: Trial): boolean {
-  return FAULT_NAMES.every((fault) => {
+function alwaysRecoversPromptly(outcomes: Partial<Outcomes>, { promptMs }: ClientExperimentSetup): boolean {
+  return CLIENT_FAULT_NAMES.every((fault) => {
     const outcome = outcomes[fault];
-    return outcome !== undefined && isPrompt(outcome, promptMs);
+    return outcome !== undefined && hasRecoveredPromptly(outcome, promptMs);
   });
 }
 

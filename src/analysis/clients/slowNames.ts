@@ -6,15 +6,15 @@
 
 import { isNumeric } from '../../../models/network/address.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { preparedFrom } from '../../domain/scenario/preparedRun.ts';
+import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import { crash, dnsFailure } from '../../experiment/faults/catalogue.ts';
 import { Experiment } from '../../experiment/runner/experiment.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
-import { failoverTest } from '../../simulation/run/failoverTest.ts';
+import { failoverTestScenario } from '../../simulation/run/failoverTest.ts';
 import { firstMaster } from '../../simulation/run/groups.ts';
 import { runningSentinels } from '../../simulation/run/roles.ts';
-import { setting } from '../../util/text/numbers.ts';
-import { FIXED_ADDRESSES } from '../explain/forGoodWords.ts';
+import { formatExactMs } from '../../util/text/numbers.ts';
+import { FIXED_ADDRESSES_ADVICE } from '../explain/forGoodWords.ts';
 
 /** The lookup durations to try: the time until a lookup fails, in ascending order. */
 const LOOKUP_DURATIONS_MS = [250, 500, 1000, 2000];
@@ -33,12 +33,12 @@ const STEP_US = 1_000_000;
  * Returns a warning that gives the lookup duration from which no failover happens. Null if stopped nodes keep
  * their hostnames, the Sentinels resolve no hostnames, or no tried duration prevents the failover.
  */
-export function slowNamesText(deployment: Deployment): string | null {
+export function slowDnsWarning(deployment: Deployment): string | null {
   const { containers, keepsNames = false } = deployment;
   if (!containers || keepsNames || !resolvesHostnames(deployment)) return null;
   const lookupMs = minBlockingLookupMs(deployment);
   if (lookupMs === null) return null;
-  return `The name of a stopped container is gone, and each look-up stops the whole Sentinel until it fails. Where that took ${setting(lookupMs)}, nobody replaced ${firstMaster(deployment)} in any of ${CRASH_TIMES_US.length} runs. What helps: ${FIXED_ADDRESSES}.`;
+  return `The name of a stopped container is gone, and each look-up stops the whole Sentinel until it fails. Where that took ${formatExactMs(lookupMs)}, nobody replaced ${firstMaster(deployment)} in any of ${CRASH_TIMES_US.length} runs. What helps: ${FIXED_ADDRESSES_ADVICE}.`;
 }
 
 /**
@@ -82,8 +82,8 @@ function createCrashTest(deployment: Deployment): (atUs: number, lookupMs: numbe
   );
   const timeoutUs = downAfterMs * 1000 + FAILOVER_WAIT_US;
   const durationUs = Math.max(...CRASH_TIMES_US) + timeoutUs;
-  const scenario = { ...failoverTest(deployment), clients: [], timeline: [], durationUs };
-  const experiment = new Experiment(preparedFrom(scenario), 1);
+  const scenario = { ...failoverTestScenario(deployment), clients: [], timeline: [], durationUs };
+  const experiment = new Experiment(prepareScenario(scenario), 1);
   const { simulation } = experiment;
   let isPromoted = false;
   simulation.bus.on('announce', ({ event }) => {

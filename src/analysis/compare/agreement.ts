@@ -40,7 +40,7 @@ function ascending(values: readonly number[]): number[] {
 /**
  * Tests whether a measure occurs equally often and has the same distribution in recorded and simulated runs.
  */
-export function judge(unit: Unit, recorded: Sample, simulated: Sample): Agreement {
+export function evaluateAgreement(unit: Unit, recorded: Sample, simulated: Sample): Agreement {
   const recordedCount = recorded.values.length;
   const simulatedCount = simulated.values.length;
   const fisherP = fisherExact(recordedCount, recorded.runs, simulatedCount, simulated.runs);

@@ -1,7 +1,7 @@
 /** Compares recorded runs with simulated runs, measure by measure. */
-import { type Agreement, judge, type Sample, type Unit } from './agreement.ts';
-import { measuresOf, recordedVocabulary } from './measures.ts';
-import type { Observed } from './observed.ts';
+import { type Agreement, evaluateAgreement, type Sample, type Unit } from './agreement.ts';
+import { measuresOf, recordableEventFilter } from './measures.ts';
+import type { ObservedRun } from './observed.ts';
 
 export interface ComparedMeasure {
   readonly subject: string;
@@ -15,10 +15,10 @@ export interface ComparedMeasure {
 /**
  * Default share of measures that must agree. It is below 1 because one test in a hundred rejects by chance.
  */
-export const LEAST_SHARE = 0.97;
+export const MIN_AGREEING_SHARE = 0.97;
 
 /** Returns the share of measures that agree, from 0 to 1; 1 if there are no measures. */
-export function shareThatAgrees(measures: readonly ComparedMeasure[]): number {
+export function agreeingShare(measures: readonly ComparedMeasure[]): number {
   const agreeing = measures.filter(({ agreement }) => agreement.agrees).length;
   return measures.length === 0 ? 1 : agreeing / measures.length;
 }
@@ -31,17 +31,17 @@ const TIME_PARTS: ReadonlySet<string> = new Set(['first', 'last']);
 
 /** Compares every measure that occurs in any recorded or simulated run, in the order of the recordings. */
 export function compareRuns(
-  recordings: readonly Observed[],
-  simulations: readonly Observed[],
+  recordings: readonly ObservedRun[],
+  simulations: readonly ObservedRun[],
 ): ComparedMeasure[] {
-  const isRecordable = recordedVocabulary(recordings);
+  const isRecordable = recordableEventFilter(recordings);
   const recorded = collectMeasures(recordings, isRecordable);
   const simulated = collectMeasures(simulations, isRecordable);
   return [...new Map([...recorded, ...simulated])].flatMap(([key, { subject, part, unit }]) => {
     if (TIME_PARTS.has(part) && !recorded.has(key)) return [];
     const recordedSample = { values: recorded.get(key)?.values ?? [], runs: recordings.length };
     const simulatedSample = { values: simulated.get(key)?.values ?? [], runs: simulations.length };
-    const agreement = judge(unit, recordedSample, simulatedSample);
+    const agreement = evaluateAgreement(unit, recordedSample, simulatedSample);
     return [{ subject, part, unit, recorded: recordedSample, simulated: simulatedSample, agreement }];
   });
 }
@@ -54,7 +54,7 @@ interface MeasureValues {
 }
 
 function collectMeasures(
-  runs: readonly Observed[],
+  runs: readonly ObservedRun[],
   isRecordable: (event: string) => boolean,
 ): Map<string, MeasureValues> {
   const collected = new Map<string, MeasureValues>();

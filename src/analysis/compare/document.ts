@@ -3,18 +3,18 @@
  */
 import * as z from 'zod';
 import { type RefusalsOfKind, refusalsByKind } from '../../domain/document/refusals.ts';
-import { fromTheStart } from '../../domain/document/runDocument.ts';
+import { eventsWithStartUp } from '../../domain/document/runDocument.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { runDocumentSchema } from '../../input/recordings/dialects.ts';
 import { interchangeableNodes } from './interchangeable.ts';
-import type { Observed, ObservedClient, Refusals } from './observed.ts';
+import type { ObservedRun, ObservedClient, Refusals } from './observed.ts';
 
 /** Schema of the parts of a run result that are compared; all other fields are ignored. */
-export const comparedDocument = runDocumentSchema
+export const comparedDocumentSchema = runDocumentSchema
   .pick({ startUp: true, events: true, clients: true, final: true })
   .extend({ durationMs: z.number() });
 
-export type ComparedDocument = z.infer<typeof comparedDocument>;
+export type ComparedDocument = z.infer<typeof comparedDocumentSchema>;
 type Client = ComparedDocument['clients'][number];
 type FinalView = ComparedDocument['final'][number];
 
@@ -22,7 +22,7 @@ type FinalView = ComparedDocument['final'][number];
  * Normalises the run results of one scenario for comparison. Times are rounded down to whole milliseconds, as
  * in logs.
  */
-export class Observer {
+export class RunNormalizer {
   readonly #clientNames: readonly string[];
   readonly #nodeLabels: ReadonlyMap<string, string>;
   readonly #hasNoActions: boolean;
@@ -37,9 +37,9 @@ export class Observer {
    * Drops events after the end of the run, because recorders keep reading logs for a moment. An unnamed
    * client takes the name of the scenario's client at the same index.
    */
-  normalize({ startUp, events, clients, final, durationMs }: ComparedDocument): Observed {
+  normalize({ startUp, events, clients, final, durationMs }: ComparedDocument): ObservedRun {
     return {
-      events: (this.#hasNoActions ? fromTheStart({ startUp, events }) : events)
+      events: (this.#hasNoActions ? eventsWithStartUp({ startUp, events }) : events)
         .filter(({ t }) => t <= durationMs)
         .map(({ t, node, event, message }) => ({ t: Math.floor(t), node, event, message })),
       clients: clients.map((client, index) =>

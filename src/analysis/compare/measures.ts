@@ -1,6 +1,6 @@
 /** Extracts the named numbers (measures) by which runs are compared. */
 import type { Unit } from './agreement.ts';
-import type { Observed, ObservedClient, ObservedEvent } from './observed.ts';
+import type { ObservedRun, ObservedClient, ObservedEvent } from './observed.ts';
 
 export interface Measure {
   /** The thing measured: an event, a client or one kind of its errors, or a final node state. */
@@ -43,7 +43,7 @@ export function isSentinelEvent(event: string): boolean {
  * Returns the label under which an event is counted. `+sdown` and `-sdown` are split by instance type
  * (master, replica, Sentinel), and `role-changed` by the new role.
  */
-export function labelOf({ event, message }: Pick<ObservedEvent, 'event' | 'message'>): string {
+export function eventLabelOf({ event, message }: Pick<ObservedEvent, 'event' | 'message'>): string {
   return event.endsWith('sdown') || event === 'role-changed' ? `${event} ${message.split(' ')[0]}` : event;
 }
 
@@ -51,7 +51,7 @@ export function labelOf({ event, message }: Pick<ObservedEvent, 'event' | 'messa
  * Returns the measures of a run: count, first and last time per event; write gaps, refused and lost writes
  * per client; and the number of nodes in each final state.
  */
-export function measuresOf({ events, clients, finalFacts }: Observed): Measure[] {
+export function measuresOf({ events, clients, finalFacts }: ObservedRun): Measure[] {
   const measures: Measure[] = [];
   const addMeasure: AddMeasure = (subject, part, unit, value) =>
     measures.push({ subject, part, unit, value });
@@ -85,7 +85,7 @@ function measureClient({ name, gaps, refusals, lost }: ObservedClient, addMeasur
 function timesByLabel(events: readonly ObservedEvent[]): Map<string, number[]> {
   const times = new Map<string, number[]>();
   for (const event of events) {
-    const label = labelOf(event);
+    const label = eventLabelOf(event);
     const existing = times.get(label);
     if (existing === undefined) times.set(label, [event.t]);
     else existing.push(event.t);
@@ -97,7 +97,7 @@ function timesByLabel(events: readonly ObservedEvent[]): Map<string, number[]> {
  * Returns a predicate for the events that the recordings could contain: Sentinel events, the usual log lines,
  * and any other event that occurs in a recording.
  */
-export function recordedVocabulary(recordings: readonly Observed[]): (event: string) => boolean {
+export function recordableEventFilter(recordings: readonly ObservedRun[]): (event: string) => boolean {
   const recordedEvents = new Set(recordings.flatMap(({ events }) => events.map(({ event }) => event)));
   return (event) => isSentinelEvent(event) || LOG_LINE_EVENTS.has(event) || recordedEvents.has(event);
 }

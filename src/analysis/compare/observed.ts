@@ -23,7 +23,7 @@ export interface Refusals {
   readonly last: number;
 }
 
-export interface Observed {
+export interface ObservedRun {
   readonly events: readonly ObservedEvent[];
   readonly clients: readonly ObservedClient[];
   /**
@@ -44,7 +44,7 @@ export interface Coverage {
  * Returns the kinds of data that at least one recording contains. `servers` holds the names of the Redis
  * nodes.
  */
-export function coverageOf(recordings: readonly Observed[], servers: ReadonlySet<string>): Coverage {
+export function coverageOf(recordings: readonly ObservedRun[], servers: ReadonlySet<string>): Coverage {
   return {
     clients: recordings.some(({ clients }) => clients.length > 0),
     finalViews: recordings.some(({ finalFacts }) => finalFacts.length > 0),
@@ -53,7 +53,7 @@ export function coverageOf(recordings: readonly Observed[], servers: ReadonlySet
 }
 
 /** Removes from a run the kinds of data that the recordings lack. */
-export function restrict(run: Observed, coverage: Coverage, servers: ReadonlySet<string>): Observed {
+export function restrictToCoverage(run: ObservedRun, coverage: Coverage, servers: ReadonlySet<string>): ObservedRun {
   return {
     events: coverage.redisEvents ? run.events : run.events.filter(({ node }) => !servers.has(node)),
     clients: coverage.clients ? run.clients : [],

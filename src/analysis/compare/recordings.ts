@@ -1,12 +1,12 @@
 /** Reads recorded runs from files and checks that they match the scenario. */
 
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import { type Parsed, parsePieces } from '../../input/recordings/faults.ts';
-import { readPieces } from '../../input/recordings/pieces.ts';
-import { suggestion } from '../../util/parsing/nearest.ts';
-import { addError, addWarning, type Problems, throwErrors } from '../../util/parsing/problems.ts';
-import { setting } from '../../util/text/numbers.ts';
-import { type ComparedDocument, comparedDocument } from './document.ts';
+import { type ParsedRecord, validateRecords } from '../../input/recordings/faults.ts';
+import { readJsonRecords } from '../../input/recordings/pieces.ts';
+import { typoSuggestion } from '../../util/parsing/nearest.ts';
+import { addError, addWarning, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
+import { formatExactMs } from '../../util/text/numbers.ts';
+import { type ComparedDocument, comparedDocumentSchema } from './document.ts';
 
 const DURATION_TOLERANCE_MS = 1000;
 const SCENARIO_HINT = 'a scenario is named last, after all recordings';
@@ -21,7 +21,7 @@ export function readRecordings(
 ): { documents: ComparedDocument[]; warnings: Problems } {
   const problems: Problems = [];
   const recordings = files.flatMap((file) =>
-    parsePieces(readPieces(file, problems), comparedDocument, SCENARIO_HINT, problems),
+    validateRecords(readJsonRecords(file, problems), comparedDocumentSchema, SCENARIO_HINT, problems),
   );
   const { redis, sentinels } = scenario.deployment;
   const nodes = [...redis, ...sentinels].map(({ name }) => name);
@@ -29,13 +29,13 @@ export function readRecordings(
     checkNodes(recording, nodes, problems);
     checkDuration(recording, scenario, problems);
   }
-  throwErrors(problems);
+  throwIfErrors(problems);
   return { documents: recordings.map(({ document }) => document), warnings: problems };
 }
 
 /** Reports an error if the recording has an event of a node that the scenario lacks. */
 function checkNodes(
-  { document, record }: Parsed<ComparedDocument>,
+  { document, record }: ParsedRecord<ComparedDocument>,
   nodes: readonly string[],
   problems: Problems,
 ): void {
@@ -45,13 +45,13 @@ function checkNodes(
   addError(problems, record.at(['events', unknownIndex, 'node']), 'the scenario has no such node', {
     found: node,
     expected: `one of ${nodes.join(', ')}`,
-    hint: suggestion(node, nodes) || 'name the nodes alike, in the recording or in the scenario',
+    hint: typoSuggestion(node, nodes) || 'name the nodes alike, in the recording or in the scenario',
   });
 }
 
 /** Warns if the durations differ, because final states and last event times depend on when a run ends. */
 function checkDuration(
-  { document, record }: Parsed<ComparedDocument>,
+  { document, record }: ParsedRecord<ComparedDocument>,
   scenario: Scenario,
   problems: Problems,
 ): void {
@@ -59,8 +59,8 @@ function checkDuration(
   const scenarioMs = scenario.durationUs / 1000;
   if (Math.abs(durationMs - scenarioMs) <= DURATION_TOLERANCE_MS) return;
   addWarning(problems, record.at(['durationMs']), 'the recording and the scenario end at different times', {
-    found: setting(Math.round(durationMs)),
-    expected: `about ${setting(scenarioMs)}`,
+    found: formatExactMs(Math.round(durationMs)),
+    expected: `about ${formatExactMs(scenarioMs)}`,
     hint: `duration: ${Math.round(durationMs)}ms in the scenario`,
   });
 }

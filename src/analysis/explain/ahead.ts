@@ -3,15 +3,15 @@
  * simulation.
  */
 import { parseInstance } from '../../domain/document/payload.ts';
-import { list, moment } from '../../util/text/numbers.ts';
+import { formatList, formatTime } from '../../util/text/numbers.ts';
 import type { Evidence } from './evidence.ts';
-import type { Ahead } from './explanation.ts';
+import type { RunPrediction } from './explanation.ts';
 
 /**
  * Predicts the next failover of a master. Null if only a run result is available, without a simulation.
  * @param isMarkedDown True if a Sentinel has the master marked as down (SDOWN) at the end of the run.
  */
-export function failoverAhead(evidence: Evidence, master: string, isMarkedDown: boolean): Ahead | null {
+export function predictFailover(evidence: Evidence, master: string, isMarkedDown: boolean): RunPrediction | null {
   const later = evidence.run?.continued().document;
   if (later === undefined) return null;
   const { durationMs } = evidence.document;
@@ -26,12 +26,12 @@ export function failoverAhead(evidence: Evidence, master: string, isMarkedDown: 
   const beforeSuccess = attempt !== undefined && attempt.tryAt < (success?.promotedAt ?? Infinity);
   const parts = [
     ...(isNewSdown
-      ? [`${sdown.node} holds ${parseInstance(sdown.message).host} for down from ${moment(sdown.t)} on`]
+      ? [`${sdown.node} holds ${parseInstance(sdown.message).host} for down from ${formatTime(sdown.t)} on`]
       : []),
-    ...(beforeSuccess ? [`${attempt.leader} starts a failover at ${moment(attempt.tryAt)}`] : []),
+    ...(beforeSuccess ? [`${attempt.leader} starts a failover at ${formatTime(attempt.tryAt)}`] : []),
     success === undefined
-      ? `no ${attempt === undefined ? 'failover starts' : 'replica has become the master'} by ${moment(later.durationMs)}`
-      : `${success.leader} names ${success.to} as master from ${moment(success.promotedAt!)} on`,
+      ? `no ${attempt === undefined ? 'failover starts' : 'replica has become the master'} by ${formatTime(later.durationMs)}`
+      : `${success.leader} names ${success.to} as master from ${formatTime(success.promotedAt!)} on`,
   ];
   return {
     until: later.durationMs,
@@ -40,7 +40,7 @@ export function failoverAhead(evidence: Evidence, master: string, isMarkedDown: 
       attempt: attempt?.tryAt ?? null,
       master: success?.promotedAt ?? null,
     },
-    text: `if nothing else is done, ${list(parts)}`,
+    text: `if nothing else is done, ${formatList(parts)}`,
   };
 }
 
@@ -48,7 +48,7 @@ export function failoverAhead(evidence: Evidence, master: string, isMarkedDown: 
  * Predicts a client's next acknowledged write. Null if only a run result is available, or if the client is
  * not in a write outage at the end of the run.
  */
-export function writeAhead(evidence: Evidence, client: string): Ahead | null {
+export function predictNextWrite(evidence: Evidence, client: string): RunPrediction | null {
   const later = evidence.run?.continued();
   const { durationMs } = evidence.document;
   const spans = later?.clients.find(({ name }) => name === client)?.spans ?? [];
@@ -57,7 +57,7 @@ export function writeAhead(evidence: Evidence, client: string): Ahead | null {
   const { durationMs: until } = later.document;
   const what =
     span.to === null
-      ? `no write is acknowledged by ${moment(until)}`
-      : `the next write is acknowledged at ${moment(span.to)}`;
+      ? `no write is acknowledged by ${formatTime(until)}`
+      : `the next write is acknowledged at ${formatTime(span.to)}`;
   return { until, moments: { write: span.to }, text: `if nothing else is done, ${what}` };
 }

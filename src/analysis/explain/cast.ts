@@ -2,10 +2,10 @@
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { parseInstance, parseSwitch } from '../../domain/document/payload.ts';
 import type { RunDocument } from '../../domain/document/runDocument.ts';
-import { firstMasters } from '../../domain/metrics/firstMasters.ts';
-import { mastersOf } from '../../simulation/run/groups.ts';
+import { initialMastersOf } from '../../domain/metrics/firstMasters.ts';
+import { configuredMastersOf } from '../../simulation/run/groups.ts';
 
-export interface Cast {
+export interface NodeLabels {
   readonly sentinels: readonly string[];
   /** The data nodes, initial masters first. */
   readonly redis: readonly string[];
@@ -16,7 +16,7 @@ export interface Cast {
 
 const MAX_LABEL_LENGTH = 6;
 
-export function castOf(document: RunDocument, deployment: Deployment | undefined): Cast {
+export function nodeLabelsOf(document: RunDocument, deployment: Deployment | undefined): NodeLabels {
   const nodes = deployment === undefined ? nodesFromRun(document) : nodesFromDeployment(deployment);
   return { ...nodes, shortNames: shortNamesOf(nodes.sentinels, nodes.redis, nodes.masters) };
 }
@@ -28,7 +28,7 @@ interface NodeLists {
 }
 
 function nodesFromDeployment(deployment: Deployment): NodeLists {
-  const masters = mastersOf(deployment);
+  const masters = configuredMastersOf(deployment);
   const replicas = deployment.redis.map((node) => node.name).filter((name) => !masters.includes(name));
   const sentinels = deployment.sentinels.map((node) => node.name);
   return { sentinels, redis: [...masters, ...replicas], masters: new Set(masters) };
@@ -49,7 +49,7 @@ function nodesFromRun(document: RunDocument): NodeLists {
   for (const view of document.final) if (!sentinels.has(view.node)) redis.add(view.node);
   for (const name of nodesInSentinelEvents(document)) if (name !== '') redis.add(name);
   for (const sentinel of sentinels) redis.delete(sentinel);
-  const masters = firstMasters(document);
+  const masters = initialMastersOf(document);
   const ordered = [...redis].sort((a, b) => Number(masters.has(b)) - Number(masters.has(a)));
   const sentinelNames = [...sentinels];
   const orderedSentinels = [

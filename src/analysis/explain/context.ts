@@ -4,38 +4,38 @@ import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import { parseInstance, parseVote } from '../../domain/document/payload.ts';
 import type { RunAction, RunDocument, RunEvent, RunFailover } from '../../domain/document/runDocument.ts';
-import { type Cast, castOf } from './cast.ts';
+import { type NodeLabels, nodeLabelsOf } from './cast.ts';
 
-export interface StoryContext {
+export interface EventContext {
   readonly document: RunDocument;
   readonly deployment: Deployment | undefined;
-  readonly nodeLabels: Cast;
+  readonly nodeLabels: NodeLabels;
   /** Event name → all events with that name, in order. */
   readonly byEvent: ReadonlyMap<string, readonly RunEvent[]>;
 }
 
-export function storyContext(document: RunDocument, deployment: Deployment | undefined): StoryContext {
+export function createEventContext(document: RunDocument, deployment: Deployment | undefined): EventContext {
   const byEvent = new Map<string, RunEvent[]>();
   for (const event of document.events) {
     const known = byEvent.get(event.event);
     if (known === undefined) byEvent.set(event.event, [event]);
     else known.push(event);
   }
-  return { document, deployment, nodeLabels: castOf(document, deployment), byEvent };
+  return { document, deployment, nodeLabels: nodeLabelsOf(document, deployment), byEvent };
 }
 
 /** Returns the short label of a node in the timeline. */
-export function short(context: StoryContext, node: string): string {
+export function shortLabel(context: EventContext, node: string): string {
   return context.nodeLabels.shortNames.get(node) ?? node;
 }
 
-export function eventsOf(context: StoryContext, event: string): readonly RunEvent[] {
+export function eventsOf(context: EventContext, event: string): readonly RunEvent[] {
   return context.byEvent.get(event) ?? [];
 }
 
 /** Finds an event with this name within `windowMs` before or after `at`. A null `node` matches any node. */
-export function near(
-  context: StoryContext,
+export function findEventNear(
+  context: EventContext,
   event: string,
   node: string | null,
   at: number,
@@ -46,18 +46,18 @@ export function near(
   );
 }
 
-export function names(action: RunAction, node: string): boolean {
+export function actionMentions(action: RunAction, node: string): boolean {
   return action.args.flat().includes(node);
 }
 
 /** Returns the number of Sentinels that monitor the master. */
-export function watchersOf({ deployment }: StoryContext, master: string): number {
+export function countMonitoringSentinels({ deployment }: EventContext, master: string): number {
   const monitors = ({ config }: SentinelNode) => config.masters.some(({ name }) => name === master);
   return deployment?.sentinels.filter(monitors).length ?? 0;
 }
 
 /** Returns the configuration of a master on the first Sentinel that monitors it. */
-export function monitored(context: StoryContext, master: string): MonitoredMaster | undefined {
+export function findMonitoredMaster(context: EventContext, master: string): MonitoredMaster | undefined {
   for (const sentinel of context.deployment?.sentinels ?? []) {
     const found = sentinel.config.masters.find((candidate) => candidate.name === master);
     if (found !== undefined) return found;
@@ -65,13 +65,13 @@ export function monitored(context: StoryContext, master: string): MonitoredMaste
   return undefined;
 }
 
-export function redisNode(context: StoryContext, node: string): RedisNode | undefined {
+export function findRedisNode(context: EventContext, node: string): RedisNode | undefined {
   return context.deployment?.redis.find((candidate) => candidate.name === node);
 }
 
 /** Returns the latest failover attempt that `leader` had started for `master` by the time `at`. */
 export function attemptOf(
-  context: StoryContext,
+  context: EventContext,
   leader: string,
   master: string,
   at: number,
@@ -82,7 +82,7 @@ export function attemptOf(
 }
 
 /** Returns the number of Sentinels that voted for the candidate in the epoch. */
-export function votesFor(context: StoryContext, candidate: string, epoch: number): number {
+export function votesFor(context: EventContext, candidate: string, epoch: number): number {
   const voters = new Set<string>();
   for (const event of eventsOf(context, '+vote-for-leader')) {
     const vote = parseVote(event.message);
@@ -92,14 +92,14 @@ export function votesFor(context: StoryContext, candidate: string, epoch: number
 }
 
 /** Finds the first failover that had replaced this node as master by the time `before`. */
-export function lostMastership(context: StoryContext, node: string, before: number): RunFailover | undefined {
+export function findReplacingFailover(context: EventContext, node: string, before: number): RunFailover | undefined {
   return context.document.failovers.find(
     (failover) => failover.from === node && failover.promotedAt !== null && failover.promotedAt <= before,
   );
 }
 
 /** Returns the first time from `at` on when the node becomes a replica, or null if it never does. */
-export function demotedAfter(context: StoryContext, node: string, at: number): number | null {
+export function demotedAfter(context: EventContext, node: string, at: number): number | null {
   const found = eventsOf(context, 'role-changed').find(
     (event) => event.node === node && event.t >= at && event.message.startsWith('replica'),
   );
@@ -107,7 +107,7 @@ export function demotedAfter(context: StoryContext, node: string, at: number): n
 }
 
 /** Returns the first time from `at` on when a failover promotes the node, or null if none does. */
-export function promotedAfter(context: StoryContext, node: string, at: number): number | null {
+export function promotedAfter(context: EventContext, node: string, at: number): number | null {
   const found = context.document.failovers.find(
     ({ to, promotedAt }) => to === node && promotedAt !== null && promotedAt >= at,
   );
@@ -115,7 +115,7 @@ export function promotedAfter(context: StoryContext, node: string, at: number): 
 }
 
 /** True if a failover of this master is in progress at `at`, or ended at most 1.5 s earlier. */
-export function duringFailover(context: StoryContext, master: string, at: number): boolean {
+export function isDuringFailover(context: EventContext, master: string, at: number): boolean {
   return context.document.failovers.some((failover) => {
     const end = failover.switchAt ?? failover.abortedAt ?? failover.everySentinelAt ?? Infinity;
     return failover.master === master && failover.tryAt <= at + 1 && at <= end + 1500;
@@ -123,7 +123,7 @@ export function duringFailover(context: StoryContext, master: string, at: number
 }
 
 /** True if no Sentinel reported the same event for the same instance in the preceding `windowMs`. */
-export function isFirstReport(context: StoryContext, event: RunEvent, windowMs: number): boolean {
+export function isFirstReport(context: EventContext, event: RunEvent, windowMs: number): boolean {
   const { type, host } = parseInstance(event.message);
   return !eventsOf(context, event.event).some((other) => {
     if (other === event || other.t > event.t || event.t - other.t > windowMs) return false;

@@ -2,19 +2,19 @@
  * Explanation steps for the detection of a master's failure: the faults, SDOWN on each Sentinel, and ODOWN.
  */
 import { TILT_PERIOD_MS } from '../../../models/sentinel/periods.ts';
-import { happening, isFault, isRepair } from '../../domain/document/actions/actions.ts';
+import { describeAction, isFault, isRepair } from '../../domain/document/actions/actions.ts';
 import { parseInstance, parseQuorum } from '../../domain/document/payload.ts';
 import type { RunAction, RunEvent } from '../../domain/document/runDocument.ts';
-import { isTiltAgain } from '../../domain/document/states.ts';
-import { list, moment, setting, span } from '../../util/text/numbers.ts';
+import { isRepeatedTilt } from '../../domain/document/states.ts';
+import { formatList, formatTime, formatExactMs, formatMs } from '../../util/text/numbers.ts';
 import { concernsNode, downAfterOf, type Evidence, eventsIn, viewAt } from './evidence.ts';
-import { type Step, step, stepOf } from './explanation.ts';
-import type { Look } from './observe.ts';
-import { agreeing, knowsNobody, type MasterView, unreachable } from './view.ts';
+import { type Step, step, stepForNodes } from './explanation.ts';
+import type { SentinelObservation } from './observe.ts';
+import { agreeingSentinels, knowsNoPeersOrReplicas, type MasterView, unreachablePeersOf } from './view.ts';
 
 /** Returns the step for a timeline action on one or more nodes. */
 export function actionStep(action: RunAction, ...nodes: readonly string[]): Step {
-  return step(action.t, list(nodes), happening(action));
+  return step(action.t, formatList(nodes), describeAction(action));
 }
 
 /** Returns the faults and repairs that affect a node between `from` and `to`. */
@@ -32,7 +32,7 @@ export function actionsOn(evidence: Evidence, node: string, from: number, to: nu
  * Returns steps for the actions on nodes other than `host` up to `to`: faults still active at `from`, recent
  * clock jumps and all later actions. Also includes the Sentinels' TILT changes.
  */
-export function companySteps(evidence: Evidence, host: string, from: number, to: number): Step[] {
+export function otherNodeSteps(evidence: Evidence, host: string, from: number, to: number): Step[] {
   const { sentinels, redis } = evidence.context.nodeLabels;
   const others = [...sentinels, ...redis].filter((node) => node !== host);
   const actionSteps = evidence.document.actions.flatMap((action) => {
@@ -52,7 +52,7 @@ export function companySteps(evidence: Evidence, host: string, from: number, to:
 function tiltSteps(evidence: Evidence, from: number, to: number): Step[] {
   const { events } = evidence.document;
   const changes = eventsIn(evidence, TILT_EVENTS, from - TILT_PERIOD_MS, to).filter(
-    (event) => !isTiltAgain(events, event),
+    (event) => !isRepeatedTilt(events, event),
   );
   return changes.map(({ t, node, event }) =>
     event === '+tilt'
@@ -79,7 +79,7 @@ export function sdownStep(evidence: Evidence, event: RunEvent): Step {
   if (view === undefined) {
     const downAfter = downAfterOf(evidence, master);
     return step(event.t, event.node, `holds ${host} for down (SDOWN)`, {
-      because: downAfter === null ? '' : `no valid reply for more than down-after ${setting(downAfter)}`,
+      because: downAfter === null ? '' : `no valid reply for more than down-after ${formatExactMs(downAfter)}`,
       rule: 'S-SDOWN-5',
     });
   }
@@ -90,7 +90,7 @@ function sdownReason(view: MasterView): Pick<Step, 'because' | 'rule' | 'numbers
   const { silenceMs, silentSince, downAfterMs, roleReportedAt } = view;
   if (view.downReason === 'says-slave') {
     return {
-      because: `its INFO has called it a replica since ${moment(roleReportedAt)}, longer than down-after and two INFO periods`,
+      because: `its INFO has called it a replica since ${formatTime(roleReportedAt)}, longer than down-after and two INFO periods`,
       rule: 'S-SDOWN-5',
       numbers: { downAfterMs, roleReportedAtMs: roleReportedAt },
     };
@@ -101,7 +101,7 @@ function sdownReason(view: MasterView): Pick<Step, 'because' | 'rule' | 'numbers
   }
   const errors = view.answersWithErrors ? '; it answers with an error, which does not count' : '';
   return {
-    because: `waiting for a valid reply since ${moment(silentSince)}, for ${span(silenceMs)}: more than down-after ${setting(downAfterMs)}${errors}`,
+    because: `waiting for a valid reply since ${formatTime(silentSince)}, for ${formatMs(silenceMs)}: more than down-after ${formatExactMs(downAfterMs)}${errors}`,
     rule: view.answersWithErrors ? 'S-PING-4' : 'S-SDOWN-5',
     numbers: { silenceMs, downAfterMs, silentSinceMs: silentSince },
   };
@@ -115,11 +115,11 @@ export function odownStep(evidence: Evidence, event: RunEvent): Step {
   const numbers = { agree, quorum };
   const what = `the quorum is reached (ODOWN): ${agree} ${agree === 1 ? 'says' : 'say'} so, ${quorum} needed`;
   if (view === undefined) return step(event.t, event.node, what, { rule: 'S-ODOWN-1', numbers });
-  const others = agreeing(view, event.node).slice(1);
+  const others = agreeingSentinels(view, event.node).slice(1);
   const because =
     others.length === 0
       ? 'with quorum 1 its own opinion is enough'
-      : `${list(others)} answered that it is down`;
+      : `${formatList(others)} answered that it is down`;
   return step(event.t, event.node, what, { because, rule: 'S-ODOWN-1', numbers });
 }
 
@@ -127,19 +127,19 @@ export function odownStep(evidence: Evidence, event: RunEvent): Step {
  * Explains why Sentinels that mark the master as down reach no quorum. Sentinels with the same reason share a
  * step.
  */
-export function noQuorumSteps(observations: readonly Look[]): Step[] {
-  const byReason = new Map<string, Look[]>();
+export function noQuorumSteps(observations: readonly SentinelObservation[]): Step[] {
+  const byReason = new Map<string, SentinelObservation[]>();
   for (const observation of observations) {
     const reason = noQuorumReason(observation.view);
     byReason.set(reason, [...(byReason.get(reason) ?? []), observation]);
   }
   return [...byReason].map(([because, group]) => {
     const { t, view, node } = group[0]!;
-    const agree = agreeing(view, node).length;
+    const agree = agreeingSentinels(view, node).length;
     const nodes = group.map((observation) => observation.node).sort();
-    return stepOf(t, nodes, `without a quorum: ${agree} of the ${view.quorum} needed`, {
+    return stepForNodes(t, nodes, `without a quorum: ${agree} of the ${view.quorum} needed`, {
       because,
-      rule: knowsNobody(view) ? 'S-INFO-4' : 'S-ODOWN-1',
+      rule: knowsNoPeersOrReplicas(view) ? 'S-INFO-4' : 'S-ODOWN-1',
       numbers: { agree, quorum: view.quorum },
     });
   });
@@ -147,14 +147,14 @@ export function noQuorumSteps(observations: readonly Look[]): Step[] {
 
 function noQuorumReason(view: MasterView): string {
   const { peers, host } = view;
-  if (knowsNobody(view)) {
+  if (knowsNoPeersOrReplicas(view)) {
     return `no other Sentinel and no replica is known: both are learned from ${host}, by hellos and INFO, and neither has come since the watch began, or was reset`;
   }
-  const unreachablePeers = unreachable(view);
+  const unreachablePeers = unreachablePeersOf(view);
   const disagree = peers.filter(({ saysDown, reachable }) => !saysDown && reachable).map(({ name }) => name);
   return [
     ...(peers.length === 0 ? ['no other Sentinel is known'] : []),
-    ...(unreachablePeers.length > 0 ? [`${list(unreachablePeers)} cannot be reached`] : []),
-    ...(disagree.length > 0 ? [`${list(disagree)} did not say so when last asked`] : []),
+    ...(unreachablePeers.length > 0 ? [`${formatList(unreachablePeers)} cannot be reached`] : []),
+    ...(disagree.length > 0 ? [`${formatList(disagree)} did not say so when last asked`] : []),
   ].join('; ');
 }

@@ -2,13 +2,13 @@
 import { majority } from '../../../models/sentinel/quorum.ts';
 import { parseVote } from '../../domain/document/payload.ts';
 import type { RunEvent, RunFailover } from '../../domain/document/runDocument.ts';
-import { count, list, moment, setting, span } from '../../util/text/numbers.ts';
+import { pluralize, formatList, formatTime, formatExactMs, formatMs } from '../../util/text/numbers.ts';
 import { type Evidence, failoverTimeoutOf, quorumOf, viewAt } from './evidence.ts';
 import { type Step, step } from './explanation.ts';
-import { type MasterView, unreachable } from './view.ts';
+import { type MasterView, unreachablePeersOf } from './view.ts';
 
 /** Returns the step for the start of a failover attempt, with the reason if it was forced or delayed. */
-export function tryStep(evidence: Evidence, failover: RunFailover): Step {
+export function attemptStartStep(evidence: Evidence, failover: RunFailover): Step {
   const { leader, epoch, tryAt, master, odownAt } = failover;
   const view = viewAt(evidence, leader, master, '+try-failover', tryAt);
   const what = `starts a failover and asks for votes in epoch ${epoch}`;
@@ -25,7 +25,7 @@ export function tryStep(evidence: Evidence, failover: RunFailover): Step {
   }
   const waitMs = 2 * view.failoverTimeoutMs;
   return step(tryAt, leader, what, {
-    because: `${span(tryAt - odownAt)} after ODOWN: 2 × failover-timeout (${setting(waitMs)}) had to pass since its last attempt or vote for another, which counts from ${moment(delayedUntil - waitMs)}`,
+    because: `${formatMs(tryAt - odownAt)} after ODOWN: 2 × failover-timeout (${formatExactMs(waitMs)}) had to pass since its last attempt or vote for another, which counts from ${formatTime(delayedUntil - waitMs)}`,
     rule: 'S-START-2',
     numbers: { epoch, heldBackUntilMs: delayedUntil, failoverTimeoutMs: view.failoverTimeoutMs },
   });
@@ -50,7 +50,7 @@ export function voteSteps(evidence: Evidence, failover: RunFailover): Step[] {
       ...(own ? ['a candidate votes for itself'] : []),
       ...(others.length > 0 ? ['everybody else votes for the first who asks in an epoch'] : []),
     ].join('; ');
-    const what = `${list(voters)} ${voters.length === 1 ? 'votes' : 'vote'} for ${candidate} in epoch ${failover.epoch}`;
+    const what = `${formatList(voters)} ${voters.length === 1 ? 'votes' : 'vote'} for ${candidate} in epoch ${failover.epoch}`;
     return step(votes[0]!.t, null, what, {
       because,
       rule: 'S-VOTE-2',
@@ -87,14 +87,14 @@ export function electedStep(evidence: Evidence, failover: RunFailover): Step | n
   if (view === undefined) {
     const voteCount = countLoggedVotes(evidence, failover);
     return step(electedAt, leader, `is elected leader of epoch ${epoch}`, {
-      because: voteCount === 0 ? '' : `${count(voteCount, 'vote')} given for it`,
+      because: voteCount === 0 ? '' : `${pluralize(voteCount, 'vote')} given for it`,
       rule: 'S-ELECT-2',
       numbers: { epoch, votesGiven: voteCount },
     });
   }
   const { voters, votesNeeded } = view;
-  return step(electedAt, leader, `is elected: ${count(voters.length, 'vote')}, ${votesNeeded} needed`, {
-    because: `${list(voters)} voted for it; needed is ${votesNeededText(view)}`,
+  return step(electedAt, leader, `is elected: ${pluralize(voters.length, 'vote')}, ${votesNeeded} needed`, {
+    because: `${formatList(voters)} voted for it; needed is ${votesNeededText(view)}`,
     rule: 'S-ELECT-2',
     numbers: { epoch, ...voteNumbers(view) },
   });
@@ -120,10 +120,10 @@ export function notElectedStep(evidence: Evidence, failover: RunFailover): Step 
   const view = viewAt(evidence, leader, master, '-failover-abort-not-elected', abortedAt!);
   if (view === undefined) return notElectedFromLog(evidence, failover);
   const { voters, votesNeeded, peers, electionTimeoutMs, nextAttemptAt } = view;
-  const unreachablePeers = unreachable(view).filter((name) => !voters.includes(name));
+  const unreachablePeers = unreachablePeersOf(view).filter((name) => !voters.includes(name));
   const reasons = [
     `needed is ${votesNeededText(view)}`,
-    ...(unreachablePeers.length > 0 ? [`${list(unreachablePeers)} cannot be reached`] : []),
+    ...(unreachablePeers.length > 0 ? [`${formatList(unreachablePeers)} cannot be reached`] : []),
     ...peers.flatMap(({ name, vote, reachable }) => {
       if (!reachable || voters.includes(name)) return [];
       return [
@@ -135,9 +135,9 @@ export function notElectedStep(evidence: Evidence, failover: RunFailover): Step 
   return step(
     abortedAt,
     leader,
-    `gives up after ${span(abortedAt! - tryAt)}: ${count(voters.length, 'vote')}${own} of the ${votesNeeded} needed`,
+    `gives up after ${formatMs(abortedAt! - tryAt)}: ${pluralize(voters.length, 'vote')}${own} of the ${votesNeeded} needed`,
     {
-      because: `${reasons.join('; ')}. The election lasts ${setting(electionTimeoutMs)}${notBefore(view)}`,
+      because: `${reasons.join('; ')}. The election lasts ${formatExactMs(electionTimeoutMs)}${nextAttemptText(view)}`,
       rule: 'S-FSM-3',
       numbers: {
         epoch,
@@ -150,8 +150,8 @@ export function notElectedStep(evidence: Evidence, failover: RunFailover): Step 
 }
 
 /** Returns the clause that says when the Sentinel may try again, or an empty string if nothing delays it. */
-export function notBefore({ nextAttemptAt }: MasterView): string {
-  return nextAttemptAt === null ? '' : `; it makes no other attempt before ${moment(nextAttemptAt)}`;
+export function nextAttemptText({ nextAttemptAt }: MasterView): string {
+  return nextAttemptAt === null ? '' : `; it makes no other attempt before ${formatTime(nextAttemptAt)}`;
 }
 
 function notElectedFromLog(evidence: Evidence, failover: RunFailover): Step {
@@ -162,13 +162,13 @@ function notElectedFromLog(evidence: Evidence, failover: RunFailover): Step {
   const next =
     timeout === null
       ? ''
-      : `; it makes no other attempt before ${moment(failover.tryAt + 2 * timeout)}, 2 × failover-timeout after this one`;
+      : `; it makes no other attempt before ${formatTime(failover.tryAt + 2 * timeout)}, 2 × failover-timeout after this one`;
   return step(
     failover.abortedAt,
     failover.leader,
-    `gives up after ${span(failover.abortedAt! - failover.tryAt)}: not elected`,
+    `gives up after ${formatMs(failover.abortedAt! - failover.tryAt)}: not elected`,
     {
-      because: `${count(voteCount, 'vote')} ${voteCount === 1 ? 'is' : 'are'} in the log for it, of the ${Math.max(majority(sentinels), quorum ?? 0)} that ${sentinels} Sentinels need${next}`,
+      because: `${pluralize(voteCount, 'vote')} ${voteCount === 1 ? 'is' : 'are'} in the log for it, of the ${Math.max(majority(sentinels), quorum ?? 0)} that ${sentinels} Sentinels need${next}`,
       rule: 'S-FSM-3',
       numbers: { epoch: failover.epoch, votesGiven: voteCount, sentinels },
     },

@@ -4,11 +4,11 @@
 import { isRepair, meaningOf } from '../../domain/document/actions/actions.ts';
 import type { RunAction } from '../../domain/document/runDocument.ts';
 import { type DownSpan, downSpans } from '../../domain/document/states.ts';
-import { list } from '../../util/text/numbers.ts';
+import { formatList } from '../../util/text/numbers.ts';
 import { actionsOn } from './downSteps.ts';
 import { type Evidence, masterNodeAt } from './evidence.ts';
 
-export interface Episode {
+export interface Incident {
   readonly master: string;
   readonly host: string;
   readonly from: number;
@@ -36,7 +36,7 @@ interface Outage {
 const MERGE_GAP_MS = 1000;
 
 /** Returns the incidents of one master, in order. */
-export function episodesOf(evidence: Evidence, master: string): Episode[] {
+export function incidentsOf(evidence: Evidence, master: string): Incident[] {
   const sdowns = downSpans(evidence.document.events).filter(
     ({ began, type, master: name }) => began.event === '+sdown' && type === 'master' && name === master,
   );
@@ -108,7 +108,7 @@ function createOutage(host: string, from: number, until: number | null, descript
 
 function faultDescription(action: RunAction, host: string, condition: string): string {
   const others = action.args.filter((arg) => Array.isArray(arg) && !arg.includes(host)).flat();
-  return others.length === 0 ? condition : `${condition} from ${list(others.map(String))}`;
+  return others.length === 0 ? condition : `${condition} from ${formatList(others.map(String))}`;
 }
 
 /** Returns the outage caused by a DEBUG SLEEP command, which blocks a server without any machine fault. */

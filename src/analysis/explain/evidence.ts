@@ -8,19 +8,19 @@ import { parseInstance, parseQuorum, parseSwitch } from '../../domain/document/p
 import type { RunAction, RunEvent } from '../../domain/document/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ExplainableRun } from '../../input/recordings/dialects.ts';
-import { monitored, type StoryContext, storyContext } from './context.ts';
-import { type Look, type ObservedRun, observeRun } from './observe.ts';
+import { findMonitoredMaster, type EventContext, createEventContext } from './context.ts';
+import { type SentinelObservation, type ObservedRun, observeRun } from './observe.ts';
 import type { MasterView } from './view.ts';
 
 export interface Evidence {
-  readonly context: StoryContext;
+  readonly context: EventContext;
   readonly document: ExplainableRun;
   /** The observed internal state. Null if only a run result is available. */
   readonly run: ObservedRun | null;
 }
 
-export function evidenceInDocument(document: ExplainableRun, deployment?: Deployment): Evidence {
-  const context = storyContext({ ...document, seed: document.seed ?? 0 }, deployment);
+export function evidenceOfDocument(document: ExplainableRun, deployment?: Deployment): Evidence {
+  const context = createEventContext({ ...document, seed: document.seed ?? 0 }, deployment);
   return { context, document, run: null };
 }
 
@@ -29,7 +29,7 @@ const NO_SETTINGS = { quorum: null, downAfterMs: null, failoverTimeoutMs: null }
 export function evidenceOfRun(prepared: PreparedRun, seed: number): Evidence {
   const run = observeRun(prepared, seed);
   const document = { ...run.document, settings: NO_SETTINGS };
-  return { context: storyContext(run.document, prepared.scenario.deployment), document, run };
+  return { context: createEventContext(run.document, prepared.scenario.deployment), document, run };
 }
 
 /** Returns a Sentinel's view of a master at one of that Sentinel's own events. */
@@ -50,12 +50,12 @@ export function viewAt(
 }
 
 /** Returns the observed Sentinel views of a master between `from` and `to`, in order. */
-export function looksIn({ run }: Evidence, master: string, from: number, to: number): Look[] {
+export function observationsIn({ run }: Evidence, master: string, from: number, to: number): SentinelObservation[] {
   return (run?.observations ?? []).filter(({ t, view }) => view.master === master && t >= from && t <= to);
 }
 
 /** Returns the names of the monitored masters, in order of appearance. */
-export function mastersOf({ context, document }: Evidence): string[] {
+export function monitoredMasterNames({ context, document }: Evidence): string[] {
   const names = new Set<string>();
   for (const sentinel of context.deployment?.sentinels ?? []) {
     for (const { name } of sentinel.config.masters) names.add(name);
@@ -109,7 +109,7 @@ function firstMasterNode({ context, document, run }: Evidence, master: string): 
  * Returns the quorum from the configuration, the recording or a `+odown` event. Null if none of them has it.
  */
 export function quorumOf(evidence: Evidence, master: string): number | null {
-  const known = monitored(evidence.context, master)?.quorum ?? evidence.document.settings.quorum;
+  const known = findMonitoredMaster(evidence.context, master)?.quorum ?? evidence.document.settings.quorum;
   if (known !== null) return known;
   for (const event of evidence.context.byEvent.get('+odown') ?? []) {
     if (parseInstance(event.message).master !== master) continue;
@@ -120,11 +120,11 @@ export function quorumOf(evidence: Evidence, master: string): number | null {
 }
 
 export function downAfterOf(evidence: Evidence, master: string): number | null {
-  return monitored(evidence.context, master)?.downAfterMs ?? evidence.document.settings.downAfterMs;
+  return findMonitoredMaster(evidence.context, master)?.downAfterMs ?? evidence.document.settings.downAfterMs;
 }
 
 export function failoverTimeoutOf(evidence: Evidence, master: string): number | null {
-  return monitored(evidence.context, master)?.failoverTimeoutMs ?? evidence.document.settings.failoverTimeoutMs;
+  return findMonitoredMaster(evidence.context, master)?.failoverTimeoutMs ?? evidence.document.settings.failoverTimeoutMs;
 }
 
 /** Returns the events with one of these names between `from` and `to`, on any node, in order. */

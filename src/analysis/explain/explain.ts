@@ -5,15 +5,15 @@ import type { RunFailover } from '../../domain/document/runDocument.ts';
 import { FAILOVER_OUTCOMES } from '../../domain/document/words.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ExplainableRun } from '../../input/recordings/dialects.ts';
-import { failoverAhead } from './ahead.ts';
-import { type Episode, episodesOf } from './episodes.ts';
-import { type Evidence, evidenceInDocument, evidenceOfRun, mastersOf } from './evidence.ts';
+import { predictFailover } from './ahead.ts';
+import { type Incident, incidentsOf } from './episodes.ts';
+import { type Evidence, evidenceOfDocument, evidenceOfRun, monitoredMasterNames } from './evidence.ts';
 import type { Explanation, Finding, NoFailover } from './explanation.ts';
 import { attemptSteps, failoverFinding } from './failoverFinding.ts';
-import { lostFindings } from './lostFinding.ts';
+import { lostWritesFindings } from './lostFinding.ts';
 import { noFailoverFinding } from './noFailover.ts';
-import { isUnderWay } from './obstacle.ts';
-import { refusedFindings } from './refusedFinding.ts';
+import { isAttemptInProgress } from './obstacle.ts';
+import { refusedWritesFindings } from './refusedFinding.ts';
 import { waitFindings } from './waitFinding.ts';
 
 /** Simulates the run and explains it from the internal state of its Sentinels. */
@@ -23,7 +23,7 @@ export function explainRun(prepared: PreparedRun, seed: number): Explanation {
 
 /** Explains a run from its run result alone, and lists the questions that the result cannot answer. */
 export function explainDocument(document: ExplainableRun, deployment?: Deployment): Explanation {
-  return explanationOf(evidenceInDocument(document, deployment));
+  return explanationOf(evidenceOfDocument(document, deployment));
 }
 
 /**
@@ -50,11 +50,11 @@ export function whyNoFailover({ findings }: Explanation): NoFailover[] {
 function explanationOf(evidence: Evidence): Explanation {
   const { scenario, about, seed, source, durationMs, clients } = evidence.document;
   const findings = [
-    ...mastersOf(evidence).flatMap((master) => masterFindings(evidence, master)),
+    ...monitoredMasterNames(evidence).flatMap((master) => masterFindings(evidence, master)),
     ...clients.flatMap((client) => [
       ...waitFindings(evidence, client),
-      ...refusedFindings(evidence, client),
-      ...lostFindings(evidence, client),
+      ...refusedWritesFindings(evidence, client),
+      ...lostWritesFindings(evidence, client),
     ]),
   ];
   return {
@@ -74,7 +74,7 @@ function masterFindings(evidence: Evidence, master: string): Finding[] {
   // A master that Sentinel also lists as its own replica can be promoted to replace itself, which is no
   // success.
   const succeeded = failovers.filter(({ promotedAt, from, to }) => promotedAt !== null && to !== from);
-  const unresolved = episodesOf(evidence, master).filter(
+  const unresolved = incidentsOf(evidence, master).filter(
     (incident) => !succeeded.some((failover) => belongsTo(failover, incident)),
   );
   const incidentOf = (failover: RunFailover) => unresolved.find((incident) => belongsTo(failover, incident));
@@ -97,14 +97,14 @@ function masterFindings(evidence: Evidence, master: string): Finding[] {
 }
 
 /** True if the failover attempt was triggered by the incident. A forced failover belongs to no incident. */
-function belongsTo(failover: RunFailover, { host, from, until }: Episode): boolean {
+function belongsTo(failover: RunFailover, { host, from, until }: Incident): boolean {
   if (failover.from !== host || failover.odownAt === null) return false;
   return failover.tryAt >= from && failover.tryAt <= (until ?? Number.POSITIVE_INFINITY) + 1000;
 }
 
 function attemptFinding(evidence: Evidence, failover: RunFailover): Finding {
   const { master, leader, epoch, outcome, tryAt, abortedAt } = failover;
-  const isInProgress = isUnderWay(evidence, failover);
+  const isInProgress = isAttemptInProgress(evidence, failover);
   const end = isInProgress ? 'under way when the run ends' : FAILOVER_OUTCOMES[outcome].ended;
   return {
     kind: 'attempt',
@@ -113,7 +113,7 @@ function attemptFinding(evidence: Evidence, failover: RunFailover): Finding {
     at: tryAt,
     until: abortedAt,
     steps: attemptSteps(evidence, failover),
-    ahead: isInProgress ? failoverAhead(evidence, master, true) : null,
+    ahead: isInProgress ? predictFailover(evidence, master, true) : null,
     toChange: [],
     unknown: [],
   };

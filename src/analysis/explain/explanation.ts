@@ -3,7 +3,7 @@
  * ms after time zero.
  */
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { list } from '../../util/text/numbers.ts';
+import { formatList } from '../../util/text/numbers.ts';
 
 /** One step in a chain of causes. */
 export interface Step {
@@ -23,7 +23,7 @@ export interface Step {
 /**
  * What happens after the end of the run if no further action is taken, found by continuing the simulation.
  */
-export interface Ahead {
+export interface RunPrediction {
   /** The time up to which the simulation was continued. */
   readonly until: number;
   /** The first time of each kind of event after the end of the run. Null if it does not occur by `until`. */
@@ -35,7 +35,7 @@ export interface Ahead {
  * A configuration problem that prevents every failover of a master, worded for a reader who is new to
  * Sentinel.
  */
-export interface Lasting {
+export interface PermanentProblem {
   /** The reason, as a clause that follows "nobody takes over when it dies: ". */
   readonly why: string;
   /** The place in the configuration to change. `mend` describes the fix. */
@@ -69,12 +69,12 @@ export interface Finding {
   /**
    * What happens after the end of the run. Null if the finding ended earlier or the run cannot be continued.
    */
-  readonly ahead: Ahead | null;
+  readonly ahead: RunPrediction | null;
   readonly toChange: readonly string[];
   /** A summary of what prevented the failover. Only set for `no-failover`. */
   readonly obstacle?: string;
   /** Only set if the configuration prevents every failover. */
-  readonly lasting?: Lasting;
+  readonly lasting?: PermanentProblem;
   /** Questions that the available data cannot answer. */
   readonly unknown: readonly string[];
 }
@@ -85,7 +85,7 @@ export interface NoFailover {
   readonly text: string;
   /** A summary of what prevented the failover. */
   readonly because: string;
-  readonly lasting: Lasting | null;
+  readonly lasting: PermanentProblem | null;
 }
 
 export interface Explanation {
@@ -121,7 +121,7 @@ export function step(
 }
 
 /** Creates a step for one or more nodes. `what` must read correctly after a singular and a plural subject. */
-export function stepOf(
+export function stepForNodes(
   at: number | null,
   nodes: readonly string[],
   what: string,
@@ -129,11 +129,11 @@ export function stepOf(
 ): Step {
   return nodes.length === 1
     ? step(at, nodes[0]!, what, rest)
-    : step(at, null, `${list(nodes)} ${what}`, rest);
+    : step(at, null, `${formatList(nodes)} ${what}`, rest);
 }
 
 /** Sorts steps by time. A step without a time stays directly after its predecessor. */
-export function inOrder(steps: readonly Step[]): Step[] {
+export function sortSteps(steps: readonly Step[]): Step[] {
   let last = Number.NEGATIVE_INFINITY;
   const timed = steps.map((each) => {
     last = each.at ?? last;

@@ -4,11 +4,11 @@ import { isFault } from '../../domain/document/actions/actions.ts';
 import type { RunFailover } from '../../domain/document/runDocument.ts';
 import { downSpans } from '../../domain/document/states.ts';
 import { phasesOf } from '../../domain/metrics/phases.ts';
-import { setting, span } from '../../util/text/numbers.ts';
-import { actionStep, actionsOn, companySteps, odownStep, sdownStep } from './downSteps.ts';
-import { electedStep, notElectedStep, tryStep, voteSteps } from './electionSteps.ts';
+import { formatExactMs, formatMs } from '../../util/text/numbers.ts';
+import { actionStep, actionsOn, otherNodeSteps, odownStep, sdownStep } from './downSteps.ts';
+import { electedStep, notElectedStep, attemptStartStep, voteSteps } from './electionSteps.ts';
 import { downAfterOf, type Evidence } from './evidence.ts';
-import { type Finding, inOrder, type Step, step } from './explanation.ts';
+import { type Finding, sortSteps, type Step, step } from './explanation.ts';
 import { oldMasterSteps } from './oldMasterSteps.ts';
 import { noGoodReplicaSteps, promotionSteps, selectionSteps, switchSteps } from './promotionSteps.ts';
 
@@ -26,7 +26,7 @@ export function failoverFinding(evidence: Evidence, failover: RunFailover, until
   const fault = actionsOn(evidence, from, -Infinity, startAt).findLast(isFault);
   const masterActions =
     odownAt === null ? [] : actionsOn(evidence, from, fault?.t ?? startAt, promotedAt ?? until);
-  const duration = first === null ? '' : `: first +switch-master ${span(first - startAt)} after ${start}`;
+  const duration = first === null ? '' : `: first +switch-master ${formatMs(first - startAt)} after ${start}`;
   const detect = phases.find(({ name }) => name === 'detect')?.ms ?? 0;
   return {
     kind: 'failover',
@@ -34,9 +34,9 @@ export function failoverFinding(evidence: Evidence, failover: RunFailover, until
     title: `${master}: failover from ${from} to ${to}, led by ${leader}${duration}`,
     at: startAt,
     until: switchAt,
-    steps: inOrder([
+    steps: sortSteps([
       ...masterActions.map((action) => actionStep(action, from)),
-      ...companySteps(evidence, from, startAt, promotedAt ?? until),
+      ...otherNodeSteps(evidence, from, startAt, promotedAt ?? until),
       ...downSteps(evidence, failover),
       ...attemptSteps(evidence, failover),
       ...switchSteps(evidence, failover),
@@ -62,15 +62,15 @@ function adviceFor(downAfterMs: number | null, detectMs: number, totalMs: number
   if (downAfterMs === null || detectMs > downAfterMs + DETECTION_SLACK_MS || detectMs < 0.6 * totalMs)
     return [];
   return [
-    `${span(detectMs)} of the ${span(totalMs)} is down-after-milliseconds (${setting(downAfterMs)}): a smaller value makes the failover that much faster, and pauses of that length look like deaths`,
+    `${formatMs(detectMs)} of the ${formatMs(totalMs)} is down-after-milliseconds (${formatExactMs(downAfterMs)}): a smaller value makes the failover that much faster, and pauses of that length look like deaths`,
   ];
 }
 
 /** Returns the steps of the attempt itself: election, replica selection and promotion, or the abort. */
 export function attemptSteps(evidence: Evidence, failover: RunFailover): Step[] {
   const elected = electedStep(evidence, failover);
-  return inOrder([
-    tryStep(evidence, failover),
+  return sortSteps([
+    attemptStartStep(evidence, failover),
     ...voteSteps(evidence, failover),
     ...(elected === null ? [] : [elected]),
     ...selectionSteps(evidence, failover),

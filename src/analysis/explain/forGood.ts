@@ -6,16 +6,16 @@
 import { listensLocally } from '../../../models/acl/door.ts';
 import { isNumeric } from '../../../models/network/address.ts';
 import { commandNames, commandOf } from '../../../models/renaming.ts';
-import { mostInAgreement } from '../../domain/deployment/agreement.ts';
+import { maxAgreeingSentinels } from '../../domain/deployment/agreement.ts';
 import type { RedisNode } from '../../domain/deployment/deployment.ts';
-import { answersWhereItSays, foundByOthers, nodeAt } from '../../domain/deployment/whereabouts.ts';
+import { isReachableAsAnnounced, sentinelsReachableAsAnnounced, resolveNode } from '../../domain/deployment/whereabouts.ts';
 import type { RunFailover } from '../../domain/document/runDocument.ts';
-import { astrayOf, type Group, groupsOf } from '../../simulation/run/groups.ts';
-import { monitored } from './context.ts';
-import type { Episode } from './episodes.ts';
+import { orphanedReplicasOf, type MasterGroup, masterGroupsOf } from '../../simulation/run/groups.ts';
+import { findMonitoredMaster } from './context.ts';
+import type { Incident } from './episodes.ts';
 import { type Evidence, viewAt } from './evidence.ts';
-import { ALIVE_MS } from './unseen.ts';
-import { knowsNobody, type MasterView } from './view.ts';
+import { MAX_NORMAL_SILENCE_MS } from './unseen.ts';
+import { knowsNoPeersOrReplicas, type MasterView } from './view.ts';
 
 export type PermanentBlocker =
   /** Fewer Sentinels monitor the master than its quorum requires. */
@@ -54,27 +54,27 @@ export type PermanentBlocker =
   | 'priority-0'
   | 'disobeyed';
 
-function groupOf({ context }: Evidence, master: string): Group | undefined {
-  return context.deployment && groupsOf(context.deployment).find(({ name }) => name === master);
+function groupOf({ context }: Evidence, master: string): MasterGroup | undefined {
+  return context.deployment && masterGroupsOf(context.deployment).find(({ name }) => name === master);
 }
 
-function serversOf({ context }: Evidence, { servers }: Group): RedisNode[] {
+function serversOf({ context }: Evidence, { servers }: MasterGroup): RedisNode[] {
   return context.deployment!.redis.filter(({ name }) => servers.includes(name));
 }
 
 /** Returns the reason why a master has no replica. */
 function noReplicaBlocker({ context }: Evidence): PermanentBlocker {
-  return astrayOf(context.deployment!).length > 0 ? 'replicas-astray' : 'no-replica';
+  return orphanedReplicasOf(context.deployment!).length > 0 ? 'replicas-astray' : 'no-replica';
 }
 
 /**
  * Returns the permanent reason why no quorum is reached, or null if there is none.
  * @param view The view of the Sentinel with the most agreeing peers.
  */
-export function quorumForGood(
+export function findQuorumBlocker(
   evidence: Evidence,
   view: MasterView,
-  incident: Episode,
+  incident: Incident,
 ): PermanentBlocker | null {
   const group = groupOf(evidence, incident.master);
   if (group === undefined) return null;
@@ -82,9 +82,9 @@ export function quorumForGood(
   if (group.servers.length === 1) return noReplicaBlocker(evidence);
   if (view.quorum > group.sentinels.length) return 'few-sentinels';
   const faultAt = incident.actions[0]?.t ?? incident.from;
-  if (knowsNobody(view) && view.silentSince !== null && view.silentSince < faultAt - ALIVE_MS) {
+  if (knowsNoPeersOrReplicas(view) && view.silentSince !== null && view.silentSince < faultAt - MAX_NORMAL_SILENCE_MS) {
     if (!view.answersWithErrors) return 'unreachable';
-    return monitored(evidence.context, incident.master)!.authUser === '' ? 'refused' : 'user-refused';
+    return findMonitoredMaster(evidence.context, incident.master)!.authUser === '' ? 'refused' : 'user-refused';
   }
   const accessBlocker = findSentinelAccessBlocker(evidence, group, view.quorum);
   if (accessBlocker !== null) return accessBlocker;
@@ -96,7 +96,7 @@ export function quorumForGood(
  * Returns `nowhere` if the Sentinels monitor an address without a server, so that later attempts fail too.
  * Otherwise null.
  */
-export function placeForGood(evidence: Evidence, { master, host }: Episode): PermanentBlocker | null {
+export function findAddressBlocker(evidence: Evidence, { master, host }: Incident): PermanentBlocker | null {
   const group = groupOf(evidence, master);
   return group !== undefined && monitorsUnusedAddress(evidence, group, host) ? 'nowhere' : null;
 }
@@ -105,13 +105,13 @@ export function placeForGood(evidence: Evidence, { master, host }: Episode): Per
  * True if all Sentinels of the group monitor an address at which no server listens.
  * @param host The master's host as the run's events give it.
  */
-function monitorsUnusedAddress({ context }: Evidence, { name, sentinels }: Group, host: string): boolean {
+function monitorsUnusedAddress({ context }: Evidence, { name, sentinels }: MasterGroup, host: string): boolean {
   const deployment = context.deployment!;
   if (deployment.redis.some((node) => node.name === host)) return false;
   const groupSentinels = deployment.sentinels.filter((sentinel) => sentinels.includes(sentinel.name));
   return groupSentinels.every((sentinel) => {
     const record = sentinel.config.masters.find((master) => master.name === name);
-    return record !== undefined && nodeAt(record, sentinel.name, deployment.redis, deployment) === null;
+    return record !== undefined && resolveNode(record, sentinel.name, deployment.redis, deployment) === null;
   });
 }
 
@@ -121,13 +121,13 @@ function monitorsUnusedAddress({ context }: Evidence, { name, sentinels }: Group
  */
 function findSentinelAccessBlocker(
   { context }: Evidence,
-  { sentinels }: Group,
+  { sentinels }: MasterGroup,
   needed: number,
 ): PermanentBlocker | null {
   const deployment = context.deployment!;
   const groupSentinels = deployment.sentinels.filter(({ name }) => sentinels.includes(name));
-  if (mostInAgreement(groupSentinels, deployment.wiring) >= needed) {
-    const reachableCount = foundByOthers(groupSentinels, deployment).length;
+  if (maxAgreeingSentinels(groupSentinels, deployment.wiring) >= needed) {
+    const reachableCount = sentinelsReachableAsAnnounced(groupSentinels, deployment).length;
     const maxAgreeing = reachableCount === groupSentinels.length ? reachableCount : reachableCount + 1;
     return maxAgreeing >= needed ? null : 'sentinels-elsewhere';
   }
@@ -140,7 +140,7 @@ function findSentinelAccessBlocker(
  * True if all Sentinels of the group share one `myid`. A Sentinel ignores hellos that carry its own id
  * (S-HELLO-4).
  */
-function shareOneId({ context }: Evidence, { sentinels }: Group): boolean {
+function shareOneId({ context }: Evidence, { sentinels }: MasterGroup): boolean {
   const groupSentinels = context.deployment!.sentinels.filter(({ name }) => sentinels.includes(name));
   const ids = groupSentinels.map(({ config }) => config.myId);
   return ids[0] !== '' && ids.every((id) => id === ids[0]);
@@ -149,7 +149,7 @@ function shareOneId({ context }: Evidence, { sentinels }: Group): boolean {
 /**
  * Returns the reason why this attempt failed if every other attempt will fail the same way. Otherwise null.
  */
-export function attemptsForGood(evidence: Evidence, attempt: RunFailover): PermanentBlocker | null {
+export function findAttemptBlocker(evidence: Evidence, attempt: RunFailover): PermanentBlocker | null {
   const { master, from, outcome, leader, abortedAt } = attempt;
   const group = groupOf(evidence, master);
   if (group === undefined || abortedAt === null) return null;
@@ -169,7 +169,7 @@ export function attemptsForGood(evidence: Evidence, attempt: RunFailover): Perma
 
 function findReplicaBlocker(
   evidence: Evidence,
-  group: Group,
+  group: MasterGroup,
   { replicas }: MasterView,
 ): PermanentBlocker | null {
   if (replicas.length > 0) {
@@ -200,17 +200,17 @@ function findReplicaBlocker(
 }
 
 /** True if no replica is reachable at its announced address, which is where the Sentinels connect. */
-function announceWrongAddresses({ context }: Evidence, { master, servers, sentinels }: Group): boolean {
+function announceWrongAddresses({ context }: Evidence, { master, servers, sentinels }: MasterGroup): boolean {
   const deployment = context.deployment!;
   const nodes = [...deployment.redis, ...deployment.sentinels];
   const replicas = deployment.redis.filter(({ name }) => servers.includes(name) && name !== master);
-  return !replicas.some((replica) => answersWhereItSays(replica, sentinels[0], nodes, deployment));
+  return !replicas.some((replica) => isReachableAsAnnounced(replica, sentinels[0], nodes, deployment));
 }
 
 /** True if all replicas announce hostnames and no Sentinel has resolve-hostnames enabled (S-HOST-1). */
 function announceUnresolvedHostnames(
   { context }: Evidence,
-  { master, sentinels }: Group,
+  { master, sentinels }: MasterGroup,
   servers: readonly RedisNode[],
 ): boolean {
   const groupSentinels = context.deployment!.sentinels.filter(({ name }) => sentinels.includes(name));
@@ -224,7 +224,7 @@ function announceUnresolvedHostnames(
 }
 
 /** True if the server requires a password that the Sentinels do not have. */
-function rejectsSentinelPassword({ context }: Evidence, { name }: Group, { config }: RedisNode): boolean {
+function rejectsSentinelPassword({ context }: Evidence, { name }: MasterGroup, { config }: RedisNode): boolean {
   const records = context.deployment!.sentinels.flatMap((sentinel) =>
     sentinel.config.masters.filter((master) => master.name === name),
   );
@@ -235,8 +235,8 @@ function rejectsSentinelPassword({ context }: Evidence, { name }: Group, { confi
 }
 
 /** True if no replica knows SLAVEOF under the name that the Sentinels use, because of rename-command. */
-function isSlaveofRenamed(evidence: Evidence, group: Group): boolean {
-  const { renamedCommands } = monitored(evidence.context, group.name)!;
+function isSlaveofRenamed(evidence: Evidence, group: MasterGroup): boolean {
+  const { renamedCommands } = findMonitoredMaster(evidence.context, group.name)!;
   const replicas = serversOf(evidence, group).filter(({ name }) => name !== group.master);
   return replicas.every(
     ({ config }) =>

@@ -5,19 +5,19 @@
 import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
 import { majority } from '../../../models/sentinel/quorum.ts';
 import type { Deployment, RedisNode } from '../../domain/deployment/deployment.ts';
-import { monitorLine } from '../../domain/deployment/monitorLine.ts';
-import { inNamesOf } from '../../domain/deployment/versions.ts';
-import { foundByOthers } from '../../domain/deployment/whereabouts.ts';
-import { astrayOf, type Group, groupsOf, rootsOf } from '../../simulation/run/groups.ts';
+import { suggestMonitorLine } from '../../domain/deployment/monitorLine.ts';
+import { withCompatibleDirectiveNames } from '../../domain/deployment/versions.ts';
+import { sentinelsReachableAsAnnounced } from '../../domain/deployment/whereabouts.ts';
+import { orphanedReplicasOf, type MasterGroup, masterGroupsOf, replicationRootsOf } from '../../simulation/run/groups.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { inWords } from '../../util/text/numbers.ts';
-import { monitored, type StoryContext } from './context.ts';
-import type { Lasting } from './explanation.ts';
+import { spellCount } from '../../util/text/numbers.ts';
+import { findMonitoredMaster, type EventContext } from './context.ts';
+import type { PermanentProblem } from './explanation.ts';
 import type { PermanentBlocker } from './forGood.ts';
 
 interface BlockerContext {
   readonly deployment: Deployment;
-  readonly group: Group;
+  readonly group: MasterGroup;
   readonly record: MonitoredMaster;
 }
 
@@ -43,7 +43,7 @@ function findOrphanedReplica({
   deployment,
   group: { master },
 }: Pick<BlockerContext, 'deployment' | 'group'>): RedisNode | undefined {
-  const all = astrayOf(deployment);
+  const all = orphanedReplicasOf(deployment);
   return all.find(({ config }) => master.includes(config.replicaof!.host)) ?? all[0];
 }
 
@@ -53,9 +53,9 @@ function findOrphanedReplica({
  */
 function correctMonitorLine({ deployment, group, record }: BlockerContext): string {
   const sentinel = deployment.sentinels.find(({ name }) => name === group.sentinels[0])!;
-  const root = rootsOf(deployment).get(group.master);
+  const root = replicationRootsOf(deployment).get(group.master);
   const master = deployment.redis.find(({ name }) => name === root)!;
-  return monitorLine(sentinel, record, master, deployment);
+  return suggestMonitorLine(sentinel, record, master, deployment);
 }
 
 /**
@@ -87,9 +87,9 @@ const BLOCKER_TEXTS: Readonly<Record<PermanentBlocker, BlockerText>> = {
   'few-sentinels': {
     nodeKind: 'sentinel',
     why: ({ group: { sentinels }, record: { quorum } }) =>
-      `quorum ${quorum} needs ${inWords(quorum)} Sentinels, and there ${sentinels.length === 1 ? 'is' : 'are'} ${inWords(sentinels.length)}`,
+      `quorum ${quorum} needs ${spellCount(quorum)} Sentinels, and there ${sentinels.length === 1 ? 'is' : 'are'} ${spellCount(sentinels.length)}`,
     fix: ({ group: { sentinels }, record: { quorum } }) =>
-      `Write quorum ${majority(sentinels.length)}, or run ${inWords(Math.max(MIN_SENTINELS, quorum))}.`,
+      `Write quorum ${majority(sentinels.length)}, or run ${spellCount(Math.max(MIN_SENTINELS, quorum))}.`,
   },
   ghosts: {
     nodeKind: 'sentinel',
@@ -130,7 +130,7 @@ const BLOCKER_TEXTS: Readonly<Record<PermanentBlocker, BlockerText>> = {
     line: 'announce-port',
     why: ({ deployment, group }) => {
       const groupSentinels = deployment.sentinels.filter(({ name }) => group.sentinels.includes(name));
-      const reachable = foundByOthers(groupSentinels, deployment);
+      const reachable = sentinelsReachableAsAnnounced(groupSentinels, deployment);
       const { name, config } = groupSentinels.find((sentinel) => !reachable.includes(sentinel))!;
       const { announceIp, announcePort, port } = config;
       return `its Sentinels do not find one another: ${announcedAddressText(name, announceIp, announcePort, port)}`;
@@ -167,7 +167,7 @@ const BLOCKER_TEXTS: Readonly<Record<PermanentBlocker, BlockerText>> = {
     nodeKind: 'master',
     why: () => 'no other server has its data',
     fix: ({ deployment, group: { master, sentinels }, record: { quorum } }) =>
-      `Run one on another machine with ${inNamesOf([deployment.redis.find(({ name }) => name === master)?.server], 'replicaof')} ${master}${quorum > sentinels.length ? `, and ${inWords(Math.max(MIN_SENTINELS, quorum))} Sentinels` : ''}.`,
+      `Run one on another machine with ${withCompatibleDirectiveNames([deployment.redis.find(({ name }) => name === master)?.server], 'replicaof')} ${master}${quorum > sentinels.length ? `, and ${spellCount(Math.max(MIN_SENTINELS, quorum))} Sentinels` : ''}.`,
   },
   'replicas-astray': {
     nodeKind: 'replica',
@@ -238,10 +238,10 @@ function positionOf({ redis, sentinels }: Deployment, name: string, line: string
   return node.lines?.get(line) ?? node.at;
 }
 
-export function lastingOf(context: StoryContext, master: string, reason: PermanentBlocker): Lasting {
+export function describePermanentBlocker(context: EventContext, master: string, reason: PermanentBlocker): PermanentProblem {
   const deployment = context.deployment!;
-  const group = groupsOf(deployment).find(({ name }) => name === master)!;
-  const blockerContext = { deployment, group, record: monitored(context, master)! };
+  const group = masterGroupsOf(deployment).find(({ name }) => name === master)!;
+  const blockerContext = { deployment, group, record: findMonitoredMaster(context, master)! };
   const { nodeKind, line = master, why, fix } = BLOCKER_TEXTS[reason];
   const node = {
     sentinel: group.sentinels[0]!,
@@ -254,5 +254,5 @@ export function lastingOf(context: StoryContext, master: string, reason: Permane
   return { why: why(blockerContext), at: positionOf(deployment, node, line), mend: fix(blockerContext) };
 }
 
-export const FIXED_ADDRESSES =
+export const FIXED_ADDRESSES_ADVICE =
   'an ipv4_address for each node, and addresses in place of names in every configuration file';

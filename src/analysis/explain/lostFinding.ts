@@ -4,24 +4,24 @@
  */
 import type { LostWrite } from '../../domain/document/lostWrites.ts';
 import type { RunClient } from '../../domain/document/runDocument.ts';
-import { lossWords } from '../../domain/document/words.ts';
-import { between, count, span } from '../../util/text/numbers.ts';
+import { lossTextsOf } from '../../domain/document/words.ts';
+import { formatTimeRange, pluralize, formatMs } from '../../util/text/numbers.ts';
 import type { Evidence } from './evidence.ts';
 import { type Finding, type Step, step } from './explanation.ts';
 
 /** Returns the finding for a client's lost writes, or an empty list if it lost none. */
-export function lostFindings(evidence: Evidence, client: RunClient): Finding[] {
+export function lostWritesFindings(evidence: Evidence, client: RunClient): Finding[] {
   const { lost } = client;
   if (lost === null || lost.count === 0) return [];
   const lostWrites = evidence.run?.clients.find(({ name }) => name === client.name)?.lost ?? null;
   const steps = lostWrites === null ? stepsFromCounts(client) : groupLosses(lostWrites).map(groupStep);
   const last = lostWrites?.at(-1)?.t ?? lost.last;
-  const fixes = Object.keys(lost.reasons).map((reason) => lossWords(reason).fix);
+  const fixes = Object.keys(lost.reasons).map((reason) => lossTextsOf(reason).fix);
   return [
     {
       kind: 'lost-writes',
       subject: client.name,
-      title: `${client.name}: ${count(lost.count, 'acknowledged write')} ${lost.count === 1 ? 'is' : 'are'} lost`,
+      title: `${client.name}: ${pluralize(lost.count, 'acknowledged write')} ${lost.count === 1 ? 'is' : 'are'} lost`,
       at: lost.first ?? 0,
       until: last,
       steps,
@@ -57,9 +57,9 @@ function groupLosses(lost: readonly LostWrite[]): LossGroup[] {
 }
 
 function groupStep({ by, reason, first, last, writes }: LossGroup): Step {
-  const { because, rule } = lossWords(reason);
-  const when = writes === 1 ? '' : `, acknowledged within ${span(last - first)} (${between(first, last)})`;
-  return step(first, by, `took ${count(writes, 'write')} that ${writes === 1 ? 'is' : 'are'} lost${when}`, {
+  const { because, rule } = lossTextsOf(reason);
+  const when = writes === 1 ? '' : `, acknowledged within ${formatMs(last - first)} (${formatTimeRange(first, last)})`;
+  return step(first, by, `took ${pluralize(writes, 'write')} that ${writes === 1 ? 'is' : 'are'} lost${when}`, {
     because,
     rule,
     numbers: { writes, firstMs: first, lastMs: last },
@@ -70,17 +70,17 @@ function stepsFromCounts({ lost }: RunClient): Step[] {
   const { count: writes = 0, first = null, last = null, reasons = {} } = lost ?? {};
   const reasonCounts = Object.entries(reasons);
   if (reasonCounts.length === 0) {
-    const when = first === null || last === null ? '' : `, acknowledged ${between(first, last)}`;
+    const when = first === null || last === null ? '' : `, acknowledged ${formatTimeRange(first, last)}`;
     return [
-      step(first, null, `${count(writes, 'write')} that the master does not have at the end${when}`, {
+      step(first, null, `${pluralize(writes, 'write')} that the master does not have at the end${when}`, {
         numbers: { writes },
       }),
     ];
   }
   return reasonCounts.map(([reason, times]) => {
-    const { because, rule } = lossWords(reason);
+    const { because, rule } = lossTextsOf(reason);
     const numbers = { writes: times };
-    return step(first, null, `${count(times, 'write')} lost`, {
+    return step(first, null, `${pluralize(times, 'write')} lost`, {
       because,
       rule,
       numbers,

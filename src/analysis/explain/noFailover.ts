@@ -1,14 +1,14 @@
 /** Builds the finding for a master that was unavailable or marked as down and was not replaced. */
 import { parseDelay, parseInstance } from '../../domain/document/payload.ts';
 import type { RunEvent, RunFailover } from '../../domain/document/runDocument.ts';
-import { list, moment, span } from '../../util/text/numbers.ts';
-import { failoverAhead } from './ahead.ts';
-import { actionStep, companySteps, odownStep, sdownStep } from './downSteps.ts';
-import type { Episode } from './episodes.ts';
+import { formatList, formatTime, formatMs } from '../../util/text/numbers.ts';
+import { predictFailover } from './ahead.ts';
+import { actionStep, otherNodeSteps, odownStep, sdownStep } from './downSteps.ts';
+import type { Incident } from './episodes.ts';
 import { downAfterOf, type Evidence, eventsIn, failoverTimeoutOf, quorumOf } from './evidence.ts';
-import { type Finding, inOrder, type Step, step } from './explanation.ts';
+import { type Finding, sortSteps, type Step, step } from './explanation.ts';
 import { attemptSteps } from './failoverFinding.ts';
-import { lastingOf } from './forGoodWords.ts';
+import { describePermanentBlocker } from './forGoodWords.ts';
 import { obstacleOf } from './obstacle.ts';
 
 /**
@@ -17,17 +17,17 @@ import { obstacleOf } from './obstacle.ts';
  */
 export function noFailoverFinding(
   evidence: Evidence,
-  incident: Episode,
+  incident: Incident,
   attempts: readonly RunFailover[],
 ): Finding {
   const { master, host, from, until, sdowns } = incident;
   const end = until ?? evidence.document.durationMs;
   const isMarkedDown = sdowns.some((sdown) => sdown.until === null);
-  const prediction = until === null ? failoverAhead(evidence, master, isMarkedDown) : null;
+  const prediction = until === null ? predictFailover(evidence, master, isMarkedDown) : null;
   const obstacle = obstacleOf({ evidence, incident, attempts, prediction });
   const steps = [
     ...incident.actions.map((action) => actionStep(action, host)),
-    ...companySteps(evidence, host, from, end),
+    ...otherNodeSteps(evidence, host, from, end),
     ...loadingSteps(evidence, incident),
     ...sdowns.map(({ began }) => sdownStep(evidence, began)),
     ...odownSteps(evidence, incident),
@@ -41,26 +41,26 @@ export function noFailoverFinding(
     title: `${titleOf(evidence, incident)}: ${obstacle.summary}`,
     at: from,
     until,
-    steps: inOrder(steps),
+    steps: sortSteps(steps),
     ahead: prediction,
     toChange: obstacle.toChange,
     obstacle: obstacle.summary,
-    ...(obstacle.permanentBlocker ? { lasting: lastingOf(evidence.context, master, obstacle.permanentBlocker) } : {}),
+    ...(obstacle.permanentBlocker ? { lasting: describePermanentBlocker(evidence.context, master, obstacle.permanentBlocker) } : {}),
     unknown: evidence.run === null ? openQuestions(evidence, incident, attempts) : [],
   };
 }
 
-function titleOf(evidence: Evidence, incident: Episode): string {
+function titleOf(evidence: Evidence, incident: Incident): string {
   const { master, host, from, faultUntil: until, description, sdowns } = incident;
   const length = (until ?? evidence.document.durationMs) - from;
-  const when = until === null ? `from ${moment(from)} on` : `from ${moment(from)} to ${moment(until)}`;
+  const when = until === null ? `from ${formatTime(from)} on` : `from ${formatTime(from)} to ${formatTime(until)}`;
   const sdownSentinels = [...new Set(sdowns.map(({ sentinel }) => sentinel))];
-  const condition = description === '' ? `was held for down by ${list(sdownSentinels)}` : description;
-  return `${master}: no failover in ${span(length)}, although ${host} ${condition} ${when}`;
+  const condition = description === '' ? `was held for down by ${formatList(sdownSentinels)}` : description;
+  return `${master}: no failover in ${formatMs(length)}, although ${host} ${condition} ${when}`;
 }
 
 /** Returns steps for the master loading its data. Sentinel counts -LOADING as a valid reply to PING. */
-function loadingSteps(evidence: Evidence, { host, from, until }: Episode): Step[] {
+function loadingSteps(evidence: Evidence, { host, from, until }: Incident): Step[] {
   const end = until ?? evidence.document.durationMs;
   return eventsIn(evidence, LOADING_EVENTS, from - 1, end)
     .filter(({ node }) => node === host)
@@ -76,7 +76,7 @@ function loadingSteps(evidence: Evidence, { host, from, until }: Episode): Step[
 
 const LOADING_EVENTS = new Set(['loading', 'loaded']);
 
-function odownSteps(evidence: Evidence, { master, host, from, until }: Episode): Step[] {
+function odownSteps(evidence: Evidence, { master, host, from, until }: Incident): Step[] {
   return eventsIn(evidence, ODOWN_EVENTS, from, until ?? evidence.document.durationMs)
     .filter(({ message }) => {
       const instance = parseInstance(message);
@@ -93,7 +93,7 @@ const ODOWN_EVENTS = new Set(['+odown']);
  */
 function delayedAttemptSteps(
   evidence: Evidence,
-  incident: Episode,
+  incident: Incident,
   attempts: readonly RunFailover[],
 ): Step[] {
   const { from, until, host } = incident;
@@ -105,8 +105,8 @@ function delayedAttemptSteps(
     groups.set(before, [...(groups.get(before) ?? []), event]);
   }
   return [...groups.values()].map((events) => {
-    const delays = events.map(({ node, message }) => `by ${node} before ${moment(Number(message))}`);
-    return step(events[0]!.t, null, `no attempt to replace ${host} ${list(delays)}`, {
+    const delays = events.map(({ node, message }) => `by ${node} before ${formatTime(Number(message))}`);
+    return step(events[0]!.t, null, `no attempt to replace ${host} ${formatList(delays)}`, {
       because: '2 × failover-timeout have to pass after an attempt, or a vote for another',
       rule: 'S-START-2',
       numbers: { notBeforeMs: Math.min(...events.map(({ message }) => Number(message))) },
@@ -116,7 +116,7 @@ function delayedAttemptSteps(
 
 const DELAY_EVENTS = new Set(['next-failover-delay']);
 
-function openQuestions(evidence: Evidence, incident: Episode, attempts: readonly RunFailover[]): string[] {
+function openQuestions(evidence: Evidence, incident: Incident, attempts: readonly RunFailover[]): string[] {
   const { master, host, sdowns } = incident;
   const withoutSdown = evidence.context.nodeLabels.sentinels.filter(
     (name) => !sdowns.some(({ sentinel }) => sentinel === name),
@@ -129,12 +129,12 @@ function openQuestions(evidence: Evidence, incident: Episode, attempts: readonly
   const has = (outcome: RunFailover['outcome']) => attempts.some((attempt) => attempt.outcome === outcome);
   return [
     ...(withoutSdown.length > 0
-      ? [`the log does not show why ${list(withoutSdown)} did not hold ${host} for down`]
+      ? [`the log does not show why ${formatList(withoutSdown)} did not hold ${host} for down`]
       : []),
     ...(has('no-good-replica') ? ['the log does not show which test each replica failed'] : []),
     ...(has('not-elected')
       ? ['the log does not show which votes reached a candidate, nor whom it could not reach']
       : []),
-    ...(missing.length > 0 ? [`not in the document: ${list(missing)}`] : []),
+    ...(missing.length > 0 ? [`not in the document: ${formatList(missing)}`] : []),
   ];
 }

@@ -3,7 +3,7 @@
  * client's individual writes and waits.
  */
 import type { ClientSpec, WriteRecord } from '../../../models/client/state.ts';
-import { wantedBy } from '../../../models/client/tasks.ts';
+import { receivedKindOf } from '../../../models/client/tasks.ts';
 import type { SentinelDisk, SentinelState } from '../../../models/sentinel/index.ts';
 import { masterByName } from '../../../models/sentinel/state.ts';
 import type { LostWrite } from '../../domain/document/lostWrites.ts';
@@ -13,21 +13,21 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import type { Program } from '../../engine/program.ts';
 import type { SimulationEvent } from '../../engine/world.ts';
-import { nodeAt, notedIn } from '../../simulation/run/addresses.ts';
-import { type Cluster, processesOf } from '../../simulation/run/cluster.ts';
-import { lossesOf, recordsOf } from '../../simulation/run/losses.ts';
+import { nodeAt, createEndpointResolver } from '../../simulation/run/addresses.ts';
+import { type Cluster, clientProcessNames } from '../../simulation/run/cluster.ts';
+import { findClientLostWrites, writeRecordsOf } from '../../simulation/run/losses.ts';
 import { processOf } from '../../simulation/run/roles.ts';
 import { simulate } from '../../simulation/run/simulate.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
 import { toMs } from '../../util/time.ts';
-import { Ear, overheard, type Wait } from './overhear.ts';
+import { WaitTracker, traceClient, type Wait } from './overhear.ts';
 import { type ServerRefusal, serverRefusals } from './serverRefusals.ts';
-import { type MasterView, masterView, type Reader } from './view.ts';
+import { type MasterView, masterView, type SentinelStateReader } from './view.ts';
 
 /**
  * A Sentinel's view of a master at one instant. At an event, the view is taken before the event takes effect.
  */
-export interface Look {
+export interface SentinelObservation {
   readonly t: number;
   readonly node: string;
   /**
@@ -54,14 +54,14 @@ export interface ClientObservation {
   readonly lost: readonly LostWrite[] | null;
 }
 
-export interface RunStory {
+export interface ResultWithClients {
   readonly document: RunDocument;
   readonly clients: readonly ClientObservation[];
 }
 
-export interface ObservedRun extends RunStory {
+export interface ObservedRun extends ResultWithClients {
   /** In order of time. */
-  readonly observations: readonly Look[];
+  readonly observations: readonly SentinelObservation[];
   readonly refusals: readonly ServerRefusal[];
   /** Client name → its long waits, as one list per connection. */
   readonly waits: ReadonlyMap<string, readonly (readonly ClientWait[])[]>;
@@ -72,7 +72,7 @@ export interface ObservedRun extends RunStory {
    */
   rerunWithClient(client: ClientPlan): RunClient;
   /** Continues the same run past its end without further actions, and returns the longer result. */
-  continued(): RunStory;
+  continued(): ResultWithClients;
 }
 
 /** A long wait of a client, with node names instead of addresses and times in ms after time zero. */
@@ -83,10 +83,10 @@ export interface ClientWait extends Omit<Wait, 'fromUs' | 'untilUs'> {
 
 function collectClientWaits(
   { cluster, zeroUs }: Simulation,
-  trackers: ReadonlyMap<string, Ear>,
+  trackers: ReadonlyMap<string, WaitTracker>,
 ): ObservedRun['waits'] {
   const { world, scenario } = cluster;
-  const nodeAtEndpoint = notedIn(cluster);
+  const nodeAtEndpoint = createEndpointResolver(cluster);
   const nodeNameOf = (endpoint: string, client: string) => nodeAtEndpoint(endpoint, client) ?? endpoint;
   const toClientWait = (client: string) => (wait: Wait) => {
     const { fromUs, untilUs, awaited, by } = wait;
@@ -101,7 +101,7 @@ function collectClientWaits(
   return new Map(
     scenario.clients.map((client) => [
       client.name,
-      processesOf(client).flatMap((name) => {
+      clientProcessNames(client).flatMap((name) => {
         const tracker = trackers.get(name);
         return tracker === undefined
           ? []
@@ -161,22 +161,22 @@ function extendScenario(scenario: Scenario): Scenario {
 export function observeRun(prepared: PreparedRun, seed: number): ObservedRun {
   const endUs = prepared.scenario.durationUs;
   const extended = { ...prepared, scenario: extendScenario(prepared.scenario) };
-  const trackers = new Map<string, Ear>();
+  const trackers = new Map<string, WaitTracker>();
   const wrapClient = (client: Program) => {
-    const tracker = new Ear((client.spec as ClientSpec).task);
+    const tracker = new WaitTracker((client.spec as ClientSpec).task);
     trackers.set(client.name, tracker);
-    return overheard(client, tracker);
+    return traceClient(client, tracker);
   };
   const simulation = new Simulation(extended, seed, { literalTicks: false, overhear: wrapClient });
   const { cluster, zeroUs, bus } = simulation;
-  const observations: Look[] = [];
+  const observations: SentinelObservation[] = [];
   const observe = (event: string) => observeAllSentinels(cluster, zeroUs, event, observations);
   const onEvent = (simulationEvent: SimulationEvent) =>
     observeEvent(cluster, zeroUs, simulationEvent, observations);
   const onActing = () => observe('action');
   bus.on('announce', onEvent);
   bus.on('acting', onActing);
-  const intervalUs = probeEveryUs(endUs);
+  const intervalUs = probeIntervalUs(endUs);
   for (let us = intervalUs; us < endUs; us += intervalUs) simulation.at(us, () => observe('probe'));
   simulation.runTo(endUs);
   observe('end');
@@ -188,7 +188,7 @@ export function observeRun(prepared: PreparedRun, seed: number): ObservedRun {
   };
   const run = resultSoFar();
   const waits = collectClientWaits(simulation, trackers);
-  let continued: RunStory | null = null;
+  let continued: ResultWithClients | null = null;
   return {
     ...run,
     observations,
@@ -208,7 +208,7 @@ const MIN_PROBE_INTERVAL_US = 100_000;
 const MAX_PROBES = 1000;
 
 /** Returns the interval at which all Sentinels are sampled in a run of this duration. */
-export function probeEveryUs(durationUs: number): number {
+export function probeIntervalUs(durationUs: number): number {
   return Math.max(MIN_PROBE_INTERVAL_US, Math.ceil(durationUs / MAX_PROBES));
 }
 
@@ -216,7 +216,7 @@ function observeEvent(
   cluster: Cluster,
   zeroUs: number,
   simulationEvent: SimulationEvent,
-  into: Look[],
+  into: SentinelObservation[],
 ): void {
   const { event, message, process, atUs, node } = simulationEvent;
   if (!OBSERVED_EVENTS.has(event)) return;
@@ -226,18 +226,18 @@ function observeEvent(
   for (const id of state.masterIds) {
     const master = state.instances[id]!;
     if (name !== null && masterByName(state, name) !== master) continue;
-    const view = masterView(state, master, readerOf(cluster, node, atUs, zeroUs));
+    const view = masterView(state, master, createStateReader(cluster, node, atUs, zeroUs));
     into.push({ t: toMs(atUs - zeroUs), node, event, view });
   }
 }
 
-function observeAllSentinels(cluster: Cluster, zeroUs: number, event: string, into: Look[]): void {
+function observeAllSentinels(cluster: Cluster, zeroUs: number, event: string, into: SentinelObservation[]): void {
   const { world, scenario } = cluster;
   for (const { name } of scenario.deployment.sentinels) {
     const { status, state } = processOf(cluster, name);
     if (status !== 'running' || state === null) continue;
     const sentinel = state as SentinelState;
-    const reader = readerOf(cluster, name, world.nowUs, zeroUs);
+    const reader = createStateReader(cluster, name, world.nowUs, zeroUs);
     for (const id of sentinel.masterIds) {
       const view = masterView(sentinel, sentinel.instances[id]!, reader);
       into.push({ t: toMs(world.nowUs - zeroUs), node: name, event, view });
@@ -248,7 +248,7 @@ function observeAllSentinels(cluster: Cluster, zeroUs: number, event: string, in
 /** Label for a master whose hostname did not resolve, so that Sentinel has no address for it (S-HOST-2). */
 const UNRESOLVED_LABEL = 'a server whose name is gone';
 
-export function readerOf(cluster: Cluster, name: string, atUs: number, zeroUs: number): Reader {
+export function createStateReader(cluster: Cluster, name: string, atUs: number, zeroUs: number): SentinelStateReader {
   const { state } = cluster.world;
   const { machine } = state.processes[cluster.processByName.get(name)!]!;
   const { clockOffsetUs } = state.machines[machine]!;
@@ -272,15 +272,15 @@ function nameOfId(cluster: Cluster, id: string): string {
 
 function observeClients(cluster: Cluster, zeroUs: number, document: RunDocument): ClientObservation[] {
   return cluster.scenario.clients.flatMap((client) => {
-    const records = recordsOf(cluster, client);
+    const records = writeRecordsOf(cluster, client);
     if (!document.clients.some(({ name }) => name === client.name)) return [];
     return [
       {
         name: client.name,
         spans: records
-          .filter(({ task }) => wantedBy(task) === null)
+          .filter(({ task }) => receivedKindOf(task) === null)
           .flatMap((record) => unacknowledgedSpans(record, zeroUs)),
-        lost: lossesOf(cluster, zeroUs, document, client),
+        lost: findClientLostWrites(cluster, zeroUs, document, client),
       },
     ];
   });

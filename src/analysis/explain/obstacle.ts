@@ -5,19 +5,19 @@ import { failingLookupMs } from '../../domain/document/actions/actions.ts';
 import { parseInstance } from '../../domain/document/payload.ts';
 import type { RunFailover } from '../../domain/document/runDocument.ts';
 import { FAILOVER_OUTCOMES } from '../../domain/document/words.ts';
-import { ringOf } from '../../domain/metrics/ring.ts';
-import { splitView } from '../../domain/metrics/splitView.ts';
-import { count, list, roughly, setting } from '../../util/text/numbers.ts';
+import { findFinalReplicationCycle } from '../../domain/metrics/ring.ts';
+import { findSentinelDisagreement } from '../../domain/metrics/splitView.ts';
+import { pluralize, formatList, formatRoughTime, formatExactMs } from '../../util/text/numbers.ts';
 import { noQuorumSteps } from './downSteps.ts';
-import type { Episode } from './episodes.ts';
-import { type Evidence, eventsIn, looksIn, quorumOf, viewAt } from './evidence.ts';
-import type { Ahead, Step } from './explanation.ts';
-import { attemptsForGood, type PermanentBlocker, placeForGood, quorumForGood } from './forGood.ts';
-import { FIXED_ADDRESSES } from './forGoodWords.ts';
-import type { Look } from './observe.ts';
-import { curesOf } from './selection.ts';
-import { ALIVE_MS, type UnseenGroup, unseenGroups } from './unseen.ts';
-import { agreeing, knowsNobody, type MasterView, unreachable } from './view.ts';
+import type { Incident } from './episodes.ts';
+import { type Evidence, eventsIn, observationsIn, quorumOf, viewAt } from './evidence.ts';
+import type { RunPrediction, Step } from './explanation.ts';
+import { findAttemptBlocker, type PermanentBlocker, findAddressBlocker, findQuorumBlocker } from './forGood.ts';
+import { FIXED_ADDRESSES_ADVICE } from './forGoodWords.ts';
+import type { SentinelObservation } from './observe.ts';
+import { eligibilityFixes } from './selection.ts';
+import { MAX_NORMAL_SILENCE_MS, type UndetectedGroup, undetectedGroups } from './unseen.ts';
+import { agreeingSentinels, knowsNoPeersOrReplicas, type MasterView, unreachablePeersOf } from './view.ts';
 
 export interface Obstacle {
   /** A short form of the reason, which ends the title of the finding. */
@@ -29,14 +29,14 @@ export interface Obstacle {
 }
 
 /** An incident without a successful failover, with the data needed to explain it. */
-export interface Situation {
+export interface IncidentContext {
   readonly evidence: Evidence;
-  readonly incident: Episode;
+  readonly incident: Incident;
   readonly attempts: readonly RunFailover[];
-  readonly prediction: Ahead | null;
+  readonly prediction: RunPrediction | null;
 }
 
-export function obstacleOf(incidentContext: Situation): Obstacle {
+export function obstacleOf(incidentContext: IncidentContext): Obstacle {
   const obstacle =
     blockedByLookups(incidentContext) ??
     attemptsFailed(incidentContext) ??
@@ -53,7 +53,7 @@ const TILT_EVENTS = new Set(['+tilt']);
  * Detects slow DNS failures. Each lookup blocks the whole Sentinel; if that puts a majority into TILT, no
  * leader can be elected.
  */
-function blockedByLookups({ evidence, incident }: Situation): Obstacle | null {
+function blockedByLookups({ evidence, incident }: IncidentContext): Obstacle | null {
   const { host, from } = incident;
   const end = incident.until ?? evidence.document.durationMs;
   const lookups = evidence.document.actions.flatMap((action) =>
@@ -64,9 +64,9 @@ function blockedByLookups({ evidence, incident }: Situation): Obstacle | null {
   if (longest < MIN_BLOCKING_LOOKUP_MS || inTilt.length < majority(evidence.context.nodeLabels.sentinels.length))
     return null;
   return {
-    summary: `each look-up of the name ${host} took ${setting(longest)} to fail and stopped the whole Sentinel for that long, which put ${list(inTilt)} in TILT, where nobody is replaced`,
+    summary: `each look-up of the name ${host} took ${formatExactMs(longest)} to fail and stopped the whole Sentinel for that long, which put ${formatList(inTilt)} in TILT, where nobody is replaced`,
     steps: [],
-    toChange: [FIXED_ADDRESSES],
+    toChange: [FIXED_ADDRESSES_ADVICE],
   };
 }
 
@@ -76,7 +76,7 @@ const MIN_BLOCKING_LOOKUP_MS = 100;
 const ATTEMPT_END_EVENTS = new Set(['exited', 'simulated-crash', 'ready', '+reset-master', '-monitor']);
 
 /** True if the attempt is still in progress at the end of the run. */
-export function isUnderWay(evidence: Evidence, attempt: RunFailover): boolean {
+export function isAttemptInProgress(evidence: Evidence, attempt: RunFailover): boolean {
   const { leader, master, tryAt, abortedAt, outcome } = attempt;
   if (outcome !== 'unfinished' || abortedAt !== null) return false;
   const { durationMs } = evidence.document;
@@ -85,23 +85,23 @@ export function isUnderWay(evidence: Evidence, attempt: RunFailover): boolean {
   return !eventsIn(evidence, ATTEMPT_END_EVENTS, tryAt, durationMs).some(({ node }) => node === leader);
 }
 
-function attemptsFailed({ evidence, attempts: all }: Situation): Obstacle | null {
+function attemptsFailed({ evidence, attempts: all }: IncidentContext): Obstacle | null {
   // A completed attempt here promoted the master itself. It did not fail and explains nothing.
   const attempts = all.filter(({ outcome }) => outcome !== 'completed');
   if (attempts.length === 0) return null;
-  const inProgress = attempts.filter((attempt) => isUnderWay(evidence, attempt));
+  const inProgress = attempts.filter((attempt) => isAttemptInProgress(evidence, attempt));
   const ended = attempts.filter((attempt) => !inProgress.includes(attempt));
   const outcomes = [...new Set(ended.map(({ outcome }) => FAILOVER_OUTCOMES[outcome].ended))];
   const clauses = [
-    ...(ended.length === 0 ? [] : [`${count(ended.length, 'attempt')} failed (${outcomes.join('; ')})`]),
+    ...(ended.length === 0 ? [] : [`${pluralize(ended.length, 'attempt')} failed (${outcomes.join('; ')})`]),
     ...(inProgress.length === 0
       ? []
       : [
-          `the run ends during the attempt${inProgress.length === 1 ? '' : 's'} of ${list(inProgress.map(({ leader }) => leader))}`,
+          `the run ends during the attempt${inProgress.length === 1 ? '' : 's'} of ${formatList(inProgress.map(({ leader }) => leader))}`,
         ]),
   ];
   return {
-    summary: list(clauses),
+    summary: formatList(clauses),
     steps: [],
     toChange: [...new Set(ended.flatMap((each) => attemptFixes(evidence, each)))],
     permanentBlocker: permanentBlockerOf(evidence, ended),
@@ -116,20 +116,20 @@ function permanentBlockerOf(evidence: Evidence, ended: readonly RunFailover[]): 
   const last = ended.at(-1);
   if (last === undefined) return null;
   const lastElected = ended.findLast(({ outcome }) => outcome !== 'not-elected');
-  const reason = attemptsForGood(evidence, last);
-  return reason !== null || lastElected === undefined ? reason : attemptsForGood(evidence, lastElected);
+  const reason = findAttemptBlocker(evidence, last);
+  return reason !== null || lastElected === undefined ? reason : findAttemptBlocker(evidence, lastElected);
 }
 
 /**
  * Detects a delayed attempt. ODOWN starts an attempt at once, unless the Sentinel's last attempt or vote for
  * another was too recent (S-START-2).
  */
-function attemptDelayed({ evidence, incident }: Situation): Obstacle | null {
+function attemptDelayed({ evidence, incident }: IncidentContext): Obstacle | null {
   const { from, until, master } = incident;
   const odowns = eventsIn(evidence, ODOWN_EVENTS, from, until ?? evidence.document.durationMs);
   if (!odowns.some(({ message }) => parseInstance(message).master === master)) return null;
   const summary = '2 × failover-timeout have to pass after the last attempt or vote';
-  return { summary, steps: [], toChange: [], permanentBlocker: placeForGood(evidence, incident) };
+  return { summary, steps: [], toChange: [], permanentBlocker: findAddressBlocker(evidence, incident) };
 }
 
 const ODOWN_EVENTS = new Set(['+odown']);
@@ -138,7 +138,7 @@ const ODOWN_EVENTS = new Set(['+odown']);
 const PEER_REPLY_MS = 1100;
 
 /** True if the failover is missing only because the run ended too early. */
-function endsTooEarly({ evidence, incident, prediction }: Situation, neededMs: number): boolean {
+function endsTooEarly({ evidence, incident, prediction }: IncidentContext, neededMs: number): boolean {
   if (incident.until !== null) return false;
   return prediction === null
     ? evidence.document.durationMs - (incident.sdowns.at(-1)?.from ?? incident.from) < neededMs
@@ -147,7 +147,7 @@ function endsTooEarly({ evidence, incident, prediction }: Situation, neededMs: n
 
 const TOO_EARLY = 'the run ends before one could start';
 
-function noQuorum(incidentContext: Situation): Obstacle | null {
+function noQuorum(incidentContext: IncidentContext): Obstacle | null {
   const { evidence, incident } = incidentContext;
   const { sdowns, master, until } = incident;
   if (sdowns.length === 0) return null;
@@ -155,7 +155,7 @@ function noQuorum(incidentContext: Situation): Obstacle | null {
   const end = until ?? evidence.document.durationMs;
   const quorum = quorumOf(evidence, master);
   const observations = sdowns.flatMap(({ sentinel, from, until: over }) =>
-    looksIn(evidence, master, from, (over ?? end) + 0.02).filter(
+    observationsIn(evidence, master, from, (over ?? end) + 0.02).filter(
       (observation) =>
         observation.node === sentinel && observation.t > from && observation.view.subjectivelyDown,
     ),
@@ -164,7 +164,7 @@ function noQuorum(incidentContext: Situation): Obstacle | null {
   if (first === undefined) {
     const sdownSentinels = [...new Set(sdowns.map(({ sentinel }) => sentinel))];
     const needed = quorum === null ? '' : `, and the quorum is ${quorum}`;
-    const summary = `only ${list(sdownSentinels)} held it for down${needed}`;
+    const summary = `only ${formatList(sdownSentinels)} held it for down${needed}`;
     return { summary, steps: [], toChange: [] };
   }
   const mostAgreed = rest.reduce(
@@ -173,22 +173,22 @@ function noQuorum(incidentContext: Situation): Obstacle | null {
   );
   const last = new Map(observations.map((observation) => [observation.node, observation]));
   return {
-    summary: knowsNobody(mostAgreed.view)
+    summary: knowsNoPeersOrReplicas(mostAgreed.view)
       ? `the Sentinels know no replica and not one another: they learn both from ${incident.host}, while it answers`
       : `${agreeingCount(mostAgreed)} of the ${mostAgreed.view.quorum} Sentinels needed held it for down`,
     steps: noQuorumSteps([...last.values()]),
     toChange: quorumFixes(mostAgreed, incident.host),
-    permanentBlocker: quorumForGood(evidence, mostAgreed.view, incident),
+    permanentBlocker: findQuorumBlocker(evidence, mostAgreed.view, incident),
   };
 }
 
-function agreeingCount({ view, node }: Look): number {
-  return agreeing(view, node).length;
+function agreeingCount({ view, node }: SentinelObservation): number {
+  return agreeingSentinels(view, node).length;
 }
 
-function notDetected(incidentContext: Situation): Obstacle {
+function notDetected(incidentContext: IncidentContext): Obstacle {
   const { evidence, incident } = incidentContext;
-  const groups = unseenGroups(evidence, incident);
+  const groups = undetectedGroups(evidence, incident);
   const steps = groups.map((group) => group.step);
   const loads = eventsIn(
     evidence,
@@ -223,16 +223,16 @@ function notDetected(incidentContext: Situation): Obstacle {
 
 const LOADING_EVENTS = new Set(['loading']);
 
-function undetectedFixes({ reason, numbers }: UnseenGroup): string[] {
+function undetectedFixes({ reason, numbers }: UndetectedGroup): string[] {
   const { silenceMs = 0, downAfterMs = 0 } = numbers;
   if (reason === 'tilt') {
     return [
       'let the clocks of Sentinels run slower or faster, never jump: after a jump they judge nothing for 30 s',
     ];
   }
-  if (reason !== 'silent' || silenceMs < ALIVE_MS) return [];
+  if (reason !== 'silent' || silenceMs < MAX_NORMAL_SILENCE_MS) return [];
   return [
-    `only a down-after-milliseconds below about ${roughly(silenceMs)} (now ${setting(downAfterMs)}) would have noticed; then every pause of that length is a failover`,
+    `only a down-after-milliseconds below about ${formatRoughTime(silenceMs)} (now ${formatExactMs(downAfterMs)}) would have noticed; then every pause of that length is a failover`,
   ];
 }
 
@@ -240,19 +240,19 @@ function undetectedFixes({ reason, numbers }: UnseenGroup): string[] {
  * Returns fixes for final states that no failover condition explains: Sentinels that permanently disagree
  * about the master, or a replication cycle.
  */
-function finalStateFixes({ evidence, incident }: Situation): string[] {
+function finalStateFixes({ evidence, incident }: IncidentContext): string[] {
   if (incident.until !== null) return [];
-  const split = splitView(evidence.document);
+  const split = findSentinelDisagreement(evidence.document);
   const other = split?.sides.find(({ master }) => master !== incident.host);
   if (split?.name === incident.master && other !== undefined) {
     return [
       `SENTINEL FAILOVER at ${other.sentinels[0]}, while no attempt is under way: it gives a greater configuration epoch, and only that is followed (S-HELLO-10)`,
     ];
   }
-  const cycle = ringOf(evidence.document);
+  const cycle = findFinalReplicationCycle(evidence.document);
   if (!cycle?.includes(incident.host)) return [];
   return [
-    `REPLICAOF NO ONE at the one of ${list(cycle)} that has the best data: they follow each other, and no Sentinel promotes one whose link has been down for so long (R-RSM-5, S-SELECT-2)`,
+    `REPLICAOF NO ONE at the one of ${formatList(cycle)} that has the best data: they follow each other, and no Sentinel promotes one whose link has been down for so long (R-RSM-5, S-SELECT-2)`,
   ];
 }
 
@@ -268,17 +268,17 @@ function attemptFixes(evidence: Evidence, { leader, master, abortedAt, outcome }
 }
 
 function electionFixes(view: MasterView): string[] {
-  const unreachablePeers = unreachable(view);
+  const unreachablePeers = unreachablePeersOf(view);
   if (unreachablePeers.length === 0) return [];
   const missingVotes = view.votesNeeded - view.voters.length;
   return [
-    `bring ${unreachablePeers.length === 1 ? unreachablePeers[0]! : `${missingVotes >= unreachablePeers.length ? 'all' : missingVotes} of ${list(unreachablePeers)}`} back`,
+    `bring ${unreachablePeers.length === 1 ? unreachablePeers[0]! : `${missingVotes >= unreachablePeers.length ? 'all' : missingVotes} of ${formatList(unreachablePeers)}`} back`,
     'place the Sentinels so that no single loss takes the majority of them; those that are gone for good still count until SENTINEL RESET, sent while the master is up, makes the others forget them',
   ];
 }
 
 function replicaFixes(view: MasterView): string[] {
-  if (view.replicas.length > 0) return curesOf(view.replicas);
+  if (view.replicas.length > 0) return eligibilityFixes(view.replicas);
   return [
     view.answersWithErrors
       ? 'give the Sentinels the password that the server asks for (sentinel auth-pass, auth-user): without it they get no valid PONG, no INFO and no hellos'
@@ -286,9 +286,9 @@ function replicaFixes(view: MasterView): string[] {
   ];
 }
 
-function quorumFixes({ view, node }: Look, host: string): string[] {
+function quorumFixes({ view, node }: SentinelObservation, host: string): string[] {
   const { peers, quorum } = view;
-  if (knowsNobody(view)) return replicaFixes(view);
+  if (knowsNoPeersOrReplicas(view)) return replicaFixes(view);
   const known = peers.length + 1;
   const reached = peers.filter(({ reachable }) => reachable).length;
   const needed = majority(known);
@@ -297,8 +297,8 @@ function quorumFixes({ view, node }: Look, host: string): string[] {
       `no quorum would help: a leader needs ${needed} votes of ${known} (S-ELECT-2), and ${node} reaches ${reached === 0 ? 'nobody' : `${reached} of the others`}. ${known < 3 ? 'Have three Sentinels at least, on three machines' : 'Place the Sentinels so that no single loss takes the majority of them'}`,
     ];
   }
-  const agree = agreeing(view, node).length;
+  const agree = agreeingSentinels(view, node).length;
   return [
-    `${count(quorum - agree, 'more Sentinel')} must hold ${host} for down, or the quorum must be ${agree}; a leader needs the votes of the majority in any case`,
+    `${pluralize(quorum - agree, 'more Sentinel')} must hold ${host} for down, or the quorum must be ${agree}; a leader needs the votes of the majority in any case`,
   ];
 }

@@ -6,7 +6,7 @@
 import { isRepair } from '../../domain/document/actions/actions.ts';
 import { parseInstance } from '../../domain/document/payload.ts';
 import type { RunEvent, RunFailover } from '../../domain/document/runDocument.ts';
-import { moment, setting, span } from '../../util/text/numbers.ts';
+import { formatTime, formatExactMs, formatMs } from '../../util/text/numbers.ts';
 import { actionStep, actionsOn } from './downSteps.ts';
 import { type Evidence, viewAt } from './evidence.ts';
 import { type Step, step } from './explanation.ts';
@@ -44,7 +44,7 @@ export function oldMasterSteps(evidence: Evidence, failover: RunFailover, until:
       step(
         demoted.t,
         from,
-        `is a replica now, ${span(demoted.t - since)} after ${backAt === undefined ? 'the promotion' : 'its return'}`,
+        `is a replica now, ${formatMs(demoted.t - since)} after ${backAt === undefined ? 'the promotion' : 'its return'}`,
         {
           because: demotionEvent === undefined ? 'it was configured as one' : '',
           rule: null,
@@ -69,9 +69,9 @@ function demotionStep(evidence: Evidence, demotionEvent: RunEvent): Step {
   }
   const { roleReportedAt, infoPeriodMs, demotion } = replica;
   const { waitMs, since, reason } = demotion;
-  const down = reason === 'down' ? `, also after it was held for down at ${moment(since)}` : '';
+  const down = reason === 'down' ? `, also after it was held for down at ${formatTime(since)}` : '';
   return step(demotionEvent.t, demotionEvent.node, `tells ${host} to be a replica`, {
-    because: `its INFO of ${moment(roleReportedAt)} called it a master; ${setting(waitMs)} have to pass${down}, and the first INFO after that came ${span(demotionEvent.t - roleReportedAt)} later`,
+    because: `its INFO of ${formatTime(roleReportedAt)} called it a master; ${formatExactMs(waitMs)} have to pass${down}, and the first INFO after that came ${formatMs(demotionEvent.t - roleReportedAt)} later`,
     rule: reason === 'down' ? 'S-ROLE-9' : 'S-ROLE-5',
     numbers: { roleReportedAtMs: roleReportedAt, waitMs, infoPeriodMs },
   });
@@ -80,7 +80,7 @@ function demotionStep(evidence: Evidence, demotionEvent: RunEvent): Step {
 function failedSyncStep(node: string, failed: readonly RunEvent[]): Step {
   const [first] = failed;
   const times = failed.length;
-  const until = times === 1 ? '' : `, ${times} times until ${moment(failed.at(-1)!.t)}`;
+  const until = times === 1 ? '' : `, ${times} times until ${formatTime(failed.at(-1)!.t)}`;
   return step(first!.t, node, `cannot write its copy to disk, and asks for another at once${until}`, {
     because: first!.message,
     rule: 'R-FULL-8',
@@ -114,7 +114,7 @@ function syncSteps(evidence: Evidence, node: string, from: number, until: number
     } else if (event === 'full-resync-done') {
       const numbers = { afterMs: t - from };
       steps.push(
-        step(t, node, `is in sync, ${span(t - from)} after it was told: all its data is replaced`, {
+        step(t, node, `is in sync, ${formatMs(t - from)} after it was told: all its data is replaced`, {
           rule: 'R-FULL-3',
           numbers,
         }),

@@ -10,7 +10,7 @@ import type { Program } from '../../engine/program.ts';
 const MIN_WAIT_US = 1_000_000;
 
 /** What a client waited for, and the `address:port` of the server that should have provided it. */
-export interface Awaited {
+export interface WaitTarget {
   readonly endpoint: string;
   readonly what: 'reply' | 'connection' | 'message';
   /** The command whose reply is awaited. Empty for other waits. */
@@ -18,15 +18,15 @@ export interface Awaited {
 }
 
 /** What ended a wait: input on a connection, the end or failure of a connection, or a timer of the client. */
-export type Waker = 'answer' | 'closed' | 'reset' | 'timed-out' | 'failed' | 'timer';
+export type WaitEndCause = 'answer' | 'closed' | 'reset' | 'timed-out' | 'failed' | 'timer';
 
 export interface Wait {
   readonly fromUs: number;
   /** Null if the client is still waiting. */
   readonly untilUs: number | null;
   /** Null if the client was only waiting for its own timer, such as a retry delay. */
-  readonly awaited: Awaited | null;
-  readonly endCause: Waker | null;
+  readonly awaited: WaitTarget | null;
+  readonly endCause: WaitEndCause | null;
   /** The `address:port` of the connection that ended the wait. Empty for a timer. */
   readonly by: string;
   /** The error reply that ended the wait, or an empty string. */
@@ -45,14 +45,14 @@ interface TracedConnection {
 }
 
 interface ClientStimulus {
-  readonly endCause: Waker;
+  readonly endCause: WaitEndCause;
   readonly connection: ConnectionId;
   readonly message?: Message;
 }
 
 const TIMER_STIMULUS: ClientStimulus = { endCause: 'timer', connection: 0 };
 
-export class Ear {
+export class WaitTracker {
   readonly waits: Wait[] = [];
   readonly #task: Task;
   /** The client's connections, least recently used first. */
@@ -140,7 +140,7 @@ export class Ear {
    * Returns what the client is waiting for. Application connections take priority, then the most recently
    * used.
    */
-  #awaited(): (Awaited & { readonly connection: ConnectionId }) | null {
+  #awaited(): (WaitTarget & { readonly connection: ConnectionId }) | null {
     const connections = [...this.#connections].reverse();
     const [found] = [
       ...connections.filter(([, { isApplication }]) => isApplication),
@@ -165,9 +165,9 @@ export class Ear {
 class TracingHost implements Host {
   /** The underlying host for the current stimulus. */
   real!: Host;
-  readonly #tracker: Ear;
+  readonly #tracker: WaitTracker;
 
-  constructor(tracker: Ear) {
+  constructor(tracker: WaitTracker) {
     this.#tracker = tracker;
   }
 
@@ -244,7 +244,7 @@ class TracingHost implements Host {
 }
 
 /** Wraps a client program so that `tracker` sees its traffic. The client's behaviour does not change. */
-export function overheard(client: Program, tracker: Ear): Program {
+export function traceClient(client: Program, tracker: WaitTracker): Program {
   const { behaviour } = client;
   const tracingHost = new TracingHost(tracker);
   const track = <Result>(stimulus: ClientStimulus, host: Host, handler: (host: Host) => Result): Result => {

@@ -4,11 +4,11 @@
  */
 import { parseInstance, parseSwitch } from '../../domain/document/payload.ts';
 import type { RunEvent, RunFailover } from '../../domain/document/runDocument.ts';
-import { count, list, moment, setting, span } from '../../util/text/numbers.ts';
-import { notBefore } from './electionSteps.ts';
+import { pluralize, formatList, formatTime, formatExactMs, formatMs } from '../../util/text/numbers.ts';
+import { nextAttemptText } from './electionSteps.ts';
 import { type Evidence, eventsIn, viewAt } from './evidence.ts';
 import { type Step, step } from './explanation.ts';
-import { whyChosen, whyPassedOver } from './selection.ts';
+import { whyChosen, whyRejected } from './selection.ts';
 import type { MasterView } from './view.ts';
 
 /** Returns steps for the selected replica and for each rejected replica, with the reason. */
@@ -35,7 +35,7 @@ function rejectedReplicaSteps(view: MasterView, to: string | null, selectedAt: n
   const chosen = view.replicas.find(({ name }) => name === to);
   return view.replicas.flatMap((replica) => {
     if (replica === chosen) return [];
-    const why = whyPassedOver(replica, chosen);
+    const why = whyRejected(replica, chosen);
     if (why === null) return [];
     return [step(selectedAt, replica.name, chosen === undefined ? 'is not fit' : 'is passed over', why)];
   });
@@ -50,7 +50,7 @@ export function noGoodReplicaSteps(evidence: Evidence, failover: RunFailover): S
   const because =
     view.replicas.length === 0
       ? 'it knows none: INFO of the master has named none since the watch began, or was reset'
-      : `each of ${count(view.replicas.length, 'replica')} fails a test${notBefore(view)}`;
+      : `each of ${pluralize(view.replicas.length, 'replica')} fails a test${nextAttemptText(view)}`;
   const numbers = { replicas: view.replicas.length, notBeforeMs: view.nextAttemptAt! };
   return [
     step(abortedAt, leader, what, { because, rule: 'S-FSM-4', numbers }),
@@ -85,7 +85,7 @@ function promotionSeenStep(
 ): Step {
   const { leader, to, promotedAt } = failover;
   const waited = becameAt === null ? null : promotedAt! - becameAt;
-  const what = `sees in INFO that ${to} is a master${waited === null ? '' : `, ${span(waited)} later`}, and names it from now on when asked`;
+  const what = `sees in INFO that ${to} is a master${waited === null ? '' : `, ${formatMs(waited)} later`}, and names it from now on when asked`;
   const replica = view?.replicas.find(({ name }) => name === to);
   const lastInfoAt = replica?.lastInfoAt ?? null;
   if (replica === undefined || lastInfoAt === null) {
@@ -97,7 +97,7 @@ function promotionSeenStep(
   }
   const dueAt = lastInfoAt + replica.infoPeriodMs;
   return step(promotedAt, leader, what, {
-    because: `only INFO tells it; the last one was of ${moment(lastInfoAt)}, and the next was due ${setting(replica.infoPeriodMs)} after it, at ${moment(dueAt)}`,
+    because: `only INFO tells it; the last one was of ${formatTime(lastInfoAt)}, and the next was due ${formatExactMs(replica.infoPeriodMs)} after it, at ${formatTime(dueAt)}`,
     rule: 'S-PERIOD-3',
     numbers: { ...(waited === null ? {} : { waitedMs: waited }), lastInfoAtMs: lastInfoAt, dueAtMs: dueAt },
   });
@@ -122,7 +122,7 @@ export function switchSteps(evidence: Evidence, failover: RunFailover): Step[] {
       return step(
         events[0]!.t,
         names.length === 1 ? names[0]! : null,
-        `${names.length === 1 ? '' : `${list(names)} `}${names.length === 1 ? 'names' : 'name'} ${to} (+switch-master)`,
+        `${names.length === 1 ? '' : `${formatList(names)} `}${names.length === 1 ? 'names' : 'name'} ${to} (+switch-master)`,
         {
           because: `a hello of ${helloSenderOf(evidence, events[0]!) ?? leader} says so, with a greater configuration epoch`,
           rule: 'S-HELLO-10',
@@ -179,8 +179,8 @@ function replicaSteps(evidence: Evidence, failover: RunFailover): Step[] {
         node === host && t >= promotedAt! && t <= event.t && name === 'full-resync-done',
     );
     const resyncText =
-      resync === undefined ? '' : `; it needed a full copy, which it had at ${moment(resync.t)}`;
-    const took = sent === undefined ? '' : `, ${span(event.t - sent.t)} after it was told${resyncText}`;
+      resync === undefined ? '' : `; it needed a full copy, which it had at ${formatTime(resync.t)}`;
+    const took = sent === undefined ? '' : `, ${formatMs(event.t - sent.t)} after it was told${resyncText}`;
     const numbers: Record<string, number> = sent === undefined ? {} : { tookMs: event.t - sent.t };
     return event.event === '+slave-reconf-done'
       ? [

@@ -4,11 +4,11 @@ import { lookUp } from '../../../models/lookUp.ts';
 import { isFault, isRepair } from '../../domain/document/actions/actions.ts';
 import { parseInstance, parseSwitch } from '../../domain/document/payload.ts';
 import type { RunAction, RunClient, RunEvent, RunReceived } from '../../domain/document/runDocument.ts';
-import { count, span, thousands } from '../../util/text/numbers.ts';
-import { writeAhead } from './ahead.ts';
+import { pluralize, formatMs, formatNumber } from '../../util/text/numbers.ts';
+import { predictNextWrite } from './ahead.ts';
 import { actionStep } from './downSteps.ts';
 import type { Evidence } from './evidence.ts';
-import { type Finding, inOrder, type Step, step } from './explanation.ts';
+import { type Finding, sortSteps, type Step, step } from './explanation.ts';
 
 /**
  * The meaning of one kind of refusal, and the events that typically begin and end a period of such refusals.
@@ -88,7 +88,7 @@ interface RefusedSpan {
 const MERGE_GAP_MS = 300;
 
 /** Returns one finding for each period in which a client's writes were refused. */
-export function refusedFindings(evidence: Evidence, client: RunClient): Finding[] {
+export function refusedWritesFindings(evidence: Evidence, client: RunClient): Finding[] {
   return spansOf(evidence, client).flatMap((each) => {
     const kinds = kindsIn(client, each);
     return kinds.length === 0 ? [] : [refusedWritesFinding(evidence, client, each, kinds)];
@@ -177,19 +177,19 @@ function refusedWritesFinding(
   const { from, until, writes } = period;
   const length = (until ?? evidence.document.durationMs) - from;
   const texts = outageTextsOf(client);
-  const how = writes === null ? texts.none : `${count(writes, 'write')} refused`;
+  const how = writes === null ? texts.none : `${pluralize(writes, 'write')} refused`;
   return {
     kind: 'refused-writes',
     subject: client.name,
-    title: `${client.name}: ${how} for ${span(length)}${until === null ? ', to the end' : ''} (${kinds.join(', ')})`,
+    title: `${client.name}: ${how} for ${formatMs(length)}${until === null ? ', to the end' : ''} (${kinds.join(', ')})`,
     at: from,
     until,
-    steps: inOrder([
+    steps: sortSteps([
       ...causeSteps(evidence, client, kinds, period),
       ...kinds.map((kind) => kindStep(evidence, client, kind, period, kinds.length === 1)),
       ...(until === null ? [] : endSteps(evidence, kinds, from, until, texts.next)),
     ]),
-    ahead: until === null ? writeAhead(evidence, client.name) : null,
+    ahead: until === null ? predictNextWrite(evidence, client.name) : null,
     toChange: [],
     unknown: [],
   };
@@ -209,8 +209,8 @@ function kindStep(
   const total = lookUp(client.refused, kind) ?? 0;
   const howMany =
     writes === null
-      ? `${thousands(total)} in the whole run`
-      : count(writes, isReceiver(client) ? 'call' : 'write');
+      ? `${formatNumber(total)} in the whole run`
+      : pluralize(writes, isReceiver(client) ? 'call' : 'write');
   const numbers: Step['numbers'] = writes === null ? { writesInRun: total } : { writes };
   return step(at, client.name, `${kind}, ${howMany}`, {
     because: why,

@@ -1,6 +1,6 @@
 /** Describes why Sentinel selected or rejected a replica for promotion. */
 import { compareCandidates, type Unfitness } from '../../../models/sentinel/selection.ts';
-import { list, setting, span, thousands } from '../../util/text/numbers.ts';
+import { formatList, formatExactMs, formatMs, formatNumber } from '../../util/text/numbers.ts';
 import type { Step } from './explanation.ts';
 import type { ReplicaView } from './view.ts';
 
@@ -23,7 +23,7 @@ const INELIGIBILITY_TEXTS: Readonly<Record<Unfitness['test'], IneligibilityText>
   },
   silent: {
     because: ({ forMs, limitMs }) =>
-      `its last valid reply is ${span(forMs)} old, more than the ${setting(limitMs)} allowed`,
+      `its last valid reply is ${formatMs(forMs)} old, more than the ${formatExactMs(limitMs)} allowed`,
     fix: (names) => `let ${names} answer PING again`,
   },
   'priority-0': {
@@ -34,31 +34,31 @@ const INELIGIBILITY_TEXTS: Readonly<Record<Unfitness['test'], IneligibilityText>
     because: ({ forMs, limitMs }, { lastInfoAt }) =>
       lastInfoAt === null
         ? 'the leader has never had an INFO of it'
-        : `its last INFO is ${span(forMs)} old, more than the ${setting(limitMs)} allowed`,
+        : `its last INFO is ${formatMs(forMs)} old, more than the ${formatExactMs(limitMs)} allowed`,
     fix: (names) => `let ${names} answer INFO again`,
   },
   'link-down': {
     because: ({ forMs, limitMs }) =>
-      `link to the master down ${span(forMs)}, more than the ${span(limitMs)} allowed`,
+      `link to the master down ${formatMs(forMs)}, more than the ${formatMs(limitMs)} allowed`,
     fix: (names) =>
       `REPLICAOF NO ONE at the one of ${names} that has the best data: without a master a node counts as fit`,
   },
 };
 
 /** Returns the fixes that would make these replicas eligible, one for each failed check. */
-export function curesOf(replicas: readonly ReplicaView[]): string[] {
+export function eligibilityFixes(replicas: readonly ReplicaView[]): string[] {
   const byTest = new Map<Unfitness['test'], string[]>();
   for (const { unfitness, name } of replicas) {
     if (unfitness !== null) byTest.set(unfitness.test, [...(byTest.get(unfitness.test) ?? []), name]);
   }
-  return [...byTest].map(([test, names]) => INELIGIBILITY_TEXTS[test].fix(list(names)));
+  return [...byTest].map(([test, names]) => INELIGIBILITY_TEXTS[test].fix(formatList(names)));
 }
 
 /**
  * Returns why this replica was not selected. Null if it is eligible and does not rank below a selected
  * replica.
  */
-export function whyPassedOver(replica: ReplicaView, chosen: ReplicaView | undefined): Reason | null {
+export function whyRejected(replica: ReplicaView, chosen: ReplicaView | undefined): Reason | null {
   const { unfitness } = replica;
   if (unfitness !== null) {
     const { forMs, limitMs, test } = unfitness;
@@ -75,9 +75,9 @@ function whyRankedLower(replica: ReplicaView, other: ReplicaView): string {
   if (slavePriority !== other.slavePriority) {
     return `replica-priority ${slavePriority}; ${other.name} has ${other.slavePriority}, and the lower number is preferred`;
   }
-  const offset = thousands(slaveReplOffset);
+  const offset = formatNumber(slaveReplOffset);
   if (slaveReplOffset !== other.slaveReplOffset) {
-    return `${thousands(other.slaveReplOffset - slaveReplOffset)} bytes behind ${other.name} by its last INFO (offset ${offset} against ${thousands(other.slaveReplOffset)})`;
+    return `${formatNumber(other.slaveReplOffset - slaveReplOffset)} bytes behind ${other.name} by its last INFO (offset ${offset} against ${formatNumber(other.slaveReplOffset)})`;
   }
   return `same priority and offset (${offset}) as ${other.name}, but a greater run id: ${runId.slice(0, 8)}… against ${other.runId.slice(0, 8)}…`;
 }
@@ -92,7 +92,7 @@ export function whyChosen(chosen: ReplicaView, all: readonly ReplicaView[]): str
   }
   const equal = rivals.filter(({ slavePriority }) => slavePriority === chosen.slavePriority);
   if (equal.every(({ slaveReplOffset }) => slaveReplOffset < chosen.slaveReplOffset)) {
-    return `the greatest offset by its last INFO, ${thousands(chosen.slaveReplOffset)}`;
+    return `the greatest offset by its last INFO, ${formatNumber(chosen.slaveReplOffset)}`;
   }
   return 'the lowest run id among those with the same priority and offset: by chance';
 }

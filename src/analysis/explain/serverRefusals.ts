@@ -4,11 +4,11 @@
  */
 import type { WriteRecord } from '../../../models/client/state.ts';
 import { type RedisState, type WriteRefusal, whyWritesRefused } from '../../../models/redis/index.ts';
-import { nodeAt, notedIn } from '../../simulation/run/addresses.ts';
+import { nodeAt, createEndpointResolver } from '../../simulation/run/addresses.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
 import { processOf } from '../../simulation/run/roles.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
-import { count, span } from '../../util/text/numbers.ts';
+import { pluralize, formatMs } from '../../util/text/numbers.ts';
 import { toMs } from '../../util/time.ts';
 import type { Step } from './explanation.ts';
 
@@ -38,7 +38,7 @@ export function serverRefusals({ cluster, zeroUs }: Simulation, restart: () => S
   return received.flatMap(({ client, kind, atUs }) => {
     simulation.runTo(atUs - 1);
     const { connectedTo } = processOf(simulation.cluster, client).state as WriteRecord;
-    const node = notedIn(cluster)(connectedTo, client);
+    const node = createEndpointResolver(cluster)(connectedTo, client);
     const server =
       node === undefined ? null : (processOf(simulation.cluster, node).state as RedisState | null);
     const refusal = server === null ? null : whyWritesRefused(server);
@@ -68,12 +68,12 @@ function describeRefusal(
       };
     case 'NOREPLICAS': {
       const { good, needed, maxLagSec } = refusal;
-      const why = `${node} counts ${count(good, 'good replica')} (ACK at most ${maxLagSec} s old), and min-replicas-to-write is ${needed}`;
+      const why = `${node} counts ${pluralize(good, 'good replica')} (ACK at most ${maxLagSec} s old), and min-replicas-to-write is ${needed}`;
       return { why, numbers: { good, needed, maxLagSec } };
     }
     case 'LOADING': {
       const forMs = toMs(cluster.world.nowUs - refusal.sinceUs);
-      return { why: `${node} has been loading its data for ${span(forMs)}`, numbers: { forMs } };
+      return { why: `${node} has been loading its data for ${formatMs(forMs)}`, numbers: { forMs } };
     }
   }
 }

@@ -1,14 +1,14 @@
 /** Explains why Sentinels did not mark an unavailable master as down. */
 
 import { isFault } from '../../domain/document/actions/actions.ts';
-import { list, roughly, setting, span } from '../../util/text/numbers.ts';
-import type { Episode } from './episodes.ts';
-import { downAfterOf, type Evidence, looksIn } from './evidence.ts';
-import { type Step, step, stepOf } from './explanation.ts';
-import { probeEveryUs } from './observe.ts';
+import { formatList, formatRoughTime, formatExactMs, formatMs } from '../../util/text/numbers.ts';
+import type { Incident } from './episodes.ts';
+import { downAfterOf, type Evidence, observationsIn } from './evidence.ts';
+import { type Step, step, stepForNodes } from './explanation.ts';
+import { probeIntervalUs } from './observe.ts';
 
 /** PING replies arrive about once a second, so a shorter silence is normal. */
-export const ALIVE_MS = 1500;
+export const MAX_NORMAL_SILENCE_MS = 1500;
 
 /** Sentinel notices a recovered node at its next reconnection, up to a second later. */
 const RECONNECT_DELAY_MS = 1200;
@@ -25,14 +25,14 @@ interface UndetectedReason {
 }
 
 /** Sentinels that share the same reason. */
-export interface UnseenGroup extends UndetectedReason {
+export interface UndetectedGroup extends UndetectedReason {
   readonly step: Step;
   /** A short form of the reason, which ends the title of the finding. */
   readonly summary: string;
 }
 
 /** Groups the Sentinels that did not mark the master as down by their reason. */
-export function unseenGroups(evidence: Evidence, incident: Episode): UnseenGroup[] {
+export function undetectedGroups(evidence: Evidence, incident: Incident): UndetectedGroup[] {
   if (evidence.run === null) return undetectedInDocument(evidence, incident);
   const groups = new Map<string, { nodes: string[]; longest: UndetectedReason }>();
   for (const node of evidence.context.nodeLabels.sentinels) {
@@ -48,20 +48,20 @@ export function unseenGroups(evidence: Evidence, incident: Episode): UnseenGroup
   return [...groups.values()].map(({ nodes, longest }) => createGroup(nodes, longest));
 }
 
-function createGroup(nodes: readonly string[], undetected: UndetectedReason): UnseenGroup {
+function createGroup(nodes: readonly string[], undetected: UndetectedReason): UndetectedGroup {
   const { at, what, because } = undetected;
   return {
     ...undetected,
-    step: stepOf(at, nodes, what, undetected),
-    summary: because === '' ? `${list(nodes)} ${what}` : because,
+    step: stepForNodes(at, nodes, what, undetected),
+    summary: because === '' ? `${formatList(nodes)} ${what}` : because,
   };
 }
 
-function whyUndetected(evidence: Evidence, incident: Episode, node: string): UndetectedReason {
+function whyUndetected(evidence: Evidence, incident: Incident, node: string): UndetectedReason {
   const { durationMs } = evidence.document;
   const { master, host, from, faultUntil } = incident;
   const end = incident.until ?? durationMs;
-  const observations = looksIn(evidence, master, from, end + RECONNECT_DELAY_MS).filter(
+  const observations = observationsIn(evidence, master, from, end + RECONNECT_DELAY_MS).filter(
     (observation) => observation.node === node,
   );
   const longest = observations.reduce(
@@ -71,7 +71,7 @@ function whyUndetected(evidence: Evidence, incident: Episode, node: string): Und
   const faultEnd = faultUntil ?? end;
   const last = observations.findLast(({ t }) => t < faultEnd)?.t ?? from;
   const defaults = { because: '', rule: null, numbers: {} };
-  if (longest === undefined || last < faultEnd - probeEveryUs(durationMs * 1000) / 500) {
+  if (longest === undefined || last < faultEnd - probeIntervalUs(durationMs * 1000) / 500) {
     return { reason: 'off', at: last, what: 'saw nothing: not running', ...defaults };
   }
   const { t, view } = longest;
@@ -84,13 +84,13 @@ function whyUndetected(evidence: Evidence, incident: Episode, node: string): Und
   }
   const { silenceMs, downAfterMs } = view;
   const hasFault = incident.actions.some((action) => isFault(action) && !action.do.startsWith('cut'));
-  const isSilent = hasFault || silenceMs > ALIVE_MS;
+  const isSilent = hasFault || silenceMs > MAX_NORMAL_SILENCE_MS;
   return {
     reason: isSilent ? 'silent' : 'alive',
     at: t,
     what: `did not hold ${host} for down`,
     because: isSilent
-      ? `it was silent for ${roughly(silenceMs)} at most, and down-after is ${setting(downAfterMs)}`
+      ? `it was silent for ${formatRoughTime(silenceMs)} at most, and down-after is ${formatExactMs(downAfterMs)}`
       : 'it had valid answers to its PINGs all the time',
     rule: 'S-SDOWN-5',
     numbers: { silenceMs, downAfterMs },
@@ -100,14 +100,14 @@ function whyUndetected(evidence: Evidence, incident: Episode, node: string): Und
 /** Without a simulation, the only possible check is to compare the fault's duration with down-after. */
 function undetectedInDocument(
   evidence: Evidence,
-  { master, host, from, until, sdowns }: Episode,
-): UnseenGroup[] {
+  { master, host, from, until, sdowns }: Incident,
+): UndetectedGroup[] {
   if (sdowns.length > 0) return [];
   const downAfter = downAfterOf(evidence, master);
   const end = until ?? evidence.document.durationMs;
   const outageMs = end - from;
   const isShort = downAfter !== null && outageMs <= downAfter;
-  const because = isShort ? `it was away for ${span(outageMs)}, and down-after is ${setting(downAfter)}` : '';
+  const because = isShort ? `it was away for ${formatMs(outageMs)}, and down-after is ${formatExactMs(downAfter)}` : '';
   const numbers = { awayMs: outageMs, ...(downAfter === null ? {} : { downAfterMs: downAfter }) };
   const reason = isShort ? 'silent' : 'unknown';
   const summary = isShort ? because : `no Sentinel held it for down`;

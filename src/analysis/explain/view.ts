@@ -80,7 +80,7 @@ export interface MasterView {
 }
 
 /** Converts the addresses, ids and wall-clock times in one Sentinel's state to node names and run times. */
-export interface Reader {
+export interface SentinelStateReader {
   readonly name: string;
   readonly wallUs: number;
   /** Converts a wall-clock time to ms after time zero. */
@@ -89,7 +89,7 @@ export interface Reader {
   nameOfId(id: string): string;
 }
 
-function peerView(state: SentinelState, entry: Instance, reader: Reader): PeerView {
+function peerView(state: SentinelState, entry: Instance, reader: SentinelStateReader): PeerView {
   const { leader, leaderEpoch, flags, address } = entry;
   return {
     name: reader.nameOf(address),
@@ -99,7 +99,7 @@ function peerView(state: SentinelState, entry: Instance, reader: Reader): PeerVi
   };
 }
 
-function replicaView(state: SentinelState, replica: Instance, reader: Reader): ReplicaView {
+function replicaView(state: SentinelState, replica: Instance, reader: SentinelStateReader): ReplicaView {
   const { slavePriority, slaveReplOffset, runId, infoRefreshUs } = replica;
   const { waitMs, reason, sinceUs } = demotionWait(state, replica);
   return {
@@ -125,7 +125,7 @@ function votersOf(
   state: SentinelState,
   master: Instance,
   peers: readonly Instance[],
-  reader: Reader,
+  reader: SentinelStateReader,
 ): string[] {
   const own = master.leader === state.myId && master.leaderEpoch === master.failoverEpoch;
   const others = peers.filter((entry) => reportedVoteCounts(state, entry) && entry.leader === state.myId);
@@ -133,7 +133,7 @@ function votersOf(
 }
 
 /** Returns a Sentinel's view of one monitored master. */
-export function masterView(state: SentinelState, master: Instance, reader: Reader): MasterView {
+export function masterView(state: SentinelState, master: Instance, reader: SentinelStateReader): MasterView {
   const link = linkOf(state, master);
   const since = silentSinceUs(link);
   const nextUs = nextAttemptUs(master);
@@ -167,7 +167,7 @@ export function masterView(state: SentinelState, master: Instance, reader: Reade
 }
 
 /** Returns the Sentinels that consider the master down, starting with `self` (S-ODOWN-1). */
-export function agreeing(view: MasterView, self: string): string[] {
+export function agreeingSentinels(view: MasterView, self: string): string[] {
   return [self, ...view.peers.filter(({ saysDown }) => saysDown).map(({ name }) => name)];
 }
 
@@ -175,11 +175,11 @@ export function agreeing(view: MasterView, self: string): string[] {
  * True if the Sentinel knows no peers and no replicas, so it has neither votes to collect nor a replica to
  * promote.
  */
-export function knowsNobody({ peers, replicas }: MasterView): boolean {
+export function knowsNoPeersOrReplicas({ peers, replicas }: MasterView): boolean {
   return peers.length === 0 && replicas.length === 0;
 }
 
 /** Returns the names of the peers that this Sentinel cannot reach. */
-export function unreachable({ peers }: MasterView): string[] {
+export function unreachablePeersOf({ peers }: MasterView): string[] {
   return peers.filter(({ reachable }) => !reachable).map(({ name }) => name);
 }

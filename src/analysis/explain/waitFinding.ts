@@ -2,14 +2,14 @@
  * Explains a client's long waits: what it waited for, what ended the wait, and which option would shorten it.
  */
 
-import { mendsOf } from '../../domain/clients/mends.ts';
+import { clientFixesOf } from '../../domain/clients/mends.ts';
 import type { RunClient } from '../../domain/document/runDocument.ts';
 import { longestOutageMs } from '../../domain/metrics/outage.ts';
-import { count, span } from '../../util/text/numbers.ts';
+import { pluralize, formatMs } from '../../util/text/numbers.ts';
 import type { Evidence } from './evidence.ts';
 import { type Finding, type Step, step } from './explanation.ts';
 import type { ClientWait } from './observe.ts';
-import type { Waker } from './overhear.ts';
+import type { WaitEndCause } from './overhear.ts';
 
 type Gap = readonly [number, number];
 
@@ -28,7 +28,7 @@ export function waitFindings(evidence: Evidence, client: RunClient): Finding[] {
 }
 
 /** Returns, by client name, a one-line summary of the longest wait in each gap. */
-export function waitsInShort(evidence: Evidence): ReadonlyMap<string, readonly string[]> {
+export function waitSummaries(evidence: Evidence): ReadonlyMap<string, readonly string[]> {
   const { clients } = evidence.document;
   return new Map(
     clients.map((client) => [client.name, longWaitsOf(evidence, client).map(({ text }) => text)]),
@@ -49,7 +49,7 @@ function longWaitsOf(evidence: Evidence, client: RunClient): GapWaits[] {
 
 function summarizeWaits(waits: readonly ClientWait[], durationMs: number): string {
   const worst = waits.find((wait) => lengthOf(wait) === longestWaitMs(waits))!;
-  const durationText = span((worst.until ?? durationMs) - worst.from);
+  const durationText = formatMs((worst.until ?? durationMs) - worst.from);
   return `waited ${durationText} ${waitTargetText(worst)}${worst.until === null ? ', to the end' : ''}`;
 }
 
@@ -111,7 +111,7 @@ function groupSimilarWaits(waits: readonly ClientWait[]): ClientWait[][] {
 }
 
 /** Describes how a wait ended, worded to follow the name of the server. */
-const END_CAUSE_TEXTS: Readonly<Record<Exclude<Waker, 'timer'>, string>> = {
+const END_CAUSE_TEXTS: Readonly<Record<Exclude<WaitEndCause, 'timer'>, string>> = {
   answer: 'answers',
   closed: 'closes the connection',
   reset: 'knows nothing of the connection any more, and says so',
@@ -121,7 +121,7 @@ const END_CAUSE_TEXTS: Readonly<Record<Exclude<Waker, 'timer'>, string>> = {
 
 function stepsOf(client: string, first: ClientWait, others: readonly ClientWait[]): Step[] {
   const { endCause, hasNoTimeout, awaited } = first;
-  const times = others.length === 0 ? '' : `, ${count(others.length + 1, 'time')} in a row`;
+  const times = others.length === 0 ? '' : `, ${pluralize(others.length + 1, 'time')} in a row`;
   const last = others.at(-1) ?? first;
   const begin = step(first.from, client, `waits ${waitTargetText(first)}${times}`, {
     because: hasNoTimeout && awaited !== null ? 'it has no time-out' : '',
@@ -137,18 +137,18 @@ function stepsOf(client: string, first: ClientWait, others: readonly ClientWait[
       : `${END_CAUSE_TEXTS[endCause]}${error}`;
     return [begin, step(last.until, last.by, what)];
   }
-  const what = awaited === null ? 'tries again' : `gives up, after ${span(lengthOf(last))}`;
+  const what = awaited === null ? 'tries again' : `gives up, after ${formatMs(lengthOf(last))}`;
   return [begin, step(last.until, client, what)];
 }
 
 /** Simulates each candidate fix and returns the first that shortens the gap to less than half. */
 function fixesFor({ run }: Evidence, client: RunClient, [from, to]: Gap): string[] {
   const plan = run!.plans.find(({ name }) => name === client.name)!;
-  for (const fix of mendsOf(plan)) {
+  for (const fix of clientFixesOf(plan)) {
     const gaps = gapsOf(run!.rerunWithClient(fix.client));
     const remainingMs = longestOutageMs.wholeGap(gaps.filter((gap) => gap[0] < to && gap[1] > from));
     if (remainingMs < (to - from) / 2)
-      return [`${fix.text}: then the gap is ${remainingMs === 0 ? 'gone' : span(remainingMs)}`];
+      return [`${fix.text}: then the gap is ${remainingMs === 0 ? 'gone' : formatMs(remainingMs)}`];
   }
   return [];
 }

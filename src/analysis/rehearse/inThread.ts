@@ -5,10 +5,10 @@ import { Worker } from 'node:worker_threads';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { distFile } from '../../util/distFile.ts';
 import { type Diagnostic, InputError } from '../../util/parsing/diagnostic.ts';
-import { inputError, startOf } from '../../util/parsing/problems.ts';
-import type { Rehearsed } from './rehearse.ts';
+import { toInputError, fileStart } from '../../util/parsing/problems.ts';
+import type { RehearsalReport } from './rehearse.ts';
 
-export interface Order {
+export interface RehearsalRequest {
   readonly file: string;
   readonly deployment: string;
   readonly loadOptions: LoadOptions;
@@ -17,7 +17,7 @@ export interface Order {
   readonly scriptArgs: readonly string[];
 }
 
-export type Outcome = { readonly rehearsed: Rehearsed } | { readonly diagnostics: readonly Diagnostic[] };
+export type RehearsalMessage = { readonly rehearsed: RehearsalReport } | { readonly diagnostics: readonly Diagnostic[] };
 
 /** Limit on CPU time. Wall-clock time can be longer on a busy machine. */
 const MAX_CPU_MS = 30_000;
@@ -30,11 +30,11 @@ function threadFile(): URL {
   return file;
 }
 
-function limitExceededError({ file }: Order, reason: string): InputError {
-  return inputError([
+function limitExceededError({ file }: RehearsalRequest, reason: string): InputError {
+  return toInputError([
     {
       severity: 'error',
-      at: startOf(file),
+      at: fileStart(file),
       message: `the document cannot be rehearsed: ${reason}`,
       found: '',
       expected: 'commands that come to an end',
@@ -47,7 +47,7 @@ function limitExceededError({ file }: Order, reason: string): InputError {
  * Rehearses a runbook in a new worker thread.
  * @throws InputError if the input cannot be read, or if the runbook exceeds the CPU time or memory limit.
  */
-export function rehearseInThread(request: Order): Promise<Rehearsed> {
+export function rehearseInThread(request: RehearsalRequest): Promise<RehearsalReport> {
   const thread = new Worker(threadFile(), {
     workerData: request,
     resourceLimits: { maxOldGenerationSizeMb: MAX_MEMORY_MB },
@@ -64,7 +64,7 @@ export function rehearseInThread(request: Order): Promise<Rehearsed> {
       clearInterval(watchdog);
       void thread.terminate();
     };
-    thread.once('message', (message: Outcome) => {
+    thread.once('message', (message: RehearsalMessage) => {
       finish();
       if ('rehearsed' in message) resolve(message.rehearsed);
       else reject(new InputError(message.diagnostics));

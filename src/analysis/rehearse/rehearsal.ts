@@ -2,15 +2,15 @@
 import { posix } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import type { Restoration } from '../../experiment/host/containers/dataFiles.ts';
-import { nameFolder } from '../../experiment/host/containers/files.ts';
-import { type Look, lookOf } from '../../experiment/host/containers/look.ts';
-import { seconds } from '../../experiment/host/containers/site.ts';
-import type { Act, DockerHost } from '../../experiment/host/dockerHost.ts';
+import type { RdbRestore } from '../../experiment/host/containers/dataFiles.ts';
+import { linkToProjectFolder } from '../../experiment/host/containers/files.ts';
+import { type ClusterSnapshot, clusterSnapshotOf } from '../../experiment/host/containers/look.ts';
+import { secondsToUs } from '../../experiment/host/containers/site.ts';
+import type { CommandRecord, DockerHost } from '../../experiment/host/dockerHost.ts';
 import { openHost } from '../../experiment/host/openHost.ts';
-import type { Ran } from '../../experiment/host/shell/shell.ts';
-import { namesIn } from '../../input/docker/files.ts';
-import type { Runbook, Step, TypedLine } from './reading/step.ts';
+import type { ScriptResult } from '../../experiment/host/shell/shell.ts';
+import { listNames } from '../../input/docker/files.ts';
+import type { Runbook, Step, CommandLine } from './reading/step.ts';
 
 /** Simulated time that a reader takes between two steps, in seconds. */
 const STEP_PAUSE_S = 10;
@@ -19,27 +19,27 @@ const STEP_PAUSE_S = 10;
 const stripTerminalCodes = (text: string): string => stripVTControlCharacters(text).replaceAll('\r', '');
 
 /** One executed line of a step, with its output and the commands that it ran. */
-export interface Outcome {
+export interface LineResult {
   /** Line number in the runbook. */
   readonly line: number;
   readonly text: string;
   readonly stdout: string;
   readonly stderr: string;
-  readonly records: readonly Act[];
+  readonly records: readonly CommandRecord[];
 }
 
 /** The result of running one step. */
 export interface StepRun {
   readonly step: Step;
-  readonly lineResults: readonly Outcome[];
+  readonly lineResults: readonly LineResult[];
   readonly exitCode: number;
   readonly stderr: string;
   readonly unsimulated: readonly string[];
   /** The cluster before the step, right after it, and after the reader's pause before the next step. */
-  readonly before: Look;
-  readonly after: Look;
-  readonly afterPause: Look;
-  readonly restorations: readonly Restoration[];
+  readonly before: ClusterSnapshot;
+  readonly after: ClusterSnapshot;
+  readonly afterPause: ClusterSnapshot;
+  readonly restorations: readonly RdbRestore[];
   /** Time of the first `+switch-master` since the step began, in ms. Null if there was none. */
   readonly switchedMs: number | null;
 }
@@ -51,18 +51,18 @@ type StepEffects = Pick<
 
 /** The cluster state and the lengths of the host's logs when a step began. */
 interface StepStart {
-  readonly before: Look;
+  readonly before: ClusterSnapshot;
   readonly recordCount: number;
   readonly unsimulatedCount: number;
   readonly restorationCount: number;
 }
 
-export class Rehearsal {
+export class RunbookExecutor {
   readonly host: DockerHost;
   #collectedCount = 0;
   #line = 0;
   /** Input line number → the commands that the line ran. */
-  #recordsByLine = new Map<number, readonly Act[]>();
+  #recordsByLine = new Map<number, readonly CommandRecord[]>();
 
   constructor(prepared: PreparedRun, seed: number) {
     this.host = openHost(prepared, seed);
@@ -80,7 +80,7 @@ export class Rehearsal {
   #beginStep(): StepStart {
     const { records, unsimulated, data, runtime } = this.host;
     return {
-      before: lookOf(runtime),
+      before: clusterSnapshotOf(runtime),
       recordCount: records.length,
       unsimulatedCount: unsimulated.length,
       restorationCount: data.restorations.length,
@@ -89,7 +89,7 @@ export class Rehearsal {
 
   #endStep({ before, unsimulatedCount, restorationCount }: StepStart): StepEffects {
     const { host } = this;
-    const after = lookOf(host.runtime);
+    const after = clusterSnapshotOf(host.runtime);
     return {
       before,
       switchedMs: this.#firstSwitchAfter(before.atMs),
@@ -114,16 +114,16 @@ export class Rehearsal {
     const { files, folder } = this.host;
     for (const [, path = ''] of text.matchAll(/(?:^|[;&]\s*)cd\s+"?([\w./~-]+)"?/g)) {
       if (/^(?:-|[./]*)$/.test(path)) continue;
-      nameFolder(files, posix.resolve(folder, path.replace(/^~/, '/root')), folder);
+      linkToProjectFolder(files, posix.resolve(folder, path.replace(/^~/, '/root')), folder);
     }
   }
 
   /** Runs lines in the host's shell and calls `onLine` when each line starts. */
   async #runLines(
-    lines: readonly TypedLine[],
+    lines: readonly CommandLine[],
     onLine: (line: number) => void,
     stepFunctions?: ReadonlySet<string>,
-  ): Promise<{ execution: Ran; lineResults: Outcome[] }> {
+  ): Promise<{ execution: ScriptResult; lineResults: LineResult[] }> {
     const { host } = this;
     for (const { text } of lines) this.#linkFolders(text);
     this.#recordsByLine = new Map();
@@ -137,7 +137,7 @@ export class Rehearsal {
     };
     const execution = await host.shell.runInput(lines.map(({ text }) => text).join('\n'), stepFunctions);
     this.#collectRecords();
-    const lineResults = execution.lineOutputs.map(({ line, stdout, stderr }): Outcome => {
+    const lineResults = execution.lineOutputs.map(({ line, stdout, stderr }): LineResult => {
       const input = lines[line - 1];
       const records = this.#recordsByLine.get(line) ?? [];
       return {
@@ -155,14 +155,14 @@ export class Rehearsal {
    * Replaces a name such as `backup_YYYYMMDD.tar.gz` with a matching file in the project folder, if there is
    * one.
    */
-  #resolveDatePlaceholders(line: TypedLine): TypedLine {
+  #resolveDatePlaceholders(line: CommandLine): CommandLine {
     const text = line.text.replace(/[\w.-]*YYYY[\w.-]*/g, (name) => {
       const pattern = name
         .replace(/[.+]/g, '\\$&')
         .replace(/YYYY/g, '\\d{4}')
         .replace(/MM|DD|HH|SS/g, '\\d{2}');
       const { files, folder } = this.host;
-      return namesIn(files, folder).findLast((each) => new RegExp(`^${pattern}$`).test(each)) ?? name;
+      return listNames(files, folder).findLast((each) => new RegExp(`^${pattern}$`).test(each)) ?? name;
     });
     return { ...line, text };
   }
@@ -184,7 +184,7 @@ export class Rehearsal {
     if (this.#pauseBetweenSteps() === 'started-again') return result;
     return {
       ...result,
-      afterPause: lookOf(this.host.runtime),
+      afterPause: clusterSnapshotOf(this.host.runtime),
       switchedMs: this.#firstSwitchAfter(result.before.atMs),
     };
   }
@@ -232,7 +232,7 @@ export class Rehearsal {
    */
   #pauseBetweenSteps(): 'as-it-was' | 'started-again' {
     const { runtime } = this.host;
-    runtime.advance(seconds(STEP_PAUSE_S));
+    runtime.advance(secondsToUs(STEP_PAUSE_S));
     if (runtime.containers.length === 0 || runtime.containers.some((container) => !container.isRemoved))
       return 'as-it-was';
     runtime.start(runtime.containers.filter(({ service }) => this.host.isActive(service)));

@@ -3,53 +3,53 @@
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { RunningContainer } from '../../experiment/host/containers/box.ts';
-import { lookOf } from '../../experiment/host/containers/look.ts';
+import { clusterSnapshotOf } from '../../experiment/host/containers/look.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import { InputError } from '../../util/parsing/diagnostic.ts';
-import { inputError, startOf } from '../../util/parsing/problems.ts';
+import { toInputError, fileStart } from '../../util/parsing/problems.ts';
 import { readText } from '../../util/parsing/source.ts';
-import { list } from '../../util/text/numbers.ts';
-import { type Answered, answerChecklist, falseClaims } from './checklist/checklist.ts';
-import { evidenceOf } from './checklist/evidence.ts';
-import { castOf, Disruptions } from './judging/cast.ts';
-import type { Finding } from './judging/errors.ts';
-import { Judge, type Verdict } from './judging/judge.ts';
-import { lockedOut, lockoutIn } from './judging/lockouts.ts';
-import { tellOf } from './judging/tell.ts';
-import { readMarkdown } from './reading/markdown.ts';
-import { readScript, readsArguments } from './reading/script.ts';
+import { formatList } from '../../util/text/numbers.ts';
+import { type CheckedStatement, answerChecklist, findFalseClaims } from './checklist/checklist.ts';
+import { collectEvidence } from './checklist/evidence.ts';
+import { clusterContextOf, DisruptionTracker } from './judging/cast.ts';
+import type { StepFinding } from './judging/errors.ts';
+import { StepEvaluator, type StepVerdict } from './judging/judge.ts';
+import { findLockedOutNodes, findLockoutStep } from './judging/lockouts.ts';
+import { describeStep } from './judging/tell.ts';
+import { parseMarkdownRunbook } from './reading/markdown.ts';
+import { parseScriptRunbook, readsArguments } from './reading/script.ts';
 import type { Runbook, Step } from './reading/step.ts';
-import { Rehearsal, type StepRun } from './rehearsal.ts';
+import { RunbookExecutor, type StepRun } from './rehearsal.ts';
 
-export interface Block {
+export interface StepReport {
   /** Step number, starting at 1. */
   readonly n: number;
   /** Path of the runbook, as the user gave it. */
   readonly document: string;
   readonly line: number;
-  readonly verdict: Verdict;
+  readonly verdict: StepVerdict;
   /** One sentence on what happened, or on why the step was skipped. */
   readonly what: string;
   /** Differences from what the runbook says, each with its line. */
-  readonly findings: readonly Finding[];
+  readonly findings: readonly StepFinding[];
   readonly title: string;
   /** The step's command lines. */
   readonly commands: readonly string[];
 }
 
 /** The result of a rehearsal. It is plain data, because it is sent from a worker thread. */
-export interface Rehearsed {
+export interface RehearsalReport {
   readonly file: string;
   readonly text: string;
   readonly deployment: string;
   /** True if the runbook is a script that reads arguments and was given none. */
   readonly lacksArguments: boolean;
   readonly hasSentinels: boolean;
-  readonly steps: readonly Block[];
+  readonly steps: readonly StepReport[];
   /** The `- [ ]` items with their answers. */
-  readonly checklist: readonly Answered[];
+  readonly checklist: readonly CheckedStatement[];
   /** The false claims in the runbook's prose. */
-  readonly claims: readonly Answered[];
+  readonly claims: readonly CheckedStatement[];
   readonly simulatedMs: number;
 }
 
@@ -59,10 +59,10 @@ function readRunbook(file: string): Runbook {
   const content = readText(file, MAX_RUNBOOK_BYTES);
   if ('error' in content) {
     const { error, hint } = content;
-    throw inputError([
+    throw toInputError([
       {
         severity: 'error',
-        at: startOf(file),
+        at: fileStart(file),
         message: error,
         found: '',
         expected: 'a document in Markdown, or a shell script',
@@ -72,8 +72,8 @@ function readRunbook(file: string): Runbook {
   }
   const { text } = content;
   return /\.(?:ba|z|k)?sh$/.test(file) || text.startsWith('#!')
-    ? readScript(file, text)
-    : readMarkdown(file, text.replaceAll('\r\n', '\n'));
+    ? parseScriptRunbook(file, text)
+    : parseMarkdownRunbook(file, text.replaceAll('\r\n', '\n'));
 }
 
 interface LoadedDeployment {
@@ -118,7 +118,7 @@ function findStartStep(runs: readonly StepRun[]): StepRun | undefined {
   );
 }
 
-function withStartError(report: Block, message: string): Block {
+function withStartError(report: StepReport, message: string): StepReport {
   const reason = message.replace(/ \([a-z-]+\)$/, '');
   const what = `not everything starts: ${reason}; what follows is judged as if that were mended`;
   return {
@@ -129,7 +129,7 @@ function withStartError(report: Block, message: string): Block {
   };
 }
 
-function withFinding(report: Block, finding: Finding): Block {
+function withFinding(report: StepReport, finding: StepFinding): StepReport {
   const findings = [...report.findings, finding];
   return { ...report, verdict: 'wrong', what: findings[0]!.what, findings };
 }
@@ -143,7 +143,7 @@ function publishedPortsOf(containers: readonly RunningContainer[]): string[] {
 function skipReasonOf({ unsimulated }: StepRun): string {
   return unsimulated.length === 0
     ? 'nothing of it reaches Redis'
-    : `${list([...new Set(unsimulated)])} cannot be followed`;
+    : `${formatList([...new Set(unsimulated)])} cannot be followed`;
 }
 
 function commandLinesOf({ lines }: Step): string[] {
@@ -156,27 +156,27 @@ export async function rehearse(
   options: LoadOptions,
   seed: number,
   scriptArgs: readonly string[] = [],
-): Promise<Rehearsed> {
+): Promise<RehearsalReport> {
   const runbook = readRunbook(file);
   const { prepared, startError } = loadForRehearsal(path, options);
-  const executor = new Rehearsal(prepared, seed);
+  const executor = new RunbookExecutor(prepared, seed);
   const { deployment } = executor.host.runtime;
   const { health, runtime } = executor.host;
   await health.evaluate();
-  const evidence = evidenceOf(deployment, path, seed, {
+  const evidence = collectEvidence(deployment, path, seed, {
     unhealthy: runtime.containers
       .filter((container) => health.statusOf(container) === 'unhealthy')
       .map(({ name }) => name),
-    start: lookOf(executor.host.runtime),
+    start: clusterSnapshotOf(executor.host.runtime),
     published: publishedPortsOf(executor.host.runtime.containers),
     text: runbook.text,
   });
-  const initiallyLockedOut = lockedOut(executor.host.runtime);
-  const evaluator = new Judge();
-  const disruptions = new Disruptions();
+  const initiallyLockedOut = findLockedOutNodes(executor.host.runtime);
+  const evaluator = new StepEvaluator();
+  const disruptions = new DisruptionTracker();
   const completedRuns: StepRun[] = [];
   const lacksArguments = runbook.kind === 'script' && scriptArgs.length === 0 && readsArguments(runbook.text);
-  const reportOf = (step: Step, run: StepRun | null): Block => {
+  const reportOf = (step: Step, run: StepRun | null): StepReport => {
     const { n, line, title } = step;
     const common = { n, document: file, line, title, commands: commandLinesOf(step) };
     if (run === null) {
@@ -187,16 +187,16 @@ export async function rehearse(
       return { ...common, verdict: isSkipped ? 'skip' : 'wrong', what, findings: [] };
     }
     completedRuns.push(run);
-    const context = castOf(executor.host, disruptions.update(run, executor.host));
+    const context = clusterContextOf(executor.host, disruptions.update(run, executor.host));
     const { verdict, findings } = evaluator.evaluate(run, context);
     return {
       ...common,
       verdict,
-      what: findings[0]?.what ?? (verdict === 'skip' ? skipReasonOf(run) : tellOf(run, context)),
+      what: findings[0]?.what ?? (verdict === 'skip' ? skipReasonOf(run) : describeStep(run, context)),
       findings,
     };
   };
-  const reports: Block[] = [];
+  const reports: StepReport[] = [];
   if (runbook.kind === 'script') {
     const runs = new Map((await executor.runScript(runbook, scriptArgs)).map((run) => [run.step, run]));
     reports.push(...runbook.steps.map((step) => reportOf(step, runs.get(step) ?? null)));
@@ -205,9 +205,9 @@ export async function rehearse(
       reports.push(reportOf(step, step.skipReason === null ? await executor.run(step) : null));
   }
   const failedStartStep = startError === null ? undefined : findStartStep(completedRuns)?.step;
-  const lockout = lockoutIn(
+  const lockout = findLockoutStep(
     completedRuns,
-    lockedOut(executor.host.runtime).filter((name) => !initiallyLockedOut.includes(name)),
+    findLockedOutNodes(executor.host.runtime).filter((name) => !initiallyLockedOut.includes(name)),
   );
   const finalReports = reports.map((report) => {
     if (report.n === failedStartStep?.n) return withStartError(report, startError!);
@@ -221,7 +221,7 @@ export async function rehearse(
     lacksArguments,
     steps: finalReports,
     checklist: answerChecklist(runbook, evidence),
-    claims: falseClaims(runbook, evidence),
+    claims: findFalseClaims(runbook, evidence),
     simulatedMs: executor.host.runtime.nowMs,
   };
 }

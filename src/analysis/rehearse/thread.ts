@@ -1,18 +1,18 @@
 /** Worker thread that rehearses one runbook, so that runaway commands can be terminated with the thread. */
 import { parentPort, workerData } from 'node:worker_threads';
 import { InputError } from '../../util/parsing/diagnostic.ts';
-import type { Order, Outcome } from './inThread.ts';
+import type { RehearsalRequest, RehearsalMessage } from './inThread.ts';
 import { rehearse } from './rehearse.ts';
 
 // Makes the shell deterministic: a rehearsal must depend only on its inputs.
 Math.random = () => 0.5;
 
-const { file, deployment, loadOptions, seed, scriptArgs } = workerData as Order;
+const { file, deployment, loadOptions, seed, scriptArgs } = workerData as RehearsalRequest;
 try {
-  const message: Outcome = { rehearsed: await rehearse(file, deployment, loadOptions, seed, scriptArgs) };
+  const message: RehearsalMessage = { rehearsed: await rehearse(file, deployment, loadOptions, seed, scriptArgs) };
   parentPort!.postMessage(message);
 } catch (error) {
   if (!(error instanceof InputError)) throw error;
-  const message: Outcome = { diagnostics: error.diagnostics };
+  const message: RehearsalMessage = { diagnostics: error.diagnostics };
   parentPort!.postMessage(message);
 }

@@ -17,7 +17,7 @@ export interface Estimate {
 
 export type YearFigures = Readonly<Record<YearFigure, Estimate>>;
 
-export interface YearFigureWords {
+export interface YearFigureDescription {
   readonly name: YearFigure;
   /** Column heading, e.g. `without writes`. */
   readonly label: string;
@@ -187,7 +187,7 @@ export interface Answer {
   readonly end: 'firm' | 'budget' | 'stopped' | 'underway';
   readonly requirements: readonly StudyRequirement[];
   /** The figures that reports show, a subset of {@link YearFigures}. */
-  readonly figures: readonly YearFigureWords[];
+  readonly figures: readonly YearFigureDescription[];
   readonly variants: readonly VariantAnswer[];
   readonly faults: readonly StudyFault[];
   /** The writing client and its write rate. Lost writes are counted at this rate. */

@@ -1,7 +1,7 @@
 /** Builds the {@link Answer} of a study from its statistics. */
 import { quantile } from '../../domain/metrics/quantile.ts';
-import { lengthText } from '../../experiment/faults/lengths.ts';
-import type { Fault } from '../../experiment/faults/yearlyRates.ts';
+import { describeDistribution } from '../../experiment/faults/lengths.ts';
+import type { YearlyFault } from '../../experiment/faults/yearlyRates.ts';
 import { limitOf } from '../../experiment/requirements/requirements.ts';
 import type { YearFigure } from '../../experiment/runner/outcome.ts';
 import { VERSION } from '../../util/version.ts';
@@ -15,16 +15,16 @@ import type {
   VariantAnswer,
   WorstRun,
   YearFigures,
-  YearFigureWords,
+  YearFigureDescription,
 } from './answer.ts';
-import { LIMITED, quantileEstimate } from './judgement.ts';
+import { FIGURE_BY_REQUIREMENT, quantileEstimate } from './judgement.ts';
 import { YEAR_FIGURES } from './sample.ts';
-import { sentencesOf } from './sentences.ts';
-import { type Runner, runsOf, type Standings } from './standings.ts';
+import { summarizeStudy } from './sentences.ts';
+import { type Candidate, runCountOf, type StudyStatistics } from './standings.ts';
 import { yearlyRate } from './trials.ts';
 
 /** Only four figures fit on a page: `withoutReplicas` replaces `twoMasters` if clients read from replicas. */
-export const FIGURE_WORDS: readonly YearFigureWords[] = [
+export const FIGURE_DESCRIPTIONS: readonly YearFigureDescription[] = [
   {
     name: 'withoutWrites',
     label: 'without writes',
@@ -60,7 +60,7 @@ export const FIGURE_WORDS: readonly YearFigureWords[] = [
 /** Number of quantile steps used to plot a distribution. */
 const QUANTILE_STEPS = 200;
 
-const SCOPE_LABELS: Readonly<Record<Fault['per'], string>> = {
+const SCOPE_LABELS: Readonly<Record<YearlyFault['per'], string>> = {
   server: 'server',
   master: 'master',
   machine: 'machine',
@@ -74,7 +74,7 @@ function estimateFigures(estimate: Estimator): YearFigures {
   return Object.fromEntries(YEAR_FIGURES.map((figure) => [figure, estimate(figure)])) as YearFigures;
 }
 
-function outagesOf(stats: Standings, candidate: Runner): Outages | null {
+function outagesOf(stats: StudyStatistics, candidate: Candidate): Outages | null {
   const downtimes = stats.crashSample(candidate)?.downtimes ?? [];
   const [median, p99] = [quantileEstimate(downtimes, 50), quantileEstimate(downtimes, 99)];
   if (median === null || p99 === null) return null;
@@ -87,7 +87,7 @@ function outagesOf(stats: Standings, candidate: Runner): Outages | null {
   return { runs: ascending.length, ms, median, p99 };
 }
 
-function sharesOf(stats: Standings, candidate: Runner): FaultShare[] {
+function sharesOf(stats: StudyStatistics, candidate: Candidate): FaultShare[] {
   return stats.study.faults.map(({ name }) => ({
     fault: name,
     runs: stats.faultCases.reduce(
@@ -100,7 +100,7 @@ function sharesOf(stats: Standings, candidate: Runner): FaultShare[] {
   }));
 }
 
-function describeFault(stats: Standings, fault: Fault): StudyFault {
+function describeFault(stats: StudyStatistics, fault: YearlyFault): StudyFault {
   const { name, about, per, perYear, length, source, basis, isApart = false } = fault;
   const current = stats.candidates.find(({ variant }) => variant.isCurrent) ?? stats.candidates[0]!;
   const inAll = stats.faultCases.reduce(
@@ -113,20 +113,20 @@ function describeFault(stats: Standings, fault: Fault): StudyFault {
     perYear,
     per: SCOPE_LABELS[per],
     inAll,
-    length: lengthText(length),
+    length: describeDistribution(length),
     source,
     basis,
     isApart,
   };
 }
 
-export interface Ending {
+export interface AnswerContext {
   readonly end: Answer['end'];
   /** Returns the worst run of a variant. Null if there is none, or the study is still running. */
-  worstRunOf(candidate: Runner): WorstRun | null;
+  worstRunOf(candidate: Candidate): WorstRun | null;
 }
 
-export function answerOf(stats: Standings, { end, worstRunOf }: Ending): Answer {
+export function buildAnswer(stats: StudyStatistics, { end, worstRunOf }: AnswerContext): Answer {
   const { study, candidates } = stats;
   const { best } = stats;
   const reference =
@@ -139,7 +139,7 @@ export function answerOf(stats: Standings, { end, worstRunOf }: Ending): Answer 
       about: isYearly ? 'in a year' : 'after the master dies',
       limit: limitOf(expectation)!,
       unit: expectation.kind === 'downtime' || expectation.kind === 'failover' ? 'ms' : 'count',
-      limits: LIMITED[expectation.kind] ?? 'failover',
+      limits: FIGURE_BY_REQUIREMENT[expectation.kind] ?? 'failover',
       isYearly,
     }),
   );
@@ -150,7 +150,7 @@ export function answerOf(stats: Standings, { end, worstRunOf }: Ending): Answer 
       settings,
       isCurrent,
       isRecommended: candidate === best,
-      runs: runsOf(candidate),
+      runs: runCountOf(candidate),
       year: estimateFigures((figure) => stats.yearly(candidate, figure)),
       price: stats.yearly(candidate, 'price'),
       difference:
@@ -172,12 +172,12 @@ export function answerOf(stats: Standings, { end, worstRunOf }: Ending): Answer 
     source: `sentinelsim ${VERSION}`,
     question: study.question,
     deployment: study.deployment,
-    ...sentencesOf(stats, best, end),
+    ...summarizeStudy(stats, best, end),
     recommended: best?.variant.name ?? null,
     reference: reference.variant.name,
     end,
     requirements,
-    figures: FIGURE_WORDS.filter(({ name }) => name !== (study.isRead ? 'twoMasters' : 'withoutReplicas')),
+    figures: FIGURE_DESCRIPTIONS.filter(({ name }) => name !== (study.isRead ? 'twoMasters' : 'withoutReplicas')),
     variants,
     faults: study.faults.map((fault) => describeFault(stats, fault)),
     application: study.application,

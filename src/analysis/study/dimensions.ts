@@ -5,19 +5,19 @@ import { findLibrary } from '../../../models/client/libraries/index.ts';
 import { isOption, type Option, type OptionTable } from '../../../models/client/libraries/options.ts';
 import { directiveNames } from '../../../models/redis/directives.ts';
 import { parseMemory } from '../../../models/redis/directiveValues.ts';
-import { CHANGEABLE, type Change, change, isChangeable } from '../../domain/deployment/changes.ts';
+import { CHANGEABLE_NAMES, type Change, applyChange, isChangeable } from '../../domain/deployment/changes.ts';
 import type { ChangeRefusal } from '../../domain/deployment/nodeChanges.ts';
 import { withData } from '../../domain/scenario/dataset.ts';
 import type { LibraryPlan, Scenario } from '../../domain/scenario/scenario.ts';
-import { readApplication } from '../../experiment/runner/applications.ts';
+import { parseApplication } from '../../experiment/runner/applications.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { addError, type Problems, startOf } from '../../util/parsing/problems.ts';
+import { addError, type Problems, fileStart } from '../../util/parsing/problems.ts';
 import { parseDuration } from '../../util/text/durations.ts';
-import { count, setting } from '../../util/text/numbers.ts';
+import { pluralize, formatExactMs } from '../../util/text/numbers.ts';
 import type { StudySetting } from './answer.ts';
 
 /** A setting to try, with its source positions for error messages. */
-export interface Wish {
+export interface RequestedSetting {
   readonly name: string;
   readonly value: string;
   readonly nameAt: Position;
@@ -25,7 +25,7 @@ export interface Wish {
 }
 
 /** All values to try for one setting. */
-export type Dimension = readonly Wish[];
+export type Dimension = readonly RequestedSetting[];
 
 /** Directives that take milliseconds. Their values may also be given as durations, such as `5s`. */
 const MS_DIRECTIVES = ['down-after-milliseconds', 'failover-timeout', 'master-reboot-down-after-period'];
@@ -34,10 +34,10 @@ const CLIENT = 'client';
 const DATA = 'data';
 
 /** Parses one `--vary` argument. Returns null and adds an error to `problems` if the text is invalid. */
-export function readDimension(text: string, problems: Problems): Dimension | null {
+export function parseDimension(text: string, problems: Problems): Dimension | null {
   const equals = text.indexOf('=');
   const values = text.slice(equals + 1).split(',');
-  const nameAt = startOf(`--vary ${text}`);
+  const nameAt = fileStart(`--vary ${text}`);
   if (equals < 1 || values.some((value) => value.trim() === '')) {
     addError(problems, nameAt, 'this says nothing that can be tried', {
       found: text,
@@ -68,10 +68,10 @@ export function settingOf(name: string, value: string): StudySetting {
   const noun = COUNT_NOUNS[name];
   const isMs = MS_DIRECTIVES.includes(name) && /^\d+$/.test(configValue);
   const text = isMs
-    ? setting(Number(configValue))
+    ? formatExactMs(Number(configValue))
     : noun === undefined
       ? configValue
-      : count(Number(configValue), noun);
+      : pluralize(Number(configValue), noun);
   return { name, value: configValue, text };
 }
 
@@ -137,17 +137,17 @@ export function withSetting(scenario: Scenario, setting: Change): SettingResult 
   const { name, value } = setting;
   if (name === LATENCY) return withLatency(scenario, value);
   if (name === DATA) return withDataSize(scenario, value);
-  if (name === CLIENT) return withLibrary(scenario, readApplication(value).library);
+  if (name === CLIENT) return withLibrary(scenario, parseApplication(value).library);
   if (!isChangeable(name)) return withOption(scenario, setting);
-  const result = change(scenario.deployment, setting);
+  const result = applyChange(scenario.deployment, setting);
   return 'refusal' in result ? result : { scenario: { ...scenario, deployment: result.deployment } };
 }
 
 /**
  * The names of all settings that can be varied, including client library options, for "did you mean" hints.
  */
-export function variableNames({ clients }: Scenario): readonly string[] {
+export function settingNames({ clients }: Scenario): readonly string[] {
   const library = clients[0]?.library;
   const options = library === undefined ? {} : findLibrary(library.like)!.options;
-  return [...CHANGEABLE, LATENCY, CLIENT, DATA, ...Object.keys(options), ...directiveNames()];
+  return [...CHANGEABLE_NAMES, LATENCY, CLIENT, DATA, ...Object.keys(options), ...directiveNames()];
 }

@@ -2,15 +2,15 @@
  * Drills: faults of a study that are defined by a scenario file. The file's timeline runs on every variant.
  */
 
-import { APPLICATION } from '../../experiment/faults/injections.ts';
-import type { Fault } from '../../experiment/faults/yearlyRates.ts';
-import { loadCourse } from '../../input/load/load.ts';
+import { APP_CLIENT_NAME } from '../../experiment/faults/injections.ts';
+import type { YearlyFault } from '../../experiment/faults/yearlyRates.ts';
+import { loadSchedule } from '../../input/load/load.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import type { Variant } from './study.ts';
 
 /** A fault defined by a scenario file. The timeline is loaded later, once the variants are known. */
-export interface Drill extends Pick<Fault, 'name' | 'about' | 'perYear' | 'source' | 'basis'> {
+export interface Drill extends Pick<YearlyFault, 'name' | 'about' | 'perYear' | 'source' | 'basis'> {
   readonly scenario: string;
   readonly scenarioAt: Position;
 }
@@ -28,15 +28,15 @@ function commonAliases(variants: readonly Variant[]): Aliases {
 function loadForVariant({ name, scenario }: Variant, file: string, aliases: Aliases) {
   const problems: Problems = [];
   const deployment = { ...scenario.deployment, aliases };
-  return { name, problems, course: loadCourse(file, { deployment, clients: [APPLICATION], problems }) };
+  return { name, problems, course: loadSchedule(file, { deployment, clients: [APP_CLIENT_NAME], problems }) };
 }
 
 /** Loads a drill as a fault. Every node that the file names must exist in every variant. */
-export function faultOf(
+export function loadDrill(
   { scenario, scenarioAt, ...drill }: Drill,
   variants: readonly Variant[],
   problems: Problems,
-): Fault {
+): YearlyFault {
   const aliases = commonAliases(variants);
   const loaded = variants.map((variant) => loadForVariant(variant, scenario, aliases));
   const { timeline, durationUs } = loaded[0]!.course;

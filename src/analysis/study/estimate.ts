@@ -9,7 +9,7 @@ import type { Estimate } from './answer.ts';
  */
 export type Rounds = readonly number[];
 
-export interface Sampled {
+export interface WeightedSample {
   readonly rounds: Rounds;
   /** Added to the variance of the mean, to cover variation that a small sample may miss. */
   readonly extraVariance?: number;
@@ -69,7 +69,7 @@ function errorMargins({ mean, variance, count, skew }: Moments, alpha: number): 
  * 2008). Otherwise a fault with three rounds would inherit the precision and symmetry of faults with many
  * rounds.
  */
-export function sumOf(parts: readonly Sampled[], alpha = 0.05): Estimate {
+export function estimateSum(parts: readonly WeightedSample[], alpha = 0.05): Estimate {
   const moments = parts
     .filter(({ rounds }) => rounds.length > 0)
     .map(({ rounds, extraVariance = 0 }) => {
@@ -86,7 +86,7 @@ export function sumOf(parts: readonly Sampled[], alpha = 0.05): Estimate {
 }
 
 /** Estimates the sum of independent mean differences, with Welch's interval at significance level `alpha`. */
-export function differenceOf(parts: readonly Rounds[], alpha = 0.05): Estimate {
+export function estimateDifference(parts: readonly Rounds[], alpha = 0.05): Estimate {
   const moments = parts.filter((rounds) => rounds.length > 0).map(momentsOf);
   const value = sum(moments.map(({ mean }) => mean));
   const variance = sum(moments.map((each) => each.variance));
@@ -101,7 +101,7 @@ export function differenceOf(parts: readonly Rounds[], alpha = 0.05): Estimate {
  * faults do more harm: an event that occurs in one duration stratum also occurs in all longer ones. `weights`
  * are the weights of the strata, shortest first.
  */
-export function unseenBound(weights: readonly number[], rounds: number, alpha = 0.05): number {
+export function unobservedEventBound(weights: readonly number[], rounds: number, alpha = 0.05): number {
   const bounds = weights.map((_, first) => {
     const longer = weights.slice(first);
     const share = longer.reduce((sum, weight) => sum + weight, 0);

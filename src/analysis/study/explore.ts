@@ -1,14 +1,14 @@
 /** Runs a study. */
 import { distFile } from '../../util/distFile.ts';
 import type { Answer } from './answer.ts';
-import { answerOf } from './answerOf.ts';
-import { onCores } from './cores.ts';
+import { buildAnswer } from './answerOf.ts';
+import { createLocalExecutor } from './cores.ts';
 import type { JobExecutor, JobResult } from './jobs.ts';
 import { AdaptiveSampler } from './race.ts';
 import type { Study } from './study.ts';
-import { worstRun } from './worst.ts';
+import { saveWorstRun } from './worst.ts';
 
-export interface Exploring {
+export interface ExploreOptions {
   /** The executor that runs the jobs; the caller must close it. Default: all cores of this machine. */
   readonly player?: JobExecutor;
   /** Ends the study early. The last result then covers the runs so far. */
@@ -22,9 +22,9 @@ export interface Exploring {
 const NEVER_ABORTED = new AbortController().signal;
 
 /** Yields an interim result after each batch of jobs, and the final result last. */
-export async function* explore(study: Study, options: Exploring = {}): AsyncGenerator<Answer> {
+export async function* explore(study: Study, options: ExploreOptions = {}): AsyncGenerator<Answer> {
   const { stop = NEVER_ABORTED, progress, folder = null } = options;
-  const executor = options.player ?? onCores(distFile('worker.js'));
+  const executor = options.player ?? createLocalExecutor(distFile('worker.js'));
   const sampler = new AdaptiveSampler(study);
   const deadline = performance.now() + (study.timeMs ?? Number.POSITIVE_INFINITY);
   let runs = 0;
@@ -39,10 +39,10 @@ export async function* explore(study: Study, options: Exploring = {}): AsyncGene
       }
       sampler.addResults(planned, results);
       if (stop.aborted || performance.now() >= deadline) break;
-      yield answerOf(sampler, { end: 'underway', worstRunOf: () => null });
+      yield buildAnswer(sampler, { end: 'underway', worstRunOf: () => null });
     }
     const end = sampler.isConclusive ? 'firm' : stop.aborted ? 'stopped' : 'budget';
-    yield answerOf(sampler, { end, worstRunOf: (candidate) => worstRun(sampler, candidate, folder) });
+    yield buildAnswer(sampler, { end, worstRunOf: (candidate) => saveWorstRun(sampler, candidate, folder) });
   } finally {
     if (options.player === undefined) await executor.close();
   }

@@ -4,21 +4,21 @@
  */
 import { dirname } from 'node:path';
 import * as z from 'zod';
-import { duration, durationRange } from '../../domain/scenario/shapes.ts';
-import type { Length } from '../../experiment/faults/lengths.ts';
+import { durationSchema, durationRangeSchema } from '../../domain/scenario/shapes.ts';
+import type { DurationDistribution } from '../../experiment/faults/lengths.ts';
 import {
   DEFAULT_PRESET,
-  type Fault,
-  PER_WORDS,
+  type YearlyFault,
+  RATE_SCOPES,
   PRESETS,
   STUDY_FAULT_KINDS,
 } from '../../experiment/faults/yearlyRates.ts';
 import { lazy } from '../../util/memoize.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { suggestion } from '../../util/parsing/nearest.ts';
+import { typoSuggestion } from '../../util/parsing/nearest.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { pathFrom, pathKind } from '../../util/parsing/source.ts';
-import { check } from '../../util/parsing/validate.ts';
+import { validateYaml } from '../../util/parsing/validate.ts';
 import { child, entriesOf, toPlain, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { parseDuration, parseDurationRange } from '../../util/text/durations.ts';
 import type { Drill } from './drills.ts';
@@ -29,9 +29,9 @@ const length = lazy(() =>
   z
     .union(
       [
-        durationRange,
-        z.strictObject({ median: duration, sigma: z.number().min(0).max(5) }),
-        z.strictObject({ least: duration, slope: z.number().min(0.5).max(10), most: duration }),
+        durationRangeSchema,
+        z.strictObject({ median: durationSchema, sigma: z.number().min(0).max(5) }),
+        z.strictObject({ least: durationSchema, slope: z.number().min(0.5).max(10), most: durationSchema }),
       ],
       { error: 'a duration, a range, { median, sigma } or { least, slope, most } is expected' },
     )
@@ -43,7 +43,7 @@ const customFault = lazy(() =>
   z.strictObject({
     about: z.string().optional(),
     does: z.enum(STUDY_FAULT_KINDS),
-    per: z.enum(PER_WORDS).optional(),
+    per: z.enum(RATE_SCOPES).optional(),
     perYear: rate(),
     length: length(),
   }),
@@ -79,7 +79,7 @@ type FaultOverride = number | z.infer<ReturnType<typeof faultOverride>>;
 
 const parseMs = (text: string) => parseDuration(text)! / 1000;
 
-function toDistribution(input: DurationInput): Length {
+function toDistribution(input: DurationInput): DurationDistribution {
   if (typeof input === 'string') {
     const { min, max } = parseDurationRange(input)!;
     return { kind: 'uniform', fromMs: min / 1000, toMs: max / 1000 };
@@ -90,7 +90,7 @@ function toDistribution(input: DurationInput): Length {
 
 const USER_DEFINED = { source: 'yours', basis: 'yours' } as const;
 
-function toCustomFault(name: string, input: CustomFaultInput): Fault {
+function toCustomFault(name: string, input: CustomFaultInput): YearlyFault {
   const { about = name, does, per = 'master', perYear } = input;
   return { name, about, mishap: does, per, perYear, length: toDistribution(input.length), ...USER_DEFINED };
 }
@@ -108,7 +108,7 @@ function toDrill(name: string, input: DrillInput, node: YamlNode, problems: Prob
 }
 
 /** A preset fault with an overridden rate or duration. */
-function withOverride(presetFault: Fault, input: FaultOverride): Fault {
+function withOverride(presetFault: YearlyFault, input: FaultOverride): YearlyFault {
   if (typeof input === 'number') return { ...presetFault, perYear: input, ...USER_DEFINED };
   const { perYear = presetFault.perYear, length: newLength } = input;
   return {
@@ -122,25 +122,25 @@ function withOverride(presetFault: Fault, input: FaultOverride): Fault {
 function reportUnknownFault(
   name: string,
   at: Position,
-  presetFaults: readonly Fault[],
+  presetFaults: readonly YearlyFault[],
   problems: Problems,
 ): void {
   const names = presetFaults.map((fault) => fault.name);
   addError(problems, at, `there is no fault ${name} to change`, {
     found: name,
     expected: `one of ${names.join(', ')}; or one of your own, with does, perYear and length, or with scenario and perYear`,
-    hint: suggestion(name, names),
+    hint: typoSuggestion(name, names),
   });
 }
 
 /** The faults of a preset with the file's overrides and additions. Faults with a rate of 0 are dropped. */
-export function readFaults(node: YamlNode, problems: Problems): readonly (Fault | Drill)[] {
-  const input = check(faultsSchema(), node, problems);
+export function readFaults(node: YamlNode, problems: Problems): readonly (YearlyFault | Drill)[] {
+  const input = validateYaml(faultsSchema(), node, problems);
   if (input === null) return [];
   if (typeof input === 'string') return PRESETS[input]!;
   const preset = child(node, 'preset');
   const presetFaults = PRESETS[preset === undefined ? DEFAULT_PRESET : String(toPlain(preset))] ?? [];
-  const faults = new Map<string, Fault | Drill>(presetFaults.map((fault) => [fault.name, fault]));
+  const faults = new Map<string, YearlyFault | Drill>(presetFaults.map((fault) => [fault.name, fault]));
   for (const [name, { keyAt, value: valueNode }] of entriesOf(node)) {
     if (name === 'preset') continue;
     const value = input[name] as FaultOverride | CustomFaultInput | DrillInput;

@@ -3,10 +3,10 @@ import { quantile, quantileBounds } from '../../domain/metrics/quantile.ts';
 import { limitOf } from '../../experiment/requirements/requirements.ts';
 import type { YearFigure } from '../../experiment/runner/outcome.ts';
 import type { Estimate, RequirementVerdict } from './answer.ts';
-import type { Measure, Sample } from './sample.ts';
+import type { Metric, Sample } from './sample.ts';
 import type { StudyRequirement } from './study.ts';
 
-export interface Judgement {
+export interface RequirementResult {
   readonly verdict: RequirementVerdict;
   readonly observed: Estimate | null;
 }
@@ -16,7 +16,7 @@ const ALPHA = 0.05;
 const MIN_PASSING_RUNS = 100;
 
 /** The yearly figure that each kind of requirement limits. */
-export const LIMITED: Readonly<Record<string, YearFigure>> = {
+export const FIGURE_BY_REQUIREMENT: Readonly<Record<string, YearFigure>> = {
   downtime: 'withoutWrites',
   lostWrites: 'lost',
   failovers: 'needless',
@@ -50,15 +50,15 @@ export function quantileEstimate(values: readonly number[], percent: number): Es
  * @param crashSample the runs with a permanent master crash
  * @param yearly estimates a yearly figure of the variant
  */
-export function judge(
+export function evaluateStudyRequirement(
   requirement: StudyRequirement,
   crashSample: Sample | null,
-  yearly: (metric: Measure) => Estimate,
-): Judgement {
+  yearly: (metric: Metric) => Estimate,
+): RequirementResult {
   const { expectation, percentile, isYearly } = requirement;
   const limit = limitOf(expectation)!;
   if (isYearly) {
-    const observed = yearly(LIMITED[expectation.kind]!);
+    const observed = yearly(FIGURE_BY_REQUIREMENT[expectation.kind]!);
     return { observed, verdict: compareToLimit(observed, limit) };
   }
   const values = crashSample === null ? [] : valuesOf(requirement, crashSample);

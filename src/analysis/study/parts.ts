@@ -3,35 +3,35 @@
  */
 import type { Job, JobExecutor } from './jobs.ts';
 import { AdaptiveSampler } from './race.ts';
-import type { Results } from './store.ts';
+import type { CachedResults } from './store.ts';
 import type { Study } from './study.ts';
 
 /** Shard number `part` (from 1) of `of` shards. */
-export interface Part {
+export interface Shard {
   readonly part: number;
   readonly of: number;
 }
 
 /** All jobs of the study with a fixed plan, that is, without adaptive sampling. */
-export function jobsOf(study: Study): readonly Job[] {
+export function fixedJobsOf(study: Study): readonly Job[] {
   return new AdaptiveSampler({ ...study, isFixed: true }).next().map(({ job }) => job);
 }
 
 /** Assigns jobs round-robin in key order. Keys are hashes, so long and short jobs are spread evenly. */
-export function jobsOfPart(jobs: readonly Job[], { part, of }: Part): readonly Job[] {
+export function jobsOfShard(jobs: readonly Job[], { part, of }: Shard): readonly Job[] {
   const keys = jobs.map(({ key }) => key).sort();
   const shardKeys = new Set(keys.filter((_, index) => index % of === part - 1));
   return jobs.filter(({ key }) => shardKeys.has(key));
 }
 
-export const runsOfJobs = (jobs: readonly Job[]) => jobs.reduce((sum, { count }) => sum + count, 0);
+export const countRuns = (jobs: readonly Job[]) => jobs.reduce((sum, { count }) => sum + count, 0);
 
-export function missingIn(results: Results, jobs: readonly Job[]): readonly Job[] {
+export function findMissingJobs(results: CachedResults, jobs: readonly Job[]): readonly Job[] {
   return jobs.filter(({ key }) => !results.has(key));
 }
 
 /** Runs the jobs of a shard. Returns the number of finished runs, including cached ones. */
-export async function playPart(
+export async function runShard(
   jobs: readonly Job[],
   executor: JobExecutor,
   stop: AbortSignal,

@@ -2,30 +2,30 @@
 
 import { withData } from '../../domain/scenario/dataset.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { preparedFrom } from '../../domain/scenario/preparedRun.ts';
+import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import { APPLICATION } from '../../experiment/faults/injections.ts';
+import { APP_CLIENT_NAME } from '../../experiment/faults/injections.ts';
 import { DEFAULT_PRESET, PRESETS } from '../../experiment/faults/yearlyRates.ts';
 import { readRequirements } from '../../experiment/requirements/requirements.ts';
 import type { Application } from '../../experiment/runner/applications.ts';
-import { applicationsOf } from '../../experiment/runner/applications.ts';
-import { savedEveryMs, serversWithDumpAlone } from '../../experiment/runner/dumps.ts';
+import { selectApplications } from '../../experiment/runner/applications.ts';
+import { snapshotIntervalMs, rdbOnlyServers } from '../../experiment/runner/dumps.ts';
 import { prepare } from '../../input/load/prepare.ts';
-import { mastersOf } from '../../simulation/run/groups.ts';
+import { configuredMastersOf } from '../../simulation/run/groups.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { addError, distinct, type Problems, startOf, throwErrors } from '../../util/parsing/problems.ts';
-import { count, list, thousands } from '../../util/text/numbers.ts';
-import { yearlySpan } from '../../util/text/yearlyNumbers.ts';
+import { addError, uniqueDiagnostics, type Problems, fileStart, throwIfErrors } from '../../util/parsing/problems.ts';
+import { pluralize, formatList, formatNumber } from '../../util/text/numbers.ts';
+import { formatYearlyDuration } from '../../util/text/yearlyNumbers.ts';
 import { settingOf } from './dimensions.ts';
-import { faultOf } from './drills.ts';
+import { loadDrill } from './drills.ts';
 import type { Study, StudyRequirement, Variant } from './study.ts';
-import type { Place, Question } from './studyFile.ts';
-import { suggestedFor } from './suggested.ts';
-import { type Base, combinations, nameOf, variantOf } from './variants.ts';
+import type { DeploymentSource, StudyRequest } from './studyFile.ts';
+import { suggestDimensions } from './suggested.ts';
+import { type VariantBase, combinations, variantNameOf, buildVariant } from './variants.ts';
 
 /** The seed, the run and time limits, and the simulator build of a study. */
-export interface Extent {
+export interface StudyRunOptions {
   readonly seed: number;
   readonly runs: number;
   readonly isFixed?: boolean;
@@ -40,19 +40,19 @@ export interface Extent {
  * neither.
  */
 function libraryOf({ scenario }: PreparedRun, requested: Application | null): Application | null {
-  return requested ?? applicationsOf([], scenario.deployment).find(({ isOwn }) => isOwn) ?? null;
+  return requested ?? selectApplications([], scenario.deployment).find(({ isOwn }) => isOwn) ?? null;
 }
 
 /**
  * The base scenario of all variants: no faults, and one writing client. Without Sentinels the client later
  * connects directly to the master.
  */
-function baseOf(prepared: PreparedRun, requested: Application | null): Base {
+function baseOf(prepared: PreparedRun, requested: Application | null): VariantBase {
   const { scenario } = prepared;
   const library = libraryOf(prepared, requested)?.library;
   const client = {
     ...scenario.clients[0]!,
-    name: APPLICATION,
+    name: APP_CLIENT_NAME,
     ...(library === undefined ? {} : { library }),
   };
   const faultFree = { ...scenario, timeline: [], expect: [], clients: [client] };
@@ -80,11 +80,11 @@ function requirementsOf(texts: readonly string[], { deployment }: Scenario): Stu
   return [...new Set(texts)].flatMap((text) => {
     const isYearly = YEARLY_SUFFIX.test(text);
     const plain = text.replace(YEARLY_SUFFIX, '').replace(/^needless /, '');
-    return readRequirements([plain], deployment, [APPLICATION]).map((each) => ({ ...each, text, isYearly }));
+    return readRequirements([plain], deployment, [APP_CLIENT_NAME]).map((each) => ({ ...each, text, isYearly }));
   });
 }
 
-function titleOf({ question, dimensions, namedVariants }: Question, variants: readonly Variant[]): string {
+function titleOf({ question, dimensions, namedVariants }: StudyRequest, variants: readonly Variant[]): string {
   if (question !== null) return question;
   const varied = dimensions.map((settings) => {
     const texts = settings.map(({ name, value }) => settingOf(name, value).text);
@@ -98,16 +98,16 @@ function titleOf({ question, dimensions, namedVariants }: Question, variants: re
 
 function nodeCountsText(deployment: Scenario['deployment']): string {
   const { redis, sentinels } = deployment;
-  const masters = mastersOf(deployment).length;
-  return list([
-    count(masters, 'master'),
-    count(redis.length - masters, 'replica'),
-    count(sentinels.length, 'Sentinel'),
+  const masters = configuredMastersOf(deployment).length;
+  return formatList([
+    pluralize(masters, 'master'),
+    pluralize(redis.length - masters, 'replica'),
+    pluralize(sentinels.length, 'Sentinel'),
   ]);
 }
 
 /** Names each deployment after the last path segment that is unique to it, e.g. `before` and `after`. */
-function deploymentNames(sources: readonly Place[]): (string | null)[] {
+function deploymentNames(sources: readonly DeploymentSource[]): (string | null)[] {
   if (sources.length === 1) return [null];
   const parts = sources.map(({ path }) => path.split('/').filter((part) => part !== '' && part !== '.'));
   const lastUniqueSegment = (segments: readonly string[]) =>
@@ -120,12 +120,12 @@ function deploymentNames(sources: readonly Place[]): (string | null)[] {
  */
 function rdbAgeText(variants: readonly Variant[]): string[] {
   const everyMs = variants.flatMap(({ scenario: { deployment, clients } }) =>
-    serversWithDumpAlone(deployment).map(({ config }) => savedEveryMs(config, clients[0]!.writeUs! / 1000)),
+    rdbOnlyServers(deployment).map(({ config }) => snapshotIntervalMs(config, clients[0]!.writeUs! / 1000)),
   );
   return everyMs.length === 0
     ? []
     : [
-        `With RDB alone the latest dump is up to ${yearlySpan(Math.max(...everyMs))} old when a fault comes, as save points have it at this pace of writes.`,
+        `With RDB alone the latest dump is up to ${formatYearlyDuration(Math.max(...everyMs))} old when a fault comes, as save points have it at this pace of writes.`,
       ];
 }
 
@@ -153,7 +153,7 @@ function assumptionsOf(
         ]),
     ...(variants.some(({ settings }) => settings.some(({ name }) => name === 'data'))
       ? []
-      : [`There are ${thousands(megabytes)} MB of data: --vary data=5gb tries another size.`]),
+      : [`There are ${formatNumber(megabytes)} MB of data: --vary data=5gb tries another size.`]),
     `Variants are ranked by the time in which writes fail${readsFromReplicas ? ' or no replica can be read' : ''}, and the time that lost writes were worth; all data gone counts as a day.`,
     'Where a cluster does not come back by itself, somebody mends it after 30 min.',
     ...rdbAgeText(variants),
@@ -162,14 +162,14 @@ function assumptionsOf(
 }
 
 /** Adds suggested settings to vary if the request has a single deployment and varies nothing. */
-function withSuggestions(request: Question): {
-  readonly request: Question;
+function withSuggestions(request: StudyRequest): {
+  readonly request: StudyRequest;
   readonly because: readonly string[];
 } {
   const { sources, dimensions, namedVariants } = request;
   if (sources.length !== 1 || dimensions.length + namedVariants.length > 0) return { request, because: [] };
   const { scenario } = prepare(sources[0]!.path, sources[0]!.reading);
-  const suggestions = suggestedFor(scenario.deployment);
+  const suggestions = suggestDimensions(scenario.deployment);
   return { request: { ...request, dimensions: suggestions.dimensions }, because: suggestions.because };
 }
 
@@ -177,12 +177,12 @@ function withSuggestions(request: Question): {
  * Reports an error if the cluster accepts no writes even without a fault, because simulating faults would
  * show nothing.
  */
-export function reportSilent(
+export function reportUnwritable(
   { name, scenario }: Pick<Variant, 'name' | 'scenario'>,
   at: Position,
   problems: Problems,
 ): void {
-  const simulation = new Simulation(preparedFrom(scenario), 1);
+  const simulation = new Simulation(prepareScenario(scenario), 1);
   simulation.runTo(0);
   const [client] = simulation.document().clients;
   if (client === undefined || client.acked > 0) return;
@@ -195,7 +195,7 @@ export function reportSilent(
 }
 
 /** @throws InputError if a setting, fault or requirement is invalid. */
-export function planStudy(original: Question, options: Extent): Study {
+export function planStudy(original: StudyRequest, options: StudyRunOptions): Study {
   const { request, because } = withSuggestions(original);
   const problems: Problems = [];
   const prepared = request.sources.map(({ path, reading }) => prepare(path, reading));
@@ -210,8 +210,8 @@ export function planStudy(original: Question, options: Extent): Study {
         request.dimensions.some((all) => all.length > 1 && all.includes(setting)),
       );
       const choiceName =
-        choices.length === 0 ? null : nameOf(choices.map(({ name, value }) => settingOf(name, value)));
-      const variant = variantOf(
+        choices.length === 0 ? null : variantNameOf(choices.map(({ name, value }) => settingOf(name, value)));
+      const variant = buildVariant(
         base,
         settings,
         settings.length === 0 ? (deploymentName ?? 'as it is') : choiceName,
@@ -224,16 +224,16 @@ export function planStudy(original: Question, options: Extent): Study {
   );
   const namedVariants = request.namedVariants.map(({ name, settings, source }) => {
     const base = source === null ? first! : baseOf(prepare(source.path, source.reading), request.application);
-    const variant = variantOf(base, settings, name, problems);
+    const variant = buildVariant(base, settings, name, problems);
     return { ...variant, isCurrent: variant.isCurrent && source === null };
   });
-  throwErrors(problems);
+  throwIfErrors(problems);
   const variants = [...(isGrid ? grid : []), ...namedVariants];
-  for (const variant of variants) reportSilent(variant, startOf(variant.path), problems);
+  for (const variant of variants) reportUnwritable(variant, fileStart(variant.path), problems);
   const faults = (request.faults ?? PRESETS[DEFAULT_PRESET]!).map((fault) =>
-    'scenario' in fault ? faultOf(fault, variants, problems) : fault,
+    'scenario' in fault ? loadDrill(fault, variants, problems) : fault,
   );
-  throwErrors(problems);
+  throwIfErrors(problems);
   const { library, writeUs } = first!.scenario.clients[0]!;
   const { deployment } = first!.scenario;
   const isRead = variants.some(({ settings }) =>
@@ -252,7 +252,7 @@ export function planStudy(original: Question, options: Extent): Study {
       writesPerSecond: Math.round(1_000_000 / writeUs!),
     },
     assumptions: [...because, ...assumptionsOf(first!.scenario, deployment.boxes.size > 0, variants, isRead)],
-    notes: distinct(bases.flatMap(({ scenario }) => scenario.deployment.notes)),
+    notes: uniqueDiagnostics(bases.flatMap(({ scenario }) => scenario.deployment.notes)),
     ...options,
   };
 }

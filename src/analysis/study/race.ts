@@ -6,9 +6,9 @@
 import { momentsOf, type Rounds } from './estimate.ts';
 import type { Job, JobResult } from './jobs.ts';
 import type { Sample } from './sample.ts';
-import { DOUBT, type Runner, runsOf, Standings } from './standings.ts';
-import { DEATH } from './trials.ts';
-import { jobOf, type Trial, trialText } from './work.ts';
+import { SIGNIFICANCE_LEVEL, type Candidate, runCountOf, StudyStatistics } from './standings.ts';
+import { PERMANENT_CRASH } from './trials.ts';
+import { createJob, type FaultCase, serializeFaultCase } from './work.ts';
 
 /** The significance level is divided among this many interim analyses. */
 const INTERIM_ANALYSES = 20;
@@ -27,11 +27,11 @@ const RUNS_PER_JOB = 16;
 
 interface PlannedJob {
   readonly job: Job;
-  readonly runner: Runner;
+  readonly runner: Candidate;
   readonly trial: number;
 }
 
-export class AdaptiveSampler extends Standings {
+export class AdaptiveSampler extends StudyStatistics {
   isConclusive = false;
   #batches = 0;
 
@@ -52,7 +52,7 @@ export class AdaptiveSampler extends Standings {
       this.requirementResults(candidate).some(({ verdict }) => verdict === 'open'),
     );
     this.isConclusive = !isUndecided && active.length <= 1 && (this.candidates.length > 1 || this.isPrecise(active[0]!));
-    const remainingRuns = this.study.runs - Math.max(...active.map(runsOf));
+    const remainingRuns = this.study.runs - Math.max(...active.map(runCountOf));
     if (this.isConclusive || isFixed || remainingRuns <= 0 || active.length === 0) return [];
     const batchRuns = Math.min(remainingRuns, Math.max(64, Math.ceil(this.study.runs / 6)));
     const rounds = this.#allocateRounds(best ?? active[0]!, active, batchRuns, isUndecided);
@@ -61,14 +61,14 @@ export class AdaptiveSampler extends Standings {
     );
   }
 
-  #initialJobs(candidate: Runner): PlannedJob[] {
+  #initialJobs(candidate: Candidate): PlannedJob[] {
     return this.faultCases.flatMap((faultCase, index) =>
       this.#jobs(candidate, index, this.#initialRounds(faultCase)),
     );
   }
 
-  #initialRounds(faultCase: Trial): number {
-    if (faultCase === DEATH) return this.#initialCrashRounds;
+  #initialRounds(faultCase: FaultCase): number {
+    if (faultCase === PERMANENT_CRASH) return this.#initialCrashRounds;
     if (!this.isCompared(faultCase)) return EXCLUDED_FAULT_ROUNDS;
     const { perYear = 0 } = this.study.faults.find(({ name }) => name === faultCase.name) ?? {};
     return perYear >= FREQUENT_PER_YEAR ? FREQUENT_ROUNDS : INITIAL_ROUNDS;
@@ -78,8 +78,8 @@ export class AdaptiveSampler extends Standings {
    * Plans all jobs up front, without using any result: the initial rounds, then the remaining runs by fault
    * rate.
    */
-  #fixedJobs(candidate: Runner): PlannedJob[] {
-    const maxPerCase = (getValue: (candidate: Runner, index: number) => number) =>
+  #fixedJobs(candidate: Candidate): PlannedJob[] {
+    const maxPerCase = (getValue: (candidate: Candidate, index: number) => number) =>
       this.faultCases.map((_, index) => Math.max(...this.candidates.map((each) => getValue(each, index))));
     const roundSizes = maxPerCase(({ samples }, index) => samples[index]?.runsPerRound ?? 1);
     const rates = maxPerCase(({ rates }, index) =>
@@ -96,7 +96,7 @@ export class AdaptiveSampler extends Standings {
       this.#jobs(
         candidate,
         index,
-        initial[index]! + Math.floor(faultCase === DEATH ? crashRuns / roundSizes[index]! : extra[index]!),
+        initial[index]! + Math.floor(faultCase === PERMANENT_CRASH ? crashRuns / roundSizes[index]! : extra[index]!),
       ),
     );
   }
@@ -107,7 +107,7 @@ export class AdaptiveSampler extends Standings {
     return hasPercentile && runs > 2 * CRASH_ROUNDS_FOR_P99 ? CRASH_ROUNDS_FOR_P99 : INITIAL_CRASH_ROUNDS;
   }
 
-  #jobs(candidate: Runner, caseIndex: number, rounds: number): PlannedJob[] {
+  #jobs(candidate: Candidate, caseIndex: number, rounds: number): PlannedJob[] {
     const sample = candidate.samples[caseIndex];
     if (sample == null || rounds === 0) return [];
     const { runsPerRound, runs } = sample;
@@ -117,10 +117,10 @@ export class AdaptiveSampler extends Standings {
       const count = runsPerRound * Math.min(maxRoundsPerJob, rounds - done);
       const fields = {
         cluster: candidate.cluster,
-        fault: trialText(this.faultCases[caseIndex]!),
+        fault: serializeFaultCase(this.faultCases[caseIndex]!),
         seed: this.study.seed,
       };
-      const job = jobOf({ ...fields, first: runs + done * runsPerRound, count }, this.study.build);
+      const job = createJob({ ...fields, first: runs + done * runsPerRound, count }, this.study.build);
       jobs.push({ job, runner: candidate, trial: caseIndex });
     }
     return jobs;
@@ -143,7 +143,7 @@ export class AdaptiveSampler extends Standings {
   #eliminateWorseVariants(): void {
     const best = this.best;
     if (best === null) return;
-    const alpha = DOUBT / INTERIM_ANALYSES / this.candidates.length;
+    const alpha = SIGNIFICANCE_LEVEL / INTERIM_ANALYSES / this.candidates.length;
     for (const candidate of this.candidates) {
       if (candidate === best || candidate.isEliminated) continue;
       const missesRequirement = this.requirementResults(candidate).some(({ verdict }) => verdict === 'missed');
@@ -152,7 +152,7 @@ export class AdaptiveSampler extends Standings {
     }
   }
 
-  #weightedCosts({ samples, rates }: Runner): Rounds[] {
+  #weightedCosts({ samples, rates }: Candidate): Rounds[] {
     return this.faultCases.map((faultCase, index) =>
       this.isCompared(faultCase)
         ? (samples[index]?.rounds.price ?? []).map((each) => rates[index]! * each)
@@ -165,7 +165,7 @@ export class AdaptiveSampler extends Standings {
    * rate, to find effects that were not observed yet. While a requirement is undecided, half of the runs go
    * to the permanent master crash first.
    */
-  #allocateRounds(best: Runner, active: readonly Runner[], runs: number, isUndecided: boolean): number[] {
+  #allocateRounds(best: Candidate, active: readonly Candidate[], runs: number, isUndecided: boolean): number[] {
     const others = active.filter((candidate) => candidate !== best);
     const parts =
       others.length === 0
@@ -183,7 +183,7 @@ export class AdaptiveSampler extends Standings {
     const byRate = neymanAllocation(rates.map(Math.sqrt), roundSizes, (runs - crashRuns) * 0.3);
     return this.faultCases.map((faultCase, index) =>
       Math.round(
-        faultCase === DEATH ? crashRuns / roundSizes[index]! : byUncertainty[index]! + byRate[index]!,
+        faultCase === PERMANENT_CRASH ? crashRuns / roundSizes[index]! : byUncertainty[index]! + byRate[index]!,
       ),
     );
   }

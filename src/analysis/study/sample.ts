@@ -1,14 +1,14 @@
 /** The accumulated outcomes of one variant under one fault case. */
 
-import { weightsOf } from '../../experiment/faults/lengths.ts';
+import { stratumWeights } from '../../experiment/faults/lengths.ts';
 import type { Outcome, YearFigure } from '../../experiment/runner/outcome.ts';
-import type { Trial } from './work.ts';
+import type { FaultCase } from './work.ts';
 
 /**
  * `emptied`: total data losses. `price`: the ranking cost in ms, which is write downtime plus lost writes
  * converted to time.
  */
-export type Measure = YearFigure | 'emptied' | 'price';
+export type Metric = YearFigure | 'emptied' | 'price';
 
 /** A total data loss costs as much as one day of write downtime. */
 const DATA_LOSS_COST_MS = 86_400_000;
@@ -20,16 +20,16 @@ export const YEAR_FIGURES: readonly YearFigure[] = [
   'twoMasters',
   'withoutReplicas',
 ];
-export const MEASURES: readonly Measure[] = [...YEAR_FIGURES, 'emptied', 'price'];
+export const METRICS: readonly Metric[] = [...YEAR_FIGURES, 'emptied', 'price'];
 
-export interface Worst {
+export interface WorstOutcome {
   readonly run: number;
   readonly price: number;
   readonly outcome: Outcome;
 }
 
 /** The workload of a variant's client. */
-export interface Pace {
+export interface ClientLoad {
   readonly writeMs: number;
   /**
    * True if clients also read from replicas. Time without a readable replica then costs as much as write
@@ -43,7 +43,7 @@ export interface Pace {
  * occurrence of the fault.
  */
 export class Sample {
-  readonly rounds: Readonly<Record<Measure, number[]>> = {
+  readonly rounds: Readonly<Record<Metric, number[]>> = {
     withoutWrites: [],
     needless: [],
     lost: [],
@@ -53,7 +53,7 @@ export class Sample {
     price: [],
   };
   /** Unweighted sums over all runs, per metric and duration stratum. */
-  readonly #sums: Readonly<Record<Measure, number[]>>;
+  readonly #sums: Readonly<Record<Metric, number[]>>;
   /**
    * `downtimes`, `failovers` and `lostWrites` have one value per run, in run order. They are filled only if
    * `keepsRunValues` is set.
@@ -62,15 +62,15 @@ export class Sample {
   readonly failovers: (number | null)[] = [];
   readonly lostWrites: number[] = [];
   stuckRuns = 0;
-  worst: Worst | null = null;
+  worst: WorstOutcome | null = null;
   readonly #weights: readonly number[];
-  readonly #load: Pace;
+  readonly #load: ClientLoad;
   readonly #keepsRunValues: boolean;
 
-  constructor(faultCase: Trial, load: Pace, keepsRunValues: boolean) {
-    this.#weights = weightsOf(faultCase.length);
-    this.#sums = Object.fromEntries(MEASURES.map((metric) => [metric, this.#weights.map(() => 0)])) as Record<
-      Measure,
+  constructor(faultCase: FaultCase, load: ClientLoad, keepsRunValues: boolean) {
+    this.#weights = stratumWeights(faultCase.length);
+    this.#sums = Object.fromEntries(METRICS.map((metric) => [metric, this.#weights.map(() => 0)])) as Record<
+      Metric,
       number[]
     >;
     this.#load = load;
@@ -90,7 +90,7 @@ export class Sample {
    * outlasts down-after-milliseconds. It is estimated from the neighboring duration strata: each stratum
    * counts an extra half round with the mean of each neighbor.
    */
-  unobservedVariance(metric: Measure): number {
+  unobservedVariance(metric: Metric): number {
     const count = this.rounds.price.length;
     const means = this.#sums[metric].map((sum) => sum / count);
     const steps = means.map((mean, index) => {
@@ -114,7 +114,7 @@ export class Sample {
 
   #addRound(outcomes: readonly Outcome[]): void {
     const first = this.runs;
-    const sums: Record<Measure, number> = {
+    const sums: Record<Metric, number> = {
       withoutWrites: 0,
       needless: 0,
       lost: 0,
@@ -126,12 +126,12 @@ export class Sample {
     for (const [index, outcome] of outcomes.entries()) {
       const weight = this.#weights[index]!;
       const price = this.#costOf(outcome);
-      const values: Readonly<Record<Measure, number>> = {
+      const values: Readonly<Record<Metric, number>> = {
         ...outcome,
         emptied: outcome.isEmptied ? 1 : 0,
         price,
       };
-      for (const metric of MEASURES) {
+      for (const metric of METRICS) {
         sums[metric] += weight * values[metric];
         this.#sums[metric][index]! += values[metric];
       }
@@ -142,6 +142,6 @@ export class Sample {
       this.failovers.push(outcome.failover);
       this.lostWrites.push(outcome.lost);
     }
-    for (const metric of MEASURES) this.rounds[metric].push(sums[metric]);
+    for (const metric of METRICS) this.rounds[metric].push(sums[metric]);
   }
 }

@@ -4,17 +4,17 @@
  */
 import { limitOf } from '../../experiment/requirements/requirements.ts';
 import type { YearFigure } from '../../experiment/runner/outcome.ts';
-import { list } from '../../util/text/numbers.ts';
-import { yearlyCount, yearlySpan } from '../../util/text/yearlyNumbers.ts';
+import { formatList } from '../../util/text/numbers.ts';
+import { formatYearlyCount, formatYearlyDuration } from '../../util/text/yearlyNumbers.ts';
 import type { Answer, Estimate, StudySetting } from './answer.ts';
-import type { Runner, Standings } from './standings.ts';
+import type { Candidate, StudyStatistics } from './standings.ts';
 import type { Variant } from './study.ts';
 
 type Summary = Pick<Answer, 'sentences' | 'decides' | 'turns'>;
 
 /** Formats settings, e.g. `down-after-milliseconds at 5 s`. */
 function settingsText(settings: readonly StudySetting[], preposition: string): string {
-  return list(settings.map(({ name, text }) => `${name} ${preposition} ${text}`));
+  return formatList(settings.map(({ name, text }) => `${name} ${preposition} ${text}`));
 }
 
 /** The settings of a variant, without those that all variants share. */
@@ -27,7 +27,7 @@ function distinguishingSettings(
   return settings.filter((setting) => !isShared(setting));
 }
 
-function recommendationText({ study }: Standings, { variant }: Runner): string {
+function recommendationText({ study }: StudyStatistics, { variant }: Candidate): string {
   const { name, isCurrent } = variant;
   if (study.variants.length === 1) return 'This is what a year costs.';
   const settings = distinguishingSettings(variant, study.variants);
@@ -36,23 +36,23 @@ function recommendationText({ study }: Standings, { variant }: Runner): string {
 }
 
 function yearlyCountText({ value, high }: Estimate, what: string): string {
-  if (value > 0) return `${yearlyCount(value)} ${what}`;
-  return high === null || high <= 0 ? `no ${what}` : `fewer than ${yearlyCount(high)} ${what}`;
+  if (value > 0) return `${formatYearlyCount(value)} ${what}`;
+  return high === null || high <= 0 ? `no ${what}` : `fewer than ${formatYearlyCount(high)} ${what}`;
 }
 
 function dataLossText({ value }: Estimate): string[] {
-  return value > 0 ? [`all data gone ${yearlyCount(value)} times`] : [];
+  return value > 0 ? [`all data gone ${formatYearlyCount(value)} times`] : [];
 }
 
-function costText(stats: Standings, candidate: Runner): string {
+function costText(stats: StudyStatistics, candidate: Candidate): string {
   const [withoutWrites, needless, lost] = (['withoutWrites', 'needless', 'lost'] as const).map((figure) =>
     stats.yearly(candidate, figure),
   );
   const readDowntime = stats.study.isRead
-    ? ` and finds no replica to read for ${yearlySpan(stats.yearly(candidate, 'withoutReplicas').value)}`
+    ? ` and finds no replica to read for ${formatYearlyDuration(stats.yearly(candidate, 'withoutReplicas').value)}`
     : '';
-  const writeDowntime = `cannot write for ${yearlySpan(withoutWrites!.value)}${readDowntime}`;
-  return `In a year your application ${writeDowntime}, with ${list([
+  const writeDowntime = `cannot write for ${formatYearlyDuration(withoutWrites!.value)}${readDowntime}`;
+  return `In a year your application ${writeDowntime}, with ${formatList([
     yearlyCountText(needless!, 'needless failovers'),
     yearlyCountText(lost!, 'acknowledged writes lost'),
     ...dataLossText(stats.yearly(candidate, 'emptied')),
@@ -60,30 +60,30 @@ function costText(stats: Standings, candidate: Runner): string {
 }
 
 /** States the downtime from faults that are excluded from the yearly figures. */
-function excludedFaultsText(stats: Standings, candidate: Runner): string[] {
+function excludedFaultsText(stats: StudyStatistics, candidate: Candidate): string[] {
   const { value } = stats.yearly(candidate, 'withoutWrites', (faultCase) => !stats.isCompared(faultCase));
-  return value < 1000 ? [] : [`Faults that no choice helps against add ${yearlySpan(value)}.`];
+  return value < 1000 ? [] : [`Faults that no choice helps against add ${formatYearlyDuration(value)}.`];
 }
 
 /** States the cost of the current configuration, unless that is the recommended variant. */
-function currentCostText(stats: Standings, best: Runner): string[] {
+function currentCostText(stats: StudyStatistics, best: Candidate): string[] {
   const current = stats.candidates.find(({ variant }) => variant.isCurrent && variant !== best.variant);
   if (current === undefined) return [];
   const downtimeMs = stats.yearly(current, 'withoutWrites').value;
   const lost = stats.yearly(current, 'lost').value;
   return [
-    `As it is now (${current.variant.name}) that is ${yearlySpan(downtimeMs)} and ${yearlyCount(lost)} lost.`,
+    `As it is now (${current.variant.name}) that is ${formatYearlyDuration(downtimeMs)} and ${formatYearlyCount(lost)} lost.`,
   ];
 }
 
-function inconclusiveText({ study }: Standings, end: Answer['end']): string[] {
+function inconclusiveText({ study }: StudyStatistics, end: Answer['end']): string[] {
   if (end === 'firm' || end === 'underway' || study.variants.length === 1) return [];
   const reason = end === 'stopped' ? 'It was stopped early' : 'The runs were spent first';
   return [`This is not certain yet. ${reason}: --runs ${4 * study.runs} tells more.`];
 }
 
 interface Shortfall {
-  readonly runner: Runner;
+  readonly runner: Candidate;
   readonly texts: readonly string[];
   /** The largest ratio of observed value to limit among the missed requirements. */
   readonly factor: number;
@@ -93,7 +93,7 @@ interface Shortfall {
  * Describes by how much a variant misses its requirements. A failover that never happened misses
  * "altogether".
  */
-function shortfallOf(stats: Standings, candidate: Runner): Shortfall {
+function shortfallOf(stats: StudyStatistics, candidate: Candidate): Shortfall {
   const missed = stats.requirementResults(candidate).flatMap(({ verdict, observed }, index) => {
     const { text, expectation } = stats.study.requirements[index]!;
     return verdict === 'missed'
@@ -102,7 +102,7 @@ function shortfallOf(stats: Standings, candidate: Runner): Shortfall {
   });
   const texts = missed.map(({ text, kind, limit, value }) => {
     const isCount = kind !== 'downtime' && kind !== 'failover';
-    const excess = isCount ? yearlyCount(value - limit) : yearlySpan(value - limit);
+    const excess = isCount ? formatYearlyCount(value - limit) : formatYearlyDuration(value - limit);
     return `“${text}” ${value === Number.MAX_VALUE ? 'altogether' : `by ${excess}`}`;
   });
   return {
@@ -112,17 +112,17 @@ function shortfallOf(stats: Standings, candidate: Runner): Shortfall {
   };
 }
 
-function unmetRequirementsText(stats: Standings): string[] {
+function unmetRequirementsText(stats: StudyStatistics): string[] {
   const shortfalls = stats.candidates.map((candidate) => shortfallOf(stats, candidate));
   const closest = shortfalls.reduce((a, b) => (b.factor < a.factor ? b : a));
-  const by = list(closest.texts);
+  const by = formatList(closest.texts);
   if (shortfalls.length === 1) return [`It misses ${by}.`];
   const what = stats.study.requirements.length === 1 ? 'what is required' : 'all that is required';
   return [`No variant meets ${what}.`, `${closest.runner.variant.name} comes closest: it misses ${by}.`];
 }
 
 /** The requirement that rules out a cheaper variant. Null if there is none. */
-function decidingRequirement(stats: Standings, best: Runner): string | null {
+function decidingRequirement(stats: StudyStatistics, best: Candidate): string | null {
   const price = stats.yearly(best, 'price').value;
   const cheaper = stats.candidates.filter((candidate) => stats.yearly(candidate, 'price').value < price);
   for (const candidate of cheaper) {
@@ -144,7 +144,7 @@ interface TippingPoint {
  * The fault whose rate needs the smallest relative change to make another variant better. Null if no change
  * within a factor of ten does.
  */
-function nearestTippingPoint(stats: Standings, best: Runner): TippingPoint | null {
+function nearestTippingPoint(stats: StudyStatistics, best: Candidate): TippingPoint | null {
   let nearest: TippingPoint | null = null;
   for (const candidate of stats.candidates) {
     const isEligible = stats.requirementResults(candidate).every(({ verdict }) => verdict !== 'missed');
@@ -168,13 +168,13 @@ function nearestTippingPoint(stats: Standings, best: Runner): TippingPoint | nul
   return nearest;
 }
 
-function sensitivityText(stats: Standings, best: Runner): string | null {
+function sensitivityText(stats: StudyStatistics, best: Candidate): string | null {
   const tippingPoint = nearestTippingPoint(stats, best);
   if (tippingPoint === null) return null;
   const { per, perYear, name } = stats.study.faults.find((fault) => fault.name === tippingPoint.fault)!;
   const each = per === 'cluster' || per === 'master' ? '' : ` for each ${per}`;
   const relation = tippingPoint.factor > 1 ? 'more' : 'less';
-  const [limit, assumed] = [tippingPoint.factor * perYear, perYear].map(yearlyCount);
+  const [limit, assumed] = [tippingPoint.factor * perYear, perYear].map(formatYearlyCount);
   const rate =
     limit === assumed
       ? `a little ${relation} often than the assumed ${assumed} times a year${each}`
@@ -183,7 +183,7 @@ function sensitivityText(stats: Standings, best: Runner): string | null {
 }
 
 /** Names the fault that contributes most to the difference between two variants. */
-function mainCauseText(stats: Standings, candidate: Runner, first: Runner, isWorse: boolean): string[] {
+function mainCauseText(stats: StudyStatistics, candidate: Candidate, first: Candidate, isWorse: boolean): string[] {
   const parts = stats.study.faults
     .filter(({ isApart }) => !isApart)
     .map((fault) => {
@@ -196,7 +196,7 @@ function mainCauseText(stats: Standings, candidate: Runner, first: Runner, isWor
 }
 
 /** Compares a deployment with the first one: which is better, by how much, and because of which fault. */
-function comparisonText(stats: Standings, candidate: Runner, first: Runner): string[] {
+function comparisonText(stats: StudyStatistics, candidate: Candidate, first: Candidate): string[] {
   const [name, firstName] = [candidate, first].map(({ variant }) => variant.name);
   const price = stats.difference(candidate, first, 'price');
   const isSignificant = price.low > 0 || (price.high !== null && price.high < 0);
@@ -209,14 +209,14 @@ function comparisonText(stats: Standings, candidate: Runner, first: Runner): str
   };
   return [
     `${name} is ${isWorse ? 'worse' : 'better'} than ${firstName}.`,
-    `In a year your application then cannot write for ${changeText('withoutWrites', yearlySpan)}, with ${changeText('needless', yearlyCount)} needless failovers and ${changeText('lost', yearlyCount)} acknowledged writes lost.`,
+    `In a year your application then cannot write for ${changeText('withoutWrites', formatYearlyDuration)}, with ${changeText('needless', formatYearlyCount)} needless failovers and ${changeText('lost', formatYearlyCount)} acknowledged writes lost.`,
     ...mainCauseText(stats, candidate, first, isWorse),
   ];
 }
 
 const TOO_EARLY = 'It was stopped before every variant had met every fault: nothing can be said yet.';
 
-export function sentencesOf(stats: Standings, best: Runner | null, end: Answer['end']): Summary {
+export function summarizeStudy(stats: StudyStatistics, best: Candidate | null, end: Answer['end']): Summary {
   if (!stats.hasRunAllFaults) return { sentences: [TOO_EARLY], decides: null, turns: null };
   if (best === null) return { sentences: unmetRequirementsText(stats), decides: null, turns: null };
   const [first, ...others] = stats.candidates;

@@ -3,18 +3,18 @@
  * best variant.
  */
 
-import { weightsOf } from '../../experiment/faults/lengths.ts';
-import { clusterText } from '../../experiment/pool/clusterText.ts';
+import { stratumWeights } from '../../experiment/faults/lengths.ts';
+import { serializeCluster } from '../../experiment/pool/clusterText.ts';
 import type { Estimate } from './answer.ts';
-import { differenceOf, type Rounds, type Sampled, sumOf, unseenBound } from './estimate.ts';
-import { type Judgement, judge } from './judgement.ts';
-import { type Measure, Sample } from './sample.ts';
+import { estimateDifference, type Rounds, type WeightedSample, estimateSum, unobservedEventBound } from './estimate.ts';
+import { type RequirementResult, evaluateStudyRequirement } from './judgement.ts';
+import { type Metric, Sample } from './sample.ts';
 import type { Study, Variant } from './study.ts';
-import { DEATH, isPlayable, trialsOf, yearlyRate } from './trials.ts';
-import type { Trial } from './work.ts';
+import { PERMANENT_CRASH, hasTargets, faultCasesOf, yearlyRate } from './trials.ts';
+import type { FaultCase } from './work.ts';
 
 /** The significance level of a study. */
-export const DOUBT = 0.05;
+export const SIGNIFICANCE_LEVEL = 0.05;
 /**
  * A cost difference is negligible if it is at most this fraction of the cost, or at most one second a year.
  */
@@ -24,7 +24,7 @@ const NEGLIGIBLE_MS = 1000;
  * The assumed cost of one occurrence of an unobserved event: an old master stays writable for 10 s (S-ROLE-5)
  * and takes up to 100 writes.
  */
-const UNOBSERVED_EVENT_COST: Readonly<Record<Measure, number>> = {
+const UNOBSERVED_EVENT_COST: Readonly<Record<Metric, number>> = {
   withoutWrites: 10_000,
   needless: 1,
   lost: 100,
@@ -37,7 +37,7 @@ const UNOBSERVED_EVENT_COST: Readonly<Record<Measure, number>> = {
 const MAX_RELATIVE_ERROR = 0.1;
 
 /** A variant with its samples so far. */
-export interface Runner {
+export interface Candidate {
   readonly variant: Variant;
   readonly cluster: string;
   /** One sample per fault case. Null if the case has no target in this variant. */
@@ -51,50 +51,50 @@ export interface Runner {
   isEliminated: boolean;
 }
 
-export function runsOf({ samples }: Runner): number {
+export function runCountOf({ samples }: Candidate): number {
   return samples.reduce((sum, sample) => sum + (sample?.runs ?? 0), 0);
 }
 
-export class Standings {
+export class StudyStatistics {
   readonly study: Study;
-  readonly faultCases: readonly Trial[];
-  readonly candidates: readonly Runner[];
+  readonly faultCases: readonly FaultCase[];
+  readonly candidates: readonly Candidate[];
 
   constructor(study: Study) {
     this.study = study;
-    this.faultCases = trialsOf(study.faults);
+    this.faultCases = faultCasesOf(study.faults);
     this.candidates = study.variants.map((variant) => this.#createCandidate(variant));
   }
 
-  #createCandidate(variant: Variant): Runner {
+  #createCandidate(variant: Variant): Candidate {
     const { isRead } = this.study;
     const load = { writeMs: variant.scenario.clients[0]!.writeUs! / 1000, readsFromReplicas: isRead };
     const samples = this.faultCases.map((faultCase) =>
-      isPlayable(faultCase, variant) ? new Sample(faultCase, load, faultCase === DEATH) : null,
+      hasTargets(faultCase, variant) ? new Sample(faultCase, load, faultCase === PERMANENT_CRASH) : null,
     );
     const rates = this.faultCases.map((faultCase) => yearlyRate(faultCase, this.study.faults, variant));
-    return { variant, cluster: clusterText(variant.scenario), samples, rates, isEliminated: false };
+    return { variant, cluster: serializeCluster(variant.scenario), samples, rates, isEliminated: false };
   }
 
   get runs(): number {
-    return this.candidates.reduce((sum, candidate) => sum + runsOf(candidate), 0);
+    return this.candidates.reduce((sum, candidate) => sum + runCountOf(candidate), 0);
   }
 
   /**
    * True if a fault case counts in the comparison. Faults that affect all variants equally are reported
    * separately.
    */
-  readonly isCompared = ({ name }: Trial): boolean =>
+  readonly isCompared = ({ name }: FaultCase): boolean =>
     this.study.faults.some((fault) => fault.name === name && fault.isApart === undefined);
 
   /** Estimates a yearly metric over the fault cases that `isIncluded` selects. */
   yearly(
-    candidate: Runner,
-    metric: Measure,
-    isIncluded: (faultCase: Trial) => boolean = this.isCompared,
+    candidate: Candidate,
+    metric: Metric,
+    isIncluded: (faultCase: FaultCase) => boolean = this.isCompared,
   ): Estimate {
     if (!this.#hasRunsFor(candidate, isIncluded)) return { value: 0, low: 0, high: null };
-    const estimate = sumOf(this.#weightedSamples(candidate, metric, isIncluded));
+    const estimate = estimateSum(this.#weightedSamples(candidate, metric, isIncluded));
     if (estimate.value > 0) return estimate;
     return {
       value: 0,
@@ -104,18 +104,18 @@ export class Standings {
   }
 
   /** Upper bound on the yearly number of events that no run has shown. */
-  #unobservedBound({ samples, rates }: Runner, isIncluded: (faultCase: Trial) => boolean): number {
+  #unobservedBound({ samples, rates }: Candidate, isIncluded: (faultCase: FaultCase) => boolean): number {
     const bounds = this.faultCases.flatMap((faultCase, index) => {
       const rounds = samples[index]?.rounds.price.length ?? 0;
       const rate = rates[index]!;
       return rounds === 0 || !isIncluded(faultCase)
         ? []
-        : [rate * unseenBound(weightsOf(faultCase.length), rounds)];
+        : [rate * unobservedEventBound(stratumWeights(faultCase.length), rounds)];
     });
     return Math.max(0, ...bounds);
   }
 
-  #weightedSamples(candidate: Runner, metric: Measure, isIncluded: (faultCase: Trial) => boolean): Sampled[] {
+  #weightedSamples(candidate: Candidate, metric: Metric, isIncluded: (faultCase: FaultCase) => boolean): WeightedSample[] {
     return this.faultCases.flatMap((faultCase, index) => {
       const sample = candidate.samples[index];
       const rate = candidate.rates[index]!;
@@ -127,19 +127,19 @@ export class Standings {
 
   /** Estimates `candidate` minus `other`, from the rounds that both have run with the same seeds. */
   difference(
-    candidate: Runner,
-    other: Runner,
-    metric: Measure,
-    alpha = DOUBT,
-    isIncluded: (faultCase: Trial) => boolean = this.isCompared,
+    candidate: Candidate,
+    other: Candidate,
+    metric: Metric,
+    alpha = SIGNIFICANCE_LEVEL,
+    isIncluded: (faultCase: FaultCase) => boolean = this.isCompared,
   ): Estimate {
-    return differenceOf(this.differences(candidate, other, metric, isIncluded), alpha);
+    return estimateDifference(this.differences(candidate, other, metric, isIncluded), alpha);
   }
 
   protected differences(
-    candidate: Runner,
-    other: Runner,
-    metric: Measure,
+    candidate: Candidate,
+    other: Candidate,
+    metric: Metric,
     isIncluded = this.isCompared,
   ): Rounds[] {
     return this.faultCases.map((faultCase, index) => {
@@ -157,14 +157,14 @@ export class Standings {
     });
   }
 
-  requirementResults(candidate: Runner): readonly Judgement[] {
-    const yearly = (metric: Measure) => this.yearly(candidate, metric);
-    return this.study.requirements.map((requirement) => judge(requirement, this.crashSample(candidate), yearly));
+  requirementResults(candidate: Candidate): readonly RequirementResult[] {
+    const yearly = (metric: Metric) => this.yearly(candidate, metric);
+    return this.study.requirements.map((requirement) => evaluateStudyRequirement(requirement, this.crashSample(candidate), yearly));
   }
 
   /** The sample of the permanent master crash. */
-  crashSample({ samples }: Runner): Sample | null {
-    return samples[this.faultCases.indexOf(DEATH)]!;
+  crashSample({ samples }: Candidate): Sample | null {
+    return samples[this.faultCases.indexOf(PERMANENT_CRASH)]!;
   }
 
   /** True once every variant has run every fault. Yearly figures are meaningless before that. */
@@ -173,7 +173,7 @@ export class Standings {
   }
 
   /** True if every included fault case has a run. A missing fault would make the yearly figures too low. */
-  #hasRunsFor({ samples }: Runner, isIncluded: (faultCase: Trial) => boolean): boolean {
+  #hasRunsFor({ samples }: Candidate, isIncluded: (faultCase: FaultCase) => boolean): boolean {
     return samples.every(
       (sample, index) => sample === null || sample.runs > 0 || !isIncluded(this.faultCases[index]!),
     );
@@ -183,9 +183,9 @@ export class Standings {
    * The recommended variant: the cheapest that misses no requirement, or the current configuration if it is
    * equivalent. Null if all variants miss a requirement, or some fault has no run yet.
    */
-  get best(): Runner | null {
+  get best(): Candidate | null {
     if (!this.hasRunAllFaults) return null;
-    const rank = (candidate: Runner) => {
+    const rank = (candidate: Candidate) => {
       const verdicts = this.requirementResults(candidate).map(({ verdict }) => verdict);
       return verdicts.includes('missed') ? 2 : verdicts.includes('open') ? 1 : 0;
     };
@@ -201,17 +201,17 @@ export class Standings {
   /**
    * True if the cost estimate is precise enough. This is the stopping rule for a study with a single variant.
    */
-  protected isPrecise(candidate: Runner): boolean {
+  protected isPrecise(candidate: Candidate): boolean {
     const { value, low, high } = this.yearly(candidate, 'price');
     return high !== null && high - low <= 2 * MAX_RELATIVE_ERROR * value;
   }
 
-  #cost(candidate: Runner): number {
+  #cost(candidate: Candidate): number {
     return this.yearly(candidate, 'price').value;
   }
 
   /** True if `candidate` costs at most negligibly more than `other`, so that more runs would not matter. */
-  protected isEquivalent(candidate: Runner, other: Runner): boolean {
+  protected isEquivalent(candidate: Candidate, other: Candidate): boolean {
     const { high } = this.difference(candidate, other, 'price');
     return high !== null && high <= Math.max(NEGLIGIBLE_MS, NEGLIGIBLE_FRACTION * this.#cost(other));
   }

@@ -1,10 +1,10 @@
 /** Caches job results on disk as JSON lines, so that a stopped or killed study can resume. */
 import { appendFileSync, existsSync, readFileSync, truncateSync } from 'node:fs';
-import { addError, type Problems, startOf, throwErrors } from '../../util/parsing/problems.ts';
+import { addError, type Problems, fileStart, throwIfErrors } from '../../util/parsing/problems.ts';
 import type { Job, JobExecutor, JobResult } from './jobs.ts';
 
 /** Maps a job key to the JSON line of its result. */
-export type Results = ReadonlyMap<string, string>;
+export type CachedResults = ReadonlyMap<string, string>;
 
 /** Removes an incomplete last line left by a kill, so that the next result starts on its own line. */
 function truncatePartialLine(file: string): void {
@@ -16,7 +16,7 @@ function truncatePartialLine(file: string): void {
 const RESULT_PATTERN = /^\{"key":"[0-9a-f]+","outcomes":\[.*\]\}$/;
 
 /** Reads result files, possibly from other machines. An incomplete last line is ignored. */
-export function readResults(files: readonly string[]): Results {
+export function readResults(files: readonly string[]): CachedResults {
   const results = new Map<string, string>();
   const problems: Problems = [];
   for (const file of files) {
@@ -31,7 +31,7 @@ export function readResults(files: readonly string[]): Results {
       );
     else for (const line of lines) results.set(keyOf(line), line);
   }
-  throwErrors(problems);
+  throwIfErrors(problems);
   return results;
 }
 
@@ -45,7 +45,7 @@ function readCompleteLines(file: string, problems: Problems): string[] {
   try {
     return readFileSync(file, 'utf8').split('\n').slice(0, -1);
   } catch (error) {
-    addError(problems, startOf(file), `cannot be read: ${(error as Error).message}`, errorDetails(''));
+    addError(problems, fileStart(file), `cannot be read: ${(error as Error).message}`, errorDetails(''));
     return [];
   }
 }
@@ -63,7 +63,7 @@ function lineOf({ key, outcomes }: JobResult): string {
  * Wraps an executor with a cache. Jobs with a result in `file` or `others` are not run again, and new results
  * are appended to `file`.
  */
-export function remembering(executor: JobExecutor, file: string, others: Results = new Map()): JobExecutor {
+export function withResultCache(executor: JobExecutor, file: string, others: CachedResults = new Map()): JobExecutor {
   const exists = existsSync(file);
   if (exists) truncatePartialLine(file);
   const cached = readResults(exists ? [file] : []);

@@ -2,7 +2,7 @@
 
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import type { Fault } from '../../experiment/faults/yearlyRates.ts';
+import type { YearlyFault } from '../../experiment/faults/yearlyRates.ts';
 import type { Requirement } from '../../experiment/requirements/requirements.ts';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import type { StudySetting } from './answer.ts';
@@ -31,7 +31,7 @@ export interface Study {
   readonly variants: readonly Variant[];
   /** True if several deployments are compared. Differences are then reported against the first. */
   readonly isComparison: boolean;
-  readonly faults: readonly Fault[];
+  readonly faults: readonly YearlyFault[];
   readonly requirements: readonly StudyRequirement[];
   /**
    * True if a varied setting affects reads from replicas. Time without a readable replica then counts as a

@@ -6,14 +6,14 @@ import { dirname } from 'node:path';
 import * as z from 'zod';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { deploymentSchema } from '../../domain/scenario/schema.ts';
-import { name, word } from '../../domain/scenario/shapes.ts';
-import type { Fault } from '../../experiment/faults/yearlyRates.ts';
-import { type Application, readApplication } from '../../experiment/runner/applications.ts';
-import { readingOf } from '../../input/load/load.ts';
+import { nameSchema, argumentSchema } from '../../domain/scenario/shapes.ts';
+import type { YearlyFault } from '../../experiment/faults/yearlyRates.ts';
+import { type Application, parseApplication } from '../../experiment/runner/applications.ts';
+import { readLoadOptions } from '../../input/load/load.ts';
 import { lazy } from '../../util/memoize.ts';
-import { addError, type Problems, startOf, throwErrors } from '../../util/parsing/problems.ts';
+import { addError, type Problems, fileStart, throwIfErrors } from '../../util/parsing/problems.ts';
 import { pathFrom, pathKind, readYamlText } from '../../util/parsing/source.ts';
-import { check } from '../../util/parsing/validate.ts';
+import { validateYaml } from '../../util/parsing/validate.ts';
 import {
   child,
   childText,
@@ -24,7 +24,7 @@ import {
   type YamlEntry,
   type YamlNode,
 } from '../../util/parsing/yamlTree.ts';
-import type { Dimension, Wish } from './dimensions.ts';
+import type { Dimension, RequestedSetting } from './dimensions.ts';
 import type { Drill } from './drills.ts';
 import { faultsSchema, readFaults } from './faultList.ts';
 
@@ -44,13 +44,13 @@ export const studySchema = lazy(() =>
       .optional()
       .meta({ description: 'the client library in use, as --client has it' }),
     vary: z
-      .record(z.string(), z.union([word, z.array(word).min(1)]), {
+      .record(z.string(), z.union([argumentSchema, z.array(argumentSchema).min(1)]), {
         error: 'names with lists of values are expected',
       })
       .optional()
       .meta({ description: 'what is tried: every combination of these values' }),
     variants: z
-      .record(name, z.union([z.null(), z.record(z.string(), word)]), {
+      .record(nameSchema, z.union([z.null(), z.record(z.string(), argumentSchema)]), {
         error: 'names with what is set in each variant are expected',
       })
       .optional()
@@ -64,30 +64,30 @@ export const studySchema = lazy(() =>
 );
 
 /** The path of a deployment with its load options. */
-export interface Place {
+export interface DeploymentSource {
   readonly path: string;
   readonly reading: LoadOptions;
 }
 
 export interface NamedVariant {
   readonly name: string;
-  readonly settings: readonly Wish[];
+  readonly settings: readonly RequestedSetting[];
   /** The variant's own deployment. Null: the variant uses the study's deployment. */
-  readonly source: Place | null;
+  readonly source: DeploymentSource | null;
 }
 
-export interface Question {
+export interface StudyRequest {
   /** The title of the study. Null: generate it from the varied settings. */
   readonly question: string | null;
-  readonly sources: readonly Place[];
+  readonly sources: readonly DeploymentSource[];
   readonly dimensions: readonly Dimension[];
   readonly namedVariants: readonly NamedVariant[];
-  readonly faults: readonly (Fault | Drill)[] | null;
+  readonly faults: readonly (YearlyFault | Drill)[] | null;
   readonly require: readonly string[];
   readonly application: Application | null;
 }
 
-function readSource(node: YamlNode, file: string, problems: Problems): Place {
+function readSource(node: YamlNode, file: string, problems: Problems): DeploymentSource {
   const folder = dirname(file);
   const path = pathFrom(folder, node.kind === 'scalar' ? node.text : (childText(node, 'path') ?? ''));
   if (pathKind(path) === 'missing') {
@@ -97,10 +97,10 @@ function readSource(node: YamlNode, file: string, problems: Problems): Place {
       expected: 'a docker-compose.yml or its folder, relative to this file',
     });
   }
-  return { path, reading: readingOf(node, folder) };
+  return { path, reading: readLoadOptions(node, folder) };
 }
 
-function readSetting(name: string, { keyAt }: YamlEntry, value: YamlNode): Wish {
+function readSetting(name: string, { keyAt }: YamlEntry, value: YamlNode): RequestedSetting {
   return { name, value: String(toPlain(value)), nameAt: keyAt, valueAt: value.at };
 }
 
@@ -116,7 +116,7 @@ function readNamedVariant(name: string, node: YamlNode, file: string, problems: 
 }
 
 /** True if the YAML is a study file rather than a scenario or a compose file. */
-export function isStudy(root: YamlNode): boolean {
+export function isStudyFile(root: YamlNode): boolean {
   return (
     ['vary', 'variants'].some((key) => child(root, key) !== undefined) &&
     child(root, 'services') === undefined
@@ -126,9 +126,9 @@ export function isStudy(root: YamlNode): boolean {
 function loadYaml(path: string, expected: string): YamlNode {
   const problems: Problems = [];
   const content = readYamlText(path);
-  if ('error' in content) addError(problems, startOf(path), content.error, { expected, hint: content.hint });
+  if ('error' in content) addError(problems, fileStart(path), content.error, { expected, hint: content.hint });
   const root = 'error' in content ? null : readYaml(content.text, path, problems);
-  throwErrors(problems);
+  throwIfErrors(problems);
   return root!;
 }
 
@@ -136,16 +136,16 @@ function loadYaml(path: string, expected: string): YamlNode {
  * Returns null if the file is not a study file.
  * @throws InputError if the study file is invalid.
  */
-export function readStudyFile(path: string): Question | null {
+export function readStudyFile(path: string): StudyRequest | null {
   if (pathKind(path) !== 'file') return null;
   const root = loadYaml(path, 'a study, a scenario or a deployment');
-  if (!isStudy(root)) return null;
+  if (!isStudyFile(root)) return null;
   const problems: Problems = [];
-  check(studySchema(), root, problems);
-  throwErrors(problems);
+  validateYaml(studySchema(), root, problems);
+  throwIfErrors(problems);
   const faults = child(root, 'faults');
   const client = childText(root, 'client');
-  const request: Question = {
+  const request: StudyRequest = {
     question: childText(root, 'question') ?? null,
     sources: itemsOf(child(root, 'deployment')).map((node) => readSource(node, path, problems)),
     dimensions: entriesOf(child(root, 'vary')).map(([key, entry]) =>
@@ -156,16 +156,16 @@ export function readStudyFile(path: string): Question | null {
     ),
     faults: faults === undefined ? null : readFaults(faults, problems),
     require: itemsOf(child(root, 'require')).map((item) => String(toPlain(item))),
-    application: client === undefined ? null : readApplication(client),
+    application: client === undefined ? null : parseApplication(client),
   };
-  throwErrors(problems);
+  throwIfErrors(problems);
   return request;
 }
 
 /** Reads the file given to `--faults`. */
-export function readFaultFile(path: string): readonly (Fault | Drill)[] {
+export function readFaultFile(path: string): readonly (YearlyFault | Drill)[] {
   const problems: Problems = [];
   const faults = readFaults(loadYaml(path, 'a preset, or a file with faults'), problems);
-  throwErrors(problems);
+  throwIfErrors(problems);
   return faults;
 }

@@ -1,9 +1,9 @@
 /** The library API for defining a study. The options mirror those of `sentinelsim explore`. */
 
-import type { Fault } from '../../experiment/faults/yearlyRates.ts';
-import { readApplication } from '../../experiment/runner/applications.ts';
-import { type Problems, throwErrors } from '../../util/parsing/problems.ts';
-import { readDimension } from './dimensions.ts';
+import type { YearlyFault } from '../../experiment/faults/yearlyRates.ts';
+import { parseApplication } from '../../experiment/runner/applications.ts';
+import { type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
+import { parseDimension } from './dimensions.ts';
 import { planStudy } from './plan.ts';
 import type { Study } from './study.ts';
 import { readStudyFile } from './studyFile.ts';
@@ -14,7 +14,7 @@ export interface StudyOptions {
   /** Requirements, e.g. `p99 downtime within 10s` or `needless failovers atMost 2 a year`. */
   readonly require?: readonly string[];
   /** An entry of `PRESETS`, or a custom list. Default: the `cloud-vm` preset. */
-  readonly faults?: readonly Fault[];
+  readonly faults?: readonly YearlyFault[];
   /** The client library, e.g. `ioredis` or `ioredis { socketTimeout: 2000 }`. */
   readonly client?: string;
   /** The run limit per variant, rounded to whole rounds. The first batch always runs in full. */
@@ -42,9 +42,9 @@ export function studyOf(target: string | readonly string[], options: StudyOption
   } = options;
   const problems: Problems = [];
   const dimensions = Object.entries(vary)
-    .map(([name, values]) => readDimension(`${name}=${values.join(',')}`, problems))
+    .map(([name, values]) => parseDimension(`${name}=${values.join(',')}`, problems))
     .filter((dimension) => dimension !== null);
-  throwErrors(problems);
+  throwIfErrors(problems);
   const paths = typeof target === 'string' ? [target] : target;
   const fromFile = paths.length === 1 ? readStudyFile(paths[0]!) : null;
   return planStudy(
@@ -55,7 +55,7 @@ export function studyOf(target: string | readonly string[], options: StudyOption
       namedVariants: fromFile?.namedVariants ?? [],
       faults: faults ?? fromFile?.faults ?? null,
       require: [...(fromFile?.require ?? []), ...require],
-      application: client === undefined ? (fromFile?.application ?? null) : readApplication(client),
+      application: client === undefined ? (fromFile?.application ?? null) : parseApplication(client),
     },
     { seed, runs, timeMs, build: '', command: '' },
   );

@@ -1,7 +1,7 @@
 /** Suggests settings to vary when the user names none, based on the weaknesses of the deployment. */
 
-import { type Deployment, greatest } from '../../domain/deployment/deployment.ts';
-import { startOf } from '../../util/parsing/problems.ts';
+import { type Deployment, maxMasterSetting } from '../../domain/deployment/deployment.ts';
+import { fileStart } from '../../util/parsing/problems.ts';
 import type { Dimension } from './dimensions.ts';
 
 interface Suggestion {
@@ -15,7 +15,7 @@ const COMMON_DOWN_AFTER_MS = [1000, 2000, 5000, 10_000, 30_000];
 
 /** Suggests the current down-after-milliseconds and the common values next below and above it. */
 function suggestDownAfter(deployment: Deployment): Suggestion[] {
-  const currentMs = greatest(deployment, 'downAfterMs');
+  const currentMs = maxMasterSetting(deployment, 'downAfterMs');
   if (currentMs === 0) return [];
   const neighbors = [
     COMMON_DOWN_AFTER_MS.findLast((ms) => ms < currentMs),
@@ -49,7 +49,7 @@ function suggestMinReplicas({ redis }: Deployment): Suggestion[] {
 }
 
 /** Suggests at most two settings, because every combination of values is simulated. */
-export function suggestedFor(deployment: Deployment): {
+export function suggestDimensions(deployment: Deployment): {
   readonly dimensions: readonly Dimension[];
   readonly because: readonly string[];
 } {
@@ -58,7 +58,7 @@ export function suggestedFor(deployment: Deployment): {
     ...suggestSentinels(deployment),
     ...suggestMinReplicas(deployment),
   ].slice(0, 2);
-  const at = startOf('--vary');
+  const at = fileStart('--vary');
   return {
     dimensions: suggestions.map(({ name, values }) =>
       values.map((value) => ({ name, value, nameAt: at, valueAt: at })),

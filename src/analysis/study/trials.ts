@@ -3,16 +3,16 @@
  * master crash.
  */
 
-import { type Part, victimsOf } from '../../experiment/faults/injections.ts';
-import type { Fault } from '../../experiment/faults/yearlyRates.ts';
+import { type TargetGroup, possibleTargetsOf } from '../../experiment/faults/injections.ts';
+import type { YearlyFault } from '../../experiment/faults/yearlyRates.ts';
 import type { Variant } from './study.ts';
-import type { Trial } from './work.ts';
+import type { FaultCase } from './work.ts';
 
 /**
  * The master crashes and does not come back. Most requirements limit the resulting write downtime. This case
  * has no yearly rate of its own, because other faults include it.
  */
-export const DEATH: Trial = {
+export const PERMANENT_CRASH: FaultCase = {
   name: 'death',
   mishap: 'death',
   per: 'master',
@@ -20,22 +20,22 @@ export const DEATH: Trial = {
   length: { kind: 'uniform', fromMs: 3_600_000, toMs: 3_600_000 },
 };
 
-const TARGET_GROUPS: readonly Part[] = ['master', 'others'];
+const TARGET_GROUPS: readonly TargetGroup[] = ['master', 'others'];
 
-export function trialsOf(faults: readonly Fault[]): readonly Trial[] {
-  const faultCases = faults.flatMap((fault) => TARGET_GROUPS.map((part): Trial => ({ ...fault, part })));
-  return [DEATH, ...faultCases];
+export function faultCasesOf(faults: readonly YearlyFault[]): readonly FaultCase[] {
+  const faultCases = faults.flatMap((fault) => TARGET_GROUPS.map((part): FaultCase => ({ ...fault, part })));
+  return [PERMANENT_CRASH, ...faultCases];
 }
 
 /** Occurrences per year of a fault case in a variant. */
-export function yearlyRate(faultCase: Trial, faults: readonly Fault[], { scenario }: Variant): number {
+export function yearlyRate(faultCase: FaultCase, faults: readonly YearlyFault[], { scenario }: Variant): number {
   const fault = faults.find(({ name }) => name === faultCase.name);
   return fault === undefined
     ? 0
-    : fault.perYear * victimsOf(faultCase, faultCase.part, scenario.deployment).length;
+    : fault.perYear * possibleTargetsOf(faultCase, faultCase.part, scenario.deployment).length;
 }
 
 /** False if the fault case has no target, for example because the variant has only one machine. */
-export function isPlayable(faultCase: Trial, { scenario }: Variant): boolean {
-  return victimsOf(faultCase, faultCase.part, scenario.deployment).length > 0;
+export function hasTargets(faultCase: FaultCase, { scenario }: Variant): boolean {
+  return possibleTargetsOf(faultCase, faultCase.part, scenario.deployment).length > 0;
 }

@@ -2,17 +2,17 @@
 import { isChangeable } from '../../domain/deployment/changes.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
-import { placed } from '../../experiment/faults/machines.ts';
-import { clusterText } from '../../experiment/pool/clusterText.ts';
+import { assignMachines } from '../../experiment/faults/machines.ts';
+import { serializeCluster } from '../../experiment/pool/clusterText.ts';
 import { firstMaster } from '../../simulation/run/groups.ts';
-import { suggestion } from '../../util/parsing/nearest.ts';
+import { typoSuggestion } from '../../util/parsing/nearest.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import type { StudySetting } from './answer.ts';
-import { type Dimension, settingOf, variableNames, type Wish, withSetting } from './dimensions.ts';
+import { type Dimension, settingOf, settingNames, type RequestedSetting, withSetting } from './dimensions.ts';
 import type { Variant } from './study.ts';
 
-export function combinations(dimensions: readonly Dimension[]): Wish[][] {
-  return dimensions.reduce<Wish[][]>(
+export function combinations(dimensions: readonly Dimension[]): RequestedSetting[][] {
+  return dimensions.reduce<RequestedSetting[][]>(
     (partial, values) =>
       partial.flatMap((requestedSettings) => values.map((requested) => [...requestedSettings, requested])),
     [[]],
@@ -35,7 +35,7 @@ function finalize(scenario: Scenario): Scenario {
   const hasSentinels = deployment.sentinels.length > 0;
   return {
     ...scenario,
-    deployment: placed(deployment),
+    deployment: assignMachines(deployment),
     clients: hasSentinels
       ? clients
       : clients.map((client) => withDirectConnection(client, firstMaster(deployment))),
@@ -45,12 +45,12 @@ function finalize(scenario: Scenario): Scenario {
 const EXPECTED_SETTINGS =
   'a directive of redis.conf or sentinel.conf, an option of your client library, client, replicas, sentinels, machines, quorum or latency';
 
-function applySetting(scenario: Scenario, requested: Wish, problems: Problems): Scenario {
+function applySetting(scenario: Scenario, requested: RequestedSetting, problems: Problems): Scenario {
   const { name, nameAt, valueAt } = requested;
   const setting = settingOf(name, requested.value);
   const result = withSetting(scenario, setting);
   if (result === undefined) {
-    const hint = suggestion(name, variableNames(scenario));
+    const hint = typoSuggestion(name, settingNames(scenario));
     addError(problems, nameAt, `nothing is called ${name}`, {
       found: name,
       expected: EXPECTED_SETTINGS,
@@ -68,21 +68,21 @@ function applySetting(scenario: Scenario, requested: Wish, problems: Problems): 
  * Names a variant, e.g. `5 s`. With several settings, a bare value is prefixed with its setting: `5 s, quorum
  * 2`.
  */
-export function nameOf(settings: readonly StudySetting[]): string {
+export function variantNameOf(settings: readonly StudySetting[]): string {
   const isBare = ({ value, text }: StudySetting) => value === text && settings.length > 1;
   return settings.map((each) => (isBare(each) ? `${each.name} ${each.text}` : each.text)).join(', ');
 }
 
 /** The starting point of variants: a deployment with its writing client. */
-export interface Base {
+export interface VariantBase {
   readonly prepared: PreparedRun;
   readonly scenario: Scenario;
 }
 
 /** Builds one variant. If `name` is null, the variant is named after its settings. */
-export function variantOf(
-  { prepared, scenario: base }: Base,
-  requestedSettings: readonly Wish[],
+export function buildVariant(
+  { prepared, scenario: base }: VariantBase,
+  requestedSettings: readonly RequestedSetting[],
   name: string | null,
   problems: Problems,
 ): Variant {
@@ -93,9 +93,9 @@ export function variantOf(
   );
   const changes = settings.filter((each) => isChangeable(each.name));
   return {
-    name: name ?? nameOf(settings),
+    name: name ?? variantNameOf(settings),
     settings,
-    isCurrent: clusterText(scenario) === clusterText(finalize(base)),
+    isCurrent: serializeCluster(scenario) === serializeCluster(finalize(base)),
     scenario,
     path,
     reading: {

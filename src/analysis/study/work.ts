@@ -6,46 +6,46 @@ import type { Scenario } from '../../domain/scenario/scenario.ts';
 import {
   type FaultInjection,
   injectionsOf,
-  type Part,
-  type Victim,
-  victimsOf,
+  type TargetGroup,
+  type FaultTarget,
+  possibleTargetsOf,
 } from '../../experiment/faults/injections.ts';
-import { drawnMs } from '../../experiment/faults/lengths.ts';
-import type { Fault } from '../../experiment/faults/yearlyRates.ts';
-import { readOnce } from '../../experiment/pool/clusterText.ts';
+import { sampleDurationMs } from '../../experiment/faults/lengths.ts';
+import type { YearlyFault } from '../../experiment/faults/yearlyRates.ts';
+import { deserializeCached } from '../../experiment/pool/clusterText.ts';
 import { measureFault } from '../../experiment/runner/measureFault.ts';
 import type { Outcome } from '../../experiment/runner/outcome.ts';
-import { plainText } from '../../util/text/plainText.ts';
+import { stringifyWithMaps } from '../../util/text/plainText.ts';
 import { VERSION } from '../../util/version.ts';
 import type { Job, JobResult } from './jobs.ts';
 
 /** A fault restricted to the master or to the other nodes. It has no rate: rates weight the results later. */
-export interface Trial extends Pick<Fault, 'name' | 'mishap' | 'per' | 'length' | 'timeline'> {
-  readonly part: Part;
+export interface FaultCase extends Pick<YearlyFault, 'name' | 'mishap' | 'per' | 'length' | 'timeline'> {
+  readonly part: TargetGroup;
 }
 
-export function trialText({ name, mishap, per, length, part, timeline }: Trial): string {
-  return plainText({ name, mishap, per, length, part, timeline });
+export function serializeFaultCase({ name, mishap, per, length, part, timeline }: FaultCase): string {
+  return stringifyWithMaps({ name, mishap, per, length, part, timeline });
 }
 
-export function jobOf(fields: Omit<Job, 'key'>, build: string): Job {
+export function createJob(fields: Omit<Job, 'key'>, build: string): Job {
   const { cluster, fault, seed, first, count } = fields;
   const hash = createHash('sha256').update([VERSION, build, cluster, fault, seed, first, count].join('\n'));
   return { key: hash.digest('hex').slice(0, 32), ...fields };
 }
 
 /** The random choices of one run. A given run number has the same seed in every variant. */
-export interface Drawn {
+export interface SampledRun {
   readonly seed: number;
   readonly forMs: number;
-  readonly target: Victim;
+  readonly target: FaultTarget;
   readonly injections: readonly FaultInjection[];
 }
 
-export function drawn(scenario: Scenario, faultCase: Trial, seed: number, run: number): Drawn {
+export function sampleRun(scenario: Scenario, faultCase: FaultCase, seed: number, run: number): SampledRun {
   const runSeed = bitsOf(seed, `${faultCase.name}/${faultCase.part}/${run}`) >>> 0;
-  const forMs = drawnMs(faultCase.length, run, ((bitsOf(runSeed, 'length') >>> 0) + 0.5) / 0x100000000);
-  const targets = victimsOf(faultCase, faultCase.part, scenario.deployment);
+  const forMs = sampleDurationMs(faultCase.length, run, ((bitsOf(runSeed, 'length') >>> 0) + 0.5) / 0x100000000);
+  const targets = possibleTargetsOf(faultCase, faultCase.part, scenario.deployment);
   const target = targets[(bitsOf(runSeed, 'victim') >>> 0) % targets.length]!;
   return {
     seed: runSeed,
@@ -56,10 +56,10 @@ export function drawn(scenario: Scenario, faultCase: Trial, seed: number, run: n
 }
 
 export function runJob({ key, cluster, fault, seed, first, count }: Job): JobResult {
-  const scenario = readOnce<Scenario>(cluster);
-  const faultCase = readOnce<Trial>(fault);
+  const scenario = deserializeCached<Scenario>(cluster);
+  const faultCase = deserializeCached<FaultCase>(fault);
   const outcomes = Array.from({ length: count }, (_, index): Outcome => {
-    const run = drawn(scenario, faultCase, seed, first + index);
+    const run = sampleRun(scenario, faultCase, seed, first + index);
     return measureFault(scenario, run.injections, run.seed);
   });
   return { key, outcomes };

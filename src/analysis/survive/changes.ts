@@ -1,25 +1,25 @@
 /** Single changes to a cluster that may let it survive more failures. */
 import { majority } from '../../../models/sentinel/quorum.ts';
-import { type Change, change } from '../../domain/deployment/changes.ts';
+import { type Change, applyChange } from '../../domain/deployment/changes.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { placed } from '../../experiment/faults/machines.ts';
-import { groupsOf } from '../../simulation/run/groups.ts';
-import { type Ground, machineName } from './losses.ts';
+import { assignMachines } from '../../experiment/faults/machines.ts';
+import { masterGroupsOf } from '../../simulation/run/groups.ts';
+import { type Topology, machineName } from './losses.ts';
 
-export interface Candidate {
+export interface CandidateChange {
   /** The change as an instruction, without a final period. */
   readonly text: string;
-  readonly topology: Ground;
+  readonly topology: Topology;
 }
 
-function tryChange(topology: Ground, text: string, setting: Change): Candidate[] {
-  const result = change(topology.deployment, setting);
+function tryChange(topology: Topology, text: string, setting: Change): CandidateChange[] {
+  const result = applyChange(topology.deployment, setting);
   if ('refusal' in result) return [];
-  return [{ text, topology: { ...topology, deployment: placed(result.deployment) } }];
+  return [{ text, topology: { ...topology, deployment: assignMachines(result.deployment) } }];
 }
 
 /** A demoted master can replicate from the new master only if it has `masterauth`. */
-function masterauthChanges(topology: Ground): Candidate[] {
+function masterauthChanges(topology: Topology): CandidateChange[] {
   const configs = topology.deployment.redis.map(({ config }) => config);
   const withPassword = configs.find(({ requirepass }) => requirepass !== '');
   if (withPassword === undefined || configs.every(({ masterauth }) => masterauth !== '')) return [];
@@ -32,9 +32,9 @@ function masterauthChanges(topology: Ground): Candidate[] {
 /**
  * Fixes for `masterauth`, and for a quorum or `min-replicas-to-write` that does not fit the number of nodes.
  */
-function settingChanges(topology: Ground): Candidate[] {
+function settingChanges(topology: Topology): CandidateChange[] {
   const { deployment } = topology;
-  const [group] = groupsOf(deployment);
+  const [group] = masterGroupsOf(deployment);
   if (group === undefined) return [];
   const quorum = majority(group.sentinels.length);
   const isQuorumOffMajority = deployment.sentinels.some(({ config }) =>
@@ -52,7 +52,7 @@ function settingChanges(topology: Ground): Candidate[] {
 }
 
 /** Moves a node to the machine named `destination`, or to a new machine if that is null. */
-function withNodeMoved(topology: Ground, node: string, destination: string | null): Ground {
+function withNodeMoved(topology: Topology, node: string, destination: string | null): Topology {
   const { deployment, sites } = topology;
   const neighbors = destination === null ? [] : deployment.boxes.get(destination)!;
   const boxes = [...deployment.boxes].map(([machine, nodes]): [string, readonly string[]] => {
@@ -73,7 +73,7 @@ function withNodeMoved(topology: Ground, node: string, destination: string | nul
   };
 }
 
-function nodeMoves(topology: Ground): Candidate[] {
+function nodeMoves(topology: Topology): CandidateChange[] {
   const { redis, sentinels, boxes } = topology.deployment;
   const nodes = [...sentinels, ...redis].map(({ name }) => name);
   const isAlone = (node: string) => [...boxes.values()].some((each) => each.length === 1 && each[0] === node);
@@ -95,7 +95,7 @@ function nodeMoves(topology: Ground): Candidate[] {
   ];
 }
 
-function nodeAdditions(topology: Ground): Candidate[] {
+function nodeAdditions(topology: Topology): CandidateChange[] {
   const { redis, sentinels } = topology.deployment;
   const replicas = redis.filter(({ config }) => config.replicaof !== null).length;
   return [
@@ -111,7 +111,7 @@ function nodeAdditions(topology: Ground): Candidate[] {
 }
 
 /** Generators of candidate changes, cheapest first: edit a setting, move a node, add a node. */
-export const CHANGES: readonly ((topology: Ground) => readonly Candidate[])[] = [
+export const CHANGE_GENERATORS: readonly ((topology: Topology) => readonly CandidateChange[])[] = [
   settingChanges,
   nodeMoves,
   nodeAdditions,

@@ -1,9 +1,9 @@
 /** Summarizes all runs of one failure, and decides whether the cluster survived it. */
 import type { Outcome } from '../../experiment/runner/outcome.ts';
-import { LOST_FOR_MS } from './losses.ts';
+import { FAILURE_DURATION_MS } from './losses.ts';
 
 /** The interval between the client's writes. */
-export const WRITE_MS = 100;
+export const WRITE_INTERVAL_MS = 100;
 
 /** Minimum and maximum. */
 export type Range = readonly [number, number];
@@ -37,15 +37,15 @@ export function rangeOf(values: readonly number[]): Range | null {
   return values.length === 0 ? null : [Math.min(...values), Math.max(...values)];
 }
 
-const haveWritesStopped = ({ withoutWrites }: Outcome) => withoutWrites > LOST_FOR_MS / 2;
+const haveWritesStopped = ({ withoutWrites }: Outcome) => withoutWrites > FAILURE_DURATION_MS / 2;
 
 /** Half of the client's writes during a failure. Losing more indicates split brain. */
-const SPLIT_BRAIN_LOST_WRITES = LOST_FOR_MS / WRITE_MS / 2;
+const SPLIT_BRAIN_LOST_WRITES = FAILURE_DURATION_MS / WRITE_INTERVAL_MS / 2;
 
 const isSplitBrain = ({ lost, isEmptied }: Outcome) => lost > SPLIT_BRAIN_LOST_WRITES && !isEmptied;
 
 /** True if writes continue or resume, most of them are kept, and no manual recovery is needed. */
-export function isSurvivedIn(outcome: Outcome): boolean {
+export function isRunSurvived(outcome: Outcome): boolean {
   return !(haveWritesStopped(outcome) || outcome.isStuck || outcome.isEmptied || isSplitBrain(outcome));
 }
 
@@ -53,7 +53,7 @@ export function isSurvivedIn(outcome: Outcome): boolean {
  * @param canFailOver true if the surviving Sentinels can reach agreement. If they cannot, a failover in a run
  * with stopped writes happened after the failure ended, and is not counted.
  */
-export function fateOf(outcomes: readonly Outcome[], canFailOver: boolean): SurvivalSummary {
+export function summarizeOutcomes(outcomes: readonly Outcome[], canFailOver: boolean): SurvivalSummary {
   const failovers = outcomes.flatMap((each) =>
     each.failover === null || (haveWritesStopped(each) && !canFailOver) ? [] : [each.failover],
   );

@@ -1,18 +1,18 @@
 /** Groups failures with the same behavior into the rows of the survival table, most severe first. */
 import { isSurvived, type Range, type SurvivalSummary } from './fates.ts';
-import type { Ground, Loss } from './losses.ts';
-import { namesOf } from './names.ts';
+import type { Topology, Failure } from './losses.ts';
+import { nameFailures } from './names.ts';
 
 /** A failure with the summary of its runs. */
-export interface Played {
-  readonly failure: Loss;
+export interface FailureResult {
+  readonly failure: Failure;
   readonly summary: SurvivalSummary;
   readonly isMasterLost: boolean;
   /** The reason why writes fail. Null if writes continue or the reason is unknown. */
   readonly why: string | null;
 }
 
-export interface Line {
+export interface SurvivalRow {
   /** Names of the failures, simplest first. Failures that only extend a listed one are omitted. */
   readonly what: readonly string[];
   readonly isSurvived: boolean;
@@ -20,7 +20,7 @@ export interface Line {
   readonly why: string | null;
   /** Totals over the row's failures, excluding double failures that contain a fatal single failure. */
   readonly summary: SurvivalSummary;
-  readonly failures: readonly Loss[];
+  readonly failures: readonly Failure[];
 }
 
 /** A survived failure gets a separate row if it loses at least this many writes (five seconds' worth). */
@@ -28,7 +28,7 @@ const MANY_WRITES = 50;
 
 const frequencyOf = (runs: number, all: number) => (runs === 0 ? 'none' : runs === all ? 'all' : 'some');
 
-function behaviorKey({ summary, isMasterLost, why }: Played): string {
+function behaviorKey({ summary, isMasterLost, why }: FailureResult): string {
   const { runs, replaced, stopped, stuck, emptied, inVain, lostWrites } = summary;
   const shares = [replaced, stopped, stuck, emptied, inVain].map((each) => frequencyOf(each, runs));
   const losesManyWrites = isSurvived(summary) && lostWrites[1] >= MANY_WRITES;
@@ -61,7 +61,7 @@ function sumSummaries(summaries: readonly SurvivalSummary[]): SurvivalSummary {
  * The sort key of a row. Single failures come before double failures. Total data loss ranks above manual
  * recovery, which ranks above stopped writes.
  */
-function severityKey({ summary, failures, isMasterLost, isSurvived: isRowSurvived }: Line): readonly number[] {
+function severityKey({ summary, failures, isMasterLost, isSurvived: isRowSurvived }: SurvivalRow): readonly number[] {
   const { runs, emptied, inVain, stuck, stopped, replaced } = summary;
   const minComponents = Math.min(...failures.map(({ parts }) => parts.length));
   const involvesLinks = failures.every(({ parts }) => parts.some(({ kind }) => kind === 'link'));
@@ -76,17 +76,17 @@ function severityKey({ summary, failures, isMasterLost, isSurvived: isRowSurvive
   ];
 }
 
-function bySeverity(one: Line, other: Line): number {
+function bySeverity(one: SurvivalRow, other: SurvivalRow): number {
   const [key, otherKey] = [severityKey(one), severityKey(other)];
   const firstDifference = key.findIndex((value, index) => value !== otherKey[index]);
   return firstDifference < 0 ? 0 : otherKey[firstDifference]! - key[firstDifference]!;
 }
 
-export function linesOf(results: readonly Played[], topology: Ground): Line[] {
-  const groups = new Map<string, Played[]>();
+export function groupIntoRows(results: readonly FailureResult[], topology: Topology): SurvivalRow[] {
+  const groups = new Map<string, FailureResult[]>();
   const fatal = results.filter(({ failure, summary }) => failure.parts.length === 1 && !isSurvived(summary));
   // A double failure that contains a fatal single failure goes into the row of that single failure.
-  const fatalPartOf = ({ failure: { parts, form } }: Played) =>
+  const fatalPartOf = ({ failure: { parts, form } }: FailureResult) =>
     fatal.find(({ failure }) => failure.form === form && parts.includes(failure.parts[0]!));
   for (const each of results) {
     const behavior = behaviorKey(fatalPartOf(each) ?? each);
@@ -94,12 +94,12 @@ export function linesOf(results: readonly Played[], topology: Ground): Line[] {
   }
   const allFailures = results.map(({ failure }) => failure);
   return [...groups.values()]
-    .map((members): Line => {
+    .map((members): SurvivalRow => {
       const { isMasterLost, why } = members[0]!;
       const counted = members.filter((each) => (fatalPartOf(each) ?? each) === each);
       const summary = sumSummaries(counted.map((each) => each.summary));
       const failures = members.map(({ failure }) => failure);
-      const what = namesOf(failures, allFailures, topology);
+      const what = nameFailures(failures, allFailures, topology);
       return { what, isSurvived: isSurvived(summary), isMasterLost, why, summary, failures };
     })
     .sort(bySeverity);

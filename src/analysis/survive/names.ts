@@ -3,7 +3,7 @@
  * name.
  */
 import { firstMaster } from '../../simulation/run/groups.ts';
-import type { Form, Ground, Loss, Part } from './losses.ts';
+import type { FailureMode, Topology, Failure, Component } from './losses.ts';
 
 interface RoleName {
   readonly one: string;
@@ -14,7 +14,7 @@ interface RoleName {
 /** A user-defined host group may be a machine, a rack or more, so reports call it a "box". */
 const HOST_NOUNS = { told: ['box', 'boxes'], assumed: ['machine', 'machines'] } as const;
 
-function roleOf({ kind, ends, name }: Part, { deployment, hostGroupNames }: Ground): RoleName {
+function roleOf({ kind, ends, name }: Component, { deployment, hostGroupNames }: Topology): RoleName {
   const master = firstMaster(deployment);
   const hasMaster = ends.some((nodes) => nodes.includes(master));
   const [host, hosts] = HOST_NOUNS[hostGroupNames.size > 0 ? 'told' : 'assumed'];
@@ -33,9 +33,9 @@ function roleOf({ kind, ends, name }: Part, { deployment, hostGroupNames }: Grou
     : { one: 'a Sentinel', two: 'two Sentinels' };
 }
 
-function roleNameOf({ parts }: Loss, topology: Ground): string {
+function roleNameOf({ parts }: Failure, topology: Topology): string {
   const master = firstMaster(topology.deployment);
-  const weight = ({ kind, ends }: Part) =>
+  const weight = ({ kind, ends }: Component) =>
     kind === 'link' ? 2 : ends.some((nodes) => nodes.includes(master)) ? 0 : 1;
   const ordered = [...parts].sort((a, b) => weight(a) - weight(b));
   const [one, other] = ordered.map((part) => roleOf(part, topology));
@@ -44,18 +44,18 @@ function roleNameOf({ parts }: Loss, topology: Ground): string {
 }
 
 /** The identifiers of everything that fails: node names, and each link as its joined ends. */
-function affectedIds({ parts }: Loss): readonly string[] {
+function affectedIds({ parts }: Failure): readonly string[] {
   return parts.flatMap(({ kind, ends }) => (kind === 'link' ? [ends.flat().join('|')] : ends.flat()));
 }
 
-const isMachineFailure = ({ parts }: Loss) =>
+const isMachineFailure = ({ parts }: Failure) =>
   parts.every(({ kind }) => kind === 'machine' || kind === 'site');
 
 /**
  * True if `other` is a smaller failure contained in `failure`, which then needs no name of its own. Failures
  * of whole machines are usually named anyway, because users look for them.
  */
-function isCoveredBy(failure: Loss, other: Loss): boolean {
+function isCoveredBy(failure: Failure, other: Failure): boolean {
   if (isMachineFailure(failure) && (failure.parts.length === 1 || other.parts.length > 1)) return false;
   const [ids, otherIds] = [affectedIds(failure), affectedIds(other)];
   return (
@@ -65,7 +65,7 @@ function isCoveredBy(failure: Loss, other: Loss): boolean {
   );
 }
 
-const MODE_TEXTS: Readonly<Record<Form, readonly [string, string]>> = {
+const MODE_TEXTS: Readonly<Record<FailureMode, readonly [string, string]>> = {
   crash: ['when it crashes', 'when both crash'],
   silence: ['when it falls silent', 'when both fall silent'],
 };
@@ -73,22 +73,22 @@ const MODE_TEXTS: Readonly<Record<Form, readonly [string, string]>> = {
 /**
  * Appends the failure mode to a name, because a crash and silence of the same component can end differently.
  */
-function withMode(name: string, { parts }: Loss, form: Form): string {
+function withMode(name: string, { parts }: Failure, form: FailureMode): string {
   const nonLinkCount = parts.filter(({ kind }) => kind !== 'link').length;
   // A link has only one failure mode.
   return nonLinkCount === 0 ? name : `${name}, ${MODE_TEXTS[form][nonLinkCount - 1]}`;
 }
 
-const hasLink = ({ parts }: Loss) => parts.some(({ kind }) => kind === 'link');
+const hasLink = ({ parts }: Failure) => parts.some(({ kind }) => kind === 'link');
 
 /**
  * Names the `failures` of one table row.
  * @param all every simulated failure
  */
-export function namesOf(failures: readonly Loss[], all: readonly Loss[], topology: Ground): string[] {
-  const byRole = new Map<string, Loss[]>();
+export function nameFailures(failures: readonly Failure[], all: readonly Failure[], topology: Topology): string[] {
+  const byRole = new Map<string, Failure[]>();
   const minimal = failures.filter((failure) => !failures.some((other) => isCoveredBy(failure, other)));
-  const weight = (failure: Loss) =>
+  const weight = (failure: Failure) =>
     4 * failure.parts.length + 2 * Number(hasLink(failure)) + Number(!isMachineFailure(failure));
   const simplestFirst = [...minimal].sort((a, b) => weight(a) - weight(b));
   for (const failure of simplestFirst) {
@@ -97,8 +97,8 @@ export function namesOf(failures: readonly Loss[], all: readonly Loss[], topolog
   }
   return [...byRole].flatMap(([role, members]) => {
     const sameRole = all.filter((failure) => roleNameOf(failure, topology) === role);
-    const hasMode = (form?: Form) => (failure: Loss) => form === undefined || failure.form === form;
-    const coversRole = (form?: Form) =>
+    const hasMode = (form?: FailureMode) => (failure: Failure) => form === undefined || failure.form === form;
+    const coversRole = (form?: FailureMode) =>
       sameRole.filter(hasMode(form)).every((failure) => failures.includes(failure)) &&
       members.some(hasMode(form));
     if (coversRole()) return [role];
@@ -115,8 +115,8 @@ export function namesOf(failures: readonly Loss[], all: readonly Loss[], topolog
 /** Longer lists of component names are replaced by a count. */
 const MAX_NAMES = 1;
 
-function componentNames(members: readonly Loss[]): string[] {
-  const byName = new Map<string, Loss[]>();
+function componentNames(members: readonly Failure[]): string[] {
+  const byName = new Map<string, Failure[]>();
   for (const failure of members) {
     const name = failure.parts.map((part) => part.name).join(' and ');
     byName.set(name, [...(byName.get(name) ?? []), failure]);

@@ -5,18 +5,18 @@
 
 import { withData } from '../../domain/scenario/dataset.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import { APPLICATION, type FaultInjection } from '../../experiment/faults/injections.ts';
-import { clusterText, readOnce } from '../../experiment/pool/clusterText.ts';
+import { APP_CLIENT_NAME, type FaultInjection } from '../../experiment/faults/injections.ts';
+import { serializeCluster, deserializeCached } from '../../experiment/pool/clusterText.ts';
 import { measureFault } from '../../experiment/runner/measureFault.ts';
 import type { Outcome } from '../../experiment/runner/outcome.ts';
-import { failoverTest } from '../../simulation/run/failoverTest.ts';
-import { isSurvivedIn, WRITE_MS } from './fates.ts';
-import type { Ground } from './losses.ts';
+import { failoverTestScenario } from '../../simulation/run/failoverTest.ts';
+import { isRunSurvived, WRITE_INTERVAL_MS } from './fates.ts';
+import type { Topology } from './losses.ts';
 
 const DATA_BYTES = 100_000_000;
 
 /** Plain data, so that it can be sent to a worker process. */
-export interface Task {
+export interface FailureTask {
   /** The scenario, serialized by {@link serializeScenario}. */
   readonly cluster: string;
   readonly injection: FaultInjection;
@@ -39,10 +39,10 @@ function expandHostGroups({ network, deployment }: Scenario): Scenario['network'
 }
 
 /** Builds the scenario: the cluster, a client on its own machine, and the network and data set of `base`. */
-export function sceneOf({ deployment }: Ground, base: Scenario): Scenario {
+export function survivalScenarioOf({ deployment }: Topology, base: Scenario): Scenario {
   const { dataset } = base;
-  const test = failoverTest(deployment);
-  const clients = [{ ...test.clients[0]!, name: APPLICATION, writeUs: 1000 * WRITE_MS }];
+  const test = failoverTestScenario(deployment);
+  const clients = [{ ...test.clients[0]!, name: APP_CLIENT_NAME, writeUs: 1000 * WRITE_INTERVAL_MS }];
   const scenario = { ...test, network: expandHostGroups(base), dataset, clients, timeline: [] };
   return dataset.keys > 0 ? scenario : withData(scenario, DATA_BYTES);
 }
@@ -51,17 +51,17 @@ export function sceneOf({ deployment }: Ground, base: Scenario): Scenario {
  * Omits host groups, so that equal runs serialize equally. An injection names every affected node, so
  * placement does not change a run.
  */
-export function sceneText(scenario: Scenario): string {
-  return clusterText({ ...scenario, deployment: { ...scenario.deployment, boxes: new Map() } });
+export function serializeScenario(scenario: Scenario): string {
+  return serializeCluster({ ...scenario, deployment: { ...scenario.deployment, boxes: new Map() } });
 }
 
 /** Creates the task handler of a `survive` worker process (`src/ui/cli/worker.ts`). */
-export const playing =
+export const createSurviveTaskHandler =
   () =>
-  ({ cluster, injection, seed, runs, stopsEarly }: Task): Outcome[] => {
-    const scenario = readOnce<Scenario>(cluster);
+  ({ cluster, injection, seed, runs, stopsEarly }: FailureTask): Outcome[] => {
+    const scenario = deserializeCached<Scenario>(cluster);
     const outcomes: Outcome[] = [];
-    while (outcomes.length < runs && !(stopsEarly && outcomes.some((each) => !isSurvivedIn(each))))
+    while (outcomes.length < runs && !(stopsEarly && outcomes.some((each) => !isRunSurvived(each))))
       outcomes.push(measureFault(scenario, [injection], seed + outcomes.length));
     return outcomes;
   };

@@ -4,9 +4,9 @@
  */
 import { votesNeeded } from '../../../models/sentinel/quorum.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { firstMaster, groupsOf } from '../../simulation/run/groups.ts';
-import { count, inWords, list } from '../../util/text/numbers.ts';
-import type { Loss } from './losses.ts';
+import { firstMaster, masterGroupsOf } from '../../simulation/run/groups.ts';
+import { pluralize, spellCount, formatList } from '../../util/text/numbers.ts';
+import type { Failure } from './losses.ts';
 
 export interface Survivors {
   readonly isMasterLost: boolean;
@@ -16,8 +16,8 @@ export interface Survivors {
   readonly why: string | null;
 }
 
-export function remainsOf({ parts }: Loss, deployment: Deployment): Survivors {
-  const [group] = groupsOf(deployment);
+export function analyzeSurvivors({ parts }: Failure, deployment: Deployment): Survivors {
+  const [group] = masterGroupsOf(deployment);
   const master = firstMaster(deployment);
   const failedNodes = new Set(parts.flatMap(({ kind, ends }) => (kind === 'link' ? [] : ends.flat())));
   const failedLinks = parts.filter(({ kind }) => kind === 'link').map(({ ends }) => ends);
@@ -53,9 +53,9 @@ export function remainsOf({ parts }: Loss, deployment: Deployment): Survivors {
     if (servers.length === 0) return 'no server is left that has the data';
     if (isMasterLost && sentinels.length === 0) return 'there is no Sentinel that could choose a new master';
     if (isMasterLost && !canFailOver)
-      return `${reachableSentinels === 0 ? 'none' : inWords(reachableSentinels)} of ${count(sentinels.length, 'Sentinel')} can still agree on a new master, and it takes ${inWords(requiredVotes)}`;
+      return `${reachableSentinels === 0 ? 'none' : spellCount(reachableSentinels)} of ${pluralize(sentinels.length, 'Sentinel')} can still agree on a new master, and it takes ${spellCount(requiredVotes)}`;
     return replicaCounts.every(({ asked, has }) => has < asked)
-      ? `too few replicas are left for min-replicas-to-write ${list([...new Set(replicaCounts.map(({ asked }) => String(asked)))])}`
+      ? `too few replicas are left for min-replicas-to-write ${formatList([...new Set(replicaCounts.map(({ asked }) => String(asked)))])}`
       : null;
   };
   return { isMasterLost, canFailOver, why: why() };

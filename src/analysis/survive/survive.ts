@@ -5,17 +5,17 @@
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import { timelineOf } from '../../experiment/runner/measureFault.ts';
-import { enterAsReplica } from '../../input/lint/logins.ts';
+import { replayTimelineOf } from '../../experiment/runner/measureFault.ts';
+import { loginAsReplica } from '../../input/lint/logins.ts';
 import { firstMaster } from '../../simulation/run/groups.ts';
 import { explainRun, whyNoFailover } from '../explain/explain.ts';
 import type { NoFailover } from '../explain/explanation.ts';
-import { type Candidate, CHANGES } from './changes.ts';
+import { type CandidateChange, CHANGE_GENERATORS } from './changes.ts';
 import { isSurvived } from './fates.ts';
-import { type Line, linesOf, type Played } from './lines.ts';
-import { blowOf, type Ground, groundsOf, type Loss, lossesOf } from './losses.ts';
-import { sceneOf } from './playing.ts';
-import { type Extent, Trials } from './trials.ts';
+import { type SurvivalRow, groupIntoRows, type FailureResult } from './lines.ts';
+import { failureInjectionOf, type Topology, topologiesOf, type Failure, enumerateFailures } from './losses.ts';
+import { survivalScenarioOf } from './playing.ts';
+import { type SurviveOptions, FailureRunner } from './trials.ts';
 
 /** The number of failures of one size (single or double), and how many of them the cluster survives. */
 export interface Score {
@@ -28,7 +28,7 @@ export interface Scores {
   readonly two: Score;
 }
 
-export interface BetterChange extends Scores {
+export interface SuggestedChange extends Scores {
   readonly text: string;
   /** The scores without the change, at the same number of runs per failure. */
   readonly before: Scores;
@@ -36,13 +36,13 @@ export interface BetterChange extends Scores {
 }
 
 export interface Survival extends Scores {
-  readonly topology: Ground;
+  readonly topology: Topology;
   /** Runs per failure, with consecutive seeds starting at `seed`. */
   readonly runs: number;
   readonly seed: number;
-  readonly lines: readonly Line[];
+  readonly lines: readonly SurvivalRow[];
   /** The cheapest single change that lets the cluster survive more failures. Null if no candidate does. */
-  readonly change: BetterChange | null;
+  readonly change: SuggestedChange | null;
   /**
    * True if a server uses RDB without AOF, so that it restarts with its last snapshot. Runs are too short to
    * reach a save point.
@@ -50,7 +50,7 @@ export interface Survival extends Scores {
   readonly hasRdbOnlyServer: boolean;
 }
 
-function scoresOf(results: readonly Played[]): Scores {
+function scoresOf(results: readonly FailureResult[]): Scores {
   const score = (size: number): Score => {
     const matching = results.filter(({ failure }) => failure.parts.length === size);
     return { survived: matching.filter(({ summary }) => isSurvived(summary)).length, all: matching.length };
@@ -69,23 +69,23 @@ function compareScores(a: Scores, b: Scores): number {
 
 /** Finds the cheapest kind of change that helps, and the most effective change of that kind. */
 async function findBestChange(
-  topology: Ground,
-  runner: Trials,
-  { runs: maxRuns, stop }: Extent,
-): Promise<BetterChange | null> {
-  const evaluate = async (candidateTopology: Ground, failures: readonly Loss[], runsPerFailure: number) =>
+  topology: Topology,
+  runner: FailureRunner,
+  { runs: maxRuns, stop }: SurviveOptions,
+): Promise<SuggestedChange | null> {
+  const evaluate = async (candidateTopology: Topology, failures: readonly Failure[], runsPerFailure: number) =>
     scoresOf(await runner.run(candidateTopology, failures, { runs: runsPerFailure, isHasty: true }));
   const survivesAll = ({ one, two }: Scores) => fatalCount(one) + fatalCount(two) === 0;
   const reducedRuns = Math.min(maxRuns, RUNS_PER_CHANGE);
-  const runs = survivesAll(await evaluate(topology, lossesOf(topology), reducedRuns)) ? maxRuns : reducedRuns;
-  const current = await evaluate(topology, lossesOf(topology), runs);
+  const runs = survivesAll(await evaluate(topology, enumerateFailures(topology), reducedRuns)) ? maxRuns : reducedRuns;
+  const current = await evaluate(topology, enumerateFailures(topology), runs);
   if (survivesAll(current)) return null;
   // Screening pass: one run per failure, without link failures.
-  const screen = (candidateTopology: Ground) =>
-    evaluate(candidateTopology, lossesOf(candidateTopology).filter(isWithoutLinks), 1);
+  const screen = (candidateTopology: Topology) =>
+    evaluate(candidateTopology, enumerateFailures(candidateTopology).filter(isWithoutLinks), 1);
   const before = await screen(topology);
-  for (const changesOf of CHANGES) {
-    const promising: { readonly candidate: Candidate; readonly scores: Scores }[] = [];
+  for (const changesOf of CHANGE_GENERATORS) {
+    const promising: { readonly candidate: CandidateChange; readonly scores: Scores }[] = [];
     for (const candidate of changesOf(topology).slice(0, MAX_CANDIDATES)) {
       const scores = await screen(candidate.topology);
       if (stop.aborted) return null;
@@ -93,7 +93,7 @@ async function findBestChange(
     }
     promising.sort((a, b) => compareScores(a.scores, b.scores));
     for (const { candidate } of promising.slice(0, MAX_FULLY_EVALUATED)) {
-      const scores = await evaluate(candidate.topology, lossesOf(candidate.topology), runs);
+      const scores = await evaluate(candidate.topology, enumerateFailures(candidate.topology), runs);
       if (stop.aborted) return null;
       if (compareScores(scores, current) < 0)
         return { text: candidate.text, ...scores, before: current, runs };
@@ -102,7 +102,7 @@ async function findBestChange(
   return null;
 }
 
-const isWithoutLinks = ({ parts }: Loss) => parts.every(({ kind }) => kind !== 'link');
+const isWithoutLinks = ({ parts }: Failure) => parts.every(({ kind }) => kind !== 'link');
 
 /**
  * Runs per failure for a candidate change. Few are needed, because improvements show early. If this many show
@@ -113,9 +113,9 @@ const MAX_CANDIDATES = 24;
 const MAX_FULLY_EVALUATED = 2;
 
 /** Explains why one run of a failure had no failover. Null if there was a failover. */
-function findNoFailoverReason(failure: Loss, base: Scenario, seed: number): NoFailover | null {
-  const injections = [blowOf(failure, base.deployment)];
-  const scenario = { ...base, ...timelineOf(base, injections, seed) };
+function findNoFailoverReason(failure: Failure, base: Scenario, seed: number): NoFailover | null {
+  const injections = [failureInjectionOf(failure, base.deployment)];
+  const scenario = { ...base, ...replayTimelineOf(base, injections, seed) };
   const [reason] = whyNoFailover(explainRun({ scenario, isDeployment: false, path: '' }, seed));
   return reason === undefined || reason.master === '' ? null : reason;
 }
@@ -123,7 +123,7 @@ function findNoFailoverReason(failure: Loss, base: Scenario, seed: number): NoFa
 /**
  * Describes a permanent blocker that prevents failover for every seed, with its fix. Null if there is none.
  */
-function describePermanentBlocker(results: readonly Played[], base: Scenario, seed: number): string | null {
+function describePermanentBlocker(results: readonly FailureResult[], base: Scenario, seed: number): string | null {
   const crash = results.find(({ failure, isMasterLost }) => isMasterLost && failure.parts.length === 1);
   if (crash === undefined || crash.summary.stopped < crash.summary.runs) return null;
   const blocker = findNoFailoverReason(crash.failure, base, seed)?.lasting ?? null;
@@ -135,13 +135,13 @@ function describeAuthLockout(deployment: Deployment): string | null {
   const master = firstMaster(deployment);
   const old = deployment.redis.find(({ name }) => name === master)!;
   const others = deployment.redis.filter((node) => node !== old);
-  return others.length > 0 && others.every((node) => enterAsReplica(old, node) === null)
+  return others.length > 0 && others.every((node) => loginAsReplica(old, node) === null)
     ? `no other server lets ${master} in when it is back, as its masterauth does not fit`
     : null;
 }
 
 /** Adds a reason to a row that has none, from the `masterauth` settings or by explaining one run. */
-function withReason(row: Line, base: Scenario, seed: number): Line {
+function withReason(row: SurvivalRow, base: Scenario, seed: number): SurvivalRow {
   const { why, summary, failures, isMasterLost } = row;
   if (why === null && summary.stuck > 0 && isMasterLost)
     return { ...row, why: describeAuthLockout(base.deployment) };
@@ -151,19 +151,19 @@ function withReason(row: Line, base: Scenario, seed: number): Line {
 }
 
 /** Analyzes each master separately. Returns partial results if `stop` is aborted. */
-export async function survive({ scenario }: PreparedRun, options: Extent): Promise<Survival[]> {
+export async function survive({ scenario }: PreparedRun, options: SurviveOptions): Promise<Survival[]> {
   const survivals: Survival[] = [];
-  for (const topology of groundsOf(scenario.deployment))
+  for (const topology of topologiesOf(scenario.deployment))
     survivals.push(await survivalOf(topology, scenario, options));
   return survivals;
 }
 
-async function survivalOf(topology: Ground, scenario: Scenario, options: Extent): Promise<Survival> {
-  const runner = new Trials(scenario, options);
+async function survivalOf(topology: Topology, scenario: Scenario, options: SurviveOptions): Promise<Survival> {
+  const runner = new FailureRunner(scenario, options);
   const { seed, runs } = options;
-  const results = await runner.run(topology, lossesOf(topology), { runs, isHasty: false });
+  const results = await runner.run(topology, enumerateFailures(topology), { runs, isHasty: false });
   const scores = scoresOf(results);
-  const base = sceneOf(topology, scenario);
+  const base = survivalScenarioOf(topology, scenario);
   const { deployment } = topology;
   const blocker = describePermanentBlocker(results, base, seed);
   const withBlocker = results.map((each) =>
@@ -174,7 +174,7 @@ async function survivalOf(topology: Ground, scenario: Scenario, options: Extent)
     runs,
     seed,
     ...scores,
-    lines: linesOf(withBlocker, topology).map((row) => withReason(row, base, seed)),
+    lines: groupIntoRows(withBlocker, topology).map((row) => withReason(row, base, seed)),
     change: await findBestChange(topology, runner, options),
     hasRdbOnlyServer: deployment.redis.some(({ config }) => !config.appendonly && config.save.length > 0),
   };

@@ -5,17 +5,17 @@
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import type { Workers } from '../../experiment/pool/workers.ts';
 import type { Outcome } from '../../experiment/runner/outcome.ts';
-import { fateOf, isSurvivedIn, type SurvivalSummary } from './fates.ts';
-import type { Played } from './lines.ts';
-import { blowOf, type Ground, type Loss } from './losses.ts';
-import { sceneOf, sceneText, type Task } from './playing.ts';
-import { remainsOf } from './remains.ts';
+import { summarizeOutcomes, isRunSurvived, type SurvivalSummary } from './fates.ts';
+import type { FailureResult } from './lines.ts';
+import { failureInjectionOf, type Topology, type Failure } from './losses.ts';
+import { survivalScenarioOf, serializeScenario, type FailureTask } from './playing.ts';
+import { analyzeSurvivors } from './remains.ts';
 
-export interface Extent {
+export interface SurviveOptions {
   readonly seed: number;
   /** Runs per failure. */
   readonly runs: number;
-  readonly workers: Workers<Task, Outcome[]>;
+  readonly workers: Workers<FailureTask, Outcome[]>;
   readonly stop: AbortSignal;
   /** Called with the number of newly finished runs. */
   readonly progress: (runs: number) => void;
@@ -46,21 +46,21 @@ function outageReasonOf(
   return isOldMasterAlive && why !== null ? `the application still finds the old master, and ${why}` : why;
 }
 
-export class Trials {
+export class FailureRunner {
   readonly #base: Scenario;
-  readonly #options: Extent;
+  readonly #options: SurviveOptions;
   readonly #caches = new Map<string, OutcomeCache>();
 
-  constructor(base: Scenario, options: Extent) {
+  constructor(base: Scenario, options: SurviveOptions) {
     this.#base = base;
     this.#options = options;
   }
 
-  async run(topology: Ground, failures: readonly Loss[], limits: RunLimits): Promise<Played[]> {
+  async run(topology: Topology, failures: readonly Failure[], limits: RunLimits): Promise<FailureResult[]> {
     const { deployment } = topology;
-    const injections = failures.map((failure) => JSON.stringify(blowOf(failure, deployment)));
+    const injections = failures.map((failure) => JSON.stringify(failureInjectionOf(failure, deployment)));
     const cache = await this.#fillCache(
-      sceneText(sceneOf(topology, this.#base)),
+      serializeScenario(survivalScenarioOf(topology, this.#base)),
       new Set(injections),
       limits,
     );
@@ -68,8 +68,8 @@ export class Trials {
       const outcomes = cache.get(injections[index]!)?.slice(0, limits.runs);
       // The analysis was interrupted before this failure ran.
       if (outcomes === undefined) return [];
-      const { isMasterLost, canFailOver, why } = remainsOf(failure, deployment);
-      const summary = fateOf(outcomes, canFailOver);
+      const { isMasterLost, canFailOver, why } = analyzeSurvivors(failure, deployment);
+      const summary = summarizeOutcomes(outcomes, canFailOver);
       return [
         { failure, summary, isMasterLost, why: outageReasonOf(summary, isMasterLost, why) },
       ];
@@ -89,9 +89,9 @@ export class Trials {
     const cached = (injection: string) => cache.get(injection) ?? [];
     const uncached = [...injections].filter((injection) => {
       const outcomes = cached(injection);
-      return outcomes.length < runs && (!isHasty || outcomes.every(isSurvivedIn));
+      return outcomes.length < runs && (!isHasty || outcomes.every(isRunSurvived));
     });
-    const tasks = uncached.map((injection): Task => {
+    const tasks = uncached.map((injection): FailureTask => {
       const { length } = cached(injection);
       return { cluster, injection: JSON.parse(injection), seed: seed + length, runs: runs - length, stopsEarly: isHasty };
     });

@@ -4,11 +4,11 @@ import type { RunDocument } from '../../domain/document/runDocument.ts';
 import { simulate } from '../../simulation/run/simulate.ts';
 import { explainRun } from '../explain/explain.ts';
 import type { Finding as Cause } from '../explain/explanation.ts';
-import type { Law } from './plan.ts';
+import type { Check } from './plan.ts';
 import type { Counterexample } from './work.ts';
 
 /** True if this kind of cause can explain a violation of the check. */
-function isRelevant({ requirement, name }: Law, { kind }: Cause): boolean {
+function isRelevant({ requirement, name }: Check, { kind }: Cause): boolean {
   switch (requirement?.expectation.kind) {
     case 'failover':
     case 'failovers':
@@ -28,7 +28,7 @@ function isRelevant({ requirement, name }: Law, { kind }: Cause): boolean {
  * The causes that are relevant to a check. Reasons for a missing failover are included only if no failover
  * happened.
  */
-export function causesOf(check: Law, { prepared, seed }: Counterexample): Cause[] {
+export function findRelevantCauses(check: Check, { prepared, seed }: Counterexample): Cause[] {
   const all = explainRun(prepared, seed).findings;
   const isPromoted = all.some(({ kind }) => kind === 'failover');
   return all.filter((cause) => isRelevant(check, cause) && !(isPromoted && cause.kind === 'no-failover'));
@@ -39,9 +39,9 @@ export interface ExplainedCounterexample {
   readonly causes: readonly Cause[];
 }
 
-export function explainCounterexample(check: Law, counterexample: Counterexample): ExplainedCounterexample {
+export function explainCounterexample(check: Check, counterexample: Counterexample): ExplainedCounterexample {
   return {
     document: simulate(counterexample.prepared, counterexample.seed).document,
-    causes: causesOf(check, counterexample),
+    causes: findRelevantCauses(check, counterexample),
   };
 }

@@ -1,10 +1,10 @@
 /** Saves counterexamples as scenario files, with the commands that replay them. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readingWords } from '../../domain/deployment/loadOptions.ts';
+import { loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { counterexampleText, type Origin, slug } from '../../input/load/counterexampleFile.ts';
-import { quoted } from '../../util/text/shellCommand.ts';
+import { counterexampleText, type CounterexampleOrigin, slug } from '../../input/load/counterexampleFile.ts';
+import { shellQuote } from '../../util/text/shellCommand.ts';
 import type { SearchPlan } from './plan.ts';
 import type { Finding } from './search.ts';
 import type { Counterexample } from './work.ts';
@@ -60,13 +60,13 @@ function targetReplayArgsOf(
   { check }: Finding,
   seed: number,
 ): readonly string[] {
-  const trailingArgs = [...readingWords(reading), '--seed', String(seed)];
+  const trailingArgs = [...loadOptionsToArgs(reading), '--seed', String(seed)];
   if (check.property === null && check.requirement === null) return ['sentinelsim', 'run', path, ...trailingArgs];
   const checkArgs = check.requirement === null ? ['--property', check.name] : ['--require', check.name];
   return ['sentinelsim', 'test', path, ...checkArgs, '--faults', 'none', '--runs', '1', ...trailingArgs];
 }
 
-function originOf({ space }: SearchPlan): Origin {
+function originOf({ space }: SearchPlan): CounterexampleOrigin {
   if (space.kind === 'clusters') return { kind: 'arbitrary' };
   const { path, reading = {}, isDeployment } = space.base;
   return isDeployment
@@ -106,7 +106,7 @@ export function saveCounterexamples(
           counterexample,
           file: null,
           replayArgs: targetReplayArgsOf(space.base, finding, counterexample.seed),
-          explainArgs: [...explainArgsOf(space.base.path), ...readingWords(space.base.reading ?? {})],
+          explainArgs: [...explainArgsOf(space.base.path), ...loadOptionsToArgs(space.base.reading ?? {})],
         },
       ];
     }
@@ -120,7 +120,7 @@ export function saveCounterexamples(
           ? `the worst run for "${finding.check.statement}"`
           : `breaks ${finding.check.name}: ${counterexample.violation}`,
       expect: expectationOf(finding),
-      head: [replayArgs.map(quoted).join(' ')],
+      head: [replayArgs.map(shellQuote).join(' ')],
     });
     // No `recursive` option: a recursive mkdir never returns under /proc.
     if (!existsSync(folder)) mkdirSync(folder);

@@ -2,14 +2,14 @@
  * Generates the runs of a search from its seed and the run index, so that every process gets the same runs.
  */
 import fc from 'fast-check';
-import { greatest } from '../../domain/deployment/deployment.ts';
+import { maxMasterSetting } from '../../domain/deployment/deployment.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { clusterOf } from '../../experiment/arbitraries/clusters.ts';
 import { faultsAround } from '../../experiment/arbitraries/faults.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printed.ts';
-import { singleFault } from '../../experiment/faults/singleFaults.ts';
-import type { FaultsAround, SearchPlan } from './plan.ts';
+import { singleFaultRun } from '../../experiment/faults/singleFaults.ts';
+import type { RandomFaultSpace, SearchPlan } from './plan.ts';
 
 const CONVERGENCE_RUN_INTERVAL = 8;
 const FAULT_WINDOW_MS = 30_000;
@@ -23,7 +23,7 @@ function isConvergenceRun(index: number): boolean {
 
 /** The time limit of the `convergence` property, plus one second. */
 function convergenceMs({ deployment }: PreparedRun['scenario']): number {
-  return 91_000 + 2 * greatest(deployment, 'downAfterMs') + 10 * greatest(deployment, 'failoverTimeoutMs');
+  return 91_000 + 2 * maxMasterSetting(deployment, 'downAfterMs') + 10 * maxMasterSetting(deployment, 'failoverTimeoutMs');
 }
 
 function endOf({ atUs, verb }: TimelineEntry): number {
@@ -41,7 +41,7 @@ function withConvergenceTime(run: ArbitraryRun): ArbitraryRun {
 
 /** Adds faults to the scenario's timeline. For a plain deployment they replace the built-in failover test. */
 function withFaults(
-  { base, kinds }: FaultsAround,
+  { base, kinds }: RandomFaultSpace,
   seed: number,
   faults: readonly TimelineEntry[],
 ): ArbitraryRun {
@@ -51,7 +51,7 @@ function withFaults(
   return { prepared: { scenario: { ...scenario, timeline }, isDeployment: false, path }, seed };
 }
 
-function randomFaultRuns(space: FaultsAround, seed: number, heals: boolean): fc.Arbitrary<ArbitraryRun> {
+function randomFaultRuns(space: RandomFaultSpace, seed: number, heals: boolean): fc.Arbitrary<ArbitraryRun> {
   const { kinds, maxFaults, base } = space;
   if (kinds.length === 0) return fc.constant(withFaults(space, seed, []));
   const untilMs = Math.max(1000, Math.min(FAULT_WINDOW_MS, Math.floor(base.scenario.durationUs / 2000)));
@@ -67,9 +67,9 @@ function randomClusterRuns(index: number): fc.Arbitrary<ArbitraryRun> {
 }
 
 /** The arbitrary for run `index`. Its first value is the run itself, which fast-check can then shrink. */
-export function runsOf(plan: SearchPlan, index: number): fc.Arbitrary<ArbitraryRun> {
+export function runArbitraryOf(plan: SearchPlan, index: number): fc.Arbitrary<ArbitraryRun> {
   const { space, seed } = plan;
-  if (space.kind === 'single') return fc.constant(singleFault(space.base, index, seed + index, false));
+  if (space.kind === 'single') return fc.constant(singleFaultRun(space.base, index, seed + index, false));
   const runs =
     space.kind === 'clusters'
       ? randomClusterRuns(index)
@@ -85,8 +85,8 @@ export function runsOf(plan: SearchPlan, index: number): fc.Arbitrary<ArbitraryR
  * The same run with more time for a second failover attempt and for recovery. Null unless the search uses
  * single faults.
  */
-export function patient({ space, seed }: SearchPlan, index: number): ArbitraryRun | null {
-  return space.kind === 'single' ? singleFault(space.base, index, seed + index, true) : null;
+export function extendedRunOf({ space, seed }: SearchPlan, index: number): ArbitraryRun | null {
+  return space.kind === 'single' ? singleFaultRun(space.base, index, seed + index, true) : null;
 }
 
 /** Hashes a seed to the 32 bits that fast-check takes, so that consecutive seeds are uncorrelated. */
@@ -98,16 +98,16 @@ function hashSeed(seed: number): number {
 }
 
 /** The fast-check parameters that generate run `index` as the first value. */
-export function drawing({ seed }: SearchPlan, index: number): { seed: number; numRuns: number } {
+export function fastCheckParameters({ seed }: SearchPlan, index: number): { seed: number; numRuns: number } {
   return { seed: hashSeed(seed + index), numRuns: 1 };
 }
 
 /** Generates run `index`. */
-export function drawn(plan: SearchPlan, index: number): ArbitraryRun {
+export function generateRun(plan: SearchPlan, index: number): ArbitraryRun {
   let first: ArbitraryRun | null = null;
-  const capture = fc.property(runsOf(plan, index), (run) => {
+  const capture = fc.property(runArbitraryOf(plan, index), (run) => {
     first ??= run;
   });
-  fc.check(capture, drawing(plan, index));
+  fc.check(capture, fastCheckParameters(plan, index));
   return first!;
 }

@@ -5,10 +5,10 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { FaultKind } from '../../experiment/arbitraries/kinds.ts';
 import type { PropertyVerdict } from '../../experiment/requirements/propertyVerdict.ts';
 import type { Requirement } from '../../experiment/requirements/requirements.ts';
-import { QUESTIONS } from './questions.ts';
+import { BUILT_IN_CHECKS } from './questions.ts';
 
 /** Random faults added to the user's deployment or scenario. */
-export interface FaultsAround {
+export interface RandomFaultSpace {
   readonly kind: 'around';
   readonly base: PreparedRun;
   /** If empty, only the scenario's own timeline runs. */
@@ -17,7 +17,7 @@ export interface FaultsAround {
 }
 
 /** The description of a protocol property. The {@link PropertyEvaluator} holds the logic that checks it. */
-export interface Property {
+export interface PropertyInfo {
   readonly name: string;
   readonly statement: string;
   /** False if users commonly expect the property but a real Sentinel violates it. */
@@ -30,17 +30,17 @@ export interface SearchPlan {
   /** The search space: single faults, random faults, or random clusters with random faults. */
   readonly space:
     | { readonly kind: 'single'; readonly base: PreparedRun }
-    | FaultsAround
+    | RandomFaultSpace
     | { readonly kind: 'clusters' };
   readonly seed: number;
   /** Names of the {@link BUILT_IN_CHECKS} to evaluate. */
   readonly questions: readonly string[];
-  readonly properties: readonly Property[];
+  readonly properties: readonly PropertyInfo[];
   readonly requirements: readonly Requirement[];
 }
 
 /** Simulates a run and returns one verdict per named property. `document` is built on first access. */
-export type JudgeLaws = (
+export type PropertyEvaluator = (
   prepared: PreparedRun,
   seed: number,
   names: readonly string[],
@@ -54,17 +54,17 @@ export type JudgeLaws = (
  * Anything that a search checks: a protocol property, a user requirement or, if both are null, a built-in
  * check.
  */
-export interface Law {
+export interface Check {
   readonly name: string;
   readonly statement: string;
-  readonly property: Property | null;
+  readonly property: PropertyInfo | null;
   readonly requirement: Requirement | null;
 }
 
 /** The checks of a plan, in this order: built-in checks, properties, requirements. */
-export function lawsOf({ questions, properties, requirements }: SearchPlan): Law[] {
+export function checksOf({ questions, properties, requirements }: SearchPlan): Check[] {
   return [
-    ...QUESTIONS.filter(({ name }) => questions.includes(name)).map(({ name, statement }) => ({
+    ...BUILT_IN_CHECKS.filter(({ name }) => questions.includes(name)).map(({ name, statement }) => ({
       name,
       statement,
       property: null,

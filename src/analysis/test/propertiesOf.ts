@@ -1,11 +1,11 @@
 /** The built-in checks and user requirements of a deployment, as fast-check properties. */
 import fc from 'fast-check';
-import { type ArbitraryRun, printedRun } from '../../experiment/arbitraries/printed.ts';
-import { singleFault, withApplications } from '../../experiment/faults/singleFaults.ts';
-import { judgeRequirement, limitsFor } from '../../experiment/requirements/requirements.ts';
+import { type ArbitraryRun, printableRun } from '../../experiment/arbitraries/printed.ts';
+import { singleFaultRun, withClientsForAllMasters } from '../../experiment/faults/singleFaults.ts';
+import { evaluateRequirement, collectRequirements } from '../../experiment/requirements/requirements.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import { simulate } from '../../simulation/run/simulate.ts';
-import { answers, QUESTIONS } from './questions.ts';
+import { evaluateBuiltInChecks, BUILT_IN_CHECKS } from './questions.ts';
 
 export interface DeploymentProperty {
   readonly name: string;
@@ -23,10 +23,10 @@ const MAX_RUN_INDEX = 1_000_000;
  * @throws InputError if the files or a limit are invalid
  */
 export function propertiesOf(path: string, limits: readonly string[] = []): DeploymentProperty[] {
-  const base = withApplications(prepare(path));
+  const base = withClientsForAllMasters(prepare(path));
   const runs = fc.noShrink(fc.nat(MAX_RUN_INDEX)).map((index) => {
-    const { prepared, seed } = singleFault(base, index, index, true);
-    return printedRun(prepared, seed, { path });
+    const { prepared, seed } = singleFaultRun(base, index, index, true);
+    return printableRun(prepared, seed, { path });
   });
   const propertyOf = (
     name: string,
@@ -41,18 +41,18 @@ export function propertiesOf(path: string, limits: readonly string[] = []): Depl
     }),
   });
   return [
-    ...QUESTIONS.filter(({ canFail }) => canFail).map(({ name, statement }) =>
+    ...BUILT_IN_CHECKS.filter(({ canFail }) => canFail).map(({ name, statement }) =>
       propertyOf(
         name,
         statement,
         ({ prepared, seed }) =>
-          answers(simulate(prepared, seed).document, prepared.scenario, [name])[0]!.violation,
+          evaluateBuiltInChecks(simulate(prepared, seed).document, prepared.scenario, [name])[0]!.violation,
       ),
     ),
-    ...limitsFor(base, limits).map((limit) =>
+    ...collectRequirements(base, limits).map((limit) =>
       propertyOf(limit.text, 'required', ({ prepared, seed }) => {
         const scenario = { ...prepared.scenario, expect: [limit.expectation] };
-        return judgeRequirement(limit, simulate({ ...prepared, scenario }, seed).document, 0).violation;
+        return evaluateRequirement(limit, simulate({ ...prepared, scenario }, seed).document, 0).violation;
       }),
     ),
   ];

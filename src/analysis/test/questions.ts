@@ -1,12 +1,12 @@
 /** The built-in checks of `sentinelsim test`. Each one is evaluated on a single run result. */
-import { greatest } from '../../domain/deployment/deployment.ts';
+import { maxMasterSetting } from '../../domain/deployment/deployment.ts';
 import type { FinalView, RunDocument } from '../../domain/document/runDocument.ts';
 import { lostWritesOf } from '../../domain/metrics/figures.ts';
-import { twoMastersMs } from '../../domain/metrics/twoMasters.ts';
+import { splitBrainMs } from '../../domain/metrics/twoMasters.ts';
 import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import type { PropertyVerdict } from '../../experiment/requirements/propertyVerdict.ts';
-import { mastersOf } from '../../simulation/run/groups.ts';
-import { count, list, span } from '../../util/text/numbers.ts';
+import { configuredMastersOf } from '../../simulation/run/groups.ts';
+import { pluralize, formatList, formatMs } from '../../util/text/numbers.ts';
 
 /** A run result with its scenario and the values that the checks share. */
 interface RunFacts {
@@ -21,7 +21,7 @@ interface RunFacts {
   readonly gaps: readonly (readonly [number, number])[];
 }
 
-export interface Question {
+export interface BuiltInCheck {
   readonly name: string;
   /** The expected behavior, in one phrase. */
   readonly statement: string;
@@ -56,18 +56,18 @@ function collectFacts(run: RunDocument, scenario: Scenario): RunFacts {
  * if there is none.
  */
 function findLastingOutage({ gaps, overAt: endMs, scenario }: RunFacts) {
-  const waitMs = 2 * greatest(scenario.deployment, 'downAfterMs');
+  const waitMs = 2 * maxMasterSetting(scenario.deployment, 'downAfterMs');
   return gaps.find(([from, to]) => endMs - from > waitMs && to > endMs) ?? null;
 }
 
 function outageText([from, to]: readonly [number, number], { run, overAt: endMs }: RunFacts): string {
-  if (to < run.durationMs - 1000) return `no write is taken for ${span(to - from)}, until the fault is over`;
-  return `no write is taken any more, not even ${span(run.durationMs - endMs)} after the fault is over`;
+  if (to < run.durationMs - 1000) return `no write is taken for ${formatMs(to - from)}, until the fault is over`;
+  return `no write is taken any more, not even ${formatMs(run.durationMs - endMs)} after the fault is over`;
 }
 
 /** True if a fault targets a server that starts as a master. */
 function isMasterHit({ deployment, timeline }: Scenario): boolean {
-  const masters = mastersOf(deployment);
+  const masters = configuredMastersOf(deployment);
   const targets = timeline.flatMap(({ verb }) => ('target' in verb ? verb.target : []));
   return targets
     .flatMap((name) => deployment.boxes.get(name) ?? [name])
@@ -111,18 +111,18 @@ function describeUnhealthyState({ run, scenario }: RunFacts): string | null {
   const servers = run.final.filter((view): view is ServerView => 'link' in view);
   const masters = servers.filter(({ role }) => role === 'master').map(({ node }) => node);
   const { sentinels } = scenario.deployment;
-  if (masters.length !== mastersOf(scenario.deployment).length)
-    return masters.length === 0 ? 'no master' : `${count(masters.length, 'master')}: ${list(masters)}`;
+  if (masters.length !== configuredMastersOf(scenario.deployment).length)
+    return masters.length === 0 ? 'no master' : `${pluralize(masters.length, 'master')}: ${formatList(masters)}`;
   const outOfSync = servers
     .filter(({ role, link }) => role === 'replica' && link !== 'up')
     .map(({ node }) => node);
-  if (outOfSync.length > 0) return `${list(outOfSync)} not in sync with a master`;
+  if (outOfSync.length > 0) return `${formatList(outOfSync)} not in sync with a master`;
   const disagreeing = run.final.flatMap((view) =>
     'configEpoch' in view && !masters.includes(view.master ?? '') ? [view.node] : [],
   );
   return disagreeing.length === 0 || sentinels.length === 0
     ? null
-    : `${list(disagreeing)} with another master in mind`;
+    : `${formatList(disagreeing)} with another master in mind`;
 }
 
 const RECOVERY_EVENTS: ReadonlySet<string> = new Set([
@@ -138,7 +138,7 @@ function checkRecovery(facts: RunFacts): PropertyVerdict {
   const problem = describeUnhealthyState(facts);
   if (problem !== null) {
     return {
-      violation: `the cluster stays broken: ${problem}, ${span(run.durationMs - endMs)} after the fault is over`,
+      violation: `the cluster stays broken: ${problem}, ${formatMs(run.durationMs - endMs)} after the fault is over`,
       witnessed: true,
     };
   }
@@ -146,7 +146,7 @@ function checkRecovery(facts: RunFacts): PropertyVerdict {
   return { violation: null, witnessed: true, ...(last === undefined ? {} : { value: last.t - endMs }) };
 }
 
-export const QUESTIONS: readonly Question[] = [
+export const BUILT_IN_CHECKS: readonly BuiltInCheck[] = [
   {
     name: 'takes-over',
     statement: 'another server takes over, or it heals',
@@ -175,12 +175,12 @@ export const QUESTIONS: readonly Question[] = [
     name: 'second-master',
     statement: 'never do two masters take writes',
     canFail: false,
-    evaluate: ({ run }) => ({ violation: null, witnessed: true, value: twoMastersMs(run) }),
+    evaluate: ({ run }) => ({ violation: null, witnessed: true, value: splitBrainMs(run) }),
   },
 ];
 
 /** Evaluates the named checks on one run. Verdicts are in the order of {@link BUILT_IN_CHECKS}. */
-export function answers(run: RunDocument, scenario: Scenario, names: readonly string[]): PropertyVerdict[] {
+export function evaluateBuiltInChecks(run: RunDocument, scenario: Scenario, names: readonly string[]): PropertyVerdict[] {
   const facts = collectFacts(run, scenario);
-  return QUESTIONS.filter(({ name }) => names.includes(name)).map(({ evaluate }) => evaluate(facts));
+  return BUILT_IN_CHECKS.filter(({ name }) => names.includes(name)).map(({ evaluate }) => evaluate(facts));
 }

@@ -5,19 +5,19 @@
 
 import { Workers } from '../../experiment/pool/workers.ts';
 import { limitOf } from '../../experiment/requirements/requirements.ts';
-import { type JudgeLaws, type Law, lawsOf, type SearchPlan } from './plan.ts';
-import { type LawTally, type Ranked, Tallies } from './tally.ts';
-import { type Counterexample, performer, type SearchTask } from './work.ts';
+import { type PropertyEvaluator, type Check, checksOf, type SearchPlan } from './plan.ts';
+import { type CheckTally, type RankedValue, Tallies } from './tally.ts';
+import { type Counterexample, createSearchTaskHandler, type SearchTask } from './work.ts';
 
 export interface Finding {
-  readonly check: Law;
+  readonly check: Check;
   readonly verdict: 'held' | 'falsified' | 'not tested';
-  readonly tally: LawTally;
+  readonly tally: CheckTally;
   /** The value at the required percentile. Null unless the check is a percentile requirement. */
-  readonly atPercentile: Ranked | null;
+  readonly atPercentile: RankedValue | null;
   /** The median of the measured values. Null if the check measured nothing. */
-  readonly median: Ranked | null;
-  readonly worst: Ranked | null;
+  readonly median: RankedValue | null;
+  readonly worst: RankedValue | null;
   /**
    * The failing run, or the worst run of a built-in check. Null if there is neither. Not shrunk if the search
    * was interrupted.
@@ -25,7 +25,7 @@ export interface Finding {
   readonly counterexample: Counterexample | null;
 }
 
-export interface Search {
+export interface SearchSummary {
   /** Number of finished runs; their indexes are 0 to `runs` - 1. */
   readonly runs: number;
   readonly simulatedMs: number;
@@ -37,7 +37,7 @@ export interface Search {
   readonly interrupted: boolean;
 }
 
-export interface Extent {
+export interface SearchOptions {
   readonly runs: number;
   /** No new run starts after this time. Null: no limit. */
   readonly timeMs: number | null;
@@ -45,7 +45,7 @@ export interface Extent {
   readonly processes: number | null;
   /** Module of the worker processes (see {@link Workers}). */
   readonly worker: URL;
-  readonly evaluateProperties: JudgeLaws;
+  readonly evaluateProperties: PropertyEvaluator;
   /** Called after every task with the number of finished runs and a short status text. */
   readonly progress: (runs: number, note: string) => void;
 }
@@ -56,7 +56,7 @@ export interface Extent {
  */
 const MAX_SHRINK_ATTEMPTS = 500;
 
-function* simulationTasks({ runs, timeMs }: Extent): Generator<SearchTask> {
+function* simulationTasks({ runs, timeMs }: SearchOptions): Generator<SearchTask> {
   const deadline = performance.now() + (timeMs ?? Number.POSITIVE_INFINITY);
   for (let index = 0; index < runs && (index === 0 || performance.now() < deadline); index++) {
     yield { do: 'play', index };
@@ -80,7 +80,7 @@ function shrinkTasks({ check, verdict, tally, worst }: CheckResult, checkIndex: 
 
 type CheckResult = Omit<Finding, 'counterexample'>;
 
-function checkResultOf(check: Law, tallies: Tallies, checkIndex: number): CheckResult {
+function checkResultOf(check: Check, tallies: Tallies, checkIndex: number): CheckResult {
   const tally = tallies.of(checkIndex);
   const percentile = check.requirement?.percentile ?? null;
   const ranked = percentile === null ? null : tallies.percentile(checkIndex, percentile);
@@ -96,11 +96,11 @@ function checkResultOf(check: Law, tallies: Tallies, checkIndex: number): CheckR
  * Searches until all runs are done, time is up or `stop` is aborted. The findings depend only on the plan and
  * the number of runs.
  */
-export async function search(plan: SearchPlan, options: Extent, stop: AbortSignal): Promise<Search> {
+export async function search(plan: SearchPlan, options: SearchOptions, stop: AbortSignal): Promise<SearchSummary> {
   const { evaluateProperties, worker, processes, progress } = options;
-  const workers = new Workers(performer(plan, evaluateProperties), { name: 'test', data: plan }, worker, processes);
+  const workers = new Workers(createSearchTaskHandler(plan, evaluateProperties), { name: 'test', data: plan }, worker, processes);
   try {
-    const checks = lawsOf(plan);
+    const checks = checksOf(plan);
     const tallies = new Tallies(checks.length);
     const startedAt = performance.now();
     for await (const result of workers.results(simulationTasks(options), stop)) {

@@ -1,6 +1,6 @@
 /** Simplifies a timeline further after fast-check has shrunk it: fewer entries, and whole seconds. */
 
-import { actOf, isRepair } from '../../domain/document/actions/actions.ts';
+import { toRecordedAction, isRepair } from '../../domain/document/actions/actions.ts';
 import type { Action, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { SECOND_US } from '../../util/time.ts';
 
@@ -25,7 +25,7 @@ function withRoundedDuration(action: Action): Action[] {
 function* simplerTimelines(timeline: readonly TimelineEntry[]): Generator<readonly TimelineEntry[]> {
   for (const [index, { atUs, verb }] of timeline.entries()) {
     yield timeline.toSpliced(index, 1);
-    for (const rounded of wholeSecondsNear(atUs, isRepair(actOf(verb))))
+    for (const rounded of wholeSecondsNear(atUs, isRepair(toRecordedAction(verb))))
       yield timeline.with(index, { atUs: rounded, verb });
     for (const rounded of withRoundedDuration(verb)) yield timeline.with(index, { atUs, verb: rounded });
   }
@@ -36,7 +36,7 @@ function sortByTime(timeline: readonly TimelineEntry[]): readonly TimelineEntry[
 }
 
 /** Greedily finds the simplest timeline for which `stillFails` is true, in at most `maxTries` attempts. */
-export function simplify(
+export function simplifyTimeline(
   timeline: readonly TimelineEntry[],
   stillFails: (timeline: readonly TimelineEntry[]) => boolean,
   maxTries: number,

@@ -35,7 +35,7 @@ interface Measurement {
   readonly faults: number;
 }
 
-export interface LawTally {
+export interface CheckTally {
   /** Number of runs that exercised the check. */
   readonly witnesses: number;
   /** Number of runs that violated the check. */
@@ -48,18 +48,18 @@ export interface LawTally {
   readonly tightest: ClosestToLimit | null;
 }
 
-export interface Ranked {
+export interface RankedValue {
   readonly value: number;
   /** The index of the run with this value. */
   readonly index: number;
   readonly of: number;
 }
 
-const EMPTY_TALLY: LawTally = { witnesses: 0, violations: 0, first: null, smallest: null, tightest: null };
+const EMPTY_TALLY: CheckTally = { witnesses: 0, violations: 0, first: null, smallest: null, tightest: null };
 
 /** The tallies of all checks of a search. */
 export class Tallies {
-  readonly #tallies: LawTally[];
+  readonly #tallies: CheckTally[];
   readonly #values: Measurement[][];
   #runs = 0;
   #simulatedMs = 0;
@@ -88,7 +88,7 @@ export class Tallies {
     });
   }
 
-  of(checkIndex: number): LawTally {
+  of(checkIndex: number): CheckTally {
     return this.#tallies[checkIndex]!;
   }
 
@@ -98,7 +98,7 @@ export class Tallies {
   }
 
   /** The nearest-rank percentile of the measured values. Null if there are none. */
-  percentile(checkIndex: number, percent: number): Ranked | null {
+  percentile(checkIndex: number, percent: number): RankedValue | null {
     const values = [...this.#values[checkIndex]!].sort((a, b) =>
       a.value === b.value ? a.index - b.index : a.value < b.value ? -1 : 1,
     );
@@ -119,7 +119,7 @@ export class Tallies {
   }
 }
 
-function addVerdict(tally: LawTally, { index, faults }: RunOutcome, verdict: PropertyVerdict): LawTally {
+function addVerdict(tally: CheckTally, { index, faults }: RunOutcome, verdict: PropertyVerdict): CheckTally {
   const { violation, witnessed, observed } = verdict;
   const violatingRun = violation === null ? null : { index, faults, violation };
   return {

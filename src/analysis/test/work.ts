@@ -4,11 +4,11 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printed.ts';
 import type { PropertyVerdict } from '../../experiment/requirements/propertyVerdict.ts';
-import { judgeRequirement } from '../../experiment/requirements/requirements.ts';
-import { drawing, drawn, patient, runsOf } from './draw.ts';
-import type { JudgeLaws, SearchPlan } from './plan.ts';
-import { answers } from './questions.ts';
-import { simplify } from './simplify.ts';
+import { evaluateRequirement } from '../../experiment/requirements/requirements.ts';
+import { fastCheckParameters, generateRun, extendedRunOf, runArbitraryOf } from './draw.ts';
+import type { PropertyEvaluator, SearchPlan } from './plan.ts';
+import { evaluateBuiltInChecks } from './questions.ts';
+import { simplifyTimeline } from './simplify.ts';
 import type { RunOutcome } from './tally.ts';
 
 /**
@@ -37,13 +37,13 @@ export interface Counterexample {
   readonly prepared: PreparedRun;
 }
 
-export type SearchResult = { readonly outcome: RunOutcome } | { readonly found: Counterexample };
+export type SearchTaskResult = { readonly outcome: RunOutcome } | { readonly found: Counterexample };
 
 const MAX_SIMPLIFY_ATTEMPTS = 100;
 
 function evaluateRun(
   plan: SearchPlan,
-  evaluateProperties: JudgeLaws,
+  evaluateProperties: PropertyEvaluator,
   { prepared, seed }: ArbitraryRun,
 ): RunEvaluation {
   const { questions, properties, requirements } = plan;
@@ -51,9 +51,9 @@ function evaluateRun(
   const names = properties.map(({ name }) => name);
   const run = evaluateProperties({ ...prepared, scenario }, seed, names);
   const verdicts = [
-    ...(questions.length === 0 ? [] : answers(run.document, scenario, questions)),
+    ...(questions.length === 0 ? [] : evaluateBuiltInChecks(run.document, scenario, questions)),
     ...run.verdicts,
-    ...requirements.map((requirement, index) => judgeRequirement(requirement, run.document, index)),
+    ...requirements.map((requirement, index) => evaluateRequirement(requirement, run.document, index)),
   ];
   return { verdicts, simulatedMs: run.simulatedMs };
 }
@@ -69,21 +69,21 @@ interface RunEvaluation {
  */
 function evaluateRunAt(
   plan: SearchPlan,
-  evaluateProperties: JudgeLaws,
+  evaluateProperties: PropertyEvaluator,
   index: number,
 ): RunEvaluation & { run: ArbitraryRun } {
-  const run = drawn(plan, index);
+  const run = generateRun(plan, index);
   const evaluation = evaluateRun(plan, evaluateProperties, run);
   const hasFailedBuiltInCheck = evaluation.verdicts
     .slice(0, plan.questions.length)
     .some(({ violation }) => violation !== null);
-  const extended = hasFailedBuiltInCheck ? patient(plan, index) : null;
+  const extended = hasFailedBuiltInCheck ? extendedRunOf(plan, index) : null;
   return extended === null
     ? { run, ...evaluation }
     : { run: extended, ...evaluateRun(plan, evaluateProperties, extended) };
 }
 
-function runOutcomeAt(plan: SearchPlan, evaluateProperties: JudgeLaws, index: number): RunOutcome {
+function runOutcomeAt(plan: SearchPlan, evaluateProperties: PropertyEvaluator, index: number): RunOutcome {
   try {
     const { run, verdicts, simulatedMs } = evaluateRunAt(plan, evaluateProperties, index);
     const faults = plan.space.kind === 'single' ? 1 : run.prepared.scenario.timeline.length;
@@ -118,7 +118,7 @@ function withTimeline(run: ArbitraryRun, timeline: readonly TimelineEntry[]): Ar
 /** Returns the run unshrunk if `tries` is 0, or if it has a single fault and is therefore already minimal. */
 function shrink(
   fullPlan: SearchPlan,
-  evaluateProperties: JudgeLaws,
+  evaluateProperties: PropertyEvaluator,
   { index, checkIndex, minValue, tries }: SearchTask & { do: 'shrink' },
 ): Counterexample {
   const plan = withOnlyCheck(fullPlan, checkIndex);
@@ -137,11 +137,11 @@ function shrink(
       plan.space.kind === 'single' ? 0 : null,
     );
   let attempts = 0;
-  const property = fc.property(runsOf(plan, index), (run) => ++attempts > tries || !reproduces(run));
-  const details = fc.check(property, drawing(plan, index));
+  const property = fc.property(runArbitraryOf(plan, index), (run) => ++attempts > tries || !reproduces(run));
+  const details = fc.check(property, fastCheckParameters(plan, index));
   const shrunk = details.counterexample?.[0];
   if (shrunk === undefined) throw new Error(`the run with seed ${plan.seed + index} does not fail again`);
-  const timeline = simplify(
+  const timeline = simplifyTimeline(
     shrunk.prepared.scenario.timeline,
     (candidate) => reproduces(withTimeline(shrunk, candidate)),
     MAX_SIMPLIFY_ATTEMPTS,
@@ -150,10 +150,10 @@ function shrink(
 }
 
 /** Creates the function that executes the tasks of a plan. */
-export function performer(
+export function createSearchTaskHandler(
   plan: SearchPlan,
-  evaluateProperties: JudgeLaws,
-): (task: SearchTask) => SearchResult {
+  evaluateProperties: PropertyEvaluator,
+): (task: SearchTask) => SearchTaskResult {
   return (task) =>
     task.do === 'shrink'
       ? { found: shrink(plan, evaluateProperties, task) }

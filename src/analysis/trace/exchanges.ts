@@ -1,7 +1,7 @@
 /** Records every message of a run with its send and arrival times, paired with its reply. */
 import type { Message } from '../../../models/commands.ts';
 import type { Connection, End, Segment } from '../../../models/network/connection.ts';
-import type { Traffic } from '../../engine/traffic.ts';
+import type { TrafficObserver } from '../../engine/traffic.ts';
 import { isOneWay, isReply } from './messageKinds.ts';
 
 /**
@@ -25,7 +25,7 @@ interface PendingRequests {
   head: number;
 }
 
-export class ExchangeLog implements Traffic {
+export class ExchangeLog implements TrafficObserver {
   readonly exchanges: Exchange[] = [];
   /** Not a WeakMap: the log lives only as long as the run, and weak maps slow down garbage collection. */
   readonly #pending = new Map<Connection, PendingRequests>();

@@ -5,43 +5,43 @@
 
 import type { RunDocument } from '../../domain/document/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { nodeAt, notedIn } from '../../simulation/run/addresses.ts';
+import { nodeAt, createEndpointResolver } from '../../simulation/run/addresses.ts';
 import { processOf } from '../../simulation/run/roles.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
 import { toMs } from '../../util/time.ts';
 import { ExchangeLog } from './exchanges.ts';
-import { type MessageTable, messageTable } from './messageTable.ts';
+import { type MessageTable, buildMessageTable } from './messageTable.ts';
 import {
-  type ClientShot,
-  clientShot,
-  type SentinelShot,
-  type ServerShot,
-  sentinelShots,
-  serverShot,
+  type ClientSnapshot,
+  clientSnapshot,
+  type SentinelSnapshot,
+  type ServerSnapshot,
+  sentinelSnapshots,
+  serverSnapshot,
 } from './shots.ts';
 
 /** A time series of snapshots. Each one is valid from `t` until the next entry. */
 export type Track<Snapshot> = { readonly t: number; readonly snapshot: Snapshot }[];
 
-export interface Opinion {
-  readonly track: Track<SentinelShot | null>;
+export interface MonitorHistory {
+  readonly track: Track<SentinelSnapshot | null>;
   /** Intervals in which the master gave no valid reply. The last one may extend to the end of the run. */
   readonly silences: (readonly [number, number])[];
 }
 
 export interface Trace {
   readonly document: RunDocument;
-  readonly servers: Readonly<Record<string, Track<ServerShot>>>;
+  readonly servers: Readonly<Record<string, Track<ServerSnapshot>>>;
   /** State history by Sentinel name, then by master name. A null snapshot means that the Sentinel is down. */
-  readonly sentinels: Readonly<Record<string, Readonly<Record<string, Opinion>>>>;
-  readonly clients: Readonly<Record<string, Track<ClientShot>>>;
+  readonly sentinels: Readonly<Record<string, Readonly<Record<string, MonitorHistory>>>>;
+  readonly clients: Readonly<Record<string, Track<ClientSnapshot>>>;
   readonly messages: MessageTable;
 }
 
 /**
  * How long before time zero a trace starts, so that it shows the cluster before the scenario's actions begin.
  */
-export const LEAD_MS = 2000;
+export const TRACE_LEAD_MS = 2000;
 /** Minimum sampling interval. State changes that emit no event are only detected by sampling. */
 const MIN_SAMPLE_INTERVAL_US = 200_000;
 const MAX_SAMPLES = 600;
@@ -64,16 +64,16 @@ function isSame(a: unknown, b: unknown): boolean {
 }
 
 /** Runs a scenario exactly as `simulate` does, and records its trace. */
-export function filmOf(prepared: PreparedRun, seed: number): Trace {
+export function recordTrace(prepared: PreparedRun, seed: number): Trace {
   const simulation = new Simulation(prepared, seed);
   const recorder = new SnapshotRecorder(simulation);
-  const log = new ExchangeLog(simulation.zeroUs - LEAD_MS * 1000);
+  const log = new ExchangeLog(simulation.zeroUs - TRACE_LEAD_MS * 1000);
   simulation.cluster.world.traffic = log;
-  simulation.runTo(-LEAD_MS * 1000);
+  simulation.runTo(-TRACE_LEAD_MS * 1000);
   recorder.sample();
   const intervalUs = Math.max(MIN_SAMPLE_INTERVAL_US, Math.ceil(simulation.endUs / MAX_SAMPLES));
   const sample = () => recorder.sample();
-  for (let us = intervalUs - LEAD_MS * 1000; us < simulation.endUs; us += intervalUs)
+  for (let us = intervalUs - TRACE_LEAD_MS * 1000; us < simulation.endUs; us += intervalUs)
     simulation.at(us, sample);
   let hasNewEvent = false;
   const onEvent = () => {
@@ -90,22 +90,22 @@ export function filmOf(prepared: PreparedRun, seed: number): Trace {
   const names = simulation.cluster.world.state.processes.map(({ name }) => name);
   const nameOf = (host: string, port: number, from: string) =>
     nodeAt(simulation.cluster, { host, port }, from) ?? host;
-  const messages = messageTable(log.exchanges, names, simulation.zeroUs, nameOf);
+  const messages = buildMessageTable(log.exchanges, names, simulation.zeroUs, nameOf);
   return { document: simulation.document(), servers, sentinels, clients, messages };
 }
 
 class SnapshotRecorder {
   readonly #simulation: Simulation;
-  readonly #servers: Record<string, Track<ServerShot>> = {};
-  readonly #sentinels: Record<string, Record<string, Opinion>> = {};
-  readonly #clients: Record<string, Track<ClientShot>> = {};
+  readonly #servers: Record<string, Track<ServerSnapshot>> = {};
+  readonly #sentinels: Record<string, Record<string, MonitorHistory>> = {};
+  readonly #clients: Record<string, Track<ClientSnapshot>> = {};
   /** Start time of the ongoing silence, for each pair of Sentinel and master. */
-  readonly #silenceStarts = new Map<Opinion, number>();
-  readonly #serverOf: ReturnType<typeof notedIn>;
+  readonly #silenceStarts = new Map<MonitorHistory, number>();
+  readonly #serverOf: ReturnType<typeof createEndpointResolver>;
 
   constructor(simulation: Simulation) {
     this.#simulation = simulation;
-    this.#serverOf = notedIn(simulation.cluster);
+    this.#serverOf = createEndpointResolver(simulation.cluster);
     const { deployment, clients } = simulation.cluster.scenario;
     for (const { name } of deployment.redis) this.#servers[name] = [];
     for (const { name, config } of deployment.sentinels)
@@ -119,11 +119,11 @@ class SnapshotRecorder {
     const { cluster, zeroUs, nowUs } = this.#simulation;
     const t = toMs(nowUs);
     for (const [name, track] of Object.entries(this.#servers))
-      appendIfChanged(track, t, serverShot(cluster, name, processOf(cluster, name)));
+      appendIfChanged(track, t, serverSnapshot(cluster, name, processOf(cluster, name)));
     for (const [name, track] of Object.entries(this.#clients))
-      appendIfChanged(track, t, clientShot(cluster, name, processOf(cluster, name), this.#serverOf));
+      appendIfChanged(track, t, clientSnapshot(cluster, name, processOf(cluster, name), this.#serverOf));
     for (const [name, histories] of Object.entries(this.#sentinels)) {
-      const snapshots = sentinelShots(cluster, name, processOf(cluster, name), zeroUs);
+      const snapshots = sentinelSnapshots(cluster, name, processOf(cluster, name), zeroUs);
       for (const master of snapshots.keys()) histories[master] ??= emptyHistory();
       for (const [master, history] of Object.entries(histories)) {
         const current = snapshots.get(master);
@@ -133,7 +133,7 @@ class SnapshotRecorder {
     }
   }
 
-  #trackSilence(history: Opinion, since: number | null, t: number): void {
+  #trackSilence(history: MonitorHistory, since: number | null, t: number): void {
     const before = this.#silenceStarts.get(history);
     if (before === since) return;
     const isLong = before !== undefined && t - before >= minSilenceMs(history);
@@ -150,13 +150,13 @@ class SnapshotRecorder {
   }
 }
 
-function minSilenceMs({ track }: Opinion): number {
+function minSilenceMs({ track }: MonitorHistory): number {
   return Math.min(
     MIN_SILENCE_MS,
     track.findLast(({ snapshot }) => snapshot !== null)?.snapshot?.downAfterMs ?? 0,
   );
 }
 
-function emptyHistory(): Opinion {
+function emptyHistory(): MonitorHistory {
   return { track: [], silences: [] };
 }

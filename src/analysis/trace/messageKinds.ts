@@ -61,7 +61,7 @@ export function isOneWay(message: Message): boolean {
   return ONE_WAY.has(message.kind) || (message.kind === 'REPLCONF' && message.option === 'ACK');
 }
 
-export function kindOf(message: Message): MessageKind {
+export function messageKindOf(message: Message): MessageKind {
   switch (message.kind) {
     case 'PING':
       return 'ping';

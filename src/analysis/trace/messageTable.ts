@@ -5,7 +5,7 @@
 import type { Hello } from '../../../models/commands.ts';
 import { toMs } from '../../util/time.ts';
 import type { Exchange } from './exchanges.ts';
-import { kindOf, MESSAGE_KINDS, type MessageKind } from './messageKinds.ts';
+import { messageKindOf, MESSAGE_KINDS, type MessageKind } from './messageKinds.ts';
 
 export interface MessageTable {
   readonly names: readonly string[];
@@ -34,17 +34,17 @@ export interface MessageNote {
 }
 
 /** Value of `to` for a message that no process accepted. */
-export const NOBODY = 255;
+export const NO_RECIPIENT = 255;
 
 const delayMs = (us: number, sentUs: number) => (us < 0 ? -1 : toMs(us - sentUs));
 
-export function messageTable(
+export function buildMessageTable(
   exchanges: readonly Exchange[],
   names: readonly string[],
   zeroUs: number,
   nameOf: (host: string, port: number, from: string) => string,
 ): MessageTable {
-  const rows = exchanges.filter(({ to }) => to < NOBODY).sort((a, b) => a.sentUs - b.sentUs);
+  const rows = exchanges.filter(({ to }) => to < NO_RECIPIENT).sort((a, b) => a.sentUs - b.sentUs);
   const notes = new Map<number, MessageNote>();
   const labelHello = createHelloLabeler();
   rows.forEach((exchange, row) => {
@@ -54,7 +54,7 @@ export function messageTable(
         ? { text: `follow ${nameOf(message.to.host, message.to.port, names[from]!)}`, answer: 'ok' }
         : message.kind === 'PUBLISH' && typeof message.payload === 'object'
           ? labelHello(to, message.payload)
-          : noteOf(kindOf(message), exchange);
+          : noteOf(messageKindOf(message), exchange);
     if (note !== null) notes.set(row, note);
   });
   return {
@@ -63,8 +63,8 @@ export function messageTable(
     arrivedAfter: Float32Array.from(rows, ({ arrivedUs, sentUs }) => delayMs(arrivedUs, sentUs)),
     answeredAfter: Float32Array.from(rows, ({ answeredUs, sentUs }) => delayMs(answeredUs, sentUs)),
     from: Uint8Array.from(rows, ({ from }) => from),
-    to: Uint8Array.from(rows, ({ to }) => (to < 0 ? NOBODY : to)),
-    kind: Uint8Array.from(rows, ({ message }) => MESSAGE_KINDS.indexOf(kindOf(message))),
+    to: Uint8Array.from(rows, ({ to }) => (to < 0 ? NO_RECIPIENT : to)),
+    kind: Uint8Array.from(rows, ({ message }) => MESSAGE_KINDS.indexOf(messageKindOf(message))),
     notes,
   };
 }

@@ -3,7 +3,7 @@
  * plain data.
  */
 import type { WriteRecord } from '../../../models/client/state.ts';
-import { wantedBy } from '../../../models/client/tasks.ts';
+import { receivedKindOf } from '../../../models/client/tasks.ts';
 import { isOpen } from '../../../models/network/conditions.ts';
 import {
   type RedisState,
@@ -13,16 +13,16 @@ import {
 } from '../../../models/redis/index.ts';
 import type { SentinelState } from '../../../models/sentinel/index.ts';
 import type { Process } from '../../engine/worldState.ts';
-import { nodeAt, type notedIn } from '../../simulation/run/addresses.ts';
+import { nodeAt, type createEndpointResolver } from '../../simulation/run/addresses.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
 import { processOf } from '../../simulation/run/roles.ts';
-import { readerOf } from '../explain/observe.ts';
-import { agreeing, type MasterView, masterView } from '../explain/view.ts';
+import { createStateReader } from '../explain/observe.ts';
+import { agreeingSentinels, type MasterView, masterView } from '../explain/view.ts';
 
-export type Life = Process['status'];
+export type ProcessStatus = Process['status'];
 
-export interface ServerShot {
-  readonly status: Life;
+export interface ServerSnapshot {
+  readonly status: ProcessStatus;
   readonly role: 'master' | 'replica';
   /** The node that this server replicates from. Null if there is none. */
   readonly master: string | null;
@@ -39,8 +39,8 @@ export interface ServerShot {
 }
 
 /** A Sentinel's view of one master. */
-export interface SentinelShot {
-  readonly status: Life;
+export interface SentinelSnapshot {
+  readonly status: ProcessStatus;
   readonly isolation: number;
   /** The node that the Sentinel reports as master. */
   readonly host: string;
@@ -62,7 +62,7 @@ export interface SentinelShot {
   readonly answersWithErrors: boolean;
 }
 
-export interface ClientShot {
+export interface ClientSnapshot {
   readonly isolation: number;
   /** The server that the client is connected to. */
   readonly server: string | null;
@@ -80,7 +80,7 @@ function isReachedBy(cluster: Cluster, master: string | null, { machine }: Proce
   return status === 'running' && isOpen(cluster.world.state.network, from, machine);
 }
 
-export function serverShot(cluster: Cluster, name: string, process: Process): ServerShot {
+export function serverSnapshot(cluster: Cluster, name: string, process: Process): ServerSnapshot {
   const isolation = isolationOf(cluster, process);
   const { status } = process;
   if (status === 'down' || process.state === null)
@@ -114,28 +114,28 @@ export function serverShot(cluster: Cluster, name: string, process: Process): Se
  * Returns, by master name, the Sentinel's snapshot and the time since which that master has given no valid
  * reply.
  */
-export function sentinelShots(
+export function sentinelSnapshots(
   cluster: Cluster,
   name: string,
   process: Process,
   zeroUs: number,
-): Map<string, { readonly snapshot: SentinelShot; readonly silentSince: number | null }> {
+): Map<string, { readonly snapshot: SentinelSnapshot; readonly silentSince: number | null }> {
   const { status } = process;
   const isolation = isolationOf(cluster, process);
   if (status === 'down' || process.state === null) return new Map();
   const state = process.state as SentinelState;
-  const reader = readerOf(cluster, name, cluster.world.nowUs, zeroUs);
+  const reader = createStateReader(cluster, name, cluster.world.nowUs, zeroUs);
   return new Map(
     state.masterIds.map((id) => {
       const view = masterView(state, state.instances[id]!, reader);
       const { host, quorum, downAfterMs, vote, votesNeeded, nextAttemptAt, tilt, silentSince } = view;
-      const snapshot: SentinelShot = {
+      const snapshot: SentinelSnapshot = {
         status,
         isolation,
         host,
         sdown: view.subjectivelyDown,
         odown: view.objectivelyDown,
-        agree: view.subjectivelyDown ? agreeing(view, name).length : 0,
+        agree: view.subjectivelyDown ? agreeingSentinels(view, name).length : 0,
         quorum,
         known: view.peers.length + 1,
         downAfterMs,
@@ -158,12 +158,12 @@ function lastFailure({ refused, ackedAtUs }: WriteRecord): string | null {
   return last.kind;
 }
 
-export function clientShot(
+export function clientSnapshot(
   cluster: Cluster,
   name: string,
   process: Process,
-  serverOf: ReturnType<typeof notedIn>,
-): ClientShot {
+  serverOf: ReturnType<typeof createEndpointResolver>,
+): ClientSnapshot {
   const isolation = isolationOf(cluster, process);
   const record = process.state as WriteRecord | null;
   if (record === null) return { isolation, server: null, everyMs: null, failure: null };
@@ -171,7 +171,7 @@ export function clientShot(
   return {
     isolation,
     server: connectedTo === '' ? null : (serverOf(connectedTo, name) ?? null),
-    everyMs: writeUs === null || wantedBy(task) !== null ? null : writeUs / 1000,
+    everyMs: writeUs === null || receivedKindOf(task) !== null ? null : writeUs / 1000,
     failure: lastFailure(record),
   };
 }

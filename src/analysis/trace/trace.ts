@@ -4,23 +4,23 @@
  */
 import type { Message } from '../../../models/commands.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { namingOf } from '../../simulation/run/lazyDocument.ts';
+import { nodeNamingOf } from '../../simulation/run/lazyDocument.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
-import { moment, span } from '../../util/text/numbers.ts';
+import { formatTime, formatMs } from '../../util/text/numbers.ts';
 import { toMs } from '../../util/time.ts';
 import { type Exchange, ExchangeLog } from './exchanges.ts';
-import { LEAD_MS } from './film.ts';
+import { TRACE_LEAD_MS } from './film.ts';
 import { messageText } from './messageKinds.ts';
 
 const ADDRESS_OR_ID = /\b(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{40})\b/g;
 
 export function* traceLines(prepared: PreparedRun, seed: number): Generator<string> {
   const simulation = new Simulation(prepared, seed);
-  const log = new ExchangeLog(simulation.zeroUs - LEAD_MS * 1000);
+  const log = new ExchangeLog(simulation.zeroUs - TRACE_LEAD_MS * 1000);
   simulation.cluster.world.traffic = log;
   simulation.runTo();
   const processes = simulation.cluster.world.state.processes.map(({ name }) => name);
-  const { names } = namingOf(simulation.cluster);
+  const { names } = nodeNamingOf(simulation.cluster);
   const formatMessage = (message: Message) =>
     messageText(message).replaceAll(ADDRESS_OR_ID, (word) => names.get(word) ?? word);
   for (const exchange of log.exchanges) {
@@ -28,11 +28,11 @@ export function* traceLines(prepared: PreparedRun, seed: number): Generator<stri
     const route = `${processes[from]} → ${processes[to] ?? 'nobody'}`;
     const reply =
       answer === null ? '' : `  ⇒ ${formatMessage(answer)}, ${formatReplyTime(sentUs, answeredUs)}`;
-    yield `${moment(toMs(sentUs - simulation.zeroUs)).padStart(10)}  ${route}  ${formatLatency(exchange)}  ${formatMessage(message)}${reply}`;
+    yield `${formatTime(toMs(sentUs - simulation.zeroUs)).padStart(10)}  ${route}  ${formatLatency(exchange)}  ${formatMessage(message)}${reply}`;
   }
 }
 
-const formatUs = (us: number) => (us < 1000 ? `${us} µs` : span(us / 1000));
+const formatUs = (us: number) => (us < 1000 ? `${us} µs` : formatMs(us / 1000));
 
 const formatLatency = ({ arrivedUs, sentUs }: Exchange) =>
   arrivedUs < 0 ? 'never arrives' : formatUs(arrivedUs - sentUs);

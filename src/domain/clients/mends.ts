@@ -4,11 +4,11 @@
  */
 import type { TaskCommand } from '../../../models/client/tasks.ts';
 import type { ClientPlan, LibraryPlan } from '../scenario/scenario.ts';
-import { writtenOptions } from './writing.ts';
+import { formatLibraryOptions } from './writing.ts';
 
 type Options = LibraryPlan['options'];
 
-export const MENDS: Readonly<Record<string, readonly Options[]>> = {
+export const OPTION_FIXES: Readonly<Record<string, readonly Options[]>> = {
   ioredis: [
     { failoverDetector: true },
     { socketTimeout: 2000 },
@@ -45,15 +45,15 @@ export const MENDS: Readonly<Record<string, readonly Options[]>> = {
 const RECOMMENDED_INDEX: Readonly<Record<string, number>> = { ioredis: 3, lettuce: 1 };
 
 /** Returns the recommended options for a library, so that all commands give the same advice. */
-export function advisedFor(library: string): Options {
-  return MENDS[library]![RECOMMENDED_INDEX[library] ?? 0]!;
+export function recommendedOptionsFor(library: string): Options {
+  return OPTION_FIXES[library]![RECOMMENDED_INDEX[library] ?? 0]!;
 }
 
 /** Returns the recommended options first, then the alternatives, in case the recommendation does not help. */
 function fixesRecommendedFirst(library: string): readonly Options[] {
-  const all = MENDS[library];
+  const all = OPTION_FIXES[library];
   if (all === undefined) return [];
-  const first = advisedFor(library);
+  const first = recommendedOptionsFor(library);
   return [first, ...all.filter((options) => options !== first)];
 }
 
@@ -61,12 +61,12 @@ function fixesRecommendedFirst(library: string): readonly Options[] {
  * Libraries that, with default options, may stay connected to a master whose machine is down until the kernel
  * times the connection out. docs/clients.md has the measurements.
  */
-export const STAYING: readonly string[] = ['redis-py', 'lettuce', 'ioredis'];
+export const STICKY_LIBRARIES: readonly string[] = ['redis-py', 'lettuce', 'ioredis'];
 
 const nameOf = ({ like }: LibraryPlan) => like.split('@')[0]!;
 
-export function isStaying(library: LibraryPlan): boolean {
-  return STAYING.includes(nameOf(library));
+export function isStickyLibrary(library: LibraryPlan): boolean {
+  return STICKY_LIBRARIES.includes(nameOf(library));
 }
 
 /**
@@ -85,15 +85,15 @@ const FIXES_BY_COMMAND: Readonly<Record<string, Partial<Record<TaskCommand, read
 /**
  * Returns a copy of the client for each change that may shorten its waits, with a description of the change.
  */
-export function mendsOf(client: ClientPlan): { readonly text: string; readonly client: ClientPlan }[] {
+export function clientFixesOf(client: ClientPlan): { readonly text: string; readonly client: ClientPlan }[] {
   const { library, readsUs, task } = client;
   if (library === undefined) return builtInClientFixes(client);
   const name = nameOf(library);
   const command = readsUs === null ? (task?.command ?? 'SET') : 'GET';
   const fixes = FIXES_BY_COMMAND[name]?.[command] ?? fixesRecommendedFirst(name);
   return fixes.map((options) => ({
-    text: writtenOptions(name, options).join(', '),
-    client: { ...client, library: { ...library, options: merged(library.options, options) } },
+    text: formatLibraryOptions(name, options).join(', '),
+    client: { ...client, library: { ...library, options: mergeOptions(library.options, options) } },
   }));
 }
 
@@ -115,10 +115,10 @@ const isGroup = (value: unknown): value is Options =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Deep-merges two sets of options. Values in `overrides` win. */
-export function merged(options: Options, overrides: Options): Options {
+export function mergeOptions(options: Options, overrides: Options): Options {
   const entries = Object.entries(overrides).map(([name, value]) => {
     const before = options[name];
-    return [name, isGroup(before) && isGroup(value) ? merged(before, value) : value];
+    return [name, isGroup(before) && isGroup(value) ? mergeOptions(before, value) : value];
   });
   return { ...options, ...Object.fromEntries(entries) };
 }

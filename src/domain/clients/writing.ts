@@ -5,21 +5,21 @@ type Options = LibraryPlan['options'];
 
 // --- JavaScript -------------------------------------------------------------------------------------------------
 
-export function literal(value: unknown): string {
+export function jsLiteral(value: unknown): string {
   if (typeof value === 'string') return `'${value}'`;
   if (typeof value !== 'object' || value === null) return String(value);
-  return `{ ${properties(value as Options).join(', ')} }`;
+  return `{ ${jsProperties(value as Options).join(', ')} }`;
 }
 
-export function properties(options: Options): string[] {
-  return Object.entries(options).map(([name, value]) => `${name}: ${literal(value)}`);
+export function jsProperties(options: Options): string[] {
+  return Object.entries(options).map(([name, value]) => `${name}: ${jsLiteral(value)}`);
 }
 
 // --- Python -----------------------------------------------------------------------------------------------------
 
 const PYTHON_LITERALS: Readonly<Record<string, string>> = { true: 'True', false: 'False', null: 'None' };
 
-export function keywords(options: unknown): string[] {
+export function pythonKeywordArgs(options: unknown): string[] {
   return Object.entries((options ?? {}) as Options).map(([name, value]) => {
     const text = JSON.stringify(value);
     return `${name}=${PYTHON_LITERALS[text] ?? text}`;
@@ -42,7 +42,7 @@ function goValue(value: unknown): string {
   return amount === '1' ? GO_UNITS[unit!]! : `${amount} * ${GO_UNITS[unit!]}`;
 }
 
-export function fields(options: Options): string[] {
+export function goFields(options: Options): string[] {
   return Object.entries(options).map(([name, value]) => `${name}: ${goValue(value)}`);
 }
 
@@ -56,13 +56,13 @@ function javaValue(value: unknown): string {
 }
 
 /** Formats options as Java builder calls. Nested options are flattened. */
-export function builderCalls(options: unknown): string[] {
+export function javaBuilderCalls(options: unknown): string[] {
   return Object.entries((options ?? {}) as Options).flatMap(([name, value]) =>
-    typeof value === 'object' ? builderCalls(value) : [`${name}(${javaValue(value)})`],
+    typeof value === 'object' ? javaBuilderCalls(value) : [`${name}(${javaValue(value)})`],
   );
 }
 
-export function setterCalls(options: Options): string[] {
+export function javaSetterCalls(options: Options): string[] {
   return Object.entries(options).map(
     ([name, value]) => `set${name[0]!.toUpperCase()}${name.slice(1)}(${javaValue(value)})`,
   );
@@ -72,18 +72,18 @@ export function setterCalls(options: Options): string[] {
 
 /** Formatters for the libraries whose options are not a JavaScript object. */
 const FORMATTERS: Readonly<Record<string, (options: Options) => string[]>> = {
-  'go-redis': fields,
+  'go-redis': goFields,
   lettuce: ({ connect, ...others }) => [
     ...(connect === undefined ? [] : [`${connect}.connect`]),
-    ...builderCalls(others),
+    ...javaBuilderCalls(others),
   ],
-  redisson: setterCalls,
-  'redis-py': ({ sentinel, master_for }) => [...keywords(sentinel), ...keywords(master_for)],
+  redisson: javaSetterCalls,
+  'redis-py': ({ sentinel, master_for }) => [...pythonKeywordArgs(sentinel), ...pythonKeywordArgs(master_for)],
   jedis: ({ clientConfig }) =>
-    Object.entries((clientConfig ?? {}) as Options).map(([name, value]) => `${name}(${literal(value)})`),
+    Object.entries((clientConfig ?? {}) as Options).map(([name, value]) => `${name}(${jsLiteral(value)})`),
 };
 
 /** Formats each option as a separate piece of source code. */
-export function writtenOptions(library: string, options: Options): string[] {
-  return (FORMATTERS[library] ?? properties)(options);
+export function formatLibraryOptions(library: string, options: Options): string[] {
+  return (FORMATTERS[library] ?? jsProperties)(options);
 }

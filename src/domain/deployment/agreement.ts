@@ -4,17 +4,17 @@
  */
 import { isProtected, listensLocally } from '../../../models/acl/door.ts';
 import type { SentinelNode, Wiring } from './deployment.ts';
-import { nodesBeside } from './whereabouts.ts';
+import { nodesOnSameMachine } from './whereabouts.ts';
 
 /**
  * Upper bound on the Sentinels that can agree that a master is down: one Sentinel plus all that accept its
  * connections.
  */
-export function mostInAgreement(sentinels: readonly SentinelNode[], wiring: Wiring): number {
+export function maxAgreeingSentinels(sentinels: readonly SentinelNode[], wiring: Wiring): number {
   const acceptsRemoteClients = ({ config }: SentinelNode) =>
     !listensLocally(config) && !isProtected(config, config);
   const counts = sentinels.map(({ name }) => {
-    const colocated = nodesBeside(name, wiring);
+    const colocated = nodesOnSameMachine(name, wiring);
     return sentinels.filter((other) => acceptsRemoteClients(other) || colocated.includes(other.name)).length;
   });
   return Math.max(0, ...counts);

@@ -4,10 +4,10 @@
  */
 
 import { addError, type Problems } from '../../util/parsing/problems.ts';
-import { type ConfLine, type ConfWord, TRAILING_COMMENT } from './confFile.ts';
+import { type ConfLine, type ConfWord, TRAILING_COMMENT_HINT } from './confFile.ts';
 
 /** The addresses of a `bind` line that the server needs in order to start: those without a `-` prefix. */
-export function neededAddresses(line: ConfLine | undefined): readonly ConfWord[] {
+export function requiredBindAddresses(line: ConfLine | undefined): readonly ConfWord[] {
   return line?.words.slice(1).filter(({ text }) => text !== '' && !text.startsWith('-')) ?? [];
 }
 
@@ -15,7 +15,7 @@ export function neededAddresses(line: ConfLine | undefined): readonly ConfWord[]
 const BIND_ADDRESS = /^(?:[\w.-]+|[\da-f]*:[\da-f]*:[\w.:%*]*|\*)$/i;
 
 export function checkBind(line: ConfLine | undefined, problems: Problems): void {
-  const word = neededAddresses(line).find(({ text }) => !BIND_ADDRESS.test(text));
+  const word = requiredBindAddresses(line).find(({ text }) => !BIND_ADDRESS.test(text));
   if (line === undefined || word === undefined) return;
   addError(
     problems,
@@ -24,7 +24,7 @@ export function checkBind(line: ConfLine | undefined, problems: Problems): void 
     {
       found: line.text,
       expected: 'addresses with blanks between them, without a port or a mask',
-      hint: word.text.startsWith('#') ? TRAILING_COMMENT : 'bind 0.0.0.0',
+      hint: word.text.startsWith('#') ? TRAILING_COMMENT_HINT : 'bind 0.0.0.0',
       rule: 'bad-directive',
     },
   );

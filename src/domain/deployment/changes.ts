@@ -2,10 +2,10 @@
  * Applies overrides (`--change`, `--vary`) to a deployment: any directive, or a different number of nodes.
  */
 import { canonicalDirective, describeDirective, setDirective } from '../../../models/redis/directives.ts';
-import { durationMs } from '../../util/parsing/goDuration.ts';
+import { parseGoDurationMs } from '../../util/parsing/goDuration.ts';
 import { splitWords } from './confFile.ts';
 import type { Deployment, RedisNode, SentinelNode } from './deployment.ts';
-import { type Changed, COUNTED, changeCount, refuse } from './nodeChanges.ts';
+import { type ChangeResult, COUNT_NAMES, changeCount, refuseChange } from './nodeChanges.ts';
 import { atoi, type DraftSentinel, MASTER_DIRECTIVES, setForMaster } from './sentinelMasters.ts';
 
 /** One override, such as name `down-after-milliseconds` and value `2000`. */
@@ -26,12 +26,12 @@ const MILLISECOND_DIRECTIVES = [
  * not a duration.
  */
 function toMillisecondsText(value: string): string | null {
-  const ms = /^-?\d+$/.test(value) ? Number(value) : durationMs(value);
+  const ms = /^-?\d+$/.test(value) ? Number(value) : parseGoDurationMs(value);
   return ms === null ? null : String(ms);
 }
 
 /** Sets a per-master directive for every master of every Sentinel. */
-function withMasterDirective(deployment: Deployment, { name, value }: Change): Changed {
+function withMasterDirective(deployment: Deployment, { name, value }: Change): ChangeResult {
   const sentinels: SentinelNode[] = [];
   for (const node of deployment.sentinels) {
     const masters = node.config.masters.map((master) => ({ ...master }));
@@ -39,16 +39,16 @@ function withMasterDirective(deployment: Deployment, { name, value }: Change): C
     for (const master of masters) {
       const refusal = setForMaster(draft, [name, master.name, ...value.split(' ')]);
       if (refusal !== null)
-        return refuse(`Sentinel refuses the value: '${refusal.error}'`, refusal.expected ?? '');
+        return refuseChange(`Sentinel refuses the value: '${refusal.error}'`, refusal.expected ?? '');
     }
     sentinels.push({ ...node, config: draft });
   }
   return { deployment: { ...deployment, sentinels } };
 }
 
-function withQuorum(deployment: Deployment, value: string): Changed {
+function withQuorum(deployment: Deployment, value: string): ChangeResult {
   const quorum = atoi(value);
-  if (quorum <= 0) return refuse("Sentinel refuses the value: 'Quorum must be 1 or greater.'", '1 or more');
+  if (quorum <= 0) return refuseChange("Sentinel refuses the value: 'Quorum must be 1 or greater.'", '1 or more');
   const sentinels = deployment.sentinels.map((node) => ({
     ...node,
     config: { ...node.config, masters: node.config.masters.map((master) => ({ ...master, quorum })) },
@@ -57,13 +57,13 @@ function withQuorum(deployment: Deployment, value: string): Changed {
 }
 
 /** Sets a redis.conf directive on every Redis server. */
-function withDirective(deployment: Deployment, { name, value }: Change): Changed {
+function withDirective(deployment: Deployment, { name, value }: Change): ChangeResult {
   const words = splitWords(value)?.map(({ text }) => text) ?? null;
   const redis: RedisNode[] = [];
   for (const node of deployment.redis) {
     const config = { ...node.config, unmodelled: { ...node.config.unmodelled } };
     const error = words === null ? 'Unbalanced quotes' : setDirective(config, name, words);
-    if (error !== null) return refuse(`Redis refuses the value: '${error}'`, describeDirective(name));
+    if (error !== null) return refuseChange(`Redis refuses the value: '${error}'`, describeDirective(name));
     redis.push({ ...node, config });
   }
   return { deployment: { ...deployment, redis } };
@@ -72,20 +72,20 @@ function withDirective(deployment: Deployment, { name, value }: Change): Changed
 /**
  * Names to suggest for a mistyped override. Directives of redis.conf can be changed too, but are not listed.
  */
-export const CHANGEABLE: readonly string[] = [...COUNTED, 'quorum', ...MASTER_DIRECTIVES];
+export const CHANGEABLE_NAMES: readonly string[] = [...COUNT_NAMES, 'quorum', ...MASTER_DIRECTIVES];
 
 export function isChangeable(name: string): boolean {
-  return CHANGEABLE.includes(name) || canonicalDirective(name) !== null;
+  return CHANGEABLE_NAMES.includes(name) || canonicalDirective(name) !== null;
 }
 
 /** Applies an override to every node that has the directive. The name must satisfy {@link isChangeable}. */
-export function change(deployment: Deployment, requested: Change): Changed {
+export function applyChange(deployment: Deployment, requested: Change): ChangeResult {
   const value = MILLISECOND_DIRECTIVES.includes(requested.name)
     ? toMillisecondsText(requested.value)
     : requested.value;
-  if (value === null) return refuse('this is no time', 'milliseconds, or a time such as 2s');
+  if (value === null) return refuseChange('this is no time', 'milliseconds, or a time such as 2s');
   const normalized = { ...requested, value };
-  const countName = COUNTED.find((name) => name === normalized.name);
+  const countName = COUNT_NAMES.find((name) => name === normalized.name);
   if (countName !== undefined)
     return changeCount(
       deployment,

@@ -4,7 +4,7 @@
  */
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
-import { type Opened, readText } from '../../util/parsing/source.ts';
+import { type FileReadResult, readText } from '../../util/parsing/source.ts';
 
 export interface ConfWord {
   readonly text: string;
@@ -25,12 +25,12 @@ export interface ConfLine {
 /** The file system as a server process sees it. */
 export interface FileView {
   /** Opens a file by the path that the process uses. The result's `file` is the path on the local machine. */
-  open(path: string): Opened;
+  open(path: string): FileReadResult;
   /** Returns the paths that match a glob pattern (`*`, `?`, `[`), in byte order. */
   expand(pattern: string): readonly string[];
 }
 
-export const TRAILING_COMMENT = 'Redis has no comments at the end of a line: put it on a line of its own';
+export const TRAILING_COMMENT_HINT = 'Redis has no comments at the end of a line: put it on a line of its own';
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b: '\b', a: '\x07' };
 
@@ -128,7 +128,7 @@ export function parseLines(
 
 const MAX_INCLUDE_DEPTH = 32;
 
-function reportCannotOpen(path: string, opened: Opened, at: Position, problems: Problems): void {
+function reportCannotOpen(path: string, opened: FileReadResult, at: Position, problems: Problems): void {
   if (!('error' in opened)) return;
   const reason = opened.error.replace('cannot read the file: ', '');
   // Redis opens a directory without an error and reads no settings from it.
@@ -177,12 +177,12 @@ function includedLines(
       });
       return [];
     }
-    return readLines(path, at, files, problems, includeStack);
+    return readConfLines(path, at, files, problems, includeStack);
   });
 }
 
 /** Reads a configuration file through the process's view of the file system and expands all includes. */
-export function readLines(
+export function readConfLines(
   path: string,
   at: Position,
   files: FileView,

@@ -10,14 +10,14 @@ import {
   defaultSentinelConfig,
   type MonitoredMaster,
 } from '../../../models/sentinel/config.ts';
-import { quotedText } from '../../util/text/quotedWords.ts';
+import { quoteRedisString } from '../../util/text/quotedWords.ts';
 import type { RedisNode, SentinelNode } from './deployment.ts';
-import { setDefaults } from './versions.ts';
+import { applyVersionDefaults } from './versions.ts';
 
 const formatLine = (...words: readonly (string | number)[]) =>
   words
     .map(String)
-    .map((word) => (/^[^\s"'#]+$/.test(word) ? word : quotedText(word)))
+    .map((word) => (/^[^\s"'#]+$/.test(word) ? word : quoteRedisString(word)))
     .join(' ');
 const yesNo = (value: boolean) => (value ? 'yes' : 'no');
 
@@ -52,9 +52,9 @@ function verbatimLines({ unmodelled }: RedisConfig, known: ReadonlySet<string>):
 }
 
 /** Formats a server's redis.conf lines. Protected mode defaults to off, as in the official images. */
-export function redisLines({ config, server }: RedisNode): string[] {
+export function formatRedisConf({ config, server }: RedisNode): string[] {
   const defaults = { ...defaultRedisConfig(), protectedMode: false };
-  setDefaults(defaults, server);
+  applyVersionDefaults(defaults, server);
   const defaultValues = new Map(allDirectives(defaults).map(([name, words]) => [name, words.join(' ')]));
   const changed = allDirectives(config).filter(
     ([name, words]) => defaultValues.get(name) !== words.join(' '),
@@ -118,7 +118,7 @@ const SENTINEL_OPTIONS: readonly Option<SentinelNode['config']>[] = [
   ['sentinel current-epoch', ({ currentEpoch }) => [currentEpoch]],
 ];
 
-export function sentinelLines({ config }: SentinelNode): string[] {
+export function formatSentinelConf({ config }: SentinelNode): string[] {
   const defaults = defaultSentinelConfig();
   const options = SENTINEL_OPTIONS.filter(([, words]) => words(config).join() !== words(defaults).join());
   return [

@@ -73,12 +73,12 @@ function chooseCredentials(
  * An application's credentials for a server: the default user if it may write, otherwise the first user that
  * may.
  */
-export function applicationAt(server: Accounts): Credentials {
+export function applicationCredentials(server: Accounts): Credentials {
   return chooseCredentials(server, WRITE, () => 0);
 }
 
 /** The credentials with which an application asks a Sentinel for the master's address. */
-export function askerAt(sentinel: Accounts): Credentials {
+export function sentinelClientCredentials(sentinel: Accounts): Credentials {
   return chooseCredentials(sentinel, GET_MASTER_ADDRESS, () => 0);
 }
 
@@ -86,7 +86,7 @@ export function askerAt(sentinel: Accounts): Credentials {
  * An operator's credentials: among the users with an application's permissions, the one allowed the most
  * administrative commands.
  */
-export function operatorAt(node: RedisNode | SentinelNode): Credentials {
+export function operatorCredentials(node: RedisNode | SentinelNode): Credentials {
   return chooseCredentials(
     node.config,
     node.kind === 'redis' ? WRITE : GET_MASTER_ADDRESS,

@@ -23,7 +23,7 @@ export type FileMount =
 export const DEFAULT_STOP_GRACE_MS = 10_000;
 
 /** Maps a directive, or the name of a monitored master, to the position of the line that sets it. */
-export type Lines = ReadonlyMap<string, Position>;
+export type DirectivePositions = ReadonlyMap<string, Position>;
 
 export interface RedisNode {
   readonly kind: 'redis';
@@ -42,7 +42,7 @@ export interface RedisNode {
   readonly stopGraceMs: number;
   /** Where the input files define the node. */
   readonly at: Position;
-  readonly lines?: Lines;
+  readonly lines?: DirectivePositions;
 }
 
 export interface SentinelNode {
@@ -53,7 +53,7 @@ export interface SentinelNode {
   readonly server?: ServerVersion;
   readonly stopGraceMs: number;
   readonly at: Position;
-  readonly lines?: Lines;
+  readonly lines?: DirectivePositions;
 }
 
 /** An application that connects to one fixed server instead of asking a Sentinel for the master. */
@@ -88,7 +88,7 @@ export interface Wiring {
 }
 
 /** The default topology: one flat network with one node per machine. */
-export const FLAT: Wiring = {
+export const FLAT_NETWORK: Wiring = {
   shared: new Map(),
   published: new Map(),
   gateway: '172.18.0.1',
@@ -131,7 +131,7 @@ export interface Deployment {
 }
 
 /** The maximum of a setting over all masters of all Sentinels, in ms; 0 if no master is monitored. */
-export function greatest({ sentinels }: Deployment, setting: 'downAfterMs' | 'failoverTimeoutMs'): number {
+export function maxMasterSetting({ sentinels }: Deployment, setting: 'downAfterMs' | 'failoverTimeoutMs'): number {
   const values = sentinels.flatMap(({ config }) => config.masters.map((master) => master[setting]));
   return Math.max(0, ...values);
 }

@@ -5,20 +5,20 @@
 
 import type { Problems } from '../../util/parsing/problems.ts';
 import type { RedisNode, SentinelNode, Wiring } from './deployment.ts';
-import type { Places } from './redisConf.ts';
-import type { SentinelPlaces } from './sentinelConf.ts';
-import { nodeAt, type Place } from './whereabouts.ts';
+import type { DirectiveLines } from './redisConf.ts';
+import type { SentinelDirectiveLines } from './sentinelConf.ts';
+import { resolveNode, type HostPort } from './whereabouts.ts';
 
 export interface RedisDraft {
   readonly node: RedisNode;
   /** The configuration line that set each directive. */
-  readonly places: Places;
+  readonly places: DirectiveLines;
 }
 
 export interface SentinelDraft {
   readonly node: SentinelNode;
   /** The configuration line that set each directive. */
-  readonly places: SentinelPlaces;
+  readonly places: SentinelDirectiveLines;
 }
 
 export interface DeploymentDraft {
@@ -34,14 +34,14 @@ export interface DeploymentDraft {
 }
 
 /** The name of the node that the node `from` reaches at a host and port. Null if there is none. */
-export function nodeOfHost(draft: DeploymentDraft, endpoint: Place, from: string): string | null {
+export function findNodeName(draft: DeploymentDraft, endpoint: HostPort, from: string): string | null {
   const nodes = [...draft.redis, ...draft.sentinels].map(({ node }) => node);
-  return nodeAt(endpoint, from, nodes, draft);
+  return resolveNode(endpoint, from, nodes, draft);
 }
 
 /** The Redis server that the node `from` reaches at a host and port. */
-export function redisAt(draft: DeploymentDraft, endpoint: Place, from: string): RedisDraft | undefined {
-  const name = nodeOfHost(draft, endpoint, from);
+export function findRedisDraft(draft: DeploymentDraft, endpoint: HostPort, from: string): RedisDraft | undefined {
+  const name = findNodeName(draft, endpoint, from);
   return draft.redis.find(({ node }) => node.name === name);
 }
 

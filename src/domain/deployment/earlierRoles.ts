@@ -6,8 +6,8 @@
  */
 import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
 import { addWarning } from '../../util/parsing/problems.ts';
-import { setting } from '../../util/text/numbers.ts';
-import { type DeploymentDraft, nodeOfHost, type RedisDraft, redisAt, type SentinelDraft } from './draft.ts';
+import { formatExactMs } from '../../util/text/numbers.ts';
+import { type DeploymentDraft, findNodeName, type RedisDraft, findRedisDraft, type SentinelDraft } from './draft.ts';
 
 /**
  * A master that reports itself as a replica is marked as down after down-after-milliseconds plus this delay
@@ -21,7 +21,7 @@ function findRootMaster(draft: DeploymentDraft, server: RedisDraft): RedisDraft 
   for (let steps = 0; current !== undefined && steps < draft.redis.length; steps++) {
     const { name, config }: RedisDraft['node'] = current.node;
     if (config.replicaof === null) return current;
-    current = redisAt(draft, config.replicaof, name);
+    current = findRedisDraft(draft, config.replicaof, name);
   }
   return undefined;
 }
@@ -43,10 +43,10 @@ function findOutdatedMonitor(
   master: MonitoredMaster,
 ): OutdatedMonitor | null {
   const { name } = sentinel.node;
-  const monitored = redisAt(draft, master, name);
+  const monitored = findRedisDraft(draft, master, name);
   const original = monitored && findRootMaster(draft, monitored);
   if (monitored === undefined || original === undefined || original === monitored) return null;
-  const isKnown = master.knownReplicas.some((known) => nodeOfHost(draft, known, name) === original.node.name);
+  const isKnown = master.knownReplicas.some((known) => findNodeName(draft, known, name) === original.node.name);
   return isKnown ? { sentinel, master, monitored, original } : null;
 }
 
@@ -56,19 +56,19 @@ function withOriginalMaster(
 ): MonitoredMaster {
   const { host, port, knownReplicas } = master;
   const isOriginal = (known: { readonly host: string; readonly port: number }) =>
-    nodeOfHost(draft, known, sentinel.node.name) === original.node.name;
+    findNodeName(draft, known, sentinel.node.name) === original.node.name;
   const others = knownReplicas.filter((known) => !isOriginal(known));
   return { ...master, ...knownReplicas.find(isOriginal)!, knownReplicas: [...others, { host, port }] };
 }
 
-export function withFirstMasters<Draft extends DeploymentDraft>(draft: Draft): Draft {
+export function withOriginalMasters<Draft extends DeploymentDraft>(draft: Draft): Draft {
   const found = draft.sentinels.flatMap((sentinel) =>
     sentinel.node.config.masters.flatMap((master) => findOutdatedMonitor(draft, sentinel, master) ?? []),
   );
   const [example] = found;
   if (example === undefined) return draft;
   const { sentinel, master, monitored, original } = example;
-  const downtime = setting(master.downAfterMs + ROLE_MISMATCH_DELAY_MS);
+  const downtime = formatExactMs(master.downAfterMs + ROLE_MISMATCH_DELAY_MS);
   const line = sentinel.places.get(master.name);
   addWarning(
     draft.problems,

@@ -1,6 +1,6 @@
 /** The configuration error messages of Sentinel before 6.2, which are less specific than later ones. */
 import type { ServerVersion } from './serverVersion.ts';
-import { isFrom } from './versions.ts';
+import { isVersionAtLeast } from './versions.ts';
 
 const ADDRESS_ERROR = /^(?:Duplicate (?:hostname|runid)|Invalid port number)/;
 const LEGACY_MONITOR_ERRORS: Readonly<Record<string, string>> = {
@@ -12,10 +12,10 @@ const LEGACY_MONITOR_ERRORS: Readonly<Record<string, string>> = {
  * Translates `error`, the message of Redis 7.0.15 for a `sentinel <directive> ...` line, into the wording of
  * `version`.
  */
-export function wordsOf(error: string, directive: string, version: ServerVersion | undefined): string {
-  if (isFrom(version, '6.2')) return error;
+export function sentinelErrorForVersion(error: string, directive: string, version: ServerVersion | undefined): string {
+  if (isVersionAtLeast(version, '6.2')) return error;
   if (directive === 'monitor') return LEGACY_MONITOR_ERRORS[error] ?? error;
   if (!ADDRESS_ERROR.test(error)) return error;
-  const replica = isFrom(version, '5.0') ? 'replica' : 'slave';
+  const replica = isVersionAtLeast(version, '5.0') ? 'replica' : 'slave';
   return `Wrong hostname or port for ${directive === 'known-sentinel' ? 'sentinel' : replica}.`;
 }

@@ -2,13 +2,13 @@
 import type { DeploymentDraft, RedisDraft } from './draft.ts';
 
 /** Maps a replica's name to the name of the node that its `replicaof` points to. */
-export type Follows = ReadonlyMap<string, string>;
+export type MasterByReplica = ReadonlyMap<string, string>;
 
 /**
  * The nodes of the replication cycle that is reached by following masters from `start`. Empty if there is no
  * cycle.
  */
-export function circleFrom(start: string, masterByReplica: Follows): readonly string[] {
+export function findReplicaofCycle(start: string, masterByReplica: MasterByReplica): readonly string[] {
   const path: string[] = [];
   for (let node: string | undefined = start; node !== undefined; node = masterByReplica.get(node)) {
     if (path.includes(node)) return path.slice(path.indexOf(node));
@@ -18,8 +18,8 @@ export function circleFrom(start: string, masterByReplica: Follows): readonly st
 }
 
 /** The master at the top of a node's replication chain. Null if the chain runs into a cycle. */
-function rootOf(node: string, masterByReplica: Follows): string | null {
-  if (circleFrom(node, masterByReplica).length > 0) return null;
+function rootOf(node: string, masterByReplica: MasterByReplica): string | null {
+  if (findReplicaofCycle(node, masterByReplica).length > 0) return null;
   const master = masterByReplica.get(node);
   return master === undefined ? node : rootOf(master, masterByReplica);
 }
@@ -28,9 +28,9 @@ function rootOf(node: string, masterByReplica: Follows): string | null {
  * The groups that no Sentinel monitors, each with its master first. If no group is monitored, all but the
  * largest.
  */
-export function unwatchedGroups(
+export function unmonitoredGroups(
   { redis }: DeploymentDraft,
-  masterByReplica: Follows,
+  masterByReplica: MasterByReplica,
   monitored: ReadonlySet<string>,
 ): readonly (readonly RedisDraft[])[] {
   const groups = redis

@@ -29,7 +29,7 @@ export interface LoadOptions {
 }
 
 /** Converts load options to the equivalent command-line arguments. */
-export function readingWords({
+export function loadOptionsToArgs({
   file = [],
   set = [],
   hosts = new Map(),
@@ -48,7 +48,7 @@ export function readingWords({
  * Converts load options to the equivalent keys of a scenario's `deployment`. `pathOf` formats a path for the
  * scenario file.
  */
-export function readingValue(
+export function loadOptionsToScenarioKeys(
   { file = [], set = [], hosts = new Map(), change = [] }: LoadOptions,
   pathOf: (path: string) => string,
 ): Record<string, unknown> {

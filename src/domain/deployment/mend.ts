@@ -9,17 +9,17 @@ import type { DeploymentDraft } from './draft.ts';
 const FIXABLE_RULES = new Set(['hostname-not-resolved', 'sentinel-config-not-writable', 'tls-one-sided']);
 
 /** Whether any error remains that has no obvious fix. */
-export function hasOtherErrors(problems: Problems): boolean {
+export function hasUnfixableErrors(problems: Problems): boolean {
   return problems.some(({ severity, rule = '' }) => severity === 'error' && !FIXABLE_RULES.has(rule));
 }
 
-export function forgetMended(problems: Problems): void {
+export function removeFixableProblems(problems: Problems): void {
   const remaining = problems.filter(({ rule = '' }) => !FIXABLE_RULES.has(rule));
   problems.splice(0, problems.length, ...remaining);
 }
 
 /** Turns on `resolve-hostnames` for every Sentinel. */
-export function withNames(draft: DeploymentDraft): DeploymentDraft {
+export function withResolveHostnames(draft: DeploymentDraft): DeploymentDraft {
   const sentinels = draft.sentinels.map(({ node, places }) => ({
     node: { ...node, config: { ...node.config, resolveHostnames: true } },
     places,

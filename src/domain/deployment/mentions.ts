@@ -5,27 +5,27 @@ import { isLoopback, isNumeric } from '../../../models/network/address.ts';
 import { HOST_NETWORK } from '../../../models/network/membership.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addWarning } from '../../util/parsing/problems.ts';
-import { FLAT, type RedisNode } from './deployment.ts';
-import { type DeploymentDraft, nodeOfHost } from './draft.ts';
-import { isPublished, machineOf, type Place } from './whereabouts.ts';
+import { FLAT_NETWORK, type RedisNode } from './deployment.ts';
+import { type DeploymentDraft, findNodeName } from './draft.ts';
+import { isPublished, machineOf, type HostPort } from './whereabouts.ts';
 
 /** A configuration line that refers to a host and port. */
-export interface Mention {
+export interface ServerReference {
   /** The node whose configuration contains the line. */
   readonly from: string;
-  readonly endpoint: Place;
+  readonly endpoint: HostPort;
   readonly hostAt: Position;
   readonly portAt: Position;
   readonly line: string;
 }
 
-export function mention(
+export function serverReferenceOf(
   from: string,
-  endpoint: Place,
+  endpoint: HostPort,
   line: { at: Position; text: string; words: readonly { column: number }[] } | undefined,
   hostWordIndex: number,
   defaultPosition: Position,
-): Mention {
+): ServerReference {
   const at = (index: number, fallback: Position) => {
     const column = line?.words[index]?.column;
     return line === undefined || column === undefined ? fallback : { ...line.at, column };
@@ -35,11 +35,11 @@ export function mention(
 }
 
 /** The Redis node that a line refers to, or null. Warns if that node listens on a different port. */
-export function serverAt(
+export function findReferencedServer(
   draft: DeploymentDraft,
-  { from, endpoint, portAt, line }: Mention,
+  { from, endpoint, portAt, line }: ServerReference,
 ): RedisNode | null {
-  const name = nodeOfHost(draft, endpoint, from);
+  const name = findNodeName(draft, endpoint, from);
   const server = draft.redis.find(({ node }) => node.name === name)?.node;
   if (server === undefined) return null;
   const { port } = server.config;
@@ -61,9 +61,9 @@ export function serverAt(
 }
 
 /** Whether a node exists at the address and is unreachable only because there is no common network. */
-function lacksCommonNetwork(draft: DeploymentDraft, { from, endpoint }: Mention): boolean {
-  const joined = { ...draft, wiring: { ...draft.wiring, networks: FLAT.networks } };
-  return nodeOfHost(joined, endpoint, from) !== null;
+function lacksCommonNetwork(draft: DeploymentDraft, { from, endpoint }: ServerReference): boolean {
+  const joined = { ...draft, wiring: { ...draft.wiring, networks: FLAT_NETWORK.networks } };
+  return findNodeName(joined, endpoint, from) !== null;
 }
 
 /** The address assumed for the Docker host, if `named` is a different IP address. Otherwise undefined. */
@@ -76,9 +76,9 @@ function findOtherHostAddress({ wiring }: DeploymentDraft, named: string): strin
  * Explains why no Redis server answers at the referenced address and suggests a fix. `hint` is the default
  * fix for a wrong address.
  */
-export function whyNobody(
+export function explainUnreachable(
   draft: DeploymentDraft,
-  reference: Mention,
+  reference: ServerReference,
   hint: string,
 ): { readonly why: string; readonly hint: string } {
   const { from, endpoint } = reference;

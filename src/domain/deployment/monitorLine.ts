@@ -1,22 +1,22 @@
 /** Builds the `sentinel monitor` line that hints suggest. */
 import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
 import type { RedisNode, SentinelNode } from './deployment.ts';
-import { resolvesOnce } from './versions.ts';
-import { addressOf, machineOf, type Whereabouts } from './whereabouts.ts';
+import { resolvesHostnamesOnce } from './versions.ts';
+import { fixedAddressOf, machineOf, type Addressing } from './whereabouts.ts';
 
 /**
  * Uses 127.0.0.1 for a master on the same machine, else its fixed address, else its hostname. Adds
  * `resolve-hostnames` advice if needed.
  */
-export function monitorLine(
+export function suggestMonitorLine(
   { name: sentinel, config, server }: SentinelNode,
   { name, quorum }: Pick<MonitoredMaster, 'name' | 'quorum'>,
   master: RedisNode,
-  addressing: Whereabouts,
+  addressing: Addressing,
 ): string {
   const [own, other] = [sentinel, master.name].map((node) => machineOf(node, addressing.wiring));
-  const address = own === other ? '127.0.0.1' : addressOf(other!, addressing);
+  const address = own === other ? '127.0.0.1' : fixedAddressOf(other!, addressing);
   const line = `sentinel monitor ${name} ${address ?? master.name} ${master.config.port} ${quorum}`;
-  const canResolve = address !== undefined || config.resolveHostnames || resolvesOnce(server);
+  const canResolve = address !== undefined || config.resolveHostnames || resolvesHostnamesOnce(server);
   return canResolve ? line : `${line}, and above it: sentinel resolve-hostnames yes`;
 }

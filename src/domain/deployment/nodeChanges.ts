@@ -9,11 +9,11 @@ export interface ChangeRefusal {
   readonly expected: string;
 }
 
-export type Changed = { readonly deployment: Deployment } | { readonly refusal: ChangeRefusal };
+export type ChangeResult = { readonly deployment: Deployment } | { readonly refusal: ChangeRefusal };
 
-type CountSetter = (deployment: Deployment, count: number) => Changed;
+type CountSetter = (deployment: Deployment, count: number) => ChangeResult;
 
-export function refuse(message: string, expected: string): Changed {
+export function refuseChange(message: string, expected: string): ChangeResult {
   return { refusal: { message, expected } };
 }
 
@@ -45,7 +45,7 @@ const namesOf = ({ redis, sentinels, boxes }: Deployment) => [
 ];
 
 /** Replaces the deployment's nodes and drops the removed ones from the host groups. */
-export function onlyWith(deployment: Deployment, nodes: Pick<Deployment, 'redis' | 'sentinels'>): Deployment {
+export function withOnlyNodes(deployment: Deployment, nodes: Pick<Deployment, 'redis' | 'sentinels'>): Deployment {
   const names = new Set([...nodes.redis, ...nodes.sentinels].map(({ name }) => name));
   const boxes = [...deployment.boxes].map(
     ([group, members]) => [group, members.filter((name) => names.has(name))] as const,
@@ -64,7 +64,7 @@ export function withoutNode(deployment: Deployment, name: string): Deployment {
   const { aliases, addresses, wiring } = deployment;
   const isOther = (each: string) => each !== name;
   const shared = new Map([...wiring.shared].map(([machine, nodes]) => [machine, nodes.filter(isOther)]));
-  const rest = onlyWith(deployment, {
+  const rest = withOnlyNodes(deployment, {
     redis: deployment.redis.filter((node) => isOther(node.name)),
     sentinels: deployment.sentinels.filter((node) => isOther(node.name)),
   });
@@ -81,35 +81,35 @@ export function withoutNode(deployment: Deployment, name: string): Deployment {
   };
 }
 
-function withReplicas(deployment: Deployment, count: number): Changed {
+function withReplicas(deployment: Deployment, count: number): ChangeResult {
   const { redis, sentinels } = deployment;
   const masters = redis.filter(({ config }) => config.replicaof === null);
   const replicas = redis.filter(({ config }) => config.replicaof !== null);
   const [template] = replicas.slice(-1);
-  if (masters.length !== 1) return refuse(`there are ${masters.length} masters`, 'a deployment with one');
+  if (masters.length !== 1) return refuseChange(`there are ${masters.length} masters`, 'a deployment with one');
   if (template === undefined && count > 0)
-    return refuse('there is no replica to copy', 'at least one replica');
+    return refuseChange('there is no replica to copy', 'at least one replica');
   const kept = replicas.slice(0, count);
   const all = template === undefined ? [] : padWithCopies(kept, template, count, namesOf(deployment));
-  return { deployment: onlyWith(deployment, { redis: [...masters, ...all], sentinels }) };
+  return { deployment: withOnlyNodes(deployment, { redis: [...masters, ...all], sentinels }) };
 }
 
-function withSentinels(deployment: Deployment, count: number): Changed {
+function withSentinels(deployment: Deployment, count: number): ChangeResult {
   const { redis, sentinels } = deployment;
   const [template] = sentinels.slice(-1);
   if (template === undefined && count > 0)
-    return refuse('there is no Sentinel to copy', 'at least one Sentinel');
+    return refuseChange('there is no Sentinel to copy', 'at least one Sentinel');
   const kept = sentinels.slice(0, count);
   // Copies must not share `myid`: Sentinels with the same id count as one and do not discover each other.
   const copied =
     template === undefined ? undefined : { ...template, config: { ...template.config, myId: '' } };
   const all = copied === undefined ? [] : padWithCopies(kept, copied, count, namesOf(deployment));
-  return { deployment: onlyWith(deployment, { redis, sentinels: all }) };
+  return { deployment: withOnlyNodes(deployment, { redis, sentinels: all }) };
 }
 
 /** Spreads servers and Sentinels round-robin over the machines, starting each kind at the first machine. */
-function spreadOverMachines(deployment: Deployment, count: number): Changed {
-  if (count === 0) return refuse('nothing runs on no machine', 'at least 1');
+function spreadOverMachines(deployment: Deployment, count: number): ChangeResult {
+  if (count === 0) return refuseChange('nothing runs on no machine', 'at least 1');
   const machines = Array.from({ length: count }, (): string[] => []);
   for (const nodes of [deployment.redis, deployment.sentinels])
     for (const [index, { name }] of nodes.entries()) machines[index % count]!.push(name);
@@ -129,14 +129,14 @@ const COUNT_SETTERS = {
 } as const satisfies Record<string, CountSetter>;
 
 /** The things whose number can be changed. */
-export type Counted = keyof typeof COUNT_SETTERS;
-export const COUNTED = Object.keys(COUNT_SETTERS) as Counted[];
+export type CountName = keyof typeof COUNT_SETTERS;
+export const COUNT_NAMES = Object.keys(COUNT_SETTERS) as CountName[];
 
 const MAX_NODES = 20;
 
-export function changeCount(deployment: Deployment, name: Counted, count: number): Changed {
+export function changeCount(deployment: Deployment, name: CountName, count: number): ChangeResult {
   const isValid = count <= MAX_NODES;
   return isValid
     ? COUNT_SETTERS[name](deployment, count)
-    : refuse(`${name} is a number`, `0 to ${MAX_NODES}`);
+    : refuseChange(`${name} is a number`, `0 to ${MAX_NODES}`);
 }

@@ -8,4 +8,4 @@ export function isPlaceholder(host: string): boolean {
   return PLACEHOLDER.test(host);
 }
 
-export const FILL_IN = 'write the address of the master there: Redis fills in nothing';
+export const PLACEHOLDER_HINT = 'write the address of the master there: Redis fills in nothing';

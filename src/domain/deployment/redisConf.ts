@@ -12,21 +12,21 @@ import {
 } from '../../../models/redis/directives.ts';
 import { MISSED } from '../../../models/redis/directiveTableUnmodelled.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { suggestion } from '../../util/parsing/nearest.ts';
+import { typoSuggestion } from '../../util/parsing/nearest.ts';
 import { addError, addNote, addWarning, type Problems } from '../../util/parsing/problems.ts';
 import { checkBind } from './bind.ts';
-import { type ConfLine, TRAILING_COMMENT } from './confFile.ts';
+import { type ConfLine, TRAILING_COMMENT_HINT } from './confFile.ts';
 import { SENTINEL_DIRECTIVES } from './sentinelGlobals.ts';
 import type { ServerVersion } from './serverVersion.ts';
-import { applyUsers, type Reader } from './users.ts';
-import { isFrom, leavesToModules, setDefaults } from './versions.ts';
-import { broughtBy, knows, usualName, usualValue } from './versionWords.ts';
+import { applyUsers, type ServerKind } from './users.ts';
+import { isVersionAtLeast, defersToModules, applyVersionDefaults } from './versions.ts';
+import { introducedIn, supportsName, toRedisDirectiveName, toSimulatedValue } from './versionWords.ts';
 
 /**
  * Maps a directive's canonical name to the last line that set it. Also has the keys `user <name>` and
  * `rename-command <COMMAND>`.
  */
-export type Places = Map<string, ConfLine>;
+export type DirectiveLines = Map<string, ConfLine>;
 
 /**
  * The hint for an unknown directive: a spelling suggestion or, if it comes from a later version, that version
@@ -34,16 +34,16 @@ export type Places = Map<string, ConfLine>;
  */
 function hintForName(name: string): string {
   const word = name.toLowerCase();
-  const version = broughtBy('redis.conf', word);
-  if (version === null || canonicalDirective(word) === null) return suggestion(name, directiveNames());
-  const older = [word.replace('replica', 'slave'), usualName(word)].find(
+  const version = introducedIn('redis.conf', word);
+  if (version === null || canonicalDirective(word) === null) return typoSuggestion(name, directiveNames());
+  const older = [word.replace('replica', 'slave'), toRedisDirectiveName(word)].find(
     (candidate) => candidate !== word && canonicalDirective(candidate) !== null,
   );
   return `${word} came with ${version}: ${older === undefined ? 'remove the line' : `write ${older}`}, or take a later image`;
 }
 
 function hintFor(line: ConfLine, error: string): string {
-  if (line.words.some((word) => word.text.startsWith('#'))) return TRAILING_COMMENT;
+  if (line.words.some((word) => word.text.startsWith('#'))) return TRAILING_COMMENT_HINT;
   if (error === BAD_DIRECTIVE) return hintForName(line.words[0]!.text);
   if (error.startsWith('sentinel directive')) return 'put sentinel lines into the file of a sentinel';
   return '';
@@ -83,23 +83,23 @@ function applySave(config: RedisConfig, args: readonly string[], first: boolean)
 function applyLine(
   config: RedisConfig,
   line: ConfLine,
-  directiveLines: Places,
+  directiveLines: DirectiveLines,
   version: ServerVersion | undefined,
 ): string | null {
   const [rawName, ...values] = line.words.map((word) => word.text) as [string, ...string[]];
-  const isKnown = knows(version, 'redis.conf', rawName.toLowerCase());
+  const isKnown = supportsName(version, 'redis.conf', rawName.toLowerCase());
   if (isKnown === false) return BAD_DIRECTIVE;
-  const name = usualName(rawName.toLowerCase());
+  const name = toRedisDirectiveName(rawName.toLowerCase());
   // `save` without arguments means `save ""`.
   const args =
-    name === 'save' && values.length === 0 ? [''] : values.map((each) => usualValue(version, name, each));
+    name === 'save' && values.length === 0 ? [''] : values.map((each) => toSimulatedValue(version, name, each));
   // A directive newer than the simulated version is stored but has no effect.
   if (isKnown === true && canonicalDirective(name) === null) {
     config.unmodelled[name] = args.join(' ');
     return args.length > 0 ? null : BAD_DIRECTIVE;
   }
   // Before 7.0, `save` with a single non-empty argument was ignored.
-  if (name === 'save' && args.length === 1 && args[0] !== '' && !isFrom(version, '7.0')) return null;
+  if (name === 'save' && args.length === 1 && args[0] !== '' && !isVersionAtLeast(version, '7.0')) return null;
   const error =
     canonicalDirective(name) === 'save'
       ? applySave(config, args, !directiveLines.has('save'))
@@ -120,8 +120,8 @@ const NO_MODULE_ERROR =
 function isForModule({ words }: ConfLine, version: ServerVersion | undefined): boolean {
   const name = words[0]!.text.toLowerCase();
   const isKnown =
-    knows(version, 'redis.conf', name) ?? (name === 'sentinel' || canonicalDirective(name) !== null);
-  return !isKnown && words.length > 1 && leavesToModules(version, name);
+    supportsName(version, 'redis.conf', name) ?? (name === 'sentinel' || canonicalDirective(name) !== null);
+  return !isKnown && words.length > 1 && defersToModules(version, name);
 }
 
 /**
@@ -130,7 +130,7 @@ function isForModule({ words }: ConfLine, version: ServerVersion | undefined): b
  */
 function reportForModule(
   line: ConfLine,
-  { isSentinel }: Reader,
+  { isSentinel }: ServerKind,
   hasModules: boolean,
   problems: Problems,
 ): void {
@@ -153,7 +153,7 @@ function reportForModule(
   }
 }
 
-function noteUnmodelled(directiveLines: Places, problems: Problems): void {
+function noteUnmodelled(directiveLines: DirectiveLines, problems: Problems): void {
   for (const [directive, line] of directiveLines) {
     if (!MISSED.has(directive)) continue;
     addNote(problems, line.at, `${directive} has no effect in the simulation`, { found: line.text });
@@ -175,11 +175,11 @@ export function applyRedisLines(
   problems: Problems,
   version?: ServerVersion,
   isSentinel = false,
-): Places {
+): DirectiveLines {
   const serverKind = { version, isSentinel };
-  const directiveLines: Places = new Map();
-  setDefaults(config, version);
-  const users = knows(version, 'redis.conf', 'user') === false ? [] : lines.filter(isUserLine);
+  const directiveLines: DirectiveLines = new Map();
+  applyVersionDefaults(config, version);
+  const users = supportsName(version, 'redis.conf', 'user') === false ? [] : lines.filter(isUserLine);
   const forModules = lines.filter((line) => isForModule(line, version));
   for (const line of lines) {
     if (users.includes(line) || forModules.includes(line)) continue;
@@ -198,7 +198,7 @@ export function applyRedisLines(
     reportRefused(replicaof, 'replicaof directive not allowed in cluster mode', problems);
   }
   // Before 7.0, a `bind` line turns protected mode off regardless of the `protected-mode` setting.
-  if (directiveLines.has('bind') && !isFrom(version, '7.0')) config.protectedMode = false;
+  if (directiveLines.has('bind') && !isVersionAtLeast(version, '7.0')) config.protectedMode = false;
   // Encryption is not simulated, so a TLS-only server is treated as listening on its TLS port.
   if (config.port === 0) config.port = Number(config.unmodelled['tls-port'] ?? 0);
   noteUnmodelled(directiveLines, problems);

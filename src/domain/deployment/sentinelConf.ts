@@ -6,46 +6,46 @@ import { defaultRedisConfig } from '../../../models/redis/config.ts';
 import { SENTINEL_COMMANDS } from '../../../models/sentinel/commands/receiveRequest.ts';
 import { defaultSentinelConfig, type SentinelConfig } from '../../../models/sentinel/config.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { suggestion } from '../../util/parsing/nearest.ts';
+import { typoSuggestion } from '../../util/parsing/nearest.ts';
 import { addError, addNote, type Problems } from '../../util/parsing/problems.ts';
-import { type ConfLine, TRAILING_COMMENT } from './confFile.ts';
-import { wordsOf } from './formerWords.ts';
-import { FILL_IN, isPlaceholder } from './placeholders.ts';
+import { type ConfLine, TRAILING_COMMENT_HINT } from './confFile.ts';
+import { sentinelErrorForVersion } from './formerWords.ts';
+import { PLACEHOLDER_HINT, isPlaceholder } from './placeholders.ts';
 import { applyRedisLines } from './redisConf.ts';
 import { GLOBAL_DIRECTIVES, SENTINEL_DIRECTIVES, setGlobal } from './sentinelGlobals.ts';
 import {
   type DraftSentinel,
-  monitor,
+  applyMonitor,
   NO_SUCH_MASTER,
-  type Refusal,
+  type DirectiveRefusal,
   setForMaster,
   UNRECOGNIZED,
   UNRESOLVED,
 } from './sentinelMasters.ts';
 import type { ServerVersion } from './serverVersion.ts';
-import { isFrom, resolvesOnce } from './versions.ts';
-import { broughtBy, knows, usualName } from './versionWords.ts';
+import { isVersionAtLeast, resolvesHostnamesOnce } from './versions.ts';
+import { introducedIn, supportsName, toRedisDirectiveName } from './versionWords.ts';
 
 /**
  * Maps each setting to its line. The key is the master name for `monitor`, the directive and master name for
  * a per-master directive (`down-after-milliseconds mymaster`), and the directive for a global one.
  */
-export type SentinelPlaces = Map<string, ConfLine>;
+export type SentinelDirectiveLines = Map<string, ConfLine>;
 
 const RESOLVE_HINT = 'add the line: sentinel resolve-hostnames yes';
 
 function hintFor(line: ConfLine, error: string, draft: DraftSentinel): string {
   const word = line.words[1]?.text ?? '';
-  if (line.words.some(({ text }) => text.startsWith('#'))) return TRAILING_COMMENT;
+  if (line.words.some(({ text }) => text.startsWith('#'))) return TRAILING_COMMENT_HINT;
   if (error === UNRECOGNIZED) {
     if (word.toLowerCase() === 'can-failover') return 'Sentinel knows it no more: remove the line';
-    if (!SENTINEL_DIRECTIVES.includes(word.toLowerCase())) return suggestion(word, SENTINEL_DIRECTIVES);
+    if (!SENTINEL_DIRECTIVES.includes(word.toLowerCase())) return typoSuggestion(word, SENTINEL_DIRECTIVES);
     // A placeholder such as `<MASTER HOST IP>` splits into several words, so the argument count is wrong.
-    return word === 'monitor' && /<[^<>]*>/.test(line.text) ? FILL_IN : '';
+    return word === 'monitor' && /<[^<>]*>/.test(line.text) ? PLACEHOLDER_HINT : '';
   }
-  if (error === UNRESOLVED) return isPlaceholder(line.words[3]?.text ?? '') ? FILL_IN : RESOLVE_HINT;
+  if (error === UNRESOLVED) return isPlaceholder(line.words[3]?.text ?? '') ? PLACEHOLDER_HINT : RESOLVE_HINT;
   if (error === NO_SUCH_MASTER) {
-    return suggestion(
+    return typoSuggestion(
       line.words[2]?.text ?? '',
       draft.masters.map(({ name }) => name),
     );
@@ -55,7 +55,7 @@ function hintFor(line: ConfLine, error: string, draft: DraftSentinel): string {
 
 function reportRefusal(
   line: ConfLine,
-  refusal: Refusal,
+  refusal: DirectiveRefusal,
   draft: DraftSentinel,
   problems: Problems,
   version: ServerVersion | undefined,
@@ -64,7 +64,7 @@ function reportRefusal(
   const rule = refusal.error === UNRESOLVED ? 'hostname-not-resolved' : 'bad-directive';
   const word = comment ?? line.words[Math.min(refusal.word, line.words.length - 1)]!;
   const at: Position = { ...line.at, column: word.column };
-  const message = wordsOf(refusal.error, line.words[1]?.text.toLowerCase() ?? '', version);
+  const message = sentinelErrorForVersion(refusal.error, line.words[1]?.text.toLowerCase() ?? '', version);
   addError(problems, at, `Sentinel refuses the line: '${message}'`, {
     found: line.text,
     expected: refusal.expected ?? '',
@@ -82,9 +82,9 @@ function passOf(line: ConfLine): Pass {
   return GLOBAL_DIRECTIVES.has(word) ? 'global' : 'other';
 }
 
-function applyLine(pass: Pass, draft: DraftSentinel, words: readonly string[]): Refusal | null {
+function applyLine(pass: Pass, draft: DraftSentinel, words: readonly string[]): DirectiveRefusal | null {
   if (pass === 'global') return setGlobal(draft, words);
-  return pass === 'monitor' ? monitor(draft, words) : setForMaster(draft, words);
+  return pass === 'monitor' ? applyMonitor(draft, words) : setForMaster(draft, words);
 }
 
 function directiveKey(pass: Pass, [directive = '', master = '']: readonly string[]): string {
@@ -95,7 +95,7 @@ function applyPass(
   pass: Pass,
   draft: DraftSentinel,
   lines: readonly ConfLine[],
-  directiveLines: SentinelPlaces,
+  directiveLines: SentinelDirectiveLines,
   problems: Problems,
   refused: Set<string>,
   version: ServerVersion | undefined,
@@ -120,7 +120,7 @@ function applyPass(
 function applyServerLines(
   draft: DraftSentinel,
   lines: readonly ConfLine[],
-  directiveLines: SentinelPlaces,
+  directiveLines: SentinelDirectiveLines,
   problems: Problems,
   version: ServerVersion | undefined,
 ): void {
@@ -172,8 +172,8 @@ function supportedLines(
   return lines.flatMap((line) => {
     const [sentinel, directive, ...rest] = line.words;
     const name = directive?.text.toLowerCase() ?? '';
-    if (knows(version, 'sentinel.conf', name) !== false) {
-      const canonical = usualName(name);
+    if (supportsName(version, 'sentinel.conf', name) !== false) {
+      const canonical = toRedisDirectiveName(name);
       return [
         canonical === name
           ? line
@@ -186,7 +186,7 @@ function supportedLines(
       `Sentinel refuses the line: '${UNRECOGNIZED}'`,
       {
         found: line.text,
-        expected: `${broughtBy('sentinel.conf', name)} or later, which knows ${name}`,
+        expected: `${introducedIn('sentinel.conf', name)} or later, which knows ${name}`,
         hint: 'remove the line, or take a later image',
         rule: 'bad-directive',
       },
@@ -214,9 +214,9 @@ export function readSentinelLines(
   lines: readonly ConfLine[],
   problems: Problems,
   version?: ServerVersion,
-): { readonly config: SentinelConfig; readonly places: SentinelPlaces } {
+): { readonly config: SentinelConfig; readonly places: SentinelDirectiveLines } {
   const draft: DraftSentinel = { ...defaultSentinelConfig(), masters: [] };
-  const directiveLines: SentinelPlaces = new Map();
+  const directiveLines: SentinelDirectiveLines = new Map();
   applyServerLines(
     draft,
     lines.filter((line) => !isSentinelLine(line)),
@@ -225,13 +225,13 @@ export function readSentinelLines(
     version,
   );
   const sentinelLines = supportedLines(lines.filter(isSentinelLine), problems, version);
-  draft.resolveHostnames = resolvesOnce(version);
+  draft.resolveHostnames = resolvesHostnamesOnce(version);
   // Masters whose `monitor` line was rejected; follow-up errors about them are suppressed.
   const refused = new Set<string>();
   for (const pass of ['global', 'monitor', 'other'] as const) {
     applyPass(pass, draft, sentinelLines, directiveLines, problems, refused, version);
   }
-  if (resolvesOnce(version)) draft.resolveHostnames = false;
-  if (isFrom(version, '7.2') || !isFrom(version, '5.0')) dropAliasMarkers(draft);
+  if (resolvesHostnamesOnce(version)) draft.resolveHostnames = false;
+  if (isVersionAtLeast(version, '7.2') || !isVersionAtLeast(version, '5.0')) dropAliasMarkers(draft);
   return { config: draft, places: directiveLines };
 }

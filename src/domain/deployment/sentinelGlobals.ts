@@ -3,11 +3,11 @@ import {
   atoi,
   type DraftSentinel,
   MASTER_DIRECTIVES,
-  type Refusal,
+  type DirectiveRefusal,
   UNRECOGNIZED,
 } from './sentinelMasters.ts';
 
-type Setter = (draft: DraftSentinel, value: string) => Refusal | null;
+type Setter = (draft: DraftSentinel, value: string) => DirectiveRefusal | null;
 
 /** A setter for a yes/no directive. `option` is the directive's name in Sentinel's error message. */
 function yesNoSetter(
@@ -24,7 +24,7 @@ function yesNoSetter(
   };
 }
 
-function setMyId(draft: DraftSentinel, value: string): Refusal | null {
+function setMyId(draft: DraftSentinel, value: string): DirectiveRefusal | null {
   if (value.length !== 40) {
     return { error: 'Malformed Sentinel id in myid option.', word: 2, expected: '40 characters' };
   }
@@ -63,7 +63,7 @@ export const SENTINEL_DIRECTIVES: readonly string[] = [
 ];
 
 /** Applies a global directive. `words` starts with the directive name. */
-export function setGlobal(draft: DraftSentinel, words: readonly string[]): Refusal | null {
+export function setGlobal(draft: DraftSentinel, words: readonly string[]): DirectiveRefusal | null {
   const [directive = '', value] = words;
   if (value === undefined || words.length !== 2) {
     return { error: UNRECOGNIZED, word: 1, expected: `sentinel ${directive.toLowerCase()} <value>` };

@@ -14,7 +14,7 @@ import {
  * Why a line is rejected: Sentinel's error message, the index of the offending word (0 is `sentinel`), and
  * the expected input.
  */
-export interface Refusal {
+export interface DirectiveRefusal {
   readonly error: string;
   readonly word: number;
   readonly expected?: string;
@@ -38,7 +38,7 @@ export function atoi(text: string): number {
 }
 
 /** Validates a host and port with Sentinel's error messages. `word` is the index of the host in the line. */
-function checkAddress(draft: DraftSentinel, host: string, port: string, word: number): Refusal | null {
+function checkAddress(draft: DraftSentinel, host: string, port: string, word: number): DirectiveRefusal | null {
   if (atoi(port) < 0 || atoi(port) > 65_535) {
     return { error: 'Invalid port number.', word: word + 1, expected: 'a port from 0 to 65535' };
   }
@@ -51,7 +51,7 @@ function checkAddress(draft: DraftSentinel, host: string, port: string, word: nu
 }
 
 /** Applies `monitor <name> <host> <port> <quorum>`. */
-export function monitor(draft: DraftSentinel, words: readonly string[]): Refusal | null {
+export function applyMonitor(draft: DraftSentinel, words: readonly string[]): DirectiveRefusal | null {
   if (words.length !== 5) {
     return { error: UNRECOGNIZED, word: 1, expected: 'sentinel monitor <name> <host> <port> <quorum>' };
   }
@@ -68,7 +68,7 @@ export function monitor(draft: DraftSentinel, words: readonly string[]): Refusal
   return refusal;
 }
 
-type Setter = (master: DraftMaster, args: readonly string[], draft: DraftSentinel) => Refusal | null;
+type Setter = (master: DraftMaster, args: readonly string[], draft: DraftSentinel) => DirectiveRefusal | null;
 
 /** A per-master directive: its setter, its allowed argument counts, and the usage shown for a wrong count. */
 interface MasterDirective {
@@ -104,7 +104,7 @@ function text(
   };
 }
 
-function setRebootDownAfter(master: DraftMaster, [value]: readonly string[]): Refusal | null {
+function setRebootDownAfter(master: DraftMaster, [value]: readonly string[]): DirectiveRefusal | null {
   if (atoi(value!) < 0) {
     return { error: 'negative time parameter.', word: 3, expected: 'milliseconds, 0 or more' };
   }
@@ -112,7 +112,7 @@ function setRebootDownAfter(master: DraftMaster, [value]: readonly string[]): Re
   return null;
 }
 
-function renameCommand(master: DraftMaster, [command, renamed]: readonly string[]): Refusal | null {
+function renameCommand(master: DraftMaster, [command, renamed]: readonly string[]): DirectiveRefusal | null {
   const key = command!.toUpperCase();
   if (Object.hasOwn(master.renamedCommands, key)) {
     return { error: 'Same command renamed multiple times with rename-command.', word: 3 };
@@ -137,7 +137,7 @@ function addReplica(
   args: readonly string[],
   draft: DraftSentinel,
   isAlias: boolean,
-): Refusal | null {
+): DirectiveRefusal | null {
   const [host, port] = args as [string, string];
   const refusal = checkAddress(draft, host, port, 3);
   if (refusal !== null) return refusal;
@@ -154,7 +154,7 @@ function addReplica(
 }
 
 /** Adds a known Sentinel. A line without a run id is ignored. */
-function addSentinel(master: DraftMaster, args: readonly string[], draft: DraftSentinel): Refusal | null {
+function addSentinel(master: DraftMaster, args: readonly string[], draft: DraftSentinel): DirectiveRefusal | null {
   const [host, port, runId] = args as [string, string, string?];
   if (runId === undefined) return null;
   const refusal = checkAddress(draft, host, port, 3);
@@ -214,7 +214,7 @@ const DIRECTIVES: ReadonlyMap<string, MasterDirective> = new Map([
 export const MASTER_DIRECTIVES: readonly string[] = [...DIRECTIVES.keys()];
 
 /** Applies a per-master directive. `words` starts with the directive name. */
-export function setForMaster(draft: DraftSentinel, words: readonly string[]): Refusal | null {
+export function setForMaster(draft: DraftSentinel, words: readonly string[]): DirectiveRefusal | null {
   const [word, name, ...args] = words;
   const directive = DIRECTIVES.get(word?.toLowerCase() ?? '');
   if (directive === undefined) {

@@ -4,22 +4,22 @@
  */
 import { isNumeric, leadsBack } from '../../../models/network/address.ts';
 import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
-import { suggestion } from '../../util/parsing/nearest.ts';
-import { addError, addNote, addWarning, hasErrors, startOf, UNKNOWN } from '../../util/parsing/problems.ts';
-import { list } from '../../util/text/numbers.ts';
+import { typoSuggestion } from '../../util/parsing/nearest.ts';
+import { addError, addNote, addWarning, hasErrors, fileStart, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
+import { formatList } from '../../util/text/numbers.ts';
 import {
   type DeploymentDraft,
-  nodeOfHost,
+  findNodeName,
   type RedisDraft,
-  redisAt,
+  findRedisDraft,
   type SentinelDraft,
   serverNames,
 } from './draft.ts';
-import { circleFrom, type Follows, unwatchedGroups } from './groups.ts';
-import { mention, serverAt, whyNobody } from './mentions.ts';
-import { monitorLine } from './monitorLine.ts';
-import { FILL_IN, isPlaceholder } from './placeholders.ts';
-import { nodesBeside } from './whereabouts.ts';
+import { findReplicaofCycle, type MasterByReplica, unmonitoredGroups } from './groups.ts';
+import { serverReferenceOf, findReferencedServer, explainUnreachable } from './mentions.ts';
+import { suggestMonitorLine } from './monitorLine.ts';
+import { PLACEHOLDER_HINT, isPlaceholder } from './placeholders.ts';
+import { nodesOnSameMachine } from './whereabouts.ts';
 
 /**
  * Removes Redis Cluster nodes. A cluster does its own failover and rejects a Sentinel's REPLICAOF, so there
@@ -29,10 +29,10 @@ function withoutClusters<Draft extends DeploymentDraft>(draft: Draft): Draft {
   const nodes = draft.redis.filter(({ node }) => node.config.unmodelled['cluster-enabled'] === 'yes');
   const [first] = nodes;
   if (first === undefined) return draft;
-  const names = list(nodes.map(({ node }) => node.name));
+  const names = formatList(nodes.map(({ node }) => node.name));
   const why = `${names} ${nodes.length === 1 ? 'is a node' : 'are nodes'} of a Redis Cluster, which replaces its masters itself`;
   const isMonitored = draft.sentinels.some(({ node }) =>
-    node.config.masters.some((master) => nodes.includes(redisAt(draft, master, node.name)!)),
+    node.config.masters.some((master) => nodes.includes(findRedisDraft(draft, master, node.name)!)),
   );
   const { at, text } = first.places.get('cluster-enabled') ?? { at: first.node.at, text: '' };
   const redis = draft.redis.filter((server) => !nodes.includes(server));
@@ -45,7 +45,7 @@ function withoutClusters<Draft extends DeploymentDraft>(draft: Draft): Draft {
         found: text,
         expected: 'servers that Sentinels can make masters and replicas',
         hint: 'cluster-enabled no with Sentinels, or a Redis Cluster without them',
-        rule: UNKNOWN,
+        rule: UNSUPPORTED_RULE,
       },
     );
   } else addNote(draft.problems, at, `${why}: left out`, { found: text });
@@ -59,15 +59,15 @@ function withoutClusters<Draft extends DeploymentDraft>(draft: Draft): Draft {
 function resolveMaster(draft: DeploymentDraft, { node, places }: RedisDraft): string | null {
   const { replicaof } = node.config;
   if (replicaof === null) return null;
-  const reference = mention(node.name, replicaof, places.get('replicaof'), 1, node.at);
-  const server = serverAt(draft, reference);
+  const reference = serverReferenceOf(node.name, replicaof, places.get('replicaof'), 1, node.at);
+  const server = findReferencedServer(draft, reference);
   if (server !== null && server.name !== node.name) return server.name;
-  const hint = suggestion(replicaof.host, serverNames(draft));
+  const hint = typoSuggestion(replicaof.host, serverNames(draft));
   const selfProblem =
     !isNumeric(replicaof.host) && isPlaceholder(replicaof.host)
-      ? { why: `${replicaof.host} is still to be filled in`, hint: FILL_IN }
+      ? { why: `${replicaof.host} is still to be filled in`, hint: PLACEHOLDER_HINT }
       : { why: `${replicaof.host} ${replicaof.port} is ${node.name} itself`, hint: 'name its master' };
-  const problem = server === null ? whyNobody(draft, reference, hint) : selfProblem;
+  const problem = server === null ? explainUnreachable(draft, reference, hint) : selfProblem;
   const hasMaster = draft.redis.some((other) => other.node.config.replicaof === null);
   const add = hasMaster ? addWarning : addError;
   add(draft.problems, reference.hostAt, `${problem.why}: ${node.name} never synchronizes`, {
@@ -79,7 +79,7 @@ function resolveMaster(draft: DeploymentDraft, { node, places }: RedisDraft): st
   return null;
 }
 
-function resolveMasters(draft: DeploymentDraft): Follows {
+function resolveMasters(draft: DeploymentDraft): MasterByReplica {
   const masterByReplica = new Map<string, string>();
   for (const replica of draft.redis) {
     const master = resolveMaster(draft, replica);
@@ -89,10 +89,10 @@ function resolveMasters(draft: DeploymentDraft): Follows {
 }
 
 /** Reports each replication cycle once. Returns true if there is any. */
-function reportCycles(draft: DeploymentDraft, masterByReplica: Follows): boolean {
+function reportCycles(draft: DeploymentDraft, masterByReplica: MasterByReplica): boolean {
   const seen = new Set<string>();
   for (const { node, places } of draft.redis) {
-    const cycle = circleFrom(node.name, masterByReplica);
+    const cycle = findReplicaofCycle(node.name, masterByReplica);
     if (cycle.length === 0 || seen.has(cycle[0]!)) continue;
     if (!cycle.includes(node.name)) continue;
     for (const name of cycle) seen.add(name);
@@ -119,7 +119,7 @@ function correctMonitorLine(
   monitoredMaster: MonitoredMaster,
 ): string {
   const master = draft.redis.find((server) => server.node.config.replicaof === null);
-  return master === undefined ? '' : monitorLine(node, monitoredMaster, master.node, draft);
+  return master === undefined ? '' : suggestMonitorLine(node, monitoredMaster, master.node, draft);
 }
 
 /**
@@ -141,14 +141,14 @@ function resolveMonitoredNode(
   noneStarts: boolean,
 ): string | null {
   const { node, places } = sentinel;
-  const reference = mention(node.name, master, places.get(master.name), 3, node.at);
-  const server = serverAt(draft, reference);
+  const reference = serverReferenceOf(node.name, master, places.get(master.name), 3, node.at);
+  const server = findReferencedServer(draft, reference);
   if (server !== null) return server.name;
   const starts = !needsDnsLookup(master);
   const defaultHint = starts
     ? correctMonitorLine(draft, sentinel, master)
-    : suggestion(master.host, serverNames(draft));
-  const { why, hint } = whyNobody(draft, reference, defaultHint);
+    : typoSuggestion(master.host, serverNames(draft));
+  const { why, hint } = explainUnreachable(draft, reference, defaultHint);
   const add = starts || !noneStarts ? addWarning : addError;
   const consequence = starts ? 'watches nothing, and never fails over' : 'does not start';
   add(draft.problems, reference.hostAt, starts || !noneStarts ? `${why}: ${node.name} ${consequence}` : why, {
@@ -167,7 +167,7 @@ function resolveMonitoredNode(
 function startingSentinels(draft: DeploymentDraft): readonly SentinelDraft[] {
   return draft.sentinels.filter(({ node }) =>
     node.config.masters.every(
-      (master) => !needsDnsLookup(master) || redisAt(draft, master, node.name) !== undefined,
+      (master) => !needsDnsLookup(master) || findRedisDraft(draft, master, node.name) !== undefined,
     ),
   );
 }
@@ -176,7 +176,7 @@ function collectMonitoredNodes(draft: DeploymentDraft, noneStarts: boolean): Rea
   const monitored = new Set<string>();
   const idle = draft.sentinels.filter(({ node }) => node.config.masters.length === 0).map(({ node }) => node);
   if (idle.length > 0) {
-    const names = list(idle.map(({ name }) => name));
+    const names = formatList(idle.map(({ name }) => name));
     const text = idle.length === 1 ? `the sentinel ${names} monitors` : `the sentinels ${names} monitor`;
     addError(draft.problems, idle[0]!.at, `${text} no master`, {
       expected: 'sentinel monitor <name> <host> <port> <quorum>',
@@ -191,7 +191,7 @@ function collectMonitoredNodes(draft: DeploymentDraft, noneStarts: boolean): Rea
       // Known replicas count as monitored, because Sentinel turns one that reports as a master into a
       // replica.
       for (const known of master.knownReplicas) {
-        const replica = nodeOfHost(draft, known, sentinel.node.name);
+        const replica = findNodeName(draft, known, sentinel.node.name);
         if (replica !== null) monitored.add(replica);
       }
     }
@@ -205,7 +205,7 @@ function reportPortConflicts({ redis, sentinels, wiring, unread = [], problems }
   for (const [index, { name, at, config }] of nodes.entries()) {
     const first = nodes
       .slice(0, index)
-      .find((other) => other.config.port === config.port && nodesBeside(name, wiring).includes(other.name));
+      .find((other) => other.config.port === config.port && nodesOnSameMachine(name, wiring).includes(other.name));
     if (first === undefined) continue;
     addError(problems, at, `${name} does not start: port ${config.port} is taken by ${first.name}`, {
       found: `port ${config.port}`,
@@ -220,10 +220,10 @@ function reportPortConflicts({ redis, sentinels, wiring, unread = [], problems }
  */
 function monitoredServers(
   draft: DeploymentDraft,
-  masterByReplica: Follows,
+  masterByReplica: MasterByReplica,
   monitored: ReadonlySet<string>,
 ): readonly RedisDraft[] {
-  const unmonitored = unwatchedGroups(draft, masterByReplica, monitored);
+  const unmonitored = unmonitoredGroups(draft, masterByReplica, monitored);
   const [first] = unmonitored.flat();
   if (first !== undefined) {
     const groups = unmonitored.map((group) => {
@@ -269,14 +269,14 @@ export function checkStructure<Draft extends DeploymentDraft>(
     const [monitoredMaster] = sentinels.flatMap(({ node }) => node.config.masters);
     const { missing, hint } =
       monitoredMaster === undefined ? { missing: '', hint: '' } : describeMissingMaster(monitoredMaster);
-    addError(problems, startOf(draft.file), `no Redis node${missing}`, {
+    addError(problems, fileStart(draft.file), `no Redis node${missing}`, {
       expected: 'at least one node that runs redis-server',
       hint,
-      rule: UNKNOWN,
+      rule: UNSUPPORTED_RULE,
     });
   }
   if (sentinels.length === 0 && sentinelsNeeded && sentinelsRead) {
-    addError(problems, startOf(draft.file), 'no sentinel: nothing would fail over', {
+    addError(problems, fileStart(draft.file), 'no sentinel: nothing would fail over', {
       expected: 'at least one node that runs redis-sentinel or redis-server --sentinel',
       rule: 'no-sentinel',
     });

@@ -7,7 +7,7 @@ import { SENTINEL_COMMANDS } from '../../../models/sentinel/commands/receiveRequ
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import type { ConfLine, ConfWord } from './confFile.ts';
 import type { ServerVersion } from './serverVersion.ts';
-import { knows } from './versionWords.ts';
+import { supportsName } from './versionWords.ts';
 
 const USERS_AND_ACLFILE_ERROR =
   'Configuring Redis with users defined in redis.conf and at the same setting an ACL file path is invalid. This setup is very likely to lead to configuration errors and security holes, please define either an ACL file or declare users directly in your redis.conf, but not both.';
@@ -134,7 +134,7 @@ function readAclFile(aclfile: ConfLine, folder: string, context: ParseContext): 
 }
 
 /** The version and mode of the server that reads the configuration. */
-export interface Reader {
+export interface ServerKind {
   readonly version: ServerVersion | undefined;
   readonly isSentinel: boolean;
 }
@@ -143,11 +143,11 @@ export interface Reader {
  * Whether an ACL rule's command exists; null if that does not depend on the version or mode. Only a Sentinel
  * has SENTINEL, and it has few other commands (R-NAME-1).
  */
-function hasCommand({ version, isSentinel }: Reader, word: string): boolean | null {
+function hasCommand({ version, isSentinel }: ServerKind, word: string): boolean | null {
   const command = word.split('|')[0]!.toUpperCase();
   if (command === 'SENTINEL') return isSentinel;
   if (isSentinel && !word.startsWith('@') && !SENTINEL_COMMANDS.includes(command)) return false;
-  return knows(version, 'acl', word);
+  return supportsName(version, 'acl', word);
 }
 
 /**
@@ -159,7 +159,7 @@ export function applyUsers(
   lines: readonly ConfLine[],
   aclfile: ConfLine | undefined,
   problems: Problems,
-  serverKind: Reader,
+  serverKind: ServerKind,
 ): ReadonlyMap<string, ConfLine> {
   const allowsAllChannels = config.unmodelled['acl-pubsub-default'] === 'allchannels';
   const context: ParseContext = {

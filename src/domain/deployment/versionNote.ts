@@ -7,7 +7,7 @@ import { addNote } from '../../util/parsing/problems.ts';
 import type { RedisNode } from './deployment.ts';
 import type { DeploymentDraft } from './draft.ts';
 import type { ServerVersion } from './serverVersion.ts';
-import { isFrom } from './versions.ts';
+import { isVersionAtLeast } from './versions.ts';
 
 interface Difference {
   readonly matters: (node: RedisNode) => boolean;
@@ -16,7 +16,7 @@ interface Difference {
 
 const DIFFERENCES: readonly Difference[] = [
   {
-    matters: ({ server }) => !isFrom(server, '4.0'),
+    matters: ({ server }) => !isVersionAtLeast(server, '4.0'),
     text: 'after a failover all replicas copy all data anew',
   },
   {
@@ -31,7 +31,7 @@ function formatVersion({ product, version }: ServerVersion): string {
 }
 
 /** Adds at most one note for the whole deployment. */
-export function noteVersion(draft: DeploymentDraft): void {
+export function addVersionNote(draft: DeploymentDraft): void {
   const nodes = draft.redis.map(({ node }) => node);
   const affected = nodes.find((node) => DIFFERENCES.some(({ matters }) => matters(node)));
   if (affected?.server === undefined || nodes.length < 2) return;

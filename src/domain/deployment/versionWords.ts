@@ -3,9 +3,9 @@
  * introduced them.
  */
 import type { ServerVersion } from './serverVersion.ts';
-import { FROM_THE_START, has, isFrom, SIMULATED, type Since } from './versions.ts';
+import { FIRST_VALKEY_VERSION, hasFeature, isVersionAtLeast, SIMULATED_VERSION, type FirstVersions } from './versions.ts';
 
-interface Row extends Since {
+interface Row extends FirstVersions {
   /** The first Redis version that no longer supports the row's names. */
   readonly until?: string;
   readonly words: string;
@@ -15,7 +15,7 @@ interface Row extends Since {
 const DIRECTIVES: readonly Row[] = [
   {
     redis: '4.0',
-    valkey: FROM_THE_START,
+    valkey: FIRST_VALKEY_VERSION,
     words: `active-defrag-cycle-max active-defrag-cycle-min active-defrag-ignore-bytes active-defrag-threshold-lower
       active-defrag-threshold-upper activedefrag always-show-logo aof-use-rdb-preamble client-query-buffer-limit
       cluster-announce-bus-port cluster-announce-ip cluster-announce-port cluster-slave-no-failover lazyfree-lazy-eviction
@@ -24,7 +24,7 @@ const DIRECTIVES: readonly Row[] = [
   },
   {
     redis: '5.0',
-    valkey: FROM_THE_START,
+    valkey: FIRST_VALKEY_VERSION,
     words: `active-defrag-max-scan-fields cluster-replica-no-failover cluster-replica-validity-factor dynamic-hz
       ignore-warnings min-replicas-max-lag min-replicas-to-write rdb-save-incremental-fsync repl-ping-replica-period
       replica-announce-ip replica-announce-port replica-ignore-maxmemory replica-lazy-flush replica-priority
@@ -33,7 +33,7 @@ const DIRECTIVES: readonly Row[] = [
   },
   {
     redis: '6.0',
-    valkey: FROM_THE_START,
+    valkey: FIRST_VALKEY_VERSION,
     words: `aclfile acllog-max-len active-expire-effort aof_rewrite_cpulist bgsave_cpulist bio_cpulist
       cluster-allow-reads-when-down io-threads io-threads-do-reads jemalloc-bg-thread key-load-delay
       lazyfree-lazy-user-del masteruser oom-score-adj oom-score-adj-values rdb-del-sync-files rdb-key-save-delay
@@ -43,7 +43,7 @@ const DIRECTIVES: readonly Row[] = [
   },
   {
     redis: '6.2',
-    valkey: FROM_THE_START,
+    valkey: FIRST_VALKEY_VERSION,
     words: `acl-pubsub-default cluster-allow-replica-migration cluster-announce-tls-port crash-log-enabled
       crash-memcheck-enabled disable-thp lazyfree-lazy-user-flush maxmemory-eviction-tenacity proc-title-template
       replica-announced sanitize-dump-payload set-proc-title tls-client-cert-file tls-client-key-file
@@ -51,7 +51,7 @@ const DIRECTIVES: readonly Row[] = [
   },
   {
     redis: '7.0',
-    valkey: FROM_THE_START,
+    valkey: FIRST_VALKEY_VERSION,
     words: `aof-disable-auto-gc aof-timestamp-enabled appenddirname bind-source-addr busy-reply-threshold
       cluster-allow-pubsubshard-when-down cluster-announce-hostname cluster-link-sendbuf-limit cluster-port
       cluster-preferred-endpoint-type enable-debug-command enable-module-command enable-protected-configs
@@ -62,7 +62,7 @@ const DIRECTIVES: readonly Row[] = [
   },
   {
     redis: '7.2',
-    valkey: FROM_THE_START,
+    valkey: FIRST_VALKEY_VERSION,
     words: `cluster-announce-human-nodename cluster-ping-interval locale-collate set-max-listpack-entries
       set-max-listpack-value`,
   },
@@ -116,15 +116,15 @@ const DIRECTIVES: readonly Row[] = [
 
 /** `sentinel ...` directives by the version that introduced them. */
 const SENTINEL_DIRECTIVES: readonly Row[] = [
-  { redis: '4.0', valkey: FROM_THE_START, words: 'deny-scripts-reconfig' },
-  { redis: '5.0', valkey: FROM_THE_START, words: 'known-replica rename-command' },
-  { redis: '6.0', valkey: FROM_THE_START, words: 'auth-user' },
+  { redis: '4.0', valkey: FIRST_VALKEY_VERSION, words: 'deny-scripts-reconfig' },
+  { redis: '5.0', valkey: FIRST_VALKEY_VERSION, words: 'known-replica rename-command' },
+  { redis: '6.0', valkey: FIRST_VALKEY_VERSION, words: 'auth-user' },
   {
     redis: '6.2',
-    valkey: FROM_THE_START,
+    valkey: FIRST_VALKEY_VERSION,
     words: 'announce-hostnames resolve-hostnames sentinel-pass sentinel-user',
   },
-  { redis: '7.0', valkey: FROM_THE_START, words: 'master-reboot-down-after-period' },
+  { redis: '7.0', valkey: FIRST_VALKEY_VERSION, words: 'master-reboot-down-after-period' },
   { redis: '', valkey: '8.0', words: 'primary-reboot-down-after-period' },
 ];
 
@@ -132,7 +132,7 @@ const SENTINEL_DIRECTIVES: readonly Row[] = [
 const COMMANDS: readonly Row[] = [
   {
     redis: '7.2',
-    valkey: FROM_THE_START,
+    valkey: FIRST_VALKEY_VERSION,
     words: 'client|no-touch client|setinfo cluster|myshardid waitaof',
   },
   {
@@ -189,30 +189,30 @@ const MODULE_NAME = /^(search|ts|bf|cf)-|^(ft|json|ts|bf|cf|cms|topk|tdigest)\./
  * Whether the server supports a directive or ACL command. Null if the name is in no table: either all
  * versions have it, or none does.
  */
-export function knows(
+export function supportsName(
   server: ServerVersion | undefined,
   kind: keyof typeof TABLES,
   word: string,
 ): boolean | null {
   // Subcommands of a new command were introduced together with it.
   const row = TABLES[kind].get(word) ?? TABLES[kind].get(word.split('|')[0]!);
-  if (row !== undefined) return has(server ?? SIMULATED, row) && !(row.until && isFrom(server, row.until));
-  return MODULE_NAME.test(word) ? has(server ?? SIMULATED, { redis: '8.0', valkey: '' }) : null;
+  if (row !== undefined) return hasFeature(server ?? SIMULATED_VERSION, row) && !(row.until && isVersionAtLeast(server, row.until));
+  return MODULE_NAME.test(word) ? hasFeature(server ?? SIMULATED_VERSION, { redis: '8.0', valkey: '' }) : null;
 }
 
 /**
  * The version that introduced a name, such as `Redis 6.0` or `Valkey 8.0`. Null if the name is in no table.
  */
-export function broughtBy(kind: keyof typeof TABLES, word: string): string | null {
+export function introducedIn(kind: keyof typeof TABLES, word: string): string | null {
   const since = TABLES[kind].get(word);
   if (since === undefined) return null;
   return since.redis === '' ? `Valkey ${since.valkey}` : `Redis ${since.redis}`;
 }
 
 /** Directive values introduced after 7.0.15, each with the closest equivalent in 7.0.15. */
-const NEWER_VALUES: readonly (readonly [directive: string, value: RegExp, nearest: string, since: Since])[] =
+const NEWER_VALUES: readonly (readonly [directive: string, value: RegExp, nearest: string, since: FirstVersions])[] =
   [
-    ['loglevel', /^nothing$/i, 'warning', { redis: '7.2', valkey: FROM_THE_START }],
+    ['loglevel', /^nothing$/i, 'warning', { redis: '7.2', valkey: FIRST_VALKEY_VERSION }],
     ['maxmemory-policy', /-lrm$/i, '-lru', { redis: '8.6', valkey: '' }],
     ['notify-keyspace-events', /[oc]/g, '', { redis: '8.2', valkey: '' }],
     ['repl-diskless-load', /^flushdb$/i, 'disabled', { redis: '8.6', valkey: '' }],
@@ -222,9 +222,9 @@ const NEWER_VALUES: readonly (readonly [directive: string, value: RegExp, neares
   ];
 
 /** Translates a value that this server accepts into its closest Redis 7.0.15 equivalent. */
-export function usualValue(server: ServerVersion | undefined, directive: string, value: string): string {
+export function toSimulatedValue(server: ServerVersion | undefined, directive: string, value: string): string {
   return NEWER_VALUES.filter(
-    ([name, , , since]) => name === directive && has(server ?? SIMULATED, since),
+    ([name, , , since]) => name === directive && hasFeature(server ?? SIMULATED_VERSION, since),
   ).reduce((text, [, later, nearest]) => text.replace(later, nearest), value);
 }
 
@@ -235,6 +235,6 @@ const VALKEY_ALIASES: Readonly<Record<string, string>> = {
   'primary-reboot-down-after-period': 'master-reboot-down-after-period',
 };
 
-export function usualName(word: string): string {
+export function toRedisDirectiveName(word: string): string {
   return VALKEY_ALIASES[word] ?? word;
 }

@@ -5,7 +5,7 @@
 import type { RedisConfig } from '../../../models/redis/config.ts';
 import type { ServerVersion } from './serverVersion.ts';
 
-export const SIMULATED: ServerVersion = { product: 'redis', version: [7, 0, 15] };
+export const SIMULATED_VERSION: ServerVersion = { product: 'redis', version: [7, 0, 15] };
 
 /** Whether `version` is `from` or later. Missing parts count as the latest: `7` means 7.4. */
 function isAtLeast(version: readonly number[], from: string): boolean {
@@ -21,63 +21,63 @@ function isAtLeast(version: readonly number[], from: string): boolean {
  * The first Redis and Valkey versions that have a feature; empty if the product never has it. Valkey started
  * at 7.2.
  */
-export interface Since {
+export interface FirstVersions {
   readonly redis: string;
   readonly valkey: string;
 }
 
-export const FROM_THE_START = '7.2';
+export const FIRST_VALKEY_VERSION = '7.2';
 
-export function has({ product, version }: ServerVersion, since: Since): boolean {
+export function hasFeature({ product, version }: ServerVersion, since: FirstVersions): boolean {
   return since[product] !== '' && isAtLeast(version, since[product]);
 }
 
 /** Whether the server is the given Redis version or later. Every Valkey version counts as later. */
-export function isFrom(server: ServerVersion | undefined, redis: string): boolean {
-  return has(server ?? SIMULATED, { redis, valkey: FROM_THE_START });
+export function isVersionAtLeast(server: ServerVersion | undefined, redis: string): boolean {
+  return hasFeature(server ?? SIMULATED_VERSION, { redis, valkey: FIRST_VALKEY_VERSION });
 }
 
 /** Applies the version's defaults where they differ from those of 7.0.15. */
-export function setDefaults(config: RedisConfig, server: ServerVersion | undefined): void {
-  if (!isFrom(server, '7.0')) {
+export function applyVersionDefaults(config: RedisConfig, server: ServerVersion | undefined): void {
+  if (!isVersionAtLeast(server, '7.0')) {
     config.replDisklessSync = false;
     config.shutdownTimeoutSec = 0;
     config.unmodelled['acl-pubsub-default'] = 'allchannels';
   }
-  if (saysPrimary(server)) {
+  if (usesPrimaryNames(server)) {
     config.replicaLazyFlush = true;
     config.replBacklogSizeBytes = 10_485_760;
   }
 }
 
 /** Whether the server has the `primary` command and option names (Valkey 8.0 and later). */
-export function saysPrimary(server: ServerVersion | undefined): boolean {
-  return has(server ?? SIMULATED, { redis: '', valkey: '8.0' });
+export function usesPrimaryNames(server: ServerVersion | undefined): boolean {
+  return hasFeature(server ?? SIMULATED_VERSION, { redis: '', valkey: '8.0' });
 }
 
 /**
  * Whether the server defers an unknown directive to modules: names with a dot since 7.0, any name in Redis 8.
  */
-export function leavesToModules(server: ServerVersion | undefined, directive: string): boolean {
+export function defersToModules(server: ServerVersion | undefined, directive: string): boolean {
   return directive.includes('.')
-    ? isFrom(server, '7.0')
-    : has(server ?? SIMULATED, { redis: '8.0', valkey: '' });
+    ? isVersionAtLeast(server, '7.0')
+    : hasFeature(server ?? SIMULATED_VERSION, { redis: '8.0', valkey: '' });
 }
 
 /**
  * Whether a configuration rewrite replaces the file by a rename. Before 6.0.9 it wrote in place, which works
  * on a single-file mount.
  */
-export function replacesItsFile(server: ServerVersion | undefined): boolean {
-  return isFrom(server, '6.0.9');
+export function rewritesByRename(server: ServerVersion | undefined): boolean {
+  return isVersionAtLeast(server, '6.0.9');
 }
 
 /**
  * Whether a Sentinel resolves hostnames only once, when it reads its file, and uses the addresses afterwards
  * (before 6.2).
  */
-export function resolvesOnce(server: ServerVersion | undefined): boolean {
-  return !isFrom(server, '6.2');
+export function resolvesHostnamesOnce(server: ServerVersion | undefined): boolean {
+  return !isVersionAtLeast(server, '6.2');
 }
 
 const REPLICA_DIRECTIVES =
@@ -87,7 +87,7 @@ const REPLICA_DIRECTIVES =
  * Rewrites `replica` directive names in `text` to `slave` if any server is older than Redis 5 and would
  * reject them. Later versions accept both.
  */
-export function inNamesOf(servers: readonly (ServerVersion | undefined)[], text: string): string {
-  if (servers.every((server) => isFrom(server, '5.0'))) return text;
+export function withCompatibleDirectiveNames(servers: readonly (ServerVersion | undefined)[], text: string): string {
+  if (servers.every((server) => isVersionAtLeast(server, '5.0'))) return text;
   return text.replace(REPLICA_DIRECTIVES, (name) => name.replace('replica', 'slave'));
 }

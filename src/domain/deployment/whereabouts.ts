@@ -4,21 +4,21 @@ import { canMeet, HOST_NETWORK, knowsNames, type Membership } from '../../../mod
 import type { Deployment, RedisNode, SentinelNode, Wiring } from './deployment.ts';
 
 /** A host and port, as written in a configuration or announced by a node. */
-export interface Place {
+export interface HostPort {
   readonly host: string;
   readonly port: number;
 }
 
 /** The parts of a deployment, or of its draft, that address resolution needs. */
-export type Whereabouts = Pick<Deployment, 'aliases' | 'addresses' | 'wiring'>;
+export type Addressing = Pick<Deployment, 'aliases' | 'addresses' | 'wiring'>;
 
 /** Whether all machines are on one network with one node each and no published ports. */
-export function isFlat({ shared, published, networks }: Wiring): boolean {
+export function isFlatNetwork({ shared, published, networks }: Wiring): boolean {
   return shared.size + published.size + networks.size === 0;
 }
 
 /** Whether the node runs on a machine that can host several nodes. */
-export function isOnShared(node: string, { shared }: Wiring): boolean {
+export function isOnSharedMachine(node: string, { shared }: Wiring): boolean {
   return [...shared.values()].some((nodes) => nodes.includes(node));
 }
 
@@ -29,7 +29,7 @@ export function machineOf(node: string, { shared }: Wiring): string {
 }
 
 /** All nodes on the same machine as `node`, including `node`. */
-export function nodesBeside(node: string, wiring: Wiring): readonly string[] {
+export function nodesOnSameMachine(node: string, wiring: Wiring): readonly string[] {
   return wiring.shared.get(machineOf(node, wiring)) ?? [node];
 }
 
@@ -39,7 +39,7 @@ function namesOnMachine(machine: string, { shared }: Wiring): readonly string[] 
 }
 
 /** A machine's fixed address, whether assigned to the machine or to one of its nodes. */
-export function addressOf(machine: string, { addresses, wiring }: Whereabouts): string | undefined {
+export function fixedAddressOf(machine: string, { addresses, wiring }: Addressing): string | undefined {
   const name = namesOnMachine(machine, wiring).find((each) => addresses.has(each));
   return name === undefined ? undefined : addresses.get(name);
 }
@@ -56,11 +56,11 @@ export function networksOf(machine: string, wiring: Wiring): Membership {
 function resolveMachine(
   host: string,
   nodes: readonly (RedisNode | SentinelNode)[],
-  { aliases, addresses, wiring }: Whereabouts,
+  { aliases, addresses, wiring }: Addressing,
 ): string | undefined {
   const name = host.toLowerCase();
   for (const machine of wiring.shared.keys()) if (machine.toLowerCase() === name) return machine;
-  const standalone = nodes.find((node) => node.name.toLowerCase() === name && !isOnShared(node.name, wiring));
+  const standalone = nodes.find((node) => node.name.toLowerCase() === name && !isOnSharedMachine(node.name, wiring));
   if (standalone !== undefined) return standalone.name;
   const aliased = [...aliases].find(([alias]) => alias.toLowerCase() === name)?.[1];
   const node = aliased ?? [...addresses].find(([, address]) => address === host)?.[0];
@@ -83,7 +83,7 @@ export function isPublished(node: string, port: number, { published }: Wiring): 
 /**
  * The node behind a published port. From the host network, published ports are also reachable at 127.0.0.1.
  */
-function findPublishedNode({ host, port }: Place, machine: string | undefined, { published }: Wiring) {
+function findPublishedNode({ host, port }: HostPort, machine: string | undefined, { published }: Wiring) {
   if (!leadsBack(host)) return published.get(`${host}:${port}`);
   return machine === HOST_NETWORK
     ? [...published].find(([hostPort]) => hostPort.endsWith(`:${port}`))?.[1]
@@ -94,11 +94,11 @@ function findPublishedNode({ host, port }: Place, machine: string | undefined, {
  * The node that the node `from` reaches at an endpoint, or null. If the machine has one node and the host is
  * not a loopback address, the port is ignored.
  */
-export function nodeAt(
-  { host, port }: Place,
+export function resolveNode(
+  { host, port }: HostPort,
   from: string,
   nodes: readonly (RedisNode | SentinelNode)[],
-  addressing: Whereabouts,
+  addressing: Addressing,
 ): string | null {
   const { wiring } = addressing;
   const own = machineOf(from, wiring);
@@ -117,32 +117,32 @@ export function nodeAt(
  * checked.
  */
 function isReachableAt(
-  { host, port }: Place,
+  { host, port }: HostPort,
   { name, config }: RedisNode | SentinelNode,
   from: string | undefined,
   nodes: readonly (RedisNode | SentinelNode)[],
-  addressing: Whereabouts,
+  addressing: Addressing,
 ): boolean {
   const isPortCorrect = port === config.port || addressing.wiring.published.get(`${host}:${port}`) === name;
   if (host === '' || from === undefined) return isPortCorrect;
-  return isPortCorrect && nodeAt({ host, port }, from, nodes, addressing) === name;
+  return isPortCorrect && resolveNode({ host, port }, from, nodes, addressing) === name;
 }
 
 /** Whether the node `from` reaches a replica at the address that the replica announces. */
-export function answersWhereItSays(
+export function isReachableAsAnnounced(
   node: RedisNode,
   from: string | undefined,
   nodes: readonly (RedisNode | SentinelNode)[],
-  addressing: Whereabouts,
+  addressing: Addressing,
 ): boolean {
   const { replicaAnnounceIp: host, replicaAnnouncePort, port } = node.config;
   return isReachableAt({ host, port: replicaAnnouncePort || port }, node, from, nodes, addressing);
 }
 
 /** The Sentinels that other Sentinels can reach at their announced addresses. */
-export function foundByOthers(
+export function sentinelsReachableAsAnnounced(
   sentinels: readonly SentinelNode[],
-  addressing: Whereabouts,
+  addressing: Addressing,
 ): readonly SentinelNode[] {
   return sentinels.filter((sentinel) => {
     const { announceIp, announcePort, port } = sentinel.config;

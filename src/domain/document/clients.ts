@@ -1,7 +1,7 @@
 /** Computes a client's entry in the run result: acknowledged and refused writes, received items, and gaps. */
 import type { Refusals } from '../../../models/client/refusals.ts';
 import { type WriteRecord, writeKey } from '../../../models/client/state.ts';
-import { wantedBy } from '../../../models/client/tasks.ts';
+import { receivedKindOf } from '../../../models/client/tasks.ts';
 import { toMs } from '../../util/time.ts';
 import type { LostWrites, RunClient, RunConnections, RunReceived } from './runDocument.ts';
 
@@ -72,7 +72,7 @@ export function measureClient(
   const { name, task, writeUs } = first!;
   const refused = refusalsOf(records);
   const ackedAtUs = mergeTimes(records.map((record) => record.ackedAtUs));
-  const writes = writeUs !== null && wantedBy(task) === null;
+  const writes = writeUs !== null && receivedKindOf(task) === null;
   const { zeroUs, startUs, endUs } = times;
   return {
     name,

@@ -3,7 +3,7 @@
 import { lookUp } from '../../../models/lookUp.ts';
 import { parseInstance, parseSwitch } from './payload.ts';
 import type { RunEvent, RunFailover } from './runDocument.ts';
-import { type DownSpan, downSpans, isHeldAt } from './states.ts';
+import { type DownSpan, downSpans, isDownAt } from './states.ts';
 
 type FailoverDraft = { -readonly [Field in keyof RunFailover]: RunFailover[Field] };
 
@@ -66,7 +66,7 @@ function beginAttempt(state: ParserState, event: RunEvent): void {
         span.sentinel === event.node &&
         span.type === 'master' &&
         span.master === master &&
-        isHeldAt(span, event.t),
+        isDownAt(span, event.t),
     )?.from ?? null;
   const odownAt = since('+odown');
   const draft: FailoverDraft = {
@@ -186,7 +186,7 @@ function isSeenDown(
   return (
     hasEnded ||
     downSpans(events).some(
-      (span) => span.type === 'sentinel' && span.host === sentinel && isHeldAt(span, until),
+      (span) => span.type === 'sentinel' && span.host === sentinel && isDownAt(span, until),
     )
   );
 }

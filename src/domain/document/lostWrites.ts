@@ -9,7 +9,7 @@ import type { LostWrites, RunAction, RunEvent } from './runDocument.ts';
 import type { LossReason } from './words.ts';
 
 /** The facts about a run that are needed to classify lost writes. */
-export interface History {
+export interface LossContext {
   readonly events: readonly RunEvent[];
   readonly actions: readonly RunAction[];
   readonly zeroUs: number;
@@ -32,10 +32,10 @@ export interface LostWrite {
 /**
  * Returns a client's acknowledged writes that the final master lacks. `isKept` tells whether a key survived.
  */
-export function eachLostWrite(
+export function findLostWrites(
   client: WriteRecord,
   isKept: (key: string) => boolean,
-  context: History,
+  context: LossContext,
 ): LostWrite[] {
   const lost: LostWrite[] = [];
   const { name, ackedSequences, ackedAtUs, ackedBy } = client;
@@ -50,13 +50,13 @@ export function eachLostWrite(
 }
 
 /** Summarizes lost writes: their count, the first and last time, and the count per reason. */
-export function countedByReason(lost: readonly LostWrite[]): LostWrites {
+export function summarizeLostWrites(lost: readonly LostWrite[]): LostWrites {
   const reasons: Record<string, number> = {};
   for (const { reason } of lost) reasons[reason] = (reasons[reason] ?? 0) + 1;
   return { count: lost.length, first: lost[0]?.t ?? null, last: lost.at(-1)?.t ?? null, reasons };
 }
 
-function lossReason(t: number, by: string, context: History): LossReason {
+function lossReason(t: number, by: string, context: LossContext): LossReason {
   const { events, master } = context;
   if (by === master && hasRestartedWithoutSync(by, t, events)) return 'restarted-with-older-data';
   if (isPartitioned(by, t, context)) return 'isolated-master';
@@ -111,7 +111,7 @@ function lastPromoted(t: number, events: readonly RunEvent[]): string | null {
  * True if at `t` the node was partitioned from the final master. If the node is the final master itself, it
  * must have been partitioned from all other servers.
  */
-function isPartitioned(node: string, t: number, { actions, servers, master }: History): boolean {
+function isPartitioned(node: string, t: number, { actions, servers, master }: LossContext): boolean {
   const survivors = servers.filter((name) => name !== node && (master === node || name === master));
   if (survivors.length === 0) return false;
   const partitionedFrom = new Set<string>();

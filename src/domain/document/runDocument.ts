@@ -1,5 +1,5 @@
 /** The run result: everything that a run reports, as plain data. Times are in ms relative to time zero. */
-import type { Wanted } from '../../../models/client/tasks.ts';
+import type { ReceivedKind } from '../../../models/client/tasks.ts';
 import type { FailoverOutcome } from './words.ts';
 
 export interface RunEvent {
@@ -60,7 +60,7 @@ export interface LostWrites {
 
 /** The items that a client received: replies to reads, jobs or messages. */
 export interface RunReceived {
-  readonly wanted: Wanted;
+  readonly wanted: ReceivedKind;
   readonly count: number;
   /** Periods without an item that are longer than both 300 ms and four times the median interval. */
   readonly gaps: readonly (readonly [number, number])[];
@@ -154,7 +154,7 @@ export interface RunDocument {
  * Returns all events from the first server start on, in order. For a run without actions, the start-up is all
  * there is to report.
  */
-export function fromTheStart<Event extends Pick<RunEvent, 't'>>({
+export function eventsWithStartUp<Event extends Pick<RunEvent, 't'>>({
   startUp,
   events,
 }: {

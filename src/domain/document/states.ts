@@ -31,7 +31,7 @@ const STATE_CHANGES: ReadonlyMap<string, string | null> = new Map([
 ]);
 
 /** Returns the periods of all states, in order of their start. */
-export function statesOf<Event extends UntimedEvent>(events: readonly Event[]): StateSpan<Event>[] {
+export function stateSpansOf<Event extends UntimedEvent>(events: readonly Event[]): StateSpan<Event>[] {
   const spans: StateSpan<Event>[] = [];
   for (const event of events) {
     const startEvent = STATE_CHANGES.get(event.event);
@@ -64,7 +64,7 @@ function isSameInstance(a: string, b: string): boolean {
 }
 
 /** True for a `+tilt` of a Sentinel that is already in TILT, which restarts the TILT period (S-TILT-2). */
-export function isTiltAgain(events: readonly RunEvent[], event: RunEvent): boolean {
+export function isRepeatedTilt(events: readonly RunEvent[], event: RunEvent): boolean {
   if (event.event !== '+tilt') return false;
   const before = events.slice(0, events.indexOf(event));
   const last = before.findLast(
@@ -74,8 +74,8 @@ export function isTiltAgain(events: readonly RunEvent[], event: RunEvent): boole
 }
 
 /** Returns the start events of the states that are still active after the last event. */
-export function inForce<Event extends UntimedEvent>(events: readonly Event[]): Event[] {
-  return statesOf(events).flatMap(({ began, ended }) => (ended === null ? [began] : []));
+export function activeStateEvents<Event extends UntimedEvent>(events: readonly Event[]): Event[] {
+  return stateSpansOf(events).flatMap(({ began, ended }) => (ended === null ? [began] : []));
 }
 
 /** A period in which a Sentinel marked a node as down, on its own (`+sdown`) or with a quorum (`+odown`). */
@@ -93,7 +93,7 @@ const downSpanCache = new WeakMap<readonly RunEvent[], readonly DownSpan[]>();
 export function downSpans(events: readonly RunEvent[]): readonly DownSpan[] {
   let spans = downSpanCache.get(events);
   if (spans === undefined) {
-    spans = statesOf(events)
+    spans = stateSpansOf(events)
       .filter(({ began }) => began.event !== '+tilt')
       .map(downSpan);
     downSpanCache.set(events, spans);
@@ -106,6 +106,6 @@ function downSpan({ began, ended }: StateSpan<RunEvent>): DownSpan {
   return { type, host, master, began, sentinel: began.node, from: began.t, until: ended?.t ?? null };
 }
 
-export function isHeldAt({ from, until }: DownSpan, t: number): boolean {
+export function isDownAt({ from, until }: DownSpan, t: number): boolean {
   return from <= t && (until === null || until > t);
 }

@@ -70,6 +70,6 @@ const LOSS_REASONS = {
 export type LossReason = keyof typeof LOSS_REASONS;
 
 /** Returns the texts for a loss reason. Unknown reasons from other recorders get those of `unexplained`. */
-export function lossWords(reason: string): LossReasonText {
+export function lossTextsOf(reason: string): LossReasonText {
   return lookUp(LOSS_REASONS, reason) ?? LOSS_REASONS.unexplained;
 }

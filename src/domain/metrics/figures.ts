@@ -3,8 +3,8 @@
 import { meaningOf } from '../document/actions/actions.ts';
 import type { RunAction, RunClient, RunDocument, RunFailover } from '../document/runDocument.ts';
 import { downtimeMs, totalOutageMs } from './outage.ts';
-import { faultOf, type PhaseName, phasesOf } from './phases.ts';
-import { twoMastersMs } from './twoMasters.ts';
+import { lastFaultAt, type PhaseName, phasesOf } from './phases.ts';
+import { splitBrainMs } from './twoMasters.ts';
 
 interface MetricDefinition {
   readonly label: string;
@@ -12,7 +12,7 @@ interface MetricDefinition {
   readonly meaning: string;
 }
 
-export const FIGURES = {
+export const RUN_METRICS = {
   downtime: {
     label: 'downtime',
     unit: 'ms',
@@ -49,12 +49,12 @@ export const FIGURES = {
   refused: { label: 'refused writes', unit: 'count', meaning: 'requests of clients that failed' },
 } as const satisfies Record<string, MetricDefinition> & Record<PhaseName, MetricDefinition>;
 
-export type FigureName = keyof typeof FIGURES;
+export type MetricName = keyof typeof RUN_METRICS;
 
 /** The value of each metric. Null if the run provides no data for it. */
-export type Figures = Readonly<Record<FigureName, number | null>>;
+export type RunMetrics = Readonly<Record<MetricName, number | null>>;
 
-export function figuresOf(run: RunDocument): Figures {
+export function runMetricsOf(run: RunDocument): RunMetrics {
   const { clients, events, actions } = run;
   const promotions = promotionsOf(run);
   const first = promotions[0];
@@ -72,15 +72,15 @@ export function figuresOf(run: RunDocument): Figures {
     notice: phase('notice'),
     spread: phase('spread'),
     failovers: promotions.length,
-    needless: needlessOf(run),
-    twoMasters: twoMastersMs(run),
+    needless: countFalseFailovers(run),
+    twoMasters: splitBrainMs(run),
     lost: lostWritesOf(clients),
     refused: clients.length === 0 ? null : sumOf(clients.flatMap(({ refused }) => Object.values(refused))),
   };
 }
 
 /** Returns the number of false failovers: those that replaced a master that was healthy or only paused. */
-export function needlessOf(run: Pick<RunDocument, 'failovers' | 'actions'>): number {
+export function countFalseFailovers(run: Pick<RunDocument, 'failovers' | 'actions'>): number {
   return promotionsOf(run).filter((failover) => isFalseFailover(failover, run.actions)).length;
 }
 
@@ -100,7 +100,7 @@ function sumOf(counts: readonly number[]): number {
 }
 
 /** Sums counts by name over clients or runs, such as refusals by kind or lost writes by reason. */
-export function added(counts: readonly Readonly<Record<string, number>>[]): Map<string, number> {
+export function sumByName(counts: readonly Readonly<Record<string, number>>[]): Map<string, number> {
   const sums = new Map<string, number>();
   for (const [name, count] of counts.flatMap(Object.entries<number>))
     sums.set(name, (sums.get(name) ?? 0) + count);
@@ -113,7 +113,7 @@ export function added(counts: readonly Readonly<Record<string, number>>[]): Map<
  */
 export function failoverTimeMs(failover: RunFailover, { actions }: Pick<RunDocument, 'actions'>): number {
   const before = actions.filter(({ t }) => t <= failover.tryAt);
-  const cause = faultOf(failover, before, failover.tryAt) ?? before.at(-1)?.t ?? 0;
+  const cause = lastFaultAt(failover, before, failover.tryAt) ?? before.at(-1)?.t ?? 0;
   return (failover.promotedAt ?? failover.tryAt) - cause;
 }
 

@@ -5,7 +5,7 @@
 import { parseInstance } from '../document/payload.ts';
 import type { RunDocument } from '../document/runDocument.ts';
 
-export function firstMasters(run: Pick<RunDocument, 'events' | 'final'>): ReadonlySet<string> {
+export function initialMastersOf(run: Pick<RunDocument, 'events' | 'final'>): ReadonlySet<string> {
   const first = new Map<string, string>();
   for (const { event, message } of run.events) {
     if (!event.startsWith('+')) continue;

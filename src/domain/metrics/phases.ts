@@ -1,9 +1,9 @@
 /** Measures the duration of each phase of a failover (S-TIME-1 to S-TIME-6). */
 
-import { mayTakeAway } from '../document/actions/actions.ts';
+import { mayBeFault } from '../document/actions/actions.ts';
 import { parseSwitch } from '../document/payload.ts';
 import type { RunAction, RunEvent, RunFailover } from '../document/runDocument.ts';
-import { downSpans, isHeldAt } from '../document/states.ts';
+import { downSpans, isDownAt } from '../document/states.ts';
 
 /**
  * The phases of a failover, each ending where the next begins:
@@ -40,8 +40,8 @@ export function phasesOf(
   events: readonly RunEvent[],
   actions: readonly RunAction[],
 ): FailoverPhases {
-  const sdownAt = downSince(failover, events);
-  const faultAt = failover.odownAt === null ? null : faultOf(failover, actions, sdownAt ?? failover.tryAt);
+  const sdownAt = firstSdownAt(failover, events);
+  const faultAt = failover.odownAt === null ? null : lastFaultAt(failover, actions, sdownAt ?? failover.tryAt);
   const startAt = faultAt ?? sdownAt ?? failover.tryAt;
   const becameMasterAt = replicaPromotedAt(failover, events);
   const phaseEnds: (readonly [PhaseName, number | null])[] = [
@@ -66,7 +66,7 @@ export function phasesOf(
  * Returns the time of the last possible fault on the old master up to the time `before`, or null if there is
  * none.
  */
-export function faultOf(
+export function lastFaultAt(
   failover: Pick<RunFailover, 'from'>,
   actions: readonly RunAction[],
   before: number,
@@ -74,7 +74,7 @@ export function faultOf(
   let at: number | null = null;
   for (const action of actions) {
     if (action.t > before) break;
-    if (mayTakeAway(action) && action.args.flat().includes(failover.from)) at = action.t;
+    if (mayBeFault(action) && action.args.flat().includes(failover.from)) at = action.t;
   }
   return at;
 }
@@ -83,7 +83,7 @@ export function faultOf(
  * Returns the time of the earliest SDOWN, on any Sentinel, that was still active when the attempt began. Null
  * for a forced failover.
  */
-export function downSince(failover: RunFailover, events: readonly RunEvent[]): number | null {
+export function firstSdownAt(failover: RunFailover, events: readonly RunEvent[]): number | null {
   if (failover.odownAt === null) return null;
   const since = downSpans(events).find(
     (span) =>
@@ -91,7 +91,7 @@ export function downSince(failover: RunFailover, events: readonly RunEvent[]): n
       span.type === 'master' &&
       span.host === failover.from &&
       span.master === failover.master &&
-      isHeldAt(span, failover.tryAt),
+      isDownAt(span, failover.tryAt),
   );
   return since?.from ?? failover.sdownAt;
 }

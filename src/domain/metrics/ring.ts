@@ -8,7 +8,7 @@ import type { RunDocument } from '../document/runDocument.ts';
  * Returns the servers of the first cycle of down replication links, each replicating from the next (R-RSM-5).
  * Null if there is no cycle.
  */
-export function ringOf({ final }: Pick<RunDocument, 'final'>): readonly string[] | null {
+export function findFinalReplicationCycle({ final }: Pick<RunDocument, 'final'>): readonly string[] | null {
   const masterByReplica = new Map<string, string>();
   for (const view of final) {
     if ('role' in view && view.role === 'replica' && view.link === 'down' && view.master !== null)

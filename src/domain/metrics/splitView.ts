@@ -6,7 +6,7 @@ import type { FinalView, RunDocument } from '../document/runDocument.ts';
 type SentinelView = Extract<FinalView, { readonly configEpoch: number }>;
 
 /** The nodes that different Sentinels report for the same master name and configuration epoch. */
-export interface SplitView {
+export interface SentinelDisagreement {
   readonly name: string;
   readonly configEpoch: number;
   readonly sides: readonly { readonly master: string | null; readonly sentinels: readonly string[] }[];
@@ -16,7 +16,7 @@ export interface SplitView {
  * Returns the first disagreement. Null if Sentinels with equal configuration epochs report the same master
  * (S-HELLO-10).
  */
-export function splitView({ final }: Pick<RunDocument, 'final'>): SplitView | null {
+export function findSentinelDisagreement({ final }: Pick<RunDocument, 'final'>): SentinelDisagreement | null {
   // Skip leaders in mid-failover: until they switch, they hold the old master under the new epoch
   // (S-SWITCH-1).
   const settled = final.filter(

@@ -6,7 +6,7 @@
 import { meaningOf } from '../document/actions/actions.ts';
 import { parseInstance } from '../document/payload.ts';
 import type { RunDocument, RunEvent } from '../document/runDocument.ts';
-import { firstMasters } from './firstMasters.ts';
+import { initialMastersOf } from './firstMasters.ts';
 
 /** A condition that keeps a server from accepting writes. */
 type WriteBlocker = 'replica' | 'ended' | 'loading' | 'refusing';
@@ -29,10 +29,10 @@ interface BlockerChange {
 }
 
 /** Returns the split-brain time in ms, summed over all master names. */
-export function twoMastersMs(run: Pick<RunDocument, 'events' | 'actions' | 'final' | 'durationMs'>): number {
+export function splitBrainMs(run: Pick<RunDocument, 'events' | 'actions' | 'final' | 'durationMs'>): number {
   if (!run.events.some(isPromotion)) return 0;
   const masterNameOf = masterNamesByServer(run.events);
-  const masters = firstMasters(run);
+  const masters = initialMastersOf(run);
   const blockers = new Map(
     [...masterNameOf.keys()].map((node) => [
       node,

@@ -2,10 +2,10 @@
 import { lookUp } from '../../../models/lookUp.ts';
 import { REDIS_PORT } from '../../../models/network/ports.ts';
 
-export type Format = 'standard' | 'raw' | 'csv' | 'json';
+export type CliFormat = 'standard' | 'raw' | 'csv' | 'json';
 
 /** Special modes of redis-cli, in which it does not send the given commands. */
-export type Tool = 'scan' | 'latency' | 'stat' | 'bigkeys' | 'rdb' | 'version' | 'help';
+export type CliMode = 'scan' | 'latency' | 'stat' | 'bigkeys' | 'rdb' | 'version' | 'help';
 
 export interface CliOptions {
   host: string;
@@ -20,11 +20,11 @@ export interface CliOptions {
   repeat: number;
   intervalUs: number;
   /** Output format. Null if it depends on whether stdout is a terminal. */
-  format: Format | null;
+  format: CliFormat | null;
   /** `-x`: read the last argument from stdin. */
   lastFromInput: boolean;
   failsOnError: boolean;
-  mode: Tool | null;
+  mode: CliMode | null;
   pattern: string | null;
   file: string | null;
 }
@@ -33,7 +33,7 @@ export interface CliOptions {
  * The parsed options and command, or `problem` (the error message with which redis-cli exits), or
  * `unsimulated` (a valid option that the simulator does not support).
  */
-export type Parsed =
+export type CliParseResult =
   | { readonly options: CliOptions; readonly words: readonly string[] }
   | { readonly problem: string }
   | { readonly unsimulated: string };
@@ -83,10 +83,10 @@ const VALUE_OPTIONS: Readonly<Record<string, (options: CliOptions, value: string
   '--show-pushes': () => {},
 };
 
-const setMode = (name: Tool) => (options: CliOptions) => {
+const setMode = (name: CliMode) => (options: CliOptions) => {
   options.mode = name;
 };
-const setFormat = (name: Format) => (options: CliOptions) => {
+const setFormat = (name: CliFormat) => (options: CliOptions) => {
   options.format = name;
 };
 
@@ -159,7 +159,7 @@ function defaultOptions(password: string | undefined): CliOptions {
 }
 
 /** Parses the options up to the first argument of the command. `password` is the value of `REDISCLI_AUTH`. */
-export function parseCli(args: readonly string[], password: string | undefined): Parsed {
+export function parseCli(args: readonly string[], password: string | undefined): CliParseResult {
   const options = defaultOptions(password);
   let index = 0;
   for (; index < args.length && args[index]!.startsWith('-'); index++) {

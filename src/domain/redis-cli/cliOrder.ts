@@ -1,9 +1,9 @@
 /**
  * Converts a redis-cli invocation (arguments and stdin) into the commands for the simulated client to send.
  */
-import type { CliOrder } from '../../../models/client/redisCli.ts';
+import type { CliRequest } from '../../../models/client/redisCli.ts';
 import { REDIS_PORT } from '../../../models/network/ports.ts';
-import { wordsOf } from '../../util/text/quotedWords.ts';
+import { splitRedisArgs } from '../../util/text/quotedWords.ts';
 import { type CliOptions, parseCli } from './cliOptions.ts';
 
 /**
@@ -18,10 +18,10 @@ export interface CliLine {
 /**
  * Parses the non-empty lines of stdin up to `quit` or `exit`. A number before a command repeats the command.
  */
-export function linesOf(input: string): CliLine[] {
+export function parseCliInput(input: string): CliLine[] {
   const lines: CliLine[] = [];
   for (const text of input.split('\n')) {
-    const words = wordsOf(text);
+    const words = splitRedisArgs(text);
     if (words?.length === 0) continue;
     const [first = '', ...rest] = words ?? [];
     if (/^(quit|exit)$/i.test(first)) break;
@@ -33,7 +33,7 @@ export function linesOf(input: string): CliLine[] {
 }
 
 /** Formats the connection and repeat options as arguments. A password from the environment becomes `-a`. */
-export function plainOptions(options: CliOptions): string[] {
+export function cliOptionsToArgs(options: CliOptions): string[] {
   const { host, port, user, password, database, repeat, intervalUs } = options;
   return [
     ...(host === '127.0.0.1' ? [] : ['-h', host]),
@@ -46,14 +46,14 @@ export function plainOptions(options: CliOptions): string[] {
   ];
 }
 
-export function orderOf({ words, input, patienceUs }: CliInvocation): CliOrder {
+export function cliOrderOf({ words, input, patienceUs }: CliInvocation): CliRequest {
   const parsed = parseCli(words, undefined);
   if (!('options' in parsed)) throw new Error(`no options of redis-cli: ${words.join(' ')}`);
   const { host, port, user, password, database, repeat, intervalUs } = parsed.options;
   const commands =
     parsed.words.length > 0
       ? [parsed.words]
-      : linesOf(input).flatMap((line) => (line.words === null ? [] : [line.words]));
+      : parseCliInput(input).flatMap((line) => (line.words === null ? [] : [line.words]));
   return { host, port, user, password, database, commands, repeat, intervalUs, patienceUs };
 }
 

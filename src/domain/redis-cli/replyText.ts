@@ -2,8 +2,8 @@
 import type { Message, Reply } from '../../../models/commands.ts';
 import { helloText } from '../../../models/commands.ts';
 import { renderInfo } from '../../../models/redis/index.ts';
-import { quotedText } from '../../util/text/quotedWords.ts';
-import type { Format } from './cliOptions.ts';
+import { quoteRedisString } from '../../util/text/quotedWords.ts';
+import type { CliFormat } from './cliOptions.ts';
 
 /** A value of the Redis protocol (RESP). */
 type Resp =
@@ -65,7 +65,7 @@ const matchesCommand = (names: RegExp, args: readonly string[]) =>
   names.test(args[0] ?? '') || names.test(args.slice(0, 2).join(' '));
 
 /** Formats the reply to the command `args` as redis-cli prints it. */
-export function answerText(message: Message, args: readonly string[], format: Format): string {
+export function formatCliReply(message: Message, args: readonly string[], format: CliFormat): string {
   const reply = messageToResp(message);
   if (matchesCommand(VERBATIM_COMMANDS, args)) return rawText(reply);
   switch (format) {
@@ -87,7 +87,7 @@ function standardText(reply: Resp, indent: string): string {
     case 'error':
       return `(error) ${reply.text}\n`;
     case 'text':
-      return `${quotedText(reply.text)}\n`;
+      return `${quoteRedisString(reply.text)}\n`;
     case 'integer':
       return `(integer) ${reply.value}\n`;
     case 'nil':
@@ -126,10 +126,10 @@ function rawText(reply: Resp): string {
 function csvText(reply: Resp): string {
   switch (reply.kind) {
     case 'error':
-      return `ERROR,${quotedText(reply.text)}`;
+      return `ERROR,${quoteRedisString(reply.text)}`;
     case 'status':
     case 'text':
-      return quotedText(reply.text);
+      return quoteRedisString(reply.text);
     case 'integer':
       return String(reply.value);
     case 'nil':

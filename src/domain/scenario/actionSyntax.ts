@@ -10,13 +10,13 @@ import { child, childText, itemsOf, type YamlNode } from '../../util/parsing/yam
 import { durationText } from '../../util/text/durations.ts';
 import { parseCli } from '../redis-cli/cliOptions.ts';
 import type { CliInvocation } from '../redis-cli/cliOrder.ts';
-import { conditionsValue, durationUs, type LinkConditions, readConditions } from './conditions.ts';
-import { conditions, count, duration, groups, signedDuration, target, word } from './shapes.ts';
-import { type Names, readGroups, readTarget, type Target, targetValue } from './targets.ts';
+import { conditionsValue, readDurationUs, type LinkConditions, readConditions } from './conditions.ts';
+import { conditionFields, countSchema, durationSchema, groupPairSchema, signedDurationSchema, targetSchema, argumentSchema } from './shapes.ts';
+import { type ScenarioNames, readGroups, readTarget, type Target, targetValue } from './targets.ts';
 
 type TargetPair = readonly [Target, Target];
 
-export const PATIENCE_US = 60_000_000;
+export const DEFAULT_CLI_TIMEOUT_US = 60_000_000;
 
 /** The parameters of each action. Actions that can end by themselves have a duration `forUs`. */
 interface ActionParameters {
@@ -57,13 +57,13 @@ interface ActionSyntax<Params> {
   readonly targetKind?: 'processes' | 'machines' | 'pairs';
   /** True if the entry may have a `for:` duration. */
   readonly hasDuration?: true;
-  read(value: YamlNode, names: Names): Omit<Params, 'forUs'>;
+  read(value: YamlNode, names: ScenarioNames): Omit<Params, 'forUs'>;
   write(params: Params): unknown;
 }
 
 function onTarget(scope: 'processes' | 'machines'): ActionSyntax<{ readonly target: Target }> {
   return {
-    schema: () => target,
+    schema: () => targetSchema,
     targetKind: scope,
     read: (value, names) => ({ target: readTarget(value, names, scope) }),
     write: (params) => targetValue(params.target),
@@ -71,7 +71,7 @@ function onTarget(scope: 'processes' | 'machines'): ActionSyntax<{ readonly targ
 }
 
 const BETWEEN_GROUPS: ActionSyntax<{ readonly groups: TargetPair }> = {
-  schema: () => groups,
+  schema: () => groupPairSchema,
   targetKind: 'pairs',
   read: (value, names) => ({ groups: readGroups(value, names, 'machines') }),
   write: (params) => params.groups.map(targetValue),
@@ -89,7 +89,7 @@ function cliProblem(args: readonly string[]): string | null {
     : `redis-cli ${option.startsWith('-') ? option : `--${option}`} is not simulated here`;
 }
 
-const nodeOf = (value: YamlNode, names: Names) => readTarget(child(value, 'node')!, names, 'processes');
+const nodeOf = (value: YamlNode, names: ScenarioNames) => readTarget(child(value, 'node')!, names, 'processes');
 
 const SYNTAX: { readonly [Name in ActionName]: ActionSyntax<ActionParameters[Name]> } = {
   kill: onTarget('processes'),
@@ -103,7 +103,7 @@ const SYNTAX: { readonly [Name in ActionName]: ActionSyntax<ActionParameters[Nam
   'cut-one-way': { ...BETWEEN_GROUPS, hasDuration: true },
   heal: {
     schema: () =>
-      z.union([groups, z.literal('all'), z.literal(true), z.null()], {
+      z.union([groupPairSchema, z.literal('all'), z.literal(true), z.null()], {
         error: 'the word all or two groups are expected: [[a, b], [c]]',
       }),
     read: (value, names) => (value.kind === 'list' ? BETWEEN_GROUPS.read(value, names) : { groups: null }),
@@ -111,7 +111,7 @@ const SYNTAX: { readonly [Name in ActionName]: ActionSyntax<ActionParameters[Nam
   },
   command: {
     schema: () =>
-      z.array(word, { error: 'a list is expected: [node, WORD, ...]' }).min(2, {
+      z.array(argumentSchema, { error: 'a list is expected: [node, WORD, ...]' }).min(2, {
         error: 'a node and at least one word are expected: [node, WORD, ...]',
       }),
     read(value, names) {
@@ -127,12 +127,12 @@ const SYNTAX: { readonly [Name in ActionName]: ActionSyntax<ActionParameters[Nam
     schema: () =>
       z.union(
         [
-          z.array(word).min(1),
+          z.array(argumentSchema).min(1),
           z.strictObject({
-            at: word,
-            words: z.array(word).optional(),
+            at: argumentSchema,
+            words: z.array(argumentSchema).optional(),
             input: z.string().optional(),
-            within: duration.optional(),
+            within: durationSchema.optional(),
           }),
         ],
         {
@@ -155,17 +155,17 @@ const SYNTAX: { readonly [Name in ActionName]: ActionSyntax<ActionParameters[Nam
         target: textOf(node!) === HOST_NETWORK ? [HOST_NETWORK] : readTarget(node!, names, 'processes'),
         words: words.map(textOf),
         input: childText(value, 'input') ?? '',
-        patienceUs: durationUs(child(value, 'within')) ?? PATIENCE_US,
+        patienceUs: readDurationUs(child(value, 'within')) ?? DEFAULT_CLI_TIMEOUT_US,
       };
     },
     write({ target: at, words, input, patienceUs }) {
-      if (input === '' && patienceUs === PATIENCE_US) return [targetValue(at), ...words];
-      const within = patienceUs === PATIENCE_US ? {} : { within: durationText(patienceUs) };
+      if (input === '' && patienceUs === DEFAULT_CLI_TIMEOUT_US) return [targetValue(at), ...words];
+      const within = patienceUs === DEFAULT_CLI_TIMEOUT_US ? {} : { within: durationText(patienceUs) };
       return { at: targetValue(at), words, ...(input === '' ? {} : { input }), ...within };
     },
   },
   network: {
-    schema: () => z.strictObject({ ...conditions, between: groups.optional() }),
+    schema: () => z.strictObject({ ...conditionFields, between: groupPairSchema.optional() }),
     hasDuration: true,
     read(value, names) {
       const between = child(value, 'between');
@@ -180,16 +180,16 @@ const SYNTAX: { readonly [Name in ActionName]: ActionSyntax<ActionParameters[Nam
     }),
   },
   clock: {
-    schema: () => z.strictObject({ node: target, by: signedDuration }),
+    schema: () => z.strictObject({ node: targetSchema, by: signedDurationSchema }),
     read: (value, names) => ({
       target: nodeOf(value, names),
-      byUs: durationUs(child(value, 'by')) ?? 0,
+      byUs: readDurationUs(child(value, 'by')) ?? 0,
     }),
     write: (params) => ({ node: targetValue(params.target), by: durationText(params.byUs) }),
   },
   restore: {
     schema: () =>
-      z.union([target, z.strictObject({ node: target, backup: count.optional() })], {
+      z.union([targetSchema, z.strictObject({ node: targetSchema, backup: countSchema.optional() })], {
         error: 'a node or { node, backup } is expected',
       }),
     read: (value, names) => ({
@@ -200,7 +200,7 @@ const SYNTAX: { readonly [Name in ActionName]: ActionSyntax<ActionParameters[Nam
   },
   'power-off': onTarget('processes'),
   disk: {
-    schema: () => z.strictObject({ node: target, full: z.boolean() }),
+    schema: () => z.strictObject({ node: targetSchema, full: z.boolean() }),
     hasDuration: true,
     read: (value, names) => ({
       target: nodeOf(value, names),
@@ -212,8 +212,8 @@ const SYNTAX: { readonly [Name in ActionName]: ActionSyntax<ActionParameters[Nam
     schema: () =>
       z.union(
         [
-          z.strictObject({ unresolvable: target, after: duration.optional() }),
-          z.strictObject({ resolvable: target }),
+          z.strictObject({ unresolvable: targetSchema, after: durationSchema.optional() }),
+          z.strictObject({ resolvable: targetSchema }),
         ],
         { error: '{ unresolvable: [nodes], after: 250ms } or { resolvable: [nodes] } is expected' },
       ),
@@ -222,7 +222,7 @@ const SYNTAX: { readonly [Name in ActionName]: ActionSyntax<ActionParameters[Nam
       const unresolvable = child(value, 'unresolvable');
       return {
         target: readTarget(unresolvable ?? child(value, 'resolvable')!, names, 'processes'),
-        afterUs: unresolvable === undefined ? null : (durationUs(child(value, 'after')) ?? 0),
+        afterUs: unresolvable === undefined ? null : (readDurationUs(child(value, 'after')) ?? 0),
       };
     },
     write: ({ target: nodes, afterUs }) =>
@@ -242,16 +242,16 @@ export function isActionName(text: string): text is ActionName {
 export const actionSchemas = lazy(() => {
   const entries = ACTION_NAMES.map((name): [string, z.ZodType] => {
     const { schema, hasDuration } = SYNTAX[name];
-    const durationField = hasDuration === true ? { for: duration.optional() } : {};
-    return [name, z.strictObject({ at: signedDuration, [name]: schema(), ...durationField })];
+    const durationField = hasDuration === true ? { for: durationSchema.optional() } : {};
+    return [name, z.strictObject({ at: signedDurationSchema, [name]: schema(), ...durationField })];
   });
   return Object.fromEntries(entries) as Record<ActionName, z.ZodType>;
 });
 
 /** Parses the action of a timeline entry that has passed schema validation. */
-export function readAction(name: ActionName, entry: YamlNode, names: Names): Action {
+export function readAction(name: ActionName, entry: YamlNode, names: ScenarioNames): Action {
   const { read, hasDuration } = SYNTAX[name];
-  const durationField = hasDuration === true ? { forUs: durationUs(child(entry, 'for')) } : {};
+  const durationField = hasDuration === true ? { forUs: readDurationUs(child(entry, 'for')) } : {};
   return { do: name, ...read(child(entry, name)!, names), ...durationField } as Action;
 }
 
@@ -259,7 +259,7 @@ export function readAction(name: ActionName, entry: YamlNode, names: Names): Act
  * Creates an action that has no parameters besides its target and duration.
  * @throws Error for any other action.
  */
-export function plainAction(
+export function createSimpleAction(
   name: ActionName,
   targets: { readonly processes: Target; readonly machines: Target; readonly pairs: TargetPair },
   forUs: number,

@@ -1,17 +1,17 @@
 /** Parses the clients of a scenario file into {@link ClientPlan} values. */
-import { suggestion } from '../../util/parsing/nearest.ts';
+import { typoSuggestion } from '../../util/parsing/nearest.ts';
 import { addError } from '../../util/parsing/problems.ts';
 import { child, childText, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
-import { durationUs } from './conditions.ts';
+import { readDurationUs } from './conditions.ts';
 import { DEFAULT_CLIENT } from './defaults.ts';
 import { readLibrary } from './libraries.ts';
 import type { ClientPlan } from './scenario.ts';
-import { type Names, readNode } from './targets.ts';
+import { type ScenarioNames, readNode } from './targets.ts';
 import { readTask } from './tasks.ts';
 
 type Discover = ClientPlan['discover'];
 
-function readDiscover(node: YamlNode, names: Names, direct: boolean): Discover {
+function readDiscover(node: YamlNode, names: ScenarioNames, direct: boolean): Discover {
   const discover = child(node, 'discover');
   if (discover === undefined) return direct ? null : 'sentinel';
   if (direct) {
@@ -25,15 +25,15 @@ function readDiscover(node: YamlNode, names: Names, direct: boolean): Discover {
     .filter((name) => name !== null);
 }
 
-function nodeOrNull(node: YamlNode | undefined, names: Names, kind: 'redis' | 'any'): string | null {
+function nodeOrNull(node: YamlNode | undefined, names: ScenarioNames, kind: 'redis' | 'any'): string | null {
   return node === undefined ? null : readNode(node, names, kind);
 }
 
-function readMaster(node: YamlNode | undefined, { deployment, problems }: Names): Pick<ClientPlan, 'master'> {
+function readMaster(node: YamlNode | undefined, { deployment, problems }: ScenarioNames): Pick<ClientPlan, 'master'> {
   if (node?.kind !== 'scalar') return {};
   const known = new Set(deployment.sentinels.flatMap(({ config }) => config.masters.map(({ name }) => name)));
   if (!known.has(node.text)) {
-    const hint = suggestion(node.text, [...known]);
+    const hint = typoSuggestion(node.text, [...known]);
     addError(problems, node.at, `no Sentinel monitors ${node.text}`, {
       found: node.text,
       expected: [...known].join(', '),
@@ -43,7 +43,7 @@ function readMaster(node: YamlNode | undefined, { deployment, problems }: Names)
   return { master: node.text };
 }
 
-function readClient(node: YamlNode, names: Names): ClientPlan {
+function readClient(node: YamlNode, names: ScenarioNames): ClientPlan {
   const connect = child(node, 'connect');
   const timeout = child(node, 'timeout');
   const connections = childText(node, 'connections');
@@ -54,13 +54,13 @@ function readClient(node: YamlNode, names: Names): ClientPlan {
     discover: readDiscover(node, names, connect !== undefined),
     connect: nodeOrNull(connect, names, 'redis'),
     rediscover: childText(node, 'rediscover') === 'always' ? 'always' : 'on-error',
-    writeUs: durationUs(child(node, 'write')),
-    readsUs: durationUs(child(node, 'reads')),
-    timeoutUs: timeout === undefined ? DEFAULT_CLIENT.timeoutUs : durationUs(timeout),
+    writeUs: readDurationUs(child(node, 'write')),
+    readsUs: readDurationUs(child(node, 'reads')),
+    timeoutUs: timeout === undefined ? DEFAULT_CLIENT.timeoutUs : readDurationUs(timeout),
     subscribe: childText(node, 'subscribe') === 'true',
     user: childText(node, 'user') ?? null,
     password: childText(node, 'password') ?? null,
-    fromUs: durationUs(child(node, 'from')) ?? DEFAULT_CLIENT.fromUs,
+    fromUs: readDurationUs(child(node, 'from')) ?? DEFAULT_CLIENT.fromUs,
     ...(connections === undefined ? {} : { connections: Number(connections) }),
     ...readTask(node, names.problems),
     ...readLibrary(node, names.problems),
@@ -70,7 +70,7 @@ function readClient(node: YamlNode, names: Names): ClientPlan {
 /** Returns the names of the clients, and reports each name that is already in use. */
 export function readClientNames(
   node: YamlNode | undefined,
-  names: Omit<Names, 'clients'>,
+  names: Omit<ScenarioNames, 'clients'>,
 ): readonly string[] {
   const taken = new Set([
     ...names.deployment.redis.map(({ name }) => name),
@@ -91,10 +91,10 @@ export function readClientNames(
   });
 }
 
-function checkPeriods(node: YamlNode, names: Names): void {
+function checkPeriods(node: YamlNode, names: ScenarioNames): void {
   for (const key of ['write', 'reads']) {
     const period = child(node, key);
-    if (period === undefined || durationUs(period) !== 0) continue;
+    if (period === undefined || readDurationUs(period) !== 0) continue;
     addError(names.problems, period.at, `${key} every 0 seconds never ends`, {
       found: childText(node, key)!,
       expected: 'a duration above zero',
@@ -103,7 +103,7 @@ function checkPeriods(node: YamlNode, names: Names): void {
 }
 
 /** Parses the list under the `clients` key. */
-export function readClients(node: YamlNode | undefined, names: Names): readonly ClientPlan[] {
+export function readClients(node: YamlNode | undefined, names: ScenarioNames): readonly ClientPlan[] {
   return itemsOf(node).map((client) => {
     checkPeriods(client, names);
     return readClient(client, names);

@@ -1,7 +1,7 @@
 /** Parses and serializes the network conditions of a scenario file. */
 import { child, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { durationText, parseDuration } from '../../util/text/durations.ts';
-import { type Names, readGroups } from './targets.ts';
+import { type ScenarioNames, readGroups } from './targets.ts';
 
 /** Network conditions between two groups of nodes, per direction. Times are in microseconds. */
 export interface LinkConditions {
@@ -21,7 +21,7 @@ export interface NetworkPlan extends LinkConditions {
 }
 
 /** Parses a duration that has passed schema validation, in microseconds. Null if the node is absent. */
-export function durationUs(node: YamlNode | undefined): number | null {
+export function readDurationUs(node: YamlNode | undefined): number | null {
   return node?.kind === 'scalar' ? parseDuration(node.text) : null;
 }
 
@@ -32,8 +32,8 @@ function lossPerMillion(text: string): number {
 
 /** Parses latency, jitter and loss. Keys that the file omits stay unset. */
 export function readConditions(node: YamlNode): LinkConditions {
-  const latencyUs = durationUs(child(node, 'latency'));
-  const jitterUs = durationUs(child(node, 'jitter'));
+  const latencyUs = readDurationUs(child(node, 'latency'));
+  const jitterUs = readDurationUs(child(node, 'jitter'));
   const loss = child(node, 'loss');
   return {
     ...(latencyUs === null ? {} : { latencyUs }),
@@ -42,7 +42,7 @@ export function readConditions(node: YamlNode): LinkConditions {
   };
 }
 
-function readOverride(node: YamlNode, names: Names): NetworkOverride {
+function readOverride(node: YamlNode, names: ScenarioNames): NetworkOverride {
   const between = readGroups(child(node, 'between')!, names, 'nodes');
   return { between, ...readConditions(node) };
 }
@@ -51,7 +51,7 @@ function readOverride(node: YamlNode, names: Names): NetworkOverride {
  * Parses the scenario's `network` key. Overrides keep their file order, and later ones win where they
  * overlap.
  */
-export function readNetwork(node: YamlNode | undefined, names: Names): NetworkPlan {
+export function readNetwork(node: YamlNode | undefined, names: ScenarioNames): NetworkPlan {
   if (node === undefined) return { overrides: [] };
   const pairs = [...itemsOf(child(node, 'pairs')), ...itemsOf(child(node, 'overrides'))];
   return { ...readConditions(node), overrides: pairs.map((pair) => readOverride(pair, names)) };

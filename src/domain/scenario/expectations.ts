@@ -2,22 +2,22 @@
  * Parses the expectations of a scenario file into {@link Expectation} values, each with a text for the
  * report.
  */
-import { suggestion } from '../../util/parsing/nearest.ts';
+import { typoSuggestion } from '../../util/parsing/nearest.ts';
 import { addError } from '../../util/parsing/problems.ts';
-import { check } from '../../util/parsing/validate.ts';
+import { validateYaml } from '../../util/parsing/validate.ts';
 import { child, childText, type YamlNode } from '../../util/parsing/yamlTree.ts';
-import { durationUs } from './conditions.ts';
-import { isEvent, momentText, readMoment } from './moments.ts';
+import { readDurationUs } from './conditions.ts';
+import { checkEventName, eventMatcherText, readEventMatcher } from './moments.ts';
 import type { Expectation } from './scenario.ts';
 import { type ExpectationName, expectationSchemas } from './schema.ts';
-import { type Names, readNode } from './targets.ts';
+import { type ScenarioNames, readNode } from './targets.ts';
 
 function readFailover(value: YamlNode): Expectation {
   const flag = value.kind === 'scalar' ? value.text : childText(value, 'happens');
   const happens = flag !== 'false';
   const within = childText(value, 'within');
   const text = happens ? `failover${within === undefined ? '' : ` within ${within}`}` : 'no failover';
-  return { kind: 'failover', text, withinUs: durationUs(child(value, 'within')), happens };
+  return { kind: 'failover', text, withinUs: readDurationUs(child(value, 'within')), happens };
 }
 
 function boundsText(subject: string, value: YamlNode): string {
@@ -41,39 +41,39 @@ function countBounds(value: YamlNode) {
 }
 
 function timeBounds(value: YamlNode) {
-  return { atMostUs: durationUs(child(value, 'atMost')), atLeastUs: durationUs(child(value, 'atLeast')) };
+  return { atMostUs: readDurationUs(child(value, 'atMost')), atLeastUs: readDurationUs(child(value, 'atLeast')) };
 }
 
 /** Returns the client's name, or null for all clients. Reports an unknown name and returns undefined. */
-function readClient(value: YamlNode, names: Names): string | null | undefined {
+function readClient(value: YamlNode, names: ScenarioNames): string | null | undefined {
   const node = child(value, 'client');
   if (node?.kind !== 'scalar') return null;
   if (names.clients.includes(node.text)) return node.text;
   addError(names.problems, node.at, `there is no client ${node.text}`, {
     found: node.text,
     expected: 'the name of a client',
-    hint: suggestion(node.text, names.clients),
+    hint: typoSuggestion(node.text, names.clients),
   });
   return undefined;
 }
 
 const ofClient = (client: string | null) => (client === null ? '' : ` of ${client}`);
 
-function readLostWrites(value: YamlNode, names: Names): Expectation | null {
+function readLostWrites(value: YamlNode, names: ScenarioNames): Expectation | null {
   const client = readClient(value, names);
   if (client === undefined) return null;
   const text = boundsText(`lost writes${ofClient(client)}`, value);
   return { kind: 'lostWrites', text, client, ...countBounds(value) };
 }
 
-function readDowntime(value: YamlNode, names: Names): Expectation | null {
+function readDowntime(value: YamlNode, names: ScenarioNames): Expectation | null {
   const client = readClient(value, names);
   if (client === undefined) return null;
   const text = boundsText(`downtime${ofClient(client)}`, value);
   return { kind: 'downtime', text, client, ...timeBounds(value) };
 }
 
-function readRefused(value: YamlNode, names: Names): Expectation | null {
+function readRefused(value: YamlNode, names: ScenarioNames): Expectation | null {
   const client = readClient(value, names);
   if (client === undefined) return null;
   const refusal = childText(value, 'kind')!;
@@ -81,38 +81,38 @@ function readRefused(value: YamlNode, names: Names): Expectation | null {
   return { kind: 'refused', text, refusal, client, ...timeBounds(value) };
 }
 
-function readKeys(value: YamlNode, names: Names): Expectation | null {
+function readKeys(value: YamlNode, names: ScenarioNames): Expectation | null {
   const node = readNode(child(value, 'node')!, names, 'redis');
   if (node === null) return null;
   return { kind: 'keys', text: boundsText(`keys on ${node}`, value), node, ...countBounds(value) };
 }
 
-function readMaster(value: YamlNode, names: Names): Expectation | null {
+function readMaster(value: YamlNode, names: ScenarioNames): Expectation | null {
   const node = readNode(value, names, 'redis');
   return node === null ? null : { kind: 'master', text: `master ${node}`, node };
 }
 
-function readEvent(value: YamlNode, names: Names): Expectation | null {
+function readEvent(value: YamlNode, names: ScenarioNames): Expectation | null {
   const name = value.kind === 'scalar' ? value : child(value, 'name')!;
-  if (name.kind !== 'scalar' || !isEvent(name, names)) return null;
+  if (name.kind !== 'scalar' || !checkEventName(name, names)) return null;
   const event = name.text;
   const at = child(value, 'node');
   const node = at === undefined ? null : readNode(at, names, 'any');
   const message = childText(value, 'message') ?? null;
   const happens = childText(value, 'happens') !== 'false';
-  const text = `${happens ? 'event' : 'no event'} ${momentText({ event, node, message })}`;
+  const text = `${happens ? 'event' : 'no event'} ${eventMatcherText({ event, node, message })}`;
   return { kind: 'event', text, event, node, message, happens };
 }
 
-function readElapsed(value: YamlNode, names: Names): Expectation | null {
-  const from = readMoment(child(value, 'from')!, names);
-  const to = readMoment(child(value, 'to')!, names);
+function readElapsed(value: YamlNode, names: ScenarioNames): Expectation | null {
+  const from = readEventMatcher(child(value, 'from')!, names);
+  const to = readEventMatcher(child(value, 'to')!, names);
   if (from === null || to === null) return null;
-  const text = boundsText(`from ${momentText(from)} to ${momentText(to)}`, value);
+  const text = boundsText(`from ${eventMatcherText(from)} to ${eventMatcherText(to)}`, value);
   return { kind: 'elapsed', text, from, to, ...timeBounds(value) };
 }
 
-function readKind(kind: ExpectationName, value: YamlNode, names: Names): Expectation | null {
+function readKind(kind: ExpectationName, value: YamlNode, names: ScenarioNames): Expectation | null {
   switch (kind) {
     case 'failover':
       return readFailover(value);
@@ -135,11 +135,11 @@ function readKind(kind: ExpectationName, value: YamlNode, names: Names): Expecta
   }
 }
 
-function readExpectation(item: YamlNode, names: Names): Expectation | null {
+function readExpectation(item: YamlNode, names: ScenarioNames): Expectation | null {
   const keys = item.kind === 'mapping' ? [...item.entries.keys()] : [];
   const kind = keys.find((key): key is ExpectationName => Object.hasOwn(expectationSchemas(), key));
   if (kind !== undefined && item.kind === 'mapping') {
-    if (check(expectationSchemas()[kind], item, names.problems) === null) return null;
+    if (validateYaml(expectationSchemas()[kind], item, names.problems) === null) return null;
     return readKind(kind, child(item, kind)!, names);
   }
   const kinds = Object.keys(expectationSchemas());
@@ -148,13 +148,13 @@ function readExpectation(item: YamlNode, names: Names): Expectation | null {
   addError(names.problems, at, key === undefined ? 'no expectation' : `unknown expectation ${key}`, {
     found: key ?? (item.kind === 'scalar' ? item.text : ''),
     expected: `one of ${kinds.join(', ')}`,
-    hint: key === undefined ? '' : suggestion(key, kinds),
+    hint: key === undefined ? '' : typoSuggestion(key, kinds),
   });
   return null;
 }
 
 /** Parses the list under the `expect` key. */
-export function readExpectations(node: YamlNode | undefined, names: Names): readonly Expectation[] {
+export function readExpectations(node: YamlNode | undefined, names: ScenarioNames): readonly Expectation[] {
   const items = node?.kind === 'list' ? node.items : [];
   return items
     .map((item) => readExpectation(item, names))

@@ -1,8 +1,8 @@
 /** Parses the client library of a scenario's client, and the library's options. */
-import type { Shares } from '../../../models/client/libraries/application.ts';
+import type { CpuLoadRange } from '../../../models/client/libraries/application.ts';
 import { findLibrary, LIBRARY_NAMES } from '../../../models/client/libraries/index.ts';
 import { isOption, type OptionTable } from '../../../models/client/libraries/options.ts';
-import { suggestion } from '../../util/parsing/nearest.ts';
+import { typoSuggestion } from '../../util/parsing/nearest.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { child, entriesOf, toPlain, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import type { ClientPlan, LibraryPlan } from './scenario.ts';
@@ -27,7 +27,7 @@ function checkOptions(node: YamlNode, table: OptionTable, problems: Problems): v
       addError(problems, keyAt, `the library has no option ${name} here, or it is not modelled`, {
         found: name,
         expected: known.join(', '),
-        hint: suggestion(name, known),
+        hint: typoSuggestion(name, known),
       });
     } else if (!isOption(entry)) {
       checkOptions(value, entry, problems);
@@ -50,7 +50,7 @@ function rejectBuiltInClientKeys(node: YamlNode, problems: Problems): void {
 }
 
 /** Parses `30%` or `0%..60%`, which has passed schema validation. */
-function sharesOf(text: string): Shares {
+function sharesOf(text: string): CpuLoadRange {
   const shares = text.split('..').map((percent) => Number.parseInt(percent, 10) / 100);
   return { least: Math.min(...shares), most: Math.max(...shares) };
 }
@@ -77,7 +77,7 @@ export function readLibrary(node: YamlNode, problems: Problems): Pick<ClientPlan
     addError(problems, like.at, `the client library ${like.text} is not modelled`, {
       found: like.text,
       expected: LIBRARY_NAMES.join(', '),
-      hint: suggestion(like.text, LIBRARY_NAMES),
+      hint: typoSuggestion(like.text, LIBRARY_NAMES),
     });
     return {};
   }

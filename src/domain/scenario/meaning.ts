@@ -36,4 +36,4 @@ interface NonFaultMeaning extends ActionTexts {
 }
 
 /** The meaning of an action for reports and analyses. */
-export type Meaning = FaultMeaning | NonFaultMeaning;
+export type ActionMeaning = FaultMeaning | NonFaultMeaning;

@@ -15,6 +15,6 @@ export interface PreparedRun {
 }
 
 /** Wraps a scenario that was built in code, so that it can be simulated. */
-export function preparedFrom(scenario: Scenario): PreparedRun {
+export function prepareScenario(scenario: Scenario): PreparedRun {
   return { scenario, isDeployment: false, path: '' };
 }

@@ -1,7 +1,7 @@
 /**
  * A parsed and validated scenario: the deployment, its clients, the timeline of actions and the expectations.
  */
-import type { Shares } from '../../../models/client/libraries/application.ts';
+import type { CpuLoadRange } from '../../../models/client/libraries/application.ts';
 import type { Task } from '../../../models/client/tasks.ts';
 import type { Range } from '../../../models/random.ts';
 import type { Deployment } from '../deployment/deployment.ts';
@@ -50,7 +50,7 @@ export interface ClientPlan {
    * The share of time in which the application's CPU core is busy with other work. Default: as measured on
    * the recording machine.
    */
-  readonly busy?: Shares;
+  readonly busy?: CpuLoadRange;
 }
 
 export interface LibraryPlan {
@@ -66,7 +66,7 @@ export interface TimelineEntry {
 }
 
 /** Returns the duration of an action that ends by itself, or null for any other action. */
-export function forUsOf(action: Action): number | null {
+export function actionDurationUs(action: Action): number | null {
   return 'forUs' in action ? action.forUs : null;
 }
 
@@ -84,7 +84,7 @@ interface TimeBounds {
  * Matches an event by its name, its node and a prefix of its message. The node may be `@leader` or `@voters`
  * of the first failover.
  */
-export interface Moment {
+export interface EventMatcher {
   readonly event: string;
   readonly node: string | null;
   readonly message: string | null;
@@ -115,7 +115,7 @@ export type Expectation = { readonly text: string } & (
       readonly happens: boolean;
     }
   /** The time from the first occurrence of one event to the next occurrence of another. */
-  | ({ readonly kind: 'elapsed'; readonly from: Moment; readonly to: Moment } & TimeBounds)
+  | ({ readonly kind: 'elapsed'; readonly from: EventMatcher; readonly to: EventMatcher } & TimeBounds)
 );
 
 export interface Scenario {

@@ -3,29 +3,29 @@ import * as z from 'zod';
 import { lazy } from '../../util/memoize.ts';
 import { actionSchemas } from './actionSyntax.ts';
 import {
-  busy,
-  conditions,
-  count,
-  duration,
-  durationRange,
-  explain,
-  groups,
-  name,
-  signedDuration,
+  busySchema,
+  conditionFields,
+  countSchema,
+  durationSchema,
+  durationRangeSchema,
+  durationError,
+  groupPairSchema,
+  nameSchema,
+  signedDurationSchema,
 } from './shapes.ts';
 
-const overrideSchema = lazy(() => z.strictObject({ between: groups, ...conditions }));
+const overrideSchema = lazy(() => z.strictObject({ between: groupPairSchema, ...conditionFields }));
 
 const networkSchema = lazy(() =>
   z.strictObject({
-    ...conditions,
+    ...conditionFields,
     pairs: z.array(overrideSchema()).optional(),
     overrides: z.array(overrideSchema()).optional(),
   }),
 );
 
-const countBounds = lazy(() => ({ atMost: count.optional(), atLeast: count.optional() }));
-const timeBounds = lazy(() => ({ atMost: duration.optional(), atLeast: duration.optional() }));
+const countBounds = lazy(() => ({ atMost: countSchema.optional(), atLeast: countSchema.optional() }));
+const timeBounds = lazy(() => ({ atMost: durationSchema.optional(), atLeast: durationSchema.optional() }));
 /** The client that an expectation applies to. Default: all clients. */
 const clientField = lazy(() => ({ client: z.string().min(1).optional() }));
 
@@ -55,7 +55,7 @@ export const expectationSchemas = lazy(
     ({
       failover: z.strictObject({
         failover: z.union(
-          [z.boolean(), z.strictObject({ within: duration.optional(), happens: z.boolean().optional() })],
+          [z.boolean(), z.strictObject({ within: durationSchema.optional(), happens: z.boolean().optional() })],
           { error: '{ within: 10s }, true or false is expected' },
         ),
       }),
@@ -91,7 +91,7 @@ export type ExpectationName = keyof ReturnType<typeof expectationSchemas>;
 
 const clientSchema = lazy(() =>
   z.strictObject({
-    name,
+    name: nameSchema,
     at: z.string().min(1).optional(),
     discover: z
       .union([z.literal('sentinel'), z.array(z.string().min(1)).min(1)], {
@@ -101,8 +101,8 @@ const clientSchema = lazy(() =>
     master: z.string().min(1).optional(),
     connect: z.string({ error: 'the name of a node is expected' }).min(1).optional(),
     rediscover: z.enum(['on-error', 'always']).optional(),
-    write: duration.optional(),
-    reads: duration.optional(),
+    write: durationSchema.optional(),
+    reads: durationSchema.optional(),
     connections: z
       .int({ error: 'a number of connections from 1 to 100 is expected' })
       .min(1)
@@ -116,18 +116,18 @@ const clientSchema = lazy(() =>
       .meta({ description: 'its writes are jobs for this queue, which it is told of with RPUSH' }),
     blpop: z
       .union(
-        [z.string().min(1), z.strictObject({ queue: z.string().min(1), timeout: duration.optional() })],
+        [z.string().min(1), z.strictObject({ queue: z.string().min(1), timeout: durationSchema.optional() })],
         { error: 'the name of a queue, or { queue, timeout } is expected' },
       )
       .optional()
       .meta({ description: 'it waits for jobs in this queue with BLPOP; for ever without a time-out' }),
     publish: z.string().min(1).optional().meta({ description: 'its writes are messages on this channel' }),
     listen: z.string().min(1).optional().meta({ description: 'it subscribes to this channel' }),
-    timeout: z.union([z.literal('none'), duration], { error: explain(false) }).optional(),
+    timeout: z.union([z.literal('none'), durationSchema], { error: durationError(false) }).optional(),
     subscribe: z.boolean().optional(),
     user: z.string().optional(),
     password: z.union([z.string(), z.number()]).optional(),
-    from: signedDuration.optional(),
+    from: signedDurationSchema.optional(),
     like: z
       .string({ error: 'the name of a client library is expected' })
       .min(1)
@@ -137,7 +137,7 @@ const clientSchema = lazy(() =>
       .record(z.string(), z.unknown(), { error: 'options of the client library are expected' })
       .optional()
       .meta({ description: 'the options of that library, by their own names' }),
-    busy: busy.optional(),
+    busy: busySchema.optional(),
   }),
 );
 
@@ -150,7 +150,7 @@ const confLines = lazy(() =>
 );
 
 const nodeGroupsSchema = (what: string) =>
-  z.record(name, z.union([z.string().min(1), z.array(z.string().min(1))]), {
+  z.record(nameSchema, z.union([z.string().min(1), z.array(z.string().min(1))]), {
     error: `${what} names with lists of nodes are expected`,
   });
 
@@ -170,7 +170,7 @@ const wiringSchema = lazy(() =>
       aliases: z
         .record(z.string(), z.string().min(1), { error: 'host names, each with a node, are expected' })
         .optional(),
-      addresses: z.record(name, z.string(), { error: 'nodes with their addresses are expected' }).optional(),
+      addresses: z.record(nameSchema, z.string(), { error: 'nodes with their addresses are expected' }).optional(),
     })
     .meta({
       description:
@@ -191,7 +191,7 @@ const containerSchema = lazy(() =>
       .enum(['writable', 'not-replaceable', 'read-only', 'none'])
       .optional()
       .meta({ description: 'how the process can rewrite its configuration file; none: it has none' }),
-    stopGrace: duration.optional().meta({ description: 'time from SIGTERM to SIGKILL' }),
+    stopGrace: durationSchema.optional().meta({ description: 'time from SIGTERM to SIGKILL' }),
     told: z.enum(['once', 'at-each-start', 'by-sentinels']).optional().meta({
       description:
         'when a script says replicaof to a server: its own does at each start, or asks the Sentinels, another once',
@@ -201,9 +201,9 @@ const containerSchema = lazy(() =>
 
 const topologySchema = lazy(() =>
   z.strictObject({
-    redis: z.record(name, confLines(), { error: 'node names with their configuration lines are expected' }),
+    redis: z.record(nameSchema, confLines(), { error: 'node names with their configuration lines are expected' }),
     sentinels: z
-      .record(name, confLines(), { error: 'sentinel names with their configuration lines are expected' })
+      .record(nameSchema, confLines(), { error: 'sentinel names with their configuration lines are expected' })
       .optional(),
     containers: z
       .array(containerSchema())
@@ -248,9 +248,9 @@ const commonFields = lazy(() => ({
     .optional()
     .meta({ description: 'also the test of a deployment alone: its data, and its eight steps' }),
   network: networkSchema().optional(),
-  dataset: z.strictObject({ keys: count, valueBytes: count.optional() }).optional(),
-  settle: durationRange.optional(),
-  duration: duration.optional(),
+  dataset: z.strictObject({ keys: countSchema, valueBytes: countSchema.optional() }).optional(),
+  settle: durationRangeSchema.optional(),
+  duration: durationSchema.optional(),
   clients: z.array(clientSchema(), { error: 'a list of clients is expected' }).optional(),
 }));
 

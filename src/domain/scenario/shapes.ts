@@ -1,51 +1,51 @@
 /** Zod schemas for values that occur in several places of a scenario file. */
 import * as z from 'zod';
 import {
-  DURATION,
-  DURATION_RANGE,
-  explainDuration,
+  DURATION_PATTERN,
+  DURATION_RANGE_PATTERN,
+  describeInvalidDuration,
   parseDuration,
   parseDurationRange,
-  SIGNED_DURATION,
+  SIGNED_DURATION_PATTERN,
 } from '../../util/text/durations.ts';
 
-export const explain = (signed: boolean) => (issue: { input?: unknown }) =>
-  issue.input === undefined ? 'is missing' : explainDuration(issue.input, signed);
+export const durationError = (signed: boolean) => (issue: { input?: unknown }) =>
+  issue.input === undefined ? 'is missing' : describeInvalidDuration(issue.input, signed);
 
 /** A duration of zero or more. */
-export const duration = z
-  .string({ error: explain(false) })
-  .regex(DURATION, { error: explain(false), abort: true })
-  .refine((text) => parseDuration(text) !== null, { error: explain(false) })
+export const durationSchema = z
+  .string({ error: durationError(false) })
+  .regex(DURATION_PATTERN, { error: durationError(false), abort: true })
+  .refine((text) => parseDuration(text) !== null, { error: durationError(false) })
   .meta({ id: 'duration', description: 'a number with a unit: 500us, 20ms, 5s, 3m, 1h' });
 
 /** A duration that may be negative. */
-export const signedDuration = z
-  .string({ error: explain(true) })
-  .regex(SIGNED_DURATION, { error: explain(true), abort: true })
-  .refine((text) => parseDuration(text) !== null, { error: explain(true) })
+export const signedDurationSchema = z
+  .string({ error: durationError(true) })
+  .regex(SIGNED_DURATION_PATTERN, { error: durationError(true), abort: true })
+  .refine((text) => parseDuration(text) !== null, { error: durationError(true) })
   .meta({ id: 'signedDuration', description: 'a duration that may be negative: -2s' });
 
 const durationRangeError = (issue: { input?: unknown }) => {
   const text = String(issue.input);
   return text.includes('..')
     ? `${text} is no range of durations such as 15s..25s`
-    : explainDuration(issue.input);
+    : describeInvalidDuration(issue.input);
 };
 
 /** A duration, or a range from which the run picks one at random. */
-export const durationRange = z
+export const durationRangeSchema = z
   .string({ error: durationRangeError })
   .refine((text) => parseDurationRange(text) !== null, { error: durationRangeError })
   .meta({
     id: 'durationRange',
     description: 'a duration or a range: 15s..25s',
-    pattern: `${DURATION.source}|${DURATION_RANGE.source}`,
+    pattern: `${DURATION_PATTERN.source}|${DURATION_RANGE_PATTERN.source}`,
   });
 
 const NAME = /^[A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?$/;
 
-export const name = z
+export const nameSchema = z
   .string({ error: 'a name is expected' })
   .regex(NAME, {
     error: 'a name begins and ends with a letter or a digit; dots, dashes and underscores may stand between',
@@ -54,14 +54,14 @@ export const name = z
   .meta({ id: 'name' });
 
 /** Node names, host groups or roles such as `@master`. */
-export const target = z
+export const targetSchema = z
   .union([z.string().min(1), z.array(z.string().min(1)).min(1)], {
     error: 'a name, a box, a role such as @master, or a list of these is expected',
   })
   .meta({ id: 'target', description: 'a name, a box, a role such as @master, or a list of these' });
 
-export const groups = z
-  .tuple([target, target], { error: 'two groups are expected: [[a, b], [c]]' })
+export const groupPairSchema = z
+  .tuple([targetSchema, targetSchema], { error: 'two groups are expected: [[a, b], [c]]' })
   .meta({ id: 'groups', description: 'two groups: [[a, b], [c]]' });
 
 const LOSS_ERROR = { error: 'a probability from 0 to 1 or a percentage such as 2% is expected' };
@@ -82,16 +82,16 @@ const BUSY_ERROR = { error: 'a percentage from 0% to 95%, or a range such as 0%.
  * The share of time in which a client's CPU core is busy. At most 95 %, because the queue of a fully busy
  * core grows without bound.
  */
-export const busy = z
+export const busySchema = z
   .string(BUSY_ERROR)
   .regex(/^([1-8]?\d|9[0-5])%(\.\.([1-8]?\d|9[0-5])%)?$/, BUSY_ERROR)
   .meta({ description: "for so much of its time the application's core has other work: 30%, or 0%..60%" });
 
-export const conditions = {
-  latency: duration.optional(),
-  jitter: duration.optional(),
+export const conditionFields = {
+  latency: durationSchema.optional(),
+  jitter: durationSchema.optional(),
   loss: lossSchema.optional(),
 };
 
-export const count = z.number({ error: 'a whole number is expected' }).int().min(0).max(1_000_000_000);
-export const word = z.union([z.string(), z.number(), z.boolean()], { error: 'a word is expected' });
+export const countSchema = z.number({ error: 'a whole number is expected' }).int().min(0).max(1_000_000_000);
+export const argumentSchema = z.union([z.string(), z.number(), z.boolean()], { error: 'a word is expected' });

@@ -1,6 +1,6 @@
 /** Parses the targets of actions: nodes, host groups, clients and roles. */
 
-import { suggestion } from '../../util/parsing/nearest.ts';
+import { typoSuggestion } from '../../util/parsing/nearest.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import type { Deployment } from '../deployment/deployment.ts';
@@ -12,16 +12,16 @@ export type Role = '@master' | '@replicas' | '@sentinels' | '@leader';
 const ROLES: readonly Role[] = ['@master', '@replicas', '@sentinels', '@leader'];
 
 /** The kinds of name that a target accepts in a given position. */
-export type Scope = 'processes' | 'machines' | 'nodes';
+export type TargetScope = 'processes' | 'machines' | 'nodes';
 
 /** The names that a scenario can refer to, and the list that collects parse errors. */
-export interface Names {
+export interface ScenarioNames {
   readonly deployment: Deployment;
   readonly clients: readonly string[];
   readonly problems: Problems;
 }
 
-function nodeNames({ deployment }: Names): readonly string[] {
+function nodeNames({ deployment }: ScenarioNames): readonly string[] {
   return [...deployment.redis, ...deployment.sentinels].map(({ name }) => name);
 }
 
@@ -29,13 +29,13 @@ function nodeNames({ deployment }: Names): readonly string[] {
  * Returns the valid names for a scope: `processes` excludes clients, `nodes` excludes roles, and `machines`
  * allows both.
  */
-function validNames(names: Names, scope: Scope): readonly string[] {
+function validNames(names: ScenarioNames, scope: TargetScope): readonly string[] {
   const fixed = [...nodeNames(names), ...names.deployment.boxes.keys()];
   if (scope === 'machines') return [...fixed, ...names.clients, ...ROLES];
   return scope === 'processes' ? [...fixed, ...ROLES] : [...fixed, ...names.clients];
 }
 
-function readName(node: YamlNode, names: Names, scope: Scope): readonly string[] {
+function readName(node: YamlNode, names: ScenarioNames, scope: TargetScope): readonly string[] {
   if (node.kind === 'list') return node.items.flatMap((item) => readName(item, names, scope));
   if (node.kind !== 'scalar') return [];
   const known = validNames(names, scope);
@@ -46,24 +46,24 @@ function readName(node: YamlNode, names: Names, scope: Scope): readonly string[]
   addError(names.problems, node.at, isClient ? `${node.text} is a client` : `there is no ${node.text}`, {
     found: node.text,
     expected: isClient ? 'a Redis node or a sentinel' : 'a node, a box, a client or a role',
-    hint: suggestion(node.text, known),
+    hint: typoSuggestion(node.text, known),
   });
   return [];
 }
 
 /** Parses a target, leaving host groups and roles unresolved. Reports unknown names. */
-export function readTarget(node: YamlNode, names: Names, scope: Scope): Target {
+export function readTarget(node: YamlNode, names: ScenarioNames, scope: TargetScope): Target {
   return itemsOf(node).flatMap((item) => readName(item, names, scope));
 }
 
 /** Parses two groups, as in `cut: [[a, b], [c]]`. */
-export function readGroups(node: YamlNode, names: Names, scope: Scope): readonly [Target, Target] {
+export function readGroups(node: YamlNode, names: ScenarioNames, scope: TargetScope): readonly [Target, Target] {
   const [first, second] = itemsOf(node);
   return [readTarget(first!, names, scope), readTarget(second!, names, scope)];
 }
 
 /** Parses the name of one node. Reports any other text and returns null. */
-export function readNode(node: YamlNode, names: Names, kind: 'redis' | 'sentinel' | 'any'): string | null {
+export function readNode(node: YamlNode, names: ScenarioNames, kind: 'redis' | 'sentinel' | 'any'): string | null {
   if (node.kind !== 'scalar') return null;
   const { redis, sentinels, aliases } = names.deployment;
   const pool = kind === 'redis' ? redis : kind === 'sentinel' ? sentinels : [...redis, ...sentinels];
@@ -74,7 +74,7 @@ export function readNode(node: YamlNode, names: Names, kind: 'redis' | 'sentinel
   addError(names.problems, node.at, `there is no ${what} ${node.text}`, {
     found: node.text,
     expected: `a ${what}`,
-    hint: suggestion(node.text, known),
+    hint: typoSuggestion(node.text, known),
   });
   return null;
 }

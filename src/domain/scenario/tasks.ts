@@ -1,9 +1,9 @@
 /** Parses and serializes the workloads that a scenario's client can have instead of writing its own keys. */
-import { type Task, type TaskCommand, wantedBy } from '../../../models/client/tasks.ts';
+import { type Task, type TaskCommand, receivedKindOf } from '../../../models/client/tasks.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { child, childText, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { durationText } from '../../util/text/durations.ts';
-import { durationUs } from './conditions.ts';
+import { readDurationUs } from './conditions.ts';
 import type { ClientPlan } from './scenario.ts';
 
 const COMMAND_BY_KEY: Readonly<Record<string, TaskCommand>> = {
@@ -15,7 +15,7 @@ const COMMAND_BY_KEY: Readonly<Record<string, TaskCommand>> = {
 
 function taskOf(command: TaskCommand, value: YamlNode): Task {
   if (value.kind === 'scalar') return { command, name: value.text, timeoutMs: 0 };
-  const timeoutUs = durationUs(child(value, 'timeout')) ?? 0;
+  const timeoutUs = readDurationUs(child(value, 'timeout')) ?? 0;
   return { command, name: childText(value, 'queue')!, timeoutMs: timeoutUs / 1000 };
 }
 
@@ -34,7 +34,7 @@ export function readTask(node: YamlNode, problems: Problems): Pick<ClientPlan, '
   }
   const value = child(node, key)!;
   const task = taskOf(COMMAND_BY_KEY[key]!, value);
-  if (wantedBy(task) !== null) checkExclusiveKeys(node, [key, 'write', 'reads'], key, problems);
+  if (receivedKindOf(task) !== null) checkExclusiveKeys(node, [key, 'write', 'reads'], key, problems);
   else if (child(node, 'write') === undefined) {
     addError(problems, value.at, `how often does it ${key}?`, { expected: 'write: 100ms beside it' });
   }

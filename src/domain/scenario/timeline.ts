@@ -1,7 +1,7 @@
 /** Parses and serializes the timeline of a scenario file. */
-import { suggestion } from '../../util/parsing/nearest.ts';
+import { typoSuggestion } from '../../util/parsing/nearest.ts';
 import { addError } from '../../util/parsing/problems.ts';
-import { check } from '../../util/parsing/validate.ts';
+import { validateYaml } from '../../util/parsing/validate.ts';
 import { child, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { durationText } from '../../util/text/durations.ts';
 import {
@@ -12,12 +12,12 @@ import {
   isActionName,
   readAction,
 } from './actionSyntax.ts';
-import { durationUs } from './conditions.ts';
-import { forUsOf, type TimelineEntry } from './scenario.ts';
-import type { Names } from './targets.ts';
+import { readDurationUs } from './conditions.ts';
+import { actionDurationUs, type TimelineEntry } from './scenario.ts';
+import type { ScenarioNames } from './targets.ts';
 
 /** Returns the name of the entry's action. Reports a missing, repeated or unknown action and returns null. */
-function actionNameOf(entry: YamlNode, names: Names): ActionName | null {
+function actionNameOf(entry: YamlNode, names: ScenarioNames): ActionName | null {
   if (entry.kind !== 'mapping') {
     addError(names.problems, entry.at, 'a timeline entry is a mapping', {
       found: entry.kind === 'scalar' ? entry.text : 'a list',
@@ -41,20 +41,20 @@ function actionNameOf(entry: YamlNode, names: Names): ActionName | null {
     addError(names.problems, entry.entries.get(unknown)!.keyAt, `unknown verb ${unknown}`, {
       found: unknown,
       expected,
-      hint: suggestion(unknown, ACTION_NAMES),
+      hint: typoSuggestion(unknown, ACTION_NAMES),
     });
   }
   return null;
 }
 
-function readEntry(entry: YamlNode, names: Names): TimelineEntry | null {
+function readEntry(entry: YamlNode, names: ScenarioNames): TimelineEntry | null {
   const actionName = actionNameOf(entry, names);
-  if (actionName === null || check(actionSchemas()[actionName], entry, names.problems) === null) return null;
-  return { atUs: durationUs(child(entry, 'at')) ?? 0, verb: readAction(actionName, entry, names) };
+  if (actionName === null || validateYaml(actionSchemas()[actionName], entry, names.problems) === null) return null;
+  return { atUs: readDurationUs(child(entry, 'at')) ?? 0, verb: readAction(actionName, entry, names) };
 }
 
 /** Parses the timeline and sorts it by time. Entries with the same time keep their file order. */
-export function readTimeline(node: YamlNode | undefined, names: Names): readonly TimelineEntry[] {
+export function readTimeline(node: YamlNode | undefined, names: ScenarioNames): readonly TimelineEntry[] {
   const entries: TimelineEntry[] = [];
   for (const item of node?.kind === 'list' ? node.items : []) {
     const entry = readEntry(item, names);
@@ -65,7 +65,7 @@ export function readTimeline(node: YamlNode | undefined, names: Names): readonly
 
 /** Serializes a timeline entry for a scenario file. */
 export function entryValue({ atUs, verb }: TimelineEntry): Record<string, unknown> {
-  const forUs = forUsOf(verb);
+  const forUs = actionDurationUs(verb);
   return {
     at: durationText(atUs),
     [verb.do]: actionValue(verb),

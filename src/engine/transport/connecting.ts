@@ -6,16 +6,16 @@ import { cycleEndUs, startCycle } from '../../../models/network/neighbour.ts';
 import { MAX_SYN_RETRANSMISSIONS, synDelayUs } from '../../../models/network/retransmission.ts';
 import type { ConnectFailure, ConnectionId, KeepAlive } from '../../../models/process.ts';
 import { smallInteger } from '../../../models/smallInteger.ts';
-import { DROPPED, type Way } from '../routes.ts';
+import { DROPPED, type Route } from '../routes.ts';
 import type { WorldState } from '../worldState.ts';
-import { addEnd, answerWithReset, forget, passes, schedule, type TransportListener } from './ends.ts';
+import { addEnd, answerWithReset, removeConnection, isPathOpen, scheduleTransportEvent, type TransportListener } from './ends.ts';
 import { transmit } from './sending.ts';
 
 /** Starts a connection attempt from a process and returns the connection's id. */
 export function openConnection(
   world: WorldState,
   process: number,
-  route: Way,
+  route: Route,
   atUs: number,
   keepAlive: KeepAlive | null,
 ): ConnectionId {
@@ -58,7 +58,7 @@ function sendSyn(world: WorldState, connection: Connection, atUs: number): void 
     return;
   }
   const arrivesAtUs = arrivalUs(path, Math.max(atUs, path.resolvedAtUs));
-  schedule(world, arrivesAtUs, 'syn-arrives', from, 0, null);
+  scheduleTransportEvent(world, arrivesAtUs, 'syn-arrives', from, 0, null);
 }
 
 function retrySyn(world: WorldState, connection: Connection, atUs: number): void {
@@ -67,11 +67,11 @@ function retrySyn(world: WorldState, connection: Connection, atUs: number): void
     failConnect(world, connection, atUs, 'timed-out');
     return;
   }
-  schedule(world, kernelTimerUs(atUs, delayUs), 'syn-retry', connection.ends[0], connection.synToken, null);
+  scheduleTransportEvent(world, kernelTimerUs(atUs, delayUs), 'syn-retry', connection.ends[0], connection.synToken, null);
 }
 
 function failConnect(world: WorldState, connection: Connection, atUs: number, reason: ConnectFailure): void {
-  schedule(world, atUs, 'connect-failed', connection.ends[0], connection.synToken, reason);
+  scheduleTransportEvent(world, atUs, 'connect-failed', connection.ends[0], connection.synToken, reason);
 }
 
 export function onSynRetry(world: WorldState, { connection }: End, token: number): void {
@@ -88,7 +88,7 @@ export function onSynArrives(world: WorldState, { connection }: End, listener: T
   if (connection.state !== 'connecting') return;
   const target = connection.ends[1];
   const returnPath = target.path!;
-  if (!passes(world, target) || isLost(returnPath, world.nowUs) || waitsInVain(returnPath, world.nowUs)) {
+  if (!isPathOpen(world, target) || isLost(returnPath, world.nowUs) || waitsInVain(returnPath, world.nowUs)) {
     retrySyn(world, connection, world.nowUs);
     return;
   }
@@ -100,7 +100,7 @@ export function onSynArrives(world: WorldState, { connection }: End, listener: T
   }
   addEnd(world, target, process);
   target.lastArrivalUs = smallInteger(answeredAtUs);
-  schedule(world, target.lastArrivalUs, 'connected', connection.ends[0], 0, null);
+  scheduleTransportEvent(world, target.lastArrivalUs, 'connected', connection.ends[0], 0, null);
   listener.onAccepted(process, target.id);
 }
 
@@ -116,7 +116,7 @@ export function onConnected(world: WorldState, origin: End, listener: TransportL
   }
   for (const segment of held) transmit(world, origin, segment, world.nowUs);
   if (origin.keepAlive !== null)
-    schedule(world, world.nowUs + origin.keepAlive.idleUs, 'keep-alive', origin, 0, null);
+    scheduleTransportEvent(world, world.nowUs + origin.keepAlive.idleUs, 'keep-alive', origin, 0, null);
   if (origin.open) listener.onConnected(origin.process, origin.id);
 }
 
@@ -129,6 +129,6 @@ export function onConnectFailed(
 ): void {
   const { connection } = origin;
   if (connection.state !== 'connecting' || token !== connection.synToken) return;
-  forget(world, connection);
+  removeConnection(world, connection);
   if (origin.open) listener.onFailed(origin.process, origin.id, reason);
 }

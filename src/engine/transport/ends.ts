@@ -18,11 +18,11 @@ export interface TransportListener {
 }
 
 /** True if the network path from this end to its peer is open. */
-export function passes(world: WorldState, end: End): boolean {
+export function isPathOpen(world: WorldState, end: End): boolean {
   return isOpen(world.network, end.machine, end.peer.machine);
 }
 
-export function schedule(
+export function scheduleTransportEvent(
   world: WorldState,
   atUs: number,
   kind: EventKind,
@@ -34,7 +34,7 @@ export function schedule(
 }
 
 /** Schedules the delivery of a segment to the peer, never before a segment that was sent earlier. */
-export function arrive(world: WorldState, end: End, peer: End, segment: Segment, atUs: number): void {
+export function scheduleDelivery(world: WorldState, end: End, peer: End, segment: Segment, atUs: number): void {
   const arrivesAtUs = smallInteger(Math.max(atUs, end.lastArrivalUs));
   if (peer.lastArrivalUs > end.lastArrivalUs)
     end.answeredAfterUs = smallInteger(world.nowUs - peer.lastArrivalUs);
@@ -45,10 +45,10 @@ export function arrive(world: WorldState, end: End, peer: End, segment: Segment,
 /** Sends a TCP reset in reply to data for a socket that no longer exists. */
 export function answerWithReset(world: WorldState, receiver: End): void {
   const sender = receiver.peer;
-  if (!sender.open || !passes(world, receiver)) return;
+  if (!sender.open || !isPathOpen(world, receiver)) return;
   const path = receiver.path!;
   const arrivesAtUs = arrivalUs(path, Math.max(world.nowUs, path.resolvedAtUs));
-  schedule(world, arrivesAtUs, 'deliver', sender, 0, 'reset');
+  scheduleTransportEvent(world, arrivesAtUs, 'deliver', sender, 0, 'reset');
 }
 
 /** Attaches an end to a process and gives it the process's next connection id. */
@@ -60,19 +60,19 @@ export function addEnd(world: WorldState, end: End, process: number): void {
 }
 
 /** Closes an end with a timeout, after its retransmissions or keep-alive probes are exhausted. */
-export function giveUp(world: WorldState, end: End, listener: TransportListener): void {
+export function timeOutConnection(world: WorldState, end: End, listener: TransportListener): void {
   end.retransmission = null;
   const wasOpen = end.open;
   end.open = false;
-  forgetIfOver(world, end.connection);
+  removeConnectionIfClosed(world, end.connection);
   if (wasOpen) listener.onClosed(end.process, end.id, 'timed-out');
 }
 
-export function forgetIfOver(world: WorldState, connection: Connection): void {
-  if (!connection.ends[0].open && !connection.ends[1].open) forget(world, connection);
+export function removeConnectionIfClosed(world: WorldState, connection: Connection): void {
+  if (!connection.ends[0].open && !connection.ends[1].open) removeConnection(world, connection);
 }
 
-export function forget(world: WorldState, connection: Connection): void {
+export function removeConnection(world: WorldState, connection: Connection): void {
   connection.state = 'over';
   world.connections[connection.id] = null;
   removeEnd(world, connection.ends[0]);

@@ -3,7 +3,7 @@ import type { End } from '../../../models/network/connection.ts';
 import { kernelTimerUs } from '../../../models/network/kernelTimer.ts';
 import { startCycle } from '../../../models/network/neighbour.ts';
 import type { WorldState } from '../worldState.ts';
-import { answerWithReset, giveUp, passes, schedule, type TransportListener } from './ends.ts';
+import { answerWithReset, timeOutConnection, isPathOpen, scheduleTransportEvent, type TransportListener } from './ends.ts';
 
 /**
  * Handles a keep-alive timer. No probe is sent while data is unacknowledged, because retransmission detects a
@@ -23,7 +23,7 @@ export function onKeepAlive(world: WorldState, end: End, listener: TransportList
     end.probes = 0;
     if (peer.vanished) answerWithReset(world, peer);
   } else if (end.probes >= probes) {
-    giveUp(world, end, listener);
+    timeOutConnection(world, end, listener);
     return;
   } else {
     end.probes++;
@@ -32,10 +32,10 @@ export function onKeepAlive(world: WorldState, end: End, listener: TransportList
     const { neighbour } = end.path!;
     if (neighbour !== null) startCycle(neighbour, world.nowUs);
   }
-  schedule(world, kernelTimerUs(world.nowUs, waitUs), 'keep-alive', end, 0, null);
+  scheduleTransportEvent(world, kernelTimerUs(world.nowUs, waitUs), 'keep-alive', end, 0, null);
 }
 
 /** True if the peer's kernel can answer a probe, whatever its process is doing. */
 function isPeerReachable(world: WorldState, end: End): boolean {
-  return world.network.off[end.peer.machine] !== true && passes(world, end) && passes(world, end.peer);
+  return world.network.off[end.peer.machine] !== true && isPathOpen(world, end) && isPathOpen(world, end.peer);
 }

@@ -2,7 +2,7 @@
 import type { Connection, End } from '../../../models/network/connection.ts';
 import { DELAYED_ACK_MAX_US } from '../../../models/network/retransmission.ts';
 import type { WorldState } from '../worldState.ts';
-import { schedule } from './ends.ts';
+import { scheduleTransportEvent } from './ends.ts';
 import { awaitAcknowledgement } from './retransmitting.ts';
 
 /**
@@ -51,7 +51,7 @@ function resumeDirection(world: WorldState, end: End): void {
   retransmission.probesUntilUs = 0;
   retransmission.token++;
   const atUs = Math.max(world.nowUs, path.resolvedAtUs);
-  schedule(world, atUs, 'retransmit', end, retransmission.token, null);
+  scheduleTransportEvent(world, atUs, 'retransmit', end, retransmission.token, null);
 }
 
 function resumeConnecting(world: WorldState, connection: Connection): void {
@@ -63,5 +63,5 @@ function resumeConnecting(world: WorldState, connection: Connection): void {
   // If the machine was isolated again meanwhile, probing may have stopped and `resolvedAtUs` may lie in the
   // past.
   const atUs = Math.max(world.nowUs, path.resolvedAtUs);
-  schedule(world, atUs, 'syn-retry', connection.ends[0], connection.synToken, null);
+  scheduleTransportEvent(world, atUs, 'syn-retry', connection.ends[0], connection.synToken, null);
 }

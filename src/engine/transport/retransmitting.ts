@@ -11,10 +11,10 @@ import {
 } from '../../../models/network/retransmission.ts';
 import { smallInteger } from '../../../models/smallInteger.ts';
 import type { WorldState } from '../worldState.ts';
-import { arrive, giveUp, passes, schedule, type TransportListener } from './ends.ts';
+import { scheduleDelivery, timeOutConnection, isPathOpen, scheduleTransportEvent, type TransportListener } from './ends.ts';
 
 /** The slow path of `transmit`, used when a segment may be lost or a retransmission is already pending. */
-export function transmitDisturbed(
+export function transmitUnreliable(
   world: WorldState,
   end: End,
   segment: Segment,
@@ -24,10 +24,10 @@ export function transmitDisturbed(
   const waiting = end.retransmission;
   const { peer } = end;
   const sent =
-    onlyAckMissing(waiting) && passes(world, end) && !isLost(path, atUs) && !waitsInVain(path, atUs);
+    onlyAckMissing(waiting) && isPathOpen(world, end) && !isLost(path, atUs) && !waitsInVain(path, atUs);
   if (sent) {
-    arrive(world, end, peer, segment, arrivalUs(path, Math.max(atUs, path.resolvedAtUs)));
-    if (waiting !== null || passes(world, peer)) return;
+    scheduleDelivery(world, end, peer, segment, arrivalUs(path, Math.max(atUs, path.resolvedAtUs)));
+    if (waiting !== null || isPathOpen(world, peer)) return;
   }
   if (waiting !== null) {
     // Before the first timeout the segment is still sent, which triggers address resolution (ARP).
@@ -106,15 +106,15 @@ function startTimer(world: WorldState, end: End, atUs: number): void {
   const retransmission = end.retransmission!;
   retransmission.token++;
   const delayUs = retransmissionDelayUs(retransmission.firstTimeoutUs, retransmission.attempts);
-  schedule(world, kernelTimerUs(atUs, delayUs), 'retransmit', end, retransmission.token, null);
+  scheduleTransportEvent(world, kernelTimerUs(atUs, delayUs), 'retransmit', end, retransmission.token, null);
 }
 
 export function onRetransmit(world: WorldState, end: End, token: number, listener: TransportListener): void {
   const retransmission = end.retransmission;
   if (retransmission === null || retransmission.token !== token) return;
   const path = end.path!;
-  if (passes(world, end) && !isLost(path, world.nowUs)) {
-    if (passes(world, end.peer)) {
+  if (isPathOpen(world, end) && !isLost(path, world.nowUs)) {
+    if (isPathOpen(world, end.peer)) {
       releaseSegments(world, end, path);
       return;
     }
@@ -123,7 +123,7 @@ export function onRetransmit(world: WorldState, end: End, token: number, listene
   if (isTailLossProbe(retransmission)) retransmission.isProbed = true;
   else retransmission.attempts++;
   if (retransmission.attempts > MAX_RETRANSMISSIONS) {
-    giveUp(world, end, listener);
+    timeOutConnection(world, end, listener);
     return;
   }
   scheduleRetransmission(world, end, world.nowUs, path);
@@ -140,7 +140,7 @@ function deliverOldest(world: WorldState, end: End, path: Path): void {
   retransmission.firstArrived = true;
   const oldest = retransmission.segments.shift();
   if (oldest === undefined) return;
-  arrive(world, end, end.peer, oldest, arrivalUs(path, world.nowUs));
+  scheduleDelivery(world, end, end.peer, oldest, arrivalUs(path, world.nowUs));
 }
 
 /**
@@ -153,10 +153,10 @@ function releaseSegments(world: WorldState, end: End, path: Path): void {
   if (oldest === undefined) return;
   const { peer } = end;
   const firstUs = Math.max(world.nowUs, path.resolvedAtUs) + path.latencyUs;
-  arrive(world, end, peer, oldest, firstUs);
+  scheduleDelivery(world, end, peer, oldest, firstUs);
   if (others.length === 0) return;
   end.lastArrivalUs = smallInteger(
     Math.max(end.lastArrivalUs, firstUs + path.latencyUs + peer.path!.latencyUs),
   );
-  schedule(world, end.lastArrivalUs, 'deliver-waiting', peer, 0, others);
+  scheduleTransportEvent(world, end.lastArrivalUs, 'deliver-waiting', peer, 0, others);
 }

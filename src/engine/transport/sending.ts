@@ -2,8 +2,8 @@
 import { arrivalUs } from '../../../models/network/conditions.ts';
 import type { End, Segment } from '../../../models/network/connection.ts';
 import type { WorldState } from '../worldState.ts';
-import { answerWithReset, arrive, forget, forgetIfOver, type TransportListener } from './ends.ts';
-import { transmitDisturbed } from './retransmitting.ts';
+import { answerWithReset, scheduleDelivery, removeConnection, removeConnectionIfClosed, type TransportListener } from './ends.ts';
+import { transmitUnreliable } from './retransmitting.ts';
 
 /** Sends a segment at `atUs`, after everything that this end has sent before. */
 export function transmit(world: WorldState, end: End, segment: Segment, atUs: number): void {
@@ -15,10 +15,10 @@ export function transmit(world: WorldState, end: End, segment: Segment, atUs: nu
   const path = end.path!;
   const clear = path.clear && peer.path!.clear && path.resolvedAtUs <= atUs;
   if (clear && end.retransmission === null) {
-    arrive(world, end, peer, segment, arrivalUs(path, atUs));
+    scheduleDelivery(world, end, peer, segment, arrivalUs(path, atUs));
     return;
   }
-  transmitDisturbed(world, end, segment, atUs, path);
+  transmitUnreliable(world, end, segment, atUs, path);
 }
 
 export function onDeliver(
@@ -36,7 +36,7 @@ function onEnded(world: WorldState, receiver: End, how: 'fin' | 'reset', listene
   if (!receiver.open) return;
   receiver.open = false;
   receiver.retransmission = null;
-  forgetIfOver(world, receiver.connection);
+  removeConnectionIfClosed(world, receiver.connection);
   listener.onClosed(receiver.process, receiver.id, how === 'fin' ? 'closed' : 'reset');
 }
 
@@ -45,25 +45,25 @@ export function closeEnd(world: WorldState, end: End, atUs: number): void {
   const { connection } = end;
   end.open = false;
   if (connection.state === 'connecting' && connection.ends[1].process < 0) {
-    forget(world, connection);
+    removeConnection(world, connection);
     return;
   }
   if (end.peer.open) transmit(world, end, 'fin', atUs);
-  forgetIfOver(world, connection);
+  removeConnectionIfClosed(world, connection);
 }
 
 /**
  * Drops this end without sending anything, because its machine lost power. An unaccepted connection attempt
  * is removed only if the caller's machine lost power.
  */
-export function vanishEnd(world: WorldState, end: End): void {
+export function dropEndSilently(world: WorldState, end: End): void {
   const { connection } = end;
   if (connection.state === 'connecting' && connection.ends[1].process < 0) {
-    if (end === connection.ends[0]) forget(world, connection);
+    if (end === connection.ends[0]) removeConnection(world, connection);
     return;
   }
   end.open = false;
   end.vanished = true;
   end.retransmission = null;
-  forgetIfOver(world, connection);
+  removeConnectionIfClosed(world, connection);
 }

@@ -1,12 +1,12 @@
 /** Turns the random numbers of a fault draft into timeline entries. */
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { isActionName, plainAction } from '../../domain/scenario/actionSyntax.ts';
+import { isActionName, createSimpleAction } from '../../domain/scenario/actionSyntax.ts';
 import type { Action, LinkConditions, Role, Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { firstMaster } from '../../simulation/run/groups.ts';
 import { SECOND_MS } from '../../util/time.ts';
-import { at, entry, MS_US, type Places, placesOf } from './building.ts';
-import { buildCommand } from './commands.ts';
-import type { Draft } from './drafts.ts';
+import { pickWrapping, entryAt, US_PER_MS, type FaultTargets, faultTargetsOf } from './building.ts';
+import { buildCommandFault } from './commands.ts';
+import type { FaultDraft } from './drafts.ts';
 import type { FaultKind } from './kinds.ts';
 
 const NODE_ROLES: readonly Role[] = ['@master', '@leader', '@replicas', '@sentinels'];
@@ -14,12 +14,12 @@ const NODE_ROLES: readonly Role[] = ['@master', '@leader', '@replicas', '@sentin
 const ROLE_TARGET_INTERVAL = 4;
 
 /** Picks a node, or sometimes a role that is resolved when the action is applied. */
-function pickNodeOrRole({ nodes }: Places, draft: Draft): Target {
+function pickNodeOrRole({ nodes }: FaultTargets, draft: FaultDraft): Target {
   const isRole = draft.node % ROLE_TARGET_INTERVAL === ROLE_TARGET_INTERVAL - 1;
   return [
     isRole
-      ? at(NODE_ROLES, draft.extra)
-      : at(nodes, draft.node - Math.floor(draft.node / ROLE_TARGET_INTERVAL)),
+      ? pickWrapping(NODE_ROLES, draft.extra)
+      : pickWrapping(nodes, draft.node - Math.floor(draft.node / ROLE_TARGET_INTERVAL)),
   ];
 }
 
@@ -30,14 +30,14 @@ function pickNodeOrRole({ nodes }: Places, draft: Draft): Target {
 function downAndRestart(
   actionName: 'kill' | 'stop' | 'power-off',
   target: Target,
-  draft: Draft,
-  { nodes, boxes }: Places,
+  draft: FaultDraft,
+  { nodes, boxes }: FaultTargets,
 ): TimelineEntry[] {
   const restarted = target.flatMap((name) => (name.startsWith('@') ? nodes : (boxes.get(name) ?? [name])));
-  const down = entry(draft.atMs, { do: actionName, target });
+  const down = entryAt(draft.atMs, { do: actionName, target });
   return draft.staysDown
     ? [down]
-    : [down, entry(draft.atMs + draft.forMs, { do: 'start', target: restarted })];
+    : [down, entryAt(draft.atMs + draft.forMs, { do: 'start', target: restarted })];
 }
 
 function conditionsOf(extra: number): LinkConditions {
@@ -47,14 +47,14 @@ function conditionsOf(extra: number): LinkConditions {
 }
 
 /** Restarts a server from its last or second-to-last RDB file, if it has one. */
-function restoreFromBackup(name: string, draft: Draft): TimelineEntry[] {
-  const save = entry(draft.atMs, { do: 'command', target: [name], words: ['BGSAVE'] });
+function restoreFromBackup(name: string, draft: FaultDraft): TimelineEntry[] {
+  const save = entryAt(draft.atMs, { do: 'command', target: [name], words: ['BGSAVE'] });
   const killedMs = draft.atMs + SECOND_MS;
   return [
     save,
-    entry(killedMs, { do: 'kill', target: [name] }),
-    entry(killedMs, { do: 'restore', target: [name], backup: draft.extra % 2 }),
-    entry(killedMs + draft.forMs, { do: 'start', target: [name] }),
+    entryAt(killedMs, { do: 'kill', target: [name] }),
+    entryAt(killedMs, { do: 'restore', target: [name], backup: draft.extra % 2 }),
+    entryAt(killedMs + draft.forMs, { do: 'start', target: [name] }),
   ];
 }
 
@@ -63,16 +63,16 @@ function restoreFromBackup(name: string, draft: Draft): TimelineEntry[] {
  * keep them in TILT permanently.
  */
 function lookupUs(extra: number): number {
-  return (extra % 4) * 400 * MS_US;
+  return (extra % 4) * 400 * US_PER_MS;
 }
 
 /** The timeline entries of one fault, in time order. */
-export function build(kind: FaultKind, draft: Draft, deployment: Deployment): TimelineEntry[] {
-  const targets = placesOf(deployment);
-  const forUs = draft.forMs * MS_US;
+export function buildFault(kind: FaultKind, draft: FaultDraft, deployment: Deployment): TimelineEntry[] {
+  const targets = faultTargetsOf(deployment);
+  const forUs = draft.forMs * US_PER_MS;
   const node = pickNodeOrRole(targets, draft);
-  const groups: readonly [Target, Target] = [at(targets.nodesAndGroups, draft.node), at(targets.nodesAndGroups, draft.other)];
-  const singleEntry = (action: Action) => [entry(draft.atMs, action)];
+  const groups: readonly [Target, Target] = [pickWrapping(targets.nodesAndGroups, draft.node), pickWrapping(targets.nodesAndGroups, draft.other)];
+  const singleEntry = (action: Action) => [entryAt(draft.atMs, action)];
   switch (kind) {
     case 'kill-master':
       return downAndRestart('kill', [firstMaster(deployment)], draft, targets);
@@ -88,21 +88,21 @@ export function build(kind: FaultKind, draft: Draft, deployment: Deployment): Ti
     case 'link':
       return singleEntry({ do: 'network', conditions: conditionsOf(draft.extra), between: groups, forUs });
     case 'clock':
-      return singleEntry({ do: kind, target: node, byUs: (draft.extra - 400) * 10 * MS_US });
+      return singleEntry({ do: kind, target: node, byUs: (draft.extra - 400) * 10 * US_PER_MS });
     case 'disk':
-      return singleEntry({ do: kind, target: [at(targets.nodes, draft.node)], full: true, forUs });
+      return singleEntry({ do: kind, target: [pickWrapping(targets.nodes, draft.node)], full: true, forUs });
     case 'names':
       return singleEntry({
         do: kind,
-        target: [at(targets.nodes, draft.node)],
+        target: [pickWrapping(targets.nodes, draft.node)],
         afterUs: lookupUs(draft.extra),
         forUs,
       });
     case 'restore':
-      return restoreFromBackup(at(targets.servers, draft.node), draft);
+      return restoreFromBackup(pickWrapping(targets.servers, draft.node), draft);
     default:
       return isActionName(kind)
-        ? singleEntry(plainAction(kind, { processes: node, machines: groups[0], pairs: groups }, forUs))
-        : buildCommand(kind, draft, deployment, targets);
+        ? singleEntry(createSimpleAction(kind, { processes: node, machines: groups[0], pairs: groups }, forUs))
+        : buildCommandFault(kind, draft, deployment, targets);
   }
 }

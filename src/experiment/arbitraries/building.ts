@@ -2,10 +2,10 @@
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { Action, Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
 
-export const MS_US = 1000;
+export const US_PER_MS = 1000;
 
 /** The names that a fault can target. */
-export interface Places {
+export interface FaultTargets {
   readonly servers: readonly string[];
   readonly sentinels: readonly string[];
   readonly nodes: readonly string[];
@@ -14,7 +14,7 @@ export interface Places {
   readonly nodesAndGroups: readonly Target[];
 }
 
-export function placesOf({ redis, sentinels, boxes }: Deployment): Places {
+export function faultTargetsOf({ redis, sentinels, boxes }: Deployment): FaultTargets {
   const servers = redis.map(({ name }) => name);
   const sentinelNames = sentinels.map(({ name }) => name);
   const nodes = [...servers, ...sentinelNames];
@@ -22,10 +22,10 @@ export function placesOf({ redis, sentinels, boxes }: Deployment): Places {
   return { servers, sentinels: sentinelNames, nodes, boxes, nodesAndGroups };
 }
 
-export function entry(atMs: number, verb: Action): TimelineEntry {
-  return { atUs: atMs * MS_US, verb };
+export function entryAt(atMs: number, verb: Action): TimelineEntry {
+  return { atUs: atMs * US_PER_MS, verb };
 }
 
-export function at<T>(items: readonly T[], index: number): T {
+export function pickWrapping<T>(items: readonly T[], index: number): T {
   return items[index % items.length]!;
 }

@@ -8,11 +8,11 @@ import { DEFAULT_SETTLE_US } from '../../domain/scenario/defaults.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { prepare } from '../../input/load/prepare.ts';
-import { type FaultConstraints, faultPlans, timelineOf } from './faults.ts';
-import { network, networkOf } from './networks.ts';
-import { type ArbitraryRun, type PrintedOrigin, printedRun } from './printed.ts';
+import { type FaultConstraints, faultPlans, buildFaultTimeline } from './faults.ts';
+import { networkArbitrary, networkOf } from './networks.ts';
+import { type ArbitraryRun, type ClusterOrigin, printableRun } from './printed.ts';
 import { deploymentOf, type TopologyConstraints } from './topologies.ts';
-import { clientsOf, datasetOf, workload } from './workloads.ts';
+import { buildClients, datasetOf, workloadArbitrary } from './workloads.ts';
 
 export interface RunConstraints extends FaultConstraints {
   /** Simulated time after time zero. Default: 60,000. */
@@ -45,28 +45,28 @@ function toPreparedRun(parts: GeneratedParts, durationMs: number): PreparedRun {
 function runArbitrary(
   deployments: fc.Arbitrary<Deployment>,
   constraints: RunConstraints,
-  origin: PrintedOrigin,
+  origin: ClusterOrigin,
 ): fc.Arbitrary<ArbitraryRun> {
   const { durationMs = DEFAULT_DURATION_MS } = constraints;
   return fc
     .record({
       // No seed is simpler than another, so seeds do not shrink.
       seed: fc.noShrink(fc.nat(MAX_SEED)),
-      network,
-      load: workload,
+      network: networkArbitrary,
+      load: workloadArbitrary,
       deployment: deployments,
       faults: faultPlans(constraints),
     })
     .map(({ faults, deployment, load, seed, network: networkDraft }) => {
       // Sort like a scenario file, so that the printed scenario replays the same run.
-      const timeline = timelineOf(deployment, faults, constraints).sort((a, b) => a.atUs - b.atUs);
-      const clients = clientsOf(deployment, load);
+      const timeline = buildFaultTimeline(deployment, faults, constraints).sort((a, b) => a.atUs - b.atUs);
+      const clients = buildClients(deployment, load);
       const plan = {
         network: networkOf(deployment, networkDraft, faults.precondition === 'calm'),
         clients,
         dataset: datasetOf(load),
       };
-      return printedRun(toPreparedRun({ deployment, timeline, ...plan }, durationMs), seed, origin);
+      return printableRun(toPreparedRun({ deployment, timeline, ...plan }, durationMs), seed, origin);
     });
 }
 

@@ -3,8 +3,8 @@ import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { SECOND_MS } from '../../util/time.ts';
-import { at, entry, type Places } from './building.ts';
-import type { Draft } from './drafts.ts';
+import { pickWrapping, entryAt, type FaultTargets } from './building.ts';
+import type { FaultDraft } from './drafts.ts';
 import type { FaultKind } from './kinds.ts';
 
 const MAX_SLEEP_MS = 8000;
@@ -59,7 +59,7 @@ function monitoredMastersOf({ sentinels }: Deployment): readonly MonitoredMaster
 function monitorAgain(sentinel: string, master: MonitoredMaster, atMs: number): TimelineEntry[] {
   const { name, host, port, quorum, downAfterMs, failoverTimeoutMs, authPass } = master;
   const command = (...args: string[]) =>
-    entry(atMs, { do: 'command', target: [sentinel], words: ['SENTINEL', ...args] });
+    entryAt(atMs, { do: 'command', target: [sentinel], words: ['SENTINEL', ...args] });
   return [
     command('MONITOR', name, host, String(port), String(quorum)),
     command('SET', name, 'down-after-milliseconds', String(downAfterMs)),
@@ -83,28 +83,28 @@ function rootMasterOf(server: string, { redis, aliases }: Deployment): string {
  * Picks the new master from the server's own group. Replicating from another group would merge the two, and
  * Sentinel never separates them again.
  */
-function replicaofCommand(server: string, draft: Draft, deployment: Deployment): string[] {
+function replicaofCommand(server: string, draft: FaultDraft, deployment: Deployment): string[] {
   const root = rootMasterOf(server, deployment);
   const others = deployment.redis.filter(
     ({ name }) => name !== server && rootMasterOf(name, deployment) === root,
   );
   if (draft.extra % 2 === 0 || others.length === 0) return ['REPLICAOF', 'NO', 'ONE'];
-  const { name, config } = at(others, draft.other);
+  const { name, config } = pickWrapping(others, draft.other);
   return ['REPLICAOF', name, String(config.port)];
 }
 
 /** The timeline entries of one command fault. */
-export function buildCommand(
+export function buildCommandFault(
   kind: CommandKind,
-  draft: Draft,
+  draft: FaultDraft,
   deployment: Deployment,
-  targets: Places,
+  targets: FaultTargets,
 ): TimelineEntry[] {
-  const server: Target = [at(targets.servers, draft.node)];
-  const sentinel: Target = [at(targets.sentinels, draft.node)];
-  const master = at(monitoredMastersOf(deployment), draft.other);
-  const send = (target: Target, ...words: string[]) => entry(draft.atMs, { do: 'command', target, words });
-  const restart = (target: Target) => entry(draft.atMs + draft.forMs, { do: 'start', target });
+  const server: Target = [pickWrapping(targets.servers, draft.node)];
+  const sentinel: Target = [pickWrapping(targets.sentinels, draft.node)];
+  const master = pickWrapping(monitoredMastersOf(deployment), draft.other);
+  const send = (target: Target, ...words: string[]) => entryAt(draft.atMs, { do: 'command', target, words });
+  const restart = (target: Target) => entryAt(draft.atMs + draft.forMs, { do: 'start', target });
   switch (kind) {
     case 'sleep':
       return [send(server, 'DEBUG', 'SLEEP', String(Math.min(draft.forMs, MAX_SLEEP_MS) / SECOND_MS))];
@@ -115,15 +115,15 @@ export function buildCommand(
       return draft.staysDown ? [down] : [down, restart(server)];
     }
     case 'save':
-      return [send(server, ...at(SAVE_COMMANDS, draft.extra))];
+      return [send(server, ...pickWrapping(SAVE_COMMANDS, draft.extra))];
     case 'client-kill':
-      return [send(server, 'CLIENT', 'KILL', 'TYPE', at(CLIENT_TYPES, draft.extra))];
+      return [send(server, 'CLIENT', 'KILL', 'TYPE', pickWrapping(CLIENT_TYPES, draft.extra))];
     case 'config-set':
-      return [send(server, 'CONFIG', 'SET', ...at(SERVER_SETTINGS, draft.extra))];
+      return [send(server, 'CONFIG', 'SET', ...pickWrapping(SERVER_SETTINGS, draft.extra))];
     case 'replicaof':
       return [send(server, ...replicaofCommand(server[0]!, draft, deployment))];
     case 'set':
-      return [send(sentinel, 'SENTINEL', 'SET', master.name, ...at(SENTINEL_SETTINGS, draft.extra))];
+      return [send(sentinel, 'SENTINEL', 'SET', master.name, ...pickWrapping(SENTINEL_SETTINGS, draft.extra))];
     case 'reset':
       return [send(sentinel, 'SENTINEL', 'RESET', master.name)];
     case 'remove':
@@ -132,7 +132,7 @@ export function buildCommand(
         ...monitorAgain(sentinel[0]!, master, draft.atMs + draft.forMs),
       ];
     case 'crash-after': {
-      const armed = send(sentinel, 'SENTINEL', 'SIMULATE-FAILURE', at(SIMULATED_FAILURES, draft.extra));
+      const armed = send(sentinel, 'SENTINEL', 'SIMULATE-FAILURE', pickWrapping(SIMULATED_FAILURES, draft.extra));
       return draft.staysDown ? [armed] : [armed, restart(sentinel)];
     }
   }

@@ -2,10 +2,10 @@
 import type fc from 'fast-check';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
-import { build } from './build.ts';
-import { type Draft, kindOf, LONGEST_MS, type Plan, planOf } from './drafts.ts';
-import { healed } from './healing.ts';
-import { FAULT_KINDS, type FaultKind, KINDS_BY_ARENA } from './kinds.ts';
+import { buildFault } from './build.ts';
+import { type FaultDraft, faultKindOf, MAX_FAULT_MS, type FaultPlan, faultPlanArbitrary } from './drafts.ts';
+import { healingEntries } from './healing.ts';
+import { FAULT_KINDS, type FaultKind, KINDS_BY_PRECONDITION } from './kinds.ts';
 
 export { FAULT_KINDS, type FaultKind } from './kinds.ts';
 
@@ -33,36 +33,36 @@ function kindsOf({ kinds = FAULT_KINDS }: FaultConstraints): readonly FaultKind[
 }
 
 /** Fault plans that {@link buildFaultTimeline} can turn into a timeline for any deployment. */
-export function faultPlans(constraints: FaultConstraints): fc.Arbitrary<Plan> {
+export function faultPlans(constraints: FaultConstraints): fc.Arbitrary<FaultPlan> {
   const { untilMs = DEFAULT_UNTIL_MS, maxFaults = DEFAULT_MAX_FAULTS } = constraints;
-  return planOf(kindsOf(constraints).length, untilMs, maxFaults);
+  return faultPlanArbitrary(kindsOf(constraints).length, untilMs, maxFaults);
 }
 
 /**
  * Builds the timeline of a plan deterministically. Sentinel commands are not used if the deployment has no
  * Sentinels.
  */
-export function timelineOf(
+export function buildFaultTimeline(
   deployment: Deployment,
-  { drafts, weights, precondition }: Plan,
+  { drafts, weights, precondition }: FaultPlan,
   constraints: FaultConstraints,
 ): TimelineEntry[] {
   const { untilMs = DEFAULT_UNTIL_MS, heals = false } = constraints;
   const kinds = kindsOf(constraints).filter(
     (kind) =>
-      KINDS_BY_ARENA[precondition].includes(kind) &&
+      KINDS_BY_PRECONDITION[precondition].includes(kind) &&
       (deployment.sentinels.length > 0 || !SENTINEL_KINDS.has(kind)),
   );
   if (kinds.length === 0) return [];
-  const clampDuration = (draft: Draft): Draft => {
-    const maxMs = heals ? untilMs - draft.atMs : LONGEST_MS;
+  const clampDuration = (draft: FaultDraft): FaultDraft => {
+    const maxMs = heals ? untilMs - draft.atMs : MAX_FAULT_MS;
     const forMs = Math.max(MIN_FAULT_MS, Math.min(draft.forMs, maxMs));
     return { ...draft, forMs, staysDown: draft.staysDown && !heals };
   };
   const timeline = drafts.flatMap((draft) =>
-    build(kindOf(draft, weights, kinds), clampDuration(draft), deployment),
+    buildFault(faultKindOf(draft, weights, kinds), clampDuration(draft), deployment),
   );
-  const entries = heals ? [...timeline, ...healed(timeline, untilMs)] : timeline;
+  const entries = heals ? [...timeline, ...healingEntries(timeline, untilMs)] : timeline;
   return entries.sort((a, b) => a.atUs - b.atUs);
 }
 
@@ -74,5 +74,5 @@ export function faultsAround(
   deployment: Deployment,
   constraints: FaultConstraints = {},
 ): fc.Arbitrary<TimelineEntry[]> {
-  return faultPlans(constraints).map((plan) => timelineOf(deployment, plan, constraints));
+  return faultPlans(constraints).map((plan) => buildFaultTimeline(deployment, plan, constraints));
 }

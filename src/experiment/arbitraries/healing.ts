@@ -2,10 +2,10 @@
  * The healing phase between the chaos and quiet phases of a random run, which undoes all remaining faults.
  */
 
-import { actOf, endsProcess } from '../../domain/document/actions/actions.ts';
+import { toRecordedAction, endsProcess } from '../../domain/document/actions/actions.ts';
 import { DEFAULT_CONDITIONS } from '../../domain/scenario/defaults.ts';
 import type { Action, TimelineEntry } from '../../domain/scenario/scenario.ts';
-import { entry, MS_US } from './building.ts';
+import { entryAt, US_PER_MS } from './building.ts';
 
 /**
  * A refused graceful stop ends only with the grace period, which can be after the node's scheduled restart.
@@ -18,7 +18,7 @@ export const HEALING_MS = 40_000;
 function targetsLeftDown({ verb }: TimelineEntry): readonly string[] {
   const isCommand = verb.do === 'command';
   const isFatalCommand = isCommand && (verb.words[0] === 'SHUTDOWN' || verb.words[1] === 'SIMULATE-FAILURE');
-  return 'target' in verb && (isFatalCommand || endsProcess(actOf(verb))) ? verb.target : [];
+  return 'target' in verb && (isFatalCommand || endsProcess(toRecordedAction(verb))) ? verb.target : [];
 }
 
 function mayStopLate({ do: actionName }: Action): boolean {
@@ -29,7 +29,7 @@ function mayStopLate({ do: actionName }: Action): boolean {
  * The fewest entries that undo everything the timeline's faults may leave behind, given that all faults are
  * over at `atMs`.
  */
-export function healed(timeline: readonly TimelineEntry[], atMs: number): TimelineEntry[] {
+export function healingEntries(timeline: readonly TimelineEntry[], atMs: number): TimelineEntry[] {
   const lastStartUs = new Map<string, number>();
   for (const { atUs, verb } of timeline) {
     if (verb.do === 'start') for (const name of verb.target) lastStartUs.set(name, atUs);
@@ -39,17 +39,17 @@ export function healed(timeline: readonly TimelineEntry[], atMs: number): Timeli
     targetsLeftDown(each).filter((name) => (lastStartUs.get(name) ?? Number.NEGATIVE_INFINITY) < each.atUs),
   );
   const down = [...new Set([...notRestarted, ...lateStops])].filter((name) => !name.startsWith('@'));
-  const lastUs = timeline.reduce((latest, { atUs }) => Math.max(latest, atUs), atMs * MS_US);
-  const healMs = lastUs / MS_US;
+  const lastUs = timeline.reduce((latest, { atUs }) => Math.max(latest, atUs), atMs * US_PER_MS);
+  const healMs = lastUs / US_PER_MS;
   const networkChanges = timeline.filter(({ verb }) => verb.do === 'network').length;
   return [
     ...(down.length === 0
       ? []
-      : [entry(lateStops.length > 0 ? healMs + GRACE_MS : healMs, { do: 'start', target: down })]),
+      : [entryAt(lateStops.length > 0 ? healMs + GRACE_MS : healMs, { do: 'start', target: down })]),
     // A network change that began during another one restores that one's conditions when it ends, so reset
     // the network.
     ...(networkChanges < 2
       ? []
-      : [entry(healMs, { do: 'network', conditions: DEFAULT_CONDITIONS, between: null, forUs: null })]),
+      : [entryAt(healMs, { do: 'network', conditions: DEFAULT_CONDITIONS, between: null, forUs: null })]),
   ];
 }

@@ -76,13 +76,13 @@ const TRANSIENT_KINDS: readonly FaultKind[] = [
   'link',
 ];
 
-export type DrawnArena = 'always' | 'unattended' | 'calm';
+export type GeneratedPrecondition = 'always' | 'unattended' | 'calm';
 
 /**
  * The fault kinds that keep each precondition true. Many properties are checked only without operator
  * commands, or only with crashes and restarts (`properties/arena.ts`).
  */
-export const KINDS_BY_ARENA: Readonly<Record<DrawnArena, readonly FaultKind[]>> = {
+export const KINDS_BY_PRECONDITION: Readonly<Record<GeneratedPrecondition, readonly FaultKind[]>> = {
   always: FAULT_KINDS,
   unattended: [...CRASH_KINDS, ...TRANSIENT_KINDS],
   calm: CRASH_KINDS,

@@ -5,7 +5,7 @@
 import fc from 'fast-check';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { LinkConditions, NetworkPlan } from '../../domain/scenario/scenario.ts';
-import { at, placesOf } from './building.ts';
+import { pickWrapping, faultTargetsOf } from './building.ts';
 
 /** The numbers that define a network, independent of the deployment. */
 export interface NetworkDraft {
@@ -26,7 +26,7 @@ const conditions: fc.Arbitrary<LinkConditions> = fc
     lossPerMillion,
   }));
 
-export const network: fc.Arbitrary<NetworkDraft> = fc.record({
+export const networkArbitrary: fc.Arbitrary<NetworkDraft> = fc.record({
   everywhere: conditions,
   between: fc.option(fc.record({ left: fc.nat(999), right: fc.nat(999), conditions }), {
     freq: 3,
@@ -40,13 +40,13 @@ export function networkOf(
   { everywhere, between }: NetworkDraft,
   isLossless = false,
 ): NetworkPlan {
-  const { nodes } = placesOf(deployment);
+  const { nodes } = faultTargetsOf(deployment);
   const conditions = (generated: LinkConditions) =>
     isLossless ? { ...generated, lossPerMillion: 0 } : generated;
   if (between === null) return { ...conditions(everywhere), overrides: [] };
   const pair: NetworkPlan['overrides'][number]['between'] = [
-    [at(nodes, between.left)],
-    [at(nodes, between.right)],
+    [pickWrapping(nodes, between.left)],
+    [pickWrapping(nodes, between.right)],
   ];
   return {
     ...conditions(everywhere),

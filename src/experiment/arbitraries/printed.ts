@@ -13,15 +13,15 @@ export interface ArbitraryRun {
  * The origin of the cluster: the files at a path, randomly generated (`drawn`), or passed as an object
  * without files (`given`).
  */
-export type PrintedOrigin = { readonly path: string } | 'drawn' | 'given';
+export type ClusterOrigin = { readonly path: string } | 'drawn' | 'given';
 
 const PLACEHOLDER_PATH = '.';
 
 /** Returns a run that fast-check prints as a YAML scenario for `sentinelsim run`. */
-export function printedRun(
+export function printableRun(
   prepared: PreparedRun,
   seed: number,
-  origin: PrintedOrigin,
+  origin: ClusterOrigin,
 ): ArbitraryRun & fc.WithToStringMethod {
   return {
     prepared,
@@ -32,7 +32,7 @@ export function printedRun(
   };
 }
 
-function scenarioText({ prepared, seed }: ArbitraryRun, origin: PrintedOrigin): string {
+function scenarioText({ prepared, seed }: ArbitraryRun, origin: ClusterOrigin): string {
   const head = [`save as counterexample.yaml and: sentinelsim run counterexample.yaml --seed ${seed}`];
   if (origin === 'given') head.push('with the path of the deployment that the run was made around');
   const path = typeof origin === 'string' ? PLACEHOLDER_PATH : origin.path;

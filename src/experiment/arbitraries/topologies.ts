@@ -11,23 +11,23 @@ import {
 import {
   DEFAULT_STOP_GRACE_MS,
   type Deployment,
-  FLAT,
+  FLAT_NETWORK,
   type RedisNode,
   type SentinelNode,
 } from '../../domain/deployment/deployment.ts';
 
-export interface Span {
+export interface CountRange {
   readonly min: number;
   readonly max: number;
 }
 
 export interface TopologyConstraints {
   /** Default: 1 to 3. */
-  readonly masters?: Span;
+  readonly masters?: CountRange;
   /** Replicas per master. Default: 0 to 6. */
-  readonly replicas?: Span;
+  readonly replicas?: CountRange;
   /** Default: 1 to 9. */
-  readonly sentinels?: Span;
+  readonly sentinels?: CountRange;
   /** The values to choose from for `down-after-milliseconds`. Default: 1 to 10 s. */
   readonly downAfterMs?: readonly number[];
   /** The values to choose from for `failover-timeout`. Default: 3 to 30 s. */
@@ -191,7 +191,7 @@ export function deploymentOf(constraints: TopologyConstraints = {}): fc.Arbitrar
         aliases: new Map(),
         addresses: new Map(),
         containers: false,
-        wiring: FLAT,
+        wiring: FLAT_NETWORK,
         notes: [],
       };
     });

@@ -1,7 +1,7 @@
 /** Arbitraries for clients and data sets. */
 
 import fc from 'fast-check';
-import { applicationAt } from '../../domain/deployment/credentials.ts';
+import { applicationCredentials } from '../../domain/deployment/credentials.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { DEFAULT_CLIENT, DEFAULT_VALUE_BYTES } from '../../domain/scenario/defaults.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
@@ -19,7 +19,7 @@ export interface Workload {
   readonly keys: number;
 }
 
-export const workload: fc.Arbitrary<Workload> = fc.record({
+export const workloadArbitrary: fc.Arbitrary<Workload> = fc.record({
   writeMs: fc.constantFrom(200, 100, 50),
   timeoutMs: fc.constantFrom(1000, 250, 3000),
   subscribe: fc.boolean(),
@@ -30,7 +30,7 @@ export const workload: fc.Arbitrary<Workload> = fc.record({
 });
 
 /** One client that uses Sentinel discovery, and optionally one that is pinned to the first server. */
-export function clientsOf(deployment: Deployment, load: Workload): ClientPlan[] {
+export function buildClients(deployment: Deployment, load: Workload): ClientPlan[] {
   const first = deployment.redis[0]!;
   const last = deployment.sentinels.at(-1)?.name;
   const app: ClientPlan = {
@@ -41,7 +41,7 @@ export function clientsOf(deployment: Deployment, load: Workload): ClientPlan[] 
     writeUs: load.writeMs * 1000,
     timeoutUs: load.timeoutMs * 1000,
     subscribe: load.subscribe,
-    ...applicationAt(first.config),
+    ...applicationCredentials(first.config),
   };
   const pinned = {
     ...app,

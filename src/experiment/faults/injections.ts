@@ -3,8 +3,8 @@
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { ACTION_DESCRIPTIONS } from '../../domain/document/actions/descriptions.ts';
 import type { Action, Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
-import { firstMaster, groupsOf } from '../../simulation/run/groups.ts';
-import { yearlySpan } from '../../util/text/yearlyNumbers.ts';
+import { firstMaster, masterGroupsOf } from '../../simulation/run/groups.ts';
+import { formatYearlyDuration } from '../../util/text/yearlyNumbers.ts';
 import {
   crash,
   diskFull,
@@ -18,7 +18,7 @@ import {
   shutdown,
 } from './catalogue.ts';
 import { type Machine, machinesOf } from './machines.ts';
-import type { Per, StudyFaultKind, Fault as YearlyFault } from './yearlyRates.ts';
+import type { RateScope, StudyFaultKind, YearlyFault } from './yearlyRates.ts';
 
 /**
  * A fault with a duration. In a sequence of injections, the next one waits until the cluster is healthy
@@ -42,18 +42,18 @@ type FaultDefinition = Pick<YearlyFault, 'mishap' | 'timeline'>;
  * The nodes that one occurrence of a fault affects, grouped by machine: one server, one machine, two machines
  * or all.
  */
-export type Victim = readonly Machine[];
+export type FaultTarget = readonly Machine[];
 
 /**
  * Whether a fault hits the master matters most, so targets with and without the master are sampled
  * separately.
  */
-export type Part = 'master' | 'others';
+export type TargetGroup = 'master' | 'others';
 
 const pairsOf = (machines: readonly Machine[]) =>
   machines.flatMap((one, index) => machines.slice(index + 1).map((other) => [one, other]));
 
-const TARGETS_BY_SCOPE: Readonly<Record<Per, (deployment: Deployment) => readonly Victim[]>> = {
+const TARGETS_BY_SCOPE: Readonly<Record<RateScope, (deployment: Deployment) => readonly FaultTarget[]>> = {
   server: ({ redis }) => redis.map(({ name }) => [[name]]),
   master: (deployment) => [[[firstMaster(deployment)]]],
   machine: (deployment) => machinesOf(deployment).map((machine) => [machine]),
@@ -62,7 +62,7 @@ const TARGETS_BY_SCOPE: Readonly<Record<Per, (deployment: Deployment) => readonl
 };
 
 /** All possible targets of a fault within one group. They are equally likely. */
-export function victimsOf({ per }: Pick<YearlyFault, 'per'>, group: Part, deployment: Deployment): Victim[] {
+export function possibleTargetsOf({ per }: Pick<YearlyFault, 'per'>, group: TargetGroup, deployment: Deployment): FaultTarget[] {
   const master = firstMaster(deployment);
   return TARGETS_BY_SCOPE[per](deployment).filter(
     (machines) => machines.some((nodes) => nodes.includes(master)) === (group === 'master'),
@@ -70,7 +70,7 @@ export function victimsOf({ per }: Pick<YearlyFault, 'per'>, group: Part, deploy
 }
 
 type InjectionBuilder = (
-  machines: Victim,
+  machines: FaultTarget,
   forMs: number,
   deployment: Deployment,
   timeline: readonly TimelineEntry[],
@@ -83,22 +83,22 @@ function onAllNodes(fault: (target: Target) => Fault): InjectionBuilder {
 
 const LOSS_PER_MILLION = 70_000;
 
-function lossyMachine([machine = []]: Victim, forMs: number, { boxes }: Deployment): FaultInjection[] {
+function lossyMachine([machine = []]: FaultTarget, forMs: number, { boxes }: Deployment): FaultInjection[] {
   const others = [...boxes.values()].flat().filter((name) => !machine.includes(name));
-  return [{ ...packetLoss([machine, [...others, APPLICATION]], LOSS_PER_MILLION), forMs }];
+  return [{ ...packetLoss([machine, [...others, APP_CLIENT_NAME]], LOSS_PER_MILLION), forMs }];
 }
 
 /** The name of the client that writes in every run of a study. */
-export const APPLICATION = 'app';
+export const APP_CLIENT_NAME = 'app';
 
 /** A rolling restart: replicas first, then a planned failover, then the master's machine. */
 function rollingUpgrade(
-  [first = [], ...others]: Victim,
+  [first = [], ...others]: FaultTarget,
   forMs: number,
   deployment: Deployment,
 ): FaultInjection[] {
   const restart = (target: Target): FaultInjection => ({ ...shutdown(target), forMs });
-  const [group] = groupsOf(deployment);
+  const [group] = masterGroupsOf(deployment);
   const sentinel = group?.sentinels.find((name) => !first.includes(name)) ?? group?.sentinels[0];
   if (group === undefined || sentinel === undefined) return [...others, first].map(restart);
   const failover = { ...plannedFailover([sentinel], group.name), forMs: 0 };
@@ -142,7 +142,7 @@ const machineLabel = (nodes: Machine) => `the machine of ${nodes[0]}`;
 
 /** For each fault kind, a sentence that names the target, the fault and its duration. */
 const FAULT_DESCRIPTIONS: Readonly<
-  Record<StudyFaultKind, (machines: Victim, forText: string, name: string) => string>
+  Record<StudyFaultKind, (machines: FaultTarget, forText: string, name: string) => string>
 > = {
   crash: ([nodes = []], time) => `${nodes[0]} crashes and is started again after ${time}`,
   death: ([nodes = []]) => `${nodes[0]} crashes for good`,
@@ -159,17 +159,17 @@ const FAULT_DESCRIPTIONS: Readonly<
 };
 
 /** Describes one occurrence of a fault in a sentence without a final period. */
-export function happenedText(
+export function describeInjection(
   { mishap, name }: Pick<YearlyFault, 'mishap' | 'name'>,
-  machines: Victim,
+  machines: FaultTarget,
   forMs: number,
 ): string {
-  return FAULT_DESCRIPTIONS[mishap](machines, yearlySpan(forMs), name);
+  return FAULT_DESCRIPTIONS[mishap](machines, formatYearlyDuration(forMs), name);
 }
 
 export function injectionsOf(
   { mishap, timeline = [] }: FaultDefinition,
-  machines: Victim,
+  machines: FaultTarget,
   forMs: number,
   deployment: Deployment,
 ): readonly FaultInjection[] {

@@ -1,7 +1,7 @@
 /** Probability distributions of fault durations: quantiles, stratified sampling and formatting. */
-import { setting } from '../../util/text/numbers.ts';
+import { formatExactMs } from '../../util/text/numbers.ts';
 
-export type Length =
+export type DurationDistribution =
   /** 5 % of the durations exceed median · e^(1.645 · sigma). */
   | { readonly kind: 'lognormal'; readonly medianMs: number; readonly sigma: number }
   /** The fraction of durations above t is (t / `leastMs`)^-slope. Durations are capped at `mostMs`. */
@@ -39,7 +39,7 @@ export function normalQuantile(p: number): number {
 }
 
 /** The duration, in whole ms, that is exceeded with probability `upperTail` (between 0 and 1). */
-export function lengthMs(distribution: Length, upperTail: number): number {
+export function durationQuantileMs(distribution: DurationDistribution, upperTail: number): number {
   switch (distribution.kind) {
     case 'lognormal':
       return Math.round(distribution.medianMs * Math.exp(-distribution.sigma * normalQuantile(upperTail)));
@@ -61,31 +61,31 @@ const UNITS = [
 function formatRounded(ms: number): string {
   const [unit, unitMs] = UNITS.find(([, each]) => ms >= each) ?? ['', 0];
   return unitMs === 0
-    ? setting(Number(ms.toPrecision(2)))
+    ? formatExactMs(Number(ms.toPrecision(2)))
     : `${Number((ms / unitMs).toPrecision(2))} ${unit}`;
 }
 
 /** Describes a distribution, e.g. `median 3 min, 1 in 20 over 9.5 min`. */
-export function lengthText(distribution: Length): string {
+export function describeDistribution(distribution: DurationDistribution): string {
   if (distribution.kind === 'uniform')
     return distribution.fromMs === distribution.toMs
-      ? setting(distribution.toMs)
-      : `${setting(distribution.fromMs)} to ${setting(distribution.toMs)}`;
-  return `median ${formatRounded(lengthMs(distribution, 0.5))}, 1 in 20 over ${formatRounded(lengthMs(distribution, 0.05))}`;
+      ? formatExactMs(distribution.toMs)
+      : `${formatExactMs(distribution.fromMs)} to ${formatExactMs(distribution.toMs)}`;
+  return `median ${formatRounded(durationQuantileMs(distribution, 0.5))}, 1 in 20 over ${formatRounded(durationQuantileMs(distribution, 0.05))}`;
 }
 
 /**
  * Durations are sampled by strata, because rare long faults matter more than the many short ones. The stratum
  * boundaries are upper-tail probabilities, from 1 down to 0.
  */
-const STRATUM_EDGES: Readonly<Record<Length['kind'], readonly number[]>> = {
+const STRATUM_EDGES: Readonly<Record<DurationDistribution['kind'], readonly number[]>> = {
   lognormal: [1, 0.5, 0.15, 0.03, 0],
   pareto: [1, 0.5, 0.25, 0.125, 0.0625, 0.03, 0.015, 0.005, 0],
   uniform: [1, 0.5, 0],
 };
 
 /** The probability of each stratum, shortest durations first. */
-export function weightsOf({ kind }: Length): readonly number[] {
+export function stratumWeights({ kind }: DurationDistribution): readonly number[] {
   const edges = STRATUM_EDGES[kind];
   return edges.slice(1).map((edge, index) => edges[index]! - edge);
 }
@@ -94,8 +94,8 @@ export function weightsOf({ kind }: Length): readonly number[] {
  * The duration for run number `run`. Runs cycle through the strata, and `random` (between 0 and 1) picks a
  * point within one.
  */
-export function drawnMs(distribution: Length, run: number, random: number): number {
+export function sampleDurationMs(distribution: DurationDistribution, run: number, random: number): number {
   const edges = STRATUM_EDGES[distribution.kind];
   const stratum = run % (edges.length - 1);
-  return lengthMs(distribution, edges[stratum + 1]! + (edges[stratum]! - edges[stratum + 1]!) * random);
+  return durationQuantileMs(distribution, edges[stratum + 1]! + (edges[stratum]! - edges[stratum + 1]!) * random);
 }

@@ -9,7 +9,7 @@ export type Machine = readonly string[];
  * Assigns every node to a machine. Nodes outside any host group share a machine if they share a container;
  * the rest are paired, one server and one Sentinel each.
  */
-export function placed(deployment: Deployment): Deployment {
+export function assignMachines(deployment: Deployment): Deployment {
   const { redis, sentinels, boxes, wiring } = deployment;
   const assigned = new Set([...boxes.values()].flat());
   const groups = new Map<string, string[]>();

@@ -3,9 +3,9 @@
  * durations.
  */
 
-import { applicationAt } from '../../domain/deployment/credentials.ts';
-import { type Deployment, greatest } from '../../domain/deployment/deployment.ts';
-import { nodesBeside } from '../../domain/deployment/whereabouts.ts';
+import { applicationCredentials } from '../../domain/deployment/credentials.ts';
+import { type Deployment, maxMasterSetting } from '../../domain/deployment/deployment.ts';
+import { nodesOnSameMachine } from '../../domain/deployment/whereabouts.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario, Target } from '../../domain/scenario/scenario.ts';
 import { firstMaster } from '../../simulation/run/groups.ts';
@@ -31,11 +31,11 @@ function machinesOf({ redis, sentinels, boxes, wiring }: Deployment): readonly T
   const grouped = new Set([...boxes.values()].flat());
   const ungrouped = [...redis, ...sentinels].map(({ name }) => name).filter((name) => !grouped.has(name));
   const firstOnMachine = ungrouped.filter(
-    (name) => nodesBeside(name, wiring).find((each) => ungrouped.includes(each)) === name,
+    (name) => nodesOnSameMachine(name, wiring).find((each) => ungrouped.includes(each)) === name,
   );
   return [
     ...[...boxes.keys()].map((group) => [group]),
-    ...firstOnMachine.map((name) => nodesBeside(name, wiring).filter((each) => ungrouped.includes(each))),
+    ...firstOnMachine.map((name) => nodesOnSameMachine(name, wiring).filter((each) => ungrouped.includes(each))),
   ];
 }
 
@@ -60,7 +60,7 @@ function faultsOf(deployment: Deployment, round = 0): readonly Fault[] {
 const SHORT_STEPS = 6;
 
 /** The number of runs that covers every fault with every duration. */
-export function runsOfSingleFaults(deployment: Deployment): number {
+export function countSingleFaultRuns(deployment: Deployment): number {
   return 2 * SHORT_STEPS * faultsOf(deployment).length;
 }
 
@@ -75,7 +75,7 @@ function clientsForAllMasters({ deployment, clients }: Scenario): ClientPlan[] {
   return masters.flatMap(({ name: master }, index) => {
     const server = firstMaster(deployment, master);
     const { config } = deployment.redis.find(({ name }) => name === server)!;
-    const masterOptions = index === 0 ? {} : { master, ...applicationAt(config) };
+    const masterOptions = index === 0 ? {} : { master, ...applicationCredentials(config) };
     const suffix = index === 0 ? '' : `-${master}`;
     return [
       { ...app, ...masterOptions, name: `${app.name}${suffix}` },
@@ -85,7 +85,7 @@ function clientsForAllMasters({ deployment, clients }: Scenario): ClientPlan[] {
 }
 
 /** Gives a plain deployment clients for all of its masters. A scenario keeps its own clients. */
-export function withApplications(base: PreparedRun): PreparedRun {
+export function withClientsForAllMasters(base: PreparedRun): PreparedRun {
   const { scenario, isDeployment } = base;
   return isDeployment
     ? { ...base, scenario: { ...scenario, clients: clientsForAllMasters(scenario) } }
@@ -97,7 +97,7 @@ export function withApplications(base: PreparedRun): PreparedRun {
  * alternating between long and short durations. The seed shifts the fault relative to periodic timers.
  * `isExtended` leaves time for a second failover attempt.
  */
-export function singleFault(
+export function singleFaultRun(
   base: PreparedRun,
   index: number,
   seed: number,
@@ -107,8 +107,8 @@ export function singleFault(
   const { deployment } = scenario;
   const faultCount = faultsOf(deployment).length;
   const round = Math.floor(index / faultCount);
-  const downAfterSec = Math.ceil(greatest(deployment, 'downAfterMs') / 1000);
-  const retrySec = isExtended ? Math.ceil((2 * greatest(deployment, 'failoverTimeoutMs')) / 1000) : 0;
+  const downAfterSec = Math.ceil(maxMasterSetting(deployment, 'downAfterMs') / 1000);
+  const retrySec = isExtended ? Math.ceil((2 * maxMasterSetting(deployment, 'failoverTimeoutMs')) / 1000) : 0;
   const longSec = Math.min(MAX_FAULT_SEC, 2 * downAfterSec + FAILOVER_MARGIN_SEC + retrySec);
   const step = 1 + ((round >> 1) % SHORT_STEPS);
   const shortSec = Math.max(1, Math.round((2 * downAfterSec * step) / SHORT_STEPS));

@@ -4,7 +4,7 @@
 
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { SECOND_MS } from '../../util/time.ts';
-import type { Length } from './lengths.ts';
+import type { DurationDistribution } from './lengths.ts';
 
 /** The fault kinds of a study. `injections.ts` maps them to actions. */
 export const STUDY_FAULT_KINDS = [
@@ -22,16 +22,16 @@ export const STUDY_FAULT_KINDS = [
 export type StudyFaultKind = (typeof STUDY_FAULT_KINDS)[number] | 'drill';
 
 /** The unit that a rate refers to. `machine` includes all nodes on the machine; `pair` is two machines. */
-export const PER_WORDS = ['server', 'master', 'machine', 'pair', 'cluster'] as const;
-export type Per = (typeof PER_WORDS)[number];
+export const RATE_SCOPES = ['server', 'master', 'machine', 'pair', 'cluster'] as const;
+export type RateScope = (typeof RATE_SCOPES)[number];
 
-export interface Fault {
+export interface YearlyFault {
   readonly name: string;
   readonly about: string;
   readonly mishap: StudyFaultKind;
-  readonly per: Per;
+  readonly per: RateScope;
   readonly perYear: number;
-  readonly length: Length;
+  readonly length: DurationDistribution;
   readonly source: string;
   readonly basis: 'measured' | 'derived' | 'assumed' | 'yours';
   /** Set if the fault affects all variants equally. It is then reported separately from the comparison. */
@@ -43,12 +43,12 @@ export interface Fault {
 const MINUTE_MS = 60 * SECOND_MS;
 const HOUR_MS = 60 * MINUTE_MS;
 
-const lognormal = (medianMs: number, sigma: number): Length => ({ kind: 'lognormal', medianMs, sigma });
+const lognormal = (medianMs: number, sigma: number): DurationDistribution => ({ kind: 'lognormal', medianMs, sigma });
 
 /**
  * Rates for virtual machines in a cloud. Most sources are studies by very large operators from 2006 to 2018.
  */
-const CLOUD_VM: readonly Fault[] = [
+const CLOUD_VM: readonly YearlyFault[] = [
   {
     name: 'crash',
     about: 'a server dies by itself or is killed for memory, and is started again at once',
@@ -169,13 +169,13 @@ const CLOUD_VM: readonly Fault[] = [
 ];
 
 /** The `cloud-vm` faults with overridden rates and durations. */
-function withOverrides(overrides: Readonly<Record<string, Partial<Fault>>>): readonly Fault[] {
+function withOverrides(overrides: Readonly<Record<string, Partial<YearlyFault>>>): readonly YearlyFault[] {
   return CLOUD_VM.map((fault) => ({ ...fault, ...overrides[fault.name] }));
 }
 
 const POD_RESTART_SOURCE = 'Verma et al. 2015: a production task moves 15 times a year';
 
-export const PRESETS: Readonly<Record<string, readonly Fault[]>> = {
+export const PRESETS: Readonly<Record<string, readonly YearlyFault[]>> = {
   'cloud-vm': CLOUD_VM,
   kubernetes: withOverrides({
     crash: { perYear: 0.5 },

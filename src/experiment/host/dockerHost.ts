@@ -3,34 +3,34 @@ import { posix } from 'node:path';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { ComposeService } from '../../input/compose/project.ts';
 import type { ContainerFiles } from '../../input/docker/files.ts';
-import { bashFiles } from '../../input/docker/shell/bashFiles.ts';
-import { redisCli } from '../../simulation/console/redisCli.ts';
-import { currentMaster, namedBy, runningSentinels } from '../../simulation/run/roles.ts';
+import { createBashFileSystem } from '../../input/docker/shell/bashFiles.ts';
+import { runRedisCli } from '../../simulation/console/redisCli.ts';
+import { currentMaster, masterReportedBy, runningSentinels } from '../../simulation/run/roles.ts';
 import { ContainerShells } from './commands/containerShells.ts';
 import type { RunningContainer } from './containers/box.ts';
 import { DataFiles } from './containers/dataFiles.ts';
 import { EditedFiles } from './containers/editedFiles.ts';
-import { hostFiles, hostPathOf, LAYERS } from './containers/files.ts';
-import { Health, type Probe } from './containers/health.ts';
-import { mastersOf } from './containers/look.ts';
+import { createHostFiles, hostPathOf, LAYERS_FOLDER } from './containers/files.ts';
+import { HealthMonitor, type HealthProbe } from './containers/health.ts';
+import { currentMastersOf } from './containers/look.ts';
 import type { DockerRuntime } from './containers/site.ts';
-import { type Answer, type Call, type Command, printed } from './shell/call.ts';
+import { type CommandResult, type CommandCall, type ShellCommand, successResult } from './shell/call.ts';
 import { Shell } from './shell/shell.ts';
 
 /** An executed command that changed or queried the cluster. */
-export interface Act {
+export interface CommandRecord {
   readonly command: string;
   readonly args: readonly string[];
   /** The node on which redis-cli ran. Null if the command did not run on a node. */
   readonly from: string | null;
-  readonly result: Answer;
+  readonly result: CommandResult;
   readonly isCondition: boolean;
   /** When the command started, and the master node for each master name at that time. */
   readonly atMs: number;
   readonly masters: ReadonlyMap<string, string>;
 }
 
-type CallStart = Pick<Act, 'atMs' | 'masters'>;
+type CallStart = Pick<CommandRecord, 'atMs' | 'masters'>;
 
 const SETTLE_MS = 3_000;
 const WATCH_TIMEOUT_MS = 60_000;
@@ -55,15 +55,15 @@ function configPathOf({ service, image }: RunningContainer): string {
 }
 
 /** Factories for the host's commands, a container's commands and the health check runner. */
-export interface Kits {
-  host(host: DockerHost): Readonly<Record<string, Command>>;
+export interface CommandFactories {
+  host(host: DockerHost): Readonly<Record<string, ShellCommand>>;
   /** Returns the commands of a container, or with null those of a one-off container on `network`. */
   inside(
     host: DockerHost,
     container: RunningContainer | null,
     network: string,
-  ): Readonly<Record<string, Command>>;
-  probe(host: DockerHost): Probe;
+  ): Readonly<Record<string, ShellCommand>>;
+  probe(host: DockerHost): HealthProbe;
 }
 
 export class DockerHost {
@@ -72,23 +72,23 @@ export class DockerHost {
   readonly files: ContainerFiles;
   readonly data: DataFiles;
   readonly shell: Shell;
-  readonly records: Act[] = [];
+  readonly records: CommandRecord[] = [];
   /** The commands that were called but are not simulated. */
   readonly unsimulated: string[] = [];
-  readonly health: Health;
+  readonly health: HealthMonitor;
   readonly containerShells: ContainerShells;
   readonly #profiles = new Set<string>();
   /** Iterations of `while true` loops so far; a rehearsal resets the count for each line. */
   loopIterations = 0;
 
   /** `reload` loads the deployment again, to pick up edited files. */
-  constructor(runtime: DockerRuntime, folder: string, factories: Kits, reload: () => Deployment) {
+  constructor(runtime: DockerRuntime, folder: string, factories: CommandFactories, reload: () => Deployment) {
     this.runtime = runtime;
     this.folder = folder;
-    this.files = hostFiles(folder);
+    this.files = createHostFiles(folder);
     const commands = factories.host(this);
     const commandNames = new Set(Object.keys(commands));
-    const fs = bashFiles(this.files, (name) => commandNames.has(name));
+    const fs = createBashFileSystem(this.files, (name) => commandNames.has(name));
     this.containerShells = new ContainerShells({
       runtime,
       files: this.files,
@@ -105,7 +105,7 @@ export class DockerHost {
       editedFiles.beforeStart(node);
       this.data.beforeStart(node);
     };
-    this.health = new Health(runtime, factories.probe(this));
+    this.health = new HealthMonitor(runtime, factories.probe(this));
     runtime.onPoll = () => this.health.tick();
     runtime.onAdvanced = () => this.data.refresh();
     this.data.refresh();
@@ -141,7 +141,7 @@ export class DockerHost {
       container.isRemoved = true;
       for (const node of container.nodes) {
         const folder = this.data.folderOf(node) ?? this.hostPath(container, configPathOf(container));
-        if (!folder.startsWith(LAYERS)) continue;
+        if (!folder.startsWith(LAYERS_FOLDER)) continue;
         this.data.deleteFiles(node);
         this.runtime.resetDisk(node);
       }
@@ -152,14 +152,14 @@ export class DockerHost {
   cli(
     from: string | undefined,
     command: string,
-    { args, stdin, env, isCondition }: Call,
+    { args, stdin, env, isCondition }: CommandCall,
     tty: boolean,
-  ): Answer {
+  ): CommandResult {
     const start = this.#now();
-    const result = redisCli(this.runtime.simulation, from, args, { stdin, tty, env: { ...env } });
+    const result = runRedisCli(this.runtime.simulation, from, args, { stdin, tty, env: { ...env } });
     if (result.unsimulated !== undefined) {
       this.unsimulated.push(`${command} --${result.unsimulated.replace(/^-+/, '')}`);
-      return printed();
+      return successResult();
     }
     this.runtime.advance(0);
     this.record(command, args, from ?? null, result, isCondition, start);
@@ -167,14 +167,14 @@ export class DockerHost {
   }
 
   #now(): CallStart {
-    return { atMs: this.runtime.nowMs, masters: mastersOf(this.runtime) };
+    return { atMs: this.runtime.nowMs, masters: currentMastersOf(this.runtime) };
   }
 
   record(
     command: string,
     args: readonly string[],
     from: string | null,
-    result: Answer,
+    result: CommandResult,
     isCondition: boolean,
     start: CallStart = this.#now(),
   ): void {
@@ -185,7 +185,7 @@ export class DockerHost {
    * Wraps a command so that each call is recorded, unless the call already recorded a nested or unsimulated
    * command.
    */
-  withRecording(name: string, command: Command): Command {
+  withRecording(name: string, command: ShellCommand): ShellCommand {
     return async (call) => {
       const recordCount = this.records.length;
       const unsimulatedCount = this.unsimulated.length;
@@ -201,7 +201,7 @@ export class DockerHost {
   isSettled(): boolean {
     const { cluster } = this.runtime.simulation;
     return runningSentinels(cluster).every(
-      (sentinel) => sentinel.state === null || this.#isLiveMaster(namedBy(cluster, sentinel)),
+      (sentinel) => sentinel.state === null || this.#isLiveMaster(masterReportedBy(cluster, sentinel)),
     );
   }
 

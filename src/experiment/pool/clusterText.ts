@@ -1,12 +1,12 @@
 /** Serializes scenarios for jobs that are sent to other processes. */
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import { fromPlainText, plainText } from '../../util/text/plainText.ts';
+import { parseWithMaps, stringifyWithMaps } from '../../util/text/plainText.ts';
 
 /**
  * Serializes a scenario's cluster and clients. Omits the timeline, and data that does not affect a run:
  * source positions, notes and names.
  */
-export function clusterText(scenario: Scenario): string {
+export function serializeCluster(scenario: Scenario): string {
   const noPosition = { file: '', line: 1, column: 1 };
   const withoutPosition = <Node extends object>(node: Node) => ({
     ...node,
@@ -15,7 +15,7 @@ export function clusterText(scenario: Scenario): string {
   });
   const { deployment } = scenario;
   const { redis, sentinels } = deployment;
-  return plainText({
+  return stringifyWithMaps({
     ...scenario,
     name: 'study',
     about: '',
@@ -36,12 +36,12 @@ export function clusterText(scenario: Scenario): string {
 const MAX_CACHE_ENTRIES = 64;
 const cache = new Map<string, unknown>();
 
-/** Parses the output of {@link plainText}, and caches the result. */
-export function readOnce<Data>(text: string): Data {
+/** Parses the output of {@link stringifyWithMaps}, and caches the result. */
+export function deserializeCached<Data>(text: string): Data {
   const cached = cache.get(text);
   if (cached !== undefined) return cached as Data;
   if (cache.size >= MAX_CACHE_ENTRIES) cache.delete(cache.keys().next().value!);
-  const data = fromPlainText<Data>(text);
+  const data = parseWithMaps<Data>(text);
   cache.set(text, data);
   return data;
 }

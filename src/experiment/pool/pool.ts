@@ -6,13 +6,13 @@ import type { ChildProcess } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
 /** The first message to a worker process. It selects and configures the task handler. */
-export interface Job<Name = string, Data = unknown> {
+export interface WorkerSetup<Name = string, Data = unknown> {
   readonly name: Name;
   readonly data: Data;
 }
 
 /** A worker's reply to one task. */
-export type Reply<Result = unknown> = { readonly result: Result } | { readonly error: unknown };
+export type WorkerReply<Result = unknown> = { readonly result: Result } | { readonly error: unknown };
 
 interface PendingTask<Task, Result> {
   readonly task: Task;
@@ -26,16 +26,16 @@ interface PendingTask<Task, Result> {
  */
 const SEMI_SPACE_FLAG = '--max-semi-space-size=8';
 
-export class Pool<Task, Result> {
+export class ProcessPool<Task, Result> {
   readonly #module: URL;
-  readonly #setup: Job;
+  readonly #setup: WorkerSetup;
   readonly #maxProcesses: number;
   readonly #queue: PendingTask<Task, Result>[] = [];
   /** Maps each process to its current task, or to null if the process is idle. */
   readonly #processes = new Map<ChildProcess, PendingTask<Task, Result> | null>();
 
   /** @param module of the worker processes (the bundle of `src/ui/cli/worker.ts`) */
-  constructor(module: URL, setup: Job, maxProcesses: number) {
+  constructor(module: URL, setup: WorkerSetup, maxProcesses: number) {
     this.#module = module;
     this.#setup = setup;
     this.#maxProcesses = maxProcesses;
@@ -74,7 +74,7 @@ export class Pool<Task, Result> {
       this.#processes.delete(child);
       pending?.reject(error);
     };
-    child.on('message', (reply: Reply<Result>) => {
+    child.on('message', (reply: WorkerReply<Result>) => {
       const pending = this.#processes.get(child);
       if (pending == null) return;
       this.#processes.set(child, null);

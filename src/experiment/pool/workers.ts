@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { type Job, Pool } from './pool.ts';
+import { type WorkerSetup, ProcessPool } from './pool.ts';
 
 /**
  * Tasks run in this process for this long first, because a short workload finishes before workers could
@@ -20,11 +20,11 @@ export class Workers<Task, Result> {
   /** Number of processes in use. 1 means that tasks run in this process. */
   count = 1;
   readonly #handler: (task: Task) => Result;
-  readonly #setup: Job;
+  readonly #setup: WorkerSetup;
   readonly #module: URL;
   readonly #maxProcesses: number | null;
   readonly #inProcessUntil: number;
-  #pool: Pool<Task, Result> | null = null;
+  #pool: ProcessPool<Task, Result> | null = null;
 
   /**
    * @param handler executes a task in this process, exactly as a worker would
@@ -35,7 +35,7 @@ export class Workers<Task, Result> {
    */
   constructor(
     handler: (task: Task) => Result,
-    setup: Job,
+    setup: WorkerSetup,
     module: URL,
     maxProcesses: number | null = null,
     inProcessMs = IN_PROCESS_MS,
@@ -59,7 +59,7 @@ export class Workers<Task, Result> {
       await new Promise((resolve) => setImmediate(resolve));
       yieldedAt = performance.now();
     }
-    this.#pool ??= new Pool(this.#module, this.#setup, this.count);
+    this.#pool ??= new ProcessPool(this.#module, this.#setup, this.count);
     yield* this.#poolResults(queue, this.#pool, stop);
   }
 
@@ -81,7 +81,7 @@ export class Workers<Task, Result> {
 
   async *#poolResults(
     queue: Iterator<Task>,
-    pool: Pool<Task, Result>,
+    pool: ProcessPool<Task, Result>,
     stop: AbortSignal,
   ): AsyncGenerator<Result> {
     let cancelWait = () => {};
@@ -99,7 +99,7 @@ export class Workers<Task, Result> {
   /** `onStop` registers the callback that cancels the current wait when `stop` is aborted. */
   async *#dispatchInOrder(
     queue: Iterator<Task>,
-    pool: Pool<Task, Result>,
+    pool: ProcessPool<Task, Result>,
     stop: AbortSignal,
     onStop: (cancel: () => void) => void,
   ): AsyncGenerator<Result> {

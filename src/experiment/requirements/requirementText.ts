@@ -1,8 +1,8 @@
 /** Parses the text of a requirement, such as `p99 downtime within 15s of app`. */
-import { suggestion } from '../../util/parsing/nearest.ts';
+import { typoSuggestion } from '../../util/parsing/nearest.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 
-export interface Sentence {
+export interface ParsedRequirement {
   /** The equivalent entry of a scenario's `expect` list. */
   readonly yaml: string;
   readonly percentile: number | null;
@@ -40,7 +40,7 @@ function mergeKeywords(tokens: readonly Token[]): Token[] {
 }
 
 /** Parses one requirement. Returns null and adds an error to `problems` if the text is invalid. */
-export function readSentence(text: string, file: string, problems: Problems): Sentence | null {
+export function parseRequirement(text: string, file: string, problems: Problems): ParsedRequirement | null {
   const all = mergeKeywords(tokenize(text));
   const percentile = parsePercentile(all[0]);
   const tokens = percentile === null ? all : all.slice(1);
@@ -51,7 +51,7 @@ export function readSentence(text: string, file: string, problems: Problems): Se
   }
   const reportError = (token: Token | undefined, message: string, allowed: readonly string[]) => {
     const column = token?.column ?? text.trimEnd().length + 1;
-    const hint = token === undefined || allowed.length === 0 ? '' : suggestion(token.text, allowed);
+    const hint = token === undefined || allowed.length === 0 ? '' : typoSuggestion(token.text, allowed);
     addError(problems, { file, line: 1, column }, message, {
       found: token?.text ?? 'nothing more',
       expected: `${allowed.length === 0 ? 'a sentence' : allowed.join(', ')}, as in: ${EXAMPLES}`,
@@ -68,7 +68,7 @@ function parseTokens(
   tokens: readonly Token[],
   percentile: number | null,
   reportError: ErrorReporter,
-): Sentence | null {
+): ParsedRequirement | null {
   const [first, second] = tokens;
   if (/^p\d/.test(first?.text ?? ''))
     return reportError(first, 'a percentile is above 0 and at most 100', []);
@@ -89,7 +89,7 @@ function parseLimit(
   [relationToken, limit, of, client, extra]: readonly Token[],
   percentile: number | null,
   reportError: ErrorReporter,
-): Sentence | null {
+): ParsedRequirement | null {
   const relations = subject === 'failover' ? FAILOVER_RELATIONS : RELATIONS;
   const relation = relations.find((name) => name.toLowerCase() === relationToken?.text.toLowerCase());
   if (relation === undefined)

@@ -8,10 +8,10 @@ import { downtimeMs } from '../../domain/metrics/outage.ts';
 import { readExpectations } from '../../domain/scenario/expectations.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Expectation } from '../../domain/scenario/scenario.ts';
-import { addError, type Problems, startOf, throwErrors } from '../../util/parsing/problems.ts';
+import { addError, type Problems, fileStart, throwIfErrors } from '../../util/parsing/problems.ts';
 import { readYaml } from '../../util/parsing/yamlTree.ts';
 import type { PropertyVerdict } from './propertyVerdict.ts';
-import { readSentence } from './requirementText.ts';
+import { parseRequirement } from './requirementText.ts';
 
 export interface Requirement {
   /** The requirement as the user wrote it. */
@@ -34,7 +34,7 @@ export function readRequirements(
 ): Requirement[] {
   const problems: Problems = [];
   const requirements = texts.flatMap((text) => readRequirement(text, { deployment, clients }, problems));
-  throwErrors(problems);
+  throwIfErrors(problems);
   return requirements;
 }
 
@@ -48,7 +48,7 @@ function withDefaultClient(text: string, { isDeployment, scenario }: PreparedRun
 }
 
 /** The upper limits from a scenario's `expect` list, followed by the requirements in `texts`. */
-export function limitsFor(base: PreparedRun, texts: readonly string[]): Requirement[] {
+export function collectRequirements(base: PreparedRun, texts: readonly string[]): Requirement[] {
   const { scenario, isDeployment, path } = base;
   const { deployment, clients, expect } = scenario;
   const items: readonly unknown[] = isDeployment ? [] : (parse(readFileSync(path, 'utf8')).expect ?? []);
@@ -75,7 +75,7 @@ interface RequirementContext {
 
 function readRequirement(text: string, context: RequirementContext, problems: Problems): Requirement[] {
   const file = `--require "${text}"`;
-  const parsed = readSentence(text, file, problems);
+  const parsed = parseRequirement(text, file, problems);
   if (parsed === null) return [];
   const { yaml, percentile, columnOf } = parsed;
   const yamlProblems: Problems = [];
@@ -86,7 +86,7 @@ function readRequirement(text: string, context: RequirementContext, problems: Pr
   }
   if (expectation === undefined) return [];
   if (percentile !== null && limitOf(expectation) === null) {
-    addError(problems, startOf(file), 'a percentile needs an upper limit of something measured', {
+    addError(problems, fileStart(file), 'a percentile needs an upper limit of something measured', {
       found: text,
       expected: 'p99 of downtime, failover, lostWrites or failovers, and a limit: p99 downtime within 15s',
     });
@@ -96,7 +96,7 @@ function readRequirement(text: string, context: RequirementContext, problems: Pr
 }
 
 /**
- * The upper limit of a requirement, in the unit of {@link measure}: ms or a count. Null if there is no upper
+ * The upper limit of a requirement, in the unit of {@link measureClients}: ms or a count. Null if there is no upper
  * limit.
  */
 export function limitOf(expectation: Expectation): number | null {
@@ -153,7 +153,7 @@ function measure(expectation: Expectation, run: RunDocument): number {
  * Evaluates a requirement on one run. The scenario's `expect` list must hold exactly the requirements, with
  * this one at `index`.
  */
-export function judgeRequirement(requirement: Requirement, run: RunDocument, index: number): PropertyVerdict {
+export function evaluateRequirement(requirement: Requirement, run: RunDocument, index: number): PropertyVerdict {
   const { expectation, percentile } = requirement;
   if (!isDecidable(expectation, run)) return { violation: null, witnessed: false };
   const value = limitOf(expectation) === null ? {} : { value: measure(expectation, run) };

@@ -7,7 +7,7 @@ import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { readLibrary } from '../../domain/scenario/libraries.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { LibraryPlan } from '../../domain/scenario/scenario.ts';
-import { type Problems, startOf, throwErrors } from '../../util/parsing/problems.ts';
+import { type Problems, fileStart, throwIfErrors } from '../../util/parsing/problems.ts';
 import { readYaml, type YamlEntry } from '../../util/parsing/yamlTree.ts';
 
 export interface Application {
@@ -24,23 +24,23 @@ const CLIENT_SPEC_PATTERN = /^(\s*)([^\s{]*)(.*)$/s;
  * Parses a `--client` value such as `ioredis { socketTimeout: 2000 }`. Options use the scenario syntax.
  * @throws InputError if the library or an option is invalid.
  */
-export function readApplication(text: string): Application {
+export function parseApplication(text: string): Application {
   const [, indent = '', like = '', rest = ''] = CLIENT_SPEC_PATTERN.exec(text) ?? [];
   const problems: Problems = [];
-  const at = { ...startOf('--client'), column: indent.length + 1 };
+  const at = { ...fileStart('--client'), column: indent.length + 1 };
   const value = { kind: 'scalar', at, value: like, text: like, textColumn: at.column } as const;
   const entries = new Map<string, YamlEntry>([['like', { keyAt: at, value }]]);
   // Pad the options, so that error columns refer to the whole text.
   const options = rest.trim() === '' ? null : readYaml(rest.padStart(text.length), at.file, problems);
   if (options !== null) entries.set('options', { keyAt: options.at, value: options });
-  throwErrors(problems);
+  throwIfErrors(problems);
   const { library } = readLibrary({ kind: 'mapping', at, entries }, problems);
-  throwErrors(problems);
+  throwIfErrors(problems);
   return { name: text.trim(), library: library!, isOwn: true };
 }
 
 /** The requested libraries, or else the deployment's own, or else all modelled ones. */
-export function applicationsOf(
+export function selectApplications(
   requested: readonly Application[],
   { libraries: all = [], pinned = [] }: Deployment,
 ): readonly Application[] {
@@ -59,7 +59,7 @@ export function applicationsOf(
 }
 
 /** Replaces each client of the scenario with one copy per library. */
-export function writingThrough(prepared: PreparedRun, applications: readonly Application[]): PreparedRun {
+export function withClientLibraries(prepared: PreparedRun, applications: readonly Application[]): PreparedRun {
   if (applications.length === 0) return prepared;
   const { scenario } = prepared;
   const clients = scenario.clients.flatMap((client) =>

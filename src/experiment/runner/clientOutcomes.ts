@@ -7,7 +7,7 @@ import { type WriteRecord, writeKey } from '../../../models/client/state.ts';
 import { hasKey, type RedisState, redisView } from '../../../models/redis/index.ts';
 import { gapsOf } from '../../domain/document/clients.ts';
 import { longestOutageMs } from '../../domain/metrics/outage.ts';
-import { preparedFrom } from '../../domain/scenario/preparedRun.ts';
+import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario, Target } from '../../domain/scenario/scenario.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
 import { processOf, runningRedis } from '../../simulation/run/roles.ts';
@@ -23,16 +23,16 @@ interface ClientFault {
   readonly forUs: number | null;
 }
 
-export const FAULTS = {
+export const CLIENT_FAULTS = {
   crash: { title: 'crash', fault: crash, forUs: null },
   hang: { title: 'hangs for 40 s', fault: pause, forUs: 40_000_000 },
   gone: { title: 'machine gone', fault: powerOff, forUs: null },
 } as const satisfies Readonly<Record<string, ClientFault>>;
 
-export type FaultName = keyof typeof FAULTS;
-export const FAULT_NAMES = Object.keys(FAULTS) as readonly FaultName[];
+export type ClientFaultName = keyof typeof CLIENT_FAULTS;
+export const CLIENT_FAULT_NAMES = Object.keys(CLIENT_FAULTS) as readonly ClientFaultName[];
 
-export interface Outcome {
+export interface ClientOutcome {
   /** The longest write outage after the fault. A single acknowledged write does not end an outage. */
   readonly waitMs: number;
   /**
@@ -47,7 +47,7 @@ export interface Outcome {
   readonly isMisled: boolean;
 }
 
-export interface Trial {
+export interface ClientExperimentSetup {
   /** The scenario of the deployment. Its clients and timeline are replaced. */
   readonly scenario: Scenario;
   /** The master that the faults target. */
@@ -65,7 +65,7 @@ export interface Trial {
 /**
  * A client to observe. With `dropsIfSlow`, observation ends as soon as the client fails to recover promptly.
  */
-export interface Candidate {
+export interface ObservedClient {
   readonly client: ClientPlan;
   readonly dropsIfSlow: boolean;
 }
@@ -73,45 +73,45 @@ export interface Candidate {
 const STEP_US = 250_000;
 /** An acknowledgement counts as recent for this long. */
 const RECENT_ACK_US = 1_000_000;
-const CLIENT_DOWN: Outcome = { end: 'gone', waitMs: 0, lost: 0, isMisled: false };
+const CLIENT_DOWN: ClientOutcome = { end: 'gone', waitMs: 0, lost: 0, isMisled: false };
 
 /**
  * Measures each client under each fault, for at most `maxDurationMs` after the fault. All faults hit the same
  * cluster at the same instant, so start-up is simulated once. A `dropsIfSlow` client that recovers slowly is
  * left out of the remaining faults.
  */
-export function outcomesOf(
-  setup: Trial,
-  observedClients: readonly Candidate[],
+export function measureClientOutcomes(
+  setup: ClientExperimentSetup,
+  observedClients: readonly ObservedClient[],
   maxDurationMs: number,
-): Readonly<Record<FaultName, ReadonlyMap<string, Outcome>>> {
+): Readonly<Record<ClientFaultName, ReadonlyMap<string, ClientOutcome>>> {
   const clients = observedClients.map(({ client }) => client);
   const scenario = { ...setup.scenario, clients, timeline: [], durationUs: Math.ceil(maxDurationMs * 1000) };
-  const experiment = new Experiment(preparedFrom(scenario), setup.seed);
+  const experiment = new Experiment(prepareScenario(scenario), setup.seed);
   const { world, processByName } = experiment.simulation.cluster;
   const rewind = experiment.checkpoint();
   let remaining = observedClients;
-  const outcomesByFault = FAULT_NAMES.map((name) => {
+  const outcomesByFault = CLIENT_FAULT_NAMES.map((name) => {
     rewind();
     for (const each of observedClients) {
       if (!remaining.includes(each)) world.kill(processByName.get(each.client.name)!);
     }
-    const { fault, forUs } = FAULTS[name];
+    const { fault, forUs } = CLIENT_FAULTS[name];
     experiment.injectUnrecorded(fault([setup.master]), 0, forUs);
     const outcomes = observeClients(experiment, setup, remaining);
     remaining = remaining.filter(
-      ({ client, dropsIfSlow }) => !dropsIfSlow || isPrompt(outcomes.get(client.name)!, setup.promptMs),
+      ({ client, dropsIfSlow }) => !dropsIfSlow || hasRecoveredPromptly(outcomes.get(client.name)!, setup.promptMs),
     );
     return [name, outcomes];
   });
-  return Object.fromEntries(outcomesByFault) as Record<FaultName, ReadonlyMap<string, Outcome>>;
+  return Object.fromEntries(outcomesByFault) as Record<ClientFaultName, ReadonlyMap<string, ClientOutcome>>;
 }
 
 /**
  * True if the client wrote to the new master in time and lost no write that was acknowledged after the fault.
  * A client on the failed machine also passes.
  */
-export function isPrompt({ end, waitMs, isMisled }: Outcome, promptMs: number): boolean {
+export function hasRecoveredPromptly({ end, waitMs, isMisled }: ClientOutcome, promptMs: number): boolean {
   return end === 'gone' || (end === 'writes' && waitMs <= promptMs && !isMisled);
 }
 
@@ -120,12 +120,12 @@ export function isPrompt({ end, waitMs, isMisled }: Outcome, promptMs: number): 
  */
 function observeClients(
   experiment: Experiment,
-  { servers, promptMs }: Trial,
-  observedClients: readonly Candidate[],
-): ReadonlyMap<string, Outcome> {
+  { servers, promptMs }: ClientExperimentSetup,
+  observedClients: readonly ObservedClient[],
+): ReadonlyMap<string, ClientOutcome> {
   const { simulation } = experiment;
   const { cluster, zeroUs } = simulation;
-  const outcomes = new Map<string, Outcome>();
+  const outcomes = new Map<string, ClientOutcome>();
   const collectOutcomes = (): boolean => {
     const elapsedUs = simulation.nowUs;
     const master = soleMasterAmong(cluster, servers);
@@ -160,7 +160,7 @@ function measureWrites(
   master: RedisState | null,
   zeroUs: number,
   nowUs: number,
-): Omit<Outcome, 'end'> {
+): Omit<ClientOutcome, 'end'> {
   const lostAtUs = master === null ? [] : lostWriteTimesUs(record, master);
   return {
     waitMs: longestOutageMs.bridgingLoneAck(gapsOf(record.ackedAtUs, zeroUs, zeroUs, nowUs)),
@@ -174,7 +174,7 @@ function clientStateOf(
   client: WriteRecord,
   master: RedisState | null,
   isLate: boolean,
-): Outcome['end'] {
+): ClientOutcome['end'] {
   if (master !== null && writesTo(cluster, master, client)) return 'writes';
   const isPoweredOff = (machine: number): boolean => cluster.world.state.network.off[machine] === true;
   return isLate && isBlockedOnDeadPeer(cluster, client.name, isPoweredOff) ? 'forsaken' : 'waits';

@@ -5,11 +5,11 @@
 import type { RedisConfig } from '../../../models/redis/config.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 
-export function serversWithDumpAlone({ redis }: Deployment): Deployment['redis'] {
+export function rdbOnlyServers({ redis }: Deployment): Deployment['redis'] {
   return redis.filter(({ config }) => !config.appendonly && config.save.length > 0);
 }
 
 /** The interval between RDB snapshots if a client writes every `writeMs`. */
-export function savedEveryMs({ save }: Pick<RedisConfig, 'save'>, writeMs: number): number {
+export function snapshotIntervalMs({ save }: Pick<RedisConfig, 'save'>, writeMs: number): number {
   return Math.min(...save.map(({ seconds, changes }) => Math.max(1000 * seconds, changes * writeMs)));
 }

@@ -6,27 +6,27 @@
 import type { WriteRecord } from '../../../models/client/state.ts';
 import { bitsOf } from '../../../models/random.ts';
 import { type RedisState, redisView } from '../../../models/redis/index.ts';
-import { greatest } from '../../domain/deployment/deployment.ts';
+import { maxMasterSetting } from '../../domain/deployment/deployment.ts';
 import { gapsOf } from '../../domain/document/clients.ts';
-import { failoverTimeMs, needlessOf, promotionsOf } from '../../domain/metrics/figures.ts';
+import { failoverTimeMs, countFalseFailovers, promotionsOf } from '../../domain/metrics/figures.ts';
 import { type Gap, gapsEndingAfter, longestOutageMs, totalOutageMs } from '../../domain/metrics/outage.ts';
-import { twoMastersMs } from '../../domain/metrics/twoMasters.ts';
-import { preparedFrom } from '../../domain/scenario/preparedRun.ts';
+import { splitBrainMs } from '../../domain/metrics/twoMasters.ts';
+import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Action, Scenario } from '../../domain/scenario/scenario.ts';
 import { firstMaster } from '../../simulation/run/groups.ts';
-import { isHealthy, isSeenBySentinels } from '../../simulation/run/health.ts';
+import { isHealthy, hasMasterFlag } from '../../simulation/run/health.ts';
 import { currentMaster, processOf, runningRedis, singleMaster } from '../../simulation/run/roles.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
-import { isCopying } from '../../simulation/run/start.ts';
+import { isLoadingOrSyncing } from '../../simulation/run/start.ts';
 import { memoize } from '../../util/memoize.ts';
 import { SECOND_US } from '../../util/time.ts';
-import { APPLICATION, type FaultInjection } from '../faults/injections.ts';
+import { APP_CLIENT_NAME, type FaultInjection } from '../faults/injections.ts';
 import { hasRecentAck, isBlockedOnDeadPeer, lostWriteTimesUs } from './clientProbes.ts';
-import { savedEveryMs, serversWithDumpAlone } from './dumps.ts';
+import { snapshotIntervalMs, rdbOnlyServers } from './dumps.ts';
 import { Experiment } from './experiment.ts';
 import type { Outcome } from './outcome.ts';
 import { isReplicaReadable } from './readers.ts';
-import { type Cost, Skipped } from './skipped.ts';
+import { type CostFunction, SkippedTime } from './skipped.ts';
 
 /**
  * The polling interval for the cluster state. A client without an acknowledged write in this time counts as
@@ -54,7 +54,7 @@ const MAX_RESYNC_US = 6 * 3600 * SECOND_US;
 /** The kernel drops a connection this long after the last reply from a dead peer (tcp_retries2). */
 const TCP_TIMEOUT_US = 924_600_000;
 /** The assumed time until an operator restores writes if the cluster does not recover by itself. */
-export const MENDED_AFTER_MS = 30 * 60_000;
+export const MANUAL_RECOVERY_MS = 30 * 60_000;
 
 interface MeasureOptions {
   /** Simulate a long fault in full instead of extrapolating. The results barely differ. */
@@ -71,7 +71,7 @@ export function measureFault(
 }
 
 /** The timeline that replays the run of {@link measureFault} with the same arguments. */
-export function timelineOf(
+export function replayTimelineOf(
   scenario: Scenario,
   injections: readonly FaultInjection[],
   seed: number,
@@ -82,7 +82,7 @@ export function timelineOf(
 }
 
 /** Memoized, so that all runs of a variant share one prepared run and the data derived from it. */
-const prepareOpenEnded = memoize((scenario: Scenario) => preparedFrom({ ...scenario, durationUs: DAY_US }));
+const prepareOpenEnded = memoize((scenario: Scenario) => prepareScenario({ ...scenario, durationUs: DAY_US }));
 
 class FaultMeasurement {
   readonly #experiment: Experiment;
@@ -91,7 +91,7 @@ class FaultMeasurement {
   readonly #options: MeasureOptions;
   readonly #settledAfterUs: number;
   readonly #retriedAfterUs: number;
-  readonly #skipped = new Skipped();
+  readonly #skipped = new SkippedTime();
   /** The intervals without a readable replica, in ms. */
   readonly #readOutages: Gap[] = [];
 
@@ -106,9 +106,9 @@ class FaultMeasurement {
         config.minReplicasToWrite === 0 ? 0 : config.minReplicasMaxLagSec,
       ),
     );
-    const downAfterMs = greatest(deployment, 'downAfterMs');
+    const downAfterMs = maxMasterSetting(deployment, 'downAfterMs');
     this.#settledAfterUs = 1000 * (Math.max(1000 * lagSec, downAfterMs) + SETTLING_MS);
-    this.#retriedAfterUs = this.#settledAfterUs + 2000 * greatest(deployment, 'failoverTimeoutMs');
+    this.#retriedAfterUs = this.#settledAfterUs + 2000 * maxMasterSetting(deployment, 'failoverTimeoutMs');
   }
 
   outcome(injections: readonly FaultInjection[]): Outcome {
@@ -133,13 +133,13 @@ class FaultMeasurement {
   #ageSnapshots(): void {
     const simulation = this.#simulation;
     const { deployment, clients } = simulation.cluster.scenario;
-    const servers = serversWithDumpAlone(deployment);
+    const servers = rdbOnlyServers(deployment);
     if (servers.length === 0) return;
     const names = servers.map(({ name }) => name);
     this.#experiment.inject([{ do: 'command', target: names, words: ['BGSAVE'] }]);
     this.#runUntil(() => runningRedis(simulation.cluster).every(({ state }) => state.child === null));
     const fromUs = simulation.nowUs;
-    const everyMs = savedEveryMs(servers[0]!.config, clients[0]!.writeUs! / 1000);
+    const everyMs = snapshotIntervalMs(servers[0]!.config, clients[0]!.writeUs! / 1000);
     const random = (bitsOf(simulation.cluster.world.plan.seed, 'dumps/age') >>> 0) / 0x100000000;
     simulation.runTo(fromUs + WINDOW_US);
     this.#skipped.add({ fromUs, toUs: simulation.nowUs, byUs: Math.round(1000 * everyMs * random) });
@@ -152,7 +152,7 @@ class FaultMeasurement {
     let fromUs = simulation.nowUs;
     const stopWhen = (): boolean => {
       const toUs = simulation.nowUs;
-      if (!isReplicaReadable(simulation.cluster, APPLICATION))
+      if (!isReplicaReadable(simulation.cluster, APP_CLIENT_NAME))
         this.#readOutages.push([fromUs / 1000, toUs / 1000]);
       fromUs = toUs;
       return isDone();
@@ -187,7 +187,7 @@ class FaultMeasurement {
   }
 
   get #writer(): WriteRecord {
-    return processOf(this.#simulation.cluster, APPLICATION).state as WriteRecord;
+    return processOf(this.#simulation.cluster, APP_CLIENT_NAME).state as WriteRecord;
   }
 
   /** True if the last write was acknowledged less than one step ago. */
@@ -206,11 +206,11 @@ class FaultMeasurement {
     if (elapsedUs < this.#settledAfterUs + windowUs) return false;
     // A failover that is unfinished by now never finishes, e.g. if a Sentinel cannot write its config file.
     if (elapsedUs >= 2 * this.#retriedAfterUs) return true;
-    if (isSeenBySentinels(this.#simulation.cluster, 'failover_in_progress')) return false;
+    if (hasMasterFlag(this.#simulation.cluster, 'failover_in_progress')) return false;
     if (this.#awaitsDemotion()) return false;
     if (this.#isWriting() || this.#isBlocked()) return true;
     return (
-      !isSeenBySentinels(this.#simulation.cluster, 'o_down') || elapsedUs >= this.#retriedAfterUs + windowUs
+      !hasMasterFlag(this.#simulation.cluster, 'o_down') || elapsedUs >= this.#retriedAfterUs + windowUs
     );
   }
 
@@ -225,7 +225,7 @@ class FaultMeasurement {
   }
 
   #isBlocked(): boolean {
-    return isBlockedOnDeadPeer(this.#simulation.cluster, APPLICATION);
+    return isBlockedOnDeadPeer(this.#simulation.cluster, APP_CLIENT_NAME);
   }
 
   #blockedForUs(): number {
@@ -240,7 +240,7 @@ class FaultMeasurement {
     const latestUs = simulation.nowUs + MAX_RESYNC_US;
     let untilUs = simulation.nowUs + idleUs;
     this.#runUntil(() => {
-      if (isCopying(simulation.cluster)) untilUs = Math.min(latestUs, simulation.nowUs + idleUs);
+      if (isLoadingOrSyncing(simulation.cluster)) untilUs = Math.min(latestUs, simulation.nowUs + idleUs);
       return this.#isRecovered() || simulation.nowUs >= untilUs;
     });
     return this.#isRecovered();
@@ -254,8 +254,8 @@ class FaultMeasurement {
     const { zeroUs, nowUs } = this.#simulation;
     const { ackedAtUs } = this.#writer;
     const gaps = gapsEndingAfter(gapsOf(ackedAtUs, zeroUs, zeroUs, zeroUs + nowUs), 0);
-    const manualRecoveryMs = this.#isWriting() ? 0 : MENDED_AFTER_MS;
-    const extrapolate = (cost: Cost) => this.#skipped.totalCost(nowUs / 1000, cost);
+    const manualRecoveryMs = this.#isWriting() ? 0 : MANUAL_RECOVERY_MS;
+    const extrapolate = (cost: CostFunction) => this.#skipped.totalCost(nowUs / 1000, cost);
     const withoutWrites = manualRecoveryMs + extrapolate((from, to) => totalOutageMs.within(gaps, from, to));
     const withoutReplicas = extrapolate((from, to) => totalOutageMs.within(this.#readOutages, from, to));
     // Writes acknowledged just before the fault also count as lost by it.
@@ -278,8 +278,8 @@ class FaultMeasurement {
     const [first] = promotionsOf(run);
     return {
       ...figures,
-      needless: needlessOf(run),
-      twoMasters: twoMastersMs(run),
+      needless: countFalseFailovers(run),
+      twoMasters: splitBrainMs(run),
       failover: first === undefined ? null : failoverTimeMs(first, run),
     };
   }

@@ -5,7 +5,7 @@
 import type { Skip } from '../../domain/metrics/outage.ts';
 
 /** Returns the cost of an interval of simulated time. */
-export type Cost = (fromMs: number, toMs: number) => number;
+export type CostFunction = (fromMs: number, toMs: number) => number;
 
 /** A simulated window, and the length of the skipped time that it represents. */
 interface SampleWindow {
@@ -14,7 +14,7 @@ interface SampleWindow {
   readonly byUs: number;
 }
 
-export class Skipped {
+export class SkippedTime {
   readonly #windows: SampleWindow[] = [];
 
   add(window: SampleWindow): void {
@@ -29,7 +29,7 @@ export class Skipped {
    * The total cost of a run: the cost of the first `simulatedMs`, plus the extrapolated cost of the skipped
    * time.
    */
-  totalCost(simulatedMs: number, cost: Cost): number {
+  totalCost(simulatedMs: number, cost: CostFunction): number {
     const skippedCosts = this.#windows.map(
       ({ fromUs, toUs, byUs }) => (cost(fromUs / 1000, toUs / 1000) * byUs) / (toUs - fromUs),
     );

@@ -3,13 +3,13 @@
  * written for a physical host.
  */
 import { isLoopback } from '../../../models/network/address.ts';
-import { neededAddresses } from '../../domain/deployment/bind.ts';
+import { requiredBindAddresses } from '../../domain/deployment/bind.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
-import { isFrom } from '../../domain/deployment/versions.ts';
+import { isVersionAtLeast } from '../../domain/deployment/versions.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
-import type { Place } from './placing.ts';
+import type { ServiceInstance } from './placing.ts';
 import type { ComposeProject } from './project.ts';
-import { isInside } from './reading/subnets.ts';
+import { isInSubnet } from './reading/subnets.ts';
 
 /** Docker's default address pools for subnets. */
 const DEFAULT_POOLS = ['172.16.0.0/12', '192.168.0.0/16'];
@@ -19,32 +19,32 @@ const DEFAULT_POOLS = ['172.16.0.0/12', '192.168.0.0/16'];
  * the first 256 addresses of one.
  */
 function mayBeAssigned(address: string): boolean {
-  return DEFAULT_POOLS.some((pool) => isInside(address, pool)) && Number(address.split('.')[2]) % 16 === 0;
+  return DEFAULT_POOLS.some((pool) => isInSubnet(address, pool)) && Number(address.split('.')[2]) % 16 === 0;
 }
 
-function mayHaveAddress({ addresses }: Place, address: string, { networks }: ComposeProject): boolean {
+function mayHaveAddress({ addresses }: ServiceInstance, address: string, { networks }: ComposeProject): boolean {
   if (!/^\d+(?:\.\d+){3}$/.test(address) || address === '0.0.0.0' || isLoopback(address)) return true;
   return [...addresses].some(([name, assigned]) => {
     const { subnet, isExternal, isOverlay } = networks.get(name)!;
     if (assigned.isFixed) return assigned.address === address;
-    if (subnet !== null) return isInside(address, subnet);
+    if (subnet !== null) return isInSubnet(address, subnet);
     return isExternal || isOverlay || mayBeAssigned(address);
   });
 }
 
-export function reportBoundElsewhere(
+export function reportUnavailableBindAddress(
   { node, places }: RedisDraft | SentinelDraft,
-  instance: Place,
+  instance: ServiceInstance,
   project: ComposeProject,
   problems: Problems,
 ): void {
   const line = places.get('bind');
   if (line === undefined || instance.addresses.size === 0) return;
-  const needed = neededAddresses(line);
+  const needed = requiredBindAddresses(line);
   const unavailable = needed.filter(({ text }) => !mayHaveAddress(instance, text, project));
   const [first] = unavailable;
   // Before 6.2, a server skips an unavailable address as long as it can bind another one.
-  if (first === undefined || (unavailable.length < needed.length && !isFrom(node.server, '6.2'))) return;
+  if (first === undefined || (unavailable.length < needed.length && !isVersionAtLeast(node.server, '6.2'))) return;
   const text = `${instance.service.name} does not start: it is to listen at ${first.text}, an address that its container does not have`;
   addError(problems, { ...line.at, column: first.column }, text, {
     found: line.text,

@@ -3,21 +3,21 @@
  * compose service is emulated.
  */
 import { child } from '../../util/parsing/yamlTree.ts';
-import type { Container, Need, Site } from '../docker/container.ts';
-import type { Entry, Layer, Mount } from '../docker/files.ts';
-import { type Image, installedIn } from '../docker/image.ts';
+import type { Container, ServiceDependency, ContainerPlacement } from '../docker/container.ts';
+import type { FileEntry, Layer, Mount } from '../docker/files.ts';
+import { type Image, runStepsText } from '../docker/image.ts';
 import { buildImage } from '../docker/imageLayer.ts';
 import { HOST_GATEWAY } from './extraHosts.ts';
-import { HOST, hostsOf, type Place } from './placing.ts';
+import { HOST_NETWORK, resolvableHosts, type ServiceInstance } from './placing.ts';
 import type { ComposeService } from './project.ts';
-import { neededBefore } from './reading/healthCheck.ts';
+import { dependenciesWithCondition } from './reading/healthCheck.ts';
 import { isTrue } from './reading/nodes.ts';
 
 /**
  * Joins the entry point and the command as Docker does: setting `entrypoint:` discards the image's default
  * command.
  */
-export function wordsOf({ service }: Place, image: Image): readonly string[] {
+export function containerArgs({ service }: ServiceInstance, image: Image): readonly string[] {
   const { entrypoint, command } = service;
   const commandArgs = command?.words ?? (entrypoint === null ? image.command : []);
   return [...(entrypoint?.words ?? image.entrypoint), ...commandArgs];
@@ -25,7 +25,7 @@ export function wordsOf({ service }: Place, image: Image): readonly string[] {
 
 /** The files that Docker creates in every container. */
 function dockerManagedFiles(hostname: string, address: string): Layer {
-  const file = (text: string): Entry => ({ kind: 'file', text, executable: false, origin: null });
+  const file = (text: string): FileEntry => ({ kind: 'file', text, executable: false, origin: null });
   return new Map([
     ['/dev/null', file('')],
     ['/etc/hostname', file(`${hostname}\n`)],
@@ -41,16 +41,16 @@ function kernelMounts({ yaml, at }: ComposeService): readonly Mount[] {
   return KERNEL_PATHS.map((target) => ({ target, source: null, content: null, readOnly, at }));
 }
 
-function dependenciesOf({ dependsOn, yaml }: ComposeService): readonly Need[] {
-  const healthy = neededBefore(yaml, 'service_healthy');
-  const completed = neededBefore(yaml, 'service_completed_successfully');
+function dependenciesOf({ dependsOn, yaml }: ComposeService): readonly ServiceDependency[] {
+  const healthy = dependenciesWithCondition(yaml, 'service_healthy');
+  const completed = dependenciesWithCondition(yaml, 'service_completed_successfully');
   return dependsOn.map((service) => ({
     service,
     until: healthy.includes(service) ? 'healthy' : completed.includes(service) ? 'completed' : 'started',
   }));
 }
 
-function topologyOf(instance: Place, { server }: Image): Site {
+function topologyOf(instance: ServiceInstance, { server }: Image): ContainerPlacement {
   const { service, name, sharesWith, addresses } = instance;
   const ports = service.ports.flatMap(({ published, target }) =>
     published === null ? [] : [[published, target] as const],
@@ -68,20 +68,20 @@ function topologyOf(instance: Place, { server }: Image): Site {
   };
 }
 
-export function containerOf(instance: Place, instances: readonly Place[], image: Image): Container {
+export function containerOf(instance: ServiceInstance, instances: readonly ServiceInstance[], image: Image): Container {
   const { service, addresses, hostname } = instance;
   const [first] = [...addresses.values()];
   const { layer, left } = buildImage(image);
-  const address = first?.address ?? (instance.sharesWith === HOST ? HOST_GATEWAY : '127.0.0.1');
+  const address = first?.address ?? (instance.sharesWith === HOST_NETWORK ? HOST_GATEWAY : '127.0.0.1');
   const user = service.user ?? image.user;
   return {
     placement: topologyOf(instance, image),
     hostname,
     address,
     fullName: instance.names.at(-1)!,
-    hosts: hostsOf(instance, instances),
+    hosts: resolvableHosts(instance, instances),
     isAlpine: image.isAlpine,
-    installed: installedIn(image),
+    installed: runStepsText(image),
     files: {
       image: new Map([...layer, ...dockerManagedFiles(hostname, address)]),
       mounts: [...service.mounts, ...kernelMounts(service)],
@@ -90,7 +90,7 @@ export function containerOf(instance: Place, instances: readonly Place[], image:
     },
     build: left,
     call: {
-      words: wordsOf(instance, image),
+      words: containerArgs(instance, image),
       environment: new Map([...image.environment, ...service.environment]),
       folder: service.workingFolder ?? image.workingFolder,
       isRoot: user === '' || user === 'root' || user.startsWith('0'),

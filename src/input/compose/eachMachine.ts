@@ -4,14 +4,14 @@
  */
 import { addNote, type Problems } from '../../util/parsing/problems.ts';
 import type { ComposeService } from './project.ts';
-import { onEachMachine } from './reading/numbers.ts';
+import { findGlobalMode } from './reading/numbers.ts';
 
 /**
  * Adds a note with the assumed container count. Call it only for services that run a Redis server or
  * Sentinel.
  */
-export function noteOnEachMachine({ name, count, yaml }: ComposeService, problems: Problems): void {
-  const mode = onEachMachine(yaml);
+export function noteGlobalMode({ name, count, yaml }: ComposeService, problems: Problems): void {
+  const mode = findGlobalMode(yaml);
   if (mode === undefined) return;
   addNote(problems, mode.at, `${name} runs on each machine of a swarm: taken to be ${count}`, {
     hint: `for another number, a second file (-f) with services: { ${name}: { scale: 5 } }`,

@@ -4,11 +4,11 @@
  */
 
 import type { Setting } from '../../domain/deployment/loadOptions.ts';
-import { suggestion } from '../../util/parsing/nearest.ts';
-import { addError, type Problems, UNKNOWN } from '../../util/parsing/problems.ts';
+import { typoSuggestion } from '../../util/parsing/nearest.ts';
+import { addError, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { child, entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
-import type { Words } from './project.ts';
-import { readWords } from './reading/words.ts';
+import type { CommandArgs } from './project.ts';
+import { readCommandArgs } from './reading/words.ts';
 
 const KEYS = ['allow', 'boxes', 'promise', 'run'];
 const SET_OPTION_POSITION = { file: '--set', line: 1, column: 1 };
@@ -47,21 +47,21 @@ export function withSettings(node: YamlNode | null, settings: readonly Setting[]
  * Maps a service name to the command that starts its server, or to null if the service runs no server
  * (`off`).
  */
-export type SaidCommands = ReadonlyMap<string, Words | null>;
+export type CommandOverrides = ReadonlyMap<string, CommandArgs | null>;
 
-export function readSaidCommands(
+export function readCommandOverrides(
   node: YamlNode | null,
   services: readonly string[],
   problems: Problems,
-): SaidCommands {
-  const commands = new Map<string, Words | null>();
+): CommandOverrides {
+  const commands = new Map<string, CommandArgs | null>();
   for (const [key, { keyAt }] of entriesOf(node ?? undefined)) {
     if (KEYS.includes(key)) continue;
     addError(problems, keyAt, `x-sentinelsim has no ${key}`, {
       found: key,
       expected: KEYS.join(', '),
-      hint: suggestion(key, KEYS),
-      rule: UNKNOWN,
+      hint: typoSuggestion(key, KEYS),
+      rule: UNSUPPORTED_RULE,
     });
   }
   for (const [name, { keyAt, value }] of entriesOf(child(node ?? undefined, 'run'))) {
@@ -69,12 +69,12 @@ export function readSaidCommands(
       addError(problems, keyAt, `there is no service ${name}`, {
         found: name,
         expected: 'a service of the compose file',
-        hint: suggestion(name, services),
-        rule: UNKNOWN,
+        hint: typoSuggestion(name, services),
+        rule: UNSUPPORTED_RULE,
       });
     }
     const isOff = value.kind === 'scalar' && (value.text === 'off' || value.value === false);
-    commands.set(name, isOff ? null : readWords(value, { problems, serviceProblems: problems }));
+    commands.set(name, isOff ? null : readCommandArgs(value, { problems, serviceProblems: problems }));
   }
   return commands;
 }

@@ -5,8 +5,8 @@
 import { isLoopback } from '../../../models/network/address.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
-import { list } from '../../util/text/numbers.ts';
-import type { Place } from './placing.ts';
+import { formatList } from '../../util/text/numbers.ts';
+import type { ServiceInstance } from './placing.ts';
 import type { ComposeService } from './project.ts';
 
 /** The host's address as seen from containers: the gateway of Docker's default bridge. */
@@ -24,9 +24,9 @@ function resolveExtraHost<Endpoint extends { readonly host: string }>(
 }
 
 /** Warns if an `extra_hosts` entry shadows the hostname of a container with a different address. */
-export function warnOfHiddenNames(
+export function warnOfShadowedHostnames(
   { name, at, extraHosts }: ComposeService,
-  instances: readonly Place[],
+  instances: readonly ServiceInstance[],
   problems: Problems,
 ): void {
   for (const [host, address] of extraHosts) {
@@ -53,14 +53,14 @@ const DOCKER_DESKTOP_HOST = /^(?:host|gateway)\.docker\.internal$/i;
  * Warns of Sentinels that monitor a Docker Desktop hostname: on Linux they exit because it does not resolve.
  * Expects `extra_hosts` to be applied to `sentinels` already.
  */
-export function warnOfDesktopNames(sentinels: readonly SentinelDraft[], problems: Problems): void {
+export function warnOfDesktopHostnames(sentinels: readonly SentinelDraft[], problems: Problems): void {
   const affected = sentinels.flatMap(({ node }) => {
     const master = node.config.masters.find(({ host }) => DOCKER_DESKTOP_HOST.test(host));
     return master === undefined ? [] : [{ node, host: master.host }];
   });
   const [first] = affected;
   if (first === undefined) return;
-  const names = list(affected.map(({ node }) => node.name));
+  const names = formatList(affected.map(({ node }) => node.name));
   const verb = affected.length === 1 ? 'does' : 'do';
   const message = `On Linux ${names} ${verb} not start: only Docker Desktop knows the name ${first.host} by itself`;
   addWarning(problems, first.node.at, message, {
@@ -69,7 +69,7 @@ export function warnOfDesktopNames(sentinels: readonly SentinelDraft[], problems
   });
 }
 
-export function redisWithHosts(draft: RedisDraft, hosts: ExtraHosts): RedisDraft {
+export function redisWithExtraHosts(draft: RedisDraft, hosts: ExtraHosts): RedisDraft {
   const { config } = draft.node;
   if (config.replicaof === null || !hosts.has(config.replicaof.host)) return draft;
   return {
@@ -78,7 +78,7 @@ export function redisWithHosts(draft: RedisDraft, hosts: ExtraHosts): RedisDraft
   };
 }
 
-export function sentinelWithHosts(draft: SentinelDraft, hosts: ExtraHosts): SentinelDraft {
+export function sentinelWithExtraHosts(draft: SentinelDraft, hosts: ExtraHosts): SentinelDraft {
   if (hosts.size === 0) return draft;
   const { config } = draft.node;
   const masters = config.masters.map((master) => ({

@@ -1,20 +1,20 @@
 /** Diagnostics that explain why a container fails to start its Redis server or Sentinel. */
 import { basename, dirname, relative } from 'node:path';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
-import { addError, addWarning, type Problems, UNKNOWN } from '../../util/parsing/problems.ts';
+import { addError, addWarning, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { listFolder, pathKind } from '../../util/parsing/source.ts';
-import type { Awaited, Failure } from '../docker/container.ts';
-import { FOLDER_MISSING, findDockerfile } from '../docker/dockerfile.ts';
+import type { AwaitedServer, StartFailure } from '../docker/container.ts';
+import { MISSING_CONTEXT_HINT, findDockerfile } from '../docker/dockerfile.ts';
 import type { Image } from '../docker/image.ts';
-import { LINE_ENDS } from '../docker/serverFiles.ts';
-import { isMeantAsServer } from './meantServers.ts';
-import { ownWords } from './ownWords.ts';
-import type { Place } from './placing.ts';
+import { LINE_ENDINGS_HINT } from '../docker/serverFiles.ts';
+import { looksLikeServer } from './meantServers.ts';
+import { serviceArgs } from './ownWords.ts';
+import type { ServiceInstance } from './placing.ts';
 import type { ComposeService } from './project.ts';
 import { isRemote } from './reading/paths.ts';
 
 function commandOf(service: ComposeService): string {
-  return ownWords(service).join(' ');
+  return serviceArgs(service).join(' ');
 }
 
 /**
@@ -36,7 +36,7 @@ function foldedHint(service: ComposeService): string {
  * none.
  */
 function findIndentedDelimiter(service: ComposeService): string | null {
-  for (const word of ownWords(service)) {
+  for (const word of serviceArgs(service)) {
     for (const [, dash, delimiter = ''] of word.matchAll(/(?<!<)<<(-?)\s*['"\\]?(\w+)/g)) {
       const lines = word.split('\n').map((line) => (dash === '-' ? line.replace(/^\t+/, '') : line));
       if (!lines.includes(delimiter) && lines.some((line) => line.trim() === delimiter)) return delimiter;
@@ -75,7 +75,7 @@ function lacksArgument({ found, expected }: Diagnostic): boolean {
 }
 
 /** Adds the likely cause to configuration errors as a hint: an empty variable or folded YAML text. */
-export function withCauses(
+export function withCauseHints(
   diagnostics: readonly Diagnostic[],
   service: ComposeService,
 ): readonly Diagnostic[] {
@@ -91,7 +91,7 @@ export function withCauses(
 
 /** Suggested fixes, each with a pattern for the last message of the failed script. */
 const FIXES: readonly (readonly [RegExp, string])[] = [
-  [/lines end in \\r\\n/, LINE_ENDS],
+  [/lines end in \\r\\n/, LINE_ENDINGS_HINT],
   [
     /resource busy/i,
     'a file that is mounted alone cannot be replaced: mount its folder, or change a copy of the file',
@@ -99,7 +99,7 @@ const FIXES: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Describes why the server that a script waits for is unreachable or gives an unexpected reply. */
-function describeObstacle({ container, why, detail }: Awaited, name: string): string {
+function describeObstacle({ container, why, detail }: AwaitedServer, name: string): string {
   switch (why) {
     case 'unknown':
       return 'and no container of this project has that name';
@@ -117,7 +117,7 @@ function describeObstacle({ container, why, detail }: Awaited, name: string): st
   }
 }
 
-function fixForAwaited({ host, why, detail }: Awaited, { environment, name }: ComposeService): string {
+function fixForAwaited({ host, why, detail }: AwaitedServer, { environment, name }: ComposeService): string {
   if (why !== 'unknown') return detail === name ? 'let one of them start without asking the other' : '';
   const [variable] = [...environment].find(([, value]) => value === host) ?? [];
   const where = variable === undefined ? `in the script of ${name}` : `in ${variable}`;
@@ -138,7 +138,7 @@ function reportUnknownProgram(
   addError(problems, at, `the start of ${name} calls ${program}, and what that does is not known here`, {
     found: commandOf(service),
     hint: overrideHint(name),
-    rule: UNKNOWN,
+    rule: UNSUPPORTED_RULE,
   });
 }
 
@@ -154,7 +154,7 @@ function reportDaemon(service: ComposeService, at: Position, program: string, pr
 function reportEndlessStartup(
   service: ComposeService,
   at: Position,
-  { awaited, message }: Extract<Failure, { why: 'endless' }>,
+  { awaited, message }: Extract<StartFailure, { why: 'endless' }>,
   problems: Problems,
 ): void {
   const { name } = service;
@@ -169,17 +169,17 @@ function reportEndlessStartup(
   addError(problems, at, `the start of ${name} takes too long to be followed, or never ends${detail}`, {
     found,
     hint: overrideHint(name),
-    rule: UNKNOWN,
+    rule: UNSUPPORTED_RULE,
   });
 }
 
 function reportEarlyExit(
   service: ComposeService,
   at: Position,
-  { status, message, awaited }: Extract<Failure, { why: 'ended' }>,
+  { status, message, awaited }: Extract<StartFailure, { why: 'ended' }>,
   problems: Problems,
 ): void {
-  const delimiter = isMeantAsServer(service) ? findIndentedDelimiter(service) : null;
+  const delimiter = looksLikeServer(service) ? findIndentedDelimiter(service) : null;
   if (delimiter !== null) {
     reportIndentedDelimiter(service, at, delimiter, problems);
     return;
@@ -220,10 +220,10 @@ function mayHaveProgram({ flavour, steps }: Image, { mounts }: ComposeService, p
  * Reports a failed container start. Returns false if the container is irrelevant: a job, a client or another
  * kind of server.
  */
-export function reportFailure(
-  { service }: Place,
+export function reportStartupFailure(
+  { service }: ServiceInstance,
   image: Image,
-  failure: Failure,
+  failure: StartFailure,
   problems: Problems,
 ): boolean {
   if (failure.why === 'other-program') return false;
@@ -239,7 +239,7 @@ export function reportFailure(
   const { unknown } = failure;
   if (unknown === undefined || !mayHaveProgram(image, service, unknown))
     reportEarlyExit(service, at, failure, problems);
-  else if (image.server === null && !isMeantAsServer(service)) return false;
+  else if (image.server === null && !looksLikeServer(service)) return false;
   else reportUnknownProgram(service, at, unknown, problems);
   return true;
 }
@@ -255,7 +255,7 @@ function findMissingBuildPath({ build }: ComposeService): string | null {
  * Reports the first build error of an application image as a warning, because it does not affect the Redis
  * nodes.
  */
-export function noteBuild(diagnostics: readonly Diagnostic[], problems: Problems): void {
+export function warnOfBuildError(diagnostics: readonly Diagnostic[], problems: Problems): void {
   const first = diagnostics.find(({ severity }) => severity === 'error')!;
   const message = `Docker Compose starts nothing: ${first.message}`;
   problems.push({ ...first, severity: 'warning', message, rule: 'does-not-start' });
@@ -265,13 +265,13 @@ export function noteBuild(diagnostics: readonly Diagnostic[], problems: Problems
  * Warns of missing build inputs and env files. Docker Compose requires them for every service, including
  * those unrelated to Redis.
  */
-export function noteMissingFiles(services: readonly ComposeService[], problems: Problems): void {
+export function warnOfMissingFiles(services: readonly ComposeService[], problems: Problems): void {
   const unbuildable = services.find((service) => findMissingBuildPath(service) !== null);
   if (unbuildable !== undefined) {
     const { at } = unbuildable.build!;
     const path = relative(dirname(at.file), findMissingBuildPath(unbuildable)!);
     const text = `Docker Compose starts nothing while ${path} is missing, from which it builds ${unbuildable.name}`;
-    addWarning(problems, at, text, { found: path, hint: FOLDER_MISSING, rule: 'does-not-start' });
+    addWarning(problems, at, text, { found: path, hint: MISSING_CONTEXT_HINT, rule: 'does-not-start' });
   }
   const missing = services.flatMap((service) =>
     service.problems.filter(

@@ -2,13 +2,13 @@
  * Finds out how images are built outside the compose file, from the project's scripts, Makefile or README.
  */
 import { basename, dirname, join, resolve } from 'node:path';
-import { startOf } from '../../util/parsing/problems.ts';
+import { fileStart } from '../../util/parsing/problems.ts';
 import { listFolder, pathKind, readText } from '../../util/parsing/source.ts';
-import type { Build } from '../docker/buildConfig.ts';
-import { pathFrom } from './reading/paths.ts';
-import { splitWords } from './reading/words.ts';
+import type { BuildConfig } from '../docker/buildConfig.ts';
+import { resolveComposePath } from './reading/paths.ts';
+import { splitCommandLine } from './reading/words.ts';
 import { readProject } from './readProject.ts';
-import { filesThatTell, filledIn, type Values, valuesIn } from './toldBeside.ts';
+import { findHintFiles, substituteScriptVariables, type ScriptVariables, parseScriptVariables } from './toldBeside.ts';
 
 const DEPTH_MAX = 3;
 
@@ -53,42 +53,42 @@ const BUILD_COMMAND = /\bdocker\s+(?:image\s+|buildx\s+)?build\s+([^\n;&|`#]+)/g
  */
 function parseBuildCommand(
   text: string,
-  values: Values,
+  values: ScriptVariables,
   folder: string,
   file: string,
-): readonly (readonly [string, Build])[] {
+): readonly (readonly [string, BuildConfig])[] {
   const images: string[] = [];
   const args = new Map<string, string>();
   let dockerfile: string | null = null;
   let target: string | null = null;
   let context = '';
-  const words = splitWords(text)?.words ?? [];
+  const words = splitCommandLine(text)?.words ?? [];
   for (let index = 0; index < words.length; index++) {
     const [option = '', ...rest] = words[index]!.split('=');
     const value = () => (rest.length > 0 ? rest.join('=') : (words[++index] ?? ''));
     if (option === '-t' || option === '--tag') images.push(value());
-    else if (option === '-f' || option === '--file') dockerfile = filledIn(value(), values);
+    else if (option === '-f' || option === '--file') dockerfile = substituteScriptVariables(value(), values);
     else if (option === '--target') target = value();
     else if (option === '--build-arg') {
       const [name = '', ...given] = value().split('=');
       args.set(name, given.join('='));
     } else if (IGNORED_VALUE_OPTION.test(option)) value();
-    else if (!option.startsWith('-')) context = filledIn(words[index]!, values);
+    else if (!option.startsWith('-')) context = substituteScriptVariables(words[index]!, values);
   }
   if (context === '' || /\$|:\/\//.test(context + (dockerfile ?? ''))) return [];
   const from = baseFolderFor(folder, context);
-  const build: Build = {
-    at: startOf(file),
-    context: pathFrom(from, context),
+  const build: BuildConfig = {
+    at: fileStart(file),
+    context: resolveComposePath(from, context),
     dockerfile: {
-      file: dockerfile === null ? join(pathFrom(from, context), 'Dockerfile') : pathFrom(from, dockerfile),
+      file: dockerfile === null ? join(resolveComposePath(from, context), 'Dockerfile') : resolveComposePath(from, dockerfile),
     },
     args,
     target,
     contexts: new Map(),
   };
   return images.map((image) => {
-    const name = filledIn(image, values);
+    const name = substituteScriptVariables(image, values);
     return [/:[^/]*\$/.test(image) ? wildcardTagKey(name) : normalizeImageName(name), build];
   });
 }
@@ -100,11 +100,11 @@ const COMPOSE_FILE = /(?:^|\s)(?:-f|--file)[\s=]+(\S+)/g;
  * Pairs of image name and build for the services that a `docker compose -f ...` command builds. Later files
  * override earlier ones.
  */
-function readComposeCommand(text: string, folder: string): readonly (readonly [string, Build])[] {
+function readComposeCommand(text: string, folder: string): readonly (readonly [string, BuildConfig])[] {
   const named = [...text.matchAll(COMPOSE_FILE)].map(([, file]) => file!);
   if (named.length === 0) return [];
   const from = baseFolderFor(folder, named[0]!);
-  const files = named.map((file) => pathFrom(from, file));
+  const files = named.map((file) => resolveComposePath(from, file));
   if (files.some((file) => pathKind(file) !== 'file')) return [];
   const project = readProject(files, { profiles: ['*'], isTolerant: true }, []);
   return (project?.services ?? []).flatMap(({ image, build }) =>
@@ -113,7 +113,7 @@ function readComposeCommand(text: string, folder: string): readonly (readonly [s
 }
 
 /** Finds a folder that is named after the image and has a Dockerfile; the image is usually built from it. */
-function findBuildByFolderName(folder: string, image: string, depth = 0): Build | undefined {
+function findBuildByFolderName(folder: string, image: string, depth = 0): BuildConfig | undefined {
   const shortName = image.replace(/^.*\//, '').replace(/[:@].*$/, '');
   // The folder `redis/sentinel` also matches the image `redis-sentinel`.
   const matchesName = (path: string) =>
@@ -126,7 +126,7 @@ function findBuildByFolderName(folder: string, image: string, depth = 0): Build 
   if (context !== undefined) {
     const file = join(context, 'Dockerfile');
     return {
-      at: startOf(file),
+      at: fileStart(file),
       context,
       dockerfile: { file },
       args: new Map(),
@@ -149,7 +149,7 @@ function parentRepositoryRoot(folder: string): string | null {
   return pathKind(join(above, '.git')) === 'missing' ? null : above;
 }
 
-function findBuildInRepository(folder: string, image: string): Build | undefined {
+function findBuildInRepository(folder: string, image: string): BuildConfig | undefined {
   const root = parentRepositoryRoot(folder);
   return (
     findBuildByFolderName(folder, image) ??
@@ -160,8 +160,8 @@ function findBuildInRepository(folder: string, image: string): Build | undefined
 const STACK_DEPLOY_COMMAND = /\bdocker\s+stack\s+(?:deploy|up)\s[^\n;&|`#]*?\s([a-z][\w-]*)\s*$/gim;
 
 /** The stack names that the project's scripts and docs pass to `docker stack deploy`. */
-export function stacksOf(folder: string): readonly string[] {
-  const names = filesThatTell(folder).flatMap((file) => {
+export function findStackNames(folder: string): readonly string[] {
+  const names = findHintFiles(folder).flatMap((file) => {
     const opened = readText(file);
     return 'text' in opened ? [...opened.text.matchAll(STACK_DEPLOY_COMMAND)].map(([, name]) => name!) : [];
   });
@@ -172,16 +172,16 @@ export function stacksOf(folder: string): readonly string[] {
  * Returns a lookup from image name to build, which yields undefined if no build is found. The project's files
  * are read on the first lookup.
  */
-export function handBuilds(folder: string): (image: string) => Build | undefined {
-  let builds: ReadonlyMap<string, Build> | null = null;
+export function manualBuildFinder(folder: string): (image: string) => BuildConfig | undefined {
+  let builds: ReadonlyMap<string, BuildConfig> | null = null;
   return (image) => {
     const root = parentRepositoryRoot(folder);
     builds ??= new Map(
-      [...filesThatTell(folder), ...(root === null ? [] : filesThatTell(root, DEPTH_MAX))].flatMap((file) => {
+      [...findHintFiles(folder), ...(root === null ? [] : findHintFiles(root, DEPTH_MAX))].flatMap((file) => {
         const opened = readText(file);
         const text = 'text' in opened ? opened.text.replace(/\\\r?\n/g, ' ') : '';
         const folder = dirname(file);
-        const values = valuesIn(text);
+        const values = parseScriptVariables(text);
         return [
           ...[...text.matchAll(COMPOSE_COMMAND)].flatMap(([, command]) =>
             readComposeCommand(command!, folder),

@@ -5,7 +5,7 @@ import type { RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts
  * `withPeers` also includes `known-sentinel` hosts. Those need not be valid, because Sentinels announce their
  * current address in hello messages.
  */
-export function hostsInUse(
+export function referencedHosts(
   redis: readonly RedisDraft[],
   sentinels: readonly SentinelDraft[],
   withPeers: boolean,

@@ -3,46 +3,46 @@
  * images.
  */
 import { REDIS_PORT, SENTINEL_PORT } from '../../../models/network/ports.ts';
-import { addError, addNote, type Problems, UNKNOWN } from '../../util/parsing/problems.ts';
-import { list } from '../../util/text/numbers.ts';
-import type { Build } from '../docker/buildConfig.ts';
+import { addError, addNote, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
+import { formatList } from '../../util/text/numbers.ts';
+import type { BuildConfig } from '../docker/buildConfig.ts';
 import { readBuild } from '../docker/dockerfile.ts';
 import type { Image } from '../docker/image.ts';
-import { imageNamed } from '../docker/knownImages.ts';
-import { handBuilds } from './handBuilt.ts';
-import { isMeantAsServer, isTool, namesServer, relativeIn } from './meantServers.ts';
-import { ownWords } from './ownWords.ts';
+import { imageFromName } from '../docker/knownImages.ts';
+import { manualBuildFinder } from './handBuilt.ts';
+import { looksLikeServer, isToolName, isServerName, findCompatibleServer } from './meantServers.ts';
+import { serviceArgs } from './ownWords.ts';
 import type { ComposeProject, ComposeService } from './project.ts';
-import { reportRelative } from './relatives.ts';
+import { reportUnsupportedServer } from './relatives.ts';
 
 /** Build definitions of the project's local, unpublished images. */
-export interface Builds {
+export interface ImageBuilds {
   /** Images built by compose services, keyed by the tagged name that other services can refer to. */
-  readonly fromServices: ReadonlyMap<string, Build>;
-  readonly findManual: ReturnType<typeof handBuilds>;
+  readonly fromServices: ReadonlyMap<string, BuildConfig>;
+  readonly findManual: ReturnType<typeof manualBuildFinder>;
 }
 
 function withDefaultTag(image: string): string {
   return /:[^/]*$/.test(image) ? image : `${image}:latest`;
 }
 
-export function buildsOf({ name, folder, services, inactive }: ComposeProject): Builds {
+export function buildsOf({ name, folder, services, inactive }: ComposeProject): ImageBuilds {
   const built = [...services, ...inactive].flatMap((service) =>
     service.build === null ? [] : [[service.image || `${name}-${service.name}`, service.build] as const],
   );
   return {
     fromServices: new Map(built.map(([image, build]) => [withDefaultTag(image), build])),
-    findManual: handBuilds(folder),
+    findManual: manualBuildFinder(folder),
   };
 }
 
 /** Resolves the image of a service. Null if its build cannot be read; the reason is added to `problems`. */
-export function imageOf(service: ComposeService, builds: Builds, problems: Problems): Image | null {
+export function imageOf(service: ComposeService, builds: ImageBuilds, problems: Problems): Image | null {
   const { build, name, image } = service;
   const definition = build ?? builds.fromServices.get(withDefaultTag(image));
   if (definition !== undefined) return readBuild(definition, problems);
-  const known = imageNamed(image);
-  if (known.flavour !== 'other' || !(isMeantAsServer(service) || ROLE_WORD.test(`${name} ${image}`)))
+  const known = imageFromName(image);
+  if (known.flavour !== 'other' || !(looksLikeServer(service) || ROLE_WORD.test(`${name} ${image}`)))
     return known;
   const manualBuild = builds.findManual(image);
   const built = manualBuild === undefined ? null : readBuild(manualBuild, []);
@@ -58,7 +58,7 @@ const ROLE_WORD = /sentinel|slave|replica|master|primary|secondary/i;
 
 function searchableText(service: ComposeService): string {
   const { name, image, environment } = service;
-  return [name, image, ...ownWords(service), ...[...environment].flat()].join(' ');
+  return [name, image, ...serviceArgs(service), ...[...environment].flat()].join(' ');
 }
 
 const DEFAULT_PORTS = [REDIS_PORT, SENTINEL_PORT];
@@ -66,10 +66,10 @@ const DEFAULT_PORTS = [REDIS_PORT, SENTINEL_PORT];
 /** Whether a failover may depend on this service, judging by its names and ports. */
 function isNeeded(service: ComposeService, isComplete: boolean): boolean {
   const { name, image, ports } = service;
-  if (namesServer(image)) return !isComplete || ROLE_WORD.test(searchableText(service));
-  if (isComplete || isTool(image) || isTool(name)) return false;
+  if (isServerName(image)) return !isComplete || ROLE_WORD.test(searchableText(service));
+  if (isComplete || isToolName(image) || isToolName(name)) return false;
   return (
-    namesServer(name) || (ROLE_WORD.test(name) && ports.some(({ target }) => DEFAULT_PORTS.includes(target)))
+    isServerName(name) || (ROLE_WORD.test(name) && ports.some(({ target }) => DEFAULT_PORTS.includes(target)))
   );
 }
 
@@ -84,30 +84,30 @@ export function reportUnknownImages(
   problems: Problems,
 ): readonly string[] {
   const needed = services.filter((service) => isNeeded(service, isComplete));
-  const ignored = services.filter((service) => !needed.includes(service) && namesServer(service.image));
+  const ignored = services.filter((service) => !needed.includes(service) && isServerName(service.image));
   // Skip services without an image: they are already reported.
   for (const image of new Set(needed.flatMap((service) => service.image || []))) {
     const [first, ...others] = needed.filter((service) => service.image === image);
-    const product = relativeIn(image);
+    const product = findCompatibleServer(image);
     if (product !== undefined) {
-      reportRelative(first!, product, problems);
+      reportUnsupportedServer(first!, product, problems);
       continue;
     }
     const { name, at } = first!;
     const exampleCommand = /sentinel/.test(`${name} ${image}`)
       ? 'redis-sentinel /path/sentinel.conf'
       : 'redis-server ...';
-    const names = list([name, ...others.map((other) => other.name)]);
+    const names = formatList([name, ...others.map((other) => other.name)]);
     const more = others.length === 0 ? '' : ', and so for the others';
     addError(problems, at, `what the image of ${names} starts is not known`, {
       found: image,
       expected: 'redis, valkey/valkey, bitnami/redis, bitnami/redis-sentinel, or a build',
       hint: `say it in the compose file: x-sentinelsim: { run: { ${name}: "${exampleCommand}" } }${more}, or off where it is no Redis`,
-      rule: UNKNOWN,
+      rule: UNSUPPORTED_RULE,
     });
   }
   if (ignored.length > 0) {
-    const names = list(ignored.map(({ name }) => name));
+    const names = formatList(ignored.map(({ name }) => name));
     const text = `what ${names} ${ignored.length === 1 ? 'starts is not known: it is' : 'start is not known: they are'} left out`;
     addNote(problems, ignored[0]!.at, text, { found: ignored.map(({ image }) => image).join(', ') });
   }

@@ -7,16 +7,16 @@ import { isLoopback } from '../../../models/network/address.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
 import type { Hosts } from '../../domain/deployment/loadOptions.ts';
 import { readText } from '../../util/parsing/source.ts';
-import type { Mention } from '../conf/confHosts.ts';
-import { draftOf, type Found } from '../conf/onMachines.ts';
-import { foldersIn } from './neighbours.ts';
-import { HOST } from './placing.ts';
+import type { HostReference } from '../conf/confHosts.ts';
+import { draftFromNodes, type UnplacedNode } from '../conf/onMachines.ts';
+import { listSubfolders } from './neighbours.ts';
+import { HOST_NETWORK } from './placing.ts';
 import type { ComposeProject } from './project.ts';
-import { usualFile } from './reading/findFiles.ts';
-import type { ComposeNodes, Origin } from './readNodes.ts';
+import { findDefaultComposeFile } from './reading/findFiles.ts';
+import type { ComposeNodes, NodeOrigin } from './readNodes.ts';
 
 /** The compose project and nodes of one machine. */
-export interface Machine {
+export interface MachineProject {
   readonly project: ComposeProject;
   readonly nodes: ComposeNodes;
 }
@@ -27,7 +27,7 @@ type Draft = RedisDraft | SentinelDraft;
 const MACHINES_MAX = 12;
 
 /** Whether a compose file mentions both host networking and Redis, Valkey or Sentinel. */
-export function isOnHost(file: string): boolean {
+export function usesHostNetwork(file: string): boolean {
   const opened = readText(file);
   if ('error' in opened) return false;
   return /network_mode:\s*["']?host/.test(opened.text) && /redis|valkey|sentinel/i.test(opened.text);
@@ -37,20 +37,20 @@ export function isOnHost(file: string): boolean {
  * The compose files in subfolders that may each describe one machine. Empty unless there are 2 to
  * `MACHINES_MAX` of them.
  */
-export function machineFiles(folder: string): readonly string[] {
-  const files = foldersIn(folder).flatMap((subfolder) => usualFile(subfolder) ?? []);
-  const onHost = files.filter(isOnHost);
+export function findMachineFiles(folder: string): readonly string[] {
+  const files = listSubfolders(folder).flatMap((subfolder) => findDefaultComposeFile(subfolder) ?? []);
+  const onHost = files.filter(usesHostNetwork);
   return onHost.length > 1 && onHost.length <= MACHINES_MAX ? onHost : [];
 }
 
-function nodesOf({ nodes: { redis, sentinels } }: Machine): readonly Draft[] {
+function nodesOf({ nodes: { redis, sentinels } }: MachineProject): readonly Draft[] {
   return [...redis, ...sentinels];
 }
 
 /**
  * The masters (`host:port`) that the machine's nodes monitor or replicate from, except loopback addresses.
  */
-function mastersNamedBy(machine: Machine): readonly string[] {
+function mastersNamedBy(machine: MachineProject): readonly string[] {
   const endpoints = nodesOf(machine).flatMap(({ node }) =>
     node.kind === 'sentinel' ? node.config.masters : (node.config.replicaof ?? []),
   );
@@ -58,7 +58,7 @@ function mastersNamedBy(machine: Machine): readonly string[] {
 }
 
 /** Whether all machines refer to a common master. One machine, the master's own, may refer to none. */
-function haveCommonMaster(machines: readonly Machine[]): boolean {
+function haveCommonMaster(machines: readonly MachineProject[]): boolean {
   const mastersByMachine = machines.map(mastersNamedBy);
   const nonEmpty = mastersByMachine.filter((masters) => masters.length > 0);
   const [first = []] = nonEmpty;
@@ -68,9 +68,9 @@ function haveCommonMaster(machines: readonly Machine[]): boolean {
   );
 }
 
-export function areMachines(machines: readonly Machine[]): boolean {
-  const isHostNetworked = ({ nodes: { origins } }: Machine) =>
-    [...origins.values()].every(({ instance }) => instance.sharesWith === HOST);
+export function formOneCluster(machines: readonly MachineProject[]): boolean {
+  const isHostNetworked = ({ nodes: { origins } }: MachineProject) =>
+    [...origins.values()].every(({ instance }) => instance.sharesWith === HOST_NETWORK);
   // If no port is used twice, all nodes may run on a single machine.
   const ports = machines.flatMap((machine) => nodesOf(machine).map(({ node }) => node.config.port));
   const fitOneMachine = new Set(ports).size === ports.length;
@@ -80,7 +80,7 @@ export function areMachines(machines: readonly Machine[]): boolean {
 }
 
 /** Returns a naming function that prefixes the folder name to node names used on several machines. */
-function uniqueNamer(machines: readonly Machine[]): (machine: Machine, name: string) => string {
+function uniqueNamer(machines: readonly MachineProject[]): (machine: MachineProject, name: string) => string {
   const all = machines.flatMap((machine) => nodesOf(machine).map(({ node }) => node.name));
   const isShared = (name: string) => all.indexOf(name) !== all.lastIndexOf(name);
   return ({ project }, name) => (isShared(name) ? `${basename(project.folder)}-${name}` : name);
@@ -97,7 +97,7 @@ const ENDPOINT = /\b(\d{1,3}(?:\.\d{1,3}){3}):(\d+)\b/g;
  * Infers server addresses from the Sentinel list in an application's environment. Assumes that each Sentinel
  * shares a machine with a server and that the list is in folder order.
  */
-function mentionsFromEnvironment(machines: readonly Machine[]): readonly Mention[] {
+function mentionsFromEnvironment(machines: readonly MachineProject[]): readonly HostReference[] {
   const withSentinels = machines.filter(({ nodes }) => nodes.sentinels.length > 0);
   const [server] = withSentinels[0]?.nodes.redis ?? [];
   if (server === undefined || withSentinels.some(({ nodes }) => nodes.redis.length === 0)) return [];
@@ -118,12 +118,12 @@ function mentionsFromEnvironment(machines: readonly Machine[]): readonly Mention
 }
 
 /** Merges all machines into one deployment. `root` is the parent of the machine folders. */
-export function joinMachines(root: string, machines: readonly Machine[], hosts: Hosts): Machine {
+export function mergeMachines(root: string, machines: readonly MachineProject[], hosts: Hosts): MachineProject {
   const problems = machines.flatMap(({ nodes }) => nodes.problems);
   const nameOn = uniqueNamer(machines);
   const mentions = mentionsFromEnvironment(machines);
   const unplaced = machines.flatMap((machine) =>
-    nodesOf(machine).map((draft): Found => {
+    nodesOf(machine).map((draft): UnplacedNode => {
       const name = nameOn(machine, draft.node.name);
       const entry = { draft: withName(draft, name), folder: basename(machine.project.folder) };
       return draft.node.kind === 'sentinel' ? { ...entry, mentions } : entry;
@@ -131,12 +131,12 @@ export function joinMachines(root: string, machines: readonly Machine[], hosts: 
   );
   const origins = machines.flatMap((each) => {
     const machine = basename(each.project.folder);
-    return [...each.nodes.origins].map(([name, origin]): [string, Origin] => [
+    return [...each.nodes.origins].map(([name, origin]): [string, NodeOrigin] => [
       nameOn(each, name),
       { ...origin, instance: { ...origin.instance, machine } },
     ]);
   });
-  const [{ project }] = machines as [Machine];
+  const [{ project }] = machines as [MachineProject];
   return {
     project: {
       ...project,
@@ -147,7 +147,7 @@ export function joinMachines(root: string, machines: readonly Machine[], hosts: 
       inactive: machines.flatMap((machine) => machine.project.inactive),
     },
     nodes: {
-      ...draftOf(root, unplaced, hosts, problems),
+      ...draftFromNodes(root, unplaced, hosts, problems),
       origins: new Map(origins),
       failed: machines.flatMap(({ nodes }) => nodes.failed),
     },

@@ -2,12 +2,12 @@
  * Predicts whether a container may start a Redis server or Sentinel, so that clients and jobs need not be
  * emulated.
  */
-import type { Call, Container } from '../docker/container.ts';
+import type { Invocation, Container } from '../docker/container.ts';
 import { FileError, readFile } from '../docker/files.ts';
 import type { Image } from '../docker/image.ts';
 import { copiedLayer } from '../docker/imageLayer.ts';
-import { fileOf, follow } from '../docker/programs.ts';
-import { isMeantAsServer } from './meantServers.ts';
+import { findExecutable, resolveInvocation } from '../docker/programs.ts';
+import { looksLikeServer } from './meantServers.ts';
 import type { ComposeService } from './project.ts';
 
 const SERVER_MENTION =
@@ -28,7 +28,7 @@ function readTextOrEmpty({ files }: Container, path: string): string {
 /** Yields the given texts, then the contents of the container files they mention, transitively. */
 function* referencedTexts(
   container: Container,
-  call: Call,
+  call: Invocation,
   initialTexts: readonly string[],
 ): Generator<string> {
   const paths = new Set<string>();
@@ -38,7 +38,7 @@ function* referencedTexts(
     for (const word of new Set(text.split(/[\s;&|"'`()]+/))) {
       const isPath = /^[\w./-]+$/.test(word);
       // Also try the working directory, where `sh start.sh` finds its script.
-      const path = isPath ? (fileOf(container, word, call) ?? fileOf(container, `./${word}`, call)) : null;
+      const path = isPath ? (findExecutable(container, word, call) ?? findExecutable(container, `./${word}`, call)) : null;
       if (path === null || paths.has(path) || paths.size >= FILES_MAX) continue;
       paths.add(path);
       texts.push(readTextOrEmpty(container, path));
@@ -46,10 +46,10 @@ function* referencedTexts(
   }
 }
 
-export function mayServe(original: Container, service: ComposeService, { flavour }: Image): boolean {
+export function mayStartServer(original: Container, service: ComposeService, { flavour }: Image): boolean {
   const image = copiedLayer(original.files.image, original.build);
   const container: Container = { ...original, files: { ...original.files, image } };
-  const step = follow(container, container.call);
+  const step = resolveInvocation(container, container.call);
   if (step.do === 'serve') return true;
   // A RUN step may create the script or install the program.
   const mayComeFromBuild =
@@ -57,9 +57,9 @@ export function mayServe(original: Container, service: ComposeService, { flavour
   if (step.do === 'fail') {
     if (mayComeFromBuild) return true;
     const [program = ''] = container.call.words;
-    const path = fileOf(container, program, container.call);
+    const path = findExecutable(container, program, container.call);
     const isRelevant = () =>
-      isMeantAsServer(service) || (path !== null && SERVER_MENTION.test(readTextOrEmpty(container, path)));
+      looksLikeServer(service) || (path !== null && SERVER_MENTION.test(readTextOrEmpty(container, path)));
     return step.failure.why === 'ended' && isRelevant();
   }
   // Other images also have a docker-entrypoint.sh, so that name counts only in the official image.

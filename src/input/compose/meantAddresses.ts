@@ -4,9 +4,9 @@
  */
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
-import { type Address, type Place, subnetsOf } from './placing.ts';
+import { type ContainerAddress, type ServiceInstance, subnetsOf } from './placing.ts';
 import type { ComposeProject } from './project.ts';
-import type { Placed } from './wiring.ts';
+import type { PlacedNode } from './wiring.ts';
 
 /**
  * Matches an address in the subnets that Docker assigns first. Captures the prefix: `172.19.0` of 172.19.0.2.
@@ -37,10 +37,10 @@ function prefixOf(address: string): string {
   return address.replace(/\.\d+(?:\/\d+)?$/, '');
 }
 
-type AddressMapping = (address: Address) => Address;
+type AddressMapping = (address: ContainerAddress) => ContainerAddress;
 
-function withAddresses(placed: readonly Placed[], mapAddress: AddressMapping): readonly Placed[] {
-  const changed = new Map<Place, Place>();
+function withAddresses(placed: readonly PlacedNode[], mapAddress: AddressMapping): readonly PlacedNode[] {
+  const changed = new Map<ServiceInstance, ServiceInstance>();
   return placed.map((each) => {
     const instance = changed.get(each.instance) ?? {
       ...each.instance,
@@ -59,7 +59,7 @@ function withAddresses(placed: readonly Placed[], mapAddress: AddressMapping): r
  */
 function intendedSubnetMapping(
   project: ComposeProject,
-  placed: readonly Placed[],
+  placed: readonly PlacedNode[],
   hosts: ReadonlySet<string>,
   problems: Problems,
 ): AddressMapping {
@@ -102,20 +102,20 @@ function intendedSubnetMapping(
  * depend on the order of a concurrent start.
  */
 function withIntendedMasterAddress(
-  placed: readonly Placed[],
-  assigned: readonly Address[],
+  placed: readonly PlacedNode[],
+  assigned: readonly ContainerAddress[],
   redis: readonly RedisDraft[],
   sentinels: readonly SentinelDraft[],
-): readonly Placed[] {
+): readonly PlacedNode[] {
   const masters = redis.filter(({ node }) => node.config.replicaof === null).map(({ node }) => node.name);
-  const addressOf = (instance: Place | undefined) => [...(instance?.addresses.values() ?? [])][0];
+  const addressOf = (instance: ServiceInstance | undefined) => [...(instance?.addresses.values() ?? [])][0];
   const master = addressOf(placed.find(({ node }) => node === masters[0])?.instance);
   const monitored = new Set(sentinels.flatMap(({ node }) => node.config.masters.map(({ host }) => host)));
   const intended = [...placed.map(({ instance }) => addressOf(instance)), ...assigned].find(
     (each) => each !== undefined && monitored.has(each.address),
   );
   const announced = new Set(redis.map(({ node }) => node.config.replicaAnnounceIp));
-  const isSwappable = (each: Address | undefined) =>
+  const isSwappable = (each: ContainerAddress | undefined) =>
     each !== undefined && !each.isCertain && !announced.has(each.address);
   if (masters.length !== 1 || !isSwappable(master) || !isSwappable(intended) || master === intended)
     return placed;
@@ -129,14 +129,14 @@ function withIntendedMasterAddress(
  * Returns `placed` with the intended addresses. `instances` lists all containers, including those without a
  * node.
  */
-export function withMeantAddresses(
+export function withIntendedAddresses(
   project: ComposeProject,
-  placed: readonly Placed[],
-  instances: readonly Place[],
+  placed: readonly PlacedNode[],
+  instances: readonly ServiceInstance[],
   { redis, sentinels }: { redis: readonly RedisDraft[]; sentinels: readonly SentinelDraft[] },
   hosts: ReadonlySet<string>,
   problems: Problems,
-): readonly Placed[] {
+): readonly PlacedNode[] {
   const mapAddress = intendedSubnetMapping(project, placed, hosts, problems);
   const assigned = instances.flatMap(({ addresses }) => [...addresses.values()].slice(0, 1)).map(mapAddress);
   return withIntendedMasterAddress(withAddresses(placed, mapAddress), assigned, redis, sentinels);

@@ -2,7 +2,7 @@
  * Guesses from service and image names whether a service runs a Redis server, an admin tool or another
  * product.
  */
-import { ownWords } from './ownWords.ts';
+import { serviceArgs } from './ownWords.ts';
 import type { ComposeService } from './project.ts';
 
 const SERVER_NAME =
@@ -25,15 +25,15 @@ const CLIENT_NAME = /spring|client|laravel|django|app$/;
 const SNAPSHOT_TAG = /:.*-SNAPSHOT$/;
 
 /** Whether a service or image name suggests a Redis server or Sentinel. */
-export function namesServer(name: string): boolean {
+export function isServerName(name: string): boolean {
   const shortName = shortNameOf(name);
   return (
-    SERVER_NAME.test(shortName) && !CLIENT_NAME.test(shortName) && !isTool(name) && !SNAPSHOT_TAG.test(name)
+    SERVER_NAME.test(shortName) && !CLIENT_NAME.test(shortName) && !isToolName(name) && !SNAPSHOT_TAG.test(name)
   );
 }
 
 /** Whether a service or image name suggests an admin tool, such as an exporter, proxy or UI. */
-export function isTool(name: string): boolean {
+export function isToolName(name: string): boolean {
   return TOOL_NAME.test(shortNameOf(name));
 }
 
@@ -41,10 +41,10 @@ export function isTool(name: string): boolean {
  * Whether the names or command of a service suggest a server. Decides whether problems such as an unreadable
  * build are reported.
  */
-export function isMeantAsServer(service: ComposeService): boolean {
-  const commandLine = ownWords(service).join(' ');
+export function looksLikeServer(service: ComposeService): boolean {
+  const commandLine = serviceArgs(service).join(' ');
   const names = [service.name, service.image, service.build?.context ?? ''];
-  return names.some(namesServer) || /\b(redis|valkey)-(server|sentinel)(?![\w-])/.test(commandLine);
+  return names.some(isServerName) || /\b(redis|valkey)-(server|sentinel)(?![\w-])/.test(commandLine);
 }
 
 /** Image patterns of Redis-compatible servers whose behaviour differs from Redis. */
@@ -56,6 +56,6 @@ const COMPATIBLE_SERVERS: readonly (readonly [image: RegExp, name: string])[] = 
 ];
 
 /** The Redis-compatible product that an image runs, such as KeyDB. Undefined for any other image. */
-export function relativeIn(image: string): string | undefined {
+export function findCompatibleServer(image: string): string | undefined {
   return COMPATIBLE_SERVERS.find(([pattern]) => pattern.test(image))?.[1];
 }

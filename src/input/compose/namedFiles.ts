@@ -8,7 +8,7 @@ import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { isExecutable } from '../../util/parsing/source.ts';
 import type { StartedServer } from '../docker/container.ts';
 import { checkWrite, entryOf, FileError, type FileErrorCode, mountOf, realPath } from '../docker/files.ts';
-import { type Image, installedIn } from '../docker/image.ts';
+import { type Image, runStepsText } from '../docker/image.ts';
 
 /** Error texts as printed by the C library's `strerror`. */
 const ERROR_TEXTS: Readonly<Partial<Record<FileErrorCode, string>>> = {
@@ -36,7 +36,7 @@ function isWriteDenied(
     WRITABLE_PATH.test(path) ||
     files.written.has(posix.dirname(path));
   const isRootOwned = mount === undefined || mount.isRootOwned === true;
-  return !isRoot && !isWritable && isRootOwned && !/\bch(?:own|mod)\b/.test(installedIn(image));
+  return !isRoot && !isWritable && isRootOwned && !/\bch(?:own|mod)\b/.test(runStepsText(image));
 }
 
 /** The reason why the log file cannot be opened at `path`. Null if it can. */
@@ -51,10 +51,10 @@ function logFileError(server: StartedServer, image: Image, path: string): string
 }
 
 /** Whether a file in the container exists and is executable. */
-export function canRun({ files }: StartedServer, image: Image, path: string): boolean {
+export function canExecute({ files }: StartedServer, image: Image, path: string): boolean {
   const entry = entryOf(files, path);
   if (entry?.kind !== 'file') return false;
-  const isUntouched = entry.origin !== null && entry.text === '' && !installedIn(image).includes('chmod');
+  const isUntouched = entry.origin !== null && entry.text === '' && !runStepsText(image).includes('chmod');
   return isUntouched ? isExecutable(entry.origin!) : entry.executable;
 }
 
@@ -73,7 +73,7 @@ function reportRejectedLine({ at, text }: ConfLine, reason: string, hint: string
 }
 
 /** Reports directives whose path is unusable. Skips unrecognised images, whose files are unknown. */
-export function reportNamedFiles(
+export function reportUnusablePaths(
   lines: readonly ConfLine[],
   server: StartedServer,
   image: Image,
@@ -107,7 +107,7 @@ export function reportNamedFiles(
     const reason = SCRIPT_ERRORS[directive?.toLowerCase() ?? ''];
     if (first?.toLowerCase() !== 'sentinel' || reason === undefined || path === undefined) continue;
     const full = posix.resolve(folder, path);
-    if (canRun(server, image, full)) continue;
+    if (canExecute(server, image, full)) continue;
     const exists = entryOf(server.files, full)?.kind === 'file';
     reportRejectedLine(
       line,

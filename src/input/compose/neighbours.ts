@@ -4,7 +4,7 @@
  */
 import { basename, dirname, join, resolve } from 'node:path';
 import { listFolder, pathKind } from '../../util/parsing/source.ts';
-import { composeFilesIn } from './reading/findFiles.ts';
+import { listRedisComposeFiles } from './reading/findFiles.ts';
 
 /** Maximum number of candidates; callers load each one until one fits. */
 const FILES_MAX = 8;
@@ -14,7 +14,7 @@ const COMPONENT_FOLDER =
 const REPOSITORY_ROOT_FILE =
   /^(?:\.git|\.gitignore|readme.*|license.*|makefile|(?:docker-)?compose.*\.ya?ml)$/i;
 
-export function foldersIn(folder: string): readonly string[] {
+export function listSubfolders(folder: string): readonly string[] {
   return listFolder(folder)
     .filter((name) => !name.startsWith('.') && name !== 'node_modules')
     .map((name) => join(folder, name))
@@ -26,20 +26,20 @@ function parentAndSiblings(folder: string): readonly string[] {
   const parent = join(folder, '..');
   if (pathKind(join(folder, '.git')) !== 'missing') return [];
   if (listFolder(parent).some((name) => REPOSITORY_ROOT_FILE.test(name)))
-    return [parent, ...foldersIn(parent)];
+    return [parent, ...listSubfolders(parent)];
   return COMPONENT_FOLDER.test(basename(resolve(folder)))
-    ? foldersIn(parent).filter((path) => COMPONENT_FOLDER.test(basename(path)))
+    ? listSubfolders(parent).filter((path) => COMPONENT_FOLDER.test(basename(path)))
     : [];
 }
 
 /** The compose files near `file`, starting with those in its own folder. */
-export function neighboursOf(file: string): readonly string[] {
+export function findNearbyComposeFiles(file: string): readonly string[] {
   const folder = dirname(file);
   const folders = new Map(
-    [folder, ...foldersIn(folder), ...parentAndSiblings(folder)].map((path) => [resolve(path), path]),
+    [folder, ...listSubfolders(folder), ...parentAndSiblings(folder)].map((path) => [resolve(path), path]),
   );
   return [...folders.values()]
-    .flatMap(composeFilesIn)
+    .flatMap(listRedisComposeFiles)
     .filter((other) => resolve(other) !== resolve(file))
     .slice(0, FILES_MAX);
 }

@@ -1,9 +1,9 @@
 /** Warns of unpinned images that will no longer start after the next pull. */
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
-import { list } from '../../util/text/numbers.ts';
+import { formatList } from '../../util/text/numbers.ts';
 import { isYes } from '../docker/bitnami/variables.ts';
 import type { Image } from '../docker/image.ts';
-import type { Place } from './placing.ts';
+import type { ServiceInstance } from './placing.ts';
 
 /** Matches the unpinned images that still receive updates on Docker Hub. */
 const UNPINNED_IMAGE = /^(?:docker\.io\/)?bitnami\/redis-sentinel(?::latest)?$/;
@@ -11,8 +11,8 @@ const UNPINNED_IMAGE = /^(?:docker\.io\/)?bitnami\/redis-sentinel(?::latest)?$/;
 /**
  * From 8.10 on, the Bitnami Sentinel exits unless it has its own password or `ALLOW_EMPTY_PASSWORD` is set.
  */
-export function warnOfNewerImages(
-  origins: ReadonlyMap<string, { readonly image: Image; readonly instance: Place }>,
+export function warnOfUnpinnedImages(
+  origins: ReadonlyMap<string, { readonly image: Image; readonly instance: ServiceInstance }>,
   problems: Problems,
 ): void {
   const affected = [...origins].filter(([, { image, instance }]) => {
@@ -26,7 +26,7 @@ export function warnOfNewerImages(
   });
   const [first] = affected;
   if (first === undefined) return;
-  const names = list(affected.map(([name]) => name));
+  const names = formatList(affected.map(([name]) => name));
   const text = `${names} will not start once the image is pulled anew: from 8.10 on it ends without REDIS_SENTINEL_PASSWORD`;
   addWarning(problems, first[1].instance.service.at, text, {
     found: first[1].image.name,

@@ -15,7 +15,7 @@ const KNOWN_PROGRAM =
   /^(?:redis|valkey)-(?:server|sentinel|cli|benchmark|check-aof|check-rdb)$|^redis-stack(?:-server)?$/;
 
 /** Returns true if an error was reported. `args` is the entry point followed by the command. */
-export function reportNoProgram(
+export function reportMissingProgram(
   { name, image: imageName, command, entrypoint, at }: ComposeService,
   { flavour, server, steps }: Image,
   args: readonly string[],

@@ -5,38 +5,38 @@
 import { posix } from 'node:path';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
 import type { ConfLine } from '../../domain/deployment/confFile.ts';
-import { expandIncludes, readLines } from '../../domain/deployment/confFile.ts';
+import { expandIncludes, readConfLines } from '../../domain/deployment/confFile.ts';
 import type { FileMount } from '../../domain/deployment/deployment.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
 import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
 import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
-import { replacesItsFile } from '../../domain/deployment/versions.ts';
+import { rewritesByRename } from '../../domain/deployment/versions.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { addError, type Problems, UNKNOWN } from '../../util/parsing/problems.ts';
+import { addError, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import type { StartedServer } from '../docker/container.ts';
 import { entryOf, mountOf } from '../docker/files.ts';
 import type { Image } from '../docker/image.ts';
-import { readServerCall, type ServerCall } from '../docker/serverCall.ts';
-import { mountKind, type Surroundings, viewOf } from '../docker/serverFiles.ts';
-import { relativeIn } from './meantServers.ts';
-import { reportNamedFiles } from './namedFiles.ts';
+import { parseServerCommandLine, type ServerCommandLine } from '../docker/serverCall.ts';
+import { configMountKind, type DiagnosticContext, serverFileView } from '../docker/serverFiles.ts';
+import { findCompatibleServer } from './meantServers.ts';
+import { reportUnusablePaths } from './namedFiles.ts';
 import type { ComposeService } from './project.ts';
-import { reportRelative } from './relatives.ts';
+import { reportUnsupportedServer } from './relatives.ts';
 
 /** A started server with its service, image and source positions. */
-export interface Source {
+export interface ServerSource {
   readonly service: ComposeService;
   readonly image: Image;
   readonly server: StartedServer;
-  readonly positions: Surroundings;
+  readonly positions: DiagnosticContext;
 }
 
 /**
  * A node that has no name yet. It is later named after its container, plus its port if the container runs
  * several servers.
  */
-export type Unnamed = {
+export type UnnamedNode = {
   readonly port: number;
   /** The announced address. Null if none is configured. */
   readonly announced: string | null;
@@ -54,14 +54,14 @@ interface NodeInput {
 }
 
 /** The lines of the configuration file, followed by the command-line options (R-CONF-5). */
-function linesOf({ server, positions }: Source, call: ServerCall, problems: Problems): readonly ConfLine[] {
-  const view = viewOf(server, positions);
+function linesOf({ server, positions }: ServerSource, call: ServerCommandLine, problems: Problems): readonly ConfLine[] {
+  const view = serverFileView(server, positions);
   const options = expandIncludes(call.options, view, problems);
   if (call.configPath === null) return options;
-  return [...readLines(call.configPath, positions.commandAt, view, problems), ...options];
+  return [...readConfLines(call.configPath, positions.commandAt, view, problems), ...options];
 }
 
-function redisOf({ image }: Source, { lines, ...rest }: NodeInput, problems: Problems): Unnamed {
+function redisOf({ image }: ServerSource, { lines, ...rest }: NodeInput, problems: Problems): UnnamedNode {
   const config = defaultRedisConfig();
   // The official images are built with protected mode off.
   config.protectedMode = image.flavour !== 'official';
@@ -78,7 +78,7 @@ function redisOf({ image }: Source, { lines, ...rest }: NodeInput, problems: Pro
  * Reports an option that has no value and so consumes the next option. Redis still starts, for example with
  * an unintended password.
  */
-function reportOptionWithoutValue({ options }: ServerCall, problems: Problems): void {
+function reportOptionWithoutValue({ options }: ServerCommandLine, problems: Problems): void {
   const option = options.find(({ words }) => words.length === 2 && words[1]!.text.startsWith('--'));
   if (option === undefined) return;
   const [name, value] = option.words.map(({ text }) => text);
@@ -89,7 +89,7 @@ function reportOptionWithoutValue({ options }: ServerCall, problems: Problems): 
 }
 
 /** S-PERSIST-8: a Sentinel needs a configuration file. */
-function reportNoFile({ server, positions }: Source, problems: Problems): void {
+function reportNoFile({ server, positions }: ServerSource, problems: Problems): void {
   const text = 'Sentinel needs config file on disk to save state. Exiting...';
   addError(problems, positions.commandAt, `Sentinel does not start: '${text}'`, {
     found: server.words.join(' '),
@@ -98,7 +98,7 @@ function reportNoFile({ server, positions }: Source, problems: Problems): void {
   });
 }
 
-function sentinelOf({ lines, ...rest }: NodeInput, problems: Problems): Unnamed {
+function sentinelOf({ lines, ...rest }: NodeInput, problems: Problems): UnnamedNode {
   const { config, places } = readSentinelLines(lines, problems, rest.server);
   return {
     kind: 'sentinel',
@@ -113,7 +113,7 @@ function sentinelOf({ lines, ...rest }: NodeInput, problems: Problems): Unnamed 
  * be replaced.
  */
 function effectiveMount(mount: FileMount, server: ServerVersion | null): FileMount {
-  const isInPlace = server !== null && !replacesItsFile(server);
+  const isInPlace = server !== null && !rewritesByRename(server);
   return mount === 'not-replaceable' && isInPlace ? 'writable' : mount;
 }
 
@@ -121,7 +121,7 @@ function effectiveMount(mount: FileMount, server: ServerVersion | null): FileMou
  * Whether the configuration file appears to be part of a third-party image: the path is neither known nor
  * mounted.
  */
-function isInImage({ image, server }: Source, { configPath }: ServerCall): boolean {
+function isInImage({ image, server }: ServerSource, { configPath }: ServerCommandLine): boolean {
   if (image.flavour !== 'other' || image.steps.length > 0 || configPath === null) return false;
   const path = posix.resolve(server.folder, configPath);
   return (
@@ -129,7 +129,7 @@ function isInImage({ image, server }: Source, { configPath }: ServerCall): boole
   );
 }
 
-function reportUnknownFile({ service, image, positions }: Source, path: string, problems: Problems): void {
+function reportUnknownFile({ service, image, positions }: ServerSource, path: string, problems: Problems): void {
   addError(
     problems,
     positions.commandAt,
@@ -138,7 +138,7 @@ function reportUnknownFile({ service, image, positions }: Source, path: string, 
       found: image.name,
       expected: 'an image that the project builds, or a file that it mounts',
       hint: `mount a copy: volumes: [./${posix.basename(path)}:${path}]`,
-      rule: UNKNOWN,
+      rule: UNSUPPORTED_RULE,
     },
   );
 }
@@ -147,28 +147,28 @@ function reportUnknownFile({ service, image, positions }: Source, path: string, 
  * Reads the node of a started server. Null if it cannot start or be simulated; the reason is added to
  * `problems`.
  */
-export function nodeOf(source: Source, problems: Problems): Unnamed | null {
+export function nodeOf(source: ServerSource, problems: Problems): UnnamedNode | null {
   const { service, server, positions } = source;
-  const call = readServerCall(server.words, positions.commandAt, source.image.server ?? undefined);
+  const call = parseServerCommandLine(server.words, positions.commandAt, source.image.server ?? undefined);
   reportOptionWithoutValue(call, problems);
   if (call.kind === 'sentinel' && call.configPath === null) {
     reportNoFile(source, problems);
     return null;
   }
-  const product = relativeIn(source.image.name);
+  const product = findCompatibleServer(source.image.name);
   if (product !== undefined) {
-    reportRelative(service, product, problems);
+    reportUnsupportedServer(service, product, problems);
     return null;
   }
   const isUnknown = isInImage(source, call);
   if (isUnknown) reportUnknownFile(source, call.configPath!, problems);
   const input: NodeInput = {
     lines: linesOf(source, isUnknown ? { ...call, configPath: null } : call, problems),
-    configFile: effectiveMount(mountKind(server, call.configPath), source.image.server),
+    configFile: effectiveMount(configMountKind(server, call.configPath), source.image.server),
     ...(source.image.server === null ? {} : { server: source.image.server }),
     at: service.at,
     stopGraceMs: service.stopGraceMs,
   };
-  reportNamedFiles(input.lines, server, source.image, problems);
+  reportUnusablePaths(input.lines, server, source.image, problems);
   return call.kind === 'redis' ? redisOf(source, input, problems) : sentinelOf(input, problems);
 }

@@ -3,18 +3,18 @@
  * 6379`.
  */
 import type { RedisDraft } from '../../domain/deployment/draft.ts';
-import type { Order } from '../docker/container.ts';
-import type { Place } from './placing.ts';
-import type { Placed } from './wiring.ts';
+import type { ReplicaofCommand } from '../docker/container.ts';
+import type { ServiceInstance } from './placing.ts';
+import type { PlacedNode } from './wiring.ts';
 
 /** A REPLICAOF command and the container that sends it. */
-export interface GivenOrder extends Order {
-  readonly from: Place;
+export interface SentReplicaof extends ReplicaofCommand {
+  readonly from: ServiceInstance;
 }
 
 const LOCAL_HOSTS = ['', 'localhost', '127.0.0.1'];
 
-function isTarget({ node, port, instance }: Placed, command: GivenOrder, name: string): boolean {
+function isTarget({ node, port, instance }: PlacedNode, command: SentReplicaof, name: string): boolean {
   const { from, host } = command;
   if (node !== name || port !== command.port) return false;
   if (LOCAL_HOSTS.includes(host)) return instance === from;
@@ -22,10 +22,10 @@ function isTarget({ node, port, instance }: Placed, command: GivenOrder, name: s
 }
 
 /** Returns the servers with the last REPLICAOF command sent to each applied to its configuration. */
-export function withOrders(
+export function applyReplicaofCommands(
   redis: readonly RedisDraft[],
-  placed: readonly Placed[],
-  commands: readonly GivenOrder[],
+  placed: readonly PlacedNode[],
+  commands: readonly SentReplicaof[],
 ): readonly RedisDraft[] {
   if (commands.length === 0) return redis;
   return redis.map((draft) => {

@@ -1,6 +1,6 @@
 /** Finds configured addresses that belong to a machine other than the Docker host. */
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
-import type { Placed } from './wiring.ts';
+import type { PlacedNode } from './wiring.ts';
 
 const PRIVATE_ADDRESS = /^(?:10|192\.168|172\.(?:1[6-9]|2\d|3[01]))\./;
 /** Matches the gateway of a default Docker network, through which containers reach the host. */
@@ -15,10 +15,10 @@ const MISTYPED = /^172\.0\.0\.\d+$/;
  * monitor such an address, a different one in `replicaof` is remote, unless a node announces it or a port is
  * published on it.
  */
-export function otherMachines(
+export function findRemoteAddresses(
   redis: readonly RedisDraft[],
   sentinels: readonly SentinelDraft[],
-  placed: readonly Placed[],
+  placed: readonly PlacedNode[],
 ): ReadonlySet<string> {
   const containerAddresses = new Set(
     placed.flatMap(({ instance }) => [...instance.addresses.values()].map(({ address }) => address)),

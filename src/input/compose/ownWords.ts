@@ -3,7 +3,7 @@
  */
 import type { ComposeService } from './project.ts';
 
-export function ownWords({
+export function serviceArgs({
   entrypoint,
   command,
 }: Pick<ComposeService, 'entrypoint' | 'command'>): readonly string[] {

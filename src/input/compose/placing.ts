@@ -2,10 +2,10 @@
 import { sha256 } from '../../../models/acl/sha256.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
 import type { ComposeNetwork, ComposeProject, ComposeService } from './project.ts';
-import { toAddress, toNumber } from './reading/subnets.ts';
+import { numberToIp, ipToNumber } from './reading/subnets.ts';
 
 /** One container of a service. */
-export interface Place {
+export interface ServiceInstance {
   readonly service: ComposeService;
   /** The service name (`sentinel`), numbered if the service has several containers (`sentinel-2`). */
   readonly name: string;
@@ -13,21 +13,21 @@ export interface Place {
   /** All hostnames that resolve to this container on its networks. */
   readonly names: readonly string[];
   /** The container's address by network name. Empty with host networking. */
-  readonly addresses: ReadonlyMap<string, Address>;
+  readonly addresses: ReadonlyMap<string, ContainerAddress>;
   /** The container whose network stack this one shares, or `host`. Null if it has its own. */
   readonly sharesWith: string | null;
   /** The machine's folder name. Set only if each machine has its own compose file. */
   readonly machine?: string;
 }
 
-export interface Address {
+export interface ContainerAddress {
   readonly address: string;
   /** False if the address depends on the order of containers that start concurrently. */
   readonly isCertain: boolean;
   readonly isFixed: boolean;
 }
 
-export const HOST = 'host';
+export const HOST_NETWORK = 'host';
 
 /** Second octet of the first subnet that Docker assigns; 172.17.0.0/16 is the default bridge. */
 const FIRST_SUBNET = 18;
@@ -50,8 +50,8 @@ function assignAddresses(
   network: ComposeNetwork,
   subnet: string,
   groups: readonly (readonly ComposeService[])[],
-): ReadonlyMap<string, Address> {
-  const result = new Map<string, Address>();
+): ReadonlyMap<string, ContainerAddress> {
+  const result = new Map<string, ContainerAddress>();
   const attached = groups.map((group) =>
     group.flatMap((service) => {
       const attachment = service.networks.find((each) => each.network === network.name);
@@ -61,8 +61,8 @@ function assignAddresses(
     }),
   );
   const taken = new Set(attached.flat().flatMap(({ fixed }) => (fixed === null ? [] : [fixed])));
-  let next = toNumber(subnet.split('/')[0]!) + 1;
-  taken.add(network.gateway ?? toAddress(next));
+  let next = ipToNumber(subnet.split('/')[0]!) + 1;
+  taken.add(network.gateway ?? numberToIp(next));
   for (const group of attached) {
     const free = group.filter(({ fixed }) => fixed === null);
     for (const { name, fixed } of group) {
@@ -70,8 +70,8 @@ function assignAddresses(
         result.set(name, { address: fixed, isCertain: true, isFixed: true });
         continue;
       }
-      while (taken.has(toAddress(next))) next++;
-      result.set(name, { address: toAddress(next++), isCertain: free.length === 1, isFixed: false });
+      while (taken.has(numberToIp(next))) next++;
+      result.set(name, { address: numberToIp(next++), isCertain: free.length === 1, isFixed: false });
     }
   }
   return result;
@@ -87,7 +87,7 @@ function shortId(project: string, name: string): string {
 }
 
 function sharedNetwork({ networkMode }: ComposeService, services: readonly ComposeService[]): string | null {
-  if (networkMode === HOST) return HOST;
+  if (networkMode === HOST_NETWORK) return HOST_NETWORK;
   const [kind, other] = networkMode?.split(':') ?? [];
   if (kind === 'service') return other ?? null;
   return kind === 'container'
@@ -119,7 +119,7 @@ function namesInSwarm({ name, yaml }: ComposeService, stacks: readonly string[])
 }
 
 /** Lists all containers of the project in file order. `stacks` holds the project's swarm stack names. */
-export function placeContainers(project: ComposeProject, stacks: readonly string[] = []): readonly Place[] {
+export function createInstances(project: ComposeProject, stacks: readonly string[] = []): readonly ServiceInstance[] {
   const { services, networks } = project;
   const groups = startOrder(services);
   const subnets = subnetsOf(project);
@@ -131,7 +131,7 @@ export function placeContainers(project: ComposeProject, stacks: readonly string
     ]),
   );
   return services.flatMap((service) =>
-    containerNames(service).map((name, index): Place => {
+    containerNames(service).map((name, index): ServiceInstance => {
       const id = shortId(project.name, name);
       const attached = service.networks.filter(({ network }) => !onHost(network));
       const dockerName = service.containerName ?? `${project.name}-${service.name}-${index + 1}`;
@@ -141,7 +141,7 @@ export function placeContainers(project: ComposeProject, stacks: readonly string
       const withNetwork = attached.map(({ network }) => `${dockerName}.${network}`);
       const sharesWith =
         sharedNetwork(service, services) ??
-        (service.networks.some(({ network }) => onHost(network)) ? HOST : null);
+        (service.networks.some(({ network }) => onHost(network)) ? HOST_NETWORK : null);
       return {
         service,
         name,
@@ -162,9 +162,9 @@ export function placeContainers(project: ComposeProject, stacks: readonly string
 }
 
 /** The DNS view of a container: maps each hostname to the addresses of the containers on a shared network. */
-export function hostsOf(
-  instance: Place,
-  instances: readonly Place[],
+export function resolvableHosts(
+  instance: ServiceInstance,
+  instances: readonly ServiceInstance[],
 ): ReadonlyMap<string, readonly string[]> {
   const hosts = new Map<string, readonly string[]>();
   for (const other of instances) {

@@ -5,11 +5,11 @@
 
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import type { YamlMapping, YamlNode } from '../../util/parsing/yamlTree.ts';
-import type { Build } from '../docker/buildConfig.ts';
+import type { BuildConfig } from '../docker/buildConfig.ts';
 import type { Mount } from '../docker/files.ts';
 
 /** The arguments of `command:` or `entrypoint:`. */
-export interface Words {
+export interface CommandArgs {
   readonly words: readonly string[];
   readonly at: Position;
   /** True if written as folded YAML text (`>`), which joins lines with spaces. */
@@ -17,7 +17,7 @@ export interface Words {
 }
 
 /** A service's connection to a network. */
-export interface Attachment {
+export interface NetworkAttachment {
   readonly network: string;
   readonly aliases: readonly string[];
   readonly address: string | null;
@@ -42,7 +42,7 @@ export interface RestartPolicy {
 }
 
 /** A container count found in a README or script, such as `docker compose up --scale sentinel=3`. */
-export interface Scale {
+export interface ScaleHint {
   readonly count: number;
   readonly at: Position;
 }
@@ -54,10 +54,10 @@ export interface ComposeService {
   readonly yaml: YamlMapping;
   /** Empty if the service has only `build`. */
   readonly image: string;
-  readonly build: Build | null;
+  readonly build: BuildConfig | null;
   /** Null if the image's default applies. An empty argument list overrides the default. */
-  readonly entrypoint: Words | null;
-  readonly command: Words | null;
+  readonly entrypoint: CommandArgs | null;
+  readonly command: CommandArgs | null;
   /** Variables from `env_file`, overridden by `environment`. */
   readonly environment: ReadonlyMap<string, string>;
   /**
@@ -74,7 +74,7 @@ export interface ComposeService {
   readonly volumes: ReadonlyMap<string, string>;
   /** `host`, `none`, `bridge`, `service:name` or `container:name`. Null if `network_mode` is not set. */
   readonly networkMode: string | null;
-  readonly networks: readonly Attachment[];
+  readonly networks: readonly NetworkAttachment[];
   /** Maps a hostname to an address. `links` maps a hostname to a service. */
   readonly extraHosts: ReadonlyMap<string, string>;
   readonly links: ReadonlyMap<string, string>;
@@ -83,7 +83,7 @@ export interface ComposeService {
   /** Number of containers, from `scale`, `deploy.replicas` or a `--scale` option in a README or script. */
   readonly count: number;
   /** The `--scale` option found in a README or script. Undefined if none applies. */
-  readonly scale?: Scale;
+  readonly scale?: ScaleHint;
   readonly stopGraceMs: number;
   readonly restart: RestartPolicy;
   /** The service starts only if one of these profiles is active. Empty if it always starts. */

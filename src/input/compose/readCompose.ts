@@ -2,27 +2,27 @@
  * Loads a Docker Compose project with the user's load options and finds the nodes that run in its containers.
  */
 import { dirname, relative, resolve } from 'node:path';
-import { redisAt } from '../../domain/deployment/draft.ts';
+import { findRedisDraft } from '../../domain/deployment/draft.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
-import { hasOtherErrors } from '../../domain/deployment/mend.ts';
-import type { Place } from '../../domain/deployment/whereabouts.ts';
+import { hasUnfixableErrors } from '../../domain/deployment/mend.ts';
+import type { HostPort } from '../../domain/deployment/whereabouts.ts';
 import { InputError } from '../../util/parsing/diagnostic.ts';
 import {
   addNote,
   addWarning,
   hasErrors,
-  inputError,
+  toInputError,
   type Problems,
-  startOf,
+  fileStart,
 } from '../../util/parsing/problems.ts';
 import { pathKind } from '../../util/parsing/source.ts';
-import { readSaidCommands, type SaidCommands, withSettings } from './extension.ts';
-import { areMachines, isOnHost, joinMachines, machineFiles } from './machineFolders.ts';
-import { foldersIn, neighboursOf } from './neighbours.ts';
+import { readCommandOverrides, type CommandOverrides, withSettings } from './extension.ts';
+import { formOneCluster, usesHostNetwork, mergeMachines, findMachineFiles } from './machineFolders.ts';
+import { listSubfolders, findNearbyComposeFiles } from './neighbours.ts';
 import type { ComposeProject } from './project.ts';
-import { composeFilesIn, usualFile } from './reading/findFiles.ts';
+import { listRedisComposeFiles, findDefaultComposeFile } from './reading/findFiles.ts';
 import { type ComposeNodes, readNodes } from './readNodes.ts';
-import { type Options, readProject } from './readProject.ts';
+import { type ProjectOptions, readProject } from './readProject.ts';
 
 export interface ComposeDeployment {
   readonly project: ComposeProject;
@@ -32,21 +32,21 @@ export interface ComposeDeployment {
 /** A parsed project whose containers have not been emulated yet. */
 interface ParsedProject {
   readonly project: ComposeProject;
-  readonly overrides: SaidCommands;
+  readonly overrides: CommandOverrides;
   readonly problems: Problems;
 }
 
 function parseProject(
   path: string,
   { file = [], set = [] }: LoadOptions,
-  projectOptions: Options,
+  projectOptions: ProjectOptions,
 ): ParsedProject {
   const problems: Problems = [];
   const base = readProject([path, ...file], projectOptions, problems);
-  if (base === null) throw inputError(problems);
+  if (base === null) throw toInputError(problems);
   const project = { ...base, extension: withSettings(base.extension, set) };
   const services = [...project.services, ...project.inactive].map(({ name }) => name);
-  const overrides = readSaidCommands(project.extension, services, problems);
+  const overrides = readCommandOverrides(project.extension, services, problems);
   return { project, overrides, problems };
 }
 
@@ -75,7 +75,7 @@ function withProfile(path: string, options: LoadOptions, first: ComposeDeploymen
       continue;
     }
     const { file } = other.project;
-    addNote(other.nodes.problems, startOf(file), `as after: docker compose --profile ${profile} up`);
+    addNote(other.nodes.problems, fileStart(file), `as after: docker compose --profile ${profile} up`);
     return other;
   }
   return fallback;
@@ -83,8 +83,8 @@ function withProfile(path: string, options: LoadOptions, first: ComposeDeploymen
 
 /** Whether a Sentinel monitors one of the deployment's servers. Redis Cluster nodes do not count. */
 function monitorsAnyServer({ nodes }: ComposeDeployment): boolean {
-  const isMonitorable = (master: Place, from: string) => {
-    const server = redisAt(nodes, master, from)?.node;
+  const isMonitorable = (master: HostPort, from: string) => {
+    const server = findRedisDraft(nodes, master, from)?.node;
     return server !== undefined && server.config.unmodelled['cluster-enabled'] !== 'yes';
   };
   return nodes.sentinels.some(({ node }) =>
@@ -102,14 +102,14 @@ function withNearbyFile(
   first: ComposeDeployment,
 ): ComposeDeployment | null {
   const { file, folder } = first.project;
-  for (const nearbyFile of neighboursOf(file)) {
+  for (const nearbyFile of findNearbyComposeFiles(file)) {
     const both = tryRead(() => emulateStartup(parseProject(path, options, { siblingFiles: [nearbyFile] })));
     // Accept Sentinels that only fail because hostname resolution is off: they are still the intended ones.
-    if (both === null || !isComplete(both) || hasOtherErrors(both.nodes.problems)) continue;
+    if (both === null || !isComplete(both) || hasUnfixableErrors(both.nodes.problems)) continue;
     if (!monitorsAnyServer(both)) continue;
     const missing = first.nodes.redis.length === 0 ? 'no Redis node' : 'no sentinel';
     const text = `this file alone has ${missing}: it is read together with ${relative(folder, nearbyFile)}`;
-    addWarning(both.nodes.problems, startOf(file), text);
+    addWarning(both.nodes.problems, fileStart(file), text);
     return both;
   }
   return null;
@@ -132,41 +132,41 @@ export function readMachineFolders(
   isThorough: boolean,
 ): ComposeDeployment | null {
   const read = (file: string) => emulateStartup(parseProject(file, options, {}), isThorough);
-  const files = machineFiles(folder);
+  const files = findMachineFiles(folder);
   const machines = files.flatMap((file) => tryRead(() => read(file)) ?? []);
-  if (!areMachines(machines.filter(({ nodes }) => nodes.origins.size > 0))) return null;
+  if (!formOneCluster(machines.filter(({ nodes }) => nodes.origins.size > 0))) return null;
   // Read again if a file was rejected, so that its error is thrown and no machine is silently dropped.
   const all = machines.length === files.length ? machines : files.map(read);
-  return joinMachines(folder, all, options.hosts ?? new Map());
+  return mergeMachines(folder, all, options.hosts ?? new Map());
 }
 
 /**
  * Reads the compose file of one machine together with those in the sibling folders. Null if there are no
  * other machines.
  */
-export function readMachinesBeside(
+export function readWithSiblingMachines(
   path: string,
   options: LoadOptions,
   isThorough: boolean,
 ): ComposeDeployment | null {
   const folder = pathKind(path) === 'folder' ? path : dirname(path);
-  const defaultFile = usualFile(folder);
+  const defaultFile = findDefaultComposeFile(folder);
   const isStandalone =
     defaultFile === undefined || (folder !== path && resolve(defaultFile) !== resolve(path));
-  if (isStandalone || (options.file ?? []).length > 0 || !isOnHost(defaultFile)) return null;
+  if (isStandalone || (options.file ?? []).length > 0 || !usesHostNetwork(defaultFile)) return null;
   const root = dirname(resolve(folder));
   const all = readMachineFolders(relative('', root) || '.', options, isThorough);
   if (all === null || !all.project.files.some((file) => resolve(file) === resolve(defaultFile))) return null;
   const text = `this is one machine of several: those in the folders beside it are read, too`;
-  addNote(all.nodes.problems, startOf(defaultFile), text);
+  addNote(all.nodes.problems, fileStart(defaultFile), text);
   return all;
 }
 
 /** The default compose files in the subfolders that mention Redis, Valkey or Sentinel. */
-export function projectsBelow(folder: string): readonly string[] {
-  return foldersIn(folder).flatMap((subfolder) => {
-    const file = usualFile(subfolder);
-    return file !== undefined && composeFilesIn(subfolder).includes(file) ? [file] : [];
+export function findSubfolderProjects(folder: string): readonly string[] {
+  return listSubfolders(folder).flatMap((subfolder) => {
+    const file = findDefaultComposeFile(subfolder);
+    return file !== undefined && listRedisComposeFiles(subfolder).includes(file) ? [file] : [];
   });
 }
 
@@ -174,8 +174,8 @@ export function projectsBelow(folder: string): readonly string[] {
  * Reads a folder that has no compose file, but Redis servers in one subfolder and Sentinels in another. Null
  * if the layout is different.
  */
-export function readFoldersBelow(folder: string, options: LoadOptions): ComposeDeployment | null {
-  const [file] = projectsBelow(folder);
+export function readSplitProject(folder: string, options: LoadOptions): ComposeDeployment | null {
+  const [file] = findSubfolderProjects(folder);
   const first = file === undefined ? null : tryRead(() => emulateStartup(parseProject(file, options, {})));
   return first === null || isComplete(first) ? null : withNearbyFile(file!, options, first);
 }

@@ -7,41 +7,41 @@ import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/de
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { hasErrors, type Problems } from '../../util/parsing/problems.ts';
 import { child, entriesOf } from '../../util/parsing/yamlTree.ts';
-import { variableFor } from '../docker/bitnami/directives.ts';
-import { isReadBy } from '../docker/bitnami.ts';
-import type { Container, Start, StartedServer } from '../docker/container.ts';
+import { bitnamiVariableFor } from '../docker/bitnami/directives.ts';
+import { isBitnamiVariable } from '../docker/bitnami.ts';
+import type { Container, StartResult, StartedServer } from '../docker/container.ts';
 import type { Image } from '../docker/image.ts';
-import { readServerCall } from '../docker/serverCall.ts';
-import type { Surroundings } from '../docker/serverFiles.ts';
+import { parseServerCommandLine } from '../docker/serverCall.ts';
+import type { DiagnosticContext } from '../docker/serverFiles.ts';
 import { startContainers } from '../docker/start.ts';
-import { reportBoundElsewhere } from './boundElsewhere.ts';
+import { reportUnavailableBindAddress } from './boundElsewhere.ts';
 import { containerOf } from './containers.ts';
-import { noteOnEachMachine } from './eachMachine.ts';
-import type { SaidCommands } from './extension.ts';
-import { redisWithHosts, sentinelWithHosts, warnOfDesktopNames, warnOfHiddenNames } from './extraHosts.ts';
-import { noteBuild, noteMissingFiles, reportFailure, withCauses } from './failures.ts';
-import { stacksOf } from './handBuilt.ts';
-import { hostsInUse } from './hostsInUse.ts';
-import { type Builds, buildsOf, imageOf, reportUnknownImages } from './images.ts';
-import { mayServe } from './mayServe.ts';
-import { withMeantAddresses } from './meantAddresses.ts';
-import { isMeantAsServer } from './meantServers.ts';
-import { warnOfNewerImages } from './newerImages.ts';
-import { nodeOf, type Unnamed } from './nodes.ts';
-import { reportNoProgram } from './noProgram.ts';
-import { type GivenOrder, withOrders } from './orders.ts';
-import { otherMachines } from './otherMachines.ts';
-import { type Place, placeContainers } from './placing.ts';
+import { noteGlobalMode } from './eachMachine.ts';
+import type { CommandOverrides } from './extension.ts';
+import { redisWithExtraHosts, sentinelWithExtraHosts, warnOfDesktopHostnames, warnOfShadowedHostnames } from './extraHosts.ts';
+import { warnOfBuildError, warnOfMissingFiles, reportStartupFailure, withCauseHints } from './failures.ts';
+import { findStackNames } from './handBuilt.ts';
+import { referencedHosts } from './hostsInUse.ts';
+import { type ImageBuilds, buildsOf, imageOf, reportUnknownImages } from './images.ts';
+import { mayStartServer } from './mayServe.ts';
+import { withIntendedAddresses } from './meantAddresses.ts';
+import { looksLikeServer } from './meantServers.ts';
+import { warnOfUnpinnedImages } from './newerImages.ts';
+import { nodeOf, type UnnamedNode } from './nodes.ts';
+import { reportMissingProgram } from './noProgram.ts';
+import { type SentReplicaof, applyReplicaofCommands } from './orders.ts';
+import { findRemoteAddresses } from './otherMachines.ts';
+import { type ServiceInstance, createInstances } from './placing.ts';
 import type { ComposeProject, ComposeService } from './project.ts';
 import { noteScale } from './scales.ts';
-import { reportTold, type Told } from './strangers.ts';
-import { withProgramTaken } from './takenForFile.ts';
-import { reportUnpublishable } from './takenPorts.ts';
-import { type Placed, wiringOf } from './wiring.ts';
+import { reportContainerProblems, type ContainerReport } from './strangers.ts';
+import { withProgramAsConfigError } from './takenForFile.ts';
+import { reportPortConflicts } from './takenPorts.ts';
+import { type PlacedNode, wiringOf } from './wiring.ts';
 
 /** The container, image and server process behind a node. */
-export interface Origin {
-  readonly instance: Place;
+export interface NodeOrigin {
+  readonly instance: ServiceInstance;
   readonly image: Image;
   readonly server: StartedServer;
   /** Whether the node's configuration rewrites survive a restart. Undefined if not tested. */
@@ -52,19 +52,19 @@ export interface Origin {
 
 /** The nodes that were found, in file order. */
 export interface ComposeNodes extends DeploymentDraft {
-  readonly origins: ReadonlyMap<string, Origin>;
+  readonly origins: ReadonlyMap<string, NodeOrigin>;
   /** Services that should run a server but exit before it starts, or whose configuration cannot be read. */
   readonly failed: readonly string[];
 }
 
 interface Candidate {
-  readonly instance: Place;
+  readonly instance: ServiceInstance;
   readonly image: Image;
   readonly container: Container;
 }
 
 /** Applies the service's `x-sentinelsim.run` command, if it has one. */
-function withCommandOverride(service: ComposeService, overrides: SaidCommands): ComposeService {
+function withCommandOverride(service: ComposeService, overrides: CommandOverrides): ComposeService {
   const override = overrides.get(service.name);
   return override == null
     ? service
@@ -79,9 +79,9 @@ const SETTING_NAME =
  * Selects the variables to test for having no effect. Skips `REDISCLI_AUTH`, which redis-cli reads in health
  * checks, and variables that the image's own scripts read, because not all of them are emulated.
  */
-function withVariableTrials(container: Container, { service }: Place, image: Image): Container {
+function withVariableTrials(container: Container, { service }: ServiceInstance, image: Image): Container {
   const tried = [...service.environment.keys()].filter(
-    (name) => SETTING_NAME.test(name) && name !== 'REDISCLI_AUTH' && !isReadBy(image, name),
+    (name) => SETTING_NAME.test(name) && name !== 'REDISCLI_AUTH' && !isBitnamiVariable(image, name),
   );
   return { ...container, trialVariables: tried };
 }
@@ -91,9 +91,9 @@ function withVariableTrials(container: Container, { service }: Place, image: Ima
  * `problems`) or has an unknown image (added to `unknownImageServices`).
  */
 function candidateOf(
-  instance: Place,
-  instances: readonly Place[],
-  builds: Builds,
+  instance: ServiceInstance,
+  instances: readonly ServiceInstance[],
+  builds: ImageBuilds,
   { hasOverride, isThorough }: { readonly hasOverride: boolean; readonly isThorough: boolean },
   unknownImageServices: ComposeService[],
   problems: Problems,
@@ -102,18 +102,18 @@ function candidateOf(
   const imageProblems: Problems = [];
   const image = imageOf(service, builds, imageProblems);
   if (image === null) {
-    if (isMeantAsServer(service)) problems.push(...imageProblems);
+    if (looksLikeServer(service)) problems.push(...imageProblems);
     return null;
   }
   const container = containerOf(instance, instances, image);
-  if (reportNoProgram(service, image, container.call.words, problems)) return null;
+  if (reportMissingProgram(service, image, container.call.words, problems)) return null;
   if (image.flavour === 'other' && /^(?:-.*)?$/.test(container.call.words[0] ?? '')) {
     unknownImageServices.push(service);
     return null;
   }
-  if (!hasOverride && !mayServe(container, service, image)) return null;
-  if (hasErrors(imageProblems) && image.server === null && !isMeantAsServer(service)) {
-    noteBuild(imageProblems, problems);
+  if (!hasOverride && !mayStartServer(container, service, image)) return null;
+  if (hasErrors(imageProblems) && image.server === null && !looksLikeServer(service)) {
+    warnOfBuildError(imageProblems, problems);
     return null;
   }
   problems.push(...imageProblems);
@@ -129,10 +129,10 @@ function candidateOf(
  * Returns a lookup from a configuration line to the position of the environment variable behind it. Only
  * Bitnami images generate their configuration from variables.
  */
-function variableLocator({ yaml }: ComposeService, { flavour, server }: Image): Surroundings['variableAt'] {
+function variableLocator({ yaml }: ComposeService, { flavour, server }: Image): DiagnosticContext['variableAt'] {
   if (flavour !== 'bitnami' || server === null) return () => undefined;
   const entries = new Map(entriesOf(child(yaml, 'environment')));
-  return (line) => entries.get(variableFor(line, server.product) ?? '')?.keyAt;
+  return (line) => entries.get(bitnamiVariableFor(line, server.product) ?? '')?.keyAt;
 }
 
 /**
@@ -145,7 +145,7 @@ function isFileRead(
   { at }: ComposeService,
   places: RedisDraft['places'],
 ): boolean {
-  const { configPath } = readServerCall(words, at);
+  const { configPath } = parseServerCommandLine(words, at);
   return (
     configPath === null ||
     flavour === 'bitnami' ||
@@ -155,10 +155,10 @@ function isFileRead(
 
 function nodesOf(
   { instance, image }: Candidate,
-  start: Start,
+  start: StartResult,
   { file, folder }: ComposeProject,
   problems: Problems,
-): readonly (Unnamed & { readonly origin: Origin; readonly isRead: boolean })[] {
+): readonly (UnnamedNode & { readonly origin: NodeOrigin; readonly isRead: boolean })[] {
   const { service } = instance;
   const commandAt = (service.command ?? service.entrypoint)?.at ?? service.at;
   const diagnostics: Diagnostic[] = [];
@@ -166,7 +166,7 @@ function nodesOf(
   const nodes = start.servers.map((server, index) => {
     const nodeProblems: Diagnostic[] = [];
     const node = nodeOf({ service, image, server, positions }, nodeProblems);
-    diagnostics.push(...withProgramTaken(nodeProblems, server, service));
+    diagnostics.push(...withProgramAsConfigError(nodeProblems, server, service));
     const { keepsFile = [], unusedVariables = [] } = start.trialResults ?? {};
     const places = node?.named('').places ?? new Map();
     const isRead =
@@ -178,39 +178,39 @@ function nodesOf(
       node && {
         ...node,
         isRead,
-        origin: { instance, image, server, keepsFile: keeps, unusedVariables } satisfies Origin,
+        origin: { instance, image, server, keepsFile: keeps, unusedVariables } satisfies NodeOrigin,
       }
     );
   });
-  if (start.servers.length > 0) problems.push(...service.problems, ...withCauses(diagnostics, service));
+  if (start.servers.length > 0) problems.push(...service.problems, ...withCauseHints(diagnostics, service));
   return nodes.filter((node) => node !== null);
 }
 
 /** The node name: the container name, plus the port if the container runs several servers. */
-function nameOf(instance: Place, { port }: Unnamed, nodes: readonly Unnamed[]): string {
+function nameOf(instance: ServiceInstance, { port }: UnnamedNode, nodes: readonly UnnamedNode[]): string {
   return nodes.length === 1 ? instance.name : `${instance.name}-${port}`;
 }
 
 interface CollectedNodes {
   readonly redis: RedisDraft[];
   readonly sentinels: SentinelDraft[];
-  readonly origins: Map<string, Origin>;
+  readonly origins: Map<string, NodeOrigin>;
   readonly failed: string[];
   readonly unread: string[];
-  readonly placed: Placed[];
+  readonly placed: PlacedNode[];
   /** REPLICAOF commands sent by container scripts. */
-  readonly replicaofCommands: GivenOrder[];
-  readonly reports: Told[];
+  readonly replicaofCommands: SentReplicaof[];
+  readonly reports: ContainerReport[];
 }
 
 /** Whether the container is a setup job that sent REPLICAOF commands and exited successfully. */
-function isJob({ failure, replicaofCommands = [] }: Start): boolean {
+function isJob({ failure, replicaofCommands = [] }: StartResult): boolean {
   return failure?.why === 'ended' && failure.status === 0 && replicaofCommands.length > 0;
 }
 
 function collect(
   candidate: Candidate,
-  start: Start,
+  start: StartResult,
   project: ComposeProject,
   collected: CollectedNodes,
   problems: Problems,
@@ -218,13 +218,13 @@ function collect(
   const { instance, image } = candidate;
   collected.replicaofCommands.push(...(start.replicaofCommands ?? []).map((order) => ({ ...order, from: instance })));
   if (start.failure !== null && !isJob(start)) {
-    if (reportFailure(instance, image, start.failure, problems)) collected.failed.push(instance.service.name);
+    if (reportStartupFailure(instance, image, start.failure, problems)) collected.failed.push(instance.service.name);
   }
   const containerProblems: Problems = [];
   const nodes = nodesOf(candidate, start, project, containerProblems);
   if (nodes.length > 0) {
-    reportUnpublishable(instance.service, project, containerProblems);
-    noteOnEachMachine(instance.service, containerProblems);
+    reportPortConflicts(instance.service, project, containerProblems);
+    noteGlobalMode(instance.service, containerProblems);
     noteScale(instance.service, containerProblems);
   }
   const { extraHosts } = instance.service;
@@ -236,12 +236,12 @@ function collect(
     }
     collected.placed.push({ node: name, port: node.port, instance, announced: node.announced });
     collected.origins.set(name, node.origin);
-    reportBoundElsewhere(node.named(name), instance, project, containerProblems);
+    reportUnavailableBindAddress(node.named(name), instance, project, containerProblems);
     if (node.kind === 'redis') {
-      const draft = redisWithHosts(node.named(name), extraHosts);
+      const draft = redisWithExtraHosts(node.named(name), extraHosts);
       const told = start.findsMaster ? { told: 'by-sentinels' as const } : {};
       collected.redis.push({ ...draft, node: { ...draft.node, ...told } });
-    } else collected.sentinels.push(sentinelWithHosts(node.named(name), extraHosts));
+    } else collected.sentinels.push(sentinelWithExtraHosts(node.named(name), extraHosts));
   }
   const names = nodes.map((node) => nameOf(instance, node, nodes));
   collected.reports.push({ service: instance.service, nodes: names, problems: containerProblems });
@@ -249,7 +249,7 @@ function collect(
 
 export function readNodes(
   project: ComposeProject,
-  overrides: SaidCommands,
+  overrides: CommandOverrides,
   problems: Problems,
   isThorough: boolean,
 ): ComposeNodes {
@@ -257,7 +257,7 @@ export function readNodes(
     .filter(({ name }) => overrides.get(name) !== null)
     .map((service) => withCommandOverride(service, overrides));
   const isForSwarm = services.some(({ yaml }) => child(yaml, 'deploy') !== undefined);
-  const instances = placeContainers({ ...project, services }, isForSwarm ? stacksOf(project.folder) : []);
+  const instances = createInstances({ ...project, services }, isForSwarm ? findStackNames(project.folder) : []);
   const builds = buildsOf(project);
   const failedEarly: string[] = [];
   const unknownImageServices: ComposeService[] = [];
@@ -276,8 +276,8 @@ export function readNodes(
     if (candidate === null && hasErrors(candidateProblems)) failedEarly.push(instance.service.name);
     return candidate ?? [];
   });
-  for (const { instance } of candidates) warnOfHiddenNames(instance.service, instances, problems);
-  noteMissingFiles(
+  for (const { instance } of candidates) warnOfShadowedHostnames(instance.service, instances, problems);
+  warnOfMissingFiles(
     services.filter((service) => !candidates.some(({ instance }) => instance.service === service)),
     problems,
   );
@@ -296,20 +296,20 @@ export function readNodes(
     collect(candidate, starts[index]!, project, collected, problems);
   }
   const { sentinels, origins, placed } = collected;
-  warnOfNewerImages(origins, problems);
-  warnOfDesktopNames(sentinels, problems);
-  const redis = withOrders(collected.redis, placed, collected.replicaofCommands);
+  warnOfUnpinnedImages(origins, problems);
+  warnOfDesktopHostnames(sentinels, problems);
+  const redis = applyReplicaofCommands(collected.redis, placed, collected.replicaofCommands);
   const isComplete = redis.length > 0 && sentinels.length > 0;
   collected.failed.push(...reportUnknownImages([...new Set(unknownImageServices)], isComplete, problems));
-  const hosts = hostsInUse(redis, sentinels, true);
-  const intended = withMeantAddresses(project, placed, instances, { redis, sentinels }, hosts, problems);
+  const hosts = referencedHosts(redis, sentinels, true);
+  const intended = withIntendedAddresses(project, placed, instances, { redis, sentinels }, hosts, problems);
   const readPaths = [...origins.values()].flatMap(({ server }) => [...server.files.read]);
-  const remoteHosts = otherMachines(redis, sentinels, intended);
-  const needed = [...hostsInUse(redis, sentinels, false)];
+  const remoteHosts = findRemoteAddresses(redis, sentinels, intended);
+  const needed = [...referencedHosts(redis, sentinels, false)];
   const localHosts = new Set(needed.filter((host) => !remoteHosts.has(host)));
   const network = wiringOf(project, intended, localHosts, [...project.files, ...readPaths], problems);
   const draft = { file: project.file, problems, redis, sentinels, unread: collected.unread, ...network };
-  const ignored = reportTold(draft, collected.reports, problems);
+  const ignored = reportContainerProblems(draft, collected.reports, problems);
   return {
     ...draft,
     redis: redis.filter(({ node }) => !ignored.some(({ nodes }) => nodes.includes(node.name))),
@@ -317,7 +317,7 @@ export function readNodes(
     origins: new Map(
       intended.map(({ node, instance }) => [
         node,
-        { ...origins.get(node)!, instance } satisfies Origin,
+        { ...origins.get(node)!, instance } satisfies NodeOrigin,
       ]),
     ),
     failed: collected.failed.filter((name) => !ignored.some(({ service }) => service.name === name)),

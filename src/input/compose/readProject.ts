@@ -1,24 +1,24 @@
 /** Reads a Docker Compose project as `docker compose up` would create it. */
 import { basename, dirname, join, resolve } from 'node:path';
-import { addError, distinct, hasErrors, type Problems } from '../../util/parsing/problems.ts';
+import { addError, uniqueDiagnostics, hasErrors, type Problems } from '../../util/parsing/problems.ts';
 import { child, entriesOf, itemsOf, type YamlMapping } from '../../util/parsing/yamlTree.ts';
 import type { ComposeNetwork, ComposeProject, ComposeService } from './project.ts';
 import { PORTS_MAX } from './reading/around.ts';
-import { dockerNames, normalizeName, withBeside } from './reading/beside.ts';
+import { dockerNames, normalizeProjectName, mergeSiblingProjects } from './reading/beside.ts';
 import { checkCycles } from './reading/cycles.ts';
-import { type Found, findFiles } from './reading/findFiles.ts';
+import { type ProjectFiles, findProjectFiles } from './reading/findFiles.ts';
 import { loadFiles } from './reading/loadModel.ts';
 import { readNetwork } from './reading/networks.ts';
 import { textOf } from './reading/nodes.ts';
-import { newProject, type Project, parseFile } from './reading/plainFile.ts';
-import { warnOfRefusedValues } from './reading/refusedValues.ts';
+import { createLoadState, type LoadState, parseFile } from './reading/plainFile.ts';
+import { warnOfRejectedValues } from './reading/refusedValues.ts';
 import { profilesOf, readService } from './reading/service.ts';
-import { checkShapes } from './reading/shapes.ts';
+import { validateComposeSchema } from './reading/shapes.ts';
 import { checkSubnet } from './reading/subnets.ts';
 import { replaceVariables, type Variables } from './reading/template.ts';
-import { scalesOf, withScale } from './scales.ts';
+import { findScaleHints, withScale } from './scales.ts';
 
-export interface Options {
+export interface ProjectOptions {
   /** Profiles to activate; overrides COMPOSE_PROFILES. */
   readonly profiles?: readonly string[];
   /** Compose files of other projects that run at the same time. */
@@ -28,20 +28,20 @@ export interface Options {
 }
 
 /** The project name: COMPOSE_PROJECT_NAME, else the last `name:` in the files, else the folder name. */
-function projectName(files: readonly string[], folder: string, variables: Variables, state: Project): string {
+function projectName(files: readonly string[], folder: string, variables: Variables, state: LoadState): string {
   const given = variables.get('COMPOSE_PROJECT_NAME') ?? '';
-  if (given !== '') return normalizeName(given);
+  if (given !== '') return normalizeProjectName(given);
   const names = files.map((file) => textOf(child(parseFile(file, null, state) ?? undefined, 'name')));
   const replaced = replaceVariables(names.findLast((name) => name !== '') ?? '', variables);
-  const fromFiles = 'text' in replaced ? normalizeName(replaced.text) : '';
-  return fromFiles || normalizeName(basename(resolve(folder)));
+  const fromFiles = 'text' in replaced ? normalizeProjectName(replaced.text) : '';
+  return fromFiles || normalizeProjectName(basename(resolve(folder)));
 }
 
 /**
  * The variables from `.env` plus those that Compose sets. The process environment is ignored, so that a run
  * depends only on files.
  */
-function variablesOf({ files, variables }: Found, folder: string, state: Project): Variables {
+function variablesOf({ files, variables }: ProjectFiles, folder: string, state: LoadState): Variables {
   const builtIn = new Map([
     ['PWD', resolve(folder)],
     ['COMPOSE_PROJECT_NAME', projectName(files, folder, variables, state)],
@@ -49,7 +49,7 @@ function variablesOf({ files, variables }: Found, folder: string, state: Project
   return { get: (name) => builtIn.get(name) ?? variables.get(name) };
 }
 
-function activeProfiles(variables: Variables, { profiles = [] }: Options): ReadonlySet<string> {
+function activeProfiles(variables: Variables, { profiles = [] }: ProjectOptions): ReadonlySet<string> {
   if (profiles.length > 0) return new Set(profiles);
   const names = (variables.get('COMPOSE_PROFILES') ?? '').split(',').map((name) => name.trim());
   return new Set(names.filter((name) => name !== ''));
@@ -127,24 +127,24 @@ function envFilesOf(model: YamlMapping): readonly string[] {
   );
 }
 
-function readFiles(projectFiles: Found, options: Options, problems: Problems): ComposeProject | null {
+function readFiles(projectFiles: ProjectFiles, options: ProjectOptions, problems: Problems): ComposeProject | null {
   const [file] = projectFiles.files;
   if (file === undefined) return null;
   const folder = dirname(file);
-  const state = newProject(problems);
+  const state = createLoadState(problems);
   const variables = variablesOf(projectFiles, folder, state);
   const named = projectFiles.files.map((each) => ({ file: each, namedAt: null }));
   const mainModel = loadFiles(named, { folder, variables }, state);
   if (mainModel === null) return null;
   const name = variables.get('COMPOSE_PROJECT_NAME')!;
-  const model = withBeside(mainModel, name, options.siblingFiles ?? [], { folder, variables }, state);
-  checkShapes(model, problems);
+  const model = mergeSiblingProjects(mainModel, name, options.siblingFiles ?? [], { folder, variables }, state);
+  validateComposeSchema(model, problems);
   if (hasErrors(problems)) return null;
-  warnOfRefusedValues(model, problems);
+  warnOfRejectedValues(model, problems);
   const profiles = activeProfiles(variables, options);
   const { services: declared, inactive } = readServices(model, folder, variables, profiles, problems);
   checkCycles(declared, problems);
-  const scales = scalesOf(
+  const scales = findScaleHints(
     projectFiles.files,
     new Set([...declared, ...inactive].map(({ name: serviceName }) => serviceName)),
   );
@@ -174,11 +174,11 @@ function readFiles(projectFiles: Found, options: Options, problems: Problems): C
  */
 export function readProject(
   files: readonly string[],
-  options: Options,
+  options: ProjectOptions,
   problems: Problems,
 ): ComposeProject | null {
   const diagnostics: Problems = [];
-  const project = readFiles(findFiles(files, diagnostics), options, diagnostics);
-  problems.push(...distinct(diagnostics));
+  const project = readFiles(findProjectFiles(files, diagnostics), options, diagnostics);
+  problems.push(...uniqueDiagnostics(diagnostics));
   return project;
 }

@@ -1,8 +1,8 @@
 /** Reports a Redis-compatible server, such as KeyDB, whose failover behaviour is not simulated. */
-import { addError, type Problems, UNKNOWN } from '../../util/parsing/problems.ts';
+import { addError, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import type { ComposeService } from './project.ts';
 
-export function reportRelative(
+export function reportUnsupportedServer(
   { name, image, at }: ComposeService,
   product: string,
   problems: Problems,
@@ -11,6 +11,6 @@ export function reportRelative(
     found: image,
     expected: 'Redis or Valkey',
     hint: 'the same deployment with Redis: image: redis and its command in a second file (-f)',
-    rule: UNKNOWN,
+    rule: UNSUPPORTED_RULE,
   });
 }

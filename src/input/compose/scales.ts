@@ -5,11 +5,11 @@ import { basename, dirname } from 'node:path';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addNote, addWarning, type Problems } from '../../util/parsing/problems.ts';
 import { readText } from '../../util/parsing/source.ts';
-import type { ComposeService, Scale } from './project.ts';
-import { usualFile } from './reading/findFiles.ts';
-import { CONTAINERS_MAX, countedBy } from './reading/numbers.ts';
-import { splitWords } from './reading/words.ts';
-import { filledIn, startingFiles, valuesIn } from './toldBeside.ts';
+import type { ComposeService, ScaleHint } from './project.ts';
+import { findDefaultComposeFile } from './reading/findFiles.ts';
+import { CONTAINERS_MAX, findExplicitCount } from './reading/numbers.ts';
+import { splitCommandLine } from './reading/words.ts';
+import { substituteScriptVariables, findStartupHintFiles, parseScriptVariables } from './toldBeside.ts';
 
 /** Matches a `docker compose` command and captures its arguments, including backslash-continued lines. */
 const COMPOSE_COMMAND = /\bdocker(?:-|\s+)compose\s((?:\\\r?\n|[^\n;&|`#])*)/g;
@@ -22,7 +22,7 @@ interface ScaleCommand {
 
 /** Parses both `up --scale a=3 --scale b=2` and `scale a=3 b=2`. */
 function parseScaleCommand(text: string): ScaleCommand {
-  const args = splitWords(text.replace(/\\\r?\n/g, ' '))?.words ?? [];
+  const args = splitCommandLine(text.replace(/\\\r?\n/g, ' '))?.words ?? [];
   const files: string[] = [];
   const counts = new Map<string, number>();
   const addCount = (word = '') => {
@@ -45,7 +45,7 @@ function parseScaleCommand(text: string): ScaleCommand {
 function refersToProject({ files }: ScaleCommand, projectFiles: readonly string[]): boolean {
   const [first] = projectFiles;
   if (files.length > 0) return projectFiles.some((file) => files.includes(basename(file)));
-  return first !== undefined && usualFile(dirname(first)) === first;
+  return first !== undefined && findDefaultComposeFile(dirname(first)) === first;
 }
 
 function positionIn(file: string, text: string, index: number): Position {
@@ -56,17 +56,17 @@ function positionIn(file: string, text: string, index: number): Position {
  * Maps each service to its scale hint; the first command wins. Commands that scale a service outside this
  * project are ignored.
  */
-export function scalesOf(
+export function findScaleHints(
   files: readonly string[],
   services: ReadonlySet<string>,
-): ReadonlyMap<string, Scale> {
-  const scales = new Map<string, Scale>();
-  for (const file of startingFiles(dirname(files[0]!))) {
+): ReadonlyMap<string, ScaleHint> {
+  const scales = new Map<string, ScaleHint>();
+  for (const file of findStartupHintFiles(dirname(files[0]!))) {
     const opened = readText(file);
     if (!('text' in opened) || !/\bscale\b/.test(opened.text)) continue;
-    const values = valuesIn(opened.text);
+    const values = parseScriptVariables(opened.text);
     for (const { 1: command, index } of opened.text.matchAll(COMPOSE_COMMAND)) {
-      const parsed = parseScaleCommand(filledIn(command!, values));
+      const parsed = parseScaleCommand(substituteScriptVariables(command!, values));
       if (!refersToProject(parsed, files) || [...parsed.counts.keys()].some((name) => !services.has(name)))
         continue;
       const at = positionIn(file, opened.text, index);
@@ -91,8 +91,8 @@ function exclusiveSetting({ containerName, ports, networks }: ComposeService): s
  * Applies a scale hint. An explicit count in the compose files takes precedence, so an override file can undo
  * a README's count.
  */
-export function withScale(service: ComposeService, scale: Scale | undefined): ComposeService {
-  if (scale === undefined || scale.count === service.count || countedBy(service.yaml) !== undefined) {
+export function withScale(service: ComposeService, scale: ScaleHint | undefined): ComposeService {
+  if (scale === undefined || scale.count === service.count || findExplicitCount(service.yaml) !== undefined) {
     return service;
   }
   return { ...service, scale, count: exclusiveSetting(service) === null ? scale.count : 1 };

@@ -2,14 +2,14 @@
  * Excludes servers that fail to start but that no Sentinel monitors, because they cannot affect a failover.
  */
 
-import { type DeploymentDraft, nodeOfHost } from '../../domain/deployment/draft.ts';
+import { type DeploymentDraft, findNodeName } from '../../domain/deployment/draft.ts';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { addNote, hasErrors, type Problems } from '../../util/parsing/problems.ts';
-import { list } from '../../util/text/numbers.ts';
+import { formatList } from '../../util/text/numbers.ts';
 import type { ComposeService } from './project.ts';
 
 /** The nodes and diagnostics of one container. */
-export interface Told {
+export interface ContainerReport {
   readonly service: ComposeService;
   readonly nodes: readonly string[];
   readonly problems: Problems;
@@ -20,12 +20,12 @@ function monitoredNodes(draft: DeploymentDraft): ReadonlySet<string> {
   const monitored = new Set(
     draft.sentinels.flatMap(({ node }) =>
       node.config.masters.flatMap((master) =>
-        [master, ...master.knownReplicas].flatMap((endpoint) => nodeOfHost(draft, endpoint, node.name) ?? []),
+        [master, ...master.knownReplicas].flatMap((endpoint) => findNodeName(draft, endpoint, node.name) ?? []),
       ),
     ),
   );
   const links = draft.redis.flatMap(({ node: { name, config } }) => {
-    const master = config.replicaof === null ? null : nodeOfHost(draft, config.replicaof, name);
+    const master = config.replicaof === null ? null : findNodeName(draft, config.replicaof, name);
     return master === null ? [] : [[name, master] as const];
   });
   for (let previousSize = -1; previousSize !== monitored.size; ) {
@@ -50,11 +50,11 @@ function leavesMasterKnown({ severity, rule, found }: Diagnostic): boolean {
  * start gets a note instead.
  * @returns the containers to exclude.
  */
-export function reportTold(
+export function reportContainerProblems(
   draft: DeploymentDraft,
-  reports: readonly Told[],
+  reports: readonly ContainerReport[],
   problems: Problems,
-): readonly Told[] {
+): readonly ContainerReport[] {
   const monitored = monitoredNodes(draft);
   const servers = new Set(draft.redis.map(({ node }) => node.name));
   const excluded = reports.filter(
@@ -71,7 +71,7 @@ export function reportTold(
     addNote(
       problems,
       service.at,
-      `no sentinel watches ${list(nodes)}, left out as it does not start: ${message}`,
+      `no sentinel watches ${formatList(nodes)}, left out as it does not start: ${message}`,
       {
         found,
       },

@@ -4,10 +4,10 @@
  */
 import { basename } from 'node:path';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
-import { addError, startOf } from '../../util/parsing/problems.ts';
+import { addError, fileStart } from '../../util/parsing/problems.ts';
 import type { StartedServer } from '../docker/container.ts';
-import { readServerCall } from '../docker/serverCall.ts';
-import { ownWords } from './ownWords.ts';
+import { parseServerCommandLine } from '../docker/serverCall.ts';
+import { serviceArgs } from './ownWords.ts';
 import type { ComposeService } from './project.ts';
 
 const PROGRAM = /^(?:\S*\/)?(?:(?:ba|da|a)?sh|(?:redis|valkey)-(?:server|sentinel))$/;
@@ -15,8 +15,8 @@ const PROGRAM = /^(?:\S*\/)?(?:(?:ba|da|a)?sh|(?:redis|valkey)-(?:server|sentine
 /**
  * The program name that the server receives as its configuration path. Null if it gets a real file or none.
  */
-export function programTakenForFile({ words }: Pick<StartedServer, 'words'>): string | null {
-  const { configPath } = readServerCall(words, startOf(''));
+export function findProgramUsedAsConfig({ words }: Pick<StartedServer, 'words'>): string | null {
+  const { configPath } = parseServerCommandLine(words, fileStart(''));
   return configPath !== null && PROGRAM.test(configPath) ? configPath : null;
 }
 
@@ -24,19 +24,19 @@ export function programTakenForFile({ words }: Pick<StartedServer, 'words'>): st
  * If the server mistook a program for its configuration file, replaces `diagnostics` with that one error; the
  * others follow from it.
  */
-export function withProgramTaken(
+export function withProgramAsConfigError(
   diagnostics: readonly Diagnostic[],
   server: StartedServer,
   service: ComposeService,
 ): readonly Diagnostic[] {
-  const program = programTakenForFile(server);
+  const program = findProgramUsedAsConfig(server);
   if (program === null || !diagnostics.some(({ severity }) => severity === 'error')) return diagnostics;
   const { name, command, entrypoint, at } = service;
   const entry = basename(server.words[0]!);
   const problems: Diagnostic[] = [];
   const text = `${name} does not start: the entry point, ${entry}, comes before the command, and takes ${program} for its configuration file`;
   addError(problems, (command ?? entrypoint)?.at ?? at, text, {
-    found: ownWords(service).join(' '),
+    found: serviceArgs(service).join(' '),
     hint:
       entrypoint === null
         ? 'entrypoint: [] beside the command, which then runs as it stands'

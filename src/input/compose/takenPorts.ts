@@ -72,7 +72,7 @@ function reportContainerAddress(
  * Checks the published ports of a service. Call it only for services that run a Redis server or Sentinel,
  * whose absence affects every failover.
  */
-export function reportUnpublishable(
+export function reportPortConflicts(
   service: ComposeService,
   { services }: ComposeProject,
   problems: Problems,

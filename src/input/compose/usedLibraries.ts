@@ -4,7 +4,7 @@ import { findLibrary } from '../../../models/client/libraries/index.ts';
 import type { UsedLibrary } from '../../domain/deployment/deployment.ts';
 import { pathKind, readText } from '../../util/parsing/source.ts';
 import type { ComposeService } from './project.ts';
-import type { Origin } from './readNodes.ts';
+import type { NodeOrigin } from './readNodes.ts';
 
 /** Pairs of a dependency pattern and the name of the matching client library model. */
 type Packages = readonly (readonly [RegExp, string])[];
@@ -43,9 +43,9 @@ function librariesIn(folder: string): string[] {
  * The services that run neither a Redis server nor a Sentinel, even if their images share a build folder with
  * one that does.
  */
-export function besideServers(
+export function applicationServices(
   services: readonly ComposeService[],
-  origins: ReadonlyMap<string, Origin>,
+  origins: ReadonlyMap<string, NodeOrigin>,
 ): readonly ComposeService[] {
   const nodeServices = new Set([...origins.values()].map(({ instance }) => instance.service.name));
   return services.filter(({ name }) => !nodeServices.has(name));

@@ -4,41 +4,41 @@ import type { Wiring } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/draft.ts';
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
 import { readText } from '../../util/parsing/source.ts';
-import { list } from '../../util/text/numbers.ts';
-import { HOST, type Place, subnetsOf } from './placing.ts';
+import { formatList } from '../../util/text/numbers.ts';
+import { HOST_NETWORK, type ServiceInstance, subnetsOf } from './placing.ts';
 import type { ComposeNetwork, ComposeProject } from './project.ts';
-import { isInside, toAddress, toNumber } from './reading/subnets.ts';
+import { isInSubnet, numberToIp, ipToNumber } from './reading/subnets.ts';
 
 /** A node and the container that it runs in. */
-export interface Placed {
+export interface PlacedNode {
   readonly node: string;
   readonly port: number;
-  readonly instance: Place;
+  readonly instance: ServiceInstance;
   /** The address that the node announces. Null if none is configured. */
   readonly announced: string | null;
 }
 
-function sharedMachines(placed: readonly Placed[]): Wiring['shared'] {
+function sharedMachines(placed: readonly PlacedNode[]): Wiring['shared'] {
   const machines = new Map<string, string[]>();
   for (const { node, instance } of placed) {
     const machine = instance.sharesWith ?? instance.name;
     machines.set(machine, [...(machines.get(machine) ?? []), node]);
   }
-  return new Map([...machines].filter(([machine, nodes]) => nodes.length > 1 || machine === HOST));
+  return new Map([...machines].filter(([machine, nodes]) => nodes.length > 1 || machine === HOST_NETWORK));
 }
 
 /**
  * Maps `host:port` to the node that publishes that port or listens on it with host networking. `hosts` are
  * the names and addresses of the Docker host.
  */
-function publishedEndpoints(hosts: readonly string[], placed: readonly Placed[]): Wiring['published'] {
+function publishedEndpoints(hosts: readonly string[], placed: readonly PlacedNode[]): Wiring['published'] {
   const published = new Map<string, string>();
   // The first node to claim a port keeps it.
   const claim = (endpoint: string, node: string) => {
     if (!published.has(endpoint)) published.set(endpoint, node);
   };
-  const claimPorts = ({ node, port, instance }: Placed, candidates: readonly string[]) => {
-    if (instance.sharesWith === HOST) for (const host of candidates) claim(`${host}:${port}`, node);
+  const claimPorts = ({ node, port, instance }: PlacedNode, candidates: readonly string[]) => {
+    if (instance.sharesWith === HOST_NETWORK) for (const host of candidates) claim(`${host}:${port}`, node);
     for (const each of instance.service.ports) {
       if (each.target !== port || each.published === null) continue;
       const isPublishedOn = (host: string) =>
@@ -60,13 +60,13 @@ function publishedEndpoints(hosts: readonly string[], placed: readonly Placed[])
  * The container's network names. A project network named `host` is renamed, because it is not the host
  * network.
  */
-function networkNamesOf({ addresses }: Place): readonly string[] {
-  return [...addresses.keys()].map((name) => (name === HOST ? `project_${name}` : name));
+function networkNamesOf({ addresses }: ServiceInstance): readonly string[] {
+  return [...addresses.keys()].map((name) => (name === HOST_NETWORK ? `project_${name}` : name));
 }
 
-function networksOf(placed: readonly Placed[]): Wiring['networks'] {
+function networksOf(placed: readonly PlacedNode[]): Wiring['networks'] {
   const byNode = placed.map(
-    ({ node, instance }) => [node, instance.sharesWith === HOST ? [HOST] : networkNamesOf(instance)] as const,
+    ({ node, instance }) => [node, instance.sharesWith === HOST_NETWORK ? [HOST_NETWORK] : networkNamesOf(instance)] as const,
   );
   const kinds = new Set(byNode.map(([, networks]) => [...networks].sort().join(' ')));
   return kinds.size <= 1 ? new Map() : new Map(byNode);
@@ -76,7 +76,7 @@ function networksOf(placed: readonly Placed[]): Wiring['networks'] {
  * Maps hostnames to nodes. A hostname shared by two services resolves to the first, although Docker's DNS has
  * no fixed order.
  */
-function aliasesOf(placed: readonly Placed[], problems: Problems): Map<string, string> {
+function aliasesOf(placed: readonly PlacedNode[], problems: Problems): Map<string, string> {
   const aliases = new Map<string, string>();
   const nodes = new Set(placed.map(({ node }) => node));
   for (const { node, instance } of placed) {
@@ -115,14 +115,14 @@ function isHardCoded(address: string, files: readonly string[]): boolean {
  * order.
  */
 function addressesOf(
-  placed: readonly Placed[],
+  placed: readonly PlacedNode[],
   hosts: ReadonlySet<string>,
   aliases: Map<string, string>,
   files: readonly string[],
   problems: Problems,
 ): Map<string, string> {
   const addresses = new Map<string, string>();
-  const orderDependent: { readonly node: string; readonly instance: Place; readonly address: string }[] = [];
+  const orderDependent: { readonly node: string; readonly instance: ServiceInstance; readonly address: string }[] = [];
   for (const { node, instance } of placed) {
     for (const { address, isCertain, isFixed } of instance.addresses.values()) {
       if (!isFixed && !hosts.has(address)) continue;
@@ -134,7 +134,7 @@ function addressesOf(
   const [first] = orderDependent;
   if (first !== undefined) {
     const network = [...first.instance.addresses.keys()][0];
-    const which = list(orderDependent.map(({ node, address }) => `${address} is ${node}`));
+    const which = formatList(orderDependent.map(({ node, address }) => `${address} is ${node}`));
     const text = `${which} only by chance: Docker numbers containers in the order in which they start`;
     addWarning(problems, first.instance.service.at, text, {
       hint: `networks: { ${network}: { ipv4_address: ${first.address} } }${orderDependent.length === 1 ? '' : ', and so for the others'}`,
@@ -164,7 +164,7 @@ function isMistypedService(host: string, serviceNames: ReadonlySet<string>): boo
 function isUnassignedAddress(
   host: string,
   { networks }: ComposeProject,
-  placed: readonly Placed[],
+  placed: readonly PlacedNode[],
   gateway: string,
 ): boolean {
   const prefix = /^\d+\.\d+\.\d+\.(?=\d+$)/.exec(host)?.[0];
@@ -183,8 +183,8 @@ function isInExplicitSubnet(
   host: string,
   { subnet, gateway, isExternal, isPhysical }: ComposeNetwork,
 ): boolean {
-  if (subnet === null || isExternal || isPhysical || !isInside(host, subnet)) return false;
-  return host !== (gateway ?? toAddress(toNumber(subnet.split('/')[0]!) + 1));
+  if (subnet === null || isExternal || isPhysical || !isInSubnet(host, subnet)) return false;
+  return host !== (gateway ?? numberToIp(ipToNumber(subnet.split('/')[0]!) + 1));
 }
 
 /**
@@ -193,7 +193,7 @@ function isInExplicitSubnet(
  */
 export function wiringOf(
   project: ComposeProject,
-  placed: readonly Placed[],
+  placed: readonly PlacedNode[],
   hosts: ReadonlySet<string>,
   files: readonly string[],
   problems: Problems,

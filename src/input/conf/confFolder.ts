@@ -2,15 +2,15 @@
 import { basename, dirname, join } from 'node:path';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
 import { canonicalDirective } from '../../../models/redis/directives.ts';
-import { type FileView, readLines } from '../../domain/deployment/confFile.ts';
+import { type FileView, readConfLines } from '../../domain/deployment/confFile.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
 import type { Hosts } from '../../domain/deployment/loadOptions.ts';
 import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
-import { type Problems, startOf } from '../../util/parsing/problems.ts';
+import { type Problems, fileStart } from '../../util/parsing/problems.ts';
 import { listFolder, pathKind, readText } from '../../util/parsing/source.ts';
 import { segmentPattern } from '../docker/serverFiles.ts';
-import { draftOf } from './onMachines.ts';
+import { draftFromNodes } from './onMachines.ts';
 
 /** Nodes are assumed to run under systemd, whose default stop timeout is 90 s. */
 const RUN_BY_SYSTEMD = { configFile: 'writable', stopGraceMs: 90_000 } as const;
@@ -104,16 +104,16 @@ function nameOf({ path, folder }: ConfFile, files: readonly ConfFile[]): string 
 }
 
 function readRedis(path: string, name: string, problems: Problems): RedisDraft {
-  const lines = readLines(path, startOf(path), viewFrom(path), problems);
+  const lines = readConfLines(path, fileStart(path), viewFrom(path), problems);
   const config = defaultRedisConfig();
   const places = applyRedisLines(config, lines, problems);
-  return { node: { kind: 'redis', name, config, ...RUN_BY_SYSTEMD, at: startOf(path) }, places };
+  return { node: { kind: 'redis', name, config, ...RUN_BY_SYSTEMD, at: fileStart(path) }, places };
 }
 
 function readSentinel(path: string, name: string, problems: Problems): SentinelDraft {
-  const lines = readLines(path, startOf(path), viewFrom(path), problems);
+  const lines = readConfLines(path, fileStart(path), viewFrom(path), problems);
   const { config, places } = readSentinelLines(lines, problems);
-  return { node: { kind: 'sentinel', name, config, ...RUN_BY_SYSTEMD, at: startOf(path) }, places };
+  return { node: { kind: 'sentinel', name, config, ...RUN_BY_SYSTEMD, at: fileStart(path) }, places };
 }
 
 /**
@@ -127,5 +127,5 @@ export function readConfFolder(root: string, hosts: Hosts, problems: Problems): 
     const reader = kindOf(file) === 'sentinel' ? readSentinel : readRedis;
     return { draft: reader(file.path, name, problems), folder: file.folder || name };
   });
-  return draftOf(root, nodes, hosts, problems);
+  return draftFromNodes(root, nodes, hosts, problems);
 }

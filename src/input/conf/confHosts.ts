@@ -7,11 +7,11 @@ import { isIP } from 'node:net';
 import { isLoopback } from '../../../models/network/address.ts';
 import type { Hosts } from '../../domain/deployment/loadOptions.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { suggestion } from '../../util/parsing/nearest.ts';
-import { addError, addNote, type Problems, startOf } from '../../util/parsing/problems.ts';
+import { typoSuggestion } from '../../util/parsing/nearest.ts';
+import { addError, addNote, type Problems, fileStart } from '../../util/parsing/problems.ts';
 
 /** A reference to a host and port in a configuration line. */
-export interface Mention {
+export interface HostReference {
   readonly host: string;
   readonly port: number;
   readonly isMaster: boolean;
@@ -31,7 +31,7 @@ export interface ConfNode {
   readonly role: 'master' | 'replica' | 'sentinel';
   /** The address that the node announces or binds. Null if unknown. */
   readonly address: string | null;
-  readonly mentions: readonly Mention[];
+  readonly mentions: readonly HostReference[];
 }
 
 export interface ConfMachine {
@@ -77,7 +77,7 @@ function mergeMatching(
  */
 function serversFor(
   machines: readonly ConfMachine[],
-  { host, port, isMaster }: Mention,
+  { host, port, isMaster }: HostReference,
 ): readonly ConfMachine[] {
   const replicatesFromTarget = ({ mentions }: ConfNode) =>
     mentions.some((reference) => reference.host === host && reference.port === port);
@@ -105,7 +105,7 @@ function formatNodes(machines: readonly ConfMachine[]): string {
 /** Reports a master that matches no file or several (`candidates`), once per address. */
 function reportUnresolvedMaster(
   state: PlacementState,
-  reference: Mention,
+  reference: HostReference,
   candidates: readonly ConfMachine[],
 ): void {
   const { host, port, at, line } = reference;
@@ -127,7 +127,7 @@ function reportUnresolvedMaster(
 }
 
 /** Whether a reference already resolves to a node. */
-function isKnown({ machines, aliases }: PlacementState, { host, port }: Mention): boolean {
+function isKnown({ machines, aliases }: PlacementState, { host, port }: HostReference): boolean {
   return (
     aliases.has(host) ||
     machines.some(
@@ -139,7 +139,7 @@ function isKnown({ machines, aliases }: PlacementState, { host, port }: Mention)
 }
 
 /** Assigns an unknown host to the only server that it can refer to. */
-function placeReferencedHost(state: PlacementState, reference: Mention): void {
+function placeReferencedHost(state: PlacementState, reference: HostReference): void {
   if (isKnown(state, reference)) return;
   const { host, port, isMaster } = reference;
   const all = serversFor(state.machines, reference);
@@ -156,7 +156,7 @@ function placeReferencedHost(state: PlacementState, reference: Mention): void {
 }
 
 /** Puts a node that refers to a loopback address on the machine of the server with that port. */
-function placeWithLocalMaster(state: PlacementState, node: ConfNode, reference: Mention): void {
+function placeWithLocalMaster(state: PlacementState, node: ConfNode, reference: HostReference): void {
   const ownMachine = state.machines.find(({ nodes }) => nodes.includes(node))!;
   if (nodeAt(ownMachine, reference.port) !== undefined) return;
   const others = serversFor(state.machines, reference);
@@ -168,10 +168,10 @@ function checkNames(hosts: Hosts, nodes: readonly ConfNode[], folder: string, pr
   const names = [...new Set(nodes.flatMap((node) => [node.name, node.folder]))];
   for (const [name, host] of hosts) {
     if (names.includes(name)) continue;
-    addError(problems, startOf(folder), `--hosts names ${name}, and there is no such file`, {
+    addError(problems, fileStart(folder), `--hosts names ${name}, and there is no such file`, {
       found: `${name}=${host}`,
       expected: 'the name of a configuration file without .conf, or of its folder',
-      hint: suggestion(name, names),
+      hint: typoSuggestion(name, names),
     });
   }
 }
@@ -184,7 +184,7 @@ function checkPorts({ machines, problems }: PlacementState): void {
       const where = host === null ? 'seem to run on one machine' : `run on ${host}`;
       addError(
         problems,
-        startOf(node.file),
+        fileStart(node.file),
         `${other.name} and ${node.name} ${where}, and both listen on port ${node.port}`,
         {
           expected: 'a port of its own for each, or a machine of its own',
@@ -212,7 +212,7 @@ function notePlacement({ machines, problems }: PlacementState, hosts: Hosts, fol
       ? []
       : [`${namesOn(alone)} on ${alone.length === 1 ? 'a machine of its own' : 'machines of their own'}`]),
   ];
-  addNote(problems, startOf(folder), `guessed from the files: ${descriptions.join('; ')}`, {
+  addNote(problems, fileStart(folder), `guessed from the files: ${descriptions.join('; ')}`, {
     hint: `if that is wrong: --hosts ${guessed[0]!.name}=ADDRESS,...`,
   });
 }

@@ -4,18 +4,18 @@
  */
 import { isLoopback } from '../../../models/network/address.ts';
 import type { ConfLine } from '../../domain/deployment/confFile.ts';
-import { FLAT, type Wiring } from '../../domain/deployment/deployment.ts';
+import { FLAT_NETWORK, type Wiring } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
 import type { Hosts } from '../../domain/deployment/loadOptions.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
-import { type ConfMachine, type ConfNode, type Mention, placeNodes } from './confHosts.ts';
+import { type ConfMachine, type ConfNode, type HostReference, placeNodes } from './confHosts.ts';
 
 /** A node and its folder. Nodes in the same folder run on the same machine. */
-export interface Found {
+export interface UnplacedNode {
   readonly draft: RedisDraft | SentinelDraft;
   readonly folder: string;
   /** Server addresses from outside the node's configuration, such as an application's environment. */
-  readonly mentions?: readonly Mention[];
+  readonly mentions?: readonly HostReference[];
 }
 
 type DescribedNode = (RedisDraft | SentinelDraft) & { readonly place: ConfNode };
@@ -30,12 +30,12 @@ function referenceTo(
   { host, port }: { readonly host: string; readonly port: number },
   isMaster: boolean,
   line: ConfLine,
-): Mention {
+): HostReference {
   const word = line.words.find(({ text }) => text === host) ?? line.words[0]!;
   return { host, port, isMaster, at: { ...line.at, column: word.column }, line: line.text };
 }
 
-function describeNode({ draft, folder, mentions: others = [] }: Found): DescribedNode {
+function describeNode({ draft, folder, mentions: others = [] }: UnplacedNode): DescribedNode {
   const { node, places } = draft;
   const { name, at } = node;
   const bound = bindAddressOf(places.get('bind'));
@@ -89,9 +89,9 @@ function sharedMachines(machines: readonly ConfMachine[]): Wiring['shared'] {
 }
 
 /** Places the nodes on machines and builds the draft. `root` is the folder in which they were found. */
-export function draftOf(
+export function draftFromNodes(
   root: string,
-  unplaced: readonly Found[],
+  unplaced: readonly UnplacedNode[],
   hosts: Hosts,
   problems: Problems,
 ): DeploymentDraft {
@@ -116,7 +116,7 @@ export function draftOf(
       ...placed.filter(([, host]) => !isAddress(host)).map(([name, host]) => [host, name] as const),
     ]),
     addresses: new Map(placed.filter(([, host]) => isAddress(host))),
-    wiring: { ...FLAT, shared: sharedMachines(machines) },
+    wiring: { ...FLAT_NETWORK, shared: sharedMachines(machines) },
     problems,
   };
 }

@@ -2,13 +2,13 @@
  * Emulates Bitnami's images, which are configured by environment variables. Their entry point writes the
  * configuration file only if the command calls `run.sh`; any other command gets the image's default file.
  */
-import { type App, appNamed, comesWith, filesOf, type Starting } from './bitnami/apps.ts';
-import { isRead } from './bitnami/readVariables.ts';
+import { type BitnamiApp, findBitnamiApp, defaultConfigOf, imageFilesOf, type SetupContext } from './bitnami/apps.ts';
+import { isKnownVariable } from './bitnami/readVariables.ts';
 import { setUpSentinel } from './bitnami/sentinel.ts';
 import { setUpServer } from './bitnami/server.ts';
-import { variablesOf } from './bitnami/variables.ts';
-import type { Call, Container, Failure } from './container.ts';
-import { type Entry, entryOf, FileError, writeFile } from './files.ts';
+import { createVariableReader } from './bitnami/variables.ts';
+import type { Invocation, Container, StartFailure } from './container.ts';
+import { type FileEntry, entryOf, FileError, writeFile } from './files.ts';
 import type { Image } from './image.ts';
 
 const IMAGE_NAME = /(?:^|\/)bitnami[a-z]*\/((?:redis|valkey)(?:-sentinel)?)(?::([^@]*))?(?:@.*)?$/;
@@ -19,7 +19,7 @@ const IMAGE_NAME = /(?:^|\/)bitnami[a-z]*\/((?:redis|valkey)(?:-sentinel)?)(?::(
  */
 export function bitnamiImage(name: string): Image | null {
   const [, appName, tag = ''] = IMAGE_NAME.exec(name) ?? [];
-  const app = appName === undefined ? undefined : appNamed(appName);
+  const app = appName === undefined ? undefined : findBitnamiApp(appName);
   if (app === undefined) return null;
   const version = /^\d+(\.\d+)*/.exec(tag)?.[0] ?? '';
   const scripts = `/opt/bitnami/scripts/${app.name}`;
@@ -41,29 +41,29 @@ export function bitnamiImage(name: string): Image | null {
 }
 
 /** Whether the scripts of a Bitnami image, or of an image built on one, read an environment variable. */
-export function isReadBy({ environment }: Image, variable: string): boolean {
-  const app = appNamed(environment.get('BITNAMI_APP_NAME') ?? '');
-  return app !== undefined && isRead(app, variable);
+export function isBitnamiVariable({ environment }: Image, variable: string): boolean {
+  const app = findBitnamiApp(environment.get('BITNAMI_APP_NAME') ?? '');
+  return app !== undefined && isKnownVariable(app, variable);
 }
 
 /** The files that a Bitnami image ships with. */
-export function bitnamiFiles({ name }: Image): readonly (readonly [path: string, entry: Entry])[] {
-  const app = appNamed(IMAGE_NAME.exec(name)?.[1] ?? '');
-  return app === undefined ? [] : filesOf(app);
+export function bitnamiFiles({ name }: Image): readonly (readonly [path: string, entry: FileEntry])[] {
+  const app = findBitnamiApp(IMAGE_NAME.exec(name)?.[1] ?? '');
+  return app === undefined ? [] : imageFilesOf(app);
 }
 
-function setupContextOf(app: App, call: Call, { files, address }: Container): Starting {
+function setupContextOf(app: BitnamiApp, call: Invocation, { files, address }: Container): SetupContext {
   const { environment, isRoot } = call;
   const version = (environment.get('APP_VERSION') || null)?.split('.').map(Number) ?? [];
-  return { app, get: variablesOf(call, files), files, address, isRoot, version };
+  return { app, get: createVariableReader(call, files), files, address, isRoot, version };
 }
 
-function exitFailure(status: number, message: string): Failure {
+function exitFailure(status: number, message: string): StartFailure {
   return { why: 'ended', status, message };
 }
 
 /** Writes the configuration file. Null on success. */
-function setUp(setup: Starting): Failure | null {
+function setUp(setup: SetupContext): StartFailure | null {
   try {
     const message = setup.app.isSentinel ? setUpSentinel(setup) : setUpServer(setup);
     return message === null ? null : exitFailure(1, message);
@@ -73,12 +73,12 @@ function setUp(setup: Starting): Failure | null {
   }
 }
 
-type Script = (setup: Starting, args: readonly string[], call: Call) => Call | Failure;
+type Script = (setup: SetupContext, args: readonly string[], call: Invocation) => Invocation | StartFailure;
 
 const entrypoint: Script = (setup, words, call) => {
   const { app, files } = setup;
   // A folder mounted over the configuration folder receives the image's default file.
-  if (entryOf(files, app.config) === null) writeFile(files, app.config, comesWith(app));
+  if (entryOf(files, app.config) === null) writeFile(files, app.config, defaultConfigOf(app));
   const runScriptPath = app.isSentinel ? `/opt/bitnami/scripts/${app.name}/run.sh` : '/run.sh';
   const failure = words.join(' ').includes(runScriptPath) ? setUp(setup) : null;
   return failure ?? { ...call, words };
@@ -101,9 +101,9 @@ const SCRIPTS: ReadonlyMap<string, Script> = new Map([
  * Emulates an image's script, invoked as `bitnami <image> <script> <arguments>`. Returns the next command or
  * a failure.
  */
-export function bitnami(call: Call, container: Container): Call | Failure {
+export function runBitnamiScript(call: Invocation, container: Container): Invocation | StartFailure {
   const [, appName = '', scriptName = '', ...args] = call.words;
-  const app = appNamed(appName);
+  const app = findBitnamiApp(appName);
   const script = SCRIPTS.get(scriptName);
   if (app === undefined || script === undefined)
     return exitFailure(127, `${call.words.join(' ')}: not found`);

@@ -1,7 +1,7 @@
 import type { Position } from '../../util/parsing/diagnostic.ts';
 
 /** The `build:` section of a Compose service. */
-export interface Build {
+export interface BuildConfig {
   readonly at: Position;
   /** The build context: a folder on the local machine. */
   readonly context: string;

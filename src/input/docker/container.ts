@@ -5,7 +5,7 @@ import type { ContainerFiles } from './files.ts';
 import type { BuildStep } from './image.ts';
 
 /** A program invocation: the program's name and arguments, and the process state that it inherits. */
-export interface Call {
+export interface Invocation {
   readonly words: readonly string[];
   readonly environment: ReadonlyMap<string, string>;
   readonly folder: string;
@@ -17,7 +17,7 @@ export interface Call {
 }
 
 /** A `depends_on` condition: the state that a service must reach before a dependent container starts. */
-export type Need = {
+export type ServiceDependency = {
   readonly service: string;
   readonly until: 'started' | 'healthy' | 'completed';
 };
@@ -26,7 +26,7 @@ export type Need = {
  * A container's identity, addresses and dependencies in its project, which start scripts need to reach other
  * containers.
  */
-export interface Site {
+export interface ContainerPlacement {
   /** The display name, such as `sentinel-2`. */
   readonly name: string;
   readonly service: string;
@@ -39,13 +39,13 @@ export interface Site {
   readonly published: ReadonlyMap<number, number>;
   /** The server in the image. Null if the image has no known Redis-compatible server. */
   readonly version: ServerVersion | null;
-  readonly needs: readonly Need[];
+  readonly needs: readonly ServiceDependency[];
   /** Whether Docker restarts the container when it exits. */
   readonly isRestarted: boolean;
 }
 
 export interface Container {
-  readonly placement: Site;
+  readonly placement: ContainerPlacement;
   /** The container's hostname; Docker's short container id if none is configured. */
   readonly hostname: string;
   readonly address: string;
@@ -62,7 +62,7 @@ export interface Container {
   readonly files: ContainerFiles;
   /** The remaining build steps of the image, which need a shell. */
   readonly build: readonly BuildStep[];
-  readonly call: Call;
+  readonly call: Invocation;
   /**
    * Variables to test for an effect by starting the container again (`startupTrials.ts`). If omitted, the
    * container starts only once.
@@ -83,7 +83,7 @@ export interface StartedServer {
 }
 
 /** A REPLICAOF command that a script sends to a running server. */
-export interface Order {
+export interface ReplicaofCommand {
   /** The target server's host; empty for a server in the script's own container. */
   readonly host: string;
   readonly port: number;
@@ -92,11 +92,11 @@ export interface Order {
 }
 
 /** The result of starting a container. */
-export interface Start {
+export interface StartResult {
   /** The servers that started, in start order. */
   readonly servers: readonly StartedServer[];
   /** The REPLICAOF commands that the start script sent, in order. */
-  readonly replicaofCommands?: readonly Order[];
+  readonly replicaofCommands?: readonly ReplicaofCommand[];
   /** The distinct redis-cli invocations of the start script. */
   readonly queries?: readonly string[];
   /**
@@ -104,13 +104,13 @@ export interface Start {
    */
   readonly findsMaster?: boolean;
   /** Why no server started; null if one did. */
-  readonly failure: Failure | null;
+  readonly failure: StartFailure | null;
   /** Set if the container was started again for trials. */
-  readonly trialResults?: Lessons;
+  readonly trialResults?: TrialResults;
 }
 
 /** The findings from starting a container again. */
-export interface Lessons {
+export interface TrialResults {
   /** For each server, whether its rewritten configuration file takes effect after a restart. */
   readonly keepsFile: readonly boolean[];
   /** Environment variables that have no effect. */
@@ -118,7 +118,7 @@ export interface Lessons {
 }
 
 /** The server that a start script was last waiting for. */
-export interface Awaited {
+export interface AwaitedServer {
   readonly host: string;
   readonly port: number;
   /** The name of the container at that address. Null if there is none. */
@@ -142,7 +142,7 @@ export interface Awaited {
   readonly detail: string;
 }
 
-export type Failure =
+export type StartFailure =
   /** The container runs a program that is unrelated to Redis. */
   | { readonly why: 'other-program'; readonly program: string }
   /** The server daemonizes, so the container's first process exits and the container stops. */
@@ -152,22 +152,22 @@ export type Failure =
       readonly why: 'ended';
       readonly status: number;
       readonly message: string;
-      readonly awaited?: Awaited;
+      readonly awaited?: AwaitedServer;
       /** The last program that the script called, if the emulation does not know it. */
       readonly unknown?: string;
     }
   /** The startup loops or exceeds the time limit. `message` is the script's last output, if any. */
-  | { readonly why: 'endless'; readonly message?: string; readonly awaited?: Awaited };
+  | { readonly why: 'endless'; readonly message?: string; readonly awaited?: AwaitedServer };
 
 /** Describes the server that an invocation starts, with a snapshot of the current files. */
-export function serverOf(
-  { words, folder, input, isRoot, owned }: Call,
+export function startedServerOf(
+  { words, folder, input, isRoot, owned }: Invocation,
   files: ContainerFiles,
 ): StartedServer {
   const snapshot = { ...files, written: new Map(files.written), read: new Set(files.read) };
   return { words, folder, input, isRoot, ...(owned === undefined ? {} : { owned }), files: snapshot };
 }
 
-export function failed(failure: Failure): Start {
+export function failedStart(failure: StartFailure): StartResult {
   return { servers: [], failure };
 }

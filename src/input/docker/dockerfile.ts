@@ -2,16 +2,16 @@
  * Evaluates a `build:` section into an image: the target stage of the Dockerfile on top of its base image.
  */
 import { basename, dirname, join, posix, relative } from 'node:path';
-import { durationMs } from '../../util/parsing/goDuration.ts';
-import { addError, type Problems, startOf } from '../../util/parsing/problems.ts';
+import { parseGoDurationMs } from '../../util/parsing/goDuration.ts';
+import { addError, type Problems, fileStart } from '../../util/parsing/problems.ts';
 import { listFolder, pathKind, readText } from '../../util/parsing/source.ts';
-import type { Build } from './buildConfig.ts';
-import { execForm, expand, type Instruction, parseDockerfile, splitArguments } from './dockerfileSyntax.ts';
+import type { BuildConfig } from './buildConfig.ts';
+import { parseExecForm, expandVariables, type Instruction, parseDockerfile, splitArguments } from './dockerfileSyntax.ts';
 import { isWithin } from './files.ts';
-import { type WrittenCheck, wordsOfTest } from './healthCheck.ts';
-import { type BuildStep, type Image, PATH } from './image.ts';
+import { type HealthCheckSettings, healthCheckCommand } from './healthCheck.ts';
+import { type BuildStep, type Image, DEFAULT_PATH } from './image.ts';
 import { installedServer } from './installedServer.ts';
-import { imageNamed } from './knownImages.ts';
+import { imageFromName } from './knownImages.ts';
 
 /** A build stage whose instructions are being evaluated. */
 interface BuildStage {
@@ -27,7 +27,7 @@ interface BuildStage {
 }
 
 interface BuildState {
-  readonly build: Build;
+  readonly build: BuildConfig;
   readonly problems: Problems;
   readonly stages: BuildStage[];
   /** The ARG values declared before the first FROM. */
@@ -42,11 +42,11 @@ function parseEnvPairs(
   const words = splitArguments(text);
   if (words[0]?.includes('=') !== true) {
     const [name = '', ...rest] = words;
-    return [[name, expand(rest.join(' '), variables)]];
+    return [[name, expandVariables(rest.join(' '), variables)]];
   }
   return words.map((word) => {
     const index = word.indexOf('=');
-    return [word.slice(0, index), expand(word.slice(index + 1), variables)];
+    return [word.slice(0, index), expandVariables(word.slice(index + 1), variables)];
   });
 }
 
@@ -54,7 +54,7 @@ function parseEnvPairs(
 function applyArg(text: string, { build, globalArgs }: BuildState, variables: Map<string, string>): void {
   for (const word of splitArguments(text)) {
     const [name = '', ...rest] = word.split('=');
-    const fallback = rest.length > 0 ? expand(rest.join('='), variables) : globalArgs.get(name);
+    const fallback = rest.length > 0 ? expandVariables(rest.join('='), variables) : globalArgs.get(name);
     const value = build.args.get(name) ?? fallback;
     if (value !== undefined) variables.set(name, value);
   }
@@ -62,19 +62,19 @@ function applyArg(text: string, { build, globalArgs }: BuildState, variables: Ma
 
 /** Parses a CMD or ENTRYPOINT: exec form as is, shell form wrapped in `/bin/sh -c`. */
 function parseCommand(text: string): readonly string[] {
-  return execForm(text) ?? (text === '' ? [] : ['/bin/sh', '-c', text]);
+  return parseExecForm(text) ?? (text === '' ? [] : ['/bin/sh', '-c', text]);
 }
 
 function startStage({ text }: Instruction, { stages, globalArgs }: BuildState): void {
   const [base = '', as, name = ''] = splitArguments(text);
-  const baseName = expand(base, globalArgs);
+  const baseName = expandVariables(base, globalArgs);
   const earlier = stages.find((stage) => stage.name === baseName.toLowerCase());
-  const image = earlier?.image ?? imageNamed(baseName);
+  const image = earlier?.image ?? imageFromName(baseName);
   const environment = new Map(image.environment);
   stages.push({
     name: as?.toLowerCase() === 'as' ? name.toLowerCase() : String(stages.length),
     image,
-    variables: new Map([['PATH', PATH], ...environment]),
+    variables: new Map([['PATH', DEFAULT_PATH], ...environment]),
     environment,
     hasCommand: false,
   });
@@ -135,7 +135,7 @@ function resolveSource(
 
 function copySteps(instruction: Instruction, stage: BuildStage, state: BuildState): readonly BuildStep[] {
   const { text, documents, flags, at } = instruction;
-  const words = (execForm(text) ?? splitArguments(text)).map((word) => expand(word, stage.variables));
+  const words = (parseExecForm(text) ?? splitArguments(text)).map((word) => expandVariables(word, stage.variables));
   const last = words.at(-1) ?? '';
   const folder = posix.resolve(stage.image.workingFolder, last);
   const isFolder = /(^|\/)\.?$/.test(last) || words.length > 2;
@@ -169,7 +169,7 @@ function runStep({ text, documents, at }: Instruction, stage: BuildStage): Build
   const [first] = documents;
   const isLoneHeredoc = first !== undefined && /^<<-?["']?\w+["']?$/.test(text);
   const rest = [...documents].map(([name, document]) => `\n${document}${name}`).join('');
-  const words = execForm(text);
+  const words = parseExecForm(text);
   return {
     do: 'run',
     script: isLoneHeredoc ? first[1] : (words?.map((word) => `'${word}'`).join(' ') ?? text) + rest,
@@ -180,12 +180,12 @@ function runStep({ text, documents, at }: Instruction, stage: BuildStage): Build
 }
 
 /** Parses `HEALTHCHECK --interval=5s CMD redis-cli ping` or `HEALTHCHECK NONE`. */
-function parseHealthCheck({ text, flags }: Instruction): WrittenCheck {
+function parseHealthCheck({ text, flags }: Instruction): HealthCheckSettings {
   const [, command = ''] = /^CMD\s+(.*)$/is.exec(text.trim()) ?? [];
-  const list = execForm(command);
-  const ms = (flag: string) => durationMs(flags.get(flag) ?? '') ?? 0;
+  const list = parseExecForm(command);
+  const ms = (flag: string) => parseGoDurationMs(flags.get(flag) ?? '') ?? 0;
   return {
-    words: command === '' ? [] : wordsOfTest(list === null ? ['CMD-SHELL', command] : ['CMD', ...list]),
+    words: command === '' ? [] : healthCheckCommand(list === null ? ['CMD-SHELL', command] : ['CMD', ...list]),
     intervalMs: ms('interval'),
     timeoutMs: ms('timeout'),
     startPeriodMs: ms('start-period'),
@@ -226,11 +226,11 @@ const INSTRUCTION_HANDLERS: ReadonlyMap<string, InstructionHandler> = new Map<st
   [
     'WORKDIR',
     ({ text }, { image, variables }) => ({
-      workingFolder: posix.resolve(image.workingFolder, expand(text, variables)),
+      workingFolder: posix.resolve(image.workingFolder, expandVariables(text, variables)),
     }),
   ],
   ['HEALTHCHECK', (instruction) => ({ healthCheck: parseHealthCheck(instruction) })],
-  ['USER', ({ text }, { variables }) => ({ user: expand(text, variables) })],
+  ['USER', ({ text }, { variables }) => ({ user: expandVariables(text, variables) })],
   ['COPY', withSteps(copySteps)],
   ['ADD', withSteps(copySteps)],
   ['RUN', withSteps((instruction, stage) => [runStep(instruction, stage)])],
@@ -251,21 +251,21 @@ const INSTRUCTION_HANDLERS: ReadonlyMap<string, InstructionHandler> = new Map<st
 ]);
 
 /** The hint for a build context folder that does not exist. */
-export const FOLDER_MISSING =
+export const MISSING_CONTEXT_HINT =
   'get the project that it belongs to (git submodule update --init, or clone it), or mend build:';
 
 /**
  * The path of a build's Dockerfile, or null if it is missing. Like BuildKit, falls back from `Dockerfile` to
  * `dockerfile`.
  */
-export function findDockerfile({ dockerfile }: Build): string | null {
+export function findDockerfile({ dockerfile }: BuildConfig): string | null {
   if ('text' in dockerfile) return dockerfile.at.file;
   const lowercase =
     basename(dockerfile.file) === 'Dockerfile' ? [join(dirname(dockerfile.file), 'dockerfile')] : [];
   return [dockerfile.file, ...lowercase].find((file) => pathKind(file) === 'file') ?? null;
 }
 
-function readDockerfile(build: Build, problems: Problems): { text: string; file: string } | null {
+function readDockerfile(build: BuildConfig, problems: Problems): { text: string; file: string } | null {
   const { dockerfile, at, context } = build;
   if ('text' in dockerfile) return { text: dockerfile.text, file: dockerfile.at.file };
   const opened = readText(findDockerfile(build) ?? dockerfile.file);
@@ -274,7 +274,7 @@ function readDockerfile(build: Build, problems: Problems): { text: string; file:
     const folder = relative(dirname(at.file), context);
     addError(problems, at, `the image cannot be built: the folder ${folder} is not there`, {
       found: folder,
-      hint: FOLDER_MISSING,
+      hint: MISSING_CONTEXT_HINT,
     });
     return null;
   }
@@ -289,10 +289,10 @@ function readDockerfile(build: Build, problems: Problems): { text: string; file:
 }
 
 /** Evaluates a build. Returns null and adds the reason to `problems` if the image cannot be built. */
-export function readBuild(build: Build, problems: Problems): Image | null {
+export function readBuild(build: BuildConfig, problems: Problems): Image | null {
   const source = readDockerfile(build, problems);
   if (source === null) return null;
-  const start = 'text' in build.dockerfile ? build.dockerfile.at : startOf(source.file);
+  const start = 'text' in build.dockerfile ? build.dockerfile.at : fileStart(source.file);
   const state: BuildState = { build, problems, stages: [], globalArgs: new Map() };
   for (const instruction of parseDockerfile(source.text, start)) {
     const stage = state.stages.at(-1);

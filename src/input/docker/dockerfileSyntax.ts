@@ -88,7 +88,7 @@ export function parseDockerfile(text: string, at: Position): readonly Instructio
 }
 
 /** Parses the exec form, `["a", "b"]`. Null if the text is in shell form. */
-export function execForm(text: string): readonly string[] | null {
+export function parseExecForm(text: string): readonly string[] | null {
   if (!text.startsWith('[')) return null;
   try {
     const words: unknown = JSON.parse(text);
@@ -105,15 +105,15 @@ function evaluateVariable(source: string, variables: Variables): string {
   const [, name = '', colon, operator, other = ''] = /^(\w+)(?:(:?)([-+?])(.*))?$/s.exec(source) ?? [];
   const value = variables.get(name);
   const isSet = value !== undefined && !(colon === ':' && value === '');
-  if (operator === '+') return isSet ? expand(other, variables) : '';
-  if (operator === '-' && !isSet) return expand(other, variables);
+  if (operator === '+') return isSet ? expandVariables(other, variables) : '';
+  if (operator === '-' && !isSet) return expandVariables(other, variables);
   return value ?? '';
 }
 
 const TOKEN = /\\([\s\S])|'([^']*)'|"((?:\\[\s\S]|[^"\\])*)"|\$\{((?:[^{}]|\{[^}]*\})*)\}|\$(\w+)/g;
 
 /** Substitutes variables and removes quotes. */
-export function expand(text: string, variables: Variables): string {
+export function expandVariables(text: string, variables: Variables): string {
   return text.replace(TOKEN, (whole, escaped, single, double, braced, bare) => {
     if (escaped !== undefined) return escaped;
     if (single !== undefined) return single;

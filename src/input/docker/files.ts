@@ -5,7 +5,7 @@
 import { realpathSync } from 'node:fs';
 import { join, posix, sep } from 'node:path';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { listFolder, type Opened, pathKind, readText } from '../../util/parsing/source.ts';
+import { listFolder, type FileReadResult, pathKind, readText } from '../../util/parsing/source.ts';
 
 /** A bind mount, volume or inline file that is visible in a container at `target`. */
 export interface Mount {
@@ -22,7 +22,7 @@ export interface Mount {
 }
 
 /** A file system entry. `gone` is a whiteout: it hides the path in lower layers. */
-export type Entry =
+export type FileEntry =
   | {
       readonly kind: 'file';
       readonly text: string;
@@ -33,10 +33,10 @@ export type Entry =
   | { readonly kind: 'link'; readonly to: string }
   | { readonly kind: 'gone' };
 
-export type Layer = Map<string, Entry>;
+export type Layer = Map<string, FileEntry>;
 
 export interface ContainerFiles {
-  readonly image: ReadonlyMap<string, Entry>;
+  readonly image: ReadonlyMap<string, FileEntry>;
   readonly mounts: readonly Mount[];
   readonly written: Layer;
   /** Paths of the local files that the container has read. */
@@ -68,7 +68,7 @@ const ERROR_TEXTS: Readonly<Record<FileErrorCode, string>> = {
 };
 
 /** Why a local file cannot be read, with a hint for fixing it. */
-type Unreadable = Extract<Opened, { error: string }>;
+type Unreadable = Extract<FileReadResult, { error: string }>;
 
 export class FileError extends Error {
   readonly code: FileErrorCode;
@@ -87,7 +87,7 @@ export class FileError extends Error {
 const IMAGE_EXECUTABLE = /^\/usr\/local\/bin\/(?:docker-entrypoint\.sh|gosu|(?:redis|valkey)-\w+)$/;
 
 const MAX_SYMLINKS = 40;
-const FOLDER: Entry = { kind: 'folder', isNew: false };
+const FOLDER: FileEntry = { kind: 'folder', isNew: false };
 
 function parentsOf(path: string): string[] {
   const parents: string[] = [];
@@ -135,7 +135,7 @@ export function hostPath(mount: Mount, path: string): string | null {
   return isWithin(mount.source, host) ? host : null;
 }
 
-function mountedEntry(mount: Mount, path: string): Entry | null {
+function mountedEntry(mount: Mount, path: string): FileEntry | null {
   if (mount.content !== null) {
     return path === mount.target
       ? { kind: 'file', text: mount.content, executable: false, origin: null }
@@ -148,7 +148,7 @@ function mountedEntry(mount: Mount, path: string): Entry | null {
   return kind === 'folder' ? FOLDER : { kind: 'file', text: '', executable: true, origin: host };
 }
 
-function lowerLayerEntry(files: ContainerFiles, path: string): Entry | null {
+function lowerLayerEntry(files: ContainerFiles, path: string): FileEntry | null {
   const mount = mountOf(files, path);
   // An empty volume is initialised with the image's files at that path.
   const isVolume = mount !== undefined && mount.source === null && mount.content === null;
@@ -160,7 +160,7 @@ function lowerLayerEntry(files: ContainerFiles, path: string): Entry | null {
 }
 
 /** The entry at a path whose parent folders contain no symlinks. */
-function entryAt(files: ContainerFiles, path: string): Entry | null {
+function entryAt(files: ContainerFiles, path: string): FileEntry | null {
   const writtenEntry = files.written.get(path);
   if (writtenEntry !== undefined) return writtenEntry.kind === 'gone' ? null : writtenEntry;
   for (const parent of parentsOf(path)) {
@@ -196,12 +196,12 @@ export function realPath(files: ContainerFiles, path: string, keepLast = false):
  * The entry at a path, or null. Follows a final symlink unless `keepLast` is set. Does not read the text of a
  * mounted file.
  */
-export function entryOf(files: ContainerFiles, path: string, keepLast = false): Entry | null {
+export function entryOf(files: ContainerFiles, path: string, keepLast = false): FileEntry | null {
   return entryAt(files, realPath(files, path, keepLast));
 }
 
 /** Reads a file as a process in the container would. */
-export function readFile(files: ContainerFiles, path: string): Extract<Entry, { kind: 'file' }> {
+export function readFile(files: ContainerFiles, path: string): Extract<FileEntry, { kind: 'file' }> {
   const entry = entryOf(files, path);
   if (entry === null) throw new FileError('ENOENT', path);
   if (entry.kind !== 'file') throw new FileError('EISDIR', path);
@@ -214,7 +214,7 @@ export function readFile(files: ContainerFiles, path: string): Extract<Entry, { 
 }
 
 /** Lists the names in a folder, in byte order. */
-export function namesIn(files: ContainerFiles, path: string): readonly string[] {
+export function listNames(files: ContainerFiles, path: string): readonly string[] {
   const folder = realPath(files, path);
   const entry = entryAt(files, folder);
   if (entry === null) throw new FileError('ENOENT', path);
@@ -271,7 +271,7 @@ export function writeFile(
 }
 
 /** Adds a copy of a local file, whose text is read lazily. */
-export function placeFile(files: ContainerFiles, path: string, origin: string): void {
+export function addLocalFile(files: ContainerFiles, path: string, origin: string): void {
   files.written.set(realPath(files, path), { kind: 'file', text: '', executable: true, origin });
 }
 
@@ -315,7 +315,7 @@ export function checkReplaceable(files: ContainerFiles, path: string): void {
 }
 
 /** Removes a file, a link, or a folder with its contents. */
-export function remove(files: ContainerFiles, path: string): void {
+export function removePath(files: ContainerFiles, path: string): void {
   const real = realPath(files, path, true);
   if (real === '/') throw new FileError('EBUSY', path);
   if (entryAt(files, real) === null) throw new FileError('ENOENT', path);

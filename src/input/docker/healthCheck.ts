@@ -13,7 +13,7 @@ export interface HealthCheck {
 /**
  * The health check settings written in one file. Missing ones come from the image or from Docker's defaults.
  */
-export type WrittenCheck = Partial<HealthCheck>;
+export type HealthCheckSettings = Partial<HealthCheck>;
 
 const DEFAULTS: Omit<HealthCheck, 'words'> = {
   intervalMs: 30_000,
@@ -27,7 +27,7 @@ const DEFAULTS: Omit<HealthCheck, 'words'> = {
  * Converts `['CMD', 'redis-cli', 'ping']` or `['CMD-SHELL', 'redis-cli ping || exit 1']` to a command. Empty
  * for `['NONE']`.
  */
-export function wordsOfTest([kind, ...words]: readonly string[]): readonly string[] {
+export function healthCheckCommand([kind, ...words]: readonly string[]): readonly string[] {
   if (kind === 'CMD') return words;
   return kind === 'CMD-SHELL' ? ['/bin/sh', '-c', words.join(' ')] : [];
 }
@@ -36,7 +36,7 @@ export function wordsOfTest([kind, ...words]: readonly string[]): readonly strin
  * Merges settings over Docker's defaults; later ones win, and zero counts as unset. Null if there is no
  * health check.
  */
-export function healthCheckOf(...settings: readonly WrittenCheck[]): HealthCheck | null {
+export function healthCheckOf(...settings: readonly HealthCheckSettings[]): HealthCheck | null {
   const nonZero = settings.map((check) =>
     Object.fromEntries(Object.entries(check).filter(([, value]) => value !== 0)),
   );

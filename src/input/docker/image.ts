@@ -1,13 +1,13 @@
 /** A Docker image: the state that its containers start with, before mounts and command overrides. */
 import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import type { WrittenCheck } from './healthCheck.ts';
+import type { HealthCheckSettings } from './healthCheck.ts';
 
 /** Docker's default `PATH`, used unless the image sets one. */
-export const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
+export const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
 /** The family of the base image, which decides how Redis runs in it. */
-export type Flavour =
+export type ImageFlavour =
   /**
    * redis, valkey/valkey and redis/redis-stack-server; the first two start through `docker-entrypoint.sh`.
    */
@@ -46,7 +46,7 @@ export interface Image {
    * The image name as written, such as `redis:7.2-alpine`; for a build, the base image of the final stage.
    */
   readonly name: string;
-  readonly flavour: Flavour;
+  readonly flavour: ImageFlavour;
   /** The server in the image. Null if the image has no known Redis-compatible server. */
   readonly server: ServerVersion | null;
   /** Whether the image is Alpine, where `sh` is BusyBox ash; in Debian it is dash. */
@@ -58,12 +58,12 @@ export interface Image {
   readonly entrypoint: readonly string[];
   readonly command: readonly string[];
   /** The settings of the HEALTHCHECK instruction. */
-  readonly healthCheck?: WrittenCheck;
+  readonly healthCheck?: HealthCheckSettings;
   /** The build steps in order; empty for an image that is only pulled. */
   readonly steps: readonly BuildStep[];
 }
 
 /** The joined text of all RUN steps, in which installed packages can be looked up. */
-export function installedIn({ steps }: Image): string {
+export function runStepsText({ steps }: Image): string {
   return steps.map((step) => (step.do === 'run' ? step.script : '')).join('\n');
 }

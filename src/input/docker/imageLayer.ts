@@ -4,16 +4,16 @@ import { listFolder, pathKind } from '../../util/parsing/source.ts';
 import { bitnamiFiles } from './bitnami.ts';
 import {
   type ContainerFiles,
-  type Entry,
+  type FileEntry,
   entryOf,
   FileError,
   isWithin,
   type Layer,
   makeFolder,
-  placeFile,
+  addLocalFile,
   writeFile,
 } from './files.ts';
-import { type BuildStep, type Image, installedIn } from './image.ts';
+import { type BuildStep, type Image, runStepsText } from './image.ts';
 import { packagedFiles } from './packagedFiles.ts';
 
 const FOLDERS = [
@@ -55,7 +55,7 @@ const FOLDERS = [
   ],
 ];
 
-const FOLDER: Entry = { kind: 'folder', isNew: false };
+const FOLDER: FileEntry = { kind: 'folder', isNew: false };
 /** Copying a folder stops once the build has written this many entries. */
 const MAX_FILES = 2_000;
 const SKIPPED_FOLDERS = ['.git', 'node_modules'];
@@ -69,14 +69,14 @@ function baseLayer(image: Image): Layer {
     ...(image.name.includes('redis-stack') ? ['/opt/redis-stack/etc', '/var/lib/redis-stack'] : []),
   ];
   const bitnami = image.flavour === 'bitnami' ? bitnamiFiles(image) : [];
-  const packaged = packagedFiles(installedIn(image), image.server);
+  const packaged = packagedFiles(runStepsText(image), image.server);
   return new Map([...paths.map((path) => [path, FOLDER] as const), ...bitnami, ...packaged]);
 }
 
 function copyTree(files: ContainerFiles, from: string, to: string, root = from): void {
   if (files.written.size > MAX_FILES || !isWithin(root, from)) return;
   if (pathKind(from) !== 'folder') {
-    placeFile(files, to, from);
+    addLocalFile(files, to, from);
     return;
   }
   makeFolder(files, to, true);
@@ -85,7 +85,7 @@ function copyTree(files: ContainerFiles, from: string, to: string, root = from):
 }
 
 /** Applies a COPY step, creating missing folders. */
-export function copyStep(files: ContainerFiles, { from, to }: Extract<BuildStep, { do: 'copy' }>): void {
+export function applyCopyStep(files: ContainerFiles, { from, to }: Extract<BuildStep, { do: 'copy' }>): void {
   const isTree = 'path' in from && pathKind(from.path) === 'folder';
   const isIntoFolder =
     !isTree && 'path' in from && (to.endsWith('/') || entryOf(files, to)?.kind === 'folder');
@@ -96,11 +96,11 @@ export function copyStep(files: ContainerFiles, { from, to }: Extract<BuildStep,
 }
 
 /** The image's layer after applying only the COPY steps among `steps`. */
-export function copiedLayer(image: ReadonlyMap<string, Entry>, steps: readonly BuildStep[]): Layer {
+export function copiedLayer(image: ReadonlyMap<string, FileEntry>, steps: readonly BuildStep[]): Layer {
   const files: ContainerFiles = { image, mounts: [], written: new Map(), read: new Set() };
   for (const step of steps) {
     try {
-      if (step.do === 'copy') copyStep(files, step);
+      if (step.do === 'copy') applyCopyStep(files, step);
     } catch (error) {
       // Ignore conflicts: a skipped RUN step may have removed the entry that is in the way.
       if (!(error instanceof FileError)) throw error;
@@ -142,7 +142,7 @@ export function buildImage(image: Image): { readonly layer: Layer; readonly left
   if (image.workingFolder.startsWith('/')) makeFolder(files, image.workingFolder, true);
   const firstShellStep = image.steps.findIndex((step) => {
     if (step.do === 'run') return !tryRunStep(files, step);
-    copyStep(files, step);
+    applyCopyStep(files, step);
     return false;
   });
   return {

@@ -29,7 +29,7 @@ const DISTRIBUTION_VERSIONS: readonly (readonly [RegExp, readonly number[]])[] =
 const OTHER_REPOSITORY = /packages\.redis\.io|\bremi\b|backports/;
 
 /** Whether the build commands install a package. `manager` and `name` are regular expression sources. */
-export function installs(commands: string, manager: string, name: string): boolean {
+export function installsPackage(commands: string, manager: string, name: string): boolean {
   const pattern = `\\b(?:${manager})\\s[^;&|\\n]*\\b(?:install|add)\\s(?:[^;&|\\n]*\\s)?(?:${name})(?![\\w-])`;
   return new RegExp(pattern).test(commands.replace(/\\\r?\n/g, ' '));
 }
@@ -41,7 +41,7 @@ export function installedServer(dockerfile: string, base: string): ServerVersion
     return { product: product as ServerVersion['product'], version: version.split('.').map(Number) };
   }
   const packaged = DISTRIBUTION_VERSIONS.find(([tag]) => tag.test(base));
-  const isInstalled = installs(dockerfile, '[\\w-]+', 'redis|redis-server|redis-sentinel');
+  const isInstalled = installsPackage(dockerfile, '[\\w-]+', 'redis|redis-server|redis-sentinel');
   return packaged !== undefined && isInstalled && !OTHER_REPOSITORY.test(dockerfile)
     ? { product: 'redis', version: packaged[1] }
     : null;

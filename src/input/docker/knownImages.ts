@@ -2,10 +2,10 @@
 
 import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
 import { bitnamiImage } from './bitnami.ts';
-import type { Flavour, Image } from './image.ts';
+import type { ImageFlavour, Image } from './image.ts';
 
 interface ImageDefaults {
-  readonly flavour: Flavour;
+  readonly flavour: ImageFlavour;
   readonly product: ServerVersion['product'] | null;
   readonly workingFolder: string;
   readonly user: string;
@@ -54,7 +54,7 @@ function parseTagVersion(tag: string): readonly number[] {
   return digits?.replace('v', '').split('.').map(Number) ?? [];
 }
 
-export function imageNamed(image: string): Image {
+export function imageFromName(image: string): Image {
   return bitnamiImage(image) ?? nonBitnamiImage(image);
 }
 

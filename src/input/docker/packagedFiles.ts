@@ -4,9 +4,9 @@
  */
 import { posix } from 'node:path';
 import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
-import { isFrom } from '../../domain/deployment/versions.ts';
-import type { Entry } from './files.ts';
-import { installs } from './installedServer.ts';
+import { isVersionAtLeast } from '../../domain/deployment/versions.ts';
+import type { FileEntry } from './files.ts';
+import { installsPackage } from './installedServer.ts';
 
 /**
  * A line and the Redis versions that have it: from `from` up to but excluding `before`. An empty bound is
@@ -133,7 +133,7 @@ function textOf(
   server: ServerVersion | undefined,
 ): string {
   const present = lines
-    .filter(([from, before]) => isFrom(server, from || '0') && (before === '' || !isFrom(server, before)))
+    .filter(([from, before]) => isVersionAtLeast(server, from || '0') && (before === '' || !isVersionAtLeast(server, before)))
     .map(([, , text]) => {
       const [name = ''] = text.split(' ');
       return name in overrides ? `${name} ${overrides[name]}` : text;
@@ -143,14 +143,14 @@ function textOf(
 }
 
 /** The upstream redis.conf or sentinel.conf of a release. */
-export function releasedFile(
+export function upstreamConfFile(
   name: 'redis.conf' | 'sentinel.conf',
   server: ServerVersion | undefined,
 ): string {
   return textOf({ lines: name === 'redis.conf' ? REDIS_LINES : SENTINEL_LINES, overrides: {} }, server);
 }
 
-const FOLDER: Entry = { kind: 'folder', isNew: false };
+const FOLDER: FileEntry = { kind: 'folder', isNew: false };
 
 /**
  * The files and folders that the installed packages add. `installed` is the text of all RUN steps of the
@@ -159,16 +159,16 @@ const FOLDER: Entry = { kind: 'folder', isNew: false };
 export function packagedFiles(
   installed: string,
   server: ServerVersion | null,
-): readonly (readonly [path: string, entry: Entry])[] {
-  const installedFiles = FILES.filter((file) => installs(installed, file.manager, file.package));
-  const files = installedFiles.flatMap((file): (readonly [string, Entry])[] => {
-    const text: Entry = {
+): readonly (readonly [path: string, entry: FileEntry])[] {
+  const installedFiles = FILES.filter((file) => installsPackage(installed, file.manager, file.package));
+  const files = installedFiles.flatMap((file): (readonly [string, FileEntry])[] => {
+    const text: FileEntry = {
       kind: 'file',
       text: textOf(file, server ?? undefined),
       executable: false,
       origin: null,
     };
-    return file.movedTo === undefined || !isFrom(server ?? undefined, '6.0.9')
+    return file.movedTo === undefined || !isVersionAtLeast(server ?? undefined, '6.0.9')
       ? [[file.path, text]]
       : [
           [file.movedTo, text],

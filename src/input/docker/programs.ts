@@ -3,26 +3,26 @@
  * Each resolves to the next command.
  */
 import { posix } from 'node:path';
-import { bitnami } from './bitnami.ts';
-import type { Call, Container, Failure } from './container.ts';
+import { runBitnamiScript } from './bitnami.ts';
+import type { Invocation, Container, StartFailure } from './container.ts';
 import { entryOf, FileError, readFile } from './files.ts';
-import { PATH } from './image.ts';
-import { scriptOfSupervisor } from './supervisor.ts';
+import { DEFAULT_PATH } from './image.ts';
+import { supervisordScript } from './supervisor.ts';
 
 /** The result of resolving an invocation: start a server, run a script, fail, or invoke another program. */
-export type Step =
-  | { readonly do: 'serve'; readonly call: Call }
+export type InvocationStep =
+  | { readonly do: 'serve'; readonly call: Invocation }
   | {
       readonly do: 'script';
       readonly shell: string;
       readonly text: string;
       readonly name: string;
-      readonly call: Call;
+      readonly call: Invocation;
     }
-  | { readonly do: 'fail'; readonly failure: Failure }
-  | { readonly do: 'call'; readonly call: Call };
+  | { readonly do: 'fail'; readonly failure: StartFailure }
+  | { readonly do: 'call'; readonly call: Invocation };
 
-type Program = (call: Call, container: Container) => Step;
+type Program = (call: Invocation, container: Container) => InvocationStep;
 
 const SERVERS = ['redis-server', 'valkey-server', 'redis-sentinel', 'valkey-sentinel', 'keydb-server'];
 export const SHELLS = ['sh', 'bash', 'ash', 'dash'];
@@ -31,11 +31,11 @@ export function baseName(path: string): string {
   return posix.basename(path);
 }
 
-function invoke(call: Call, words: readonly string[]): Step {
+function invoke(call: Invocation, words: readonly string[]): InvocationStep {
   return { do: 'call', call: { ...call, words } };
 }
 
-type FailedStep = Extract<Step, { do: 'fail' }>;
+type FailedStep = Extract<InvocationStep, { do: 'fail' }>;
 
 function exitStep(status: number, message: string): FailedStep {
   return { do: 'fail', failure: { why: 'ended', status, message } };
@@ -102,7 +102,7 @@ const stackServer: Program = (call, container) => {
 const serve: Program = (call) => ({ do: 'serve', call });
 
 /** Whether a shell reads its script from standard input: with `-s`, or without a file argument. */
-export function readsInput(args: readonly string[]): boolean {
+export function readsScriptFromStdin(args: readonly string[]): boolean {
   const options = args.slice(0, args.findIndex((word) => !/^[-+]./.test(word)) >>> 0);
   const letters = options.filter((word) => /^-[a-z]+$/.test(word)).join('');
   return !letters.includes('c') && (letters.includes('s') || options.length === args.length);
@@ -127,7 +127,7 @@ const shell: Program = (call, container) => {
       call: { ...call, words: args.slice(1) },
     };
   }
-  if (readsInput(rest)) {
+  if (readsScriptFromStdin(rest)) {
     const text = setCommands.join('') + call.input;
     return {
       do: 'script',
@@ -141,7 +141,7 @@ const shell: Program = (call, container) => {
   const localPath = posix.resolve(call.folder, file);
   // Only bash searches PATH for a script that is not in the working folder.
   const isLocal = shellName !== 'bash' || entryOf(container.files, localPath) !== null;
-  const path = isLocal ? localPath : (fileOf(container, file, call) ?? localPath);
+  const path = isLocal ? localPath : (findExecutable(container, file, call) ?? localPath);
   try {
     const { text } = readFile(container.files, path);
     return {
@@ -168,12 +168,12 @@ const su: Program = (call) => {
 
 /** The placeholder program for the scripts of Bitnami's images. */
 const bitnamiScript: Program = (call, container) => {
-  const result = bitnami(call, container);
+  const result = runBitnamiScript(call, container);
   return 'why' in result ? { do: 'fail', failure: result } : { do: 'call', call: result };
 };
 
 const supervisor: Program = (call, container) => {
-  const text = scriptOfSupervisor(call, container);
+  const text = supervisordScript(call, container);
   if (text === null) return exitStep(2, 'Error: could not find config file');
   return { do: 'script', shell: 'sh', text, name: 'supervisord', call: { ...call, words: [] } };
 };
@@ -217,14 +217,14 @@ export const PROGRAM_NAMES: readonly string[] = [...PROGRAMS.keys()].filter(
  * Resolves a program name to a file in the container, using the working folder or PATH. Null if there is
  * none.
  */
-export function fileOf(
+export function findExecutable(
   { files }: Container,
   name: string,
-  { environment, folder }: Pick<Call, 'environment' | 'folder'>,
+  { environment, folder }: Pick<Invocation, 'environment' | 'folder'>,
 ): string | null {
   const candidates = name.includes('/')
     ? [posix.resolve(folder, name)]
-    : (environment.get('PATH') ?? PATH).split(':').map((directory) => posix.join(directory, name));
+    : (environment.get('PATH') ?? DEFAULT_PATH).split(':').map((directory) => posix.join(directory, name));
   return candidates.find((path) => entryOf(files, path)?.kind === 'file') ?? null;
 }
 
@@ -241,7 +241,7 @@ function readScript({ files }: Container, path: string): ReturnType<typeof readF
 /**
  * Runs a script file with the shell that its shebang names. No shebang is needed if a shell calls the script.
  */
-function scriptStep(container: Container, call: Call, path: string, isCalledByShell: boolean): Step {
+function scriptStep(container: Container, call: Invocation, path: string, isCalledByShell: boolean): InvocationStep {
   const [name, ...args] = call.words as [string, ...string[]];
   const script = readScript(container, path);
   if (script === null) return otherProgramStep(name);
@@ -258,7 +258,7 @@ function scriptStep(container: Container, call: Call, path: string, isCalledBySh
 }
 
 /** Shortcuts a script that only does `exec program "$@"`, so that it needs no shell. */
-function shortcutExec(step: Step): Step {
+function shortcutExec(step: InvocationStep): InvocationStep {
   if (step.do !== 'script') return step;
   const words = /^#!.*\n\s*exec ([\w./-]+(?: [\w./-]+)*) "\$@"\s*$/.exec(step.text)?.[1]?.split(' ');
   return words === undefined ? step : invoke(step.call, [...words, ...step.call.words]);
@@ -270,15 +270,15 @@ const MAX_CALLS = 32;
  * Follows an invocation until it reaches a server, a script or a failure. `isInShell` is true if a script
  * makes the call rather than Docker.
  */
-export function follow(container: Container, first: Call, isInShell = false): Exclude<Step, { do: 'call' }> {
+export function resolveInvocation(container: Container, first: Invocation, isInShell = false): Exclude<InvocationStep, { do: 'call' }> {
   let call = first;
   let isCalledByShell = isInShell;
   for (let i = 0; i < MAX_CALLS; i++) {
     const [name] = call.words;
     if (name === undefined) return exitStep(0, '');
-    const file = fileOf(container, name, call);
+    const file = findExecutable(container, name, call);
     const program = PROGRAMS.get(baseName(name));
-    const step: Step =
+    const step: InvocationStep =
       file !== null
         ? scriptStep(container, call, file, isCalledByShell)
         : (program?.(call, container) ?? otherProgramStep(name));

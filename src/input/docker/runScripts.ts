@@ -2,9 +2,9 @@
 
 import { existsSync } from 'node:fs';
 import { distFile } from '../../util/distFile.ts';
-import { textsInForce } from '../../util/parsing/source.ts';
-import { type Container, failed, type Start } from './container.ts';
-import type { Answer, Work } from './shell/thread.ts';
+import { currentFileOverrides } from '../../util/parsing/source.ts';
+import { type Container, failedStart, type StartResult } from './container.ts';
+import type { ScriptWorkerMessage, ScriptWorkerInput } from './shell/thread.ts';
 
 /**
  * The CPU time limit for all scripts of a deployment together. Wall-clock time can be longer on a busy
@@ -58,13 +58,13 @@ class Watchdog {
  */
 export function runScripts(
   containers: readonly Container[],
-  starts: readonly (Start | null)[],
-): readonly Start[] {
+  starts: readonly (StartResult | null)[],
+): readonly StartResult[] {
   // Loaded lazily, because most deployments have no scripts.
   const { MessageChannel, receiveMessageOnPort, Worker } = process.getBuiltinModule('node:worker_threads');
   const { port1, port2 } = new MessageChannel();
   const counters = new Int32Array(new SharedArrayBuffer(8));
-  const work: Work = { containers, starts, port: port2, counters, texts: textsInForce() };
+  const work: ScriptWorkerInput = { containers, starts, port: port2, counters, texts: currentFileOverrides() };
   const thread = new Worker(threadFile(), {
     workerData: work,
     transferList: [port2],
@@ -75,7 +75,7 @@ export function runScripts(
   const watchdog = new Watchdog();
   const all = [...starts];
   for (let messageCount = 0; ; ) {
-    const received = receiveMessageOnPort(port1) as { readonly message: Answer } | undefined;
+    const received = receiveMessageOnPort(port1) as { readonly message: ScriptWorkerMessage } | undefined;
     if (received !== undefined) {
       messageCount++;
       if (received.message === null) break;
@@ -87,5 +87,5 @@ export function runScripts(
   }
   port1.close();
   thread.terminate();
-  return all.map((start) => start ?? failed({ why: 'endless' }));
+  return all.map((start) => start ?? failedStart({ why: 'endless' }));
 }

@@ -5,10 +5,10 @@
 import { posix } from 'node:path';
 import { type ConfLine, splitWords } from '../../domain/deployment/confFile.ts';
 import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
-import { isFrom } from '../../domain/deployment/versions.ts';
+import { isVersionAtLeast } from '../../domain/deployment/versions.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 
-export interface ServerCall {
+export interface ServerCommandLine {
   readonly kind: 'redis' | 'sentinel';
   /** The path as the process sees it; `-` for standard input. Null if no file is given. */
   readonly configPath: string | null;
@@ -16,7 +16,7 @@ export interface ServerCall {
 }
 
 /** Whether the executable's name or a `--sentinel` argument starts a Sentinel (S-CONF-4). */
-export function isSentinelCall(words: readonly string[]): boolean {
+export function isSentinelCommand(words: readonly string[]): boolean {
   return posix.basename(words[0] ?? '').endsWith('-sentinel') || words.includes('--sentinel');
 }
 
@@ -33,7 +33,7 @@ function optionLines(
   server: ServerVersion | undefined,
 ): readonly ConfLine[] {
   const lines: string[][] = [];
-  const consumesNextOption = isFrom(server, '7.0');
+  const consumesNextOption = isVersionAtLeast(server, '7.0');
   for (const word of words) {
     const last = lines.at(-1);
     const lacksValue =
@@ -52,12 +52,12 @@ function optionLines(
     }));
 }
 
-export function readServerCall(words: readonly string[], at: Position, server?: ServerVersion): ServerCall {
+export function parseServerCommandLine(words: readonly string[], at: Position, server?: ServerVersion): ServerCommandLine {
   const rest = words.slice(1).filter((word) => !/^\d?[<>]/.test(word));
   const [first] = rest;
   const hasFile = first !== undefined && (first === '-' || !first.startsWith('-'));
   return {
-    kind: isSentinelCall(words) ? 'sentinel' : 'redis',
+    kind: isSentinelCommand(words) ? 'sentinel' : 'redis',
     configPath: hasFile ? first : null,
     options: optionLines(hasFile ? rest.slice(1) : rest, at, server),
   };

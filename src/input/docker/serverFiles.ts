@@ -6,13 +6,13 @@ import { basename, dirname, join, posix, relative, resolve, sep } from 'node:pat
 import type { FileView } from '../../domain/deployment/confFile.ts';
 import type { FileMount } from '../../domain/deployment/deployment.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { listFolder, type Opened, pathKind } from '../../util/parsing/source.ts';
+import { listFolder, type FileReadResult, pathKind } from '../../util/parsing/source.ts';
 import type { StartedServer } from './container.ts';
-import { type ContainerFiles, FileError, mountOf, namesIn, readFile, realPath } from './files.ts';
-import { Origins } from './writtenLines.ts';
+import { type ContainerFiles, FileError, mountOf, listNames, readFile, realPath } from './files.ts';
+import { LineOrigins } from './writtenLines.ts';
 
 /** The Compose context that diagnostics need in addition to the container. */
-export interface Surroundings {
+export interface DiagnosticContext {
   /** The folder of the compose file. */
   readonly folder: string;
   /** The path of the Compose file. */
@@ -93,13 +93,13 @@ function findRelocatedPath(source: string, folder: string): string | null {
  * The hint for a script with \r
  * line endings.
  */
-export const LINE_ENDS =
+export const LINE_ENDINGS_HINT =
   'let them end in \\n: sed -i "s/\\r$//" on that file, and * text=auto eol=lf in .gitattributes, so that it stays so';
 
-function missingFileError(files: ContainerFiles, path: string, { folder }: Surroundings): Opened {
+function missingFileError(files: ContainerFiles, path: string, { folder }: DiagnosticContext): FileReadResult {
   if (path.endsWith('\r')) {
     const why = 'lines of the script that names it end in \\r\\n, and \\r is taken for a part of the name';
-    return { error: 'No such file or directory', hint: `${why}: ${LINE_ENDS}` };
+    return { error: 'No such file or directory', hint: `${why}: ${LINE_ENDINGS_HINT}` };
   }
   const mount = mountOf(files, path);
   if (mount?.source != null && pathKind(mount.source) === 'missing') {
@@ -136,11 +136,11 @@ export function segmentPattern(segment: string): RegExp {
   }
 }
 
-export function viewOf({ files, folder, input }: StartedServer, context: Surroundings): FileView {
+export function serverFileView({ files, folder, input }: StartedServer, context: DiagnosticContext): FileView {
   const absolute = (path: string) => posix.resolve(folder, path);
-  let lineOrigins: Origins | null = null;
+  let lineOrigins: LineOrigins | null = null;
   const positionOf = (line: string) => {
-    lineOrigins ??= new Origins([...files.read, context.file], context.commandAt);
+    lineOrigins ??= new LineOrigins([...files.read, context.file], context.commandAt);
     return context.variableAt(line) ?? lineOrigins.placeOf(line);
   };
   return {
@@ -162,7 +162,7 @@ export function viewOf({ files, folder, input }: StartedServer, context: Surroun
       const folder = posix.dirname(full);
       const matches = segmentPattern(posix.basename(full));
       try {
-        return namesIn(files, folder)
+        return listNames(files, folder)
           .filter((name) => matches.test(name) && !name.startsWith('.'))
           .map((name) => posix.join(folder, name));
       } catch {
@@ -173,7 +173,7 @@ export function viewOf({ files, folder, input }: StartedServer, context: Surroun
 }
 
 /** Whether and how the server can rewrite its configuration file. */
-export function mountKind({ files, folder }: StartedServer, path: string | null): FileMount {
+export function configMountKind({ files, folder }: StartedServer, path: string | null): FileMount {
   if (path === null || path === '-') return 'none';
   const full = realPath(files, posix.resolve(folder, path));
   const mount = mountOf(files, full);

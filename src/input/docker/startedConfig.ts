@@ -1,19 +1,19 @@
 /** Reads a server's configuration at startup, to the extent that the container's startup depends on it. */
 import { posix } from 'node:path';
-import { startOf } from '../../util/parsing/problems.ts';
-import { failed, type Start, type StartedServer } from './container.ts';
+import { fileStart } from '../../util/parsing/problems.ts';
+import { failedStart, type StartResult, type StartedServer } from './container.ts';
 import { FileError, readFile } from './files.ts';
-import { readServerCall, type ServerCall } from './serverCall.ts';
+import { parseServerCommandLine, type ServerCommandLine } from './serverCall.ts';
 
-export interface StartedConfig extends ServerCall {
+export interface StartedConfig extends ServerCommandLine {
   /** The absolute path of the configuration file. Null if there is none. */
   readonly path: string | null;
   /** The file's text; empty if it cannot be read. */
   readonly text: string;
 }
 
-export function configOf({ words, folder, files }: StartedServer): StartedConfig {
-  const call = readServerCall(words, startOf(''));
+export function startedConfigOf({ words, folder, files }: StartedServer): StartedConfig {
+  const call = parseServerCommandLine(words, fileStart(''));
   const path =
     call.configPath === null || call.configPath === '-' ? null : posix.resolve(folder, call.configPath);
   let text = '';
@@ -27,7 +27,7 @@ export function configOf({ words, folder, files }: StartedServer): StartedConfig
 
 /** Whether the server daemonizes. The last `daemonize` setting wins. */
 export function isDaemon(server: StartedServer): boolean {
-  const { text, options } = configOf(server);
+  const { text, options } = startedConfigOf(server);
   const fromFile = [...text.matchAll(/^\s*daemonize\s+"?(\w+)/gim)].map(([, value]) => value);
   const fromOptions = options
     .filter(({ words }) => words[0]!.text === 'daemonize')
@@ -39,8 +39,8 @@ export function isDaemon(server: StartedServer): boolean {
  * The start result of a container whose first process is this server. If the server daemonizes, Docker stops
  * the container.
  */
-export function startAlone(server: StartedServer): Start {
+export function startAsMainProcess(server: StartedServer): StartResult {
   return isDaemon(server)
-    ? failed({ why: 'daemon', program: posix.basename(server.words[0]!) })
+    ? failedStart({ why: 'daemon', program: posix.basename(server.words[0]!) })
     : { servers: [server], failure: null };
 }

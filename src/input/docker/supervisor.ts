@@ -1,7 +1,7 @@
 /** Translates a supervisord configuration into a shell script that starts its programs in parallel. */
 import { posix } from 'node:path';
-import type { Call, Container } from './container.ts';
-import { entryOf, namesIn, readFile } from './files.ts';
+import type { Invocation, Container } from './container.ts';
+import { entryOf, listNames, readFile } from './files.ts';
 
 /** The paths that supervisord searches without `-c`. */
 const DEFAULT_CONFIG_PATHS = [
@@ -44,14 +44,14 @@ function includedFiles({ files }: Container, path: string, include: Section | un
     if (entryOf(files, folder)?.kind !== 'folder') return [];
     const [begin = '', end = ''] = posix.basename(full).split('*');
     const matches = (name: string) => name.startsWith(begin) && name.endsWith(end);
-    return namesIn(files, folder)
+    return listNames(files, folder)
       .filter(matches)
       .map((name) => posix.join(folder, name));
   });
 }
 
 /** The script that is equivalent to a supervisord invocation. Null if there is no configuration file. */
-export function scriptOfSupervisor(call: Call, container: Container): string | null {
+export function supervisordScript(call: Invocation, container: Container): string | null {
   const { files } = container;
   const option = call.words.findIndex((word) => word === '-c' || word === '--configuration');
   const candidates = option === -1 ? DEFAULT_CONFIG_PATHS : [call.words[option + 1] ?? ''];

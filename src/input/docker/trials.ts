@@ -3,9 +3,9 @@
  * which variables have no effect.
  */
 import { type ConfLine, parseLines } from '../../domain/deployment/confFile.ts';
-import type { Container, Lessons, Start, StartedServer } from './container.ts';
+import type { Container, TrialResults, StartResult, StartedServer } from './container.ts';
 import { FileError, writeFile } from './files.ts';
-import { configOf } from './startedConfig.ts';
+import { startedConfigOf } from './startedConfig.ts';
 
 /** A master address that no real configuration uses (TEST-NET-1). */
 const MARKER_REPLICAOF = 'replicaof 192.0.2.1 1';
@@ -16,15 +16,15 @@ const REPLICAOF_LINES = /^\s*(?:replicaof|slaveof)\s.*$/gim;
  * The configuration as rewritten after a failover: a server gets a new `replicaof`, a Sentinel a marker line.
  */
 function rewrittenConfig(server: StartedServer): string {
-  const { kind, text } = configOf(server);
+  const { kind, text } = startedConfigOf(server);
   return `${kind === 'redis' ? text.replace(REPLICAOF_LINES, '') : text}\n${kind === 'redis' ? MARKER_REPLICAOF : MARKER_COMMENT}\n`;
 }
 
-function restartedContainer(container: Container, { servers }: Start): Container {
+function restartedContainer(container: Container, { servers }: StartResult): Container {
   const last = servers.at(-1)!.files;
   const files = { ...last, written: new Map(last.written), read: new Set<string>() };
   for (const server of servers) {
-    const { path } = configOf(server);
+    const { path } = startedConfigOf(server);
     try {
       if (path !== null) writeFile(files, path, rewrittenConfig(server));
     } catch (error) {
@@ -41,7 +41,7 @@ function restartedContainer(container: Container, { servers }: Start): Container
  */
 function survivesRestart(server: StartedServer | undefined): boolean {
   if (server === undefined) return false;
-  const { kind, path, text, options } = configOf(server);
+  const { kind, path, text, options } = startedConfigOf(server);
   if (kind === 'sentinel') return text.includes(MARKER_COMMENT);
   const lines: readonly ConfLine[] = [...parseLines(text, path ?? '', []), ...options];
   const replicaof = lines.findLast(({ words }) => /^(?:replicaof|slaveof)$/i.test(words[0]!.text));
@@ -52,8 +52,8 @@ function survivesRestart(server: StartedServer | undefined): boolean {
  * A comparable fingerprint of a start: the servers' command lines and configuration files, and the script's
  * queries.
  */
-function fingerprintOf(start: Start | null): string {
-  const servers = start?.servers.map((server) => [server.words, configOf(server).text]) ?? null;
+function fingerprintOf(start: StartResult | null): string {
+  const servers = start?.servers.map((server) => [server.words, startedConfigOf(server).text]) ?? null;
   return JSON.stringify([servers, start?.queries ?? []]);
 }
 
@@ -65,7 +65,7 @@ function containsValue(fingerprint: string, value: string): boolean {
 /** A fresh container in which the named variables have different values or, with `unset`, are removed. */
 function withChangedVariables(
   container: Container,
-  { servers }: Start,
+  { servers }: StartResult,
   names: readonly string[],
   unset = false,
 ): Container {
@@ -84,10 +84,10 @@ function withChangedVariables(
 }
 
 /** Yields the containers to start and receives their results, or null if a result cannot be determined. */
-export function* trialsOf(container: Container, first: Start): Generator<Container, Lessons, Start | null> {
+export function* startupTrials(container: Container, first: StartResult): Generator<Container, TrialResults, StartResult | null> {
   const restart = yield restartedContainer(container, first);
   // A missing file allows no conclusion.
-  const hasConfig = (server: StartedServer) => configOf(server).text !== '' || configOf(server).path === null;
+  const hasConfig = (server: StartedServer) => startedConfigOf(server).text !== '' || startedConfigOf(server).path === null;
   const keepsFile = first.servers.map(
     (server, index) => restart === null || !hasConfig(server) || survivesRestart(restart.servers[index]),
   );

@@ -6,7 +6,7 @@ import type { Position } from '../../util/parsing/diagnostic.ts';
 import { readText } from '../../util/parsing/source.ts';
 
 /** Searches candidate source files for a generated line. */
-export class Origins {
+export class LineOrigins {
   readonly #lines: readonly { readonly text: string; readonly file: string; readonly line: number }[];
   readonly #fallback: Position;
 

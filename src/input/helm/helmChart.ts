@@ -25,9 +25,9 @@ const DEFAULTS = {
   'sentinel.terminationGracePeriodSeconds': '30',
 } as const;
 
-export type ValueName = keyof typeof DEFAULTS;
+export type ChartValueName = keyof typeof DEFAULTS;
 
-export function defaultOf(name: ValueName): string {
+export function chartDefault(name: ChartValueName): string {
   return DEFAULTS[name];
 }
 
@@ -35,7 +35,7 @@ export function defaultOf(name: ValueName): string {
 export const DISABLED_COMMANDS = ['FLUSHDB', 'FLUSHALL'];
 
 /** Ways in which the simulation always differs from Kubernetes. */
-export const DIFFERENCES = [
+export const KUBERNETES_DIFFERENCES = [
   'a server that crashes stays down until it is started, where Kubernetes starts it at once',
   'an old master comes back as a master until the Sentinels demote it, where the chart asks them first',
   'a master is stopped without a failover before, where the chart makes one',
@@ -45,7 +45,7 @@ export const DIFFERENCES = [
  * Chart values that are not simulated. Each row has the value's path, the condition that triggers a note, the
  * simulated behaviour, and an optional lint rule id.
  */
-export const NOT_FOLLOWED: readonly (readonly [
+export const UNSUPPORTED_VALUES: readonly (readonly [
   path: string,
   when: 'set' | 'false',
   text: string,

@@ -5,7 +5,7 @@
 import { dirname, join } from 'node:path';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
 import { type ConfLine, parseLine, parseLines } from '../../domain/deployment/confFile.ts';
-import { FLAT } from '../../domain/deployment/deployment.ts';
+import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
 import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
@@ -15,21 +15,21 @@ import {
   addNote,
   addWarning,
   type Problems,
-  startOf,
-  throwErrors,
-  UNKNOWN,
+  fileStart,
+  throwIfErrors,
+  UNSUPPORTED_RULE,
 } from '../../util/parsing/problems.ts';
 import { readText } from '../../util/parsing/source.ts';
 import { child, itemsOf, readYaml, type YamlNode } from '../../util/parsing/yamlTree.ts';
-import { readServerCall } from '../docker/serverCall.ts';
-import { Origins } from '../docker/writtenLines.ts';
+import { parseServerCommandLine } from '../docker/serverCall.ts';
+import { LineOrigins } from '../docker/writtenLines.ts';
 import {
   CHART,
-  DIFFERENCES,
+  KUBERNETES_DIFFERENCES,
   DISABLED_COMMANDS,
-  defaultOf,
-  NOT_FOLLOWED,
-  type ValueName,
+  chartDefault,
+  UNSUPPORTED_VALUES,
+  type ChartValueName,
 } from './helmChart.ts';
 
 /** The assumed release name, as in `helm install redis`. */
@@ -90,17 +90,17 @@ function textsAt(node: YamlNode, path: string): readonly string[] {
   return itemsOf(valueAt(node, path)).map(textOf);
 }
 
-function get({ values }: Chart, name: ValueName): string {
+function get({ values }: Chart, name: ChartValueName): string {
   const value = valueAt(values, name);
-  return value?.kind === 'scalar' && value.value !== null ? value.text : defaultOf(name);
+  return value?.kind === 'scalar' && value.value !== null ? value.text : chartDefault(name);
 }
 
-function isOn(chart: Chart, name: ValueName): boolean {
+function isOn(chart: Chart, name: ChartValueName): boolean {
   return get(chart, name) === 'true';
 }
 
 function positionOf({ chart, file }: ChartContext, path: string): Position {
-  return valueAt(chart.values, path)?.at ?? startOf(file);
+  return valueAt(chart.values, path)?.at ?? fileStart(file);
 }
 
 /**
@@ -115,10 +115,10 @@ function generatedLine(context: ChartContext, text: string, path = ''): readonly
  * Parses the user's configuration lines in a chart value. Lines with Helm templates are dropped with a
  * warning.
  */
-function userLines(context: ChartContext, name: ValueName): readonly ConfLine[] {
+function userLines(context: ChartContext, name: ChartValueName): readonly ConfLine[] {
   const { problems, file } = context;
   const at = positionOf(context, name);
-  const origins = new Origins([file], at);
+  const origins = new LineOrigins([file], at);
   const lines = parseLines(get(context.chart, name), file, problems, (line) => origins.placeOf(line));
   return lines.filter((line) => {
     if (!line.text.includes('{{')) return true;
@@ -147,7 +147,7 @@ function serverLines(context: ChartContext, index: number): readonly ConfLine[] 
     ...write(`replica-announce-port ${get(chart, masterPort)}`, masterPort),
     ...write(`replica-announce-ip ${hostOf(index)}`),
     ...userLines(context, 'commonConfiguration'),
-    ...readServerCall(['redis-server', ...flags], positionOf(context, 'replica.extraFlags')).options,
+    ...parseServerCommandLine(['redis-server', ...flags], positionOf(context, 'replica.extraFlags')).options,
   ];
 }
 
@@ -196,7 +196,7 @@ function nodesOf(context: ChartContext, pod: string, index: number): readonly [R
   const common = {
     configFile: 'writable',
     stopGraceMs: Number(get(chart, 'sentinel.terminationGracePeriodSeconds')) * 1_000,
-    at: startOf(file),
+    at: fileStart(file),
   } as const;
   const config = defaultRedisConfig();
   const places = applyRedisLines(config, serverLines(context, index), problems);
@@ -229,8 +229,8 @@ function isSet(value: YamlNode | undefined): boolean {
 }
 
 function noteDifferences({ chart, file, problems }: ChartContext): void {
-  addNote(problems, startOf(file), `read as ${CHART} installs it; ${DIFFERENCES.join('; ')}`);
-  for (const [path, when, text, rule] of NOT_FOLLOWED) {
+  addNote(problems, fileStart(file), `read as ${CHART} installs it; ${KUBERNETES_DIFFERENCES.join('; ')}`);
+  for (const [path, when, text, rule] of UNSUPPORTED_VALUES) {
     const value = valueAt(chart.values, path);
     const applies = when === 'set' ? isSet(value) : value?.kind === 'scalar' && value.value === false;
     if (applies) addNote(problems, value!.at, `${path}: ${text}`, rule === undefined ? {} : { rule });
@@ -266,11 +266,11 @@ function checkChart(file: string, problems: Problems): void {
   const opened = readText(join(dirname(file), 'Chart.yaml'));
   const name = 'text' in opened ? textOf(child(readYaml(opened.text, file, []) ?? undefined, 'name')) : '';
   if (name === '' || SUPPORTED_CHARTS.includes(name)) return;
-  addError(problems, startOf(file), `these are values of the chart ${name}, which is not followed`, {
+  addError(problems, fileStart(file), `these are values of the chart ${name}, which is not followed`, {
     found: `name: ${name}`,
     expected: 'values of bitnami/redis',
     hint: 'put the redis.conf and sentinel.conf that the chart makes into a folder, and name that',
-    rule: UNKNOWN,
+    rule: UNSUPPORTED_RULE,
   });
 }
 
@@ -279,7 +279,7 @@ export function readHelmValues(root: YamlNode, file: string, problems: Problems)
   if (chart.values === root) checkChart(file, problems);
   const name = fullName(chart);
   const count = countPods(chart, problems);
-  throwErrors(problems);
+  throwIfErrors(problems);
   const pods = Array.from({ length: count }, (_, index) => `${name}-node-${index}`);
   const domain = `${name}-headless.${get(chart, 'namespaceOverride')}.svc.${get(chart, 'clusterDomain')}`;
   const usesHostnames = isOn(chart, 'useHostnames');
@@ -294,7 +294,7 @@ export function readHelmValues(root: YamlNode, file: string, problems: Problems)
     sentinels: nodes.map(([, sentinel]) => sentinel),
     aliases: new Map(usesHostnames ? hosts.map(([pod, host]) => [host, pod]) : []),
     addresses: new Map(usesHostnames ? [] : hosts),
-    wiring: { ...FLAT, shared: new Map(pods.map((pod) => [pod, [pod, `${pod}-sentinel`]])) },
+    wiring: { ...FLAT_NETWORK, shared: new Map(pods.map((pod) => [pod, [pod, `${pod}-sentinel`]])) },
     problems,
   };
 }

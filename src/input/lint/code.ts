@@ -22,7 +22,7 @@ const SOURCE_EXTENSIONS = [
 const IGNORED_FOLDERS = /^(?:\..*|node_modules|venv|vendor|target|build|dist)$/;
 const MAX_FILES = 300;
 
-export function codeIn(folder: string): readonly string[] {
+export function listSourceFiles(folder: string): readonly string[] {
   const files: string[] = [];
   const folders = [folder];
   for (let next = folders.pop(); next !== undefined && files.length < MAX_FILES; next = folders.pop()) {
@@ -50,7 +50,7 @@ const pythonSourceCache = new WeakMap<ComposeService, SourceFiles>();
 function readPythonSources(service: ComposeService): SourceFiles {
   const cached = pythonSourceCache.get(service);
   if (cached !== undefined) return cached;
-  const files = service.build === null ? [] : codeIn(service.build.context);
+  const files = service.build === null ? [] : listSourceFiles(service.build.context);
   const texts = files.flatMap((file) => {
     const opened = extname(file) === '.py' ? readText(file) : null;
     return opened !== null && 'text' in opened ? [{ file, text: opened.text }] : [];
@@ -63,7 +63,7 @@ function readPythonSources(service: ComposeService): SourceFiles {
  * Whether a service's Python code uses Sentinel and never mentions the environment variable, which is then
  * unused.
  */
-export function passesOver(service: ComposeService, variable: string): boolean {
+export function ignoresVariable(service: ComposeService, variable: string): boolean {
   const texts = readPythonSources(service).map(({ text }) => text);
   return (
     texts.some((text) => /\bSentinel\(/.test(text)) &&
@@ -75,7 +75,7 @@ export function passesOver(service: ComposeService, variable: string): boolean {
  * Returns the Redis host that is hard-coded in a service's Python code. Null if there is none, or if the code
  * mentions Sentinel.
  */
-export function hostInCode(service: ComposeService): { readonly host: string; readonly at: Position } | null {
+export function findHardcodedHost(service: ComposeService): { readonly host: string; readonly at: Position } | null {
   if (!usedLibraries([service]).some(({ library }) => library === 'redis-py')) return null;
   const texts = readPythonSources(service);
   if (texts.some(({ text }) => /sentinel/i.test(text))) return null;

@@ -4,14 +4,14 @@
  */
 import { commandNames, commandOf } from '../../../models/renaming.ts';
 import type { RedisDraft } from '../../domain/deployment/draft.ts';
-import { list } from '../../util/text/numbers.ts';
+import { formatList } from '../../util/text/numbers.ts';
 import type { Hit } from './rule.ts';
-import { type Group, lineOf, nameOf, serversOf, type Watcher } from './site.ts';
+import { type ReplicationGroup, directivePosition, nameOf, serversOf, type Monitor } from './site.ts';
 
 /** Commands that a Sentinel needs to promote a replica. */
 const REQUIRED_COMMANDS = ['PING', 'INFO', 'SLAVEOF', 'CONFIG', 'CLIENT', 'EXEC'];
 
-function isKnown(command: string, { master }: Watcher, { node }: RedisDraft): boolean {
+function isKnown(command: string, { master }: Monitor, { node }: RedisDraft): boolean {
   const name = master.renamedCommands[command] ?? command;
   return commandOf(commandNames(node.config.renamedCommands), name) === command;
 }
@@ -20,7 +20,7 @@ function isKnown(command: string, { master }: Watcher, { node }: RedisDraft): bo
  * Returns the fix: configure the Sentinel with the command's new name, or first give a disabled command a
  * name.
  */
-function fixFor(command: string, { master }: Watcher, { node }: RedisDraft): string {
+function fixFor(command: string, { master }: Monitor, { node }: RedisDraft): string {
   const names = commandNames(node.config.renamedCommands);
   const [name] = [...names].find(([, original]) => original === command) ?? [];
   return name === undefined
@@ -28,7 +28,7 @@ function fixFor(command: string, { master }: Watcher, { node }: RedisDraft): str
     : `sentinel rename-command ${master.name} ${command} ${name}`;
 }
 
-export function renamedIn(group: Group): readonly Hit[] {
+export function findRenamedCommands(group: ReplicationGroup): readonly Hit[] {
   const servers = serversOf(group);
   return group.monitors
     .flatMap((monitor): readonly Hit[] => {
@@ -42,8 +42,8 @@ export function renamedIn(group: Group): readonly Hit[] {
         );
         return [
           {
-            at: lineOf(affectedServers[0]!, ...unknownCommands.map((command) => `rename-command ${command}`)),
-            message: `${nameOf(sentinel)} sends ${list(unknownCommands)} under ${unknownCommands.length === 1 ? 'a name' : 'names'} that ${list(affectedServers.map(nameOf))} ${affectedServers.length === 1 ? 'does' : 'do'} not know: it never promotes a replica.`,
+            at: directivePosition(affectedServers[0]!, ...unknownCommands.map((command) => `rename-command ${command}`)),
+            message: `${nameOf(sentinel)} sends ${formatList(unknownCommands)} under ${unknownCommands.length === 1 ? 'a name' : 'names'} that ${formatList(affectedServers.map(nameOf))} ${affectedServers.length === 1 ? 'does' : 'do'} not know: it never promotes a replica.`,
             fix: unknownCommands.map((command) => fixFor(command, monitor, affectedServers[0]!)).join('; '),
           },
         ];

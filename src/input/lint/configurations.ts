@@ -54,13 +54,13 @@ function springResourcePaths({ build }: ComposeService): readonly string[] {
 }
 
 /** One line of a config file: the key (empty if there is none) and the text after it. */
-export interface Setting {
+export interface ApplicationSetting {
   readonly name: string;
   readonly text: string;
   readonly at: Position;
 }
 
-function parseSettings(text: string, positionOf: (index: number) => Position): readonly Setting[] {
+function parseSettings(text: string, positionOf: (index: number) => Position): readonly ApplicationSetting[] {
   return text.split('\n').flatMap((line, index) => {
     if (/^\s*(?:[#;]|\/\/|$)/.test(line)) return [];
     const [, name = ''] = /^\s*["']?([\w.-]+)["']?\s*[:=]/.exec(line) ?? [];
@@ -68,7 +68,7 @@ function parseSettings(text: string, positionOf: (index: number) => Position): r
   });
 }
 
-export function settingsOf(service: ComposeService): readonly Setting[] {
+export function readApplicationSettings(service: ComposeService): readonly ApplicationSetting[] {
   const inline = service.mounts.flatMap(({ content, at }) =>
     content === null ? [] : parseSettings(content, () => at),
   );

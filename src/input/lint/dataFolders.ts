@@ -3,10 +3,10 @@ import { join, posix } from 'node:path';
 import type { RedisDraft } from '../../domain/deployment/draft.ts';
 import { machineOf } from '../../domain/deployment/whereabouts.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { askedMachines, isSpread } from '../compose/reading/swarm.ts';
-import type { Origin } from '../compose/readNodes.ts';
+import { placementKey, isSpread } from '../compose/reading/swarm.ts';
+import type { NodeOrigin } from '../compose/readNodes.ts';
 import { mountOf } from '../docker/files.ts';
-import { type LintContext, lineOf } from './site.ts';
+import { type LintContext, directivePosition } from './site.ts';
 
 export interface DataFolder {
   /**
@@ -19,15 +19,15 @@ export interface DataFolder {
 }
 
 /** Returns the path of the data folder inside the container. */
-export function folderOf({ server, image }: Origin, { node }: RedisDraft): string {
+export function containerDataPath({ server, image }: NodeOrigin, { node }: RedisDraft): string {
   const dir = node.config.unmodelled.dir ?? '';
   const workingFolder =
     image.flavour === 'bitnami' ? `/bitnami/${image.server?.product ?? 'redis'}/data` : server.folder;
   return posix.resolve(workingFolder, dir);
 }
 
-export function dataFolderOf(origin: Origin, draft: RedisDraft): DataFolder {
-  const folder = folderOf(origin, draft);
+export function containerDataFolder(origin: NodeOrigin, draft: RedisDraft): DataFolder {
+  const folder = containerDataPath(origin, draft);
   const mount = mountOf(origin.server.files, folder);
   if (mount === undefined) return { store: null, at: null };
   const inside = posix.relative(mount.target, folder);
@@ -35,7 +35,7 @@ export function dataFolderOf(origin: Origin, draft: RedisDraft): DataFolder {
   const base = mount.source ?? (volume === undefined ? null : `volume ${volume}`);
   const { instance } = origin;
   const { yaml } = instance.service;
-  const machine = instance.machine ?? (isSpread(yaml) ? instance.name : askedMachines(yaml));
+  const machine = instance.machine ?? (isSpread(yaml) ? instance.name : placementKey(yaml));
   return { store: base === null ? null : `${machine}:${join(base, inside)}`, at: mount.at };
 }
 
@@ -43,16 +43,16 @@ export function dataFolderOf(origin: Origin, draft: RedisDraft): DataFolder {
  * Returns a server's data folder. With plain config files the folder is known only if `dir` is absolute; it
  * is then on the server's machine.
  */
-export function dataFolderIn({ draft, compose }: LintContext, server: RedisDraft): DataFolder {
+export function serverDataFolder({ draft, compose }: LintContext, server: RedisDraft): DataFolder {
   const { name, config } = server.node;
   const origin = compose?.origins.get(name);
-  if (origin !== undefined) return dataFolderOf(origin, server);
+  if (origin !== undefined) return containerDataFolder(origin, server);
   const dir = config.unmodelled.dir ?? '';
   if (compose !== null || !dir.startsWith('/')) return { store: null, at: null };
-  return { store: `${machineOf(name, draft.wiring)}:${posix.resolve(dir)}`, at: lineOf(server, 'dir') };
+  return { store: `${machineOf(name, draft.wiring)}:${posix.resolve(dir)}`, at: directivePosition(server, 'dir') };
 }
 
 /** Whether a server persists data at all, by AOF or RDB. */
-export function saves({ node: { config } }: RedisDraft): boolean {
+export function hasPersistence({ node: { config } }: RedisDraft): boolean {
   return config.appendonly || config.save.length > 0;
 }

@@ -5,19 +5,19 @@
 import type { ConfLine } from '../../domain/deployment/confFile.ts';
 import type { RedisDraft } from '../../domain/deployment/draft.ts';
 import type { Edit } from './rule.ts';
-import type { Watcher } from './site.ts';
+import type { Monitor } from './site.ts';
 
-export function replace(line: ConfLine, ...lines: readonly string[]): Edit {
+export function replaceLine(line: ConfLine, ...lines: readonly string[]): Edit {
   return { at: line.at, original: line.text, lines };
 }
 
 /** Sets a per-master Sentinel option: replaces its line, or adds one below the `sentinel monitor` line. */
-export function setFor({ sentinel, master }: Watcher, directive: string, value: number): readonly Edit[] {
+export function sentinelOptionEdits({ sentinel, master }: Monitor, directive: string, value: number): readonly Edit[] {
   const line = `sentinel ${directive} ${master.name} ${value}`;
   const existing = sentinel.places.get(`${directive} ${master.name}`);
-  if (existing !== undefined) return [replace(existing, line)];
+  if (existing !== undefined) return [replaceLine(existing, line)];
   const monitor = sentinel.places.get(master.name);
-  return monitor === undefined ? [] : [replace(monitor, monitor.text, line)];
+  return monitor === undefined ? [] : [replaceLine(monitor, monitor.text, line)];
 }
 
 const WRITE_FENCE = [
@@ -26,27 +26,27 @@ const WRITE_FENCE = [
 ] as const;
 
 /** Sets `min-replicas-max-lag` on each server that has that directive or `min-replicas-to-write`. */
-export function lagFor(servers: readonly RedisDraft[]): readonly Edit[] {
+export function maxLagEdits(servers: readonly RedisDraft[]): readonly Edit[] {
   const [, lag] = WRITE_FENCE.map((args) => args.join(' '));
   return servers.flatMap(({ places }) => {
     const existing = places.get('min-replicas-max-lag');
-    if (existing !== undefined) return [replace(existing, lag!)];
+    if (existing !== undefined) return [replaceLine(existing, lag!)];
     const minReplicasLine = places.get('min-replicas-to-write');
-    return minReplicasLine === undefined ? [] : [replace(minReplicasLine, minReplicasLine.text, lag!)];
+    return minReplicasLine === undefined ? [] : [replaceLine(minReplicasLine, minReplicasLine.text, lag!)];
   });
 }
 
 /** Sets `min-replicas-to-write` and `min-replicas-max-lag` on each server, replacing existing lines. */
-export function fenceFor(servers: readonly RedisDraft[]): readonly Edit[] {
+export function writeFenceEdits(servers: readonly RedisDraft[]): readonly Edit[] {
   return servers.flatMap(({ places }) => {
     const existing = WRITE_FENCE.flatMap(([name, value]) => {
       const line = places.get(name);
-      return line === undefined ? [] : [replace(line, `${name} ${value}`)];
+      return line === undefined ? [] : [replaceLine(line, `${name} ${value}`)];
     });
     const missing = WRITE_FENCE.filter(([name]) => !places.has(name)).map((args) => args.join(' '));
     const last = [...places].filter(([name]) => !WRITE_FENCE.some(([fence]) => fence === name)).at(-1)?.[1];
     return last === undefined || missing.length === 0
       ? existing
-      : [...existing, replace(last, last.text, ...missing)];
+      : [...existing, replaceLine(last, last.text, ...missing)];
   });
 }

@@ -10,25 +10,25 @@ import type { RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { child, childText, itemsOf } from '../../util/parsing/yamlTree.ts';
 import type { ComposeService } from '../compose/project.ts';
-import type { Compose } from './site.ts';
+import type { ComposeContext } from './site.ts';
 
 type Exposure = 'everybody' | 'this-machine' | 'nobody';
 
 /**
  * Returns the service that publishes a node's ports: its own, or the one whose network namespace it shares.
  */
-function publisherOf(compose: Compose, node: string): ComposeService | undefined {
+function publisherOf(compose: ComposeContext, node: string): ComposeService | undefined {
   const container = compose.origins.get(node)?.instance;
   const shared = compose.project.services.find(({ name }) => name === container?.sharesWith);
   return shared ?? container?.service;
 }
 
 /** Whether a node uses host networking, where every port is open without being published. */
-export function isOnHost(compose: Compose, { node }: RedisDraft | SentinelDraft): boolean {
+export function usesHostNetwork(compose: ComposeContext, { node }: RedisDraft | SentinelDraft): boolean {
   return compose.origins.get(node.name)?.instance.sharesWith === HOST_NETWORK;
 }
 
-export function exposureOf(compose: Compose | null, draft: RedisDraft | SentinelDraft): Exposure {
+export function exposureOf(compose: ComposeContext | null, draft: RedisDraft | SentinelDraft): Exposure {
   const { node } = draft;
   const container = compose?.origins.get(node.name)?.instance;
   if (container === undefined) return 'nobody';
@@ -45,7 +45,7 @@ export function exposureOf(compose: Compose | null, draft: RedisDraft | Sentinel
 }
 
 /** Returns the position in the Compose file that exposes a node's port. */
-export function portAt(compose: Compose | null, { node }: RedisDraft | SentinelDraft): Position {
+export function publishedPortPosition(compose: ComposeContext | null, { node }: RedisDraft | SentinelDraft): Position {
   const service = compose === null ? undefined : publisherOf(compose, node.name);
   const ports = itemsOf(child(service?.yaml, 'ports'));
   const portEntry = ports.find((port) => Number(childText(port, 'target')) === node.config.port);
@@ -57,7 +57,7 @@ export function portAt(compose: Compose | null, { node }: RedisDraft | SentinelD
  * Whether the config turns protected mode off and is not bound to loopback only. Without containers this is
  * the only sign that other machines can connect.
  */
-export function isUnlocked({ node, places }: RedisDraft | SentinelDraft): boolean {
+export function isProtectedModeOff({ node, places }: RedisDraft | SentinelDraft): boolean {
   return places.get('protected-mode')?.words[1]?.text === 'no' && !listensLocally(node.config);
 }
 

@@ -1,7 +1,7 @@
 /** Describes the outage that a finding warns about, so that `check` can simulate it and measure its cost. */
 import { majority } from '../../../models/sentinel/quorum.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import { type Group, nameOf, serversOf } from './site.ts';
+import { type ReplicationGroup, nameOf, serversOf } from './site.ts';
 
 export type OutageName =
   /** The master does not start. */
@@ -57,10 +57,10 @@ export type OutageName =
   /** An application writes to a replica. */
   | 'astray';
 
-export interface Fault {
+export interface FindingFault {
   readonly outage: OutageName;
   /** The affected master and its replicas. Undefined if unknown. */
-  readonly group: Group | undefined;
+  readonly group: ReplicationGroup | undefined;
   /** The nodes that fail. Defaults to the master. */
   readonly nodes?: readonly string[];
   /** Servers that show the problem once they are the master. Any one of them will do. */
@@ -75,13 +75,13 @@ export interface Fault {
 }
 
 /** The cost of an outage as measured in a run: a description, and the downtime or the lost writes. */
-export interface Cost {
+export interface OutageCost {
   readonly text: string;
   readonly withoutWritesMs?: number;
   readonly lostWrites?: number;
 }
 
-export interface Played extends Cost {
+export interface SimulatedCost extends OutageCost {
   readonly seed: number;
   /** The simulated scenario. */
   readonly scenario: Scenario;
@@ -91,7 +91,7 @@ export interface Played extends Cost {
  * Returns a fault that tests whether one of the named replicas can be promoted: the master and all other
  * servers crash.
  */
-export function leftTo(group: Group, names: readonly string[]): Fault {
+export function faultRelyingOnReplicas(group: ReplicationGroup, names: readonly string[]): FindingFault {
   const nodes = serversOf(group)
     .map(nameOf)
     .filter((name) => name === nameOf(group.master) || !names.includes(name));
@@ -102,7 +102,7 @@ export function leftTo(group: Group, names: readonly string[]): Fault {
  * Returns a fault that tests whether the named Sentinels contribute to a failover: the master crashes
  * together with as many other Sentinels as a majority can spare.
  */
-export function agreedBy(group: Group | undefined, names: readonly string[]): Fault {
+export function faultRelyingOnSentinels(group: ReplicationGroup | undefined, names: readonly string[]): FindingFault {
   if (group === undefined) return { outage: 'no-failover', group };
   const sentinels = group.monitors.map(({ sentinel }) => nameOf(sentinel));
   const others = sentinels.filter((name) => !names.includes(name));

@@ -1,16 +1,16 @@
 /** Runs lint rules on a deployment and drops the findings that the user has suppressed. */
 
-import { inNamesOf } from '../../domain/deployment/versions.ts';
+import { withCompatibleDirectiveNames } from '../../domain/deployment/versions.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { readText } from '../../util/parsing/source.ts';
 import { child, entriesOf, itemsOf } from '../../util/parsing/yamlTree.ts';
-import type { Fault, Played } from './fault.ts';
-import { ownNotation } from './notation.ts';
-import type { Edit, Rule, Severity } from './rule.ts';
+import type { FindingFault, SimulatedCost } from './fault.ts';
+import { inDeploymentNotation } from './notation.ts';
+import type { Edit, LintRule, Severity } from './rule.ts';
 import type { LintContext } from './site.ts';
 
 export interface Finding {
-  readonly rule: Rule;
+  readonly rule: LintRule;
   readonly severity: Severity;
   readonly at: Position;
   readonly message: string;
@@ -18,19 +18,19 @@ export interface Finding {
   readonly mend: string;
   readonly edits: readonly Edit[];
   /** The outage to simulate. Null if no run can show the problem. */
-  readonly fault: Fault | null;
+  readonly fault: FindingFault | null;
   /** The simulated cost of `fault`. The name matches the key in the JSON output. */
-  readonly played?: Played;
+  readonly played?: SimulatedCost;
 }
 
 /** A rule id listed under `allow`, with its position. */
-export interface Allowed {
+export interface Suppression {
   readonly id: string;
   readonly at: Position;
 }
 
 /** Reads the suppressions in `x-sentinelsim: { allow: [rule] }` or `{ allow: { rule: reason } }`. */
-export function allowedIn({ compose }: LintContext): readonly Allowed[] {
+export function readSuppressions({ compose }: LintContext): readonly Suppression[] {
   const node = child(compose?.project.extension ?? undefined, 'allow');
   return node?.kind === 'mapping'
     ? entriesOf(node).map(([id, { keyAt }]) => ({ id, at: keyAt }))
@@ -52,15 +52,15 @@ function isSuppressedInline({ at, rule }: Finding, files: Map<string, readonly s
   return [lines[at.line - 1], lines[at.line - 2]].some((line) => line !== undefined && pattern.test(line));
 }
 
-export interface Found {
+export interface LintResult {
   readonly findings: readonly Finding[];
   /** Number of findings that the user has suppressed. */
   readonly allowed: number;
 }
 
 /** Returns the findings in the order of `rules`. */
-export function find(context: LintContext, rules: readonly Rule[]): Found {
-  const allowed = new Set(allowedIn(context).map(({ id }) => id));
+export function runRules(context: LintContext, rules: readonly LintRule[]): LintResult {
+  const allowed = new Set(readSuppressions(context).map(({ id }) => id));
   const files = new Map<string, readonly string[]>();
   const servers = context.draft.redis.map(({ node }) => node.server);
   const all = rules.flatMap((rule) =>
@@ -70,8 +70,8 @@ export function find(context: LintContext, rules: readonly Rule[]): Found {
         ...hit,
         rule,
         severity,
-        mend: inNamesOf(servers, ownNotation(fix, edits, context)),
-        edits: edits.map((edit) => ({ ...edit, lines: edit.lines.map((line) => inNamesOf(servers, line)) })),
+        mend: withCompatibleDirectiveNames(servers, inDeploymentNotation(fix, edits, context)),
+        edits: edits.map((edit) => ({ ...edit, lines: edit.lines.map((line) => withCompatibleDirectiveNames(servers, line)) })),
       }),
     ),
   );

@@ -11,10 +11,10 @@ import type { ComposeService } from '../compose/project.ts';
 import { listensOn } from './exposure.ts';
 import { oncePerLine } from './reading.ts';
 import type { Hit } from './rule.ts';
-import { type Compose, nameOf } from './site.ts';
+import { type ComposeContext, nameOf } from './site.ts';
 
 /** Returns a service's health check if it uses redis-cli, otherwise null. */
-export function redisCliCheckOf({
+export function findRedisCliHealthCheck({
   yaml,
 }: ComposeService): { readonly text: string; readonly at: Position } | null {
   const check = child(yaml, 'healthcheck');
@@ -95,13 +95,13 @@ function diagnoseHealthCheck(
   return { message, severity: 'note' };
 }
 
-export function wrongChecks(
+export function findBadHealthChecks(
   nodes: readonly (RedisDraft | SentinelDraft)[],
-  compose: Compose | null,
+  compose: ComposeContext | null,
 ): readonly Hit[] {
   const hits = nodes.flatMap((draft): readonly Hit[] => {
     const service = compose?.origins.get(nameOf(draft))?.instance.service;
-    const check = service === undefined ? null : redisCliCheckOf(service);
+    const check = service === undefined ? null : findRedisCliHealthCheck(service);
     if (check === null) return [];
     const hasAuthVariable = service!.environment.has('REDISCLI_AUTH') || check.text.includes('REDISCLI_AUTH');
     const problem = diagnoseHealthCheck(check.text, draft, hasAuthVariable);

@@ -1,21 +1,21 @@
 /** Finds environment variables and config files that are passed to a node but never read. */
 import { basename } from 'node:path';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
-import { readLines } from '../../domain/deployment/confFile.ts';
+import { readConfLines } from '../../domain/deployment/confFile.ts';
 import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
-import { type Problems, startOf } from '../../util/parsing/problems.ts';
+import { type Problems, fileStart } from '../../util/parsing/problems.ts';
 import { pathKind, readText } from '../../util/parsing/source.ts';
 import { child, entriesOf } from '../../util/parsing/yamlTree.ts';
-import { list } from '../../util/text/numbers.ts';
-import type { Origin } from '../compose/readNodes.ts';
-import { programTakenForFile } from '../compose/takenForFile.ts';
-import { isSentinelCall } from '../docker/serverCall.ts';
-import { redisCliCheckOf } from './healthChecks.ts';
+import { formatList } from '../../util/text/numbers.ts';
+import type { NodeOrigin } from '../compose/readNodes.ts';
+import { findProgramUsedAsConfig } from '../compose/takenForFile.ts';
+import { isSentinelCommand } from '../docker/serverCall.ts';
+import { findRedisCliHealthCheck } from './healthChecks.ts';
 import { oncePerLine } from './reading.ts';
 import { configPathOf } from './rewriting.ts';
 import type { Hit } from './rule.ts';
-import type { Compose } from './site.ts';
+import type { ComposeContext } from './site.ts';
 
 /** Variables that do no harm when unread: the user does not rely on them for any Redis behaviour. */
 const HARMLESS_VARIABLES =
@@ -25,26 +25,26 @@ const HARMLESS_VARIABLES =
  * Returns the servers that get as far as reading their settings. The failure of the others is reported
  * elsewhere.
  */
-function startedServers(origins: Compose['origins']): readonly Origin[] {
-  return [...origins.values()].filter(({ server }) => programTakenForFile(server) === null);
+function startedServers(origins: ComposeContext['origins']): readonly NodeOrigin[] {
+  return [...origins.values()].filter(({ server }) => findProgramUsedAsConfig(server) === null);
 }
 
 /**
  * Finds variables for which starting the container with another value made no difference. Variables from an
  * env file, or that another node does read, are skipped: they may be meant for other services.
  */
-export function idleVariables({ origins }: Compose): readonly Hit[] {
+export function findUnusedVariables({ origins }: ComposeContext): readonly Hit[] {
   const all = startedServers(origins);
   const isUsed = (name: string) =>
     all.some(({ unusedVariables, instance }) => instance.service.environment.has(name) && !unusedVariables.includes(name));
   const byVariables = new Map<string, { at: Hit['at']; isHarmless: boolean; services: Set<string> }>();
   for (const { unusedVariables, instance } of all) {
     const { service } = instance;
-    const check = redisCliCheckOf(service)?.text ?? '';
+    const check = findRedisCliHealthCheck(service)?.text ?? '';
     const declared = new Map(entriesOf(child(service.yaml, 'environment')));
     const names = unusedVariables.filter((name) => declared.has(name) && !check.includes(name) && !isUsed(name));
     if (names.length === 0) continue;
-    const variablesText = list(
+    const variablesText = formatList(
       names.map((name) => (/PASS/i.test(name) ? name : `${name}=${service.environment.get(name)}`)),
     );
     const isHarmless = names.every((name) => HARMLESS_VARIABLES.test(name));
@@ -58,7 +58,7 @@ export function idleVariables({ origins }: Compose): readonly Hit[] {
   }
   const hits = [...byVariables].map(([variablesText, { at, isHarmless, services }]): Hit => {
     const start = services.size === 1 ? 'starts' : 'start';
-    const message = `Nothing reads ${variablesText}: ${list([...services])} ${start} in the same way without.`;
+    const message = `Nothing reads ${variablesText}: ${formatList([...services])} ${start} in the same way without.`;
     return isHarmless ? { at, message, severity: 'note' } : { at, message };
   });
   return oncePerLine(hits);
@@ -68,18 +68,18 @@ export function idleVariables({ origins }: Compose): readonly Hit[] {
  * Returns the first line of a config file that the server would reject, as `redis.conf:12`. Null if there is
  * none.
  */
-function findRejectedLine(source: string, { server, image }: Origin): string | null {
+function findRejectedLine(source: string, { server, image }: NodeOrigin): string | null {
   const problems: Problems = [];
   const view = { open: readText, expand: () => [] };
-  const lines = readLines(source, startOf(source), view, problems);
+  const lines = readConfLines(source, fileStart(source), view, problems);
   const version = image.server ?? undefined;
-  if (isSentinelCall(server.words)) readSentinelLines(lines, problems, version);
+  if (isSentinelCommand(server.words)) readSentinelLines(lines, problems, version);
   else applyRedisLines(defaultRedisConfig(), lines, problems, version);
   const rejected = problems.find(({ severity, rule }) => severity === 'error' && rule === 'bad-directive');
   return rejected === undefined ? null : `${basename(rejected.at.file)}:${rejected.at.line}`;
 }
 
-function fixFor(source: string, target: string, inUse: string | null | undefined, origin: Origin): string {
+function fixFor(source: string, target: string, inUse: string | null | undefined, origin: NodeOrigin): string {
   const rejected = findRejectedLine(source, origin);
   const prefix = rejected === null ? '' : `mend ${rejected}, a line that the server refuses, then `;
   return inUse == null
@@ -94,19 +94,19 @@ function isSentinelConfig(source: string): boolean {
 }
 
 /** Finds config files that are mounted into a container whose server is started without them. */
-export function unreadFiles({ origins }: Compose): readonly Hit[] {
-  const byContainer = new Map<string, Origin[]>();
+export function findUnreadConfigFiles({ origins }: ComposeContext): readonly Hit[] {
+  const byContainer = new Map<string, NodeOrigin[]>();
   for (const origin of startedServers(origins)) {
     const { name } = origin.instance;
     byContainer.set(name, [...(byContainer.get(name) ?? []), origin]);
   }
   const hits = [...byContainer.values()].flatMap((all) => {
-    const [first] = all as [Origin];
+    const [first] = all as [NodeOrigin];
     const { instance } = first;
     const readPaths = new Set(all.flatMap(({ server }) => [...server.files.read]));
     const configPaths = all.map(configPathOf);
     const inUse = configPaths.find((path) => path !== null);
-    const hasSentinel = all.some(({ server }) => isSentinelCall(server.words));
+    const hasSentinel = all.some(({ server }) => isSentinelCommand(server.words));
     return instance.service.mounts
       .filter(
         ({ source, target }) =>

@@ -2,14 +2,14 @@
  * Finds client libraries that, with their default options, keep waiting for a dead master long after the
  * failover.
  */
-import { advisedFor, MENDS, STAYING } from '../../domain/clients/mends.ts';
-import { writtenOptions } from '../../domain/clients/writing.ts';
+import { recommendedOptionsFor, OPTION_FIXES, STICKY_LIBRARIES } from '../../domain/clients/mends.ts';
+import { formatLibraryOptions } from '../../domain/clients/writing.ts';
 import { readText } from '../../util/parsing/source.ts';
-import { besideServers, usedLibraries } from '../compose/usedLibraries.ts';
-import { codeIn } from './code.ts';
-import type { Fault } from './fault.ts';
-import type { PlayedHit } from './rule.ts';
-import { toldTo } from './services.ts';
+import { applicationServices, usedLibraries } from '../compose/usedLibraries.ts';
+import { listSourceFiles } from './code.ts';
+import type { FindingFault } from './fault.ts';
+import type { SimulatedHit } from './rule.ts';
+import { findClientEndpoints } from './services.ts';
 import { type LintContext, nameOf } from './site.ts';
 
 /** Returns the option names in a nested options object, without the names of the enclosing groups. */
@@ -25,8 +25,8 @@ function optionNames(options: object): readonly string[] {
 
 /** Whether an application's code mentions any of the recommended options. */
 function setsRecommendedOption(folder: string, library: string): boolean {
-  const names = MENDS[library]!.flatMap(optionNames);
-  return codeIn(folder).some((file) => {
+  const names = OPTION_FIXES[library]!.flatMap(optionNames);
+  return listSourceFiles(folder).some((file) => {
     const opened = readText(file);
     return 'text' in opened && names.some((name) => opened.text.toLowerCase().includes(name.toLowerCase()));
   });
@@ -37,26 +37,26 @@ function setsRecommendedOption(folder: string, library: string): boolean {
  */
 function isPinned(context: LintContext, service: string): boolean {
   const servers = context.draft.redis.map(nameOf);
-  return toldTo(context).some(
+  return findClientEndpoints(context).some(
     (each) => each.service.name === service && each.nodes.some((name) => servers.includes(name)),
   );
 }
 
-export function patientClients(context: LintContext): readonly PlayedHit[] {
+export function findClientsWithDefaults(context: LintContext): readonly SimulatedHit[] {
   if (context.compose === null) return [];
   const { project, origins } = context.compose;
-  return usedLibraries(besideServers(project.services, origins)).flatMap(
-    ({ library, service: name }): readonly PlayedHit[] => {
+  return usedLibraries(applicationServices(project.services, origins)).flatMap(
+    ({ library, service: name }): readonly SimulatedHit[] => {
       const service = project.services.find((each) => each.name === name)!;
       if (
-        !STAYING.includes(library) ||
+        !STICKY_LIBRARIES.includes(library) ||
         isPinned(context, name) ||
         setsRecommendedOption(service.build!.context, library)
       )
         return [];
       const message = `${name} uses ${library}, which as it comes can wait for minutes for a master whose machine is gone, long after another one has taken over.`;
-      const fix = writtenOptions(library, advisedFor(library)).join(', ');
-      const fault: Fault = { outage: 'as-it-comes', group: context.groups[0], application: name, library };
+      const fix = formatLibraryOptions(library, recommendedOptionsFor(library)).join(', ');
+      const fault: FindingFault = { outage: 'as-it-comes', group: context.groups[0], application: name, library };
       return [{ at: service.build!.at, message, fix, fault }];
     },
   );

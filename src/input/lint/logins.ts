@@ -18,10 +18,10 @@ import { HELLO_CHANNEL, type Request } from '../../../models/commands.ts';
 import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { RedisDraft } from '../../domain/deployment/draft.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { list } from '../../util/text/numbers.ts';
-import { type Fault, leftTo } from './fault.ts';
-import type { Hit, PlayedHit } from './rule.ts';
-import { type Group, type LintContext, lineOf, nameOf, serversOf, type Watcher } from './site.ts';
+import { formatList } from '../../util/text/numbers.ts';
+import { type FindingFault, faultRelyingOnReplicas } from './fault.ts';
+import type { Hit, SimulatedHit } from './rule.ts';
+import { type ReplicationGroup, type LintContext, directivePosition, nameOf, serversOf, type Monitor } from './site.ts';
 
 /** Credentials. An empty string means not configured. */
 interface Credentials {
@@ -50,12 +50,12 @@ function replicaCredentials({ config }: RedisNode): Credentials {
  * Logs in to a master as a replica does; without `masterauth` a replica sends no AUTH. Null if the login
  * fails.
  */
-export function enterAsReplica(replica: RedisNode, master: RedisNode): LoginResult {
+export function loginAsReplica(replica: RedisNode, master: RedisNode): LoginResult {
   const login = replicaCredentials(replica);
   return login.password === '' ? loginOrDefault(master.config, login) : tryLogin(master.config, login);
 }
 
-export function enterAsSentinel({ master }: Watcher, server: RedisNode): LoginResult {
+export function loginAsSentinel({ master }: Monitor, server: RedisNode): LoginResult {
   return loginOrDefault(server.config, { user: master.authUser, password: master.authPass });
 }
 
@@ -99,8 +99,8 @@ function replicaLoginHits(
   [first, ...others]: readonly RedisDraft[],
   server: RedisDraft,
   effect: string,
-  fault: Fault,
-): readonly PlayedHit[] {
+  fault: FindingFault,
+): readonly SimulatedHit[] {
   if (first === undefined) return [];
   const why = explainLoginFailure(
     server.node.config,
@@ -108,10 +108,10 @@ function replicaLoginHits(
     replicaCredentials(first.node),
     REPLICA_DIRECTIVES,
   );
-  const othersText = others.length === 0 ? '' : `, like ${list(others.map(nameOf))}`;
+  const othersText = others.length === 0 ? '' : `, like ${formatList(others.map(nameOf))}`;
   return [
     {
-      at: lineOf(first, 'masterauth'),
+      at: directivePosition(first, 'masterauth'),
       message: `${nameOf(first)} ${why}${othersText}: ${effect}.`,
       fix: `the masterauth, and the masteruser if there is one, that ${nameOf(server)} asks for`,
       fault,
@@ -123,15 +123,15 @@ function replicaLoginHits(
  * Finds replicas that the current or a future master rejects, and Sentinels whose password some server
  * rejects.
  */
-export function misfitsIn(group: Group): readonly PlayedHit[] {
+export function findLoginFailures(group: ReplicationGroup): readonly SimulatedHit[] {
   const { master, replicas, monitors } = group;
   const servers = serversOf(group);
-  const refused = replicas.filter((replica) => enterAsReplica(replica.node, master.node) === null);
+  const refused = replicas.filter((replica) => loginAsReplica(replica.node, master.node) === null);
   const currentHits = replicaLoginHits(
     refused,
     master,
     'it never gets any data',
-    leftTo(group, refused.map(nameOf)),
+    faultRelyingOnReplicas(group, refused.map(nameOf)),
   );
   const hasPasswords = replicas.some(({ node }) => node.config.masterauth !== '');
   const futureHits = servers.flatMap((server) => {
@@ -139,7 +139,7 @@ export function misfitsIn(group: Group): readonly PlayedHit[] {
     const isAlone = server === master && master.node.config.masterauth === '' && hasPasswords;
     if (isAlone || currentHits.length > 0) return [];
     const next = replicas.find(
-      (other) => other !== server && enterAsReplica(server.node, other.node) === null,
+      (other) => other !== server && loginAsReplica(server.node, other.node) === null,
     );
     return next === undefined
       ? []
@@ -151,7 +151,7 @@ export function misfitsIn(group: Group): readonly PlayedHit[] {
   });
   const sentinelHits = monitors.flatMap((monitor) => {
     const login = { user: monitor.master.authUser, password: monitor.master.authPass };
-    const rejecting = servers.find(({ node }) => enterAsSentinel(monitor, node) === null);
+    const rejecting = servers.find(({ node }) => loginAsSentinel(monitor, node) === null);
     if (login.password === '' || rejecting === undefined) return [];
     const why = explainLoginFailure(rejecting.node.config, nameOf(rejecting), login, SENTINEL_DIRECTIVES);
     const effect = rejecting === master ? 'to it a healthy master is down' : 'it never promotes that one';
@@ -159,7 +159,7 @@ export function misfitsIn(group: Group): readonly PlayedHit[] {
       {
         at: monitor.at,
         message: `${nameOf(monitor.sentinel)} ${why}: ${effect}.`,
-        fault: leftTo(group, [nameOf(rejecting)]),
+        fault: faultRelyingOnReplicas(group, [nameOf(rejecting)]),
       },
     ];
   });
@@ -173,7 +173,7 @@ function peerCredentials({ config: { sentinelUser, sentinelPass, requirepass } }
     : { user: sentinelUser, password: sentinelPass };
 }
 
-export function misfitsAmong({ draft: { sentinels }, groups: [group] }: LintContext): readonly PlayedHit[] {
+export function findPeerLoginFailures({ draft: { sentinels }, groups: [group] }: LintContext): readonly SimulatedHit[] {
   for (const sentinel of sentinels) {
     const login = peerCredentials(sentinel.node);
     const peer = sentinels.find(
@@ -184,7 +184,7 @@ export function misfitsAmong({ draft: { sentinels }, groups: [group] }: LintCont
     const fix = 'give all sentinels the same requirepass, or sentinel sentinel-pass';
     return [
       {
-        at: lineOf(sentinel, 'sentinel-pass', 'requirepass'),
+        at: directivePosition(sentinel, 'sentinel-pass', 'requirepass'),
         message,
         fix,
         fault: { outage: 'no-failover', group },
@@ -280,7 +280,7 @@ function permissionHits(
 }
 
 /** Finds ACL users that lack permissions which replicas or Sentinels need. */
-export function deniedIn(group: Group): readonly Hit[] {
+export function findMissingPermissions(group: ReplicationGroup): readonly Hit[] {
   const servers = serversOf(group);
   const currentHits = group.replicas.flatMap((replica) => {
     const { replicaof, masteruser } = replica.node.config;
@@ -291,7 +291,7 @@ export function deniedIn(group: Group): readonly Hit[] {
       REPLICA_COMMANDS,
       master,
       masteruser,
-      enterAsReplica(replica.node, master.node),
+      loginAsReplica(replica.node, master.node),
       replica.node.at,
     );
   });
@@ -304,7 +304,7 @@ export function deniedIn(group: Group): readonly Hit[] {
           REPLICA_COMMANDS,
           next,
           server.node.config.masteruser,
-          enterAsReplica(server.node, next.node),
+          loginAsReplica(server.node, next.node),
           next.node.at,
         ),
       )
@@ -317,7 +317,7 @@ export function deniedIn(group: Group): readonly Hit[] {
         SENTINEL_COMMANDS,
         server,
         monitor.master.authUser,
-        enterAsSentinel(monitor, server.node),
+        loginAsSentinel(monitor, server.node),
         monitor.at,
       ),
     ),
@@ -330,15 +330,15 @@ export function deniedIn(group: Group): readonly Hit[] {
  * Returns a Sentinel that logs in with unrestricted rights although the master has named ACL users, if there
  * is one.
  */
-export function unlimitedWatcher({ master, monitors }: Group): Watcher | undefined {
+export function findUnrestrictedSentinel({ master, monitors }: ReplicationGroup): Monitor | undefined {
   const hasUsers = master.node.config.users.some(({ name }) => name !== DEFAULT_USER);
   return hasUsers
-    ? monitors.find((monitor) => enterAsSentinel(monitor, master.node)?.limits === null)
+    ? monitors.find((monitor) => loginAsSentinel(monitor, master.node)?.limits === null)
     : undefined;
 }
 
 /** The exact ACL rules that a Sentinel needs. */
-export const SENTINEL_RULES = [
+export const SENTINEL_ACL_RULES = [
   ...new Set(SENTINEL_COMMANDS.flatMap(({ rule }) => rule.split(' '))),
   '+role',
   '+client|setname',

@@ -1,7 +1,7 @@
 /** Finds memory settings that cause unintended evictions, OOM kills or refused writes. */
 import { memoryLimit } from '../compose/reading/memoryLimit.ts';
-import type { PlayedHit } from './rule.ts';
-import { type Group, type LintContext, lineOf, nameOf, serversOf } from './site.ts';
+import type { SimulatedHit } from './rule.ts';
+import { type ReplicationGroup, type LintContext, directivePosition, nameOf, serversOf } from './site.ts';
 
 /** Names that suggest a cache or session store, where evicting keys is fine. */
 const CACHE_NAME = /cache|session/i;
@@ -17,14 +17,14 @@ function formatMegabytes(bytes: number): string {
 /**
  * Finds an `allkeys-*` eviction policy on a master with AOF, whose keys are presumably meant to be durable.
  */
-export function evicted({ master, monitors }: Group): readonly PlayedHit[] {
+export function findUnsafeEviction({ master, monitors }: ReplicationGroup): readonly SimulatedHit[] {
   const { maxmemoryPolicy, maxmemoryBytes, appendonly } = master.node.config;
   const names = [nameOf(master), ...monitors.map((monitor) => monitor.master.name)];
   const isDurable = appendonly && !names.some((name) => CACHE_NAME.test(name));
   if (!maxmemoryPolicy.startsWith('allkeys') || maxmemoryBytes === 0 || !isDurable) return [];
   const message = `With ${formatMegabytes(maxmemoryBytes)} full, ${nameOf(master)} deletes keys that nobody has read for long, whatever they are: right for a cache, not for queues and orders.`;
   return [
-    { at: lineOf(master, 'maxmemory-policy'), message, fix: 'maxmemory-policy noeviction', fault: null },
+    { at: directivePosition(master, 'maxmemory-policy'), message, fix: 'maxmemory-policy noeviction', fault: null },
   ];
 }
 
@@ -32,7 +32,7 @@ export function evicted({ master, monitors }: Group): readonly PlayedHit[] {
  * Finds servers that the kernel would kill because maxmemory is unset or too close to the container's memory
  * limit.
  */
-export function killed({ compose }: LintContext, group: Group): readonly PlayedHit[] {
+export function findOomKillRisk({ compose }: LintContext, group: ReplicationGroup): readonly SimulatedHit[] {
   const atRisk = serversOf(group).flatMap((server) => {
     const service = compose?.origins.get(nameOf(server))?.instance.service;
     const limit = service === undefined ? null : memoryLimit(service);
@@ -58,12 +58,12 @@ export function killed({ compose }: LintContext, group: Group): readonly PlayedH
   ];
 }
 
-export function smaller({ master, replicas }: Group): readonly PlayedHit[] {
+export function findSmallerReplica({ master, replicas }: ReplicationGroup): readonly SimulatedHit[] {
   const { maxmemoryBytes: masterBytes } = master.node.config;
   const small = replicas.find(
     ({ node: { config } }) => config.maxmemoryBytes > 0 && config.maxmemoryBytes < masterBytes,
   );
   if (small === undefined) return [];
   const message = `${nameOf(small)} has less memory than ${nameOf(master)}: once it is the master, it refuses writes or deletes keys.`;
-  return [{ at: lineOf(small, 'maxmemory'), message, fix: 'the same maxmemory on all nodes', fault: null }];
+  return [{ at: directivePosition(small, 'maxmemory'), message, fix: 'the same maxmemory on all nodes', fault: null }];
 }

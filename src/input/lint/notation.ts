@@ -6,11 +6,11 @@
 import type { RedisDraft } from '../../domain/deployment/draft.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { readText } from '../../util/parsing/source.ts';
-import type { Origin } from '../compose/readNodes.ts';
-import { variableFor } from '../docker/bitnami/directives.ts';
+import type { NodeOrigin } from '../compose/readNodes.ts';
+import { bitnamiVariableFor } from '../docker/bitnami/directives.ts';
 import type { Edit } from './rule.ts';
 import { type LintContext, nameOf } from './site.ts';
-import { valueChange } from './values.ts';
+import { findValueChange } from './values.ts';
 
 const isYaml = ({ file }: Position) => /\.ya?ml$/.test(file);
 
@@ -26,12 +26,12 @@ const ASSIGNMENT = /^(?:-\s+)?(["']?[\w.]+["']?\s*[:=]\s*["']?[^\s"'[{]+["']?)(?
  */
 function editedAssignment(edit: Edit): string | null {
   const opened = readText(edit.at.file);
-  const change = 'text' in opened ? valueChange(edit, opened.text.split(/\r?\n/)) : null;
+  const change = 'text' in opened ? findValueChange(edit, opened.text.split(/\r?\n/)) : null;
   return ASSIGNMENT.exec(change?.after.trim() ?? '')?.[1] ?? null;
 }
 
 /** Returns the origin of a node whose Compose service contains the position. */
-function originAt({ compose }: LintContext, { file, line }: Position): Origin | undefined {
+function originAt({ compose }: LintContext, { file, line }: Position): NodeOrigin | undefined {
   const above = [...(compose?.origins.values() ?? [])].filter(
     ({ instance: { service } }) => service.at.file === file && service.at.line <= line,
   );
@@ -43,7 +43,7 @@ const toCamelCase = (directive: string) =>
   directive.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
 
 /** Translates a fix from sentinel.conf syntax, for deployments that set the option in YAML. */
-export function ownNotation(fix: string, edits: readonly Edit[], context: LintContext): string {
+export function inDeploymentNotation(fix: string, edits: readonly Edit[], context: LintContext): string {
   const edit = edits.find(({ lines }) => lines.includes(fix));
   if (edit === undefined || !isYaml(edit.at)) return fix;
   const [, directive = '', , value = ''] = fix.split(' ');
@@ -51,20 +51,20 @@ export function ownNotation(fix: string, edits: readonly Edit[], context: LintCo
   if (assignment !== null) return assignment;
   if (context.compose === null) return `sentinel.${toCamelCase(directive)}: ${value}`;
   const { image } = originAt(context, edit.at) ?? {};
-  const variable = image?.flavour === 'bitnami' ? variableFor(fix, image.server!.product) : null;
+  const variable = image?.flavour === 'bitnami' ? bitnamiVariableFor(fix, image.server!.product) : null;
   return variable === null ? fix : `${variable}=${value}`;
 }
 
 /** Phrases a fix that adds a redis.conf line to one server. */
-export function onNode(line: string, server: RedisDraft, context: LintContext): string {
+export function fixOnNode(line: string, server: RedisDraft, context: LintContext): string {
   const image = context.compose?.origins.get(nameOf(server))?.image;
-  const variable = image?.flavour === 'bitnami' ? variableFor(line, image.server!.product) : null;
+  const variable = image?.flavour === 'bitnami' ? bitnamiVariableFor(line, image.server!.product) : null;
   const [, value] = line.split(' ');
   return `${variable === null ? line : `${variable}=${value}`}, on ${nameOf(server)}`;
 }
 
 /** Phrases a fix that adds redis.conf lines to all servers. */
-export function onAllNodes(lines: readonly string[], server: RedisDraft, context: LintContext): string {
+export function fixOnAllNodes(lines: readonly string[], server: RedisDraft, context: LintContext): string {
   if (context.compose === null && isYaml(server.node.at))
     return `under replica.configuration: ${lines.join(', ')}`;
   const image = context.compose?.origins.get(nameOf(server))?.image;

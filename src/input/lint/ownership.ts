@@ -1,12 +1,12 @@
 /** Determines whether a server's user may write to a file or folder of its container. */
 import { posix } from 'node:path';
-import { isFrom } from '../../domain/deployment/versions.ts';
-import { startOf } from '../../util/parsing/problems.ts';
-import { isWritableByAll, pathKind, readText } from '../../util/parsing/source.ts';
-import { ownWords } from '../compose/ownWords.ts';
-import type { Origin } from '../compose/readNodes.ts';
-import { hostPath, type Mount, mountOf, namesIn } from '../docker/files.ts';
-import { readServerCall } from '../docker/serverCall.ts';
+import { isVersionAtLeast } from '../../domain/deployment/versions.ts';
+import { fileStart } from '../../util/parsing/problems.ts';
+import { isWorldWritable, pathKind, readText } from '../../util/parsing/source.ts';
+import { serviceArgs } from '../compose/ownWords.ts';
+import type { NodeOrigin } from '../compose/readNodes.ts';
+import { hostPath, type Mount, mountOf, listNames } from '../docker/files.ts';
+import { parseServerCommandLine } from '../docker/serverCall.ts';
 
 function isInside(path: string, folder: string): boolean {
   return path === folder || path.startsWith(`${folder.replace(/\/$/, '')}/`);
@@ -16,7 +16,7 @@ function isInside(path: string, folder: string): boolean {
 const CHMOD_WORLD_WRITABLE = /\bchmod\s+(?:-\w+\s+)*(?:[0-7]{2,3}[2367]\b|[ug]*[ao][ugo]*[+=]\w*w)/;
 
 /** Whether the image build or the container's start changes file owners or makes files writable by all. */
-function changesOwners({ image, instance, server }: Origin): boolean {
+function changesOwners({ image, instance, server }: NodeOrigin): boolean {
   const { build } = instance.service;
   const dockerfile = build !== null && 'file' in build.dockerfile ? [build.dockerfile.file] : [];
   const texts = [...dockerfile, ...server.files.read].map((file) => {
@@ -25,7 +25,7 @@ function changesOwners({ image, instance, server }: Origin): boolean {
   });
   if (image.steps.some((step) => step.do === 'copy' && step.owner !== undefined)) return true;
   const scripts = image.steps.map((step) => (step.do === 'run' ? step.script : ''));
-  const all = [...texts, ...scripts, ...ownWords(instance.service)];
+  const all = [...texts, ...scripts, ...serviceArgs(instance.service)];
   return all.some((text) => /\bchown\b/.test(text) || CHMOD_WORLD_WRITABLE.test(text));
 }
 
@@ -34,19 +34,19 @@ function changesOwners({ image, instance, server }: Origin): boolean {
  * that user everything under the working folder; from 8.0.2 on also a Sentinel's config file, if it is alone
  * in its folder. Everything else belongs to root, or to the host user who created it.
  */
-export function isOwned(origin: Origin, path: string, mount: Mount | undefined): boolean {
+export function isWritableByServer(origin: NodeOrigin, path: string, mount: Mount | undefined): boolean {
   const { server, image } = origin;
   if (server.isRoot || server.owned === undefined) return true;
   if (isInside(path, server.owned)) return true;
-  const isSentinel = readServerCall(server.words, startOf('')).kind === 'sentinel';
-  const chownsConfig = isSentinel && isFrom(image.server ?? undefined, '8.0.2');
-  if (chownsConfig && namesIn(server.files, posix.dirname(path)).length === 1) return true;
+  const isSentinel = parseServerCommandLine(server.words, fileStart('')).kind === 'sentinel';
+  const chownsConfig = isSentinel && isVersionAtLeast(image.server ?? undefined, '8.0.2');
+  if (chownsConfig && listNames(server.files, posix.dirname(path)).length === 1) return true;
   const host = mount === undefined ? null : hostPath(mount, path);
-  return (host !== null && isWritableByAll(host)) || changesOwners(origin);
+  return (host !== null && isWorldWritable(host)) || changesOwners(origin);
 }
 
 /** A mounted folder that a server may not write to. */
-export interface Closed {
+export interface UnwritableFolder {
   readonly mount: Mount;
   /**
    * Whether the host folder is missing, so that Docker creates it, owned by root, when it starts the
@@ -59,7 +59,7 @@ export interface Closed {
  * Checks whether a server may write to a folder. Null if it may, or if this is unknown. Folders that Docker
  * creates are writable only by root, unless the entrypoint changes their owner, which it does on every start.
  */
-export function closedFolder(origin: Origin, folder: string): Closed | null {
+export function findUnwritableFolder(origin: NodeOrigin, folder: string): UnwritableFolder | null {
   const { server, image } = origin;
   const mount = mountOf(server.files, folder);
   // A new volume inherits the owner of the image's folder, and /data belongs to the server's user.
@@ -69,6 +69,6 @@ export function closedFolder(origin: Origin, folder: string): Closed | null {
   const isWritable =
     isMissing && server.owned === undefined
       ? server.isRoot || changesOwners(origin)
-      : isOwned(origin, folder, mount);
+      : isWritableByServer(origin, folder, mount);
   return isWritable ? null : { mount, isMissing };
 }

@@ -4,29 +4,29 @@ import { canMeet } from '../../../models/network/membership.ts';
 import type { RedisConfig } from '../../../models/redis/config.ts';
 import type { SentinelConfig } from '../../../models/sentinel/config.ts';
 import { majority } from '../../../models/sentinel/quorum.ts';
-import { mostInAgreement } from '../../domain/deployment/agreement.ts';
+import { maxAgreeingSentinels } from '../../domain/deployment/agreement.ts';
 import type { RedisNode } from '../../domain/deployment/deployment.ts';
-import { type DeploymentDraft, nodeOfHost, type RedisDraft, redisAt } from '../../domain/deployment/draft.ts';
+import { type DeploymentDraft, findNodeName, type RedisDraft, findRedisDraft } from '../../domain/deployment/draft.ts';
 import {
-  answersWhereItSays,
+  isReachableAsAnnounced,
   machineOf,
   networksOf,
-  nodesBeside,
-  type Place,
+  nodesOnSameMachine,
+  type HostPort,
 } from '../../domain/deployment/whereabouts.ts';
-import { list } from '../../util/text/numbers.ts';
-import { agreedBy, leftTo } from './fault.ts';
-import { onNode } from './notation.ts';
-import type { PlayedHit } from './rule.ts';
+import { formatList } from '../../util/text/numbers.ts';
+import { faultRelyingOnSentinels, faultRelyingOnReplicas } from './fault.ts';
+import { fixOnNode } from './notation.ts';
+import type { SimulatedHit } from './rule.ts';
 import {
-  type Group,
-  groupOf,
-  isCutShort,
+  type ReplicationGroup,
+  groupOfMonitor,
+  hasTruncatedLine,
   type LintContext,
-  lineOf,
+  directivePosition,
   nameOf,
   serversOf,
-  type Watch,
+  type MonitorSet,
 } from './site.ts';
 
 interface AccessRestriction {
@@ -52,35 +52,35 @@ const ACCESS_RESTRICTIONS: readonly AccessRestriction[] = [
 ];
 
 /** Finds servers that reject connections from other machines although a replica or Sentinel runs on one. */
-export function closedIn(context: LintContext, group: Group): readonly PlayedHit[] {
+export function findLocalOnlyServers(context: LintContext, group: ReplicationGroup): readonly SimulatedHit[] {
   const { draft } = context;
   const all = [...serversOf(group), ...group.monitors.map(({ sentinel }) => sentinel)].map(nameOf);
   return ACCESS_RESTRICTIONS.flatMap(({ text, directive, fix, applies }) => {
     const restricted = serversOf(group).filter(
       (server) =>
-        !isCutShort(context, server) &&
+        !hasTruncatedLine(context, server) &&
         applies(server.node.config) &&
-        all.some((name) => !nodesBeside(nameOf(server), draft.wiring).includes(name)),
+        all.some((name) => !nodesOnSameMachine(nameOf(server), draft.wiring).includes(name)),
     );
     if (restricted.length === 0) return [];
-    const message = `${list(restricted.map(nameOf))} ${restricted.length === 1 ? 'answers' : 'answer'} ${text}: no replica or Sentinel reaches ${restricted.length === 1 ? 'it' : 'them'}.`;
+    const message = `${formatList(restricted.map(nameOf))} ${restricted.length === 1 ? 'answers' : 'answer'} ${text}: no replica or Sentinel reaches ${restricted.length === 1 ? 'it' : 'them'}.`;
     return [
-      { at: lineOf(restricted[0]!, directive), message, fix, fault: leftTo(group, restricted.map(nameOf)) },
+      { at: directivePosition(restricted[0]!, directive), message, fix, fault: faultRelyingOnReplicas(group, restricted.map(nameOf)) },
     ];
   });
 }
 
 /** Finds Sentinels that reject connections from other machines although another node runs on one. */
-export function closedSentinels(context: LintContext, { name, monitors }: Watch): readonly PlayedHit[] {
+export function findLocalOnlySentinels(context: LintContext, { name, monitors }: MonitorSet): readonly SimulatedHit[] {
   const { sentinels, redis, wiring } = context.draft;
   const [{ master }] = monitors;
   const nodes = monitors.map(({ sentinel }) => sentinel.node);
   const needed = Math.max(master.quorum, majority(nodes.length));
-  const isQuorumImpossible = needed <= nodes.length && mostInAgreement(nodes, wiring) < needed;
-  const group = groupOf(context, monitors[0]);
+  const isQuorumImpossible = needed <= nodes.length && maxAgreeingSentinels(nodes, wiring) < needed;
+  const group = groupOfMonitor(context, monitors[0]);
   return ACCESS_RESTRICTIONS.flatMap(({ text, directive, applies }) => {
     const restricted = monitors.filter(({ sentinel: { node } }) => {
-      const colocated = nodesBeside(node.name, wiring);
+      const colocated = nodesOnSameMachine(node.name, wiring);
       return (
         applies(node.config) && [...sentinels, ...redis].some((other) => !colocated.includes(nameOf(other)))
       );
@@ -95,10 +95,10 @@ export function closedSentinels(context: LintContext, { name, monitors }: Watch)
       : `${others}no application elsewhere can ask ${pronoun} for the master`;
     return [
       {
-        at: lineOf(first.sentinel, directive),
+        at: directivePosition(first.sentinel, directive),
         severity: isQuorumImpossible ? 'error' : 'warning',
-        message: `${list(names)} ${names.length === 1 ? 'answers' : 'answer'} ${text}: ${effect}.`,
-        fault: isQuorumImpossible ? { outage: 'no-failover', group } : agreedBy(group, names),
+        message: `${formatList(names)} ${names.length === 1 ? 'answers' : 'answer'} ${text}: ${effect}.`,
+        fault: isQuorumImpossible ? { outage: 'no-failover', group } : faultRelyingOnSentinels(group, names),
       },
     ];
   });
@@ -106,14 +106,14 @@ export function closedSentinels(context: LintContext, { name, monitors }: Watch)
 
 function answersAtAnnouncedAddress({ draft }: LintContext, node: RedisNode): boolean {
   const nodes = [...draft.redis, ...draft.sentinels].map((each) => each.node);
-  return answersWhereItSays(node, draft.sentinels[0]?.node.name, nodes, draft);
+  return isReachableAsAnnounced(node, draft.sentinels[0]?.node.name, nodes, draft);
 }
 
 /**
  * Finds servers that announce an address they do not answer at. Sentinels and clients look for a replica at
  * its announced address.
  */
-export function astrayIn(context: LintContext, group: Group): readonly PlayedHit[] {
+export function findWrongAnnouncements(context: LintContext, group: ReplicationGroup): readonly SimulatedHit[] {
   return serversOf(group).flatMap((server) => {
     const { config, name } = server.node;
     if (answersAtAnnouncedAddress(context, server.node)) return [];
@@ -126,31 +126,31 @@ export function astrayIn(context: LintContext, group: Group): readonly PlayedHit
     const address = isOnlyPortWrong ? `port ${port}` : `${host}:${port}`;
     return [
       {
-        at: lineOf(server, isOnlyPortWrong ? 'replica-announce-port' : 'replica-announce-ip'),
+        at: directivePosition(server, isOnlyPortWrong ? 'replica-announce-port' : 'replica-announce-ip'),
         message: `As a replica ${name} announces ${address}, where it does not answer: no Sentinel promotes it.`,
         fix: isOnlyPortWrong
-          ? onNode(`replica-announce-port ${listenPort}`, server, context)
+          ? fixOnNode(`replica-announce-port ${listenPort}`, server, context)
           : `announce an address and a port that lead to ${name}`,
-        fault: leftTo(group, [name]),
+        fault: faultRelyingOnReplicas(group, [name]),
       },
     ];
   });
 }
 
 /** Finds chained replicas. Sentinels discover only the master's direct replicas. */
-export function behindReplicas({ draft }: LintContext, group: Group): readonly PlayedHit[] {
+export function findChainedReplicas({ draft }: LintContext, group: ReplicationGroup): readonly SimulatedHit[] {
   const { master, replicas } = group;
   return replicas.flatMap((replica) => {
     const { replicaof } = replica.node.config;
-    const upstream = replicaof === null ? master : redisAt(draft, replicaof, replica.node.name);
+    const upstream = replicaof === null ? master : findRedisDraft(draft, replicaof, replica.node.name);
     if (upstream === master || upstream === undefined) return [];
     const message = `${nameOf(replica)} follows ${nameOf(upstream)}, which is a replica itself: Sentinels do not know of it, and never promote it.`;
     return [
       {
-        at: lineOf(replica, 'replicaof'),
+        at: directivePosition(replica, 'replicaof'),
         message,
         fix: `let it follow ${nameOf(master)}`,
-        fault: leftTo(group, [nameOf(replica)]),
+        fault: faultRelyingOnReplicas(group, [nameOf(replica)]),
       },
     ];
   });
@@ -167,14 +167,14 @@ function nodeAtGatewayPort({ wiring }: DeploymentDraft, { node }: RedisDraft): s
 /** Whether an address reaches the master through a port published on the host. */
 function reachesMasterViaHost(
   { wiring }: DeploymentDraft,
-  address: Place | null,
+  address: HostPort | null,
   master: RedisDraft,
 ): boolean {
   return address !== null && wiring.published.get(`${address.host}:${address.port}`) === nameOf(master);
 }
 
 /** Finds replicas that the Sentinels discover through the master but share no network with. */
-export function apartFrom(context: LintContext, group: Group): readonly PlayedHit[] {
+export function findReplicasOnOtherNetworks(context: LintContext, group: ReplicationGroup): readonly SimulatedHit[] {
   const { draft } = context;
   const { wiring } = draft;
   const { master, replicas, monitors } = group;
@@ -193,13 +193,13 @@ export function apartFrom(context: LintContext, group: Group): readonly PlayedHi
       ),
   );
   if (unreachable.length === 0) return [];
-  const message = `${list(unreachable.map(nameOf))} ${unreachable.length === 1 ? 'has' : 'have'} no network in common with the Sentinels, who cannot promote ${unreachable.length === 1 ? 'it' : 'them'}.`;
+  const message = `${formatList(unreachable.map(nameOf))} ${unreachable.length === 1 ? 'has' : 'have'} no network in common with the Sentinels, who cannot promote ${unreachable.length === 1 ? 'it' : 'them'}.`;
   return [
     {
       at: unreachable[0]!.node.at,
       message,
       fix: 'put all nodes and Sentinels on one network',
-      fault: leftTo(group, unreachable.map(nameOf)),
+      fault: faultRelyingOnReplicas(group, unreachable.map(nameOf)),
     },
   ];
 }
@@ -208,11 +208,11 @@ export function apartFrom(context: LintContext, group: Group): readonly PlayedHi
  * Finds a `known-replica` line that is the master under another address. The Sentinel then tells the master
  * to replicate from itself (S-ROLE-5).
  */
-export function itsOwnReplica({ draft }: LintContext, group: Group): readonly PlayedHit[] {
+export function findMasterListedAsReplica({ draft }: LintContext, group: ReplicationGroup): readonly SimulatedHit[] {
   const master = nameOf(group.master);
   return group.monitors.flatMap(({ sentinel, master: monitoredMaster, at }) => {
     const { name, knownReplicas } = monitoredMaster;
-    const isMaster = (address: Place) => nodeOfHost(draft, address, nameOf(sentinel)) === master;
+    const isMaster = (address: HostPort) => findNodeName(draft, address, nameOf(sentinel)) === master;
     const known = isMaster(monitoredMaster) ? knownReplicas.find(isMaster) : undefined;
     if (known === undefined) return [];
     const address = `${known.host} ${known.port}`;
@@ -235,16 +235,16 @@ function describeGatewayAnswer(
  * Finds replicas that connect to the master through a published port. Unless they announce an address, they
  * appear at the network's gateway address.
  */
-export function behindHost(context: LintContext, group: Group): readonly PlayedHit[] {
+export function findReplicasBehindNat(context: LintContext, group: ReplicationGroup): readonly SimulatedHit[] {
   const { draft } = context;
   const { master, replicas, monitors } = group;
-  const isViaHost = (address: Place | null) => reachesMasterViaHost(draft, address, master);
+  const isViaHost = (address: HostPort | null) => reachesMasterViaHost(draft, address, master);
   const isMonitoredViaHost = monitors.some((monitor) => isViaHost(monitor.master));
   const unreachable = replicas.filter(
     (replica) =>
       replica.node.config.replicaAnnounceIp === '' &&
       nodeAtGatewayPort(draft, replica) !== nameOf(replica) &&
-      !nodesBeside(nameOf(master), draft.wiring).includes(nameOf(replica)) &&
+      !nodesOnSameMachine(nameOf(master), draft.wiring).includes(nameOf(replica)) &&
       (isMonitoredViaHost || isViaHost(replica.node.config.replicaof)),
   );
   if (unreachable.length === 0) return [];
@@ -253,13 +253,13 @@ export function behindHost(context: LintContext, group: Group): readonly PlayedH
   const routeText = isViaHostFromStart
     ? `${verb} the master by way of the host`
     : `${verb} the master by way of the host as soon as the Sentinels, who know it there, have corrected ${unreachable.length === 1 ? 'it' : 'them'} (after failover-timeout)`;
-  const message = `${list(unreachable.map(nameOf))} ${routeText}, so the Sentinels see ${unreachable.length === 1 ? 'it' : 'them'} at the address of the network, ${describeGatewayAnswer(unreachable, context, master)}.`;
+  const message = `${formatList(unreachable.map(nameOf))} ${routeText}, so the Sentinels see ${unreachable.length === 1 ? 'it' : 'them'} at the address of the network, ${describeGatewayAnswer(unreachable, context, master)}.`;
   return [
     {
-      at: lineOf(unreachable[0]!, 'replicaof'),
+      at: directivePosition(unreachable[0]!, 'replicaof'),
       message,
       fix: 'replica-announce-ip and replica-announce-port on each node',
-      fault: leftTo(group, unreachable.map(nameOf)),
+      fault: faultRelyingOnReplicas(group, unreachable.map(nameOf)),
     },
   ];
 }

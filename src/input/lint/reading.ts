@@ -5,8 +5,8 @@
 import { dirname, relative } from 'node:path';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { readText } from '../../util/parsing/source.ts';
-import type { Fault } from './fault.ts';
-import type { Hit, PlayedHit } from './rule.ts';
+import type { FindingFault } from './fault.ts';
+import type { Hit, SimulatedHit } from './rule.ts';
 import type { LintContext } from './site.ts';
 
 /** Only messages that start with one of these words are capitalized; names keep their case. */
@@ -21,7 +21,7 @@ function toSentence(text: string): string {
  * Returns the diagnostics from loading that belong to a rule, as hits. Errors without a rule id belong to
  * `does-not-start`.
  */
-export function saidOf({ problems }: LintContext, rule: string): readonly Hit[] {
+export function hitsFromDiagnostics({ problems }: LintContext, rule: string): readonly Hit[] {
   return problems
     .filter((problem) => (problem.rule ?? (problem.severity === 'error' ? 'does-not-start' : '')) === rule)
     .map(({ at, message, hint, severity }) => ({
@@ -33,12 +33,12 @@ export function saidOf({ problems }: LintContext, rule: string): readonly Hit[] 
 }
 
 /** Attaches the same fault to every hit. */
-export function about(hits: readonly Hit[], fault: Fault | null): readonly PlayedHit[] {
+export function attachFault(hits: readonly Hit[], fault: FindingFault | null): readonly SimulatedHit[] {
   return hits.map((hit) => ({ ...hit, fault }));
 }
 
 /** Returns the trimmed source line at a position, or an empty string if it cannot be read. */
-export function lineAt({ file, line }: Position): string {
+export function readLineAt({ file, line }: Position): string {
   const opened = readText(file);
   return 'text' in opened ? (opened.text.split(/\r?\n/)[line - 1]?.trim() ?? '') : '';
 }
@@ -71,7 +71,7 @@ function userFilesOf({ compose, draft }: LintContext, at: Position): readonly st
 }
 
 /** Returns the first position of a word in the user's files. Null if it does not occur. */
-export function placeOf(context: LintContext, word: string, at: Position): Position | null {
+export function findWordPosition(context: LintContext, word: string, at: Position): Position | null {
   const pattern = new RegExp(`(?<!\\w)${word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}(?!\\w)`);
   for (const file of userFilesOf(context, at)) {
     const opened = readText(file);
@@ -85,6 +85,6 @@ export function placeOf(context: LintContext, word: string, at: Position): Posit
 }
 
 /** Whether a text occurs literally in the user's files, as opposed to being computed by a start script. */
-export function isWritten(context: LintContext, text: string, at: Position): boolean {
-  return placeOf(context, text, at) !== null;
+export function appearsInFiles(context: LintContext, text: string, at: Position): boolean {
+  return findWordPosition(context, text, at) !== null;
 }

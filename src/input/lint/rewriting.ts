@@ -5,16 +5,16 @@
 import { posix } from 'node:path';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { startOf } from '../../util/parsing/problems.ts';
+import { fileStart } from '../../util/parsing/problems.ts';
 import { isSpread } from '../compose/reading/swarm.ts';
-import type { Origin } from '../compose/readNodes.ts';
+import type { NodeOrigin } from '../compose/readNodes.ts';
 import { hostPath, mountOf, realPath } from '../docker/files.ts';
-import { readServerCall, type ServerCall } from '../docker/serverCall.ts';
-import { isOwned } from './ownership.ts';
-import { type LintContext, lineOf } from './site.ts';
+import { parseServerCommandLine, type ServerCommandLine } from '../docker/serverCall.ts';
+import { isWritableByServer } from './ownership.ts';
+import { type LintContext, directivePosition } from './site.ts';
 
 /** The reason why config rewrites are lost. */
-export type Loss =
+export type RewriteLoss =
   /** There is no config file: all options are on the command line. */
   | 'no-file'
   | 'read-only'
@@ -31,15 +31,15 @@ export type Loss =
 /** Length of a Sentinel id in hexadecimal digits. */
 const ID_LENGTH = 40;
 
-export interface Kept {
-  readonly loss: Loss | null;
+export interface ConfigPersistence {
+  readonly loss: RewriteLoss | null;
   /** The position to report, such as the mount that causes the loss. */
   readonly at: Position;
 }
 
 /** Returns the path of a server's config file inside its container. Null if it has none. */
-export function configPathOf({ server }: Origin): string | null {
-  const { configPath } = readServerCall(server.words, startOf(''));
+export function configPathOf({ server }: NodeOrigin): string | null {
+  const { configPath } = parseServerCommandLine(server.words, fileStart(''));
   if (configPath === null || configPath === '-') return null;
   return realPath(server.files, posix.resolve(server.folder, configPath));
 }
@@ -48,7 +48,7 @@ export function configPathOf({ server }: Origin): string | null {
  * Returns a key for a Sentinel's writable config file, equal for Sentinels that share the file through a
  * mount or a container. Empty if the file is not writable or cannot be shared.
  */
-export function fileOf(context: LintContext, { node }: SentinelDraft): string {
+export function sentinelConfigKey(context: LintContext, { node }: SentinelDraft): string {
   const origin = context.compose?.origins.get(node.name);
   const path = origin === undefined ? null : configPathOf(origin);
   if (path === null || node.configFile !== 'writable') return '';
@@ -65,11 +65,11 @@ export function fileOf(context: LintContext, { node }: SentinelDraft): string {
  * Maps Sentinel name → id for Sentinels that share a config file: each reads the id that the first one wrote
  * there (S-PERSIST-3).
  */
-export function sharedIds(context: LintContext): ReadonlyMap<string, string> {
+export function sharedSentinelIds(context: LintContext): ReadonlyMap<string, string> {
   const first = new Map<string, SentinelDraft>();
   const ids = new Map<string, string>();
   for (const sentinel of context.draft.sentinels) {
-    const file = fileOf(context, sentinel);
+    const file = sentinelConfigKey(context, sentinel);
     const { name, config } = first.get(file)?.node ?? sentinel.node;
     if (!first.has(file)) first.set(file, sentinel);
     else if (file !== '' && config.myId === '') {
@@ -80,7 +80,7 @@ export function sharedIds(context: LintContext): ReadonlyMap<string, string> {
   return ids;
 }
 
-function setsRole({ options }: ServerCall): boolean {
+function setsRole({ options }: ServerCommandLine): boolean {
   return options.some(({ words }) => /^(?:replicaof|slaveof)$/i.test(words[0]!.text));
 }
 
@@ -88,21 +88,21 @@ function setsRole({ options }: ServerCall): boolean {
  * Returns whether a node's config rewrites survive a restart. Nodes outside containers are assumed to keep
  * their files.
  */
-export function keptBy(context: LintContext, draft: RedisDraft | SentinelDraft): Kept {
+export function configPersistenceOf(context: LintContext, draft: RedisDraft | SentinelDraft): ConfigPersistence {
   const { node } = draft;
   const origin = context.compose?.origins.get(node.name);
-  const at = lineOf(draft, 'replicaof');
+  const at = directivePosition(draft, 'replicaof');
   // A server that asks the Sentinels for the master on every start does not need to persist its role.
   if (origin === undefined || (node.kind === 'redis' && node.told === 'by-sentinels'))
     return { loss: null, at };
   const path = configPathOf(origin);
   if (path === null) return { loss: 'no-file', at };
   // A role on the command line overrides the file.
-  if (origin.keepsFile === false && setsRole(readServerCall(origin.server.words, at)))
+  if (origin.keepsFile === false && setsRole(parseServerCommandLine(origin.server.words, at)))
     return { loss: 'command-line', at };
   const mount = mountOf(origin.server.files, path);
   if (node.configFile === 'read-only') return { loss: 'read-only', at: mount?.at ?? at };
-  if (!isOwned(origin, path, mount)) return { loss: 'not-owned', at: mount?.at ?? at };
+  if (!isWritableByServer(origin, path, mount)) return { loss: 'not-owned', at: mount?.at ?? at };
   if (node.configFile === 'not-replaceable') return { loss: 'mounted-alone', at: mount?.at ?? at };
   if (origin.keepsFile !== false) return { loss: null, at };
   return { loss: 'written-anew', at };

@@ -3,7 +3,7 @@
  * and how to fix it.
  */
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
-import type { Fault } from './fault.ts';
+import type { FindingFault } from './fault.ts';
 import type { LintContext } from './site.ts';
 
 export type Severity = Diagnostic['severity'];
@@ -30,12 +30,12 @@ export interface Hit {
 }
 
 /** A hit with the outage to simulate. `fault` is null if no run can show this particular hit. */
-export interface PlayedHit extends Hit {
-  readonly fault: Fault | null;
+export interface SimulatedHit extends Hit {
+  readonly fault: FindingFault | null;
 }
 
 /** The reasons why a rule's cost is not simulated. A rule's `unplayed` field names one of them. */
-export const UNPLAYED = {
+export const NOT_SIMULATED_REASONS = {
   harmless: 'No write waits for it, and none is lost.',
   'said-elsewhere': 'Where what it does not set is missed, another rule says so, with a figure.',
   'needs-an-intruder': 'It takes somebody who knows a password.',
@@ -60,13 +60,13 @@ interface RuleMetadata {
 }
 
 /** A rule whose hits name an outage, which `check` simulates to measure the cost. */
-export interface PlayedRule extends RuleMetadata {
-  readonly find: (context: LintContext) => readonly PlayedHit[];
+export interface SimulatedRule extends RuleMetadata {
+  readonly find: (context: LintContext) => readonly SimulatedHit[];
 }
 
-export interface UnplayedRule extends RuleMetadata {
-  readonly unplayed: keyof typeof UNPLAYED;
+export interface StaticRule extends RuleMetadata {
+  readonly unplayed: keyof typeof NOT_SIMULATED_REASONS;
   readonly find: (context: LintContext) => readonly Hit[];
 }
 
-export type Rule = PlayedRule | UnplayedRule;
+export type LintRule = SimulatedRule | StaticRule;

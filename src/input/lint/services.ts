@@ -6,20 +6,20 @@ import { REDIS_PORT } from '../../../models/network/ports.ts';
 import type { PinnedApplication } from '../../domain/deployment/deployment.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { child, entriesOf } from '../../util/parsing/yamlTree.ts';
-import { isTool } from '../compose/meantServers.ts';
+import { isToolName } from '../compose/meantServers.ts';
 import type { ComposeService } from '../compose/project.ts';
-import { besideServers } from '../compose/usedLibraries.ts';
-import { imageNamed } from '../docker/knownImages.ts';
-import { hostInCode, passesOver } from './code.ts';
-import { settingsOf } from './configurations.ts';
-import { type Compose, type LintContext, nameOf, serversOf } from './site.ts';
+import { applicationServices } from '../compose/usedLibraries.ts';
+import { imageFromName } from '../docker/knownImages.ts';
+import { findHardcodedHost, ignoresVariable } from './code.ts';
+import { readApplicationSettings } from './configurations.ts';
+import { type ComposeContext, type LintContext, nameOf, serversOf } from './site.ts';
 
 /** Whether Docker restarts the service's containers after a crash. */
-export function restarts({ restart }: ComposeService): boolean {
+export function hasRestartPolicy({ restart }: ComposeService): boolean {
   return restart.name !== 'no';
 }
 
-export function restartAt({ yaml, at }: ComposeService): Position {
+export function restartPolicyPosition({ yaml, at }: ComposeService): Position {
   return (child(yaml, 'restart') ?? child(child(yaml, 'deploy'), 'restart_policy'))?.at ?? at;
 }
 
@@ -50,7 +50,7 @@ function configValuesOf(service: ComposeService): readonly ConfigValue[] {
 }
 
 /** An address in an application's configuration, with the nodes it resolves to. */
-export interface Told {
+export interface ClientEndpoint {
   readonly service: ComposeService;
   readonly nodes: readonly string[];
   /** The address as written, e.g. `redis-1:6379`. */
@@ -90,7 +90,7 @@ function parseAddresses({
 
 /** Returns the nodes that a hostname or IP address resolves to within the project. */
 function resolveNodes(
-  { origins }: Compose,
+  { origins }: ComposeContext,
   { draft }: LintContext,
   host: string,
   port: number | null,
@@ -113,19 +113,19 @@ function resolveNodes(
  * Exporters, data browsers and Redis' own tools do not count as applications: they may connect to any node.
  */
 function isApplication({ image }: ComposeService): boolean {
-  return !isTool(image) && imageNamed(image).server === null;
+  return !isToolName(image) && imageFromName(image).server === null;
 }
 
 /** Returns the node addresses that each application of the project is configured with. */
-export function toldTo(context: LintContext): readonly Told[] {
+export function findClientEndpoints(context: LintContext): readonly ClientEndpoint[] {
   const { compose } = context;
   if (compose === null) return [];
-  const services = besideServers(compose.project.services, compose.origins).filter(
+  const services = applicationServices(compose.project.services, compose.origins).filter(
     (service) => !compose.failed.includes(service.name) && isApplication(service),
   );
   const sentinels = new Set(context.draft.sentinels.map(nameOf));
   return services.flatMap((service) => {
-    const endpointsIn = (value: ConfigValue): readonly Told[] =>
+    const endpointsIn = (value: ConfigValue): readonly ClientEndpoint[] =>
       parseAddresses(value).flatMap(({ host, port }) => {
         const nodes = resolveNodes(compose, context, host, port);
         const address = port === null ? host : `${host}:${port}`;
@@ -135,23 +135,23 @@ export function toldTo(context: LintContext): readonly Told[] {
       });
     const endpoints = configValuesOf(service).flatMap((value) => {
       const resolved = endpointsIn(value);
-      return resolved.length > 0 && !value.isCommand && passesOver(service, value.name) ? [] : resolved;
+      return resolved.length > 0 && !value.isCommand && ignoresVariable(service, value.name) ? [] : resolved;
     });
     if (endpoints.length === 0) {
-      const hardcoded = sentinels.size === 0 ? null : hostInCode(service);
+      const hardcoded = sentinels.size === 0 ? null : findHardcodedHost(service);
       return hardcoded === null
         ? []
         : endpointsIn({ name: 'HOST', text: hardcoded.host, at: hardcoded.at, isCommand: false });
     }
     // The variables may be unused: if a config file lists Sentinels, the application uses those. Servers in a
     // config file are ignored, as they may serve another purpose.
-    const fromFiles = settingsOf(service).flatMap((setting) => endpointsIn({ ...setting, isCommand: false }));
+    const fromFiles = readApplicationSettings(service).flatMap((setting) => endpointsIn({ ...setting, isCommand: false }));
     return [...endpoints, ...fromFiles.filter(({ nodes }) => nodes.every((name) => sentinels.has(name)))];
   });
 }
 
 /** Returns the names of the servers that Sentinels monitor. */
-export function watchedServers({ groups }: LintContext): ReadonlySet<string> {
+export function monitoredServers({ groups }: LintContext): ReadonlySet<string> {
   return new Set(
     groups
       .filter(({ monitors }) => monitors.length > 0)
@@ -176,7 +176,7 @@ function disablesSentinel({ environment }: ComposeService): boolean {
 /** Returns the applications that connect only to an initial master. */
 export function pinnedApplications(context: LintContext): readonly PinnedApplication[] {
   const masters = new Set(context.groups.map(({ master }) => nameOf(master)));
-  return pinnedIn(context).flatMap(({ service, nodes, address, at }) => {
+  return findPinnedEndpoints(context).flatMap(({ service, nodes, address, at }) => {
     const node = nodes.find((name) => masters.has(name));
     return node === undefined ? [] : [{ service: service.name, node, address, at }];
   });
@@ -186,16 +186,16 @@ export function pinnedApplications(context: LintContext): readonly PinnedApplica
  * Returns one endpoint for each application that is given a monitored server's address and does not use
  * Sentinel.
  */
-export function pinnedIn(context: LintContext): readonly Told[] {
-  const endpoints = toldTo(context);
-  const servers = watchedServers(context);
+export function findPinnedEndpoints(context: LintContext): readonly ClientEndpoint[] {
+  const endpoints = findClientEndpoints(context);
+  const servers = monitoredServers(context);
   return [...new Set(endpoints.map(({ service }) => service))].flatMap((service) => {
     const serviceEndpoints = endpoints.filter((each) => each.service === service);
     const usesSentinel =
       serviceEndpoints.some(({ nodes }) => nodes.some((name) => !servers.has(name))) &&
       !disablesSentinel(service);
     // An application that is given several servers at once looks for the master among them, as proxies do.
-    const isOneOfSeveral = ({ at }: Told) =>
+    const isOneOfSeveral = ({ at }: ClientEndpoint) =>
       new Set(serviceEndpoints.filter((each) => each.at === at).flatMap(({ nodes }) => nodes)).size > 1;
     const pinned = serviceEndpoints.find(
       (each) =>

@@ -6,20 +6,20 @@ import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import {
   type DeploymentDraft,
-  nodeOfHost,
+  findNodeName,
   type RedisDraft,
-  redisAt,
+  findRedisDraft,
   type SentinelDraft,
 } from '../../domain/deployment/draft.ts';
-import { circleFrom, type Follows, unwatchedGroups } from '../../domain/deployment/groups.ts';
+import { findReplicaofCycle, type MasterByReplica, unmonitoredGroups } from '../../domain/deployment/groups.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import { unsetHint } from '../compose/failures.ts';
-import { ownWords } from '../compose/ownWords.ts';
+import { serviceArgs } from '../compose/ownWords.ts';
 import type { ComposeProject, ComposeService } from '../compose/project.ts';
-import type { Origin } from '../compose/readNodes.ts';
+import type { NodeOrigin } from '../compose/readNodes.ts';
 
 /** One Sentinel together with one master that it monitors. */
-export interface Watcher {
+export interface Monitor {
   readonly sentinel: SentinelDraft;
   readonly master: MonitoredMaster;
   /** Position of the `sentinel monitor` line. */
@@ -27,22 +27,22 @@ export interface Watcher {
 }
 
 /** All Sentinels that monitor a master under the same name. */
-export interface Watch {
+export interface MonitorSet {
   readonly name: string;
-  readonly monitors: readonly [Watcher, ...Watcher[]];
+  readonly monitors: readonly [Monitor, ...Monitor[]];
 }
 
 /** A master with its direct and chained replicas, and the Sentinels that monitor it. */
-export interface Group {
+export interface ReplicationGroup {
   readonly master: RedisDraft;
   readonly replicas: readonly RedisDraft[];
-  readonly monitors: readonly Watcher[];
+  readonly monitors: readonly Monitor[];
 }
 
 /** The Docker Compose project that the nodes belong to. */
-export interface Compose {
+export interface ComposeContext {
   readonly project: ComposeProject;
-  readonly origins: ReadonlyMap<string, Origin>;
+  readonly origins: ReadonlyMap<string, NodeOrigin>;
   /** Containers that should run a server or Sentinel but fail before starting it. */
   readonly failed: readonly string[];
   /** The files that Compose reads, including env files. */
@@ -51,37 +51,37 @@ export interface Compose {
 
 export interface LintContext {
   readonly draft: DeploymentDraft;
-  readonly groups: readonly Group[];
-  readonly monitorSets: readonly Watch[];
+  readonly groups: readonly ReplicationGroup[];
+  readonly monitorSets: readonly MonitorSet[];
   /** Host groups (the `boxes` key): machine name → the nodes on it. */
   readonly boxes: Deployment['boxes'];
   /** Diagnostics from loading the files. */
   readonly problems: readonly Diagnostic[];
-  readonly compose: Compose | null;
+  readonly compose: ComposeContext | null;
 }
 
 /**
  * Returns the services that should run a server or Sentinel but fail before starting it, so that their
  * configuration is unknown.
  */
-export function failedOf({ compose }: LintContext, kind: 'redis' | 'sentinel'): readonly ComposeService[] {
+export function failedServices({ compose }: LintContext, kind: 'redis' | 'sentinel'): readonly ComposeService[] {
   const isSentinel = (service: ComposeService) =>
-    /sentinel/i.test([service.name, service.image, ...ownWords(service)].join(' '));
+    /sentinel/i.test([service.name, service.image, ...serviceArgs(service)].join(' '));
   return (compose?.project.services ?? []).filter(
     (service) => compose!.failed.includes(service.name) && isSentinel(service) === (kind === 'sentinel'),
   );
 }
 
 /** Whether all intended nodes of a kind are known. Rules may count nodes only then. */
-export function isWhole(context: LintContext, kind: 'redis' | 'sentinel'): boolean {
-  return failedOf(context, kind).length === 0;
+export function areAllNodesKnown(context: LintContext, kind: 'redis' | 'sentinel'): boolean {
+  return failedServices(context, kind).length === 0;
 }
 
 /**
  * Whether an empty variable has truncated one of the node's config lines, so that the intended value is
  * unknown.
  */
-export function isCutShort(
+export function hasTruncatedLine(
   { compose, problems }: LintContext,
   { node }: RedisDraft | SentinelDraft,
 ): boolean {
@@ -95,7 +95,7 @@ export function nameOf({ node }: RedisDraft | SentinelDraft): string {
 }
 
 /** Returns the position of the first of the directives that is set, or else of the node. */
-export function lineOf(
+export function directivePosition(
   { node, places }: RedisDraft | SentinelDraft,
   ...directives: readonly string[]
 ): Position {
@@ -104,21 +104,21 @@ export function lineOf(
 }
 
 /** Returns the position of a per-master Sentinel option, or else of the `sentinel monitor` line. */
-export function settingOf({ sentinel, master, at }: Watcher, directive: string): Position {
+export function sentinelOptionPosition({ sentinel, master, at }: Monitor, directive: string): Position {
   return sentinel.places.get(`${directive} ${master.name}`)?.at ?? at;
 }
 
-export function serversOf({ master, replicas }: Group): readonly RedisDraft[] {
+export function serversOf({ master, replicas }: ReplicationGroup): readonly RedisDraft[] {
   return [master, ...replicas];
 }
 
 /** Returns the replication group that a Sentinel monitors. */
-export function groupOf({ groups }: LintContext, monitor: Watcher): Group | undefined {
+export function groupOfMonitor({ groups }: LintContext, monitor: Monitor): ReplicationGroup | undefined {
   return groups.find(({ monitors }) => monitors.includes(monitor));
 }
 
 /** Returns the replication group that a server belongs to. */
-export function groupWith({ groups }: LintContext, server: RedisDraft): Group | undefined {
+export function groupOfServer({ groups }: LintContext, server: RedisDraft): ReplicationGroup | undefined {
   return groups.find((group) => serversOf(group).includes(server));
 }
 
@@ -126,12 +126,12 @@ export function groupWith({ groups }: LintContext, server: RedisDraft): Group | 
  * Returns the host as written in the `sentinel monitor` line, before `extra_hosts` replaces it with an IP
  * address.
  */
-export function writtenHost({ sentinel, master }: Watcher): string {
+export function hostAsWritten({ sentinel, master }: Monitor): string {
   return sentinel.places.get(master.name)?.words[3]?.text ?? master.host;
 }
 
-function monitorSetsOf({ sentinels }: DeploymentDraft): readonly Watch[] {
-  const monitorSets = new Map<string, [Watcher, ...Watcher[]]>();
+function monitorSetsOf({ sentinels }: DeploymentDraft): readonly MonitorSet[] {
+  const monitorSets = new Map<string, [Monitor, ...Monitor[]]>();
   for (const sentinel of sentinels) {
     for (const master of sentinel.node.config.masters) {
       const monitor = { sentinel, master, at: sentinel.places.get(master.name)?.at ?? sentinel.node.at };
@@ -144,38 +144,38 @@ function monitorSetsOf({ sentinels }: DeploymentDraft): readonly Watch[] {
 }
 
 /** Maps each replica to its master, from `replicaof` lines and the Sentinels' `known-replica` lines. */
-function replicationLinksOf(draft: DeploymentDraft): Follows {
+function replicationLinksOf(draft: DeploymentDraft): MasterByReplica {
   const masterOf = new Map<string, string>();
   const add = (replica: string | null | undefined, master: string | undefined) => {
     if (replica != null && master !== undefined && replica !== master) masterOf.set(replica, master);
   };
   for (const { node } of draft.sentinels) {
     for (const master of node.config.masters) {
-      const to = redisAt(draft, master, node.name)?.node.name;
-      for (const known of master.knownReplicas) add(nodeOfHost(draft, known, node.name), to);
+      const to = findRedisDraft(draft, master, node.name)?.node.name;
+      for (const known of master.knownReplicas) add(findNodeName(draft, known, node.name), to);
     }
   }
   for (const { node } of draft.redis) {
     if (node.config.replicaof !== null)
-      add(node.name, redisAt(draft, node.config.replicaof, node.name)?.node.name);
+      add(node.name, findRedisDraft(draft, node.config.replicaof, node.name)?.node.name);
   }
   return masterOf;
 }
 
-function rootOf(node: string, masterOf: Follows): string {
+function rootOf(node: string, masterOf: MasterByReplica): string {
   const master = masterOf.get(node);
-  return master === undefined || circleFrom(node, masterOf).length > 0 ? node : rootOf(master, masterOf);
+  return master === undefined || findReplicaofCycle(node, masterOf).length > 0 ? node : rootOf(master, masterOf);
 }
 
-function groupsOf(draft: DeploymentDraft, monitorSets: readonly Watch[]): readonly Group[] {
+function groupsOf(draft: DeploymentDraft, monitorSets: readonly MonitorSet[]): readonly ReplicationGroup[] {
   const masterOf = replicationLinksOf(draft);
   const monitors = monitorSets.flatMap((monitorSet) => monitorSet.monitors);
   const monitorRoots = monitors.map((monitor) => {
-    const name = redisAt(draft, monitor.master, monitor.sentinel.node.name)?.node.name;
+    const name = findRedisDraft(draft, monitor.master, monitor.sentinel.node.name)?.node.name;
     return { monitor, root: name === undefined ? null : rootOf(name, masterOf) };
   });
   const monitoredRoots = new Set(monitorRoots.flatMap(({ root }) => root ?? []));
-  const unmonitored = unwatchedGroups(draft, masterOf, monitoredRoots).flat();
+  const unmonitored = unmonitoredGroups(draft, masterOf, monitoredRoots).flat();
   const masters = draft.redis.filter((each) => !unmonitored.includes(each) && !masterOf.has(each.node.name));
   return masters.map((master) => ({
     master,
@@ -186,10 +186,10 @@ function groupsOf(draft: DeploymentDraft, monitorSets: readonly Watch[]): readon
   }));
 }
 
-export function siteOf(
+export function createLintContext(
   draft: DeploymentDraft,
   boxes: Deployment['boxes'],
-  compose: Compose | null,
+  compose: ComposeContext | null,
 ): LintContext {
   const monitorSets = monitorSetsOf(draft);
   return {

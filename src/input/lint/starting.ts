@@ -2,8 +2,8 @@
 
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
-import { UNKNOWN } from '../../util/parsing/problems.ts';
-import { agreedBy, type Fault, leftTo } from './fault.ts';
+import { UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
+import { faultRelyingOnSentinels, type FindingFault, faultRelyingOnReplicas } from './fault.ts';
 import { type LintContext, nameOf, serversOf } from './site.ts';
 
 /** Rules whose errors do not stop a node from starting. */
@@ -17,7 +17,7 @@ function configuresNode({ node, places }: RedisDraft | SentinelDraft, at: Positi
 }
 
 /** Returns the nodes that the line at a position configures. */
-export function nodesAt({ draft }: LintContext, at: Position): readonly string[] {
+export function nodesConfiguredAt({ draft }: LintContext, at: Position): readonly string[] {
   return [...draft.redis, ...draft.sentinels].filter((each) => configuresNode(each, at)).map(nameOf);
 }
 
@@ -25,16 +25,16 @@ export function nodesAt({ draft }: LintContext, at: Position): readonly string[]
  * Returns the nodes that do not start because of a config error or because their container exits early. Null
  * if an error cannot be attributed to a node.
  */
-export function refusedIn(context: LintContext): readonly string[] | null {
+export function findNodesFailingToStart(context: LintContext): readonly string[] | null {
   const readOnly = context.draft.sentinels.filter(({ node }) => node.configFile === 'read-only').map(nameOf);
   const failed = context.compose?.failed ?? [];
   const errors = context.problems.filter(
     ({ severity, rule = '' }) => severity === 'error' && !NON_FATAL_RULES.includes(rule),
   );
   const isAttributable = ({ rule, at }: Diagnostic) =>
-    rule !== UNKNOWN && (nodesAt(context, at).length > 0 || failed.length > 0);
+    rule !== UNSUPPORTED_RULE && (nodesConfiguredAt(context, at).length > 0 || failed.length > 0);
   return errors.every(isAttributable)
-    ? [...new Set([...failed, ...readOnly, ...errors.flatMap(({ at }) => nodesAt(context, at))])]
+    ? [...new Set([...failed, ...readOnly, ...errors.flatMap(({ at }) => nodesConfiguredAt(context, at))])]
     : null;
 }
 
@@ -42,11 +42,11 @@ export function refusedIn(context: LintContext): readonly string[] | null {
  * Returns the fault that shows the cost of missing nodes: no master, one replica fewer to promote, or one
  * Sentinel fewer to spare.
  */
-export function missing(context: LintContext, names: readonly string[] | null): Fault | null {
+export function faultForMissingNodes(context: LintContext, names: readonly string[] | null): FindingFault | null {
   if (names === null) return null;
   const group = context.groups.find((each) =>
     serversOf(each).some((server) => names.includes(nameOf(server))),
   );
-  if (group === undefined) return agreedBy(context.groups[0], names);
-  return names.includes(nameOf(group.master)) ? { outage: 'never-there', group } : leftTo(group, names);
+  if (group === undefined) return faultRelyingOnSentinels(context.groups[0], names);
+  return names.includes(nameOf(group.master)) ? { outage: 'never-there', group } : faultRelyingOnReplicas(group, names);
 }

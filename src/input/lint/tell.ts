@@ -2,8 +2,8 @@
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/draft.ts';
 import { addError, addWarning } from '../../util/parsing/problems.ts';
-import { find } from './find.ts';
-import type { Rule } from './rule.ts';
+import { runRules } from './find.ts';
+import type { LintRule } from './rule.ts';
 import { commandRenamed } from './rules/commandRenamed.ts';
 import { folderNotWritable } from './rules/folderNotWritable.ts';
 import { masterWithoutMasterauth } from './rules/masterWithoutMasterauth.ts';
@@ -21,9 +21,9 @@ import { sentinelConfigShared } from './rules/sentinelConfigShared.ts';
 import { sentinelStateLost } from './rules/sentinelStateLost.ts';
 import { sentinelsClosed } from './rules/sentinelsClosed.ts';
 import { tlsOneSided } from './rules/tlsOneSided.ts';
-import { type Compose, siteOf } from './site.ts';
+import { type ComposeContext, createLintContext } from './site.ts';
 
-const LOAD_TIME_RULES: readonly Rule[] = [
+const LOAD_TIME_RULES: readonly LintRule[] = [
   sentinelConfigNotWritable,
   folderNotWritable,
   scriptNotExecutable,
@@ -47,18 +47,18 @@ const LOAD_TIME_RULES: readonly Rule[] = [
  * Rules whose errors a run cannot show: the Sentinels would exit, or connections would fail over TLS, which
  * is not simulated.
  */
-const FATAL_RULES: readonly Rule[] = [sentinelConfigNotWritable, tlsOneSided];
+const FATAL_RULES: readonly LintRule[] = [sentinelConfigNotWritable, tlsOneSided];
 
 /**
  * Adds the findings to the draft's problems. Only findings that prevent a simulation are errors; the rest are
  * warnings.
  */
-export function tellFindings(
+export function reportLoadTimeFindings(
   draft: DeploymentDraft,
   boxes: Deployment['boxes'],
-  compose: Compose | null,
+  compose: ComposeContext | null,
 ): void {
-  const { findings } = find(siteOf({ ...draft, problems: [] }, boxes, compose), LOAD_TIME_RULES);
+  const { findings } = runRules(createLintContext({ ...draft, problems: [] }, boxes, compose), LOAD_TIME_RULES);
   for (const { rule, severity, at, message, mend } of findings) {
     if (severity === 'note') continue;
     const isFatal = severity === 'error' && FATAL_RULES.includes(rule);

@@ -27,7 +27,7 @@ function parseTimeoutMs(name: string, text: string): number | null {
 }
 
 /** Returns the longest command timeout that a service's variables set. Null if there is none. */
-export function timeoutOf({
+export function findClientTimeout({
   environment,
   yaml,
   at,

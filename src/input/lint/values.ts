@@ -69,7 +69,7 @@ function serviceLineRange(fileLines: readonly string[], line: number): readonly 
  * Returns the line change for an edit. Null if the edit changes more than one value, or if the value's line
  * is missing or ambiguous.
  */
-export function valueChange(edit: Edit, fileLines: readonly string[]): ValueChange | null {
+export function findValueChange(edit: Edit, fileLines: readonly string[]): ValueChange | null {
   const value = directiveChangeOf(edit);
   if (value === null) return null;
   const pattern = patternOf(value);

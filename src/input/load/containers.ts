@@ -1,6 +1,6 @@
 /** Reads and writes the `containers:` section of a scenario's topology. */
 import type { Told } from '../../../models/redis/spec.ts';
-import { readNodes } from '../../domain/deployment/boxes.ts';
+import { readNodeNames } from '../../domain/deployment/boxes.ts';
 import {
   DEFAULT_STOP_GRACE_MS,
   type Deployment,
@@ -14,10 +14,10 @@ import { child, childText, itemsOf, type YamlNode } from '../../util/parsing/yam
 import { durationText, parseDuration } from '../../util/text/durations.ts';
 
 /** The properties of a node that are not part of its Redis configuration. */
-export type Container = Pick<RedisNode | SentinelNode, 'configFile' | 'server' | 'stopGraceMs'> &
+export type ContainerSettings = Pick<RedisNode | SentinelNode, 'configFile' | 'server' | 'stopGraceMs'> &
   Pick<RedisNode, 'told'>;
 
-const DEFAULT_SETTINGS: Container = { configFile: 'writable', stopGraceMs: DEFAULT_STOP_GRACE_MS };
+const DEFAULT_SETTINGS: ContainerSettings = { configFile: 'writable', stopGraceMs: DEFAULT_STOP_GRACE_MS };
 
 /** Parses an image such as `redis:7.2` or `valkey`. The schema has already validated it. */
 function serverOf(image: string): ServerVersion {
@@ -28,7 +28,7 @@ function serverOf(image: string): ServerVersion {
 const imageOf = ({ product, version }: ServerVersion) =>
   version.length === 0 ? product : `${product}:${version.join('.')}`;
 
-function readContainer(node: YamlNode): Container {
+function readContainer(node: YamlNode): ContainerSettings {
   const image = childText(node, 'image');
   const grace = childText(node, 'stopGrace');
   const told = childText(node, 'told') as Told | undefined;
@@ -45,11 +45,11 @@ export function readContainers(
   node: YamlNode | undefined,
   names: readonly string[],
   problems: Problems,
-): (name: string) => Container {
-  const known = new Map<string, Container>();
+): (name: string) => ContainerSettings {
+  const known = new Map<string, ContainerSettings>();
   for (const item of node === undefined ? [] : itemsOf(node)) {
     const container = readContainer(item);
-    for (const name of readNodes(child(item, 'nodes')!, names, problems)) known.set(name, container);
+    for (const name of readNodeNames(child(item, 'nodes')!, names, problems)) known.set(name, container);
   }
   return (name) => known.get(name) ?? DEFAULT_SETTINGS;
 }

@@ -2,7 +2,7 @@
 
 import { dirname, relative, resolve, sep } from 'node:path';
 import { type Document, parseDocument, YAMLSeq } from 'yaml';
-import { type LoadOptions, readingValue } from '../../domain/deployment/loadOptions.ts';
+import { type LoadOptions, loadOptionsToScenarioKeys } from '../../domain/deployment/loadOptions.ts';
 import { conditionsValue } from '../../domain/scenario/conditions.ts';
 import { DEFAULT_CLIENT, DEFAULT_SETTLE_US } from '../../domain/scenario/defaults.ts';
 import { busyValue } from '../../domain/scenario/libraries.ts';
@@ -12,19 +12,19 @@ import { targetValue } from '../../domain/scenario/targets.ts';
 import { taskValue } from '../../domain/scenario/tasks.ts';
 import { entryValue } from '../../domain/scenario/timeline.ts';
 import { durationText } from '../../util/text/durations.ts';
-import { plainlyNamed, topologyValue } from './topologyText.ts';
+import { withoutUnusedAliases, topologyValue } from './topologyText.ts';
 
 /**
  * The source of a counterexample's cluster. The generated file refers to a deployment by path, but copies a
  * scenario.
  */
-export type Origin =
+export type CounterexampleOrigin =
   | { readonly kind: 'deployment'; readonly path: string; readonly reading?: LoadOptions }
   | { readonly kind: 'scenario'; readonly path: string; readonly source: string }
   /** A randomly generated cluster, whose whole topology is written to the file. */
   | { readonly kind: 'arbitrary' };
 
-export interface CounterexampleText {
+export interface CounterexampleMetadata {
   readonly name: string;
   readonly about: string;
   /** Entries of `expect`, in YAML. */
@@ -97,7 +97,7 @@ function flowItemList(document: Document, items: readonly unknown[]): YAMLSeq {
  * The scenario's source, with the relative schema path in its `yaml-language-server` comment rebased to
  * `folder`.
  */
-function rebaseSchemaPath(folder: string, { path, source }: Origin & { kind: 'scenario' }): string {
+function rebaseSchemaPath(folder: string, { path, source }: CounterexampleOrigin & { kind: 'scenario' }): string {
   return source.replace(
     /^(# yaml-language-server: \$schema=)(\.\S+)$/m,
     (_line, head: string, schema: string) => head + relativePath(folder, resolve(dirname(path), schema)),
@@ -106,7 +106,7 @@ function rebaseSchemaPath(folder: string, { path, source }: Origin & { kind: 'sc
 
 /** The value of `deployment:`: the path alone, or a mapping with the path and the load options. */
 function deploymentValue(folder: string, path: string, options: LoadOptions = {}): unknown {
-  const optionFields = readingValue(options, (file) => relativePath(folder, file));
+  const optionFields = loadOptionsToScenarioKeys(options, (file) => relativePath(folder, file));
   const deploymentPath = relativePath(folder, path);
   return Object.keys(optionFields).length === 0 ? deploymentPath : { path: deploymentPath, ...optionFields };
 }
@@ -122,14 +122,14 @@ function rebaseDeployment(document: Document, from: string, folder: string): voi
 }
 
 function setTopology(document: Document, scenario: PreparedRun['scenario']): void {
-  const { containers, ...topology } = topologyValue(plainlyNamed(scenario));
+  const { containers, ...topology } = topologyValue(withoutUnusedAliases(scenario));
   document.set('topology', document.createNode(topology, { anchorPrefix: 'lines' }));
   if (containers !== undefined)
     document.setIn(['topology', 'containers'], flowItemList(document, containers));
 }
 
 /** The document to start from: the original scenario file, or a new document. */
-function baseDocument(scenario: PreparedRun['scenario'], origin: Origin, folder: string): Document {
+function baseDocument(scenario: PreparedRun['scenario'], origin: CounterexampleOrigin, folder: string): Document {
   const source = origin.kind === 'scenario' ? rebaseSchemaPath(folder, origin) : '{}';
   const document: Document = parseDocument(source);
   if (origin.kind === 'scenario') {
@@ -157,9 +157,9 @@ function baseDocument(scenario: PreparedRun['scenario'], origin: Origin, folder:
  */
 export function counterexampleText(
   scenario: PreparedRun['scenario'],
-  origin: Origin,
+  origin: CounterexampleOrigin,
   folder: string,
-  { name, about, expect, head }: CounterexampleText,
+  { name, about, expect, head }: CounterexampleMetadata,
 ): string {
   const document = baseDocument(scenario, origin, folder);
   const { min, max } = scenario.settleUs;

@@ -7,17 +7,17 @@ import { basename, dirname } from 'node:path';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { readClientNames, readClients } from '../../domain/scenario/clients.ts';
-import { durationUs, readNetwork } from '../../domain/scenario/conditions.ts';
+import { readDurationUs, readNetwork } from '../../domain/scenario/conditions.ts';
 import { DEFAULT_SETTLE_US, DEFAULT_VALUE_BYTES } from '../../domain/scenario/defaults.ts';
 import { readExpectations } from '../../domain/scenario/expectations.ts';
 import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { outlineSchema } from '../../domain/scenario/schema.ts';
-import type { Names } from '../../domain/scenario/targets.ts';
+import type { ScenarioNames } from '../../domain/scenario/targets.ts';
 import { readTimeline } from '../../domain/scenario/timeline.ts';
 import { InputError } from '../../util/parsing/diagnostic.ts';
-import { addError, inputError, type Problems, startOf, throwErrors } from '../../util/parsing/problems.ts';
+import { addError, toInputError, type Problems, fileStart, throwIfErrors } from '../../util/parsing/problems.ts';
 import { pathFrom, pathKind, readYamlText } from '../../util/parsing/source.ts';
-import { check } from '../../util/parsing/validate.ts';
+import { validateYaml } from '../../util/parsing/validate.ts';
 import {
   child,
   childText,
@@ -31,7 +31,7 @@ import {
 import { parseDurationRange } from '../../util/text/durations.ts';
 import { isDeployment, loadDeployment } from './loadDeployment.ts';
 import { readTopology } from './topology.ts';
-import { refuseOtherFile, refuseWrongPath } from './wrongFile.ts';
+import { rejectUnrelatedFile, rejectWrongPath } from './wrongFile.ts';
 
 const MIN_DURATION_US = 60_000_000;
 const AFTER_LAST_ENTRY_US = 30_000_000;
@@ -40,11 +40,11 @@ function readSource(path: string): string {
   const opened = readYamlText(path);
   if ('text' in opened) return opened.text;
   const problems: Problems = [];
-  addError(problems, startOf(path), opened.error, {
+  addError(problems, fileStart(path), opened.error, {
     expected: 'a readable text file of at most 1 MiB',
     hint: opened.hint,
   });
-  throw inputError(problems);
+  throw toInputError(problems);
 }
 
 function stem(file: string): string {
@@ -52,7 +52,7 @@ function stem(file: string): string {
 }
 
 /** Reads the load options under `deployment:`. File paths are resolved relative to `from`. */
-export function readingOf(node: YamlNode, from: string): LoadOptions {
+export function readLoadOptions(node: YamlNode, from: string): LoadOptions {
   const texts = (key: string) =>
     entriesOf(child(node, key)).map(([name, { value }]) => [name, String(toPlain(value))] as const);
   return {
@@ -83,7 +83,7 @@ function loadReferencedDeployment(node: YamlNode, file: string, problems: Proble
     return null;
   }
   try {
-    return loadDeployment(full, { ...readingOf(node, from), sentinelsOptional: true });
+    return loadDeployment(full, { ...readLoadOptions(node, from), sentinelsOptional: true });
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     problems.push(...error.diagnostics);
@@ -119,16 +119,16 @@ function defaultDuration(timeline: readonly TimelineEntry[]): number {
 }
 
 /** The timeline and duration of a scenario. */
-export type Course = Pick<Scenario, 'timeline' | 'durationUs'>;
+export type ScenarioSchedule = Pick<Scenario, 'timeline' | 'durationUs'>;
 
-function readSchedule(root: YamlNode, names: Names): Course {
+function readSchedule(root: YamlNode, names: ScenarioNames): ScenarioSchedule {
   const timeline = readTimeline(child(root, 'timeline'), names);
-  return { timeline, durationUs: durationUs(child(root, 'duration')) ?? defaultDuration(timeline) };
+  return { timeline, durationUs: readDurationUs(child(root, 'duration')) ?? defaultDuration(timeline) };
 }
 
 function readSections(root: YamlNode, name: string, deployment: Deployment, problems: Problems): Scenario {
   const clients = readClientNames(child(root, 'clients'), { deployment, problems });
-  const names: Names = { deployment, clients, problems };
+  const names: ScenarioNames = { deployment, clients, problems };
   const dataset = child(root, 'dataset');
   return {
     name,
@@ -152,7 +152,7 @@ function readSections(root: YamlNode, name: string, deployment: Deployment, prob
  * because all others refer to it.
  */
 function validSections(root: YamlMapping, problems: Problems): YamlMapping | null {
-  check(outlineSchema(), root, problems);
+  validateYaml(outlineSchema(), root, problems);
   const failing =
     outlineSchema()
       .safeParse(toPlain(root))
@@ -167,7 +167,7 @@ function mappingOf(root: YamlNode, problems: Problems): YamlMapping {
     found: root.kind === 'scalar' ? root.text : 'a list',
     expected: 'a mapping with deployment or topology',
   });
-  throw inputError(problems);
+  throw toInputError(problems);
 }
 
 function readScenario(document: YamlNode, file: string, problems: Problems): Scenario {
@@ -176,9 +176,9 @@ function readScenario(document: YamlNode, file: string, problems: Problems): Sce
   const valid = validSections(root, problems);
   const deployment = valid === null ? null : readDeployment(valid, name, problems);
   // Without a deployment every target would be unknown, so report only the errors found so far.
-  if (deployment === null) throw inputError(problems);
+  if (deployment === null) throw toInputError(problems);
   const scenario = readSections(valid!, name, deployment, problems);
-  throwErrors(problems);
+  throwIfErrors(problems);
   return scenario;
 }
 
@@ -186,7 +186,7 @@ function readScenario(document: YamlNode, file: string, problems: Problems): Sce
 export function parseScenario(text: string, file: string): Scenario {
   const problems: Problems = [];
   const root = readYaml(text, file, problems);
-  throwErrors(problems);
+  throwIfErrors(problems);
   return readScenario(root!, file, problems);
 }
 
@@ -203,16 +203,16 @@ export function loadScenario(path: string): Scenario {
  * `names`.
  * @throws {@link InputError} if the file is not a scenario.
  */
-export function loadCourse(path: string, names: Names): Course {
+export function loadSchedule(path: string, names: ScenarioNames): ScenarioSchedule {
   const problems: Problems = [];
   const root = readYaml(readSource(path), path, problems);
-  throwErrors(problems);
+  throwIfErrors(problems);
   const mapping = mappingOf(root!, problems);
   return readSchedule(validSections(mapping, names.problems) ?? mapping, names);
 }
 
 /** The result of loading a path that may be a scenario or a deployment. */
-export type Loaded =
+export type ScenarioOrDeployment =
   | { readonly kind: 'scenario'; readonly scenario: Scenario }
   | { readonly kind: 'deployment'; readonly deployment: Deployment };
 
@@ -223,14 +223,14 @@ function isUnrelatedDocument(root: YamlNode): boolean {
 }
 
 /** Loads a folder, compose file or Helm values file as a deployment, and any other file as a scenario. */
-export function loadScenarioOrDeployment(path: string, options: LoadOptions = {}): Loaded {
+export function loadScenarioOrDeployment(path: string, options: LoadOptions = {}): ScenarioOrDeployment {
   if (pathKind(path) === 'folder') return { kind: 'deployment', deployment: loadDeployment(path, options) };
-  refuseWrongPath(path);
+  rejectWrongPath(path);
   const text = readSource(path);
   const problems: Problems = [];
   const root = readYaml(text, path, problems);
-  throwErrors(problems);
-  if (isUnrelatedDocument(root!)) refuseOtherFile(path);
+  throwIfErrors(problems);
+  if (isUnrelatedDocument(root!)) rejectUnrelatedFile(path);
   if (isDeployment(root!) && child(root!, 'topology') === undefined) {
     return { kind: 'deployment', deployment: loadDeployment(path, options) };
   }

@@ -3,52 +3,52 @@
  * Helm chart values.
  */
 import { basename, dirname, join, resolve } from 'node:path';
-import { readBoxes } from '../../domain/deployment/boxes.ts';
-import { CHANGEABLE, change, isChangeable } from '../../domain/deployment/changes.ts';
+import { readHostGroups } from '../../domain/deployment/boxes.ts';
+import { CHANGEABLE_NAMES, applyChange, isChangeable } from '../../domain/deployment/changes.ts';
 import type { ConfLine } from '../../domain/deployment/confFile.ts';
-import type { Deployment, Lines, UsedLibrary } from '../../domain/deployment/deployment.ts';
+import type { Deployment, DirectivePositions, UsedLibrary } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/draft.ts';
-import { withFirstMasters } from '../../domain/deployment/earlierRoles.ts';
-import { checkAddresses } from '../../domain/deployment/fixedAddresses.ts';
-import { type LoadOptions, readingWords } from '../../domain/deployment/loadOptions.ts';
-import { forgetMended, withNames } from '../../domain/deployment/mend.ts';
+import { withOriginalMasters } from '../../domain/deployment/earlierRoles.ts';
+import { checkFixedAddresses } from '../../domain/deployment/fixedAddresses.ts';
+import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
+import { removeFixableProblems, withResolveHostnames } from '../../domain/deployment/mend.ts';
 import { withoutNode } from '../../domain/deployment/nodeChanges.ts';
 import { checkStructure } from '../../domain/deployment/structure.ts';
-import { noteVersion } from '../../domain/deployment/versionNote.ts';
-import { suggestion } from '../../util/parsing/nearest.ts';
+import { addVersionNote } from '../../domain/deployment/versionNote.ts';
+import { typoSuggestion } from '../../util/parsing/nearest.ts';
 import {
   addError,
   addWarning,
-  distinct,
+  uniqueDiagnostics,
   hasErrors,
-  inputError,
+  toInputError,
   type Problems,
-  startOf,
-  throwErrors,
+  fileStart,
+  throwIfErrors,
 } from '../../util/parsing/problems.ts';
 import { listFolder, pathKind, readYamlText } from '../../util/parsing/source.ts';
 import { child, readYaml, type YamlNode } from '../../util/parsing/yamlTree.ts';
-import { list } from '../../util/text/numbers.ts';
+import { formatList } from '../../util/text/numbers.ts';
 import {
   type ComposeDeployment,
-  projectsBelow,
+  findSubfolderProjects,
   readCompose,
-  readFoldersBelow,
+  readSplitProject,
   readMachineFolders,
-  readMachinesBeside,
+  readWithSiblingMachines,
 } from '../compose/readCompose.ts';
-import { hasProject } from '../compose/reading/findFiles.ts';
-import { isFirstFormat } from '../compose/reading/shapes.ts';
-import { besideServers, usedLibraries } from '../compose/usedLibraries.ts';
+import { hasComposeFile } from '../compose/reading/findFiles.ts';
+import { isVersion1Format } from '../compose/reading/shapes.ts';
+import { applicationServices, usedLibraries } from '../compose/usedLibraries.ts';
 import { readConfFolder } from '../conf/confFolder.ts';
 import { isHelmValues, readHelmValues } from '../helm/helmValues.ts';
-import { sharedIds } from '../lint/rewriting.ts';
+import { sharedSentinelIds } from '../lint/rewriting.ts';
 import { pinnedApplications } from '../lint/services.ts';
-import { type Compose, siteOf } from '../lint/site.ts';
-import { tellFindings } from '../lint/tell.ts';
-import { refuseWrongPath } from './wrongFile.ts';
+import { type ComposeContext, createLintContext } from '../lint/site.ts';
+import { reportLoadTimeFindings } from '../lint/tell.ts';
+import { rejectWrongPath } from './wrongFile.ts';
 
-export interface Found {
+export interface DeploymentSource {
   readonly name: string;
   readonly draft: DeploymentDraft;
   /** True if each node runs in its own container. */
@@ -63,7 +63,7 @@ export interface Found {
 /** Whether a YAML file describes a deployment rather than a scenario. */
 export function isDeployment(root: YamlNode): boolean {
   const isCompose = child(root, 'services') !== undefined || child(root, 'include') !== undefined;
-  return isCompose || isFirstFormat(root) || isHelmValues(root);
+  return isCompose || isVersion1Format(root) || isHelmValues(root);
 }
 
 function helmValuesIn(file: string): YamlNode | null {
@@ -73,7 +73,7 @@ function helmValuesIn(file: string): YamlNode | null {
   return root !== null && isHelmValues(root) ? root : null;
 }
 
-function readHelm(root: YamlNode, file: string): Found {
+function readHelm(root: YamlNode, file: string): DeploymentSource {
   const name = basename(resolve(dirname(file)));
   return { name, draft: readHelmValues(root, file, []), containers: true, keepsNames: true };
 }
@@ -82,7 +82,7 @@ function readHelm(root: YamlNode, file: string): Found {
  * Reads a folder without a compose file: Helm values if it has them, otherwise one configuration file per
  * node.
  */
-function readPlainFolder(folder: string, { hosts = new Map() }: LoadOptions): Found {
+function readPlainFolder(folder: string, { hosts = new Map() }: LoadOptions): DeploymentSource {
   for (const name of listFolder(folder).filter((name) => /values.*\.ya?ml$/i.test(name))) {
     const file = join(folder, name);
     const values = helmValuesIn(file);
@@ -90,42 +90,42 @@ function readPlainFolder(folder: string, { hosts = new Map() }: LoadOptions): Fo
   }
   const problems: Problems = [];
   const draft = readConfFolder(folder, hosts, problems);
-  const subprojects = projectsBelow(folder).map((file) => dirname(file));
+  const subprojects = findSubfolderProjects(folder).map((file) => dirname(file));
   // Configuration files that belong to compose projects in subfolders do not form a deployment on their own.
   const hasOwnConf = listFolder(folder).some((name) => name.endsWith('.conf'));
   if (subprojects.length > 0 && (draft === null || (!hasOwnConf && hasErrors(problems)))) {
     const errors: Problems = [];
-    const names = list(subprojects.map((path) => basename(path)));
+    const names = formatList(subprojects.map((path) => basename(path)));
     const text = `the folder has no compose file: ${names} below ${subprojects.length === 1 ? 'has one' : 'have one each'}`;
-    addError(errors, startOf(folder), text, {
+    addError(errors, fileStart(folder), text, {
       expected: 'the folder of one project',
       hint: `name the folder: ${subprojects[0]}`,
     });
-    throw inputError(errors);
+    throw toInputError(errors);
   }
   if (draft === null) {
-    addError(problems, startOf(folder), 'the folder has neither a compose file nor files of Redis', {
+    addError(problems, fileStart(folder), 'the folder has neither a compose file nor files of Redis', {
       expected: 'compose.yaml or docker-compose.yml, or redis.conf and sentinel.conf files',
     });
-    throw inputError(problems);
+    throw toInputError(problems);
   }
   // Stop here: addresses cannot be resolved to nodes while a file is missing.
-  throwErrors(problems);
+  throwIfErrors(problems);
   return { name: basename(resolve(folder)), draft, containers: false };
 }
 
-function composeSource(compose: ComposeDeployment, containers: boolean): Found {
+function composeSource(compose: ComposeDeployment, containers: boolean): DeploymentSource {
   const { project, nodes: draft } = compose;
   const boxes = child(project.extension ?? undefined, 'boxes');
-  const libraries = usedLibraries(besideServers(project.services, draft.origins));
+  const libraries = usedLibraries(applicationServices(project.services, draft.origins));
   return { name: project.name, draft, containers, boxes, libraries, compose };
 }
 
-function singleProjectSource(compose: ComposeDeployment, options: LoadOptions): Found {
+function singleProjectSource(compose: ComposeDeployment, options: LoadOptions): DeploymentSource {
   const { project, nodes } = compose;
   if (options.hosts !== undefined && options.hosts.size > 0) {
-    addError(nodes.problems, startOf(project.file), 'a compose file says itself where its services run', {
-      found: readingWords({ hosts: options.hosts }).join(' '),
+    addError(nodes.problems, fileStart(project.file), 'a compose file says itself where its services run', {
+      found: loadOptionsToArgs({ hosts: options.hosts }).join(' '),
       expected: 'a folder with configuration files alone',
       hint: 'leave out --hosts',
     });
@@ -133,15 +133,15 @@ function singleProjectSource(compose: ComposeDeployment, options: LoadOptions): 
   return composeSource(compose, true);
 }
 
-function readAnyFormat(path: string, options: LoadOptions, isThorough: boolean): Found {
+function readAnyFormat(path: string, options: LoadOptions, isThorough: boolean): DeploymentSource {
   const isFolder = pathKind(path) === 'folder';
-  if (isFolder && !hasProject(path)) {
+  if (isFolder && !hasComposeFile(path)) {
     const machines = readMachineFolders(path, options, isThorough);
     if (machines !== null) return composeSource(machines, false);
-    const subprojects = readFoldersBelow(path, options);
+    const subprojects = readSplitProject(path, options);
     return subprojects === null ? readPlainFolder(path, options) : singleProjectSource(subprojects, options);
   }
-  const machines = readMachinesBeside(path, options, isThorough);
+  const machines = readWithSiblingMachines(path, options, isThorough);
   if (machines !== null) return composeSource(machines, false);
   const values = isFolder ? null : helmValuesIn(path);
   return values === null
@@ -153,13 +153,13 @@ function readAnyFormat(path: string, options: LoadOptions, isThorough: boolean):
  * Reads a deployment's files without validating the result. `check` sets `isThorough` to collect as many
  * problems as possible.
  */
-export function readFiles(path: string, options: LoadOptions, isThorough = false): Found {
-  refuseWrongPath(path);
+export function readDeploymentSource(path: string, options: LoadOptions, isThorough = false): DeploymentSource {
+  rejectWrongPath(path);
   const source = readAnyFormat(path, options, isThorough);
-  return { ...source, draft: withFirstMasters(source.draft) };
+  return { ...source, draft: withOriginalMasters(source.draft) };
 }
 
-function linesOf(places: ReadonlyMap<string, ConfLine>): Lines {
+function linesOf(places: ReadonlyMap<string, ConfLine>): DirectivePositions {
   return new Map([...places].map(([name, { at }]) => [name, at]));
 }
 
@@ -168,24 +168,24 @@ function applyChanges(deployment: Deployment, { change: changes = [] }: LoadOpti
   const problems: Problems = [];
   const result = changes.reduce((current, requested) => {
     const { name, value } = requested;
-    const at = startOf(`--change ${name}=${value}`);
+    const at = fileStart(`--change ${name}=${value}`);
     if (!isChangeable(name)) {
-      const hint = suggestion(name, CHANGEABLE);
+      const hint = typoSuggestion(name, CHANGEABLE_NAMES);
       const expected = `a directive of redis.conf or sentinel.conf, replicas, sentinels, machines or quorum`;
       addError(problems, at, `nothing is called ${name}`, { found: name, expected, hint });
       return current;
     }
-    const next = change(current, requested);
+    const next = applyChange(current, requested);
     if ('deployment' in next) return next.deployment;
     addError(problems, at, next.refusal.message, { found: value, expected: next.refusal.expected });
     return current;
   }, deployment);
-  throwErrors(problems);
+  throwIfErrors(problems);
   return result;
 }
 
 /** The container details that lint rules need. */
-export function containersOf({ project, nodes: { origins, failed } }: ComposeDeployment): Compose {
+export function composeDetailsOf({ project, nodes: { origins, failed } }: ComposeDeployment): ComposeContext {
   return { project, origins, failed, files: project.files };
 }
 
@@ -194,34 +194,34 @@ export function containersOf({ project, nodes: { origins, failed } }: ComposeDep
  * @throws InputError with every problem that prevents simulation.
  */
 export function loadDeployment(path: string, options: LoadOptions = {}): Deployment {
-  const source = readFiles(path, options);
+  const source = readDeploymentSource(path, options);
   const { name, draft: unchecked, containers, keepsNames, boxes, libraries = [], compose } = source;
   const { problems } = unchecked;
   const { asIfMended = false, sentinelsOptional = false } = options;
-  if (asIfMended) forgetMended(problems);
+  if (asIfMended) removeFixableProblems(problems);
   const draft = checkStructure(
-    asIfMended ? withNames(unchecked) : unchecked,
+    asIfMended ? withResolveHostnames(unchecked) : unchecked,
     !hasErrors(problems),
     !sentinelsOptional,
   );
   if (draft.sentinels.length === 0 && draft.redis.length > 0)
-    addWarning(problems, startOf(draft.file), 'no Sentinel: when a master dies, nobody takes over', {
+    addWarning(problems, fileStart(draft.file), 'no Sentinel: when a master dies, nobody takes over', {
       hint: 'three Sentinels, on three machines',
       rule: 'no-sentinel',
     });
   const { redis, sentinels, aliases, addresses, wiring } = draft;
   const names = [...redis, ...sentinels].map(({ node }) => node.name);
-  const hostGroups = readBoxes(boxes, names, problems);
+  const hostGroups = readHostGroups(boxes, names, problems);
   if (!hasErrors(problems)) {
-    checkAddresses(draft);
-    noteVersion(draft);
-    tellFindings(draft, hostGroups, compose === undefined ? null : containersOf(compose));
-    if (asIfMended) forgetMended(problems);
+    checkFixedAddresses(draft);
+    addVersionNote(draft);
+    reportLoadTimeFindings(draft, hostGroups, compose === undefined ? null : composeDetailsOf(compose));
+    if (asIfMended) removeFixableProblems(problems);
   }
-  throwErrors(problems);
-  const context = siteOf(draft, hostGroups, compose === undefined ? null : containersOf(compose));
+  throwIfErrors(problems);
+  const context = createLintContext(draft, hostGroups, compose === undefined ? null : composeDetailsOf(compose));
   const pinned = compose === undefined ? [] : pinnedApplications(context);
-  const ids = sharedIds(context);
+  const ids = sharedSentinelIds(context);
   const deployment: Deployment = {
     name,
     redis: redis.map(({ node, places }) => ({ ...node, lines: linesOf(places) })),
@@ -237,7 +237,7 @@ export function loadDeployment(path: string, options: LoadOptions = {}): Deploym
     wiring,
     ...(libraries.length === 0 ? {} : { libraries }),
     ...(pinned.length === 0 ? {} : { pinned }),
-    notes: distinct(problems),
+    notes: uniqueDiagnostics(problems),
   };
   // Remove nodes that do not start from the networks as well.
   const absent = [...wiring.networks.keys()].filter((node) => !names.includes(node));

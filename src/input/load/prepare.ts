@@ -2,7 +2,7 @@
 
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { failoverTest, pinnedClients } from '../../simulation/run/failoverTest.ts';
+import { failoverTestScenario, pinnedClients } from '../../simulation/run/failoverTest.ts';
 import { loadScenarioOrDeployment } from './load.ts';
 
 /**
@@ -14,7 +14,7 @@ export function prepare(path: string, options: LoadOptions = {}): PreparedRun {
   const loaded = loadScenarioOrDeployment(path, options);
   if (loaded.kind === 'scenario')
     return { scenario: loaded.scenario, isDeployment: false, path, reading: options };
-  const test = failoverTest(loaded.deployment);
+  const test = failoverTestScenario(loaded.deployment);
   const scenario = { ...test, clients: [...test.clients, ...pinnedClients(test)] };
   return { scenario, isDeployment: true, path, reading: options };
 }

@@ -1,17 +1,17 @@
 /** Reads the inline `topology:` of a scenario file into a {@link Deployment}. */
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
-import { readBoxes, reportTaken } from '../../domain/deployment/boxes.ts';
+import { readHostGroups, reportDuplicateName } from '../../domain/deployment/boxes.ts';
 import { type ConfLine, expandIncludes, type FileView, parseLine } from '../../domain/deployment/confFile.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
-import { checkAddresses } from '../../domain/deployment/fixedAddresses.ts';
+import { checkFixedAddresses } from '../../domain/deployment/fixedAddresses.ts';
 import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
 import { checkStructure } from '../../domain/deployment/structure.ts';
-import { distinct, hasErrors, type Problems } from '../../util/parsing/problems.ts';
+import { uniqueDiagnostics, hasErrors, type Problems } from '../../util/parsing/problems.ts';
 import { child, entriesOf, type YamlEntry, type YamlNode } from '../../util/parsing/yamlTree.ts';
-import { tellFindings } from '../lint/tell.ts';
-import { type Container, readContainers } from './containers.ts';
+import { reportLoadTimeFindings } from '../lint/tell.ts';
+import { type ContainerSettings, readContainers } from './containers.ts';
 import { readWiring } from './wiring.ts';
 
 /** Inline configuration lines have no file system, so every `include` fails to find its file. */
@@ -32,7 +32,7 @@ function confLines(node: YamlNode, problems: Problems): readonly ConfLine[] {
 }
 
 /** Reads a Redis node. Protected mode defaults to off, as in the official container image. */
-function readRedis(name: string, entry: YamlEntry, container: Container, problems: Problems): RedisDraft {
+function readRedis(name: string, entry: YamlEntry, container: ContainerSettings, problems: Problems): RedisDraft {
   const config = defaultRedisConfig();
   config.protectedMode = false;
   const places = applyRedisLines(config, confLines(entry.value, problems), problems, container.server);
@@ -42,7 +42,7 @@ function readRedis(name: string, entry: YamlEntry, container: Container, problem
 function readSentinel(
   name: string,
   entry: YamlEntry,
-  container: Container,
+  container: ContainerSettings,
   problems: Problems,
 ): SentinelDraft {
   const lines = confLines(entry.value, problems);
@@ -61,7 +61,7 @@ export function readTopology(node: YamlNode, name: string, problems: Problems): 
   const redis = entries.redis.map(([host, entry]) => readRedis(host, entry, containerOf(host), problems));
   const beforeSentinels = problems.length;
   const sentinels = entries.sentinels.map(([host, entry]) => {
-    if (redis.some((each) => each.node.name === host)) reportTaken(entry, host, problems);
+    if (redis.some((each) => each.node.name === host)) reportDuplicateName(entry, host, problems);
     return readSentinel(host, entry, containerOf(host), problems);
   });
   const sentinelsRead = !hasErrors(problems.slice(beforeSentinels));
@@ -73,11 +73,11 @@ export function readTopology(node: YamlNode, name: string, problems: Problems): 
     ...network,
     problems,
   };
-  const boxes = readBoxes(child(node, 'boxes'), names, problems);
+  const boxes = readHostGroups(child(node, 'boxes'), names, problems);
   const draft = checkStructure(unchecked, sentinelsRead, child(node, 'sentinels') === undefined);
   if (!hasErrors(problems)) {
-    checkAddresses(draft);
-    tellFindings(draft, boxes, null);
+    checkFixedAddresses(draft);
+    reportLoadTimeFindings(draft, boxes, null);
   }
   return {
     name,
@@ -87,6 +87,6 @@ export function readTopology(node: YamlNode, name: string, problems: Problems): 
     ...network,
     containers: containers !== undefined,
     ...(child(node, 'keepsNames') === undefined ? {} : { keepsNames: true }),
-    notes: distinct(problems).filter((problem) => problem.severity !== 'error'),
+    notes: uniqueDiagnostics(problems).filter((problem) => problem.severity !== 'error'),
   };
 }

@@ -1,9 +1,9 @@
 /** Converts a deployment to the `topology:` section of a scenario file. */
 import { isIP } from 'node:net';
-import { redisLines, sentinelLines } from '../../domain/deployment/confLines.ts';
+import { formatRedisConf, formatSentinelConf } from '../../domain/deployment/confLines.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import { plainText } from '../../util/text/plainText.ts';
+import { stringifyWithMaps } from '../../util/text/plainText.ts';
 import { containersValue } from './containers.ts';
 import { wiringValue } from './wiring.ts';
 
@@ -36,8 +36,8 @@ export function topologyValue(deployment: Deployment): TopologyValue {
   const containers = containersValue(deployment);
   const keepsNames = !deployment.containers || deployment.keepsNames === true;
   return {
-    redis: Object.fromEntries(redis.map((node) => [node.name, intern(redisLines(node))])),
-    sentinels: Object.fromEntries(sentinels.map((node) => [node.name, intern(sentinelLines(node))])),
+    redis: Object.fromEntries(redis.map((node) => [node.name, intern(formatRedisConf(node))])),
+    sentinels: Object.fromEntries(sentinels.map((node) => [node.name, intern(formatSentinelConf(node))])),
     ...(containers === undefined ? {} : { containers }),
     ...(containers !== undefined && keepsNames ? { keepsNames } : {}),
     ...(boxes.size === 0 ? {} : { boxes: Object.fromEntries(boxes) }),
@@ -46,11 +46,11 @@ export function topologyValue(deployment: Deployment): TopologyValue {
 }
 
 /** The scenario's deployment without unreferenced hostname aliases; each container has several. */
-export function plainlyNamed({ deployment, clients, timeline }: Scenario): Deployment {
+export function withoutUnusedAliases({ deployment, clients, timeline }: Scenario): Deployment {
   const { redis, sentinels, aliases } = deployment;
   const nodes = new Set([...redis, ...sentinels].map(({ name }) => name));
   const configs = [...redis, ...sentinels].map(({ config }) => config);
-  const tokens = new Set(plainText([configs, clients, timeline]).match(/[\w.-]+/g));
+  const tokens = new Set(stringifyWithMaps([configs, clients, timeline]).match(/[\w.-]+/g));
   const needed = [...aliases].filter(
     ([alias, node]) => nodes.has(node) && (isIP(alias) !== 0 || tokens.has(alias)),
   );

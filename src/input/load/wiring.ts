@@ -1,11 +1,11 @@
 /** Reads and writes the `wiring:` section of a topology, which describes how nodes reach each other. */
-import { readNodes } from '../../domain/deployment/boxes.ts';
-import { type Deployment, FLAT, type Wiring } from '../../domain/deployment/deployment.ts';
+import { readNodeNames } from '../../domain/deployment/boxes.ts';
+import { type Deployment, FLAT_NETWORK, type Wiring } from '../../domain/deployment/deployment.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import { child, childText, type YamlNode } from '../../util/parsing/yamlTree.ts';
 
 /** The network-related fields of a deployment. */
-export type Wired = Pick<Deployment, 'wiring' | 'aliases' | 'addresses'>;
+export type NetworkSettings = Pick<Deployment, 'wiring' | 'aliases' | 'addresses'>;
 
 function mapOf<Value>(node: YamlNode | undefined, read: (value: YamlNode) => Value): Map<string, Value> {
   const entries = node?.kind === 'mapping' ? [...node.entries] : [];
@@ -20,13 +20,13 @@ function invert(groups: ReadonlyMap<string, readonly string[]>): Map<string, rea
   return result;
 }
 
-export function readWiring(node: YamlNode | undefined, names: readonly string[], problems: Problems): Wired {
-  const nodes = (value: YamlNode) => readNodes(value, names, problems);
+export function readWiring(node: YamlNode | undefined, names: readonly string[], problems: Problems): NetworkSettings {
+  const nodes = (value: YamlNode) => readNodeNames(value, names, problems);
   const one = (value: YamlNode) => nodes(value)[0] ?? '';
   const wiring: Wiring = {
     shared: mapOf(child(node, 'machines'), nodes),
     published: mapOf(child(node, 'published'), one),
-    gateway: childText(node, 'gateway') ?? FLAT.gateway,
+    gateway: childText(node, 'gateway') ?? FLAT_NETWORK.gateway,
     networks: invert(mapOf(child(node, 'networks'), nodes)),
   };
   return {
@@ -37,13 +37,13 @@ export function readWiring(node: YamlNode | undefined, names: readonly string[],
 }
 
 /** The section as plain data, without default values. Undefined if everything has its default. */
-export function wiringValue({ wiring, aliases, addresses }: Wired): Record<string, unknown> | undefined {
+export function wiringValue({ wiring, aliases, addresses }: NetworkSettings): Record<string, unknown> | undefined {
   const { shared, published, gateway, networks } = wiring;
   // A node without any network is written as the only member of a network named after it.
   const attached = new Map([...networks].map(([node, names]) => [node, names.length === 0 ? [node] : names]));
   const maps = { machines: shared, published, networks: invert(attached), aliases, addresses };
   const given = Object.entries(maps).filter(([, map]) => map.size > 0);
-  if (gateway === FLAT.gateway && given.length === 0) return undefined;
+  if (gateway === FLAT_NETWORK.gateway && given.length === 0) return undefined;
   const value = Object.fromEntries(given.map(([key, map]) => [key, Object.fromEntries(map)]));
-  return gateway === FLAT.gateway ? value : { ...value, gateway };
+  return gateway === FLAT_NETWORK.gateway ? value : { ...value, gateway };
 }

@@ -3,10 +3,10 @@
  * line.
  */
 import { dirname, extname, join } from 'node:path';
-import { addError, inputError, type Problems, startOf } from '../../util/parsing/problems.ts';
+import { addError, toInputError, type Problems, fileStart } from '../../util/parsing/problems.ts';
 import { listFolder, pathKind, readYamlText } from '../../util/parsing/source.ts';
 import { readYaml } from '../../util/parsing/yamlTree.ts';
-import { usualFile } from '../compose/reading/findFiles.ts';
+import { findDefaultComposeFile } from '../compose/reading/findFiles.ts';
 
 const EXPECTED = 'a docker-compose file, a folder with one, or a scenario file';
 const FOLDERS_MAX = 200;
@@ -14,8 +14,8 @@ const YAML_EXTENSION = /^\.(?:ya?ml|json)$/i;
 
 function reject(path: string, message: string, hint: string): never {
   const problems: Problems = [];
-  addError(problems, startOf(path), message, { expected: EXPECTED, hint });
-  throw inputError(problems);
+  addError(problems, fileStart(path), message, { expected: EXPECTED, hint });
+  throw toInputError(problems);
 }
 
 /**
@@ -30,23 +30,23 @@ function missingPathHint(path: string): string {
     .filter((name) => !name.startsWith('.') && name !== 'node_modules')
     .slice(0, FOLDERS_MAX)
     .map((name) => join(folder, name));
-  const [file] = [folder, ...subfolders].flatMap((each) => usualFile(each) ?? []);
+  const [file] = [folder, ...subfolders].flatMap((each) => findDefaultComposeFile(each) ?? []);
   return file === undefined ? '' : `there is ${file}`;
 }
 
 function hintFor(path: string): string {
   const folder = dirname(path);
   if (extname(path) === '.conf') return `name the folder that has the files of all servers and Sentinels`;
-  const file = usualFile(folder);
+  const file = findDefaultComposeFile(folder);
   return file === undefined ? '' : `did you mean ${file}?`;
 }
 
-export function refuseOtherFile(path: string): never {
+export function rejectUnrelatedFile(path: string): never {
   return reject(path, 'the file is neither a docker-compose file nor a scenario', hintFor(path));
 }
 
 /** Throws if the path is missing or is clearly not a YAML input. Other errors are left to the loaders. */
-export function refuseWrongPath(path: string): void {
+export function rejectWrongPath(path: string): void {
   const kind = pathKind(path);
   const opened = kind === 'folder' ? null : readYamlText(path);
   if (opened === null) return;
@@ -56,5 +56,5 @@ export function refuseWrongPath(path: string): void {
   }
   if (YAML_EXTENSION.test(extname(path)) || /^services\s*:/m.test(opened.text)) return;
   const problems: Problems = [];
-  if (readYaml(opened.text, path, problems)?.kind !== 'mapping' || problems.length > 0) refuseOtherFile(path);
+  if (readYaml(opened.text, path, problems)?.kind !== 'mapping' || problems.length > 0) rejectUnrelatedFile(path);
 }

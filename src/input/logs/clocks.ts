@@ -2,17 +2,17 @@
 
 import { parseInstance, parseVote } from '../../domain/document/payload.ts';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
-import type { Names } from './names.ts';
-import { type Source, sourceKeys } from './sources.ts';
-import type { Entry } from './timeline.ts';
+import type { LogNodeNames } from './names.ts';
+import { type LogSource, sourceKeys } from './sources.ts';
+import type { TimelineEntry } from './timeline.ts';
 
 /** Allowed skew, because a line is written slightly after the event that it describes. */
 const TOLERANCE_MS = 10;
 
 /** Bounds on how far the clock of `subject` is ahead of the clock of `reference`. */
 interface SkewBounds {
-  readonly subject: Source;
-  readonly reference: Source;
+  readonly subject: LogSource;
+  readonly reference: LogSource;
   minMs: number;
   maxMs: number;
   /** The line of the subject's log that last tightened the bounds. */
@@ -20,7 +20,7 @@ interface SkewBounds {
 }
 
 /** Returns a warning for each pair of logs whose timestamps contradict causal order. */
-export function clockWarnings(entries: readonly Entry[], names: Names): Diagnostic[] {
+export function clockSkewWarnings(entries: readonly TimelineEntry[], names: LogNodeNames): Diagnostic[] {
   const pairs = new Map<string, SkewBounds>();
   const bySource = groupBySource(entries);
   const byName = new Map([...bySource.keys()].map((source) => [names.sourceName(source), source]));
@@ -29,8 +29,8 @@ export function clockWarnings(entries: readonly Entry[], names: Names): Diagnost
   return [...pairs.values()].filter(isSkewed).map((bounds) => skewWarning(bounds, names));
 }
 
-function groupBySource(entries: readonly Entry[]): Map<Source, Entry[]> {
-  const groups = new Map<Source, Entry[]>();
+function groupBySource(entries: readonly TimelineEntry[]): Map<LogSource, TimelineEntry[]> {
+  const groups = new Map<LogSource, TimelineEntry[]>();
   for (const entry of entries) {
     const group = groups.get(entry.source);
     if (group === undefined) groups.set(entry.source, [entry]);
@@ -39,13 +39,13 @@ function groupBySource(entries: readonly Entry[]): Map<Source, Entry[]> {
   return groups;
 }
 
-type SourcePair = readonly [subject: Source, reference: Source];
+type SourcePair = readonly [subject: LogSource, reference: LogSource];
 
 /** Tightens a pair's bounds: `entry` shows that the subject's clock is between `minMs` and `maxMs` ahead. */
 function tightenBounds(
   pairs: Map<string, SkewBounds>,
   [subject, reference]: SourcePair,
-  entry: Entry,
+  entry: TimelineEntry,
   minMs: number,
   maxMs: number,
 ): void {
@@ -65,11 +65,11 @@ function tightenBounds(
  * it (S-VOTE-1, S-ASK-1).
  */
 function addVoteBounds(
-  entries: readonly Entry[],
-  bySource: ReadonlyMap<Source, readonly Entry[]>,
-  byName: ReadonlyMap<string, Source>,
+  entries: readonly TimelineEntry[],
+  bySource: ReadonlyMap<LogSource, readonly TimelineEntry[]>,
+  byName: ReadonlyMap<string, LogSource>,
   pairs: Map<string, SkewBounds>,
-  names: Names,
+  names: LogNodeNames,
 ): void {
   for (const vote of entries) {
     if (vote.event !== '+vote-for-leader') continue;
@@ -101,13 +101,13 @@ function addVoteBounds(
  * the leader sees the new role (S-FSM-5).
  */
 function addPromotionBounds(
-  entries: readonly Entry[],
-  bySource: ReadonlyMap<Source, readonly Entry[]>,
-  byName: ReadonlyMap<string, Source>,
+  entries: readonly TimelineEntry[],
+  bySource: ReadonlyMap<LogSource, readonly TimelineEntry[]>,
+  byName: ReadonlyMap<string, LogSource>,
   pairs: Map<string, SkewBounds>,
-  names: Names,
+  names: LogNodeNames,
 ): void {
-  const promotionStarts = new Map<string, Entry>();
+  const promotionStarts = new Map<string, TimelineEntry>();
   for (const entry of entries) {
     const instance = parseInstance(entry.message);
     if (instance.type === '') continue;
@@ -124,9 +124,9 @@ function addPromotionBounds(
   }
 }
 
-function nearestPromotion(log: readonly Entry[], atMs: number): Entry | null {
+function nearestPromotion(log: readonly TimelineEntry[], atMs: number): TimelineEntry | null {
   const promotions = log.filter(({ event, message }) => event === 'role-changed' && message === 'master');
-  return promotions.reduce<Entry | null>(
+  return promotions.reduce<TimelineEntry | null>(
     (best, each) => (best === null || Math.abs(each.atMs - atMs) < Math.abs(best.atMs - atMs) ? each : best),
     null,
   );
@@ -136,7 +136,7 @@ function isSkewed({ minMs, maxMs }: SkewBounds): boolean {
   return minMs > TOLERANCE_MS || maxMs < -TOLERANCE_MS;
 }
 
-function skewWarning({ subject, reference, minMs, maxMs, line }: SkewBounds, names: Names): Diagnostic {
+function skewWarning({ subject, reference, minMs, maxMs, line }: SkewBounds, names: LogNodeNames): Diagnostic {
   const ahead = minMs > TOLERANCE_MS;
   const [lower, upper] = ahead ? [minMs, maxMs] : [-maxMs, -minMs];
   const by = lower <= upper ? `${lower} to ${upper} ms` : `${lower} ms or so`;

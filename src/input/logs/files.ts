@@ -1,7 +1,7 @@
 /** Reads the input files of `import`: the logs and the `--names` file. */
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import { InputError } from '../../util/parsing/diagnostic.ts';
-import { addError, inputError, type Problems, startOf, throwErrors } from '../../util/parsing/problems.ts';
+import { addError, toInputError, type Problems, fileStart, throwIfErrors } from '../../util/parsing/problems.ts';
 import { readBytes, readText } from '../../util/parsing/source.ts';
 import { readYaml } from '../../util/parsing/yamlTree.ts';
 import type { LogFile } from './sources.ts';
@@ -17,15 +17,15 @@ export function readLogFiles(paths: readonly string[]): LogFile[] {
   const files: LogFile[] = [];
   for (const path of new Set(paths)) {
     const opened = readBytes(path, MAX_LOG_BYTES);
-    if ('error' in opened) addError(problems, startOf(path), opened.error, { hint: opened.hint });
+    if ('error' in opened) addError(problems, fileStart(path), opened.error, { hint: opened.hint });
     else if (isGzip(opened.bytes)) {
-      addError(problems, startOf(path), 'the log is compressed', {
+      addError(problems, fileStart(path), 'the log is compressed', {
         expected: 'plain text',
         hint: `gunzip ${path} first`,
       });
     } else files.push({ path, text: decode(opened.bytes) });
   }
-  throwErrors(problems);
+  throwIfErrors(problems);
   return files;
 }
 
@@ -50,13 +50,13 @@ export function readNamesFile(path: string): NameEntry[] {
   const problems: Problems = [];
   const opened = readText(path);
   if ('error' in opened) {
-    addError(problems, startOf(path), opened.error, { hint: opened.hint });
-    throw inputError(problems);
+    addError(problems, fileStart(path), opened.error, { hint: opened.hint });
+    throw toInputError(problems);
   }
   const tree = readYaml(opened.text, path, problems);
-  throwErrors(problems);
+  throwIfErrors(problems);
   if (tree?.kind !== 'mapping') {
-    throw new InputError([notAMappingError(startOf(path), opened.text.split('\n')[0] ?? '')]);
+    throw new InputError([notAMappingError(fileStart(path), opened.text.split('\n')[0] ?? '')]);
   }
   const entries: NameEntry[] = [];
   for (const [key, { keyAt, value }] of tree.entries) {
@@ -67,7 +67,7 @@ export function readNamesFile(path: string): NameEntry[] {
       });
     } else entries.push({ key, name: value.text, at: keyAt });
   }
-  throwErrors(problems);
+  throwIfErrors(problems);
   return entries;
 }
 

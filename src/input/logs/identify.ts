@@ -1,26 +1,26 @@
 /** Determines which Sentinel id or server address each log belongs to. */
 import { parseInstance, parseSwitch, parseVote } from '../../domain/document/payload.ts';
 import { addressKey, parseAddress } from './address.ts';
-import type { Members } from './members.ts';
-import { type Source, sourceKeys, sourceLabel } from './sources.ts';
+import type { MentionedNodes } from './members.ts';
+import { type LogSource, sourceKeys, sourceLabel } from './sources.ts';
 
 /**
  * `keys` maps a Sentinel's log to its ids and a server's log to its addresses. Unidentified logs are missing
  * from it.
  */
 export interface Identities {
-  readonly keys: ReadonlyMap<Source, readonly string[]>;
+  readonly keys: ReadonlyMap<LogSource, readonly string[]>;
   /** Server logs that were identified only by elimination: one log and one address were left. */
-  readonly guessed: ReadonlySet<Source>;
+  readonly guessed: ReadonlySet<LogSource>;
 }
 
 /**
  * Identifies each log. `userNames` are the names given by the user: a log with the same name as an address
  * belongs to that address.
  */
-export function identify(
-  sources: readonly Source[],
-  mentioned: Members,
+export function identifySources(
+  sources: readonly LogSource[],
+  mentioned: MentionedNodes,
   userNames: ReadonlyMap<string, string>,
 ): Identities {
   const servers = sources.filter(({ kind }) => kind === 'server');
@@ -34,9 +34,9 @@ export function identify(
   };
 }
 
-function identifySentinels(all: readonly Source[], mentioned: Members): Map<Source, readonly string[]> {
+function identifySentinels(all: readonly LogSource[], mentioned: MentionedNodes): Map<LogSource, readonly string[]> {
   const sources = all.filter(({ kind }) => kind === 'sentinel');
-  const found = new Map<Source, readonly string[]>();
+  const found = new Map<LogSource, readonly string[]>();
   for (const source of sources) {
     const ids = source.ownIds.length > 0 ? source.ownIds : idsFromOwnVote(source);
     if (ids.length > 0) found.set(source, ids);
@@ -50,7 +50,7 @@ function identifySentinels(all: readonly Source[], mentioned: Members): Map<Sour
  * Infers a Sentinel's id from its votes: a Sentinel that starts a failover first votes for itself (S-START-3,
  * S-ASK-1).
  */
-function idsFromOwnVote(source: Source): string[] {
+function idsFromOwnVote(source: LogSource): string[] {
   let isStartingFailover = false;
   for (const { event, message } of source.events) {
     if (event === '+try-failover') isStartingFailover = true;
@@ -62,11 +62,11 @@ function idsFromOwnVote(source: Source): string[] {
 
 /** Pairs the remaining logs and keys wherever neither side has another possible match. */
 function matchByElimination(
-  sources: readonly Source[],
+  sources: readonly LogSource[],
   keys: readonly string[],
-  found: Map<Source, readonly string[]>,
-  fits: (source: Source, key: string) => boolean,
-): Map<Source, readonly string[]> {
+  found: Map<LogSource, readonly string[]>,
+  fits: (source: LogSource, key: string) => boolean,
+): Map<LogSource, readonly string[]> {
   for (;;) {
     const taken = new Set([...found.values()].flat());
     const free = keys.filter((key) => !taken.has(key));
@@ -84,12 +84,12 @@ function matchByElimination(
 }
 
 function identifyServers(
-  all: readonly Source[],
-  servers: readonly Source[],
-  mentioned: Members,
+  all: readonly LogSource[],
+  servers: readonly LogSource[],
+  mentioned: MentionedNodes,
   userNames: ReadonlyMap<string, string>,
-): Map<Source, readonly string[]> {
-  const found = new Map<Source, readonly string[]>();
+): Map<LogSource, readonly string[]> {
+  const found = new Map<LogSource, readonly string[]>();
   const isFree = (key: string) => ![...found.values()].flat().includes(key);
   for (const source of servers) {
     const own = [...userNamedAddresses(source, userNames), ...source.ownAddresses.map(normalizeAddress)];
@@ -106,7 +106,7 @@ function identifyServers(
   return found;
 }
 
-function userNamedAddresses(source: Source, userNames: ReadonlyMap<string, string>): string[] {
+function userNamedAddresses(source: LogSource, userNames: ReadonlyMap<string, string>): string[] {
   const name = sourceKeys(source)
     .map((key) => userNames.get(key))
     .find((each) => each !== undefined);
@@ -125,7 +125,7 @@ function normalizeAddress(text: string): string {
  * The only address whose host, or failing that whose port, appears in the log's name. Null if there is no
  * unique match.
  */
-function addressFromLogName(source: Source, mentioned: Members): string | null {
+function addressFromLogName(source: LogSource, mentioned: MentionedNodes): string | null {
   const label = sourceLabel(source);
   const entries = [...mentioned.data.entries()];
   const exact = entries.filter(([, { host }]) => host === label || host.split('.')[0] === label);
@@ -150,10 +150,10 @@ function hasWord(label: string, word: string): boolean {
  * failover. Requires a single master name.
  */
 function matchInitialMaster(
-  all: readonly Source[],
-  servers: readonly Source[],
-  mentioned: Members,
-): [Source, string][] {
+  all: readonly LogSource[],
+  servers: readonly LogSource[],
+  mentioned: MentionedNodes,
+): [LogSource, string][] {
   if (mentioned.masters.size !== 1) return [];
   const sentinels = all.filter(({ kind }) => kind === 'sentinel');
   const key = sentinels.map(initialMasterOf).find((each) => each !== null);
@@ -169,7 +169,7 @@ function isMasterChange({ event }: { readonly event: string }): boolean {
   return event === '+failover-state-send-slaveof-noone' || event === '+switch-master';
 }
 
-function initialMasterOf(source: Source): string | null {
+function initialMasterOf(source: LogSource): string | null {
   for (const { event, message } of source.events) {
     const { masterHost, masterPort } = parseInstance(message);
     if (masterPort !== '') return addressKey({ host: masterHost, port: masterPort });
@@ -180,7 +180,7 @@ function initialMasterOf(source: Source): string | null {
 }
 
 /** The addresses that a server replicated from; none of them can be its own. */
-function mastersOf(source: Source): ReadonlySet<string> {
+function mastersOf(source: LogSource): ReadonlySet<string> {
   const keys = source.events.flatMap(({ event, message }) =>
     event === 'replica-connecting' || event === 'role-changed' ? [message.replace('replica ', '')] : [],
   );

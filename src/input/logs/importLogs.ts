@@ -3,28 +3,28 @@ import { EVENTS, type EventName } from '../../../models/events.ts';
 import { failoversOf } from '../../domain/document/failovers.ts';
 import type { RunDocument, RunEvent, RunFailover } from '../../domain/document/runDocument.ts';
 import { type Diagnostic, InputError } from '../../util/parsing/diagnostic.ts';
-import { startOf } from '../../util/parsing/problems.ts';
-import { formatStamp, parseCtime } from '../../util/text/calendar.ts';
+import { fileStart } from '../../util/parsing/problems.ts';
+import { formatLogTimestamp, parseCtime } from '../../util/text/calendar.ts';
 import { VERSION } from '../../util/version.ts';
-import { clockWarnings } from './clocks.ts';
-import { type Identities, identify } from './identify.ts';
-import { type Members, membersOf } from './members.ts';
-import { type GivenNames, type Names, namesOf } from './names.ts';
-import { refuseStrangers, sourceWarnings } from './refusals.ts';
+import { clockSkewWarnings } from './clocks.ts';
+import { type Identities, identifySources } from './identify.ts';
+import { type MentionedNodes, collectMentionedNodes } from './members.ts';
+import { type UserNames, type LogNodeNames, assignNodeNames } from './names.ts';
+import { validateLogs, sourceWarnings } from './refusals.ts';
 import { renameMessage } from './rename.ts';
 import {
   type LogFile,
-  readSources,
-  type Source,
-  type Sources,
-  type StrangeLine,
+  parseLogs,
+  type LogSource,
+  type ParsedLogs,
+  type UnrecognisedLine,
   sourceKeys,
 } from './sources.ts';
-import { type ClockOptions, type Entry, type Timeline, timelineOf } from './timeline.ts';
-import { eventsIn, type Window, type WindowWishes, windowOf } from './window.ts';
+import { type ClockOptions, type TimelineEntry, type Timeline, timelineOf } from './timeline.ts';
+import { eventsInWindow, type TimeWindow, type WindowRequest, selectWindow } from './window.ts';
 
 export interface ImportOptions {
-  readonly userNames: GivenNames;
+  readonly userNames: UserNames;
   /** The UTC offset in minutes for logs that do not reveal theirs. Null if not given. */
   readonly zoneMin: number | null;
   /** Maps a log, container or node name to the milliseconds to add to its timestamps. */
@@ -33,20 +33,20 @@ export interface ImportOptions {
    * Returns the requested time window. It takes the logs' UTC offset, because times given without a zone are
    * local.
    */
-  readonly window: (zoneMin: number) => WindowWishes;
+  readonly window: (zoneMin: number) => WindowRequest;
 }
 
 /** A log and the node that it was identified as. */
 export interface ImportedNode {
   readonly name: string;
-  readonly kind: Source['kind'];
+  readonly kind: LogSource['kind'];
   readonly file: string;
   /** A Sentinel's ids or a server's addresses; empty if the log could not be identified. */
   readonly keys: readonly string[];
   readonly events: number;
 }
 
-export interface Imported {
+export interface ImportResult {
   readonly document: RunDocument;
   readonly nodes: readonly ImportedNode[];
   /** Nodes that the logs mention but whose own logs were not given. */
@@ -59,13 +59,13 @@ export interface Imported {
   readonly firstStamp: string;
   readonly lastStamp: string;
   readonly warnings: readonly Diagnostic[];
-  readonly unrecognised: readonly StrangeLine[];
-  readonly unstamped: readonly StrangeLine[];
+  readonly unrecognised: readonly UnrecognisedLine[];
+  readonly unstamped: readonly UnrecognisedLine[];
   readonly quiet: number;
   /** The number of events dropped because they are below Redis's default log level. */
   readonly belowLevel: number;
   readonly outsideWindow: number;
-  readonly names: Names;
+  readonly names: LogNodeNames;
   /** The keys of `offsetsMs` that match no log. */
   readonly unusedOffsets: readonly string[];
 }
@@ -74,25 +74,25 @@ export interface Imported {
  * Imports logs.
  * @throws InputError if a file is not a log, or if there is no Sentinel log.
  */
-export function importLogs(files: readonly LogFile[], options: ImportOptions): Imported {
-  const parsed = readSources(files);
-  refuseStrangers(files, parsed);
-  const mentioned = membersOf(parsed.sources);
-  const identities = identify(parsed.sources, mentioned, options.userNames);
-  const names = namesOf(parsed.sources, mentioned, identities, options.userNames);
+export function importLogs(files: readonly LogFile[], options: ImportOptions): ImportResult {
+  const parsed = parseLogs(files);
+  validateLogs(files, parsed);
+  const mentioned = collectMentionedNodes(parsed.sources);
+  const identities = identifySources(parsed.sources, mentioned, options.userNames);
+  const names = assignNodeNames(parsed.sources, mentioned, identities, options.userNames);
   const { clock, unusedOffsets } = clockOf(parsed.sources, names, options);
   const timeline = timelineOf(parsed.sources, clock);
   const events = timeline.entries.map((entry) => toRunEvent(entry, names));
   const visibleEvents = events.filter(({ level }) => level === 'notice' || level === 'warning');
   const sentinels = sentinelNames(parsed.sources, names);
   const attempts = failoversOf(visibleEvents, sentinels);
-  const window = windowOf(
+  const window = selectWindow(
     visibleEvents,
     attempts,
     validatedWindowRequest(options, timeline, attempts.length, files),
   );
-  const windowEvents = relativeToZero(eventsIn(visibleEvents, window), window.zeroMs);
-  const stamp = (ms: number) => formatStamp(ms + timeline.zoneMin * 60_000);
+  const windowEvents = relativeToZero(eventsInWindow(visibleEvents, window), window.zeroMs);
+  const stamp = (ms: number) => formatLogTimestamp(ms + timeline.zoneMin * 60_000);
   return {
     document: documentOf(windowEvents, parsed, sentinels, window, stamp),
     nodes: parsed.sources.map((source) => nodeOf(source, names, identities)),
@@ -103,7 +103,7 @@ export function importLogs(files: readonly LogFile[], options: ImportOptions): I
     lastStamp: stamp(events.at(-1)?.t ?? 0),
     warnings: [
       ...sourceWarnings(parsed.sources, names, identities),
-      ...clockWarnings(timeline.entries, names),
+      ...clockSkewWarnings(timeline.entries, names),
     ],
     unrecognised: parsed.unrecognised,
     unstamped: parsed.unstamped,
@@ -116,12 +116,12 @@ export function importLogs(files: readonly LogFile[], options: ImportOptions): I
 }
 
 function clockOf(
-  sources: readonly Source[],
-  names: Names,
+  sources: readonly LogSource[],
+  names: LogNodeNames,
   { zoneMin, offsetsMs }: ImportOptions,
 ): { readonly clock: ClockOptions; readonly unusedOffsets: readonly string[] } {
-  const keysOf = (source: Source) => [...sourceKeys(source), names.sourceName(source)];
-  const keyOf = (source: Source) => keysOf(source).find((key) => offsetsMs.has(key));
+  const keysOf = (source: LogSource) => [...sourceKeys(source), names.sourceName(source)];
+  const keyOf = (source: LogSource) => keysOf(source).find((key) => offsetsMs.has(key));
   const all = new Set(sources.flatMap(keysOf));
   return {
     clock: { zoneMin, offsetMs: (source) => offsetsMs.get(keyOf(source) ?? '') ?? 0 },
@@ -134,13 +134,13 @@ function validatedWindowRequest(
   { zoneMin }: Timeline,
   attempts: number,
   files: readonly LogFile[],
-): WindowWishes {
+): WindowRequest {
   const request = window(zoneMin);
   if (request.failover === null || request.failover <= attempts) return request;
   throw new InputError([
     {
       severity: 'error',
-      at: startOf(files[0]!.path),
+      at: fileStart(files[0]!.path),
       message: `the logs have no failover ${request.failover}`,
       found: attempts === 0 ? 'no +try-failover' : `${attempts} of them`,
       expected: attempts === 0 ? 'a log of the Sentinel that led' : `--failover 1 to ${attempts}`,
@@ -149,12 +149,12 @@ function validatedWindowRequest(
   ]);
 }
 
-function sentinelNames(sources: readonly Source[], names: Names): string[] {
+function sentinelNames(sources: readonly LogSource[], names: LogNodeNames): string[] {
   const sentinels = sources.filter(({ kind }) => kind === 'sentinel').map(names.sourceName);
   return [...new Set(sentinels)];
 }
 
-function absentNodes(mentioned: Members, names: Names, sources: readonly Source[]): string[] {
+function absentNodes(mentioned: MentionedNodes, names: LogNodeNames, sources: readonly LogSource[]): string[] {
   const present = new Set(sources.map(names.sourceName));
   const data = [...mentioned.data.values()].map(names.dataName);
   const sentinels = [...mentioned.sentinels.keys()].map(names.sentinelName);
@@ -168,7 +168,7 @@ const LEVEL_BY_MARK: Readonly<Record<string, string>> = {
   '#': 'warning',
 };
 
-function toRunEvent(entry: Entry, names: Names): RunEvent {
+function toRunEvent(entry: TimelineEntry, names: LogNodeNames): RunEvent {
   const { event, mark, source, atMs } = entry;
   const level = Object.hasOwn(EVENTS, event) ? EVENTS[event as EventName].level : LEVEL_BY_MARK[mark]!;
   const message = event === 'next-failover-delay' ? failoverDelayEnd(entry) : renameMessage(entry, names);
@@ -176,7 +176,7 @@ function toRunEvent(entry: Entry, names: Names): RunEvent {
 }
 
 /** The end of a failover delay on the common clock. The log gives it in local time, in whole seconds. */
-function failoverDelayEnd({ message, atMs, localMs }: Entry): string {
+function failoverDelayEnd({ message, atMs, localMs }: TimelineEntry): string {
   const untilMs = parseCtime(message);
   return untilMs === null ? '' : String(untilMs + (atMs - localMs));
 }
@@ -191,9 +191,9 @@ function relativeToZero(events: readonly RunEvent[], zeroMs: number): RunEvent[]
 
 function documentOf(
   events: readonly RunEvent[],
-  { sources }: Sources,
+  { sources }: ParsedLogs,
   sentinels: readonly string[],
-  { zeroReason, zeroMs }: Window,
+  { zeroReason, zeroMs }: TimeWindow,
   stamp: (ms: number) => string,
 ): RunDocument {
   const versions = [...new Set(sources.map(({ version }) => version).filter((version) => version !== ''))];
@@ -216,7 +216,7 @@ function documentOf(
   };
 }
 
-function nodeOf(source: Source, names: Names, identities: Identities): ImportedNode {
+function nodeOf(source: LogSource, names: LogNodeNames, identities: Identities): ImportedNode {
   return {
     name: names.sourceName(source),
     kind: source.kind,
@@ -226,7 +226,7 @@ function nodeOf(source: Source, names: Names, identities: Identities): ImportedN
   };
 }
 
-function zoneText({ zoneMin, zoneKnown }: Timeline, { yearless }: Sources): string {
+function zoneText({ zoneMin, zoneKnown }: Timeline, { yearless }: ParsedLogs): string {
   const year = yearless ? ', the logs have no year' : '';
   if (!zoneKnown) return `local time of the logs${year}`;
   const sign = zoneMin < 0 ? '-' : '+';

@@ -1,5 +1,5 @@
 /** Parses one line of a Redis log, including any prefix added by Docker, Compose, kubectl or syslog. */
-import { monthNumber, parseInstant, type Stamp, timeOfDay } from '../../util/text/calendar.ts';
+import { monthIndex, parseInstant, type LogTimestamp, parseTimeOfDayMs } from '../../util/text/calendar.ts';
 
 /**
  * X: Sentinel, M: master, S: replica, C: child process or starting server. `?`: Redis 2.8 and earlier, which
@@ -13,7 +13,7 @@ export interface LogLine {
   /** The container runtime's timestamp in the prefix, in Unix ms. Null if there is none. */
   readonly originMs: number | null;
   readonly role: LogRole;
-  readonly stamp: Stamp;
+  readonly stamp: LogTimestamp;
   /** The log level: `.` debug, `-` verbose, `*` notice, `#` warning. */
   readonly mark: string;
   readonly text: string;
@@ -27,8 +27,8 @@ const ANSI_ESCAPES = new RegExp(`${String.fromCharCode(27)}\\[[0-9;]*[A-Za-z]`, 
 export function parseLogLine(raw: string): LogLine | null {
   const match = LOG_LINE.exec(unwrap(raw));
   if (match === null) return null;
-  const month = monthNumber(match[4]!);
-  const dayMs = timeOfDay(match[6]!, match[7] ?? '');
+  const month = monthIndex(match[4]!);
+  const dayMs = parseTimeOfDayMs(match[6]!, match[7] ?? '');
   const day = Number(match[3]);
   if (month < 0 || dayMs === null || day < 1 || day > 31) return null;
   return {

@@ -1,15 +1,15 @@
 /** Collects the nodes that the logs mention: data nodes by address, Sentinels by id. */
 import { parseInstance, parseSwitch, parseVote } from '../../domain/document/payload.ts';
 import { type Address, addressKey, parseAddress } from './address.ts';
-import type { Source, SourceEvent } from './sources.ts';
+import type { LogSource, SourceEvent } from './sources.ts';
 
-export interface Members {
+export interface MentionedNodes {
   /** The data nodes that Sentinels mention, by `host:port`, in order of first mention. */
   readonly data: ReadonlyMap<string, Address>;
   /** Maps a Sentinel's id to the addresses at which its peers saw it. */
   readonly sentinels: ReadonlyMap<string, readonly Address[]>;
   /** The ids of the Sentinels that each log mentions as peers. */
-  readonly peersOf: ReadonlyMap<Source, ReadonlySet<string>>;
+  readonly peersOf: ReadonlyMap<LogSource, ReadonlySet<string>>;
   /** The names of the monitored masters. */
   readonly masters: ReadonlySet<string>;
 }
@@ -17,11 +17,11 @@ export interface Members {
 interface MutableNodes {
   readonly data: Map<string, Address>;
   readonly sentinels: Map<string, Address[]>;
-  readonly peersOf: Map<Source, Set<string>>;
+  readonly peersOf: Map<LogSource, Set<string>>;
   readonly masters: Set<string>;
 }
 
-export function membersOf(sources: readonly Source[]): Members {
+export function collectMentionedNodes(sources: readonly LogSource[]): MentionedNodes {
   const nodes: MutableNodes = {
     data: new Map(),
     sentinels: new Map(),

@@ -1,14 +1,14 @@
 /** Assigns node names to the logs, addresses and Sentinel ids of an import. */
 import { type Address, addressKey, parseAddress } from './address.ts';
 import type { Identities } from './identify.ts';
-import type { Members } from './members.ts';
-import { type Source, sourceKeys, sourceLabel } from './sources.ts';
+import type { MentionedNodes } from './members.ts';
+import { type LogSource, sourceKeys, sourceLabel } from './sources.ts';
 
 /** Names given by the user: maps an address, host, Sentinel id, file or container to a node name. */
-export type GivenNames = ReadonlyMap<string, string>;
+export type UserNames = ReadonlyMap<string, string>;
 
-export interface Names {
-  readonly sourceName: (source: Source) => string;
+export interface LogNodeNames {
+  readonly sourceName: (source: LogSource) => string;
   readonly dataName: (address: Address) => string;
   readonly sentinelName: (id: string) => string;
   /** The user's keys that match nothing in the logs. */
@@ -20,19 +20,19 @@ export interface Names {
 }
 
 interface Context {
-  readonly sources: readonly Source[];
-  readonly mentioned: Members;
+  readonly sources: readonly LogSource[];
+  readonly mentioned: MentionedNodes;
   readonly identities: Identities;
-  readonly userNames: GivenNames;
+  readonly userNames: UserNames;
   readonly used: Set<string>;
 }
 
-export function namesOf(
-  sources: readonly Source[],
-  mentioned: Members,
+export function assignNodeNames(
+  sources: readonly LogSource[],
+  mentioned: MentionedNodes,
   identities: Identities,
-  userNames: GivenNames,
-): Names {
+  userNames: UserNames,
+): LogNodeNames {
   const context: Context = { sources, mentioned, identities, userNames, used: new Set() };
   const sourceNames = nameSources(context);
   const byKey = new Map<string, string>();
@@ -73,8 +73,8 @@ function userNameFor(context: Context, keys: readonly string[]): string | null {
   return name;
 }
 
-function nameSources(context: Context): Map<Source, string> {
-  const names = new Map<Source, string>();
+function nameSources(context: Context): Map<LogSource, string> {
+  const names = new Map<LogSource, string>();
   const labels = uniqueLabels(context.sources);
   for (const source of context.sources) {
     const keys = (context.identities.keys.get(source) ?? []).flatMap((key) =>
@@ -85,7 +85,7 @@ function nameSources(context: Context): Map<Source, string> {
   return names;
 }
 
-function memberKeys(context: Context, source: Source, key: string): string[] {
+function memberKeys(context: Context, source: LogSource, key: string): string[] {
   if (source.kind === 'sentinel') {
     return sentinelKeys(context, key, context.mentioned.sentinels.get(key) ?? []);
   }
@@ -96,9 +96,9 @@ function memberKeys(context: Context, source: Source, key: string): string[] {
  * Derives unique node names from log names. Duplicates use their folder name, a Sentinel that shares a name
  * with a server gets `-sentinel`, and the rest are numbered.
  */
-function uniqueLabels(sources: readonly Source[]): Map<Source, string> {
+function uniqueLabels(sources: readonly LogSource[]): Map<LogSource, string> {
   const labels = new Map(sources.map((source) => [source, sourceLabel(source)]));
-  const isDuplicate = (label: string, kind?: Source['kind']) =>
+  const isDuplicate = (label: string, kind?: LogSource['kind']) =>
     sources.filter((each) => labels.get(each) === label && (kind === undefined || each.kind === kind))
       .length > 1;
   const folders = sources.filter((source) => isDuplicate(labels.get(source)!, source.kind));
@@ -116,7 +116,7 @@ function uniqueLabels(sources: readonly Source[]): Map<Source, string> {
 }
 
 /** The log's folder name (`host-a/sentinel.log` → `host-a`), or its usual label if the path has no folder. */
-function folderLabel(source: Source): string {
+function folderLabel(source: LogSource): string {
   const folder = source.file.split(/[\\/]/).at(-2) ?? '';
   return folder === '' || folder === '.' ? sourceLabel(source) : folder;
 }

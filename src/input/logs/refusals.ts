@@ -1,18 +1,18 @@
 /** Errors for logs that cannot be imported, and warnings for logs whose import is uncertain. */
 import { type Diagnostic, InputError } from '../../util/parsing/diagnostic.ts';
-import { startOf } from '../../util/parsing/problems.ts';
+import { fileStart } from '../../util/parsing/problems.ts';
 import type { Identities } from './identify.ts';
-import type { Names } from './names.ts';
-import type { LogFile, Source, Sources } from './sources.ts';
+import type { LogNodeNames } from './names.ts';
+import type { LogFile, LogSource, ParsedLogs } from './sources.ts';
 
 /**
  * Checks that the logs can be imported.
  * @throws InputError if a file is not a log, there is no Sentinel log, or there are no events.
  */
-export function refuseStrangers(files: readonly LogFile[], { sources }: Sources): void {
+export function validateLogs(files: readonly LogFile[], { sources }: ParsedLogs): void {
   const logPaths = new Set(sources.filter(({ recognised }) => recognised > 0).map(({ file }) => file));
   const problems = files.filter(({ path }) => !logPaths.has(path)).map(notALogError);
-  const at = startOf(files[0]?.path ?? '');
+  const at = fileStart(files[0]?.path ?? '');
   if (problems.length === 0 && !sources.some(({ kind }) => kind === 'sentinel')) {
     problems.push({
       severity: 'error',
@@ -53,8 +53,8 @@ function notALogError({ path, text }: LogFile): Diagnostic {
 
 /** Diagnostics for logs that were not identified or only guessed, and for clocks that jumped backwards. */
 export function sourceWarnings(
-  sources: readonly Source[],
-  names: Names,
+  sources: readonly LogSource[],
+  names: LogNodeNames,
   identities: Identities,
 ): Diagnostic[] {
   return sources.flatMap((source) => {
@@ -68,11 +68,11 @@ export function sourceWarnings(
   });
 }
 
-function unidentifiedWarning(source: Source, name: string): Diagnostic {
+function unidentifiedWarning(source: LogSource, name: string): Diagnostic {
   const isSentinel = source.kind === 'sentinel';
   return {
     severity: 'warning',
-    at: startOf(source.file),
+    at: fileStart(source.file),
     message: isSentinel
       ? `the id of ${name} is not known: its votes stand under another name`
       : `the address of ${name} is not known: what Sentinels say of it stands under another name`,
@@ -82,11 +82,11 @@ function unidentifiedWarning(source: Source, name: string): Diagnostic {
   };
 }
 
-function guessedAddressNote(source: Source, names: Names, key: string): Diagnostic {
+function guessedAddressNote(source: LogSource, names: LogNodeNames, key: string): Diagnostic {
   const name = names.sourceName(source);
   return {
     severity: 'note',
-    at: startOf(source.file),
+    at: fileStart(source.file),
     message: `${name} is taken for ${key}, as no other log or address is left`,
     found: '',
     expected: '',
@@ -94,7 +94,7 @@ function guessedAddressNote(source: Source, names: Names, key: string): Diagnost
   };
 }
 
-function clockJumpWarning(source: Source, { line, byMs }: NonNullable<Source['clockWentBack']>): Diagnostic {
+function clockJumpWarning(source: LogSource, { line, byMs }: NonNullable<LogSource['clockWentBack']>): Diagnostic {
   return {
     severity: 'warning',
     at: { file: source.file, line, column: 1 },

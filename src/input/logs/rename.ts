@@ -1,11 +1,11 @@
 /** Replaces addresses and Sentinel ids in event messages with node names. */
 import { parseInstance, parseSwitch } from '../../domain/document/payload.ts';
 import { type Address, addressKey, parseAddress } from './address.ts';
-import type { Names } from './names.ts';
+import type { LogNodeNames } from './names.ts';
 import type { LoggedEvent } from './sentinelLines.ts';
 
 /** Rewrites a logged message into the form used in a run result. */
-export function renameMessage({ event, message }: LoggedEvent, names: Names): string {
+export function renameMessage({ event, message }: LoggedEvent, names: LogNodeNames): string {
   switch (event) {
     case '+switch-master':
       return renameSwitch(message, names);
@@ -23,12 +23,12 @@ export function renameMessage({ event, message }: LoggedEvent, names: Names): st
   }
 }
 
-function dataNameOf(text: string, names: Names): string {
+function dataNameOf(text: string, names: LogNodeNames): string {
   const address = parseAddress(text);
   return address === null ? text : names.dataName(address);
 }
 
-function renamePayload(message: string, names: Names): string | null {
+function renamePayload(message: string, names: LogNodeNames): string | null {
   const instance = parseInstance(message);
   const { type, name, port, master, masterHost, masterPort, rest } = instance;
   if (type === '') return null;
@@ -53,12 +53,12 @@ function instanceName(type: string, name: string, node: string, address: Address
  * A Sentinel's node name, or its address if the id is unknown: up to Redis 2.8, Sentinels were named by
  * address.
  */
-function sentinelNode(name: string, address: Address, names: Names): string {
+function sentinelNode(name: string, address: Address, names: LogNodeNames): string {
   const nodeName = names.sentinelName(name);
   return nodeName === name ? addressKey(address) : nodeName;
 }
 
-function renameSwitch(message: string, names: Names): string {
+function renameSwitch(message: string, names: LogNodeNames): string {
   const { master, from, fromPort, to, toPort } = parseSwitch(message);
   if (master === '') return message;
   const [before, after] = [
@@ -69,7 +69,7 @@ function renameSwitch(message: string, names: Names): string {
 }
 
 /** Rewrites `master <name> <host> <port> ip <host> port <port> for <id>`. */
-function renameAddressSwitch(message: string, names: Names): string {
+function renameAddressSwitch(message: string, names: LogNodeNames): string {
   const instance = parseInstance(message);
   if (instance.type === '') return renameWords(message, names);
   const id = instance.rest.at(-1) ?? '';
@@ -79,7 +79,7 @@ function renameAddressSwitch(message: string, names: Names): string {
 }
 
 /** Replaces Sentinel ids and the `host:port` of data nodes anywhere in a message. */
-function renameWords(message: string, names: Names): string {
+function renameWords(message: string, names: LogNodeNames): string {
   return message
     .split(' ')
     .map((word) => {

@@ -51,13 +51,13 @@ const IGNORED_LINES: readonly RegExp[] = [
 ];
 
 /** The event for a line; `quiet` for a known line that yields none. Null if the line is not recognised. */
-export function readSentinelLine(text: string): LoggedEvent | 'quiet' | null {
+export function parseSentinelLine(text: string): LoggedEvent | 'quiet' | null {
   const event = EVENT_LINE.exec(text);
   if (event !== null) return { event: event[1]!, message: (event[2] ?? '').trim() };
-  return readByRules(text, RULES, IGNORED_LINES);
+  return matchLineRules(text, RULES, IGNORED_LINES);
 }
 
-export function readByRules(
+export function matchLineRules(
   text: string,
   rules: readonly LineRule[],
   ignored: readonly RegExp[],

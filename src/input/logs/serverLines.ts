@@ -1,6 +1,6 @@
 /** Converts redis-server log lines to the simulator's events. Older versions write `slave` for `replica`. */
 import type { LogLine } from './logLine.ts';
-import { type LineRule, type LoggedEvent, readByRules } from './sentinelLines.ts';
+import { type LineRule, type LoggedEvent, matchLineRules } from './sentinelLines.ts';
 
 const RULES: readonly LineRule[] = [
   [/^(?:Connecting to|Reconnecting to) MASTER (\S+) after failure$/, 'replica-connecting', '$1'],
@@ -76,8 +76,8 @@ const IGNORED_LINES: readonly RegExp[] = [
  * The event for a line; `quiet` for a known line that yields none, null for an unknown one. Lines of a child
  * process yield none, because the parent logs the result too.
  */
-export function readServerLine({ role, text }: Pick<LogLine, 'role' | 'text'>): LoggedEvent | 'quiet' | null {
-  const event = readByRules(text, RULES, IGNORED_LINES);
+export function parseServerLine({ role, text }: Pick<LogLine, 'role' | 'text'>): LoggedEvent | 'quiet' | null {
+  const event = matchLineRules(text, RULES, IGNORED_LINES);
   return role === 'C' && event !== null ? 'quiet' : event;
 }
 

@@ -1,10 +1,10 @@
 /** Parses log files and groups their lines by the process that wrote them. */
 import { basename } from 'node:path';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { stampMs } from '../../util/text/calendar.ts';
+import { timestampMs } from '../../util/text/calendar.ts';
 import { type LogLine, parseLogLine } from './logLine.ts';
-import { type LoggedEvent, ownSentinelId, readSentinelLine } from './sentinelLines.ts';
-import { ownAddress, readServerLine } from './serverLines.ts';
+import { type LoggedEvent, ownSentinelId, parseSentinelLine } from './sentinelLines.ts';
+import { ownAddress, parseServerLine } from './serverLines.ts';
 
 export interface LogFile {
   readonly path: string;
@@ -19,13 +19,13 @@ export interface SourceEvent extends LoggedEvent {
 }
 
 /** A line that was not recognised. */
-export interface StrangeLine {
+export interface UnrecognisedLine {
   readonly at: Position;
   readonly text: string;
 }
 
 /** One process's log: a whole file, or one container's lines in a file. */
-export interface Source {
+export interface LogSource {
   readonly file: string;
   /** The container, pod or host in the lines' prefix; empty if there is none. */
   readonly origin: string;
@@ -52,11 +52,11 @@ export interface Source {
   clockWentBack: { readonly line: number; readonly byMs: number } | null;
 }
 
-export interface Sources {
-  readonly sources: readonly Source[];
-  readonly unrecognised: readonly StrangeLine[];
+export interface ParsedLogs {
+  readonly sources: readonly LogSource[];
+  readonly unrecognised: readonly UnrecognisedLine[];
   /** Non-blank lines without a Redis timestamp. */
-  readonly unstamped: readonly StrangeLine[];
+  readonly unstamped: readonly UnrecognisedLine[];
   /** The number of known lines that yield no event. */
   readonly quiet: number;
   /** Whether the timestamps lack a year. */
@@ -72,9 +72,9 @@ interface LocatedLine {
 /** The year assumed for timestamps without one: a leap year, so that every date is valid. */
 const DEFAULT_YEAR = 2000;
 
-export function readSources(files: readonly LogFile[]): Sources {
+export function parseLogs(files: readonly LogFile[]): ParsedLogs {
   const lines: LocatedLine[] = [];
-  const unstamped: StrangeLine[] = [];
+  const unstamped: UnrecognisedLine[] = [];
   let signals = 0;
   for (const { path, text } of files) {
     text.split(/\r?\n/).forEach((raw, index) => {
@@ -97,12 +97,12 @@ export function readSources(files: readonly LogFile[]): Sources {
   };
 }
 
-function unrecognisedLine(file: string, line: number, text: string): StrangeLine {
+function unrecognisedLine(file: string, line: number, text: string): UnrecognisedLine {
   return { at: { file, line, column: 1 }, text };
 }
 
 interface SourceState {
-  readonly source: Source;
+  readonly source: LogSource;
   year: number;
   month: number;
   lastMs: number;
@@ -110,7 +110,7 @@ interface SourceState {
 
 interface ParseState {
   readonly sources: Map<string, SourceState>;
-  readonly strange: StrangeLine[];
+  readonly strange: UnrecognisedLine[];
   quiet: number;
   readonly year: number;
 }
@@ -140,7 +140,7 @@ function readLine(
     source.zoneMin ??= Math.round((localMs - line.originMs) / 900_000) * 15;
   }
   recordIdentity(source, line, localMs);
-  const event = isSentinel ? readSentinelLine(line.text) : readServerLine(line);
+  const event = isSentinel ? parseSentinelLine(line.text) : parseServerLine(line);
   if (event === null) {
     state.strange.push(unrecognisedLine(file, number, line.text));
     return;
@@ -150,11 +150,11 @@ function readLine(
   else source.events.push({ ...event, localMs, mark: line.mark, line: number });
 }
 
-function sourceStateOf(state: ParseState, file: string, origin: string, kind: Source['kind']): SourceState {
+function sourceStateOf(state: ParseState, file: string, origin: string, kind: LogSource['kind']): SourceState {
   const key = `${file}\0${origin}\0${kind}`;
   const known = state.sources.get(key);
   if (known !== undefined) return known;
-  const source: Source = {
+  const source: LogSource = {
     file,
     origin,
     kind,
@@ -174,10 +174,10 @@ function sourceStateOf(state: ParseState, file: string, origin: string, kind: So
 
 /** A line's local time in ms. For timestamps without a year, January after December starts the next year. */
 function localTimeMs(sourceState: SourceState, { stamp }: LogLine): number {
-  if (stamp.year !== null) return stampMs(stamp, stamp.year);
+  if (stamp.year !== null) return timestampMs(stamp, stamp.year);
   if (sourceState.month === 11 && stamp.month === 0) sourceState.year++;
   sourceState.month = stamp.month;
-  return stampMs(stamp, sourceState.year);
+  return timestampMs(stamp, sourceState.year);
 }
 
 const CLOCK_JUMP_THRESHOLD_MS = 100;
@@ -188,7 +188,7 @@ function recordClockJump(sourceState: SourceState, localMs: number, line: number
   sourceState.lastMs = localMs;
 }
 
-function recordIdentity(source: Source, { role, text }: LogLine, localMs: number): void {
+function recordIdentity(source: LogSource, { role, text }: LogLine, localMs: number): void {
   if ((role === 'M' || role === 'S') && source.roles.at(-1)?.role !== role) {
     source.roles.push({ role, fromMs: localMs });
   }
@@ -201,12 +201,12 @@ function recordIdentity(source: Source, { role, text }: LogLine, localMs: number
 }
 
 /** A log's label: the name in its lines' prefix, otherwise the file name without the extension. */
-export function sourceLabel(source: Source): string {
+export function sourceLabel(source: LogSource): string {
   return source.origin === '' ? basename(source.file).replace(/\.(log|txt|out)$/i, '') : source.origin;
 }
 
 /** All keys by which the user can refer to this log. */
-export function sourceKeys(source: Source): string[] {
+export function sourceKeys(source: LogSource): string[] {
   if (source.origin !== '') return [source.origin];
   return [source.file, basename(source.file), sourceLabel(source)];
 }

@@ -1,9 +1,9 @@
 /** Merges the events of all logs onto one clock. */
-import type { Source, SourceEvent } from './sources.ts';
+import type { LogSource, SourceEvent } from './sources.ts';
 
 /** An event with its time in Unix ms. If the time zone is unknown, local time is treated as UTC. */
-export interface Entry extends SourceEvent {
-  readonly source: Source;
+export interface TimelineEntry extends SourceEvent {
+  readonly source: LogSource;
   readonly atMs: number;
 }
 
@@ -11,11 +11,11 @@ export interface ClockOptions {
   /** The UTC offset in minutes for logs that do not reveal theirs. Null if not given. */
   readonly zoneMin: number | null;
   /** The correction to add to a log's timestamps. */
-  readonly offsetMs: (source: Source) => number;
+  readonly offsetMs: (source: LogSource) => number;
 }
 
 export interface Timeline {
-  readonly entries: readonly Entry[];
+  readonly entries: readonly TimelineEntry[];
   /** The UTC offset in which times are displayed, in minutes. */
   readonly zoneMin: number;
   /** Whether the time zone was given or detected from the logs. */
@@ -23,7 +23,7 @@ export interface Timeline {
 }
 
 /** Sorts all events by time. Ties keep the order of the files, and of the lines within a file. */
-export function timelineOf(sources: readonly Source[], clock: ClockOptions): Timeline {
+export function timelineOf(sources: readonly LogSource[], clock: ClockOptions): Timeline {
   const detected = [...new Set(sources.flatMap(({ zoneMin }) => (zoneMin === null ? [] : [zoneMin])))];
   const common = clock.zoneMin ?? (detected.length === 1 ? detected[0]! : null);
   const entries = sources.flatMap((source) => {

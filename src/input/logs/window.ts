@@ -1,10 +1,10 @@
 /** Selects the time window of the logs to import, and its time zero. All times are absolute, in ms. */
 import { parseInstance } from '../../domain/document/payload.ts';
 import type { RunEvent, RunFailover } from '../../domain/document/runDocument.ts';
-import { inForce } from '../../domain/document/states.ts';
-import { downSince } from '../../domain/metrics/phases.ts';
+import { activeStateEvents } from '../../domain/document/states.ts';
+import { firstSdownAt } from '../../domain/metrics/phases.ts';
 
-export interface Window {
+export interface TimeWindow {
   readonly zeroMs: number;
   /** A human-readable reason for the choice of time zero. */
   readonly zeroReason: string;
@@ -14,28 +14,28 @@ export interface Window {
 }
 
 /** The window that the user requested, with times on the same clock as the events. */
-export interface WindowWishes {
+export interface WindowRequest {
   readonly zeroMs: number | null;
-  readonly from: Edge | null;
-  readonly to: Edge | null;
+  readonly from: WindowBoundary | null;
+  readonly to: WindowBoundary | null;
   /** The 1-based number of the failover to import. Null for all. */
   readonly failover: number | null;
 }
 
 /** A window boundary: an absolute time, or an offset from time zero. */
-export type Edge = { readonly atMs: number } | { readonly afterZeroMs: number };
+export type WindowBoundary = { readonly atMs: number } | { readonly afterZeroMs: number };
 
 /** How much of the logs to include before the first `+sdown` of a selected failover. */
 const LEAD_MS = 10_000;
 
-export function windowOf(
+export function selectWindow(
   events: readonly RunEvent[],
   failovers: readonly RunFailover[],
-  request: WindowWishes,
-): Window {
+  request: WindowRequest,
+): TimeWindow {
   const span = request.failover === null ? null : failoverSpanOf(events, failovers, request.failover);
   const zero = chooseTimeZero(events, request, span);
-  const boundaryMs = (boundary: Edge | null) =>
+  const boundaryMs = (boundary: WindowBoundary | null) =>
     boundary === null ? null : 'atMs' in boundary ? boundary.atMs : zero.zeroMs + boundary.afterZeroMs;
   return {
     ...zero,
@@ -44,11 +44,11 @@ export function windowOf(
   };
 }
 
-type TimeZero = Pick<Window, 'zeroMs' | 'zeroReason'>;
+type TimeZero = Pick<TimeWindow, 'zeroMs' | 'zeroReason'>;
 
 function chooseTimeZero(
   events: readonly RunEvent[],
-  request: WindowWishes,
+  request: WindowRequest,
   span: FailoverSpan | null,
 ): TimeZero {
   if (request.zeroMs !== null) return { zeroMs: request.zeroMs, zeroReason: 'as given' };
@@ -83,13 +83,13 @@ function failoverSpanOf(
   number: number,
 ): FailoverSpan {
   const failover = failovers[number - 1]!;
-  const downMs = downSince(failover, events);
+  const downMs = firstSdownAt(failover, events);
   const startMs = downMs ?? failover.tryAt;
   const endMs = failover.switchAt ?? failover.abortedAt ?? failover.tryAt;
   const next = failovers
     .slice(number)
     .find(({ master, tryAt }) => master === failover.master && tryAt > endMs);
-  const nextDownMs = next === undefined ? null : downSince(next, events);
+  const nextDownMs = next === undefined ? null : firstSdownAt(next, events);
   const nextMs = nextDownMs !== null && nextDownMs > endMs ? nextDownMs : next?.tryAt;
   return {
     startMs,
@@ -104,7 +104,7 @@ function failoverSpanOf(
  * The events in the window, preceded by earlier events whose state still holds when it begins, at their
  * original times.
  */
-export function eventsIn(events: readonly RunEvent[], { fromMs, toMs }: Window): RunEvent[] {
+export function eventsInWindow(events: readonly RunEvent[], { fromMs, toMs }: TimeWindow): RunEvent[] {
   const before = events.filter(({ t }) => t < fromMs);
-  return [...inForce(before), ...events.filter(({ t }) => t >= fromMs && t < toMs)];
+  return [...activeStateEvents(before), ...events.filter(({ t }) => t >= fromMs && t < toMs)];
 }

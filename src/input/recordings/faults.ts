@@ -1,15 +1,15 @@
 /** Validates the JSON records of a file against a schema and reports violations with their positions. */
 import type * as z from 'zod';
-import type { Path } from '../../util/parsing/jsonScanner.ts';
+import type { JsonPath } from '../../util/parsing/jsonScanner.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
-import { EXPECTED, HINT, type Piece } from './pieces.ts';
+import { EXPECTED_RUN_FILE, RUN_FILE_HINT, type JsonRecord } from './pieces.ts';
 
 const ISSUES_MAX = 5;
 
 /** A validated document and the JSON record it came from. */
-export interface Parsed<T> {
+export interface ParsedRecord<T> {
   readonly document: T;
-  readonly record: Piece;
+  readonly record: JsonRecord;
 }
 
 /**
@@ -17,12 +17,12 @@ export interface Parsed<T> {
  * `problems`.
  * @param scenarioHint the hint to show if a scenario was given instead of a run result.
  */
-export function parsePieces<T>(
-  records: readonly Piece[],
+export function validateRecords<T>(
+  records: readonly JsonRecord[],
   schema: z.ZodType<T>,
   scenarioHint: string,
   problems: Problems,
-): Parsed<T>[] {
+): ParsedRecord<T>[] {
   let issuesLeft = ISSUES_MAX;
   return records.flatMap((record) => {
     const result = schema.safeParse(record.value);
@@ -35,7 +35,7 @@ export function parsePieces<T>(
 }
 
 function addSchemaError(
-  record: Piece,
+  record: JsonRecord,
   issue: z.core.$ZodIssue,
   scenarioHint: string,
   problems: Problems,
@@ -46,8 +46,8 @@ function addSchemaError(
   const detail = isRoot ? '' : `: ${pathText(issue.path)} is ${found === undefined ? 'missing' : 'wrong'}`;
   addError(problems, record.at(issue.path), `not a run document${detail}`, {
     found: found === undefined ? '' : JSON.stringify(found),
-    expected: concernsKind ? EXPECTED : expectedText(issue),
-    hint: isScenario(record.value) ? scenarioHint : concernsKind ? HINT : '',
+    expected: concernsKind ? EXPECTED_RUN_FILE : expectedText(issue),
+    hint: isScenario(record.value) ? scenarioHint : concernsKind ? RUN_FILE_HINT : '',
   });
 }
 
@@ -55,7 +55,7 @@ function isScenario(value: unknown): boolean {
   return typeof value === 'object' && value !== null && 'topology' in value && !('events' in value);
 }
 
-function valueAt(value: unknown, path: Path): unknown {
+function valueAt(value: unknown, path: JsonPath): unknown {
   let found = value;
   for (const key of path) {
     if (typeof found !== 'object' || found === null || !Object.hasOwn(found, key)) return undefined;
@@ -65,7 +65,7 @@ function valueAt(value: unknown, path: Path): unknown {
 }
 
 /** Formats a path such as `events[3].t`. */
-function pathText(path: Path): string {
+function pathText(path: JsonPath): string {
   return path
     .map((key, index) => (typeof key === 'number' ? `[${key}]` : `${index === 0 ? '' : '.'}${String(key)}`))
     .join('');

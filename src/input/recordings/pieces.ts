@@ -3,24 +3,24 @@
  * Lines.
  */
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { jsonFault, memberOffsets, offsetOf } from '../../util/parsing/jsonPlaces.ts';
-import type { Path } from '../../util/parsing/jsonScanner.ts';
-import { addError, type Problems, startOf } from '../../util/parsing/problems.ts';
+import { findJsonSyntaxError, jsonElementOffsets, jsonValueOffset } from '../../util/parsing/jsonPlaces.ts';
+import type { JsonPath } from '../../util/parsing/jsonScanner.ts';
+import { addError, type Problems, fileStart } from '../../util/parsing/problems.ts';
 import { readText } from '../../util/parsing/source.ts';
 
 const FILE_BYTES_MAX = 268_435_456;
 const SYNTAX_ERRORS_MAX = 5;
 const EXCERPT_LENGTH_MAX = 40;
 
-export const EXPECTED = 'a run document ("schema": "sentinelsim/run/1"), a list of them, or one a line';
-export const HINT = 'sentinelsim run … --out FILE, sentinelsim import and npm run record write such files';
+export const EXPECTED_RUN_FILE = 'a run document ("schema": "sentinelsim/run/1"), a list of them, or one a line';
+export const RUN_FILE_HINT = 'sentinelsim run … --out FILE, sentinelsim import and npm run record write such files';
 
 /** One JSON value of a file, expected to be a run result. */
-export interface Piece {
+export interface JsonRecord {
   readonly file: string;
   readonly value: unknown;
   /** The position of the value at `path`, or of its nearest existing ancestor. */
-  readonly at: (path: Path) => Position;
+  readonly at: (path: JsonPath) => Position;
 }
 
 /** A section of a file's text and the line on which it starts. */
@@ -34,10 +34,10 @@ interface TextChunk {
  * Reads the records of a file of at most 256 MiB. If it is unreadable or not JSON, adds errors to `problems`
  * and returns none.
  */
-export function readPieces(file: string, problems: Problems): Piece[] {
+export function readJsonRecords(file: string, problems: Problems): JsonRecord[] {
   const opened = readText(file, FILE_BYTES_MAX);
   if ('error' in opened) {
-    addError(problems, startOf(file), opened.error, { expected: EXPECTED, hint: opened.hint });
+    addError(problems, fileStart(file), opened.error, { expected: EXPECTED_RUN_FILE, hint: opened.hint });
     return [];
   }
   const errors: Problems = [];
@@ -45,12 +45,12 @@ export function readPieces(file: string, problems: Problems): Piece[] {
   problems.push(...errors.slice(0, SYNTAX_ERRORS_MAX));
   if (errors.length > 0) return [];
   if (records.length === 0) {
-    addError(problems, startOf(file), 'there is no run in this file', { expected: EXPECTED, hint: HINT });
+    addError(problems, fileStart(file), 'there is no run in this file', { expected: EXPECTED_RUN_FILE, hint: RUN_FILE_HINT });
   }
   return records;
 }
 
-function recordsOf(whole: TextChunk, problems: Problems): Piece[] {
+function recordsOf(whole: TextChunk, problems: Problems): JsonRecord[] {
   const parsed = parse(whole.text);
   if (parsed !== null) return split(whole, parsed.value);
   const lines = linesOf(whole);
@@ -87,32 +87,32 @@ function isJsonLines(lines: readonly TextChunk[]): boolean {
 }
 
 function addSyntaxError(chunk: TextChunk, problems: Problems): void {
-  const { offset, expected } = jsonFault(chunk.text)!;
+  const { offset, expected } = findJsonSyntaxError(chunk.text)!;
   const [found = ''] = chunk.text.slice(offset, offset + EXCERPT_LENGTH_MAX).split('\n');
   addError(problems, positionOf(chunk, offset), 'the file is not JSON', {
     found: offset === chunk.text.length ? 'the end of the text' : found,
-    expected: chunk.text.trim() === '' ? EXPECTED : expected,
-    hint: HINT,
+    expected: chunk.text.trim() === '' ? EXPECTED_RUN_FILE : expected,
+    hint: RUN_FILE_HINT,
   });
 }
 
 /**
  * Splits a list of runs into records. Their offsets are computed lazily, when a position is first requested.
  */
-function split(chunk: TextChunk, value: unknown): Piece[] {
+function split(chunk: TextChunk, value: unknown): JsonRecord[] {
   const { file, text } = chunk;
   const runs = (value as { readonly runs?: unknown } | null)?.runs;
-  const [members, path]: [unknown, Path] = Array.isArray(value) ? [value, []] : [runs, ['runs']];
+  const [members, path]: [unknown, JsonPath] = Array.isArray(value) ? [value, []] : [runs, ['runs']];
   if (!Array.isArray(members)) {
-    return [{ file, value, at: (inner) => positionOf(chunk, offsetOf(text, 0, inner)) }];
+    return [{ file, value, at: (inner) => positionOf(chunk, jsonValueOffset(text, 0, inner)) }];
   }
   let starts: readonly number[] | null = null;
   return members.map((member: unknown, index) => ({
     file,
     value: member,
     at: (inner) => {
-      starts ??= memberOffsets(text, path);
-      return positionOf(chunk, offsetOf(text, starts[index]!, inner));
+      starts ??= jsonElementOffsets(text, path);
+      return positionOf(chunk, jsonValueOffset(text, starts[index]!, inner));
     },
   }));
 }

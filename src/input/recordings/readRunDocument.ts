@@ -1,8 +1,8 @@
 /** Reads one run result from a file. */
-import { addError, type Problems, startOf, throwErrors } from '../../util/parsing/problems.ts';
+import { addError, type Problems, fileStart, throwIfErrors } from '../../util/parsing/problems.ts';
 import { type ExplainableRun, explainableRun, runDocumentSchema } from './dialects.ts';
-import { parsePieces } from './faults.ts';
-import { type Piece, readPieces } from './pieces.ts';
+import { validateRecords } from './faults.ts';
+import { type JsonRecord, readJsonRecords } from './pieces.ts';
 
 const SCENARIO_HINT = 'a scenario is a YAML file: give it the ending .yaml';
 const SEEDS_SHOWN_MAX = 10;
@@ -14,29 +14,29 @@ const SEEDS_SHOWN_MAX = 10;
  */
 export function readRunDocument(file: string, seed: number | null): { run: ExplainableRun; of: number } {
   const problems: Problems = [];
-  const records = readPieces(file, problems);
-  throwErrors(problems);
+  const records = readJsonRecords(file, problems);
+  throwIfErrors(problems);
   const chosen = seed === null ? records[0] : records.find(({ value }) => seedOf(value) === seed);
   if (chosen === undefined) addNoSuchSeed(file, seed, records, problems);
-  const [parsed] = parsePieces(
+  const [parsed] = validateRecords(
     chosen === undefined ? [] : [chosen],
     runDocumentSchema,
     SCENARIO_HINT,
     problems,
   );
-  throwErrors(problems);
+  throwIfErrors(problems);
   return { run: explainableRun(parsed!.document), of: records.length };
 }
 
 function addNoSuchSeed(
   file: string,
   seed: number | null,
-  records: readonly Piece[],
+  records: readonly JsonRecord[],
   problems: Problems,
 ): void {
   const seeds = records.map(({ value }) => seedOf(value)).filter((each) => each !== undefined);
   const more = seeds.length > SEEDS_SHOWN_MAX ? ' …' : '';
-  addError(problems, startOf(file), `no run with seed ${seed} in this file`, {
+  addError(problems, fileStart(file), `no run with seed ${seed} in this file`, {
     found: seeds.length === 0 ? 'no seeds' : `seeds ${seeds.slice(0, SEEDS_SHOWN_MAX).join(', ')}${more}`,
     expected: 'one of these, or no --seed',
   });

@@ -1,14 +1,14 @@
 /** Simulates the special redis-cli modes `--scan` and `--latency`. */
 import type { CliCall } from '../../../models/client/redisCli.ts';
 import type { Message, Reply } from '../../../models/commands.ts';
-import type { CliOptions, Format, Tool } from '../../domain/redis-cli/cliOptions.ts';
+import type { CliOptions, CliFormat, CliMode } from '../../domain/redis-cli/cliOptions.ts';
 
 interface ModePlan {
   readonly options: Partial<CliOptions>;
   readonly args: readonly string[];
   /** How long the mode runs. Null if it runs until its command completes. */
   readonly durationUs: number | null;
-  formatOutput(call: CliCall, format: Format): string;
+  formatOutput(call: CliCall, format: CliFormat): string;
 }
 
 /** A `SCAN` count large enough to return all keys in one reply. */
@@ -19,7 +19,7 @@ function keysIn(reply: Message | undefined): readonly Reply[] {
   return keys?.kind === 'array' ? (keys.items ?? []) : [];
 }
 
-function latencyText({ exchanges }: CliCall, format: Format): string {
+function latencyText({ exchanges }: CliCall, format: CliFormat): string {
   const latenciesMs = exchanges.flatMap(({ sentUs, answeredUs }) =>
     answeredUs === null ? [] : [Math.floor((answeredUs - sentUs) / 1000)],
   );
@@ -32,7 +32,7 @@ function latencyText({ exchanges }: CliCall, format: Format): string {
 }
 
 /** Returns the command and the output formatter for a mode. Undefined if the mode is not simulated. */
-export function toolWork(mode: Tool, { pattern }: CliOptions): ModePlan | undefined {
+export function planCliMode(mode: CliMode, { pattern }: CliOptions): ModePlan | undefined {
   if (mode === 'scan') {
     return {
       options: {},

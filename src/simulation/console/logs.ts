@@ -3,14 +3,14 @@ import { unixUs } from '../../../models/calendar.ts';
 import { EVENTS, type EventName, isLogged } from '../../../models/events.ts';
 import { PID } from '../../../models/serverLog.ts';
 import type { LogEntry } from '../../engine/worldHost.ts';
-import { formatCtime, formatStamp } from '../../util/text/calendar.ts';
+import { formatCtime, formatLogTimestamp } from '../../util/text/calendar.ts';
 import type { Simulation } from '../run/simulation.ts';
 
 /**
  * Returns all lines that a node has logged, across restarts, such as `1:X 05 Jan 2026 09:00:30.123 # +sdown
  * master mymaster 172.18.0.2 6379`.
  */
-export function logOf({ cluster }: Simulation, node: string): string[] {
+export function nodeLogOf({ cluster }: Simulation, node: string): string[] {
   const { logs, state } = cluster.world;
   if (logs === null) throw new Error('this play keeps no logs: consolePlay makes one that does');
   const process = cluster.processByName.get(node);
@@ -30,7 +30,7 @@ export function logOf({ cluster }: Simulation, node: string): string[] {
  */
 function withTimestamp(line: string, wallUs: number): string {
   if (!/^\d+:[XMSC] /.test(line)) return line;
-  const stamp = formatStamp(Math.floor(unixUs(wallUs) / 1000));
+  const stamp = formatLogTimestamp(Math.floor(unixUs(wallUs) / 1000));
   return line.replace(' ', ` ${stamp} `);
 }
 

@@ -1,15 +1,15 @@
 /** Runs redis-cli on a machine of a simulated cluster, with the output and exit codes of the real program. */
-import type { CliCall, CliEnd, Exchange } from '../../../models/client/redisCli.ts';
+import type { CliCall, CliEnd, CliExchange } from '../../../models/client/redisCli.ts';
 import type { Message } from '../../../models/commands.ts';
 import { HOST_NETWORK } from '../../../models/network/membership.ts';
-import { type CliOptions, type Format, parseCli } from '../../domain/redis-cli/cliOptions.ts';
-import { type CliLine, linesOf, plainOptions } from '../../domain/redis-cli/cliOrder.ts';
-import { answerText } from '../../domain/redis-cli/replyText.ts';
-import { PATIENCE_US } from '../../domain/scenario/actionSyntax.ts';
+import { type CliOptions, type CliFormat, parseCli } from '../../domain/redis-cli/cliOptions.ts';
+import { type CliLine, parseCliInput, cliOptionsToArgs } from '../../domain/redis-cli/cliOrder.ts';
+import { formatCliReply } from '../../domain/redis-cli/replyText.ts';
+import { DEFAULT_CLI_TIMEOUT_US } from '../../domain/scenario/actionSyntax.ts';
 import type { Simulation } from '../run/simulation.ts';
-import { toolWork } from './cliTools.ts';
+import { planCliMode } from './cliTools.ts';
 
-export interface Answer {
+export interface CliResult {
   readonly stdout: string;
   readonly stderr: string;
   readonly exitCode: number;
@@ -18,10 +18,10 @@ export interface Answer {
 }
 
 /** The part of a simulation that redis-cli needs: applying an action and advancing time. */
-export type Stage = Pick<Simulation, 'do' | 'step'>;
+export type CliSimulation = Pick<Simulation, 'do' | 'step'>;
 
 /** The stdin, terminal and environment of a redis-cli call. */
-export interface Terminal {
+export interface CliEnvironment {
   readonly stdin: string;
   /** True if stdout is a terminal. */
   readonly tty: boolean;
@@ -34,19 +34,19 @@ export interface Terminal {
  * Runs `redis-cli` with `args` at the current simulated time, on the node `from` or, if that is undefined, on
  * the Docker host. Simulated time advances for as long as the command takes. No real server is contacted.
  */
-export function redisCli(
-  simulation: Stage,
+export function runRedisCli(
+  simulation: CliSimulation,
   from: string | undefined,
   args: readonly string[],
-  environment: Terminal,
-): Answer {
+  environment: CliEnvironment,
+): CliResult {
   const { REDISCLI_AUTH } = environment.env;
   const parsed = parseCli(args, REDISCLI_AUTH);
   if ('problem' in parsed) return { stdout: '', stderr: `${parsed.problem}\n`, exitCode: 1 };
   if ('unsimulated' in parsed) return unsimulatedResult(parsed.unsimulated);
   const { options } = parsed;
   if (options.mode === 'version') return { stdout: 'redis-cli 7.0.15\n', stderr: '', exitCode: 0 };
-  const modePlan = options.mode === null ? null : toolWork(options.mode, options);
+  const modePlan = options.mode === null ? null : planCliMode(options.mode, options);
   if (modePlan === undefined) return unsimulatedResult(`--${options.mode}`);
   const commandArgs = options.lastFromInput ? [...parsed.words, environment.stdin] : parsed.words;
   const session: Session = {
@@ -54,7 +54,7 @@ export function redisCli(
     at: from ?? HOST_NETWORK,
     options,
     format: options.format ?? (environment.tty ? 'standard' : 'raw'),
-    timeoutUs: environment.timeoutMs === undefined ? PATIENCE_US : environment.timeoutMs * 1000,
+    timeoutUs: environment.timeoutMs === undefined ? DEFAULT_CLI_TIMEOUT_US : environment.timeoutMs * 1000,
   };
   const warning = options.hasPasswordArg && options.warnsOfPassword ? PASSWORD_WARNING : '';
   if (modePlan !== null) {
@@ -71,43 +71,43 @@ export function redisCli(
   const result =
     commandArgs.length > 0
       ? runCommand(session, commandArgs)
-      : runInputLines(session, linesOf(environment.stdin));
+      : runInputLines(session, parseCliInput(environment.stdin));
   return { ...result, stderr: warning + result.stderr };
 }
 
 const PASSWORD_WARNING =
   "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n";
 
-function unsimulatedResult(option: string): Answer {
+function unsimulatedResult(option: string): CliResult {
   const stderr = `sentinelsim does not simulate redis-cli ${option}\n`;
   return { stdout: '', stderr, exitCode: 1, unsimulated: option };
 }
 
 /** Returns the error result of a call that failed to connect or was cut short. Null if the call completed. */
-function failureOf({ ended }: CliCall, options: CliOptions): Answer | null {
+function failureOf({ ended }: CliCall, options: CliOptions): CliResult | null {
   return ended === 'done'
     ? null
     : { stdout: '', stderr: connectionErrorText(ended, options), exitCode: exitCodeOf(ended) };
 }
 
 interface Session {
-  readonly simulation: Stage;
+  readonly simulation: CliSimulation;
   readonly at: string;
   readonly options: CliOptions;
-  readonly format: Format;
+  readonly format: CliFormat;
   readonly timeoutUs: number;
 }
 
 /** Starts redis-cli in the simulation and advances time until it exits. */
 function invoke({ simulation, at, options, timeoutUs }: Session, args: readonly string[], input: string): CliCall {
-  const invocation = { words: [...plainOptions(options), ...args], input, patienceUs: timeoutUs };
+  const invocation = { words: [...cliOptionsToArgs(options), ...args], input, patienceUs: timeoutUs };
   const cliCall = simulation.do({ do: 'redis-cli', target: [at], ...invocation })?.call;
   if (cliCall === undefined) throw new RangeError('the run is over');
   while (cliCall.ended === null && simulation.step());
   return cliCall;
 }
 
-function runCommand(session: Session, args: readonly string[]): Answer {
+function runCommand(session: Session, args: readonly string[]): CliResult {
   const { options, format } = session;
   const cliCall = invoke(session, args, '');
   const replies = cliCall.exchanges.flatMap((exchange) => exchange.answers);
@@ -116,13 +116,13 @@ function runCommand(session: Session, args: readonly string[]): Answer {
   const exitCode = exitCodeOf(ended);
   const errorIndex = options.failsOnError ? replies.findIndex(({ kind }) => kind === 'error') : -1;
   const printedReplies = errorIndex < 0 ? replies : replies.slice(0, errorIndex);
-  const stdout = printedReplies.map((reply) => answerText(reply, args, format)).join('');
+  const stdout = printedReplies.map((reply) => formatCliReply(reply, args, format)).join('');
   if (errorIndex < 0) return { stdout, stderr, exitCode };
   return { stdout, stderr: `${stderr}${errorText(replies[errorIndex]!)}\n`, exitCode: 1 };
 }
 
 /** Runs one command per stdin line. After a lost connection, the next line reconnects. */
-function runInputLines(session: Session, inputLines: readonly CliLine[]): Answer {
+function runInputLines(session: Session, inputLines: readonly CliLine[]): CliResult {
   const { options, format } = session;
   let stdout = '';
   let stderr = '';
@@ -130,14 +130,14 @@ function runInputLines(session: Session, inputLines: readonly CliLine[]): Answer
     const cliCall = invoke(session, [], rest.map(({ text }) => text).join('\n'));
     stderr +=
       handshakeErrorText(cliCall) + (isShutdown(cliCall) ? '' : connectionErrorText(cliCall.ended, options));
-    const exchanges: Exchange[] = [...cliCall.exchanges];
+    const exchanges: CliExchange[] = [...cliCall.exchanges];
     let done = 0;
     for (const { words } of rest) {
       if (words !== null && exchanges.length === 0) break;
       done++;
       const replies = words === null ? null : exchanges.shift()!.answers;
       stdout +=
-        replies?.map((reply) => answerText(reply, words!, format)).join('') ?? 'Invalid argument(s)\n';
+        replies?.map((reply) => formatCliReply(reply, words!, format)).join('') ?? 'Invalid argument(s)\n';
     }
     rest = cliCall.ended === 'interrupted' ? [] : rest.slice(Math.max(done, 1));
   }

@@ -3,48 +3,48 @@
  * roles and host groups already resolved.
  */
 
-import { type OperatorNotes, type OperatorState, operate, runCli } from '../../../models/client/operator.ts';
-import { type CliCall, type CliOrder, failedCall } from '../../../models/client/redisCli.ts';
+import { type OperatorJobLog, type OperatorState, sendOperatorCommands, runCli } from '../../../models/client/operator.ts';
+import { type CliCall, type CliRequest, failedCall } from '../../../models/client/redisCli.ts';
 import type { Reply, Request } from '../../../models/commands.ts';
 import { isLoopback, isNumeric } from '../../../models/network/address.ts';
 import { type Conditions, pathOf, setConditions } from '../../../models/network/conditions.ts';
 import { parseRequest } from '../../../models/parseRequest.ts';
 import { type RedisDisk, restoreBackup } from '../../../models/redis/index.ts';
-import type { Groups } from '../../domain/document/actions/descriptions.ts';
+import type { TargetGroups } from '../../domain/document/actions/descriptions.ts';
 import { replyJson } from '../../domain/document/replyJson.ts';
 import type { RespJson } from '../../domain/document/runDocument.ts';
 import type { CliInvocation } from '../../domain/redis-cli/cliOrder.ts';
-import { orderOf } from '../../domain/redis-cli/cliOrder.ts';
+import { cliOrderOf } from '../../domain/redis-cli/cliOrder.ts';
 import type { World } from '../../engine/world.ts';
 import { nodeAt } from './addresses.ts';
 import type { Cluster } from './cluster.ts';
-import { groupsOf } from './groups.ts';
+import { masterGroupsOf } from './groups.ts';
 import { currentMaster, processOf } from './roles.ts';
-import { addressFor, sitesOf } from './sites.ts';
+import { addressFor, machineLayoutOf } from './sites.ts';
 
-export type Names = readonly string[];
+export type NodeNames = readonly string[];
 /** A command that was sent to a node, with its reply. */
-export interface Sent {
+export interface SentCommand {
   readonly atUs: number;
   readonly node: string;
   readonly words: readonly string[];
   readonly reply: RespJson;
 }
 
-function processesOf({ processByName }: Cluster, names: Names): number[] {
+function processesOf({ processByName }: Cluster, names: NodeNames): number[] {
   return names.flatMap((name) => processByName.get(name) ?? []);
 }
 
-function machinesOf(cluster: Cluster, names: Names): number[] {
+function machinesOf(cluster: Cluster, names: NodeNames): number[] {
   const { programs } = cluster.world.plan;
   return [...new Set(processesOf(cluster, names).map((process) => programs[process]!.machine))];
 }
 
-export function eachProcess(cluster: Cluster, names: Names, act: (process: number) => void): void {
+export function eachProcess(cluster: Cluster, names: NodeNames, act: (process: number) => void): void {
   for (const process of processesOf(cluster, names)) act(process);
 }
 
-export function eachMachine(cluster: Cluster, names: Names, act: (machine: number) => void): void {
+export function eachMachine(cluster: Cluster, names: NodeNames, act: (machine: number) => void): void {
   for (const machine of machinesOf(cluster, names)) act(machine);
 }
 
@@ -56,19 +56,19 @@ function replicateFromCurrentMaster(cluster: Cluster, name: string): void {
   const { deployment } = cluster.scenario;
   const node = deployment.redis.find((each) => each.name === name);
   if (node?.told !== 'by-sentinels') return;
-  const group = groupsOf(deployment).find(({ servers }) => servers.includes(name));
+  const group = masterGroupsOf(deployment).find(({ servers }) => servers.includes(name));
   const master = currentMaster(cluster, group?.name);
   const disk = processOf(cluster, name).disk as RedisDisk;
   const { port } = deployment.redis.find((each) => each.name === master)?.config ?? node.config;
   const replicaof =
     master === null || master === name
       ? null
-      : { host: addressFor(name, master, sitesOf(cluster.scenario)), port };
+      : { host: addressFor(name, master, machineLayoutOf(cluster.scenario)), port };
   disk.config = { ...(disk.config ?? node.config), replicaof };
 }
 
 /** Starts the nodes and their operators, since a power loss ends the operator's process too. */
-export function start(cluster: Cluster, names: Names): void {
+export function start(cluster: Cluster, names: NodeNames): void {
   const { world, operators } = cluster;
   for (const name of names) replicateFromCurrentMaster(cluster, name);
   eachProcess(cluster, names, (process) => world.start(process, names.length));
@@ -76,7 +76,7 @@ export function start(cluster: Cluster, names: Names): void {
 }
 
 /** Sends SIGTERM, and SIGKILL when the grace period is over (R-SHUT-5). */
-export function stop(cluster: Cluster, names: Names): void {
+export function stop(cluster: Cluster, names: NodeNames): void {
   const { world, scenario, processByName } = cluster;
   const { redis, sentinels } = scenario.deployment;
   for (const name of names) {
@@ -89,22 +89,22 @@ export function stop(cluster: Cluster, names: Names): void {
   }
 }
 
-export function isolate(cluster: Cluster, names: Names): void {
+export function isolate(cluster: Cluster, names: NodeNames): void {
   cluster.world.isolate(machinesOf(cluster, names));
 }
 
-export function rejoin(cluster: Cluster, names: Names): void {
+export function rejoin(cluster: Cluster, names: NodeNames): void {
   cluster.world.rejoin(machinesOf(cluster, names));
 }
 
 /** Returns every machine pair from the first group to the second, or all pairs if there are no groups. */
-function pathsBetween(cluster: Cluster, groups: Groups): [from: number, to: number][] {
+function pathsBetween(cluster: Cluster, groups: TargetGroups): [from: number, to: number][] {
   const all = cluster.world.plan.machines.map((_, index) => index);
   const [left, right] = groups.length === 0 ? [all, all] : groups.map((names) => machinesOf(cluster, names));
   return left!.flatMap((from) => right!.map((to): [number, number] => [from, to]));
 }
 
-export function changeCuts(cluster: Cluster, groups: Groups, by: 1 | -1, bothWays: boolean): void {
+export function changeCuts(cluster: Cluster, groups: TargetGroups, by: 1 | -1, bothWays: boolean): void {
   const { world } = cluster;
   for (const [from, to] of pathsBetween(cluster, groups)) {
     world.changeCut(from, to, by);
@@ -112,7 +112,7 @@ export function changeCuts(cluster: Cluster, groups: Groups, by: 1 | -1, bothWay
   }
 }
 
-export function heal(cluster: Cluster, groups: Groups): void {
+export function heal(cluster: Cluster, groups: TargetGroups): void {
   for (const [from, to] of pathsBetween(cluster, groups)) {
     cluster.world.clearCuts(from, to);
     cluster.world.clearCuts(to, from);
@@ -122,7 +122,7 @@ export function heal(cluster: Cluster, groups: Groups): void {
 /** Changes the network conditions in both directions. Returns a function that restores the previous ones. */
 export function changeConditions(
   cluster: Cluster,
-  groups: Groups,
+  groups: TargetGroups,
   conditions: Partial<Conditions>,
 ): () => void {
   const { network } = cluster.world;
@@ -141,11 +141,11 @@ export function changeConditions(
 }
 
 /** Restores each node from one of its RDB files. `backup` counts back from the newest. */
-export function restore(cluster: Cluster, names: Names, backup: number): void {
+export function restore(cluster: Cluster, names: NodeNames, backup: number): void {
   for (const name of names) restoreBackup(processOf(cluster, name).disk as RedisDisk, backup);
 }
 
-export function setDisk(cluster: Cluster, names: Names, writable: boolean): void {
+export function setDisk(cluster: Cluster, names: NodeNames, writable: boolean): void {
   eachMachine(cluster, names, (machine) => {
     cluster.world.state.machines[machine]!.diskWritable = writable;
   });
@@ -155,7 +155,7 @@ export function setDisk(cluster: Cluster, names: Names, writable: boolean): void
  * Makes lookups of the machines' hostnames and aliases fail after `failsAfterUs`. Null makes them resolve
  * again.
  */
-export function setNames(cluster: Cluster, names: Names, failsAfterUs: number | null): void {
+export function setDnsFailure(cluster: Cluster, names: NodeNames, failsAfterUs: number | null): void {
   const { plan, state } = cluster.world;
   for (const { name, address } of machinesOf(cluster, names).map((machine) => state.machines[machine]!)) {
     const aliases = [...plan.aliases].filter(
@@ -171,13 +171,13 @@ export function setNames(cluster: Cluster, names: Names, failsAfterUs: number | 
 /**
  * Sends a command to each node from that node's own machine. Returns a function that looks up a node's reply.
  */
-export function command(cluster: Cluster, names: Names, args: Names): (name: string) => RespJson {
+export function command(cluster: Cluster, names: NodeNames, args: NodeNames): (name: string) => RespJson {
   const { world, operators } = cluster;
   const request = withAddress(parseRequest(args), world);
   const jobs = new Map<string, number>();
   for (const name of names) {
-    const sendRequest = (state: OperatorState, host: Parameters<typeof operate>[1]) => {
-      jobs.set(name, operate(state, host, [request]));
+    const sendRequest = (state: OperatorState, host: Parameters<typeof sendOperatorCommands>[1]) => {
+      jobs.set(name, sendOperatorCommands(state, host, [request]));
     };
     const operator = operators.get(name);
     if (operator !== undefined) world.interact(operator, sendRequest);
@@ -186,7 +186,7 @@ export function command(cluster: Cluster, names: Names, args: Names): (name: str
     const operator = operators.get(name);
     const job = jobs.get(name);
     if (operator === undefined || job === undefined) return null;
-    const notes = world.state.processes[operator]!.disk as OperatorNotes;
+    const notes = world.state.processes[operator]!.disk as OperatorJobLog;
     const reply = notes[job]?.replies[0];
     return reply === undefined ? null : replyJson(reply);
   };
@@ -197,8 +197,8 @@ export function redisCli(
   cluster: Cluster,
   at: string,
   invocation: CliInvocation,
-): { call: CliCall; sent(): Sent[] } {
-  const cliRequest = orderOf(invocation);
+): { call: CliCall; sent(): SentCommand[] } {
+  const cliRequest = cliOrderOf(invocation);
   const call = callFrom(cluster, at, cliRequest);
   const { host, port } = cliRequest;
   const node = nodeAt(cluster, { host, port }, at) ?? (isLoopback(host) ? at : host);
@@ -214,7 +214,7 @@ export function redisCli(
   };
 }
 
-function callFrom(cluster: Cluster, at: string, cliRequest: CliOrder): CliCall {
+function callFrom(cluster: Cluster, at: string, cliRequest: CliRequest): CliCall {
   const { world, operators } = cluster;
   const operator = operators.get(at) ?? operators.get(nodeForHostCall(cluster, cliRequest) ?? '');
   if (operator === undefined)
@@ -233,7 +233,7 @@ function callFrom(cluster: Cluster, at: string, cliRequest: CliOrder): CliCall {
  */
 function nodeForHostCall(
   { world, scenario, nameByAddress }: Cluster,
-  { host }: CliOrder,
+  { host }: CliRequest,
 ): string | undefined {
   if (isLoopback(host) || (scenario.deployment.containers && !isNumeric(host))) return undefined;
   return nameByAddress.get(world.state.names.get(host) ?? host);

@@ -1,13 +1,13 @@
 /** Resolves an address and port to a node, from the point of view of another node or client. */
 import { leadsBack } from '../../../models/network/address.ts';
-import type { Place } from '../../domain/deployment/whereabouts.ts';
+import type { HostPort } from '../../domain/deployment/whereabouts.ts';
 import type { Cluster } from './cluster.ts';
 
 /**
  * Returns the node that a hostname or address with this port leads to, as seen from the node or client
  * `from`.
  */
-export function nodeAt(cluster: Cluster, { host, port }: Place, from: string): string | undefined {
+export function nodeAt(cluster: Cluster, { host, port }: HostPort, from: string): string | undefined {
   const { world, nameByAddress } = cluster;
   const address = world.state.names.get(host) ?? host;
   if (world.plan.routes === undefined) return nameByAddress.get(address);
@@ -19,8 +19,8 @@ export function nodeAt(cluster: Cluster, { host, port }: Place, from: string): s
   return (only ?? servers.find((program) => program.port === route.port))?.name;
 }
 
-/** Returns a cached {@link nodeAt} for the `address:port` strings that clients record. */
-export function notedIn(cluster: Cluster): (endpoint: string, client: string) => string | undefined {
+/** Returns a cached {@link resolveNode} for the `address:port` strings that clients record. */
+export function createEndpointResolver(cluster: Cluster): (endpoint: string, client: string) => string | undefined {
   const cache = new Map<string, string | undefined>();
   return (endpoint, client) => {
     const key = cluster.world.plan.routes === undefined ? endpoint : `${client} ${endpoint}`;

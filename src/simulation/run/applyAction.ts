@@ -2,8 +2,8 @@
 import type { CliCall } from '../../../models/client/redisCli.ts';
 import { HOST_NETWORK } from '../../../models/network/membership.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { nodesBeside } from '../../domain/deployment/whereabouts.ts';
-import { descriptionOf, type Groups } from '../../domain/document/actions/descriptions.ts';
+import { nodesOnSameMachine } from '../../domain/deployment/whereabouts.ts';
+import { actionDescriptionOf, type TargetGroups } from '../../domain/document/actions/descriptions.ts';
 import type { RespJson } from '../../domain/document/runDocument.ts';
 import type { Action, ActionName, ActionOf } from '../../domain/scenario/actionSyntax.ts';
 import * as effects from './actionEffects.ts';
@@ -20,11 +20,11 @@ export interface ActionResult {
   reply?(name: string): RespJson;
   /** For redis-cli: the state of the call. `sent` returns the commands sent so far, with their nodes. */
   readonly call?: CliCall;
-  sent?(): readonly effects.Sent[];
+  sent?(): readonly effects.SentCommand[];
 }
 
 // biome-ignore lint/suspicious/noConfusingVoidType: most actions have no result
-type Effect<V extends Action> = (cluster: Cluster, groups: Groups, action: V) => ActionResult | void;
+type Effect<V extends Action> = (cluster: Cluster, groups: TargetGroups, action: V) => ActionResult | void;
 
 function cutEffect(bothWays: boolean): Effect<ActionOf<'cut' | 'cut-one-way'>> {
   return (cluster, groups, action) => {
@@ -70,18 +70,18 @@ const EFFECTS: { readonly [Name in ActionName]: Effect<ActionOf<Name>> } = {
     return { end: { as: { ...action, full: !action.full }, act: end } };
   },
   names(cluster, [names = []], action) {
-    effects.setNames(cluster, names, action.afterUs);
+    effects.setDnsFailure(cluster, names, action.afterUs);
     const afterUs = action.afterUs === null ? 0 : null;
-    return { end: { as: { ...action, afterUs }, act: () => effects.setNames(cluster, names, afterUs) } };
+    return { end: { as: { ...action, afterUs }, act: () => effects.setDnsFailure(cluster, names, afterUs) } };
   },
 };
 
 /** Expands the targets of a machine-level action to all nodes that share those machines. */
-export function affectedNodes(action: Action, groups: Groups, { wiring }: Deployment): Groups {
-  if (wiring.shared.size === 0 || descriptionOf(action).affectsMachines === undefined) return groups;
-  return groups.map((names) => [...new Set(names.flatMap((name) => nodesBeside(name, wiring)))]);
+export function affectedNodes(action: Action, groups: TargetGroups, { wiring }: Deployment): TargetGroups {
+  if (wiring.shared.size === 0 || actionDescriptionOf(action).affectsMachines === undefined) return groups;
+  return groups.map((names) => [...new Set(names.flatMap((name) => nodesOnSameMachine(name, wiring)))]);
 }
 
-export function applyAction(cluster: Cluster, groups: Groups, action: Action): ActionResult {
+export function applyAction(cluster: Cluster, groups: TargetGroups, action: Action): ActionResult {
   return (EFFECTS[action.do] as Effect<Action>)(cluster, groups, action) ?? {};
 }

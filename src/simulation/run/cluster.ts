@@ -1,27 +1,27 @@
 /** Builds a world from a scenario: its machines, addresses, processes and their initial state. */
 
 import { clientBehaviour } from '../../../models/client/client.ts';
-import type { ApplicationSpec, Shares } from '../../../models/client/libraries/application.ts';
+import type { ApplicationSpec, CpuLoadRange } from '../../../models/client/libraries/application.ts';
 import { findLibrary, libraryBehaviour } from '../../../models/client/libraries/index.ts';
 import { type OperatorSpec, operatorBehaviour } from '../../../models/client/operator.ts';
 import type { ClientSpec } from '../../../models/client/state.ts';
-import { RETRY_US, SET, type Task, wantedBy } from '../../../models/client/tasks.ts';
+import { CONSUMER_RETRY_US, SET, type Task, receivedKindOf } from '../../../models/client/tasks.ts';
 import { DEFAULT_MACHINE, type Machine } from '../../../models/machine.ts';
 import { setConditions } from '../../../models/network/conditions.ts';
 import { HOST_NETWORK } from '../../../models/network/membership.ts';
 import { below, bitsOf } from '../../../models/random.ts';
 import { type RedisSpec, redisBehaviour } from '../../../models/redis/index.ts';
 import { type SentinelSpec, sentinelBehaviour } from '../../../models/sentinel/index.ts';
-import { askerAt, operatorAt } from '../../domain/deployment/credentials.ts';
+import { sentinelClientCredentials, operatorCredentials } from '../../domain/deployment/credentials.ts';
 import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
-import { saysPrimary } from '../../domain/deployment/versions.ts';
+import { usesPrimaryNames } from '../../domain/deployment/versions.ts';
 import { DEFAULT_CONDITIONS } from '../../domain/scenario/defaults.ts';
 import type { ClientPlan, LibraryPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import type { Program } from '../../engine/program.ts';
 import { World } from '../../engine/world.ts';
 import { memoize } from '../../util/memoize.ts';
 import { sentinelConfig } from './sentinelConfig.ts';
-import { hostFor, type Sites, sitesOf } from './sites.ts';
+import { hostFor, type MachineLayout, machineLayoutOf } from './sites.ts';
 
 /** Options for how a run is simulated. They must not affect the results. */
 export interface SimulationMode {
@@ -62,11 +62,11 @@ function redisProgram(node: RedisNode, machine: number, scenario: Scenario, mode
 
 /** Returns the start-up parameters of each Sentinel, by name. */
 const sentinelSpecsOf = memoize((scenario: Scenario): ReadonlyMap<string, SentinelSpec> => {
-  const { machines, aliases } = sitesOf(scenario);
+  const { machines, aliases } = machineLayoutOf(scenario);
   const addressOf = new Map([...machines.map(({ name, address }) => [name, address] as const), ...aliases]);
   const specOf = (node: SentinelNode): SentinelSpec => ({
     config: sentinelConfig(node, addressOf),
-    saysPrimary: saysPrimary(node.server),
+    saysPrimary: usesPrimaryNames(node.server),
     configFile: node.configFile,
     machine: DEFAULT_MACHINE,
     literalTicks: false,
@@ -102,7 +102,7 @@ function workloadOf({
   readsUs,
   library,
 }: ClientPlan): Pick<ClientSpec, 'task' | 'writeUs'> {
-  if (wantedBy(task) !== null) return { task, writeUs: RETRY_US };
+  if (receivedKindOf(task) !== null) return { task, writeUs: CONSUMER_RETRY_US };
   return library !== undefined && readsUs !== null ? { task: READ, writeUs: readsUs } : { task, writeUs };
 }
 
@@ -110,7 +110,7 @@ function clientSpec(
   plan: ClientPlan,
   name: string,
   scenario: Scenario,
-  layout: Sites,
+  layout: MachineLayout,
   seed: number,
 ): ClientSpec | null {
   const { redis, sentinels } = scenario.deployment;
@@ -126,7 +126,7 @@ function clientSpec(
     sentinels: sentinelsToAsk.map(({ name, config }) => ({
       host: sentinelHostFor(plan, name, scenario, layout),
       port: config.port,
-      ...askerAt(config),
+      ...sentinelClientCredentials(config),
     })),
     direct:
       direct === undefined
@@ -151,7 +151,7 @@ function clientSpec(
  * report it, unless the run needs hostnames (containers or DNS faults). ioredis and node-redis would
  * otherwise ask the same Sentinel twice, by name and by address.
  */
-function sentinelHostFor(plan: ClientPlan, node: string, scenario: Scenario, layout: Sites): string {
+function sentinelHostFor(plan: ClientPlan, node: string, scenario: Scenario, layout: MachineLayout): string {
   const { deployment, timeline } = scenario;
   const byName = deployment.containers || timeline.some(({ verb }) => verb.do === 'names');
   if (plan.library === undefined || byName) return hostFor(plan.name, node, layout);
@@ -164,7 +164,7 @@ function sentinelHostFor(plan: ClientPlan, node: string, scenario: Scenario, lay
 function applicationSpec(
   spec: ClientSpec,
   { like, options }: LibraryPlan,
-  busy: Shares | undefined,
+  busy: CpuLoadRange | undefined,
 ): ApplicationSpec {
   const { name, task, masterName, sentinels, firstWriteUs, user, password } = spec;
   const { library, version } = findLibrary(like)!;
@@ -193,7 +193,7 @@ function clientProgram({ library, busy }: ClientPlan, spec: ClientSpec, machine:
 }
 
 /** Returns the process names of a client, one per connection. The first is the client's own name. */
-export const processesOf = memoize(({ name, connections = 1 }: ClientPlan): readonly string[] =>
+export const clientProcessNames = memoize(({ name, connections = 1 }: ClientPlan): readonly string[] =>
   Array.from({ length: connections }, (_, index) => (index === 0 ? name : `${name}/${index + 1}`)),
 );
 
@@ -208,7 +208,7 @@ function namedSentinels(plan: ClientPlan, sentinels: readonly SentinelNode[]): r
 
 /** Builds the world of a scenario, with all processes still down. */
 export function createCluster(scenario: Scenario, seed: number, mode: SimulationMode): Cluster {
-  const layout = sitesOf(scenario);
+  const layout = machineLayoutOf(scenario);
   const { machineOf, machines, aliases, routes } = layout;
   const { redis, sentinels } = scenario.deployment;
   const programs: Program[] = [
@@ -216,7 +216,7 @@ export function createCluster(scenario: Scenario, seed: number, mode: Simulation
     ...sentinels.map((node) => sentinelProgram(node, machineOf.get(node.name)!, scenario, mode)),
   ];
   for (const client of scenario.clients) {
-    for (const name of processesOf(client)) {
+    for (const name of clientProcessNames(client)) {
       const spec = clientSpec(client, name, scenario, layout, seed);
       if (spec === null) continue;
       const own = clientProgram(client, spec, machineOf.get(client.name)!);
@@ -256,12 +256,12 @@ export function createCluster(scenario: Scenario, seed: number, mode: Simulation
 function addOperators(
   programs: Program[],
   scenario: Scenario,
-  { machineOf, machines }: Sites,
+  { machineOf, machines }: MachineLayout,
 ): Map<string, number> {
   const operators = new Map<string, number>();
   for (const node of [...scenario.deployment.redis, ...scenario.deployment.sentinels]) {
     operators.set(node.name, programs.length);
-    const spec = { port: node.config.port, ...operatorAt(node) };
+    const spec = { port: node.config.port, ...operatorCredentials(node) };
     programs.push(operatorProgram(node.name, machineOf.get(node.name)!, spec));
   }
   const host = machines.findIndex(({ name }) => name === HOST_NETWORK);

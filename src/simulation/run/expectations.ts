@@ -10,12 +10,12 @@ import type {
 } from '../../domain/document/runDocument.ts';
 import { failoverTimeMs, lostWritesOf, promotionsOf } from '../../domain/metrics/figures.ts';
 import { downtimeMs } from '../../domain/metrics/outage.ts';
-import type { Expectation, Moment } from '../../domain/scenario/scenario.ts';
+import type { Expectation, EventMatcher } from '../../domain/scenario/scenario.ts';
 
 type EvaluatedRun = Pick<RunDocument, 'events' | 'actions' | 'failovers' | 'clients' | 'final'>;
 type Verdict = Omit<RunExpectation, 'expect'>;
 
-export function judgeExpectations(expectations: readonly Expectation[], run: EvaluatedRun): RunExpectation[] {
+export function evaluateExpectations(expectations: readonly Expectation[], run: EvaluatedRun): RunExpectation[] {
   return expectations.map((expectation) => ({ expect: expectation.text, ...evaluate(expectation, run) }));
 }
 
@@ -85,7 +85,7 @@ function evaluateRefused(expectation: Expectation & { kind: 'refused' }, run: Ev
 }
 
 /** Returns the events that match an event reference, in order. */
-function occurrences({ event, node, message }: Moment, run: EvaluatedRun): RunEvent[] {
+function occurrences({ event, node, message }: EventMatcher, run: EvaluatedRun): RunEvent[] {
   return run.events.filter(
     (candidate) =>
       candidate.event === event &&

@@ -1,12 +1,12 @@
 /** The built-in failover test of a deployment: each master in turn crashes and is started again. */
-import { applicationAt } from '../../domain/deployment/credentials.ts';
+import { applicationCredentials } from '../../domain/deployment/credentials.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { RunDocument } from '../../domain/document/runDocument.ts';
 import { DEFAULT_CLIENT, DEFAULT_SETTLE_US } from '../../domain/scenario/defaults.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
-import { setting } from '../../util/text/numbers.ts';
-import { type MasterPlan, plansOf } from './masterPlans.ts';
-import { MasterTest } from './masterTest.ts';
+import { formatExactMs } from '../../util/text/numbers.ts';
+import { type FailoverTestPlan, failoverTestPlansOf } from './masterPlans.ts';
+import { MasterFailoverTest } from './masterTest.ts';
 import type { SimulationContext } from './simulationContext.ts';
 import type { MasterVerdict } from './steps.ts';
 
@@ -16,7 +16,7 @@ const WRITE_US = 100_000;
  * Returns the test's client for one master. It discovers the master through the Sentinels and has the
  * credentials that the server requires.
  */
-function testClient({ redis }: Deployment, { group, client }: MasterPlan, index: number): ClientPlan {
+function testClient({ redis }: Deployment, { group, client }: FailoverTestPlan, index: number): ClientPlan {
   const server = redis.find(({ name }) => name === group.master)!;
   return {
     ...DEFAULT_CLIENT,
@@ -25,15 +25,15 @@ function testClient({ redis }: Deployment, { group, client }: MasterPlan, index:
     // Without Sentinels the client connects directly.
     ...(group.sentinels.length === 0 ? { discover: null, connect: group.master } : {}),
     writeUs: WRITE_US,
-    ...applicationAt(server.config),
+    ...applicationCredentials(server.config),
   };
 }
 
 /** Returns the scenario of the built-in failover test for a deployment. */
-export function failoverTest(deployment: Deployment): Scenario {
-  const plans = plansOf(deployment);
+export function failoverTestScenario(deployment: Deployment): Scenario {
+  const plans = failoverTestPlansOf(deployment);
   const subject = plans.length > 1 ? 'each master in turn' : 'the master';
-  const downtimes = [...new Set(plans.map(({ crashAt, backAt }) => setting(backAt - crashAt)))];
+  const downtimes = [...new Set(plans.map(({ crashAt, backAt }) => formatExactMs(backAt - crashAt)))];
   return {
     name: deployment.name,
     about: `the built-in failover test: ${subject} crashes and is started again ${downtimes.join(' or ')} later`,
@@ -52,7 +52,7 @@ export function failoverTest(deployment: Deployment): Scenario {
 }
 
 /** Returns the client name for a pinned service whose own name is already used by the test's client. */
-export function pinnedName(service: string): string {
+export function pinnedClientName(service: string): string {
   return `${service}-alone`;
 }
 
@@ -68,21 +68,21 @@ export function pinnedClients({ clients, deployment }: Scenario): ClientPlan[] {
     const isTaken = clients.some(({ name }) => name === service);
     return {
       ...DEFAULT_CLIENT,
-      name: isTaken ? pinnedName(service) : service,
+      name: isTaken ? pinnedClientName(service) : service,
       discover: null,
       connect: node,
       writeUs: WRITE_US,
-      ...applicationAt(server.config),
+      ...applicationCredentials(server.config),
     };
   });
 }
 
 /** Observes a simulation of the built-in failover test and evaluates its steps. */
 export class FailoverTest {
-  readonly #tests: readonly MasterTest[];
+  readonly #tests: readonly MasterFailoverTest[];
 
   constructor(context: SimulationContext) {
-    this.#tests = plansOf(context.cluster.scenario.deployment).map((plan) => new MasterTest(context, plan));
+    this.#tests = failoverTestPlansOf(context.cluster.scenario.deployment).map((plan) => new MasterFailoverTest(context, plan));
   }
 
   /** Returns one verdict per master. Call it after the run has ended. */

@@ -10,11 +10,11 @@ import { processOf } from './roles.ts';
 
 export function finalViews(cluster: Cluster): FinalView[] {
   const { redis, sentinels } = cluster.scenario.deployment;
-  return [...redis, ...sentinels].flatMap(({ name }) => viewsOf(cluster, name));
+  return [...redis, ...sentinels].flatMap(({ name }) => nodeViewsOf(cluster, name));
 }
 
 /** Returns the views of one node. A Sentinel has one for each monitored master. */
-export function viewsOf(cluster: Cluster, name: string): FinalView[] {
+export function nodeViewsOf(cluster: Cluster, name: string): FinalView[] {
   const isServer = cluster.scenario.deployment.redis.some((node) => node.name === name);
   return isServer ? [serverViewOf(cluster, name)] : sentinelViewsOf(cluster, name);
 }

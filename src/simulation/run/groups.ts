@@ -1,10 +1,10 @@
 /** Derives the replication topology of a deployment: which servers and Sentinels belong to which master. */
 /** A master, its replicas and the Sentinels that monitor it. */
 import type { Deployment, RedisNode } from '../../domain/deployment/deployment.ts';
-import { nodeAt, type Place } from '../../domain/deployment/whereabouts.ts';
+import { resolveNode, type HostPort } from '../../domain/deployment/whereabouts.ts';
 import { memoize } from '../../util/memoize.ts';
 
-export interface Group {
+export interface MasterGroup {
   /** The master name in the Sentinels' configuration. */
   readonly name: string;
   /** The server that is the initial master. */
@@ -17,9 +17,9 @@ export interface Group {
 }
 
 /** Returns the server that a host and port in the configuration of node `from` lead to. */
-function serverAt(deployment: Deployment, endpoint: Place, from: string): string | undefined {
+function serverAt(deployment: Deployment, endpoint: HostPort, from: string): string | undefined {
   const { redis, sentinels } = deployment;
-  const name = nodeAt(endpoint, from, [...redis, ...sentinels], deployment);
+  const name = resolveNode(endpoint, from, [...redis, ...sentinels], deployment);
   return redis.find((node) => node.name === name)?.name;
 }
 
@@ -41,7 +41,7 @@ function mastersByKnownReplica(deployment: Deployment): ReadonlyMap<string | und
 }
 
 /** Maps each server to the server at the top of its replication chain. */
-export const rootsOf = memoize((deployment: Deployment): ReadonlyMap<string, string> => {
+export const replicationRootsOf = memoize((deployment: Deployment): ReadonlyMap<string, string> => {
   const known = mastersByKnownReplica(deployment);
   const upstream = new Map(
     deployment.redis.map(({ name, config }) => [
@@ -59,28 +59,28 @@ export const rootsOf = memoize((deployment: Deployment): ReadonlyMap<string, str
 });
 
 /** Returns the servers that have no `replicaof` and that no Sentinel knows as a replica. */
-export function mastersOf(deployment: Deployment): readonly string[] {
-  const roots = rootsOf(deployment);
+export function configuredMastersOf(deployment: Deployment): readonly string[] {
+  const roots = replicationRootsOf(deployment);
   return deployment.redis
     .filter(({ name, config }) => config.replicaof === null && roots.get(name) === name)
     .map(({ name }) => name);
 }
 
 /** Returns the replicas whose `replicaof` leads to no server. */
-export function astrayOf(deployment: Deployment): readonly RedisNode[] {
-  const roots = rootsOf(deployment);
+export function orphanedReplicasOf(deployment: Deployment): readonly RedisNode[] {
+  const roots = replicationRootsOf(deployment);
   return deployment.redis.filter(({ name, config }) => config.replicaof !== null && roots.get(name) === name);
 }
 
 /**
  * Returns the groups in the order of the `sentinel monitor` lines. Unmonitored servers belong to no group.
  */
-export const groupsOf = memoize((deployment: Deployment): readonly Group[] => {
+export const masterGroupsOf = memoize((deployment: Deployment): readonly MasterGroup[] => {
   const { redis, sentinels } = deployment;
-  const roots = rootsOf(deployment);
+  const roots = replicationRootsOf(deployment);
   // If the monitored address leads to no server, assume that the first master was intended.
   const fallbackMaster = redis.find(({ config }) => config.replicaof === null) ?? redis[0]!;
-  const groups: Group[] = [];
+  const groups: MasterGroup[] = [];
   const lines = sentinels.flatMap(({ name: from, config }) =>
     config.masters.map((master) => ({ ...master, from })),
   );
@@ -107,7 +107,7 @@ export const groupsOf = memoize((deployment: Deployment): readonly Group[] => {
  * to any of them.
  */
 const ambiguousNames = memoize((deployment: Deployment): ReadonlySet<string> => {
-  const roots = rootsOf(deployment);
+  const roots = replicationRootsOf(deployment);
   const rootByName = new Map<string, string>();
   const ambiguous = new Set<string>();
   for (const { name: from, config } of deployment.sentinels) {
@@ -121,14 +121,14 @@ const ambiguousNames = memoize((deployment: Deployment): ReadonlySet<string> => 
   return ambiguous;
 });
 
-export function isAmbiguous(deployment: Deployment, masterName?: string): boolean {
-  const name = masterName ?? groupsOf(deployment)[0]?.name;
+export function isAmbiguousMasterName(deployment: Deployment, masterName?: string): boolean {
+  const name = masterName ?? masterGroupsOf(deployment)[0]?.name;
   return name !== undefined && ambiguousNames(deployment).has(name);
 }
 
 /** Returns the initial master of the group with this master name, or of the first group. */
 export function firstMaster(deployment: Deployment, masterName?: string): string {
-  const groups = groupsOf(deployment);
+  const groups = masterGroupsOf(deployment);
   const group = groups.find(({ name }) => name === (masterName ?? name));
-  return group?.master ?? mastersOf(deployment)[0] ?? deployment.redis[0]!.name;
+  return group?.master ?? configuredMastersOf(deployment)[0] ?? deployment.redis[0]!.name;
 }

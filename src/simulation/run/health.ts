@@ -1,11 +1,11 @@
 /** Checks whether a simulated cluster is healthy. */
 import { sentinelViews } from '../../../models/sentinel/index.ts';
 import type { Cluster } from './cluster.ts';
-import { namedBy, runningRedis, runningSentinels, singleMaster } from './roles.ts';
+import { masterReportedBy, runningRedis, runningSentinels, singleMaster } from './roles.ts';
 import { namesOutOfSync } from './start.ts';
 
 /** True if any running Sentinel has this flag on one of its masters. */
-export function isSeenBySentinels(cluster: Cluster, flag: string): boolean {
+export function hasMasterFlag(cluster: Cluster, flag: string): boolean {
   return runningSentinels(cluster).some(({ state }) =>
     sentinelViews(state).some(({ flags }) => flags.includes(flag)),
   );
@@ -23,8 +23,8 @@ export function isHealthy(cluster: Cluster, server: string): boolean {
     master !== null &&
     runningRedis(cluster).length === redis.length &&
     running.length === sentinels.length &&
-    running.every((sentinel) => namedBy(cluster, sentinel) === master) &&
+    running.every((sentinel) => masterReportedBy(cluster, sentinel) === master) &&
     namesOutOfSync(cluster).length === 0 &&
-    !isSeenBySentinels(cluster, 'failover_in_progress')
+    !hasMasterFlag(cluster, 'failover_in_progress')
   );
 }

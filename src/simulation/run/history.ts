@@ -1,18 +1,18 @@
 /** Collects the facts that are needed to classify the lost writes of a simulated run. */
-import type { History } from '../../domain/document/lostWrites.ts';
+import type { LossContext } from '../../domain/document/lostWrites.ts';
 import { parseInstance } from '../../domain/document/payload.ts';
 import type { RunDocument, RunEvent } from '../../domain/document/runDocument.ts';
-import { notedIn } from './addresses.ts';
+import { createEndpointResolver } from './addresses.ts';
 import type { Cluster } from './cluster.ts';
-import { groupOf, runningRedis } from './roles.ts';
+import { rootsByServer, runningRedis } from './roles.ts';
 
-export function historyOf(
+export function lossContextOf(
   cluster: Cluster,
   zeroUs: number,
   { events, actions }: Pick<RunDocument, 'events' | 'actions'>,
   master: string,
-): History {
-  const groups = groupOf(cluster);
+): LossContext {
+  const groups = rootsByServer(cluster);
   const servers = [...groups.keys()].filter((name) => groups.get(name) === groups.get(master));
   // Ignore promotions in other master groups.
   const groupEvents =
@@ -21,7 +21,7 @@ export function historyOf(
     .map(({ state }) => state.evicted)
     .filter((keys) => keys.size > 0);
   const isEvicted = (key: string) => evicted.some((keys) => keys.has(key));
-  return { events: groupEvents, actions, zeroUs, nodeAtEndpoint: notedIn(cluster), isEvicted, servers, master };
+  return { events: groupEvents, actions, zeroUs, nodeAtEndpoint: createEndpointResolver(cluster), isEvicted, servers, master };
 }
 
 function concerns({ node, message }: RunEvent, servers: readonly string[]): boolean {

@@ -13,7 +13,7 @@ const COMMAND_DELAY_US: Range = { min: 300, max: 2_700 };
  * from the previous command if that is still pending. Other entries are delayed only so that they do not
  * overtake a command.
  */
-export function latenessOf(
+export function actionDelaysOf(
   timeline: readonly TimelineEntry[],
   seed: number,
 ): ReadonlyMap<TimelineEntry, number> {

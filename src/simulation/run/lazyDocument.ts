@@ -3,17 +3,17 @@ import type { SentinelDisk, SentinelState } from '../../../models/sentinel/index
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { measureClient } from '../../domain/document/clients.ts';
 import { failoversOf } from '../../domain/document/failovers.ts';
-import { countedByReason } from '../../domain/document/lostWrites.ts';
+import { summarizeLostWrites } from '../../domain/document/lostWrites.ts';
 import type { RunAction, RunClient, RunDocument, RunEvent } from '../../domain/document/runDocument.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { memoize } from '../../util/memoize.ts';
 import { VERSION } from '../../util/version.ts';
 import { nodeAt } from './addresses.ts';
 import type { Cluster } from './cluster.ts';
-import { judgeExpectations } from './expectations.ts';
+import { evaluateExpectations } from './expectations.ts';
 import { finalViews } from './finalViews.ts';
-import { lossesOf, recordsOf } from './losses.ts';
-import { type Naming, toRunEvents } from './recorder.ts';
+import { findClientLostWrites, writeRecordsOf } from './losses.ts';
+import { type NodeNaming, toRunEvents } from './recorder.ts';
 import { processOf } from './roles.ts';
 import { clientStartUs, type SimulationContext } from './simulationContext.ts';
 import type { Timeline } from './timeline.ts';
@@ -59,7 +59,7 @@ export class LazyDocument implements RunDocument {
 
   get #allEvents(): ReturnType<typeof toRunEvents> {
     const { cluster, recorder, zeroUs } = this.#context;
-    this.#convertedEvents ??= toRunEvents(recorder.announcements, namingOf(cluster), zeroUs);
+    this.#convertedEvents ??= toRunEvents(recorder.announcements, nodeNamingOf(cluster), zeroUs);
     return this.#convertedEvents;
   }
 
@@ -96,7 +96,7 @@ export class LazyDocument implements RunDocument {
   }
 
   get expectations(): RunDocument['expectations'] {
-    return judgeExpectations(this.#scenario.expect, this);
+    return evaluateExpectations(this.#scenario.expect, this);
   }
 
   get unmodelled(): string[] {
@@ -135,7 +135,7 @@ function monitorsByAlias({ aliases, sentinels }: Deployment): boolean {
 }
 
 /** Returns the mapping from the addresses and ids in event messages to node names. */
-export function namingOf(cluster: Cluster): Naming {
+export function nodeNamingOf(cluster: Cluster): NodeNaming {
   const { deployment } = cluster.scenario;
   const isFlat = cluster.world.plan.routes === undefined;
   const names = new Map(isFlat ? cluster.nameByAddress : []);
@@ -155,14 +155,14 @@ function measureClients(
 ): RunClient[] {
   const { cluster, zeroUs } = context;
   const { world, scenario } = cluster;
-  const recordsOfEach = scenario.clients.map((client) => recordsOf(cluster, client));
+  const recordsOfEach = scenario.clients.map((client) => writeRecordsOf(cluster, client));
   const all = recordsOfEach.flat();
   return scenario.clients.flatMap((client, index) => {
     const records = recordsOfEach[index]!;
     if (records.length === 0) return [];
-    const lost = lossesOf(cluster, zeroUs, document, client);
+    const lost = findClientLostWrites(cluster, zeroUs, document, client);
     const times = { zeroUs, startUs: clientStartUs(context, client), endUs: world.nowUs };
-    return [measureClient(records, lost === null ? null : countedByReason(lost), times, all)];
+    return [measureClient(records, lost === null ? null : summarizeLostWrites(lost), times, all)];
   });
 }
 

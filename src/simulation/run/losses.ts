@@ -1,35 +1,35 @@
 /** Reads the clients' write records from a simulation and finds the writes that are lost at the end. */
 import { type WriteRecord, writeKey } from '../../../models/client/state.ts';
 import { hasKey, type RedisState } from '../../../models/redis/index.ts';
-import { eachLostWrite, type LostWrite } from '../../domain/document/lostWrites.ts';
+import { findLostWrites, type LostWrite } from '../../domain/document/lostWrites.ts';
 import type { RunDocument } from '../../domain/document/runDocument.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
-import { type Cluster, processesOf } from './cluster.ts';
-import { historyOf } from './history.ts';
-import { masterOf, processOf } from './roles.ts';
+import { type Cluster, clientProcessNames } from './cluster.ts';
+import { lossContextOf } from './history.ts';
+import { masterForClient, processOf } from './roles.ts';
 
 /** Returns one write record for each running connection of a client. */
-export function recordsOf(cluster: Cluster, client: ClientPlan): WriteRecord[] {
-  return processesOf(client)
+export function writeRecordsOf(cluster: Cluster, client: ClientPlan): WriteRecord[] {
+  return clientProcessNames(client)
     .filter((name) => cluster.processByName.has(name))
     .map((name) => processOf(cluster, name).state as WriteRecord | null)
     .filter((record) => record !== null);
 }
 
 /** Returns a client's lost writes. Null unless there is exactly one live master to compare with. */
-export function lossesOf(
+export function findClientLostWrites(
   cluster: Cluster,
   zeroUs: number,
   document: Pick<RunDocument, 'events' | 'actions'>,
   client: ClientPlan,
 ): LostWrite[] | null {
-  const master = masterOf(cluster, client);
+  const master = masterForClient(cluster, client);
   if (master === null) return null;
   const state = processOf(cluster, master).state as RedisState;
-  const context = historyOf(cluster, zeroUs, document, master);
-  const lost = recordsOf(cluster, client).flatMap((record) => {
+  const context = lossContextOf(cluster, zeroUs, document, master);
+  const lost = writeRecordsOf(cluster, client).flatMap((record) => {
     const isKept = createSurvivalCheck(cluster, state, record);
-    const lostWrites = eachLostWrite(record, isKept, context);
+    const lostWrites = findLostWrites(record, isKept, context);
     return record.task.command === 'RPUSH'
       ? lostWrites.map((each) => classifyLostJob(each, record, zeroUs, isKept))
       : lostWrites;
@@ -55,7 +55,7 @@ function createSurvivalCheck(
   const value = master.keyspace.map.get(name) ?? [];
   const queue = Array.isArray(value) ? value : [];
   const arrived = cluster.scenario.clients.flatMap((client) =>
-    recordsOf(cluster, client).flatMap(({ received }) => received?.texts ?? []),
+    writeRecordsOf(cluster, client).flatMap(({ received }) => received?.texts ?? []),
   );
   const lastUs = cluster.world.nowUs - IN_FLIGHT_US;
   const inFlight = record.ackedSequences.filter((_, index) => record.ackedAtUs[index]! > lastUs);

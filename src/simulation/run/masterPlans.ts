@@ -1,6 +1,6 @@
 /** Derives the schedule of the built-in failover test from the deployment's own settings. */
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { type Group, groupsOf, mastersOf, rootsOf } from './groups.ts';
+import { type MasterGroup, masterGroupsOf, configuredMastersOf, replicationRootsOf } from './groups.ts';
 
 /** The minimum time that a master stays down. */
 const MIN_DOWN_MS = 30_000;
@@ -16,8 +16,8 @@ const ON_TIME_MARGIN_MS = 5000;
 const RECOVERY_MS = 30_000;
 
 /** The test schedule for one master, in ms after time zero. */
-export interface MasterPlan {
-  readonly group: Group;
+export interface FailoverTestPlan {
+  readonly group: MasterGroup;
   readonly client: string;
   readonly crashAt: number;
   readonly backAt: number;
@@ -27,14 +27,14 @@ export interface MasterPlan {
 }
 
 /** Returns how long the master stays down: long enough to be replaced. */
-function downDurationMs({ downAfterMs }: Group): number {
+function downDurationMs({ downAfterMs }: MasterGroup): number {
   return Math.min(MAX_DOWN_MS, Math.max(MIN_DOWN_MS, downAfterMs + FAILOVER_ALLOWANCE_MS));
 }
 
 /** Returns one group per master, named after that master, for a deployment without Sentinels. */
-function unmonitoredGroups(deployment: Deployment): Group[] {
-  const roots = rootsOf(deployment);
-  return mastersOf(deployment).map((master) => ({
+function unmonitoredGroups(deployment: Deployment): MasterGroup[] {
+  const roots = replicationRootsOf(deployment);
+  return configuredMastersOf(deployment).map((master) => ({
     name: master,
     master,
     servers: [...roots.keys()].filter((server) => roots.get(server) === master),
@@ -47,8 +47,8 @@ function unmonitoredGroups(deployment: Deployment): Group[] {
  * Returns consecutive test schedules in the order of the `sentinel monitor` lines. A group monitored under
  * two names is tested once.
  */
-export function plansOf(deployment: Deployment): MasterPlan[] {
-  const all = deployment.sentinels.length === 0 ? unmonitoredGroups(deployment) : groupsOf(deployment);
+export function failoverTestPlansOf(deployment: Deployment): FailoverTestPlan[] {
+  const all = deployment.sentinels.length === 0 ? unmonitoredGroups(deployment) : masterGroupsOf(deployment);
   const groups = all.filter(
     ({ servers }, index) => all.findIndex((each) => each.servers[0] === servers[0]) === index,
   );

@@ -4,16 +4,16 @@
  * final state.
  */
 
-import { type OperatorState, operate } from '../../../models/client/operator.ts';
+import { type OperatorState, sendOperatorCommands } from '../../../models/client/operator.ts';
 import type { Request } from '../../../models/commands.ts';
 import { hasKey, redisView } from '../../../models/redis/index.ts';
 import type { RunDocument, RunFailover } from '../../domain/document/runDocument.ts';
 import { failoverTimeMs, promotionsOf } from '../../domain/metrics/figures.ts';
-import { count, setting, span } from '../../util/text/numbers.ts';
+import { pluralize, formatExactMs, formatMs } from '../../util/text/numbers.ts';
 import { SECOND_US } from '../../util/time.ts';
 import type { Cluster } from './cluster.ts';
-import type { MasterPlan } from './masterPlans.ts';
-import { currentMaster, namedBy, runningRedis, runningSentinels, singleMaster } from './roles.ts';
+import type { FailoverTestPlan } from './masterPlans.ts';
+import { currentMaster, masterReportedBy, runningRedis, runningSentinels, singleMaster } from './roles.ts';
 import type { SimulationContext } from './simulationContext.ts';
 import type { MasterVerdict, StepVerdict } from './steps.ts';
 
@@ -22,9 +22,9 @@ const BEFORE_US = 1;
 const KEYS = Array.from({ length: 100 }, (_, index) => `failover-test:${index}`);
 const WRITES = KEYS.map((key): Request => ({ kind: 'SET', key, value: 'x' }));
 
-export class MasterTest {
+export class MasterFailoverTest {
   readonly #cluster: Cluster;
-  readonly #plan: MasterPlan;
+  readonly #plan: FailoverTestPlan;
   #ackedKeys = 0;
   #missingKeys = 0;
   #firstStep: StepVerdict | null = null;
@@ -35,7 +35,7 @@ export class MasterTest {
     readonly state: StepVerdict;
   } | null = null;
 
-  constructor(context: SimulationContext, plan: MasterPlan) {
+  constructor(context: SimulationContext, plan: FailoverTestPlan) {
     this.#cluster = context.cluster;
     this.#plan = plan;
     const crashUs = 1000 * plan.crashAt;
@@ -96,7 +96,7 @@ export class MasterTest {
       detail: this.#isMonitored ? `${agreeing} of ${sentinels.length}` : '',
     };
     this.#cluster.world.interact<OperatorState>(this.#operator, (state, host) => {
-      operate(state, host, WRITES);
+      sendOperatorCommands(state, host, WRITES);
     });
   }
 
@@ -145,7 +145,7 @@ export class MasterTest {
   #countSentinelsReporting(master: string | null): number {
     const { name, sentinels } = this.#plan.group;
     return runningSentinels(this.#cluster).filter(
-      (sentinel) => sentinels.includes(sentinel.name) && namedBy(this.#cluster, sentinel, name) === master,
+      (sentinel) => sentinels.includes(sentinel.name) && masterReportedBy(this.#cluster, sentinel, name) === master,
     ).length;
   }
 
@@ -156,7 +156,7 @@ export class MasterTest {
     const took = tookMs === null ? 'no failover' : `${(tookMs / 1000).toFixed(2)} s`;
     return [
       {
-        text: `failover within ${setting(withinMs)}`,
+        text: `failover within ${formatExactMs(withinMs)}`,
         verdict: tookMs !== null && tookMs <= withinMs,
         detail: took,
       },
@@ -187,7 +187,7 @@ export class MasterTest {
     );
     // Count from the restart action, as the rest of the run report does.
     const ms = ready === undefined || demoted === undefined ? 0 : demoted.t - backAt;
-    const asMaster = ms > 500 ? `after ${span(ms)} as a master` : '';
+    const asMaster = ms > 500 ? `after ${formatMs(ms)} as a master` : '';
     return { text: 'the old master returns as a replica', verdict: role === 'replica', detail: asMaster };
   }
 
@@ -200,10 +200,10 @@ export class MasterTest {
     const replicas = servers.length - 1;
     if (!this.#isMonitored) {
       const verdict = master !== null && inSync === replicas;
-      return { text: `one master, ${count(replicas, 'replica')} in sync`, verdict, detail: master ?? '' };
+      return { text: `one master, ${pluralize(replicas, 'replica')} in sync`, verdict, detail: master ?? '' };
     }
     return {
-      text: `one master, ${count(replicas, 'replica')} in sync, ${count(sentinels.length, 'sentinel')} ${sentinels.length === 1 ? 'agrees' : 'agree'}`,
+      text: `one master, ${pluralize(replicas, 'replica')} in sync, ${pluralize(sentinels.length, 'sentinel')} ${sentinels.length === 1 ? 'agrees' : 'agree'}`,
       verdict: master !== null && inSync === replicas && agree === sentinels.length,
       detail: `${master === null ? 'no single master' : master}, ${inSync} in sync, ${agree} agree`,
     };

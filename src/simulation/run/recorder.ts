@@ -5,7 +5,7 @@
 
 import { EVENTS, isLogged } from '../../../models/events.ts';
 import type { RunEvent } from '../../domain/document/runDocument.ts';
-import { inForce } from '../../domain/document/states.ts';
+import { activeStateEvents } from '../../domain/document/states.ts';
 import type { SimulationEvent, World } from '../../engine/world.ts';
 import { toMs } from '../../util/time.ts';
 
@@ -21,7 +21,7 @@ export class Recorder {
 }
 
 /** Maps the addresses and ids in event messages to node names. */
-export interface Naming {
+export interface NodeNaming {
   /** Address or 40-character id → node name. */
   readonly names: ReadonlyMap<string, string>;
   /** Resolves a host and port as seen from node `from`. Set if an address alone does not identify a node. */
@@ -42,7 +42,7 @@ const MAX_CACHE_SIZE = 5000;
  */
 export function toRunEvents(
   simulationEvents: readonly SimulationEvent[],
-  naming: Naming,
+  naming: NodeNaming,
   zeroUs: number,
 ): { readonly startUp: () => readonly RunEvent[]; readonly events: readonly RunEvent[] } {
   const { nodeAt, cache = new Map<string, string>() } = naming;
@@ -73,7 +73,7 @@ export function toRunEvents(
   const first = simulationEvents.findIndex(({ atUs }) => atUs >= zeroUs);
   const before = first < 0 ? simulationEvents : simulationEvents.slice(0, first);
   const later = first < 0 ? [] : simulationEvents.slice(first);
-  const active = new Set(inForce(before));
+  const active = new Set(activeStateEvents(before));
   return {
     startUp: () => before.filter((simulationEvent) => !active.has(simulationEvent)).map(toEvent),
     events: [...active, ...later].map(toEvent),
@@ -88,7 +88,7 @@ const MASTER_ADDRESS_EVENTS: ReadonlySet<string> = new Set([
 ]);
 
 /** Replaces each word, and the host of each `host:port`, that is an address or id with its node name. */
-function replaceAddresses(message: string, naming: Naming, from: string): string {
+function replaceAddresses(message: string, naming: NodeNaming, from: string): string {
   if (message === '') return message;
   const words = message.split(' ');
   return words
@@ -96,7 +96,7 @@ function replaceAddresses(message: string, naming: Naming, from: string): string
     .join(' ');
 }
 
-function resolveWord(word: string, { names }: Naming): string | undefined {
+function resolveWord(word: string, { names }: NodeNaming): string | undefined {
   const whole = names.get(word);
   if (whole !== undefined) return whole;
   const colon = word.lastIndexOf(':');
@@ -108,7 +108,7 @@ function resolveWord(word: string, { names }: Naming): string | undefined {
  * Resolves a word as a host through `nodeAt`. The port follows a colon, or is the next word, or follows the
  * word `port`.
  */
-function resolveEndpoint(words: readonly string[], index: number, { nodeAt }: Naming, from: string): string {
+function resolveEndpoint(words: readonly string[], index: number, { nodeAt }: NodeNaming, from: string): string {
   const word = words[index]!;
   if (nodeAt === undefined) return word;
   const colon = word.lastIndexOf(':');

@@ -5,7 +5,7 @@ import type { ClientPlan, Target } from '../../domain/scenario/scenario.ts';
 import type { Process } from '../../engine/worldState.ts';
 import { nodeAt } from './addresses.ts';
 import type { Cluster } from './cluster.ts';
-import { firstMaster, isAmbiguous, rootsOf } from './groups.ts';
+import { firstMaster, isAmbiguousMasterName, replicationRootsOf } from './groups.ts';
 import type { SimulationContext } from './simulationContext.ts';
 
 export function processOf(cluster: Cluster, name: string): Process {
@@ -49,7 +49,7 @@ export function runningSentinels(cluster: Cluster): RunningNode<SentinelState>[]
 export function currentMaster(cluster: Cluster, masterName?: string): string | null {
   const counts = new Map<string, number>();
   for (const sentinel of runningSentinels(cluster)) {
-    const reported = namedBy(cluster, sentinel, masterName);
+    const reported = masterReportedBy(cluster, sentinel, masterName);
     if (reported !== undefined) counts.set(reported, (counts.get(reported) ?? 0) + 1);
   }
   const [most] = [...counts].sort((a, b) => b[1] - a[1]);
@@ -58,7 +58,7 @@ export function currentMaster(cluster: Cluster, masterName?: string): string | n
 }
 
 /** Returns the node that a Sentinel reports for this master name (default: its first master). */
-export function namedBy(
+export function masterReportedBy(
   cluster: Cluster,
   { name: sentinel, state }: { readonly name: string; readonly state: SentinelState },
   masterName?: string,
@@ -72,7 +72,7 @@ export function namedBy(
  * is loading its data.
  */
 export function singleMaster(cluster: Cluster, server: string): string | null {
-  const groups = groupOf(cluster);
+  const groups = rootsByServer(cluster);
   const masters = runningRedis(cluster).filter(
     ({ name, state }) => redisView(state).role === 'master' && groups.get(name) === groups.get(server),
   );
@@ -81,14 +81,14 @@ export function singleMaster(cluster: Cluster, server: string): string | null {
 }
 
 /** Maps each server to the configured master at the top of its `replicaof` chain. */
-export function groupOf({ scenario }: Cluster): ReadonlyMap<string, string> {
-  return rootsOf(scenario.deployment);
+export function rootsByServer({ scenario }: Cluster): ReadonlyMap<string, string> {
+  return replicationRootsOf(scenario.deployment);
 }
 
 /** Returns the master that this client would write to now. Null if there is no single such master. */
-export function masterOf(cluster: Cluster, { connect, master }: ClientPlan): string | null {
+export function masterForClient(cluster: Cluster, { connect, master }: ClientPlan): string | null {
   const { deployment } = cluster.scenario;
-  if (connect === null && isAmbiguous(deployment, master)) return null;
+  if (connect === null && isAmbiguousMasterName(deployment, master)) return null;
   return singleMaster(cluster, connect ?? firstMaster(deployment, master));
 }
 

@@ -1,7 +1,7 @@
 /** Replaces the hostnames in a Sentinel's configuration with their addresses. */
 import type { SentinelConfig } from '../../../models/sentinel/config.ts';
 import type { SentinelNode } from '../../domain/deployment/deployment.ts';
-import { resolvesOnce } from '../../domain/deployment/versions.ts';
+import { resolvesHostnamesOnce } from '../../domain/deployment/versions.ts';
 
 function withAddresses(config: SentinelConfig, addressOf: ReadonlyMap<string, string>): SentinelConfig {
   const lookUp = <T extends { readonly host: string }>(named: T): T => ({
@@ -24,5 +24,5 @@ export function sentinelConfig(
   { config, server }: SentinelNode,
   addressOf: ReadonlyMap<string, string>,
 ): SentinelConfig {
-  return resolvesOnce(server) ? withAddresses(config, addressOf) : config;
+  return resolvesHostnamesOnce(server) ? withAddresses(config, addressOf) : config;
 }

@@ -11,9 +11,9 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Action, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import type { WorldEvents } from '../../engine/world.ts';
 import type { ActionResult } from './applyAction.ts';
-import { type Cluster, createCluster, processesOf, type SimulationMode } from './cluster.ts';
+import { type Cluster, createCluster, clientProcessNames, type SimulationMode } from './cluster.ts';
 import { FailoverTest } from './failoverTest.ts';
-import { viewsOf } from './finalViews.ts';
+import { nodeViewsOf } from './finalViews.ts';
 import { LazyDocument } from './lazyDocument.ts';
 import { Recorder } from './recorder.ts';
 import { clientStartUs, type SimulationContext } from './simulationContext.ts';
@@ -119,7 +119,7 @@ export class Simulation implements SimulationContext {
 
   /** Returns a node's current view of the cluster. A Sentinel has one view per master. */
   look(node: string): readonly FinalView[] {
-    return viewsOf(this.cluster, node);
+    return nodeViewsOf(this.cluster, node);
   }
 
   /**
@@ -152,7 +152,7 @@ export class Simulation implements SimulationContext {
   #startClients(): void {
     const { world, scenario, processByName } = this.cluster;
     for (const client of scenario.clients) {
-      for (const name of processesOf(client)) {
+      for (const name of clientProcessNames(client)) {
         const process = processByName.get(name);
         if (process === undefined) continue;
         this.at(clientStartUs(this, client) - this.zeroUs, () => world.start(process));

@@ -3,13 +3,13 @@ import { isLoopback, isNumeric, LOOPBACK } from '../../../models/network/address
 import { HOST_NETWORK } from '../../../models/network/membership.ts';
 import { below, bitsOf } from '../../../models/random.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { addressOf, isFlat, isOnShared, machineOf, networksOf } from '../../domain/deployment/whereabouts.ts';
+import { fixedAddressOf, isFlatNetwork, isOnSharedMachine, machineOf, networksOf } from '../../domain/deployment/whereabouts.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import type { WorldPlan } from '../../engine/program.ts';
 import type { Routes } from '../../engine/routes.ts';
 import { memoize } from '../../util/memoize.ts';
 
-export interface Sites extends Pick<WorldPlan, 'machines' | 'aliases' | 'routes'> {
+export interface MachineLayout extends Pick<WorldPlan, 'machines' | 'aliases' | 'routes'> {
   /** Node or client name → the index of its machine. */
   readonly machineOf: ReadonlyMap<string, number>;
 }
@@ -38,7 +38,7 @@ function freeAddress(name: string, taken: Set<string>): string {
  */
 function colocatedNodeOf({ at }: ClientPlan, { sentinels, wiring }: Deployment): string | null {
   const [sentinel] = sentinels;
-  if (at !== null || sentinel === undefined || !isOnShared(sentinel.name, wiring)) return at;
+  if (at !== null || sentinel === undefined || !isOnSharedMachine(sentinel.name, wiring)) return at;
   return isLoopback(sentinel.config.masters[0]?.host ?? '') ? sentinel.name : null;
 }
 
@@ -88,19 +88,19 @@ function routesOf({ wiring, redis, sentinels }: Deployment, machines: Machines):
 }
 
 /** Returns the hostname under which a client reaches a node. */
-export function hostFor(client: string, node: string, { machines, machineOf: numberOf }: Sites): string {
+export function hostFor(client: string, node: string, { machines, machineOf: numberOf }: MachineLayout): string {
   const machine = numberOf.get(node)!;
   const { name } = machines[machine]!;
   return name !== node && machine === numberOf.get(client) ? LOOPBACK : name;
 }
 
 /** Returns the address under which one node reaches another. */
-export function addressFor(from: string, node: string, { machines, machineOf: numberOf }: Sites): string {
+export function addressFor(from: string, node: string, { machines, machineOf: numberOf }: MachineLayout): string {
   const machine = numberOf.get(node)!;
   return machine === numberOf.get(from) ? LOOPBACK : machines[machine]!.address;
 }
 
-export const sitesOf = memoize((scenario: Scenario): Sites => {
+export const machineLayoutOf = memoize((scenario: Scenario): MachineLayout => {
   const { deployment } = scenario;
   const { wiring, addresses } = deployment;
   const machineNames = machineNamesOf(scenario);
@@ -110,7 +110,7 @@ export const sitesOf = memoize((scenario: Scenario): Sites => {
   const taken = new Set(addresses.values());
   const hostAddress = hosts.find((host) => isNumeric(host) && !isLoopback(host));
   const machines = [...names].map((name) => {
-    const fixed = addressOf(name, deployment) ?? (name === HOST_NETWORK ? hostAddress : undefined);
+    const fixed = fixedAddressOf(name, deployment) ?? (name === HOST_NETWORK ? hostAddress : undefined);
     return { name, address: fixed ?? freeAddress(name, taken) };
   });
   const numberOf = new Map(machines.map(({ name }, index) => [name, index]));
@@ -120,7 +120,7 @@ export const sitesOf = memoize((scenario: Scenario): Sites => {
     machineOf: new Map([...machineNames].map(([name, machine]) => [name, numberOf.get(machine)!])),
     aliases,
   };
-  if (isFlat(wiring)) return layout;
+  if (isFlatNetwork(wiring)) return layout;
   const host = machines.find(({ name }) => name === HOST_NETWORK);
   if (host !== undefined) {
     for (const name of [...hosts, wiring.gateway]) if (!isLoopback(name)) aliases.set(name, host.address);

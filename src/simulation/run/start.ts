@@ -34,14 +34,14 @@ export function startDataNodes(cluster: Cluster): string[] {
   for (let idleSinceUs = 0, untilUs = SYNC_STEP_US; ; untilUs += SYNC_STEP_US) {
     world.runUntil(untilUs);
     const outOfSync = namesOutOfSync(cluster);
-    if (isCopying(cluster)) idleSinceUs = world.nowUs;
+    if (isLoadingOrSyncing(cluster)) idleSinceUs = world.nowUs;
     const isTimedOut = world.nowUs - idleSinceUs >= IDLE_LIMIT_US || world.nowUs >= SYNC_LIMIT_US;
     if (outOfSync.length === 0 || isTimedOut) return outOfSync;
   }
 }
 
 /** True if any server is loading its data or receiving a full resync. */
-export function isCopying(cluster: Cluster): boolean {
+export function isLoadingOrSyncing(cluster: Cluster): boolean {
   return runningRedis(cluster).some(
     ({ state: { load, link } }) => load !== null || link.phase === 'transfer',
   );

@@ -39,7 +39,7 @@ export interface MasterVerdict {
 }
 
 /** True if the test's client could not write until the old master was restarted. */
-export function isWaitingForReturn(run: RunDocument, { client, backAt }: MasterVerdict): boolean {
+export function isDownUntilRestart(run: RunDocument, { client, backAt }: MasterVerdict): boolean {
   const gaps = run.clients.find(({ name }) => name === client)?.gaps ?? [];
   return gaps.some(([from, to]) => from < backAt && to > backAt);
 }

@@ -1,11 +1,11 @@
 /** Applies the actions of a scenario's timeline to the cluster and records them. */
 
-import { argumentsOf, type Groups } from '../../domain/document/actions/descriptions.ts';
+import { recordedArgsOf, type TargetGroups } from '../../domain/document/actions/descriptions.ts';
 import type { RunAction } from '../../domain/document/runDocument.ts';
-import { type Action, forUsOf, type Target, type TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { type Action, actionDurationUs, type Target, type TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { toMs } from '../../util/time.ts';
 import { type ActionResult, affectedNodes, applyAction } from './applyAction.ts';
-import { latenessOf } from './lateness.ts';
+import { actionDelaysOf } from './lateness.ts';
 import { resolveTarget } from './roles.ts';
 import type { SimulationContext } from './simulationContext.ts';
 
@@ -53,12 +53,12 @@ export class Timeline {
   /** Schedules all pending entries again, because a command's delay can depend on the commands before it. */
   #schedule(): void {
     this.#generation++;
-    const delays = latenessOf(this.#entries, this.#context.seed);
+    const delays = actionDelaysOf(this.#entries, this.#context.seed);
     for (const entry of this.#entries) {
       const { atUs, verb } = entry;
       const delayUs = delays.get(entry)!;
       if (!this.#started.has(entry)) this.#at(atUs + delayUs, () => this.#begin(entry, delayUs));
-      const forUs = forUsOf(verb);
+      const forUs = actionDurationUs(verb);
       if (forUs === null || this.#ended.has(entry)) continue;
       this.#at(atUs + Math.max(delayUs, forUs), () => this.#end(entry));
     }
@@ -122,17 +122,17 @@ function toRunActions({
     }));
   }
   const { reply } = result;
-  if (reply === undefined) return [{ atUs, do: verb.do, args: argumentsOf(verb, groups) }];
+  if (reply === undefined) return [{ atUs, do: verb.do, args: recordedArgsOf(verb, groups) }];
   return groups[0]!.map((name) => ({
     atUs,
     do: verb.do,
-    args: argumentsOf(verb, [[name]]),
+    args: recordedArgsOf(verb, [[name]]),
     reply: reply(name),
   }));
 }
 
 /** Returns the nodes that an action affects now, with roles such as `@master` resolved. */
-export function resolveGroups(context: SimulationContext, action: Action): Groups {
+export function resolveGroups(context: SimulationContext, action: Action): TargetGroups {
   const targets = targetsOf(action).map((target) => resolveTarget(context, target));
   return affectedNodes(action, targets, context.cluster.scenario.deployment);
 }

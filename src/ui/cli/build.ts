@@ -5,6 +5,6 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 
 /** Returns the SHA-256 of the bundled worker module, or `sources` if there is no bundle. */
-export function buildOf(worker: URL): string {
+export function buildIdOf(worker: URL): string {
   return existsSync(worker) ? createHash('sha256').update(readFileSync(worker)).digest('hex') : 'sources';
 }

@@ -23,12 +23,12 @@ function setCommonFlags(inlinedBytes: number): void {
 }
 
 /** Tunes V8 for many runs. Scavenges are too small to benefit from parallel threads. */
-export function tuneCollector(): void {
+export function tuneV8ForManyRuns(): void {
   setCommonFlags(MAX_INLINED_BYTES.usual);
   setFlagsFromString('--no-parallel-scavenge');
 }
 
 /** Tunes V8 for a process that exits after a few runs, before heavily optimized code would pay off. */
-export function tuneForOneAnswer(): void {
+export function tuneV8ForFewRuns(): void {
   setCommonFlags(MAX_INLINED_BYTES.small);
 }

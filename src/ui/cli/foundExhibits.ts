@@ -1,16 +1,16 @@
 /** Implements `--lab` for `run`, `test` and `explore`: opens the reported runs in the lab. */
 
 import type { Answer } from '../../analysis/study/answer.ts';
-import { causesOf } from '../../analysis/test/causes.ts';
+import { findRelevantCauses } from '../../analysis/test/causes.ts';
 import type { SavedCounterexample } from '../../analysis/test/counterexamples.ts';
-import { drawn } from '../../analysis/test/draw.ts';
+import { generateRun } from '../../analysis/test/draw.ts';
 import type { SearchPlan } from '../../analysis/test/plan.ts';
 import type { Finding } from '../../analysis/test/search.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import type { LabInput } from '../lab/exhibit.ts';
-import { ownExhibit } from '../lab/ownExhibit.ts';
-import { namedRuns } from '../report/test/testReport.ts';
+import { createLabInput } from '../lab/ownExhibit.ts';
+import { reportedRunIndexes } from '../report/test/testReport.ts';
 import type { Output } from './printing.ts';
 import { serveLab } from './serveLab.ts';
 
@@ -18,11 +18,11 @@ import { serveLab } from './serveLab.ts';
 const LEAD_IN_MS = 500;
 
 function counterexampleInput({ finding, counterexample, file }: SavedCounterexample): LabInput {
-  const [cause] = causesOf(finding.check, counterexample);
+  const [cause] = findRelevantCauses(finding.check, counterexample);
   const { name, statement, requirement } = finding.check;
   const subject = requirement === null ? statement.replace(/\.$/, '') : name;
   const kind = finding.verdict === 'falsified' ? 'not so' : 'the worst run';
-  const base = ownExhibit(file === null ? counterexample.prepared : prepare(file), counterexample.seed);
+  const base = createLabInput(file === null ? counterexample.prepared : prepare(file), counterexample.seed);
   const input = { ...base, title: `${subject}: ${kind}` };
   return cause === undefined ? input : { ...input, at: cause.at - LEAD_IN_MS };
 }
@@ -34,16 +34,16 @@ function seedInputs(findings: readonly Finding[], plan: SearchPlan): LabInput[] 
   // The report on a deployment's built-in checks refers to saved files instead.
   if (plan.questions.length > 0) return [];
   const propertyByRun = new Map(
-    findings.flatMap((finding) => namedRuns(finding).map((run) => [run, finding.check])),
+    findings.flatMap((finding) => reportedRunIndexes(finding).map((run) => [run, finding.check])),
   );
   return [...propertyByRun].map(([run, property]) => {
-    const { prepared, seed } = drawn(plan, run);
-    return { ...ownExhibit(prepared, seed), title: `${property.name}, seed ${plan.seed + run}` };
+    const { prepared, seed } = generateRun(plan, run);
+    return { ...createLabInput(prepared, seed), title: `${property.name}, seed ${plan.seed + run}` };
   });
 }
 
 /** Opens the runs that `test` found, counterexamples first. */
-export async function showFound(
+export async function openFindingsInLab(
   saved: readonly SavedCounterexample[],
   findings: readonly Finding[],
   plan: SearchPlan,
@@ -59,7 +59,7 @@ export async function showFound(
 }
 
 /** Opens the seeds that `run` reported. `descriptions` maps each seed to the text for its title. */
-export async function showSeeds(
+export async function openSeedsInLab(
   prepared: PreparedRun,
   descriptions: ReadonlyMap<number, string>,
   labFolder: URL,
@@ -67,30 +67,30 @@ export async function showSeeds(
   interrupted: AbortSignal,
 ): Promise<void> {
   const inputs = [...descriptions].map(([seed, description]): LabInput => {
-    const input = ownExhibit(prepared, seed);
+    const input = createLabInput(prepared, seed);
     return description === '' ? input : { ...input, title: `Seed ${seed}: ${description}` };
   });
   if (inputs.length > 0) await serveLab(inputs, 0, labFolder, output, interrupted);
 }
 
 /** Returns the worst run of each variant of a study, keyed by its scenario file. */
-export function worstExhibits({ variants }: Answer): Map<string, LabInput> {
+export function worstRunInputs({ variants }: Answer): Map<string, LabInput> {
   const inputs = new Map<string, LabInput>();
   for (const { name, worst } of variants)
     if (worst !== null && worst.file !== null)
       inputs.set(worst.file, {
-        ...ownExhibit(prepare(worst.file), worst.seed),
+        ...createLabInput(prepare(worst.file), worst.seed),
         title: `${name}: ${worst.happened}`,
       });
   return inputs;
 }
 
-export async function showWorst(
+export async function openWorstRunsInLab(
   answer: Answer,
   labFolder: URL,
   output: Output,
   interrupted: AbortSignal,
 ): Promise<void> {
-  const inputs = [...worstExhibits(answer).values()];
+  const inputs = [...worstRunInputs(answer).values()];
   if (inputs.length > 0) await serveLab(inputs, 0, labFolder, output, interrupted);
 }

@@ -1,13 +1,13 @@
 import { catalogue } from '../../../properties/catalogue.ts';
 import { checkRun } from '../../../properties/checkRun.ts';
-import type { JudgeLaws, SearchPlan } from '../../analysis/test/plan.ts';
-import { performer } from '../../analysis/test/work.ts';
+import type { PropertyEvaluator, SearchPlan } from '../../analysis/test/plan.ts';
+import { createSearchTaskHandler } from '../../analysis/test/work.ts';
 
 /**
  * Evaluates the named protocol properties on one run. Passed to the search, which may not import
  * `properties/` itself.
  */
-export const judgeLaws: JudgeLaws = (prepared, seed, names) => {
+export const evaluateProperties: PropertyEvaluator = (prepared, seed, names) => {
   const properties = names.map((name) => catalogue.find((property) => property.name === name)!);
   const checked = checkRun(prepared, seed, properties);
   return {
@@ -20,4 +20,4 @@ export const judgeLaws: JudgeLaws = (prepared, seed, names) => {
 };
 
 /** Creates the worker task of `sentinelsim test`, with the protocol properties available. */
-export const searching = (plan: SearchPlan) => performer(plan, judgeLaws);
+export const createSearchTask = (plan: SearchPlan) => createSearchTaskHandler(plan, evaluateProperties);

@@ -7,11 +7,11 @@ import { prepare } from '../../input/load/prepare.ts';
 import { distFile } from '../../util/distFile.ts';
 import { isInputError } from '../../util/parsing/diagnostic.ts';
 import { VERSION } from '../../util/version.ts';
-import { type Request, readArguments } from './arguments/arguments.ts';
+import { type Request, parseArguments } from './arguments/arguments.ts';
 import type { ExplainRequest } from './arguments/explainArguments.ts';
-import { tuneCollector } from './collector.ts';
+import { tuneV8ForManyRuns } from './collector.ts';
 import { runCommand } from './commands/runCommand.ts';
-import { type Output, printComplaint, printDiagnostics, printText, wantsColour } from './printing.ts';
+import { type Output, printToStderr, printDiagnostics, printText, wantsColour } from './printing.ts';
 import { UsageError } from './usageError.ts';
 
 const EXIT_BAD_INPUT = 2;
@@ -23,12 +23,12 @@ function createOutput(colour: boolean): Output {
 }
 
 async function dispatch(args: readonly string[]): Promise<number> {
-  const request = readArguments(args);
+  const request = parseArguments(args);
   if (request.command === 'text') {
     printText(createOutput(false), request.text);
     return 0;
   }
-  if (!needsFewRuns(request)) tuneCollector();
+  if (!needsFewRuns(request)) tuneV8ForManyRuns();
   // Subcommands are imported on demand, because loading their code takes longer than running it once.
   if (request.command === 'import') {
     const { importCommand } = await import('./commands/importCommand.ts');
@@ -119,10 +119,10 @@ function reportError(error: unknown): number {
     return EXIT_BAD_INPUT;
   }
   if (error instanceof UsageError || error instanceof QueueError) {
-    printComplaint(plain, error.message);
+    printToStderr(plain, error.message);
     return EXIT_BAD_INPUT;
   }
-  printComplaint(plain, internalErrorText(error));
+  printToStderr(plain, internalErrorText(error));
   return EXIT_INTERNAL;
 }
 

@@ -8,7 +8,7 @@ function throwWriteError(option: string, path: string, error: unknown): never {
 }
 
 /** Opens the file for writing and returns its descriptor. Null if no path was given. */
-export function openFile(option: string, path: string | undefined): number | null {
+export function openOutputFile(option: string, path: string | undefined): number | null {
   try {
     return path === undefined ? null : openSync(path, 'w');
   } catch (error) {
@@ -19,7 +19,7 @@ export function openFile(option: string, path: string | undefined): number | nul
 /**
  * Throws a UsageError if the folder cannot be written, so that a long search does not fail at the very end.
  */
-export function checkFolder(option: string, folder: string): void {
+export function assertWritableFolder(option: string, folder: string): void {
   try {
     const exists = existsSync(folder);
     if (exists && !statSync(folder).isDirectory()) throw new Error('it is a file');

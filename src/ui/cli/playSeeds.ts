@@ -5,7 +5,7 @@ import { type Output, startProgress } from './printing.ts';
  * A task to run for each seed. This process calls `perform`; worker processes look the task up by `name` in
  * `worker.ts`.
  */
-export interface SeedWork<Data, Result> {
+export interface SeedTask<Data, Result> {
   readonly name: string;
   readonly data: Data;
   readonly perform: (data: Data) => (seed: number) => Result;
@@ -15,8 +15,8 @@ export interface SeedWork<Data, Result> {
  * Runs the task for consecutive seeds on all cores, with a progress bar on a terminal. Yields results in seed
  * order.
  */
-export async function* playSeeds<Data, Result>(
-  { name, data, perform }: SeedWork<Data, Result>,
+export async function* runSeeds<Data, Result>(
+  { name, data, perform }: SeedTask<Data, Result>,
   { seed, runs }: { readonly seed: number; readonly runs: number },
   worker: URL,
   output: Output,

@@ -1,9 +1,9 @@
 /** All console output of the CLI: reports go to stdout, diagnostics and progress to stderr. */
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { formatDiagnostic } from '../../util/parsing/diagnostic.ts';
-import { STAND_IN } from '../../util/parsing/problems.ts';
-import { list, span, thousands } from '../../util/text/numbers.ts';
-import { quoted } from '../../util/text/shellCommand.ts';
+import { SUBSTITUTE_FILE_RULE } from '../../util/parsing/problems.ts';
+import { formatList, formatMs, formatNumber } from '../../util/text/numbers.ts';
+import { shellQuote } from '../../util/text/shellCommand.ts';
 
 export interface Stream {
   write(text: string): boolean;
@@ -34,7 +34,7 @@ export function printText(output: Output, text: string): void {
 }
 
 /** Writes to stdout without adding a newline, and waits for the stream to drain if its buffer is full. */
-export async function printPiece(output: Output, text: string): Promise<void> {
+export async function printChunk(output: Output, text: string): Promise<void> {
   if (output.out.write(text)) return;
   await new Promise<void>((resolve) => {
     output.out.once('drain', resolve);
@@ -49,20 +49,20 @@ export function printDiagnostics(output: Output, diagnostics: readonly Diagnosti
  * Prints a deployment's diagnostics to stderr. Those that `check` covers are summarized in one line by rule
  * id.
  */
-export function printRemarks(output: Output, notes: readonly Diagnostic[], target: string): void {
-  const isPrintedInFull = ({ rule }: Diagnostic) => rule === undefined || rule === STAND_IN;
+export function printConfigWarnings(output: Output, notes: readonly Diagnostic[], target: string): void {
+  const isPrintedInFull = ({ rule }: Diagnostic) => rule === undefined || rule === SUBSTITUTE_FILE_RULE;
   const rules = [...new Set(notes.flatMap((note) => (isPrintedInFull(note) ? [] : note.rule!)))];
   printDiagnostics(output, notes.filter(isPrintedInFull));
   if (rules.length === 0) return;
-  printComplaint(output, `in the files: ${list(rules)}; sentinelsim check ${quoted(target)} tells more`);
+  printToStderr(output, `in the files: ${formatList(rules)}; sentinelsim check ${shellQuote(target)} tells more`);
 }
 
-export function printComplaint(output: Output, text: string): void {
+export function printToStderr(output: Output, text: string): void {
   output.err.write(`${text}\n`);
 }
 
 /** Returns a function that prints each distinct text once to stderr, clearing any progress bar first. */
-export function complainOnce({ err }: Output): (text: string) => void {
+export function createWarnOnce({ err }: Output): (text: string) => void {
   const printed = new Set<string>();
   return (text) => {
     if (printed.has(text)) return;
@@ -76,8 +76,8 @@ export function speedText(simulatedMs: number, wallMs: number, note: string): st
   const times = Math.round(simulatedMs / Math.max(wallMs, 0.001));
   const digits = Math.max(0, String(times).length - 2);
   const rounded = Math.round(times / 10 ** digits) * 10 ** digits;
-  const wall = wallMs < 10 ? `${wallMs.toFixed(1)} ms` : span(wallMs);
-  return `${thousands(Math.round(simulatedMs / 1000))} s simulated in ${wall}${note}, ${thousands(rounded)} × real time`;
+  const wall = wallMs < 10 ? `${wallMs.toFixed(1)} ms` : formatMs(wallMs);
+  return `${formatNumber(Math.round(simulatedMs / 1000))} s simulated in ${wall}${note}, ${formatNumber(rounded)} × real time`;
 }
 
 const BAR_WIDTH = 30;
@@ -104,9 +104,9 @@ export function startProgress(output: Output, runs: number, timeMs: number | nul
   const startedAt = performance.now();
   let drawnAt = startedAt;
   const textOf = (done: number, fraction: number, elapsedMs: number, note: string) => {
-    const of = timeMs === null ? `of ${thousands(Math.max(done, runs))} runs` : 'runs';
+    const of = timeMs === null ? `of ${formatNumber(Math.max(done, runs))} runs` : 'runs';
     const left = fraction < 1 ? `${formatEstimate((elapsedMs / fraction) * (1 - fraction))} left` : '';
-    return [`${thousands(done)} ${of}`, left, note].filter((part) => part !== '').join(', ');
+    return [`${formatNumber(done)} ${of}`, left, note].filter((part) => part !== '').join(', ');
   };
   return {
     update(done, note = '') {

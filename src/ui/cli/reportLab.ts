@@ -5,10 +5,10 @@
 import { readFileSync } from 'node:fs';
 import type { Answer } from '../../analysis/study/answer.ts';
 import type { Markup } from '../../util/html/markup.ts';
-import { scriptsOf } from '../lab/exhibitScripts.ts';
-import { linkText } from '../lab/link.ts';
-import { labWithin, runLink } from '../report/labWithin.ts';
-import { worstExhibits } from './foundExhibits.ts';
+import { inputScriptsOf } from '../lab/exhibitScripts.ts';
+import { encodeShareLink } from '../lab/link.ts';
+import { embedLab, runLink } from '../report/labWithin.ts';
+import { worstRunInputs } from './foundExhibits.ts';
 
 interface LabLinks {
   /** Maps a run's scenario file to the URL that opens it in the lab. */
@@ -17,9 +17,9 @@ interface LabLinks {
 }
 
 /** Links to the lab hosted at `labUrl`. Each link encodes its whole run. */
-export async function linkedTo(answer: Answer, labUrl: string): Promise<LabLinks> {
+export async function hostedLabLinks(answer: Answer, labUrl: string): Promise<LabLinks> {
   const links = new Map<string, string>();
-  for (const [file, input] of worstExhibits(answer)) links.set(file, labUrl + (await linkText(input)));
+  for (const [file, input] of worstRunInputs(answer)) links.set(file, labUrl + (await encodeShareLink(input)));
   return { links, lab: null };
 }
 
@@ -27,13 +27,13 @@ export async function linkedTo(answer: Answer, labUrl: string): Promise<LabLinks
 const EMBEDDED_FILES = ['index.html', 'libraries.js', 'typed.js', 'rules.js', 'files.js'];
 
 /** Embeds the lab in the report and links to it. `labFolder` holds the built lab. */
-export function within(answer: Answer, labFolder: URL): LabLinks {
-  const inputs = worstExhibits(answer);
+export function embeddedLabLinks(answer: Answer, labFolder: URL): LabLinks {
+  const inputs = worstRunInputs(answer);
   if (inputs.size === 0) return { links: new Map(), lab: null };
   const files = EMBEDDED_FILES.map((name) => [name, readFileSync(new URL(name, labFolder), 'utf8')] as const);
   const links = new Map([...inputs.keys()].map((file, index) => [file, runLink(index + 1)]));
   return {
     links,
-    lab: labWithin(new Map([...files, ['lessons.js', ''], ...scriptsOf([...inputs.values()])])),
+    lab: embedLab(new Map([...files, ['lessons.js', ''], ...inputScriptsOf([...inputs.values()])])),
   };
 }

@@ -7,14 +7,14 @@ import { join } from 'node:path';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import type { Finding } from '../../input/lint/find.ts';
 import { counterexampleText } from '../../input/load/counterexampleFile.ts';
-import { quoted } from '../../util/text/shellCommand.ts';
+import { shellQuote } from '../../util/text/shellCommand.ts';
 import { withoutSecrets } from '../lab/withoutSecrets.ts';
 
 /**
  * Writes each scenario once, named after the first rule that uses it. Returns the commands that reproduce the
  * runs.
  */
-export function saveRuns(findings: readonly Finding[], folder: string): readonly string[] {
+export function saveFindingScenarios(findings: readonly Finding[], folder: string): readonly string[] {
   mkdirSync(folder, { recursive: true });
   const seen = new Set<Scenario>();
   const countByRule = new Map<string, number>();
@@ -25,7 +25,7 @@ export function saveRuns(findings: readonly Finding[], folder: string): readonly
     countByRule.set(rule.id, number);
     const name = number === 1 ? rule.id : `${rule.id}-${number}`;
     const file = join(folder, `${name}.yaml`);
-    const command = `sentinelsim run ${quoted(file)} --seed ${played.seed}`;
+    const command = `sentinelsim run ${shellQuote(file)} --seed ${played.seed}`;
     const texts = { name, about: played.text, expect: [], head: [command] };
     writeFileSync(
       file,

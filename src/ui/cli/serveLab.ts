@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { LabInput } from '../lab/exhibit.ts';
-import { type Scripts, scriptsOf } from '../lab/exhibitScripts.ts';
+import { type ScriptOverrides, inputScriptsOf } from '../lab/exhibitScripts.ts';
 import { type Output, printText } from './printing.ts';
 import { UsageError } from './usageError.ts';
 
@@ -24,7 +24,7 @@ export async function serveLab(
   interrupted: AbortSignal,
 ): Promise<void> {
   if (interrupted.aborted) return;
-  const scripts = scriptsOf(inputs);
+  const scripts = inputScriptsOf(inputs);
   const server = createServer((request, response) => respond(request, response, labFolder, scripts));
   const boundPort = await listen(server, port);
   printText(output, `http://${HOST}:${boundPort}/   Ctrl-C ends it`);
@@ -48,7 +48,7 @@ function listen(server: Server, port: number): Promise<number> {
   });
 }
 
-function respond(request: IncomingMessage, response: ServerResponse, labFolder: URL, scripts: Scripts): void {
+function respond(request: IncomingMessage, response: ServerResponse, labFolder: URL, scripts: ScriptOverrides): void {
   // Check the Host header, so that another site cannot read the deployment through DNS rebinding.
   const isLocal = /^(127\.0\.0\.1|localhost)(:\d+)?$/.test(request.headers.host ?? '');
   const path = new URL(request.url ?? '/', 'http://localhost').pathname.slice(1) || 'index.html';

@@ -1,10 +1,10 @@
 #!/usr/bin/env node
 /** Entry point of the `sentinelsim` command. */
 import * as nodeModule from 'node:module';
-import { tuneForOneAnswer } from './collector.ts';
+import { tuneV8ForFewRuns } from './collector.ts';
 
 // V8's flags are part of the compile cache's key, so they are set first.
-tuneForOneAnswer();
+tuneV8ForFewRuns();
 // Node 22.8 and later have a compile cache. It covers only modules that are loaded after this call.
 (nodeModule as { enableCompileCache?: () => void }).enableCompileCache?.();
 const { main } = await import('./main.ts');

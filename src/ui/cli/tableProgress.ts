@@ -7,7 +7,7 @@ export interface TableProgress {
   clear(): void;
 }
 
-export function startTable({ err }: Output, progress: Progress): TableProgress {
+export function startProgressTable({ err }: Output, progress: Progress): TableProgress {
   let shownLines = 0;
   const clear = () => {
     progress.clear();

@@ -2,17 +2,17 @@
 
 import { catalogue } from '../../../properties/catalogue.ts';
 import type { Property as CataloguedProperty } from '../../../properties/property.ts';
-import type { Property, SearchPlan } from '../../analysis/test/plan.ts';
-import { QUESTIONS } from '../../analysis/test/questions.ts';
+import type { PropertyInfo, SearchPlan } from '../../analysis/test/plan.ts';
+import { BUILT_IN_CHECKS } from '../../analysis/test/questions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { FAULT_KINDS, type FaultKind, OPERATOR_KINDS } from '../../experiment/arbitraries/kinds.ts';
-import { withApplications } from '../../experiment/faults/singleFaults.ts';
-import { limitsFor } from '../../experiment/requirements/requirements.ts';
-import { writingThrough } from '../../experiment/runner/applications.ts';
-import { suggestion } from '../../util/parsing/nearest.ts';
-import { labelled, PAGE_WIDTH, wrap } from '../../util/text/wrap.ts';
-import { askedApplications } from './arguments/deploymentOptions.ts';
-import { type TestRequest, USUAL_FAULTS } from './arguments/testArguments.ts';
+import { withClientsForAllMasters } from '../../experiment/faults/singleFaults.ts';
+import { collectRequirements } from '../../experiment/requirements/requirements.ts';
+import { withClientLibraries } from '../../experiment/runner/applications.ts';
+import { typoSuggestion } from '../../util/parsing/nearest.ts';
+import { withLabelColumn, PAGE_WIDTH, wrap } from '../../util/text/wrap.ts';
+import { requestedApplications } from './arguments/deploymentOptions.ts';
+import { type TestRequest, DEFAULT_MAX_FAULTS } from './arguments/testArguments.ts';
 import { UsageError } from './usageError.ts';
 
 const FAULT_GROUPS: Readonly<Record<string, readonly FaultKind[]>> = {
@@ -27,12 +27,12 @@ const NO_FAULTS = 'none';
  * faults.
  */
 function defaultFaultKinds(request: TestRequest): readonly FaultKind[] {
-  if (asksForLaws(request)) return FAULT_KINDS;
+  if (checksProperties(request)) return FAULT_KINDS;
   return FAULT_KINDS.filter((kind) => !FAULT_GROUPS.operator!.includes(kind));
 }
 
 /** Whether the request checks protocol properties instead of the deployment. */
-export function asksForLaws({ laws, property }: TestRequest): boolean {
+export function checksProperties({ laws, property }: TestRequest): boolean {
   return laws === true || property.length > 0;
 }
 
@@ -51,7 +51,7 @@ function parseFaultName(word: string): readonly FaultKind[] {
   const known = [...Object.keys(FAULT_GROUPS), ...FAULT_KINDS];
   const found =
     word === NO_FAULTS ? 'none stands alone' : `there is no fault ${word === '' ? '(empty)' : word}`;
-  throw invalidOptionError('--faults', found, [...known, NO_FAULTS], suggestion(word, known));
+  throw invalidOptionError('--faults', found, [...known, NO_FAULTS], typoSuggestion(word, known));
 }
 
 /** Builds a UsageError in the found/expected/try layout of file diagnostics. */
@@ -63,34 +63,34 @@ function invalidOptionError(
 ): UsageError {
   const lines = [
     `error: ${option}: ${found}`,
-    ...labelled('  expected', wrap(`one of ${expected.join(', ')}`, PAGE_WIDTH - 12), 12),
+    ...withLabelColumn('  expected', wrap(`one of ${expected.join(', ')}`, PAGE_WIDTH - 12), 12),
     ...(hint === '' ? [] : [`  try       ${hint}`]),
   ];
   return new UsageError(lines.join('\n'));
 }
 
-function toSearchProperty({ name, statement, holds, formula }: CataloguedProperty): Property {
+function toSearchProperty({ name, statement, holds, formula }: CataloguedProperty): PropertyInfo {
   return { name, statement, holds, formula: formula ?? null };
 }
 
 /** Looks up a property by name and returns the fields that a search needs. */
-export function propertyNamed(name: string): Property {
-  return toSearchProperty(catalogued(name));
+export function propertyNamed(name: string): PropertyInfo {
+  return toSearchProperty(findCatalogueProperty(name));
 }
 
 /**
  * Looks up a property in the catalogue.
  * @throws UsageError if the name is unknown.
  */
-export function catalogued(name: string): CataloguedProperty {
+export function findCatalogueProperty(name: string): CataloguedProperty {
   const property = catalogue.find((each) => each.name === name);
   if (property !== undefined) return property;
   const names = catalogue.map((each) => each.name);
-  throw invalidOptionError('--property', `there is no property ${name}`, names, suggestion(name, names));
+  throw invalidOptionError('--property', `there is no property ${name}`, names, typoSuggestion(name, names));
 }
 
 /** Returns the properties that real Sentinel satisfies. */
-export function lawsThatHold(): Property[] {
+export function propertiesThatHold(): PropertyInfo[] {
   return catalogue.filter(({ holds }) => holds).map(toSearchProperty);
 }
 
@@ -100,12 +100,12 @@ export function lawsThatHold(): Property[] {
  */
 function searchSpaceOf(request: TestRequest, base: PreparedRun): SearchPlan['space'] {
   const { faults, maxFaults } = request;
-  const hasProperties = asksForLaws(request);
+  const hasProperties = checksProperties(request);
   if (!hasProperties && faults === undefined && maxFaults === undefined) {
     const hasTimeline = !base.isDeployment && base.scenario.timeline.length > 0;
     return hasTimeline ? { kind: 'around', base, kinds: [], maxFaults: 0 } : { kind: 'single', base };
   }
-  const faultLimit = maxFaults ?? (hasProperties ? USUAL_FAULTS : 1);
+  const faultLimit = maxFaults ?? (hasProperties ? DEFAULT_MAX_FAULTS : 1);
   return { kind: 'around', base, kinds: faultKindsOf(request), maxFaults: faultLimit };
 }
 
@@ -113,16 +113,16 @@ function searchSpaceOf(request: TestRequest, base: PreparedRun): SearchPlan['spa
  * Builds the search plan.
  * @throws UsageError or InputError if a fault kind, property, client or requirement is invalid.
  */
-export function planOf(request: TestRequest, prepared: PreparedRun): SearchPlan {
-  const withClients = asksForLaws(request) ? prepared : withApplications(prepared);
-  const base = writingThrough(withClients, askedApplications(request, prepared));
+export function buildSearchPlan(request: TestRequest, prepared: PreparedRun): SearchPlan {
+  const withClients = checksProperties(request) ? prepared : withClientsForAllMasters(prepared);
+  const base = withClientLibraries(withClients, requestedApplications(request, prepared));
   const requested = [...new Set(request.property)].map(propertyNamed);
   return {
     space: searchSpaceOf(request, base),
     seed: request.seed,
-    questions: asksForLaws(request) ? [] : QUESTIONS.map(({ name }) => name),
-    properties: requested.length === 0 && request.laws ? lawsThatHold() : requested,
+    questions: checksProperties(request) ? [] : BUILT_IN_CHECKS.map(({ name }) => name),
+    properties: requested.length === 0 && request.laws ? propertiesThatHold() : requested,
     requirements:
-      asksForLaws(request) && request.require.length === 0 ? [] : limitsFor(base, request.require),
+      checksProperties(request) && request.require.length === 0 ? [] : collectRequirements(base, request.require),
   };
 }

@@ -3,20 +3,20 @@
  * parent disconnects.
  */
 import { on } from 'node:events';
-import type { Job, Reply } from '../../experiment/pool/pool.ts';
-import { tuneCollector } from './collector.ts';
+import type { WorkerSetup, WorkerReply } from '../../experiment/pool/pool.ts';
+import { tuneV8ForManyRuns } from './collector.ts';
 
 /** Task factories by job name, imported on demand. */
 const jobs = {
-  run: async () => (await import('./commands/runCommand.ts')).told,
-  compare: async () => (await import('./commands/compareCommand.ts')).observed,
-  study: async () => (await import('../../analysis/study/cores.ts')).playing,
-  alerts: async () => (await import('../../analysis/alerts/playing.ts')).watching,
-  survive: async () => (await import('../../analysis/survive/playing.ts')).playing,
-  test: async () => (await import('./judgeLaws.ts')).searching,
+  run: async () => (await import('./commands/runCommand.ts')).createRunTask,
+  compare: async () => (await import('./commands/compareCommand.ts')).createCompareTask,
+  study: async () => (await import('../../analysis/study/cores.ts')).createStudyTaskHandler,
+  alerts: async () => (await import('../../analysis/alerts/playing.ts')).createAlertWorker,
+  survive: async () => (await import('../../analysis/survive/playing.ts')).createSurviveTaskHandler,
+  test: async () => (await import('./judgeLaws.ts')).createSearchTask,
 };
 
-function replyTo(task: never, perform: (task: never) => unknown): Reply {
+function replyTo(task: never, perform: (task: never) => unknown): WorkerReply {
   try {
     return { result: perform(task) };
   } catch (error) {
@@ -24,11 +24,11 @@ function replyTo(task: never, perform: (task: never) => unknown): Reply {
   }
 }
 
-tuneCollector();
+tuneV8ForManyRuns();
 // These signals are meant for the parent, which may still need results while it shuts down.
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => {});
 const messages = on(process, 'message', { close: ['disconnect'] });
-const [{ name, data }] = (await messages.next()).value as [Job<keyof typeof jobs, never>];
+const [{ name, data }] = (await messages.next()).value as [WorkerSetup<keyof typeof jobs, never>];
 const createTask: (data: never) => (task: never) => unknown = await jobs[name]();
 const perform = createTask(data);
 // Send errors are ignored, because the parent may already have exited.

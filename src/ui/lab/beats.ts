@@ -1,6 +1,6 @@
 /** Turns the explanation of a run into the lab's narration: a chronological list of steps. */
 import type { Explanation, Step } from '../../analysis/explain/explanation.ts';
-import { headlineOf, reasonOf } from './plainWords.ts';
+import { headlineOf, plainReason } from './plainWords.ts';
 
 export interface Sentence {
   readonly node: string | null;
@@ -10,7 +10,7 @@ export interface Sentence {
 }
 
 /** All sentences about one instant. */
-export interface Beat {
+export interface NarrationStep {
   /** Time in ms after time zero. */
   readonly t: number;
   readonly sentences: readonly [Sentence, ...Sentence[]];
@@ -22,7 +22,7 @@ const SAME_INSTANT_MS = 0.5;
 function sentenceOf({ node, what, because, rule }: Step): Sentence {
   const { text, more = '', term = '' } = headlineOf(what);
   const isFullSentence = /^(the|its|no|a|an|[A-Z]{3,})\b/.test(text);
-  const reason = [more, reasonOf(because)].filter(Boolean).join('; ');
+  const reason = [more, plainReason(because)].filter(Boolean).join('; ');
   return {
     node,
     text: node === null ? text : `${node}${isFullSentence ? ': ' : ' '}${text}`,
@@ -31,7 +31,7 @@ function sentenceOf({ node, what, because, rule }: Step): Sentence {
   };
 }
 
-export function beatsOf({ findings }: Explanation, fromMs: number): Beat[] {
+export function narrationOf({ findings }: Explanation, fromMs: number): NarrationStep[] {
   const steps = findings.flatMap(({ steps: findingSteps }) =>
     findingSteps.filter(({ at }) => at !== null && at >= fromMs),
   );

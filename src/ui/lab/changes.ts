@@ -1,14 +1,14 @@
 /** What-if changes to a scenario: a different parameter value, extra timeline entries, or a removed node. */
 import { withoutNode } from '../../domain/deployment/nodeChanges.ts';
-import { entryWords } from '../../domain/document/actions/words.ts';
+import { timelineEntryText } from '../../domain/document/actions/words.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
-import { list, moment } from '../../util/text/numbers.ts';
-import { plainText } from '../../util/text/plainText.ts';
-import { DIALS, type DialName } from './dials.ts';
+import { formatList, formatTime } from '../../util/text/numbers.ts';
+import { stringifyWithMaps } from '../../util/text/plainText.ts';
+import { PARAMETERS, type ParameterName } from './dials.ts';
 
-export type Change =
-  | { readonly kind: 'value'; readonly dial: DialName; readonly value: number }
+export type ScenarioChange =
+  | { readonly kind: 'value'; readonly dial: ParameterName; readonly value: number }
   | { readonly kind: 'entries'; readonly entries: readonly TimelineEntry[] }
   /** Removes the node from the deployment for the whole run. */
   | { readonly kind: 'without'; readonly node: string };
@@ -17,16 +17,16 @@ export type Change =
  * Adds a change. A new parameter value replaces an earlier one, and the scenario's original value just
  * removes it.
  */
-export function withChange(changes: readonly Change[], change: Change, { scenario }: PreparedRun): Change[] {
+export function withChange(changes: readonly ScenarioChange[], change: ScenarioChange, { scenario }: PreparedRun): ScenarioChange[] {
   if (change.kind !== 'value') return [...changes, change];
   const others = changes.filter((each) => each.kind !== 'value' || each.dial !== change.dial);
-  return DIALS[change.dial].read(scenario) === change.value ? others : [...others, change];
+  return PARAMETERS[change.dial].read(scenario) === change.value ? others : [...others, change];
 }
 
-export function changed(prepared: PreparedRun, changes: readonly Change[]): PreparedRun {
+export function applyChanges(prepared: PreparedRun, changes: readonly ScenarioChange[]): PreparedRun {
   let { scenario } = prepared;
   for (const change of changes) {
-    if (change.kind === 'value') scenario = DIALS[change.dial].write(scenario, change.value);
+    if (change.kind === 'value') scenario = PARAMETERS[change.dial].write(scenario, change.value);
     else if (change.kind === 'without')
       scenario = { ...scenario, deployment: withoutNode(scenario.deployment, change.node) };
     else scenario = { ...scenario, timeline: sortByTime([...scenario.timeline, ...change.entries]) };
@@ -38,22 +38,22 @@ export function changed(prepared: PreparedRun, changes: readonly Change[]): Prep
  * Whether a node can be removed: it must be a replica or one of several Sentinels, and the scenario must not
  * refer to it.
  */
-export function canBeWithout({ deployment, clients, timeline, expect }: Scenario, node: string): boolean {
+export function canRemoveNode({ deployment, clients, timeline, expect }: Scenario, node: string): boolean {
   const { redis, sentinels } = deployment;
   const isReplica = redis.some(({ name, config }) => name === node && config.replicaof !== null);
   const isOneOfSeveral = sentinels.length > 1 && sentinels.some(({ name }) => name === node);
   return (
-    (isReplica || isOneOfSeveral) && !plainText([clients, timeline, expect]).includes(JSON.stringify(node))
+    (isReplica || isOneOfSeveral) && !stringifyWithMaps([clients, timeline, expect]).includes(JSON.stringify(node))
   );
 }
 
 const sortByTime = (entries: readonly TimelineEntry[]) => [...entries].sort((a, b) => a.atUs - b.atUs);
 
-export function changeWords(change: Change): string {
+export function describeChange(change: ScenarioChange): string {
   if (change.kind === 'entries')
-    return list(change.entries.map((entry) => `at ${moment(entry.atUs / 1000)} ${entryWords(entry)}`));
+    return formatList(change.entries.map((entry) => `at ${formatTime(entry.atUs / 1000)} ${timelineEntryText(entry)}`));
   if (change.kind === 'without') return `without ${change.node}`;
-  const { label, text } = DIALS[change.dial];
+  const { label, text } = PARAMETERS[change.dial];
   const value = text(change.value);
   return value.endsWith(label) ? value : `${label} ${value}`;
 }

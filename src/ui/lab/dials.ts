@@ -4,7 +4,7 @@
 import type { Deployment, RedisNode } from '../../domain/deployment/deployment.ts';
 import { changeCount } from '../../domain/deployment/nodeChanges.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import { count, setting } from '../../util/text/numbers.ts';
+import { pluralize, formatExactMs } from '../../util/text/numbers.ts';
 
 interface Parameter {
   readonly label: string;
@@ -71,16 +71,16 @@ const hasOneMaster = ({ redis }: Deployment) => redis.filter(isMaster).length ==
 
 const DEFAULT_LATENCY_US = 50;
 
-export const DIALS = {
+export const PARAMETERS = {
   'down-after': {
     choices: [500, 1000, 2000, 3000, 5000, 10_000, 30_000],
-    text: setting,
+    text: formatExactMs,
     ...monitorParameter('down-after-milliseconds', 'downAfterMs'),
   },
   quorum: { choices: [1, 2, 3, 4, 5], text: formatPlain, ...monitorParameter('quorum', 'quorum') },
   'failover-timeout': {
     choices: [1000, 5000, 10_000, 20_000, 60_000, 180_000],
-    text: setting,
+    text: formatExactMs,
     ...monitorParameter('failover-timeout', 'failoverTimeoutMs'),
   },
   'parallel-syncs': {
@@ -101,7 +101,7 @@ export const DIALS = {
   replicas: {
     label: 'replicas',
     choices: [],
-    text: (value) => count(value, 'replica'),
+    text: (value) => pluralize(value, 'replica'),
     read: ({ deployment }) => {
       const replicas = deployment.redis.filter((node) => !isMaster(node)).length;
       return replicas > 0 && isFlatNetwork(deployment) && hasOneMaster(deployment) ? replicas : null;
@@ -111,23 +111,23 @@ export const DIALS = {
   sentinels: {
     label: 'Sentinels',
     choices: [],
-    text: (value) => count(value, 'Sentinel'),
+    text: (value) => pluralize(value, 'Sentinel'),
     read: ({ deployment }) => (isFlatNetwork(deployment) ? deployment.sentinels.length : null),
     ...nodeCountParameter('sentinels'),
   },
   latency: {
     label: 'latency of the network, one way',
     choices: [50, 500, 5000, 20_000, 100_000],
-    text: (value) => (value < 1000 ? `${value} µs` : setting(value / 1000)),
+    text: (value) => (value < 1000 ? `${value} µs` : formatExactMs(value / 1000)),
     read: ({ network }) => network.latencyUs ?? DEFAULT_LATENCY_US,
     write: (scenario, value) => ({ ...scenario, network: { ...scenario.network, latencyUs: value } }),
   },
 } as const satisfies Record<string, Parameter>;
 
-export type DialName = keyof typeof DIALS;
+export type ParameterName = keyof typeof PARAMETERS;
 
-export function isDial(name: string): name is DialName {
-  return Object.hasOwn(DIALS, name);
+export function isParameterName(name: string): name is ParameterName {
+  return Object.hasOwn(PARAMETERS, name);
 }
 
 /**
@@ -137,8 +137,8 @@ export function isDial(name: string): name is DialName {
 const MAX_EXTRA_NODES = 3;
 
 /** Returns the values to offer: the standard choices and the scenario's own value. */
-export function choicesOf(name: DialName, scenario: Scenario): number[] {
-  const parameter: Parameter = DIALS[name];
+export function parameterChoices(name: ParameterName, scenario: Scenario): number[] {
+  const parameter: Parameter = PARAMETERS[name];
   const current = parameter.read(scenario);
   if (current === null) return [];
   if (parameter.choices.length === 0)

@@ -4,9 +4,9 @@
  */
 import type { ExplainableRun } from '../../input/recordings/dialects.ts';
 import { readRunDocument } from '../../input/recordings/readRunDocument.ts';
-import type { LabInput, ToldExhibit } from './exhibit.ts';
-import { ownExhibit } from './ownExhibit.ts';
-import { playedIn } from './played.ts';
+import type { LabInput, RecordedInput } from './exhibit.ts';
+import { createLabInput } from './ownExhibit.ts';
+import { embeddedScenarioOf } from './played.ts';
 import { withoutSecrets } from './withoutSecrets.ts';
 
 /** Decides by file extension, since scenarios are YAML and deployments are YAML or folders. */
@@ -18,16 +18,16 @@ export function isRunDocument(path: string): boolean {
  * `seed` selects a run in a file with several; null selects the first.
  * @throws InputError if the file cannot be read or is not a valid run result.
  */
-export function documentExhibit(file: string, seed: number | null): LabInput {
+export function loadDocumentInput(file: string, seed: number | null): LabInput {
   const { run } = readRunDocument(file, seed);
-  const prepared = playedIn(run);
-  return prepared === null ? toldExhibit(run) : ownExhibit(prepared, run.seed ?? 1);
+  const prepared = embeddedScenarioOf(run);
+  return prepared === null ? recordedInputOf(run) : createLabInput(prepared, run.seed ?? 1);
 }
 
 const RECORDED_RUN_INTRO =
   'This run happened elsewhere, and is shown as it was written down. Not known are the messages between the nodes, what a node believed between two of its lines, and what would have happened otherwise: nothing here can be changed.';
 
-export function toldExhibit(recording: ExplainableRun): ToldExhibit {
+export function recordedInputOf(recording: ExplainableRun): RecordedInput {
   const { scenario, source, clients } = recording;
   const sourceNote = source === '' ? '' : ` Written by ${source}.`;
   const clientsNote = clients.length > 0 ? '' : ' Nothing is known of clients.';

@@ -5,7 +5,7 @@
 
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ExplainableRun } from '../../input/recordings/dialects.ts';
-import type { Change } from './changes.ts';
+import type { ScenarioChange } from './changes.ts';
 
 /** A multiple-choice question that the user answers before watching the run. */
 export interface Prediction {
@@ -29,27 +29,27 @@ interface LabInputBase {
    * Initial playback position, in ms after time zero. Null starts just before the first failover or fault.
    */
   readonly at: number | null;
-  readonly changes: readonly Change[];
+  readonly changes: readonly ScenarioChange[];
 }
 
 /** A scenario that the page simulates. */
-export interface PlayedExhibit extends LabInputBase {
+export interface SimulatedInput extends LabInputBase {
   readonly prepared: PreparedRun;
 }
 
 /** A run recorded elsewhere, held in `told`. It cannot be simulated again or changed. */
-export interface ToldExhibit extends LabInputBase {
+export interface RecordedInput extends LabInputBase {
   readonly prepared: null;
   readonly told: ExplainableRun;
 }
 
-export type LabInput = PlayedExhibit | ToldExhibit;
+export type LabInput = SimulatedInput | RecordedInput;
 
 /** An entry in the page's list of lessons or runs. `file` is the script that holds the input. */
-export interface Listed {
+export interface InputListEntry {
   readonly title: string;
   readonly file: string;
 }
 
 /** Whether the page's list holds lessons or runs. */
-export type ListedKind = 'Lesson' | 'Run';
+export type InputListKind = 'Lesson' | 'Run';

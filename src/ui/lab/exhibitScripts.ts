@@ -1,36 +1,36 @@
 /**
  * Wraps lab inputs in scripts, because a page opened from `file://` can load scripts but cannot fetch data.
  */
-import { plainText } from '../../util/text/plainText.ts';
-import type { LabInput, Listed, ListedKind } from './exhibit.ts';
+import { stringifyWithMaps } from '../../util/text/plainText.ts';
+import type { LabInput, InputListEntry, InputListKind } from './exhibit.ts';
 
 /** Returns a script that passes one input to the page. */
-export function exhibitScript(input: LabInput): string {
-  return `sentinelsimLab.exhibit(${JSON.stringify(plainText(input))});\n`;
+export function inputScript(input: LabInput): string {
+  return `sentinelsimLab.exhibit(${JSON.stringify(stringifyWithMaps(input))});\n`;
 }
 
 /** Returns a script that passes the list of lessons or runs to the page. */
-export function listScript(entries: readonly Listed[], kind: ListedKind): string {
+export function inputListScript(entries: readonly InputListEntry[], kind: InputListKind): string {
   return `sentinelsimLab.list(${JSON.stringify(entries)}, ${JSON.stringify(kind)});\n`;
 }
 
 /** Script texts by path. Each takes precedence over the built lab's file of that name. */
-export type Scripts = ReadonlyMap<string, string>;
+export type ScriptOverrides = ReadonlyMap<string, string>;
 
 /**
  * Returns the scripts for the inputs. The first input opens at once; if there are several, they replace the
  * list of lessons.
  */
-export function scriptsOf(inputs: readonly LabInput[]): Scripts {
+export function inputScriptsOf(inputs: readonly LabInput[]): ScriptOverrides {
   const [first] = inputs;
   if (first === undefined) return new Map();
-  const start = ['start.js', exhibitScript(first)] as const;
+  const start = ['start.js', inputScript(first)] as const;
   if (inputs.length === 1) return new Map([start]);
   const files = inputs.map((input, index) => ({ input, file: `runs/${index + 1}.js` }));
-  const list = files.map(({ input: { title }, file }): Listed => ({ title, file }));
+  const list = files.map(({ input: { title }, file }): InputListEntry => ({ title, file }));
   return new Map([
     start,
-    ['lessons.js', listScript(list, 'Run')],
-    ...files.map(({ input, file }) => [file, exhibitScript(input)] as const),
+    ['lessons.js', inputListScript(list, 'Run')],
+    ...files.map(({ input, file }) => [file, inputScript(input)] as const),
   ]);
 }

@@ -6,12 +6,12 @@
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { counterexampleText } from '../../input/load/counterexampleFile.ts';
 import { prepare } from '../../input/load/prepare.ts';
-import { documentExhibit, isRunDocument } from './documentExhibit.ts';
+import { loadDocumentInput, isRunDocument } from './documentExhibit.ts';
 import type { LabInput } from './exhibit.ts';
-import { ownExhibit } from './ownExhibit.ts';
+import { createLabInput } from './ownExhibit.ts';
 import { mount } from './shims/fs.ts';
 
-export interface Files {
+export interface FileSupport {
   scenarioText(run: PreparedRun, seed: number): string;
   /** Loads a lab input from file contents keyed by path. Returns an error message if that fails. */
   read(files: ReadonlyMap<string, Uint8Array>): LabInput | string;
@@ -47,7 +47,7 @@ export function read(files: ReadonlyMap<string, Uint8Array>): LabInput | string 
   mount(files);
   try {
     const target = targetPathOf([...files.keys()]);
-    return isRunDocument(target) ? documentExhibit(target, null) : ownExhibit(prepare(target), 1);
+    return isRunDocument(target) ? loadDocumentInput(target, null) : createLabInput(prepare(target), 1);
   } catch (error) {
     return error instanceof Error ? error.message : String(error);
   }

@@ -5,18 +5,18 @@
 import { dirname, join } from 'node:path';
 import * as z from 'zod';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { addError, inputError, type Problems, startOf, throwErrors } from '../../util/parsing/problems.ts';
+import { addError, toInputError, type Problems, fileStart, throwIfErrors } from '../../util/parsing/problems.ts';
 import { readYamlText } from '../../util/parsing/source.ts';
-import { check } from '../../util/parsing/validate.ts';
+import { validateYaml } from '../../util/parsing/validate.ts';
 import { childText, readYaml, type YamlNode } from '../../util/parsing/yamlTree.ts';
-import { DIALS, isDial } from './dials.ts';
-import type { PlayedExhibit, Prediction } from './exhibit.ts';
-import { momentMs } from './moments.ts';
+import { PARAMETERS, isParameterName } from './dials.ts';
+import type { SimulatedInput, Prediction } from './exhibit.ts';
+import { parseTimeMs } from './moments.ts';
 import { withoutSecrets } from './withoutSecrets.ts';
 
 const timeSchema = z
   .string()
-  .refine((text) => momentMs(text) !== null, { error: 'a moment is expected, such as -0.5s or 12s' });
+  .refine((text) => parseTimeMs(text) !== null, { error: 'a moment is expected, such as -0.5s or 12s' });
 
 const frontMatterSchema = z.strictObject({
   scenario: z.string(),
@@ -41,33 +41,33 @@ function parseLesson(text: string, file: string): ParsedLesson {
   const [, frontMatterText, body = ''] =
     /^---\n([\s\S]*?\n)---\n([\s\S]*)$/.exec(text.replaceAll('\r\n', '\n')) ?? [];
   if (frontMatterText === undefined) {
-    addError(problems, startOf(file), 'the lesson names no scenario', {
+    addError(problems, fileStart(file), 'the lesson names no scenario', {
       expected: 'lines between --- and ---, with scenario: <path>',
     });
-    throw inputError(problems);
+    throw toInputError(problems);
   }
   // The leading newline replaces the `---` line, so that line numbers match the file.
   const head = readYaml(`\n${frontMatterText}`, file, problems);
-  if (head !== null) check(frontMatterSchema, head, problems);
+  if (head !== null) validateYaml(frontMatterSchema, head, problems);
   const firstLine = frontMatterText.split('\n').length + 2;
   const blocks = blocksOf(body);
   const title = blocks.find((block) => block.startsWith('# '))?.slice(2) ?? '';
   if (title === '')
-    addError(problems, { ...startOf(file), line: firstLine }, 'the lesson has no question', {
+    addError(problems, { ...fileStart(file), line: firstLine }, 'the lesson has no question', {
       expected: '# Why does it take 6 seconds?',
     });
   for (const [, name] of body.matchAll(/\{([\w-]+)\}/g))
-    if (!isDial(name!))
+    if (!isParameterName(name!))
       addError(
         problems,
-        { ...startOf(file), line: lineOf(text, `{${name}}`) },
+        { ...fileStart(file), line: lineOf(text, `{${name}}`) },
         'there is no such value to change',
         {
           found: `{${name}}`,
-          expected: Object.keys(DIALS).join(', '),
+          expected: Object.keys(PARAMETERS).join(', '),
         },
       );
-  throwErrors(problems);
+  throwIfErrors(problems);
   const choicesIndex = blocks.findIndex((block) => CHOICE.test(block.split('\n')[0]!));
   const introBlocks = blocks
     .slice(0, choicesIndex < 0 ? undefined : choicesIndex)
@@ -90,16 +90,16 @@ function predictionOf(list: string, after: readonly string[]): Prediction {
 }
 
 /** Reads a lesson file and loads its scenario with `prepare`. */
-export function loadLesson(file: string, prepare: (path: string) => PreparedRun): PlayedExhibit {
+export function loadLesson(file: string, prepare: (path: string) => PreparedRun): SimulatedInput {
   const opened = readYamlText(file);
   if ('error' in opened) {
     const problems: Problems = [];
-    addError(problems, startOf(file), opened.error, { expected: 'a readable text file', hint: opened.hint });
-    throw inputError(problems);
+    addError(problems, fileStart(file), opened.error, { expected: 'a readable text file', hint: opened.hint });
+    throw toInputError(problems);
   }
   const { head, title, ask, prediction } = parseLesson(opened.text, file);
   const prepared = withoutSecrets(prepare(join(dirname(file), childText(head, 'scenario')!)));
-  const timeMsOf = (key: string) => momentMs(childText(head, key) ?? '');
+  const timeMsOf = (key: string) => parseTimeMs(childText(head, key) ?? '');
   const [from, to] = [timeMsOf('from'), timeMsOf('to')];
   return {
     title,

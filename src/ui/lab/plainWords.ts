@@ -78,7 +78,7 @@ const REASON_REWRITES: Readonly<Record<string, string>> = {
   'SLAVEOF NO ONE': 'the leader told it to, with SLAVEOF NO ONE',
 };
 
-export const reasonOf = (because: string) => REASON_REWRITES[because] ?? because;
+export const plainReason = (because: string) => REASON_REWRITES[because] ?? because;
 
 /** Rewrites for those node labels that would not form a sentence after the node's name. */
 const LABEL_REWRITES: readonly (readonly [RegExp, string])[] = [
@@ -91,7 +91,7 @@ const LABEL_REWRITES: readonly (readonly [RegExp, string])[] = [
   [/^ODOWN: /, 'has the quorum (ODOWN): '],
 ];
 
-export function wordsAfterName(label: string): string {
+export function labelToPredicate(label: string): string {
   const [pattern, replacement] = LABEL_REWRITES.find(([each]) => each.test(label)) ?? ['', ''];
   return label.replace(pattern, replacement);
 }

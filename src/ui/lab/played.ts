@@ -6,16 +6,16 @@
 import type { RunDocument } from '../../domain/document/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ExplainableRun } from '../../input/recordings/dialects.ts';
-import { fromPlainText, plainText } from '../../util/text/plainText.ts';
+import { parseWithMaps, stringifyWithMaps } from '../../util/text/plainText.ts';
 import { VERSION } from '../../util/version.ts';
 import { withoutSecrets } from './withoutSecrets.ts';
 
-export function playedText(prepared: PreparedRun): string {
-  return plainText(withoutSecrets(prepared));
+export function embeddedScenarioJson(prepared: PreparedRun): string {
+  return stringifyWithMaps(withoutSecrets(prepared));
 }
 
 /** Serializes the run result as JSON. `scenarioJson` comes from {@link embeddedScenarioJson}. */
-export function documentText(document: RunDocument, scenarioJson: string): string {
+export function runResultJson(document: RunDocument, scenarioJson: string): string {
   return `${JSON.stringify(document).slice(0, -1)},"played":${scenarioJson}}`;
 }
 
@@ -23,7 +23,7 @@ export function documentText(document: RunDocument, scenarioJson: string): strin
  * Returns the embedded scenario. Null if there is none, or if another version wrote it, whose format may
  * differ.
  */
-export function playedIn({ source, played }: ExplainableRun): PreparedRun | null {
+export function embeddedScenarioOf({ source, played }: ExplainableRun): PreparedRun | null {
   if (played === undefined || source !== `sentinelsim ${VERSION}`) return null;
-  return fromPlainText<PreparedRun>(JSON.stringify(played));
+  return parseWithMaps<PreparedRun>(JSON.stringify(played));
 }

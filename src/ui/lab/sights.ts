@@ -1,12 +1,12 @@
 /** View models for the cluster diagram: the labels and the shape of each node at a given time. */
 import type { Trace, Track } from '../../analysis/trace/film.ts';
-import type { ClientShot, SentinelShot, ServerShot } from '../../analysis/trace/shots.ts';
-import { list, roughly } from '../../util/text/numbers.ts';
-import { wordsAfterName } from './plainWords.ts';
+import type { ClientSnapshot, SentinelSnapshot, ServerSnapshot } from '../../analysis/trace/shots.ts';
+import { formatList, formatRoughTime } from '../../util/text/numbers.ts';
+import { labelToPredicate } from './plainWords.ts';
 
 export type Tone = 'plain' | 'good' | 'bad';
 
-export interface Sight {
+export interface NodeViewModel {
   readonly head: string;
   readonly detail: string;
   /** A short label for the compact layout. */
@@ -14,11 +14,11 @@ export interface Sight {
   readonly tone: Tone;
 }
 
-export interface ServerSight extends Sight {
+export interface ServerViewModel extends NodeViewModel {
   readonly shape: 'dead' | 'replica' | 'takes writes' | 'refuses';
 }
 
-export interface SentinelSight extends Sight {
+export interface SentinelViewModel extends NodeViewModel {
   readonly isUp: boolean;
   /** The node that the Sentinel reports as master. */
   readonly host: string;
@@ -27,7 +27,7 @@ export interface SentinelSight extends Sight {
   readonly silence: number;
 }
 
-export function shotAt<Snapshot>(
+export function trackEntryAt<Snapshot>(
   track: Track<Snapshot>,
   t: number,
 ): { readonly t: number; readonly snapshot: Snapshot } {
@@ -42,12 +42,12 @@ export function shotAt<Snapshot>(
 }
 
 /** Chooses the master to display: the one whose state most recently changed on any Sentinel. */
-export function subjectAt({ sentinels }: Trace, t: number): string {
+export function focusedMasterAt({ sentinels }: Trace, t: number): string {
   let focused = '';
   let latest = Number.NEGATIVE_INFINITY;
   for (const histories of Object.values(sentinels)) {
     for (const [master, { track }] of Object.entries(histories)) {
-      const since = track.length < 2 ? Number.NEGATIVE_INFINITY : shotAt(track, t).t;
+      const since = track.length < 2 ? Number.NEGATIVE_INFINITY : trackEntryAt(track, t).t;
       if (focused !== '' && since <= latest) continue;
       focused = master;
       latest = since;
@@ -60,12 +60,12 @@ export function subjectAt({ sentinels }: Trace, t: number): string {
 function isLosingWrites(trace: Trace, server: string, t: number): boolean {
   return trace.document.clients.some(({ name, lost }) => {
     if (lost === null || lost.first === null || t < lost.first || t > lost.last!) return false;
-    return shotAt(trace.clients[name]!, t).snapshot.server === server;
+    return trackEntryAt(trace.clients[name]!, t).snapshot.server === server;
   });
 }
 
-export function serverSight(trace: Trace, name: string, t: number): ServerSight {
-  const { snapshot } = shotAt(trace.servers[name]!, t);
+export function serverViewModel(trace: Trace, name: string, t: number): ServerViewModel {
+  const { snapshot } = trackEntryAt(trace.servers[name]!, t);
   const { status, role, master } = snapshot;
   if (status === 'down')
     return {
@@ -90,18 +90,18 @@ export function serverSight(trace: Trace, name: string, t: number): ServerSight 
 }
 
 /** Returns "since <time>", or an empty string if the server has been down since the trace began. */
-function downSinceText(track: Track<ServerShot>, t: number): string {
+function downSinceText(track: Track<ServerSnapshot>, t: number): string {
   const lastUpIndex = track.findLastIndex((each) => each.t <= t && each.snapshot.status !== 'down');
-  return lastUpIndex < 0 ? '' : `since ${roughly(track[lastUpIndex + 1]!.t)}`;
+  return lastUpIndex < 0 ? '' : `since ${formatRoughTime(track[lastUpIndex + 1]!.t)}`;
 }
 
-function replicationText({ master, link, isMasterReachable }: ServerShot): string {
+function replicationText({ master, link, isMasterReachable }: ServerSnapshot): string {
   if (master === null) return '';
   if (link !== 'up') return `no link to ${master}`;
   return isMasterReachable ? `copies ${master}` : `waits for ${master}`;
 }
 
-const REFUSALS: Readonly<Record<NonNullable<ServerShot['refuses']>, string>> = {
+const REFUSALS: Readonly<Record<NonNullable<ServerSnapshot['refuses']>, string>> = {
   NOREPLICAS: 'refuses writes: no replica',
   LOADING: 'loads its data',
   MISCONF: 'refuses writes: its disk',
@@ -113,9 +113,9 @@ function masterViewModel(
   trace: Trace,
   name: string,
   t: number,
-  snapshot: ServerShot,
+  snapshot: ServerSnapshot,
   pausedText: string,
-): ServerSight {
+): ServerViewModel {
   if (pausedText !== '')
     return { shape: 'refuses', head: 'master', detail: pausedText, brief: pausedText, tone: 'bad' };
   if (snapshot.refuses !== null)
@@ -135,7 +135,7 @@ function masterViewModel(
       tone: 'bad',
     };
   const isUsed = Object.values(trace.clients).some((track) => {
-    const { server, isolation, everyMs, failure } = shotAt(track, t).snapshot;
+    const { server, isolation, everyMs, failure } = trackEntryAt(track, t).snapshot;
     return server === name && isolation === snapshot.isolation && everyMs !== null && failure === null;
   });
   const detail = isUsed ? 'takes writes' : 'ready to take writes';
@@ -146,15 +146,15 @@ function masterViewModel(
 /** Shorter gaps between replies are just the normal PING interval. */
 const MIN_SHOWN_SILENCE_MS = 900;
 
-export function silentFor({ sentinels }: Trace, name: string, master: string, t: number): number {
+export function silenceMsAt({ sentinels }: Trace, name: string, master: string, t: number): number {
   const silences = sentinels[name]?.[master]?.silences ?? [];
   const span = silences.find(([from, to]) => from <= t && t < to);
   return span === undefined ? 0 : t - span[0];
 }
 
-export function sentinelSight(trace: Trace, name: string, master: string, t: number): SentinelSight {
+export function sentinelViewModel(trace: Trace, name: string, master: string, t: number): SentinelViewModel {
   const track = trace.sentinels[name]?.[master]?.track;
-  const snapshot = track === undefined || track.length === 0 ? null : shotAt(track, t).snapshot;
+  const snapshot = track === undefined || track.length === 0 ? null : trackEntryAt(track, t).snapshot;
   if (snapshot === null)
     return {
       isUp: false,
@@ -166,7 +166,7 @@ export function sentinelSight(trace: Trace, name: string, master: string, t: num
       brief: 'dead',
       tone: 'bad',
     };
-  const silentMs = silentFor(trace, name, master, t);
+  const silentMs = silenceMsAt(trace, name, master, t);
   const isLeading = snapshot.state !== 'none' && snapshot.state !== 'wait_start';
   const labels = sentinelLabels(snapshot, silentMs);
   return {
@@ -179,14 +179,14 @@ export function sentinelSight(trace: Trace, name: string, master: string, t: num
   };
 }
 
-const FAILOVER_STATE_LABELS: Readonly<Partial<Record<SentinelShot['state'], readonly [string, string]>>> = {
+const FAILOVER_STATE_LABELS: Readonly<Partial<Record<SentinelSnapshot['state'], readonly [string, string]>>> = {
   wait_start: ['asks for votes', 'wants votes'],
   select_slave: ['looks for a replica', 'leads'],
   send_slaveof_noone: ['promotes a replica', 'leads'],
   wait_promotion: ['waits for its INFO', 'leads'],
 };
 
-function sentinelLabels(snapshot: SentinelShot, silentMs: number): Pick<Sight, 'detail' | 'brief' | 'tone'> {
+function sentinelLabels(snapshot: SentinelSnapshot, silentMs: number): Pick<NodeViewModel, 'detail' | 'brief' | 'tone'> {
   const { host, status, tilt, state, vote, sdown, odown, agree, known, answersWithErrors } = snapshot;
   const labels = (detail: string, brief: string, tone: Tone = 'plain') => ({ detail, brief, tone });
   if (status === 'stopped') return labels('hangs', 'hangs', 'bad');
@@ -199,15 +199,15 @@ function sentinelLabels(snapshot: SentinelShot, silentMs: number): Pick<Sight, '
   if (odown) return labels(`ODOWN: ${agree} of ${known} agree`, 'ODOWN', 'bad');
   if (sdown) return labels(`SDOWN: holds ${host} for down`, 'SDOWN', 'bad');
   if (silentMs > MIN_SHOWN_SILENCE_MS && answersWithErrors)
-    return labels(`only errors from ${host} for ${roughly(silentMs)}`, `errors ${roughly(silentMs)}`);
+    return labels(`only errors from ${host} for ${formatRoughTime(silentMs)}`, `errors ${formatRoughTime(silentMs)}`);
   if (silentMs > MIN_SHOWN_SILENCE_MS)
-    return labels(`nothing from ${host} for ${roughly(silentMs)}`, `silent ${roughly(silentMs)}`);
+    return labels(`nothing from ${host} for ${formatRoughTime(silentMs)}`, `silent ${formatRoughTime(silentMs)}`);
   return labels(`names ${host}`, `names ${host}`);
 }
 
 /** Returns a client's view model, based on the outcome of its latest attempts. */
-export function clientSight(trace: Trace, name: string, t: number): Sight {
-  const { server, everyMs, failure } = shotAt<ClientShot>(trace.clients[name]!, t).snapshot;
+export function clientViewModel(trace: Trace, name: string, t: number): NodeViewModel {
+  const { server, everyMs, failure } = trackEntryAt<ClientSnapshot>(trace.clients[name]!, t).snapshot;
   const gaps = trace.document.clients.find((each) => each.name === name)?.gaps ?? [];
   const labels = (detail: string, brief: string, tone: Tone) => ({ head: name, detail, brief, tone });
   // A gap counts only once the next write is due.
@@ -221,7 +221,7 @@ export function clientSight(trace: Trace, name: string, t: number): Sight {
   return labels(failure === 'TIMEOUT' ? 'gets no answer' : `is refused: ${failure}`, failure, 'bad');
 }
 
-const isHealthy = ({ status, role, link, isMasterReachable, refuses, isolation }: ServerShot) =>
+const isHealthy = ({ status, role, link, isMasterReachable, refuses, isolation }: ServerSnapshot) =>
   status === 'running' &&
   isolation === 0 &&
   (role === 'master' ? refuses === null : link === 'up' && isMasterReachable);
@@ -230,23 +230,23 @@ const isHealthy = ({ status, role, link, isMasterReachable, refuses, isolation }
  * Returns one sentence for each unhealthy server, and for each Sentinel that is unhealthy or gets no reply
  * from a master.
  */
-export function unwellAt(trace: Trace, t: number): string[] {
+export function describeUnhealthyNodes(trace: Trace, t: number): string[] {
   const servers = Object.entries(trace.servers).flatMap(([name, track]) => {
-    if (isHealthy(shotAt(track, t).snapshot)) return [];
-    const { head, detail } = serverSight(trace, name, t);
+    if (isHealthy(trackEntryAt(track, t).snapshot)) return [];
+    const { head, detail } = serverViewModel(trace, name, t);
     const text = head === 'dead' ? [head, detail].filter(Boolean).join(', ') : detail || head;
-    return [[name, wordsAfterName(text)] as const];
+    return [[name, labelToPredicate(text)] as const];
   });
   const sentinels = Object.entries(trace.sentinels).flatMap(([name, histories]) =>
     Object.keys(histories).flatMap((master) => {
-      const { isUp, silence, tone, detail } = sentinelSight(trace, name, master, t);
-      return isUp && silence === 0 && tone !== 'bad' ? [] : [[name, wordsAfterName(detail)] as const];
+      const { isUp, silence, tone, detail } = sentinelViewModel(trace, name, master, t);
+      return isUp && silence === 0 && tone !== 'bad' ? [] : [[name, labelToPredicate(detail)] as const];
     }),
   );
   const all = [...servers, ...sentinels];
   const dead = [...new Set(all.flatMap(([name, text]) => (text === 'is dead' ? [name] : [])))];
   const sentences = all.map(([name, text]) =>
-    text === 'is dead' && dead.length > 1 ? `${list(dead)} are dead` : `${name} ${text}`,
+    text === 'is dead' && dead.length > 1 ? `${formatList(dead)} are dead` : `${name} ${text}`,
   );
   return [...new Set(sentences)];
 }

@@ -13,4 +13,4 @@ export { debug } from '../../../models/sentinel/commands/debug.ts';
 export { sentinelInfo } from '../../../models/sentinel/commands/infoText.ts';
 export { set } from '../../../models/sentinel/commands/set.ts';
 export { wordsReply } from '../../../models/sentinel/commands/words.ts';
-export { orderOf } from '../../domain/redis-cli/cliOrder.ts';
+export { cliOrderOf } from '../../domain/redis-cli/cliOrder.ts';

@@ -3,12 +3,12 @@
  * write downtime.
  */
 
-import { FIGURES, type FigureName, type Figures } from '../../domain/metrics/figures.ts';
+import { RUN_METRICS, type MetricName, type RunMetrics } from '../../domain/metrics/figures.ts';
 import { gapsOfAll } from '../../domain/metrics/outage.ts';
-import { count, span, thousands } from '../../util/text/numbers.ts';
-import type { Showing } from './showing.ts';
+import { pluralize, formatMs, formatNumber } from '../../util/text/numbers.ts';
+import type { RunView } from './showing.ts';
 
-export interface Verdict {
+export interface OutcomeChange {
   /** Describes the changed run. Empty if clients would notice no difference. */
   readonly now: string;
   /** The corresponding value in the original run. */
@@ -20,29 +20,29 @@ export interface Verdict {
  * reported.
  */
 const COMPARED_METRICS: readonly (readonly [
-  FigureName,
+  MetricName,
   (value: number) => string,
   (value: number) => string,
 ])[] = [
-  ['lost', (value) => `${count(value, 'acknowledged write')} lost`, thousands],
-  ['downtime', (value) => `No write for ${span(value)}`, span],
-  ['twoMasters', (value) => `Two masters for ${span(value)}`, span],
-  ['failovers', (value) => count(value, 'failover'), thousands],
+  ['lost', (value) => `${pluralize(value, 'acknowledged write')} lost`, formatNumber],
+  ['downtime', (value) => `No write for ${formatMs(value)}`, formatMs],
+  ['twoMasters', (value) => `Two masters for ${formatMs(value)}`, formatMs],
+  ['failovers', (value) => pluralize(value, 'failover'), formatNumber],
 ];
 /** Durations that differ by no more than this count as equal. */
 const TOLERANCE_MS = 50;
 
-export function verdictOf(before: Figures, after: Figures): Verdict {
+export function compareOutcomes(before: RunMetrics, after: RunMetrics): OutcomeChange {
   for (const [name, describe, formatValue] of COMPARED_METRICS) {
     const [old, value] = [before[name], after[name]];
     if (old === null || value === null) continue;
-    const tolerance = FIGURES[name].unit === 'ms' ? TOLERANCE_MS : 0;
+    const tolerance = RUN_METRICS[name].unit === 'ms' ? TOLERANCE_MS : 0;
     if (Math.abs(old - value) > tolerance) return { now: describe(value), before: formatValue(old) };
   }
   return { now: '', before: '' };
 }
 
-export interface Wait {
+export interface DetectionOutage {
   /** The longest write outage of any client. */
   readonly ms: number;
   /** Time from the fault until the first Sentinel marked the master as down. */
@@ -54,7 +54,7 @@ export interface Wait {
  * Returns the longest write outage if failure detection took at least half of it. Null otherwise, or if
  * writes never resumed.
  */
-export function longestWait({ figures, phases, trace }: Showing): Wait | null {
+export function detectionOutageOf({ figures, phases, trace }: RunView): DetectionOutage | null {
   const { clients, events, failovers, durationMs } = trace.document;
   const detect = phases?.phases.find(({ name }) => name === 'detect');
   const failover = failovers.find(({ promotedAt }) => promotedAt !== null);

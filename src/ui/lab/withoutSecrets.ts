@@ -5,13 +5,13 @@
 import { sha256 } from '../../../models/acl/sha256.ts';
 import { type CommandNames, commandNames, type Renaming } from '../../../models/renaming.ts';
 import {
-  cliWithout,
-  commandWithout,
-  inputWithout,
+  redactCliArgs,
+  redactCommand,
+  redactCliInput,
   isSecretName,
-  type Rename,
-  replyWithout,
-  ruleWithout,
+  type Redact,
+  redactReply,
+  redactAclRule,
 } from './secretWords.ts';
 
 /** Every string nested under such a key is a secret. */
@@ -42,14 +42,14 @@ function collectCommandNames(value: unknown, names: CommandNames): CommandNames 
 }
 
 /** Redactors by action name, for commands in a timeline and in the actions of a run result. */
-const ACTION_REDACTORS = { command: commandWithout, 'redis-cli': cliWithout } as const;
+const ACTION_REDACTORS = { command: redactCommand, 'redis-cli': redactCliArgs } as const;
 
 /** Redis echoes the arguments of an unknown command in its error reply. */
 const ECHOED_ARGS = /(?<=^ERR unknown command .*, with args beginning with: ).+/s;
 
 function redactAction(
   action: Readonly<Record<string, unknown>>,
-  redact: Rename,
+  redact: Redact,
   names: CommandNames,
 ): Readonly<Record<string, unknown>> {
   const { do: actionName } = action;
@@ -59,10 +59,10 @@ function redactAction(
   return {
     ...action,
     ...(isStringArray(words) ? { words: redactArgs(words) } : {}),
-    ...(isString(input) ? { input: inputWithout(input, redact, names) } : {}),
+    ...(isString(input) ? { input: redactCliInput(input, redact, names) } : {}),
     // The first argument is the target node; the rest is the command.
     ...(isStringArray(args) ? { args: [...args.slice(0, 1), ...redactArgs(args.slice(1))] } : {}),
-    ...(isStringArray(reply) ? { reply: replyWithout(reply, redact) } : {}),
+    ...(isStringArray(reply) ? { reply: redactReply(reply, redact) } : {}),
     ...(isString(reply) ? { reply: reply.replace(ECHOED_ARGS, '...') } : {}),
   };
 }
@@ -70,13 +70,13 @@ function redactAction(
 /** Deep-copies plain data, passing every secret string through `redact`. */
 function redactDeep(
   value: unknown,
-  redact: Rename,
+  redact: Redact,
   names: CommandNames,
   key = '',
   isSecret = false,
 ): unknown {
   if (isString(value)) {
-    if (key === ACL_RULES_KEY) return ruleWithout(value, redact);
+    if (key === ACL_RULES_KEY) return redactAclRule(value, redact);
     return isSecret ? redact(value) : value;
   }
   if (value instanceof Map)

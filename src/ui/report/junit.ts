@@ -1,5 +1,5 @@
 /** Formats test results as JUnit XML. */
-import { xml } from '../../util/text/escapes.ts';
+import { escapeXml } from '../../util/text/escapes.ts';
 
 export type JunitCase = { readonly name: string } & (
   | { readonly status: 'passed' }
@@ -8,13 +8,13 @@ export type JunitCase = { readonly name: string } & (
 );
 
 function caseXml(testCase: JunitCase, className: string): string {
-  const open = `  <testcase classname="${xml(className)}" name="${xml(testCase.name)}"`;
+  const open = `  <testcase classname="${escapeXml(className)}" name="${escapeXml(testCase.name)}"`;
   if (testCase.status === 'passed') return `${open}/>`;
-  const message = `message="${xml(testCase.message)}"`;
+  const message = `message="${escapeXml(testCase.message)}"`;
   const body =
     testCase.status === 'skipped'
       ? `<skipped ${message}/>`
-      : `<failure ${message}>${xml(testCase.details)}</failure>`;
+      : `<failure ${message}>${escapeXml(testCase.details)}</failure>`;
   return `${open}>\n    ${body}\n  </testcase>`;
 }
 
@@ -23,7 +23,7 @@ export function junitXml(suite: string, className: string, cases: readonly Junit
     cases.filter((each) => each.status === status).length;
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
-    `<testsuite name="${xml(suite)}" tests="${cases.length}" failures="${count('failed')}" skipped="${count('skipped')}">`,
+    `<testsuite name="${escapeXml(suite)}" tests="${cases.length}" failures="${count('failed')}" skipped="${count('skipped')}">`,
     ...cases.map((each) => caseXml(each, className)),
     '</testsuite>',
     '',

@@ -31,7 +31,7 @@ const LOADER_SCRIPT = `{
 }`;
 
 /** Returns the markup that embeds the lab. `files` maps the names of the lab's files to their contents. */
-export function labWithin(files: ReadonlyMap<string, string>): Markup {
+export function embedLab(files: ReadonlyMap<string, string>): Markup {
   const packed = gzipSync(JSON.stringify(Object.fromEntries(files)), { level: 9 }).toString('base64');
   return html`<script type="text/plain" id="lab">${packed}</script>
 <script>${{ markup: LOADER_SCRIPT }}</script>

@@ -1,6 +1,6 @@
 /** Tab completion for `sentinelsim shell`: commands, subcommands, events, and container and node names. */
 import { eventNames } from '../report/explain/glossary.ts';
-import { OWN_COMMANDS } from './ownCommands.ts';
+import { BUILTIN_COMMANDS } from './ownCommands.ts';
 import type { Session } from './session.ts';
 
 const COMMANDS = [
@@ -37,7 +37,7 @@ const ARGUMENT_COMPLETIONS: readonly (readonly [RegExp, readonly string[]])[] = 
 ];
 
 function candidatesAfter(before: string, { host: { runtime } }: Session): readonly string[] {
-  if (before === '') return [...Object.keys(OWN_COMMANDS), ...COMMANDS];
+  if (before === '') return [...Object.keys(BUILTIN_COMMANDS), ...COMMANDS];
   if (/^when $/.test(before)) return eventNames();
   const next = ARGUMENT_COMPLETIONS.find(([pattern]) => pattern.test(before));
   if (next !== undefined) return next[1];

@@ -9,8 +9,8 @@ import { crash, type Fault, pause, wrongMasterauth } from '../../experiment/faul
 import type { DockerHost } from '../../experiment/host/dockerHost.ts';
 import { firstMaster } from '../../simulation/run/groups.ts';
 import { isHealthy } from '../../simulation/run/health.ts';
-import { count, list, span } from '../../util/text/numbers.ts';
-import { labelled, PAGE_WIDTH, wrap } from '../../util/text/wrap.ts';
+import { pluralize, formatList, formatMs } from '../../util/text/numbers.ts';
+import { withLabelColumn, PAGE_WIDTH, wrap } from '../../util/text/wrap.ts';
 import type { Session } from './session.ts';
 
 export const LABEL_WIDTH = 18;
@@ -48,16 +48,16 @@ const DRILL_CASES: readonly DrillCase[] = [
   },
   {
     description: (nodes) =>
-      `${list(sentinelMajority(nodes))} were killed, then ${nodes.master}, the master: too few Sentinels are left to agree`,
+      `${formatList(sentinelMajority(nodes))} were killed, then ${nodes.master}, the master: too few Sentinels are left to agree`,
     fix: (nodes) =>
-      `start ${list(sentinelMajority(nodes))}: then the Sentinels can agree again; then ${nodes.master}`,
+      `start ${formatList(sentinelMajority(nodes))}: then the Sentinels can agree again; then ${nodes.master}`,
     faults: (nodes) => [crash(sentinelMajority(nodes)), crash([nodes.master])],
     isApplicable: ({ sentinels }) => sentinels.length > 1,
   },
   {
     description: ({ replicas }) =>
-      `${list(replicas)}, all that followed the master, ${replicas.length === 1 ? 'was' : 'were'} killed`,
-    fix: ({ replicas }) => `start ${list(replicas)}`,
+      `${formatList(replicas)}, all that followed the master, ${replicas.length === 1 ? 'was' : 'were'} killed`,
+    fix: ({ replicas }) => `start ${formatList(replicas)}`,
     faults: ({ replicas }) => [crash(replicas)],
     isApplicable: ({ replicas }) => replicas.length > 0,
   },
@@ -77,9 +77,9 @@ function clientImpactRows({ name, gaps, lost }: RunClient): (readonly [string, s
   return [
     [
       name,
-      longest === 0 ? 'never waited for longer than 0.3 s' : `could not write for up to ${span(longest)}`,
+      longest === 0 ? 'never waited for longer than 0.3 s' : `could not write for up to ${formatMs(longest)}`,
     ],
-    ['lost', lostCount === 0 ? 'nothing' : count(lostCount, 'acknowledged write')],
+    ['lost', lostCount === 0 ? 'nothing' : pluralize(lostCount, 'acknowledged write')],
   ];
 }
 
@@ -117,16 +117,16 @@ export class Drill {
   debrief(session: Session): string {
     const { lines, host, nowUs } = session;
     const isResolved = this.isResolved(session);
-    const took = span(nowUs / 1000);
+    const took = formatMs(nowUs / 1000);
     const rows: readonly (readonly [string, string])[] = [
       ['what it was', this.#case!.description(this.#nodes)],
       ['what cures it', this.#case!.fix(this.#nodes)],
       ['your time', isResolved ? `${took} until all was in order` : `${took}, and it is not in order yet`],
       ...host.runtime.simulation.document().clients.flatMap(clientImpactRows),
-      ['you typed', count(lines.length, 'command')],
+      ['you typed', pluralize(lines.length, 'command')],
     ];
     return rows
-      .flatMap(([label, text]) => labelled(label, wrap(text, PAGE_WIDTH - LABEL_WIDTH), LABEL_WIDTH))
+      .flatMap(([label, text]) => withLabelColumn(label, wrap(text, PAGE_WIDTH - LABEL_WIDTH), LABEL_WIDTH))
       .map((line) => `${line}\n`)
       .join('');
   }

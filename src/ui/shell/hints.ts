@@ -1,12 +1,12 @@
 /** Hints for errors about unknown container, service and host names in `sentinelsim shell`. */
 
 import type { DockerRuntime } from '../../experiment/host/containers/site.ts';
-import { suggestion } from '../../util/parsing/nearest.ts';
+import { typoSuggestion } from '../../util/parsing/nearest.ts';
 
 function containerHint(name: string, { containers }: DockerRuntime): string {
   const match = containers.find(({ service, isRemoved }) => service.name === name && !isRemoved);
   if (match !== undefined) return `${name} is a service; its container is ${match.name}`;
-  return suggestion(
+  return typoSuggestion(
     name,
     containers.filter(({ isRemoved }) => !isRemoved).map((container) => container.name),
   );
@@ -15,7 +15,7 @@ function containerHint(name: string, { containers }: DockerRuntime): string {
 function serviceHint(name: string, { containers }: DockerRuntime): string {
   const match = containers.find((container) => container.name === name);
   if (match !== undefined) return `${name} is a container; its service is ${match.service.name}`;
-  return suggestion(name, [...new Set(containers.map(({ service }) => service.name))]);
+  return typoSuggestion(name, [...new Set(containers.map(({ service }) => service.name))]);
 }
 
 /** Explains that container hostnames do not resolve on the Docker host, as with real Docker. */

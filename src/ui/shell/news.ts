@@ -5,10 +5,10 @@
 import type { EventName } from '../../../models/events.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { RunEvent } from '../../domain/document/runDocument.ts';
-import { namingOf } from '../../simulation/run/lazyDocument.ts';
+import { nodeNamingOf } from '../../simulation/run/lazyDocument.ts';
 import { toRunEvents } from '../../simulation/run/recorder.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
-import { list, moment } from '../../util/text/numbers.ts';
+import { formatList, formatTime } from '../../util/text/numbers.ts';
 import type { Paint } from '../../util/text/paint.ts';
 import { PAGE_WIDTH, wrap } from '../../util/text/wrap.ts';
 
@@ -65,7 +65,7 @@ function subjectOf({ event, message }: RunEvent): string {
 /** Formats the nodes that logged an event, as a list or as `all Sentinels`. */
 function formatNodes(nodes: readonly string[], { sentinels }: Deployment): string {
   const areAll = nodes.length > 1 && sentinels.length === nodes.length;
-  return areAll && sentinels.every(({ name }) => nodes.includes(name)) ? 'all Sentinels' : list(nodes);
+  return areAll && sentinels.every(({ name }) => nodes.includes(name)) ? 'all Sentinels' : formatList(nodes);
 }
 
 function eventLines(item: MergedEvent, deployment: Deployment, paint: Paint): string[] {
@@ -74,13 +74,13 @@ function eventLines(item: MergedEvent, deployment: Deployment, paint: Paint): st
   const text = sentence(who, item.nodes.length === 1 ? 's' : '', subjectOf(item));
   return wrap(`${text} (${item.event})`, PAGE_WIDTH - INDENT).map((line, index) =>
     index === 0
-      ? `${paint.dim(moment(item.t).padStart(TIME_WIDTH))}  ${line}`
+      ? `${paint.dim(formatTime(item.t).padStart(TIME_WIDTH))}  ${line}`
       : `${' '.repeat(INDENT)}${line}`,
   );
 }
 
 /** Formats the events that occurred since the previous read. */
-export class News {
+export class EventFeed {
   readonly #simulation: Simulation;
   #readCount = 0;
 
@@ -99,7 +99,7 @@ export class News {
     const fresh = recorder.announcements.slice(this.#readCount).filter(({ event }) => event in SENTENCES);
     this.skip();
     const items = new Map<string, MergedEvent>();
-    for (const event of toRunEvents(fresh, namingOf(cluster), zeroUs).events) {
+    for (const event of toRunEvents(fresh, nodeNamingOf(cluster), zeroUs).events) {
       const key = `${event.event} ${subjectOf(event)}`;
       const existing = items.get(key);
       if (existing === undefined) items.set(key, { ...event, nodes: [event.node] });

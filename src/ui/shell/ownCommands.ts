@@ -1,12 +1,12 @@
 /** The built-in commands of `sentinelsim shell`, such as `wait`, `when`, `back` and `why`. */
 
 import { explainRun } from '../../analysis/explain/explain.ts';
-import { suggestion } from '../../util/parsing/nearest.ts';
+import { typoSuggestion } from '../../util/parsing/nearest.ts';
 import { parseDuration } from '../../util/text/durations.ts';
-import { moment, setting } from '../../util/text/numbers.ts';
+import { formatTime, formatExactMs } from '../../util/text/numbers.ts';
 import { eventNames } from '../report/explain/glossary.ts';
 import { explanationText } from '../report/explain/text.ts';
-import type { OwnCommand, Session } from './session.ts';
+import type { BuiltinCommand, Session } from './session.ts';
 
 /** Simulated time after which `when` stops waiting for its event. */
 const MAX_WAIT_MS = 600_000;
@@ -30,7 +30,7 @@ function findEventName(text: string): string | undefined {
 function when(session: Session, [text = '', node]: readonly string[]): string {
   const event = findEventName(text);
   if (event === undefined) {
-    const hint = suggestion(text, eventNames());
+    const hint = typoSuggestion(text, eventNames());
     return `when ${text}: an event is expected, such as when +switch-master${hint === '' ? '' : `; ${hint}`}\n`;
   }
   const { runtime } = session.host;
@@ -45,7 +45,7 @@ function when(session: Session, [text = '', node]: readonly string[]): string {
     return isFound;
   };
   if (runtime.advanceUntil(hasOccurred, MAX_WAIT_MS)) return '';
-  return `no ${event} in ${setting(MAX_WAIT_MS)}\n`;
+  return `no ${event} in ${formatExactMs(MAX_WAIT_MS)}\n`;
 }
 
 async function back(session: Session, [text]: readonly string[]): Promise<string> {
@@ -53,7 +53,7 @@ async function back(session: Session, [text]: readonly string[]): Promise<string
   if (us === null) return `back ${text ?? ''}: a duration is expected, such as back 5s\n`;
   if (session.options.drill !== undefined) return 'There is no way back in a drill.\n';
   const interruptedLine = await session.rewind(Math.max(0, session.nowUs - us));
-  const at = moment(session.nowUs / 1000);
+  const at = formatTime(session.nowUs / 1000);
   return interruptedLine === null ? `back at ${at}\n` : `back at ${at}, before: ${interruptedLine}\n`;
 }
 
@@ -68,11 +68,11 @@ function why(session: Session): string {
 }
 
 function help(): string {
-  const rows = Object.values(OWN_COMMANDS).map(({ usage, about }) => `  ${usage.padEnd(24)}${about}\n`);
+  const rows = Object.values(BUILTIN_COMMANDS).map(({ usage, about }) => `  ${usage.padEnd(24)}${about}\n`);
   return `${rows.join('')}Anything else is typed at the host: docker, docker compose, redis-cli, and a shell.\n`;
 }
 
-export const OWN_COMMANDS: Readonly<Record<string, OwnCommand>> = {
+export const BUILTIN_COMMANDS: Readonly<Record<string, BuiltinCommand>> = {
   wait: { usage: 'wait 10s', about: 'lets time pass', run: wait },
   when: { usage: 'when +switch-master', about: 'lets time pass until that happens', run: when },
   back: { usage: 'back 5s', about: 'goes back in time, and forgets what was typed since', run: back },

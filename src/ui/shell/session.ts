@@ -5,26 +5,26 @@
 
 import { lookUp } from '../../../models/lookUp.ts';
 import type { DockerHost } from '../../experiment/host/dockerHost.ts';
-import { moment } from '../../util/text/numbers.ts';
+import { formatTime } from '../../util/text/numbers.ts';
 import type { Paint } from '../../util/text/paint.ts';
 import { hintFor } from './hints.ts';
-import { News } from './news.ts';
+import { EventFeed } from './news.ts';
 
 /** A command that the session handles itself instead of passing it to the host's shell. */
-export interface OwnCommand {
+export interface BuiltinCommand {
   readonly usage: string;
   readonly about: string;
   run(session: Session, args: readonly string[]): string | Promise<string>;
 }
 
-export interface Opening {
+export interface SessionOptions {
   /** Creates the host at time zero. Must be deterministic, because rewinding calls it again. */
   open(): DockerHost;
   readonly seed: number;
   readonly paint: Paint;
   /** Saves the session as a scenario file and returns the message to print. */
   save(host: DockerHost, file: string): string;
-  readonly commands: Readonly<Record<string, OwnCommand>>;
+  readonly commands: Readonly<Record<string, BuiltinCommand>>;
   /** Set in a drill: injects a hidden fault at time zero. */
   readonly drill?: { begin(host: DockerHost): void };
 }
@@ -37,16 +37,16 @@ interface HistoryEntry {
 }
 
 export class Session {
-  readonly options: Opening;
+  readonly options: SessionOptions;
   host: DockerHost;
-  eventFeed: News;
+  eventFeed: EventFeed;
   hasExited = false;
   #lines: HistoryEntry[] = [];
 
-  constructor(options: Opening) {
+  constructor(options: SessionOptions) {
     this.options = options;
     this.host = options.open();
-    this.eventFeed = new News(this.host.runtime.simulation);
+    this.eventFeed = new EventFeed(this.host.runtime.simulation);
     options.drill?.begin(this.host);
   }
 
@@ -55,7 +55,7 @@ export class Session {
   }
 
   get prompt(): string {
-    return `${moment(this.nowUs / 1000)} $ `;
+    return `${formatTime(this.nowUs / 1000)} $ `;
   }
 
   /** The lines entered so far. */
@@ -109,7 +109,7 @@ export class Session {
   async rewind(toUs: number): Promise<string | null> {
     const lines = this.#lines;
     this.host = this.options.open();
-    this.eventFeed = new News(this.host.runtime.simulation);
+    this.eventFeed = new EventFeed(this.host.runtime.simulation);
     this.options.drill?.begin(this.host);
     this.#lines = [];
     let interruptedLine: string | null = null;

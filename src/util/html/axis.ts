@@ -3,7 +3,7 @@
  * axis.
  */
 
-import { thousands } from '../text/numbers.ts';
+import { formatNumber } from '../text/numbers.ts';
 import { SECOND_MS } from '../time.ts';
 
 export type Unit = 'ms' | 'count';
@@ -52,7 +52,7 @@ const TICK_CANDIDATES: Readonly<Record<Unit, readonly number[]>> = {
   ),
 };
 
-const formatTickNumber = (value: number) => thousands(Number(value.toPrecision(6)));
+const formatTickNumber = (value: number) => formatNumber(Number(value.toPrecision(6)));
 
 function tickLabel(value: number, unit: Unit): string {
   if (unit === 'count' || value === 0) return formatTickNumber(value);

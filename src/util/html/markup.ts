@@ -4,7 +4,7 @@ export interface Markup {
   readonly markup: string;
 }
 
-export type Piece = Markup | string | number | null | readonly Piece[];
+export type HtmlContent = Markup | string | number | null | readonly HtmlContent[];
 
 const ENTITIES: Readonly<Record<string, string>> = {
   '&': '&amp;',
@@ -14,14 +14,14 @@ const ENTITIES: Readonly<Record<string, string>> = {
   "'": '&#39;',
 };
 
-function render(content: Piece): string {
+function render(content: HtmlContent): string {
   if (content === null) return '';
   if (typeof content === 'string') return content.replace(/[&<>"']/g, (char) => ENTITIES[char]!);
   if (typeof content === 'number') return String(content);
   return 'markup' in content ? content.markup : content.map(render).join('');
 }
 
-export function html(strings: TemplateStringsArray, ...values: readonly Piece[]): Markup {
+export function html(strings: TemplateStringsArray, ...values: readonly HtmlContent[]): Markup {
   return { markup: String.raw({ raw: strings }, ...values.map(render)) };
 }
 

@@ -2,30 +2,30 @@
  * The layout of every HTML report: question, answer, sections and footer. A report is one file that loads
  * nothing and has no script except the embedded lab.
  */
-import { html, type Markup, type Piece, prose } from './markup.ts';
+import { html, type Markup, type HtmlContent, prose } from './markup.ts';
 import { STYLE } from './style.ts';
 
-export interface Page {
+export interface ReportPage {
   /** One line above the question that says what was analysed. */
   readonly about: string;
   readonly question: string;
   /** Sentences of the answer. The first, set in bold, is the recommendation. */
   readonly answer: readonly string[];
   /** The assumptions behind the answer, in a sentence or two. Null if there are none. */
-  readonly condition: Piece;
-  readonly sections: readonly Piece[];
-  readonly foot: Piece;
-  /** The embedded lab, from `labWithin`. Without it the page has no script. */
+  readonly condition: HtmlContent;
+  readonly sections: readonly HtmlContent[];
+  readonly foot: HtmlContent;
+  /** The embedded lab, from `embedLab`. Without it the page has no script. */
   readonly lab?: Markup | null;
 }
 
-export interface Section {
+export interface SectionHeading {
   readonly title: string;
-  readonly about?: Piece;
+  readonly about?: HtmlContent;
   readonly id?: string;
 }
 
-export function section({ title, about = null, id }: Section, ...content: readonly Piece[]): Markup {
+export function renderSection({ title, about = null, id }: SectionHeading, ...content: readonly HtmlContent[]): Markup {
   const anchor = id === undefined ? null : html` id="${id}"`;
   const text = typeof about === 'string' ? prose(about) : about;
   return html`
@@ -44,7 +44,7 @@ const POLICY = "default-src 'none'; style-src 'unsafe-inline'";
 /** The embedded lab is an inline script that also starts itself as a worker, from a blob. */
 const LAB_POLICY = `${POLICY}; script-src 'unsafe-inline' 'unsafe-eval' blob:`;
 
-export function page({ about, question, answer, condition, sections, foot, lab = null }: Page): string {
+export function renderReportPage({ about, question, answer, condition, sections, foot, lab = null }: ReportPage): string {
   const [first = '', ...others] = answer;
   return html`<!doctype html>
 <html lang="en">

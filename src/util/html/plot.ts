@@ -3,9 +3,9 @@
  * size.
  */
 import type { Axis } from './axis.ts';
-import { html, type Markup, type Piece } from './markup.ts';
+import { html, type Markup, type HtmlContent } from './markup.ts';
 
-export interface Frame {
+export interface ChartFrame {
   readonly isNarrow: boolean;
   readonly width: number;
   readonly height: number;
@@ -23,7 +23,7 @@ const LEFT = 48;
 const TOP = 32;
 const BOTTOM = 48;
 
-function frameOf(isNarrow: boolean, heights: Heights): Frame {
+function frameOf(isNarrow: boolean, heights: Heights): ChartFrame {
   const width = isNarrow ? 350 : 800;
   const height = isNarrow ? heights.narrow : heights.wide;
   return {
@@ -36,7 +36,7 @@ function frameOf(isNarrow: boolean, heights: Heights): Frame {
 }
 
 /** Renders both sizes of a chart. `label` describes it in one sentence for screen readers. */
-export function picture(label: string, heights: Heights, draw: (frame: Frame) => Piece): Markup {
+export function renderChart(label: string, heights: Heights, draw: (frame: ChartFrame) => HtmlContent): Markup {
   return html`${[false, true].map((isNarrow) => {
     const frame = frameOf(isNarrow, heights);
     return html`
@@ -44,42 +44,42 @@ export function picture(label: string, heights: Heights, draw: (frame: Frame) =>
   })}`;
 }
 
-export const pixels = (value: number) => Math.round(value * 10) / 10;
+export const roundPixels = (value: number) => Math.round(value * 10) / 10;
 
-export function text(x: number, y: number, label: string, anchor: Anchor = 'start', className = ''): Markup {
-  return html`<text x="${pixels(x)}" y="${pixels(y)}" text-anchor="${anchor}" class="${className}">${label}</text>`;
+export function svgText(x: number, y: number, label: string, anchor: Anchor = 'start', className = ''): Markup {
+  return html`<text x="${roundPixels(x)}" y="${roundPixels(y)}" text-anchor="${anchor}" class="${className}">${label}</text>`;
 }
 
 /**
  * Draws grid lines and tick labels. `titles` holds the y axis title, drawn at the top, and the x axis title,
  * drawn at the bottom.
  */
-export function axes(
-  { x, y, width, height }: Frame,
+export function renderAxes(
+  { x, y, width, height }: ChartFrame,
   xAxis: Axis,
   yAxis: Axis,
   titles: [string, string],
 ): Markup {
   const last = xAxis.ticks.length - 1;
   return html`${yAxis.ticks.map(({ value, text: label }) => {
-    const at = pixels(y(yAxis.at(value)));
-    return html`<line x1="${LEFT}" x2="${width}" y1="${at}" y2="${at}" stroke="var(--line)"/>${text(LEFT - 10, at + 4, label, 'end')}`;
+    const at = roundPixels(y(yAxis.at(value)));
+    return html`<line x1="${LEFT}" x2="${width}" y1="${at}" y2="${at}" stroke="var(--line)"/>${svgText(LEFT - 10, at + 4, label, 'end')}`;
   })}${xAxis.ticks.map(({ value, text: label }, index) => {
     const at = x(xAxis.at(value));
-    return text(at, height - BOTTOM + 22, label, index === last && at > width - 24 ? 'end' : 'middle');
-  })}${text(0, 14, titles[0])}${text(width, height - 4, titles[1], 'end')}`;
+    return svgText(at, height - BOTTOM + 22, label, index === last && at > width - 24 ? 'end' : 'middle');
+  })}${svgText(0, 14, titles[0])}${svgText(width, height - 4, titles[1], 'end')}`;
 }
 
 type Anchor = 'start' | 'middle' | 'end';
 
-export interface Box {
+export interface BoundingBox {
   readonly left: number;
   readonly right: number;
   readonly top: number;
   readonly bottom: number;
 }
 
-export interface Spot {
+export interface LabelPosition {
   readonly x: number;
   readonly y: number;
   readonly anchor: Anchor;
@@ -87,18 +87,18 @@ export interface Spot {
 
 const CHAR_WIDTH = 7.4;
 
-export function boxOf({ x, y, anchor }: Spot, label: string, scale = 1): Box {
+export function labelBoxOf({ x, y, anchor }: LabelPosition, label: string, scale = 1): BoundingBox {
   const width = label.length * CHAR_WIDTH * scale;
   const left = anchor === 'start' ? x : anchor === 'end' ? x - width : x - width / 2;
   return { left, right: left + width, top: y - 11 * scale, bottom: y + 3 * scale };
 }
 
-function overlaps(a: Box, b: Box): boolean {
+function overlaps(a: BoundingBox, b: BoundingBox): boolean {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 }
 
 /** Shifts a label horizontally so that it stays inside the plot area. */
-function shiftInside(position: Spot, { left, right }: Box, width: number): Spot {
+function shiftInside(position: LabelPosition, { left, right }: BoundingBox, width: number): LabelPosition {
   return { ...position, x: position.x + Math.max(0, LEFT - left) - Math.max(0, right - width) };
 }
 
@@ -106,14 +106,14 @@ function shiftInside(position: Spot, { left, right }: Box, width: number): Spot 
  * Returns the first candidate position at which a label overlaps nothing, and reserves that space. Null if
  * none is free.
  */
-export type Placer = (label: string, candidates: readonly Spot[], scale?: number) => Spot | null;
+export type LabelPlacer = (label: string, candidates: readonly LabelPosition[], scale?: number) => LabelPosition | null;
 
-export function placer({ width, height }: Frame, taken: readonly Box[]): Placer {
+export function createLabelPlacer({ width, height }: ChartFrame, taken: readonly BoundingBox[]): LabelPlacer {
   const boxes = [...taken];
   return (label, candidates, scale = 1) => {
     for (const candidate of candidates) {
-      const position = shiftInside(candidate, boxOf(candidate, label, scale), width);
-      const box = boxOf(position, label, scale);
+      const position = shiftInside(candidate, labelBoxOf(candidate, label, scale), width);
+      const box = labelBoxOf(position, label, scale);
       const isInside =
         box.left >= LEFT && box.right <= width && box.top >= 8 && box.bottom <= height - BOTTOM;
       if (!isInside || boxes.some((other) => overlaps(box, other))) continue;

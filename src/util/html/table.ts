@@ -1,13 +1,13 @@
 /** Responsive HTML tables. On a phone, each row's header is shown above its cells. */
-import { html, type Markup, type Piece } from './markup.ts';
+import { html, type Markup, type HtmlContent } from './markup.ts';
 
 export interface Cell {
-  readonly content: Piece;
+  readonly content: HtmlContent;
   readonly verdict?: 'met' | 'missed' | 'open';
 }
 
 export interface Row {
-  readonly head: Piece;
+  readonly head: HtmlContent;
   readonly cells: readonly Cell[];
   /** Highlights the row as the recommended choice. */
   readonly isPicked?: boolean;
@@ -17,7 +17,7 @@ export interface Table {
   /** Read by screen readers; not visible. */
   readonly caption: string;
   /** Column headers. The first belongs to the column of row headers. */
-  readonly heads: readonly Piece[];
+  readonly heads: readonly HtmlContent[];
   readonly rows: readonly Row[];
   /** Draws lines between rows, which helps when rows span several lines. */
   readonly isRuled?: boolean;
@@ -31,7 +31,7 @@ function cellMarkup({ content, verdict }: Cell): Markup {
 }
 
 /** ARIA roles are explicit because browsers drop table semantics when a row is laid out as a grid. */
-export function table({ caption, heads, rows, isRuled = false }: Table): Markup {
+export function renderTable({ caption, heads, rows, isRuled = false }: Table): Markup {
   return html`<table role="table" class="${isRuled ? 'ruled' : 'plain'}" style="--figures:${heads.length - 1}">
 <caption>${caption}</caption>
 <thead role="rowgroup"><tr role="row">${heads.map((head) => html`<th role="columnheader" scope="col">${head}</th>`)}</tr></thead>

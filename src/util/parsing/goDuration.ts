@@ -14,7 +14,7 @@ const UNITS_MS: Readonly<Record<string, number>> = {
 const PART = /(\d+(?:\.\d*)?|\.\d+)(ns|us|µs|ms|s|m|h|d|w)/g;
 
 /** Parses a duration such as `1m30s` into ms. Null if the text is invalid. */
-export function durationMs(text: string): number | null {
+export function parseGoDurationMs(text: string): number | null {
   if (text === '0') return 0;
   if (text === '' || text.replace(PART, '') !== '') return null;
   let total = 0;

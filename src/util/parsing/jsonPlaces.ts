@@ -2,16 +2,16 @@
  * Finds offsets in JSON text. JSON.parse reports neither where a value is nor, on all platforms, where
  * parsing failed.
  */
-import { JsonScanner, type Path } from './jsonScanner.ts';
+import { JsonScanner, type JsonPath } from './jsonScanner.ts';
 
 /** The offset of a syntax error, and what was expected there. */
-export interface JsonFault {
+export interface JsonSyntaxError {
   readonly offset: number;
   readonly expected: string;
 }
 
 /** Returns the first syntax error. Null if the text is exactly one valid JSON value. */
-export function jsonFault(text: string): JsonFault | null {
+export function findJsonSyntaxError(text: string): JsonSyntaxError | null {
   const scanner = new JsonScanner(text);
   while (!scanner.isDone) {
     const token = scanner.next();
@@ -25,7 +25,7 @@ export function jsonFault(text: string): JsonFault | null {
  * Returns the offset of the value at `path`, or of its closest existing ancestor, within the JSON value that
  * starts at `from`.
  */
-export function offsetOf(text: string, from: number, path: Path): number {
+export function jsonValueOffset(text: string, from: number, path: JsonPath): number {
   let offset = from;
   forEachValue(text, from, (at, currentPath) => {
     if (currentPath.every((key, depth) => key === path[depth])) offset = at;
@@ -34,7 +34,7 @@ export function offsetOf(text: string, from: number, path: Path): number {
 }
 
 /** Returns the offset of each element of the array at `path`. */
-export function memberOffsets(text: string, path: Path): number[] {
+export function jsonElementOffsets(text: string, path: JsonPath): number[] {
   const offsets: number[] = [];
   forEachValue(text, 0, (at, currentPath) => {
     const isElement =
@@ -45,7 +45,7 @@ export function memberOffsets(text: string, path: Path): number[] {
 }
 
 /** Visits every value in document order. `text` must be valid JSON. */
-function forEachValue(text: string, from: number, visit: (offset: number, path: Path) => void): void {
+function forEachValue(text: string, from: number, visit: (offset: number, path: JsonPath) => void): void {
   const scanner = new JsonScanner(text, from);
   while (!scanner.isDone) {
     if (scanner.next() !== 'value') continue;

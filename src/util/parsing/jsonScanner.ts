@@ -1,7 +1,7 @@
 /** A JSON tokenizer that checks the grammar and tracks the path to the current value. */
 
 /** Keys and indices that lead to a value. */
-export type Path = readonly PropertyKey[];
+export type JsonPath = readonly PropertyKey[];
 
 type ScannerState = 'value' | 'value or ]' | 'key' | 'key or }' | ':' | ', or ]' | ', or }' | 'end';
 
@@ -37,7 +37,7 @@ export class JsonScanner {
   }
 
   /** Path of the last value read. The array is mutated as scanning continues. */
-  get path(): Path {
+  get path(): JsonPath {
     return this.#path;
   }
 

@@ -55,7 +55,7 @@ function uniqueCompletion(word: string, candidates: readonly string[]): string |
 /**
  * Returns `did you mean x?`, or else lists the candidates if there are few, or else returns an empty string.
  */
-export function suggestion(word: string, candidates: readonly string[]): string {
+export function typoSuggestion(word: string, candidates: readonly string[]): string {
   const nearest = nearestWord(word, candidates) ?? uniqueCompletion(word, candidates);
   if (nearest !== null) return `did you mean ${nearest}?`;
   return candidates.length > 0 && candidates.length <= 12 ? `one of ${candidates.join(', ')}` : '';

@@ -5,7 +5,7 @@ import { type Diagnostic, InputError, type Position } from './diagnostic.ts';
 export type Problems = Diagnostic[];
 
 /** The optional fields of a diagnostic. */
-export interface Details {
+export interface DiagnosticDetails {
   readonly found?: string;
   readonly expected?: string;
   readonly hint?: string;
@@ -13,13 +13,13 @@ export interface Details {
 }
 
 /** Rule id for input that sentinelsim cannot interpret, which is not a defect of the deployment. */
-export const UNKNOWN = 'unknown';
+export const UNSUPPORTED_RULE = 'unknown';
 
 /**
  * Rule id for the warning that a substitute was read for a missing file. Other errors may stem from the
  * substitute.
  */
-export const STAND_IN = 'stand-in';
+export const SUBSTITUTE_FILE_RULE = 'stand-in';
 
 const MAX_FOUND_LENGTH = 120;
 
@@ -34,22 +34,22 @@ function add(
   severity: Diagnostic['severity'],
   at: Position,
   message: string,
-  details: Details,
+  details: DiagnosticDetails,
 ): void {
   const { found = '', expected = '', hint = '', rule } = details;
   const ruleField = rule === undefined ? {} : { rule };
   problems.push({ severity, at, message, found: shorten(found), expected, hint, ...ruleField });
 }
 
-export function addError(problems: Problems, at: Position, message: string, details: Details = {}): void {
+export function addError(problems: Problems, at: Position, message: string, details: DiagnosticDetails = {}): void {
   add(problems, 'error', at, message, details);
 }
 
-export function addWarning(problems: Problems, at: Position, message: string, details: Details = {}): void {
+export function addWarning(problems: Problems, at: Position, message: string, details: DiagnosticDetails = {}): void {
   add(problems, 'warning', at, message, details);
 }
 
-export function addNote(problems: Problems, at: Position, message: string, details: Details = {}): void {
+export function addNote(problems: Problems, at: Position, message: string, details: DiagnosticDetails = {}): void {
   add(problems, 'note', at, message, details);
 }
 
@@ -61,7 +61,7 @@ export function hasErrors(problems: Problems): boolean {
  * Removes duplicates, which occur because a file or YAML anchor that several nodes share is parsed once per
  * node.
  */
-export function distinct(problems: readonly Diagnostic[]): readonly Diagnostic[] {
+export function uniqueDiagnostics(problems: readonly Diagnostic[]): readonly Diagnostic[] {
   const seen = new Set<string>();
   return problems.filter((problem) => {
     const key = JSON.stringify(problem);
@@ -70,18 +70,18 @@ export function distinct(problems: readonly Diagnostic[]): readonly Diagnostic[]
 }
 
 /** Builds an InputError from all errors so far, plus any warnings about substitutes for missing files. */
-export function inputError(problems: Problems): InputError {
-  const all = distinct(problems);
+export function toInputError(problems: Problems): InputError {
+  const all = uniqueDiagnostics(problems);
   const errors = all.filter(({ severity }) => severity === 'error');
-  return new InputError([...errors, ...all.filter(({ rule }) => rule === STAND_IN)]);
+  return new InputError([...errors, ...all.filter(({ rule }) => rule === SUBSTITUTE_FILE_RULE)]);
 }
 
 /** Throws an InputError with all errors, if there are any. */
-export function throwErrors(problems: Problems): void {
-  if (hasErrors(problems)) throw inputError(problems);
+export function throwIfErrors(problems: Problems): void {
+  if (hasErrors(problems)) throw toInputError(problems);
 }
 
 /** Returns line 1, column 1, for diagnostics about a whole file. */
-export function startOf(file: string): Position {
+export function fileStart(file: string): Position {
   return { file, line: 1, column: 1 };
 }

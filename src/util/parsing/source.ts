@@ -4,7 +4,7 @@ import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import type { Position } from './diagnostic.ts';
 
 /** A file's text, or a one-sentence error with a hint. */
-export type Opened =
+export type FileReadResult =
   | {
       readonly file: string;
       readonly text: string;
@@ -24,7 +24,7 @@ export type Opened =
     };
 
 /** Like `FileReadResult`, but with undecoded bytes. */
-export type OpenedBytes = { readonly bytes: Uint8Array } | { readonly error: string; readonly hint: string };
+export type BytesReadResult = { readonly bytes: Uint8Array } | { readonly error: string; readonly hint: string };
 
 const MAX_CONFIG_FILE_BYTES = 1_048_576;
 
@@ -50,28 +50,28 @@ function errnoMessage(error: unknown): string {
 /** In-memory file contents by path. They override files on disk or add new ones. */
 let fileOverrides: ReadonlyMap<string, string> = new Map();
 
-export function textsInForce(): ReadonlyMap<string, string> {
+export function currentFileOverrides(): ReadonlyMap<string, string> {
   return fileOverrides;
 }
 
 /** Replaces the in-memory file overrides for all later reads. */
-export function useTexts(overrides: ReadonlyMap<string, string>): void {
+export function setFileOverrides(overrides: ReadonlyMap<string, string>): void {
   fileOverrides = overrides;
 }
 
 /** Calls `read` with the given file overrides, then restores the previous ones. */
-export function withTexts<Result>(overrides: ReadonlyMap<string, string>, read: () => Result): Result {
+export function withFileOverrides<Result>(overrides: ReadonlyMap<string, string>, read: () => Result): Result {
   const previous = fileOverrides;
-  useTexts(overrides);
+  setFileOverrides(overrides);
   try {
     return read();
   } finally {
-    useTexts(previous);
+    setFileOverrides(previous);
   }
 }
 
 /** Whether the path is world-writable. */
-export function isWritableByAll(path: string): boolean {
+export function isWorldWritable(path: string): boolean {
   try {
     return (statSync(path).mode & 0o002) !== 0;
   } catch {
@@ -115,7 +115,7 @@ export function pathKind(path: string): 'file' | 'folder' | 'other' | 'missing' 
   }
 }
 
-function decode(file: string, bytes: Uint8Array, encoding = 'utf-8'): Opened {
+function decode(file: string, bytes: Uint8Array, encoding = 'utf-8'): FileReadResult {
   try {
     const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
     if (!text.includes('\0')) return { file, text };
@@ -126,7 +126,7 @@ function decode(file: string, bytes: Uint8Array, encoding = 'utf-8'): Opened {
 }
 
 /** Reads a UTF-8 file of at most `maxBytes` (default 1 MiB). */
-export function readText(file: string, maxBytes = MAX_CONFIG_FILE_BYTES): Opened {
+export function readText(file: string, maxBytes = MAX_CONFIG_FILE_BYTES): FileReadResult {
   const bytes = readBytes(file, maxBytes);
   return 'error' in bytes ? bytes : decode(file, bytes.bytes);
 }
@@ -134,7 +134,7 @@ export function readText(file: string, maxBytes = MAX_CONFIG_FILE_BYTES): Opened
 /**
  * Reads a YAML file. Also accepts UTF-16 with a byte order mark, as some Windows editors and shells write it.
  */
-export function readYamlText(file: string): Opened {
+export function readYamlText(file: string): FileReadResult {
   const result = readBytes(file, MAX_CONFIG_FILE_BYTES);
   if ('error' in result) return result;
   const [first, second] = result.bytes;
@@ -144,7 +144,7 @@ export function readYamlText(file: string): Opened {
 }
 
 /** Reads a file of at most `maxBytes`. */
-export function readBytes(file: string, maxBytes: number): OpenedBytes {
+export function readBytes(file: string, maxBytes: number): BytesReadResult {
   const text = fileOverrides.size === 0 ? undefined : fileOverrides.get(resolve(file));
   if (text !== undefined) return { bytes: new TextEncoder().encode(text) };
   try {

@@ -4,7 +4,7 @@
  */
 import * as z from 'zod';
 import type { Position } from './diagnostic.ts';
-import { suggestion } from './nearest.ts';
+import { typoSuggestion } from './nearest.ts';
 import { addError, type Problems } from './problems.ts';
 import { toPlain, type YamlNode } from './yamlTree.ts';
 
@@ -113,7 +113,7 @@ function reportUnknownKeys(
   const known = knownKeys(schema, path);
   const expected = known.length > 0 ? `one of ${known.join(', ')}` : '';
   for (const key of keys) {
-    const hint = suggestion(key, known);
+    const hint = typoSuggestion(key, known);
     addError(problems, keyPosition(locate(root, path), key), `unknown key ${key}`, {
       found: key,
       expected,
@@ -137,7 +137,7 @@ function reportIssue(
   if (issue.code === 'unrecognized_keys') {
     const intended = intendedSchema(schema, locate(root, path), path);
     if (intended === undefined) reportUnknownKeys(schema, root, path, issue.keys, problems);
-    else check(intended, locate(root, path), problems);
+    else validateYaml(intended, locate(root, path), problems);
     return;
   }
   const node = locate(root, path);
@@ -156,7 +156,7 @@ function reportIssue(
  * Returns the parsed value if it matches the schema. Otherwise adds diagnostics to `problems` and returns
  * null.
  */
-export function check<T extends z.ZodType>(schema: T, node: YamlNode, problems: Problems): z.infer<T> | null {
+export function validateYaml<T extends z.ZodType>(schema: T, node: YamlNode, problems: Problems): z.infer<T> | null {
   const result = schema.safeParse(toPlain(node), { reportInput: true });
   if (result.success) return result.data;
   for (const issue of result.error.issues) reportIssue(schema, node, issue, issue.path, problems);

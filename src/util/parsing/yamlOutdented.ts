@@ -4,7 +4,7 @@
  * does not change.
  */
 
-export interface Moved {
+export interface ReindentedYaml {
   readonly text: string;
   /** Number of columns added, by 1-based line number. */
   readonly columns: ReadonlyMap<number, number>;
@@ -90,7 +90,7 @@ function isInBlockScalar(scan: ScanState, line: string): boolean {
   return false;
 }
 
-export function moveOutdented(text: string): Moved {
+export function reindentContinuationLines(text: string): ReindentedYaml {
   const scan: ScanState = { quote: '', depth: 0, isStart: true, keyColumn: 0, blockColumn: null };
   const columns = new Map<number, number>();
   let width = 0;

@@ -16,8 +16,8 @@ import {
   type YAMLMap,
 } from 'yaml';
 import type { Position } from './diagnostic.ts';
-import { addError, hasErrors, type Problems, startOf } from './problems.ts';
-import { type Moved, moveOutdented } from './yamlOutdented.ts';
+import { addError, hasErrors, type Problems, fileStart } from './problems.ts';
+import { type ReindentedYaml, reindentContinuationLines } from './yamlOutdented.ts';
 
 interface YamlScalar {
   readonly kind: 'scalar';
@@ -63,7 +63,7 @@ interface ParseContext {
   readonly file: string;
   readonly lines: LineCounter;
   /** Columns of indentation added before parsing, by line number. */
-  readonly moved: Moved['columns'];
+  readonly moved: ReindentedYaml['columns'];
   /** The anchors seen so far, by name. */
   readonly anchors: Map<string, unknown>;
   readonly problems: Problems;
@@ -213,7 +213,7 @@ function hasTooManyBrackets(text: string): boolean {
 }
 
 function reportTooLarge(file: string, problems: Problems): void {
-  addError(problems, startOf(file), 'the YAML grows too large when its aliases are followed', {
+  addError(problems, fileStart(file), 'the YAML grows too large when its aliases are followed', {
     expected: `at most ${MAX_NODES} values, nested at most ${MAX_DEPTH} deep`,
   });
 }
@@ -221,7 +221,7 @@ function reportTooLarge(file: string, problems: Problems): void {
 /** Parses all documents in a text. Null if the text cannot be parsed at all. */
 function parse(text: string, lines: LineCounter, file: string, problems: Problems): Document.Parsed[] | null {
   if (hasTooManyBrackets(text)) {
-    addError(problems, startOf(file), 'the YAML is nested too deep', {
+    addError(problems, fileStart(file), 'the YAML is nested too deep', {
       expected: `values nested at most ${MAX_DEPTH} deep`,
     });
     return null;
@@ -229,7 +229,7 @@ function parse(text: string, lines: LineCounter, file: string, problems: Problem
   try {
     return [...parseAllDocuments(text, { ...OPTIONS, lineCounter: lines })] as Document.Parsed[];
   } catch (error) {
-    addError(problems, startOf(file), `the YAML cannot be read: ${firstLine(error as Error)}`, {
+    addError(problems, fileStart(file), `the YAML cannot be read: ${firstLine(error as Error)}`, {
       expected: 'well-formed YAML',
     });
     return null;
@@ -258,7 +258,7 @@ export function readYaml(text: string, file: string, problems: Problems): YamlNo
   return documents === null ? null : readDocument(context, documents[0]);
 }
 
-function readAll({ text, columns }: Moved, file: string, problems: Problems): readonly YamlNode[] {
+function readAll({ text, columns }: ReindentedYaml, file: string, problems: Problems): readonly YamlNode[] {
   const lines = new LineCounter();
   const documents = parse(text, lines, file, problems) ?? [];
   const context: ParseContext = { file, lines, moved: columns, anchors: new Map(), problems, nodes: 0 };
@@ -271,10 +271,10 @@ function readAll({ text, columns }: Moved, file: string, problems: Problems): re
 /**
  * Parses all documents in a text like Go's YAML parser, which also accepts under-indented continuation lines.
  */
-export function readYamlOfGo(text: string, file: string, problems: Problems): readonly YamlNode[] {
+export function readGoYaml(text: string, file: string, problems: Problems): readonly YamlNode[] {
   const strictProblems: Problems = [];
   const nodes = readAll({ text, columns: new Map() }, file, strictProblems);
-  const reindented = hasErrors(strictProblems) ? moveOutdented(text) : null;
+  const reindented = hasErrors(strictProblems) ? reindentContinuationLines(text) : null;
   if (reindented !== null && reindented.columns.size > 0) {
     const remainingProblems: Problems = [];
     const reindentedNodes = readAll(reindented, file, remainingProblems);

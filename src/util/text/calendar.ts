@@ -6,7 +6,7 @@
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
 /** A log timestamp. The year is null in logs of Redis 4 and earlier, which omit it. */
-export interface Stamp {
+export interface LogTimestamp {
   readonly year: number | null;
   /** 0-based. */
   readonly month: number;
@@ -16,11 +16,11 @@ export interface Stamp {
 }
 
 /** Returns the 0-based index of a three-letter English month name, or -1. */
-export function monthNumber(name: string): number {
+export function monthIndex(name: string): number {
   return MONTHS.indexOf(name);
 }
 
-export function stampMs(timestamp: Stamp, year: number): number {
+export function timestampMs(timestamp: LogTimestamp, year: number): number {
   return Date.UTC(year, timestamp.month, timestamp.day) + timestamp.dayMs;
 }
 
@@ -28,7 +28,7 @@ export function stampMs(timestamp: Stamp, year: number): number {
  * Converts a time such as `10:00:00` and a fraction such as `123` to ms since midnight. Null if the time is
  * invalid.
  */
-export function timeOfDay(clock: string, fraction: string): number | null {
+export function parseTimeOfDayMs(clock: string, fraction: string): number | null {
   const [hours, minutes, seconds] = clock.split(':').map(Number);
   if (hours === undefined || minutes === undefined || seconds === undefined) return null;
   if (hours > 23 || minutes > 59 || seconds > 60) return null;
@@ -47,7 +47,7 @@ export function parseZone(text: string): number | null {
 export function parseCtime(text: string): number | null {
   const match = /^[A-Z][a-z]{2} ([A-Z][a-z]{2}) +(\d{1,2}) (\d\d:\d\d:\d\d) (\d{4})$/.exec(text.trim());
   if (match === null) return null;
-  return fromParts(Number(match[4]), monthNumber(match[1]!), Number(match[2]), match[3]!, '');
+  return fromParts(Number(match[4]), monthIndex(match[1]!), Number(match[2]), match[3]!, '');
 }
 
 /** A local time, with its UTC offset in minutes if one was given. */
@@ -68,7 +68,7 @@ export function parseInstant(text: string): Instant | null {
     iso !== null
       ? fromParts(Number(iso[1]), Number(iso[2]) - 1, Number(iso[3]), iso[4]!, iso[5] ?? '')
       : redis !== null
-        ? fromParts(Number(redis[3]), monthNumber(redis[2]!), Number(redis[1]), redis[4]!, redis[5] ?? '')
+        ? fromParts(Number(redis[3]), monthIndex(redis[2]!), Number(redis[1]), redis[4]!, redis[5] ?? '')
         : null;
   if (localMs === null) return null;
   const zone = (iso ?? redis)?.[6];
@@ -76,7 +76,7 @@ export function parseInstant(text: string): Instant | null {
 }
 
 function fromParts(year: number, month: number, day: number, clock: string, fraction: string): number | null {
-  const dayMs = timeOfDay(clock, fraction);
+  const dayMs = parseTimeOfDayMs(clock, fraction);
   if (dayMs === null || month < 0 || month > 11 || day < 1 || day > 31) return null;
   return Date.UTC(year, month, day) + dayMs;
 }
@@ -92,7 +92,7 @@ export function formatCtime(localMs: number): string {
 }
 
 /** Formats a time as a Redis log does: `23 Nov 2026 21:10:07.352`. */
-export function formatStamp(localMs: number): string {
+export function formatLogTimestamp(localMs: number): string {
   const iso = new Date(localMs).toISOString();
   return `${iso.slice(8, 10)} ${MONTHS[Number(iso.slice(5, 7)) - 1]} ${iso.slice(0, 4)} ${iso.slice(11, 23)}`;
 }

@@ -14,9 +14,9 @@ const UNIT_US: Readonly<Record<string, number>> = {
 /** One year. A longer duration is treated as a mistake. */
 const MAX_DURATION_US = 365 * 24 * 3_600_000_000;
 
-export const DURATION = /^\d+(\.\d+)?(us|ms|s|m|h)$/;
-export const SIGNED_DURATION = /^-?\d+(\.\d+)?(us|ms|s|m|h)$/;
-export const DURATION_RANGE = /^\d+(\.\d+)?(us|ms|s|m|h)\.\.\d+(\.\d+)?(us|ms|s|m|h)$/;
+export const DURATION_PATTERN = /^\d+(\.\d+)?(us|ms|s|m|h)$/;
+export const SIGNED_DURATION_PATTERN = /^-?\d+(\.\d+)?(us|ms|s|m|h)$/;
+export const DURATION_RANGE_PATTERN = /^\d+(\.\d+)?(us|ms|s|m|h)\.\.\d+(\.\d+)?(us|ms|s|m|h)$/;
 
 /** Returns the duration rounded to whole microseconds. Null if the text is invalid or exceeds a year. */
 export function parseDuration(text: string): number | null {
@@ -38,7 +38,7 @@ export function parseDurationRange(text: string): Range | null {
 }
 
 /** Returns an error message that says why a value is not a valid duration. */
-export function explainDuration(input: unknown, signed = false): string {
+export function describeInvalidDuration(input: unknown, signed = false): string {
   const text = typeof input === 'string' ? input.trim() : String(input);
   if (/^-?\d+(\.\d+)?$/.test(text)) {
     const number = Number(text);
@@ -47,7 +47,7 @@ export function explainDuration(input: unknown, signed = false): string {
     return `${text} has no unit: write ${asMs} or ${asSeconds}`;
   }
   if (/^-/.test(text) && parseDuration(text) !== null && !signed) return `${text} is negative`;
-  if (parseDuration(text) === null && SIGNED_DURATION.test(text)) return `${text} is longer than a year`;
+  if (parseDuration(text) === null && SIGNED_DURATION_PATTERN.test(text)) return `${text} is longer than a year`;
   if (/^-?\d+(\.\d+)?\s*[a-zµ]+$/i.test(text)) {
     return `${text} is no duration: the units are us, ms, s, m and h, right after the number`;
   }

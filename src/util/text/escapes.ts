@@ -1,6 +1,6 @@
 /** Escapes text for XML and for GitHub Actions workflow commands. */
 
-export function xml(text: string): string {
+export function escapeXml(text: string): string {
   const entities: Readonly<Record<string, string>> = {
     '&': '&amp;',
     '<': '&lt;',
@@ -17,7 +17,7 @@ function escapeWorkflowText(text: string, isProperty: boolean): string {
 }
 
 /** Formats a GitHub Actions annotation: `::error file=a.yml,line=1,title=...::text`. */
-export function annotation(
+export function formatGitHubAnnotation(
   level: 'error' | 'warning' | 'notice',
   properties: Readonly<Record<string, string | number>>,
   text: string,

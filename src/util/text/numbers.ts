@@ -1,17 +1,17 @@
 /** Formats numbers, durations, times and lists for display. */
 
 /** Adds thousands separators: `2,418`. */
-export function thousands(value: number): string {
+export function formatNumber(value: number): string {
   return String(value).replace(/\B(?=(\d{3})+(?!\d))/g, ',');
 }
 
 /** Formats a count with its noun: `1 write`, `2,418 writes`. */
-export function count(value: number, singular: string, plural = `${singular}s`): string {
-  return `${thousands(value)} ${value === 1 ? singular : plural}`;
+export function pluralize(value: number, singular: string, plural = `${singular}s`): string {
+  return `${formatNumber(value)} ${value === 1 ? singular : plural}`;
 }
 
 /** Formats a measured duration, rounded: `42 ms`, `0.85 s`, `10.1 s`, `3 min 20 s`. */
-export function span(ms: number): string {
+export function formatMs(ms: number): string {
   if (ms < 0.95) return `${ms.toFixed(1)} ms`;
   if (ms < 100) return `${Math.round(ms)} ms`;
   if (ms < 9_995) return `${(ms / 1000).toFixed(2)} s`;
@@ -22,32 +22,32 @@ export function span(ms: number): string {
 }
 
 /** Formats a configured duration without rounding: `500 ms`, `5 s`, `2.5 s`, `3 min`. */
-export function setting(ms: number): string {
+export function formatExactMs(ms: number): string {
   if (ms < 1000) return `${ms} ms`;
   if (ms >= 60_000 && ms % 60_000 === 0) return `${ms / 60_000} min`;
-  return `${thousands(Math.floor(ms / 1000))}${ms % 1000 === 0 ? '' : String((ms % 1000) / 1000).slice(1)} s`;
+  return `${formatNumber(Math.floor(ms / 1000))}${ms % 1000 === 0 ? '' : String((ms % 1000) / 1000).slice(1)} s`;
 }
 
 /** Formats a time after time zero to the millisecond: `5.056 s`. */
-export function moment(ms: number): string {
+export function formatTime(ms: number): string {
   const text = (Math.abs(ms) / 1000).toFixed(3);
   const point = text.length - 4;
-  return `${ms <= -0.5 ? '-' : ''}${thousands(Number(text.slice(0, point)))}${text.slice(point)} s`;
+  return `${ms <= -0.5 ? '-' : ''}${formatNumber(Number(text.slice(0, point)))}${text.slice(point)} s`;
 }
 
 /** Formats a time to a tenth of a second: `6.2 s`. */
-export function roughly(ms: number): string {
+export function formatRoughTime(ms: number): string {
   const text = (ms / 1000).toFixed(1);
   return `${text === '-0.0' ? '0.0' : text} s`;
 }
 
 /** Formats a time range: `0.0 to 6.2 s`. */
-export function between(fromMs: number, toMs: number): string {
-  return `${roughly(fromMs).slice(0, -2)} to ${roughly(toMs)}`;
+export function formatTimeRange(fromMs: number, toMs: number): string {
+  return `${formatRoughTime(fromMs).slice(0, -2)} to ${formatRoughTime(toMs)}`;
 }
 
 /** Joins items as in a sentence: `a`, `a and b`, `a, b and c`. */
-export function list(items: readonly string[]): string {
+export function formatList(items: readonly string[]): string {
   if (items.length < 2) return items.join('');
   return `${items.slice(0, -1).join(', ')} and ${items[items.length - 1]}`;
 }
@@ -55,6 +55,6 @@ export function list(items: readonly string[]): string {
 const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
 /** Spells out a count below ten (`no`, `one`, `two`); larger counts stay digits. */
-export function inWords(value: number): string {
-  return NUMBER_WORDS[value] ?? thousands(value);
+export function spellCount(value: number): string {
+  return NUMBER_WORDS[value] ?? formatNumber(value);
 }

@@ -11,10 +11,10 @@ function reviver(_key: string, value: unknown): unknown {
   return isMap ? new Map(value[MAP_KEY] as [unknown, unknown][]) : value;
 }
 
-export function plainText(data: unknown): string {
+export function stringifyWithMaps(data: unknown): string {
   return JSON.stringify(data, replacer);
 }
 
-export function fromPlainText<Data>(text: string): Data {
+export function parseWithMaps<Data>(text: string): Data {
   return JSON.parse(text, reviver) as Data;
 }

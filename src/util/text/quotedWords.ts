@@ -6,7 +6,7 @@ const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b
  * Splits a line into unquoted, unescaped arguments. Null if a quote is unclosed or not followed by whitespace
  * or the line's end.
  */
-export function wordsOf(line: string): string[] | null {
+export function splitRedisArgs(line: string): string[] | null {
   const args: string[] = [];
   let index = 0;
   for (;;) {
@@ -44,7 +44,7 @@ function unescapeText(text: string): string {
 }
 
 /** Quotes a string, as in `"a\"b"`. Unprintable bytes are written like `\x00`. */
-export function quotedText(text: string): string {
+export function quoteRedisString(text: string): string {
   let quoted = '"';
   for (const byte of new TextEncoder().encode(text)) quoted += escapeByte(byte);
   return `${quoted}"`;

@@ -2,7 +2,7 @@
 import { PAGE_WIDTH } from './wrap.ts';
 
 /** Quotes an argument for a POSIX shell, if it needs quoting. */
-export function quoted(arg: string): string {
+export function shellQuote(arg: string): string {
   return /^[\w./@:+=,-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", "'\\''")}'`;
 }
 
@@ -12,15 +12,15 @@ function groupOptions(args: readonly string[]): string[] {
   let option: string | null = null;
   for (const arg of args) {
     const isOption: boolean = arg.startsWith('--');
-    if (option !== null) result.push(isOption ? option : `${option} ${quoted(arg)}`);
-    else if (!isOption) result.push(quoted(arg));
+    if (option !== null) result.push(isOption ? option : `${option} ${shellQuote(arg)}`);
+    else if (!isOption) result.push(shellQuote(arg));
     option = isOption ? arg : null;
   }
   return option === null ? result : [...result, option];
 }
 
 /** Wraps a command to fit beside a label, ending all lines but the last with a backslash. */
-export function foldCommand(args: readonly string[], labelWidth: number): string[] {
+export function wrapCommand(args: readonly string[], labelWidth: number): string[] {
   const maxWidth = PAGE_WIDTH - labelWidth - 2;
   const lines: string[] = [];
   let line = '';

@@ -19,7 +19,7 @@ export function wrap(text: string, width: number): string[] {
 }
 
 /** Joins items with ` · `, breaking lines between items where possible. */
-export function wrapPieces(items: readonly string[], width: number): string[] {
+export function wrapItems(items: readonly string[], width: number): string[] {
   const lines: string[] = [];
   let line = '';
   for (const item of items) {
@@ -35,6 +35,6 @@ export function wrapPieces(items: readonly string[], width: number): string[] {
 }
 
 /** Indents the lines by `labelWidth` and puts the label in front of the first. */
-export function labelled(label: string, lines: readonly string[], labelWidth: number): string[] {
+export function withLabelColumn(label: string, lines: readonly string[], labelWidth: number): string[] {
   return lines.map((line, index) => `${(index === 0 ? label : '').padEnd(labelWidth)}${line}`);
 }

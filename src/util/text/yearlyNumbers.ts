@@ -1,9 +1,9 @@
 /** Formats a study's per-year estimates, showing only the significant digits. */
-import { thousands } from './numbers.ts';
+import { formatNumber } from './numbers.ts';
 
 /** Formats a count: `0.03`, `1.7`, `13`, `2,418`. */
-export function yearlyCount(value: number): string {
-  if (value >= 9.95) return thousands(Math.round(value));
+export function formatYearlyCount(value: number): string {
+  if (value >= 9.95) return formatNumber(Math.round(value));
   if (value === 0) return '0';
   return value >= 0.095 ? value.toFixed(1) : value.toPrecision(1);
 }
@@ -20,18 +20,18 @@ function unitOf(ms: number): (typeof UNITS)[number] {
 }
 
 /** Formats a duration: `42 s`, `8.3 min`, `3.1 h`, `12 days`. */
-export function yearlySpan(ms: number): string {
+export function formatYearlyDuration(ms: number): string {
   const [unit, length] = unitOf(ms);
-  return `${yearlyCount(ms / length)} ${unit}`;
+  return `${formatYearlyCount(ms / length)} ${unit}`;
 }
 
-export function yearlyText(value: number, unit: 'ms' | 'count'): string {
-  return unit === 'ms' ? yearlySpan(value) : yearlyCount(value);
+export function formatYearlyValue(value: number, unit: 'ms' | 'count'): string {
+  return unit === 'ms' ? formatYearlyDuration(value) : formatYearlyCount(value);
 }
 
 /** Formats a value with its margin of error: `8.3 ±0.2 min`. */
-export function withReach(value: number, margin: number, unit: 'ms' | 'count'): string {
-  if (unit === 'count') return `${yearlyCount(value)} ±${yearlyCount(margin)}`;
+export function formatWithMargin(value: number, margin: number, unit: 'ms' | 'count'): string {
+  if (unit === 'count') return `${formatYearlyCount(value)} ±${formatYearlyCount(margin)}`;
   const [name, length] = unitOf(value);
-  return `${yearlyCount(value / length)} ±${yearlyCount(margin / length)} ${name}`;
+  return `${formatYearlyCount(value / length)} ±${formatYearlyCount(margin / length)} ${name}`;
 }

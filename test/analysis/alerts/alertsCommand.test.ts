@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { AlertsRequest } from '../../../src/ui/cli/arguments/alertsArguments.ts';
-import { readArguments } from '../../../src/ui/cli/arguments/arguments.ts';
+import { parseArguments } from '../../../src/ui/cli/arguments/arguments.ts';
 import { alertsCommand } from '../../../src/ui/cli/commands/alertsCommand.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
@@ -34,7 +34,7 @@ async function alerts(args: readonly string[], files: Record<string, string> = {
     once: () => {},
   });
   const resolvedArgs = args.map((arg) => (arg === 'rules.yml' || arg in files ? join(folder, arg) : arg));
-  const request = readArguments(['alerts', ...resolvedArgs]) as AlertsRequest;
+  const request = parseArguments(['alerts', ...resolvedArgs]) as AlertsRequest;
   const output = { out: stream('out'), err: stream('err'), colour: false };
   const status = await alertsCommand(request, new URL('file:///none'), output, new AbortController().signal);
   return { status, ...captured };

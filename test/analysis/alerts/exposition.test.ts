@@ -4,9 +4,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { metricsText } from '../../../src/analysis/alerts/exposition.ts';
-import { faultPlays } from '../../../src/analysis/alerts/faultPlays.ts';
-import { faultsOf } from '../../../src/analysis/alerts/faults.ts';
-import { usualInstallation } from '../../../src/analysis/alerts/installation.ts';
+import { buildFaultRuns } from '../../../src/analysis/alerts/faultPlays.ts';
+import { listAlertFaults } from '../../../src/analysis/alerts/faults.ts';
+import { defaultPrometheusSetup } from '../../../src/analysis/alerts/installation.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
@@ -15,9 +15,9 @@ const hasPromtool = spawnSync('promtool', ['--version']).status === 0;
 it.skipIf(!hasPromtool)('promtool accepts the series and builds a TSDB from them', () => {
   const prepared = prepare('examples/redis-ha');
   const { deployment } = prepared.scenario;
-  const faults = faultsOf(deployment, 60_000_000).filter(({ name }) => ['healthy', 'crash'].includes(name));
-  const setup = usualInstallation(deployment);
-  const runs = faultPlays(prepared, faults, setup, 60);
+  const faults = listAlertFaults(deployment, 60_000_000).filter(({ name }) => ['healthy', 'crash'].includes(name));
+  const setup = defaultPrometheusSetup(deployment);
+  const runs = buildFaultRuns(prepared, faults, setup, 60);
   const file = join(temporaryFolder(), 'metrics.txt');
   writeFileSync(file, [...metricsText(runs, faults, setup, 1)].join(''));
   const text = readFileSync(file, 'utf8');

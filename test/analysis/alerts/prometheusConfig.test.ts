@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { sortFiles } from '../../../src/analysis/alerts/files.ts';
-import { installationOf } from '../../../src/analysis/alerts/prometheus/targets.ts';
+import { loadAlertInputs } from '../../../src/analysis/alerts/files.ts';
+import { resolvePrometheusSetup } from '../../../src/analysis/alerts/prometheus/targets.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { type Diagnostic, formatDiagnostic, InputError } from '../../../src/util/parsing/diagnostic.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
@@ -44,8 +44,8 @@ describe('prometheus.yml', () => {
   it('yields the targets, intervals, labels and rule files', () => {
     const folder = writeTempFiles({ 'prometheus.yml': CONFIG, 'rules/redis.yml': RULES });
     const problems: Diagnostic[] = [];
-    const { config, book } = sortFiles([join(folder, 'prometheus.yml'), 'examples/redis-ha'], problems);
-    const { targets, evaluateEveryMs } = installationOf(config!, prepare('examples/redis-ha'), problems);
+    const { config, book } = loadAlertInputs([join(folder, 'prometheus.yml'), 'examples/redis-ha'], problems);
+    const { targets, evaluateEveryMs } = resolvePrometheusSetup(config!, prepare('examples/redis-ha'), problems);
     expect(book.groups.map(({ name }) => name)).toEqual(['a']);
     expect(evaluateEveryMs).toBe(60_000);
     expect(targets.map(({ node, labels, everyMs, timeoutMs }) => [node, labels, everyMs, timeoutMs])).toEqual(
@@ -69,7 +69,7 @@ describe('prometheus.yml', () => {
       'own.yml': RULES,
       'rules/redis.yml': 'groups: []',
     });
-    const { config, book } = sortFiles([join(folder, 'own.yml'), 'examples/redis-ha'], []);
+    const { config, book } = loadAlertInputs([join(folder, 'own.yml'), 'examples/redis-ha'], []);
     expect(config?.path).toBe(join(folder, 'prometheus.yml'));
     expect(book.groups).toHaveLength(1);
   });
@@ -85,7 +85,7 @@ describe('prometheus.yml', () => {
     ['scrape_configs: [{ job_name: a, relabel_configs: [{ regex: a }] }]', '1:51', 'relabel action replace'],
   ])('%s is rejected at %s', (text, position, message) => {
     const folder = writeTempFiles({ 'prometheus.yml': `${text}\nrule_files: []\n` });
-    const read = () => sortFiles([join(folder, 'prometheus.yml')], []);
+    const read = () => loadAlertInputs([join(folder, 'prometheus.yml')], []);
     expect(read).toThrow(InputError);
     expect(read).toThrow(`prometheus.yml:${position}: error: ${message}`);
   });

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { evaluate } from '../../../src/analysis/alerts/promql/evaluate.ts';
-import { NAME } from '../../../src/analysis/alerts/promql/labels.ts';
+import { NAME_LABEL } from '../../../src/analysis/alerts/promql/labels.ts';
 import { ExpressionError, parseExpression } from '../../../src/analysis/alerts/promql/parse.ts';
-import { Store } from '../../../src/analysis/alerts/promql/store.ts';
+import { SeriesStore } from '../../../src/analysis/alerts/promql/store.ts';
 import { EvaluationError, type Vector } from '../../../src/analysis/alerts/promql/vector.ts';
 
 /** Builds a store with one sample every 15 s from 0 s. Null ends a series. */
-function storeOf(series: readonly (readonly [Record<string, string>, readonly (number | null)[]])[]): Store {
-  const store = new Store();
+function storeOf(series: readonly (readonly [Record<string, string>, readonly (number | null)[]])[]): SeriesStore {
+  const store = new SeriesStore();
   for (const [labels, values] of series) {
     values.forEach((value, index) => {
       store.append(labels, value, index * 15_000);
@@ -17,11 +17,11 @@ function storeOf(series: readonly (readonly [Record<string, string>, readonly (n
 }
 
 const store = storeOf([
-  [{ [NAME]: 'up', instance: 'r1', job: 'redis' }, [1, 1, 0, 0, 1]],
-  [{ [NAME]: 'up', instance: 'r2', job: 'redis' }, [1, 1, 1, 1, 1]],
-  [{ [NAME]: 'up', instance: 's1', job: 'sentinel' }, [1, 1, null]],
-  [{ [NAME]: 'role', instance: 'r1', role: 'master' }, [1, 1, 1, 1, 1]],
-  [{ [NAME]: 'calls', instance: 'r1' }, [0, 30, 60, 10, 40]],
+  [{ [NAME_LABEL]: 'up', instance: 'r1', job: 'redis' }, [1, 1, 0, 0, 1]],
+  [{ [NAME_LABEL]: 'up', instance: 'r2', job: 'redis' }, [1, 1, 1, 1, 1]],
+  [{ [NAME_LABEL]: 'up', instance: 's1', job: 'sentinel' }, [1, 1, null]],
+  [{ [NAME_LABEL]: 'role', instance: 'r1', role: 'master' }, [1, 1, 1, 1, 1]],
+  [{ [NAME_LABEL]: 'calls', instance: 'r1' }, [0, 30, 60, 10, 40]],
 ]);
 
 /** Evaluates an expression at `sec`. A vector is returned as one `instance=value` string per series. */

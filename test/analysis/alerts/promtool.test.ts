@@ -9,10 +9,10 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { evaluate } from '../../../src/analysis/alerts/promql/evaluate.ts';
 import { parseExpression } from '../../../src/analysis/alerts/promql/parse.ts';
-import type { Store } from '../../../src/analysis/alerts/promql/store.ts';
+import type { SeriesStore } from '../../../src/analysis/alerts/promql/store.ts';
 import { EvaluationError, type Vector } from '../../../src/analysis/alerts/promql/vector.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
-import { inputOf, labelText, STEP_SEC, stock, stored, vector } from './randomSeries.ts';
+import { toPromtoolInput, labelText, STEP_SEC, seriesSet, toSeriesStore, vector } from './randomSeries.ts';
 
 /** Number of series sets. Kept low because promtool builds a database for each. */
 const SERIES_SETS = 40;
@@ -25,7 +25,7 @@ const CASES = 1000;
 const withRounding = (text: string) => `round(${text}, 0.0007) >= -Inf`;
 
 /** Returns a promtool test case with our result as the expectation, or none if the evaluation fails. */
-function testCasesFor(expr: string, sec: number, store: Store) {
+function testCasesFor(expr: string, sec: number, store: SeriesStore) {
   try {
     const result = evaluate(parseExpression(expr), { store, atMs: sec * 1000, zeroUnixMs: 0 }) as Vector;
     const samples = result.map(({ labels, value }) => ({ labels: labelText(labels), value }));
@@ -45,15 +45,15 @@ it.skipIf(!hasPromtool)(
     const seed = Number(process.env.FC_SEED ?? 1);
     const query = fc.tuple(vector, fc.integer({ min: 0, max: 600 }));
     const size = CASES / SERIES_SETS;
-    const samples = fc.sample(fc.tuple(stock, fc.array(query, { minLength: size, maxLength: size })), {
+    const samples = fc.sample(fc.tuple(seriesSet, fc.array(query, { minLength: size, maxLength: size })), {
       seed,
       numRuns: SERIES_SETS,
     });
     const tests = samples.map(([all, queries]) => {
-      const store = stored(all);
+      const store = toSeriesStore(all);
       return {
         interval: `${STEP_SEC}s`,
-        input_series: inputOf(all),
+        input_series: toPromtoolInput(all),
         promql_expr_test: queries.flatMap(([text, sec]) => testCasesFor(withRounding(text), sec, store)),
       };
     });

@@ -9,11 +9,11 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parsePrometheusDuration } from '../../../src/analysis/alerts/promql/duration.ts';
 import { parseExpression } from '../../../src/analysis/alerts/promql/parse.ts';
-import { RunningGroup, resultOf } from '../../../src/analysis/alerts/rules/groups.ts';
-import type { Group } from '../../../src/analysis/alerts/rules/rule.ts';
-import { startOf } from '../../../src/util/parsing/problems.ts';
+import { GroupEvaluator, evaluateRule } from '../../../src/analysis/alerts/rules/groups.ts';
+import type { RuleGroup } from '../../../src/analysis/alerts/rules/rule.ts';
+import { fileStart } from '../../../src/util/parsing/problems.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
-import { type Drawn, inputOf, STEP_SEC, stock, stored, vector } from './randomSeries.ts';
+import { type RandomSeries, toPromtoolInput, STEP_SEC, seriesSet, toSeriesStore, vector } from './randomSeries.ts';
 
 /** Number of rule files. Rules whose evaluation fails are removed from them. */
 const FILES = 60;
@@ -34,11 +34,11 @@ const rule = fc.record({
 });
 type RandomRule = typeof rule extends fc.Arbitrary<infer Value> ? Value : never;
 
-function groupOf(rules: readonly (RandomRule & { readonly alert: string })[]): Group {
+function groupOf(rules: readonly (RandomRule & { readonly alert: string })[]): RuleGroup {
   return {
     ...{ name: 'random', everyMs: null },
     rules: rules.map(({ alert, expr, for: wait, keep_firing_for: kept, labels }) => ({
-      ...{ kind: 'alert', name: alert, at: startOf('rules.yml'), labels },
+      ...{ kind: 'alert', name: alert, at: fileStart('rules.yml'), labels },
       expression: parseExpression(expr),
       forMs: parsePrometheusDuration(wait)!,
       keepFiringForMs: parsePrometheusDuration(kept)!,
@@ -47,19 +47,19 @@ function groupOf(rules: readonly (RandomRule & { readonly alert: string })[]): G
 }
 
 /** Removes the rules whose evaluation fails, because promtool aborts on a file that has one. */
-function withoutFailingRules(group: Group, all: readonly Drawn[]): Group {
-  const store = stored(all);
+function withoutFailingRules(group: RuleGroup, all: readonly RandomSeries[]): RuleGroup {
+  const store = toSeriesStore(all);
   const timesMs = Array.from({ length: Math.max(...CHECKED_STEPS) + 1 }, (_, step) => step * STEP_SEC * 1000);
   const rules = group.rules.filter((each) =>
-    timesMs.every((atMs) => resultOf(each, { store, atMs, zeroUnixMs: 0 }) !== null),
+    timesMs.every((atMs) => evaluateRule(each, { store, atMs, zeroUnixMs: 0 }) !== null),
   );
   return { ...group, rules };
 }
 
 /** Returns the label sets that fire in our evaluator, keyed by alert name and evaluation step. */
-function firingAt(group: Group, all: readonly Drawn[]): Map<string, Record<string, string>[]> {
-  const evaluator = new RunningGroup(group, STEP_SEC * 1000, 0);
-  const store = stored(all);
+function firingAt(group: RuleGroup, all: readonly RandomSeries[]): Map<string, Record<string, string>[]> {
+  const evaluator = new GroupEvaluator(group, STEP_SEC * 1000, 0);
+  const store = toSeriesStore(all);
   const firing = new Map<string, Record<string, string>[]>();
   for (let step = 0; step <= Math.max(...CHECKED_STEPS); step++) {
     evaluator.run(store, 0, ({ alert, labels }) => {
@@ -78,7 +78,7 @@ it.skipIf(!hasPromtool)(
   () => {
     const folder = temporaryFolder();
     const samples = fc.sample(
-      fc.tuple(stock, fc.array(rule, { minLength: RULES_EACH, maxLength: RULES_EACH })),
+      fc.tuple(seriesSet, fc.array(rule, { minLength: RULES_EACH, maxLength: RULES_EACH })),
       {
         seed: Number(process.env.FC_SEED ?? 1),
         numRuns: FILES,
@@ -102,7 +102,7 @@ it.skipIf(!hasPromtool)(
         })),
       );
       const name = join(folder, `tests${file}.yml`);
-      const test = { interval: `${STEP_SEC}s`, input_series: inputOf(all), alert_rule_test: tests };
+      const test = { interval: `${STEP_SEC}s`, input_series: toPromtoolInput(all), alert_rule_test: tests };
       writeFileSync(
         name,
         JSON.stringify({

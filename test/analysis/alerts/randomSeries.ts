@@ -3,8 +3,8 @@
  * store.
  */
 import fc from 'fast-check';
-import { type Labels, NAME } from '../../../src/analysis/alerts/promql/labels.ts';
-import { Store } from '../../../src/analysis/alerts/promql/store.ts';
+import { type Labels, NAME_LABEL } from '../../../src/analysis/alerts/promql/labels.ts';
+import { SeriesStore } from '../../../src/analysis/alerts/promql/store.ts';
 
 export const STEP_SEC = 15;
 
@@ -12,20 +12,20 @@ const value = fc.oneof(
   { weight: 6, arbitrary: fc.integer({ min: 0, max: 4 }).map(String) },
   fc.constantFrom('_', 'stale', '-3', '250', '0.5'),
 );
-export interface Drawn {
+export interface RandomSeries {
   readonly name: string;
   readonly x: string;
   readonly y: string;
   readonly values: readonly string[];
 }
 
-const series: fc.Arbitrary<Drawn> = fc.record({
+const series: fc.Arbitrary<RandomSeries> = fc.record({
   name: fc.constantFrom('a', 'b'),
   x: fc.constantFrom('1', '2', '3'),
   y: fc.constantFrom('p', 'q'),
   values: fc.array(value, { minLength: 20, maxLength: 40 }),
 });
-export const stock = fc.uniqueArray(series, {
+export const seriesSet = fc.uniqueArray(series, {
   minLength: 1,
   maxLength: 6,
   selector: ({ name, x, y }) => name + x + y,
@@ -91,27 +91,27 @@ export const { vector } = fc.letrec<{ vector: string }>((tie) => ({
   ),
 }));
 
-export function stored(all: readonly Drawn[]): Store {
-  const store = new Store();
+export function toSeriesStore(all: readonly RandomSeries[]): SeriesStore {
+  const store = new SeriesStore();
   for (const { name, x, y, values } of all) {
     values.forEach((text, index) => {
       if (text === '_') return;
-      const labels = { [NAME]: name, x, y };
+      const labels = { [NAME_LABEL]: name, x, y };
       store.append(labels, text === 'stale' ? null : Number(text), index * STEP_SEC * 1000);
     });
   }
   return store;
 }
 
-export function labelText({ [NAME]: name = '', ...labels }: Labels): string {
+export function labelText({ [NAME_LABEL]: name = '', ...labels }: Labels): string {
   const pairs = Object.entries(labels).filter(([, text]) => text !== '');
   return `${name}{${pairs.map(([label, text]) => `${label}="${text}"`).join(',')}}`;
 }
 
 /** Converts series to the `input_series` of a promtool test. */
-export function inputOf(all: readonly Drawn[]): unknown[] {
+export function toPromtoolInput(all: readonly RandomSeries[]): unknown[] {
   return all.map(({ name, x, y, values }) => ({
-    series: labelText({ [NAME]: name, x, y }),
+    series: labelText({ [NAME_LABEL]: name, x, y }),
     values: values.join(' '),
   }));
 }

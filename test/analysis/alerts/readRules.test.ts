@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { sortFiles } from '../../../src/analysis/alerts/files.ts';
+import { loadAlertInputs } from '../../../src/analysis/alerts/files.ts';
 import type { Diagnostic } from '../../../src/util/parsing/diagnostic.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
@@ -13,7 +13,7 @@ function read(...rules: readonly string[]) {
     return path;
   });
   const problems: Diagnostic[] = [];
-  const { book } = sortFiles(paths, problems);
+  const { book } = loadAlertInputs(paths, problems);
   return { book, problems: problems.map(({ message }) => message) };
 }
 

@@ -3,34 +3,34 @@
  * stays silent on a healthy cluster.
  */
 import { expect, it } from 'vitest';
-import { faultPlays } from '../../../src/analysis/alerts/faultPlays.ts';
-import { type Fault, faultsOf, HEALTHY } from '../../../src/analysis/alerts/faults.ts';
-import { sortFiles } from '../../../src/analysis/alerts/files.ts';
-import { usualInstallation } from '../../../src/analysis/alerts/installation.ts';
-import { type Watched, watching } from '../../../src/analysis/alerts/playing.ts';
-import { blowOf, groundsOf, lossesOf } from '../../../src/analysis/survive/losses.ts';
+import { buildFaultRuns } from '../../../src/analysis/alerts/faultPlays.ts';
+import { type AlertFault, listAlertFaults, HEALTHY_BASELINE } from '../../../src/analysis/alerts/faults.ts';
+import { loadAlertInputs } from '../../../src/analysis/alerts/files.ts';
+import { defaultPrometheusSetup } from '../../../src/analysis/alerts/installation.ts';
+import { type AlertRunResult, createAlertWorker } from '../../../src/analysis/alerts/playing.ts';
+import { failureInjectionOf, topologiesOf, enumerateFailures } from '../../../src/analysis/survive/losses.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 
-const { book } = sortFiles(['examples/alerts/redis-sentinel.yml'], []);
+const { book } = loadAlertInputs(['examples/alerts/redis-sentinel.yml'], []);
 const WITHIN_SEC = 60;
 /** Base seed; each failure is simulated with a different one. */
 const SEED = Number(process.env.FC_SEED ?? 1);
 
-function simulateFaults(faults: readonly Fault[], forSec: number): Watched[] {
+function simulateFaults(faults: readonly AlertFault[], forSec: number): AlertRunResult[] {
   const prepared = prepare('examples/redis-ha');
-  const { deployment } = groundsOf(prepared.scenario.deployment)[0]!;
+  const { deployment } = topologiesOf(prepared.scenario.deployment)[0]!;
   const withHosts = { ...prepared, scenario: { ...prepared.scenario, deployment } };
-  const setup = usualInstallation(deployment);
-  return faultPlays(withHosts, faults, setup, forSec).map((run, index) => {
+  const setup = defaultPrometheusSetup(deployment);
+  return buildFaultRuns(withHosts, faults, setup, forSec).map((run, index) => {
     const data = { runs: [run], installation: setup, groups: book.groups, seed: SEED + index, phaseCount: 1 };
-    return watching(data)(0);
+    return createAlertWorker(data)(0);
   });
 }
 
 it('every single and double failure raises an alert within a minute', { timeout: 120_000 }, () => {
-  const ground = groundsOf(prepare('examples/redis-ha').scenario.deployment)[0]!;
-  const faults = lossesOf(ground).map((failure): Fault => {
-    const { begin } = blowOf(failure, ground.deployment);
+  const ground = topologiesOf(prepare('examples/redis-ha').scenario.deployment)[0]!;
+  const faults = enumerateFailures(ground).map((failure): AlertFault => {
+    const { begin } = failureInjectionOf(failure, ground.deployment);
     const name = `${failure.parts.map((part) => part.name).join(' + ')} (${failure.form})`;
     return { name, kind: name, text: name, group: 0, timeline: begin.map((verb) => ({ atUs: 0, verb })) };
   });
@@ -43,9 +43,9 @@ it('every single and double failure raises an alert within a minute', { timeout:
 });
 
 it('no alert fires in a healthy week or during a planned failover', () => {
-  const planned = faultsOf(prepare('examples/redis-ha').scenario.deployment, 0).find(
+  const planned = listAlertFaults(prepare('examples/redis-ha').scenario.deployment, 0).find(
     ({ name }) => name === 'planned',
   )!;
-  const runs = simulateFaults([HEALTHY, ...new Array<Fault>(10).fill(planned)], 300);
+  const runs = simulateFaults([HEALTHY_BASELINE, ...new Array<AlertFault>(10).fill(planned)], 300);
   expect(runs.flatMap(({ fired, late }) => [...fired, ...late])).toEqual([]);
 });

@@ -5,13 +5,13 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { findingsOf } from '../../../src/analysis/check/findings.ts';
-import { inspect } from '../../../src/analysis/check/inspect.ts';
+import { checkDeployment } from '../../../src/analysis/check/findings.ts';
+import { loadLintContext } from '../../../src/analysis/check/inspect.ts';
 import type { Finding } from '../../../src/input/lint/find.ts';
 import { writeFiles } from '../../support/workspace.ts';
 
 function findingFor(files: Readonly<Record<string, string>>, rule: string): Finding | undefined {
-  return findingsOf(inspect(writeFiles(files), {})).findings.find((finding) => finding.rule.id === rule);
+  return checkDeployment(loadLintContext(writeFiles(files), {})).findings.find((finding) => finding.rule.id === rule);
 }
 
 test('suggests min-slaves-to-write for Redis 3.2, which rejects min-replicas-to-write', () => {
@@ -55,7 +55,7 @@ test('reads the config file of a mount that names the project folder under anoth
     ports: ["6379:6379"]
 `,
   );
-  const { findings } = findingsOf(inspect(join(folder, 'shop'), {}));
+  const { findings } = checkDeployment(loadLintContext(join(folder, 'shop'), {}));
   expect(findings.map(({ rule }) => rule.id)).not.toContain('open-to-network');
   expect(findings.find(({ rule }) => rule.id === 'does-not-start')!.mend).toMatch(/^write \.\/ in .*:5/);
 });

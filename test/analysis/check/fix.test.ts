@@ -2,14 +2,14 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { findingsOf } from '../../../src/analysis/check/findings.ts';
-import { mended } from '../../../src/analysis/check/fix.ts';
-import { inspect } from '../../../src/analysis/check/inspect.ts';
+import { checkDeployment } from '../../../src/analysis/check/findings.ts';
+import { applyFixes } from '../../../src/analysis/check/fix.ts';
+import { loadLintContext } from '../../../src/analysis/check/inspect.ts';
 import { writeFiles } from '../../support/workspace.ts';
 
 function fixedLines(text: string): readonly string[] {
   const folder = writeFiles({ 'compose.yaml': text });
-  const [file] = mended(findingsOf(inspect(folder, {})).findings);
+  const [file] = applyFixes(checkDeployment(loadLintContext(folder, {})).findings);
   const old = readFileSync(join(folder, 'compose.yaml'), 'utf8').split('\n');
   return (file?.text ?? text).split('\n').filter((line, index) => line !== old[index]);
 }

@@ -1,12 +1,12 @@
 /** Tests the messages, fixes and edge cases of findings that the table in rules.yaml does not cover. */
 import { expect, test } from 'vitest';
-import { findingsOf } from '../../../src/analysis/check/findings.ts';
-import { inspect } from '../../../src/analysis/check/inspect.ts';
+import { checkDeployment } from '../../../src/analysis/check/findings.ts';
+import { loadLintContext } from '../../../src/analysis/check/inspect.ts';
 import type { Finding } from '../../../src/input/lint/find.ts';
 import { writeFiles } from '../../support/workspace.ts';
 
 function findingFor(files: Readonly<Record<string, string>>, rule: string): Finding | undefined {
-  return findingsOf(inspect(writeFiles(files), {})).findings.find((finding) => finding.rule.id === rule);
+  return checkDeployment(loadLintContext(writeFiles(files), {})).findings.find((finding) => finding.rule.id === rule);
 }
 
 const SENTINEL = 'sentinel monitor m 10.0.0.1 6379 1\n';
@@ -158,7 +158,7 @@ test('a line truncated by an empty variable causes no findings about the missing
 `,
   });
   const rules = (command: string) =>
-    findingsOf(inspect(writeFiles(files(command)), {})).findings.map(({ rule }) => rule.id);
+    checkDeployment(loadLintContext(writeFiles(files(command)), {})).findings.map(({ rule }) => rule.id);
   const truncated = rules(`--replicaof \${MASTER} 6379`);
   expect(truncated).toContain('bad-directive');
   expect(truncated).not.toContain('no-replica');
@@ -171,7 +171,7 @@ test('client-not-following: two applications pinned to the same server share one
   const files = {
     'compose.yaml': `${text}  jobs: { image: "shop:1", environment: { REDIS_HOST: master } }\n`,
   };
-  const { findings } = findingsOf(inspect(writeFiles(files), {}));
+  const { findings } = checkDeployment(loadLintContext(writeFiles(files), {}));
   const matching = findings.filter(({ rule }) => rule.id === 'client-not-following');
   expect(matching.map(({ message }) => message)).toEqual([
     'app and jobs know only master: when another Redis takes over, they go on asking that one.',
@@ -204,7 +204,7 @@ test('fixes for a Bitnami Sentinel use its environment variables, whether set or
 `;
   const slow = findingFor({ 'compose.yaml': compose }, 'slow-detection')!;
   expect(slow.mend).toBe('sentinel down-after-milliseconds m 5000');
-  const all = findingsOf(inspect(writeFiles({ 'compose.yaml': compose }), {})).findings;
+  const all = checkDeployment(loadLintContext(writeFiles({ 'compose.yaml': compose }), {})).findings;
   const fixes = all.map(({ mend }) => mend);
   expect(fixes).toContain('REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS=5000');
   expect(fixes).toContain('REDIS_SENTINEL_FAILOVER_TIMEOUT=20000');
@@ -270,8 +270,8 @@ test('a rejected monitor line is not also reported as missing', () => {
 test('a host port is not reported if the server also listens on that port', () => {
   const services = SERVICES.replace('["./m:/data"]', '["./m:/data"], ports: ["6380:6379"]');
   const messageFor = (redis: string) =>
-    findingsOf(
-      inspect(writeFiles(withSentinel(redis, MONITOR_CONFIG, services.replace('r 6379', 'r 6380'))), {}),
+    checkDeployment(
+      loadLintContext(writeFiles(withSentinel(redis, MONITOR_CONFIG, services.replace('r 6379', 'r 6380'))), {}),
     )
       .findings.map(({ message }) => message)
       .join('\n');
@@ -346,7 +346,7 @@ test('no port findings for nodes that share a network namespace and whose config
   s2: { image: "redis:7.2", network_mode: "service:r1", command: redis-sentinel /s/s2.conf, volumes: ["./s:/s"] }
 `,
   };
-  const { findings } = findingsOf(inspect(writeFiles(files), {}));
+  const { findings } = checkDeployment(loadLintContext(writeFiles(files), {}));
   const messages = findings.map(({ message }) => message);
   expect(messages.filter((message) => message.includes("can't open config file"))).toHaveLength(3);
   expect(messages.filter((message) => /\bport \d|\bon \d/.test(message))).toEqual([]);

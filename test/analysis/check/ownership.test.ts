@@ -1,6 +1,6 @@
 /** Tests how chmod and chown in a Dockerfile decide whether Redis may rewrite its config file. */
 import { expect, test } from 'vitest';
-import { inspect } from '../../../src/analysis/check/inspect.ts';
+import { loadLintContext } from '../../../src/analysis/check/inspect.ts';
 import { rolesNotKept } from '../../../src/input/lint/rules/rolesNotKept.ts';
 import { writeFiles } from '../../support/workspace.ts';
 
@@ -14,7 +14,7 @@ services:
 const messagesAfter = (step: string) =>
   rolesNotKept
     .find(
-      inspect(
+      loadLintContext(
         writeFiles({
           'compose.yaml': COMPOSE,
           Dockerfile: `FROM redis:7.2\nCOPY conf /conf\n${step}\n`,

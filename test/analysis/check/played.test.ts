@@ -1,12 +1,12 @@
 /** Tests that the cost of findings is simulated with the deployment's own settings, the most severe first. */
 import { expect, test } from 'vitest';
-import { findingsOf } from '../../../src/analysis/check/findings.ts';
-import { inspect } from '../../../src/analysis/check/inspect.ts';
+import { checkDeployment } from '../../../src/analysis/check/findings.ts';
+import { loadLintContext } from '../../../src/analysis/check/inspect.ts';
 import { writeFiles } from '../../support/workspace.ts';
 import { withChanges } from './table.ts';
 
 function costsWith(...changes: readonly string[]) {
-  const { findings } = findingsOf(inspect(writeFiles(withChanges(changes)), {}));
+  const { findings } = checkDeployment(loadLintContext(writeFiles(withChanges(changes)), {}));
   return new Map(findings.map(({ rule, played }) => [rule.id, played]));
 }
 

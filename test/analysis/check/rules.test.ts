@@ -4,16 +4,16 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { withTable } from '../../../scripts/check/table.ts';
-import { RULES } from '../../../src/analysis/check/catalogue.ts';
-import { findingsOf } from '../../../src/analysis/check/findings.ts';
-import { inspect } from '../../../src/analysis/check/inspect.ts';
-import { find } from '../../../src/input/lint/find.ts';
+import { withLintRulesTable } from '../../../scripts/check/table.ts';
+import { LINT_RULES } from '../../../src/analysis/check/catalogue.ts';
+import { checkDeployment } from '../../../src/analysis/check/findings.ts';
+import { loadLintContext } from '../../../src/analysis/check/inspect.ts';
+import { runRules } from '../../../src/input/lint/find.ts';
 import { writeFiles } from '../../support/workspace.ts';
-import { TABLE, withChanges } from './table.ts';
+import { RULE_TABLE, withChanges } from './table.ts';
 
 function rulesFor(changes: readonly string[]): readonly string[] {
-  const { findings } = find(inspect(writeFiles(withChanges(changes)), {}), RULES);
+  const { findings } = runRules(loadLintContext(writeFiles(withChanges(changes)), {}), LINT_RULES);
   return findings.map(({ rule }) => rule.id);
 }
 
@@ -26,17 +26,17 @@ const startsWithThenNumber = (text: string) =>
   new RegExp(`^${text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}\\b.*\\d`);
 
 test('every rule has a simulated cost or a reason for having none', () => {
-  const withoutCost = RULES.filter(({ id }) => TABLE.rules[id]!.played === undefined);
-  expect(withoutCost).toEqual(RULES.filter((rule) => 'unplayed' in rule));
+  const withoutCost = LINT_RULES.filter(({ id }) => RULE_TABLE.rules[id]!.played === undefined);
+  expect(withoutCost).toEqual(LINT_RULES.filter((rule) => 'unplayed' in rule));
 });
 
 test('every rule has a row in rules.yaml', () => {
-  expect(Object.keys(TABLE.rules).sort()).toEqual(RULES.map(({ id }) => id).sort());
+  expect(Object.keys(RULE_TABLE.rules).sort()).toEqual(LINT_RULES.map(({ id }) => id).sort());
 });
 
-describe.each(Object.entries(TABLE.rules))('%s', (id, { yes, no, played }) => {
+describe.each(Object.entries(RULE_TABLE.rules))('%s', (id, { yes, no, played }) => {
   test(`applies: ${yes.join('; ')}`, () => {
-    const { findings } = findingsOf(inspect(writeFiles(withChanges(yes)), {}));
+    const { findings } = checkDeployment(loadLintContext(writeFiles(withChanges(yes)), {}));
     const matching = findings.filter(({ rule }) => rule.id === id);
     expect(matching).not.toEqual([]);
     const costTexts = matching.flatMap((finding) => finding.played?.text ?? []);
@@ -51,7 +51,7 @@ describe.each(Object.entries(TABLE.rules))('%s', (id, { yes, no, played }) => {
 });
 
 test.each(
-  Object.entries(TABLE.rules).flatMap(([id, { also }]) => (also === undefined ? [] : [{ id, also }])),
+  Object.entries(RULE_TABLE.rules).flatMap(([id, { also }]) => (also === undefined ? [] : [{ id, also }])),
 )('$id applies: $also', ({ id, also }) => {
   expect(rulesFor(also)).toContain(id);
 });
@@ -83,11 +83,11 @@ test('an unused variable on several services is reported once', () => {
 
 test('rule ids cited as sources exist in docs/rules.md', () => {
   const rulesDoc = readFileSync('docs/rules.md', 'utf8');
-  const citedIds = RULES.flatMap(({ source }) => source.match(/\b[SR]-[A-Z]+-\d+\b/g) ?? []);
+  const citedIds = LINT_RULES.flatMap(({ source }) => source.match(/\b[SR]-[A-Z]+-\d+\b/g) ?? []);
   expect(citedIds.filter((id) => !rulesDoc.includes(`**${id}**`))).toEqual([]);
 });
 
 test('the rule table in docs/check.md is up to date', () => {
   const page = readFileSync('docs/check.md', 'utf8');
-  expect(page, 'npx tsx scripts/check.ts renews it').toBe(withTable(page));
+  expect(page, 'npx tsx scripts/check.ts renews it').toBe(withLintRulesTable(page));
 });

@@ -2,14 +2,14 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { findingsOf } from '../../../src/analysis/check/findings.ts';
-import { inspect } from '../../../src/analysis/check/inspect.ts';
+import { checkDeployment } from '../../../src/analysis/check/findings.ts';
+import { loadLintContext } from '../../../src/analysis/check/inspect.ts';
 import { downtimeMs } from '../../../src/domain/metrics/outage.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { saveRuns } from '../../../src/ui/cli/savedRuns.ts';
+import { saveFindingScenarios } from '../../../src/ui/cli/savedRuns.ts';
 import { writeFiles } from '../../support/workspace.ts';
-import { TABLE, withChanges } from './table.ts';
+import { RULE_TABLE, withChanges } from './table.ts';
 
 /** Rules whose simulation uses a modified version of the deployment in the files. */
 const RULES_WITH_MODIFIED_DEPLOYMENT = [
@@ -26,10 +26,10 @@ const RULES_WITH_MODIFIED_DEPLOYMENT = [
 test.each(RULES_WITH_MODIFIED_DEPLOYMENT)(
   '%s: the saved scenario reproduces the cost of the finding',
   (id) => {
-    const folder = writeFiles(withChanges(TABLE.rules[id]!.yes));
-    const { findings } = findingsOf(inspect(folder, {}));
+    const folder = writeFiles(withChanges(RULE_TABLE.rules[id]!.yes));
+    const { findings } = checkDeployment(loadLintContext(folder, {}));
     const { played } = findings.find(({ rule }) => rule.id === id)!;
-    saveRuns(findings, folder);
+    saveFindingScenarios(findings, folder);
     const { document } = simulate(prepare(join(folder, `${id}.yaml`)), played!.seed);
     const [client] = document.clients;
     if (played!.lostWrites !== undefined) expect(client!.lost?.count).toBe(played!.lostWrites);
@@ -47,10 +47,10 @@ test('a run shared by two findings is saved once, without passwords', () => {
       'r*/redis.conf: + masterauth hunter2',
     ]),
   );
-  const { findings } = findingsOf(inspect(folder, {}));
+  const { findings } = checkDeployment(loadLintContext(folder, {}));
   const simulatedIds = findings.filter(({ played }) => played !== undefined).map(({ rule }) => rule.id);
   expect(simulatedIds).toEqual(['slower-than-promised', 'slow-detection']);
   const file = join(folder, 'slower-than-promised.yaml');
-  expect(saveRuns(findings, folder)).toEqual([`sentinelsim run ${file} --seed 1`]);
+  expect(saveFindingScenarios(findings, folder)).toEqual([`sentinelsim run ${file} --seed 1`]);
   expect(readFileSync(file, 'utf8')).not.toContain('hunter2');
 });

@@ -21,7 +21,7 @@ interface Table {
   readonly rules: Readonly<Record<string, Row>>;
 }
 
-export const TABLE: Table = parse(readFileSync('test/analysis/check/rules.yaml', 'utf8'));
+export const RULE_TABLE: Table = parse(readFileSync('test/analysis/check/rules.yaml', 'utf8'));
 
 /** Whether a file name matches a glob such as `a/*.conf`. */
 function matchesGlob(pattern: string, name: string): boolean {
@@ -52,7 +52,7 @@ function applyChange(text: string, change: string): string {
 
 /** Returns the deployment's files with the changes applied in order. */
 export function withChanges(changes: readonly string[]): Files {
-  const files = { ...TABLE.files };
+  const files = { ...RULE_TABLE.files };
   for (const line of changes) {
     const at = line.indexOf(': ');
     for (const name of Object.keys(files)) {

@@ -1,15 +1,15 @@
 /** Tests the per-library failover forecasts that `sentinelsim run` prints. */
 import { describe, expect, it } from 'vitest';
 import { type Forecast, forecastsOf } from '../../../src/analysis/clients/forecast.ts';
-import { applicationsOf, readApplication } from '../../../src/experiment/runner/applications.ts';
+import { selectApplications, parseApplication } from '../../../src/experiment/runner/applications.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { applicationsText } from '../../../src/ui/report/run/applications.ts';
+import { clientLibraryTable } from '../../../src/ui/report/run/applications.ts';
 import { createPaint } from '../../../src/util/text/paint.ts';
 
 function forecastsFor(path: string, ...applicationSpecs: readonly string[]) {
   const prepared = prepare(path);
-  const applications = applicationsOf(applicationSpecs.map(readApplication), prepared.scenario.deployment);
+  const applications = selectApplications(applicationSpecs.map(parseApplication), prepared.scenario.deployment);
   return forecastsOf(prepared, simulate(prepared, 1), applications);
 }
 
@@ -45,7 +45,7 @@ describe('examples/redis-ha', () => {
     )!;
     const { fix } = result.forecasts.find(({ library }) => library.like === 'go-redis')!;
     expect(fix!.text).toBe('DialTimeout: time.Second');
-    const lines = applicationsText(result, createPaint(false));
+    const lines = clientLibraryTable(result, createPaint(false));
     expect(lines).toContain(asked);
     expect(lines.filter(({ length }) => length > 100)).toEqual([]);
   });
@@ -61,7 +61,7 @@ describe('examples/redis-ha', () => {
 it('with all nodes on the host network, the application goes down with the machine', () => {
   const all = forecastsFor('test/deployments/network-of-the-host')!;
   for (const { outcomes } of all.forecasts) expect(outcomes.gone.end).toBe('gone');
-  expect(applicationsText(all, createPaint(false)).join('\n')).toContain('gone with it');
+  expect(clientLibraryTable(all, createPaint(false)).join('\n')).toContain('gone with it');
 });
 
 it('gives no forecast for one Sentinel with quorum 2, where no failover happens', () => {
@@ -74,7 +74,7 @@ it('an application pinned to one server is not labelled with the Sentinel behavi
   const at = { file: 'compose.yaml', line: 1, column: 1 };
   const pinned = [{ service: 'app', node: 'r1', address: 'r1', at }];
   const names = (more: object) =>
-    applicationsOf([], { ...deployment, libraries, ...more }).map(({ name }) => name);
+    selectApplications([], { ...deployment, libraries, ...more }).map(({ name }) => name);
   expect(names({ pinned: [] })).toContain('redis-py (app)');
   expect(names({ pinned })).toContain('redis-py');
 });

@@ -1,25 +1,25 @@
 import { describe, expect, test } from 'vitest';
-import { judge, type Unit } from '../../../src/analysis/compare/agreement.ts';
+import { evaluateAgreement, type Unit } from '../../../src/analysis/compare/agreement.ts';
 
 const sample = (values: readonly number[], runs = values.length) => ({ values, runs });
 const spread = (from: number, step: number, length = 200) =>
   Array.from({ length }, (_, index) => from + index * step);
 
 function agreementOf(unit: Unit, recorded: readonly number[], simulated: readonly number[]) {
-  return judge(unit, sample(recorded), sample(simulated));
+  return evaluateAgreement(unit, sample(recorded), sample(simulated));
 }
 
 describe('agreement of a measure', () => {
   test('a measure in all 5 recordings agrees if half of 200 seeds have it, and differs if only a tenth do', () => {
-    expect(judge('count', sample([1, 1, 1, 1, 1]), sample(spread(1, 0, 100), 200)).agrees).toBe(true);
-    const rare = judge('count', sample([1, 1, 1, 1, 1]), sample(spread(1, 0, 20), 200));
+    expect(evaluateAgreement('count', sample([1, 1, 1, 1, 1]), sample(spread(1, 0, 100), 200)).agrees).toBe(true);
+    const rare = evaluateAgreement('count', sample([1, 1, 1, 1, 1]), sample(spread(1, 0, 20), 200));
     expect(rare).toMatchObject({ agrees: false, by: 'occurrence' });
     expect(rare.fisherP).toBeLessThan(0.01);
   });
 
   test('a measure in no recording agrees if at most 10 % of the seeds have it', () => {
-    expect(judge('count', sample([], 5), sample(spread(1, 0, 20), 200)).agrees).toBe(true);
-    expect(judge('count', sample([], 5), sample(spread(1, 0, 21), 200))).toMatchObject({
+    expect(evaluateAgreement('count', sample([], 5), sample(spread(1, 0, 20), 200)).agrees).toBe(true);
+    expect(evaluateAgreement('count', sample([], 5), sample(spread(1, 0, 21), 200))).toMatchObject({
       agrees: false,
       by: 'unrecorded',
     });

@@ -8,7 +8,7 @@ import ts from 'typescript';
 const MIN_FRAGMENT_LENGTH = 12;
 
 /** Returns the fixed parts of all string and template literals in a file that look like prose. */
-export function fragmentsOf(file: string): string[] {
+export function textFragmentsOf(file: string): string[] {
   const source = ts.createSourceFile(file, readFileSync(file, 'utf8'), ts.ScriptTarget.Latest, true);
   const fragments: string[] = [];
   const visit = (node: ts.Node): void => {

@@ -5,14 +5,14 @@
 import { describe, expect, it } from 'vitest';
 import { explainRun, whyNoFailover } from '../../../src/analysis/explain/explain.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { HOPELESS, type Setting, scenario } from './scenarios.ts';
+import { PERMANENT_BLOCKER_CASES, type ClusterSetting, scenario } from './scenarios.ts';
 
 const SEEDS = [1, 2, 3, 4, 5];
 
-const masterCrashScenario = (setting: Setting) =>
+const masterCrashScenario = (setting: ClusterSetting) =>
   scenario([{ at: '0s', kill: setting.monitoredNode ?? 'r1' }], { durationS: 40, ...setting });
 
-function countRunsWithFailover(setting: Setting): number {
+function countRunsWithFailover(setting: ClusterSetting): number {
   const prepared = masterCrashScenario(setting);
   const documents = SEEDS.map((seed) => simulate(prepared, seed).document);
   return documents.filter(({ failovers }) => failovers.some(({ promotedAt }) => promotedAt !== null)).length;
@@ -23,7 +23,7 @@ it('with quorum 1 and a wrong master address, reports the address and not the re
   expect(reasons.map(({ lasting }) => lasting?.why).join()).toContain('look for it at 127.0.0.1:6379');
 });
 
-describe.each(Object.entries(HOPELESS))('%s', (_, [setting, fixedSetting, reasonText]) => {
+describe.each(Object.entries(PERMANENT_BLOCKER_CASES))('%s', (_, [setting, fixedSetting, reasonText]) => {
   it('no failover happens with any seed, and the reason is always the same', () => {
     expect(countRunsWithFailover(setting)).toBe(0);
     for (const seed of SEEDS) {

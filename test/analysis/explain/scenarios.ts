@@ -7,7 +7,7 @@ import { parseScenario } from '../../../src/input/load/load.ts';
 /** Server name → its configuration lines. */
 type Lines = Readonly<Record<string, readonly string[]>>;
 
-export interface Setting {
+export interface ClusterSetting {
   /** The server that the Sentinels monitor as master. */
   readonly monitoredNode?: string;
   /** The host in the `sentinel monitor` line. Default: the name of the monitored server. */
@@ -28,7 +28,7 @@ export interface Setting {
  * Builds a scenario with master r1, its replicas, and Sentinels with down-after 5 s and failover-timeout 10
  * s.
  */
-export function scenario(timeline: readonly object[], setting: Setting = {}): PreparedRun {
+export function scenario(timeline: readonly object[], setting: ClusterSetting = {}): PreparedRun {
   const {
     monitoredNode = 'r1',
     host = monitoredNode,
@@ -96,7 +96,7 @@ const PUBLISHED_MASTER = { published: { '10.0.0.9:6379': 'r1' }, gateway: '172.1
  * For each permanent blocker: a setting that causes it, the same setting with the suggested fix, and part of
  * the expected reason.
  */
-export const HOPELESS: Readonly<Record<PermanentBlocker, readonly [Setting, Setting, string]>> = {
+export const PERMANENT_BLOCKER_CASES: Readonly<Record<PermanentBlocker, readonly [ClusterSetting, ClusterSetting, string]>> = {
   'few-sentinels': [
     { sentinels: 1 },
     { sentinels: 1, quorum: 1 },
@@ -184,7 +184,7 @@ export const HOPELESS: Readonly<Record<PermanentBlocker, readonly [Setting, Sett
 const kill = (at: string, ...nodes: string[]) => nodes.map((node) => ({ at, kill: node }));
 
 /** Scenarios in which something prevents or delays a failover, by name. */
-export const OBSTACLES: Readonly<Record<string, () => PreparedRun>> = {
+export const OBSTACLE_SCENARIOS: Readonly<Record<string, () => PreparedRun>> = {
   'two of five votes': () =>
     scenario(kill('0s', 's3', 's4', 's5', 'r1'), { sentinels: 5, quorum: 2, durationS: 45 }),
   'quorum 1 and one vote': () => scenario(kill('0s', 's1', 's2', 'r1'), { quorum: 1, durationS: 45 }),
@@ -309,7 +309,7 @@ const SENDERS = [
  * Scenarios with long client waits, by name. They cover the different things to wait for and ways for a wait
  * to end.
  */
-export const WAITS: Readonly<Record<string, () => PreparedRun>> = {
+export const WAIT_SCENARIOS: Readonly<Record<string, () => PreparedRun>> = {
   'a machine is gone for a while': () =>
     scenario(
       [

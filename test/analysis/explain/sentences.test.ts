@@ -14,8 +14,8 @@ import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { explanationText } from '../../../src/ui/report/explain/text.ts';
 import { createPaint } from '../../../src/util/text/paint.ts';
 import { RECORDED_CLUSTERS, readRecordings } from '../../conformance/recordings.ts';
-import { fragmentsOf } from './fragments.ts';
-import { HOPELESS, OBSTACLES, scenario, WAITS } from './scenarios.ts';
+import { textFragmentsOf } from './fragments.ts';
+import { PERMANENT_BLOCKER_CASES, OBSTACLE_SCENARIOS, scenario, WAIT_SCENARIOS } from './scenarios.ts';
 
 const SOURCE_FOLDER = 'src/analysis/explain';
 
@@ -59,13 +59,13 @@ function* fromDocuments(prepared: PreparedRun): Generator<Explanation> {
 }
 
 function* explanations(): Generator<Explanation> {
-  for (const [setting] of Object.values(HOPELESS))
+  for (const [setting] of Object.values(PERMANENT_BLOCKER_CASES))
     yield explainRun(scenario([{ at: '0s', kill: '@master' }], setting), 1);
-  for (const obstacle of Object.values(OBSTACLES)) {
+  for (const obstacle of Object.values(OBSTACLE_SCENARIOS)) {
     yield explainRun(obstacle(), 1);
     yield* fromDocuments(obstacle());
   }
-  for (const waitScenario of Object.values(WAITS)) yield explainRun(waitScenario(), 1);
+  for (const waitScenario of Object.values(WAIT_SCENARIOS)) yield explainRun(waitScenario(), 1);
   yield explainRun(prepare('test/deployments/sentinels-that-share-a-file'), 1);
   for (const folder of ['examples/scenarios', 'examples/surprises']) {
     for (const file of readdirSync(folder)) yield explainRun(prepare(join(folder, file)), 1);
@@ -78,7 +78,7 @@ function* explanations(): Generator<Explanation> {
 
 it('every sentence in src/analysis/explain appears in the output for some scenario or recording', () => {
   const uncovered = new Set(
-    readdirSync(SOURCE_FOLDER).flatMap((file) => fragmentsOf(join(SOURCE_FOLDER, file))),
+    readdirSync(SOURCE_FOLDER).flatMap((file) => textFragmentsOf(join(SOURCE_FOLDER, file))),
   );
   for (const explanation of explanations()) {
     if (uncovered.size === 0) break;

@@ -8,7 +8,7 @@ import { prepare } from '../../../src/input/load/prepare.ts';
 import { explainableRun, runDocumentSchema } from '../../../src/input/recordings/dialects.ts';
 import { readRunDocument } from '../../../src/input/recordings/readRunDocument.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { readArguments } from '../../../src/ui/cli/arguments/arguments.ts';
+import { parseArguments } from '../../../src/ui/cli/arguments/arguments.ts';
 import { explainCommand } from '../../../src/ui/cli/commands/explainCommand.ts';
 import { glossaryText } from '../../../src/ui/report/explain/glossary.ts';
 import { explanationText } from '../../../src/ui/report/explain/text.ts';
@@ -16,7 +16,7 @@ import { createPaint } from '../../../src/util/text/paint.ts';
 import { RECORDED_CLUSTERS, readRecordings } from '../../conformance/recordings.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 import { expectGolden } from './golden.ts';
-import { OBSTACLES } from './scenarios.ts';
+import { OBSTACLE_SCENARIOS } from './scenarios.ts';
 
 const plain = createPaint(false);
 
@@ -32,7 +32,7 @@ it.each([
   'no auth-pass',
   'two Sentinels, one dead',
 ])('%s: matches the golden text', (name) => {
-  expectGolden(name.replaceAll(/[ ,]+/g, '-'), explanationText(explainRun(OBSTACLES[name]!(), 1), plain));
+  expectGolden(name.replaceAll(/[ ,]+/g, '-'), explanationText(explainRun(OBSTACLE_SCENARIOS[name]!(), 1), plain));
 });
 
 it('redis-ha: matches the golden text', () => {
@@ -60,8 +60,8 @@ it.each(RECORDED_CLUSTERS)('%s, recorded: explains every failover within 100 col
   }
 });
 
-it.each(Object.keys(OBSTACLES))('%s: fits 100 columns, and colour does not change the text', (name) => {
-  const explanation = explainRun(OBSTACLES[name]!(), 2);
+it.each(Object.keys(OBSTACLE_SCENARIOS))('%s: fits 100 columns, and colour does not change the text', (name) => {
+  const explanation = explainRun(OBSTACLE_SCENARIOS[name]!(), 2);
   const text = explanationText(explanation, plain);
   expect(text.split('\n').filter((line) => line.length > 100)).toEqual([]);
   expect(text).not.toMatch(/undefined|NaN|Infinity|\[object/);
@@ -71,7 +71,7 @@ it.each(Object.keys(OBSTACLES))('%s: fits 100 columns, and colour does not chang
 });
 
 it('a run result read from a file gives the same finding, and lists what its events cannot show', () => {
-  const prepared = OBSTACLES['two of five votes']!();
+  const prepared = OBSTACLE_SCENARIOS['two of five votes']!();
   const { document } = simulate(prepared, 1);
   const file = fileWith('run.json', JSON.stringify(document));
   const fromFile = explainDocument(readRunDocument(file, null).run);
@@ -111,7 +111,7 @@ it.each<[string, string, RegExp]>([
 });
 
 it('in a file with several runs --seed selects one, and an unknown seed is reported with the available ones', () => {
-  const prepared = OBSTACLES['sleeping master']!();
+  const prepared = OBSTACLE_SCENARIOS['sleeping master']!();
   const lines = [3, 4].map((seed) => JSON.stringify(simulate(prepared, seed).document));
   const file = fileWith('runs.jsonl', `${lines.join('\n')}\n`);
   expect(readRunDocument(file, 4).run.seed).toBe(4);
@@ -148,7 +148,7 @@ function runExplain(...args: string[]): { code: number; out: string; err: string
     }),
     colour: false,
   };
-  const request = readArguments(['explain', ...args]);
+  const request = parseArguments(['explain', ...args]);
   if (request.command !== 'explain') throw new Error('not understood');
   return { code: explainCommand(request, prepare, output), out, err };
 }

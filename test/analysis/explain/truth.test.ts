@@ -6,16 +6,16 @@ import { compareCandidates } from '../../../models/sentinel/selection.ts';
 import { explainRun } from '../../../src/analysis/explain/explain.ts';
 import type { Explanation, Finding, Step } from '../../../src/analysis/explain/explanation.ts';
 import { observeRun } from '../../../src/analysis/explain/observe.ts';
-import { ringOf } from '../../../src/domain/metrics/ring.ts';
-import { splitView } from '../../../src/domain/metrics/splitView.ts';
+import { findFinalReplicationCycle } from '../../../src/domain/metrics/ring.ts';
+import { findSentinelDisagreement } from '../../../src/domain/metrics/splitView.ts';
 import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
 import { parseScenario } from '../../../src/input/load/load.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
-import { OBSTACLES, scenario } from './scenarios.ts';
+import { OBSTACLE_SCENARIOS, scenario } from './scenarios.ts';
 
-const obstacle = fc.constantFrom(...Object.keys(OBSTACLES));
+const obstacle = fc.constantFrom(...Object.keys(OBSTACLE_SCENARIOS));
 const seed = fc.integer({ min: 1, max: 1_000_000 });
 const RUNS = { numRuns: 8 };
 
@@ -32,7 +32,7 @@ function extendRun(prepared: PreparedRun, untilMs: number): PreparedRun {
 it('any obstacle: observing a run does not change its run result', () => {
   fc.assert(
     fc.property(obstacle, seed, (name, n) => {
-      const prepared = OBSTACLES[name]!();
+      const prepared = OBSTACLE_SCENARIOS[name]!();
       expect(observeRun(prepared, n).document).toEqual(simulate(prepared, n).document);
     }),
     { numRuns: 6 },
@@ -66,7 +66,7 @@ it('S-ELECT-2 five sentinels: the reported votes are those that reached the lead
 it('S-FSM-3 five sentinels, three dead: a lost election reports 2 votes of the 3 needed', () => {
   fc.assert(
     fc.property(seed, (n) => {
-      const lostElections = stepsWith(explainRun(OBSTACLES['two of five votes']!(), n), 'gives up');
+      const lostElections = stepsWith(explainRun(OBSTACLE_SCENARIOS['two of five votes']!(), n), 'gives up');
       expect(lostElections.length).toBeGreaterThan(0);
       for (const { numbers } of lostElections)
         expect([numbers.votes, numbers.needed, numbers.voters]).toEqual([2, 3, 5]);
@@ -76,7 +76,7 @@ it('S-FSM-3 five sentinels, three dead: a lost election reports 2 votes of the 3
 });
 
 it('no quorum, sentinels dead: no attempt is predicted, and none happens', () => {
-  const prepared = OBSTACLES['no quorum, sentinels dead']!();
+  const prepared = OBSTACLE_SCENARIOS['no quorum, sentinels dead']!();
   const finding = explainRun(prepared, 3).findings.find(({ kind }) => kind === 'no-failover')!;
   expect(finding.ahead!.moments.attempt).toBeNull();
   const { events } = simulate(extendRun(prepared, 300_000), 3).document;
@@ -86,7 +86,7 @@ it('no quorum, sentinels dead: no attempt is predicted, and none happens', () =>
 it('S-SELECT-2, S-SELECT-3: the leader selects the best of the replicas reported as eligible', () => {
   fc.assert(
     fc.property(obstacle, seed, (name, n) => {
-      const { observations, document } = observeRun(OBSTACLES[name]!(), n);
+      const { observations, document } = observeRun(OBSTACLE_SCENARIOS[name]!(), n);
       for (const { event, view, t } of observations) {
         const fit = view.replicas.filter(({ unfitness }) => unfitness === null);
         if (event === '-failover-abort-no-good-slave') expect(fit).toEqual([]);
@@ -101,7 +101,7 @@ it('S-SELECT-2, S-SELECT-3: the leader selects the best of the replicas reported
 });
 
 it('S-SELECT-2 long replica partition: the reported link-down time exceeds the limit and matches the partition', () => {
-  const explanation = explainRun(OBSTACLES['replica cut off from the master for long']!(), 1);
+  const explanation = explainRun(OBSTACLE_SCENARIOS['replica cut off from the master for long']!(), 1);
   const [rejected] = stepsWith(explanation, 'is passed over');
   const { forMs, limitMs } = rejected!.numbers;
   expect(rejected!.node).toBe('r2');
@@ -113,7 +113,7 @@ it('S-SELECT-2 long replica partition: the reported link-down time exceeds the l
 });
 
 it('S-SELECT-2 paused replica: the reported age of its INFO exceeds the limit', () => {
-  const [rejected] = stepsWith(explainRun(OBSTACLES['paused replica']!(), 1), 'is passed over');
+  const [rejected] = stepsWith(explainRun(OBSTACLE_SCENARIOS['paused replica']!(), 1), 'is passed over');
   expect(rejected!.node).toBe('r2');
   expect(rejected!.because).toMatch(/^its last INFO is [\d.]+ s old, more than the 5 s allowed$/);
   expect(rejected!.numbers.forMs).toBeGreaterThan(rejected!.numbers.limitMs!);
@@ -122,7 +122,7 @@ it('S-SELECT-2 paused replica: the reported age of its INFO exceeds the limit', 
 it('any obstacle: the observed refused and lost writes add up to the counts in the run result', () => {
   fc.assert(
     fc.property(obstacle, seed, (name, n) => {
-      const { document, clients } = observeRun(OBSTACLES[name]!(), n);
+      const { document, clients } = observeRun(OBSTACLE_SCENARIOS[name]!(), n);
       document.clients.forEach((client, index) => {
         const refused = Object.values(client.refused).reduce((sum, count) => sum + count, 0);
         const inSpans = clients[index]!.spans.reduce((sum, { writes }) => sum + writes, 0);
@@ -137,7 +137,7 @@ it('any obstacle: the observed refused and lost writes add up to the counts in t
 it('S-SDOWN-5: the reported silence exceeds down-after exactly where SDOWN happened', () => {
   fc.assert(
     fc.property(obstacle, seed, (name, n) => {
-      const explanation = explainRun(OBSTACLES[name]!(), n);
+      const explanation = explainRun(OBSTACLE_SCENARIOS[name]!(), n);
       for (const { numbers } of stepsWith(explanation, 'for down (SDOWN)')) {
         if (numbers.silenceMs !== undefined) expect(numbers.silenceMs).toBeGreaterThan(numbers.downAfterMs!);
       }
@@ -189,7 +189,7 @@ it.each<[string, RegExp]>([
   ['tilt', /s1, s2 and s3 judged nothing, in TILT/],
   ['sleeping master', /r1 slept for 3 s \(DEBUG SLEEP\)/],
 ])('%s: reports the unmet condition', (name, text) => {
-  const finding = explainRun(OBSTACLES[name]!(), 5).findings.find(({ kind }) => kind === 'no-failover')!;
+  const finding = explainRun(OBSTACLE_SCENARIOS[name]!(), 5).findings.find(({ kind }) => kind === 'no-failover')!;
   expect(sentencesOf(finding)).toMatch(text);
 });
 
@@ -222,8 +222,8 @@ it('R-RSM-5 two replicas of each other: the suggested REPLICAOF NO ONE breaks th
   const [broken, fixed] = [text, text.replace(replicaofLine, withFix)].map(
     (each) => simulate({ scenario: parseScenario(each, file), isDeployment: false, path: file }, 1).document,
   );
-  expect(ringOf(broken!)).toEqual(['r1', 'r2']);
-  expect(ringOf(fixed!)).toBeNull();
+  expect(findFinalReplicationCycle(broken!)).toEqual(['r1', 'r2']);
+  expect(findFinalReplicationCycle(fixed!)).toBeNull();
   const masters = fixed!.final.flatMap((view) =>
     'role' in view && view.role === 'master' ? [view.node] : [],
   );
@@ -240,7 +240,7 @@ it('S-HELLO-10 two masters under one epoch: the suggested SENTINEL FAILOVER make
   const [broken, fixed] = [text, text.replace(start, withFix)].map(
     (each) => simulate({ scenario: parseScenario(each, file), isDeployment: false, path: file }, 1).document,
   );
-  expect(splitView(broken!)).toEqual({
+  expect(findSentinelDisagreement(broken!)).toEqual({
     name: 'mymaster',
     configEpoch: 2,
     sides: [
@@ -248,7 +248,7 @@ it('S-HELLO-10 two masters under one epoch: the suggested SENTINEL FAILOVER make
       { master: 'r1', sentinels: ['s2', 's3'] },
     ],
   });
-  expect(splitView(fixed!)).toBeNull();
+  expect(findSentinelDisagreement(fixed!)).toBeNull();
   const names = fixed!.final.flatMap((view) => ('configEpoch' in view ? [view.master] : []));
   expect(new Set(names)).toEqual(new Set(['r2']));
 });

@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import type { Block } from '../../../src/analysis/rehearse/rehearse.ts';
+import type { StepReport } from '../../../src/analysis/rehearse/rehearse.ts';
 import { rehearse } from '../../../src/analysis/rehearse/rehearse.ts';
 
 const FOLDER = fileURLToPath(new URL('./documents', import.meta.url));
@@ -26,7 +26,7 @@ function parseTruthFile(text: string): ExpectedVerdict[] {
 }
 
 /** Returns the verdict for a step or line range. A range is `wrong` if any step in it is. */
-function actualVerdict(steps: readonly Block[], { from, to }: ExpectedVerdict): string | undefined {
+function actualVerdict(steps: readonly StepReport[], { from, to }: ExpectedVerdict): string | undefined {
   const matching = steps.filter(({ n, line }) => (to === null ? n === from : line >= from && line <= to));
   return ['wrong', 'ok', 'skip'].find((verdict) => matching.some((step) => step.verdict === verdict));
 }

@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
 import { rehearse } from '../../../src/analysis/rehearse/rehearse.ts';
-import { rehearsedPage } from '../../../src/ui/report/rehearse/html.ts';
-import { rehearsedMarkdown } from '../../../src/ui/report/rehearse/markdown.ts';
-import { rehearsedText } from '../../../src/ui/report/rehearse/text.ts';
+import { rehearsalHtml } from '../../../src/ui/report/rehearse/html.ts';
+import { rehearsalMarkdown } from '../../../src/ui/report/rehearse/markdown.ts';
+import { rehearsalText } from '../../../src/ui/report/rehearse/text.ts';
 import { createPaint } from '../../../src/util/text/paint.ts';
 
 const SHOP = fileURLToPath(new URL('./documents/shop', import.meta.url));
@@ -87,19 +87,19 @@ describe('the example runbook', () => {
   const report = rehearse(join(EXAMPLE, 'RUNBOOK.md'), EXAMPLE, {}, 1);
 
   test('the text report starts with the number of failed steps and fits in 100 columns', async () => {
-    const text = rehearsedText(await report, false, createPaint(false));
+    const text = rehearsalText(await report, false, createPaint(false));
     expect(text.split('\n')[0]).toMatch(/^\d+ of \d+ steps (?:do|does) not do what the document says\.$/);
     expect(text.split('\n').filter((line) => line.length > 100)).toEqual([]);
   });
 
   test('the Markdown report fills in the checkboxes', async () => {
-    const text = rehearsedMarkdown(await report);
+    const text = rehearsalMarkdown(await report);
     expect(text).toMatch(/- \[x\] .*failover.*✓/i);
     expect(text).toMatch(/- \[ \] .*password.*✗/i);
   });
 
   test('the HTML report contains no scripts', async () => {
-    const page = rehearsedPage(await report);
+    const page = rehearsalHtml(await report);
     expect(page).toContain('Does the document do what it says?');
     expect(page).not.toContain('<script');
   });

@@ -1,16 +1,16 @@
 /** Builds studies of the example deployment, as the command line would. */
-import { readDimension } from '../../../src/analysis/study/dimensions.ts';
+import { parseDimension } from '../../../src/analysis/study/dimensions.ts';
 import { planStudy } from '../../../src/analysis/study/plan.ts';
 import type { Study } from '../../../src/analysis/study/study.ts';
-import type { Question } from '../../../src/analysis/study/studyFile.ts';
+import type { StudyRequest } from '../../../src/analysis/study/studyFile.ts';
 
 export const EXAMPLE = 'examples/redis-ha';
 
-export function asked(vary: readonly string[], overrides: Partial<Question> = {}): Question {
+export function exampleRequest(vary: readonly string[], overrides: Partial<StudyRequest> = {}): StudyRequest {
   return {
     question: null,
     sources: [{ path: EXAMPLE, reading: {} }],
-    dimensions: vary.map((text) => readDimension(text, [])!),
+    dimensions: vary.map((text) => parseDimension(text, [])!),
     namedVariants: [],
     faults: null,
     require: [],
@@ -19,6 +19,6 @@ export function asked(vary: readonly string[], overrides: Partial<Question> = {}
   };
 }
 
-export function studyOf(vary: readonly string[], overrides: Partial<Question> = {}, runs = 200): Study {
-  return planStudy(asked(vary, overrides), { seed: 1, runs, timeMs: null, build: 'test', command: '' });
+export function exampleStudy(vary: readonly string[], overrides: Partial<StudyRequest> = {}, runs = 200): Study {
+  return planStudy(exampleRequest(vary, overrides), { seed: 1, runs, timeMs: null, build: 'test', command: '' });
 }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { createStream, drawUint32 } from '../../../models/random.ts';
-import { studentQuantile, sumOf, unseenBound } from '../../../src/analysis/study/estimate.ts';
+import { studentQuantile, estimateSum, unobservedEventBound } from '../../../src/analysis/study/estimate.ts';
 import { quantileBounds } from '../../../src/domain/metrics/quantile.ts';
-import { lengthMs, normalQuantile, weightsOf } from '../../../src/experiment/faults/lengths.ts';
+import { durationQuantileMs, normalQuantile, stratumWeights } from '../../../src/experiment/faults/lengths.ts';
 
 test('normal and Student’s t quantiles match published tables', () => {
   expect(normalQuantile(0.975)).toBeCloseTo(1.959964, 5);
@@ -24,7 +24,7 @@ test('95 % intervals of a sum of skewed means cover the true value in 92 to 98 %
     Array.from({ length: 20 }, () => -scale * Math.log((drawUint32(rng) + 0.5) / 2 ** 32));
   let covered = 0;
   for (let study = 0; study < 1000; study++) {
-    const { low, high } = sumOf([1, 3, 0.5].map((scale) => ({ rounds: sample(scale) })));
+    const { low, high } = estimateSum([1, 3, 0.5].map((scale) => ({ rounds: sample(scale) })));
     if (low <= 4.5 && high! >= 4.5) covered++;
   }
   expect(covered).toBeGreaterThan(920);
@@ -38,7 +38,7 @@ test('95 % intervals cover a sum of constant terms and rare events with few roun
   const few = () => Array.from({ length: 3 }, () => 10 + uniform());
   let covered = 0;
   for (let study = 0; study < 1000; study++) {
-    const { low, high } = sumOf([rare(), few(), [60, 60, 60]].map((rounds) => ({ rounds })));
+    const { low, high } = estimateSum([rare(), few(), [60, 60, 60]].map((rounds) => ({ rounds })));
     if (low <= 74.5 && high! >= 74.5) covered++;
   }
   expect(covered).toBeGreaterThan(920);
@@ -50,7 +50,7 @@ test('95 % intervals cover the mean of a long-tailed distribution', () => {
   const sample = () => 10 - Math.log((drawUint32(rng) + 0.5) / 2 ** 32);
   let covered = 0;
   for (let study = 0; study < 4000; study++) {
-    const { low, high } = sumOf([{ rounds: Array.from({ length: 12 }, sample) }]);
+    const { low, high } = estimateSum([{ rounds: Array.from({ length: 12 }, sample) }]);
     if (low <= 11 && high! >= 11) covered++;
   }
   expect(covered / 4000).toBeGreaterThan(0.92);
@@ -58,13 +58,13 @@ test('95 % intervals cover the mean of a long-tailed distribution', () => {
 });
 
 test('an unobserved event has an upper bound that falls with more runs', () => {
-  expect(unseenBound([1], 100)).toBeCloseTo(0.0362, 3);
-  expect(unseenBound([0.5, 0.5], 400)).toBeLessThan(unseenBound([0.5, 0.5], 100));
+  expect(unobservedEventBound([1], 100)).toBeCloseTo(0.0362, 3);
+  expect(unobservedEventBound([0.5, 0.5], 400)).toBeLessThan(unobservedEventBound([0.5, 0.5], 100));
 });
 
 test('stratum weights sum to 1, and durations have the configured median and tail', () => {
   const pause = { kind: 'pareto', leastMs: 1000, slope: 1.5, mostMs: 120_000 } as const;
-  expect(weightsOf(pause).reduce((sum, weight) => sum + weight)).toBeCloseTo(1, 12);
-  expect(lengthMs(pause, 0.5)).toBe(1587);
-  expect(lengthMs({ kind: 'lognormal', medianMs: 1000, sigma: 1 }, 0.05)).toBe(5180);
+  expect(stratumWeights(pause).reduce((sum, weight) => sum + weight)).toBeCloseTo(1, 12);
+  expect(durationQuantileMs(pause, 0.5)).toBe(1587);
+  expect(durationQuantileMs({ kind: 'lognormal', medianMs: 1000, sigma: 1 }, 0.05)).toBe(5180);
 });

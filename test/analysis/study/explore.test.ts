@@ -4,13 +4,13 @@ import { describe, expect, test } from 'vitest';
 import type { Answer } from '../../../src/analysis/study/answer.ts';
 import { explore } from '../../../src/analysis/study/explore.ts';
 import type { JobExecutor } from '../../../src/analysis/study/jobs.ts';
-import { remembering } from '../../../src/analysis/study/store.ts';
+import { withResultCache } from '../../../src/analysis/study/store.ts';
 import type { Study } from '../../../src/analysis/study/study.ts';
 import { runJob } from '../../../src/analysis/study/work.ts';
 import { PRESETS } from '../../../src/experiment/faults/yearlyRates.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
-import { studyOf } from './asking.ts';
-import { inOrder } from './players.ts';
+import { exampleStudy } from './asking.ts';
+import { inProcessExecutor } from './players.ts';
 
 const stop = new AbortController().signal;
 
@@ -37,25 +37,25 @@ async function finalAnswer(study: Study, executor: JobExecutor): Promise<Answer>
 
 describe('1 master, 2 replicas, 3 Sentinels, down-after-milliseconds 1 s or 5 s', () => {
   const faults = PRESETS['cloud-vm']!.filter(({ name }) => name === 'stall');
-  const study = studyOf(['down-after-milliseconds=1s,5s'], { faults }, 100);
+  const study = exampleStudy(['down-after-milliseconds=1s,5s'], { faults }, 100);
 
   test('the result is the same for any job order, and after resuming from a truncated cache', async () => {
     const file = join(temporaryFolder(), 'results.jsonl');
-    const answer = await finalAnswer(study, remembering(inOrder, file));
+    const answer = await finalAnswer(study, withResultCache(inProcessExecutor, file));
     expect(await finalAnswer(study, reverseExecutor())).toEqual(answer);
     const bytes = readFileSync(file, 'utf8');
     writeFileSync(file, bytes.slice(0, bytes.length / 2));
     const resumed = reverseExecutor();
-    expect(await finalAnswer(study, remembering(resumed, file))).toEqual(answer);
+    expect(await finalAnswer(study, withResultCache(resumed, file))).toEqual(answer);
     expect(resumed.jobCount).toBeGreaterThan(0);
     appendFileSync(file, '{"key":"torn');
     const fullyCached = reverseExecutor();
-    expect(await finalAnswer(study, remembering(fullyCached, file))).toEqual(answer);
+    expect(await finalAnswer(study, withResultCache(fullyCached, file))).toEqual(answer);
     expect(fullyCached.jobCount).toBe(0);
   });
 
   test('recommends the current 5 s, which has fewer false failovers', async () => {
-    const { variants, recommended } = await finalAnswer(study, inOrder);
+    const { variants, recommended } = await finalAnswer(study, inProcessExecutor);
     const [fast, slow] = variants;
     expect(slow!.isCurrent).toBe(true);
     expect(fast!.year.needless.value).toBeGreaterThan(slow!.year.needless.value);
@@ -63,12 +63,12 @@ describe('1 master, 2 replicas, 3 Sentinels, down-after-milliseconds 1 s or 5 s'
   });
 
   test('names the closest variant and its shortfall if no variant meets the requirements', async () => {
-    const strict = studyOf(
+    const strict = exampleStudy(
       ['down-after-milliseconds=1s,5s'],
       { faults, require: ['downtime within 1s'] },
       100,
     );
-    const { sentences, recommended } = await finalAnswer(strict, inOrder);
+    const { sentences, recommended } = await finalAnswer(strict, inProcessExecutor);
     expect(recommended).toBeNull();
     expect(sentences).toHaveLength(2);
     expect(sentences[0]).toBe('No variant meets what is required.');

@@ -1,19 +1,19 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { jobsOf, jobsOfPart, missingIn, playPart, runsOfJobs } from '../../../src/analysis/study/parts.ts';
-import { readResults, remembering } from '../../../src/analysis/study/store.ts';
+import { fixedJobsOf, jobsOfShard, findMissingJobs, runShard, countRuns } from '../../../src/analysis/study/parts.ts';
+import { readResults, withResultCache } from '../../../src/analysis/study/store.ts';
 import { PRESETS } from '../../../src/experiment/faults/yearlyRates.ts';
 import { InputError } from '../../../src/util/parsing/diagnostic.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
-import { studyOf } from './asking.ts';
-import { inOrder } from './players.ts';
+import { exampleStudy } from './asking.ts';
+import { inProcessExecutor } from './players.ts';
 
 describe('1 master, 2 replicas, 3 Sentinels, a sharded study', () => {
   const faults = PRESETS['cloud-vm']!.filter(({ name }) => name === 'stall');
-  const study = studyOf(['down-after-milliseconds=1s,5s'], { faults }, 60);
-  const jobs = jobsOf(study);
-  const shards = [1, 2, 3].map((part) => jobsOfPart(jobs, { part, of: 3 }));
+  const study = exampleStudy(['down-after-milliseconds=1s,5s'], { faults }, 60);
+  const jobs = fixedJobsOf(study);
+  const shards = [1, 2, 3].map((part) => jobsOfShard(jobs, { part, of: 3 }));
 
   test('each job is in exactly one shard, and all variants get the same runs of each fault', () => {
     expect(
@@ -35,12 +35,12 @@ describe('1 master, 2 replicas, 3 Sentinels, a sharded study', () => {
   test('the shard files cover all jobs, and the jobs of a missing file are detected', async () => {
     const files = shards.map((_, index) => join(temporaryFolder(), `part-${index + 1}.jsonl`));
     for (const [index, part] of shards.entries()) {
-      const executor = remembering(inOrder, files[index]!);
-      const runs = await playPart(part, executor, new AbortController().signal, () => {});
-      expect(runs).toBe(runsOfJobs(part));
+      const executor = withResultCache(inProcessExecutor, files[index]!);
+      const runs = await runShard(part, executor, new AbortController().signal, () => {});
+      expect(runs).toBe(countRuns(part));
     }
-    expect(missingIn(readResults(files), jobs)).toEqual([]);
-    expect(missingIn(readResults(files.slice(1)), jobs)).toEqual(shards[0]);
+    expect(findMissingJobs(readResults(files), jobs)).toEqual([]);
+    expect(findMissingJobs(readResults(files.slice(1)), jobs)).toEqual(shards[0]);
   });
 
   test('a file that holds no study results is rejected with the line number', () => {

@@ -2,7 +2,7 @@
 import type { JobExecutor } from '../../../src/analysis/study/jobs.ts';
 import { runJob } from '../../../src/analysis/study/work.ts';
 
-export const inOrder: JobExecutor = {
+export const inProcessExecutor: JobExecutor = {
   async *play(jobs) {
     for (const job of jobs) yield runJob(job);
   },

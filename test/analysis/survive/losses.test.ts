@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
-import { groundsOf, type Loss, lossesOf } from '../../../src/analysis/survive/losses.ts';
-import { remainsOf } from '../../../src/analysis/survive/remains.ts';
+import { topologiesOf, type Failure, enumerateFailures } from '../../../src/analysis/survive/losses.ts';
+import { analyzeSurvivors } from '../../../src/analysis/survive/remains.ts';
 import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 
 const { deployment } = prepare('examples/redis-ha').scenario;
 
 function failuresWith(boxes: Deployment['boxes']) {
-  const [topology] = groundsOf({ ...deployment, boxes });
-  return { topology: topology!, failures: lossesOf(topology!) };
+  const [topology] = topologiesOf({ ...deployment, boxes });
+  return { topology: topology!, failures: enumerateFailures(topology!) };
 }
 
-const namesOf = ({ parts }: Loss) => parts.map(({ name }) => name);
+const namesOf = ({ parts }: Failure) => parts.map(({ name }) => name);
 
 test('1 master, 2 replicas, 3 Sentinels without host groups: each server shares a machine with a Sentinel', () => {
   const { failures } = failuresWith(new Map());
@@ -47,11 +47,11 @@ test.each([
 ])('3 Sentinels, quorum 2, without %s and %s: failover possible: %s', (one, other, canFailOver) => {
   const { failures, topology } = failuresWith(new Map());
   const failure = failures.find((each) => namesOf(each).sort().join() === [one, other].sort().join())!;
-  expect(remainsOf(failure, topology.deployment).canFailOver).toBe(canFailOver);
+  expect(analyzeSurvivors(failure, topology.deployment).canFailOver).toBe(canFailOver);
 });
 
 test('2 masters on one set of Sentinels: each is analyzed with its own replicas', () => {
-  const topologies = groundsOf(prepare('test/deployments/two-masters').scenario.deployment);
+  const topologies = topologiesOf(prepare('test/deployments/two-masters').scenario.deployment);
   const servers = topologies.map((topology) => topology.deployment.redis.map(({ name }) => name));
   expect(servers).toHaveLength(2);
   expect(servers[0]!.filter((name) => servers[1]!.includes(name))).toEqual([]);

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { playing as createSurviveTaskHandler } from '../../../src/analysis/survive/playing.ts';
+import { createSurviveTaskHandler } from '../../../src/analysis/survive/playing.ts';
 import { type Survival, survive } from '../../../src/analysis/survive/survive.ts';
 import { Workers } from '../../../src/experiment/pool/workers.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';

@@ -1,39 +1,39 @@
 /** Tests the built-in checks of `sentinelsim test` on deployments of many shapes, especially weak ones. */
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { type Extent, search } from '../../../src/analysis/test/search.ts';
+import { type SearchOptions, search } from '../../../src/analysis/test/search.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
-import { readArguments } from '../../../src/ui/cli/arguments/arguments.ts';
+import { parseArguments } from '../../../src/ui/cli/arguments/arguments.ts';
 import type { TestRequest } from '../../../src/ui/cli/arguments/testArguments.ts';
-import { judgeLaws } from '../../../src/ui/cli/judgeLaws.ts';
-import { planOf } from '../../../src/ui/cli/testPlan.ts';
-import { answersText } from '../../../src/ui/report/test/answersText.ts';
+import { evaluateProperties } from '../../../src/ui/cli/judgeLaws.ts';
+import { buildSearchPlan } from '../../../src/ui/cli/testPlan.ts';
+import { deploymentReportText } from '../../../src/ui/report/test/answersText.ts';
 import { createPaint } from '../../../src/util/text/paint.ts';
-import { type Shape, writeDeployment } from '../../support/deployments.ts';
+import { type DeploymentShape, writeDeployment } from '../../support/deployments.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const folder = temporaryFolder();
 let deploymentCount = 0;
 
 /** Runs every single fault once, with the long duration. */
-async function runChecks(shape: Shape) {
+async function runChecks(shape: DeploymentShape) {
   const path = writeDeployment(join(folder, `d${++deploymentCount}`), shape);
-  const plan = planOf(readArguments(['test', path]) as TestRequest, prepare(path));
+  const plan = buildSearchPlan(parseArguments(['test', path]) as TestRequest, prepare(path));
   const nodes = shape.sentinels + (shape.masters ?? 1) * (1 + shape.replicas);
-  const options: Extent = {
+  const options: SearchOptions = {
     runs: 5 * nodes + (shape.masters ?? 1),
     timeMs: null,
     processes: 1,
     worker: new URL('file:///nowhere'),
-    evaluateProperties: judgeLaws,
+    evaluateProperties,
     progress: () => {},
   };
   const summary = await search(plan, options, new AbortController().signal);
   const findingOf = (name: string) => summary.findings.find(({ check }) => check.name === name)!;
-  return { findingOf, text: answersText(summary, [], plan, createPaint(false)) };
+  return { findingOf, text: deploymentReportText(summary, [], plan, createPaint(false)) };
 }
 
-const verdictsOf = async (shape: Shape) => {
+const verdictsOf = async (shape: DeploymentShape) => {
   const { findingOf } = await runChecks(shape);
   return ['takes-over', 'writes-go-on', 'comes-back'].map((name) => findingOf(name).verdict);
 };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ExchangeLog } from '../../../src/analysis/trace/exchanges.ts';
-import { filmOf } from '../../../src/analysis/trace/film.ts';
+import { recordTrace } from '../../../src/analysis/trace/film.ts';
 import { MESSAGE_KINDS } from '../../../src/analysis/trace/messageKinds.ts';
 import { traceLines } from '../../../src/analysis/trace/trace.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
@@ -8,7 +8,7 @@ import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 
 const prepared = prepare('examples/scenarios/master-kill.yaml');
-const trace = filmOf(prepared, 1);
+const trace = recordTrace(prepared, 1);
 
 test('one master, two replicas: recording a trace does not change the run', () => {
   expect(JSON.stringify(trace.document)).toBe(JSON.stringify(simulate(prepared, 1).document));

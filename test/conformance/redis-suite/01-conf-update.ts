@@ -1,20 +1,20 @@
 /** Checks ported from Redis's 01-conf-update.tcl. */
 import { expect } from 'vitest';
-import { addressKnown, answers, namedMasterIsOne, type Unit } from './unit.ts';
+import { agreedMasterAddress, repliesTo, expectMasterRole, type SuiteUnit } from './unit.ts';
 
 const ADDRESS = 'SENTINEL GET-MASTER-ADDR-BY-NAME mymaster';
 
-export const confUpdate: Unit = {
+export const confUpdate: SuiteUnit = {
   name: '01-conf-update',
   checks: {
     'a failover succeeds with one of five Sentinels down': (run) => {
-      expect(answers(run, 50, ADDRESS)).toHaveLength(4);
-      expect(addressKnown(run, 50)).not.toBe(addressKnown(run, -1));
+      expect(repliesTo(run, 50, ADDRESS)).toHaveLength(4);
+      expect(agreedMasterAddress(run, 50)).not.toBe(agreedMasterAddress(run, -1));
     },
 
     'the Sentinel that was down learns of the new master after its restart (S-HELLO-10)': (run) =>
-      expect(addressKnown(run, 60)).toBe(addressKnown(run, 50)),
+      expect(agreedMasterAddress(run, 60)).toBe(agreedMasterAddress(run, 50)),
 
-    'the new master has the master role': (run) => expect(namedMasterIsOne(run, 60)).not.toBe('r1'),
+    'the new master has the master role': (run) => expect(expectMasterRole(run, 60)).not.toBe('r1'),
   },
 };

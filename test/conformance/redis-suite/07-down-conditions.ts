@@ -4,7 +4,7 @@
  */
 import { expect } from 'vitest';
 import type { RunDocument } from '../../../src/domain/document/runDocument.ts';
-import { answer, masterField, type Unit } from './unit.ts';
+import { replyOf, masterField, type SuiteUnit } from './unit.ts';
 
 const flagsAt = (run: RunDocument, atS: number) => masterField(run, atS, 's5', 'flags');
 
@@ -13,7 +13,7 @@ function expectDownThenUp(run: RunDocument, downS: number, upS: number): void {
   expect(flagsAt(run, upS)).toBe('master');
 }
 
-export const downConditions: Unit = {
+export const downConditions: SuiteUnit = {
   name: '07-down-conditions',
   checks: {
     'initially the master is up': (run) => expect(flagsAt(run, 4)).toBe('master'),
@@ -28,7 +28,7 @@ export const downConditions: Unit = {
     'a master that answers PING with an error after a failed snapshot is marked as down (S-PING-4)': (
       run,
     ) => {
-      expect(answer(run, 56, 'r1', 'BGSAVE')).toBe('Background saving started');
+      expect(replyOf(run, 56, 'r1', 'BGSAVE')).toBe('Background saving started');
       expectDownThenUp(run, 55, 61);
     },
 

@@ -1,18 +1,18 @@
 /** Checks ported from Redis's 08-hostname-conf.tcl. */
 import { expect } from 'vitest';
 import type { RespJson, RunDocument } from '../../../src/domain/document/runDocument.ts';
-import { addressKnown, allAnswer, answers, field, type Unit } from './unit.ts';
+import { agreedMasterAddress, expectAllReply, repliesTo, field, type SuiteUnit } from './unit.ts';
 
 /** Returns the master's address and the replica addresses that each Sentinel reports, in one list. */
 function reportedAddresses(run: RunDocument, atS: number): string[] {
-  const replicas = answers(run, atS, 'SENTINEL REPLICAS mymaster').flatMap(({ reply }) =>
+  const replicas = repliesTo(run, atS, 'SENTINEL REPLICAS mymaster').flatMap(({ reply }) =>
     (reply as RespJson[]).map((replica) => field(replica, 'ip') ?? ''),
   );
   expect(replicas.length).toBeGreaterThanOrEqual(20);
-  return [addressKnown(run, atS), ...replicas];
+  return [agreedMasterAddress(run, atS), ...replicas];
 }
 
-export const hostnameConf: Unit = {
+export const hostnameConf: SuiteUnit = {
   name: '08-hostname-conf',
   checks: {
     'with announce-hostnames yes, master and replicas are reported by hostname (S-HOST-7)': (run) => {
@@ -22,7 +22,7 @@ export const hostnameConf: Unit = {
     'with announce-hostnames no set at run time, master and replicas are reported by address (S-HOST-7)': (
       run,
     ) => {
-      allAnswer(run, 0, 'SENTINEL CONFIG SET announce-hostnames no', 'OK');
+      expectAllReply(run, 0, 'SENTINEL CONFIG SET announce-hostnames no', 'OK');
       const addresses = new Set(reportedAddresses(run, 1));
       expect(addresses.size).toBe(5);
       for (const address of addresses) expect(address).toMatch(/^\d+\.\d+\.\d+\.\d+$/);

@@ -1,22 +1,22 @@
 /** Checks ported from Redis's 10-replica-priority.tcl. */
 import { expect } from 'vitest';
 import type { RespJson, RunDocument } from '../../../src/domain/document/runDocument.ts';
-import { answer, answers, type Unit } from './unit.ts';
+import { replyOf, repliesTo, type SuiteUnit } from './unit.ts';
 
 const SET = 'CONFIG SET replica-announced';
 
 function expectReplicaCount(run: RunDocument, atS: number, count: number): void {
-  const lists = answers(run, atS, 'SENTINEL REPLICAS mymaster');
+  const lists = repliesTo(run, atS, 'SENTINEL REPLICAS mymaster');
   expect(lists.map(({ reply }) => (reply as RespJson[]).length)).toEqual(Array(5).fill(count));
 }
 
-export const replicaPriority: Unit = {
+export const replicaPriority: SuiteUnit = {
   name: '10-replica-priority',
   checks: {
     'replica-announced accepts only yes and no': (run) => {
-      for (const value of ['yes', 'no']) expect(answer(run, -2, 'r2', `${SET} ${value}`)).toBe('OK');
+      for (const value of ['yes', 'no']) expect(replyOf(run, -2, 'r2', `${SET} ${value}`)).toBe('OK');
       for (const value of ['321', 'a3b2c1']) {
-        expect(answer(run, -2, 'r2', `${SET} ${value}`)).toMatch(/^ERR CONFIG SET failed/);
+        expect(replyOf(run, -2, 'r2', `${SET} ${value}`)).toMatch(/^ERR CONFIG SET failed/);
       }
     },
 

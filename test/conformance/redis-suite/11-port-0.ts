@@ -1,8 +1,8 @@
 /** Checks ported from Redis's 11-port-0.tcl. */
 import { expect } from 'vitest';
-import { answer, masterField, masterFields, type Unit } from './unit.ts';
+import { replyOf, masterField, masterFields, type SuiteUnit } from './unit.ts';
 
-export const portZero: Unit = {
+export const portZero: SuiteUnit = {
   name: '11-port-0',
   checks: {
     'a Sentinel with a new id replaces its old entry, so the Sentinel count is unchanged (S-HELLO-7)': (
@@ -15,6 +15,6 @@ export const portZero: Unit = {
     },
 
     'the restarted Sentinel has a different id': (run) =>
-      expect(answer(run, 20, 's5', 'SENTINEL MYID')).not.toBe(answer(run, -1, 's5', 'SENTINEL MYID')),
+      expect(replyOf(run, 20, 's5', 'SENTINEL MYID')).not.toBe(replyOf(run, -1, 's5', 'SENTINEL MYID')),
   },
 };

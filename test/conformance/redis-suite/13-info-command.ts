@@ -1,7 +1,7 @@
 /** Checks ported from Redis's 13-info-command.tcl. */
 import { expect } from 'vitest';
 import type { RunDocument } from '../../../src/domain/document/runDocument.ts';
-import { answer, type Unit } from './unit.ts';
+import { replyOf, type SuiteUnit } from './unit.ts';
 
 interface Content {
   readonly has: readonly string[];
@@ -14,12 +14,12 @@ const EVERYTHING: Content = {
 };
 
 function expectInfo(run: RunDocument, atS: number, command: string, { has, lacks }: Content): void {
-  const text = answer(run, atS, 's1', command);
+  const text = replyOf(run, atS, 's1', command);
   for (const part of has) expect(text, command).toContain(part);
   for (const part of lacks) expect(text, command).not.toContain(part);
 }
 
-export const infoCommand: Unit = {
+export const infoCommand: SuiteUnit = {
   name: '13-info-command',
   checks: {
     'INFO with no section, all, default or everything returns only Sentinel sections (S-CMD-INFO)': (run) => {

@@ -21,11 +21,11 @@ import { replicaPriority } from './10-replica-priority.ts';
 import { portZero } from './11-port-0.ts';
 import { masterReboot } from './12-master-reboot.ts';
 import { infoCommand } from './13-info-command.ts';
-import type { Unit } from './unit.ts';
+import type { SuiteUnit } from './unit.ts';
 
 const FOLDER = 'test/conformance/redis-suite';
 const SEEDS = Number(process.env.SEEDS ?? 20);
-const UNITS: readonly Unit[] = [
+const UNITS: readonly SuiteUnit[] = [
   base,
   confUpdate,
   slavesReconf,

@@ -9,12 +9,12 @@ import type { RespJson, RunDocument, RunEvent } from '../../../src/domain/docume
  * One ported test file. Its checks are keyed by title and throw on failure; its scenario is the YAML file of
  * the same name.
  */
-export interface Unit {
+export interface SuiteUnit {
   readonly name: string;
   readonly checks: Readonly<Record<string, (run: RunDocument) => void>>;
 }
 
-export interface Answer {
+export interface NodeReply {
   readonly node: string;
   readonly reply: RespJson;
 }
@@ -23,26 +23,26 @@ const ADDRESS = 'SENTINEL GET-MASTER-ADDR-BY-NAME mymaster';
 const MASTER = 'SENTINEL MASTER mymaster';
 
 /** Returns the reply of every node that was sent `command` at second `atS`. A dead node's reply is null. */
-export function answers(run: RunDocument, atS: number, command: string): Answer[] {
+export function repliesTo(run: RunDocument, atS: number, command: string): NodeReply[] {
   const asked = run.actions.filter(({ t, args }) => t === atS * 1000 && args.slice(1).join(' ') === command);
   expect(asked, `nobody was asked ${command} at ${atS} s`).not.toEqual([]);
   return asked.map(({ args, reply }) => ({ node: String(args[0]), reply: reply ?? null }));
 }
 
-export function answer(run: RunDocument, atS: number, node: string, command: string): RespJson {
-  const found = answers(run, atS, command).find((each) => each.node === node);
+export function replyOf(run: RunDocument, atS: number, node: string, command: string): RespJson {
+  const found = repliesTo(run, atS, command).find((each) => each.node === node);
   expect(found, `${node} was not asked ${command} at ${atS} s`).toBeDefined();
   return found!.reply;
 }
 
 /** Asserts that every node that was sent `command` gave this reply. */
-export function allAnswer(run: RunDocument, atS: number, command: string, reply: RespJson): void {
-  for (const each of answers(run, atS, command)) expect(each).toEqual({ node: each.node, reply });
+export function expectAllReply(run: RunDocument, atS: number, command: string, reply: RespJson): void {
+  for (const each of repliesTo(run, atS, command)) expect(each).toEqual({ node: each.node, reply });
 }
 
 /** Asserts that all queried Sentinels report the same master address, and returns it. */
-export function addressKnown(run: RunDocument, atS: number): string {
-  const known = answers(run, atS, ADDRESS).map(({ reply }) => String((reply as RespJson[])[0]));
+export function agreedMasterAddress(run: RunDocument, atS: number): string {
+  const known = repliesTo(run, atS, ADDRESS).map(({ reply }) => String((reply as RespJson[])[0]));
   expect(new Set(known).size, `masters known at ${atS} s: ${known.join(' ')}`).toBe(1);
   return known[0]!;
 }
@@ -56,11 +56,11 @@ export function field(map: RespJson, name: string): string | undefined {
 
 /** Returns a field of SENTINEL MASTER from every queried Sentinel. */
 export function masterFields(run: RunDocument, atS: number, name: string): (string | undefined)[] {
-  return answers(run, atS, MASTER).map(({ reply }) => field(reply, name));
+  return repliesTo(run, atS, MASTER).map(({ reply }) => field(reply, name));
 }
 
 export function masterField(run: RunDocument, atS: number, node: string, name: string): string | undefined {
-  return field(answer(run, atS, node, MASTER), name);
+  return field(replyOf(run, atS, node, MASTER), name);
 }
 
 function infoLine(text: RespJson, name: string): string | undefined {
@@ -71,8 +71,8 @@ function infoLine(text: RespJson, name: string): string | undefined {
 }
 
 /** Asserts that the node that most Sentinels report as master has the master role, and returns its name. */
-export function namedMasterIsOne(run: RunDocument, atS: number): string {
-  const { node, reply } = answers(run, atS, 'ROLE')[0]!;
+export function expectMasterRole(run: RunDocument, atS: number): string {
+  const { node, reply } = repliesTo(run, atS, 'ROLE')[0]!;
   expect((reply as RespJson[])[0], `role of ${node}`).toBe('master');
   return node;
 }
@@ -81,8 +81,8 @@ export function namedMasterIsOne(run: RunDocument, atS: number): string {
  * Asserts that `alive` servers are running, exactly one is a master, and all others replicate from `address`
  * with their link up.
  */
-export function allFollow(run: RunDocument, atS: number, address: string, alive = 5): void {
-  const up = answers(run, atS, 'INFO replication').filter(({ reply }) => reply !== null);
+export function expectAllReplicateFrom(run: RunDocument, atS: number, address: string, alive = 5): void {
+  const up = repliesTo(run, atS, 'INFO replication').filter(({ reply }) => reply !== null);
   expect(up, `data nodes alive at ${atS} s`).toHaveLength(alive);
   const others = up.filter(({ reply }) => infoLine(reply, 'role') !== 'master');
   expect(up.length - others.length, `masters at ${atS} s`).toBe(1);

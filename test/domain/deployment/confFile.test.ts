@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
-import { type FileView, parseLines, readLines, splitWords } from '../../../src/domain/deployment/confFile.ts';
+import { type FileView, parseLines, readConfLines, splitWords } from '../../../src/domain/deployment/confFile.ts';
 import { applyRedisLines } from '../../../src/domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../../src/domain/deployment/sentinelConf.ts';
-import { type Problems, startOf } from '../../../src/util/parsing/problems.ts';
+import { type Problems, fileStart } from '../../../src/util/parsing/problems.ts';
 
 function fileViewOf(files: Readonly<Record<string, string>>): FileView {
   return {
@@ -43,7 +43,7 @@ describe('configuration file syntax', () => {
 
   test('R-CONF-5: included lines replace the include line', () => {
     const files = fileViewOf({ main: 'port 1\ninclude sub\nport 3', sub: 'port 2' });
-    const lines = readLines('main', startOf('x'), files, []);
+    const lines = readConfLines('main', fileStart('x'), files, []);
     expect(lines.map(({ text, at }) => `${at.file} ${text}`)).toEqual([
       'main port 1',
       'sub port 2',
@@ -53,7 +53,7 @@ describe('configuration file syntax', () => {
 
   test('R-CONF-5: a pattern without matches is ignored', () => {
     const problems: Problems = [];
-    expect(readLines('main', startOf('x'), fileViewOf({ main: 'include zz*' }), problems)).toEqual([]);
+    expect(readConfLines('main', fileStart('x'), fileViewOf({ main: 'include zz*' }), problems)).toEqual([]);
     expect(problems).toEqual([]);
   });
 });

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { sha256 } from '../../../models/acl/sha256.ts';
-import { applicationAt, askerAt, operatorAt } from '../../../src/domain/deployment/credentials.ts';
+import { applicationCredentials, sentinelClientCredentials, operatorCredentials } from '../../../src/domain/deployment/credentials.ts';
 import { parseScenario } from '../../../src/input/load/load.ts';
-import { failoverTest } from '../../../src/simulation/run/failoverTest.ts';
+import { failoverTestScenario } from '../../../src/simulation/run/failoverTest.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 
 const SENTINEL = ['sentinel resolve-hostnames yes', 'sentinel monitor m r1 6379 2'];
@@ -34,19 +34,19 @@ test.each([
   ],
   [['user default off'], { user: null, password: null }],
 ])('1 master with %j: an application logs in as the first user that may write', (lines, expected) => {
-  expect(applicationAt(deploymentOf(lines).redis[0]!.config)).toEqual(expected);
+  expect(applicationCredentials(deploymentOf(lines).redis[0]!.config)).toEqual(expected);
 });
 
 test('an operator logs in as the user with the most administrative commands', () => {
   const lines = ['user default off', 'user app on >a ~* +@write', 'user root on >r ~* &* +@all'];
   const { redis, sentinels } = deploymentOf(lines, ['requirepass s']);
-  expect(operatorAt(redis[0]!)).toEqual({ user: 'root', password: 'r' });
-  expect(operatorAt(sentinels[0]!)).toEqual({ user: null, password: 's' });
+  expect(operatorCredentials(redis[0]!)).toEqual({ user: 'root', password: 'r' });
+  expect(operatorCredentials(sentinels[0]!)).toEqual({ user: null, password: 's' });
 });
 
 test('a client that asks a Sentinel for the master needs no key permissions', () => {
   const lines = ['user default off', 'user ask on >a +sentinel|get-master-addr-by-name'];
-  expect(askerAt(deploymentOf([], lines).sentinels[0]!.config)).toEqual({ user: 'ask', password: 'a' });
+  expect(sentinelClientCredentials(deploymentOf([], lines).sentinels[0]!.config)).toEqual({ user: 'ask', password: 'a' });
 });
 
 test('1 master, 1 replica, 3 Sentinels with SHA-256 passwords: the built-in failover test passes as the application user', () => {
@@ -57,7 +57,7 @@ test('1 master, 1 replica, 3 Sentinels with SHA-256 passwords: the built-in fail
     SENTINEL_USER,
   ];
   const deployment = deploymentOf(lines, ['sentinel auth-user m watch', 'sentinel auth-pass m pw']);
-  const run = simulate({ scenario: failoverTest(deployment), isDeployment: true, path: '' }, 1);
+  const run = simulate({ scenario: failoverTestScenario(deployment), isDeployment: true, path: '' }, 1);
   expect(run.tests.flatMap(({ steps }) => steps).map(({ verdict }) => verdict)).not.toContain(false);
 });
 

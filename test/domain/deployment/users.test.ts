@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
-import { type FileView, readLines } from '../../../src/domain/deployment/confFile.ts';
+import { type FileView, readConfLines } from '../../../src/domain/deployment/confFile.ts';
 import { applyRedisLines } from '../../../src/domain/deployment/redisConf.ts';
-import { startOf } from '../../../src/util/parsing/problems.ts';
+import { fileStart } from '../../../src/util/parsing/problems.ts';
 
 function loadConfig(files: Readonly<Record<string, string>>) {
   const view: FileView = {
@@ -15,7 +15,7 @@ function loadConfig(files: Readonly<Record<string, string>>) {
   };
   const problems: Parameters<typeof applyRedisLines>[2] = [];
   const config = defaultRedisConfig();
-  applyRedisLines(config, readLines('/redis.conf', startOf('compose.yml'), view, problems), problems);
+  applyRedisLines(config, readConfLines('/redis.conf', fileStart('compose.yml'), view, problems), problems);
   const messages = problems.map(({ at, message }) => `${at.file}:${at.line}:${at.column} ${message}`);
   return { config, messages, names: config.users.map(({ name }) => name) };
 }

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
 import { parseLines } from '../../../src/domain/deployment/confFile.ts';
-import { FLAT } from '../../../src/domain/deployment/deployment.ts';
+import { FLAT_NETWORK } from '../../../src/domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../../src/domain/deployment/draft.ts';
 import { applyRedisLines } from '../../../src/domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../../src/domain/deployment/sentinelConf.ts';
 import type { ServerVersion } from '../../../src/domain/deployment/serverVersion.ts';
-import { noteVersion } from '../../../src/domain/deployment/versionNote.ts';
+import { addVersionNote } from '../../../src/domain/deployment/versionNote.ts';
 import type { Diagnostic } from '../../../src/util/parsing/diagnostic.ts';
-import { startOf } from '../../../src/util/parsing/problems.ts';
+import { fileStart } from '../../../src/util/parsing/problems.ts';
 
-const EMPTY = { file: 'compose.yml', sentinels: [], aliases: new Map(), addresses: new Map(), wiring: FLAT };
+const EMPTY = { file: 'compose.yml', sentinels: [], aliases: new Map(), addresses: new Map(), wiring: FLAT_NETWORK };
 
 /** Parses `redis 6.2` or `valkey`; without a number, the version is the latest. */
 function versionOf(text: string): ServerVersion {
@@ -183,10 +183,10 @@ describe('the note on differences from 7.0.15', () => {
     const { config, problems } = parseRedisConf(version, ...lines);
     const server = versionOf(version);
     const draft = ['r1', 'r2'].map((name) => ({
-      node: { kind: 'redis', name, config, server, configFile: 'none', stopGraceMs: 0, at: startOf(name) },
+      node: { kind: 'redis', name, config, server, configFile: 'none', stopGraceMs: 0, at: fileStart(name) },
       places: new Map(),
     }));
-    noteVersion({ ...EMPTY, redis: draft as DeploymentDraft['redis'], problems });
+    addVersionNote({ ...EMPTY, redis: draft as DeploymentDraft['redis'], problems });
     return problems.map(({ message }) => message);
   }
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { failoversOf } from '../../../src/domain/document/failovers.ts';
 import type { RunEvent } from '../../../src/domain/document/runDocument.ts';
 import { phasesOf } from '../../../src/domain/metrics/phases.ts';
-import { recording } from '../../ui/report/recordings.ts';
+import { loadRecording } from '../../ui/report/recordings.ts';
 
 const SENTINELS = ['s1', 's2', 's3'];
 const MASTER = 'master mymaster r1 6379';
@@ -23,7 +23,7 @@ const ELECTED = [...STARTED, event(5150, 's1', '+elected-leader', MASTER)];
 
 describe('failoversOf', () => {
   it('reads a completed failover with all its timestamps', () => {
-    const document = recording('master-kill');
+    const document = loadRecording('master-kill');
     expect(document.failovers).toEqual([
       {
         master: 'mymaster',
@@ -46,7 +46,7 @@ describe('failoversOf', () => {
   });
 
   it('reads a forced failover without SDOWN or ODOWN (S-FORCE-1)', () => {
-    const [failover] = recording('manual-failover').failovers;
+    const [failover] = loadRecording('manual-failover').failovers;
     expect(failover).toMatchObject({
       leader: 's1',
       sdownAt: null,
@@ -104,7 +104,7 @@ describe('failoversOf', () => {
 
 describe('phasesOf', () => {
   it('splits the time from the fault to the first switch (S-TIME-1 to S-TIME-6)', () => {
-    const { failovers, events, actions } = recording('master-kill');
+    const { failovers, events, actions } = loadRecording('master-kill');
     expect(phasesOf(failovers[0]!, events, actions)).toEqual({
       startAt: 0,
       switchAt: 6236,
@@ -120,7 +120,7 @@ describe('phasesOf', () => {
   });
 
   it('omits the notice phase if no replica log shows the promotion', () => {
-    const { failovers, events, actions } = recording('master-kill');
+    const { failovers, events, actions } = loadRecording('master-kill');
     const sentinelsOnly = events.filter(({ node }) => node.startsWith('s'));
     expect(phasesOf(failovers[0]!, sentinelsOnly, actions)).toMatchObject({
       switchAt: 6236,
@@ -135,7 +135,7 @@ describe('phasesOf', () => {
   });
 
   it('starts a forced failover at the attempt', () => {
-    const { failovers, events, actions } = recording('manual-failover');
+    const { failovers, events, actions } = loadRecording('manual-failover');
     const { startAt, phases } = phasesOf(failovers[0]!, events, actions);
     expect(startAt).toBe(1);
     expect(phases.map((phase) => phase.name)).toEqual(['elect', 'promote', 'notice', 'spread']);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RunEvent } from '../../../src/domain/document/runDocument.ts';
-import { downSpans, inForce } from '../../../src/domain/document/states.ts';
+import { downSpans, activeStateEvents } from '../../../src/domain/document/states.ts';
 
 const event = (t: number, name: string, message = 'master mymaster r1 6379', node = 's1'): RunEvent => ({
   t,
@@ -32,6 +32,6 @@ describe('an SDOWN period', () => {
       event(2, '+sdown', PEER),
       event(3, '+switch-master', 'mymaster r1 6379 r2 6379'),
     ];
-    expect(inForce(events).map(({ message }) => message)).toEqual([PEER]);
+    expect(activeStateEvents(events).map(({ message }) => message)).toEqual([PEER]);
   });
 });

@@ -1,12 +1,12 @@
 /** Tests run metrics on 1 master, 2 replicas and 3 Sentinels with down-after 5 s. */
 import { expect, test } from 'vitest';
-import { figuresOf } from '../../../src/domain/metrics/figures.ts';
+import { runMetricsOf } from '../../../src/domain/metrics/figures.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { play } from '../../support/play.ts';
+import { simulateTimeline } from '../../support/play.ts';
 
 test('a restarted old master causes split brain until it is demoted', () => {
-  const run = play({
+  const run = simulateTimeline({
     timeline: [
       { at: '0s', kill: 'r1' },
       { at: '30s', start: 'r1' },
@@ -16,7 +16,7 @@ test('a restarted old master causes split brain until it is demoted', () => {
   const [ready, demoted] = ['ready', 'role-changed'].map(
     (name) => run.events.find(({ node, event }) => node === 'r1' && event === name)!.t,
   );
-  const { twoMasters, needless, failovers, downtime, lost, ...figures } = figuresOf(run);
+  const { twoMasters, needless, failovers, downtime, lost, ...figures } = runMetricsOf(run);
   expect(twoMasters).toBeCloseTo(demoted! - ready!, 1);
   expect(twoMasters).toBeGreaterThan(8000);
   expect({ needless, failovers, lost }).toEqual({ needless: 0, failovers: 1, lost: 0 });
@@ -27,18 +27,18 @@ test('a restarted old master causes split brain until it is demoted', () => {
 });
 
 test('the failover of a paused master counts as false, that of a partitioned one does not', () => {
-  const run = play({ timeline: [{ at: '0s', pause: 'r1', for: '8s' }] });
-  expect(figuresOf(run)).toMatchObject({ failovers: 1, needless: 1 });
-  const isolated = play({ timeline: [{ at: '0s', isolate: 'r1', for: '8s' }] });
-  expect(figuresOf(isolated)).toMatchObject({ failovers: 1, needless: 0 });
+  const run = simulateTimeline({ timeline: [{ at: '0s', pause: 'r1', for: '8s' }] });
+  expect(runMetricsOf(run)).toMatchObject({ failovers: 1, needless: 1 });
+  const isolated = simulateTimeline({ timeline: [{ at: '0s', isolate: 'r1', for: '8s' }] });
+  expect(runMetricsOf(isolated)).toMatchObject({ failovers: 1, needless: 0 });
 });
 
 test('a planned failover does not count as false', () => {
-  const run = play({ timeline: [{ at: '0s', command: ['s1', 'SENTINEL', 'FAILOVER', 'mymaster'] }] });
-  expect(figuresOf(run)).toMatchObject({ failovers: 1, needless: 0 });
+  const run = simulateTimeline({ timeline: [{ at: '0s', command: ['s1', 'SENTINEL', 'FAILOVER', 'mymaster'] }] });
+  expect(runMetricsOf(run)).toMatchObject({ failovers: 1, needless: 0 });
 });
 
 test('with min-replicas-to-write 1 a restarted old master refuses writes, so there is no split brain (R-MINREP-3)', () => {
   const prepared = prepare('examples/redis-ha');
-  for (const seed of [1, 38]) expect(figuresOf(simulate(prepared, seed).document).twoMasters).toBe(0);
+  for (const seed of [1, 38]) expect(runMetricsOf(simulate(prepared, seed).document).twoMasters).toBe(0);
 });

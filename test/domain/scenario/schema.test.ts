@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { scenarioJsonSchema } from '../../../src/input/load/jsonSchema.ts';
-import { explainDuration, parseDuration, parseDurationRange } from '../../../src/util/text/durations.ts';
+import { describeInvalidDuration, parseDuration, parseDurationRange } from '../../../src/util/text/durations.ts';
 
 test('scenario.schema.json is up to date (npx tsx scripts/schema.ts writes it)', () => {
   expect(readFileSync('scenario.schema.json', 'utf8')).toBe(scenarioJsonSchema());
@@ -38,5 +38,5 @@ test.each([
   ['5sec', '5sec is no duration: the units are us, ms, s, m and h, right after the number'],
   [null, 'nothing is no duration'],
 ])('explains why %s is not a duration', (input, text) => {
-  expect(explainDuration(input)).toBe(text);
+  expect(describeInvalidDuration(input)).toBe(text);
 });

@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import type { RunDocument } from '../../../src/domain/document/runDocument.ts';
 import { parseScenario } from '../../../src/input/load/load.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { WITNESSES } from './witnesses.ts';
+import { NEGATIVE_CONTROLS } from './witnesses.ts';
 
 const FOLDER = 'examples/surprises';
 const SEEDS = 25;
@@ -25,7 +25,7 @@ function simulateSeeds(name: string, text: string, seeds: number): RunDocument[]
 }
 
 test('the scenarios, their negative controls and the sections of docs/surprises.md match one to one', () => {
-  expect(Object.keys(WITNESSES).sort()).toEqual([...surprises].sort());
+  expect(Object.keys(NEGATIVE_CONTROLS).sort()).toEqual([...surprises].sort());
   const page = readFileSync('docs/surprises.md', 'utf8');
   const documented = [...page.matchAll(/^sentinelsim run examples\/surprises\/(\S+)\.yaml$/gm)].map(
     ([, name]) => name,
@@ -45,7 +45,7 @@ describe.each(surprises)('%s', (name) => {
     }
   });
 
-  const { change, from, to, breaks } = WITNESSES[name]!;
+  const { change, from, to, breaks } = NEGATIVE_CONTROLS[name]!;
   test(`does not happen with ${change}`, () => {
     const text = readScenario(name);
     expect(text.split(from).length, `${from} occurs once`).toBe(2);

@@ -2,7 +2,7 @@
  * Negative controls: for each scenario in examples/surprises, one edit that makes some of its expectations
  * fail.
  */
-export interface Witness {
+export interface NegativeControl {
   /** Description of the edit, used in the test title. */
   readonly change: string;
   /** Text in the scenario file that is replaced with `to`. */
@@ -16,7 +16,7 @@ export interface Witness {
 const insertAfter = (anchor: string, line: string) => ({ from: anchor, to: `${anchor}\n      - ${line}` });
 
 /** Negative controls by scenario file name, without the extension. */
-export const WITNESSES: Readonly<Record<string, Witness>> = {
+export const NEGATIVE_CONTROLS: Readonly<Record<string, NegativeControl>> = {
   'clean-shutdown': {
     change: 'down-after 1 s',
     from: 'mymaster 5000',

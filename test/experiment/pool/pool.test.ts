@@ -6,10 +6,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import type { Job, JobResult } from '../../../src/analysis/study/jobs.ts';
-import { jobsOf } from '../../../src/analysis/study/parts.ts';
+import { fixedJobsOf } from '../../../src/analysis/study/parts.ts';
 import { runJob } from '../../../src/analysis/study/work.ts';
-import { Pool } from '../../../src/experiment/pool/pool.ts';
-import { studyOf } from '../../analysis/study/asking.ts';
+import { ProcessPool } from '../../../src/experiment/pool/pool.ts';
+import { exampleStudy } from '../../analysis/study/asking.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const childrenFile = (pid: number) => `/proc/${pid}/task/${pid}/children`;
@@ -63,8 +63,8 @@ describe.skipIf(!existsSync(childrenFile(process.pid)))('a study in two processe
 
 test('an error in a worker process reaches the caller, and the next task still runs', async () => {
   const worker = pathToFileURL(resolve('dist/worker.js'));
-  const pool = new Pool<Job, JobResult>(worker, { name: 'study', data: null }, 1);
-  const [job] = jobsOf(studyOf(['down-after-milliseconds=5s'], {}, 1));
+  const pool = new ProcessPool<Job, JobResult>(worker, { name: 'study', data: null }, 1);
+  const [job] = fixedJobsOf(exampleStudy(['down-after-milliseconds=5s'], {}, 1));
   await expect(pool.run({ ...job!, cluster: '{' })).rejects.toThrow('JSON');
   expect(await pool.run(job!)).toEqual(runJob(job!));
   pool.close();

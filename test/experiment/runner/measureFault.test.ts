@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import type { TimelineEntry } from '../../../src/domain/scenario/scenario.ts';
-import { injectionsOf, victimsOf } from '../../../src/experiment/faults/injections.ts';
-import { measureFault, timelineOf } from '../../../src/experiment/runner/measureFault.ts';
+import { injectionsOf, possibleTargetsOf } from '../../../src/experiment/faults/injections.ts';
+import { measureFault, replayTimelineOf } from '../../../src/experiment/runner/measureFault.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { studyOf } from '../../analysis/study/asking.ts';
+import { exampleStudy } from '../../analysis/study/asking.ts';
 
-const { scenario } = studyOf(['down-after-milliseconds=5000']).variants[0]!;
+const { scenario } = exampleStudy(['down-after-milliseconds=5000']).variants[0]!;
 const { deployment } = scenario;
 
 function masterInjections(mishap: 'isolate' | 'power-off' | 'pause' | 'crash', forMs: number) {
   const per = mishap === 'pause' || mishap === 'crash' ? 'master' : 'machine';
-  return injectionsOf({ mishap }, victimsOf({ per }, 'master', deployment)[0]!, forMs, deployment);
+  return injectionsOf({ mishap }, possibleTargetsOf({ per }, 'master', deployment)[0]!, forMs, deployment);
 }
 
 describe('measuring a fault on 1 master, 2 replicas, 3 Sentinels', () => {
@@ -27,7 +27,7 @@ describe('measuring a fault on 1 master, 2 replicas, 3 Sentinels', () => {
   );
 
   test('without Sentinels, the downtime lasts for the whole fault', () => {
-    const [withoutSentinels] = studyOf(['sentinels=0']).variants;
+    const [withoutSentinels] = exampleStudy(['sentinels=0']).variants;
     const { withoutWrites } = measureFault(
       withoutSentinels!.scenario,
       masterInjections('power-off', 3_600_000),
@@ -38,14 +38,14 @@ describe('measuring a fault on 1 master, 2 replicas, 3 Sentinels', () => {
   });
 
   test('a drill has the same cost as the equivalent built-in fault', () => {
-    const [cluster] = victimsOf({ per: 'cluster' }, 'master', deployment);
+    const [cluster] = possibleTargetsOf({ per: 'cluster' }, 'master', deployment);
     const crash = [
       { atUs: 0, verb: { do: 'kill', target: ['@master'] } },
       { atUs: 20_000_000, verb: { do: 'start', target: ['redis-master'] } },
     ] as const;
     const drill = (timeline: readonly TimelineEntry[]) =>
       measureFault(scenario, injectionsOf({ mishap: 'drill', timeline }, cluster!, 20_000, deployment), 7);
-    const target = victimsOf({ per: 'master' }, 'master', deployment)[0]!;
+    const target = possibleTargetsOf({ per: 'master' }, 'master', deployment)[0]!;
     const builtIn = measureFault(scenario, injectionsOf({ mishap: 'crash' }, target, 20_000, deployment), 7);
     expect(builtIn.withoutWrites).toBeGreaterThan(5000);
     expect(drill(crash).withoutWrites).toBeCloseTo(builtIn.withoutWrites, -1);
@@ -56,7 +56,7 @@ describe('measuring a fault on 1 master, 2 replicas, 3 Sentinels', () => {
   test('without AOF, a restart before any failover loses the writes since the last RDB snapshot', () => {
     const measureCrash = (lines: readonly string[]) =>
       measureFault(
-        studyOf([...lines, 'save=300 10']).variants[0]!.scenario,
+        exampleStudy([...lines, 'save=300 10']).variants[0]!.scenario,
         masterInjections('crash', 500),
         7,
       );
@@ -68,8 +68,8 @@ describe('measuring a fault on 1 master, 2 replicas, 3 Sentinels', () => {
   });
 
   test('isolating the only replica counts as time without a readable replica', () => {
-    const [pair] = studyOf(['replicas=1', 'min-replicas-to-write=0']).variants;
-    const [others] = victimsOf({ per: 'machine' }, 'others', pair!.scenario.deployment);
+    const [pair] = exampleStudy(['replicas=1', 'min-replicas-to-write=0']).variants;
+    const [others] = possibleTargetsOf({ per: 'machine' }, 'others', pair!.scenario.deployment);
     const isolation = injectionsOf({ mishap: 'isolate' }, others!, 600_000, pair!.scenario.deployment);
     const { withoutReplicas, withoutWrites } = measureFault(pair!.scenario, isolation, 7);
     expect(withoutReplicas).toBeGreaterThan(599_000);
@@ -80,7 +80,7 @@ describe('measuring a fault on 1 master, 2 replicas, 3 Sentinels', () => {
 
   test('the replay timeline reproduces the measured run', () => {
     const outcome = measureFault(scenario, masterInjections('pause', 9000), 11);
-    const timeline = timelineOf(scenario, masterInjections('pause', 9000), 11);
+    const timeline = replayTimelineOf(scenario, masterInjections('pause', 9000), 11);
     const replay = simulate({ scenario: { ...scenario, ...timeline }, isDeployment: false, path: '' }, 11);
     const lost = replay.document.clients[0]!.lost!.count;
     expect(lost).toBe(outcome.lost);

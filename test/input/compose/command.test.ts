@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { refused, service } from './project.ts';
+import { rejectionErrors, readRedisService } from './project.ts';
 
 function commandOf(yaml: string) {
-  return service(`    command: ${yaml}\n`).command;
+  return readRedisService(`    command: ${yaml}\n`).command;
 }
 
 describe('command parsing', () => {
@@ -27,14 +27,14 @@ describe('command parsing', () => {
   });
 
   test('text from && on is dropped with a warning, because no shell runs', () => {
-    const { command, problems } = service('    command: redis-server /a.conf && redis-cli ping\n');
+    const { command, problems } = readRedisService('    command: redis-server /a.conf && redis-cli ping\n');
     expect(command!.words).toEqual(['redis-server', '/a.conf']);
     expect(problems).toMatchObject([{ severity: 'warning', found: '&& redis-cli ping' }]);
   });
 
   test('an unclosed quote rejects the file', () => {
     const text = `services:\n  r:\n    image: redis\n    command: sh -c "a\n`;
-    expect(refused({ 'compose.yaml': text })).toEqual(['4:14 the command cannot be split into words']);
+    expect(rejectionErrors({ 'compose.yaml': text })).toEqual(['4:14 the command cannot be split into words']);
   });
 
   test('folded text is flagged, also inside a list, and an empty command is null', () => {
@@ -45,7 +45,7 @@ describe('command parsing', () => {
   });
 
   test("continuation lines in quotes and brackets may be under-indented, as in Go's YAML parser", () => {
-    const { command, user } = service('    command: ["sh", "-c", "a\n b",\n"c"\n]\n    user: x\n');
+    const { command, user } = readRedisService('    command: ["sh", "-c", "a\n b",\n"c"\n]\n    user: x\n');
     expect(command).toMatchObject({ words: ['sh', '-c', 'a b', 'c'], at: { line: 4, column: 14 } });
     expect(user).toBe('x');
   });

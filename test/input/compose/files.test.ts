@@ -1,11 +1,11 @@
 import { basename } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { accepted, read, refused } from './project.ts';
+import { readValidProject, readFixture, rejectionErrors } from './project.ts';
 
 const REDIS = 'services:\n  r: { image: redis }\n';
 
-function images(...args: Parameters<typeof accepted>) {
-  return accepted(...args).services.map(({ name, image }) => `${name} ${image}`);
+function images(...args: Parameters<typeof readValidProject>) {
+  return readValidProject(...args).services.map(({ name, image }) => `${name} ${image}`);
 }
 
 describe('project file discovery and merging', () => {
@@ -21,7 +21,7 @@ describe('project file discovery and merging', () => {
   });
 
   test('COMPOSE_FILE, COMPOSE_PATH_SEPARATOR and COMPOSE_PROJECT_NAME in .env are honoured', () => {
-    const project = accepted({
+    const project = readValidProject({
       '.env': 'COMPOSE_FILE=a.yml;sub/b.yml\nCOMPOSE_PATH_SEPARATOR=;\nCOMPOSE_PROJECT_NAME=shop\n',
       'a.yml': REDIS,
       'sub/b.yml': 'services:\n  r: { command: redis-server }\n  s: { image: "x:$COMPOSE_PROJECT_NAME" }\n',
@@ -47,15 +47,15 @@ describe('project file discovery and merging', () => {
 
   test('a single compose file with a non-default name is used; two are an error', () => {
     const files = { 'docker-compose-redis.yml': REDIS, 'prometheus.yml': 'global: {}\n' };
-    expect(basename(accepted(files).file)).toBe('docker-compose-redis.yml');
-    const { project, problems } = read({ ...files, 'docker-compose-sentinel.yml': REDIS });
+    expect(basename(readValidProject(files).file)).toBe('docker-compose-redis.yml');
+    const { project, problems } = readFixture({ ...files, 'docker-compose-sentinel.yml': REDIS });
     expect(project).toBeNull();
     expect(problems[0]).toMatchObject({ found: 'docker-compose-redis.yml, docker-compose-sentinel.yml' });
   });
 
   test('the project name is normalized as Compose does', () => {
-    expect(accepted({ 'compose.yaml': `name: \${N:-My Shop!}\n${REDIS}` }).name).toBe('myshop');
-    expect(accepted({ 'My.App/compose.yaml': REDIS }, ['My.App']).name).toBe('myapp');
+    expect(readValidProject({ 'compose.yaml': `name: \${N:-My Shop!}\n${REDIS}` }).name).toBe('myshop');
+    expect(readValidProject({ 'My.App/compose.yaml': REDIS }, ['My.App']).name).toBe('myapp');
   });
 
   test('merging files joins mappings, appends lists, matches volumes by target and replaces commands', () => {
@@ -75,7 +75,7 @@ volumes: { data: }
     ports: ["6380:6379"]
     volumes: ["./b:/conf:ro"]
 `;
-    const [service] = accepted({ 'a.yml': base, 'b.yml': override }, ['a.yml', 'b.yml']).services;
+    const [service] = readValidProject({ 'a.yml': base, 'b.yml': override }, ['a.yml', 'b.yml']).services;
     expect(service!.command!.words).toEqual(['redis-server', '/b.conf']);
     expect([...service!.environment]).toEqual([
       ['A', '1'],
@@ -94,14 +94,14 @@ volumes: { data: }
       'compose.override.yaml':
         'services:\n  r:\n    ports: !reset []\n    environment: !override { B: 2 }\n    command: !reset null\n',
     };
-    const [service] = accepted(files).services;
+    const [service] = readValidProject(files).services;
     expect(service).toMatchObject({ ports: [], command: null, environment: new Map([['B', '2']]) });
   });
 });
 
 describe('include', () => {
   test('an included file has its own paths and variables, and a path list is merged in order', () => {
-    const project = accepted({
+    const project = readValidProject({
       'compose.yaml': 'include:\n  - sub/redis.yml\n  - path: [one.yml, two.yml]\n    env_file: two.env\n',
       'sub/.env': 'TAG=7\n',
       'sub/redis.yml': 'services:\n  r: { image: "redis:$TAG", volumes: ["./conf:/conf"] }\n',
@@ -118,13 +118,13 @@ describe('include', () => {
 
   test('cyclic includes are rejected', () => {
     const files = { 'compose.yaml': 'include: [b.yml]\n', 'b.yml': 'include:\n  - compose.yaml\n' };
-    expect(refused(files)).toContain('2:5 files include each other in a circle');
+    expect(rejectionErrors(files)).toContain('2:5 files include each other in a circle');
   });
 });
 
 describe('extends', () => {
   test('a chain through another file resolves paths relative to that file', () => {
-    const project = accepted({
+    const project = readValidProject({
       'compose.yaml':
         'services:\n  r:\n    extends: { file: lib/a.yml, service: a }\n    environment: { B: 2 }\n',
       'lib/a.yml': 'services:\n  a: { extends: b, env_file: a.env }\n  b: { image: redis, build: ./img }\n',
@@ -138,7 +138,7 @@ describe('extends', () => {
   test('cycles and missing base services are rejected', () => {
     const text =
       'services:\n  a: { image: x, extends: b }\n  b: { extends: { service: a } }\n  c: { extends: reddis }\n';
-    expect(refused({ 'compose.yaml': `${text}  redis: { image: redis }\n` })).toEqual([
+    expect(rejectionErrors({ 'compose.yaml': `${text}  redis: { image: redis }\n` })).toEqual([
       '3:17 services extend each other in a circle',
       expect.stringMatching(/^4:17 there is no service reddis to extend in .*compose.yaml$/),
     ]);
@@ -155,21 +155,21 @@ describe('profiles', () => {
   };
 
   test('a service starts only if its profile is active; the others are listed as inactive', () => {
-    const plain = accepted(files);
+    const plain = readValidProject(files);
     expect(plain.services.map(({ name }) => name)).toEqual(['r']);
     expect(plain.inactive.map(({ name, profiles }) => [name, profiles])).toEqual([
       ['s1', ['ha']],
       ['cli', ['tools']],
     ]);
     const names = (project: typeof plain) => project.services.map(({ name }) => name);
-    expect(names(accepted(files, ['.'], ['ha']))).toEqual(['r', 's1']);
-    expect(names(accepted({ ...files, '.env': 'COMPOSE_PROFILES=ha,tools\n' }))).toEqual(['r', 's1', 'cli']);
-    expect(names(accepted(files, ['.'], ['*']))).toEqual(['r', 's1', 'cli']);
+    expect(names(readValidProject(files, ['.'], ['ha']))).toEqual(['r', 's1']);
+    expect(names(readValidProject({ ...files, '.env': 'COMPOSE_PROFILES=ha,tools\n' }))).toEqual(['r', 's1', 'cli']);
+    expect(names(readValidProject(files, ['.'], ['*']))).toEqual(['r', 's1', 'cli']);
   });
 
   test('a dependency on an inactive service is rejected with a hint that names the profile', () => {
     const text = 'services:\n  a: { image: x, depends_on: [b] }\n  b: { image: x, profiles: [ha] }\n';
-    const { project, problems } = read({ 'compose.yaml': text });
+    const { project, problems } = readFixture({ 'compose.yaml': text });
     expect(project).toBeNull();
     expect(problems[0]).toMatchObject({ message: 'b does not start', hint: 'it is in the profile ha' });
   });
@@ -190,7 +190,7 @@ describe('resource limits', () => {
     ['nested variables', `${redis}x-a: "${'${A:-'.repeat(900)}${'}'.repeat(900)}"\n`],
     ['an oversized comment', `${redis}#${'x'.repeat(1_100_000)}\n`],
   ])('input with %s is rejected with one error', (_, text) => {
-    expect(refused({ 'compose.yaml': text })).toHaveLength(1);
+    expect(rejectionErrors({ 'compose.yaml': text })).toHaveLength(1);
   });
 
   test('exponentially growing includes and variables are rejected', () => {
@@ -198,8 +198,8 @@ describe('resource limits', () => {
       Array.from({ length: 30 }, (_, i) => [`${i}.yml`, `include: [${i + 1}.yml, ${i + 1}.yml]\n`]),
     );
     const all = { ...files, '30.yml': redis, 'compose.yaml': 'include: [0.yml]\n' };
-    expect(refused(all)).toEqual([expect.stringMatching('more than 200 files')]);
+    expect(rejectionErrors(all)).toEqual([expect.stringMatching('more than 200 files')]);
     const env = `A0=xxxxxxxx\n${lines(40, (i) => `A${i + 1}=$A${i}$A${i}\n`)}`;
-    expect(refused({ 'compose.yaml': redis, '.env': env })[0]).toMatch('grows too large');
+    expect(rejectionErrors({ 'compose.yaml': redis, '.env': env })[0]).toMatch('grows too large');
   });
 });

@@ -6,7 +6,7 @@ import { readProject } from '../../../src/input/compose/readProject.ts';
 import type { Diagnostic } from '../../../src/util/parsing/diagnostic.ts';
 import { type Files, writeFiles } from '../../support/workspace.ts';
 
-export interface Read {
+export interface ReadResult {
   /** Null if the project was rejected. */
   readonly project: ComposeProject | null;
   readonly problems: readonly Diagnostic[];
@@ -17,7 +17,7 @@ export interface Read {
  * Writes `files` and reads the project. `names` lists the compose files to read and defaults to the whole
  * folder.
  */
-export function read(files: Files, names: readonly string[] = ['.'], profiles: readonly string[] = []): Read {
+export function readFixture(files: Files, names: readonly string[] = ['.'], profiles: readonly string[] = []): ReadResult {
   const folder = writeFiles(files);
   const problems: Diagnostic[] = [];
   const paths = names.map((name) => join(folder, name));
@@ -25,32 +25,32 @@ export function read(files: Files, names: readonly string[] = ['.'], profiles: r
 }
 
 /** Reads a project and asserts that there are no errors. */
-export function accepted(
+export function readValidProject(
   files: Files,
   names?: readonly string[],
   profiles?: readonly string[],
 ): ComposeProject {
-  const { project, problems } = read(files, names, profiles);
+  const { project, problems } = readFixture(files, names, profiles);
   expect(problems.filter(({ severity }) => severity === 'error')).toEqual([]);
   return project!;
 }
 
 /** Reads the services defined by `text`, which must be indented by two spaces. */
-export function services(text: string, files: Files = {}): ReadonlyMap<string, ComposeService> {
-  const project = accepted({ 'compose.yaml': `services:\n${text}`, ...files });
+export function readServicesFrom(text: string, files: Files = {}): ReadonlyMap<string, ComposeService> {
+  const project = readValidProject({ 'compose.yaml': `services:\n${text}`, ...files });
   return new Map(project.services.map((service) => [service.name, service]));
 }
 
 /**
  * Reads a service `r` with the image `redis` and the extra `lines`, which must be indented by four spaces.
  */
-export function service(lines: string, files: Files = {}): ComposeService {
-  return services(`  r:\n    image: redis\n${lines}`, files).get('r')!;
+export function readRedisService(lines: string, files: Files = {}): ComposeService {
+  return readServicesFrom(`  r:\n    image: redis\n${lines}`, files).get('r')!;
 }
 
 /** Asserts that the project is rejected and returns its errors as `line:column message`. */
-export function refused(files: Files, names?: readonly string[]): readonly string[] {
-  const { project, problems } = read(files, names);
+export function rejectionErrors(files: Files, names?: readonly string[]): readonly string[] {
+  const { project, problems } = readFixture(files, names);
   expect(project).toBeNull();
   return errorsOf(problems);
 }

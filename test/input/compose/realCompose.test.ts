@@ -1,10 +1,10 @@
 /** The expectations in this file come from running `docker compose config` with Compose 5.5.1. */
 import { describe, expect, test } from 'vitest';
-import { accepted, read, service } from './project.ts';
+import { readValidProject, readFixture, readRedisService } from './project.ts';
 
 function rejectionReasons(lines: string): readonly string[] {
   const text = `services:\n  m: { image: redis }\n  r:\n    image: redis\n    ${lines}\n`;
-  const { project, problems } = read({ 'compose.yaml': text });
+  const { project, problems } = readFixture({ 'compose.yaml': text });
   expect(project).not.toBeNull();
   return problems.flatMap(({ message }) => /^Docker Compose refuses the file: (.*)/.exec(message)?.[1] ?? []);
 }
@@ -49,20 +49,20 @@ test.each([
   ['123456.0', '123456'],
   ['00000', '0'],
 ])('the unquoted password %s reaches the container as %s', (yaml, expected) => {
-  expect(service(`    environment: { P: ${yaml} }`).environment.get('P')).toBe(expected);
+  expect(readRedisService(`    environment: { P: ${yaml} }`).environment.get('P')).toBe(expected);
 });
 
 test('the later of two volumes with the same target wins, ignoring a trailing slash', () => {
-  const { mounts } = service('    volumes: ["./one:/conf", "./two:/conf/"]');
+  const { mounts } = readRedisService('    volumes: ["./one:/conf", "./two:/conf/"]');
   expect(mounts.map(({ source }) => source?.split('/').at(-1))).toEqual(['two']);
 });
 
 test('host port 0 means any free port', () => {
-  expect(service('    ports: ["0:6379"]').ports).toMatchObject([{ published: null, target: 6379 }]);
+  expect(readRedisService('    ports: ["0:6379"]').ports).toMatchObject([{ published: null, target: 6379 }]);
 });
 
 test('a variable listed without a value in a later file loses its earlier value', () => {
-  const { services } = accepted({
+  const { services } = readValidProject({
     'compose.yaml': 'services:\n  r: { image: redis, environment: [A=1, B=2] }\n',
     'compose.override.yaml': 'services:\n  r: { environment: [A] }\n',
   });

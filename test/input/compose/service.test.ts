@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { readYaml, toPlain } from '../../../src/util/parsing/yamlTree.ts';
-import { accepted, errorsOf, read, refused, service, services } from './project.ts';
+import { readValidProject, errorsOf, readFixture, rejectionErrors, readRedisService, readServicesFrom } from './project.ts';
 
 /**
  * Maps each mount target to its source or content, with `:ro` appended if read-only. Also returns the
@@ -8,7 +8,7 @@ import { accepted, errorsOf, read, refused, service, services } from './project.
  */
 function mountsOf(lines: string, rest = '', files = {}) {
   const text = `services:\n  r:\n    image: redis\n${lines}${rest}`;
-  const project = accepted({ 'compose.yaml': text, ...files });
+  const project = readValidProject({ 'compose.yaml': text, ...files });
   const [{ mounts, problems }] = project.services as [(typeof project.services)[0]];
   const shown = mounts.map(({ target, source, content, readOnly }) => {
     const from = source === null ? (content ?? null) : source.replace(project.folder, '.');
@@ -56,12 +56,12 @@ describe('mounts', () => {
   test('named volumes are recorded by mount path, anonymous ones are not', () => {
     const rest = 'volumes: { data: }\n';
     const text = `services:\n  r: { image: redis, volumes: ["data:/data/", "/x"] }\n${rest}`;
-    const [redis] = accepted({ 'compose.yaml': text }).services;
+    const [redis] = readValidProject({ 'compose.yaml': text }).services;
     expect(redis!.volumes).toEqual(new Map([['/data', 'data']]));
   });
 
   test('volumes_from inherits mounts whose target is still free', () => {
-    const all = services(`  a: { image: x, volumes: ["./a:/a", "./b:/b"] }
+    const all = readServicesFrom(`  a: { image: x, volumes: ["./a:/a", "./b:/b"] }
   r: { image: redis, volumes_from: ["a:ro"], volumes: ["./c:/b"] }
 `);
     const { mounts, dependsOn } = all.get('r')!;
@@ -107,7 +107,7 @@ secrets:
 
 describe('networks', () => {
   test('aliases, addresses and subnets are read, and unused networks are omitted', () => {
-    const project = accepted({
+    const project = readValidProject({
       'compose.yaml': `services:
   a: { image: x }
   b:
@@ -156,7 +156,7 @@ networks:
   });
 
   test('a static address must be inside the subnet of its network', () => {
-    const project = accepted({
+    const project = readValidProject({
       'compose.yaml': `services:
   a: { image: x, networks: { n: { ipv4_address: 10.0.1.255 } } }
   b: { image: x, networks: { n: { ipv4_address: 10.0.2.0 } } }
@@ -174,7 +174,7 @@ networks:
   });
 
   test('ports support addresses, ranges and long syntax; UDP ports are ignored', () => {
-    const { ports } = service(`    ports:
+    const { ports } = readRedisService(`    ports:
       - 6379
       - "1:2"
       - 127.0.0.1:3:4/tcp
@@ -197,7 +197,7 @@ networks:
   });
 
   test('extra_hosts may be a list or a mapping, and links may have an alias', () => {
-    const all = services(`  r: { image: redis }
+    const all = readServicesFrom(`  r: { image: redis }
   a:
     image: x
     extra_hosts: ["h1:10.0.0.1", "h2=10.0.0.2", "h3=[::1]"]
@@ -217,7 +217,7 @@ networks:
 
 describe('other service settings', () => {
   test('build may be a folder or a full mapping', () => {
-    const project = accepted({
+    const project = readValidProject({
       'compose.yaml': `services:
   a: { build: ./a }
   b:
@@ -249,15 +249,15 @@ describe('other service settings', () => {
   });
 
   test('the container count and stop grace period are read', () => {
-    expect(service('    scale: 3\n    stop_grace_period: 1m30.5s\n')).toMatchObject({
+    expect(readRedisService('    scale: 3\n    stop_grace_period: 1m30.5s\n')).toMatchObject({
       count: 3,
       stopGraceMs: 90_500,
     });
-    expect(service('    deploy: { replicas: "0" }\n')).toMatchObject({ count: 0, stopGraceMs: 10_000 });
+    expect(readRedisService('    deploy: { replicas: "0" }\n')).toMatchObject({ count: 0, stopGraceMs: 10_000 });
   });
 
   test('anchors, merge keys and extensions are supported', () => {
-    const project = accepted({
+    const project = readValidProject({
       'compose.yaml': `x-redis: &redis
   image: redis
   environment: &env { A: 1 }
@@ -303,7 +303,7 @@ describe('input that Docker Compose rejects', () => {
     ['an invalid volume', 'volumes: ["./a:/b:ro:x"]', '4:15 this is no volume'],
     ['a duration without a unit', 'stop_grace_period: 30', '4:24 stop_grace_period is no duration'],
   ])('rejects %s', (_, line, error) => {
-    expect(refused({ 'compose.yaml': `services:\n  r:\n    image: redis\n    ${line}\n` })).toEqual([error]);
+    expect(rejectionErrors({ 'compose.yaml': `services:\n  r:\n    image: redis\n    ${line}\n` })).toEqual([error]);
   });
 
   test('a dependency cycle through links and network_mode is rejected', () => {
@@ -312,20 +312,20 @@ describe('input that Docker Compose rejects', () => {
   b: { image: x, links: [c] }
   c: { image: x, network_mode: "service:b" }
 `;
-    const { project, problems } = read({ 'compose.yaml': text });
+    const { project, problems } = readFixture({ 'compose.yaml': text });
     expect(project).toBeNull();
     expect(problems).toMatchObject([{ at: { line: 3 }, found: 'b -> c -> b' }]);
   });
 
   test('a service without an image, a version 1 file, an unrelated file and an empty file are rejected', () => {
-    expect(refused({ 'compose.yaml': 'services:\n  r: { command: x }\n' })).toEqual([
+    expect(rejectionErrors({ 'compose.yaml': 'services:\n  r: { command: x }\n' })).toEqual([
       '2:3 the service r has neither image nor build',
     ]);
-    expect(refused({ 'compose.yaml': 'redis:\n  image: redis\n' })).toEqual([
+    expect(rejectionErrors({ 'compose.yaml': 'redis:\n  image: redis\n' })).toEqual([
       expect.stringMatching('^1:1 this is the first format of compose files'),
     ]);
-    expect(refused({ 'compose.yaml': 'kind: Pod\n' })).toEqual(['1:1 the file has no services']);
-    expect(refused({ 'compose.yaml': '' })).toEqual(['1:1 the file has no services']);
+    expect(rejectionErrors({ 'compose.yaml': 'kind: Pod\n' })).toEqual(['1:1 the file has no services']);
+    expect(rejectionErrors({ 'compose.yaml': '' })).toEqual(['1:1 the file has no services']);
   });
 
   test('an optional dependency may be inactive, and syntax that older versions accepted only warns', () => {
@@ -337,7 +337,7 @@ describe('input that Docker Compose rejects', () => {
     depends_on: { x: { condition: service_started, required: false } }
   x: { image: x, profiles: [p] }
 `;
-    const { project, problems } = read({ 'compose.yaml': text });
+    const { project, problems } = readFixture({ 'compose.yaml': text });
     expect(project!.services[0]!.dependsOn).toEqual([]);
     expect(problems).toMatchObject([
       { severity: 'warning', hint: 'remove the line environment:' },

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { writeFiles } from '../../support/workspace.ts';
-import { accepted, read, refused, service } from './project.ts';
+import { readValidProject, readFixture, rejectionErrors, readRedisService } from './project.ts';
 
 const ENV = 'A=1\nE=\nNAME=redis\n';
 
 /** Substitutes the variables in `text` by reading it as the value of an environment variable. */
 function substitute(text: string): string | undefined {
-  return service(`    environment:\n      X: ${JSON.stringify(text)}\n`, { '.env': ENV }).environment.get(
+  return readRedisService(`    environment:\n      X: ${JSON.stringify(text)}\n`, { '.env': ENV }).environment.get(
     'X',
   );
 }
@@ -27,14 +27,14 @@ describe('variables', () => {
 
   test('an unset variable expands to an empty string and is reported once', () => {
     const text = 'services:\n  r: { image: "redis$U", user: "$U" }\n';
-    const { project, problems } = read({ 'compose.yaml': text });
+    const { project, problems } = readFixture({ 'compose.yaml': text });
     expect(project!.services[0]).toMatchObject({ image: 'redis', user: null });
     expect(problems).toMatchObject([{ severity: 'note', at: { line: 2, column: 15 } }]);
   });
 
   test('.env.example replaces a missing .env, with a hint to copy it', () => {
     const text = 'services:\n  r: { image: "redis:$TAG" }\n';
-    const { project, problems } = read({ 'compose.yaml': text, '.env.example': 'TAG=7\n' });
+    const { project, problems } = readFixture({ 'compose.yaml': text, '.env.example': 'TAG=7\n' });
     const hint = expect.stringMatching(/^cp \S+\/\.env\.example \S+\/\.env$/);
     expect(problems).toMatchObject([{ severity: 'warning', hint }]);
     expect(project!.services[0]).toMatchObject({ image: 'redis:7', problems: [] });
@@ -42,7 +42,7 @@ describe('variables', () => {
 
   test('.env.example replaces a missing env_file, with a warning that Compose would not start', () => {
     const text = 'services:\n  r: { image: redis }\n  web: { image: x, env_file: .env }\n';
-    const { problems } = read({ 'compose.yaml': text, '.env.example': 'TAG=7\n' });
+    const { problems } = readFixture({ 'compose.yaml': text, '.env.example': 'TAG=7\n' });
     const message = 'Docker Compose starts nothing without .env: .env.example is taken in its place';
     expect(problems).toMatchObject([{ severity: 'warning', message }]);
   });
@@ -50,7 +50,7 @@ describe('variables', () => {
   test('the hint for a missing env_file suggests copying the only .env.* file', () => {
     const text = 'services:\n  r: { image: redis, env_file: .env }\n';
     const hintWith = (files: Readonly<Record<string, string>>) =>
-      read({ 'compose.yaml': text, '.gitignore': '', ...files }).project!.services[0]!.problems[0]!.hint;
+      readFixture({ 'compose.yaml': text, '.gitignore': '', ...files }).project!.services[0]!.problems[0]!.hint;
     expect(hintWith({ '.env.local': 'A=1\n' })).toBe('copy .env.local to .env');
     expect(hintWith({})).toBe('');
   });
@@ -65,7 +65,7 @@ describe('variables', () => {
 
   test('missing required variables and invalid expressions reject the file', () => {
     const text = `services:\n  r:\n    image: "redis:\${TAG:?set a tag}"\n    user: "\${1}"\n`;
-    expect(refused({ 'compose.yaml': text })).toEqual([
+    expect(rejectionErrors({ 'compose.yaml': text })).toEqual([
       '3:12 Docker Compose starts nothing while TAG has no value: set a tag',
       `4:11 \${1} is no variable; write $$ for a dollar sign`,
     ]);
@@ -77,17 +77,17 @@ services:
   r: { image: redis, ports: ["\${PORT:?which port}:6379"] }
   off: { image: redis, profiles: [off], user: "\${ID:?}" }
 `;
-    expect(refused({ 'compose.yaml': text, '.env': 'ID=\n' })).toEqual([
+    expect(rejectionErrors({ 'compose.yaml': text, '.env': 'ID=\n' })).toEqual([
       '3:30 Docker Compose starts nothing while PORT has no value: which port',
       '4:47 Docker Compose starts nothing while ID has no value',
     ]);
     expect(
-      refused({ 'compose.yaml': 'services:\n  r: { image: redis }\n', '.env': `A=\${B:?give b}\n` }),
+      rejectionErrors({ 'compose.yaml': 'services:\n  r: { image: redis }\n', '.env': `A=\${B:?give b}\n` }),
     ).toEqual(['1:3 Docker Compose starts nothing while B has no value: give b']);
   });
 
   test('PWD is the project folder, and the process environment is ignored', () => {
-    const project = accepted({
+    const project = readValidProject({
       'compose.yaml': 'services:\n  r: { image: "redis$HOME", working_dir: "$PWD" }\n',
     });
     expect(project.services[0]).toMatchObject({ image: 'redis', workingFolder: project.folder });
@@ -107,7 +107,7 @@ F=$NAME#x
 NAME
 G=# no comment
 `;
-    const { environment } = service('    env_file: r.env\n', { 'r.env': file, '.env': ENV });
+    const { environment } = readRedisService('    env_file: r.env\n', { 'r.env': file, '.env': ENV });
     // Project variables take precedence over those defined in the file, so $A expands to 1.
     expect(Object.fromEntries(environment)).toEqual({
       A: 'plain value',
@@ -123,7 +123,7 @@ G=# no comment
 
   test('environment overrides env_file, and a bare name inherits the project variable', () => {
     const lines = '    env_file: [{ path: a.env, format: raw }, { path: no.env, required: false }]\n';
-    const { environment } = service(`${lines}    environment: [B=3, NAME, UNSET]\n`, {
+    const { environment } = readRedisService(`${lines}    environment: [B=3, NAME, UNSET]\n`, {
       'a.env': 'A="$x"\nB=2\n',
       '.env': ENV,
     });
@@ -134,13 +134,13 @@ G=# no comment
     const files = {
       'compose.yaml': 'services:\n  r: { image: redis }\n  web: { image: x, env_file: web.env }\n',
     };
-    const [redis, web] = accepted(files).services;
+    const [redis, web] = readValidProject(files).services;
     expect(redis!.problems).toEqual([]);
     expect(web!.problems).toMatchObject([{ severity: 'error', at: { line: 3, column: 30 } }]);
   });
 
   test('unquoted numbers are normalized as in Go', () => {
-    const { environment } = service('    environment: { A: 7.0, B: 010, C: true, D: "7.0", E: yes }\n');
+    const { environment } = readRedisService('    environment: { A: 7.0, B: 010, C: true, D: "7.0", E: yes }\n');
     expect([...environment.values()]).toEqual(['7', '8', 'true', '7.0', 'yes']);
   });
 });

@@ -1,18 +1,18 @@
 /** Tests start scripts that query the servers of other containers. */
 import { expect, test } from 'vitest';
-import type { Container, Site, Start } from '../../../src/input/docker/container.ts';
+import type { Container, ContainerPlacement, StartResult } from '../../../src/input/docker/container.ts';
 import { readFile } from '../../../src/input/docker/files.ts';
 import { buildImage } from '../../../src/input/docker/imageLayer.ts';
-import { imageNamed } from '../../../src/input/docker/knownImages.ts';
+import { imageFromName } from '../../../src/input/docker/knownImages.ts';
 import { startContainers } from '../../../src/input/docker/start.ts';
-import { ALONE } from './site.ts';
+import { STANDALONE_PLACEMENT } from './site.ts';
 
 /**
  * Maps a container name to its script, optionally with placement overrides. Addresses are assigned in order.
  */
-type ScriptsByName = Readonly<Record<string, string | ({ readonly script: string } & Partial<Site>)>>;
+type ScriptsByName = Readonly<Record<string, string | ({ readonly script: string } & Partial<ContainerPlacement>)>>;
 
-function startAll(scripts: ScriptsByName): Readonly<Record<string, Start>> {
+function startAll(scripts: ScriptsByName): Readonly<Record<string, StartResult>> {
   const names = Object.keys(scripts);
   const addresses = new Map(names.map((name, index) => [name, [`172.18.0.${index + 2}`]]));
   const containers = names.map((name): Container => {
@@ -20,7 +20,7 @@ function startAll(scripts: ScriptsByName): Readonly<Record<string, Start>> {
     const { script, ...overrides } = typeof entry === 'string' ? { script: entry } : entry;
     const [address] = addresses.get(name)!;
     return {
-      placement: { ...ALONE, name, service: name, machine: name, addresses: [address!], ...overrides },
+      placement: { ...STANDALONE_PLACEMENT, name, service: name, machine: name, addresses: [address!], ...overrides },
       hostname: name,
       address: address!,
       fullName: `lab-${name}-1.default`,
@@ -28,7 +28,7 @@ function startAll(scripts: ScriptsByName): Readonly<Record<string, Start>> {
       isAlpine: true,
       installed: '',
       files: {
-        image: buildImage(imageNamed('redis:7.2-alpine')).layer,
+        image: buildImage(imageFromName('redis:7.2-alpine')).layer,
         mounts: [],
         written: new Map(),
         read: new Set(),
@@ -42,7 +42,7 @@ function startAll(scripts: ScriptsByName): Readonly<Record<string, Start>> {
 }
 
 /** The text that a script wrote to /told before its server started. */
-function scriptOutput({ servers, failure }: Start): string {
+function scriptOutput({ servers, failure }: StartResult): string {
   expect(failure).toBe(null);
   return readFile(servers[0]!.files, '/told').text;
 }

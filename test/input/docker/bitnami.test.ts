@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { bitnamiImage } from '../../../src/input/docker/bitnami.ts';
-import type { Start } from '../../../src/input/docker/container.ts';
+import type { StartResult } from '../../../src/input/docker/container.ts';
 import { readFile } from '../../../src/input/docker/files.ts';
 import { buildImage } from '../../../src/input/docker/imageLayer.ts';
 import { startContainers } from '../../../src/input/docker/start.ts';
 import { type Files, writeFiles } from '../../support/workspace.ts';
-import { ALONE } from './site.ts';
+import { STANDALONE_PLACEMENT } from './site.ts';
 
 interface StartOptions {
   readonly environment?: Readonly<Record<string, string>>;
@@ -19,12 +19,12 @@ interface StartOptions {
 function start(
   name: string,
   { environment = {}, command, files = {}, mounts = {} }: StartOptions = {},
-): Start {
+): StartResult {
   const image = bitnamiImage(name)!;
   const folder = writeFiles(files);
   const [started] = startContainers([
     {
-      placement: ALONE,
+      placement: STANDALONE_PLACEMENT,
       hostname: 'c0ffee',
       address: '172.18.0.5',
       fullName: 'lab-r2-1.default',
@@ -57,15 +57,15 @@ function start(
 }
 
 /** The configuration lines that the server starts with, without comments. */
-function configLines({ servers, failure }: Start): readonly string[] {
+function configLines({ servers, failure }: StartResult): readonly string[] {
   expect(failure).toBe(null);
-  const [{ words, files }] = servers as [Start['servers'][number]];
+  const [{ words, files }] = servers as [StartResult['servers'][number]];
   return readFile(files, words[1]!)
     .text.split('\n')
     .filter((line) => line !== '' && !line.startsWith('#'));
 }
 
-function exitMessage({ failure }: Start): string {
+function exitMessage({ failure }: StartResult): string {
   return failure?.why === 'ended' ? failure.message : '';
 }
 

@@ -1,6 +1,6 @@
 import { join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { Build } from '../../../src/input/docker/buildConfig.ts';
+import type { BuildConfig } from '../../../src/input/docker/buildConfig.ts';
 import { readBuild } from '../../../src/input/docker/dockerfile.ts';
 import type { Image } from '../../../src/input/docker/image.ts';
 import { buildImage } from '../../../src/input/docker/imageLayer.ts';
@@ -13,7 +13,7 @@ interface BuildResult {
   readonly context: string;
 }
 
-function build(dockerfile: string, files: Files = {}, options: Partial<Build> = {}): BuildResult {
+function build(dockerfile: string, files: Files = {}, options: Partial<BuildConfig> = {}): BuildResult {
   const context = writeFiles({ Dockerfile: dockerfile, ...files });
   const problems: Diagnostic[] = [];
   const image = readBuild(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { imageNamed } from '../../../src/input/docker/knownImages.ts';
+import { imageFromName } from '../../../src/input/docker/knownImages.ts';
 
 test.each([
   ['redis', 'official', 'redis', []],
@@ -13,12 +13,12 @@ test.each([
   ['docker.io/bitnamilegacy/redis-sentinel:latest', 'bitnami', 'redis', []],
   ['bitnami/valkey-sentinel:8.0', 'bitnami', 'valkey', [8, 0]],
 ] as const)('%s is recognised as a Redis or Valkey image', (name, flavour, product, version) => {
-  expect(imageNamed(name)).toMatchObject({ name, flavour, server: { product, version } });
+  expect(imageFromName(name)).toMatchObject({ name, flavour, server: { product, version } });
 });
 
 test.each(['oliver006/redis_exporter', 'rediscommander/redis-commander:latest', 'alpine:3.20', ''])(
   '%j has no known Redis server',
   (name) => {
-    expect(imageNamed(name)).toMatchObject({ flavour: 'other', server: null, entrypoint: [], command: [] });
+    expect(imageFromName(name)).toMatchObject({ flavour: 'other', server: null, entrypoint: [], command: [] });
   },
 );

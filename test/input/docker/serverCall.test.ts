@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { readServerCall } from '../../../src/input/docker/serverCall.ts';
-import { startOf } from '../../../src/util/parsing/problems.ts';
+import { parseServerCommandLine } from '../../../src/input/docker/serverCall.ts';
+import { fileStart } from '../../../src/util/parsing/problems.ts';
 
 function optionsOf(commandLine: string, version: number): readonly string[] {
   const server = { product: 'redis', version: [version] } as const;
-  return readServerCall(commandLine.split(' '), startOf(''), server).options.map(({ text }) => text);
+  return parseServerCommandLine(commandLine.split(' '), fileStart(''), server).options.map(({ text }) => text);
 }
 
 test('from Redis 7.0, an option without a value takes the next option as its value', () => {

@@ -1,7 +1,7 @@
 /** The placement of a container that is the only one in its project. */
-import type { Site } from '../../../src/input/docker/container.ts';
+import type { ContainerPlacement } from '../../../src/input/docker/container.ts';
 
-export const ALONE: Site = {
+export const STANDALONE_PLACEMENT: ContainerPlacement = {
   name: 'r2',
   service: 'r2',
   machine: 'r2',

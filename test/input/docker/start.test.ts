@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { Container, Start } from '../../../src/input/docker/container.ts';
+import type { Container, StartResult } from '../../../src/input/docker/container.ts';
 import { readFile } from '../../../src/input/docker/files.ts';
 import type { Image } from '../../../src/input/docker/image.ts';
 import { buildImage } from '../../../src/input/docker/imageLayer.ts';
 import { startContainers } from '../../../src/input/docker/start.ts';
 import { type Files, writeFiles } from '../../support/workspace.ts';
-import { ALONE } from './site.ts';
+import { STANDALONE_PLACEMENT } from './site.ts';
 
 const IMAGE: Image = {
   name: 'redis:7.2',
@@ -37,7 +37,7 @@ function container(words: readonly string[], options: ContainerOptions = {}): Co
   const image = { ...IMAGE, ...options.image };
   const { layer, left } = buildImage(image);
   return {
-    placement: ALONE,
+    placement: STANDALONE_PLACEMENT,
     hostname: 'c0ffee',
     address: '172.18.0.2',
     fullName: 'lab-r2-1.default',
@@ -67,15 +67,15 @@ function container(words: readonly string[], options: ContainerOptions = {}): Co
   };
 }
 
-function start(words: readonly string[], options: ContainerOptions = {}): Start {
+function start(words: readonly string[], options: ContainerOptions = {}): StartResult {
   return startContainers([container(words, options)])[0]!;
 }
 
-function commandLinesOf({ servers }: Start): readonly string[] {
+function commandLinesOf({ servers }: StartResult): readonly string[] {
   return servers.map(({ words }) => words.join(' '));
 }
 
-function fileTextOf({ servers }: Start, path: string): string {
+function fileTextOf({ servers }: StartResult, path: string): string {
   return readFile(servers.at(-1)!.files, path).text;
 }
 

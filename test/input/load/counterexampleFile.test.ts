@@ -5,7 +5,7 @@ import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
 import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../../src/domain/scenario/scenario.ts';
 import { clusterOf } from '../../../src/experiment/arbitraries/clusters.ts';
-import { counterexampleText, type Origin, slug } from '../../../src/input/load/counterexampleFile.ts';
+import { counterexampleText, type CounterexampleOrigin, slug } from '../../../src/input/load/counterexampleFile.ts';
 import { parseScenario } from '../../../src/input/load/load.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 
@@ -16,7 +16,7 @@ const METADATA = {
   head: ['sentinelsim run found.yaml --seed 1'],
 };
 
-function textOf(scenario: PreparedRun['scenario'], origin: Origin, folder = '.'): string {
+function textOf(scenario: PreparedRun['scenario'], origin: CounterexampleOrigin, folder = '.'): string {
   return counterexampleText(scenario, origin, folder, METADATA);
 }
 

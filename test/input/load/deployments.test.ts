@@ -9,7 +9,7 @@ import { explainRun, whyNoFailover } from '../../../src/analysis/explain/explain
 import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
-import { mastersOf } from '../../../src/simulation/run/groups.ts';
+import { configuredMastersOf } from '../../../src/simulation/run/groups.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 import { reportText } from '../../../src/ui/report/run/account.ts';
@@ -75,7 +75,7 @@ describe.each(readdirSync(FOLDER))('%s', (name) => {
       ...facts
     } = expected;
     expect(deployment.redis.map((node) => node.name)).toEqual(expect.arrayContaining([master, ...replicas]));
-    expect(mastersOf(deployment).filter((node) => [master, ...replicas].includes(node))).toEqual([master]);
+    expect(configuredMastersOf(deployment).filter((node) => [master, ...replicas].includes(node))).toEqual([master]);
     expect(deployment.sentinels.map((node) => node.name)).toEqual(sentinels);
     expect(factsOf(deployment, expected)).toEqual(facts);
     expect(JSON.stringify(deployment.notes)).toContain(told);

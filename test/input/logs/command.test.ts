@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { RunDocument } from '../../../src/domain/document/runDocument.ts';
-import { readArguments } from '../../../src/ui/cli/arguments/arguments.ts';
+import { parseArguments } from '../../../src/ui/cli/arguments/arguments.ts';
 import type { ImportRequest } from '../../../src/ui/cli/arguments/importArguments.ts';
 import { importCommand } from '../../../src/ui/cli/commands/importCommand.ts';
 import { UsageError } from '../../../src/ui/cli/usageError.ts';
@@ -20,7 +20,7 @@ function runImport(...args: string[]) {
     },
     once: () => {},
   });
-  const request = readArguments(['import', ...args]) as ImportRequest;
+  const request = parseArguments(['import', ...args]) as ImportRequest;
   const status = importCommand(request, { out: sink('out'), err: sink('err'), colour: false });
   return { status, ...output };
 }

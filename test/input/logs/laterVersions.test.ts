@@ -1,8 +1,8 @@
 /** Tests log lines that Redis 8.8 and Valkey 9.1 wrote during a failover. */
 import { expect, test } from 'vitest';
-import { readServerLine } from '../../../src/input/logs/serverLines.ts';
+import { parseServerLine } from '../../../src/input/logs/serverLines.ts';
 
-const eventOf = (text: string) => readServerLine({ role: 'M', text });
+const eventOf = (text: string) => parseServerLine({ role: 'M', text });
 
 test('a Redis 8 full resync is recognised, and closing its RDB channel is not a lost replica', () => {
   expect(eventOf('Starting to receive RDB and replication stream in parallel.')).toMatchObject({

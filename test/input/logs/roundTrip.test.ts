@@ -5,7 +5,7 @@ import type { RunEvent } from '../../../src/domain/document/runDocument.ts';
 import { faultsAround } from '../../../src/experiment/arbitraries/faults.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { importLogs } from '../../../src/input/logs/importLogs.ts';
-import { logOf } from '../../../src/simulation/console/logs.ts';
+import { nodeLogOf } from '../../../src/simulation/console/logs.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 
 const example = prepare('examples/redis-ha');
@@ -15,7 +15,7 @@ const KINDS = ['kill-master', 'kill', 'pause', 'isolate', 'cut', 'failover'] as 
 
 function importSimulationLogs(simulation: Simulation) {
   const { world, nameByAddress } = simulation.cluster;
-  const files = names.map((name) => ({ path: `${name}.log`, text: logOf(simulation, name).join('\n') }));
+  const files = names.map((name) => ({ path: `${name}.log`, text: nodeLogOf(simulation, name).join('\n') }));
   const zeroMs = unixUs(simulation.zeroUs + world.state.machines[0]!.clockOffsetUs) / 1000;
   return importLogs(files, {
     userNames: new Map([...nameByAddress].map(([address, name]) => [`${address}:6379`, name])),

@@ -2,8 +2,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { parsePieces } from '../../../src/input/recordings/faults.ts';
-import { readPieces } from '../../../src/input/recordings/pieces.ts';
+import { validateRecords } from '../../../src/input/recordings/faults.ts';
+import { readJsonRecords } from '../../../src/input/recordings/pieces.ts';
 import type { Problems } from '../../../src/util/parsing/problems.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
@@ -15,8 +15,8 @@ function read(content: string | Uint8Array) {
   const path = join(folder, 'runs.json');
   writeFileSync(path, content);
   const problems: Problems = [];
-  const records = readPieces(path, problems);
-  const parsed = parsePieces(records, schema, 'name a run', problems);
+  const records = readJsonRecords(path, problems);
+  const parsed = validateRecords(records, schema, 'name a run', problems);
   const messages = problems.map(({ at, message }) => `${at.line}:${at.column} ${message}`);
   return { numbers: parsed.map(({ document }) => document.n), messages, problems, records };
 }

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { RunClient } from '../../../src/domain/document/runDocument.ts';
 import { median } from '../../../src/domain/metrics/quantile.ts';
-import { play } from '../../support/play.ts';
+import { simulateTimeline } from '../../support/play.ts';
 
 interface ClientSettings {
   readonly like: string;
@@ -19,7 +19,7 @@ function simulateClient(
   seed = 1,
 ): RunClient & { outageS: number } {
   const clients = [{ name: 'app', write: '20ms', from: '-5s', password: 'pw', ...settings }];
-  const client = play({ clients, timeline, seed, durationS }).clients[0]!;
+  const client = simulateTimeline({ clients, timeline, seed, durationS }).clients[0]!;
   return { ...client, outageS: Math.max(0, ...client.gaps.map(([from, to]) => to - from)) / 1000 };
 }
 

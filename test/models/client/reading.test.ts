@@ -1,13 +1,13 @@
 /** Clients that read from replicas, on a cluster of 1 master, 2 replicas and 3 Sentinels. */
 import { describe, expect, test } from 'vitest';
-import { APP, play, told } from '../../support/play.ts';
+import { APP, simulateTimeline, eventsNamed } from '../../support/play.ts';
 
 const READER = { ...APP, reads: '50ms' };
 
 describe('a discovering client that reads', () => {
   test('switches to another replica when its replica dies, with at most one failed read', () => {
     const refusals = [1, 2, 3, 4, 5, 6].map((seed) => {
-      const run = play({ clients: [READER], timeline: [{ at: '0s', kill: 'r2' }], seed, durationS: 20 });
+      const run = simulateTimeline({ clients: [READER], timeline: [{ at: '0s', kill: 'r2' }], seed, durationS: 20 });
       const { CLOSED = 0, REFUSED = 0, ...others } = run.clients[0]!.refused;
       expect(others).toEqual({});
       return CLOSED + REFUSED;
@@ -17,8 +17,8 @@ describe('a discovering client that reads', () => {
 
   test('does not affect its own writes or the cluster', () => {
     const plan = { timeline: [{ at: '0s', kill: 'r1' }], durationS: 20 };
-    const without = play({ ...plan, clients: [APP] });
-    const reading = play({ ...plan, clients: [READER] });
+    const without = simulateTimeline({ ...plan, clients: [APP] });
+    const reading = simulateTimeline({ ...plan, clients: [READER] });
     expect(reading.events).toEqual(without.events);
     expect(reading.clients[0]!.gaps).toEqual(without.clients[0]!.gaps);
     expect(reading.unmodelled).toEqual([]);
@@ -26,18 +26,18 @@ describe('a discovering client that reads', () => {
 
   test('gets -MASTERDOWN while the link is down and replica-serve-stale-data is no, and keeps its connection (R-ROLE-4)', () => {
     const plan = { clients: [READER], timeline: [{ at: '0s', kill: 'r1' }], durationS: 20 };
-    const strict = play({ ...plan, redis: ['replica-serve-stale-data no'] });
-    const lax = play(plan);
+    const strict = simulateTimeline({ ...plan, redis: ['replica-serve-stale-data no'] });
+    const lax = simulateTimeline(plan);
     const { refused, refusedAt } = strict.clients[0]!;
     expect(refused.MASTERDOWN).toBeGreaterThan(100);
     expect(refusedAt.MASTERDOWN![0]).toBeLessThan(100);
-    const lastPromotion = told(strict, 'role-changed').at(-1)!.t;
+    const lastPromotion = eventsNamed(strict, 'role-changed').at(-1)!.t;
     expect(refusedAt.MASTERDOWN![1]).toBeLessThan(lastPromotion + 7000);
     expect(lax.clients[0]!.refused.MASTERDOWN).toBeUndefined();
   });
 
   test('searches for another replica after -LOADING, and keeps failing while all replicas are loading', () => {
-    const run = play({
+    const run = simulateTimeline({
       redis: ['appendonly yes', 'key-load-delay 1000', 'loading-process-events-interval-bytes 1024'],
       dataset: { keys: 20_000, valueBytes: 10 },
       clients: [READER],
@@ -55,7 +55,7 @@ describe('a discovering client that reads', () => {
   });
 
   test('reads from the master when no replica is left, and fails when the Sentinels are down too', () => {
-    const run = play({
+    const run = simulateTimeline({
       clients: [{ name: 'reader', discover: 'sentinel', reads: '50ms' }],
       timeline: [
         { at: '0s', kill: ['r2', 'r3'] },
@@ -70,7 +70,7 @@ describe('a discovering client that reads', () => {
   });
 
   test('waits 1 s for the reply of a paused replica', () => {
-    const run = play({ clients: [READER], timeline: [{ at: '0s', pause: ['r2', 'r3'] }], durationS: 5 });
+    const run = simulateTimeline({ clients: [READER], timeline: [{ at: '0s', pause: ['r2', 'r3'] }], durationS: 5 });
     const { refused, refusedAt } = run.clients[0]!;
     expect(refusedAt.TIMEOUT![0]).toBeGreaterThan(950);
     expect(refusedAt.TIMEOUT![0]).toBeLessThan(1060);
@@ -80,7 +80,7 @@ describe('a discovering client that reads', () => {
 
 describe('a client with a fixed address that reads', () => {
   test("gets -LOADING while its node loads its own files and then the master's snapshot (R-CLI-4)", () => {
-    const run = play({
+    const run = simulateTimeline({
       redis: ['appendonly yes', 'key-load-delay 200', 'loading-process-events-interval-bytes 1024'],
       dataset: { keys: 20_000, valueBytes: 10 },
       clients: [{ name: 'fixed', connect: 'r3', reads: '50ms' }],

@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import type { RunClient } from '../../../src/domain/document/runDocument.ts';
-import { play } from '../../support/play.ts';
+import { simulateTimeline } from '../../support/play.ts';
 
 const PRODUCER = { name: 'producer', discover: 'sentinel', rpush: 'jobs', write: '100ms' };
 const PUBLISHER = { name: 'speaker', discover: 'sentinel', publish: 'news', write: '100ms' };
@@ -30,7 +30,7 @@ function simulateClients(
     ...(client.like === undefined ? { discover: 'sentinel' } : {}),
     ...client,
   }));
-  return play({ clients: [...clients, PRODUCER, PUBLISHER], timeline, durationS }).clients.slice();
+  return simulateTimeline({ clients: [...clients, PRODUCER, PUBLISHER], timeline, durationS }).clients.slice();
 }
 
 const longestGapS = ({ received }: RunClient) =>

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { parseScenario } from '../../../src/input/load/load.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { APP, final, play, told } from '../../support/play.ts';
+import { APP, finalViewOf, simulateTimeline, eventsNamed } from '../../support/play.ts';
 
 const PINNED = { name: 'pinned', at: 'r1', connect: 'r1', write: '20ms' };
 const SENTINEL = [
@@ -50,7 +50,7 @@ describe('1 master, 2 replicas, 3 sentinels', () => {
         for (const words of ['get-master-addr-by-name', 'MASTER'])
           timeline.push({ at: `${at}ms`, command: [sentinel, 'SENTINEL', words, 'mymaster'] });
       }
-      return play({ timeline });
+      return simulateTimeline({ timeline });
     };
     const [first] = asked(29_000).failovers;
     const { promotedAt, switchAt, leader, to } = first!;
@@ -70,15 +70,15 @@ describe('1 master, 2 replicas, 3 sentinels', () => {
   });
 
   test('+switch-master carries the name, the old address and the new one (R-CLI-2)', () => {
-    const run = play({ timeline: [{ at: '0s', kill: 'r1' }] });
+    const run = simulateTimeline({ timeline: [{ at: '0s', kill: 'r1' }] });
     const { to } = run.failovers[0]!;
-    const switches = told(run, '+switch-master');
+    const switches = eventsNamed(run, '+switch-master');
     expect(switches).toHaveLength(3);
     for (const { message } of switches) expect(message).toBe(`mymaster r1 6379 ${to} 6379`);
   });
 
   test('a client of a fixed address writes to the old master for ten seconds, then gets READONLY for ever (R-CLI-4, R-SENT-3)', () => {
-    const run = play({
+    const run = simulateTimeline({
       clients: [PINNED],
       redis: ['appendonly yes', 'save ""'],
       timeline: [
@@ -96,41 +96,41 @@ describe('1 master, 2 replicas, 3 sentinels', () => {
 
   test('a returning master is always resynchronised in full: hellos have moved its offset (R-OFF-2b, R-DEMOTE-2)', () => {
     for (const seed of [1, 2, 3]) {
-      const run = play({
+      const run = simulateTimeline({
         seed,
         clients: [],
         timeline: [{ at: '0s', isolate: 'r1', for: '30s' }],
         durationS: 60,
       });
-      expect(told(run, 'full-resync-done', 'r1')).toHaveLength(1);
-      expect(told(run, 'partial-resync', 'r1')).toHaveLength(0);
+      expect(eventsNamed(run, 'full-resync-done', 'r1')).toHaveLength(1);
+      expect(eventsNamed(run, 'partial-resync', 'r1')).toHaveLength(0);
     }
   });
 
   test('a master that ends in good order is failed over no sooner than a killed one, and nothing is lost (R-SHUT-4)', () => {
-    const run = play({ timeline: [{ at: '0s', stop: 'r1' }] });
-    const [exited] = told(run, 'exited', 'r1');
+    const run = simulateTimeline({ timeline: [{ at: '0s', stop: 'r1' }] });
+    const [exited] = eventsNamed(run, 'exited', 'r1');
     expect(exited!.t).toBeLessThan(1500);
     expect(run.failovers[0]!.sdownAt! - exited!.t).toBeGreaterThan(4500);
     expect(run.clients[0]!.lost!.count).toBe(0);
   });
 
   test('a hung replica outlasts the grace period of a stop: SIGKILL comes first, nothing is saved (R-SHUT-5)', () => {
-    const run = play({
+    const run = simulateTimeline({
       redis: ['save 3600 1'],
       timeline: [
         { at: '-1s', pause: 'r3' },
         { at: '0s', stop: 'r1' },
       ],
     });
-    expect(told(run, 'shutdown-waits', 'r1')).toHaveLength(1);
-    expect(told(run, 'saved-rdb', 'r1')).toEqual([]);
-    expect(told(run, 'exited', 'r1')).toEqual([]);
-    expect(final(run, 'r1')).toEqual({ node: 'r1', down: true });
+    expect(eventsNamed(run, 'shutdown-waits', 'r1')).toHaveLength(1);
+    expect(eventsNamed(run, 'saved-rdb', 'r1')).toEqual([]);
+    expect(eventsNamed(run, 'exited', 'r1')).toEqual([]);
+    expect(finalViewOf(run, 'r1')).toEqual({ node: 'r1', down: true });
   });
 
   test('a master that cannot save refuses PING: it is failed over although it lives (R-RDB-3)', () => {
-    const run = play({
+    const run = simulateTimeline({
       redis: ['save 3600 1'],
       r2: ['save ""'],
       r3: ['save ""'],
@@ -139,12 +139,12 @@ describe('1 master, 2 replicas, 3 sentinels', () => {
         { at: '1s', command: ['r1', 'BGSAVE'] },
       ],
     });
-    expect(told(run, '+sdown').some(({ message }) => message.startsWith('master'))).toBe(true);
+    expect(eventsNamed(run, '+sdown').some(({ message }) => message.startsWith('master'))).toBe(true);
     expect(run.failovers[0]).toMatchObject({ from: 'r1', outcome: 'completed' });
   });
 
   test('every node loads its data after a restart: no failover of a loading master, no promotion of a loading replica (R-LOAD-2, R-LOSS-22)', () => {
-    const run = play({
+    const run = simulateTimeline({
       redis: [
         'appendonly yes',
         'save ""',
@@ -159,6 +159,6 @@ describe('1 master, 2 replicas, 3 sentinels', () => {
       durationS: 40,
     });
     expect(run.failovers).toEqual([]);
-    expect(final(run, 'r1')).toMatchObject({ role: 'master' });
+    expect(finalViewOf(run, 'r1')).toMatchObject({ role: 'master' });
   });
 });

@@ -1,6 +1,6 @@
 /** As Sentinels of Redis 7.0.15 did, each on a machine of its own. */
 import { expect, test } from 'vitest';
-import { play, told } from '../../support/play.ts';
+import { simulateTimeline, eventsNamed } from '../../support/play.ts';
 
 test.each([
   [['protected-mode yes'], /^DENIED Redis is running in protected mode/, 2],
@@ -12,9 +12,9 @@ test.each([
   '1 master, 3 Sentinels with %j: who comes from elsewhere gets %s, and each takes %i others for dead (S-CONF-4)',
   (sentinel, reply, silent) => {
     const asked = { at: '1s', 'redis-cli': ['r1', '-h', 's1', '-p', '26379', 'PING'] };
-    const run = play({ timeline: [asked], sentinel, clients: [], durationS: 3 });
+    const run = simulateTimeline({ timeline: [asked], sentinel, clients: [], durationS: 3 });
     if (reply === null) expect(run.actions[0]!.reply).toBeNull();
     else expect(run.actions[0]!.reply).toMatch(reply);
-    for (const name of ['s1', 's2', 's3']) expect(told(run, '+sdown', name)).toHaveLength(silent);
+    for (const name of ['s1', 's2', 's3']) expect(eventsNamed(run, '+sdown', name)).toHaveLength(silent);
   },
 );

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { errorReply, type Reply } from '../../../models/commands.ts';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { stage } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/stages.ts';
 import { addressOf, downAnswer, helloOf, idOf } from '../../support/wire.ts';
 
 const KIND = 'IS-MASTER-DOWN-BY-ADDR';
@@ -13,7 +13,7 @@ const wall = (lab: Lab) => lab.nowUs + lab.sentinel('s1').clockOffsetUs;
 
 describe('1 Sentinel, 2 peers: who is asked, and when', () => {
   test('nobody while the master is up; everybody from +sdown on, before O_DOWN (S-ASK-1)', () => {
-    const lab = stage({ quorum: 3 });
+    const lab = scriptedCluster({ quorum: 3 });
     lab.run(20_000).mute('n1');
     const down = lab.untilSaid('s1', '+sdown', 'master mymaster');
     lab.run(1);
@@ -24,7 +24,7 @@ describe('1 Sentinel, 2 peers: who is asked, and when', () => {
   });
 
   test('one that is S_DOWN is asked, one without a connection is not (S-ASK-1)', () => {
-    const lab = stage({ quorum: 3 });
+    const lab = scriptedCluster({ quorum: 3 });
     lab
       .script('p1', { PING: errorReply('NOAUTH') })
       .kill('p2')
@@ -38,7 +38,7 @@ describe('1 Sentinel, 2 peers: who is asked, and when', () => {
   });
 
   test('once a second after the reply, and until a reply at every tick (S-ASK-4)', () => {
-    const lab = stage({ quorum: 3, downAfterMs: 1000, literalTicks: true });
+    const lab = scriptedCluster({ quorum: 3, downAfterMs: 1000, literalTicks: true });
     answer(lab, 'p2', null);
     lab.mute('n1').untilSaid('s1', '+sdown', 'master mymaster');
     const fromUs = lab.run(2000).nowUs;
@@ -55,7 +55,7 @@ describe('1 Sentinel, 2 peers: who is asked, and when', () => {
   });
 
   test('the tick that starts a failover asks twice, if the last reply is old (S-ASK-4, S-START-5)', () => {
-    const lab = stage({ quorum: 1 });
+    const lab = scriptedCluster({ quorum: 1 });
     lab.mute('n1');
     const tried = lab.untilSaid('s1', '+try-failover');
     lab.run(30);
@@ -66,9 +66,9 @@ describe('1 Sentinel, 2 peers: who is asked, and when', () => {
   });
 
   test('a new entry counts as answered at its creation (S-ASK-4)', () => {
-    const lab = stage({ quorum: 9, peers: 0 });
+    const lab = scriptedCluster({ quorum: 9, peers: 0 });
     lab.mute('n1').untilSaid('s1', '+sdown', 'master mymaster');
-    const late = stage({ quorum: 9, peers: 1, downAfterMs: 100 });
+    const late = scriptedCluster({ quorum: 9, peers: 1, downAfterMs: 100 });
     late.mute('n1').untilSaid('s1', '+sdown', 'master mymaster');
     late.run(3000);
     const created = late.peer('s1', 'p1').id;
@@ -80,7 +80,7 @@ describe('1 Sentinel, 2 peers: who is asked, and when', () => {
 
 describe('1 Sentinel, 2 peers: the question', () => {
   test('names the address, the epoch and nobody, as long as there is no failover (S-ASK-3)', () => {
-    const lab = stage({ quorum: 3 });
+    const lab = scriptedCluster({ quorum: 3 });
     lab.tell('s1', helloOf('p1', 'n1', { currentEpoch: 6 }));
     lab.mute('n1').untilSaid('s1', '+sdown', 'master mymaster');
     lab.run(10);
@@ -94,7 +94,7 @@ describe('1 Sentinel, 2 peers: the question', () => {
   });
 
   test('during an own failover it asks for the vote, always with the epoch of the moment (S-ASK-3)', () => {
-    const lab = stage({ quorum: 1 });
+    const lab = scriptedCluster({ quorum: 1 });
     lab.mute('n1').untilSaid('s1', '+try-failover');
     lab.run(1500);
     const { myId } = lab.sentinel('s1');
@@ -110,7 +110,7 @@ const threeOf = (...items: Reply[]): Reply => ({ kind: 'array', items });
 
 describe('1 Sentinel, 2 peers: answers', () => {
   test('say whether that Sentinel sees the master down (S-ASK-5)', () => {
-    const lab = stage({ quorum: 3 });
+    const lab = scriptedCluster({ quorum: 3 });
     answer(lab, 'p1', downAnswer(1)).mute('n1').untilSaid('s1', '+sdown', 'master mymaster');
     lab.run(10);
     expect([saysDown(lab, 'p1'), saysDown(lab, 'p2')]).toEqual([true, false]);
@@ -136,7 +136,7 @@ describe('1 Sentinel, 2 peers: answers', () => {
     ['null for the second', threeOf(ZERO, { kind: 'bulk', text: null }, ZERO)],
     ['a text for the third', threeOf(ZERO, { kind: 'bulk', text: '*' }, { kind: 'bulk', text: '0' })],
   ])('that are no answer (%s) are ignored, and asked for again (S-ASK-5)', (_what, reply) => {
-    const lab = stage({ quorum: 3 });
+    const lab = scriptedCluster({ quorum: 3 });
     answer(lab, 'p1', reply).mute('n1').untilSaid('s1', '+sdown', 'master mymaster');
     const fromUs = lab.nowUs;
     const before = lab.peer('s1', 'p1').lastMasterDownReplyUs;
@@ -147,7 +147,7 @@ describe('1 Sentinel, 2 peers: answers', () => {
   });
 
   test('a vote is noted and logged once for each epoch; * leaves it in place (S-ASK-5)', () => {
-    const lab = stage({ quorum: 3 });
+    const lab = scriptedCluster({ quorum: 3 });
     answer(lab, 'p1', downAnswer(1, 'somebody', 3))
       .mute('n1')
       .untilSaid('s1', '+sdown', 'master mymaster');
@@ -163,7 +163,7 @@ describe('1 Sentinel, 2 peers: answers', () => {
 
   test('are forgotten 5 s after the last one, the epoch is not; also when the master is up (S-ASK-2)', () => {
     for (const masterReturns of [false, true]) {
-      const lab = stage({ quorum: 3 });
+      const lab = scriptedCluster({ quorum: 3 });
       answer(lab, 'p1', downAnswer(1, 'somebody', 3))
         .pause('n1')
         .untilSaid('s1', '+sdown', 'master mymaster');
@@ -186,7 +186,7 @@ describe('1 Sentinel that is asked', () => {
   ];
 
   test('gives its view, its vote if it is wanted, and the epoch of that vote (S-ASK-6)', () => {
-    const lab = stage();
+    const lab = scriptedCluster();
     expect(lab.ask('s1', ...question('n1', '0', '*'))).toEqual([0, '*', 0]);
     expect(lab.ask('s1', ...question('n1', '1', 'me'))).toEqual([0, 'me', 1]);
     // The vote is named only to those who ask for one.
@@ -197,7 +197,7 @@ describe('1 Sentinel that is asked', () => {
   });
 
   test('names * with its epoch when it does not remember for whom (S-ASK-6)', () => {
-    const lab = stage({
+    const lab = scriptedCluster({
       nodeLines: { s1: ['sentinel leader-epoch mymaster 4', 'sentinel current-epoch 4'] },
     });
     expect(lab.ask('s1', ...question('n1', '4', 'me'))).toEqual([0, '*', 4]);
@@ -207,25 +207,25 @@ describe('1 Sentinel that is asked', () => {
     ['port', question('n1', '1', '*', 'x')],
     ['epoch', question('n1', 'x', '*')],
   ])('refuses a %s that is no number (S-ASK-6)', (_what, words) => {
-    expect(stage({ peers: 0 }).ask('s1', ...words)).toBe('-ERR value is not an integer or out of range');
+    expect(scriptedCluster({ peers: 0 }).ask('s1', ...words)).toBe('-ERR value is not an integer or out of range');
   });
 
   test('knows masters by address: replicas and strangers give 0 and no vote (S-ASK-6, S-ASK-7)', () => {
-    const lab = stage();
+    const lab = scriptedCluster();
     for (const node of ['n2', 'n9']) expect(lab.ask('s1', ...question(node, '5', 'me'))).toEqual([0, '*', 0]);
     expect(lab.ask('s1', ...question('n1', '5', 'me', '6380'))).toEqual([0, '*', 0]);
     expect(lab.sentinel('s1').currentEpoch).toBe(0);
   });
 
   test('has switched already: no vote about the old address (S-ASK-7)', () => {
-    const lab = stage();
+    const lab = scriptedCluster();
     lab.tell('s1', helloOf('p1', 'n2', { currentEpoch: 1, masterConfigEpoch: 1 }));
     expect(lab.ask('s1', ...question('n1', '2', 'me'))).toEqual([0, '*', 0]);
     expect(lab.ask('s1', ...question('n2', '2', 'me'))).toEqual([0, 'me', 2]);
   });
 
   test('watches two masters at one address: the vote lands on one of them (S-ASK-7)', () => {
-    const lab = stage({ nodeLines: { s1: ['sentinel monitor twin 10.0.2.1 6379 1'] } });
+    const lab = scriptedCluster({ nodeLines: { s1: ['sentinel monitor twin 10.0.2.1 6379 1'] } });
     expect(lab.ask('s1', ...question('n1', '2', 'me'))).toEqual([0, 'me', 2]);
     const epochs = ['mymaster', 'twin'].map((name) => lab.master('s1', name).leaderEpoch);
     expect(epochs.sort()).toEqual([0, 2]);

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { Request } from '../../../models/commands.ts';
 import { parseRequest } from '../../../models/parseRequest.ts';
-import { stage } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/stages.ts';
 import { helloOf, plain } from '../../support/wire.ts';
 
 describe('1 Sentinel: commands that it has', () => {
   test('are 15; everything else is unknown, with the beginning of its arguments (S-CMD-1)', () => {
-    const lab = stage({ peers: 0 });
+    const lab = scriptedCluster({ peers: 0 });
     expect(lab.ask('s1', 'COMMAND', 'COUNT')).toBe(15);
     for (const name of [
       'GET',
@@ -58,7 +58,7 @@ describe('1 Sentinel: commands that it has', () => {
     "FAILOVER 'ABORT' ",
   ])('%s is unknown to it, quoted as it was sent (S-CMD-1)', (quoted) => {
     const [name, ...rest] = quoted.trim().replaceAll("'", '').split(' ');
-    const lab = stage({ peers: 0, settleMs: 5 });
+    const lab = scriptedCluster({ peers: 0, settleMs: 5 });
     expect(lab.ask('s1', name!, ...rest)).toBe(
       `-ERR unknown command '${name}', with args beginning with: ${quoted.slice(name!.length + 1)}`,
     );
@@ -84,13 +84,13 @@ describe('1 Sentinel: commands that it has', () => {
     ],
     [{ kind: 'SYNC' }, "'SYNC', with args beginning with: "],
   ])('a replica that takes it for a master is refused: %j (S-CMD-1)', (request, quoted) => {
-    expect(plain(stage({ peers: 0, settleMs: 5 }).request('s1', request))).toBe(
+    expect(plain(scriptedCluster({ peers: 0, settleMs: 5 }).request('s1', request))).toBe(
       `-ERR unknown command ${quoted}`,
     );
   });
 
   test('of the commands for clients it takes those that concern its own clients (S-CMD-1)', () => {
-    const lab = stage({ peers: 0, settleMs: 5 });
+    const lab = scriptedCluster({ peers: 0, settleMs: 5 });
     for (const line of ['CLIENT PAUSE 100 WRITE', 'CLIENT UNPAUSE', 'CLIENT SETNAME me']) {
       expect(lab.ask('s1', ...line.split(' '))).toBe('+OK');
     }
@@ -102,7 +102,7 @@ describe('1 Sentinel: commands that it has', () => {
   });
 
   test('INFO: its sections in order, those asked for, every line (S-CMD-INFO)', () => {
-    const lab = stage({ peers: 1, settleMs: 2500 });
+    const lab = scriptedCluster({ peers: 1, settleMs: 2500 });
     const lines = (...sections: string[]) => String(lab.ask('s1', 'INFO', ...sections)).split('\r\n');
     const titles = (...sections: string[]) => lines(...sections).filter((line) => line.startsWith('#'));
     const own = [
@@ -152,13 +152,13 @@ describe('1 Sentinel: commands that it has', () => {
     ['SIMULATE-FAILURE'],
   ])('SENTINEL %s %s %s: wrong number of arguments (S-CMD-2)', (...words) => {
     const given = words.filter((word) => word !== undefined);
-    expect(stage({ peers: 0, settleMs: 5 }).ask('s1', 'SENTINEL', ...given)).toBe(
+    expect(scriptedCluster({ peers: 0, settleMs: 5 }).ask('s1', 'SENTINEL', ...given)).toBe(
       `-ERR wrong number of arguments for 'sentinel|${given[0]!.toLowerCase()}' command`,
     );
   });
 
   test('SENTINEL alone, unknown subcommands and unknown masters are errors; letters of subcommands do not matter (S-CMD-2)', () => {
-    const lab = stage({ peers: 0 });
+    const lab = scriptedCluster({ peers: 0 });
     expect(lab.ask('s1', 'SENTINEL')).toBe("-ERR wrong number of arguments for 'sentinel' command");
     expect(lab.ask('s1', 'SENTINEL', 'NoSuch', 'x')).toBe(
       "-ERR unknown subcommand 'NoSuch'. Try SENTINEL HELP.",
@@ -179,7 +179,7 @@ describe('1 Sentinel: commands that it has', () => {
   });
 
   test('maps are flat lists of texts, numbers included (S-CMD-3)', () => {
-    const lab = stage({ peers: 1 });
+    const lab = scriptedCluster({ peers: 1 });
     const maps = [
       lab.ask('s1', 'SENTINEL', 'MASTER', 'mymaster'),
       ...(lab.ask('s1', 'SENTINEL', 'MASTERS') as unknown[]),
@@ -195,11 +195,11 @@ describe('1 Sentinel: commands that it has', () => {
   });
 
   test('GET-MASTER-ADDR-BY-NAME of an unknown name is null, no error (S-CMD-2)', () => {
-    expect(stage({ peers: 0 }).ask('s1', 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'x')).toBeNull();
+    expect(scriptedCluster({ peers: 0 }).ask('s1', 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'x')).toBeNull();
   });
 
   test('INFO-CACHE: a pair for the master and each replica, unknown names skipped (S-CMD-4)', () => {
-    const lab = stage({ replicas: 1, peers: 0 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0 });
     lab.run(2000);
     const [name, lines] = lab.ask('s1', 'SENTINEL', 'INFO-CACHE', 'nobody', 'mymaster') as [
       string,
@@ -216,7 +216,7 @@ describe('1 Sentinel: commands that it has', () => {
   });
 
   test('INFO-CACHE: age 0 if the master was never polled, the clock if only the replica was not (S-CMD-4)', () => {
-    const lab = stage({ replicas: 1, peers: 0 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0 });
     lab
       .script('n2', { INFO: null })
       .tell('s1', helloOf('p1', 'n1', { masterIp: '10.0.2.9', masterConfigEpoch: 1 }));
@@ -227,11 +227,11 @@ describe('1 Sentinel: commands that it has', () => {
   });
 
   test('PENDING-SCRIPTS is empty, as scripts are not run (S-CMD-6)', () => {
-    expect(stage({ peers: 0 }).ask('s1', 'SENTINEL', 'PENDING-SCRIPTS')).toEqual([]);
+    expect(scriptedCluster({ peers: 0 }).ask('s1', 'SENTINEL', 'PENDING-SCRIPTS')).toEqual([]);
   });
 
   test('HELP begins and ends as it should (S-CMD-7)', () => {
-    const help = stage({ peers: 0 }).ask('s1', 'SENTINEL', 'HELP') as string[];
+    const help = scriptedCluster({ peers: 0 }).ask('s1', 'SENTINEL', 'HELP') as string[];
     expect(help[0]).toBe('+SENTINEL <subcommand> [<arg> [value] [opt] ...]. Subcommands are:');
     expect(help.slice(-2)).toEqual(['+HELP', '+    Prints this help.']);
   });
@@ -250,7 +250,7 @@ describe('1 Sentinel of Valkey 8', () => {
   ].map(([later, old]) => [later!.split(' '), old!.split(' ')] as const);
 
   test('has names with primary beside the old ones', () => {
-    const lab = stage({ peers: 0, saysPrimary: true });
+    const lab = scriptedCluster({ peers: 0, saysPrimary: true });
     for (const [later, old] of names) {
       expect(lab.fork().ask('s1', 'SENTINEL', ...later)).toEqual(lab.fork().ask('s1', 'SENTINEL', ...old));
     }
@@ -260,7 +260,7 @@ describe('1 Sentinel of Valkey 8', () => {
   });
 
   test('Redis knows none of them', () => {
-    const lab = stage({ peers: 0 });
+    const lab = scriptedCluster({ peers: 0 });
     for (const [later] of names) expect(lab.ask('s1', 'SENTINEL', ...later)).toMatch(/^-ERR [Uu]nknown/);
   });
 });
@@ -275,11 +275,11 @@ describe('1 Sentinel: MONITOR', () => {
     [['x', '10.0.2.2', '-1', '1'], 'ERR Invalid port number.'],
     [['mymaster', '10.0.2.2', '6379', '1'], 'ERR Duplicate master name.'],
   ])('%j: %s (S-CMD-5)', (words, error) => {
-    expect(stage({ peers: 0, settleMs: 20 }).ask('s1', 'SENTINEL', 'MONITOR', ...words)).toBe(`-${error}`);
+    expect(scriptedCluster({ peers: 0, settleMs: 20 }).ask('s1', 'SENTINEL', 'MONITOR', ...words)).toBe(`-${error}`);
   });
 
   test('adds a master with the defaults in force, saves and announces it (S-CMD-5)', () => {
-    const lab = stage({ peers: 0 });
+    const lab = scriptedCluster({ peers: 0 });
     lab.ask('s1', 'SENTINEL', 'DEBUG', 'default-down-after', '7000');
     expect(lab.ask('s1', 'SENTINEL', 'MONITOR', 'new', '10.0.2.2', '6379', '3')).toBe('+OK');
     expect(lab.lines('s1', '+monitor').map(({ message }) => message)).toEqual([
@@ -307,7 +307,7 @@ describe('1 Sentinel: MONITOR', () => {
 
 describe('1 Sentinel: the commands of every server', () => {
   test('PING: pong, or its argument; for subscribers a list; in TILT too (S-CMD-PING)', () => {
-    const lab = stage({ peers: 0 });
+    const lab = scriptedCluster({ peers: 0 });
     lab.jumpClock('s1', 5000).run(100);
     expect([lab.ask('s1', 'PING'), lab.ask('s1', 'PING', 'text')]).toEqual(['+PONG', 'text']);
     const subscriber = lab.open('s1', { kind: 'SUBSCRIBE', channels: ['+sdown'] });
@@ -324,13 +324,13 @@ describe('1 Sentinel: the commands of every server', () => {
   });
 
   test('ROLE: sentinel, and the names of the masters (S-CMD-ROLE)', () => {
-    const lab = stage({ peers: 0, nodeLines: { s1: ['sentinel monitor other 10.0.2.2 6379 1'] } });
+    const lab = scriptedCluster({ peers: 0, nodeLines: { s1: ['sentinel monitor other 10.0.2.2 6379 1'] } });
     const [role, masters] = lab.ask('s1', 'ROLE') as [string, string[]];
     expect([role, ...masters.sort()]).toEqual(['sentinel', 'mymaster', 'other']);
   });
 
   test('subscriptions: channels, patterns, and back (S-CMD-PUBSUB)', () => {
-    const lab = stage({ replicas: 0, peers: 0 });
+    const lab = scriptedCluster({ replicas: 0, peers: 0 });
     const client = lab.open('s1', { kind: 'SUBSCRIBE', channels: ['+set', '+tilt'] });
     lab.send(client, { kind: 'PSUBSCRIBE', patterns: ['+s*'] }).run(1);
     const received = () =>
@@ -361,7 +361,7 @@ describe('1 Sentinel: the commands of every server', () => {
   });
 
   test('a subscriber gets what it has asked for, once for each way, until it has gone (S-CMD-PUBSUB, S-EVENT-1)', () => {
-    const lab = stage({ replicas: 0, peers: 0 });
+    const lab = scriptedCluster({ replicas: 0, peers: 0 });
     const none = lab.open('s1', { kind: 'PSUBSCRIBE', patterns: ['-*', '+s', '*SET', '[^+]*'] });
     const twice = lab.open('s1', { kind: 'PSUBSCRIBE', patterns: ['+s?t', '+[r-t]*'] });
     const other = lab.open('s1', { kind: 'SUBSCRIBE', channels: ['+tilt', '+reset-master'] });
@@ -382,7 +382,7 @@ describe('1 Sentinel: the commands of every server', () => {
     ['CLIENT SETNAME x', 'client|setname'],
     ['INFO', 'info'],
   ])('a subscriber may not send %s, which is %s (S-CMD-PUBSUB)', (line, name) => {
-    const lab = stage({ replicas: 0, peers: 0, settleMs: 5 });
+    const lab = scriptedCluster({ replicas: 0, peers: 0, settleMs: 5 });
     const client = lab.open('s1', { kind: 'SUBSCRIBE', channels: ['+set'] }, parseRequest(line.split(' ')));
     lab.run(1);
     expect(plain(lab.arrived(client).at(-1) as never)).toBe(
@@ -391,7 +391,7 @@ describe('1 Sentinel: the commands of every server', () => {
   });
 
   test('requirepass: nothing without AUTH; unknown commands are named all the same (S-CMD-AUTH)', () => {
-    const lab = stage({ peers: 0, lines: ['requirepass secret'] });
+    const lab = scriptedCluster({ peers: 0, lines: ['requirepass secret'] });
     expect(lab.ask('s1', 'PING')).toBe('-NOAUTH Authentication required.');
     expect(lab.ask('s1', 'SENTINEL', 'MYID')).toBe('-NOAUTH Authentication required.');
     expect(lab.ask('s1', 'GET', 'x')).toMatch(/^-ERR unknown command/);
@@ -401,13 +401,13 @@ describe('1 Sentinel: the commands of every server', () => {
     expect(lab.arrived(client).map((message) => plain(message as never))).toEqual(['+OK', '+PONG']);
     expect(lab.ask('s1', 'AUTH', 'default', 'secret')).toBe('+OK');
     expect(lab.ask('s1', 'AUTH', 'eve', 'secret')).toMatch(/^-WRONGPASS/);
-    expect(stage({ peers: 0 }).ask('s1', 'AUTH', 'x')).toMatch(
+    expect(scriptedCluster({ peers: 0 }).ask('s1', 'AUTH', 'x')).toMatch(
       /^-ERR AUTH <password> called without any password/,
     );
   });
 
   test('SHUTDOWN, and SIGTERM at the next tick, end the process with status 0 and save nothing (S-CMD-SHUTDOWN)', () => {
-    const lab = stage({ peers: 0 });
+    const lab = scriptedCluster({ peers: 0 });
     const saved = lab.saved('s1');
     const bySignal = lab.fork();
     lab.open('s1', { kind: 'SHUTDOWN', save: null, now: false, force: false, abort: false });
@@ -417,6 +417,6 @@ describe('1 Sentinel: the commands of every server', () => {
     bySignal.world.signal(bySignal.process('s1'), 'TERM');
     bySignal.run(101);
     expect(bySignal.lines('s1', 'exited')[0]!.message).toBe('0');
-    expect(stage({ peers: 0 }).ask('s1', 'SHUTDOWN', 'ABORT')).toBe('-ERR No shutdown in progress.');
+    expect(scriptedCluster({ peers: 0 }).ask('s1', 'SHUTDOWN', 'ABORT')).toBe('-ERR No shutdown in progress.');
   });
 });

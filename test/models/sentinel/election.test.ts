@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { majority, reachesQuorum, votesNeeded } from '../../../models/sentinel/quorum.ts';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { cluster, names, stage } from '../../support/stages.ts';
+import { settledCluster, numberedNames, scriptedCluster } from '../../support/stages.ts';
 import { addressOf, downAnswer, helloOf, masterInfo } from '../../support/wire.ts';
 
 const KIND = 'IS-MASTER-DOWN-BY-ADDR';
 
 /** The peers say that the master is down, and each votes as given. */
 function electorate(votes: readonly (readonly [string, number] | null)[], quorum: number): Lab {
-  const lab = stage({ peers: votes.length, quorum, replicas: 1 });
+  const lab = scriptedCluster({ peers: votes.length, quorum, replicas: 1 });
   const { myId } = lab.sentinel('s1');
   votes.forEach((vote, index) => {
     const leader = vote === null ? '*' : vote[0] === 'me' ? myId : vote[0];
@@ -55,7 +55,7 @@ describe('1 Sentinel and its peers: who is elected', () => {
   test.each(cases)(
     '$peers peers, $mine votes beside the own, quorum $quorum (S-ELECT-1, S-ELECT-2)',
     ({ peers, mine, quorum }) => {
-      const votes = names('p', peers).map((_, index) => (index < mine ? (['me', 1] as const) : null));
+      const votes = numberedNames('p', peers).map((_, index) => (index < mine ? (['me', 1] as const) : null));
       expect(isElectedWith(votes, quorum)).toBe((mine + 1) * 2 > peers + 1 && mine + 1 >= quorum);
     },
   );
@@ -106,14 +106,14 @@ describe('1 Sentinel and its peers: who is elected', () => {
   });
 
   test('alone with quorum 1: elected in the tick of the attempt (S-ELECT-4)', () => {
-    const lab = stage({ peers: 0, quorum: 1, fsyncUs: { min: 0, max: 0 } });
+    const lab = scriptedCluster({ peers: 0, quorum: 1, fsyncUs: { min: 0, max: 0 } });
     lab.mute('n1');
     const tried = lab.untilSaid('s1', '+try-failover');
     expect(lab.untilSaid('s1', '+elected-leader').atUs).toBe(tried.atUs);
   });
 
   test('it votes for itself in the tick of the attempt (S-ELECT-4)', () => {
-    const lab = stage({ quorum: 1, fsyncUs: { min: 0, max: 0 } });
+    const lab = scriptedCluster({ quorum: 1, fsyncUs: { min: 0, max: 0 } });
     lab.mute('n1');
     const tried = lab.untilSaid('s1', '+try-failover');
     const vote = lab.untilSaid('s1', '+vote-for-leader');
@@ -155,7 +155,7 @@ describe('1 Sentinel and its peers: who is elected', () => {
 });
 
 test('1 master, 1 replica, 2 sentinels 100 ms apart: both try, nobody is elected, later one is (S-ELECT-6, S-TIME-7)', () => {
-  const lab = cluster({ replicas: 1, sentinels: 2, quorum: 1, failoverTimeoutMs: 8000, latencyUs: 50 });
+  const lab = settledCluster({ replicas: 1, sentinels: 2, quorum: 1, failoverTimeoutMs: 8000, latencyUs: 50 });
   lab.slow('s1', 's2', 100).run(5000).kill('r1').run(6000);
   const tries = lab.said.filter(({ event }) => event === '+try-failover');
   expect(tries.map(({ node }) => node).sort()).toEqual(['s1', 's2']);

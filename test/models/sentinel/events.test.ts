@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { EVENTS, type EventName } from '../../../models/events.ts';
-import { stage } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/stages.ts';
 import { helloOf, idOf, masterInfo } from '../../support/wire.ts';
 
 /** Levels as the reference lists them. */
@@ -58,7 +58,7 @@ test('every event has its level, and all but DEBUG are published (S-EVENT-1, S-E
 
 describe('1 Sentinel: subscribers', () => {
   test('get the payload on the channel named after the event, VERBOSE ones too, log lines not (S-EVENT-1)', () => {
-    const lab = stage({ replicas: 1 });
+    const lab = scriptedCluster({ replicas: 1 });
     const one = lab.open('s1', { kind: 'SUBSCRIBE', channels: ['-role-change'] });
     const all = lab.open('s1', { kind: 'PSUBSCRIBE', patterns: ['*'] });
     lab.script('n2', { INFO: masterInfo('n2') }).untilSaid('s1', '-role-change');
@@ -75,7 +75,7 @@ describe('1 Sentinel: subscribers', () => {
   });
 
   test('do not get DEBUG events (S-EVENT-1)', () => {
-    const lab = stage({
+    const lab = scriptedCluster({
       nodeLines: { s1: ['sentinel resolve-hostnames yes', 'sentinel monitor g ghost 6379 1'] },
     });
     const all = lab.open('s1', { kind: 'PSUBSCRIBE', patterns: ['*'] });
@@ -86,7 +86,7 @@ describe('1 Sentinel: subscribers', () => {
 });
 
 test('1 Sentinel: instances in payloads: type, name, address, and the master of a child (S-EVENT-2)', () => {
-  const lab = stage({ replicas: 1, peers: 1, downAfterMs: 1000 });
+  const lab = scriptedCluster({ replicas: 1, peers: 1, downAfterMs: 1000 });
   lab.kill('n1', 'n2', 'p1').run(2500);
   expect(
     lab
@@ -101,7 +101,7 @@ test('1 Sentinel: instances in payloads: type, name, address, and the master of 
 });
 
 test('1 Sentinel: IPv6 replicas are named in brackets (S-EVENT-2)', () => {
-  const lab = stage({
+  const lab = scriptedCluster({
     replicas: 0,
     peers: 1,
     nodeLines: { s1: ['sentinel known-replica mymaster ::1 6379'] },
@@ -111,7 +111,7 @@ test('1 Sentinel: IPv6 replicas are named in brackets (S-EVENT-2)', () => {
 });
 
 test('1 Sentinel: payloads are cut at 1023 bytes (S-EVENT-2)', () => {
-  const lab = stage({ peers: 0 });
+  const lab = scriptedCluster({ peers: 0 });
   lab.ask('s1', 'SENTINEL', 'SET', 'mymaster', 'auth-user', 'x'.repeat(2000));
   expect(lab.lines('s1', '+set')[0]!.message).toHaveLength(1023);
   for (const character of ['é', '€', '𝄞']) {

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { cluster, stage } from '../../support/stages.ts';
+import { settledCluster, scriptedCluster } from '../../support/stages.ts';
 import { addressOf, downAnswer, masterInfo, replicaInfo } from '../../support/wire.ts';
 
 const KIND = 'IS-MASTER-DOWN-BY-ADDR';
 
 /** A stage whose Sentinel will be elected when the master fails. */
-function electable(setting: Parameters<typeof stage>[0] = {}): Lab {
-  const lab = stage({ replicas: 1, quorum: 2, ...setting });
+function electable(setting: Parameters<typeof scriptedCluster>[0] = {}): Lab {
+  const lab = scriptedCluster({ replicas: 1, quorum: 2, ...setting });
   const { myId } = lab.sentinel('s1');
   for (const peer of ['p1', 'p2']) lab.script(peer, { [KIND]: downAnswer(1, myId, 1) });
   return lab;
@@ -15,7 +15,7 @@ function electable(setting: Parameters<typeof stage>[0] = {}): Lab {
 
 describe('1 Sentinel, 1 replica: the states of a failover', () => {
   test('follow each other, one step a tick (S-FSM-1)', () => {
-    const lab = stage({ replicas: 1, quorum: 2 });
+    const lab = scriptedCluster({ replicas: 1, quorum: 2 });
     const { myId } = lab.sentinel('s1');
     for (const peer of ['p1', 'p2']) lab.script(peer, { [KIND]: downAnswer(1) });
     const seen: string[] = [];
@@ -57,7 +57,7 @@ describe('1 Sentinel, 1 replica: the states of a failover', () => {
   });
 
   test('FAILOVER-STATE is shown only while one is in progress (S-FSM-1)', () => {
-    const lab = stage({ replicas: 1 });
+    const lab = scriptedCluster({ replicas: 1 });
     const shown = () => lab.askFields('s1', 'SENTINEL', 'MASTER', 'mymaster')['failover-state'];
     expect(shown()).toBeUndefined();
     lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
@@ -76,7 +76,7 @@ describe('1 Sentinel, 1 replica: the states of a failover', () => {
   });
 
   test('forced: goes on though nobody has voted (S-FSM-2)', () => {
-    const lab = stage({ replicas: 1, quorum: 9, peers: 4 });
+    const lab = scriptedCluster({ replicas: 1, quorum: 9, peers: 4 });
     lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     lab.untilSaid('s1', '+elected-leader', '', 200);
   });
@@ -87,7 +87,7 @@ describe('1 Sentinel, 1 replica: the states of a failover', () => {
   ])(
     'not elected, failover-timeout %i: ends %i ms after the start time (S-FSM-3)',
     (failoverTimeoutMs, waitMs) => {
-      const lab = stage({ quorum: 1, failoverTimeoutMs });
+      const lab = scriptedCluster({ quorum: 1, failoverTimeoutMs });
       lab.mute('n1').untilSaid('s1', '+try-failover');
       const startUs = lab.master('s1').failoverStartUs - lab.sentinel('s1').clockOffsetUs;
       const aborted = lab.untilSaid('s1', '-failover-abort-not-elected');
@@ -158,7 +158,7 @@ describe('1 Sentinel, 1 replica: the states of a failover', () => {
   });
 
   test('an abort clears the flags and the choice; start time and epochs stay (S-FSM-7)', () => {
-    const lab = stage({ replicas: 1, failoverTimeoutMs: 6000 });
+    const lab = scriptedCluster({ replicas: 1, failoverTimeoutMs: 6000 });
     lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     const startUs = lab.master('s1').failoverStartUs;
     lab.untilSaid('s1', '-failover-abort-slave-timeout');
@@ -186,7 +186,7 @@ describe('1 Sentinel, 2 peers: the master comes back', () => {
   });
 
   test('before the votes are in: no more is asked for them, the election fails (S-FSM-8)', () => {
-    const lab = stage({ quorum: 1 });
+    const lab = scriptedCluster({ quorum: 1 });
     lab.pause('n1').untilSaid('s1', '+try-failover');
     lab.resume('n1').untilSaid('s1', '-sdown');
     const fromUs = lab.run(50).nowUs;
@@ -197,7 +197,7 @@ describe('1 Sentinel, 2 peers: the master comes back', () => {
 
 describe('1 master, 2 replicas, 3 sentinels: the leader dies between SLAVEOF NO ONE and the promotion', () => {
   test('another one completes it twice failover-timeout after its vote (S-FSM-9, S-TIME-7)', () => {
-    const lab = cluster({ failoverTimeoutMs: 6000 });
+    const lab = settledCluster({ failoverTimeoutMs: 6000 });
     lab.kill('r1');
     lab.until(() => lab.said.some(({ event }) => event === '+failover-state-wait-promotion'));
     const leader = lab.said.find(({ event }) => event === '+failover-state-wait-promotion')!.node;
@@ -217,7 +217,7 @@ describe('1 master, 2 replicas, 3 sentinels: the leader dies between SLAVEOF NO 
   });
 
   test('the old master returns first: the promoted replica is told to follow it again (S-FSM-9, S-ROLE-5)', () => {
-    const lab = cluster({ failoverTimeoutMs: 60_000 });
+    const lab = settledCluster({ failoverTimeoutMs: 60_000 });
     lab.kill('r1');
     lab.until(() => lab.said.some(({ event }) => event === '+failover-state-wait-promotion'));
     const leader = lab.said.find(({ event }) => event === '+failover-state-wait-promotion')!.node;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { cluster, stage } from '../../support/stages.ts';
+import { settledCluster, scriptedCluster } from '../../support/stages.ts';
 import { addressOf, masterInfo, replicaInfo } from '../../support/wire.ts';
 
 const first = (lab: Lab, event: string) => lab.said.find((line) => line.event === event)!;
@@ -12,7 +12,7 @@ const untilSome = (lab: Lab, event: string, times = 1) =>
 
 describe('1 master, 2 replicas, 3 sentinels', () => {
   test('quirk 13: the observers announce the switch before the leader, which names the new master to clients, but not in its own replies (S-SWITCH-1)', () => {
-    const lab = cluster();
+    const lab = settledCluster();
     untilSome(lab.kill('r1'), '+switch-master', 2);
     const { node: leader, message } = first(lab, '+promoted-slave');
     const [chosen, observed] = [promotedBy({ message }), first(lab, '+switch-master')];
@@ -25,7 +25,7 @@ describe('1 master, 2 replicas, 3 sentinels', () => {
   });
 
   test('quirk 15: the promoted replica dies, and its leader stays in reconf_slaves far beyond failover-timeout (S-RECONF-8)', () => {
-    const lab = cluster({ failoverTimeoutMs: 5000, sentinels: 1, quorum: 1 });
+    const lab = settledCluster({ failoverTimeoutMs: 5000, sentinels: 1, quorum: 1 });
     untilSome(lab.kill('r1'), '+promoted-slave');
     lab.kill(promotedBy(first(lab, '+promoted-slave'))).run(60_000);
     expect(lab.view('s1').failoverState).toBe('reconf_slaves');
@@ -33,7 +33,7 @@ describe('1 master, 2 replicas, 3 sentinels', () => {
   });
 
   test('quirk 15: RESET of a leader in RECONF_SLAVES detaches it from the others (S-SWITCH-8)', () => {
-    const lab = cluster();
+    const lab = settledCluster();
     lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     const chosen = promotedBy(lab.untilSaid('s1', '+promoted-slave'));
     untilSome(lab, '+switch-master', 2);
@@ -45,7 +45,7 @@ describe('1 master, 2 replicas, 3 sentinels', () => {
   });
 
   test('quirk 16: the master comes back after the election, and is replaced all the same (S-FSM-8, S-ODOWN-3)', () => {
-    const lab = cluster();
+    const lab = settledCluster();
     untilSome(lab.pause('r1'), '+elected-leader');
     const { node: leader } = first(lab, '+elected-leader');
     lab.resume('r1').run(6000);
@@ -58,7 +58,7 @@ describe('1 master, 2 replicas, 3 sentinels', () => {
   });
 
   test('quirk 17: a replica that is not announced is not listed, and is promoted (S-SELECT-4)', () => {
-    const lab = cluster({ nodeLines: { r3: ['replica-announced no', 'replica-priority 1'] } });
+    const lab = settledCluster({ nodeLines: { r3: ['replica-announced no', 'replica-priority 1'] } });
     const listed = lab.ask('s1', 'SENTINEL', 'REPLICAS', 'mymaster') as string[][];
     expect(listed.map((fields) => fields[3])).toEqual([addressOf('r2')]);
     lab.kill('r1').run(12_000);
@@ -66,7 +66,7 @@ describe('1 master, 2 replicas, 3 sentinels', () => {
   });
 
   test('quirk 18: RESET is not saved, so a restart knows everybody again (S-SWITCH-6)', () => {
-    const lab = cluster();
+    const lab = settledCluster();
     lab.cut('s1', 'r1');
     lab.ask('s1', 'SENTINEL', 'RESET', '*');
     const known = () => {
@@ -79,7 +79,7 @@ describe('1 master, 2 replicas, 3 sentinels', () => {
   });
 
   test('quirk 20: SLAVEOF costs the other sentinels both connections to that node, its sender only the subscription (S-RECONF-2)', () => {
-    const lab = cluster();
+    const lab = settledCluster();
     lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     const chosen = promotedBy(lab.untilSaid('s1', '+failover-state-wait-promotion'));
     const links = () =>
@@ -100,7 +100,7 @@ describe('1 master, 2 replicas, 3 sentinels', () => {
 
 describe('1 Sentinel', () => {
   test('quirk 14, 3 replicas, parallel-syncs 1: one that does not obey never times out, and blocks the rest until failover-timeout (S-RECONF-4)', () => {
-    const lab = stage({ peers: 0, quorum: 1, replicas: 3, failoverTimeoutMs: 60_000 });
+    const lab = scriptedCluster({ peers: 0, quorum: 1, replicas: 3, failoverTimeoutMs: 60_000 });
     lab.script('n2', { INFO: replicaInfo('n2', 'n1', { slave_priority: 1 }) }).run(10_500);
     lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     lab.untilSaid('s1', '+failover-state-wait-promotion');
@@ -114,7 +114,7 @@ describe('1 Sentinel', () => {
   });
 
   test('quirk 24, 2 masters ready to switch: one switches in this tick, the other one in the next (S-TIMER-8)', () => {
-    const lab = stage({
+    const lab = scriptedCluster({
       replicas: 1,
       peers: 0,
       quorum: 1,

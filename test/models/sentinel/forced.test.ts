@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { cluster, stage } from '../../support/stages.ts';
+import { settledCluster, scriptedCluster } from '../../support/stages.ts';
 import { addressOf, masterInfo, replicaInfo } from '../../support/wire.ts';
 
 describe('1 Sentinel: SENTINEL FAILOVER', () => {
   test('is refused for an unknown name, while one is in progress, and without a good replica (S-FORCE-1)', () => {
-    const lab = stage({ replicas: 1, peers: 0 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0 });
     expect(lab.ask('s1', 'SENTINEL', 'FAILOVER', 'Mymaster')).toBe('-ERR No such master with that name');
     const poor = lab.fork();
     poor.script('n2', { INFO: replicaInfo('n2', 'n1', { slave_priority: 0 }) }).run(10_500);
@@ -21,7 +21,7 @@ describe('1 Sentinel: SENTINEL FAILOVER', () => {
   });
 
   test('needs no delay after the last attempt, and selects again later (S-FORCE-1)', () => {
-    const lab = stage({ replicas: 2, peers: 0, failoverTimeoutMs: 3000 });
+    const lab = scriptedCluster({ replicas: 2, peers: 0, failoverTimeoutMs: 3000 });
     lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     lab.untilSaid('s1', '-failover-abort-slave-timeout');
     expect(lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster')).toBe('+OK');
@@ -32,7 +32,7 @@ describe('1 Sentinel: SENTINEL FAILOVER', () => {
   });
 
   test('goes on at its next tick without a single vote of others (S-FORCE-2)', () => {
-    const lab = stage({ quorum: 5, peers: 4, fsyncUs: { min: 0, max: 0 } });
+    const lab = scriptedCluster({ quorum: 5, peers: 4, fsyncUs: { min: 0, max: 0 } });
     lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     const vote = lab.untilSaid('s1', '+vote-for-leader');
     expect(vote.message).toBe(`${lab.sentinel('s1').myId} 1`);
@@ -47,7 +47,7 @@ describe('1 Sentinel: SENTINEL FAILOVER', () => {
 
 describe('1 master, 2 replicas, 3 sentinels: SENTINEL FAILOVER', () => {
   test('the others learn of it by hello; the old master is demoted 10 s later (S-FORCE-3)', () => {
-    const lab = cluster();
+    const lab = settledCluster();
     lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     const followed = lab.untilSaid('s2', '+switch-master');
     expect(lab.events('s2').slice(0, 3)).toEqual(
@@ -69,7 +69,7 @@ describe('1 master, 2 replicas, 3 sentinels: SENTINEL FAILOVER', () => {
   });
 
   test('on two of them at once: one epoch, two views, until a later epoch (S-FORCE-4)', () => {
-    const lab = cluster({ nodeLines: { s1: ['sentinel parallel-syncs mymaster 1'] } });
+    const lab = settledCluster({ nodeLines: { s1: ['sentinel parallel-syncs mymaster 1'] } });
     lab.slow('s1', 's2', 10).run(3000);
     const replies = ['s1', 's2'].map((name) => lab.ask(name, 'SENTINEL', 'FAILOVER', 'mymaster'));
     expect(replies).toEqual(['+OK', '+OK']);
@@ -95,7 +95,7 @@ describe('1 Sentinel: SENTINEL SIMULATE-FAILURE', () => {
   const armed = (text: unknown) => /sentinel_simulate_failure_flags:(\d)/.exec(String(text))![1];
 
   test('arms what is named, and only that; help disarms; unknown words are an error (S-SIM-1)', () => {
-    const lab = stage({ replicas: 1, peers: 0 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0 });
     const simulate = (...words: string[]) => {
       const reply = lab.ask('s1', 'SENTINEL', 'SIMULATE-FAILURE', ...words);
       return [reply, armed(lab.ask('s1', 'INFO', 'sentinel'))];
@@ -119,7 +119,7 @@ describe('1 Sentinel: SENTINEL SIMULATE-FAILURE', () => {
     ['crash-after-election', '+elected-leader', 'n1'],
     ['crash-after-promotion', '+promoted-slave', 'n2'],
   ])('%s: the last word is %s, status 99, and the file names %s (S-SIM-2)', (failure, last, node) => {
-    const lab = stage({ replicas: 1, peers: 0, quorum: 1 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0, quorum: 1 });
     lab.ask('s1', 'SENTINEL', 'SIMULATE-FAILURE', failure);
     lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     lab.script('n2', { INFO: masterInfo('n2') }).untilSaid('s1', 'exited');

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { errorReply, PONG } from '../../../models/commands.ts';
-import { stage } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/stages.ts';
 import { masterInfo } from '../../support/wire.ts';
 
 describe('1 Sentinel: AUTH', () => {
@@ -24,7 +24,7 @@ describe('1 Sentinel: AUTH', () => {
     },
     { lines: ['sentinel sentinel-user bob'], nodes: [], peers: [] },
   ])('with $lines: data nodes $nodes, Sentinels $peers (S-LINK-12)', ({ lines, nodes, peers }) => {
-    const lab = stage({ replicas: 1, peers: 1, lines });
+    const lab = scriptedCluster({ replicas: 1, peers: 1, lines });
     const sent = (name: string) => lab.heard(name, 'AUTH').map(({ message }) => message);
     // Master and replica: once for each of the two connections.
     for (const name of ['n1', 'n2']) expect(sent(name)).toEqual([...nodes, ...nodes]);
@@ -32,7 +32,7 @@ describe('1 Sentinel: AUTH', () => {
   });
 
   test('its reply is ignored; the error replies to PING that follow make the node S_DOWN (S-LINK-12)', () => {
-    const lab = stage({ replicas: 1, peers: 0, lines: ['sentinel auth-pass mymaster wrong'] });
+    const lab = scriptedCluster({ replicas: 1, peers: 0, lines: ['sentinel auth-pass mymaster wrong'] });
     lab.script('n2', { AUTH: errorReply('WRONGPASS invalid') });
     for (const connection of lab.openAt('n2')) lab.hangUp('n2', connection);
     lab.run(10_000);
@@ -43,7 +43,7 @@ describe('1 Sentinel: AUTH', () => {
 });
 
 test('1 Sentinel: connections are named after the first 8 characters of its id (S-LINK-13)', () => {
-  const lab = stage({ replicas: 1, peers: 1 });
+  const lab = scriptedCluster({ replicas: 1, peers: 1 });
   const prefix = `sentinel-${lab.sentinel('s1').myId.slice(0, 8)}`;
   const namesAt = (name: string) =>
     lab
@@ -74,7 +74,7 @@ describe('1 Sentinel, rename-command: ', () => {
   ];
 
   test('master, replicas and Sentinels get every command under its new name, subcommands as ever (S-LINK-14)', () => {
-    const lab = stage({ replicas: 1, peers: 1, lines, quorum: 1, downAfterMs: 2000 });
+    const lab = scriptedCluster({ replicas: 1, peers: 1, lines, quorum: 1, downAfterMs: 2000 });
     for (const name of ['n1', 'n2', 'p1']) lab.script(name, { UNKNOWN: PONG });
     lab.run(3000);
     const words = (name: string) =>
@@ -91,7 +91,7 @@ describe('1 Sentinel, rename-command: ', () => {
   });
 
   test('SLAVEOF and what goes with it too (S-LINK-14)', () => {
-    const lab = stage({
+    const lab = scriptedCluster({
       replicas: 2,
       peers: 0,
       quorum: 1,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { helloText } from '../../../models/commands.ts';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { cluster, stage } from '../../support/stages.ts';
+import { settledCluster, scriptedCluster } from '../../support/stages.ts';
 import { helloOf, idOf } from '../../support/wire.ts';
 
 const knownIds = (lab: Lab, masterName?: string) => {
@@ -14,7 +14,7 @@ const knownIds = (lab: Lab, masterName?: string) => {
 
 describe('1 Sentinel: hellos heard at a data node', () => {
   test('any message is a sign of life, the confirmation of the subscription too (S-HELLO-4)', () => {
-    const lab = stage({ replicas: 1, peers: 0, settleMs: 0 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0, settleMs: 0 });
     lab.run(20);
     const since = () =>
       lab.nowUs + lab.sentinel('s1').clockOffsetUs - lab.link('s1', lab.master('s1')).pcLastActivityUs;
@@ -26,7 +26,7 @@ describe('1 Sentinel: hellos heard at a data node', () => {
 
   test('typed and as text: a new Sentinel is learned (S-HELLO-4, S-HELLO-7)', () => {
     for (const payload of [helloOf('p5', 'n1'), helloText(helloOf('p5', 'n1'))]) {
-      const lab = stage({ peers: 0 });
+      const lab = scriptedCluster({ peers: 0 });
       lab.publish('n2', payload);
       expect(lab.lines('s1', '+sentinel')[0]!.message).toBe(
         `sentinel ${idOf('p5')} 10.0.3.5 26379 @ mymaster 10.0.2.1 6379`,
@@ -35,7 +35,7 @@ describe('1 Sentinel: hellos heard at a data node', () => {
   });
 
   test('one that contains the own id anywhere is dropped (S-HELLO-4)', () => {
-    const lab = stage({ peers: 0 });
+    const lab = scriptedCluster({ peers: 0 });
     const { myId } = lab.sentinel('s1');
     lab.publish('n1', helloOf('p5', 'n1', { sentinelRunId: myId, currentEpoch: 9 }));
     lab.publish('n1', helloText(helloOf('p5', 'n1', { sentinelIp: `${myId}x`, currentEpoch: 9 })));
@@ -46,7 +46,7 @@ describe('1 Sentinel: hellos heard at a data node', () => {
 
 describe('1 Sentinel: PUBLISH to it', () => {
   test('only the hello channel; the reply is 1 whatever it says; no filter of the own id (S-HELLO-5)', () => {
-    const lab = stage({ peers: 0 });
+    const lab = scriptedCluster({ peers: 0 });
     expect(lab.ask('s1', 'PUBLISH', 'news', 'x')).toBe(
       '-ERR Only HELLO messages are accepted by Sentinel instances.',
     );
@@ -57,7 +57,7 @@ describe('1 Sentinel: PUBLISH to it', () => {
   });
 
   test('must have exactly 8 tokens and name a monitored master, letter by letter (S-HELLO-6)', () => {
-    const lab = stage({ peers: 0 });
+    const lab = scriptedCluster({ peers: 0 });
     const text = helloText(helloOf('p5', 'n1', { currentEpoch: 3 }));
     for (const wrong of [`${text},1`, text.replace(/,\d+$/, ''), text.replace('mymaster', 'Mymaster')]) {
       lab.tell('s1', wrong);
@@ -70,13 +70,13 @@ describe('1 Sentinel: PUBLISH to it', () => {
 
 describe('1 Sentinel, 2 peers: who says hello', () => {
   test('a known id at its address is nothing new (S-HELLO-7)', () => {
-    const lab = stage();
+    const lab = scriptedCluster();
     lab.tell('s1', helloOf('p1', 'n1'));
     expect(lab.events('s1')).toEqual([]);
   });
 
   test('a known id at another address replaces its entry, without +sentinel (S-HELLO-7)', () => {
-    const lab = stage();
+    const lab = scriptedCluster();
     lab.tell('s1', helloOf('p1', 'n1', { sentinelIp: '10.0.3.9', sentinelPort: 26_380 }));
     expect(
       lab.said.filter(({ node }) => node === 's1').map(({ event, message }) => `${event} ${message}`),
@@ -93,7 +93,7 @@ describe('1 Sentinel, 2 peers: who says hello', () => {
   });
 
   test('a new id at a known address: the old one is forgotten by all masters (S-HELLO-7)', () => {
-    const lab = stage({
+    const lab = scriptedCluster({
       nodeLines: {
         s1: [
           'sentinel monitor other 10.0.2.2 6379 1',
@@ -109,7 +109,7 @@ describe('1 Sentinel, 2 peers: who says hello', () => {
   });
 
   test('1 master, 1 replica, 3 sentinels: one restarted with a new id does not change the count (S-HELLO-7)', () => {
-    const lab = cluster({ replicas: 1 });
+    const lab = settledCluster({ replicas: 1 });
     const disk = lab.world.state.processes[lab.process('s3')]!.disk as { saved: unknown };
     lab.kill('s3').run(100);
     disk.saved = null;
@@ -124,7 +124,7 @@ describe('1 Sentinel, 2 peers: who says hello', () => {
   });
 
   test('2 masters: a new address is propagated to the other master, over new connections (S-HELLO-8)', () => {
-    const lab = stage({
+    const lab = scriptedCluster({
       nodeLines: {
         s1: [
           'sentinel monitor other 10.0.2.2 6379 1',
@@ -150,7 +150,7 @@ describe('1 Sentinel, 2 peers: who says hello', () => {
 
 describe('1 Sentinel: epochs and configurations of hellos', () => {
   test('a greater epoch is saved, then announced; a lesser one is nothing (S-HELLO-9)', () => {
-    const lab = stage();
+    const lab = scriptedCluster();
     lab.tell('s1', helloOf('p1', 'n1', { currentEpoch: 5 }));
     lab.tell('s1', helloOf('p1', 'n1', { currentEpoch: 4 }));
     expect(lab.lines('s1', '+new-epoch').map(({ message }) => message)).toEqual(['5']);
@@ -158,7 +158,7 @@ describe('1 Sentinel: epochs and configurations of hellos', () => {
   });
 
   test('it counts also from a sender that cannot be created (S-HELLO-9, S-HELLO-14)', () => {
-    const lab = stage({ peers: 0 });
+    const lab = scriptedCluster({ peers: 0 });
     lab.tell('s1', helloOf('p1', 'n2', { sentinelIp: 'no-name', currentEpoch: 6, masterConfigEpoch: 6 }));
     expect(knownIds(lab)).toEqual([]);
     expect(lab.sentinel('s1').currentEpoch).toBe(6);
@@ -166,7 +166,7 @@ describe('1 Sentinel: epochs and configurations of hellos', () => {
   });
 
   test('a greater configuration epoch with another address: switch, with its events and a flush (S-HELLO-10)', () => {
-    const lab = stage();
+    const lab = scriptedCluster();
     lab.tell('s1', helloOf('p1', 'n2', { currentEpoch: 1, masterConfigEpoch: 1 }));
     expect(
       lab.said
@@ -184,13 +184,13 @@ describe('1 Sentinel: epochs and configurations of hellos', () => {
   });
 
   test('another port alone is another address (S-HELLO-10)', () => {
-    const lab = stage();
+    const lab = scriptedCluster();
     lab.tell('s1', helloOf('p1', 'n1', { masterPort: 6380, currentEpoch: 1, masterConfigEpoch: 1 }));
     expect(lab.lines('s1', '+switch-master')[0]!.message).toBe('mymaster 10.0.2.1 6379 10.0.2.1 6380');
   });
 
   test('the same address with a greater epoch: silently noted, not saved (S-HELLO-10)', () => {
-    const lab = stage();
+    const lab = scriptedCluster();
     lab.tell('s1', helloOf('p1', 'n1', { masterConfigEpoch: 4 }));
     expect(lab.master('s1').configEpoch).toBe(4);
     expect(lab.events('s1')).toEqual([]);
@@ -198,14 +198,14 @@ describe('1 Sentinel: epochs and configurations of hellos', () => {
   });
 
   test('equal epochs change nothing, whatever the address (S-HELLO-10)', () => {
-    const lab = stage();
+    const lab = scriptedCluster();
     lab.tell('s1', helloOf('p1', 'n2', { masterConfigEpoch: 0 }));
     expect(lab.masterOf('s1')).toBe('n1');
     expect(lab.events('s1')).toEqual([]);
   });
 
   test('the time of the last hello is reported, and a silent Sentinel is never forgotten (S-HELLO-11)', () => {
-    const lab = stage({ peers: 1 });
+    const lab = scriptedCluster({ peers: 1 });
     lab.run(3000).tell('s1', helloOf('p1', 'n1'));
     const age = () => Number((lab.ask('s1', 'SENTINEL', 'SENTINELS', 'mymaster') as string[][])[0]!.at(-5));
     const fields = (lab.ask('s1', 'SENTINEL', 'SENTINELS', 'mymaster') as string[][])[0]!;
@@ -217,7 +217,7 @@ describe('1 Sentinel: epochs and configurations of hellos', () => {
   });
 
   test('a greater configuration epoch ends an own failover (S-HELLO-12)', () => {
-    const lab = stage({ quorum: 1 });
+    const lab = scriptedCluster({ quorum: 1 });
     lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     lab.untilSaid('s1', '+failover-state-wait-promotion');
     lab.hush().tell('s1', helloOf('p1', 'n3', { currentEpoch: 2, masterConfigEpoch: 2 }));
@@ -230,7 +230,7 @@ describe('1 Sentinel: epochs and configurations of hellos', () => {
   });
 
   test('a master that does not resolve here: epoch and event, but no switch until a greater epoch (S-HELLO-13)', () => {
-    const lab = stage();
+    const lab = scriptedCluster();
     lab.tell('s1', helloOf('p1', 'n2', { masterIp: 'n2', currentEpoch: 1, masterConfigEpoch: 1 }));
     expect(lab.lines('s1', '+switch-master')[0]!.message).toBe('mymaster 10.0.2.1 6379 n2 6379');
     expect(lab.masterOf('s1')).toBe('n1');
@@ -242,7 +242,7 @@ describe('1 Sentinel: epochs and configurations of hellos', () => {
   });
 
   test('1 master, 1 replica, 2 sentinels: an empty announce-ip removes the sender at the other (S-HELLO-14)', () => {
-    const lab = cluster({ replicas: 1, sentinels: 2 });
+    const lab = settledCluster({ replicas: 1, sentinels: 2 });
     expect(knownIds(lab)).toHaveLength(1);
     expect(lab.ask('s2', 'SENTINEL', 'CONFIG', 'SET', 'announce-ip', '')).toBe('+OK');
     lab.run(4000);

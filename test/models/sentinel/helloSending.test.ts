@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { HELLO_CHANNEL, helloText } from '../../../models/commands.ts';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { cluster, stage } from '../../support/stages.ts';
+import { settledCluster, scriptedCluster } from '../../support/stages.ts';
 import { addressOf, helloOf, masterInfo } from '../../support/wire.ts';
 
 const helloAt = (lab: Lab, name: string) => {
@@ -11,7 +11,7 @@ const helloAt = (lab: Lab, name: string) => {
 
 describe('1 Sentinel: what a hello says', () => {
   test('eight tokens: own address and id, epochs, the master (S-HELLO-1)', () => {
-    const lab = stage();
+    const lab = scriptedCluster();
     lab.tell('s1', helloOf('p1', 'n1', { currentEpoch: 7, masterConfigEpoch: 3 }));
     lab.run(2500);
     expect(helloText(helloAt(lab, 'n1')!)).toBe(
@@ -24,13 +24,13 @@ describe('1 Sentinel: what a hello says', () => {
     [['sentinel announce-port 5000'], '10.0.1.1', 5000],
     [['sentinel announce-ip sentinel.example', 'sentinel announce-port 5000'], 'sentinel.example', 5000],
   ])('%j: %s, port %i (S-HELLO-1, S-HOST-9)', (lines, sentinelIp, sentinelPort) => {
-    const lab = stage({ lines });
+    const lab = scriptedCluster({ lines });
     lab.run(2500);
     expect(helloAt(lab, 'p1')).toMatchObject({ sentinelIp, sentinelPort });
   });
 
   test('another announced address or port is in the next hello, and none again (S-HELLO-1, S-HOST-9)', () => {
-    const lab = stage({ peers: 1 });
+    const lab = scriptedCluster({ peers: 1 });
     const next = (option: string, value: string) => {
       lab.ask('s1', 'SENTINEL', 'CONFIG', 'SET', option, value);
       lab.run(2500);
@@ -44,7 +44,7 @@ describe('1 Sentinel: what a hello says', () => {
   });
 
   test('another epoch, master or configuration epoch is in the next hello (S-HELLO-1)', () => {
-    const lab = stage({ peers: 1 });
+    const lab = scriptedCluster({ peers: 1 });
     const next = (change: Parameters<typeof helloOf>[2], master = 'n1') => {
       lab.tell('s1', helloOf('p1', master, change));
       lab.run(2500);
@@ -60,7 +60,7 @@ describe('1 Sentinel: what a hello says', () => {
 
   test('the master is named as announced: by host name with announce-hostnames (S-HELLO-1, S-HOST-7)', () => {
     const about = (extra: string) => {
-      const lab = stage({
+      const lab = scriptedCluster({
         replicas: 1,
         nodeLines: { s1: ['sentinel resolve-hostnames yes', extra, 'sentinel monitor named n2 6379 1'] },
       });
@@ -75,7 +75,7 @@ describe('1 Sentinel: what a hello says', () => {
   });
 
   test('from the promotion on it names the promoted replica with the new epoch (S-HELLO-1)', () => {
-    const lab = stage({ replicas: 1, quorum: 1 });
+    const lab = scriptedCluster({ replicas: 1, quorum: 1 });
     lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     lab.untilSaid('s1', '+failover-state-wait-promotion');
     lab.run(2500);
@@ -95,7 +95,7 @@ describe('1 Sentinel: what a hello says', () => {
 });
 
 test('1 Sentinel: master, replicas and Sentinels get it, in a PUBLISH on the command connection (S-HELLO-2)', () => {
-  const lab = stage();
+  const lab = scriptedCluster();
   lab.run(3000);
   for (const name of ['n1', 'n2', 'n3', 'p1', 'p2']) {
     const { message, connection } = lab.heard(name, 'PUBLISH').at(-1)!;
@@ -105,7 +105,7 @@ test('1 Sentinel: master, replicas and Sentinels get it, in a PUBLISH on the com
 });
 
 test('1 master, 2 replicas, 3 sentinels: they find each other through the data nodes (S-HELLO-2, S-HELLO-3)', () => {
-  const lab = cluster();
+  const lab = settledCluster();
   for (const name of ['s1', 's2', 's3']) {
     expect(lab.askFields(name, 'SENTINEL', 'MASTER', 'mymaster')['num-other-sentinels']).toBe('2');
   }
@@ -116,7 +116,7 @@ test('1 master, 2 replicas, 3 sentinels: they find each other through the data n
 });
 
 test('1 Sentinel alone: its own hellos keep its subscriptions fresh (S-HELLO-3, S-SDOWN-4)', () => {
-  const lab = stage({ replicas: 1, peers: 0 });
+  const lab = scriptedCluster({ replicas: 1, peers: 0 });
   const before = lab.link('s1', lab.replica('s1', 'n2')).pc;
   lab.run(120_000);
   expect(lab.link('s1', lab.replica('s1', 'n2')).pc).toBe(before);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { Lab } from '../../support/sentinelLab.ts';
-import { monitorLines, stage } from '../../support/stages.ts';
+import { monitorLines, scriptedCluster } from '../../support/stages.ts';
 import { addressOf, helloOf, masterInfo, replicaInfo } from '../../support/wire.ts';
 
 const RESOLVE = 'sentinel resolve-hostnames yes';
@@ -33,7 +33,7 @@ describe('1 Sentinel: names of masters', () => {
     ['n2', false],
     ['', false],
   ])('resolve-hostnames no: "%s" is an address: %s (S-HOST-1)', (host, accepted) => {
-    const lab = stage({ peers: 0, settleMs: 20 });
+    const lab = scriptedCluster({ peers: 0, settleMs: 20 });
     const reply = lab.ask('s1', 'SENTINEL', 'MONITOR', 'x', host, '6379', '1');
     expect(reply).toBe(accepted ? '+OK' : '-ERR Invalid IP address or hostname specified');
   });
@@ -178,7 +178,7 @@ describe('1 Sentinel: announced names', () => {
   });
 
   test('announce-ip and announce-port are for its own hellos alone, unchecked (S-HOST-9)', () => {
-    const lab = stage({ lines: ['sentinel announce-ip not.an.address', 'sentinel announce-port 1'] });
+    const lab = scriptedCluster({ lines: ['sentinel announce-ip not.an.address', 'sentinel announce-port 1'] });
     lab.run(2500);
     expect(lab.heard('p1', 'PUBLISH')[0]!.message).toMatchObject({
       payload: { sentinelIp: 'not.an.address', sentinelPort: 1, masterIp: '10.0.2.1' },
@@ -214,7 +214,7 @@ describe('1 Sentinel: its configuration file at startup', () => {
 
   test('known-slave: a rewrite adds known-replica beside it, and the next start is refused (S-CONF-5)', () => {
     const restarted = (word: string) => {
-      const lab = stage({ nodeLines: { s1: [`sentinel ${word} mymaster ${addressOf('n3')} 6379`] } });
+      const lab = scriptedCluster({ nodeLines: { s1: [`sentinel ${word} mymaster ${addressOf('n3')} 6379`] } });
       expect(lab.askFields('s1', 'SENTINEL', 'MASTER', 'mymaster')['num-slaves']).toBe('2');
       lab.kill('s1').run(100).start('s1').run(20);
       return lab.isRunning('s1') ? '' : lab.lines('s1', 'fatal-config')[0]!.message;
@@ -224,7 +224,7 @@ describe('1 Sentinel: its configuration file at startup', () => {
   });
 
   test('config-epoch raises the current epoch; the children have the down-after of their master (S-CONF-2, S-CONF-3)', () => {
-    const lab = stage({ lines: ['sentinel config-epoch mymaster 9', 'sentinel current-epoch 4'] });
+    const lab = scriptedCluster({ lines: ['sentinel config-epoch mymaster 9', 'sentinel current-epoch 4'] });
     expect(lab.sentinel('s1').currentEpoch).toBe(9);
     for (const instance of [lab.replica('s1', 'n2'), lab.peer('s1', 'p1')])
       expect(instance.downAfterMs).toBe(3000);

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { errorReply, type NodeInfo, type Reply } from '../../../models/commands.ts';
-import { stage } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/stages.ts';
 import { addressOf, idOf, masterInfo, replicaInfo } from '../../support/wire.ts';
 
 const infoOf = (reply: Reply): NodeInfo => (reply as Extract<Reply, { kind: 'info' }>).info;
 
 test('1 master: an error instead of INFO changes nothing (S-INFO-1)', () => {
-  const lab = stage({ peers: 0 });
+  const lab = scriptedCluster({ peers: 0 });
   const before = { ...lab.master('s1') };
   lab.script('n1', { INFO: errorReply('BUSY') }).run(12_000);
   const { infoRefreshUs, info, runId, roleReported, replicaIds } = lab.master('s1');
@@ -21,7 +21,7 @@ test('1 master: an error instead of INFO changes nothing (S-INFO-1)', () => {
 
 describe('1 replica: fields of INFO', () => {
   test('are noted, and its text is kept (S-INFO-2, S-INFO-3)', () => {
-    const lab = stage({ replicas: 1, peers: 0 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0 });
     const change = {
       master_link_status: 'down' as const,
       master_link_down_since_seconds: 12,
@@ -47,7 +47,7 @@ describe('1 replica: fields of INFO', () => {
   });
 
   test('the down time of its link is 0 when the line is missing, and negative when never up (S-INFO-2, S-INFO-3)', () => {
-    const lab = stage({ replicas: 1, peers: 0 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0 });
     const downFor = (seconds: number) =>
       replicaInfo('n2', 'n1', { master_link_status: 'down', master_link_down_since_seconds: seconds });
     lab.script('n2', { INFO: downFor(-1) }).run(10_500);
@@ -57,7 +57,7 @@ describe('1 replica: fields of INFO', () => {
   });
 
   test('another master: the change of its address is timed; another spelling is no change (S-INFO-3)', () => {
-    const lab = stage({ replicas: 1, peers: 0 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0 });
     lab.ask('s1', 'SENTINEL', 'DEBUG', 'info-period', '100');
     const changedUs = () => lab.replica('s1', 'n2').slaveConfChangeUs;
     lab.script('n2', { INFO: replicaInfo('n2', 'n1', { master_host: 'Some-Host' }) }).run(500);
@@ -71,7 +71,7 @@ describe('1 replica: fields of INFO', () => {
   });
 
   test('become old when it turns master: offset, priority and link status stay (S-INFO-5)', () => {
-    const lab = stage({ replicas: 1, peers: 0 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0 });
     lab
       .script('n2', { INFO: replicaInfo('n2', 'n1', { slave_priority: 9, slave_repl_offset: 55 }) })
       .run(10_500);
@@ -86,7 +86,7 @@ describe('1 replica: fields of INFO', () => {
   });
 
   test('are as old as the last reply (S-INFO-6)', () => {
-    const lab = stage({ replicas: 1, peers: 0 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0 });
     lab.slow('s1', 'n2', 20).run(9400);
     lab.until(() => lab.heard('n2', 'INFO').length === 2);
     const askedUs = lab.nowUs;
@@ -100,7 +100,7 @@ describe('1 replica: fields of INFO', () => {
 
 describe('1 master: restarts and replicas', () => {
   test('the first run id is noted, another one is a restart (S-INFO-3)', () => {
-    const lab = stage({ peers: 0, settleMs: 0 });
+    const lab = scriptedCluster({ peers: 0, settleMs: 0 });
     lab.run(500);
     expect(lab.events('s1', '+reboot')).toEqual([]);
     expect(lab.master('s1').runId).toBe(idOf('n1'));
@@ -112,7 +112,7 @@ describe('1 master: restarts and replicas', () => {
   });
 
   test('replicas of its INFO are learned, each with a flush, and never forgotten by INFO (S-INFO-3, S-INFO-4)', () => {
-    const lab = stage({ replicas: 1, peers: 0 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0 });
     lab.script('n1', { INFO: masterInfo('n1', ['n2', 'n4', 'n5']) }).run(10_500);
     expect(lab.lines('s1', '+slave').map(({ message }) => message)).toEqual([
       'slave 10.0.2.4:6379 10.0.2.4 6379 @ mymaster 10.0.2.1 6379',
@@ -131,7 +131,7 @@ describe('1 master: restarts and replicas', () => {
   });
 
   test('its replicas count also while it reports to be a replica itself (S-INFO-4)', () => {
-    const lab = stage({ replicas: 1, peers: 0 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0 });
     const chained: Reply = {
       kind: 'info',
       sections: [],
@@ -143,7 +143,7 @@ describe('1 master: restarts and replicas', () => {
   });
 
   test('replicas of a replica are not learned (S-INFO-4)', () => {
-    const lab = stage({ replicas: 1, peers: 0 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0 });
     const chained: Reply = {
       kind: 'info',
       sections: [],

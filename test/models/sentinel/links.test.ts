@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { NO_CONNECTION } from '../../../models/sentinel/state.ts';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { names, stage } from '../../support/stages.ts';
+import { numberedNames, scriptedCluster } from '../../support/stages.ts';
 import { addressOf, masterInfo } from '../../support/wire.ts';
 
 /** Kinds of what a neighbour heard on each of its connections, up to the first hello or reply. */
@@ -18,7 +18,7 @@ const linkTo = (lab: Lab, name: string) =>
 
 describe('1 Sentinel: which connections there are', () => {
   test('master, replica: two connections; Sentinel: one (S-LINK-1)', () => {
-    const lab = stage({ replicas: 1, peers: 1 });
+    const lab = scriptedCluster({ replicas: 1, peers: 1 });
     for (const name of ['n1', 'n2']) {
       expect(lab.actor(name).accepted).toHaveLength(2);
       const [cc, pc] = lab.openAt(name) as [number, number];
@@ -30,7 +30,7 @@ describe('1 Sentinel: which connections there are', () => {
   });
 
   test('1 replica: without its subscription nothing periodic is sent on the live command connection (S-LINK-2)', () => {
-    const lab = stage({ replicas: 1, peers: 0 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0 });
     lab.ask('s1', 'SENTINEL', 'DEBUG', 'info-period', '100');
     lab.run(1500);
     // The first loss is repaired at the next tick, the second one only a second later (S-LINK-3).
@@ -49,7 +49,7 @@ describe('1 Sentinel: which connections there are', () => {
 
 describe('1 Sentinel: reconnecting', () => {
   test('1 dead replica: attempts are a second and at most a tick apart (S-LINK-3)', () => {
-    const lab = stage({ replicas: 1, peers: 0 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0 });
     lab.kill('n2').run(2000);
     const attempts = new Set<number>();
     const endUs = lab.nowUs + 30_000_000;
@@ -63,7 +63,7 @@ describe('1 Sentinel: reconnecting', () => {
   });
 
   test('1 replica: a loss after more than a second is repaired at the very next tick (S-LINK-3)', () => {
-    const lab = stage({ replicas: 1, peers: 0, literalTicks: true });
+    const lab = scriptedCluster({ replicas: 1, peers: 0, literalTicks: true });
     lab.run(2000).untilTick('s1');
     lab.hangUpOn('s1', linkTo(lab, 'n2').cc).run(1);
     expect(linkTo(lab, 'n2').cc).toBe(NO_CONNECTION);
@@ -72,7 +72,7 @@ describe('1 Sentinel: reconnecting', () => {
   });
 
   test('1 master on port 0: never connected (S-LINK-3)', () => {
-    const lab = stage({ peers: 0 });
+    const lab = scriptedCluster({ peers: 0 });
     expect(lab.ask('s1', 'SENTINEL', 'MONITOR', 'nowhere', '10.0.2.1', '0', '1')).toBe('+OK');
     lab.run(10_000);
     const link = lab.link('s1', lab.master('s1', 'nowhere'));
@@ -80,7 +80,7 @@ describe('1 Sentinel: reconnecting', () => {
   });
 
   test('both connections introduce themselves: AUTH, SETNAME, then PING or SUBSCRIBE (S-LINK-4, S-LINK-5)', () => {
-    const lab = stage({ peers: 0, lines: ['sentinel auth-pass mymaster pw'] });
+    const lab = scriptedCluster({ peers: 0, lines: ['sentinel auth-pass mymaster pw'] });
     const [cc, pc] = lab.openAt('n1') as [number, number];
     expect(firstWords(lab, 'n1', cc, 4)).toEqual(['AUTH', 'CLIENT SETNAME', 'PING', 'INFO']);
     expect(firstWords(lab, 'n1', pc, 4)).toEqual(['AUTH', 'CLIENT SETNAME', 'SUBSCRIBE']);
@@ -90,7 +90,7 @@ describe('1 Sentinel: reconnecting', () => {
 
   test('a host name is resolved again for every command connection; a failure keeps the address (S-LINK-4)', () => {
     const named = ['sentinel resolve-hostnames yes', 'sentinel monitor named n2 6379 1'];
-    const lab = stage({ replicas: 1, peers: 0, nodeLines: { s1: named } });
+    const lab = scriptedCluster({ replicas: 1, peers: 0, nodeLines: { s1: named } });
     const record = () => lab.master('s1', 'named');
     expect(record().address).toEqual({ hostname: 'n2', ip: addressOf('n2'), port: 6379 });
     lab.setName('n2', null).hangUpOn('s1', lab.link('s1', record()).cc).run(1500);
@@ -102,7 +102,7 @@ describe('1 Sentinel: reconnecting', () => {
 
   test('an unresolved name: an event at each attempt, and no PING is accounted (S-LINK-4, S-LINK-5)', () => {
     const named = ['sentinel resolve-hostnames yes', 'sentinel monitor named ghost 6379 1'];
-    const lab = stage({ replicas: 0, peers: 0, nodeLines: { s1: named } });
+    const lab = scriptedCluster({ replicas: 0, peers: 0, nodeLines: { s1: named } });
     lab.run(5000);
     const attempts = lab.events('s1', '-cmd-link-reconnection', '-pubsub-link-reconnection');
     expect(attempts.slice(0, 4)).toEqual([
@@ -115,7 +115,7 @@ describe('1 Sentinel: reconnecting', () => {
   });
 
   test('a connection counts from its attempt: commands queue up behind a handshake that never ends (S-LINK-6)', () => {
-    const lab = stage({ replicas: 1, peers: 0, downAfterMs: 60_000 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0, downAfterMs: 60_000 });
     lab.kill('n2').run(100);
     expect(linkTo(lab, 'n2').disconnected).toBe(true);
     lab.cut('s1', 'n2').start('n2').run(1100);
@@ -128,7 +128,7 @@ describe('1 Sentinel: reconnecting', () => {
   });
 
   test('a refused connection: connected for an instant, then not (S-LINK-6)', () => {
-    const lab = stage({ replicas: 1, peers: 0 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0 });
     lab.kill('n2').run(2000);
     lab.until(() => !linkTo(lab, 'n2').disconnected);
     const attemptUs = lab.nowUs;
@@ -137,7 +137,7 @@ describe('1 Sentinel: reconnecting', () => {
   });
 
   test('after a long outage one tick connects and sends PING once, INFO and hello (S-LINK-7)', () => {
-    const lab = stage({ replicas: 1, peers: 0 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0 });
     lab.kill('n2').run(15_000).start('n2').run(1200);
     const [cc] = lab.openAt('n2') as [number];
     expect(firstWords(lab, 'n2', cc, 9)).toEqual(['CLIENT SETNAME', 'PING', 'INFO', 'PUBLISH']);
@@ -149,7 +149,7 @@ describe('1 Sentinel: reconnecting', () => {
 
 describe('1 Sentinel: losing connections', () => {
   test('closed by the node: only the slot becomes empty, and nobody is told (S-LINK-8)', () => {
-    const lab = stage({ replicas: 1, peers: 0, literalTicks: true });
+    const lab = scriptedCluster({ replicas: 1, peers: 0, literalTicks: true });
     lab.run(2000).untilTick('s1').run(1);
     const before = { ...linkTo(lab, 'n2') };
     lab.hangUpOn('s1', before.cc).run(1);
@@ -158,7 +158,7 @@ describe('1 Sentinel: losing connections', () => {
   });
 
   test('closed by the Sentinel: nothing is pending, and what was asked is never heard (S-LINK-9)', () => {
-    const lab = stage({ replicas: 1, peers: 0 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0 });
     lab.slow('s1', 'n1', 40).script('n1', { INFO: masterInfo('n1', ['n2', 'n3']) });
     lab.until(() => lab.heard('n1', 'INFO').length === 2, 20_000);
     // The reply is on its way back.
@@ -171,7 +171,7 @@ describe('1 Sentinel: losing connections', () => {
   });
 
   test('what closes connections: SET auth-* (master, replicas), CONFIG SET sentinel-* (peers) (S-LINK-11)', () => {
-    const lab = stage({ replicas: 1, peers: 2 });
+    const lab = scriptedCluster({ replicas: 1, peers: 2 });
     const ended = () => ['n1', 'n2', 'p1', 'p2'].map((name) => lab.actor(name).ended.length);
     expect(ended()).toEqual([0, 0, 0, 0]);
     for (const option of ['auth-pass', 'auth-user']) {
@@ -202,13 +202,13 @@ describe('1 Sentinel: losing connections', () => {
     }
     lab.run(3000);
     expect(ended()).toEqual([4, 4, 2, 2]);
-    expect(names('p', 2).map((name) => lab.openAt(name).length)).toEqual([1, 1]);
+    expect(numberedNames('p', 2).map((name) => lab.openAt(name).length)).toEqual([1, 1]);
   });
 });
 
 describe('1 Sentinel: pending commands', () => {
   test('AUTH, SETNAME and PING count, SUBSCRIBE does not (S-LINK-10)', () => {
-    const lab = stage({
+    const lab = scriptedCluster({
       replicas: 1,
       peers: 0,
       lines: ['sentinel auth-pass mymaster pw'],
@@ -228,7 +228,7 @@ describe('1 Sentinel: pending commands', () => {
   });
 
   test('at 100 pending commands INFO, PING and hellos stop (S-LINK-10)', () => {
-    const lab = stage({ replicas: 1, peers: 0, downAfterMs: 60_000 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0, downAfterMs: 60_000 });
     lab.mute('n2').run(20_000);
     const { pendingCommands } = linkTo(lab, 'n2');
     expect(pendingCommands).toBeGreaterThanOrEqual(100);
@@ -239,7 +239,7 @@ describe('1 Sentinel: pending commands', () => {
   });
 
   test('the cap does not stop questions to a silent Sentinel (S-LINK-10)', () => {
-    const lab = stage({ peers: 1, downAfterMs: 20_000, quorum: 2 });
+    const lab = scriptedCluster({ peers: 1, downAfterMs: 20_000, quorum: 2 });
     lab.ask('s1', 'SENTINEL', 'DEBUG', 'min-link-reconnect-period', '600000');
     lab.mute('p1').run(12_000);
     const pending = () => lab.link('s1', lab.peer('s1', 'p1')).pendingCommands;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { NO_CONNECTION } from '../../../models/sentinel/state.ts';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { cluster, stage } from '../../support/stages.ts';
+import { settledCluster, scriptedCluster } from '../../support/stages.ts';
 import { downAnswer, helloOf, masterInfo } from '../../support/wire.ts';
 
 const O_DOWN = 16;
@@ -16,7 +16,7 @@ describe('1 Sentinel, 4 peers: O_DOWN', () => {
   )(
     'quorum $quorum, $agreeing others agree: own view and theirs are counted (S-ODOWN-1)',
     ({ quorum, agreeing }) => {
-      const lab = stage({ peers: 4, quorum });
+      const lab = scriptedCluster({ peers: 4, quorum });
       say(lab, 1, ...['p1', 'p2', 'p3', 'p4'].slice(0, agreeing));
       lab.mute('n1').untilSaid('s1', '+sdown', 'master mymaster');
       lab.run(300);
@@ -25,21 +25,21 @@ describe('1 Sentinel, 4 peers: O_DOWN', () => {
   );
 
   test('without the own S_DOWN the others do not count (S-ODOWN-1)', () => {
-    const lab = stage({ peers: 4, quorum: 2 });
+    const lab = scriptedCluster({ peers: 4, quorum: 2 });
     say(lab, 1, 'p1', 'p2', 'p3', 'p4');
     lab.run(10_000);
     expect(lab.events('s1')).toEqual([]);
   });
 
   test('quorum 1: in the tick of S_DOWN (S-ODOWN-1)', () => {
-    const lab = stage({ quorum: 1 });
+    const lab = scriptedCluster({ quorum: 1 });
     lab.mute('n1');
     const down = lab.untilSaid('s1', '+sdown', 'master mymaster');
     expect(lab.untilSaid('s1', '+odown').atUs).toBe(down.atUs);
   });
 
   test('its line gives the count and the quorum, and its time is noted (S-ODOWN-2)', () => {
-    const lab = stage({ peers: 4, quorum: 2 });
+    const lab = scriptedCluster({ peers: 4, quorum: 2 });
     say(lab, 1, 'p1', 'p2', 'p3');
     lab.mute('n1');
     const down = lab.untilSaid('s1', '+odown');
@@ -51,7 +51,7 @@ describe('1 Sentinel, 4 peers: O_DOWN', () => {
   });
 
   test('ends when the others take it back, and does not stop a failover (S-ODOWN-3)', () => {
-    const lab = stage({ peers: 2, quorum: 2 });
+    const lab = scriptedCluster({ peers: 2, quorum: 2 });
     say(lab, 1, 'p1', 'p2');
     lab.mute('n1').untilSaid('s1', '+try-failover');
     say(lab, 0, 'p1', 'p2');
@@ -61,7 +61,7 @@ describe('1 Sentinel, 4 peers: O_DOWN', () => {
   });
 
   test('ends when the master answers again (S-ODOWN-3)', () => {
-    const lab = stage({ peers: 2, quorum: 2 });
+    const lab = scriptedCluster({ peers: 2, quorum: 2 });
     say(lab, 1, 'p1', 'p2');
     lab.pause('n1').untilSaid('s1', '+odown');
     lab.resume('n1').untilSaid('s1', '-odown');
@@ -70,7 +70,7 @@ describe('1 Sentinel, 4 peers: O_DOWN', () => {
   });
 
   test('answers count whatever the state of the one who gave them (S-ODOWN-4)', () => {
-    const lab = stage({ peers: 1, quorum: 2, failoverTimeoutMs: 60_000 });
+    const lab = scriptedCluster({ peers: 1, quorum: 2, failoverTimeoutMs: 60_000 });
     say(lab, 1, 'p1');
     lab.mute('n1').untilSaid('s1', '+odown');
     lab.ask('s1', 'SENTINEL', 'DEBUG', 'ask-period', '60000');
@@ -79,7 +79,7 @@ describe('1 Sentinel, 4 peers: O_DOWN', () => {
   });
 
   test('the answer of one that has gone since counts until it is forgotten (S-ODOWN-4, S-ASK-2)', () => {
-    const lab = stage({ peers: 1, quorum: 2, failoverTimeoutMs: 60_000 });
+    const lab = scriptedCluster({ peers: 1, quorum: 2, failoverTimeoutMs: 60_000 });
     say(lab, 1, 'p1');
     lab.mute('n1').untilSaid('s1', '+odown');
     lab.kill('p1').run(3000);
@@ -90,7 +90,7 @@ describe('1 Sentinel, 4 peers: O_DOWN', () => {
   });
 
   test('answers about the old master serve for the new one, up to 5 s (S-ODOWN-4)', () => {
-    const lab = stage({ peers: 2, quorum: 2, downAfterMs: 1000 });
+    const lab = scriptedCluster({ peers: 2, quorum: 2, downAfterMs: 1000 });
     say(lab, 1, 'p1', 'p2');
     lab.mute('n1').untilSaid('s1', '+odown');
     lab.tell('s1', helloOf('p1', 'n2', { currentEpoch: 5, masterConfigEpoch: 5 }));
@@ -105,7 +105,7 @@ describe('1 Sentinel, 4 peers: O_DOWN', () => {
 });
 
 test('1 master, 2 replicas, 3 sentinels: the leader ends O_DOWN of the old master before its own switch (S-ODOWN-5)', () => {
-  const lab = cluster();
+  const lab = settledCluster();
   lab.kill('r1').run(12_000);
   const leader = lab.said.find(({ event }) => event === '+elected-leader')!.node;
   const order = lab.events(leader, '-odown', '+switch-master');

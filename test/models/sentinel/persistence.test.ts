@@ -7,7 +7,7 @@ import {
 } from '../../../models/sentinel/config.ts';
 import type { SentinelDisk } from '../../../models/sentinel/index.ts';
 import { Lab } from '../../support/sentinelLab.ts';
-import { cluster, stage } from '../../support/stages.ts';
+import { settledCluster, scriptedCluster } from '../../support/stages.ts';
 import { addressOf, helloOf, idOf, masterInfo, replicaInfo } from '../../support/wire.ts';
 
 /** Starts a Sentinel whose file says this: `running`, or why it does not start. */
@@ -33,14 +33,14 @@ function flushesDuring(lab: Lab, act: (lab: Lab) => void): number {
 
 describe('1 Sentinel: the file', () => {
   test('is written synchronously: replies wait for the disk (S-PERSIST-1)', () => {
-    const lab = stage({ fsyncUs: { min: 25_000, max: 25_000 } });
+    const lab = scriptedCluster({ fsyncUs: { min: 25_000, max: 25_000 } });
     const fromUs = lab.nowUs;
     expect(lab.ask('s1', 'SENTINEL', 'FLUSHCONFIG')).toBe('+OK');
     expect(lab.nowUs - fromUs).toBe(25_200);
   });
 
   test('cannot be written: logged, the change stands, commands say so (S-PERSIST-1, S-PERSIST-2)', () => {
-    const lab = stage();
+    const lab = scriptedCluster();
     lab.setDisk('s1', false);
     for (const words of [
       ['FLUSHCONFIG'],
@@ -101,18 +101,18 @@ describe('1 Sentinel: the file', () => {
     ['CONFIG SET', 1, (lab: Lab) => lab.ask('s1', 'SENTINEL', 'CONFIG', 'SET', 'announce-port', '1')],
     ['DEBUG', 0, (lab: Lab) => lab.ask('s1', 'SENTINEL', 'DEBUG', 'info-period', '9000')],
   ])('%s: flushed %i times (S-PERSIST-3, S-SWITCH-6)', (_what, count, act) => {
-    expect(flushesDuring(stage(), act)).toBe(count);
+    expect(flushesDuring(scriptedCluster(), act)).toBe(count);
   });
 
   test('a failover: own vote, promotion, switch; its abort is not saved (S-PERSIST-3)', () => {
-    const lab = stage({ replicas: 1, peers: 0, quorum: 1 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0, quorum: 1 });
     const count = flushesDuring(lab, () => {
       lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
       lab.script('n2', { INFO: masterInfo('n2') }).untilSaid('s1', '+switch-master');
       lab.run(10);
     });
     expect(count).toBe(3);
-    const failed = stage({ replicas: 1, peers: 0, quorum: 1, failoverTimeoutMs: 2000 });
+    const failed = scriptedCluster({ replicas: 1, peers: 0, quorum: 1, failoverTimeoutMs: 2000 });
     expect(
       flushesDuring(failed, () => {
         failed.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
@@ -122,14 +122,14 @@ describe('1 Sentinel: the file', () => {
   });
 
   test('a first start without an id draws one and saves it, a start with an id saves nothing (S-PERSIST-3)', () => {
-    expect(stage({ settleMs: 1 }).saved('s1')!.myId).toMatch(/^[0-9a-f]{40}$/);
-    expect(stage({ settleMs: 1, lines: [`sentinel myid ${idOf('x')}`] }).saved('s1')).toBeNull();
+    expect(scriptedCluster({ settleMs: 1 }).saved('s1')!.myId).toMatch(/^[0-9a-f]{40}$/);
+    expect(scriptedCluster({ settleMs: 1, lines: [`sentinel myid ${idOf('x')}`] }).saved('s1')).toBeNull();
   });
 });
 
 describe('1 Sentinel: what the file holds', () => {
   test('settings, epochs, replicas and Sentinels (S-PERSIST-4)', () => {
-    const lab = stage({
+    const lab = scriptedCluster({
       quorum: 1,
       lines: [
         ...[
@@ -178,7 +178,7 @@ describe('1 Sentinel: what the file holds', () => {
   });
 
   test('a value that equals the default in force is not written, and returns as the built-in one (S-PERSIST-4)', () => {
-    const lab = stage({ peers: 0 });
+    const lab = scriptedCluster({ peers: 0 });
     lab.ask('s1', 'SENTINEL', 'DEBUG', 'default-down-after', '3000');
     lab.ask('s1', 'SENTINEL', 'FLUSHCONFIG');
     lab.kill('s1').run(100).start('s1').run(10);
@@ -186,7 +186,7 @@ describe('1 Sentinel: what the file holds', () => {
   });
 
   test('from the promotion on the new master is the monitored one, the old one is among the replicas (S-PERSIST-4, S-PERSIST-7)', () => {
-    const lab = stage({ replicas: 2, peers: 0, quorum: 1 });
+    const lab = scriptedCluster({ replicas: 2, peers: 0, quorum: 1 });
     lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     lab.untilSaid('s1', '+failover-state-wait-promotion');
     expect(lab.saved('s1')!.masters[0]!.host).toBe(addressOf('n1'));
@@ -203,7 +203,7 @@ describe('1 Sentinel: what the file holds', () => {
 
 describe('1 Sentinel: a restart', () => {
   test('remembers what is in the file, and nothing else (S-PERSIST-5)', () => {
-    const lab = stage({ quorum: 1 });
+    const lab = scriptedCluster({ quorum: 1 });
     lab.script('n2', { INFO: replicaInfo('n2', 'n1', { slave_priority: 3 }) }).run(10_500);
     lab.mute('n1').untilSaid('s1', '+try-failover');
     lab.ask('s1', 'SENTINEL', 'DEBUG', 'info-period', '500');
@@ -236,7 +236,7 @@ describe('1 Sentinel: a restart', () => {
   });
 
   test('is announced with +monitor alone; a dead master is S_DOWN down-after later, a failover may start at once (S-PERSIST-6)', () => {
-    const lab = stage({ quorum: 1, failoverTimeoutMs: 1_000_000 });
+    const lab = scriptedCluster({ quorum: 1, failoverTimeoutMs: 1_000_000 });
     lab.mute('n1').untilSaid('s1', '+try-failover');
     lab.kill('s1', 'n1').run(100).hush();
     const bootUs = lab.start('s1').nowUs;
@@ -249,7 +249,7 @@ describe('1 Sentinel: a restart', () => {
   });
 
   test('1 master, 2 replicas, 3 sentinels: a leader that dies after the promotion spreads it when it returns (S-PERSIST-7)', () => {
-    const lab = cluster();
+    const lab = settledCluster();
     lab.kill('r1').until(() => lab.said.some(({ event }) => event === '+promoted-slave'));
     const promotion = lab.said.find(({ event }) => event === '+promoted-slave')!;
     lab.kill(promotion.node).run(1000);
@@ -308,9 +308,9 @@ describe('1 Sentinel: a file that is not as it should be', () => {
     ['none', 'Sentinel needs config file on disk to save state. Exiting...'],
     ['read-only', 'Sentinel config file is not writable: Read-only file system. Exiting...'],
   ] as const)('%s: it does not start (S-PERSIST-8)', (configFile, message) => {
-    const lab = stage({ configFile, settleMs: 1 });
+    const lab = scriptedCluster({ configFile, settleMs: 1 });
     expect(lab.isRunning('s1')).toBe(false);
-    const again = stage({ configFile, settleMs: 0 });
+    const again = scriptedCluster({ configFile, settleMs: 0 });
     expect(again.isRunning('s1')).toBe(false);
     again.start('s1').run(1);
     expect(again.lines('s1', 'fatal-config').map((line) => line.message)).toEqual([message]);
@@ -318,7 +318,7 @@ describe('1 Sentinel: a file that is not as it should be', () => {
   });
 
   test('cannot be replaced: it runs and fails over, and forgets with its process (S-PERSIST-8, S-PERSIST-9)', () => {
-    const lab = stage({ configFile: 'not-replaceable', quorum: 1, peers: 0, replicas: 1 });
+    const lab = scriptedCluster({ configFile: 'not-replaceable', quorum: 1, peers: 0, replicas: 1 });
     const { myId } = lab.sentinel('s1');
     lab
       .mute('n1')

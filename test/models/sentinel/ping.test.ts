@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest';
 import { errorReply, type Reply } from '../../../models/commands.ts';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { stage } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/stages.ts';
 
 const link = (lab: Lab) => lab.link('s1', lab.replica('s1', 'n2'));
 const status = (text: string): Reply => ({ kind: 'status', text });
 
 /** A stage whose replica gives this reply to every PING from now on. */
 function answering(reply: Reply): Lab {
-  const lab = stage({ replicas: 1, peers: 0 });
+  const lab = scriptedCluster({ replicas: 1, peers: 0 });
   return lab.script('n2', { PING: reply });
 }
 
 test('1 replica: the silence counts from the first PING that was not answered (S-PING-1)', () => {
-  const lab = stage({ replicas: 1, peers: 0, downAfterMs: 60_000 });
+  const lab = scriptedCluster({ replicas: 1, peers: 0, downAfterMs: 60_000 });
   lab.mute('n2');
   lab.until(() => link(lab).actPingUs !== 0);
   const { actPingUs, lastPingUs } = link(lab);
@@ -79,7 +79,7 @@ describe('1 replica: what a reply to PING proves', () => {
 
   test('+PONG, and nothing else, ends the count of a reboot (S-PING-3)', () => {
     const MASTER_REBOOT = 8192;
-    const lab = stage({ lines: ['sentinel master-reboot-down-after-period mymaster 60000'], peers: 0 });
+    const lab = scriptedCluster({ lines: ['sentinel master-reboot-down-after-period mymaster 60000'], peers: 0 });
     const set = () => {
       const record = lab.master('s1');
       return (record.flags & MASTER_REBOOT) !== 0;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Message } from '../../../models/commands.ts';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { cluster, names, type Setting, stage } from '../../support/stages.ts';
+import { settledCluster, numberedNames, type ClusterSetup, scriptedCluster } from '../../support/stages.ts';
 import { addressOf, helloOf, masterInfo, replicaInfo } from '../../support/wire.ts';
 
 interface Promoted {
@@ -11,9 +11,9 @@ interface Promoted {
 }
 
 /** A failover by command, up to the INFO that shows the promotion; n2 is the one. */
-function promoted(setting: Setting = {}): Promoted {
+function promoted(setting: ClusterSetup = {}): Promoted {
   const replicas = setting.replicas ?? 3;
-  const lab = stage({ peers: 1, quorum: 1, ...setting, replicas });
+  const lab = scriptedCluster({ peers: 1, quorum: 1, ...setting, replicas });
   lab.script('n2', { INFO: replicaInfo('n2', 'n1', { slave_priority: 1 }) }).run(10_500);
   lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
   lab.untilSaid('s1', '+failover-state-wait-promotion');
@@ -21,7 +21,7 @@ function promoted(setting: Setting = {}): Promoted {
     .hush()
     .script('n2', { INFO: masterInfo('n2') })
     .untilSaid('s1', '+promoted-slave');
-  return { lab, chosen: 'n2', others: names('n', replicas - 1, 3) };
+  return { lab, chosen: 'n2', others: numberedNames('n', replicas - 1, 3) };
 }
 
 const follows = (lab: Lab, name: string) => lab.script(name, { INFO: replicaInfo(name, 'n2') });
@@ -50,7 +50,7 @@ test('1 Sentinel: giving a role is one transaction of six commands, all pending 
 });
 
 test('1 master, 2 replicas, 3 sentinels: SLAVEOF costs the others both connections, the sender one (S-RECONF-2)', () => {
-  const lab = cluster();
+  const lab = settledCluster();
   expect(lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster')).toBe('+OK');
   const { message } = lab.untilSaid('s1', '+failover-state-wait-promotion');
   const chosen = message.includes(addressOf('r2')) ? 'r2' : 'r3';
@@ -156,7 +156,7 @@ describe('1 Sentinel, 3 other replicas: RECONF_SLAVES', () => {
   });
 
   test('one that is S_DOWN but connected is told too (S-RECONF-5)', () => {
-    const lab = stage({ replicas: 2, peers: 0, quorum: 1, downAfterMs: 1000 });
+    const lab = scriptedCluster({ replicas: 2, peers: 0, quorum: 1, downAfterMs: 1000 });
     lab.script('n2', { INFO: replicaInfo('n2', 'n1', { slave_priority: 1 }) }).run(10_500);
     lab.script('n3', { PING: { kind: 'error', text: 'BUSY' } }).untilSaid('s1', '+sdown', addressOf('n3'));
     lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
@@ -182,7 +182,7 @@ describe('1 Sentinel: the end of a failover', () => {
     const alone = promoted({ replicas: 1 }).lab;
     const first = alone.untilSaid('s1', '+switch-master');
     expect(first.atUs - alone.lines('s1', '+promoted-slave')[0]!.atUs).toBeLessThan(106_000);
-    const lab = stage({ replicas: 2, peers: 0, quorum: 1, downAfterMs: 1000 });
+    const lab = scriptedCluster({ replicas: 2, peers: 0, quorum: 1, downAfterMs: 1000 });
     lab.kill('n3').untilSaid('s1', '+sdown', addressOf('n3'));
     lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     lab.script('n2', { INFO: masterInfo('n2') });

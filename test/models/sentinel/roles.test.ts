@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { stage } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/stages.ts';
 import { addressOf, masterInfo, replicaInfo } from '../../support/wire.ts';
 
 const slaveofs = (lab: Lab, name: string) =>
@@ -9,7 +9,7 @@ const ABOUT_N1 = { host: addressOf('n1'), port: 6379 };
 
 describe('1 Sentinel: a role that is not the expected one', () => {
   test('a change is announced once, with the role (S-ROLE-1)', () => {
-    const lab = stage({ replicas: 1, peers: 0 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0 });
     lab.script('n1', { INFO: replicaInfo('n1', 'n9') }).run(10_500);
     lab
       .script('n1', { INFO: masterInfo('n1', ['n2']) })
@@ -28,7 +28,7 @@ describe('1 Sentinel: a role that is not the expected one', () => {
   });
 
   test('a master that reports slave is not touched (S-ROLE-3)', () => {
-    const lab = stage({ replicas: 1, peers: 0 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0 });
     lab.script('n1', { INFO: replicaInfo('n1', 'n2') }).run(20_000);
     expect(slaveofs(lab, 'n1')).toEqual([]);
     expect(lab.events('s1')).toEqual(['-role-change']);
@@ -38,7 +38,7 @@ describe('1 Sentinel: a role that is not the expected one', () => {
 describe('1 Sentinel: promotion is seen in INFO', () => {
   /** Up to the promoted replica's first INFO as a master. */
   function promoted(lines: readonly string[] = []): { lab: Lab; name: string } {
-    const lab = stage({ replicas: 2, peers: 2, quorum: 1, lines });
+    const lab = scriptedCluster({ replicas: 2, peers: 2, quorum: 1, lines });
     lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     const waiting = lab.untilSaid('s1', '+failover-state-wait-promotion');
     return { lab, name: waiting.message.includes(addressOf('n2')) ? 'n2' : 'n3' };
@@ -75,7 +75,7 @@ describe('1 Sentinel: promotion is seen in INFO', () => {
   });
 
   test('a chosen replica that was a master all along counts at its next INFO (S-ROLE-4)', () => {
-    const lab = stage({ replicas: 1, peers: 0, quorum: 1 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0, quorum: 1 });
     lab.script('n2', { INFO: masterInfo('n2') }).untilSaid('s1', '-role-change');
     lab.hush().ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     lab.untilSaid('s1', '+promoted-slave');
@@ -85,7 +85,7 @@ describe('1 Sentinel: promotion is seen in INFO', () => {
   test.each(Array.from({ length: 6 }, (_, seed) => seed))(
     'seed %i, INFO takes 80 ms: a chosen replica that was a master all along does not count before it was told (S-ROLE-4, S-FSM-5)',
     (seed) => {
-      const lab = stage({ replicas: 1, peers: 0, quorum: 1, seed });
+      const lab = scriptedCluster({ replicas: 1, peers: 0, quorum: 1, seed });
       lab.script('n2', { INFO: masterInfo('n2') }).untilSaid('s1', '-role-change');
       lab.slow('s1', 'n2', 40).run(2000);
       lab.hush().ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
@@ -97,7 +97,7 @@ describe('1 Sentinel: promotion is seen in INFO', () => {
 
 describe('1 Sentinel: a replica entry that reports master', () => {
   test('is told to follow at the second INFO, and at each one after (S-ROLE-5)', () => {
-    const lab = stage({ replicas: 1, peers: 0 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0 });
     lab.script('n2', { INFO: masterInfo('n2') });
     const seen = lab.untilSaid('s1', '-role-change');
     const converted = lab.untilSaid('s1', '+convert-to-slave');
@@ -109,7 +109,7 @@ describe('1 Sentinel: a replica entry that reports master', () => {
   });
 
   test('is left alone for 4 hello periods after it changed (S-ROLE-5)', () => {
-    const lab = stage({ replicas: 1, peers: 0 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0 });
     lab.ask('s1', 'SENTINEL', 'DEBUG', 'info-period', '300', 'publish-period', '1000');
     lab.script('n2', { INFO: masterInfo('n2') });
     const seen = lab.untilSaid('s1', '-role-change');
@@ -121,7 +121,7 @@ describe('1 Sentinel: a replica entry that reports master', () => {
   test.each(['S_DOWN master', 'master that reports slave', 'master whose INFO is old'])(
     'is left alone under a %s: it does not look sane (S-ROLE-5, S-ROLE-8)',
     (why) => {
-      const lab = stage({
+      const lab = scriptedCluster({
         replicas: 1,
         peers: 0,
         downAfterMs: why === 'S_DOWN master' ? 3000 : 60_000,
@@ -141,7 +141,7 @@ describe('1 Sentinel: a replica entry that reports master', () => {
 
   test('is left alone for 8 s after it went down; a longer outage counts from its start (S-ROLE-5, S-ROLE-9)', () => {
     const outage = (outageMs: number) => {
-      const lab = stage({ replicas: 1, peers: 0 });
+      const lab = scriptedCluster({ replicas: 1, peers: 0 });
       lab.ask('s1', 'SENTINEL', 'DEBUG', 'info-period', '300');
       lab.script('n2', { INFO: masterInfo('n2') }).run(7000);
       lab.pause('n2').untilSaid('s1', '+sdown');
@@ -170,7 +170,7 @@ describe('1 Sentinel, failover-timeout 5 s: a replica that follows somebody else
   ])(
     '%s: is told to follow the master, failover-timeout after it was seen, at each INFO (S-ROLE-6)',
     (_what, change) => {
-      const lab = stage(setting);
+      const lab = scriptedCluster(setting);
       lab.ask('s1', 'SENTINEL', 'DEBUG', 'info-period', '300');
       lab.run(500).script('n2', { INFO: replicaInfo('n2', 'n1', change) });
       lab.until(() => lab.replica('s1', 'n2').slaveConfChangeUs > lab.sentinel('s1').clockOffsetUs + 900_000);
@@ -185,14 +185,14 @@ describe('1 Sentinel, failover-timeout 5 s: a replica that follows somebody else
   );
 
   test('a replica of the right master is not touched, whatever the state of its link (S-ROLE-6)', () => {
-    const lab = stage(setting);
+    const lab = scriptedCluster(setting);
     const down = { master_link_status: 'down' as const, master_link_down_since_seconds: 99 };
     lab.script('n2', { INFO: replicaInfo('n2', 'n1', down) }).run(40_000);
     expect(slaveofs(lab, 'n2')).toEqual([]);
   });
 
   test('not within failover-timeout of its last time down (S-ROLE-6, S-ROLE-9)', () => {
-    const lab = stage({ ...setting, downAfterMs: 1000 });
+    const lab = scriptedCluster({ ...setting, downAfterMs: 1000 });
     lab.ask('s1', 'SENTINEL', 'DEBUG', 'info-period', '300');
     lab
       .run(500)
@@ -207,7 +207,7 @@ describe('1 Sentinel, failover-timeout 5 s: a replica that follows somebody else
   });
 
   test('during a failover the old master is still the measure (S-ROLE-6)', () => {
-    const lab = stage({ ...setting, replicas: 2, quorum: 1 });
+    const lab = scriptedCluster({ ...setting, replicas: 2, quorum: 1 });
     lab.ask('s1', 'SENTINEL', 'SET', 'mymaster', 'parallel-syncs', '1');
     lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     const waiting = lab.untilSaid('s1', '+failover-state-wait-promotion');
@@ -222,7 +222,7 @@ describe('1 Sentinel, failover-timeout 5 s: a replica that follows somebody else
 
 describe('1 Sentinel, 2 replicas, failover: progress of the other replica', () => {
   function reconfiguring(): { lab: Lab; chosen: string; other: string } {
-    const lab = stage({ replicas: 2, peers: 0, quorum: 1 });
+    const lab = scriptedCluster({ replicas: 2, peers: 0, quorum: 1 });
     lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     const waiting = lab.untilSaid('s1', '+failover-state-wait-promotion');
     const [chosen, other] = waiting.message.includes(addressOf('n2')) ? ['n2', 'n3'] : ['n3', 'n2'];

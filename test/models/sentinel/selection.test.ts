@@ -2,7 +2,7 @@ import { array, assert, constantFrom, integer, property, record } from 'fast-che
 import { describe, expect, test } from 'vitest';
 import { compareCandidates } from '../../../models/sentinel/selection.ts';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { names, stage } from '../../support/stages.ts';
+import { numberedNames, scriptedCluster } from '../../support/stages.ts';
 import { addressOf, replicaInfo } from '../../support/wire.ts';
 
 /** Whom `s1` would promote by command, or null. */
@@ -10,12 +10,12 @@ function choice(lab: Lab): string | null {
   const reply = lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
   if (reply !== '+OK') return null;
   const { message } = lab.untilSaid('s1', '+selected-slave');
-  return names('n', 6, 2).find((name) => message.includes(`${addressOf(name)}:`)) ?? null;
+  return numberedNames('n', 6, 2).find((name) => message.includes(`${addressOf(name)}:`)) ?? null;
 }
 
 /** Two replicas; the second one would be chosen by priority, if nothing speaks against it. */
-function favourite(setting: Parameters<typeof stage>[0] = {}, change = {}): Lab {
-  const lab = stage({ replicas: 2, peers: 0, downAfterMs: 3000, ...setting });
+function favourite(setting: Parameters<typeof scriptedCluster>[0] = {}, change = {}): Lab {
+  const lab = scriptedCluster({ replicas: 2, peers: 0, downAfterMs: 3000, ...setting });
   lab.script('n3', { INFO: replicaInfo('n3', 'n1', { slave_priority: 1, ...change }) });
   return lab.run(10_500);
 }
@@ -50,7 +50,7 @@ describe('order of the candidates', () => {
 
   test('2 replicas: as above in a running Sentinel (S-SELECT-3)', () => {
     const pick = (left: object, right: object) => {
-      const lab = stage({ replicas: 2, peers: 0 });
+      const lab = scriptedCluster({ replicas: 2, peers: 0 });
       lab
         .script('n2', { INFO: replicaInfo('n2', 'n1', left) })
         .script('n3', { INFO: replicaInfo('n3', 'n1', right) });
@@ -149,7 +149,7 @@ describe('1 Sentinel, 2 replicas: the better one is passed over', () => {
 
   test('master S_DOWN: its time down is added to that bound (S-SELECT-1)', () => {
     const allowed = (downMs: number, seconds: number) => {
-      const lab = stage({ replicas: 1, peers: 0, downAfterMs: 1000, quorum: 9 });
+      const lab = scriptedCluster({ replicas: 1, peers: 0, downAfterMs: 1000, quorum: 9 });
       const change = { master_link_status: 'down' as const, master_link_down_since_seconds: seconds };
       lab.script('n2', { INFO: replicaInfo('n2', 'n1', change) }).run(10_500);
       lab.mute('n1').untilSaid('s1', '+sdown', 'master mymaster');

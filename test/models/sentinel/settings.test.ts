@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { stage } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/stages.ts';
 import { addressOf } from '../../support/wire.ts';
 
 describe('1 Sentinel: SENTINEL SET', () => {
   const set = (...words: string[]) => ['SENTINEL', 'SET', 'mymaster', ...words];
 
   test('numbers take effect at once, are announced and saved; down-after goes to the children (S-CMD-SET-1, S-CONF-3)', () => {
-    const lab = stage();
+    const lab = scriptedCluster();
     const words = [
       ...['down-after-milliseconds', '1234', 'failover-timeout', '5', 'parallel-syncs', '6', 'QUORUM', '7'],
       ...['master-reboot-down-after-period', '0'],
@@ -35,7 +35,7 @@ describe('1 Sentinel: SENTINEL SET', () => {
     ['quorum', ' 1'],
     ['master-reboot-down-after-period', '-1'],
   ])('%s %s: invalid (S-CMD-SET-1)', (option, value) => {
-    const lab = stage({ peers: 0, settleMs: 20 });
+    const lab = scriptedCluster({ peers: 0, settleMs: 20 });
     expect(lab.ask('s1', ...set(option, value))).toBe(
       `-ERR Invalid argument '${value}' for SENTINEL SET '${option}'`,
     );
@@ -43,7 +43,7 @@ describe('1 Sentinel: SENTINEL SET', () => {
   });
 
   test('unknown options and missing values are errors; what came before stays and is saved (S-CMD-SET-1)', () => {
-    const lab = stage({ peers: 0 });
+    const lab = scriptedCluster({ peers: 0 });
     const unknown = (option: string) =>
       `-ERR Unknown option or number of arguments for SENTINEL SET '${option}'`;
     expect(lab.ask('s1', ...set('quorum', '5', 'nothing', '1'))).toBe(unknown('nothing'));
@@ -53,7 +53,7 @@ describe('1 Sentinel: SENTINEL SET', () => {
   });
 
   test('a password is not shown; empty means none (S-CMD-SET-1)', () => {
-    const lab = stage({ peers: 0 });
+    const lab = scriptedCluster({ peers: 0 });
     lab.ask('s1', ...set('auth-pass', 'secret', 'auth-user', 'eve'));
     expect(lab.lines('s1', '+set').map(({ message }) => message.split(' ').slice(4).join(' '))).toEqual([
       ...['auth-pass ******', 'auth-user eve'],
@@ -71,7 +71,7 @@ describe('1 Sentinel: SENTINEL SET', () => {
   });
 
   test('rename-command: sets, replaces, and removes with the same name (S-CMD-SET-1)', () => {
-    const lab = stage({ replicas: 0, peers: 0 });
+    const lab = scriptedCluster({ replicas: 0, peers: 0 });
     const table = () => lab.master('s1').renamedCommands;
     lab.ask('s1', ...set('rename-command', 'ping', 'PONGER'));
     expect(lab.lines('s1', '+set')[0]!.message).toContain('rename-command ping PONGER');
@@ -90,11 +90,11 @@ describe('1 Sentinel: SENTINEL SET', () => {
   });
 
   test('scripts are denied, unless the configuration allows them (S-CMD-SET-1)', () => {
-    const denied = stage({ peers: 0 });
+    const denied = scriptedCluster({ peers: 0 });
     expect(denied.ask('s1', ...set('notification-script', '/bin/true'))).toMatch(
       /^-ERR Reconfiguration of scripts path is denied for security reasons\. Check the deny-scripts-reconfig/,
     );
-    const allowed = stage({ peers: 0, lines: ['sentinel deny-scripts-reconfig no'] });
+    const allowed = scriptedCluster({ peers: 0, lines: ['sentinel deny-scripts-reconfig no'] });
     expect(allowed.ask('s1', ...set('client-reconfig-script', '/bin/true'))).toBe('+OK');
     expect(allowed.askFields('s1', 'SENTINEL', 'MASTER', 'mymaster')['client-reconfig-script']).toBe(
       '/bin/true',
@@ -107,7 +107,7 @@ describe('1 Sentinel: SENTINEL CONFIG', () => {
   const set = (...words: string[]) => ['SENTINEL', 'CONFIG', 'SET', ...words];
 
   test('GET: what matches, in order, unset texts empty (S-CMD-CONFIG-1)', () => {
-    const lab = stage({ peers: 0 });
+    const lab = scriptedCluster({ peers: 0 });
     expect(lab.ask('s1', ...get('*'))).toEqual([
       ...['resolve-hostnames', 'no', 'announce-hostnames', 'no', 'announce-ip', '', 'announce-port', '0'],
       ...['sentinel-user', '', 'sentinel-pass', ''],
@@ -117,7 +117,7 @@ describe('1 Sentinel: SENTINEL CONFIG', () => {
   });
 
   test('SET: one pair, saved (S-CMD-CONFIG-2)', () => {
-    const lab = stage({ peers: 0 });
+    const lab = scriptedCluster({ peers: 0 });
     for (const [option, value] of [
       ['resolve-hostnames', 'YES'],
       ['announce-hostnames', 'yes'],
@@ -135,7 +135,7 @@ describe('1 Sentinel: SENTINEL CONFIG', () => {
   });
 
   test('SET: errors (S-CMD-CONFIG-2)', () => {
-    const lab = stage({ peers: 0 });
+    const lab = scriptedCluster({ peers: 0 });
     const shape = '-ERR Only SENTINEL CONFIG GET <option> / SET <option> <value> are supported.';
     expect(lab.ask('s1', ...set('nothing', '1'))).toBe(
       "-ERR Invalid argument 'nothing' to SENTINEL CONFIG SET",
@@ -163,7 +163,7 @@ describe('1 Sentinel: SENTINEL CONFIG', () => {
   });
 
   test('empty credentials are unset; an empty announce-ip is an empty text (S-CMD-CONFIG-3)', () => {
-    const lab = stage({ peers: 1, lines: ['sentinel sentinel-pass sp'] });
+    const lab = scriptedCluster({ peers: 1, lines: ['sentinel sentinel-pass sp'] });
     expect(lab.heard('p1', 'AUTH')).toHaveLength(1);
     lab.ask('s1', ...set('sentinel-pass', ''));
     lab.run(2500);
@@ -176,7 +176,7 @@ describe('1 Sentinel: SENTINEL CONFIG', () => {
 
 describe('1 Sentinel: SENTINEL DEBUG', () => {
   test('shows and changes the constants; what came before an error stays (S-CMD-DEBUG-1)', () => {
-    const lab = stage({ peers: 0 });
+    const lab = scriptedCluster({ peers: 0 });
     expect(lab.ask('s1', 'SENTINEL', 'DEBUG')).toEqual([
       ...['INFO-PERIOD', '10000', 'PING-PERIOD', '1000', 'ASK-PERIOD', '1000', 'PUBLISH-PERIOD', '2000'],
       ...['DEFAULT-DOWN-AFTER', '30000', 'DEFAULT-FAILOVER-TIMEOUT', '180000', 'TILT-TRIGGER', '2000'],
@@ -209,7 +209,7 @@ describe('1 Sentinel: SENTINEL DEBUG', () => {
   });
 
   test('a default is for new masters only (S-CMD-DEBUG-1)', () => {
-    const lab = stage({ peers: 0 });
+    const lab = scriptedCluster({ peers: 0 });
     lab.ask('s1', 'SENTINEL', 'DEBUG', 'default-failover-timeout', '77');
     lab.ask('s1', 'SENTINEL', 'MONITOR', 'new', addressOf('n2'), '6379', '1');
     const timeout = (name: string) => lab.askFields('s1', 'SENTINEL', 'MASTER', name)['failover-timeout'];
@@ -220,27 +220,27 @@ describe('1 Sentinel: SENTINEL DEBUG', () => {
     [
       'tilt-trigger',
       '300',
-      (lab: ReturnType<typeof stage>) =>
+      (lab: ReturnType<typeof scriptedCluster>) =>
         lab.pause('s1').run(600).resume('s1').run(200).events('s1', '+tilt').length,
     ],
     [
       'publish-period',
       '400',
-      (lab: ReturnType<typeof stage>) =>
+      (lab: ReturnType<typeof scriptedCluster>) =>
         Math.min(1, Math.floor(lab.run(5000).heard('p1', 'PUBLISH').length / 9)),
     ],
     [
       'election-timeout',
       '1500',
-      (lab: ReturnType<typeof stage>) => {
+      (lab: ReturnType<typeof scriptedCluster>) => {
         lab.mute('n1').untilSaid('s1', '+try-failover');
         return lab.run(2700).events('s1', '-failover-abort-not-elected').length;
       },
     ],
   ])('%s %s takes effect (S-CMD-DEBUG-1)', (name, value, effect) => {
-    const lab = stage({ quorum: 1 });
+    const lab = scriptedCluster({ quorum: 1 });
     lab.ask('s1', 'SENTINEL', 'DEBUG', name, value);
     expect(effect(lab)).toBe(1);
-    expect(effect(stage({ quorum: 1 }))).toBe(0);
+    expect(effect(scriptedCluster({ quorum: 1 }))).toBe(0);
   });
 });

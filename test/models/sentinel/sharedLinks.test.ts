@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { stage } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/stages.ts';
 import { addressOf, downAnswer, helloOf, idOf } from '../../support/wire.ts';
 
 /** `s1` watches `mymaster` (n1) and `other` (n2), and knows `p1` under both. */
 function twoMasters(otherLines: readonly string[] = [], otherAddress = addressOf('p1')): Lab {
-  return stage({
+  return scriptedCluster({
     replicas: 1,
     peers: 1,
     nodeLines: {
@@ -40,7 +40,7 @@ describe('1 Sentinel, 2 masters, 1 peer known under both', () => {
   });
 
   test('a peer learned later from a hello joins the link that stands (S-LINK-15)', () => {
-    const lab = stage({
+    const lab = scriptedCluster({
       replicas: 1,
       peers: 1,
       nodeLines: { s1: ['sentinel monitor other 10.0.2.2 6379 2'] },

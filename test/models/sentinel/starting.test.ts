@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { stage } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/stages.ts';
 import { addressOf, downAnswer, helloOf } from '../../support/wire.ts';
 
 const KIND = 'IS-MASTER-DOWN-BY-ADDR';
 
 describe('1 Sentinel, 2 peers: starting a failover', () => {
   test('needs O_DOWN, and none is started while one is in progress (S-START-1)', () => {
-    const lab = stage({ quorum: 2, failoverTimeoutMs: 2000 });
+    const lab = scriptedCluster({ quorum: 2, failoverTimeoutMs: 2000 });
     lab.mute('n1').run(20_000);
     expect(lab.events('s1', '+try-failover')).toEqual([]);
     for (const peer of ['p1', 'p2']) lab.script(peer, { [KIND]: downAnswer(1, lab.sentinel('s1').myId, 1) });
@@ -19,7 +19,7 @@ describe('1 Sentinel, 2 peers: starting a failover', () => {
   });
 
   test('once failed, the next one starts twice failover-timeout after the last; that is logged once (S-START-2)', () => {
-    const lab = stage({ quorum: 1, failoverTimeoutMs: 12_000 });
+    const lab = scriptedCluster({ quorum: 1, failoverTimeoutMs: 12_000 });
     lab.mute('n1').untilSaid('s1', '+try-failover');
     const starts = [lab.master('s1').failoverStartUs];
     lab.untilSaid('s1', '-failover-abort-not-elected');
@@ -32,7 +32,7 @@ describe('1 Sentinel, 2 peers: starting a failover', () => {
   });
 
   test('a new master may fail at once: the switch clears the delay (S-START-2, S-SWITCH-3)', () => {
-    const lab = stage({ quorum: 1, failoverTimeoutMs: 1_000_000 });
+    const lab = scriptedCluster({ quorum: 1, failoverTimeoutMs: 1_000_000 });
     lab.mute('n1').untilSaid('s1', '+try-failover');
     lab.tell('s1', helloOf('p1', 'n2', { currentEpoch: 4, masterConfigEpoch: 4 }));
     expect(lab.master('s1').failoverStartUs).toBe(0);
@@ -41,7 +41,7 @@ describe('1 Sentinel, 2 peers: starting a failover', () => {
   });
 
   test('raises the epoch, announces, notes its times, and saves nothing before the own vote (S-START-3)', () => {
-    const lab = stage();
+    const lab = scriptedCluster();
     lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     expect(lab.events('s1')).toEqual(['user-failover', '+new-epoch', '+try-failover']);
     const { atUs } = lab.lines('s1', '+try-failover')[0]!;
@@ -59,14 +59,14 @@ describe('1 Sentinel, 2 peers: starting a failover', () => {
   });
 
   test.each([1, 2, 3, 4, 5, 6])('does not wait for the random start time, seed %i (S-START-4)', (seed) => {
-    const lab = stage({ seed });
+    const lab = scriptedCluster({ seed });
     lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     const [tried] = lab.lines('s1', '+try-failover');
     expect(lab.untilSaid('s1', '+elected-leader').atUs - tried!.atUs).toBeLessThan(105_000);
   });
 
   test('asks every peer at once for its vote, although it was asked less than a second ago (S-START-5)', () => {
-    const lab = stage({ quorum: 2 });
+    const lab = scriptedCluster({ quorum: 2 });
     // The first answers are 0; the one that changes the count comes 300 ms later from p2 alone.
     lab.mute('n1').untilSaid('s1', '+sdown', 'master mymaster');
     lab.run(1010).script('p2', { [KIND]: downAnswer(1) });
@@ -80,7 +80,7 @@ describe('1 Sentinel, 2 peers: starting a failover', () => {
   });
 
   test('by command asks nobody while the master is up (S-START-5, S-FORCE-2)', () => {
-    const lab = stage();
+    const lab = scriptedCluster();
     lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     lab.run(5000);
     expect(lab.heard('p1', KIND)).toEqual([]);

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { errorReply } from '../../../models/commands.ts';
 import { NO_CONNECTION } from '../../../models/sentinel/state.ts';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { stage } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/stages.ts';
 import { masterInfo, replicaInfo } from '../../support/wire.ts';
 
 const wall = (lab: Lab) => lab.nowUs + lab.sentinel('s1').clockOffsetUs;
@@ -11,7 +11,7 @@ const single = { replicas: 1, peers: 0 } as const;
 
 describe('1 replica, down-after 3 s: how long it was silent', () => {
   test('counts from the oldest unanswered PING (S-SDOWN-1)', () => {
-    const lab = stage({ ...single, literalTicks: true });
+    const lab = scriptedCluster({ ...single, literalTicks: true });
     lab.mute('n2').until(() => link(lab).actPingUs !== 0);
     const pingUs = link(lab).actPingUs;
     const down = lab.untilSaid('s1', '+sdown');
@@ -21,14 +21,14 @@ describe('1 replica, down-after 3 s: how long it was silent', () => {
   });
 
   test('an unreachable one counts from its creation: that PING was never sent (S-SDOWN-1, S-PERSIST-6)', () => {
-    const lab = stage({ ...single, nodeLines: { s1: ['sentinel known-replica mymaster 10.0.9.9 6379'] } });
+    const lab = scriptedCluster({ ...single, nodeLines: { s1: ['sentinel known-replica mymaster 10.0.9.9 6379'] } });
     const down = lab.untilSaid('s1', '+sdown', '10.0.9.9');
     expect(down.atUs / 1000).toBeGreaterThan(3000);
     expect(down.atUs / 1000).toBeLessThan(3110);
   });
 
   test('after a crash it counts from the PING of the first attempt to reconnect (S-SDOWN-2)', () => {
-    const lab = stage({ ...single, literalTicks: true });
+    const lab = scriptedCluster({ ...single, literalTicks: true });
     lab.run(1700).until(() => wall(lab) - link(lab).lastPongUs > 800_000);
     const lastPongUs = link(lab).lastPongUs;
     const killedUs = lab.kill('n2').nowUs;
@@ -40,7 +40,7 @@ describe('1 replica, down-after 3 s: how long it was silent', () => {
   });
 
   test('unresolvable after a crash: no PING is accounted, the last valid reply counts (S-SDOWN-1, S-SDOWN-2)', () => {
-    const lab = stage({
+    const lab = scriptedCluster({
       ...single,
       nodeLines: { s1: ['sentinel resolve-hostnames yes', 'sentinel known-replica mymaster ghost 6379'] },
     });
@@ -51,7 +51,7 @@ describe('1 replica, down-after 3 s: how long it was silent', () => {
   });
 
   test('down-after 500 ms, a subscription lost twice: down by the last valid reply, before it may be made again (S-SDOWN-1, S-LINK-3)', () => {
-    const lab = stage({ ...single, downAfterMs: 500, literalTicks: true });
+    const lab = scriptedCluster({ ...single, downAfterMs: 500, literalTicks: true });
     lab.run(3000).hangUpOn('s1', link(lab).pc).run(110);
     lab.until(() => link(lab).actPingUs === 0).hangUpOn('s1', link(lab).pc);
     const { lastAvailUs } = link(lab);
@@ -65,7 +65,7 @@ describe('1 replica, down-after 10 s: half-open connections', () => {
   const setting = { ...single, downAfterMs: 10_000 };
 
   test('after half of it without any reply the command connection is made anew, once in 15 s (S-SDOWN-3)', () => {
-    const lab = stage({ ...setting, literalTicks: true });
+    const lab = scriptedCluster({ ...setting, literalTicks: true });
     lab
       .run(20_000)
       .mute('n2')
@@ -87,14 +87,14 @@ describe('1 replica, down-after 10 s: half-open connections', () => {
   });
 
   test('a young connection is left alone for 15 s (S-SDOWN-3)', () => {
-    const lab = stage(setting);
+    const lab = scriptedCluster(setting);
     const { cc } = link(lab);
     lab.mute('n2').until(() => link(lab).cc !== cc);
     expect(lab.nowUs / 1000).toBeGreaterThan(15_000);
   });
 
   test('replies that prove nothing keep it (S-SDOWN-3, S-PING-4)', () => {
-    const lab = stage(setting);
+    const lab = scriptedCluster(setting);
     const { cc } = link(lab);
     lab.script('n2', { PING: errorReply('NOAUTH') }).run(60_000);
     expect(link(lab).cc).toBe(cc);
@@ -102,7 +102,7 @@ describe('1 replica, down-after 10 s: half-open connections', () => {
   });
 
   test('a subscription that was silent for 6 s is made anew, if it is older than 15 s (S-SDOWN-4)', () => {
-    const lab = stage({ ...setting, literalTicks: true });
+    const lab = scriptedCluster({ ...setting, literalTicks: true });
     // Hellos get an error: nothing is passed on to subscribers.
     const quiet = () =>
       lab.world.interact(lab.process('n2'), (state: { subscribers: number[] }) =>
@@ -126,7 +126,7 @@ describe('1 replica, down-after 10 s: half-open connections', () => {
 
 describe('1 Sentinel: S_DOWN and back', () => {
   test('a master that reports slave is S_DOWN after down-after and 20 s (S-SDOWN-5)', () => {
-    const lab = stage({ ...single, quorum: 2 });
+    const lab = scriptedCluster({ ...single, quorum: 2 });
     lab.script('n1', { INFO: replicaInfo('n1', 'n9') });
     const seen = lab.untilSaid('s1', '-role-change');
     const down = lab.untilSaid('s1', '+sdown');
@@ -138,7 +138,7 @@ describe('1 Sentinel: S_DOWN and back', () => {
   });
 
   test('+sdown notes its time, -sdown keeps it and clears SCRIPT_KILL_SENT (S-SDOWN-6, S-SDOWN-7)', () => {
-    const lab = stage(single);
+    const lab = scriptedCluster(single);
     const replica = () => lab.replica('s1', 'n2');
     lab.script('n2', { PING: errorReply('BUSY') });
     const down = lab.untilSaid('s1', '+sdown');
@@ -157,7 +157,7 @@ describe('1 Sentinel: S_DOWN and back', () => {
   ])(
     'master-reboot-down-after-period %i: a restarted master that loads for long is down: %s (S-SDOWN-8)',
     (ms, down) => {
-      const lab = stage({ ...single, lines: [`sentinel master-reboot-down-after-period mymaster ${ms}`] });
+      const lab = scriptedCluster({ ...single, lines: [`sentinel master-reboot-down-after-period mymaster ${ms}`] });
       lab.script('n1', { PING: errorReply('LOADING'), INFO: masterInfo('n1', ['n2'], 'e'.repeat(40)) });
       const reboot = lab.untilSaid('s1', '+reboot');
       // It was noticed with the ten-second INFO.
@@ -174,7 +174,7 @@ describe('1 Sentinel: S_DOWN and back', () => {
   );
 
   test('a restarted replica is not held to that period (S-SDOWN-8, S-SDOWN-9)', () => {
-    const lab = stage({ ...single, lines: ['sentinel master-reboot-down-after-period mymaster 1000'] });
+    const lab = scriptedCluster({ ...single, lines: ['sentinel master-reboot-down-after-period mymaster 1000'] });
     lab.script('n2', { PING: errorReply('LOADING'), INFO: replicaInfo('n2', 'n1', {}, 'e'.repeat(40)) });
     lab.untilSaid('s1', '+reboot');
     lab.run(60_000);
@@ -182,7 +182,7 @@ describe('1 Sentinel: S_DOWN and back', () => {
   });
 
   test('replicas and Sentinels are judged by silence alone, with the time of their master (S-SDOWN-9)', () => {
-    const lab = stage({ replicas: 1, peers: 1, downAfterMs: 4000 });
+    const lab = scriptedCluster({ replicas: 1, peers: 1, downAfterMs: 4000 });
     lab.script('n2', { INFO: masterInfo('n2') }).run(60_000);
     expect(lab.events('s1', '+sdown')).toEqual([]);
     const killedUs = lab.kill('n2', 'p1').nowUs;

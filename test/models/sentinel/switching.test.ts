@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { FAILOVER_IN_PROGRESS, MASTER_DOWN } from '../../../models/sentinel/flags.ts';
 import { Lab } from '../../support/sentinelLab.ts';
-import { monitorLines, stage } from '../../support/stages.ts';
+import { monitorLines, scriptedCluster } from '../../support/stages.ts';
 import { addressOf, downAnswer, helloOf, masterInfo, replicaInfo } from '../../support/wire.ts';
 
 const switchTo = (lab: Lab, node: string, epoch: number) =>
@@ -16,7 +16,7 @@ const ips = (lab: Lab) => {
 
 describe('1 Sentinel, 2 replicas, 2 peers: the current master address', () => {
   test('is the promoted replica from RECONF_SLAVES on; other replies keep the record (S-SWITCH-1)', () => {
-    const lab = stage({ quorum: 1 });
+    const lab = scriptedCluster({ quorum: 1 });
     lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     const { message } = lab.untilSaid('s1', '+failover-state-wait-promotion');
     const chosen = message.includes(addressOf('n2')) ? 'n2' : 'n3';
@@ -30,7 +30,7 @@ describe('1 Sentinel, 2 replicas, 2 peers: the current master address', () => {
   });
 
   test('the leader switches at the end of the tick; its script does not run again (S-SWITCH-2)', () => {
-    const lab = stage({ quorum: 1, replicas: 1, lines: ['sentinel client-reconfig-script mymaster /x'] });
+    const lab = scriptedCluster({ quorum: 1, replicas: 1, lines: ['sentinel client-reconfig-script mymaster /x'] });
     lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     lab.script('n2', { INFO: masterInfo('n2') });
     const switched = lab.untilSaid('s1', '+switch-master');
@@ -67,7 +67,7 @@ describe('1 Sentinel, 2 replicas, 2 peers: the current master address', () => {
 
 describe('1 Sentinel, 2 replicas, 2 peers: a switch', () => {
   test('clears what is about the old master and keeps the settings and epochs (S-SWITCH-3)', () => {
-    const lab = stage({ quorum: 1, downAfterMs: 1000 });
+    const lab = scriptedCluster({ quorum: 1, downAfterMs: 1000 });
     for (const peer of ['p1', 'p2']) lab.script(peer, { 'IS-MASTER-DOWN-BY-ADDR': downAnswer(1) });
     lab.mute('n1').untilSaid('s1', '+try-failover');
     lab.run(200);
@@ -117,7 +117,7 @@ describe('1 Sentinel, 2 replicas, 2 peers: a switch', () => {
   });
 
   test('the other replicas and the old master become the replicas (S-SWITCH-4)', () => {
-    const lab = stage({ replicas: 3 });
+    const lab = scriptedCluster({ replicas: 3 });
     switchTo(lab, 'n3', 1);
     expect(ips(lab)).toEqual(['n1', 'n2', 'n4'].map(addressOf));
     expect(lab.lines('s1', '+slave')).toHaveLength(3);
@@ -130,13 +130,13 @@ describe('1 Sentinel, 2 replicas, 2 peers: a switch', () => {
   });
 
   test('to an address that was no replica: all stay (S-SWITCH-4)', () => {
-    const lab = stage();
+    const lab = scriptedCluster();
     switchTo(lab, 'n9', 1);
     expect(ips(lab)).toEqual(['n1', 'n2', 'n3'].map(addressOf));
   });
 
   test('replica entries begin anew, sentinel entries go on (S-SWITCH-5)', () => {
-    const lab = stage({ quorum: 3, downAfterMs: 1000 });
+    const lab = scriptedCluster({ quorum: 3, downAfterMs: 1000 });
     lab.script('p2', { 'IS-MASTER-DOWN-BY-ADDR': downAnswer(1, 'somebody', 3) });
     lab.mute('n1').untilSaid('s1', '+sdown', 'master mymaster');
     lab.run(100);
@@ -164,7 +164,7 @@ describe('1 Sentinel, 2 replicas, 2 peers: a switch', () => {
   });
 
   test('a master that was being retried: the first connection to the new one may wait a second (S-SWITCH-3, S-LINK-3)', () => {
-    const lab = stage();
+    const lab = scriptedCluster();
     lab.kill('n1').run(2000);
     const { lastReconnUs } = lab.link('s1', lab.master('s1'));
     lab.until(() => lab.link('s1', lab.master('s1')).lastReconnUs !== lastReconnUs);
@@ -178,7 +178,7 @@ describe('1 Sentinel, 2 replicas, 2 peers: a switch', () => {
 
 describe('1 Sentinel, several masters: SENTINEL RESET and REMOVE', () => {
   const several = () =>
-    stage({
+    scriptedCluster({
       nodeLines: {
         s1: ['sentinel monitor mother 10.0.2.2 6379 1', 'sentinel monitor other 10.0.2.3 6379 1'],
       },
@@ -201,7 +201,7 @@ describe('1 Sentinel, several masters: SENTINEL RESET and REMOVE', () => {
   });
 
   test('RESET is not saved: a restart brings everybody back (S-SWITCH-6)', () => {
-    const lab = stage();
+    const lab = scriptedCluster();
     lab.ask('s1', 'SENTINEL', 'RESET', '*');
     expect(lab.saved('s1')!.masters[0]).toMatchObject({ knownReplicas: [{}, {}], knownSentinels: [{}, {}] });
     lab.kill('s1').run(100).start('s1').run(100);
@@ -209,7 +209,7 @@ describe('1 Sentinel, several masters: SENTINEL RESET and REMOVE', () => {
   });
 
   test('after RESET the majority is that of the Sentinels known again (S-SWITCH-6)', () => {
-    const lab = stage({ quorum: 1 });
+    const lab = scriptedCluster({ quorum: 1 });
     lab.ask('s1', 'SENTINEL', 'RESET', '*');
     expect(lab.ask('s1', 'SENTINEL', 'CKQUORUM', 'mymaster')).toMatch(/^\+OK 1 usable/);
     lab.tell('s1', helloOf('p1', 'n1'));
@@ -217,7 +217,7 @@ describe('1 Sentinel, several masters: SENTINEL RESET and REMOVE', () => {
   });
 
   test('REMOVE ends everything about a master, its failover too (S-SWITCH-7)', () => {
-    const lab = stage({ quorum: 1 });
+    const lab = scriptedCluster({ quorum: 1 });
     lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     expect(lab.ask('s1', 'SENTINEL', 'REMOVE', 'mymaster')).toBe('+OK');
     expect(lab.lines('s1', '-monitor')[0]!.message).toBe('master mymaster 10.0.2.1 6379');
@@ -229,7 +229,7 @@ describe('1 Sentinel, several masters: SENTINEL RESET and REMOVE', () => {
   });
 
   test('RESET of a leader in RECONF_SLAVES: the old address with the new epoch, for good (S-SWITCH-8)', () => {
-    const lab = stage({ quorum: 1, replicas: 2 });
+    const lab = scriptedCluster({ quorum: 1, replicas: 2 });
     lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     const { message } = lab.untilSaid('s1', '+failover-state-wait-promotion');
     const chosen = message.includes(addressOf('n2')) ? 'n2' : 'n3';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { stage } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/stages.ts';
 import { downAnswer, masterInfo } from '../../support/wire.ts';
 
 const INTERVALS_MS = [100, 90, 83, 76, 71, 66, 62, 58, 55, 52];
@@ -21,7 +21,7 @@ const gapsMs = (ticks: readonly number[]) => ticks.slice(1).map((at, index) => (
 
 describe('1 Sentinel: ticks', () => {
   test('the first one runs 1 ms after the start (S-TIMER-1)', () => {
-    const lab = stage({ settleMs: 0 });
+    const lab = scriptedCluster({ settleMs: 0 });
     // The id is drawn and saved first; the tick waits for that.
     const monitored = lab.untilSaid('s1', '+monitor');
     expect(monitored.atUs).toBeGreaterThanOrEqual(1000);
@@ -32,7 +32,7 @@ describe('1 Sentinel: ticks', () => {
   });
 
   test('come at intervals of 1000 / hz, hz drawn from 10 to 19 each time (S-TIMER-2)', () => {
-    const lab = stage({ literalTicks: true });
+    const lab = scriptedCluster({ literalTicks: true });
     const gaps = gapsMs(ticksDuring(lab, 120_000));
     expect([...new Set(gaps)].sort((a, b) => b - a)).toEqual(INTERVALS_MS);
     const mean = gaps.reduce((sum, gap) => sum + gap, 0) / gaps.length;
@@ -46,13 +46,13 @@ describe('1 Sentinel: ticks', () => {
   });
 
   test('are those of other Sentinels only by chance, and the same for the same seed (S-TIMER-2, S-TIMER-5)', () => {
-    const first = ticksDuring(stage({ literalTicks: true, seed: 3 }), 5000);
-    expect(ticksDuring(stage({ literalTicks: true, seed: 3 }), 5000)).toEqual(first);
-    expect(ticksDuring(stage({ literalTicks: true, seed: 4 }), 5000)).not.toEqual(first);
+    const first = ticksDuring(scriptedCluster({ literalTicks: true, seed: 3 }), 5000);
+    expect(ticksDuring(scriptedCluster({ literalTicks: true, seed: 3 }), 5000)).toEqual(first);
+    expect(ticksDuring(scriptedCluster({ literalTicks: true, seed: 4 }), 5000)).not.toEqual(first);
   });
 
   test('count their interval from the end of the last one, flushes included (S-TIMER-3)', () => {
-    const lab = stage({ literalTicks: true, quorum: 1, peers: 0, fsyncUs: { min: 37_000, max: 37_000 } });
+    const lab = scriptedCluster({ literalTicks: true, quorum: 1, peers: 0, fsyncUs: { min: 37_000, max: 37_000 } });
     lab.mute('n1');
     const tried = lab.untilSaid('s1', '+try-failover');
     const voteEndUs = tried.atUs + 37_000;
@@ -63,7 +63,7 @@ describe('1 Sentinel: ticks', () => {
   });
 
   test('that have nothing to do are passed over: in a steady minute each one sends something (S-TIMER-2)', () => {
-    const lab = stage();
+    const lab = scriptedCluster();
     const ticks = ticksDuring(lab, 60_000);
     lab.run(1);
     const sentAt = new Set(
@@ -74,7 +74,7 @@ describe('1 Sentinel: ticks', () => {
   });
 
   test('are not moved by `hz`: INFO shows the drawn one (S-TIMER-4)', () => {
-    const lab = stage({ literalTicks: true, nodeLines: { s1: ['hz 100'] } });
+    const lab = scriptedCluster({ literalTicks: true, nodeLines: { s1: ['hz 100'] } });
     for (let i = 0; i < 20; i++) {
       lab.run(130);
       const text = String(lab.ask('s1', 'INFO', 'server'));
@@ -87,14 +87,14 @@ describe('1 Sentinel: ticks', () => {
   });
 
   test('come first after a freeze, before the queued replies are read (S-TIMER-6)', () => {
-    const lab = stage({ downAfterMs: 1000 });
+    const lab = scriptedCluster({ downAfterMs: 1000 });
     // PINGs to three servers are on their way when the process freezes for 1.5 s: longer than down-after, too short for TILT.
     lab.until(() => lab.link('s1', lab.master('s1')).actPingUs !== 0);
     lab.pause('s1').run(1500).resume('s1').run(300);
     const downAndBack = ['+sdown', '+sdown', '+sdown', '-sdown', '-sdown', '-sdown'];
     expect(lab.events('s1', '+tilt', '+sdown', '-sdown')).toEqual(downAndBack);
     // The same freeze without a reply in the queue.
-    const silent = stage({ downAfterMs: 1000 });
+    const silent = scriptedCluster({ downAfterMs: 1000 });
     silent.mute('n1');
     silent.until(() => silent.link('s1', silent.master('s1')).actPingUs !== 0);
     silent.pause('s1').run(1500).resume('s1').run(300);
@@ -104,10 +104,10 @@ describe('1 Sentinel: ticks', () => {
 
 describe('1 Sentinel: order inside a tick', () => {
   test('1 master: TILT is checked before the master is handled (S-TIMER-7)', () => {
-    const lab = stage({ downAfterMs: 1000 });
+    const lab = scriptedCluster({ downAfterMs: 1000 });
     lab.mute('n1');
     lab.untilSaid('s1', '+sdown');
-    const other = stage({ downAfterMs: 1000 });
+    const other = scriptedCluster({ downAfterMs: 1000 });
     other.mute('n1').run(950);
     // In the tick in which the silence would be long enough, the jump of the clock has been seen already.
     other.jumpClock('s1', 5000).run(500);
@@ -115,7 +115,7 @@ describe('1 Sentinel: order inside a tick', () => {
   });
 
   test('1 master, 1 replica: reconnect, commands, then the down state: a new link is not judged at once (S-TIMER-9)', () => {
-    const lab = stage({ replicas: 1, peers: 0 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0 });
     lab.kill('n2').run(2000).start('n2');
     const pings = () => lab.heard('n2', 'PING').length;
     lab.until(() => lab.isRunning('n2') && pings() > 0, 3000);
@@ -128,7 +128,7 @@ describe('1 Sentinel: order inside a tick', () => {
   });
 
   test('1 master, quorum 1: +sdown, +odown, start and own vote are one tick (S-TIMER-9, S-TIMER-10)', () => {
-    const lab = stage({ quorum: 1, peers: 2, fsyncUs: { min: 0, max: 0 } });
+    const lab = scriptedCluster({ quorum: 1, peers: 2, fsyncUs: { min: 0, max: 0 } });
     lab.mute('n1');
     const down = lab.untilSaid('s1', '+sdown');
     const inTick = lab
@@ -139,7 +139,7 @@ describe('1 Sentinel: order inside a tick', () => {
   });
 
   test('2 masters in UPDATE_CONFIG: the last one is switched in a tick, the other one in the next (S-TIMER-8)', () => {
-    const lab = stage({
+    const lab = scriptedCluster({
       replicas: 1,
       peers: 0,
       quorum: 1,
@@ -167,7 +167,7 @@ describe('1 Sentinel: order inside a tick', () => {
   });
 
   test('failover states advance one tick at a time (S-TIMER-10)', () => {
-    const lab = stage({ quorum: 1, peers: 2, fsyncUs: { min: 0, max: 0 } });
+    const lab = scriptedCluster({ quorum: 1, peers: 2, fsyncUs: { min: 0, max: 0 } });
     for (const peer of ['p1', 'p2'])
       lab.script(peer, { 'IS-MASTER-DOWN-BY-ADDR': downAnswer(1, lab.sentinel('s1').myId, 1) });
     lab.mute('n1');
@@ -177,7 +177,7 @@ describe('1 Sentinel: order inside a tick', () => {
   });
 
   test('O_DOWN shortens the INFO period of the replicas in the same tick (S-TIMER-10)', () => {
-    const lab = stage({ quorum: 1 });
+    const lab = scriptedCluster({ quorum: 1 });
     lab.mute('n1');
     const down = lab.untilSaid('s1', '+odown');
     lab.run(50);
@@ -186,7 +186,7 @@ describe('1 Sentinel: order inside a tick', () => {
   });
 
   test('questions of a starting failover leave after the flush of the own vote (S-TIMER-11)', () => {
-    const lab = stage({ quorum: 1, fsyncUs: { min: 30_000, max: 30_000 } });
+    const lab = scriptedCluster({ quorum: 1, fsyncUs: { min: 30_000, max: 30_000 } });
     lab.mute('n1');
     const tried = lab.untilSaid('s1', '+try-failover');
     lab.run(100);

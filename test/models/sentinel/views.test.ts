@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { errorReply } from '../../../models/commands.ts';
 import * as flags from '../../../models/sentinel/flags.ts';
 import { flagWords } from '../../../models/sentinel/views.ts';
-import { stage } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/stages.ts';
 import { downAnswer, fieldsOf, helloOf, idOf, replicaInfo } from '../../support/wire.ts';
 
 const COMMON = ['name', 'ip', 'port', 'runid', 'flags', 'link-pending-commands', 'link-refcount'];
@@ -27,7 +27,7 @@ describe('1 Sentinel: flags', () => {
   ] as const;
 
   test('each has its word; a reboot has none before 7.2 (S-CMD-3)', () => {
-    const lab = stage({ peers: 0 });
+    const lab = scriptedCluster({ peers: 0 });
     const master = lab.master('s1');
     for (const [bit, word] of WORDS) {
       master.flags = bit;
@@ -38,7 +38,7 @@ describe('1 Sentinel: flags', () => {
   });
 
   test('all at once stand in their order, disconnected after the types (S-CMD-3)', () => {
-    const lab = stage({ peers: 0 });
+    const lab = scriptedCluster({ peers: 0 });
     const master = lab.master('s1');
     master.flags = WORDS.reduce((all, [bit]) => all | bit, 0);
     const words = WORDS.map(([, word]) => word);
@@ -54,7 +54,7 @@ describe('1 Sentinel: flags', () => {
 
 describe('1 Sentinel: instances as maps', () => {
   test('master: its fields in order, nothing that does not apply (S-CMD-3)', () => {
-    const lab = stage();
+    const lab = scriptedCluster();
     expect(Object.keys(lab.askFields('s1', 'SENTINEL', 'MASTER', 'mymaster'))).toEqual([
       ...[...COMMON, ...PINGS, 'down-after-milliseconds', ...ROLE, 'config-epoch', 'num-slaves'],
       ...['num-other-sentinels', 'quorum', 'failover-timeout', 'parallel-syncs'],
@@ -62,7 +62,7 @@ describe('1 Sentinel: instances as maps', () => {
   });
 
   test('master down, with scripts, in a failover: all its fields (S-CMD-3)', () => {
-    const lab = stage({
+    const lab = scriptedCluster({
       quorum: 1,
       lines: ['sentinel notification-script mymaster /n', 'sentinel client-reconfig-script mymaster /c'],
     });
@@ -95,7 +95,7 @@ describe('1 Sentinel: instances as maps', () => {
   });
 
   test('replica: its fields in order; what INFO says (S-CMD-3)', () => {
-    const lab = stage({ replicas: 1 });
+    const lab = scriptedCluster({ replicas: 1 });
     const map = () => fieldsOf((lab.ask('s1', 'SENTINEL', 'REPLICAS', 'mymaster') as unknown[])[0]);
     expect(Object.keys(map())).toEqual([
       ...[
@@ -120,7 +120,7 @@ describe('1 Sentinel: instances as maps', () => {
   });
 
   test('replica never polled: the values of its creation (S-CMD-3)', () => {
-    const lab = stage({
+    const lab = scriptedCluster({
       replicas: 0,
       peers: 0,
       nodeLines: { s1: ['sentinel known-replica mymaster 10.0.9.9 1'] },
@@ -132,7 +132,7 @@ describe('1 Sentinel: instances as maps', () => {
   });
 
   test('Sentinel: its fields in order; the vote that it reported (S-CMD-3)', () => {
-    const lab = stage({ peers: 1 });
+    const lab = scriptedCluster({ peers: 1 });
     const map = () => fieldsOf((lab.ask('s1', 'SENTINEL', 'SENTINELS', 'mymaster') as unknown[])[0]);
     expect(Object.keys(map())).toEqual([
       ...[
@@ -156,7 +156,7 @@ describe('1 Sentinel: instances as maps', () => {
   });
 
   test('replicas that are not announced are left out, but counted; masters never are (S-CMD-3, S-SELECT-4)', () => {
-    const lab = stage({ replicas: 2, peers: 0 });
+    const lab = scriptedCluster({ replicas: 2, peers: 0 });
     lab.script('n2', { INFO: replicaInfo('n2', 'n1', { replica_announced: false }) });
     lab.script('n1', { INFO: replicaInfo('n1', 'n9', { replica_announced: false }) }).run(10_500);
     const replicas = lab.ask('s1', 'SENTINEL', 'REPLICAS', 'mymaster') as unknown[];
@@ -166,7 +166,7 @@ describe('1 Sentinel: instances as maps', () => {
   });
 
   test('flags: a lost connection shows (S-LINK-2)', () => {
-    const lab = stage({ replicas: 1, peers: 0 });
+    const lab = scriptedCluster({ replicas: 1, peers: 0 });
     lab.kill('n2').run(1);
     expect(fieldsOf((lab.ask('s1', 'SENTINEL', 'REPLICAS', 'mymaster') as unknown[])[0]).flags).toBe(
       'slave,disconnected',
@@ -181,7 +181,7 @@ describe('1 Sentinel: CKQUORUM', () => {
   test.each([0, 1, 2, 3, 4].flatMap((down) => [1, 2, 3, 5, 6].map((quorum) => ({ down, quorum }))))(
     '4 peers, $down of them S_DOWN, quorum $quorum (S-CMD-CKQ-1)',
     ({ down, quorum }) => {
-      const lab = stage({ peers: 4, quorum, downAfterMs: 500 });
+      const lab = scriptedCluster({ peers: 4, quorum, downAfterMs: 500 });
       for (let i = 1; i <= down; i++) lab.script(`p${i}`, { PING: errorReply('BUSY') });
       lab.run(2000);
       const usable = 5 - down;
@@ -195,7 +195,7 @@ describe('1 Sentinel: CKQUORUM', () => {
   );
 
   test('a peer without connection and hellos is usable as long as it is not S_DOWN (S-CMD-CKQ-1)', () => {
-    const lab = stage({ peers: 1, downAfterMs: 60_000 });
+    const lab = scriptedCluster({ peers: 1, downAfterMs: 60_000 });
     lab.kill('p1').run(20_000);
     expect(lab.ask('s1', 'SENTINEL', 'CKQUORUM', 'mymaster')).toMatch(/^\+OK 2 usable/);
   });
@@ -205,7 +205,7 @@ describe('1 Sentinel: INFO', () => {
   const sections = (text: unknown) => [...String(text).matchAll(/# (\w+)/g)].map(([, name]) => name);
 
   test('five sections; all of them, or those that are named (S-CMD-INFO)', () => {
-    const lab = stage({ peers: 0 });
+    const lab = scriptedCluster({ peers: 0 });
     const all = ['Server', 'Clients', 'Stats', 'CPU', 'Sentinel'];
     for (const words of [[], ['default'], ['all'], ['EVERYTHING']]) {
       expect(sections(lab.ask('s1', 'INFO', ...words))).toEqual(all);
@@ -218,7 +218,7 @@ describe('1 Sentinel: INFO', () => {
   });
 
   test('the Sentinel section: state of each master, this one counted (S-CMD-INFO)', () => {
-    const lab = stage({ quorum: 2 });
+    const lab = scriptedCluster({ quorum: 2 });
     const text = () => String(lab.ask('s1', 'INFO', 'sentinel')).split('\r\n');
     expect(text()).toEqual([
       ...['# Sentinel', 'sentinel_masters:1', 'sentinel_tilt:0', 'sentinel_tilt_since_seconds:-1'],

@@ -1,18 +1,18 @@
 import { array, assert, constantFrom, integer, property, record } from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { stage } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/stages.ts';
 import { addressOf, helloOf } from '../../support/wire.ts';
 
 const askVote = (lab: Lab, epoch: number, runId: string, node = 'n1') =>
   lab.ask('s1', 'SENTINEL', 'is-master-down-by-addr', addressOf(node), '6379', String(epoch), runId);
 const wall = (lab: Lab) => lab.nowUs + lab.sentinel('s1').clockOffsetUs;
 
-const twoMasters = () => stage({ nodeLines: { s1: ['sentinel monitor other 10.0.2.2 6379 2'] } });
+const twoMasters = () => scriptedCluster({ nodeLines: { s1: ['sentinel monitor other 10.0.2.2 6379 2'] } });
 
 describe('1 Sentinel: the vote', () => {
   test('a greater epoch is taken over, the first who asks gets the vote (S-VOTE-1)', () => {
-    const lab = stage();
+    const lab = scriptedCluster();
     expect(askVote(lab, 3, 'first')).toEqual([0, 'first', 3]);
     expect(
       lab.said.filter(({ node }) => node === 's1').map(({ event, message }) => `${event} ${message}`),
@@ -21,7 +21,7 @@ describe('1 Sentinel: the vote', () => {
   });
 
   test('is given once per epoch, never below the current one (S-VOTE-2)', () => {
-    const lab = stage();
+    const lab = scriptedCluster();
     expect(askVote(lab, 3, 'first')).toEqual([0, 'first', 3]);
     expect(askVote(lab, 3, 'second')).toEqual([0, 'first', 3]);
     expect(askVote(lab, 2, 'second')).toEqual([0, 'first', 3]);
@@ -65,13 +65,13 @@ describe('1 Sentinel: the vote', () => {
   });
 
   test('needs no view of its own: the master is up, the asker unknown (S-VOTE-3)', () => {
-    const lab = stage({ peers: 0 });
+    const lab = scriptedCluster({ peers: 0 });
     expect(lab.view('s1').flags).toEqual(['master']);
     expect(askVote(lab, 1, 'stranger')).toEqual([0, 'stranger', 1]);
   });
 
   test('is given during an own attempt, in a greater epoch (S-VOTE-3)', () => {
-    const lab = stage({ quorum: 1 });
+    const lab = scriptedCluster({ quorum: 1 });
     lab.mute('n1').untilSaid('s1', '+vote-for-leader');
     const { myId } = lab.sentinel('s1');
     expect(askVote(lab, 1, 'rival')).toEqual([1, myId, 1]);
@@ -80,7 +80,7 @@ describe('1 Sentinel: the vote', () => {
 
   test('for another moves the own start time by 0 to 999 ms from now, for itself it does not (S-VOTE-1, S-VOTE-4)', () => {
     const delays = new Set<number>();
-    const lab = stage();
+    const lab = scriptedCluster();
     const { myId } = lab.sentinel('s1');
     askVote(lab, 1, myId.toUpperCase());
     expect(lab.master('s1').failoverStartUs).toBe(0);
@@ -96,7 +96,7 @@ describe('1 Sentinel: the vote', () => {
   });
 
   test('for another keeps it from starting for twice failover-timeout (S-VOTE-4, S-START-2)', () => {
-    const lab = stage({ quorum: 1, failoverTimeoutMs: 10_000 });
+    const lab = scriptedCluster({ quorum: 1, failoverTimeoutMs: 10_000 });
     askVote(lab, 1, 'rival');
     const votedUs = lab.nowUs;
     const startUs = lab.master('s1').failoverStartUs;
@@ -107,7 +107,7 @@ describe('1 Sentinel: the vote', () => {
   });
 
   test('for another restarts the time-out of an own election (S-VOTE-4, S-FSM-3)', () => {
-    const lab = stage({ quorum: 1 });
+    const lab = scriptedCluster({ quorum: 1 });
     lab.mute('n1').untilSaid('s1', '+try-failover');
     lab.run(6000);
     askVote(lab, 7, 'rival');
@@ -121,7 +121,7 @@ describe('1 Sentinel: the vote', () => {
 
 describe('1 Sentinel: the vote and the disk', () => {
   test('both flushes come before the reply (S-VOTE-5)', () => {
-    const lab = stage({ fsyncUs: { min: 30_000, max: 30_000 } });
+    const lab = scriptedCluster({ fsyncUs: { min: 30_000, max: 30_000 } });
     const fromUs = lab.nowUs;
     askVote(lab, 1, 'me');
     expect(lab.nowUs - fromUs).toBe(60_000 + 200);
@@ -130,7 +130,7 @@ describe('1 Sentinel: the vote and the disk', () => {
   });
 
   test('that cannot be written is logged; the vote is given all the same (S-VOTE-5)', () => {
-    const lab = stage();
+    const lab = scriptedCluster();
     lab.setDisk('s1', false);
     expect(askVote(lab, 1, 'me')).toEqual([0, 'me', 1]);
     expect(lab.events('s1')).toEqual([
@@ -142,7 +142,7 @@ describe('1 Sentinel: the vote and the disk', () => {
   });
 
   test('after a restart the epoch is known, the name is not: no second vote (S-VOTE-6)', () => {
-    const lab = stage();
+    const lab = scriptedCluster();
     askVote(lab, 2, 'me');
     lab.kill('s1').run(100).start('s1').run(500);
     expect(askVote(lab, 2, 'you')).toEqual([0, '*', 2]);
@@ -150,7 +150,7 @@ describe('1 Sentinel: the vote and the disk', () => {
   });
 
   test('a vote that was not saved can be given again after a restart (S-VOTE-6, S-PERSIST-9)', () => {
-    const lab = stage();
+    const lab = scriptedCluster();
     lab.setDisk('s1', false);
     askVote(lab, 2, 'me');
     lab.kill('s1').run(100).start('s1').run(500);

@@ -1,7 +1,7 @@
 /** The timing walk-through of the reference, over seeds: every run within its bounds. */
 import { describe, expect, test } from 'vitest';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { cluster } from '../../support/stages.ts';
+import { settledCluster } from '../../support/stages.ts';
 import { addressOf } from '../../support/wire.ts';
 
 const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12];
@@ -18,7 +18,7 @@ interface Story {
 }
 
 function story(seed: number, fault: 'kill' | 'pause'): Story {
-  const lab = cluster({ seed, downAfterMs: D });
+  const lab = settledCluster({ seed, downAfterMs: D });
   const zeroUs = lab[fault]('r1').nowUs;
   lab.run(15_000);
   const at = (event: string, text?: string) => (first(lab, event, text).atUs - zeroUs) / 1000;
@@ -69,7 +69,7 @@ describe('1 master, 2 replicas, 3 sentinels, down-after 3 s', () => {
   test('the spread of S_DOWN: 0.2 s after a crash, up to 1.2 s when it hangs (S-TIME-1)', () => {
     const spread = (fault: 'kill' | 'pause') => {
       const values = SEEDS.map((seed) => {
-        const lab = cluster({ seed, downAfterMs: D, quorum: 9 });
+        const lab = settledCluster({ seed, downAfterMs: D, quorum: 9 });
         lab[fault]('r1').run(6000);
         const times = SENTINELS.map((name) => lab.lines(name, '+sdown')[0]!.atUs / 1000);
         return Math.max(...times) - Math.min(...times);
@@ -98,7 +98,7 @@ describe('1 master, 2 replicas, 3 sentinels, down-after 3 s', () => {
   );
 
   test('the promoted replica dies before it is seen: the attempt ends after failover-timeout (S-TIME-7)', () => {
-    const lab = cluster({ seed: 2, downAfterMs: D, failoverTimeoutMs: 8000 });
+    const lab = settledCluster({ seed: 2, downAfterMs: D, failoverTimeoutMs: 8000 });
     lab.kill('r1').until(() => first(lab, '+failover-state-wait-promotion') !== undefined);
     const waiting = first(lab, '+failover-state-wait-promotion');
     lab.kill(waiting.message.includes(addressOf('r2')) ? 'r2' : 'r3').run(40_000);
@@ -112,7 +112,7 @@ describe('1 master, 2 replicas, 3 sentinels, down-after 3 s', () => {
   });
 
   test('the promoted replica dies after it was seen: the observers fail over again at once (S-TIME-7, S-RECONF-8)', () => {
-    const lab = cluster({ seed: 2, downAfterMs: D });
+    const lab = settledCluster({ seed: 2, downAfterMs: D });
     lab.kill('r1').until(() => lab.said.filter(({ event }) => event === '+switch-master').length === 2);
     const promotion = first(lab, '+promoted-slave');
     const leader = promotion.node;

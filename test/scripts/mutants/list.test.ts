@@ -8,11 +8,11 @@ import { describe, expect, test } from 'vitest';
 import { catalogue } from '../../../properties/catalogue.ts';
 import { refusedForAReason } from '../../../properties/refusals.ts';
 import { sameDataAtTheSameOffset } from '../../../properties/sameData.ts';
-import { mutated, mutatedFile } from '../../../scripts/mutants/apply.ts';
+import { applyMutant, readMutatedFile } from '../../../scripts/mutants/apply.ts';
 import { MUTANTS } from '../../../scripts/mutants/list.ts';
-import { LEAST_SHARE } from '../../../scripts/mutants/outcome.ts';
-import { EXPLANATIONS } from '../../../scripts/mutants/survivors.ts';
-import { readVerdicts, survives, withOutcomes } from '../../../scripts/mutants/table.ts';
+import { MIN_CAUGHT_FRACTION } from '../../../scripts/mutants/outcome.ts';
+import { SURVIVOR_EXPLANATIONS } from '../../../scripts/mutants/survivors.ts';
+import { readVerdicts, isSurvivor, withOutcomes } from '../../../scripts/mutants/table.ts';
 
 const page = readFileSync('docs/mutants.md', 'utf8');
 const verdicts = readVerdicts(page);
@@ -20,7 +20,7 @@ const verdicts = readVerdicts(page);
 test.each(MUTANTS)(
   '$id: its search text occurs exactly once, and the mutated file still parses',
   (mutant) => {
-    const code = mutatedFile(mutant);
+    const code = readMutatedFile(mutant);
     expect(() => transformSync(code, { loader: 'ts' })).not.toThrow();
     expect(code).not.toBe(readFileSync(mutant.file, 'utf8'));
   },
@@ -28,9 +28,9 @@ test.each(MUTANTS)(
 
 test('a mutant that no longer applies is reported with its id, file and search text', () => {
   const mutant = { id: 'moved', file: 'models/x.ts', find: 'old', replace: 'new', rule: '', wrong: '' };
-  expect(() => mutated(mutant, 'now')).toThrow(/^mutant moved: in models\/x\.ts this stands 0 times/);
-  expect(() => mutated(mutant, 'old old')).toThrow(/stands 2 times, expected once.*\nold$/s);
-  expect(mutated(mutant, 'an old way')).toBe('an new way');
+  expect(() => applyMutant(mutant, 'now')).toThrow(/^mutant moved: in models\/x\.ts this stands 0 times/);
+  expect(() => applyMutant(mutant, 'old old')).toThrow(/stands 2 times, expected once.*\nold$/s);
+  expect(applyMutant(mutant, 'an old way')).toBe('an new way');
 });
 
 describe('the mutant list', () => {
@@ -54,17 +54,17 @@ describe('the table in docs/mutants.md', () => {
   });
 
   test('at least 95 % are caught, and every survivor is explained', () => {
-    const survivors = MUTANTS.filter(({ id }) => survives(verdicts.get(id) ?? '')).map(({ id }) => id);
-    expect(survivors.length).toBeLessThanOrEqual(MUTANTS.length * (1 - LEAST_SHARE));
-    for (const id of survivors) expect(verdicts.get(id)).toBe(`survives: ${EXPLANATIONS[id]}`);
-    for (const id of Object.keys(EXPLANATIONS)) expect(survivors).toContain(id);
+    const survivors = MUTANTS.filter(({ id }) => isSurvivor(verdicts.get(id) ?? '')).map(({ id }) => id);
+    expect(survivors.length).toBeLessThanOrEqual(MUTANTS.length * (1 - MIN_CAUGHT_FRACTION));
+    for (const id of survivors) expect(verdicts.get(id)).toBe(`survives: ${SURVIVOR_EXPLANATIONS[id]}`);
+    for (const id of Object.keys(SURVIVOR_EXPLANATIONS)) expect(survivors).toContain(id);
   });
 
   test('names only existing properties', () => {
     const properties = [...catalogue, sameDataAtTheSameOffset, refusedForAReason];
     const names = new Set(properties.map(({ name }) => name));
     for (const verdict of verdicts.values()) {
-      if (survives(verdict) || verdict.startsWith('test ')) continue;
+      if (isSurvivor(verdict) || verdict.startsWith('test ')) continue;
       for (const name of verdict.split(', '))
         expect(names.has(name) || name.startsWith('('), name).toBe(true);
     }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
-import { knownTo, redisConfLines, sentinelConfLines } from '../../../scripts/record/configFiles.ts';
-import { serverOf } from '../../../scripts/record/programs.ts';
+import { filterSupportedLines, redisConfLines, sentinelConfLines } from '../../../scripts/record/configFiles.ts';
+import { toServerVersion } from '../../../scripts/record/programs.ts';
 import { type ConfLine, parseLine } from '../../../src/domain/deployment/confFile.ts';
 import { applyRedisLines } from '../../../src/domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../../src/domain/deployment/sentinelConf.ts';
@@ -94,6 +94,6 @@ describe('the configuration files of a recording', () => {
 
 test('directives introduced in 7.0 are dropped for a 6.2 server', () => {
   const lines = ['port 6379', 'enable-debug-command yes', 'sentinel resolve-hostnames no'];
-  expect(knownTo(serverOf('redis 6.2.6'), lines)).toEqual([lines[0], lines[2]]);
-  expect(knownTo(serverOf('valkey 9.1.0'), lines)).toEqual(lines);
+  expect(filterSupportedLines(toServerVersion('redis 6.2.6'), lines)).toEqual([lines[0], lines[2]]);
+  expect(filterSupportedLines(toServerVersion('valkey 9.1.0'), lines)).toEqual(lines);
 });

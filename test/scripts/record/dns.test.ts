@@ -3,14 +3,14 @@ import { createSocket } from 'node:dgram';
 import { Resolver } from 'node:dns/promises';
 import { once } from 'node:events';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { answerTo, nameIn } from '../../../scripts/record/dns.ts';
+import { buildDnsResponse, queriedHostname } from '../../../scripts/record/dns.ts';
 
 const server = createSocket('udp4');
 const resolver = new Resolver();
 
 beforeAll(async () => {
   server.on('message', (query, { port, address }) => {
-    server.send(answerTo(query, nameIn(query) === 'r1' ? '10.77.0.2' : null), port, address);
+    server.send(buildDnsResponse(query, queriedHostname(query) === 'r1' ? '10.77.0.2' : null), port, address);
   });
   server.bind(0, '127.0.0.1');
   await once(server, 'listening');

@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import type { ClientState } from '../../../models/client/state.ts';
 import { SET } from '../../../models/client/tasks.ts';
 import type { Reply } from '../../../models/commands.ts';
-import { documentOf, type Seen } from '../../../scripts/record/document.ts';
+import { buildRecordedDocument, type Observations } from '../../../scripts/record/document.ts';
 import { redisView, sentinelViews, singleMasterOf } from '../../../scripts/record/finalViews.ts';
 import { readLog } from '../../../scripts/record/logEvents.ts';
-import { planOf } from '../../../scripts/record/plan.ts';
+import { planRecording } from '../../../scripts/record/plan.ts';
 import { parseScenario } from '../../../src/input/load/load.ts';
 import { createCluster } from '../../../src/simulation/run/cluster.ts';
 
@@ -80,7 +80,7 @@ function clientState(ackedAtMs: readonly number[], ackedBy: readonly string[]): 
   } as unknown as ClientState;
 }
 
-function observations(changes: Partial<Seen> = {}): Seen {
+function observations(changes: Partial<Observations> = {}): Observations {
   const state = clientState([-20, -5, 7100, 19_990], ['10.77.0.2', '10.77.0.2', '10.77.0.3', '10.77.0.3']);
   return {
     version: 'redis 7.0.15',
@@ -96,7 +96,7 @@ function observations(changes: Partial<Seen> = {}): Seen {
 }
 
 describe('the run result of a recording', () => {
-  const document = documentOf(planOf(SCENARIO, 3), observations());
+  const document = buildRecordedDocument(planRecording(SCENARIO, 3), observations());
 
   test('has the same header as a simulated one, with the recorded server version', () => {
     expect(document).toMatchObject({
@@ -159,14 +159,14 @@ describe('the run result of a recording', () => {
   test('reports no lost-write count unless there is exactly one master at the end', () => {
     const state = clientState([], []);
     const clients = [{ state, startUs: ZERO_US, kept: null }];
-    expect(documentOf(planOf(SCENARIO, 3), observations({ clients })).clients[0]!.lost).toBeNull();
+    expect(buildRecordedDocument(planRecording(SCENARIO, 3), observations({ clients })).clients[0]!.lost).toBeNull();
   });
 
   test.each([
     ['with', SCENARIO],
     ['without', scenarioOf([])],
   ])('%s a timeline, lists start-up events separately', (_, scenario) => {
-    const { startUp, events } = documentOf(planOf(scenario, 3), observations());
+    const { startUp, events } = buildRecordedDocument(planRecording(scenario, 3), observations());
     expect(startUp).toMatchObject([{ t: -9000, event: '+monitor' }]);
     expect(events[0]).toMatchObject({ t: -500, event: '+sdown' });
   });
@@ -174,14 +174,14 @@ describe('the run result of a recording', () => {
 
 describe('the plan of a recording', () => {
   test("has the simulator's addresses and a settling time determined by the seed", () => {
-    const plan = planOf(SCENARIO, 3);
+    const plan = planRecording(SCENARIO, 3);
     const { machines } = createCluster(SCENARIO, 4, { literalTicks: false }).world.plan;
     expect(plan.machines).toEqual(machines);
     expect(plan.machines.map(({ name }) => name)).toEqual(['r1', 'r2', 's1', 'app']);
     expect(plan.settleUs).toBeGreaterThanOrEqual(16_000_000);
     expect(plan.settleUs).toBeLessThanOrEqual(26_000_000);
-    expect(planOf(SCENARIO, 3).settleUs).toBe(plan.settleUs);
-    expect(planOf(SCENARIO, 4).settleUs).not.toBe(plan.settleUs);
+    expect(planRecording(SCENARIO, 3).settleUs).toBe(plan.settleUs);
+    expect(planRecording(SCENARIO, 4).settleUs).not.toBe(plan.settleUs);
   });
 });
 

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { openLoopback } from '../../../scripts/record/loopback.ts';
-import { Cuts } from '../../../scripts/record/network.ts';
+import { PartitionCounter } from '../../../scripts/record/network.ts';
 
 const A = { from: 'a', to: 'b' };
 const B = { from: 'b', to: 'a' };
 
 describe('partitions between machines', () => {
   test('a path that is partitioned twice must be healed twice', () => {
-    const partitions = new Cuts();
+    const partitions = new PartitionCounter();
     expect(partitions.change(['a'], ['b'], 1, true)).toEqual({ blocked: [A, B], opened: [] });
     expect(partitions.change(['a'], ['b'], 1, false)).toEqual({ blocked: [], opened: [] });
     expect(partitions.change(['a'], ['b'], -1, true)).toEqual({ blocked: [], opened: [B] });
@@ -16,7 +16,7 @@ describe('partitions between machines', () => {
   });
 
   test('healing two groups, or everything, removes all partitions between them', () => {
-    const partitions = new Cuts();
+    const partitions = new PartitionCounter();
     partitions.change(['a'], ['b', 'c'], 1, false);
     partitions.change(['a'], ['b'], 1, false);
     expect(partitions.clear(['b'], ['a'])).toEqual({ blocked: [], opened: [A] });
@@ -25,7 +25,7 @@ describe('partitions between machines', () => {
   });
 
   test('a machine in both groups is not partitioned from itself', () => {
-    expect(new Cuts().change(['a', 'b'], ['b'], 1, false)).toEqual({ blocked: [A], opened: [] });
+    expect(new PartitionCounter().change(['a', 'b'], ['b'], 1, false)).toEqual({ blocked: [A], opened: [] });
   });
 });
 

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { readRecordArguments } from '../../../scripts/record/arguments.ts';
+import { parseRecordArguments } from '../../../scripts/record/arguments.ts';
 import { parseVersion } from '../../../scripts/record/programs.ts';
-import { refuseUnrecordable } from '../../../scripts/record/refusals.ts';
+import { assertRecordable } from '../../../scripts/record/refusals.ts';
 import { loadScenario } from '../../../src/input/load/load.ts';
 import { UsageError } from '../../../src/ui/cli/usageError.ts';
 import { formatDiagnostic } from '../../../src/util/parsing/diagnostic.ts';
@@ -15,7 +15,7 @@ const TOPOLOGY = `topology:
 
 function validate(text: string, hasNamespaces: boolean): void {
   const path = join(writeFiles({ 's.yaml': TOPOLOGY + text }), 's.yaml');
-  refuseUnrecordable(path, loadScenario(path), hasNamespaces);
+  assertRecordable(path, loadScenario(path), hasNamespaces);
 }
 
 function errorsOf(text: string, hasNamespaces: boolean): string[] {
@@ -75,7 +75,7 @@ describe('unrecordable scenario features are rejected with their position', () =
 
 describe('the arguments of npm run record', () => {
   test('by default, a scenario is recorded once to standard output', () => {
-    expect(readRecordArguments(['s.yaml'])).toEqual({
+    expect(parseRecordArguments(['s.yaml'])).toEqual({
       path: 's.yaml',
       out: null,
       runs: 1,
@@ -88,18 +88,18 @@ describe('the arguments of npm run record', () => {
   });
 
   test('--parallel is limited to the number of runs', () => {
-    expect(readRecordArguments(['s.yaml', '--runs', '3', '--parallel', '8'])).toMatchObject({ parallel: 3 });
+    expect(parseRecordArguments(['s.yaml', '--runs', '3', '--parallel', '8'])).toMatchObject({ parallel: 3 });
   });
 
   test.each([[[]], [['s.yaml', '--runs', '0']], [['s.yaml', '--rums', '1']], [['a', 'b']]])(
     '%j is a usage error',
     (args) => {
-      expect(() => readRecordArguments(args)).toThrow(UsageError);
+      expect(() => parseRecordArguments(args)).toThrow(UsageError);
     },
   );
 
   test('--help lists the requirements', () => {
-    expect(readRecordArguments(['--help'])).toMatch(/iproute2/);
+    expect(parseRecordArguments(['--help'])).toMatch(/iproute2/);
   });
 });
 

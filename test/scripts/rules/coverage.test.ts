@@ -1,9 +1,9 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { type Catalogue, readCatalogue } from '../../../scripts/rules/catalogue.ts';
-import { type Evidence, judge, readDeclared, ruleCoverage } from '../../../scripts/rules/coverage.ts';
-import { idsIn } from '../../../scripts/rules/ids.ts';
-import { testTitles, withoutTexts } from '../../../scripts/rules/sources.ts';
+import { type RuleCatalogue, parseRuleCatalogue } from '../../../scripts/rules/catalogue.ts';
+import { type RuleCitations, evaluateCoverage, parseUnmodelledRules, ruleCoverage } from '../../../scripts/rules/coverage.ts';
+import { findRuleIds } from '../../../scripts/rules/ids.ts';
+import { testTitles, withoutLiterals } from '../../../scripts/rules/sources.ts';
 import { renderCoverage } from '../../../scripts/rules/table.ts';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
@@ -23,20 +23,20 @@ test('the table is at most 100 columns wide and has a line for each rule', () =>
 
 describe('finding rule citations', () => {
   test('finds numbered, named and letter-suffixed ids, and expands ranges', () => {
-    expect(idsIn('S-VOTE-3, R-OFF-2b; S-CMD-PING and S-CMD-CKQ-1, S-VOTE-3 again')).toEqual([
+    expect(findRuleIds('S-VOTE-3, R-OFF-2b; S-CMD-PING and S-CMD-CKQ-1, S-VOTE-3 again')).toEqual([
       'S-VOTE-3',
       'R-OFF-2b',
       'S-CMD-PING',
       'S-CMD-CKQ-1',
     ]);
-    expect(idsIn('S-SCRIPT-3..6')).toEqual(['S-SCRIPT-3', 'S-SCRIPT-4', 'S-SCRIPT-5', 'S-SCRIPT-6']);
-    expect(idsIn('S-DOWN, SDOWN-3, XS-VOTE-3')).toEqual([]);
+    expect(findRuleIds('S-SCRIPT-3..6')).toEqual(['S-SCRIPT-3', 'S-SCRIPT-4', 'S-SCRIPT-5', 'S-SCRIPT-6']);
+    expect(findRuleIds('S-DOWN, SDOWN-3, XS-VOTE-3')).toEqual([]);
   });
 
   test('counts ids in comments but not in string literals', () => {
     const text =
       '/** S-VOTE-1 */\nconst a = "R-ACK-1"; // S-VOTE-2\nconst b = `$' + '{a} R-ACK-2`; /* S-VOTE-3 */';
-    expect(idsIn(withoutTexts({ path: 'a.ts', text }))).toEqual(['S-VOTE-1', 'S-VOTE-2', 'S-VOTE-3']);
+    expect(findRuleIds(withoutLiterals({ path: 'a.ts', text }))).toEqual(['S-VOTE-1', 'S-VOTE-2', 'S-VOTE-3']);
   });
 
   test('collects test titles with their describe blocks, ignoring skipped tests and empty blocks', () => {
@@ -62,8 +62,8 @@ describe('finding rule citations', () => {
   test('reads single ids and ranges from the requested list of unmodelled rules only', () => {
     const text = `- S-VOTE-1: elsewhere\n\n## Rules\n\n### Not modelled\n\n- S-VOTE-2..3: because
   it is so.\n- R-ACK-1, R-ACK-2: no\n\n### In part\n\n- S-VOTE-4: half\n\n## After\n\n- S-VOTE-5: no\n`;
-    expect([...readDeclared(text, 'In part')]).toEqual([['S-VOTE-4', 'half']]);
-    expect([...readDeclared(text, 'Not modelled')]).toEqual([
+    expect([...parseUnmodelledRules(text, 'In part')]).toEqual([['S-VOTE-4', 'half']]);
+    expect([...parseUnmodelledRules(text, 'Not modelled')]).toEqual([
       ['S-VOTE-2', 'because it is so.'],
       ['S-VOTE-3', 'because it is so.'],
       ['R-ACK-1', 'no'],
@@ -73,10 +73,10 @@ describe('finding rule citations', () => {
 });
 
 describe('coverage problems', () => {
-  const catalogue: Catalogue = readCatalogue(
+  const catalogue: RuleCatalogue = parseRuleCatalogue(
     '- **S-VOTE-1** one\n- **S-VOTE-2** two ← S-VOTE-1\n- **S-VOTE-3** three\n\n1. odd\n',
   );
-  const complete: Evidence = {
+  const complete: RuleCitations = {
     files: new Map([['S-VOTE-1', ['models/a.ts']]]),
     tests: new Map([
       ['S-VOTE-1', ['test/a.test.ts']],
@@ -86,7 +86,7 @@ describe('coverage problems', () => {
     unmodelled: new Map([['S-VOTE-3', 'because']]),
     inPart: new Map(),
   };
-  const problemsWith = (change: Partial<Evidence>) => judge(catalogue, { ...complete, ...change }).problems;
+  const problemsWith = (change: Partial<RuleCitations>) => evaluateCoverage(catalogue, { ...complete, ...change }).problems;
 
   test('reports nothing when coverage is complete', () => {
     expect(problemsWith({})).toEqual([]);
@@ -121,7 +121,7 @@ describe('coverage problems', () => {
   });
 
   test('rejects a catalogue with a duplicate id or a malformed line', () => {
-    expect(() => readCatalogue('- **S-VOTE-1** one\n- **S-VOTE-1** again')).toThrow('S-VOTE-1 stands twice');
-    expect(() => readCatalogue('- S-VOTE-1 one')).toThrow('docs/rules.md:1');
+    expect(() => parseRuleCatalogue('- **S-VOTE-1** one\n- **S-VOTE-1** again')).toThrow('S-VOTE-1 stands twice');
+    expect(() => parseRuleCatalogue('- S-VOTE-1 one')).toThrow('docs/rules.md:1');
   });
 });

@@ -3,7 +3,7 @@
  * commands, errors, output formats and invalid arguments. Text after `<<` is passed as stdin.
  */
 
-export const AT_SERVERS: readonly string[] = String.raw`
+export const SERVER_COMMANDS: readonly string[] = String.raw`
 ping
 ping hello
 echo hi
@@ -201,7 +201,7 @@ flushall
   .trim()
   .split('\n');
 
-export const AT_SENTINELS: readonly string[] = `
+export const SENTINEL_COMMANDS: readonly string[] = `
 ping
 info
 info server

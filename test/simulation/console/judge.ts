@@ -7,10 +7,10 @@ import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { redisCli } from '../../../src/simulation/console/redisCli.ts';
+import { runRedisCli } from '../../../src/simulation/console/redisCli.ts';
 import type { Simulation } from '../../../src/simulation/run/simulation.ts';
 
-export interface Heard {
+export interface CliOutput {
   readonly stdout: string;
   readonly stderr: string;
   readonly exitCode: number;
@@ -41,7 +41,7 @@ export async function startCluster(folder: string): Promise<RealCluster> {
   const start = (program: string, ...args: string[]) =>
     started.push(spawn(program, args, { cwd: folder, stdio: 'ignore' }));
   start('redis-server', '--port', `${master}`, '--save', '900 1', '--repl-diskless-sync-delay', '0');
-  await waitUntil(() => typedThere(master, ['PING']).exitCode === 0);
+  await waitUntil(() => runRealCli(master, ['PING']).exitCode === 0);
   start(
     'redis-server',
     '--port',
@@ -51,12 +51,12 @@ export async function startCluster(folder: string): Promise<RealCluster> {
     '--replicaof',
     `127.0.0.1 ${master}`,
   );
-  await waitUntil(() => typedThere(master, ['INFO', 'replication']).stdout.includes('state=online'));
+  await waitUntil(() => runRealCli(master, ['INFO', 'replication']).stdout.includes('state=online'));
   const monitor = `sentinel monitor mymaster 127.0.0.1 ${master} 1`;
   writeFileSync(join(folder, 's.conf'), `port ${sentinel}\n${monitor}\nsentinel resolve-hostnames yes\n`);
   start('redis-sentinel', join(folder, 's.conf'));
   await waitUntil(() =>
-    typedThere(sentinel, ['SENTINEL', 'replicas', 'mymaster']).stdout.includes('master-host'),
+    runRealCli(sentinel, ['SENTINEL', 'replicas', 'mymaster']).stdout.includes('master-host'),
   );
   return { master, sentinel, stop: () => started.map((each) => each.kill('SIGKILL')) };
 }
@@ -68,12 +68,12 @@ async function waitUntil(condition: () => boolean): Promise<void> {
   }
 }
 
-export function typedHere(simulation: Simulation, node: string, args: readonly string[], stdin = ''): Heard {
-  const { stdout, stderr, exitCode } = redisCli(simulation, node, args, { stdin, tty: false, env: {} });
+export function runSimulatedCli(simulation: Simulation, node: string, args: readonly string[], stdin = ''): CliOutput {
+  const { stdout, stderr, exitCode } = runRedisCli(simulation, node, args, { stdin, tty: false, env: {} });
   return { stdout, stderr, exitCode };
 }
 
-export function typedThere(port: number, args: readonly string[], stdin = ''): Heard {
+export function runRealCli(port: number, args: readonly string[], stdin = ''): CliOutput {
   const { REDISCLI_AUTH: _, ...env } = process.env;
   const real = spawnSync('redis-cli', ['-p', `${port}`, ...args], { input: stdin, encoding: 'utf8', env });
   return { stdout: real.stdout, stderr: real.stderr, exitCode: real.status ?? -1 };
@@ -100,6 +100,6 @@ function maskValues(text: string): string {
   );
 }
 
-export function shape({ stdout, stderr, exitCode }: Heard): Heard {
+export function normalizeOutput({ stdout, stderr, exitCode }: CliOutput): CliOutput {
   return { stdout: maskValues(stdout), stderr: maskValues(stderr), exitCode };
 }

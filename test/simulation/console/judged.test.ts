@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { prepare } from '../../../src/input/load/prepare.ts';
-import { consolePlay } from '../../../src/simulation/console/consolePlay.ts';
-import { AT_SENTINELS, AT_SERVERS } from './commands.ts';
-import { hasRedis, type RealCluster, shape, startCluster, typedHere, typedThere } from './judge.ts';
+import { createConsoleSimulation } from '../../../src/simulation/console/consolePlay.ts';
+import { SENTINEL_COMMANDS, SERVER_COMMANDS } from './commands.ts';
+import { hasRedis, type RealCluster, normalizeOutput, startCluster, runSimulatedCli, runRealCli } from './judge.ts';
 
 const SCENARIO = `
 name: judged
@@ -21,7 +21,7 @@ duration: 1s
 describe.skipIf(!hasRedis())('1 master, 1 replica, 1 Sentinel: compared with a real Redis 7.0.15', () => {
   const folder = mkdtempSync(join(tmpdir(), 'sentinelsim-judged-'));
   writeFileSync(join(folder, 'judged.yaml'), SCENARIO);
-  const simulation = consolePlay(prepare(join(folder, 'judged.yaml')), 1);
+  const simulation = createConsoleSimulation(prepare(join(folder, 'judged.yaml')), 1);
   let real: RealCluster;
 
   beforeAll(async () => {
@@ -36,18 +36,18 @@ describe.skipIf(!hasRedis())('1 master, 1 replica, 1 Sentinel: compared with a r
     const [command = '', input = ''] = line.split('<<');
     const args = command.split(' ').filter(Boolean);
     const stdin = input.trim().replaceAll('\\n', '\n');
-    const simulated = typedHere(simulation, node, [...options, ...args], stdin);
-    const reference = typedThere(port, args, stdin);
-    expect(shape(simulated), line).toEqual(shape(reference));
+    const simulated = runSimulatedCli(simulation, node, [...options, ...args], stdin);
+    const reference = runRealCli(port, args, stdin);
+    expect(normalizeOutput(simulated), line).toEqual(normalizeOutput(reference));
   }
 
   test('redis-cli prints the same output for a real and a simulated server', () => {
-    for (const line of AT_SERVERS) expectSameOutput(line, 'm', real.master, []);
+    for (const line of SERVER_COMMANDS) expectSameOutput(line, 'm', real.master, []);
   }, 120_000);
 
   test('redis-cli prints the same output for a real and a simulated Sentinel', () => {
     // Let the Sentinel reconnect: the previous test killed its connection to the server.
     simulation.runTo(simulation.nowUs + 5_000_000);
-    for (const line of AT_SENTINELS) expectSameOutput(line, 's', real.sentinel, ['-p', '26379']);
+    for (const line of SENTINEL_COMMANDS) expectSameOutput(line, 's', real.sentinel, ['-p', '26379']);
   }, 120_000);
 });

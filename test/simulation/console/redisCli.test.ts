@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../../src/input/load/load.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
-import { consolePlay } from '../../../src/simulation/console/consolePlay.ts';
-import { logOf } from '../../../src/simulation/console/logs.ts';
-import { redisCli, type Terminal } from '../../../src/simulation/console/redisCli.ts';
+import { createConsoleSimulation } from '../../../src/simulation/console/consolePlay.ts';
+import { nodeLogOf } from '../../../src/simulation/console/logs.ts';
+import { runRedisCli, type CliEnvironment } from '../../../src/simulation/console/redisCli.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 
 const example = prepare('examples/redis-ha');
 const REDISCLI_AUTH = example.scenario.deployment.redis[0]!.config.requirepass;
-const newSimulation = () => consolePlay(example, 1);
+const newSimulation = () => createConsoleSimulation(example, 1);
 const runCli = (
   simulation: Simulation,
   from: string | undefined,
   line: string,
-  terminal: Partial<Terminal> = {},
+  terminal: Partial<CliEnvironment> = {},
 ) =>
-  redisCli(simulation, from, line.split(' '), { stdin: '', tty: false, env: { REDISCLI_AUTH }, ...terminal });
+  runRedisCli(simulation, from, line.split(' '), { stdin: '', tty: false, env: { REDISCLI_AUTH }, ...terminal });
 
 // The expected output and exit codes are those of redis-cli 7.0.15.
 test.each([
@@ -127,11 +127,11 @@ test('logs have the format of Redis and Sentinel', () => {
   const simulation = newSimulation();
   const stamp = /^\d+:[XMSC] \d\d [A-Z][a-z]{2} \d{4} \d\d:\d\d:\d\d\.\d{3} [*#] \S/;
   for (const node of ['redis-master', 'redis-sentinel-1']) {
-    const lines = logOf(simulation, node);
+    const lines = nodeLogOf(simulation, node);
     expect(lines.length).toBeGreaterThan(10);
     expect(lines.filter((line) => !stamp.test(line))).toEqual([]);
   }
-  expect(logOf(simulation, 'redis-sentinel-1')).toContainEqual(
+  expect(nodeLogOf(simulation, 'redis-sentinel-1')).toContainEqual(
     expect.stringMatching(/^1:X .* # \+monitor master mymaster [\d.]+ 6379 quorum 2$/),
   );
 });

@@ -4,20 +4,20 @@ import type { RunDocument } from '../../../src/domain/document/runDocument.ts';
 import { parseScenario } from '../../../src/input/load/load.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { APP, final, play, told } from '../../support/play.ts';
+import { APP, finalViewOf, simulateTimeline, eventsNamed } from '../../support/play.ts';
 
 const PINNED = { name: 'pinned', at: 'r1', connect: 'r1', write: '20ms' };
 const AOF = ['appendonly yes', 'save ""'];
 const NO_PERSISTENCE = ['save ""'];
 
 const lostBy = (run: RunDocument, client = 0) => run.clients[client]!.lost!;
-const keysOf = (run: RunDocument, node: string) => (final(run, node) as { keys: number }).keys;
+const keysOf = (run: RunDocument, node: string) => (finalViewOf(run, node) as { keys: number }).keys;
 
 describe('a failover', () => {
   test('a crash loses the writes that had not reached the promoted replica, none on a fast network (R-LOSS-1, R-LOSS-10)', () => {
-    const fastNetwork = play({ redis: AOF, timeline: [{ at: '0s', kill: 'r1' }] });
+    const fastNetwork = simulateTimeline({ redis: AOF, timeline: [{ at: '0s', kill: 'r1' }] });
     expect(lostBy(fastNetwork).count).toBe(0);
-    const partitioned = play({
+    const partitioned = simulateTimeline({
       timeline: [
         { at: '-500ms', cut: [['r1'], ['r2', 'r3']] },
         { at: '0s', 'power-off': 'r1' },
@@ -30,7 +30,7 @@ describe('a failover', () => {
   });
 
   test('the replica with the higher priority is promoted although another is ahead (R-LOSS-2)', () => {
-    const run = play({
+    const run = simulateTimeline({
       r3: ['replica-priority 10'],
       timeline: [
         { at: '-3s', pause: 'r3' },
@@ -39,12 +39,12 @@ describe('a failover', () => {
       ],
     });
     expect(run.failovers[0]!.to).toBe('r3');
-    expect(final(run, 'r2')).toMatchObject({ master: 'r3', link: 'up' });
+    expect(finalViewOf(run, 'r2')).toMatchObject({ master: 'r3', link: 'up' });
   });
 
   test('an isolated master acknowledges writes for min-replicas-max-lag plus up to two seconds (R-LOSS-3, R-MINREP-6)', () => {
     for (const seed of [1, 2, 3, 4, 5, 6]) {
-      const run = play({
+      const run = simulateTimeline({
         redis: ['min-replicas-to-write 1'],
         clients: [APP, PINNED],
         timeline: [{ at: '0s', isolate: 'r1', for: '40s' }],
@@ -60,7 +60,7 @@ describe('a failover', () => {
   });
 
   test('without min-replicas an isolated master acknowledges writes until it is demoted (R-LOSS-3)', () => {
-    const run = play({
+    const run = simulateTimeline({
       clients: [APP, PINNED],
       timeline: [{ at: '0s', isolate: 'r1', for: '40s' }],
       durationS: 70,
@@ -74,7 +74,7 @@ describe('a failover', () => {
       [[['r1'], ['r3']], 'old-master-still-writable'],
       [[['r1'], ['r2']], 'isolated-master'],
     ] as const) {
-      const run = play({
+      const run = simulateTimeline({
         r3: ['replica-priority 200'],
         timeline: [
           { at: '-500ms', cut },
@@ -89,7 +89,7 @@ describe('a failover', () => {
   });
 
   test('a restarted old master accepts writes from pinned clients for ten seconds (R-LOSS-5, R-SENT-3)', () => {
-    const run = play({
+    const run = simulateTimeline({
       redis: AOF,
       clients: [APP, PINNED],
       timeline: [
@@ -106,7 +106,7 @@ describe('a failover', () => {
   });
 
   test('an old master killed before its demotion loses the writes it accepted after the promotion (R-LOSS-15)', () => {
-    const run = play({
+    const run = simulateTimeline({
       timeline: [
         { at: '0s', command: ['s1', 'SENTINEL', 'FAILOVER', 'mymaster'] },
         { at: '800ms', kill: 'r1' },
@@ -119,7 +119,7 @@ describe('a failover', () => {
   });
 
   test('a planned failover loses a second of writes, then min-replicas refuses writes for ten seconds (R-LOSS-15, S-FORCE-3)', () => {
-    const run = play({
+    const run = simulateTimeline({
       redis: ['min-replicas-to-write 1'],
       timeline: [{ at: '0s', command: ['s1', 'SENTINEL', 'FAILOVER', 'mymaster'] }],
     });
@@ -132,13 +132,13 @@ describe('a failover', () => {
   });
 
   test('a resumed old master executes a few writes, is fenced, and is then demoted (R-LOSS-4, R-MINREP-11)', () => {
-    const run = play({
+    const run = simulateTimeline({
       redis: ['min-replicas-to-write 1'],
       clients: [APP, PINNED],
       timeline: [{ at: '0s', pause: 'r1', for: '25s' }],
       durationS: 60,
     });
-    const demoted = told(run, 'role-changed', 'r1')[0]!.t;
+    const demoted = eventsNamed(run, 'role-changed', 'r1')[0]!.t;
     expect(demoted - 25_000).toBeGreaterThan(9900);
     expect(demoted - 25_000).toBeLessThan(11_300);
     expect(lostBy(run, 1).count).toBeLessThan(3);
@@ -147,7 +147,7 @@ describe('a failover', () => {
 
 describe('a master restart within down-after', () => {
   test('without persistence wipes every replica (R-LOSS-7)', () => {
-    const run = play({
+    const run = simulateTimeline({
       redis: NO_PERSISTENCE,
       timeline: [
         { at: '0s', kill: 'r1' },
@@ -159,14 +159,14 @@ describe('a master restart within down-after', () => {
     expect(lostBy(run).count).toBeGreaterThan(90);
     for (const node of ['r2', 'r3']) {
       expect(keysOf(run, node)).toBe(keysOf(run, 'r1'));
-      const [wiped] = told(run, 'full-resync-done', node);
+      const [wiped] = eventsNamed(run, 'full-resync-done', node);
       expect(wiped!.t).toBeGreaterThan(5000);
       expect(wiped!.t).toBeLessThan(8500);
     }
   });
 
   test('with an older RDB rolls the replicas back to it (R-LOSS-6, R-LOSS-11, R-RST-4)', () => {
-    const run = play({
+    const run = simulateTimeline({
       timeline: [
         { at: '0s', command: ['r1', 'SAVE'] },
         { at: '5s', kill: 'r1' },
@@ -177,11 +177,11 @@ describe('a master restart within down-after', () => {
     expect(lost.first!).toBeGreaterThan(-50);
     expect(lost.last!).toBeLessThan(5000);
     expect(lost.count).toBeGreaterThan(200);
-    expect(told(run, 'partial-resync-refused', 'r1').length).toBeGreaterThan(0);
+    expect(eventsNamed(run, 'partial-resync-refused', 'r1').length).toBeGreaterThan(0);
   });
 
   test('with AOF loses nothing, and costs five to seven seconds of refused writes (R-LOSS-10, R-RST-2)', () => {
-    const run = play({
+    const run = simulateTimeline({
       redis: [...AOF, 'min-replicas-to-write 1'],
       timeline: [
         { at: '0s', kill: 'r1' },
@@ -198,7 +198,7 @@ describe('a master restart within down-after', () => {
 
 describe('power loss and persistence files', () => {
   test('power loss with AOF everysec loses at most two seconds, on every node of the machine (R-LOSS-8, R-AOF-3)', () => {
-    const run = play({
+    const run = simulateTimeline({
       redis: AOF,
       timeline: [
         { at: '10s', 'power-off': ['r1', 'r2', 'r3'] },
@@ -213,7 +213,7 @@ describe('power loss and persistence files', () => {
   });
 
   test('power loss with appendfsync no loses what the kernel had not written back (R-LOSS-9, R-AOF-4)', () => {
-    const run = play({
+    const run = simulateTimeline({
       redis: [...AOF, 'appendfsync no'],
       timeline: [
         { at: '10s', 'power-off': ['r1', 'r2', 'r3'] },
@@ -225,7 +225,7 @@ describe('power loss and persistence files', () => {
   });
 
   test('a replica that restarted empty is promoted if it is the only candidate (R-LOSS-12, R-CACHE-2)', () => {
-    const run = play({
+    const run = simulateTimeline({
       redis: NO_PERSISTENCE,
       timeline: [
         { at: '0s', kill: ['r1', 'r3'] },
@@ -238,7 +238,7 @@ describe('power loss and persistence files', () => {
   });
 
   test('with appendonly yes a restarted node loads its AOF and ignores the RDB (R-LOSS-17, R-AOF-7)', () => {
-    const run = play({
+    const run = simulateTimeline({
       redis: ['appendonly yes'],
       timeline: [
         { at: '0s', command: ['r1', 'SAVE'] },
@@ -254,7 +254,7 @@ describe('power loss and persistence files', () => {
 
 describe('states that Sentinel misjudges', () => {
   test('a master that loads its data answers PING and is never failed over (R-LOAD-2)', () => {
-    const run = play({
+    const run = simulateTimeline({
       redis: ['appendonly yes', 'key-load-delay 1000', 'loading-process-events-interval-bytes 1024'],
       dataset: { keys: 20_000, valueBytes: 10 },
       timeline: [
@@ -264,33 +264,33 @@ describe('states that Sentinel misjudges', () => {
       durationS: 18,
     });
     expect(run.failovers).toEqual([]);
-    expect(told(run, '+sdown')).toEqual([]);
+    expect(eventsNamed(run, '+sdown')).toEqual([]);
     expect(run.clients[0]!.acked).toBeLessThan(150);
   });
 
   test('after a FAILOVER that bypasses Sentinel, clients are sent to a read-only node for about 30 s (R-FO-3)', () => {
-    const run = play({
+    const run = simulateTimeline({
       downAfterMs: 3000,
       timeline: [{ at: '0s', command: ['r1', 'FAILOVER'] }],
       durationS: 60,
     });
-    expect(told(run, 'role-changed', 'r1')[0]!.t).toBeLessThan(1100);
-    const [switched] = told(run, '+switch-master');
+    expect(eventsNamed(run, 'role-changed', 'r1')[0]!.t).toBeLessThan(1100);
+    const [switched] = eventsNamed(run, '+switch-master');
     expect(switched!.t).toBeGreaterThan(23_000);
     expect(switched!.t).toBeLessThan(36_000);
   });
 
   test('FAILOVER TO with a node name uses the address of that node (R-FO-1)', () => {
-    const run = play({
+    const run = simulateTimeline({
       timeline: [{ at: '0s', command: ['r1', 'FAILOVER', 'TO', 'r3', '6379', 'TIMEOUT', '3000'] }],
       durationS: 5,
     });
     expect(run.actions[0]!.reply).toBe('OK');
-    expect(told(run, 'role-changed', 'r3').map(({ message }) => message)).toEqual(['master']);
+    expect(eventsNamed(run, 'role-changed', 'r3').map(({ message }) => message)).toEqual(['master']);
   });
 
   test('a shutdown that waits for a paused replica also holds PINGs, so the live master is failed over (R-SHUT-7)', () => {
-    const run = play({
+    const run = simulateTimeline({
       downAfterMs: 3000,
       timeline: [
         { at: '-1s', pause: 'r3' },
@@ -298,10 +298,10 @@ describe('states that Sentinel misjudges', () => {
       ],
       durationS: 30,
     });
-    const [down] = told(run, '+sdown').filter(({ message }) => message.startsWith('master'));
+    const [down] = eventsNamed(run, '+sdown').filter(({ message }) => message.startsWith('master'));
     expect(down!.t).toBeGreaterThan(3000);
     expect(down!.t).toBeLessThan(9000);
-    expect(told(run, '+switch-master')[0]!.t).toBeLessThan(10_000);
+    expect(eventsNamed(run, '+switch-master')[0]!.t).toBeLessThan(10_000);
   });
 });
 

@@ -1,11 +1,11 @@
 /** Tests container hostnames and the effect of failing lookups, on 1 master, 2 replicas and 3 Sentinels. */
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { slowNamesText } from '../../../src/analysis/clients/slowNames.ts';
+import { slowDnsWarning } from '../../../src/analysis/clients/slowNames.ts';
 import type { RunDocument } from '../../../src/domain/document/runDocument.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { play, told } from '../../support/play.ts';
+import { simulateTimeline, eventsNamed } from '../../support/play.ts';
 import { writeFiles } from '../../support/workspace.ts';
 
 const NODES = ['r1', 'r2', 'r3', 's1', 's2', 's3'];
@@ -43,7 +43,7 @@ const runFailoverTest = (folder: string): RunDocument =>
 
 describe('containers', () => {
   test('the hostname of a killed node does not resolve until it restarts, even with a fixed address', () => {
-    const failed = told(runFailoverTest(writeComposeProject('r1')), 'resolve-failed').filter(
+    const failed = eventsNamed(runFailoverTest(writeComposeProject('r1')), 'resolve-failed').filter(
       ({ t }) => t > 0,
     );
     expect(failed.length).toBeGreaterThan(10);
@@ -53,22 +53,22 @@ describe('containers', () => {
 
   test('no lookup fails if the master is referred to by its fixed address', () => {
     const run = runFailoverTest(writeComposeProject(addressOf('r1')));
-    expect(told(run, 'resolve-failed')).toEqual([]);
+    expect(eventsNamed(run, 'resolve-failed')).toEqual([]);
     expect(run.failovers[0]!.outcome).toBe('completed');
   });
 
   test('the run report gives the lookup delay that prevents failovers, only if hostnames are used', () => {
     const byHostname = prepare(join(writeComposeProject('r1'), 'compose.yaml')).scenario.deployment;
     const fixed = prepare(join(writeComposeProject(addressOf('r1')), 'compose.yaml')).scenario.deployment;
-    expect(slowNamesText(byHostname)).toMatch(/Where that took 1 s, nobody replaced r1 .* ipv4_address/);
-    expect(slowNamesText(fixed)).toBeNull();
-    expect(slowNamesText({ ...byHostname, containers: false })).toBeNull();
+    expect(slowDnsWarning(byHostname)).toMatch(/Where that took 1 s, nobody replaced r1 .* ipv4_address/);
+    expect(slowDnsWarning(fixed)).toBeNull();
+    expect(slowDnsWarning({ ...byHostname, containers: false })).toBeNull();
   });
 });
 
 describe('a slow DNS failure', () => {
   const runWithDnsFailure = (after: string) =>
-    play({
+    simulateTimeline({
       timeline: [
         { at: '0s', names: { unresolvable: 'r1', after } },
         { at: '0s', kill: 'r1' },
@@ -80,16 +80,16 @@ describe('a slow DNS failure', () => {
 
   test('of 5 ms does not affect the failover', () => {
     const run = runWithDnsFailure('5ms');
-    expect(told(run, '+tilt')).toEqual([]);
+    expect(eventsNamed(run, '+tilt')).toEqual([]);
     expect(run.failovers[0]!.promotedAt).toBeLessThan(8000);
   });
 
   test('of 3 s keeps the Sentinels in TILT until the hostname resolves again (S-HOST-1, S-TILT-2)', () => {
     const run = runWithDnsFailure('3s');
     for (const name of ['s1', 's2', 's3']) {
-      expect(told(run, '+tilt', name).length).toBeGreaterThan(10);
-      expect(told(run, '-tilt', name)).toHaveLength(1);
-      expect(told(run, '-tilt', name)[0]!.t).toBeGreaterThan(90_000);
+      expect(eventsNamed(run, '+tilt', name).length).toBeGreaterThan(10);
+      expect(eventsNamed(run, '-tilt', name)).toHaveLength(1);
+      expect(eventsNamed(run, '-tilt', name)[0]!.t).toBeGreaterThan(90_000);
     }
     expect(run.failovers).toEqual([]);
   });

@@ -1,54 +1,54 @@
 /** Tests every timeline action on 1 master, 2 replicas and 3 Sentinels. */
 import { describe, expect, test } from 'vitest';
 import type { RunDocument } from '../../../src/domain/document/runDocument.ts';
-import { APP, final, play, told } from '../../support/play.ts';
+import { APP, finalViewOf, simulateTimeline, eventsNamed } from '../../support/play.ts';
 
 describe('processes', () => {
   test('kill: the node is down, and the sentinels mark it as down after down-after', () => {
-    const run = play({ timeline: [{ at: '0s', kill: 'r1' }] });
-    expect(told(run, '+sdown')[0]!.t).toBeGreaterThan(5000);
-    expect(final(run, 'r1')).toEqual({ node: 'r1', down: true });
+    const run = simulateTimeline({ timeline: [{ at: '0s', kill: 'r1' }] });
+    expect(eventsNamed(run, '+sdown')[0]!.t).toBeGreaterThan(5000);
+    expect(finalViewOf(run, 'r1')).toEqual({ node: 'r1', down: true });
   });
 
   test('stop: a graceful shutdown, and SIGKILL when the grace period is over (R-SHUT-5)', () => {
-    const quick = play({ timeline: [{ at: '0s', stop: 'r1' }], durationS: 12 });
-    expect(told(quick, 'shutdown-requested', 'r1')).toHaveLength(1);
-    expect(told(quick, 'exited', 'r1')[0]!.t).toBeLessThan(2000);
-    const blocked = play({
+    const quick = simulateTimeline({ timeline: [{ at: '0s', stop: 'r1' }], durationS: 12 });
+    expect(eventsNamed(quick, 'shutdown-requested', 'r1')).toHaveLength(1);
+    expect(eventsNamed(quick, 'exited', 'r1')[0]!.t).toBeLessThan(2000);
+    const blocked = simulateTimeline({
       timeline: [
         { at: '0s', pause: 'r2' },
         { at: '1s', stop: 'r1' },
       ],
       durationS: 13,
     });
-    expect(told(blocked, 'shutdown-waits', 'r1')).toHaveLength(1);
-    expect(final(blocked, 'r1')).toEqual({ node: 'r1', down: true });
+    expect(eventsNamed(blocked, 'shutdown-waits', 'r1')).toHaveLength(1);
+    expect(finalViewOf(blocked, 'r1')).toEqual({ node: 'r1', down: true });
   });
 
   test('start: restarts a killed node', () => {
-    const run = play({
+    const run = simulateTimeline({
       timeline: [
         { at: '0s', kill: 'r3' },
         { at: '5s', start: 'r3' },
       ],
     });
-    expect(told(run, 'ready', 'r3')[0]!.t).toBeGreaterThan(5000);
-    expect(final(run, 'r3')).toMatchObject({ role: 'replica', link: 'up' });
+    expect(eventsNamed(run, 'ready', 'r3')[0]!.t).toBeGreaterThan(5000);
+    expect(finalViewOf(run, 'r3')).toMatchObject({ role: 'replica', link: 'up' });
   });
 
   test('pause with `for:` resumes by itself, and the run result records both actions', () => {
-    const run = play({ timeline: [{ at: '0s', pause: 'r1', for: '3s' }] });
+    const run = simulateTimeline({ timeline: [{ at: '0s', pause: 'r1', for: '3s' }] });
     expect(run.actions.map(({ t, do: action, args }) => [t, action, args])).toEqual([
       [0, 'pause', ['r1']],
       [3000, 'resume', ['r1']],
     ]);
     expect(run.clients[0]!.gaps).toHaveLength(1);
     expect(run.clients[0]!.gaps[0]![1]).toBeCloseTo(3010, -2);
-    expect(told(run, '+sdown')).toEqual([]);
+    expect(eventsNamed(run, '+sdown')).toEqual([]);
   });
 
   test('power-off: earlier command replies are kept, and commands work again after the restart', () => {
-    const run = play({
+    const run = simulateTimeline({
       timeline: [
         { at: '0s', command: ['r2', 'PING'] },
         { at: '1s', 'power-off': 'r2' },
@@ -65,16 +65,16 @@ describe('processes', () => {
   test.each([['protected-mode yes'], ['bind 127.0.0.1 -::1']])(
     '%s: remote connections are refused, but a command at the node is served (M-50)',
     (line) => {
-      const run = play({ redis: [line], timeline: [{ at: '0s', command: ['r1', 'PING'] }], durationS: 1 });
+      const run = simulateTimeline({ redis: [line], timeline: [{ at: '0s', command: ['r1', 'PING'] }], durationS: 1 });
       expect(run.actions[0]!.reply).toBe('PONG');
-      expect(final(run, 'r2')).toMatchObject({ link: 'down' });
+      expect(finalViewOf(run, 'r2')).toMatchObject({ link: 'down' });
       expect(run.clients[0]!.acked).toBe(0);
     },
   );
 
   test('power-off: the machine drops all packets, and unsynced data is lost', () => {
     const writes = { redis: ['appendonly yes', 'appendfsync everysec', 'save ""'] };
-    const killed = play({
+    const killed = simulateTimeline({
       ...writes,
       timeline: [
         { at: '10050ms', kill: ['r1', 'r2', 'r3'] },
@@ -82,7 +82,7 @@ describe('processes', () => {
       ],
       durationS: 14,
     });
-    const off = play({
+    const off = simulateTimeline({
       ...writes,
       timeline: [
         { at: '10050ms', 'power-off': ['r1', 'r2', 'r3'] },
@@ -90,7 +90,7 @@ describe('processes', () => {
       ],
       durationS: 14,
     });
-    const keys = (run: RunDocument) => (final(run, 'r1') as { keys: number }).keys;
+    const keys = (run: RunDocument) => (finalViewOf(run, 'r1') as { keys: number }).keys;
     expect(keys(killed)).toBe(killed.clients[0]!.acked);
     expect(keys(off)).toBeLessThan(keys(killed));
     expect(keys(off)).toBeGreaterThan(keys(killed) - 110);
@@ -101,7 +101,7 @@ describe('processes', () => {
 describe('network', () => {
   test('isolate and rejoin: the master is partitioned from all but a client on its machine', () => {
     const pinned = { name: 'pinned', at: 'r1', connect: 'r1', write: '20ms' };
-    const run = play({
+    const run = simulateTimeline({
       timeline: [{ at: '0s', isolate: '@master', for: '20s' }],
       clients: [APP, pinned],
       durationS: 40,
@@ -112,11 +112,11 @@ describe('network', () => {
     ]);
     expect(run.failovers[0]).toMatchObject({ from: 'r1', outcome: 'completed' });
     expect(run.clients[1]!.lost!.reasons).toHaveProperty('isolated-master');
-    expect(final(run, 'r1')).toMatchObject({ role: 'replica' });
+    expect(finalViewOf(run, 'r1')).toMatchObject({ role: 'replica' });
   });
 
   test('cut partitions two host groups, and heal removes all partitions', () => {
-    const run = play({
+    const run = simulateTimeline({
       boxes: { left: ['r1', 's1'], right: ['r2', 's2'] },
       timeline: [
         { at: '0s', cut: [['left'], ['right']] },
@@ -124,22 +124,22 @@ describe('network', () => {
       ],
       durationS: 30,
     });
-    const sdownEvents = told(run, '+sdown').map(
+    const sdownEvents = eventsNamed(run, '+sdown').map(
       ({ node, message }) => `${node} ${message.split(' ').slice(0, 2).join(' ')}`,
     );
     expect(sdownEvents).toContain('s2 master mymaster');
     expect(sdownEvents).toContain('s1 slave r2:6379');
-    expect(told(run, '+odown')).toEqual([]);
-    expect(told(run, '-sdown').length).toBe(told(run, '+sdown').length);
+    expect(eventsNamed(run, '+odown')).toEqual([]);
+    expect(eventsNamed(run, '-sdown').length).toBe(eventsNamed(run, '+sdown').length);
   });
 
   test('cut-one-way: a sentinel that gets no replies marks the master as down', () => {
-    const run = play({ timeline: [{ at: '0s', 'cut-one-way': [['r1'], ['s1']] }] });
-    expect(told(run, '+sdown').map(({ node }) => node)).toEqual(['s1']);
+    const run = simulateTimeline({ timeline: [{ at: '0s', 'cut-one-way': [['r1'], ['s1']] }] });
+    expect(eventsNamed(run, '+sdown').map(({ node }) => node)).toEqual(['s1']);
   });
 
   test('network: a latency of 300 ms for ten seconds slows writes only during that time', () => {
-    const run = play({
+    const run = simulateTimeline({
       timeline: [{ at: '0s', network: { latency: '300ms', between: [['app'], ['@master']] }, for: '10s' }],
       durationS: 20,
     });
@@ -148,13 +148,13 @@ describe('network', () => {
   });
 
   test('network: packet loss causes retransmission delays, but no lost writes', () => {
-    const run = play({ timeline: [{ at: '0s', network: { loss: 0.05 } }], durationS: 20 });
+    const run = simulateTimeline({ timeline: [{ at: '0s', network: { loss: 0.05 } }], durationS: 20 });
     expect(run.clients[0]!.gaps.length).toBeGreaterThan(0);
     expect(run.clients[0]!.lost!.count).toBe(0);
   });
 
   test('names: a restarted replica cannot sync while the hostname of its master does not resolve', () => {
-    const run = play({
+    const run = simulateTimeline({
       timeline: [
         { at: '0s', names: { unresolvable: ['r1'] }, for: '10s' },
         { at: '1s', kill: 'r3' },
@@ -162,8 +162,8 @@ describe('network', () => {
       ],
       durationS: 40,
     });
-    const attempts = told(run, 'replica-connecting', 'r3').filter(({ t }) => t < 10_000);
-    const synchronised = [...told(run, 'partial-resync', 'r3'), ...told(run, 'full-resync-started', 'r3')];
+    const attempts = eventsNamed(run, 'replica-connecting', 'r3').filter(({ t }) => t < 10_000);
+    const synchronised = [...eventsNamed(run, 'partial-resync', 'r3'), ...eventsNamed(run, 'full-resync-started', 'r3')];
     expect(attempts.length).toBeGreaterThan(5);
     expect(synchronised[0]!.t).toBeGreaterThan(10_000);
   });
@@ -171,7 +171,7 @@ describe('network', () => {
 
 describe('commands, clocks and disks', () => {
   test('command: the run result records the reply, and an error as its message', () => {
-    const run = play({
+    const run = simulateTimeline({
       timeline: [
         { at: '0s', command: ['s1', 'SENTINEL', 'CKQUORUM', 'mymaster'] },
         { at: '1s', command: ['s1', 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'other'] },
@@ -192,13 +192,13 @@ describe('commands, clocks and disks', () => {
   });
 
   test('clock: a jump of three seconds puts a sentinel into TILT for thirty seconds (S-TILT-1, S-TILT-3)', () => {
-    const run = play({ timeline: [{ at: '0s', clock: { node: 's1', by: '3s' } }], durationS: 40 });
-    expect(told(run, '+tilt').map(({ node }) => node)).toEqual(['s1']);
-    expect(told(run, '-tilt')[0]!.t).toBeGreaterThan(30_000);
+    const run = simulateTimeline({ timeline: [{ at: '0s', clock: { node: 's1', by: '3s' } }], durationS: 40 });
+    expect(eventsNamed(run, '+tilt').map(({ node }) => node)).toEqual(['s1']);
+    expect(eventsNamed(run, '-tilt')[0]!.t).toBeGreaterThan(30_000);
   });
 
   test('disk: a full disk makes writes and PING fail, so the master is failed over (R-AOF-5)', () => {
-    const run = play({
+    const run = simulateTimeline({
       redis: ['appendonly yes'],
       timeline: [{ at: '0s', disk: { node: 'r1', full: true } }],
       durationS: 30,
@@ -208,7 +208,7 @@ describe('commands, clocks and disks', () => {
   });
 
   test('restore: a node starts from its older RDB', () => {
-    const run = play({
+    const run = simulateTimeline({
       redis: ['save ""'],
       timeline: [
         { at: '0s', command: ['r1', 'SAVE'] },
@@ -220,13 +220,13 @@ describe('commands, clocks and disks', () => {
       durationS: 24,
     });
     const { acked } = run.clients[0]!;
-    const { keys } = final(run, 'r1') as { keys: number };
+    const { keys } = finalViewOf(run, 'r1') as { keys: number };
     expect(keys).toBeGreaterThan(50);
     expect(keys).toBeLessThan(acked / 2);
   });
 
   test('@leader and @replicas are resolved when the entry is applied', () => {
-    const run = play({
+    const run = simulateTimeline({
       timeline: [
         { at: '0s', kill: 'r1' },
         { at: '10s', command: ['@leader', 'PING'] },

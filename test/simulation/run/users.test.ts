@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { final, play, told } from '../../support/play.ts';
+import { finalViewOf, simulateTimeline, eventsNamed } from '../../support/play.ts';
 
 const SENTINEL_COMMANDS =
   '+multi +slaveof +ping +exec +subscribe +config|rewrite +role +publish +info +client|setname +client|kill +script|kill';
@@ -16,34 +16,34 @@ const SENTINEL = ['sentinel auth-user mymaster watchman', 'sentinel auth-pass my
 const crash = { at: '0s', kill: 'r1' };
 
 test('a failover works with separate ACL users for clients, replicas and sentinels', () => {
-  const run = play({
+  const run = simulateTimeline({
     redis: aclConfig(`allchannels ${SENTINEL_COMMANDS}`),
     sentinel: SENTINEL,
     clients: [APP],
     timeline: [crash],
   });
-  expect(told(run, '+switch-master').length).toBeGreaterThan(0);
-  expect(final(run, 'r1')).not.toMatchObject({ role: 'master' });
+  expect(eventsNamed(run, '+switch-master').length).toBeGreaterThan(0);
+  expect(finalViewOf(run, 'r1')).not.toMatchObject({ role: 'master' });
 });
 
 test('sentinels without auth-user mark a healthy master as down', () => {
   const sentinel = ['sentinel auth-pass mymaster watch'];
-  const run = play({
+  const run = simulateTimeline({
     redis: aclConfig(`allchannels ${SENTINEL_COMMANDS}`),
     sentinel,
     clients: [APP],
     timeline: [],
   });
-  expect(told(run, '+sdown').length).toBeGreaterThan(0);
-  expect(told(run, '+switch-master')).toEqual([]);
+  expect(eventsNamed(run, '+sdown').length).toBeGreaterThan(0);
+  expect(eventsNamed(run, '+switch-master')).toEqual([]);
 });
 
 test('no failover happens if the sentinel user may not use the hello channel', () => {
-  const run = play({
+  const run = simulateTimeline({
     redis: aclConfig(SENTINEL_COMMANDS),
     sentinel: SENTINEL,
     clients: [APP],
     timeline: [crash],
   });
-  expect(told(run, '+switch-master')).toEqual([]);
+  expect(eventsNamed(run, '+switch-master')).toEqual([]);
 });

@@ -2,11 +2,11 @@
  * Tests clusters that are not on one flat network: shared machines, published ports and separate networks.
  */
 import { describe, expect, test } from 'vitest';
-import { fromTheStart, type RunDocument } from '../../../src/domain/document/runDocument.ts';
+import { eventsWithStartUp, type RunDocument } from '../../../src/domain/document/runDocument.ts';
 import { parseScenario } from '../../../src/input/load/load.ts';
 import { topologyValue } from '../../../src/input/load/topologyText.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { final, told } from '../../support/play.ts';
+import { finalViewOf, eventsNamed } from '../../support/play.ts';
 
 interface TopologySpec {
   readonly redis: Readonly<Record<string, readonly string[]>>;
@@ -61,8 +61,8 @@ describe('1 master, 2 replicas and 3 sentinels on one machine', () => {
     const run = runTopology(ON_ONE_HOST);
     const [winner] = promotedReplicas(run);
     expect(['r1', 'r2']).toContain(winner);
-    expect(final(run, 's1')).toMatchObject({ master: winner, replicas: 2, sentinels: 2 });
-    expect(final(run, 'm')).toMatchObject({ down: true });
+    expect(finalViewOf(run, 's1')).toMatchObject({ master: winner, replicas: 2, sentinels: 2 });
+    expect(finalViewOf(run, 'm')).toMatchObject({ down: true });
     expect(run.clients[0]).toMatchObject({ lost: { count: 0 } });
     expect(nodeMentionsOf(run)).not.toMatch(ADDRESS);
   });
@@ -79,8 +79,8 @@ describe('1 master, 2 replicas and 3 sentinels on one machine', () => {
   test('isolating one node isolates the whole machine, and its nodes still reach each other', () => {
     const run = runTopology({ ...ON_ONE_HOST, timeline: [{ at: '0s', isolate: 'm' }] });
     expect(run.actions[0]!.args).toEqual(['m', 'r1', 'r2', 's1', 's2', 's3']);
-    expect(told(run, '+sdown')).toEqual([]);
-    expect(final(run, 'r1')).toMatchObject({ master: 'm', link: 'up' });
+    expect(eventsNamed(run, '+sdown')).toEqual([]);
+    expect(finalViewOf(run, 'r1')).toMatchObject({ master: 'm', link: 'up' });
   });
 });
 
@@ -110,7 +110,7 @@ describe('1 master, 2 replicas and 3 sentinels that reach each other through pub
     const run = runTopology(plan);
     const [winner] = promotedReplicas(run);
     expect(['r1', 'r2']).toContain(winner);
-    expect(final(run, 's1')).toMatchObject({ master: winner, replicas: 2, sentinels: 2 });
+    expect(finalViewOf(run, 's1')).toMatchObject({ master: winner, replicas: 2, sentinels: 2 });
     expect(nodeMentionsOf(run)).not.toMatch(ADDRESS);
   });
 
@@ -132,7 +132,7 @@ describe('1 master, 2 replicas and 3 sentinels that reach each other through pub
     const run = runTopology({ ...plan, redis: unannounced, timeline });
     expect(run.actions[0]!.reply).toMatch(/ip=172\.18\.0\.1,port=6380,state=online/);
     expect(promotedReplicas(run)).toEqual([]);
-    expect(told(run, '-failover-abort-no-good-slave')).not.toEqual([]);
+    expect(eventsNamed(run, '-failover-abort-no-good-slave')).not.toEqual([]);
   });
 
   test('if that gateway port is published for the master, it appears as its own replica and is demoted (S-ROLE-5)', () => {
@@ -140,7 +140,7 @@ describe('1 master, 2 replicas and 3 sentinels that reach each other through pub
     const published = { [`${HOST}:7001`]: 'm', '172.18.0.1:6379': 'm' };
     const sentinels = { s1: monitor(HOST, 7001), s2: monitor(HOST, 7001), s3: monitor(HOST, 7001) };
     const run = runTopology({ redis: unannounced, sentinels, wiring: { published }, timeline: [] });
-    const demotion = fromTheStart(run).find(({ event }) => event === '+convert-to-slave');
+    const demotion = eventsWithStartUp(run).find(({ event }) => event === '+convert-to-slave');
     expect(demotion?.message).toBe('slave m:6379 m 6379 @ jobs m 7001');
   });
 });
@@ -162,9 +162,9 @@ describe('1 master, 1 replica and 3 sentinels', () => {
     (_, host, wiring, reportedMaster) => {
       const run = runTopology({ redis, sentinels: three(monitor(host)), wiring });
       expect(promotedReplicas(run)).toEqual([]);
-      expect(final(run, 's1')).toMatchObject({ master: reportedMaster, replicas: 0, sentinels: 0 });
-      expect(final(run, 's1')).toHaveProperty('flags', expect.arrayContaining(['s_down']));
-      expect(final(run, 'r')).toMatchObject({ master: 'm' });
+      expect(finalViewOf(run, 's1')).toMatchObject({ master: reportedMaster, replicas: 0, sentinels: 0 });
+      expect(finalViewOf(run, 's1')).toHaveProperty('flags', expect.arrayContaining(['s_down']));
+      expect(finalViewOf(run, 'r')).toMatchObject({ master: 'm' });
     },
   );
 

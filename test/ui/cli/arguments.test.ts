@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readArguments } from '../../../src/ui/cli/arguments/arguments.ts';
+import { parseArguments } from '../../../src/ui/cli/arguments/arguments.ts';
 import { speedText, wantsColour } from '../../../src/ui/cli/printing.ts';
 
 const run = {
@@ -12,13 +12,13 @@ const run = {
 
 describe('argument parsing', () => {
   it('applies the defaults of run', () => {
-    expect(readArguments(['run', 'x.yaml'])).toEqual(run);
+    expect(parseArguments(['run', 'x.yaml'])).toEqual(run);
   });
 
   it('parses every option of run', () => {
     const args = 'run x.yaml --seed 7 --runs 20 --json --out y.jsonl --quiet --no-color'.split(' ');
     const expected = { ...run, seed: 7, runs: 20, json: true, out: 'y.jsonl', quiet: true, color: false };
-    expect(readArguments(args)).toEqual(expected);
+    expect(parseArguments(args)).toEqual(expected);
   });
 
   it('merges comma-separated and repeated --hosts values', () => {
@@ -28,16 +28,16 @@ describe('argument parsing', () => {
       ['b', '10.0.0.2'],
       ['c', 'db3'],
     ]);
-    expect(readArguments(args)).toEqual({ ...run, target: 'conf', hosts });
+    expect(parseArguments(args)).toEqual({ ...run, target: 'conf', hosts });
   });
 
   it.each([[[]], [['--help']], [['run', '--help']]])('returns the help for %j', (args) => {
-    const request = readArguments(args);
+    const request = parseArguments(args);
     expect(request).toMatchObject({ command: 'text', text: expect.stringContaining('Examples:') });
   });
 
   it('returns the version for --version', () => {
-    expect(readArguments(['--version'])).toMatchObject({ text: expect.stringMatching(/^\d+\.\d+\.\d+\n$/) });
+    expect(parseArguments(['--version'])).toMatchObject({ text: expect.stringMatching(/^\d+\.\d+\.\d+\n$/) });
   });
 
   it.each([
@@ -53,7 +53,7 @@ describe('argument parsing', () => {
     ['rum x', /Did you mean run\?/],
     ['run x y', /too many arguments/],
   ])('rejects %s', (line, message) => {
-    expect(() => readArguments(line.split(' '))).toThrow(message);
+    expect(() => parseArguments(line.split(' '))).toThrow(message);
   });
 });
 

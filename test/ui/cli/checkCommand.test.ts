@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { readArguments } from '../../../src/ui/cli/arguments/arguments.ts';
+import { parseArguments } from '../../../src/ui/cli/arguments/arguments.ts';
 import type { CheckRequest } from '../../../src/ui/cli/arguments/checkArguments.ts';
 import { checkCommand } from '../../../src/ui/cli/commands/checkCommand.ts';
 import { withChanges } from '../../analysis/check/table.ts';
@@ -21,7 +21,7 @@ async function check(folder: string, ...args: readonly string[]) {
     },
     once: () => {},
   });
-  const request = readArguments(['check', folder, ...args]) as CheckRequest;
+  const request = parseArguments(['check', folder, ...args]) as CheckRequest;
   const output = { out: stream('out'), err: stream('err'), colour: false };
   const status = await checkCommand(request, output, new AbortController().signal);
   return { status, ...texts };
@@ -124,11 +124,11 @@ describe('suppressing findings', () => {
 test('the pre-commit hook and the GitHub action pass only valid options', () => {
   const [hook] = parse(readFileSync('.pre-commit-hooks.yaml', 'utf8'));
   const [, ...args] = hook.entry.split(' ');
-  expect(readArguments([...args, ...hook.args])).toMatchObject({ command: 'check', failOn: 'error' });
+  expect(parseArguments([...args, ...hook.args])).toMatchObject({ command: 'check', failOn: 'error' });
   const { runs } = parse(readFileSync('action.yml', 'utf8'));
   const command: string = runs.steps.at(-1).run;
   const requests = [...command.matchAll(/"\$CLI" (check [^>)\n]+)/g)].map(([, args]) =>
-    readArguments(args!.trim().replace('"$TARGET"', '.').replace('"$FAIL_ON"', 'warning').split(' ')),
+    parseArguments(args!.trim().replace('"$TARGET"', '.').replace('"$FAIL_ON"', 'warning').split(' ')),
   );
   expect(requests).toMatchObject([
     { format: 'sarif', failOn: 'never' },

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { readArguments } from '../../../src/ui/cli/arguments/arguments.ts';
+import { parseArguments } from '../../../src/ui/cli/arguments/arguments.ts';
 import type { CompareRequest } from '../../../src/ui/cli/arguments/compareArguments.ts';
 import { compareCommand } from '../../../src/ui/cli/commands/compareCommand.ts';
 import { UsageError } from '../../../src/ui/cli/usageError.ts';
@@ -33,7 +33,7 @@ async function compare(files: readonly string[], changes: Partial<CompareRequest
     },
     once: () => undefined,
   });
-  const request = readArguments(['compare', ...files, scenario, '--runs', '20']) as CompareRequest;
+  const request = parseArguments(['compare', ...files, scenario, '--runs', '20']) as CompareRequest;
   const output = { out: sink('out'), err: sink('err'), colour: false };
   const signal = new AbortController().signal;
   const status = await compareCommand({ ...request, ...changes }, NO_WORKER, output, signal);
@@ -142,6 +142,6 @@ describe('sentinelsim compare, recordings of a replica kill', () => {
   });
 
   test('a scenario without recordings is a usage error', () => {
-    expect(() => readArguments(['compare', scenario])).toThrow(UsageError);
+    expect(() => parseArguments(['compare', scenario])).toThrow(UsageError);
   });
 });

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import type { Answer } from '../../../src/analysis/study/answer.ts';
-import { readArguments } from '../../../src/ui/cli/arguments/arguments.ts';
+import { parseArguments } from '../../../src/ui/cli/arguments/arguments.ts';
 import type { ExploreRequest } from '../../../src/ui/cli/arguments/exploreArguments.ts';
 import { exploreCommand } from '../../../src/ui/cli/commands/exploreCommand.ts';
-import { within } from '../../../src/ui/cli/reportLab.ts';
+import { embeddedLabLinks } from '../../../src/ui/cli/reportLab.ts';
 import { studyPage } from '../../../src/ui/report/study/studyPage.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
@@ -21,7 +21,7 @@ async function runExplore(args: readonly string[]): Promise<string> {
   const printed: string[] = [];
   const silent = { isTTY: false, write: () => true, once: () => {} };
   const out = { ...silent, write: (text: string) => printed.push(text) > 0 };
-  const request = readArguments(['explore', ...args]) as ExploreRequest;
+  const request = parseArguments(['explore', ...args]) as ExploreRequest;
   const worker = pathToFileURL(join(folder, 'none.mjs'));
   const output = { out, err: silent, colour: false };
   await exploreCommand(request, worker, labFolder, output, new AbortController().signal);
@@ -47,7 +47,7 @@ test('1 master, 2 replicas, 3 Sentinels: --html writes the printed result as a r
   const outputArgs = ['--json', '--html', page, '--out', join(folder, 'found')];
   const printed = await runExplore(['examples/redis-ha', ...vary, '--faults', faults, ...outputArgs]);
   const answer: Answer = JSON.parse(printed);
-  const { links, lab } = within(answer, labFolder);
+  const { links, lab } = embeddedLabLinks(answer, labFolder);
   expect([...links]).toEqual([[answer.variants[0]!.worst!.file, '#lab=1']]);
   expect(readFileSync(page, 'utf8')).toBe(studyPage(answer, links, lab));
 });

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { prepare } from '../../../src/input/load/prepare.ts';
-import { readArguments } from '../../../src/ui/cli/arguments/arguments.ts';
+import { parseArguments } from '../../../src/ui/cli/arguments/arguments.ts';
 import { labCommand } from '../../../src/ui/cli/commands/labCommand.ts';
 import type { Output } from '../../../src/ui/cli/printing.ts';
 import { serveLab } from '../../../src/ui/cli/serveLab.ts';
-import { ownExhibit } from '../../../src/ui/lab/ownExhibit.ts';
+import { createLabInput } from '../../../src/ui/lab/ownExhibit.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 function createLabFolder(): URL {
@@ -70,7 +70,7 @@ test('lab serves the page and the deployment to localhost only, until interrupte
 
 test('several runs replace the lessons in the list of the page', async () => {
   const inputs = ['master-kill', 'partition'].map((name) =>
-    ownExhibit(prepare(`examples/scenarios/${name}.yaml`), 1),
+    createLabInput(prepare(`examples/scenarios/${name}.yaml`), 1),
   );
   const { address, end } = await startServer((...rest) => serveLab(inputs, 0, createLabFolder(), ...rest));
   expect((await httpGet(`${address}lessons.js`)).text).toMatch(/"partition","file":"runs\/2\.js"\}\], "Run"/);
@@ -83,5 +83,5 @@ test.each([
   ['explain x.yaml --lab --json', '--lab is for people'],
   ['lab x.yaml --at soon', 'Expected a moment'],
 ])('rejects %s', (line, message) => {
-  expect(() => readArguments(line.split(' '))).toThrow(message);
+  expect(() => parseArguments(line.split(' '))).toThrow(message);
 });

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { RunRequest } from '../../../src/ui/cli/arguments/arguments.ts';
-import { readArguments } from '../../../src/ui/cli/arguments/arguments.ts';
+import { parseArguments } from '../../../src/ui/cli/arguments/arguments.ts';
 import { replayCommand, runCommand } from '../../../src/ui/cli/commands/runCommand.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
@@ -34,7 +34,7 @@ async function outcomeOf(
     once: () => {},
   });
   const output = { out: sink('out'), err: sink('err'), colour: false };
-  const request = readArguments(['run', ...commandLine.split(' ')]) as RunRequest;
+  const request = parseArguments(['run', ...commandLine.split(' ')]) as RunRequest;
   const status = await runCommand(request, NO_WORKER, NO_WORKER, output, signal);
   return { ...printed, status };
 }

@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { readArguments } from '../../../src/ui/cli/arguments/arguments.ts';
+import { parseArguments } from '../../../src/ui/cli/arguments/arguments.ts';
 import type { TestRequest } from '../../../src/ui/cli/arguments/testArguments.ts';
 import { testCommand } from '../../../src/ui/cli/commands/testCommand.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
@@ -39,7 +39,7 @@ async function outcomeOf(line: string | readonly string[], options: RunOptions =
     once: () => {},
   });
   const allArgs = args.includes('--out') ? args : [...args, '--out', out];
-  const request = readArguments(['test', ...allArgs]) as TestRequest;
+  const request = parseArguments(['test', ...allArgs]) as TestRequest;
   for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
   const output = { out: sink('out'), err: sink('err'), colour: false };
   const status = await testCommand(

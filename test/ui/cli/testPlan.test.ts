@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { FAULT_KINDS } from '../../../src/experiment/arbitraries/kinds.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
-import { readArguments } from '../../../src/ui/cli/arguments/arguments.ts';
+import { parseArguments } from '../../../src/ui/cli/arguments/arguments.ts';
 import type { TestRequest } from '../../../src/ui/cli/arguments/testArguments.ts';
-import { planOf } from '../../../src/ui/cli/testPlan.ts';
+import { buildSearchPlan } from '../../../src/ui/cli/testPlan.ts';
 
 const base = prepare('examples/redis-ha');
 
 function planFor(...args: string[]) {
-  return planOf(readArguments(['test', base.path, ...args]) as TestRequest, base);
+  return buildSearchPlan(parseArguments(['test', base.path, ...args]) as TestRequest, base);
 }
 
 function kindsFor(...args: string[]): readonly string[] {

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { documentExhibit } from '../../../src/ui/lab/documentExhibit.ts';
-import { linkText, readLink } from '../../../src/ui/lab/link.ts';
-import { documentText, playedText } from '../../../src/ui/lab/played.ts';
-import { openingOf, toldShowing } from '../../../src/ui/lab/showing.ts';
+import { loadDocumentInput } from '../../../src/ui/lab/documentExhibit.ts';
+import { encodeShareLink, decodeShareLink } from '../../../src/ui/lab/link.ts';
+import { runResultJson, embeddedScenarioJson } from '../../../src/ui/lab/played.ts';
+import { initialTimeOf, recordedRunView } from '../../../src/ui/lab/showing.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 function writeRunFile(text: string): string {
@@ -17,31 +17,31 @@ function writeRunFile(text: string): string {
 
 test('a run result embeds its scenario without passwords, and reruns to identical bytes', () => {
   const prepared = prepare('examples/redis-ha');
-  const text = documentText(simulate(prepared, 3).document, playedText(prepared));
+  const text = runResultJson(simulate(prepared, 3).document, embeddedScenarioJson(prepared));
   expect(text).not.toContain('redis_ha_pass');
-  const input = documentExhibit(writeRunFile(text), null);
+  const input = loadDocumentInput(writeRunFile(text), null);
   expect(input.seed).toBe(3);
   const embedded = input.prepared!;
-  expect(documentText(simulate(embedded, 3).document, playedText(embedded))).toBe(text);
+  expect(runResultJson(simulate(embedded, 3).document, embeddedScenarioJson(embedded))).toBe(text);
 });
 
 test('a run result from another version is shown as recorded, not simulated again', () => {
   const prepared = prepare('examples/redis-ha');
-  const text = documentText(simulate(prepared, 1).document, playedText(prepared));
+  const text = runResultJson(simulate(prepared, 1).document, embeddedScenarioJson(prepared));
   const old = text.replace(/"source":"sentinelsim [^"]+"/, '"source":"sentinelsim 0.0.1"');
-  expect(documentExhibit(writeRunFile(old), null).prepared).toBeNull();
+  expect(loadDocumentInput(writeRunFile(old), null).prepared).toBeNull();
 });
 
 test('a recording has a narration but no messages', () => {
-  const input = documentExhibit('test/conformance/fixtures/master-kill.json', null);
+  const input = loadDocumentInput('test/conformance/fixtures/master-kill.json', null);
   if (input.prepared !== null) throw new Error('a recording cannot be played');
-  const runView = toldShowing(input.told);
+  const runView = recordedRunView(input.told);
   expect(runView.trace.messages.sentAt).toHaveLength(0);
   expect(runView.narration.length).toBeGreaterThan(10);
-  expect(openingOf(runView)).toBe(-500);
+  expect(initialTimeOf(runView)).toBe(-500);
 });
 
 test('a lab input survives a round trip through a share link', async () => {
-  const input = documentExhibit('test/conformance/fixtures/master-kill.json', null);
-  expect(await readLink(await linkText(input))).toEqual(input);
+  const input = loadDocumentInput('test/conformance/fixtures/master-kill.json', null);
+  expect(await decodeShareLink(await encodeShareLink(input))).toEqual(input);
 });

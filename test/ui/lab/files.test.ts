@@ -5,7 +5,7 @@ import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { scenarioText } from '../../../src/ui/lab/files.ts';
-import { ownExhibit } from '../../../src/ui/lab/ownExhibit.ts';
+import { createLabInput } from '../../../src/ui/lab/ownExhibit.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const FOLDER = 'test/deployments';
@@ -34,13 +34,13 @@ function resultJson(run: PreparedRun): string {
 
 describe('a scenario exported from the lab gives a byte-identical run on the command line', () => {
   test.each(['examples/redis-ha', ...deployments])('%s', (path) => {
-    const { prepared } = ownExhibit(prepare(path), 1);
+    const { prepared } = createLabInput(prepare(path), 1);
     expect(resultJson(exportAndReload(prepared)) === resultJson(prepared)).toBe(true);
   });
 });
 
 test('an exported scenario lists the nodes with their directives and their containers', () => {
-  const text = scenarioText(ownExhibit(prepare('examples/redis-ha'), 1).prepared, 1);
+  const text = scenarioText(createLabInput(prepare('examples/redis-ha'), 1).prepared, 1);
   expect(text).toContain('- replicaof redis-master 6379\n');
   expect(text).toContain('- sentinel down-after-milliseconds mymaster 5000\n');
   expect(text).toMatch(/containers:\n(.*\n)+?.*image: redis:7[,\n ]/);

@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { changed } from '../../../src/ui/lab/changes.ts';
-import { choicesOf, DIALS, type DialName } from '../../../src/ui/lab/dials.ts';
+import { applyChanges } from '../../../src/ui/lab/changes.ts';
+import { parameterChoices, PARAMETERS, type ParameterName } from '../../../src/ui/lab/dials.ts';
 import { loadLesson } from '../../../src/ui/lab/lesson.ts';
 import { withoutSecrets } from '../../../src/ui/lab/withoutSecrets.ts';
-import { fromPlainText, plainText } from '../../../src/util/text/plainText.ts';
+import { parseWithMaps, stringifyWithMaps } from '../../../src/util/text/plainText.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const FOLDER = 'examples/lessons';
@@ -39,7 +39,7 @@ test('an unknown parameter in a lesson is reported with its position and the val
 
 test('a run is unchanged after serialization for a share link', () => {
   const prepared = prepare('examples/redis-ha');
-  const restored = fromPlainText<typeof prepared>(plainText(prepared));
+  const restored = parseWithMaps<typeof prepared>(stringifyWithMaps(prepared));
   expect(simulate(restored, 4).document).toEqual(simulate(prepared, 4).document);
 });
 
@@ -60,23 +60,23 @@ timeline: [{ at: 0s, kill: r1 }]
   );
   const prepared = prepare(file);
   const redacted = withoutSecrets(prepared);
-  expect(plainText(prepared)).toContain('hunter2');
-  expect(plainText(redacted)).not.toContain('hunter2');
+  expect(stringifyWithMaps(prepared)).toContain('hunter2');
+  expect(stringifyWithMaps(redacted)).not.toContain('hunter2');
   expect(simulate(redacted, 1).document).toEqual(simulate(prepared, 1).document);
 });
 
 test('withoutSecrets also removes the passwords in ACL rules', () => {
   const prepared = prepare('test/deployments/users');
   const redacted = withoutSecrets(prepared);
-  expect(plainText(prepared)).toContain('>secret"');
-  expect(plainText(redacted)).not.toMatch(/[">]secret"/);
+  expect(stringifyWithMaps(prepared)).toContain('>secret"');
+  expect(stringifyWithMaps(redacted)).not.toMatch(/[">]secret"/);
   expect(simulate(redacted, 1).document).toEqual(simulate(prepared, 1).document);
 });
 
-test.each(Object.keys(DIALS) as DialName[])('parameter %s reads back the value that was set', (parameter) => {
+test.each(Object.keys(PARAMETERS) as ParameterName[])('parameter %s reads back the value that was set', (parameter) => {
   const prepared = prepare('examples/scenarios/master-kill.yaml');
-  for (const value of choicesOf(parameter, prepared.scenario)) {
-    const { scenario } = changed(prepared, [{ kind: 'value', dial: parameter, value }]);
-    expect(DIALS[parameter].read(scenario)).toBe(value);
+  for (const value of parameterChoices(parameter, prepared.scenario)) {
+    const { scenario } = applyChanges(prepared, [{ kind: 'value', dial: parameter, value }]);
+    expect(PARAMETERS[parameter].read(scenario)).toBe(value);
   }
 });

@@ -7,12 +7,12 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { buildLab } from '../../../scripts/lab/build.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { scriptsOf } from '../../../src/ui/lab/exhibitScripts.ts';
-import { ownExhibit } from '../../../src/ui/lab/ownExhibit.ts';
-import { documentText, playedText } from '../../../src/ui/lab/played.ts';
-import { labWithin, runLink } from '../../../src/ui/report/labWithin.ts';
+import { inputScriptsOf } from '../../../src/ui/lab/exhibitScripts.ts';
+import { createLabInput } from '../../../src/ui/lab/ownExhibit.ts';
+import { runResultJson, embeddedScenarioJson } from '../../../src/ui/lab/played.ts';
+import { embedLab, runLink } from '../../../src/ui/report/labWithin.ts';
 import { html } from '../../../src/util/html/markup.ts';
-import { page as reportPage } from '../../../src/util/html/page.ts';
+import { renderReportPage as reportPage } from '../../../src/util/html/page.ts';
 import { chromiumPath } from '../../support/chromium.ts';
 import { removeTemporaryFolders, temporaryFolder } from '../../support/temporaryFolder.ts';
 
@@ -121,7 +121,7 @@ timeline:
     const page = await open();
     const downloaded = await download(page, 'Download what happened');
     const prepared = prepare('examples/redis-ha');
-    expect(downloaded).toBe(`${documentText(simulate(prepared, 1).document, playedText(prepared))}\n`);
+    expect(downloaded).toBe(`${runResultJson(simulate(prepared, 1).document, embeddedScenarioJson(prepared))}\n`);
   });
 
   test('buttons, scrubbing and keys move through the narration in both directions', async () => {
@@ -211,14 +211,14 @@ timeline:
 
   test('a single-file report opens its runs in the embedded lab, and Back returns to the report', async () => {
     const inputs = ['master-kill', 'partition'].map((name) =>
-      ownExhibit(prepare(`examples/scenarios/${name}.yaml`), 1),
+      createLabInput(prepare(`examples/scenarios/${name}.yaml`), 1),
     );
     const files = ['index.html', 'files.js'].map(
       (name) => [name, readFileSync(join(folder, name), 'utf8')] as const,
     );
     const report = join(temporaryFolder(), 'report.html');
     const link = html`<a href="${runLink(2)}">See it happen</a>`;
-    const lab = labWithin(new Map([...files, ...scriptsOf(inputs)]));
+    const lab = embedLab(new Map([...files, ...inputScriptsOf(inputs)]));
     const texts = { about: '', question: 'Which?', answer: [], condition: null, foot: null };
     writeFileSync(report, reportPage({ ...texts, sections: [link], lab }));
     const page = await browser.newPage();

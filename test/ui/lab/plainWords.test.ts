@@ -2,11 +2,11 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { explainRun } from '../../../src/analysis/explain/explain.ts';
-import { filmOf } from '../../../src/analysis/trace/film.ts';
+import { recordTrace } from '../../../src/analysis/trace/film.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
-import { beatsOf } from '../../../src/ui/lab/beats.ts';
-import { headlineOf, wordsAfterName } from '../../../src/ui/lab/plainWords.ts';
-import { unwellAt } from '../../../src/ui/lab/sights.ts';
+import { narrationOf } from '../../../src/ui/lab/beats.ts';
+import { headlineOf, labelToPredicate } from '../../../src/ui/lab/plainWords.ts';
+import { describeUnhealthyNodes } from '../../../src/ui/lab/sights.ts';
 
 test.each([
   ['NOMASTER, 62 writes', 'finds no master for 62 writes'],
@@ -25,7 +25,7 @@ test('the narration keeps every number and Redis term of the explanation', () =>
   const folder = 'examples/surprises';
   for (const file of readdirSync(folder)) {
     const explanation = explainRun(prepare(join(folder, file)), 1);
-    const narrationText = beatsOf(explanation, Number.NEGATIVE_INFINITY)
+    const narrationText = narrationOf(explanation, Number.NEGATIVE_INFINITY)
       .flatMap(({ sentences }) => sentences)
       .map(({ text, because }) => `${text} ${because}`)
       .join('\n');
@@ -39,17 +39,17 @@ test('the narration keeps every number and Redis term of the explanation', () =>
 });
 
 test('unhealthy nodes are described in full sentences', () => {
-  expect(unwellAt(filmOf(prepare('examples/scenarios/master-kill.yaml'), 1), -500)).toEqual([]);
-  expect(unwellAt(filmOf(prepare('examples/scenarios/master-kill.yaml'), 1), 100)).toEqual([
+  expect(describeUnhealthyNodes(recordTrace(prepare('examples/scenarios/master-kill.yaml'), 1), -500)).toEqual([]);
+  expect(describeUnhealthyNodes(recordTrace(prepare('examples/scenarios/master-kill.yaml'), 1), 100)).toEqual([
     'r1 is dead, since 0.0 s',
     'r2 has no link to r1',
     'r3 has no link to r1',
   ]);
-  expect(unwellAt(filmOf(prepare('examples/surprises/quorum-1.yaml'), 1), -1000)).toEqual([
+  expect(describeUnhealthyNodes(recordTrace(prepare('examples/surprises/quorum-1.yaml'), 1), -1000)).toEqual([
     's2 and s3 are dead',
   ]);
-  const paused = filmOf(prepare('examples/surprises/hung-replica-is-promoted.yaml'), 1);
-  expect(unwellAt(paused, -1000)).toEqual(['r3 hangs']);
+  const paused = recordTrace(prepare('examples/surprises/hung-replica-is-promoted.yaml'), 1);
+  expect(describeUnhealthyNodes(paused, -1000)).toEqual(['r3 hangs']);
 });
 
 test.each([
@@ -61,5 +61,5 @@ test.each([
   ['ODOWN: 2 of 3 agree', 'has the quorum (ODOWN): 2 of 3 agree'],
   ['waits for r1', 'waits for r1'],
 ])('the label "%s" becomes "%s" after a node name', (label, sentence) => {
-  expect(wordsAfterName(label)).toBe(sentence);
+  expect(labelToPredicate(label)).toBe(sentence);
 });

@@ -5,13 +5,13 @@ import { commandNames } from '../../../models/renaming.ts';
 import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { documentExhibit } from '../../../src/ui/lab/documentExhibit.ts';
+import { loadDocumentInput } from '../../../src/ui/lab/documentExhibit.ts';
 import { scenarioText } from '../../../src/ui/lab/files.ts';
-import { ownExhibit } from '../../../src/ui/lab/ownExhibit.ts';
-import { documentText, playedText } from '../../../src/ui/lab/played.ts';
-import { commandWithout } from '../../../src/ui/lab/secretWords.ts';
+import { createLabInput } from '../../../src/ui/lab/ownExhibit.ts';
+import { runResultJson, embeddedScenarioJson } from '../../../src/ui/lab/played.ts';
+import { redactCommand } from '../../../src/ui/lab/secretWords.ts';
 import { withoutSecrets } from '../../../src/ui/lab/withoutSecrets.ts';
-import { plainText } from '../../../src/util/text/plainText.ts';
+import { stringifyWithMaps } from '../../../src/util/text/plainText.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const SECRET = /hunter/;
@@ -53,16 +53,16 @@ timeline:
 
 test('no password appears in a lab input, an exported scenario or a loaded run result', () => {
   const run = scenarioWithSecrets();
-  expect(plainText(run)).toMatch(SECRET);
-  const input = ownExhibit(run, 1);
-  expect(plainText(input)).not.toMatch(SECRET);
+  expect(stringifyWithMaps(run)).toMatch(SECRET);
+  const input = createLabInput(run, 1);
+  expect(stringifyWithMaps(input)).not.toMatch(SECRET);
   expect(scenarioText(input.prepared, 1)).not.toMatch(SECRET);
-  const text = documentText(simulate(run, 1).document, playedText(run));
+  const text = runResultJson(simulate(run, 1).document, embeddedScenarioJson(run));
   const old = text.replace(/"source":"sentinelsim [^"]+"/, '"source":"sentinelsim 0.0.1"');
   const file = join(temporaryFolder(), 'run.json');
   for (const document of [text, old]) {
     writeFileSync(file, document);
-    expect(plainText(documentExhibit(file, null))).not.toMatch(SECRET);
+    expect(stringifyWithMaps(loadDocumentInput(file, null))).not.toMatch(SECRET);
   }
 });
 
@@ -76,8 +76,8 @@ test('redaction preserves every authentication outcome, so the run is unchanged'
   expect(redactedActions.filter(({ reply }) => reply === 'OK')).toHaveLength(
     actions.filter(({ reply }) => reply === 'OK').length,
   );
-  expect(plainText(redactedActions)).not.toMatch(SECRET);
-  expect(plainText(withoutSecrets(redacted))).toBe(plainText(redacted));
+  expect(stringifyWithMaps(redactedActions)).not.toMatch(SECRET);
+  expect(stringifyWithMaps(withoutSecrets(redacted))).toBe(stringifyWithMaps(redacted));
 });
 
 test.each([
@@ -101,5 +101,5 @@ test.each([
     ['AUTH', 'set-me-free'],
     ['KEYS', 'list'],
   ]);
-  expect(commandWithout(command.split(' '), () => '*', names).join(' ')).toBe(expected);
+  expect(redactCommand(command.split(' '), () => '*', names).join(' ')).toBe(expected);
 });

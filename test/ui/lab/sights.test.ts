@@ -9,23 +9,23 @@ import { expect, it } from 'vitest';
 import type { WriteRecord } from '../../../models/client/state.ts';
 import { isOpen } from '../../../models/network/conditions.ts';
 import { type RedisState, whyWritesRefused } from '../../../models/redis/index.ts';
-import { filmOf, type Trace } from '../../../src/analysis/trace/film.ts';
+import { recordTrace, type Trace } from '../../../src/analysis/trace/film.ts';
 import { clusterOf, runOf } from '../../../src/experiment/arbitraries/clusters.ts';
 import type { ArbitraryRun } from '../../../src/experiment/arbitraries/printed.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
-import { notedIn } from '../../../src/simulation/run/addresses.ts';
+import { createEndpointResolver } from '../../../src/simulation/run/addresses.ts';
 import { processOf } from '../../../src/simulation/run/roles.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 import {
-  clientSight,
-  type Sight,
-  sentinelSight,
-  serverSight,
-  subjectAt,
+  clientViewModel,
+  type NodeViewModel,
+  sentinelViewModel,
+  serverViewModel,
+  focusedMasterAt,
 } from '../../../src/ui/lab/sights.ts';
-import { roughly } from '../../../src/util/text/numbers.ts';
-import { fragmentsOf } from '../../analysis/explain/fragments.ts';
-import { OBSTACLES, WAITS } from '../../analysis/explain/scenarios.ts';
+import { formatRoughTime } from '../../../src/util/text/numbers.ts';
+import { textFragmentsOf } from '../../analysis/explain/fragments.ts';
+import { OBSTACLE_SCENARIOS, WAIT_SCENARIOS } from '../../analysis/explain/scenarios.ts';
 
 const SURPRISES = 'examples/surprises';
 
@@ -76,7 +76,7 @@ const sentinelSees =
 const recordOf = ({ simulation, node }: Probe) =>
   processOf(simulation.cluster, node).state as WriteRecord;
 const isConnected: LabelCheck = (probe, [server]) =>
-  notedIn(probe.simulation.cluster)(recordOf(probe).connectedTo, probe.node) === server;
+  createEndpointResolver(probe.simulation.cluster)(recordOf(probe).connectedTo, probe.node) === server;
 /** Allows 300 ms beyond the write interval: a due write takes some time, but less than counts as a gap. */
 const isWriting: LabelCheck = (probe, captures) =>
   isConnected(probe, captures) && msSinceLastAck(probe) <= (recordOf(probe).writeUs ?? 0) / 1000 + 300;
@@ -106,7 +106,7 @@ const LABEL_CHECKS: readonly (readonly [RegExp, LabelCheck])[] = [
         ...actions.filter(({ args }) => args.flat().includes(node)),
         ...events.filter((event) => event.node === node),
       ];
-      return ends.some(({ t }) => roughly(t) === time);
+      return ends.some(({ t }) => formatRoughTime(t) === time);
     },
   ],
   [/^starts$/, (probe) => statusOf(probe) === 'booting'],
@@ -163,7 +163,7 @@ function msSinceLastAck(probe: Probe): number {
   return (probe.simulation.cluster.world.nowUs - (recordOf(probe).ackedAtUs.at(-1) ?? 0)) / 1000;
 }
 
-function labelsOf({ head, detail }: Sight, node: string): string[] {
+function labelsOf({ head, detail }: NodeViewModel, node: string): string[] {
   return [head, detail].filter(
     (text) => text !== '' && text !== node && text !== `${node} leads the failover`,
   );
@@ -177,12 +177,12 @@ function isLabelTrue(probe: Probe, text: string): boolean {
   throw new Error(`nobody checks "${text}"`);
 }
 
-function viewModelsAt(trace: Trace, t: number): (readonly [string, Sight])[] {
-  const master = subjectAt(trace, t);
+function viewModelsAt(trace: Trace, t: number): (readonly [string, NodeViewModel])[] {
+  const master = focusedMasterAt(trace, t);
   return [
-    ...Object.keys(trace.servers).map((node) => [node, serverSight(trace, node, t)] as const),
-    ...Object.keys(trace.sentinels).map((node) => [node, sentinelSight(trace, node, master, t)] as const),
-    ...Object.keys(trace.clients).map((node) => [node, clientSight(trace, node, t)] as const),
+    ...Object.keys(trace.servers).map((node) => [node, serverViewModel(trace, node, t)] as const),
+    ...Object.keys(trace.sentinels).map((node) => [node, sentinelViewModel(trace, node, master, t)] as const),
+    ...Object.keys(trace.clients).map((node) => [node, clientViewModel(trace, node, t)] as const),
   ];
 }
 
@@ -193,7 +193,7 @@ const maxLagMs = (durationMs: number) => Math.max(200, durationMs / 600) + 1;
 
 /** Returns the labels that were false throughout the sampling window before the chosen time. */
 function falseLabels({ prepared, seed }: ArbitraryRun, fraction: number): string[] {
-  const trace = filmOf(prepared, seed);
+  const trace = recordTrace(prepared, seed);
   const { durationMs } = trace.document;
   const t = fraction * durationMs;
   const simulation = new Simulation(prepared, seed);
@@ -210,11 +210,11 @@ function falseLabels({ prepared, seed }: ArbitraryRun, fraction: number): string
 }
 
 const obstacles = fc
-  .record({ name: fc.constantFrom(...Object.keys(OBSTACLES)), seed: fc.nat(1_000_000) })
-  .map(({ name, seed }) => ({ prepared: OBSTACLES[name]!(), seed }));
+  .record({ name: fc.constantFrom(...Object.keys(OBSTACLE_SCENARIOS)), seed: fc.nat(1_000_000) })
+  .map(({ name, seed }) => ({ prepared: OBSTACLE_SCENARIOS[name]!(), seed }));
 const waits = fc
-  .record({ name: fc.constantFrom(...Object.keys(WAITS)), seed: fc.nat(1_000_000) })
-  .map(({ name, seed }) => ({ prepared: WAITS[name]!(), seed }));
+  .record({ name: fc.constantFrom(...Object.keys(WAIT_SCENARIOS)), seed: fc.nat(1_000_000) })
+  .map(({ name, seed }) => ({ prepared: WAIT_SCENARIOS[name]!(), seed }));
 
 it.each([
   ['any cluster', clusterOf()],
@@ -235,12 +235,12 @@ it.each([
 );
 
 function* traces(): Generator<Trace> {
-  for (const make of [...Object.values(OBSTACLES), ...Object.values(WAITS)]) yield filmOf(make(), 1);
-  for (const file of readdirSync(SURPRISES)) yield filmOf(prepare(join(SURPRISES, file)), 1);
+  for (const make of [...Object.values(OBSTACLE_SCENARIOS), ...Object.values(WAIT_SCENARIOS)]) yield recordTrace(make(), 1);
+  for (const file of readdirSync(SURPRISES)) yield recordTrace(prepare(join(SURPRISES, file)), 1);
 }
 
 it('every label appears in at least one scenario', () => {
-  const unused = new Set(fragmentsOf('src/ui/lab/sights.ts'));
+  const unused = new Set(textFragmentsOf('src/ui/lab/sights.ts'));
   for (const trace of traces()) {
     if (unused.size === 0) break;
     for (let t = 0; t < trace.document.durationMs; t += 250)

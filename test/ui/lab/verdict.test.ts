@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { filmOf } from '../../../src/analysis/trace/film.ts';
+import { recordTrace } from '../../../src/analysis/trace/film.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
-import { measured } from '../../../src/ui/lab/showing.ts';
-import { longestWait } from '../../../src/ui/lab/verdict.ts';
+import { analysisWithoutNarration } from '../../../src/ui/lab/showing.ts';
+import { detectionOutageOf } from '../../../src/ui/lab/verdict.ts';
 
 function outageOf(path: string, seed: number) {
-  const trace = filmOf(prepare(path), seed);
-  return { wait: longestWait({ trace, ...measured(trace.document) }), ...trace.document };
+  const trace = recordTrace(prepare(path), seed);
+  return { wait: detectionOutageOf({ trace, ...analysisWithoutNarration(trace.document) }), ...trace.document };
 }
 
 test('1 master, 2 replicas, 3 Sentinels: most of the write downtime passes before any Sentinel marks the master as down', () => {

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { explainDocument, whyNoFailover } from '../../../src/analysis/explain/explain.ts';
 import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
 import type { RunDocument } from '../../../src/domain/document/runDocument.ts';
-import { accountOf, type ReportContext, reportText } from '../../../src/ui/report/run/account.ts';
+import { reportParagraphs, type ReportContext, reportText } from '../../../src/ui/report/run/account.ts';
 import { expectGolden } from './golden.ts';
-import { recordedDeployment, recording, renamed } from './recordings.ts';
+import { recordedDeployment, loadRecording, renameNodes } from './recordings.ts';
 
 const threeSentinels = recordedDeployment(3, 3, 2);
 
@@ -54,17 +54,17 @@ function reportContext(deployment?: Deployment): ReportContext {
 const largeDeployment: Deployment = recordedDeployment(9, 5, 5);
 
 const CASES: Readonly<Record<string, readonly [RunDocument, ReportContext]>> = {
-  'master-kill': [recording('master-kill'), { ...reportContext(threeSentinels), tests: [FAILOVER_TEST] }],
-  'long-names': [renamed(recording('master-kill'), LONG_NAMES), reportContext()],
-  'master-pause-short': [recording('master-pause-short'), reportContext(threeSentinels)],
-  'master-reboot-quick': [recording('master-reboot-quick'), reportContext(threeSentinels)],
-  'manual-failover': [recording('manual-failover'), reportContext(threeSentinels)],
-  'partition-master-with-client': [recording('partition-master-with-client'), reportContext(threeSentinels)],
-  'two-sentinels-down': [recording('two-sentinels-down'), reportContext(threeSentinels)],
-  'overtaken-failover': [recording('overtaken-failover'), reportContext()],
-  'four-replicas': [recording('four-replicas-parallel4'), reportContext(recordedDeployment(3, 5, 2))],
-  'five-sentinels': [recording('five-sentinels'), reportContext(recordedDeployment(5, 3, 3))],
-  crowd: [recording('five-sentinels'), reportContext(largeDeployment)],
+  'master-kill': [loadRecording('master-kill'), { ...reportContext(threeSentinels), tests: [FAILOVER_TEST] }],
+  'long-names': [renameNodes(loadRecording('master-kill'), LONG_NAMES), reportContext()],
+  'master-pause-short': [loadRecording('master-pause-short'), reportContext(threeSentinels)],
+  'master-reboot-quick': [loadRecording('master-reboot-quick'), reportContext(threeSentinels)],
+  'manual-failover': [loadRecording('manual-failover'), reportContext(threeSentinels)],
+  'partition-master-with-client': [loadRecording('partition-master-with-client'), reportContext(threeSentinels)],
+  'two-sentinels-down': [loadRecording('two-sentinels-down'), reportContext(threeSentinels)],
+  'overtaken-failover': [loadRecording('overtaken-failover'), reportContext()],
+  'four-replicas': [loadRecording('four-replicas-parallel4'), reportContext(recordedDeployment(3, 5, 2))],
+  'five-sentinels': [loadRecording('five-sentinels'), reportContext(recordedDeployment(5, 3, 3))],
+  crowd: [loadRecording('five-sentinels'), reportContext(largeDeployment)],
 };
 
 describe('the run report', () => {
@@ -93,7 +93,7 @@ describe('the run report', () => {
       return null;
     };
     const baseContext = { ...reportContext(threeSentinels), tests: [FAILOVER_TEST], applications };
-    const paragraphs = accountOf(recording('master-kill'), baseContext, { colour: false });
+    const paragraphs = reportParagraphs(loadRecording('master-kill'), baseContext, { colour: false });
     expect(paragraphs.next().value).toBe('When r1 dies, r2 takes over after 6.2 s.');
     expect(calls).toEqual([]);
     expect([...paragraphs]).not.toHaveLength(0);
@@ -101,7 +101,7 @@ describe('the run report', () => {
   });
 
   it('reports Sentinels that announce the same address only once, although they replace each other at every hello', () => {
-    const document = recording('master-kill');
+    const document = loadRecording('master-kill');
     const first = document.events.find(({ event }) => event === '+sdown')!;
     const replacements = [0, 1, 2, 3].flatMap((round) =>
       ['+sentinel-invalid-addr', '+sentinel'].map((event) => {
@@ -119,7 +119,7 @@ describe('the run report', () => {
     [{}, 'reads only · none refused'],
     [{ NOREPLICA: 3 }, 'reads only\n'],
   ])('describes a read-only client with refusals %j', (refused, expected) => {
-    const document = recording('master-kill');
+    const document = loadRecording('master-kill');
     const reader = { ...document.clients[0]!, acked: 0, gaps: [], refused, refusedAt: {}, lost: null };
     expect(reportText({ ...document, clients: [reader] }, reportContext(), { colour: false })).toContain(
       expected,

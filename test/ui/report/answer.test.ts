@@ -1,15 +1,15 @@
 /** Tests the headline of a run report. */
 import { expect, it } from 'vitest';
 import { explainRun, whyNoFailover } from '../../../src/analysis/explain/explain.ts';
-import { failoverTest } from '../../../src/simulation/run/failoverTest.ts';
+import { failoverTestScenario } from '../../../src/simulation/run/failoverTest.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { reportText } from '../../../src/ui/report/run/account.ts';
-import { type Setting, scenario } from '../../analysis/explain/scenarios.ts';
+import { type ClusterSetting, scenario } from '../../analysis/explain/scenarios.ts';
 
 /** The first paragraph that `sentinelsim run` prints for a deployment with these settings. */
-function headline(setting: Setting): string {
+function headline(setting: ClusterSetting): string {
   const { deployment } = scenario([], setting).scenario;
-  const prepared = { scenario: failoverTest(deployment), isDeployment: true, path: '' };
+  const prepared = { scenario: failoverTestScenario(deployment), isDeployment: true, path: '' };
   const { document, tests } = simulate(prepared, 1);
   const noFailover = whyNoFailover(explainRun(prepared, 1));
   const text = reportText(

@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
 import { defaultMonitoredMaster, defaultSentinelConfig } from '../../../models/sentinel/config.ts';
-import { type Deployment, FLAT } from '../../../src/domain/deployment/deployment.ts';
+import { type Deployment, FLAT_NETWORK } from '../../../src/domain/deployment/deployment.ts';
 import { failoversOf } from '../../../src/domain/document/failovers.ts';
 import type { RunDocument } from '../../../src/domain/document/runDocument.ts';
 
-export function recording(name: string): RunDocument {
+export function loadRecording(name: string): RunDocument {
   const url = new URL(`./fixtures/${name}.json`, import.meta.url);
   const document = JSON.parse(readFileSync(url, 'utf8')) as RunDocument;
   const sentinels = document.final.flatMap((view) => ('configEpoch' in view ? [view.node] : []));
@@ -48,13 +48,13 @@ export function recordedDeployment(sentinels: number, redis: number, quorum: num
     aliases: new Map(),
     addresses: new Map(),
     containers: false,
-    wiring: FLAT,
+    wiring: FLAT_NETWORK,
     notes: [],
   };
 }
 
 /** Returns the run with its nodes renamed, by whole-word replacement. */
-export function renamed(document: RunDocument, names: Readonly<Record<string, string>>): RunDocument {
+export function renameNodes(document: RunDocument, names: Readonly<Record<string, string>>): RunDocument {
   const text = JSON.stringify(document).replace(/\b[rs]\d\b/g, (name) => names[name] ?? name);
   return JSON.parse(text) as RunDocument;
 }

@@ -1,20 +1,20 @@
 /** Tests the outputs of `sentinelsim test`, using fixed findings built around a known counterexample. */
 import { describe, expect, it } from 'vitest';
 import type { SavedCounterexample } from '../../../src/analysis/test/counterexamples.ts';
-import type { Finding, Search } from '../../../src/analysis/test/search.ts';
-import type { LawTally } from '../../../src/analysis/test/tally.ts';
+import type { Finding, SearchSummary } from '../../../src/analysis/test/search.ts';
+import type { CheckTally } from '../../../src/analysis/test/tally.ts';
 import { readRequirements } from '../../../src/experiment/requirements/requirements.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { propertyNamed } from '../../../src/ui/cli/testPlan.ts';
-import { annotations, searchJson, searchJunit } from '../../../src/ui/report/test/testOutputs.ts';
-import { searchText } from '../../../src/ui/report/test/testReport.ts';
+import { searchAnnotations, searchJson, searchJunit } from '../../../src/ui/report/test/testOutputs.ts';
+import { searchReportText } from '../../../src/ui/report/test/testReport.ts';
 import { createPaint } from '../../../src/util/text/paint.ts';
 import { expectGolden } from './golden.ts';
 
 const SEED = 100;
 const PATH = 'test/properties/counterexamples/no-lost-write.yaml';
 const prepared = prepare(PATH);
-const tally: LawTally = { witnesses: 40, violations: 0, first: null, smallest: null, tightest: null };
+const tally: CheckTally = { witnesses: 40, violations: 0, first: null, smallest: null, tightest: null };
 
 function propertyCheck(name: string): Finding['check'] {
   const property = propertyNamed(name);
@@ -53,7 +53,7 @@ function failedFinding(check: Finding['check'], violation: string, overrides: Pa
   };
 }
 
-function searchOf(findings: readonly Finding[]): Search {
+function searchOf(findings: readonly Finding[]): SearchSummary {
   return {
     runs: 64,
     processes: 2,
@@ -95,7 +95,7 @@ function report(
   files: readonly SavedCounterexample[],
   reportContext = context,
 ) {
-  return searchText(searchOf(findings), files, reportContext, createPaint(false));
+  return searchReportText(searchOf(findings), files, reportContext, createPaint(false));
 }
 
 describe('terminal report', () => {
@@ -169,7 +169,7 @@ it('JUnit output has one test case per check, with the replay command in failure
 });
 
 it('GitHub output has one error per failed check, on its counterexample file', () => {
-  expectGolden('test-annotations', annotations(search, files).join('\n'));
+  expectGolden('test-annotations', searchAnnotations(search, files).join('\n'));
 });
 
 it('JSON output has every check with its statistics and counterexample, and no machine-dependent values', () => {

@@ -2,12 +2,12 @@
 import { expect, it } from 'vitest';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { reportText } from '../../../src/ui/report/run/account.ts';
-import { HOPELESS, type Setting, scenario } from '../../analysis/explain/scenarios.ts';
+import { PERMANENT_BLOCKER_CASES, type ClusterSetting, scenario } from '../../analysis/explain/scenarios.ts';
 
 const UNSAVED = { r1: ['save ""'], r2: ['save ""'], r3: ['save ""'] };
 
 /** The report of a run in which the master crashes at 5 s and restarts at `restartAt`, without its data. */
-function reportAfterRestart(setting: Setting, restartAt: string): string {
+function reportAfterRestart(setting: ClusterSetting, restartAt: string): string {
   const master = setting.monitoredNode ?? 'r1';
   const redis = Object.fromEntries(
     Object.entries(UNSAVED).map(([name, lines]) => [name, [...lines, ...(setting.redis?.[name] ?? [])]]),
@@ -37,6 +37,6 @@ it('1 sentinel with quorum 2: advises only saving, because staying down would no
   }
 });
 
-it.each(Object.entries(HOPELESS))('%s: never advises staying down', (_, [setting]) => {
+it.each(Object.entries(PERMANENT_BLOCKER_CASES))('%s: never advises staying down', (_, [setting]) => {
   expect(reportAfterRestart(setting, '6s')).not.toContain('stay down');
 });

@@ -3,7 +3,7 @@ import { openHost } from '../../../src/experiment/host/openHost.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { completionsOf } from '../../../src/ui/shell/completion.ts';
 import { Drill } from '../../../src/ui/shell/drill.ts';
-import { OWN_COMMANDS } from '../../../src/ui/shell/ownCommands.ts';
+import { BUILTIN_COMMANDS } from '../../../src/ui/shell/ownCommands.ts';
 import { Session } from '../../../src/ui/shell/session.ts';
 import { createPaint } from '../../../src/util/text/paint.ts';
 
@@ -18,7 +18,7 @@ function newSession(drill?: Drill): Session {
     seed: 1,
     paint: createPaint(false),
     save: () => 'written\n',
-    commands: OWN_COMMANDS,
+    commands: BUILTIN_COMMANDS,
     ...(drill === undefined ? {} : { drill }),
   });
 }

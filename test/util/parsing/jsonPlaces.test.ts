@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { jsonFault, memberOffsets, offsetOf } from '../../../src/util/parsing/jsonPlaces.ts';
+import { findJsonSyntaxError, jsonElementOffsets, jsonValueOffset } from '../../../src/util/parsing/jsonPlaces.ts';
 
 function isJson(text: string): boolean {
   try {
@@ -42,7 +42,7 @@ describe('offsets in JSON text', () => {
   it('finds a syntax error exactly when JSON.parse fails', () => {
     fc.assert(
       fc.property(almostJson, (text) => {
-        expect(jsonFault(text) === null).toBe(isJson(text));
+        expect(findJsonSyntaxError(text) === null).toBe(isJson(text));
       }),
     );
   });
@@ -61,7 +61,7 @@ describe('offsets in JSON text', () => {
     ['[1, 2', 5, ', or ]'],
     ['', 0, 'a JSON value'],
   ])('%j: syntax error at offset %i, expected %s', (text, offset, expected) => {
-    expect(jsonFault(text)).toEqual({ offset, expected });
+    expect(findJsonSyntaxError(text)).toEqual({ offset, expected });
   });
 
   it('returns the start offset of the value at every path', () => {
@@ -69,7 +69,7 @@ describe('offsets in JSON text', () => {
       fc.property(fc.jsonValue({ maxDepth: 4 }), fc.nat(3), (value, indent) => {
         const text = JSON.stringify(value, null, indent);
         for (const [path, each] of valuesOf(JSON.parse(text))) {
-          const offset = offsetOf(text, 0, path);
+          const offset = jsonValueOffset(text, 0, path);
           const shown = JSON.stringify(each, null, indent);
           const unindented = (part: string) => part.replace(/\s+/g, '');
           expect(unindented(text.slice(offset)).startsWith(unindented(shown))).toBe(true);
@@ -80,14 +80,14 @@ describe('offsets in JSON text', () => {
 
   it('returns the closest existing ancestor for a missing path', () => {
     const text = ' {"a": [1, {"b": 2}]}';
-    expect(offsetOf(text, 0, ['c'])).toBe(1);
-    expect(offsetOf(text, 0, ['a', 1, 'c', 'd'])).toBe(text.indexOf('{"b"'));
+    expect(jsonValueOffset(text, 0, ['c'])).toBe(1);
+    expect(jsonValueOffset(text, 0, ['a', 1, 'c', 'd'])).toBe(text.indexOf('{"b"'));
   });
 
   it('returns the offset of each array element, from which a lookup can start', () => {
     const text = '{"x": [0], "runs": [{"t": 1}, {"t": [7, 8]}]}';
-    const [, second] = memberOffsets(text, ['runs']);
+    const [, second] = jsonElementOffsets(text, ['runs']);
     expect(second).toBe(30);
-    expect(offsetOf(text, second!, ['t', 1])).toBe(text.indexOf('8'));
+    expect(jsonValueOffset(text, second!, ['t', 1])).toBe(text.indexOf('8'));
   });
 });

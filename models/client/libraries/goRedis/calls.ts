@@ -5,58 +5,58 @@
 import type { Reply } from '../../../commands.ts';
 import type { Host } from '../../../process.ts';
 import { drawBelow } from '../../../random.ts';
-import { textsOf } from '../../discovery.ts';
-import { errorKind, type OwnRefusal } from '../../refusals.ts';
-import { acknowledge, type Endpoint, greet, isSame, reject, sendWrite } from '../application.ts';
+import { bulkStringsOf } from '../../discovery.ts';
+import { errorKind, type ClientErrorKind } from '../../refusals.ts';
+import { acknowledge, type Endpoint, sendHandshake, isSameEndpoint, reject, sendWrite } from '../application.ts';
 import { endpointsOf } from '../sentinelReplies.ts';
-import { abandonDial, hasTurn, nextInTurn, release, startDial, takeIdle } from './pool.ts';
+import { abandonDial, hasFreeSlot, nextWaitingCall, releaseConnection, startDial, takeIdle } from './pool.ts';
 import {
   type Call,
   type Client,
   createCall,
   type Failure,
-  type GoRedis,
+  type GoRedisState,
   type Pool,
-  type Search,
-  wait,
+  type MasterLookup,
+  setCallStep,
 } from './state.ts';
 
-export function write(client: Client, host: Host): void {
+export function startWrite(client: Client, host: Host): void {
   const call = client.state.calls[0]!;
   call.attempt = 0;
-  attempt(client, host, call);
+  attemptCall(client, host, call);
 }
 
-export function ask(client: Client, host: Host, pool: Pool, lookup: Search, query: Call['query']): void {
+export function startSentinelQuery(client: Client, host: Host, pool: Pool, lookup: MasterLookup, query: Call['query']): void {
   const call = createCall(pool, lookup, query);
   client.state.calls.push(call);
-  attempt(client, host, call);
+  attemptCall(client, host, call);
 }
 
-export function attempt(client: Client, host: Host, call: Call): void {
+export function attemptCall(client: Client, host: Host, call: Call): void {
   const { pool } = call;
   const { PoolSize } = client.state.options;
   if (pool.isClosed) {
     endCall(client, host, call, false);
-  } else if (!hasTurn(client, pool)) {
-    wait(call, host, 'turn', poolTimeoutUs(client));
+  } else if (!hasFreeSlot(client, pool)) {
+    setCallStep(call, host, 'turn', poolTimeoutUs(client));
   } else {
-    wait(call, host, 'takes', null);
+    setCallStep(call, host, 'takes', null);
     call.pooled = takeIdle(client, host, pool);
     if (call.pooled !== null) {
-      useMember(client, host, call);
+      useConnection(client, host, call);
     } else if (pool.failedDials >= PoolSize) {
-      failed(client, host, call, pool.lastFailure);
+      onCallFailed(client, host, call, pool.lastFailure);
     } else {
-      wait(call, host, 'dial', null);
+      setCallStep(call, host, 'dial', null);
       startDial(client, host, pool, 'command', call);
     }
   }
 }
 
-export function passOn(client: Client, host: Host, pool: Pool): void {
-  const next = nextInTurn(client.state, pool);
-  if (next !== null && hasTurn(client, pool)) attempt(client, host, next);
+export function resumeWaitingCall(client: Client, host: Host, pool: Pool): void {
+  const next = nextWaitingCall(client.state, pool);
+  if (next !== null && hasFreeSlot(client, pool)) attemptCall(client, host, next);
 }
 
 function poolTimeoutUs({ state }: Client): number {
@@ -64,7 +64,7 @@ function poolTimeoutUs({ state }: Client): number {
   return PoolTimeout ?? (ReadTimeout === null ? 30_000_000 : ReadTimeout + 1_000_000);
 }
 
-export function useMember(client: Client, host: Host, call: Call): void {
+export function useConnection(client: Client, host: Host, call: Call): void {
   const { link, address, isHandshakeSent } = call.pooled!;
   const { sentinel } = call.pool;
   if (sentinel === null) client.connectedTo = address;
@@ -73,7 +73,7 @@ export function useMember(client: Client, host: Host, call: Call): void {
     return;
   }
   call.pooled!.isHandshakeSent = true;
-  greet(host, link, sentinel ?? client.spec);
+  sendHandshake(host, link, sentinel ?? client.spec);
   awaitReply(client, host, call, 'greeting');
 }
 
@@ -88,7 +88,7 @@ function transmit(client: Client, host: Host, call: Call): void {
 }
 
 function awaitReply({ state }: Client, host: Host, call: Call, step: 'greeting' | 'reply'): void {
-  wait(call, host, step, state.options.ReadTimeout);
+  setCallStep(call, host, step, state.options.ReadTimeout);
   if (state.options.ContextTimeoutEnabled && call.lookup !== null)
     call.dueUs = Math.min(call.dueUs, Math.max(host.nowUs, call.lookup.endsUs));
 }
@@ -99,7 +99,7 @@ function awaitReply({ state }: Client, host: Host, call: Call, step: 'greeting' 
  * Retries a failed command after a backoff, or ends it. A Sentinel query is not retried once its master
  * lookup is over.
  */
-export function failed(client: Client, host: Host, call: Call, failure: Failure): void {
+export function onCallFailed(client: Client, host: Host, call: Call, failure: Failure): void {
   const isObsolete = call.lookup?.isOver === true;
   if (failure.isFinal || isObsolete || call.attempt >= client.state.options.MaxRetries) {
     endCall(client, host, call, failure.endsLookup === true);
@@ -107,7 +107,7 @@ export function failed(client: Client, host: Host, call: Call, failure: Failure)
     return;
   }
   call.attempt++;
-  wait(call, host, 'pause', backoffUs(client, call.attempt));
+  setCallStep(call, host, 'pause', backoffUs(client, call.attempt));
 }
 
 function backoffUs({ state, rng }: Client, attempts: number): number {
@@ -117,18 +117,18 @@ function backoffUs({ state, rng }: Client, attempts: number): number {
 }
 
 /** Handles a lost connection or a read timeout during a command. */
-export function lineFailed(client: Client, host: Host, call: Call, reason: OwnRefusal): void {
-  release(client, host, call, true);
+export function onCallConnectionFailed(client: Client, host: Host, call: Call, reason: ClientErrorKind): void {
+  releaseConnection(client, host, call, true);
   if (call.step === 'greeting') onHandshakeFailed(client, host, call, reason);
-  else failed(client, host, call, { reason, isFinal: false });
+  else onCallFailed(client, host, call, { reason, isFinal: false });
 }
 
 /**
  * go-redis first retries a failed handshake on the dead connection, so those backoffs are added before the
  * command is retried.
  */
-function onHandshakeFailed(client: Client, host: Host, call: Call, reason: OwnRefusal): void {
-  failed(client, host, call, { reason, isFinal: reason === 'TIMEOUT' });
+function onHandshakeFailed(client: Client, host: Host, call: Call, reason: ClientErrorKind): void {
+  onCallFailed(client, host, call, { reason, isFinal: reason === 'TIMEOUT' });
   if (call.step !== 'pause') return;
   for (let attempts = 1; attempts <= client.state.options.MaxRetries; attempts++)
     call.dueUs += backoffUs(client, attempts);
@@ -143,9 +143,9 @@ function endCall(
   master: Endpoint | null = null,
 ): void {
   const { state } = client;
-  release(client, host, call, false);
+  releaseConnection(client, host, call, false);
   abandonDial(client, call);
-  wait(call, host, 'nothing', null);
+  setCallStep(call, host, 'nothing', null);
   if (call.lookup === null) return;
   state.calls = state.calls.filter((other) => other !== call);
   state.deferredSteps.push({ kind: 'answer', call, master, endsLookup });
@@ -155,7 +155,7 @@ function endCall(
  * Cancels the Sentinel queries of a master lookup, except those that are already waiting for a handshake or a
  * reply.
  */
-export function giveUpWaiting(client: Client, host: Host, lookup: Search): void {
+export function cancelUnsentQueries(client: Client, host: Host, lookup: MasterLookup): void {
   for (const call of client.state.calls) {
     const isAsking = call.step === 'greeting' || call.step === 'reply';
     if (call.lookup === lookup && !isAsking) endCall(client, host, call, false);
@@ -169,25 +169,25 @@ export function onReply(client: Client, host: Host, call: Call, reply: Reply): v
   } else if (call.query === null) {
     onWriteReply(client, host, call, reply);
   } else {
-    release(client, host, call, false);
+    releaseConnection(client, host, call, false);
     if (call.query === 'others') learnSentinels(client.state, reply, call.pool);
-    const [address, port] = call.query === 'master' ? textsOf(reply) : [];
+    const [address, port] = call.query === 'master' ? bulkStringsOf(reply) : [];
     endCall(client, host, call, false, port === undefined ? null : { host: address!, port: Number(port) });
   }
 }
 
-function learnSentinels({ sentinels }: GoRedis, reply: Reply, { sentinel }: Pool): void {
+function learnSentinels({ sentinels }: GoRedisState, reply: Reply, { sentinel }: Pool): void {
   for (const each of endpointsOf(reply, []))
-    if (!sentinels.some((one) => isSame(one, each))) sentinels.push({ ...sentinel!, ...each });
+    if (!sentinels.some((one) => isSameEndpoint(one, each))) sentinels.push({ ...sentinel!, ...each });
 }
 
 function onWriteReply(client: Client, host: Host, call: Call, reply: Reply): void {
   const reason = reply.kind === 'error' ? errorKind(reply.text) : null;
-  release(client, host, call, reason === 'READONLY');
+  releaseConnection(client, host, call, reason === 'READONLY');
   if (reason !== null) {
-    failed(client, host, call, { reason, isFinal: !client.state.behaviour.retryableErrors.includes(reason) });
+    onCallFailed(client, host, call, { reason, isFinal: !client.state.behaviour.retryableErrors.includes(reason) });
     return;
   }
-  wait(call, host, 'nothing', null);
+  setCallStep(call, host, 'nothing', null);
   acknowledge(client, host);
 }

@@ -10,12 +10,12 @@ import type { ConnectionId, Host } from '../../../process.ts';
 import { drawBelow } from '../../../random.ts';
 import { GO_REDIS_DIAL_TIMEOUT_FIRST_PERCENT } from '../../calibration.ts';
 import { type Library, NEVER, setTimer } from '../application.ts';
-import { attempt, failed, lineFailed, onReply, passOn, useMember, write } from './calls.ts';
-import { greetAsListener, listenerLost, onAnnouncement, openListener } from './listener.ts';
+import { attemptCall, onCallFailed, onCallConnectionFailed, onReply, resumeWaitingCall, useConnection, startWrite } from './calls.ts';
+import { sendListenerHandshake, onListenerLost, onListenerMessage, openListener } from './listener.ts';
 import { OPTIONS, OPTIONS_9_17 } from './options.ts';
-import { dialled, fill, onDue, tryFailed } from './pool.ts';
-import { expire, onAnswer, search } from './search.ts';
-import { type Call, type Client, create, type Errand, type GoRedis } from './state.ts';
+import { onDialConnected, fillPool, onDialDeadline, onDialAttemptFailed } from './pool.ts';
+import { expireLookup, onSentinelQueryResult, startMasterLookup } from './search.ts';
+import { type Call, type Client, createState, type DeferredStep, type GoRedisState } from './state.ts';
 
 /** Runs the deferred steps that the pool, command and lookup modules have queued for each other, in order. */
 function runDeferredSteps(client: Client, host: Host): void {
@@ -23,22 +23,22 @@ function runDeferredSteps(client: Client, host: Host): void {
   while (deferredSteps.length > 0) runStep(client, host, deferredSteps.shift()!);
 }
 
-function runStep(client: Client, host: Host, step: Errand): void {
+function runStep(client: Client, host: Host, step: DeferredStep): void {
   switch (step.kind) {
     case 'turn':
-      passOn(client, host, step.pool);
+      resumeWaitingCall(client, host, step.pool);
       break;
     case 'use':
-      if (step.call.step === 'dial') useMember(client, host, step.call);
+      if (step.call.step === 'dial') useConnection(client, host, step.call);
       break;
     case 'fail':
-      if (step.call.step === 'dial') failed(client, host, step.call, step.failure);
+      if (step.call.step === 'dial') onCallFailed(client, host, step.call, step.failure);
       break;
     case 'search':
-      search(client, host, step.dial, step.endsUs);
+      startMasterLookup(client, host, step.dial, step.endsUs);
       break;
     case 'answer':
-      onAnswer(client, host, step.call, step.master, step.endsLookup);
+      onSentinelQueryResult(client, host, step.call, step.master, step.endsLookup);
   }
 }
 
@@ -68,15 +68,15 @@ function handleDeadlines(client: Client, host: Host, dueUs: number): void {
   const dials = state.dials.filter((dial) => dial.dueUs === dueUs);
   const expiring = state.lookups.filter((each) => !each.isOver && each.endsUs === dueUs);
   if (expiring.length > 0 && dials.length > 0 && drawBelow(rng, 100) < GO_REDIS_DIAL_TIMEOUT_FIRST_PERCENT) {
-    for (const dial of dials) onDue(client, host, dial);
+    for (const dial of dials) onDialDeadline(client, host, dial);
     return;
   }
-  for (const each of expiring) expire(client, host, each);
-  for (const dial of dials) onDue(client, host, dial);
+  for (const each of expiring) expireLookup(client, host, each);
+  for (const dial of dials) onDialDeadline(client, host, dial);
   for (const call of state.calls) {
     if (call.dueUs !== dueUs) continue;
-    if (call.step === 'pause') attempt(client, host, call);
-    else lineFailed(client, host, call, 'TIMEOUT');
+    if (call.step === 'pause') attemptCall(client, host, call);
+    else onCallConnectionFailed(client, host, call, 'TIMEOUT');
   }
   if (state.listenerRetryUs === dueUs) openListener(client, host);
 }
@@ -85,7 +85,7 @@ function handleDeadlines(client: Client, host: Host, dueUs: number): void {
  * Returns the earliest deadline. Called twice per write; index loops keep the function small enough for V8 to
  * inline.
  */
-function earliestDeadlineUs({ listenerRetryUs, calls, dials, lookups }: GoRedis): number {
+function earliestDeadlineUs({ listenerRetryUs, calls, dials, lookups }: GoRedisState): number {
   let dueUs = listenerRetryUs;
   for (let i = 0; i < calls.length; i++) dueUs = Math.min(dueUs, calls[i]!.dueUs);
   for (let i = 0; i < dials.length; i++) dueUs = Math.min(dueUs, dials[i]!.dueUs);
@@ -106,37 +106,37 @@ function schedule(client: Client, host: Host): void {
   setTimer(client, host, 0, Math.max(0, dueUs - host.nowUs));
 }
 
-function callOf({ calls }: GoRedis, connection: ConnectionId): Call | undefined {
+function callOf({ calls }: GoRedisState, connection: ConnectionId): Call | undefined {
   return calls.find(({ pooled }) => pooled?.link.connection === connection);
 }
 
-const dialOf = ({ dials }: GoRedis, connection: ConnectionId) =>
+const dialOf = ({ dials }: GoRedisState, connection: ConnectionId) =>
   dials.find(({ link }) => link?.connection === connection);
 
 /** Marks an idle connection as closed. The pool discards it when a command next takes it. */
-function onIdleConnectionLost({ master, sentinelPool }: GoRedis, connection: ConnectionId): void {
+function onIdleConnectionLost({ master, sentinelPool }: GoRedisState, connection: ConnectionId): void {
   const idle = [...master.idle, ...(sentinelPool?.idle ?? [])].find(({ link }) => link.connection === connection);
   if (idle !== undefined) idle.link.connection = 0;
 }
 
-export const goRedis: Library<GoRedis> = {
+export const goRedis: Library<GoRedisState> = {
   versions: { '9.17': OPTIONS_9_17, '9.22': OPTIONS },
-  create,
+  create: createState,
 
   start(client, host) {
-    fill(client, host, client.state.master);
+    fillPool(client, host, client.state.master);
     afterEvent(client, host);
   },
 
   write(client, host) {
-    write(client, host);
+    startWrite(client, host);
     afterEvent(client, host);
   },
 
   connected(client, host, connection) {
     const dial = dialOf(client.state, connection);
-    if (client.state.listener?.connection === connection) greetAsListener(client, host);
-    else if (dial !== undefined) dialled(client, host, dial);
+    if (client.state.listener?.connection === connection) sendListenerHandshake(client, host);
+    else if (dial !== undefined) onDialConnected(client, host, dial);
     afterEvent(client, host);
   },
 
@@ -144,16 +144,16 @@ export const goRedis: Library<GoRedis> = {
     const { state } = client;
     const call = callOf(state, connection);
     const dial = dialOf(state, connection);
-    if (state.listener?.connection === connection) listenerLost(client, host);
-    else if (call !== undefined) lineFailed(client, host, call, reason);
-    else if (dial !== undefined) tryFailed(client, host, dial, { reason, isFinal: false });
+    if (state.listener?.connection === connection) onListenerLost(client, host);
+    else if (call !== undefined) onCallConnectionFailed(client, host, call, reason);
+    else if (dial !== undefined) onDialAttemptFailed(client, host, dial, { reason, isFinal: false });
     else onIdleConnectionLost(state, connection);
     afterEvent(client, host);
   },
 
   receive(client, host, connection, message) {
     const call = callOf(client.state, connection);
-    if (client.state.listener?.connection === connection) onAnnouncement(client, host, message);
+    if (client.state.listener?.connection === connection) onListenerMessage(client, host, message);
     else if (call !== undefined) onReply(client, host, call, message as Reply);
     afterEvent(client, host);
   },

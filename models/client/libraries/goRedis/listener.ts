@@ -4,23 +4,23 @@
  */
 import type { Message } from '../../../commands.ts';
 import type { Host } from '../../../process.ts';
-import { closeLine, type Endpoint, greet, isSame, NEVER, openLine } from '../application.ts';
-import { lineFailed } from './calls.ts';
+import { closeLink, type Endpoint, sendHandshake, isSameEndpoint, NEVER, openLink } from '../application.ts';
+import { onCallConnectionFailed } from './calls.ts';
 import { closePool } from './pool.ts';
 import type { Client } from './state.ts';
 
 const RECONNECT_DELAY_US = 100_000;
 
 export function openListener({ state }: Client, host: Host): void {
-  state.listener = openLine(host, state.sentinelPool!.sentinel!);
+  state.listener = openLink(host, state.sentinelPool!.sentinel!);
   state.listenerRetryUs = state.listener === null ? host.nowUs + RECONNECT_DELAY_US : NEVER;
 }
 
-export function greetAsListener({ state }: Client, host: Host): void {
-  greet(host, state.listener!, state.sentinelPool!.sentinel!);
+export function sendListenerHandshake({ state }: Client, host: Host): void {
+  sendHandshake(host, state.listener!, state.sentinelPool!.sentinel!);
 }
 
-export function listenerLost({ state }: Client, host: Host): void {
+export function onListenerLost({ state }: Client, host: Host): void {
   state.listener = null;
   state.listenerRetryUs = host.nowUs + RECONNECT_DELAY_US;
 }
@@ -29,14 +29,14 @@ export function leaveSentinel(client: Client, host: Host): void {
   const { state } = client;
   closePool(client, host, state.sentinelPool!);
   for (const call of state.calls)
-    if (call.pool === state.sentinelPool && call.pooled !== null) lineFailed(client, host, call, 'CLOSED');
-  closeLine(host, state.listener);
+    if (call.pool === state.sentinelPool && call.pooled !== null) onCallConnectionFailed(client, host, call, 'CLOSED');
+  closeLink(host, state.listener);
   state.sentinelPool = null;
   state.listener = null;
   state.listenerRetryUs = NEVER;
 }
 
-export function onAnnouncement(client: Client, host: Host, message: Message): void {
+export function onListenerMessage(client: Client, host: Host, message: Message): void {
   const { state, spec } = client;
   const link = state.listener!;
   if (link.handshakeReplies > 0) {
@@ -51,13 +51,13 @@ export function onAnnouncement(client: Client, host: Host, message: Message): vo
 /** Sets the master's address and closes all connections to any other address, whether idle or in use. */
 export function changeMaster(client: Client, host: Host, master: Endpoint): void {
   const { state } = client;
-  if (state.masterAddress !== null && isSame(state.masterAddress, master)) return;
+  if (state.masterAddress !== null && isSameEndpoint(state.masterAddress, master)) return;
   state.masterAddress = master;
   const { idle } = state.master;
-  for (const { link } of idle) if (!isSame(link.endpoint, master)) closeLine(host, link);
-  const kept = idle.filter(({ link }) => isSame(link.endpoint, master));
+  for (const { link } of idle) if (!isSameEndpoint(link.endpoint, master)) closeLink(host, link);
+  const kept = idle.filter(({ link }) => isSameEndpoint(link.endpoint, master));
   idle.splice(0, idle.length, ...kept);
   for (const call of state.calls)
-    if (call.pool === state.master && call.pooled !== null && !isSame(call.pooled.link.endpoint, master))
-      lineFailed(client, host, call, 'CLOSED');
+    if (call.pool === state.master && call.pooled !== null && !isSameEndpoint(call.pooled.link.endpoint, master))
+      onCallConnectionFailed(client, host, call, 'CLOSED');
 }

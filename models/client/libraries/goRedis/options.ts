@@ -1,5 +1,5 @@
 /** The options of go-redis's `NewFailoverClient`, their defaults, and the differences between versions. */
-import { count, countOrNone, duration, flag, inert, type Option } from '../options.ts';
+import { count, countOrNone, duration, flag, ignoredOption, type Option } from '../options.ts';
 
 /** The default pool size is ten connections per CPU; the model assumes four CPUs. */
 const POOL_SIZE = 40;
@@ -30,20 +30,20 @@ export const OPTIONS = {
   PoolFIFO: flag(false),
   /** If true, the wait for a Sentinel's reply is limited by the deadline of the dial that needs the reply. */
   ContextTimeoutEnabled: flag(false),
-  WriteTimeout: inert,
-  MaxIdleConns: inert,
-  MaxActiveConns: inert,
-  MaxConcurrentDials: inert,
-  ReadBufferSize: inert,
-  WriteBufferSize: inert,
-  ClientName: inert,
-  DisableIdentity: inert,
-  DB: inert,
-  Protocol: inert,
-  IdentitySuffix: inert,
+  WriteTimeout: ignoredOption,
+  MaxIdleConns: ignoredOption,
+  MaxActiveConns: ignoredOption,
+  MaxConcurrentDials: ignoredOption,
+  ReadBufferSize: ignoredOption,
+  WriteBufferSize: ignoredOption,
+  ClientName: ignoredOption,
+  DisableIdentity: ignoredOption,
+  DB: ignoredOption,
+  Protocol: ignoredOption,
+  IdentitySuffix: ignoredOption,
   /** Only `NewFailoverClusterClient` uses this option and `RouteRandomly`. */
-  RouteByLatency: inert,
-  RouteRandomly: inert,
+  RouteByLatency: ignoredOption,
+  RouteRandomly: ignoredOption,
 };
 
 export const OPTIONS_9_17 = {
@@ -54,7 +54,7 @@ export const OPTIONS_9_17 = {
 };
 
 /** Differences between go-redis versions that no option controls. */
-export interface Habits {
+export interface VersionBehaviour {
   /**
    * If true, `DialTimeout` covers all attempts of a dial together, a command is not retried after its dial
    * times out, and the last attempt is also followed by a pause.
@@ -66,7 +66,7 @@ export interface Habits {
 
 const RETRYABLE_ERRORS = ['LOADING', 'READONLY', 'MASTERDOWN', 'CLUSTERDOWN', 'TRYAGAIN'];
 
-export const HABITS: Readonly<Record<string, Habits>> = {
+export const VERSION_BEHAVIOURS: Readonly<Record<string, VersionBehaviour>> = {
   '9.17': { hasTotalDialTimeout: true, retryableErrors: RETRYABLE_ERRORS },
   '9.22': { hasTotalDialTimeout: false, retryableErrors: [...RETRYABLE_ERRORS, 'NOREPLICAS'] },
 };

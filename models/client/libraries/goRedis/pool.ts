@@ -2,24 +2,24 @@
 import type { Host } from '../../../process.ts';
 import { drawBelow } from '../../../random.ts';
 import { GO_REDIS_CONTEXT_ERROR_ONE_IN, GO_REDIS_DIAL_PAUSE_LATENESS_US } from '../../calibration.ts';
-import { closeLine, type Endpoint, NEVER, openLine } from '../application.ts';
-import type { Call, Client, Dial, Failure, GoRedis, Member, Pool } from './state.ts';
+import { closeLink, type Endpoint, NEVER, openLink } from '../application.ts';
+import type { Call, Client, Dial, Failure, GoRedisState, PooledConnection, Pool } from './state.ts';
 
 // --- Connections ------------------------------------------------------------------------------------------------
 
 /** True if the pool has a free slot. At most `PoolSize` connections can be in use or being dialled. */
-export function hasTurn({ state }: Client, pool: Pool): boolean {
+export function hasFreeSlot({ state }: Client, pool: Pool): boolean {
   const { calls, dials, options } = state;
   return calls.length + dials.length < options.PoolSize || countTakenSlots(state, pool) < options.PoolSize;
 }
 
-function countTakenSlots(state: GoRedis, pool: Pool): number {
+function countTakenSlots(state: GoRedisState, pool: Pool): number {
   let taken = countInUse(state, pool);
   for (const dial of state.dials) if (dial.pool === pool && dial.purpose !== 'probe') taken++;
   return taken;
 }
 
-function countInUse({ calls }: GoRedis, pool: Pool): number {
+function countInUse({ calls }: GoRedisState, pool: Pool): number {
   let used = 0;
   for (const call of calls) if (call.pool === pool && (call.pooled !== null || call.step === 'takes')) used++;
   return used;
@@ -29,18 +29,18 @@ function countInUse({ calls }: GoRedis, pool: Pool): number {
 const MAX_IDLE_TRIES = 3;
 
 /** Takes a usable idle connection from the pool. Null if there is none. */
-export function takeIdle(client: Client, host: Host, pool: Pool): Member | null {
+export function takeIdle(client: Client, host: Host, pool: Pool): PooledConnection | null {
   for (let tries = 0; tries < MAX_IDLE_TRIES; tries++) {
     const pooled = client.state.options.PoolFIFO ? pool.idle.shift() : pool.idle.pop();
-    fill(client, host, pool);
+    fillPool(client, host, pool);
     if (pooled === undefined) return null;
     if (isUsable(client, host, pooled)) return pooled;
-    closeLine(host, pooled.link);
+    closeLink(host, pooled.link);
   }
   return null;
 }
 
-function isUsable({ state }: Client, host: Host, { link, createdUs, usedUs }: Member): boolean {
+function isUsable({ state }: Client, host: Host, { link, createdUs, usedUs }: PooledConnection): boolean {
   const { ConnMaxLifetime, ConnMaxIdleTime } = state.options;
   return (
     link.connection !== 0 &&
@@ -50,13 +50,13 @@ function isUsable({ state }: Client, host: Host, { link, createdUs, usedUs }: Me
 }
 
 /** Returns a command's connection to the pool, or closes it if it is broken or the pool is closed. */
-export function release(client: Client, host: Host, call: Call, isBroken: boolean): void {
+export function releaseConnection(client: Client, host: Host, call: Call, isBroken: boolean): void {
   const { pool, pooled } = call;
   if (pooled === null) return;
   call.pooled = null;
   if (isBroken || pool.isClosed) {
-    closeLine(host, pooled.link);
-    fill(client, host, pool);
+    closeLink(host, pooled.link);
+    fillPool(client, host, pool);
   } else {
     pooled.usedUs = host.nowUs;
     pool.idle.push(pooled);
@@ -65,16 +65,16 @@ export function release(client: Client, host: Host, call: Call, isBroken: boolea
 }
 
 function releaseSlot({ state }: Client, pool: Pool): void {
-  if (nextInTurn(state, pool) !== null) state.deferredSteps.push({ kind: 'turn', pool });
+  if (nextWaitingCall(state, pool) !== null) state.deferredSteps.push({ kind: 'turn', pool });
 }
 
 /** Returns the command that has waited longest for a slot in the pool. Null if none is waiting. */
-export function nextInTurn({ calls }: GoRedis, pool: Pool): Call | null {
+export function nextWaitingCall({ calls }: GoRedisState, pool: Pool): Call | null {
   return calls.find((call) => call.step === 'turn' && call.pool === pool) ?? null;
 }
 
 /** Dials connections in advance until the pool has `MinIdleConns` idle ones. */
-export function fill(client: Client, host: Host, pool: Pool): void {
+export function fillPool(client: Client, host: Host, pool: Pool): void {
   if (pool.idle.length < client.state.options.MinIdleConns) dialIdleConnections(client, host, pool);
 }
 
@@ -85,14 +85,14 @@ function dialIdleConnections(client: Client, host: Host, pool: Pool): void {
   const dialling = dials.filter((dial) => dial.pool === pool && dial.purpose === 'idle').length;
   const available = pool.idle.length + dialling;
   const wanted = Math.min(MinIdleConns - available, PoolSize - available - countInUse(client.state, pool));
-  for (let i = 0; i < wanted && hasTurn(client, pool); i++) startDial(client, host, pool, 'idle', null);
+  for (let i = 0; i < wanted && hasFreeSlot(client, pool); i++) startDial(client, host, pool, 'idle', null);
 }
 
 export function closePool({ state }: Client, host: Host, pool: Pool): void {
   pool.isClosed = true;
-  for (const { link } of pool.idle) closeLine(host, link);
+  for (const { link } of pool.idle) closeLink(host, link);
   pool.idle.length = 0;
-  for (const dial of state.dials) if (dial.pool === pool && dial.call === null) closeLine(host, dial.link);
+  for (const dial of state.dials) if (dial.pool === pool && dial.call === null) closeLink(host, dial.link);
   state.dials = state.dials.filter((dial) => dial.pool !== pool || dial.call !== null);
 }
 
@@ -121,19 +121,19 @@ function tryDial(client: Client, host: Host, dial: Dial): void {
   const endsUs = Math.min(dial.endsUs, host.nowUs + (state.options.DialTimeout ?? NEVER));
   dial.dueUs = NEVER;
   if (sentinel === null) state.deferredSteps.push({ kind: 'search', dial, endsUs });
-  else connect(client, host, dial, sentinel, endsUs);
+  else connectDial(client, host, dial, sentinel, endsUs);
 }
 
-export function connect(client: Client, host: Host, dial: Dial, endpoint: Endpoint, endsUs: number): void {
-  dial.link = openLine(host, endpoint);
+export function connectDial(client: Client, host: Host, dial: Dial, endpoint: Endpoint, endsUs: number): void {
+  dial.link = openLink(host, endpoint);
   dial.dueUs = endsUs;
-  if (dial.link === null) tryFailed(client, host, dial, { reason: 'UNREACHABLE', isFinal: false });
+  if (dial.link === null) onDialAttemptFailed(client, host, dial, { reason: 'UNREACHABLE', isFinal: false });
 }
 
-export function tryFailed(client: Client, host: Host, dial: Dial, failure: Failure): void {
+export function onDialAttemptFailed(client: Client, host: Host, dial: Dial, failure: Failure): void {
   const { options, behaviour } = client.state;
   const { DialerRetries, DialerRetryTimeout } = options;
-  closeLine(host, dial.link);
+  closeLink(host, dial.link);
   dial.link = null;
   dial.pool.lastFailure = failure;
   const pauses = behaviour.hasTotalDialTimeout ? DialerRetries : DialerRetries - 1;
@@ -159,12 +159,12 @@ function removeDial({ state }: Client, dial: Dial): void {
   state.dials = state.dials.filter((other) => other !== dial);
 }
 
-export function dialled(client: Client, host: Host, dial: Dial): void {
+export function onDialConnected(client: Client, host: Host, dial: Dial): void {
   const { pool } = dial;
   removeDial(client, dial);
   if (dial.purpose === 'probe' || pool.isClosed) {
     if (dial.purpose === 'probe') pool.failedDials = 0;
-    closeLine(host, dial.link);
+    closeLink(host, dial.link);
     if (dial.call !== null)
       client.state.deferredSteps.push({
         kind: 'fail',
@@ -198,10 +198,10 @@ export function abandonDial({ state }: Client, call: Call): void {
 }
 
 /** Handles a dial's deadline: a running attempt times out, or a pause ends and the next attempt starts. */
-export function onDue(client: Client, host: Host, dial: Dial): void {
+export function onDialDeadline(client: Client, host: Host, dial: Dial): void {
   // Version 9.17 also pauses after the last attempt.
   const isExhausted = dial.purpose !== 'probe' && dial.failures >= client.state.options.DialerRetries;
-  if (dial.link !== null) tryFailed(client, host, dial, dialTimeoutFailure(client));
+  if (dial.link !== null) onDialAttemptFailed(client, host, dial, dialTimeoutFailure(client));
   else if (isExhausted) onDialFailed(client, host, dial);
   else tryDial(client, host, dial);
 }

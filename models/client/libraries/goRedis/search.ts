@@ -6,27 +6,27 @@
 import type { Host } from '../../../process.ts';
 import { drawUint32 } from '../../../random.ts';
 import type { Endpoint } from '../application.ts';
-import { ask, giveUpWaiting } from './calls.ts';
+import { startSentinelQuery, cancelUnsentQueries } from './calls.ts';
 import { changeMaster, leaveSentinel, openListener } from './listener.ts';
-import { closePool, connect, fill, tryFailed } from './pool.ts';
-import { type Call, type Client, createPool, type Dial, type Failure, type Search } from './state.ts';
+import { closePool, connectDial, fillPool, onDialAttemptFailed } from './pool.ts';
+import { type Call, type Client, createPool, type Dial, type Failure, type MasterLookup } from './state.ts';
 
-export function search(client: Client, host: Host, dial: Dial, endsUs: number): void {
+export function startMasterLookup(client: Client, host: Host, dial: Dial, endsUs: number): void {
   const { state } = client;
-  const lookup: Search = { dial, endsUs, isOver: false, stage: 'waits', masterAddress: null };
+  const lookup: MasterLookup = { dial, endsUs, isOver: false, stage: 'waits', masterAddress: null };
   state.lookups.push(lookup);
   if (state.lockHolder === null) askCurrentSentinel(client, host, lookup);
 }
 
-function askCurrentSentinel(client: Client, host: Host, lookup: Search): void {
+function askCurrentSentinel(client: Client, host: Host, lookup: MasterLookup): void {
   const { sentinelPool } = client.state;
   lookup.stage = 'once';
   if (sentinelPool === null) enqueue(client, host, lookup);
   else if (lookup.isOver) failLookup(client, host, lookup);
-  else ask(client, host, sentinelPool, lookup, 'master');
+  else startSentinelQuery(client, host, sentinelPool, lookup, 'master');
 }
 
-function enqueue(client: Client, host: Host, lookup: Search): void {
+function enqueue(client: Client, host: Host, lookup: MasterLookup): void {
   lookup.stage = 'queues';
   client.state.queue.push(lookup);
   admitNext(client, host);
@@ -47,12 +47,12 @@ function admitNext(client: Client, host: Host): void {
   } else {
     next.stage = 'twice';
     if (next.isOver) failLookup(client, host, next);
-    else ask(client, host, state.sentinelPool, next, 'master');
+    else startSentinelQuery(client, host, state.sentinelPool, next, 'master');
   }
 }
 
 /** Asks all Sentinels concurrently. The order in which the queries are sent is random. */
-function askAll(client: Client, host: Host, lookup: Search): void {
+function askAll(client: Client, host: Host, lookup: MasterLookup): void {
   const { state, rng } = client;
   lookup.stage = 'all';
   if (lookup.isOver) {
@@ -63,8 +63,8 @@ function askAll(client: Client, host: Host, lookup: Search): void {
   shuffled.sort((one, other) => one.turn - other.turn);
   for (const { sentinel } of shuffled) {
     const pool = createPool(sentinel);
-    fill(client, host, pool);
-    ask(client, host, pool, lookup, 'master');
+    fillPool(client, host, pool);
+    startSentinelQuery(client, host, pool, lookup, 'master');
   }
 }
 
@@ -72,7 +72,7 @@ function askAll(client: Client, host: Host, lookup: Search): void {
  * Handles the result of a Sentinel query. `master` is null if the query failed or the Sentinel reported no
  * address.
  */
-export function onAnswer(
+export function onSentinelQueryResult(
   client: Client,
   host: Host,
   { pool, lookup: search, query }: Call,
@@ -106,28 +106,28 @@ export function onAnswer(
 function chooseSentinel(
   client: Client,
   host: Host,
-  lookup: Search,
+  lookup: MasterLookup,
   pool: Call['pool'],
   master: Endpoint,
 ): void {
   lookup.masterAddress = master;
   lookup.isOver = true;
   client.state.sentinelPool = pool;
-  giveUpWaiting(client, host, lookup);
-  ask(client, host, pool, lookup, 'others');
+  cancelUnsentQueries(client, host, lookup);
+  startSentinelQuery(client, host, pool, lookup, 'others');
 }
 
-function endAskAllIfDone(client: Client, host: Host, lookup: Search): void {
+function endAskAllIfDone(client: Client, host: Host, lookup: MasterLookup): void {
   const { state } = client;
   if (!state.lookups.includes(lookup) || state.calls.some((call) => call.lookup === lookup)) return;
   finishLookup(client, host, lookup);
   if (lookup.masterAddress !== null) dialTo(client, host, lookup, lookup.masterAddress);
-  else tryFailed(client, host, lookup.dial, { reason: 'NOMASTER', isFinal: state.behaviour.hasTotalDialTimeout });
+  else onDialAttemptFailed(client, host, lookup.dial, { reason: 'NOMASTER', isFinal: state.behaviour.hasTotalDialTimeout });
 }
 
-function dialTo(client: Client, host: Host, { dial, endsUs }: Search, master: Endpoint): void {
+function dialTo(client: Client, host: Host, { dial, endsUs }: MasterLookup, master: Endpoint): void {
   changeMaster(client, host, master);
-  connect(client, host, dial, master, endsUs);
+  connectDial(client, host, dial, master, endsUs);
 }
 
 const EXPIRED: Failure = { reason: 'TIMEOUT', isFinal: true };
@@ -136,17 +136,17 @@ const EXPIRED: Failure = { reason: 'TIMEOUT', isFinal: true };
  * Fails a lookup that has expired. If it was asking the current Sentinel for the second time, that Sentinel
  * is dropped, whatever the reason for the failure.
  */
-function failLookup(client: Client, host: Host, lookup: Search): void {
+function failLookup(client: Client, host: Host, lookup: MasterLookup): void {
   if (lookup.stage === 'twice' && client.state.sentinelPool !== null) leaveSentinel(client, host);
   finishLookup(client, host, lookup);
-  tryFailed(client, host, lookup.dial, EXPIRED);
+  onDialAttemptFailed(client, host, lookup.dial, EXPIRED);
 }
 
 /**
  * Removes a lookup. If it held the lock on the choice of Sentinel, the blocked lookups resume, and then the
  * next queued one.
  */
-function finishLookup(client: Client, host: Host, ended: Search): void {
+function finishLookup(client: Client, host: Host, ended: MasterLookup): void {
   const { state } = client;
   state.lookups = state.lookups.filter((other) => other !== ended);
   if (state.lockHolder !== ended) return;
@@ -156,7 +156,7 @@ function finishLookup(client: Client, host: Host, ended: Search): void {
 }
 
 /** Ends a lookup at its dial's deadline. Queries already sent to a Sentinel are still awaited. */
-export function expire(client: Client, host: Host, expired: Search): void {
+export function expireLookup(client: Client, host: Host, expired: MasterLookup): void {
   expired.isOver = true;
-  giveUpWaiting(client, host, expired);
+  cancelUnsentQueries(client, host, expired);
 }

@@ -1,14 +1,14 @@
 /** The state of a go-redis client: its pools, dials, commands and master lookups. */
 import type { Host } from '../../../process.ts';
-import type { OwnRefusal } from '../../refusals.ts';
+import type { ClientErrorKind } from '../../refusals.ts';
 import type { SentinelAddress } from '../../state.ts';
-import { type Application, type ApplicationSpec, type Endpoint, type Line, NEVER } from '../application.ts';
-import { type OptionsOf, optionsInForce } from '../options.ts';
-import { HABITS, type Habits, OPTIONS, OPTIONS_9_17 } from './options.ts';
+import { type Application, type ApplicationSpec, type Endpoint, type Link, NEVER } from '../application.ts';
+import { type OptionsOf, resolveOptions } from '../options.ts';
+import { VERSION_BEHAVIOURS, type VersionBehaviour, OPTIONS, OPTIONS_9_17 } from './options.ts';
 
 /** A connection that belongs to a pool. */
-export interface Member {
-  readonly link: Line;
+export interface PooledConnection {
+  readonly link: Link;
   /** `host:port`. */
   readonly address: string;
   /**
@@ -23,7 +23,7 @@ export interface Pool {
   /** The Sentinel that the pool connects to. Null for the master's pool. */
   readonly sentinel: SentinelAddress | null;
   /** Idle connections, the most recently used last. */
-  readonly idle: Member[];
+  readonly idle: PooledConnection[];
   /**
    * Failed dials since the pool was created or a probe succeeded. Once this reaches `PoolSize`, commands fail
    * immediately.
@@ -41,7 +41,7 @@ export interface Dial {
   /** The command waiting for this dial. Null if there is none. */
   call: Call | null;
   /** Null between two attempts and during the master lookup. */
-  link: Line | null;
+  link: Link | null;
   /** When the current attempt times out or the next one starts. */
   dueUs: number;
   /** The deadline for all attempts together. */
@@ -53,7 +53,7 @@ export interface Dial {
 export interface Call {
   readonly pool: Pool;
   /** The master lookup that this Sentinel query belongs to. Null for the application's own command. */
-  readonly lookup: Search | null;
+  readonly lookup: MasterLookup | null;
   /**
    * What a Sentinel query asks for: the master's address or the other Sentinels. Null for the application's
    * own command.
@@ -65,13 +65,13 @@ export interface Call {
    * retry backoff.
    */
   step: 'turn' | 'takes' | 'dial' | 'greeting' | 'reply' | 'pause' | 'nothing';
-  pooled: Member | null;
+  pooled: PooledConnection | null;
   attempt: number;
   dueUs: number;
 }
 
 export interface Failure {
-  readonly reason: OwnRefusal | string;
+  readonly reason: ClientErrorKind | string;
   /** If true, the command is not retried. */
   readonly isFinal: boolean;
   /**
@@ -81,7 +81,7 @@ export interface Failure {
 }
 
 /** A lookup of the master's address, on behalf of a dial to the master. */
-export interface Search {
+export interface MasterLookup {
   readonly dial: Dial;
   /** The deadline of the dial that needs the address. */
   readonly endsUs: number;
@@ -96,7 +96,7 @@ export interface Search {
 }
 
 /** A step that one module of the model queues for another, to be run after the current event. */
-export type Errand =
+export type DeferredStep =
   | { readonly kind: 'turn'; readonly pool: Pool }
   | { readonly kind: 'use'; readonly call: Call }
   | { readonly kind: 'fail'; readonly call: Call; readonly failure: Failure }
@@ -108,15 +108,15 @@ export type Errand =
       readonly endsLookup: boolean;
     };
 
-export interface GoRedis {
+export interface GoRedisState {
   readonly options: OptionsOf<typeof OPTIONS>;
-  readonly behaviour: Habits;
+  readonly behaviour: VersionBehaviour;
   readonly master: Pool;
   masterAddress: Endpoint | null;
   readonly sentinels: SentinelAddress[];
   /** The pool of the current Sentinel, which the client queries and subscribes to. */
   sentinelPool: Pool | null;
-  listener: Line | null;
+  listener: Link | null;
   /** When the +switch-master listener reconnects. */
   listenerRetryUs: number;
   /**
@@ -124,16 +124,16 @@ export interface GoRedis {
    */
   calls: Call[];
   dials: Dial[];
-  lookups: Search[];
+  lookups: MasterLookup[];
   /** The lookup that holds the lock on replacing the current Sentinel. New lookups wait until it ends. */
-  lockHolder: Search | null;
+  lockHolder: MasterLookup | null;
   /** Lookups waiting for the lock on replacing the current Sentinel, in arrival order. */
-  queue: Search[];
-  readonly deferredSteps: Errand[];
+  queue: MasterLookup[];
+  readonly deferredSteps: DeferredStep[];
   sleepsUntilUs: number;
 }
 
-export type Client = Application<GoRedis>;
+export type Client = Application<GoRedisState>;
 
 export const createPool = (sentinel: SentinelAddress | null): Pool => ({
   sentinel,
@@ -147,11 +147,11 @@ export function createCall(pool: Pool, lookup: Call['lookup'], query: Call['quer
   return { pool, lookup, query, step: 'nothing', pooled: null, attempt: 0, dueUs: NEVER };
 }
 
-export function create({ options, version, sentinels }: ApplicationSpec): GoRedis {
+export function createState({ options, version, sentinels }: ApplicationSpec): GoRedisState {
   const master = createPool(null);
   return {
-    options: optionsInForce(version === '9.17' ? OPTIONS_9_17 : OPTIONS, options),
-    behaviour: HABITS[version]!,
+    options: resolveOptions(version === '9.17' ? OPTIONS_9_17 : OPTIONS, options),
+    behaviour: VERSION_BEHAVIOURS[version]!,
     master,
     masterAddress: null,
     sentinels: [...sentinels],
@@ -168,7 +168,7 @@ export function create({ options, version, sentinels }: ApplicationSpec): GoRedi
   };
 }
 
-export function wait(call: Call, host: Host, step: Call['step'], delayUs: number | null): void {
+export function setCallStep(call: Call, host: Host, step: Call['step'], delayUs: number | null): void {
   call.step = step;
   call.dueUs = delayUs === null ? NEVER : host.nowUs + delayUs;
 }

@@ -5,11 +5,11 @@
  */
 import type { Message, Reply } from '../../../commands.ts';
 import type { ConnectionId, Host } from '../../../process.ts';
-import { type Library, type Line, reject, setTimer, settle } from '../application.ts';
+import { type Library, type Link, reject, setTimer, settleWrite } from '../application.ts';
 import { listen, onListenerLost } from './listeners.ts';
 import { OPTIONS, OPTIONS_5 } from './options.ts';
-import { askNext, connect, greetSentinel, onSentinelReply, skipSentinel } from './search.ts';
-import { type Client, create, type Ioredis, TIMER } from './state.ts';
+import { askNextSentinel, connect, onSentinelConnected, onSentinelReply, skipSentinel } from './search.ts';
+import { type Client, createState, type IoredisState, TIMER } from './state.ts';
 import {
   checkReadiness,
   destroyStream,
@@ -46,10 +46,10 @@ const NO_ITEM: Reply = { kind: 'array', items: null };
  * nothing. The connection stays open in both cases.
  */
 function onCommandTimeout(client: Client, host: Host): void {
-  if (client.state.options.commandTimeout !== null) settle(client, host, client.sequence, 'TIMEOUT');
+  if (client.state.options.commandTimeout !== null) settleWrite(client, host, client.sequence, 'TIMEOUT');
   else {
     client.lastMessage = NO_ITEM;
-    settle(client, host, client.sequence, NO_ITEM);
+    settleWrite(client, host, client.sequence, NO_ITEM);
   }
 }
 
@@ -63,16 +63,16 @@ function onListenerMessage(client: Client, host: Host, message: Message): void {
   if (name === client.spec.masterName && client.state.status !== 'ending') endStream(client, host);
 }
 
-const hasConnection = (link: Line | null, connection: ConnectionId) => link?.connection === connection;
+const hasConnection = (link: Link | null, connection: ConnectionId) => link?.connection === connection;
 
-export const ioredis: Library<Ioredis> = {
+export const ioredis: Library<IoredisState> = {
   versions: { 5: OPTIONS_5, '6.2': OPTIONS },
-  create,
+  create: createState,
   start: connect,
   write,
 
   connected(client, host, connection) {
-    if (hasConnection(client.state.sentinelLink, connection)) greetSentinel(client, host);
+    if (hasConnection(client.state.sentinelLink, connection)) onSentinelConnected(client, host);
     else if (hasConnection(client.state.stream, connection)) onStreamConnected(client, host);
   },
 
@@ -95,7 +95,7 @@ export const ioredis: Library<Ioredis> = {
 
   timers: [
     connect,
-    askNext,
+    askNextSentinel,
     skipSentinel,
     destroyStream,
     destroyStream,

@@ -1,6 +1,6 @@
 /** The options of ioredis's `new Redis`, and their defaults. */
 import { delay } from '../delays.ts';
-import { count, flag, inert, milliseconds, orNull } from '../options.ts';
+import { count, flag, ignoredOption, milliseconds, orNull } from '../options.ts';
 
 export const OPTIONS = {
   connectTimeout: milliseconds(10_000),
@@ -22,22 +22,22 @@ export const OPTIONS = {
   keepAlive: milliseconds(30_000),
   blockingTimeout: milliseconds(null),
   blockingTimeoutGrace: milliseconds(100),
-  noDelay: inert,
-  lazyConnect: inert,
-  db: inert,
-  family: inert,
-  connectionName: inert,
-  keyPrefix: inert,
-  protocol: inert,
-  enableAutoPipelining: inert,
-  disableClientInfo: inert,
-  replyMapping: inert,
-  stringNumbers: inert,
+  noDelay: ignoredOption,
+  lazyConnect: ignoredOption,
+  db: ignoredOption,
+  family: ignoredOption,
+  connectionName: ignoredOption,
+  keyPrefix: ignoredOption,
+  protocol: ignoredOption,
+  enableAutoPipelining: ignoredOption,
+  disableClientInfo: ignoredOption,
+  replyMapping: ignoredOption,
+  stringNumbers: ignoredOption,
   /**
    * Ignored: Sentinel closes the connections of a master that it demotes, so a client does not get READONLY
    * for long.
    */
-  reconnectOnError: inert,
+  reconnectOnError: ignoredOption,
 };
 
 export const OPTIONS_5 = {

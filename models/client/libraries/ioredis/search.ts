@@ -3,10 +3,10 @@ import type { Reply } from '../../../commands.ts';
 import type { Host } from '../../../process.ts';
 import { drawBelow } from '../../../random.ts';
 import { IOREDIS_SENTINEL_QUERY_CPU_US } from '../../calibration.ts';
-import { textsOf } from '../../discovery.ts';
-import { closeLine, compute, greet, isSame, NEVER, openLine, setTimer, stopTimer } from '../application.ts';
+import { bulkStringsOf } from '../../discovery.ts';
+import { closeLink, spendCpuTime, sendHandshake, isSameEndpoint, NEVER, openLink, setTimer, stopTimer } from '../application.ts';
 import { endpointsOf } from '../sentinelReplies.ts';
-import { type Client, isReader, TIMER, waitFor } from './state.ts';
+import { type Client, isReader, TIMER, scheduleRetry } from './state.ts';
 import { giveUp, openStream } from './stream.ts';
 
 export function connect(client: Client, host: Host): void {
@@ -16,23 +16,23 @@ export function connect(client: Client, host: Host): void {
     state.cursor = 0;
   }
   state.rounds = 0;
-  askNext(client, host);
+  askNextSentinel(client, host);
 }
 
-export function askNext(client: Client, host: Host): void {
+export function askNextSentinel(client: Client, host: Host): void {
   const { state } = client;
   state.sentinelLink = null;
   const endpoint = state.sentinels[state.cursor++];
   if (endpoint === undefined) {
     state.cursor = 0;
-    if (!waitFor(client, host, TIMER.sentinelRetry, state.options.sentinelRetryStrategy, ++state.rounds)) {
+    if (!scheduleRetry(client, host, TIMER.sentinelRetry, state.options.sentinelRetryStrategy, ++state.rounds)) {
       giveUp(client, host, 'NOMASTER');
     }
     return;
   }
-  state.sentinelLink = openLine(host, endpoint);
+  state.sentinelLink = openLink(host, endpoint);
   if (state.sentinelLink === null) {
-    askNext(client, host);
+    askNextSentinel(client, host);
     return;
   }
   state.reportedAddress = null;
@@ -41,9 +41,9 @@ export function askNext(client: Client, host: Host): void {
   setTimer(client, host, TIMER.sentinelQuery, Math.min(connectTimeout, sentinelCommandTimeout ?? NEVER));
 }
 
-export function greetSentinel(client: Client, host: Host): void {
+export function onSentinelConnected(client: Client, host: Host): void {
   const { state } = client;
-  greet(host, state.sentinelLink!, client.spec.sentinels[0]!);
+  sendHandshake(host, state.sentinelLink!, client.spec.sentinels[0]!);
   const { sentinelCommandTimeout } = state.options;
   const remainingUs =
     sentinelCommandTimeout === null ? null : state.queryStartUs + sentinelCommandTimeout - host.nowUs;
@@ -67,11 +67,11 @@ export function onSentinelReply(client: Client, host: Host, reply: Reply): void 
     finishQuery(client, host);
   } else if (state.reportedAddress !== null) {
     for (const endpoint of endpointsOf(reply, ['disconnected'])) {
-      if (!state.sentinels.some((known) => isSame(known, endpoint))) state.sentinels.push(endpoint);
+      if (!state.sentinels.some((known) => isSameEndpoint(known, endpoint))) state.sentinels.push(endpoint);
     }
     finishQuery(client, host);
   } else {
-    const [address, port] = textsOf(reply);
+    const [address, port] = bulkStringsOf(reply);
     if (typeof address === 'string') state.reportedAddress = { host: address, port: Number(port) };
     if (state.reportedAddress === null || !state.options.updateSentinels) {
       finishQuery(client, host);
@@ -89,10 +89,10 @@ export function onSentinelReply(client: Client, host: Host, reply: Reply): void 
 function finishQuery(client: Client, host: Host): void {
   const { state } = client;
   stopTimer(client, TIMER.sentinelQuery);
-  compute(client, host, IOREDIS_SENTINEL_QUERY_CPU_US);
-  closeLine(host, state.sentinelLink);
+  spendCpuTime(client, host, IOREDIS_SENTINEL_QUERY_CPU_US);
+  closeLink(host, state.sentinelLink);
   state.sentinelLink = null;
-  if (state.reportedAddress === null) askNext(client, host);
+  if (state.reportedAddress === null) askNextSentinel(client, host);
   else openStream(client, host, state.reportedAddress);
 }
 

@@ -5,11 +5,11 @@ import {
   type Application,
   type ApplicationSpec,
   type Endpoint,
-  type Line,
+  type Link,
   setTimer,
 } from '../application.ts';
 import { type Delay, delayUs } from '../delays.ts';
-import { type OptionsOf, optionsInForce } from '../options.ts';
+import { type OptionsOf, resolveOptions } from '../options.ts';
 import { OPTIONS, OPTIONS_5 } from './options.ts';
 
 /** Indexes of the library's timers. */
@@ -34,7 +34,7 @@ export const TIMER = {
 } as const;
 
 /** The library's state. An unanswered write is either in `sent` or in the offline queue. */
-export interface Ioredis {
+export interface IoredisState {
   readonly options: OptionsOf<typeof OPTIONS>;
   /**
    * True for version 6, which starts each attempt at the Sentinel after the last one asked and wraps around.
@@ -49,11 +49,11 @@ export interface Ioredis {
    * side, the server has not.
    */
   status: 'away' | 'connecting' | 'greeting' | 'ready' | 'ending' | 'given-up';
-  sentinelLink: Line | null;
+  sentinelLink: Link | null;
   queryStartUs: number;
   /** The address that the queried Sentinel has reported. */
   reportedAddress: Endpoint | null;
-  stream: Line | null;
+  stream: Link | null;
   /**
    * Connection attempts since the client was last ready, and rounds through the Sentinel list in the current
    * attempt.
@@ -72,14 +72,14 @@ export interface Ioredis {
    */
   hasOrphanedWrites: boolean;
   /** Sentinel connections that are subscribed to +switch-master. */
-  readonly listeners: Line[];
+  readonly listeners: Link[];
 }
 
-export type Client = Application<Ioredis>;
+export type Client = Application<IoredisState>;
 
-export function create({ options, version, sentinels }: ApplicationSpec): Ioredis {
+export function createState({ options, version, sentinels }: ApplicationSpec): IoredisState {
   return {
-    options: optionsInForce(version === '5' ? OPTIONS_5 : OPTIONS, options),
+    options: resolveOptions(version === '5' ? OPTIONS_5 : OPTIONS, options),
     rotates: version !== '5',
     sentinels: sentinels.map(({ host, port }) => ({ host, port })),
     cursor: 0,
@@ -97,7 +97,7 @@ export function create({ options, version, sentinels }: ApplicationSpec): Ioredi
   };
 }
 
-export function waitFor(client: Client, host: Host, timer: number, strategy: Delay, times: number): boolean {
+export function scheduleRetry(client: Client, host: Host, timer: number, strategy: Delay, times: number): boolean {
   const waitUs = delayUs(strategy, times, () => drawUint32(client.rng) / 0x100000000);
   if (waitUs !== null) setTimer(client, host, timer, waitUs);
   return waitUs !== null;

@@ -2,26 +2,26 @@
 import type { Reply } from '../../../commands.ts';
 import type { Host } from '../../../process.ts';
 import { IOREDIS_CONNECTION_FAILURE_CPU_US, IOREDIS_CONNECTION_READY_CPU_US } from '../../calibration.ts';
-import type { OwnRefusal } from '../../refusals.ts';
+import type { ClientErrorKind } from '../../refusals.ts';
 import {
-  closeLine,
-  compute,
+  closeLink,
+  spendCpuTime,
   type Endpoint,
-  greet,
+  sendHandshake,
   NEVER,
-  openLine,
+  openLink,
   sendWrite,
   setTimer,
-  settle,
+  settleWrite,
   stopTimer,
 } from '../application.ts';
 import { nodeKeepAlive } from '../keepAlive.ts';
 import { listen, stopListening } from './listeners.ts';
-import { type Client, type Ioredis, isReader, TIMER, waitFor } from './state.ts';
+import { type Client, type IoredisState, isReader, TIMER, scheduleRetry } from './state.ts';
 
 export function openStream(client: Client, host: Host, endpoint: Endpoint): void {
   const { state } = client;
-  state.stream = openLine(host, endpoint, nodeKeepAlive(state.options.keepAlive));
+  state.stream = openLink(host, endpoint, nodeKeepAlive(state.options.keepAlive));
   state.status = 'connecting';
   if (state.stream === null) onStreamClosed(client, host, 'UNREACHABLE');
   else setTimer(client, host, TIMER.connecting, state.options.connectTimeout || null);
@@ -32,7 +32,7 @@ export function onStreamConnected(client: Client, host: Host): void {
   stopTimer(client, TIMER.connecting);
   state.status = 'greeting';
   state.hasOrphanedWrites = state.sent.length > 0;
-  greet(host, state.stream!, client.spec);
+  sendHandshake(host, state.stream!, client.spec);
   setTimer(client, host, TIMER.socketTimeout, state.options.socketTimeout);
   if (state.options.failoverDetector) listen(client, host);
 }
@@ -63,7 +63,7 @@ function onInfo(client: Client, host: Host, reply: Reply): void {
 function becomeReady(client: Client, host: Host): void {
   const { state } = client;
   const { endpoint } = state.stream!;
-  compute(client, host, IOREDIS_CONNECTION_READY_CPU_US);
+  spendCpuTime(client, host, IOREDIS_CONNECTION_READY_CPU_US);
   state.status = 'ready';
   state.attempts = 0;
   if (state.options.failoverDetector) preferCurrentSentinel(state);
@@ -72,19 +72,19 @@ function becomeReady(client: Client, host: Host): void {
   state.hasOrphanedWrites = false;
   for (const sequence of unanswered) {
     if (state.options.autoResendUnfulfilledCommands) transmit(client, host, sequence);
-    else settle(client, host, sequence, 'CLOSED');
+    else settleWrite(client, host, sequence, 'CLOSED');
   }
   for (const sequence of state.offline.splice(0)) transmit(client, host, sequence);
 }
 
 /** Moves the Sentinel that reported the master to the front of the list. */
-function preferCurrentSentinel(state: Ioredis): void {
+function preferCurrentSentinel(state: IoredisState): void {
   if (state.cursor > 1) state.sentinels.unshift(...state.sentinels.splice(state.cursor - 1));
   state.cursor = 0;
 }
 
 /** After a role mismatch, version 5 intends to continue with the next Sentinel but skips one. */
-function skipAfterRoleMismatch(state: Ioredis): void {
+function skipAfterRoleMismatch(state: IoredisState): void {
   state.cursor = Math.min(state.cursor + 2, state.sentinels.length);
   preferCurrentSentinel(state);
 }
@@ -101,19 +101,19 @@ export function endStream(client: Client, host: Host): void {
 }
 
 export function destroyStream(client: Client, host: Host): void {
-  closeLine(host, client.state.stream);
+  closeLink(host, client.state.stream);
   onStreamClosed(client, host, 'TIMEOUT');
 }
 
-export function onStreamClosed(client: Client, host: Host, reason: OwnRefusal): void {
+export function onStreamClosed(client: Client, host: Host, reason: ClientErrorKind): void {
   const { state } = client;
   for (const timer of [TIMER.connecting, TIMER.socketTimeout, TIMER.ending, TIMER.readyCheck])
     stopTimer(client, timer);
-  compute(client, host, IOREDIS_CONNECTION_FAILURE_CPU_US);
+  spendCpuTime(client, host, IOREDIS_CONNECTION_FAILURE_CPU_US);
   stopListening(client, host);
   state.stream = null;
   state.status = 'away';
-  if (!waitFor(client, host, TIMER.retry, state.options.retryStrategy, ++state.attempts)) {
+  if (!scheduleRetry(client, host, TIMER.retry, state.options.retryStrategy, ++state.attempts)) {
     giveUp(client, host, reason);
     return;
   }
@@ -122,15 +122,15 @@ export function onStreamClosed(client: Client, host: Host, reason: OwnRefusal): 
   rejectAll(client, host, 'CLOSED');
 }
 
-export function giveUp(client: Client, host: Host, reason: OwnRefusal): void {
+export function giveUp(client: Client, host: Host, reason: ClientErrorKind): void {
   client.state.status = 'given-up';
   rejectAll(client, host, reason);
 }
 
-function rejectAll(client: Client, host: Host, reason: OwnRefusal): void {
+function rejectAll(client: Client, host: Host, reason: ClientErrorKind): void {
   const { state } = client;
   const rejected = state.hasOrphanedWrites ? state.offline.splice(0) : [...state.sent.splice(0), ...state.offline.splice(0)];
-  for (const sequence of rejected) settle(client, host, sequence, reason);
+  for (const sequence of rejected) settleWrite(client, host, sequence, reason);
 }
 
 export function onStreamReply(client: Client, host: Host, reply: Reply): void {
@@ -146,9 +146,9 @@ export function onStreamReply(client: Client, host: Host, reply: Reply): void {
   if (state.options.socketTimeout !== null) {
     setTimer(client, host, TIMER.socketTimeout, state.sent.length > 0 ? state.options.socketTimeout : null);
   }
-  if (sequence !== undefined) settle(client, host, sequence, reply);
+  if (sequence !== undefined) settleWrite(client, host, sequence, reply);
   else if (state.status === 'ending') {
-    closeLine(host, link);
+    closeLink(host, link);
     onStreamClosed(client, host, 'CLOSED');
   }
 }

@@ -6,22 +6,22 @@
  */
 import type { Message, Reply } from '../../../commands.ts';
 import type { ConnectionId, Host } from '../../../process.ts';
-import type { OwnRefusal } from '../../refusals.ts';
-import { type Endpoint, isSame, type Library, reject, setTimer, settle, stopTimer } from '../application.ts';
-import { endpointsOf, hasFlag, toldOf } from '../sentinelReplies.ts';
+import type { ClientErrorKind } from '../../refusals.ts';
+import { type Endpoint, isSameEndpoint, type Library, reject, setTimer, settleWrite, stopTimer } from '../application.ts';
+import { endpointsOf, hasFlag, parseInstance } from '../sentinelReplies.ts';
 import { OPTIONS } from './options.ts';
 import {
-  attendPeers,
+  runPeerTimers,
   createPeer,
   destroy,
   disconnect,
   noteActivity,
   onConnected,
-  onGreeted,
+  onHandshakeReply,
   sendCommand,
-  takesPong,
+  consumePong,
 } from './peers.ts';
-import { type Client, create, type NodeRedis, type Peer, TIMER, type Use } from './state.ts';
+import { type Client, createState, type NodeRedisState, type Peer, TIMER, type PeerPurpose } from './state.ts';
 
 /** The delay before a failed rediscovery is retried. */
 const REDISCOVERY_RETRY_US = 1_000_000;
@@ -45,7 +45,7 @@ function beginRediscovery(client: Client, host: Host): void {
   askSentinel(client, host, 0);
 }
 
-function restoreSentinels(state: NodeRedis): void {
+function restoreSentinels(state: NodeRedisState): void {
   if (state.sentinels.length === 0) state.sentinels = [...state.seeds];
 }
 
@@ -93,7 +93,7 @@ function matchConnections(client: Client, host: Host, sentinel: Endpoint): void 
   const { state } = client;
   const rediscovery = state.rediscovery!;
   const [sentinels, masterReply, replicas] = rediscovery.replies as [Reply, Reply, Reply];
-  const master = toldOf(masterReply);
+  const master = parseInstance(masterReply);
   if (master === null || hasFlag(master, UNUSABLE_FLAGS)) {
     onRediscoveryFailed(client, host);
     return;
@@ -105,7 +105,7 @@ function matchConnections(client: Client, host: Host, sentinel: Endpoint): void 
   ];
   const known = [...state.seeds, sentinel, ...endpointsOf(sentinels, UNUSABLE_FLAGS)];
   state.sentinels = known.filter(
-    (each, position) => known.findIndex((other) => isSame(each, other)) === position,
+    (each, position) => known.findIndex((other) => isSameEndpoint(each, other)) === position,
   );
   if (rediscovery.awaited.length === 0) endRediscovery(client, host);
 }
@@ -152,7 +152,7 @@ const PATTERNS = ['switch-master', '[-+]sdown', '+slave', '+sentinel', '[-+]odow
 
 function matchListener(client: Client, host: Host, sentinel: Endpoint): Peer[] {
   const listener = client.state.peers.find(({ purpose }) => purpose === 'listener');
-  if (listener !== undefined && isSame(listener.endpoint, sentinel)) return [];
+  if (listener !== undefined && isSameEndpoint(listener.endpoint, sentinel)) return [];
   if (listener !== undefined) destroy(client, host, listener);
   return [createPeer(client, host, 'listener', sentinel)];
 }
@@ -172,7 +172,7 @@ function onListenerMessage(client: Client, host: Host, listener: Peer, message: 
  */
 function onListenerLost(client: Client, host: Host, { endpoint }: Peer): void {
   const { state } = client;
-  state.sentinels = state.sentinels.filter((each) => !isSame(each, endpoint));
+  state.sentinels = state.sentinels.filter((each) => !isSameEndpoint(each, endpoint));
   restoreSentinels(state);
   rediscover(client, host);
 }
@@ -180,10 +180,10 @@ function onListenerLost(client: Client, host: Host, { endpoint }: Peer): void {
 // --- Pools ------------------------------------------------------------------------------------------------------
 
 function countReady(pool: readonly Peer[], address: Endpoint): number {
-  return pool.filter(({ status, endpoint }) => status === 'ready' && isSame(endpoint, address)).length;
+  return pool.filter(({ status, endpoint }) => status === 'ready' && isSameEndpoint(endpoint, address)).length;
 }
 
-function createPeers(client: Client, host: Host, purpose: Use, address: Endpoint, length: number): Peer[] {
+function createPeers(client: Client, host: Host, purpose: PeerPurpose, address: Endpoint, length: number): Peer[] {
   return Array.from({ length }, () => createPeer(client, host, purpose, address));
 }
 
@@ -208,7 +208,7 @@ function matchMasters(client: Client, host: Host, master: Endpoint): Peer[] {
 function matchReplicas(client: Client, host: Host, usable: readonly Endpoint[]): Peer[] {
   const { state } = client;
   for (const peer of state.replicas) {
-    if (!usable.some((each) => isSame(each, peer.endpoint))) closePeer(client, host, peer);
+    if (!usable.some((each) => isSameEndpoint(each, peer.endpoint))) closePeer(client, host, peer);
   }
   const kept = state.replicas.filter(({ status }) => status !== 'closed');
   const added = usable.flatMap((address) =>
@@ -252,20 +252,20 @@ function onReply(client: Client, host: Host, { sent }: Peer, reply: Message): vo
   const sequence = sent.shift()!;
   const isRefused = reply.kind === 'error' && reply.text.startsWith('READONLY');
   if (isRefused && client.isWriting) retry(client, host, 'READONLY');
-  else settle(client, host, sequence, reply as Reply);
+  else settleWrite(client, host, sequence, reply as Reply);
 }
 
 /**
  * Handles a command on a lost connection: one for the master is resent after a rediscovery, and a read from a
  * replica fails.
  */
-function failCommand(client: Client, host: Host, { purpose, sent }: Peer, reason: OwnRefusal): void {
+function failCommand(client: Client, host: Host, { purpose, sent }: Peer, reason: ClientErrorKind): void {
   if (!sent.splice(0).includes(client.sequence) || !client.isWriting) return;
   if (purpose === 'master') retry(client, host, reason);
   else reject(client, host, reason);
 }
 
-function retry(client: Client, host: Host, reason: OwnRefusal | string): void {
+function retry(client: Client, host: Host, reason: ClientErrorKind | string): void {
   stopTimer(client, TIMER.command);
   if (++client.state.failures > client.state.options.maxCommandRediscovers) reject(client, host, reason);
   else rediscover(client, host);
@@ -276,12 +276,12 @@ function retry(client: Client, host: Host, reason: OwnRefusal | string): void {
 interface Handlers {
   ready(client: Client, host: Host, peer: Peer): void;
   message(client: Client, host: Host, peer: Peer, message: Message): void;
-  lost(client: Client, host: Host, peer: Peer, reason: OwnRefusal): void;
+  lost(client: Client, host: Host, peer: Peer, reason: ClientErrorKind): void;
 }
 
 const SERVER_HANDLERS: Handlers = { ready: onUsable, message: onReply, lost: failCommand };
 
-const HANDLERS: Readonly<Record<Use, Handlers>> = {
+const HANDLERS: Readonly<Record<PeerPurpose, Handlers>> = {
   survey: { ready: sendQueries, message: onRediscoveryReply, lost: askNextSentinel },
   listener: { ready: subscribe, message: onListenerMessage, lost: onListenerLost },
   master: SERVER_HANDLERS,
@@ -296,15 +296,15 @@ function peerOf({ state }: Client, connection: ConnectionId): Peer | undefined {
  * Handles a lost connection. A rediscovery that is waiting for the connection fails without waiting for a
  * reconnect.
  */
-function onPeerLost(client: Client, host: Host, peer: Peer, reason: OwnRefusal): void {
+function onPeerLost(client: Client, host: Host, peer: Peer, reason: ClientErrorKind): void {
   disconnect(client, host, peer, reason === 'TIMEOUT' && peer.status !== 'connecting');
   HANDLERS[peer.purpose].lost(client, host, peer, reason);
   if (client.state.rediscovery?.awaited.includes(peer)) onRediscoveryFailed(client, host);
 }
 
-export const nodeRedis: Library<NodeRedis> = {
+export const nodeRedis: Library<NodeRedisState> = {
   versions: { '6.4': OPTIONS },
-  create,
+  create: createState,
 
   start(client, host) {
     rediscover(client, host);
@@ -331,8 +331,8 @@ export const nodeRedis: Library<NodeRedis> = {
     if (peer === undefined) return;
     noteActivity(client, host, peer);
     if (peer.status === 'greeting') {
-      if (onGreeted(client, host, peer)) HANDLERS[peer.purpose].ready(client, host, peer);
-    } else if (message.kind === 'message' || !takesPong(client, host, peer)) {
+      if (onHandshakeReply(client, host, peer)) HANDLERS[peer.purpose].ready(client, host, peer);
+    } else if (message.kind === 'message' || !consumePong(client, host, peer)) {
       HANDLERS[peer.purpose].message(client, host, peer, message);
     }
   },
@@ -345,11 +345,11 @@ export const nodeRedis: Library<NodeRedis> = {
   timers: [
     beginRediscovery,
     (client, host) => {
-      const timedOut = attendPeers(client, host);
+      const timedOut = runPeerTimers(client, host);
       if (timedOut !== undefined)
         onPeerLost(client, host, timedOut, timedOut.link === null ? 'UNREACHABLE' : 'TIMEOUT');
     },
-    (client, host) => settle(client, host, client.sequence, 'TIMEOUT'),
+    (client, host) => settleWrite(client, host, client.sequence, 'TIMEOUT'),
     (client, host) => {
       rediscover(client, host);
       scheduleScan(client, host);

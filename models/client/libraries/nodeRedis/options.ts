@@ -1,25 +1,25 @@
 /** The options of node-redis's `createSentinel`, and their defaults. */
 import { delay } from '../delays.ts';
-import { count, flag, inert, milliseconds, wholeWithin } from '../options.ts';
+import { count, flag, ignoredOption, milliseconds, integerInRange } from '../options.ts';
 
-export const RECONNECT = '(retries) => Math.min(2 ** retries * 50, 2000) + Math.floor(Math.random() * 200)';
+export const DEFAULT_RECONNECT_STRATEGY = '(retries) => Math.min(2 ** retries * 50, 2000) + Math.floor(Math.random() * 200)';
 
 const CLIENT = {
   socket: {
     connectTimeout: milliseconds(5000),
     socketTimeout: milliseconds(null),
-    reconnectStrategy: delay(RECONNECT),
+    reconnectStrategy: delay(DEFAULT_RECONNECT_STRATEGY),
     keepAlive: flag(true),
     keepAliveInitialDelay: milliseconds(30_000),
-    noDelay: inert,
+    noDelay: ignoredOption,
   },
   pingInterval: milliseconds(0),
-  name: inert,
-  database: inert,
-  disableClientInfo: inert,
-  disableOfflineQueue: inert,
-  commandsQueueMaxLength: inert,
-  RESP: inert,
+  name: ignoredOption,
+  database: ignoredOption,
+  disableClientInfo: ignoredOption,
+  disableOfflineQueue: ignoredOption,
+  commandsQueueMaxLength: ignoredOption,
+  RESP: ignoredOption,
 };
 
 /** The largest pool size accepted, because every connection of a pool is simulated. */
@@ -31,10 +31,10 @@ export const OPTIONS = {
   commandOptions: { timeout: milliseconds(5000), rejectInFlight: flag(false) },
   nodeClientOptions: CLIENT,
   sentinelClientOptions: CLIENT,
-  masterPoolSize: wholeWithin(1, MAX_POOL_SIZE, count(1)),
+  masterPoolSize: integerInRange(1, MAX_POOL_SIZE, count(1)),
   /** If greater than 0, read-only commands go to replicas. */
-  replicaPoolSize: wholeWithin(0, MAX_POOL_SIZE, count(0)),
+  replicaPoolSize: integerInRange(0, MAX_POOL_SIZE, count(0)),
   reserveClient: flag(false),
-  passthroughClientErrorEvents: inert,
-  RESP: inert,
+  passthroughClientErrorEvents: ignoredOption,
+  RESP: ignoredOption,
 };

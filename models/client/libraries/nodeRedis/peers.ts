@@ -10,37 +10,37 @@ import {
   NODE_REDIS_HELPER_THREAD_SHARE,
 } from '../../calibration.ts';
 import {
-  closeLine,
-  compute,
+  closeLink,
+  spendCpuTime,
   type Endpoint,
   firesAtUs,
-  greet,
-  helpersCostUs,
+  sendHandshake,
+  helperThreadDelayUs,
   NEVER,
-  openLine,
+  openLink,
   sendWrite,
 } from '../application.ts';
 import { delayUs } from '../delays.ts';
 import { nodeKeepAlive } from '../keepAlive.ts';
-import { RECONNECT } from './options.ts';
-import { type Client, type Peer, TIMER, type Use } from './state.ts';
+import { DEFAULT_RECONNECT_STRATEGY } from './options.ts';
+import { type Client, type Peer, TIMER, type PeerPurpose } from './state.ts';
 
 /** Marks a PING in a peer's list of sent sequence numbers. */
 const PING = -1;
 
-const isSentinel = (purpose: Use) => purpose === 'survey' || purpose === 'listener';
+const isSentinel = (purpose: PeerPurpose) => purpose === 'survey' || purpose === 'listener';
 
 function optionsOf({ state: { options } }: Client, { purpose }: Peer) {
   return isSentinel(purpose) ? options.sentinelClientOptions : options.nodeClientOptions;
 }
 
-export function createPeer(client: Client, host: Host, purpose: Use, endpoint: Endpoint): Peer {
+export function createPeer(client: Client, host: Host, purpose: PeerPurpose, endpoint: Endpoint): Peer {
   const { state } = client;
   const address = `${endpoint.host}:${endpoint.port}`;
   const workUs =
     NODE_REDIS_CLIENT_CREATION_CPU_US +
     (state.lastPeerAddress === address ? 0 : drawFrom(client.schedulerRng, NODE_REDIS_CLASS_CREATION_CPU_US));
-  compute(client, host, workUs + helpersCostUs(client, workUs * NODE_REDIS_HELPER_THREAD_SHARE));
+  spendCpuTime(client, host, workUs + helperThreadDelayUs(client, workUs * NODE_REDIS_HELPER_THREAD_SHARE));
   state.lastPeerAddress = address;
   const peer: Peer = {
     purpose,
@@ -68,7 +68,7 @@ function resetTimer({ state, timers }: Client): void {
 function connect(client: Client, host: Host, peer: Peer): void {
   const { keepAlive, keepAliveInitialDelay, connectTimeout } = optionsOf(client, peer).socket;
   peer.status = 'connecting';
-  peer.link = openLine(host, peer.endpoint, nodeKeepAlive(keepAlive ? keepAliveInitialDelay : 0));
+  peer.link = openLink(host, peer.endpoint, nodeKeepAlive(keepAlive ? keepAliveInitialDelay : 0));
   peer.dueUs = peer.link === null ? host.nowUs : firesAtUs(client, host, connectTimeout || null);
   resetTimer(client);
 }
@@ -79,7 +79,7 @@ function connect(client: Client, host: Host, peer: Peer): void {
  */
 export function onConnected(client: Client, host: Host, peer: Peer): void {
   peer.status = 'greeting';
-  greet(host, peer.link!, isSentinel(peer.purpose) ? client.spec.sentinels[0]! : client.spec);
+  sendHandshake(host, peer.link!, isSentinel(peer.purpose) ? client.spec.sentinels[0]! : client.spec);
   noteActivity(client, host, peer);
 }
 
@@ -92,7 +92,7 @@ export function noteActivity(client: Client, host: Host, peer: Peer): void {
 }
 
 /** Counts a handshake reply. Returns true if it was the last one and the peer is ready. */
-export function onGreeted(client: Client, host: Host, peer: Peer): boolean {
+export function onHandshakeReply(client: Client, host: Host, peer: Peer): boolean {
   if (--peer.link!.handshakeReplies > 0) return false;
   peer.status = 'ready';
   peer.reconnects = 0;
@@ -109,7 +109,7 @@ function schedulePing(client: Client, host: Host, peer: Peer): void {
  * Returns true if the received reply belongs to a PING, and then schedules the next PING. A rediscovery
  * connection is closed before its PING is answered.
  */
-export function takesPong(client: Client, host: Host, peer: Peer): boolean {
+export function consumePong(client: Client, host: Host, peer: Peer): boolean {
   if (peer.sent[0] !== PING || peer.purpose === 'survey') return false;
   peer.sent.shift();
   schedulePing(client, host, peer);
@@ -126,7 +126,7 @@ export function sendCommand(client: Client, host: Host, peer: Peer): void {
 /**
  * Sends the PINGs and starts the reconnects that are due. Returns the first peer that has timed out, if any.
  */
-export function attendPeers(client: Client, host: Host): Peer | undefined {
+export function runPeerTimers(client: Client, host: Host): Peer | undefined {
   const { peers } = client.state;
   for (const peer of peers) {
     if (peer.status === 'away' && peer.dueUs <= host.nowUs) connect(client, host, peer);
@@ -146,7 +146,7 @@ export function attendPeers(client: Client, host: Host): Peer | undefined {
  */
 export function disconnect(client: Client, host: Host, peer: Peer, isSocketTimeout: boolean): void {
   const { reconnectStrategy } = optionsOf(client, peer).socket;
-  const givesUp = isSentinel(peer.purpose) || (isSocketTimeout && reconnectStrategy === RECONNECT);
+  const givesUp = isSentinel(peer.purpose) || (isSocketTimeout && reconnectStrategy === DEFAULT_RECONNECT_STRATEGY);
   const random = () => drawUint32(client.rng) / 0x100000000;
   const waitUs = givesUp ? null : delayUs(reconnectStrategy, peer.reconnects++, random);
   if (waitUs === null) {
@@ -171,7 +171,7 @@ export function destroy(client: Client, host: Host, peer: Peer): void {
 }
 
 function closeSocket(host: Host, peer: Peer): void {
-  closeLine(host, peer.link);
+  closeLink(host, peer.link);
   peer.link = null;
   peer.pingUs = NEVER;
 }

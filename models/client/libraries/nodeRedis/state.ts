@@ -1,7 +1,7 @@
 /** The state of a node-redis Sentinel client. */
 import type { Reply } from '../../../commands.ts';
-import type { Application, ApplicationSpec, Endpoint, Line } from '../application.ts';
-import { type OptionsOf, optionsInForce } from '../options.ts';
+import type { Application, ApplicationSpec, Endpoint, Link } from '../application.ts';
+import { type OptionsOf, resolveOptions } from '../options.ts';
 import { OPTIONS } from './options.ts';
 
 export const TIMER = {
@@ -17,15 +17,15 @@ export const TIMER = {
  * The purpose of a connection. `survey`: querying a Sentinel during a rediscovery. `listener`: subscribed to
  * a Sentinel's events.
  */
-export type Use = 'survey' | 'listener' | 'master' | 'replica';
+export type PeerPurpose = 'survey' | 'listener' | 'master' | 'replica';
 
 /** An inner client object of node-redis: one connection, which keeps its address across reconnects. */
 export interface Peer {
-  readonly purpose: Use;
+  readonly purpose: PeerPurpose;
   readonly endpoint: Endpoint;
   /** `host:port`. */
   readonly address: string;
-  link: Line | null;
+  link: Link | null;
   /** `greeting`: in the handshake. `away`: waiting to reconnect. `closed`: closed permanently. */
   status: 'connecting' | 'greeting' | 'ready' | 'away' | 'closed';
   reconnects: number;
@@ -37,7 +37,7 @@ export interface Peer {
 }
 
 /** A running rediscovery of the topology. */
-export interface Survey {
+export interface Rediscovery {
   /** The index of the queried Sentinel. */
   sentinelIndex: number;
   readonly replies: Reply[];
@@ -49,13 +49,13 @@ export interface Survey {
   awaited: Peer[];
 }
 
-export interface NodeRedis {
+export interface NodeRedisState {
   readonly options: OptionsOf<typeof OPTIONS>;
   readonly seeds: readonly Endpoint[];
   /** The `host:port` of the most recently created client object. */
   lastPeerAddress: string;
   sentinels: Endpoint[];
-  rediscovery: Survey | null;
+  rediscovery: Rediscovery | null;
   /** All peers that are not closed. */
   peers: Peer[];
   /** The master and replica pools. A closed peer keeps its index until a rediscovery replaces it. */
@@ -67,12 +67,12 @@ export interface NodeRedis {
   failures: number;
 }
 
-export type Client = Application<NodeRedis>;
+export type Client = Application<NodeRedisState>;
 
-export function create({ options, sentinels }: ApplicationSpec): NodeRedis {
+export function createState({ options, sentinels }: ApplicationSpec): NodeRedisState {
   const seeds = sentinels.map(({ host, port }) => ({ host, port }));
   return {
-    options: optionsInForce(OPTIONS, options),
+    options: resolveOptions(OPTIONS, options),
     seeds,
     lastPeerAddress: '',
     sentinels: [...seeds],

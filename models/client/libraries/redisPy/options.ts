@@ -1,6 +1,6 @@
 /** The keyword arguments of redis-py, and their defaults. */
 import type { KeepAlive } from '../../../process.ts';
-import { count, flag, inert, type OptionsOf, seconds, wholeWithin, words } from '../options.ts';
+import { count, flag, ignoredOption, type OptionsOf, seconds, integerInRange, listOf } from '../options.ts';
 import { retry } from './retry.ts';
 
 const SOCKET = {
@@ -9,24 +9,24 @@ const SOCKET = {
   socket_keepalive: flag(false),
   /** The limits and defaults are those of Linux. */
   socket_keepalive_options: {
-    TCP_KEEPIDLE: wholeWithin(1, 32_767, seconds(7200)),
-    TCP_KEEPINTVL: wholeWithin(1, 32_767, seconds(75)),
-    TCP_KEEPCNT: wholeWithin(1, 127, count(9)),
+    TCP_KEEPIDLE: integerInRange(1, 32_767, seconds(7200)),
+    TCP_KEEPINTVL: integerInRange(1, 32_767, seconds(75)),
+    TCP_KEEPCNT: integerInRange(1, 127, count(9)),
   },
 };
 
 const CONNECTION = {
   ...SOCKET,
   retry_on_timeout: flag(false),
-  retry_on_error: words(['ConnectionError', 'TimeoutError']),
+  retry_on_error: listOf(['ConnectionError', 'TimeoutError']),
   /** Takes effect only together with `retry_on_timeout` or `retry_on_error`. */
   retry,
-  db: inert,
-  client_name: inert,
-  decode_responses: inert,
-  encoding: inert,
-  health_check_interval: inert,
-  max_connections: inert,
+  db: ignoredOption,
+  client_name: ignoredOption,
+  decode_responses: ignoredOption,
+  encoding: ignoredOption,
+  health_check_interval: ignoredOption,
+  max_connections: ignoredOption,
 };
 
 /** The keyword arguments of `Sentinel()`, `master_for()` and `slave_for()`. */
@@ -36,13 +36,13 @@ export const OPTIONS = {
   slave_for: CONNECTION,
 };
 
-export interface TimeOuts {
+export interface SocketTimeouts {
   readonly connectUs: number | null;
   readonly replyUs: number | null;
   readonly keepAlive: KeepAlive | null;
 }
 
-export function timeOuts(socket: OptionsOf<typeof SOCKET>): TimeOuts {
+export function socketTimeoutsOf(socket: OptionsOf<typeof SOCKET>): SocketTimeouts {
   const { socket_timeout, socket_connect_timeout, socket_keepalive } = socket;
   const {
     TCP_KEEPIDLE: idleUs,

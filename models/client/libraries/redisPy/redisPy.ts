@@ -8,26 +8,26 @@ import type { ConnectionId, Host } from '../../../process.ts';
 import { drawBelow } from '../../../random.ts';
 import { authenticate } from '../../authenticate.ts';
 import { REDIS_PY_MIN_RETRY_DELAY_US, REDIS_PY_SENTINEL_QUERY_CPU_US } from '../../calibration.ts';
-import { errorKind, type OwnRefusal } from '../../refusals.ts';
+import { errorKind, type ClientErrorKind } from '../../refusals.ts';
 import type { SentinelAddress } from '../../state.ts';
 import {
   type Application,
   type ApplicationSpec,
   acknowledge,
-  closeLine,
-  compute,
+  closeLink,
+  spendCpuTime,
   type Endpoint,
   type Library,
-  type Line,
-  openLine,
+  type Link,
+  openLink,
   reject,
   sendWrite,
   setTimer,
   stopTimer,
 } from '../application.ts';
-import { optionsInForce } from '../options.ts';
-import { allTold, endpointsOf, hasFlag } from '../sentinelReplies.ts';
-import { OPTIONS, type TimeOuts, timeOuts } from './options.ts';
+import { resolveOptions } from '../options.ts';
+import { parseInstances, endpointsOf, hasFlag } from '../sentinelReplies.ts';
+import { OPTIONS, type SocketTimeouts, socketTimeoutsOf } from './options.ts';
 import { backoffUs, NO_RETRY, type Retry } from './retry.ts';
 
 const TIMER = { blocked: 0, backoff: 1 } as const;
@@ -35,12 +35,12 @@ const TIMER = { blocked: 0, backoff: 1 } as const;
 interface Sentinel {
   readonly address: SentinelAddress;
   /** Null if not connected. */
-  link: Line | null;
+  link: Link | null;
 }
 
 interface RedisPyState {
-  readonly toSentinels: TimeOuts;
-  readonly toMaster: TimeOuts;
+  readonly toSentinels: SocketTimeouts;
+  readonly toMaster: SocketTimeouts;
   readonly minOtherSentinels: number;
   /** The retry policy for a failed step, and the exception names after which a command is retried. */
   readonly retry: Retry;
@@ -56,7 +56,7 @@ interface RedisPyState {
   /** The replicas still to try, and the round-robin index of the last first choice (-1 initially). */
   replicas: Endpoint[];
   replicaIndex: number;
-  master: Line | null;
+  master: Link | null;
   /** The address to connect to after a backoff. Null if the Sentinels are asked first. */
   retryAddress: Endpoint | null;
   /** Failure counts of the current connection attempt, the current master lookup and the current command. */
@@ -73,7 +73,7 @@ type Client = Application<RedisPyState>;
  */
 function createState({ options, sentinels, task }: ApplicationSpec): RedisPyState {
   const given = (options ?? {}) as Readonly<Record<keyof typeof OPTIONS, object | undefined>>;
-  const { sentinel, master_for } = optionsInForce(OPTIONS, {
+  const { sentinel, master_for } = resolveOptions(OPTIONS, {
     sentinel: given.sentinel,
     master_for: { ...given.sentinel, ...(task.command === 'GET' ? given.slave_for : given.master_for) },
   });
@@ -83,8 +83,8 @@ function createState({ options, sentinels, task }: ApplicationSpec): RedisPyStat
     ...(master_for.retry_on_timeout ? ['TimeoutError'] : []),
   ];
   return {
-    toSentinels: timeOuts(hasSentinelKwargs ? sentinel.sentinel_kwargs : sentinel),
-    toMaster: timeOuts(master_for),
+    toSentinels: socketTimeoutsOf(hasSentinelKwargs ? sentinel.sentinel_kwargs : sentinel),
+    toMaster: socketTimeoutsOf(master_for),
     minOtherSentinels: sentinel.min_other_sentinels,
     retry: retriedAfter.length > 0 ? master_for.retry : NO_RETRY,
     retriedAfter,
@@ -132,14 +132,14 @@ function askSentinel(client: Client, host: Host, index: number): void {
     sendQuery(client, host, sentinel.link);
     return;
   }
-  sentinel.link = openLine(host, sentinel.address, state.toSentinels.keepAlive);
+  sentinel.link = openLink(host, sentinel.address, state.toSentinels.keepAlive);
   if (sentinel.link === null) askSentinel(client, host, index + 1);
   else block(client, host, 'sentinel', state.toSentinels.connectUs);
 }
 
-function sendQuery(client: Client, host: Host, { connection }: Line): void {
+function sendQuery(client: Client, host: Host, { connection }: Link): void {
   const { state, spec } = client;
-  compute(client, host, REDIS_PY_SENTINEL_QUERY_CPU_US);
+  spendCpuTime(client, host, REDIS_PY_SENTINEL_QUERY_CPU_US);
   host.send(connection, {
     kind: 'SENTINEL',
     words: state.wantedRole === 'master' ? ['MASTERS'] : ['REPLICAS', spec.masterName],
@@ -150,7 +150,7 @@ function sendQuery(client: Client, host: Host, { connection }: Line): void {
 function skipSentinel(client: Client, host: Host): void {
   const { state } = client;
   const sentinel = state.sentinels[state.sentinelIndex]!;
-  closeLine(host, sentinel.link);
+  closeLink(host, sentinel.link);
   sentinel.link = null;
   askSentinel(client, host, state.sentinelIndex + 1);
 }
@@ -181,7 +181,7 @@ function onReplicas(client: Client, host: Host, reply: Reply): void {
 function onMasters(client: Client, host: Host, reply: Reply): void {
   const { state, spec } = client;
   const sentinel = state.sentinels[state.sentinelIndex]!;
-  const master = allTold(reply).find(({ name }) => name === spec.masterName);
+  const master = parseInstances(reply).find(({ name }) => name === spec.masterName);
   if (master === undefined || hasFlag(master, DOWN_FLAGS) || master.otherSentinels < state.minOtherSentinels) {
     askSentinel(client, host, state.sentinelIndex + 1);
     return;
@@ -195,13 +195,13 @@ function onMasters(client: Client, host: Host, reply: Reply): void {
 
 function connectTo(client: Client, host: Host, endpoint: Endpoint): void {
   const { state } = client;
-  state.master = openLine(host, endpoint, state.toMaster.keepAlive);
+  state.master = openLink(host, endpoint, state.toMaster.keepAlive);
   if (state.master === null) onLookupFailed(client, host, 'UNREACHABLE');
   else block(client, host, 'master', state.toMaster.connectUs);
 }
 
 /** Handles a failed connection attempt. After a timeout, the same address is retried first. */
-function onConnectFailed(client: Client, host: Host, reason: OwnRefusal): void {
+function onConnectFailed(client: Client, host: Host, reason: ClientErrorKind): void {
   const { state } = client;
   const { endpoint } = state.master!;
   dropConnection(client, host);
@@ -213,7 +213,7 @@ function onConnectFailed(client: Client, host: Host, reason: OwnRefusal): void {
 }
 
 /** Handles a failed master lookup. During a command retry, it counts as a failure of that retry. */
-function onLookupFailed(client: Client, host: Host, reason: OwnRefusal): void {
+function onLookupFailed(client: Client, host: Host, reason: ClientErrorKind): void {
   const { state } = client;
   if (++state.lookupFailures <= state.retry.retries) backOff(client, host, state.lookupFailures, null);
   else if (state.commandFailures > 0) onCommandFailed(client, host, reason);
@@ -262,7 +262,7 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   WRONGPASS: 'ConnectionError',
 };
 
-function onCommandFailed(client: Client, host: Host, reason: OwnRefusal | string): void {
+function onCommandFailed(client: Client, host: Host, reason: ClientErrorKind | string): void {
   const { state } = client;
   dropConnection(client, host);
   if (state.retriedAfter.includes(EXCEPTIONS[reason]!) && ++state.commandFailures <= state.retry.retries) {
@@ -290,18 +290,18 @@ function onReply(client: Client, host: Host, reply: Reply): void {
 }
 
 function dropConnection(client: Client, host: Host): void {
-  closeLine(host, client.state.master);
+  closeLink(host, client.state.master);
   client.state.master = null;
 }
 
-function raise(client: Client, host: Host, reason: OwnRefusal | string): void {
+function raise(client: Client, host: Host, reason: ClientErrorKind | string): void {
   block(client, host, 'nothing', null);
   reject(client, host, reason);
 }
 
 // --- Event handlers ---------------------------------------------------------------------------------------------
 
-function onStepFailed(client: Client, host: Host, reason: OwnRefusal): void {
+function onStepFailed(client: Client, host: Host, reason: ClientErrorKind): void {
   stopTimer(client, TIMER.blocked);
   if (client.state.step === 'sentinel') skipSentinel(client, host);
   else if (client.state.step === 'master') onConnectFailed(client, host, reason);

@@ -8,7 +8,7 @@ import type { Reply } from '../../../../models/commands.ts';
 import type { Behaviour, ConnectionId, Host } from '../../../../models/process.ts';
 import { renderInfo } from '../../../../models/redis/index.ts';
 import { wordBehind } from '../../../../models/replyMap.ts';
-import { type AboutMaster, type Questions, requestsOf } from './questions.ts';
+import { type MasterSubcommand, type ExporterQueries, scrapeRequests } from './questions.ts';
 
 export interface ExporterSpec {
   readonly host: string;
@@ -17,7 +17,7 @@ export interface ExporterSpec {
   readonly user: string | null;
   readonly password: string | null;
   readonly isSentinel: boolean;
-  readonly queries: Questions;
+  readonly queries: ExporterQueries;
   readonly everyUs: number;
   /** Prometheus' scrape timeout. */
   readonly timeoutUs: number;
@@ -26,9 +26,9 @@ export interface ExporterSpec {
 }
 
 /** A Sentinel's replies about one monitored master. `answers` omits subcommands that were not sent. */
-export interface AskedMaster {
+export interface MasterReplies {
   readonly master: Reply;
-  readonly answers: Partial<Record<AboutMaster, Reply>>;
+  readonly answers: Partial<Record<MasterSubcommand, Reply>>;
 }
 
 export interface Scrape {
@@ -40,9 +40,9 @@ export interface Scrape {
    */
   readonly outcome: 'answered' | 'unreachable' | 'silent';
   readonly info: string;
-  /** A Redis server's replies to the commands after INFO, in the order of {@link requestsOf}. */
+  /** A Redis server's replies to the commands after INFO, in the order of {@link scrapeRequests}. */
   readonly others: readonly Reply[];
-  readonly masters: readonly AskedMaster[];
+  readonly masters: readonly MasterReplies[];
 }
 
 interface PendingScrape {
@@ -83,7 +83,7 @@ function startScrape(state: ExporterState, host: Host): void {
   }
   const connection = host.connect(address, spec.port);
   const skipReplies = authenticate(host, connection, spec.password, spec.user);
-  const requests = requestsOf(spec.queries, spec.isSentinel);
+  const requests = scrapeRequests(spec.queries, spec.isSentinel);
   for (const request of requests) host.send(connection, request);
   state.attempt = {
     ...{ startedUs, connection, skipReplies, expectedReplies: requests.length },
@@ -108,7 +108,7 @@ function failScrape(state: ExporterState, host: Host, outcome: Scrape['outcome']
   host.abandon(connection);
 }
 
-function groupRepliesByMaster(answers: readonly Reply[], { masterSubcommands }: Questions): AskedMaster[] {
+function groupRepliesByMaster(answers: readonly Reply[], { masterSubcommands }: ExporterQueries): MasterReplies[] {
   const [listed, ...replies] = answers;
   const masters = listed?.kind === 'array' ? (listed.items ?? []) : [];
   return masters.map((master, index) => ({
@@ -124,7 +124,7 @@ function groupRepliesByMaster(answers: readonly Reply[], { masterSubcommands }: 
 
 function queryMasters(
   attempt: PendingScrape,
-  { masterSubcommands }: Questions,
+  { masterSubcommands }: ExporterQueries,
   host: Host,
   reply: Reply,
 ): void {

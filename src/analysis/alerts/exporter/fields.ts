@@ -1,6 +1,6 @@
 /** Maps the INFO fields that a simulation can fill to Redis exporter metrics, by INFO section. */
 
-export interface Field {
+export interface InfoField {
   /** Metric name without the `redis_` prefix. */
   readonly metric: string;
   readonly isCounter: boolean;
@@ -80,7 +80,7 @@ const fieldEntries = Object.entries(SECTIONS).flatMap(([section, { gauges = {}, 
   ...Object.entries(counters).map(([field, metric]) => ({ section, field, metric, isCounter: true })),
 ]);
 
-export const FIELDS: ReadonlyMap<string, Field> = new Map(fieldEntries.map((each) => [each.field, each]));
+export const INFO_FIELDS: ReadonlyMap<string, InfoField> = new Map(fieldEntries.map((each) => [each.field, each]));
 
 const COUNTERS = new Set(fieldEntries.filter(({ isCounter }) => isCounter).map(({ metric }) => metric));
 
@@ -93,6 +93,6 @@ export const SECTION_OF_METRIC: ReadonlyMap<string, string> = new Map(
  * Whether a metric keeps growing on an idle cluster: counters, uptimes and replication offsets (masters ping
  * their replicas).
  */
-export function growsForEver(metric: string): boolean {
+export function growsWhenIdle(metric: string): boolean {
   return COUNTERS.has(metric) || /offset|uptime/.test(metric);
 }

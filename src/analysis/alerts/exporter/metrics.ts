@@ -5,12 +5,12 @@
 import type { Reply } from '../../../../models/commands.ts';
 import { wordBehind } from '../../../../models/replyMap.ts';
 import type { Labels } from '../promql/labels.ts';
-import type { AskedMaster, Scrape } from './exporter.ts';
-import { FIELDS } from './fields.ts';
+import type { MasterReplies, Scrape } from './exporter.ts';
+import { INFO_FIELDS } from './fields.ts';
 import { CONFIG_METRICS } from './questions.ts';
 
 /** Receives one sample. `name` is the metric name without the `redis_` prefix. */
-export type Emit = (name: string, value: number, labels?: Labels) => void;
+export type EmitSample = (name: string, value: number, labels?: Labels) => void;
 
 /** Number of Redis databases. The exporter also reports the empty ones. */
 const DATABASES = 16;
@@ -45,7 +45,7 @@ function parseInfoFields(info: string): Map<string, string> {
 }
 
 /** Emits the metrics of a numbered INFO field: `slave0`, `master0` or `db0`. */
-function emitNumbered(name: string, text: string, emit: Emit): void {
+function emitNumbered(name: string, text: string, emit: EmitSample): void {
   const parts = parsePairs(text);
   const of = (part: string) => parts.get(part) ?? '';
   if (name.startsWith('db')) {
@@ -63,11 +63,11 @@ function emitNumbered(name: string, text: string, emit: Emit): void {
   }
 }
 
-function emitInfo(fields: ReadonlyMap<string, string>, emit: Emit): void {
+function emitInfo(fields: ReadonlyMap<string, string>, emit: EmitSample): void {
   const of = (name: string) => fields.get(name) ?? '';
   const master = { master_host: of('master_host'), master_port: of('master_port') };
   for (const [name, text] of fields) {
-    const field = FIELDS.get(name);
+    const field = INFO_FIELDS.get(name);
     if (field !== undefined) emit(field.metric, STATUS_VALUES[text] ?? Number(text));
     else if (MASTER_LINK_FIELDS.has(name)) emit(name, Number(text), master);
     else if (SENTINEL_FIELDS.has(name)) emit(name, Number(text));
@@ -82,7 +82,7 @@ function emitInfo(fields: ReadonlyMap<string, string>, emit: Emit): void {
   emit('slave_info', 1, { ...master, read_only: of('slave_read_only') });
 }
 
-function emitEmptyDatabases(fields: ReadonlyMap<string, string>, emit: Emit): void {
+function emitEmptyDatabases(fields: ReadonlyMap<string, string>, emit: EmitSample): void {
   for (let index = 0; index < DATABASES; index++) {
     if (!fields.has(`db${index}`)) emitNumbered(`db${index}`, 'keys=0,expires=0', emit);
   }
@@ -94,7 +94,7 @@ const integerOf = (reply: Reply | undefined): number => (reply?.kind === 'intege
  * Emits the metrics from a server's CONFIG GET and SLOWLOG replies. Error replies, e.g. to a renamed command,
  * are ignored.
  */
-function emitConfigAndSlowlog(others: readonly Reply[], emit: Emit): void {
+function emitConfigAndSlowlog(others: readonly Reply[], emit: EmitSample): void {
   for (const reply of others) {
     if (reply.kind === 'integer') emit('slowlog_length', reply.value);
     if (reply.kind !== 'array') continue;
@@ -118,7 +118,7 @@ function countHealthy(reply: Reply): number {
   return all.filter((each) => !/[so]_down/.test(wordBehind(each, 'flags'))).length;
 }
 
-function emitMaster({ master, answers }: AskedMaster, emit: Emit): void {
+function emitMaster({ master, answers }: MasterReplies, emit: EmitSample): void {
   const name = wordBehind(master, 'name');
   const address = `${wordBehind(master, 'ip')}:${wordBehind(master, 'port')}`;
   const labels = { master_name: name, master_address: address };
@@ -142,7 +142,7 @@ export function emitMetrics(
   wanted: ReadonlySet<string>,
   nowUnixSec: number,
   ageSec: (uptimeSec: number) => number,
-  emit: Emit,
+  emit: EmitSample,
 ): void {
   const isUp = outcome === 'answered';
   emit('up', isUp ? 1 : 0);

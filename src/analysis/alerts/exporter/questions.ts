@@ -1,6 +1,6 @@
 /** Selects the commands that the exporter sends to its node: only those needed for the requested metrics. */
 import type { Request } from '../../../../models/commands.ts';
-import { FIELDS, SECTION_OF_METRIC } from './fields.ts';
+import { INFO_FIELDS, SECTION_OF_METRIC } from './fields.ts';
 
 /** Metric name → the INFO sections it needs, for metrics that are not listed in `INFO_FIELDS`. */
 const INFO_SECTIONS_BY_METRIC: Readonly<Record<string, readonly string[]>> = {
@@ -34,7 +34,7 @@ const SUBCOMMAND_BY_METRIC = {
   sentinel_master_ok_slaves: 'slaves',
 } as const;
 
-export type AboutMaster = (typeof SUBCOMMAND_BY_METRIC)[keyof typeof SUBCOMMAND_BY_METRIC];
+export type MasterSubcommand = (typeof SUBCOMMAND_BY_METRIC)[keyof typeof SUBCOMMAND_BY_METRIC];
 
 /** Config directive → metric name. */
 export const CONFIG_METRICS: Readonly<Record<string, string>> = {
@@ -45,24 +45,24 @@ export const CONFIG_METRICS: Readonly<Record<string, string>> = {
 const SLOWLOG_METRICS = ['slowlog_length', 'slowlog_last_id', 'last_slow_execution_duration_seconds'];
 
 /** Names of all metrics that the simulated exporter provides, without the `redis_` prefix. */
-export const EXPORTED: ReadonlySet<string> = new Set([
-  ...[...FIELDS.values()].map(({ metric }) => metric),
+export const EXPORTED_METRICS: ReadonlySet<string> = new Set([
+  ...[...INFO_FIELDS.values()].map(({ metric }) => metric),
   ...Object.keys(INFO_SECTIONS_BY_METRIC),
   ...Object.keys(SUBCOMMAND_BY_METRIC),
   ...Object.values(CONFIG_METRICS),
   ...SLOWLOG_METRICS,
 ]);
 
-export interface Questions {
+export interface ExporterQueries {
   readonly sections: readonly string[];
   /** `config` and `slowlog` apply to Redis servers, `masterSubcommands` to Sentinels. */
   readonly config: boolean;
   readonly slowlog: boolean;
-  readonly masterSubcommands: readonly AboutMaster[];
+  readonly masterSubcommands: readonly MasterSubcommand[];
 }
 
 /** Returns the queries needed for the `wanted` metrics (names without `redis_`). */
-export function questionsFor(wanted: ReadonlySet<string>): Questions {
+export function queriesFor(wanted: ReadonlySet<string>): ExporterQueries {
   const names = [...wanted];
   const sections = names.flatMap(
     (name) => INFO_SECTIONS_BY_METRIC[name] ?? SECTION_OF_METRIC.get(name) ?? [],
@@ -78,7 +78,7 @@ export function questionsFor(wanted: ReadonlySet<string>): Questions {
   };
 }
 
-export const MASTERS: Request = { kind: 'SENTINEL', words: ['masters'] };
+export const SENTINEL_MASTERS_REQUEST: Request = { kind: 'SENTINEL', words: ['masters'] };
 
 const slowlog = (...args: readonly string[]): Request => ({
   kind: 'UNKNOWN',
@@ -89,12 +89,12 @@ const slowlog = (...args: readonly string[]): Request => ({
  * Returns the requests that start a scrape, INFO first. Per-master requests are not included: they depend on
  * the reply to `SENTINEL masters`.
  */
-export function requestsOf(
-  { sections, config, slowlog: needsSlowlog, masterSubcommands }: Questions,
+export function scrapeRequests(
+  { sections, config, slowlog: needsSlowlog, masterSubcommands }: ExporterQueries,
   isSentinel: boolean,
 ): readonly Request[] {
   const info: Request = { kind: 'INFO', sections, inFull: true };
-  if (isSentinel) return masterSubcommands.length > 0 ? [info, MASTERS] : [info];
+  if (isSentinel) return masterSubcommands.length > 0 ? [info, SENTINEL_MASTERS_REQUEST] : [info];
   return [
     info,
     ...(config ? [{ kind: 'CONFIG GET', patterns: Object.keys(CONFIG_METRICS) } as const] : []),

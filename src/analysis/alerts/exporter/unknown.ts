@@ -1,7 +1,7 @@
 /**
  * Redis exporter metrics that the simulation cannot provide, with the reason shown for rules that use them.
  */
-import { suggestion } from '../../../util/parsing/nearest.ts';
+import { typoSuggestion } from '../../../util/parsing/nearest.ts';
 
 const REASONS: readonly (readonly [why: string, metrics: RegExp])[] = [
   ['processor time is not simulated', /^cpu_/],
@@ -38,11 +38,11 @@ const REASONS: readonly (readonly [why: string, metrics: RegExp])[] = [
  * Returns a message that explains why the simulation has no such metric. `known` lists all available metrics,
  * for a spelling suggestion.
  */
-export function whyUnknown(metric: string, known: readonly string[]): string {
+export function explainUnsupportedMetric(metric: string, known: readonly string[]): string {
   const name = /^redis_(.*)/.exec(metric)?.[1];
   if (name === undefined) return `${metric} is not simulated`;
   const [why] = REASONS.find(([, metrics]) => metrics.test(name)) ?? [];
   if (why !== undefined) return `${metric} is not simulated: ${why}`;
-  const hint = suggestion(metric, known);
+  const hint = typoSuggestion(metric, known);
   return `the Redis exporter has no ${metric}${hint === '' ? '' : `: ${hint}`}`;
 }

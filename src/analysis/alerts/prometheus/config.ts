@@ -10,7 +10,7 @@ export interface StaticTarget {
   readonly at: Position;
 }
 
-export interface Job {
+export interface ScrapeJob {
   readonly name: string;
   readonly at: Position;
   readonly everyMs: number;
@@ -30,5 +30,5 @@ export interface PrometheusConfig {
   readonly timeoutMs: number;
   /** The `rule_files` patterns. The last path segment may contain `*`. */
   readonly ruleFiles: readonly { readonly pattern: string; readonly at: Position }[];
-  readonly jobs: readonly Job[];
+  readonly jobs: readonly ScrapeJob[];
 }

@@ -1,17 +1,17 @@
 /** Finds the single-node Redis exporters of a Compose project and the address that each one queries. */
 
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
-import { ownWords } from '../../../input/compose/ownWords.ts';
+import { serviceArgs } from '../../../input/compose/ownWords.ts';
 import { readProject } from '../../../input/compose/readProject.ts';
 
 const REDIS_ADDR_FLAG = /^--?redis\.addr=(.*)$/;
 
 /** Returns a map from each hostname of an exporter to the Redis address it was started with. */
-export function exportersIn({ path, isDeployment, reading = {} }: PreparedRun): ReadonlyMap<string, string> {
+export function findComposeExporters({ path, isDeployment, reading = {} }: PreparedRun): ReadonlyMap<string, string> {
   if (!isDeployment) return new Map();
   const project = readProject([path, ...(reading.file ?? [])], { isTolerant: true }, []);
   const entries = (project?.services ?? []).flatMap((service) => {
-    const flagValue = ownWords(service).flatMap((arg) => REDIS_ADDR_FLAG.exec(arg)?.[1] ?? [])[0];
+    const flagValue = serviceArgs(service).flatMap((arg) => REDIS_ADDR_FLAG.exec(arg)?.[1] ?? [])[0];
     const address = flagValue ?? service.environment.get('REDIS_ADDR');
     if (address === undefined || address === '') return [];
     const { name, containerName, hostname, networks } = service;

@@ -11,10 +11,10 @@ import {
   type YamlNode,
 } from '../../../util/parsing/yamlTree.ts';
 import type { Labels } from '../promql/labels.ts';
-import type { Job, PrometheusConfig, StaticTarget } from './config.ts';
+import type { ScrapeJob, PrometheusConfig, StaticTarget } from './config.ts';
 import { GLOBAL_KEYS, JOB_KEYS, TOP_KEYS } from './keys.ts';
 import { readRelabelings } from './readRelabel.ts';
-import { durationIn, listIn, refuseOthers } from './values.ts';
+import { readDurationMs, readList, rejectUnknownKeys } from './values.ts';
 
 /** Prometheus' default scrape and evaluation interval. */
 const DEFAULT_INTERVAL_MS = 60_000;
@@ -32,8 +32,8 @@ function readStringMap(node: YamlNode | undefined): Labels {
 
 function readStaticTargets(groups: readonly YamlNode[], problems: Problems): StaticTarget[] {
   return groups.flatMap((group) => {
-    refuseOthers(group, ['targets', 'labels'], problems);
-    return listIn(group, 'targets', problems).flatMap((target) =>
+    rejectUnknownKeys(group, ['targets', 'labels'], problems);
+    return readList(group, 'targets', problems).flatMap((target) =>
       target.kind === 'scalar'
         ? { address: target.text, labels: readStringMap(child(group, 'labels')), at: target.at }
         : [],
@@ -43,7 +43,7 @@ function readStaticTargets(groups: readonly YamlNode[], problems: Problems): Sta
 
 /** Reads the targets from the files listed under `file_sd_configs`. */
 function readFileSdTargets(node: YamlNode, path: string, problems: Problems): StaticTarget[] {
-  const files = listIn(node, 'file_sd_configs', problems).flatMap((each) => listIn(each, 'files', problems));
+  const files = readList(node, 'file_sd_configs', problems).flatMap((each) => readList(each, 'files', problems));
   return files.flatMap((file) => {
     if (file.kind !== 'scalar') return [];
     const name = resolve(dirname(path), file.text);
@@ -70,8 +70,8 @@ function readScrapeTiming(
   inherited: ScrapeTiming,
   problems: Problems,
 ): ScrapeTiming {
-  const everyMs = durationIn(node, 'scrape_interval', problems) || inherited.everyMs;
-  const explicitTimeoutMs = durationIn(node, 'scrape_timeout', problems) || null;
+  const everyMs = readDurationMs(node, 'scrape_interval', problems) || inherited.everyMs;
+  const explicitTimeoutMs = readDurationMs(node, 'scrape_timeout', problems) || null;
   if (explicitTimeoutMs !== null && explicitTimeoutMs > everyMs) {
     addError(problems, child(node, 'scrape_timeout')!.at, 'scrape_timeout is longer than scrape_interval', {
       found: childText(node, 'scrape_timeout') ?? '',
@@ -81,8 +81,8 @@ function readScrapeTiming(
   return { everyMs, timeoutMs: explicitTimeoutMs ?? Math.min(inherited.timeoutMs, everyMs) };
 }
 
-function readJob(node: YamlNode, inherited: ScrapeTiming, path: string, problems: Problems): Job[] {
-  refuseOthers(node, JOB_KEYS, problems, (key) => key.endsWith('_sd_configs'));
+function readJob(node: YamlNode, inherited: ScrapeTiming, path: string, problems: Problems): ScrapeJob[] {
+  rejectUnknownKeys(node, JOB_KEYS, problems, (key) => key.endsWith('_sd_configs'));
   const name = childText(node, 'job_name');
   if (name === undefined) {
     addError(problems, node.at, 'the scrape configuration has no name', { expected: 'job_name: <name>' });
@@ -103,7 +103,7 @@ function readJob(node: YamlNode, inherited: ScrapeTiming, path: string, problems
         ...Object.fromEntries(parameters),
       },
       targets: [
-        ...readStaticTargets(listIn(node, 'static_configs', problems), problems),
+        ...readStaticTargets(readList(node, 'static_configs', problems), problems),
         ...readFileSdTargets(node, path, problems),
       ],
       relabelings: readRelabelings(node, 'relabel_configs', problems),
@@ -112,7 +112,7 @@ function readJob(node: YamlNode, inherited: ScrapeTiming, path: string, problems
   ];
 }
 
-function rejectDuplicateJobs(jobs: readonly Job[], problems: Problems): void {
+function rejectDuplicateJobs(jobs: readonly ScrapeJob[], problems: Problems): void {
   const names = new Set<string>();
   for (const { name, at } of jobs) {
     if (names.has(name))
@@ -122,23 +122,23 @@ function rejectDuplicateJobs(jobs: readonly Job[], problems: Problems): void {
 }
 
 export function readPrometheusConfig(root: YamlNode, path: string, problems: Problems): PrometheusConfig {
-  refuseOthers(root, TOP_KEYS, problems);
+  rejectUnknownKeys(root, TOP_KEYS, problems);
   const global = child(root, 'global');
-  refuseOthers(global, GLOBAL_KEYS, problems);
+  rejectUnknownKeys(global, GLOBAL_KEYS, problems);
   const timing = readScrapeTiming(
     global,
     { everyMs: DEFAULT_INTERVAL_MS, timeoutMs: DEFAULT_TIMEOUT_MS },
     problems,
   );
-  const jobs = listIn(root, 'scrape_configs', problems).flatMap((each) =>
+  const jobs = readList(root, 'scrape_configs', problems).flatMap((each) =>
     readJob(each, timing, path, problems),
   );
   rejectDuplicateJobs(jobs, problems);
   return {
     path,
     ...timing,
-    evaluateEveryMs: durationIn(global, 'evaluation_interval', problems) || DEFAULT_INTERVAL_MS,
-    ruleFiles: listIn(root, 'rule_files', problems).flatMap((each) =>
+    evaluateEveryMs: readDurationMs(global, 'evaluation_interval', problems) || DEFAULT_INTERVAL_MS,
+    ruleFiles: readList(root, 'rule_files', problems).flatMap((each) =>
       each.kind === 'scalar' ? { pattern: each.text, at: each.at } : [],
     ),
     jobs,

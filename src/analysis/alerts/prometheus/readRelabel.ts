@@ -1,24 +1,24 @@
 /** Reads relabel_configs and metric_relabel_configs. */
-import { suggestion } from '../../../util/parsing/nearest.ts';
+import { typoSuggestion } from '../../../util/parsing/nearest.ts';
 import { addError, addWarning, type Problems } from '../../../util/parsing/problems.ts';
 import { child, childText, itemsOf, type YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { anchoredPattern } from '../promql/pattern.ts';
 import { RELABEL_KEYS } from './keys.ts';
-import { ACTIONS, type Action, type Relabeling } from './relabel.ts';
-import { listIn, refuseOthers } from './values.ts';
+import { RELABEL_ACTIONS, type RelabelAction, type Relabeling } from './relabel.ts';
+import { readList, rejectUnknownKeys } from './values.ts';
 
 const ACTIONS_WITHOUT_TARGET: readonly string[] = ['keep', 'drop', 'labelmap', 'labeldrop', 'labelkeep'];
 
 function readRelabeling(node: YamlNode, problems: Problems): Relabeling[] {
-  refuseOthers(node, RELABEL_KEYS, problems);
+  rejectUnknownKeys(node, RELABEL_KEYS, problems);
   const actionText = childText(node, 'action') ?? 'replace';
-  const action = actionText.toLowerCase() as Action;
+  const action = actionText.toLowerCase() as RelabelAction;
   if (actionText.toLowerCase() === 'hashmod') {
     addWarning(problems, child(node, 'action')!.at, 'hashmod is not followed: the label is left as it is');
     return [];
   }
-  if (!ACTIONS.includes(action)) {
-    const hint = suggestion(actionText, ACTIONS);
+  if (!RELABEL_ACTIONS.includes(action)) {
+    const hint = typoSuggestion(actionText, RELABEL_ACTIONS);
     addError(problems, child(node, 'action')!.at, 'there is no such relabel action', {
       found: actionText,
       hint,
@@ -48,5 +48,5 @@ function readRelabeling(node: YamlNode, problems: Problems): Relabeling[] {
 }
 
 export function readRelabelings(job: YamlNode, key: string, problems: Problems): Relabeling[] {
-  return listIn(job, key, problems).flatMap((each) => readRelabeling(each, problems));
+  return readList(job, key, problems).flatMap((each) => readRelabeling(each, problems));
 }

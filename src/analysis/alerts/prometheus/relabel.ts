@@ -4,14 +4,14 @@
  */
 import type { Labels } from '../promql/labels.ts';
 
-export const ACTIONS = [
+export const RELABEL_ACTIONS = [
   ...(['replace', 'keep', 'drop', 'keepequal', 'dropequal'] as const),
   ...(['labelmap', 'labeldrop', 'labelkeep', 'lowercase', 'uppercase'] as const),
 ];
-export type Action = (typeof ACTIONS)[number];
+export type RelabelAction = (typeof RELABEL_ACTIONS)[number];
 
 export interface Relabeling {
-  readonly action: Action;
+  readonly action: RelabelAction;
   readonly sources: readonly string[];
   readonly separator: string;
   /** The `regex`, anchored at both ends. */
@@ -71,7 +71,7 @@ function applyRule(labels: Labels, rule: Relabeling): Labels | null {
 }
 
 /** Applies the rules in order. Returns null if a rule drops the target or series. */
-export function relabeled(labels: Labels, rules: readonly Relabeling[]): Labels | null {
+export function applyRelabelings(labels: Labels, rules: readonly Relabeling[]): Labels | null {
   let current: Labels | null = labels;
   for (const rule of rules) {
     if (current === null) return null;

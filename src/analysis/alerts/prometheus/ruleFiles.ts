@@ -24,7 +24,7 @@ function candidatePatterns(pattern: string, folder: string): string[] {
   return [pattern, ...parts.map((_, index) => join(folder, ...parts.slice(index)))];
 }
 
-export function ruleFilesOf({ path, ruleFiles }: PrometheusConfig, problems: Problems): string[] {
+export function findRuleFiles({ path, ruleFiles }: PrometheusConfig, problems: Problems): string[] {
   return ruleFiles.flatMap(({ pattern, at }) => {
     const matches = candidatePatterns(pattern, dirname(path)).map(expandGlob);
     const files = matches.find((each) => each.length > 0) ?? [];

@@ -1,15 +1,15 @@
 /** Maps the scrape configurations of a prometheus.yml to the nodes of a deployment. */
 import { REDIS_PORT } from '../../../../models/network/ports.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
-import { nodeAt } from '../../../domain/deployment/whereabouts.ts';
+import { resolveNode } from '../../../domain/deployment/whereabouts.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
-import { addWarning, type Problems, startOf } from '../../../util/parsing/problems.ts';
-import { list } from '../../../util/text/numbers.ts';
-import { everyNode, type Installation, type Target } from '../installation.ts';
-import { type Labels, without } from '../promql/labels.ts';
-import type { Job, PrometheusConfig, StaticTarget } from './config.ts';
-import { exportersIn } from './exporters.ts';
-import { relabeled } from './relabel.ts';
+import { addWarning, type Problems, fileStart } from '../../../util/parsing/problems.ts';
+import { formatList } from '../../../util/text/numbers.ts';
+import { targetsForAllNodes, type PrometheusSetup, type ScrapeTarget } from '../installation.ts';
+import { type Labels, omitLabels } from '../promql/labels.ts';
+import type { ScrapeJob, PrometheusConfig, StaticTarget } from './config.ts';
+import { findComposeExporters } from './exporters.ts';
+import { applyRelabelings } from './relabel.ts';
 
 /** Parses `redis://user:password@host:6379/0`, `host:6379` or `host`. */
 function parseAddress(address: string): { readonly host: string; readonly port: number } {
@@ -24,7 +24,7 @@ function parseAddress(address: string): { readonly host: string; readonly port: 
 /** Returns the labels that Prometheus stores. Labels that start with `__` are used only for scraping. */
 function storedLabels(labels: Labels): Labels {
   const hidden = Object.keys(labels).filter((name) => name.startsWith('__'));
-  return { instance: labels.__address__ ?? '', ...without(labels, hidden) };
+  return { instance: labels.__address__ ?? '', ...omitLabels(labels, hidden) };
 }
 
 class TargetResolver {
@@ -34,13 +34,13 @@ class TargetResolver {
 
   constructor(prepared: PreparedRun, problems: Problems) {
     this.#deployment = prepared.scenario.deployment;
-    this.#exporters = exportersIn(prepared);
+    this.#exporters = findComposeExporters(prepared);
     this.#problems = problems;
   }
 
-  targetOf(job: Job, target: StaticTarget): Target[] {
+  targetOf(job: ScrapeJob, target: StaticTarget): ScrapeTarget[] {
     const { address, labels } = target;
-    const all = relabeled({ ...job.labels, ...labels, __address__: address }, job.relabelings);
+    const all = applyRelabelings({ ...job.labels, ...labels, __address__: address }, job.relabelings);
     if (all === null) return [];
     const { everyMs, timeoutMs, metricRelabelings: relabelings } = job;
     return [
@@ -55,12 +55,12 @@ class TargetResolver {
   #resolveNode(
     { __param_target: targetParam, __address__: exporter = '' }: Labels,
     { at, address }: StaticTarget,
-  ): Pick<Target, 'node' | 'isDown'> {
+  ): Pick<ScrapeTarget, 'node' | 'isDown'> {
     const { redis, sentinels } = this.#deployment;
     const nodes = [...redis, ...sentinels];
     const redisAddress = targetParam ?? this.#exporters.get(parseAddress(exporter).host);
     const endpoint = parseAddress(redisAddress ?? exporter);
-    const node = nodeAt(endpoint, '', nodes, this.#deployment);
+    const node = resolveNode(endpoint, '', nodes, this.#deployment);
     const port = nodes.find(({ name }) => name === node)?.config.port;
     if (redisAddress !== undefined || port !== endpoint.port) return { node };
     addWarning(this.#problems, at, `${node} answers no scrapes: Prometheus has to ask an exporter about it`, {
@@ -71,11 +71,11 @@ class TargetResolver {
   }
 }
 
-export function installationOf(
+export function resolvePrometheusSetup(
   config: PrometheusConfig,
   prepared: PreparedRun,
   problems: Problems,
-): Installation {
+): PrometheusSetup {
   const { deployment } = prepared.scenario;
   const { path, evaluateEveryMs, everyMs, timeoutMs, jobs } = config;
   const resolver = new TargetResolver(prepared, problems);
@@ -83,19 +83,19 @@ export function installationOf(
   const scrapedNodes = new Set(targets.map(({ node }) => node));
   const nodes = [...deployment.redis, ...deployment.sentinels].map(({ name }) => name);
   const missing = nodes.filter((name) => !scrapedNodes.has(name));
-  const at = jobs[0]?.at ?? startOf(path);
+  const at = jobs[0]?.at ?? fileStart(path);
   if (missing.length === nodes.length) {
     addWarning(problems, at, 'no target leads to a node of the deployment', {
       hint: 'each node is taken for a target, with its name as instance, and job="redis" or job="sentinel"',
     });
-    const all = [...everyNode(deployment, everyMs, timeoutMs), ...targets];
+    const all = [...targetsForAllNodes(deployment, everyMs, timeoutMs), ...targets];
     return { targets: all, evaluateEveryMs, path };
   }
   if (missing.length > 0) {
     addWarning(
       problems,
       at,
-      `nobody asks ${list(missing)}: no alert can tell of ${missing.length > 1 ? 'them' : 'it'}`,
+      `nobody asks ${formatList(missing)}: no alert can tell of ${missing.length > 1 ? 'them' : 'it'}`,
     );
   }
   return { targets, evaluateEveryMs, path };

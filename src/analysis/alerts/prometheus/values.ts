@@ -1,5 +1,5 @@
 /** Reads values from Prometheus YAML files and reports an error wherever Prometheus would reject them. */
-import { suggestion } from '../../../util/parsing/nearest.ts';
+import { typoSuggestion } from '../../../util/parsing/nearest.ts';
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import { child, childText, entriesOf, type YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { parsePrometheusDuration } from '../promql/duration.ts';
@@ -7,7 +7,7 @@ import { parsePrometheusDuration } from '../promql/duration.ts';
 const MAX_LISTED_KEYS = 12;
 
 /** Reports an error for each unknown key, as Prometheus does. */
-export function refuseOthers(
+export function rejectUnknownKeys(
   node: YamlNode | undefined,
   known: readonly string[],
   problems: Problems,
@@ -17,13 +17,13 @@ export function refuseOthers(
     if (known.includes(key) || isKnownToo(key)) continue;
     addError(problems, keyAt, `Prometheus knows no ${key} here`, {
       expected: known.length <= MAX_LISTED_KEYS ? known.join(', ') : '',
-      hint: suggestion(key, known),
+      hint: typoSuggestion(key, known),
     });
   }
 }
 
 /** Reads a duration in milliseconds. Null if the key is missing or its value is invalid. */
-export function durationIn(node: YamlNode | undefined, key: string, problems: Problems): number | null {
+export function readDurationMs(node: YamlNode | undefined, key: string, problems: Problems): number | null {
   const text = childText(node, key);
   if (text === undefined) return null;
   const ms = parsePrometheusDuration(text);
@@ -37,7 +37,7 @@ export function durationIn(node: YamlNode | undefined, key: string, problems: Pr
 }
 
 /** Reads a list. A missing or null value counts as an empty list. */
-export function listIn(node: YamlNode | undefined, key: string, problems: Problems): readonly YamlNode[] {
+export function readList(node: YamlNode | undefined, key: string, problems: Problems): readonly YamlNode[] {
   const value = child(node, key);
   if (value === undefined || (value.kind === 'scalar' && value.value === null)) return [];
   if (value.kind === 'list') return value.items;

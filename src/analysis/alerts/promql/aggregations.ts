@@ -3,15 +3,15 @@
  * bottom k series of each group.
  */
 import type { Aggregation } from './expression.ts';
-import { keyOf, type Labels, NAME, only, without } from './labels.ts';
-import { average, greatest, least, quantile, sum, variance } from './statistics.ts';
+import { labelsKey, type Labels, NAME_LABEL, pickLabels, omitLabels } from './labels.ts';
+import { average, maximum, minimum, quantile, sum, variance } from './statistics.ts';
 import type { Sample, Vector } from './vector.ts';
 
 const REDUCERS: Readonly<Record<string, (values: readonly number[], parameter: number) => number>> = {
   sum,
   avg: average,
-  min: least,
-  max: greatest,
+  min: minimum,
+  max: maximum,
   count: (values) => values.length,
   group: () => 1,
   stddev: (values) => Math.sqrt(variance(values)),
@@ -25,7 +25,7 @@ const SORT_ORDERS: Readonly<Record<string, (one: Sample, other: Sample) => numbe
   bottomk: (one, other) => one.value - other.value,
 };
 
-export const WITH_PARAMETER: readonly string[] = ['quantile', ...Object.keys(SORT_ORDERS)];
+export const AGGREGATIONS_WITH_PARAMETER: readonly string[] = ['quantile', ...Object.keys(SORT_ORDERS)];
 
 export function isAggregation(operator: string): boolean {
   return operator in REDUCERS || operator in SORT_ORDERS;
@@ -38,8 +38,8 @@ export function aggregate(
 ): Vector {
   const groups = new Map<string, { readonly labels: Labels; readonly samples: Sample[] }>();
   for (const sample of vector) {
-    const labels = isWithout ? without(sample.labels, [...names, NAME]) : only(sample.labels, names);
-    const key = keyOf(labels);
+    const labels = isWithout ? omitLabels(sample.labels, [...names, NAME_LABEL]) : pickLabels(sample.labels, names);
+    const key = labelsKey(labels);
     const group = groups.get(key);
     if (group === undefined) groups.set(key, { labels, samples: [sample] });
     else group.samples.push(sample);

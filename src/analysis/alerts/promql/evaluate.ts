@@ -1,14 +1,14 @@
 /** Evaluates a PromQL expression at one instant, on the samples stored up to that instant. */
 import { aggregate } from './aggregations.ts';
 import type { Expression } from './expression.ts';
-import { call, type Moment, type Value } from './functions.ts';
-import { nameless } from './labels.ts';
-import { operate } from './operators.ts';
-import { currentPlace } from './store.ts';
-import { distinctly, type Vector } from './vector.ts';
+import { callFunction, type EvaluationContext, type Value } from './functions.ts';
+import { dropMetricName } from './labels.ts';
+import { applyBinaryOperator } from './operators.ts';
+import { currentSampleIndex } from './store.ts';
+import { assertDistinctLabels, type Vector } from './vector.ts';
 
 /** @throws EvaluationError if the evaluation would also fail in Prometheus. */
-export function evaluate(expression: Expression, context: Moment): Value {
+export function evaluate(expression: Expression, context: EvaluationContext): Value {
   switch (expression.kind) {
     case 'number':
       return expression.value;
@@ -17,19 +17,19 @@ export function evaluate(expression: Expression, context: Moment): Value {
     case 'selector': {
       const { store, atMs } = context;
       return store.select(expression).flatMap((series) => {
-        const index = currentPlace(series, atMs - expression.offsetMs);
+        const index = currentSampleIndex(series, atMs - expression.offsetMs);
         return index < 0 ? [] : { labels: series.labels, value: series.values[index]! };
       });
     }
     case 'negative': {
       const value = evaluate(expression.of, context) as number | Vector;
       if (typeof value === 'number') return -value;
-      return distinctly(value.map((each) => ({ labels: nameless(each.labels), value: -each.value })));
+      return assertDistinctLabels(value.map((each) => ({ labels: dropMetricName(each.labels), value: -each.value })));
     }
     case 'binary': {
       const left = evaluate(expression.left, context) as number | Vector;
-      const result = operate(expression, left, evaluate(expression.right, context) as number | Vector);
-      return typeof result === 'number' ? result : distinctly(result);
+      const result = applyBinaryOperator(expression, left, evaluate(expression.right, context) as number | Vector);
+      return typeof result === 'number' ? result : assertDistinctLabels(result);
     }
     case 'aggregation': {
       const { parameter, of } = expression;
@@ -37,8 +37,8 @@ export function evaluate(expression: Expression, context: Moment): Value {
       return aggregate(expression, evaluate(of, context) as Vector, parameterValue);
     }
     case 'call': {
-      const value = call(expression, context, evaluate);
-      return typeof value === 'object' ? distinctly(value) : value;
+      const value = callFunction(expression, context, evaluate);
+      return typeof value === 'object' ? assertDistinctLabels(value) : value;
     }
   }
 }

@@ -22,7 +22,7 @@ export interface Selector {
   readonly offsetMs: number;
 }
 
-export interface Matching {
+export interface VectorMatching {
   readonly labels: readonly string[];
   /** True for `on (labels)`, false for `ignoring (labels)`. */
   readonly isOn: boolean;
@@ -38,7 +38,7 @@ export interface Binary {
   readonly left: Expression;
   readonly right: Expression;
   readonly isBool: boolean;
-  readonly matching: Matching;
+  readonly matching: VectorMatching;
 }
 
 export interface Aggregation {

@@ -1,28 +1,28 @@
 /** The supported PromQL functions: their signatures and implementations. */
 import type { Call, Expression, Selector, ValueType } from './expression.ts';
-import { type Labels, NAME, nameless } from './labels.ts';
-import { extrapolatedChange, lastChange, trend } from './rates.ts';
-import { average, greatest, least, quantile, sum, variance } from './statistics.ts';
-import { currentPlace, type Samples, type Store, samplesWithin } from './store.ts';
+import { type Labels, NAME_LABEL, dropMetricName } from './labels.ts';
+import { extrapolatedChange, lastChange, linearRegression } from './rates.ts';
+import { average, maximum, minimum, quantile, sum, variance } from './statistics.ts';
+import { currentSampleIndex, type Samples, type SeriesStore, samplesWithin } from './store.ts';
 import type { Sample, Vector } from './vector.ts';
 
 /** The context of one rule evaluation. `atMs` is relative to time zero of the run. */
-export interface Moment {
-  readonly store: Store;
+export interface EvaluationContext {
+  readonly store: SeriesStore;
   readonly atMs: number;
   /** Time zero as Unix time. */
   readonly zeroUnixMs: number;
 }
 
 export type Value = number | string | Vector;
-type Evaluate = (expression: Expression, context: Moment) => Value;
+type Evaluate = (expression: Expression, context: EvaluationContext) => Value;
 
 interface FunctionDefinition {
   readonly takes: readonly ValueType[];
   /** Number of trailing parameters that may be omitted. */
   readonly optional?: number;
   readonly gives: ValueType;
-  readonly call: (parameters: readonly Expression[], context: Moment, evaluate: Evaluate) => Value;
+  readonly call: (parameters: readonly Expression[], context: EvaluationContext, evaluate: Evaluate) => Value;
 }
 
 /** Defines a function that maps each sample of a vector. Further parameters are scalars. */
@@ -38,7 +38,7 @@ function elementwise(
     call: ([of, ...rest], context, evaluate) => {
       const parameters = rest.map((each) => evaluate(each, context) as number);
       return (evaluate(of!, context) as Vector).map(({ labels, value }) => ({
-        labels: nameless(labels),
+        labels: dropMetricName(labels),
         value: compute(value, ...parameters),
       }));
     },
@@ -53,9 +53,9 @@ interface TimeRange {
 
 function mapRanges(
   selector: Selector,
-  { store, atMs }: Moment,
+  { store, atMs }: EvaluationContext,
   compute: (samples: Samples, span: TimeRange) => number | null,
-  nameOf: (labels: Labels) => Labels = nameless,
+  nameOf: (labels: Labels) => Labels = dropMetricName,
 ): Vector {
   const span = { untilMs: atMs - selector.offsetMs, rangeMs: selector.rangeMs! };
   return store.select(selector).flatMap((series): Sample[] => {
@@ -74,7 +74,7 @@ function rangeFunction(
     takes: ['range'],
     gives: 'vector',
     call: ([selector], context) =>
-      mapRanges(selector as Selector, context, compute, keepsName ? (labels) => labels : nameless),
+      mapRanges(selector as Selector, context, compute, keepsName ? (labels) => labels : dropMetricName),
   };
 }
 
@@ -96,7 +96,7 @@ function absentLabels(of: Expression): Labels {
   if (of.kind !== 'selector') return {};
   const equalityMatchers = of.matchers.filter(
     ({ label, operator, value }) =>
-      label !== NAME &&
+      label !== NAME_LABEL &&
       operator === '=' &&
       value !== '' &&
       of.matchers.filter((each) => each.label === label).length === 1,
@@ -133,12 +133,12 @@ const FUNCTIONS: Readonly<Record<string, FunctionDefinition>> = {
   ),
   irate: rangeFunction((samples) => lastChange(samples, true)),
   idelta: rangeFunction((samples) => lastChange(samples, false)),
-  deriv: rangeFunction((samples) => trend(samples, samples.atMs[0]!)?.slope ?? null),
+  deriv: rangeFunction((samples) => linearRegression(samples, samples.atMs[0]!)?.slope ?? null),
   changes: countSteps((before, after) => before !== after && !(Number.isNaN(before) && Number.isNaN(after))),
   resets: countSteps((before, after) => after < before),
   avg_over_time: overTime(average),
-  min_over_time: overTime(least),
-  max_over_time: overTime(greatest),
+  min_over_time: overTime(minimum),
+  max_over_time: overTime(maximum),
   sum_over_time: overTime(sum),
   count_over_time: overTime((values) => values.length),
   present_over_time: overTime(() => 1),
@@ -159,7 +159,7 @@ const FUNCTIONS: Readonly<Record<string, FunctionDefinition>> = {
     call: ([selector, ahead], context, evaluate) => {
       const sec = evaluate(ahead!, context) as number;
       return mapRanges(selector as Selector, context, (samples) => {
-        const regression = trend(samples, context.atMs);
+        const regression = linearRegression(samples, context.atMs);
         return regression === null ? null : regression.value + regression.slope * sec;
       });
     },
@@ -199,11 +199,11 @@ const FUNCTIONS: Readonly<Record<string, FunctionDefinition>> = {
       const timeOf = (ms: number) => (ms + zeroUnixMs) / 1000;
       if (of.kind !== 'selector') {
         const vector = evaluate(of, context) as Vector;
-        return vector.map(({ labels }) => ({ labels: nameless(labels), value: timeOf(atMs) }));
+        return vector.map(({ labels }) => ({ labels: dropMetricName(labels), value: timeOf(atMs) }));
       }
       return store.select(of).flatMap((series): Sample[] => {
-        const index = currentPlace(series, atMs - of.offsetMs);
-        return index < 0 ? [] : [{ labels: nameless(series.labels), value: timeOf(series.atMs[index]!) }];
+        const index = currentSampleIndex(series, atMs - of.offsetMs);
+        return index < 0 ? [] : [{ labels: dropMetricName(series.labels), value: timeOf(series.atMs[index]!) }];
       });
     },
   },
@@ -224,6 +224,6 @@ export function signatureOf(
   return Object.hasOwn(FUNCTIONS, name) ? FUNCTIONS[name] : undefined;
 }
 
-export function call({ name, parameters }: Call, context: Moment, evaluate: Evaluate): Value {
+export function callFunction({ name, parameters }: Call, context: EvaluationContext, evaluate: Evaluate): Value {
   return FUNCTIONS[name]!.call(parameters, context, evaluate);
 }

@@ -2,29 +2,29 @@
 
 export type Labels = Readonly<Record<string, string>>;
 
-export const NAME = '__name__';
+export const NAME_LABEL = '__name__';
 
 /** Returns a key that identifies a label set, regardless of label order. */
-export function keyOf(labels: Labels): string {
+export function labelsKey(labels: Labels): string {
   const names = Object.keys(labels).sort();
   let key = '';
   for (const name of names) if (labels[name] !== '') key += `${name}\u0000${labels[name]}\u0001`;
   return key;
 }
 
-export function only(labels: Labels, names: readonly string[]): Labels {
+export function pickLabels(labels: Labels, names: readonly string[]): Labels {
   const kept: Record<string, string> = {};
   for (const name of names) if ((labels[name] ?? '') !== '') kept[name] = labels[name]!;
   return kept;
 }
 
-export function without(labels: Labels, names: readonly string[]): Labels {
+export function omitLabels(labels: Labels, names: readonly string[]): Labels {
   const kept: Record<string, string> = {};
   for (const name of Object.keys(labels)) if (!names.includes(name)) kept[name] = labels[name]!;
   return kept;
 }
 
 /** Drops the metric name, as Prometheus does for values computed from a metric. */
-export function nameless(labels: Labels): Labels {
-  return labels[NAME] === undefined ? labels : without(labels, [NAME]);
+export function dropMetricName(labels: Labels): Labels {
+  return labels[NAME_LABEL] === undefined ? labels : omitLabels(labels, [NAME_LABEL]);
 }

@@ -1,6 +1,6 @@
 /** PromQL binary operators on scalars and vectors: arithmetic, comparison and set operators. */
-import type { Binary, Matching } from './expression.ts';
-import { keyOf, type Labels, NAME, nameless, only, without } from './labels.ts';
+import type { Binary, VectorMatching } from './expression.ts';
+import { labelsKey, type Labels, NAME_LABEL, dropMetricName, pickLabels, omitLabels } from './labels.ts';
 import { EvaluationError, type Sample, type Vector } from './vector.ts';
 
 type Operation = (left: number, right: number) => number;
@@ -52,7 +52,7 @@ function keepsName({ operator, isBool }: Binary): boolean {
   return isComparison(operator) && !isBool;
 }
 
-export function operate(binary: Binary, left: number | Vector, right: number | Vector): number | Vector {
+export function applyBinaryOperator(binary: Binary, left: number | Vector, right: number | Vector): number | Vector {
   if (typeof left === 'number' && typeof right === 'number')
     return applyToNumbers(binary, left, right, left)!;
   if (typeof left !== 'number' && typeof right !== 'number') {
@@ -68,13 +68,13 @@ export function operate(binary: Binary, left: number | Vector, right: number | V
       typeof right === 'number' ? right : value,
       value,
     );
-    return result === null ? [] : { labels: keepsName(binary) ? labels : nameless(labels), value: result };
+    return result === null ? [] : { labels: keepsName(binary) ? labels : dropMetricName(labels), value: result };
   });
 }
 
 /** Returns a key that is equal for samples that match under `on` or `ignoring`. */
-function matchKey(labels: Labels, { labels: names, isOn }: Matching): string {
-  return keyOf(isOn ? only(labels, names) : without(labels, [...names, NAME]));
+function matchKey(labels: Labels, { labels: names, isOn }: VectorMatching): string {
+  return labelsKey(isOn ? pickLabels(labels, names) : omitLabels(labels, [...names, NAME_LABEL]));
 }
 
 function applySetOperator({ operator, matching }: Binary, left: Vector, right: Vector): Vector {
@@ -106,7 +106,7 @@ function applyVectorMatching(binary: Binary, left: Vector, right: Vector): Vecto
     const value = applyToNumbers(binary, from.value, to.value, from.value);
     if (value === null) continue;
     const labels = resultLabels(binary, sample.labels, partner.labels);
-    const resultKey = matching.many === null ? key : keyOf(labels);
+    const resultKey = matching.many === null ? key : labelsKey(labels);
     if (usedKeys.has(resultKey)) throw new EvaluationError('several series match one of the other side');
     usedKeys.add(resultKey);
     result.push({ labels, value });
@@ -116,9 +116,9 @@ function applyVectorMatching(binary: Binary, left: Vector, right: Vector): Vecto
 
 function resultLabels(binary: Binary, many: Labels, one: Labels): Labels {
   const { matching } = binary;
-  const baseLabels = keepsName(binary) ? many : nameless(many);
+  const baseLabels = keepsName(binary) ? many : dropMetricName(many);
   if (matching.many === null) {
-    return matching.isOn ? only(baseLabels, matching.labels) : without(baseLabels, matching.labels);
+    return matching.isOn ? pickLabels(baseLabels, matching.labels) : omitLabels(baseLabels, matching.labels);
   }
-  return { ...without(baseLabels, matching.include), ...only(one, matching.include) };
+  return { ...omitLabels(baseLabels, matching.include), ...pickLabels(one, matching.include) };
 }

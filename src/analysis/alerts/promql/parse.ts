@@ -3,12 +3,12 @@
  */
 import type { SyntaxNode } from '@lezer/common';
 import { parser } from '@prometheus-io/lezer-promql';
-import { suggestion } from '../../../util/parsing/nearest.ts';
-import { isAggregation, WITH_PARAMETER } from './aggregations.ts';
+import { typoSuggestion } from '../../../util/parsing/nearest.ts';
+import { isAggregation, AGGREGATIONS_WITH_PARAMETER } from './aggregations.ts';
 import { parsePrometheusDuration } from './duration.ts';
-import type { Expression, Matcher, Matching, Selector, ValueType } from './expression.ts';
+import type { Expression, Matcher, VectorMatching, Selector, ValueType } from './expression.ts';
 import { FUNCTION_NAMES, signatureOf } from './functions.ts';
-import { NAME } from './labels.ts';
+import { NAME_LABEL } from './labels.ts';
 import { isComparison, SET_OPERATORS } from './operators.ts';
 import { anchoredPattern } from './pattern.ts';
 
@@ -135,7 +135,7 @@ class ExpressionReader {
   #selector(node: SyntaxNode): Selector {
     const name = node.getChild('Identifier');
     const matchers = childrenOf(node.getChild('LabelMatchers')).map((each) => this.#matcher(each));
-    const exact = matchers.find(({ label, operator }) => label === NAME && operator === '=');
+    const exact = matchers.find(({ label, operator }) => label === NAME_LABEL && operator === '=');
     const metric = name === null ? (exact?.value ?? null) : this.#textOf(name);
     return { kind: 'selector', metric, matchers, rangeMs: null, offsetMs: 0 };
   }
@@ -144,7 +144,7 @@ class ExpressionReader {
     const [label, operator, value] = childrenOf(node) as [SyntaxNode, SyntaxNode, SyntaxNode];
     if (value === undefined) {
       // A quoted name without an operator is the metric name.
-      return { label: NAME, operator: '=', value: this.#string(label.firstChild ?? label), pattern: null };
+      return { label: NAME_LABEL, operator: '=', value: this.#string(label.firstChild ?? label), pattern: null };
     }
     const matchValue = this.#string(value);
     const sign = this.#textOf(operator) as Matcher['operator'];
@@ -186,7 +186,7 @@ class ExpressionReader {
     return { ...binary, left };
   }
 
-  #matching(node: SyntaxNode | null): Matching {
+  #matching(node: SyntaxNode | null): VectorMatching {
     if (node === null) return { labels: [], isOn: false, many: null, include: [] };
     const many = node.getChild('GroupLeft') ? 'left' : node.getChild('GroupRight') ? 'right' : null;
     const children = childrenOf(node);
@@ -208,7 +208,7 @@ class ExpressionReader {
     const operator = this.#textOf(sign).toLowerCase();
     if (!isAggregation(operator)) this.#reject(sign, `sentinelsim does not evaluate ${operator}`);
     const parameters = childrenOf(node.getChild('FunctionCallBody'));
-    const arity = WITH_PARAMETER.includes(operator) ? 2 : 1;
+    const arity = AGGREGATIONS_WITH_PARAMETER.includes(operator) ? 2 : 1;
     if (parameters.length !== arity)
       this.#reject(node, `${operator} takes ${arity === 1 ? 'one parameter' : 'two parameters'}`);
     const modifier = node.getChild('AggregateModifier');
@@ -227,7 +227,7 @@ class ExpressionReader {
     const name = this.#textOf(identifier);
     const signature = signatureOf(name);
     if (signature === undefined) {
-      this.#reject(identifier, `sentinelsim does not evaluate ${name}()`, suggestion(name, FUNCTION_NAMES));
+      this.#reject(identifier, `sentinelsim does not evaluate ${name}()`, typoSuggestion(name, FUNCTION_NAMES));
     }
     const { takes, optional = 0 } = signature;
     const args = childrenOf(node.getChild('FunctionCallBody'));

@@ -51,7 +51,7 @@ export function lastChange({ atMs, values }: Samples, isRate: boolean): number |
 }
 
 /** Least-squares fit. Returns the slope per second and the fitted value at `atMs`. */
-export function trend(
+export function linearRegression(
   { atMs: times, values }: Samples,
   atMs: number,
 ): { slope: number; value: number } | null {

@@ -17,11 +17,11 @@ export function variance([first, ...rest]: readonly number[]): number {
 }
 
 /** Returns the maximum. The result is NaN only if all values are NaN. */
-export function greatest(values: readonly number[]): number {
+export function maximum(values: readonly number[]): number {
   return values.reduce((best, value) => (value > best || Number.isNaN(best) ? value : best));
 }
 
-export function least(values: readonly number[]): number {
+export function minimum(values: readonly number[]): number {
   return values.reduce((best, value) => (value < best || Number.isNaN(best) ? value : best));
 }
 

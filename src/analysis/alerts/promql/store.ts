@@ -1,6 +1,6 @@
 /** An in-memory store of Prometheus time series. Times are milliseconds after time zero of the run. */
 import type { Selector } from './expression.ts';
-import { keyOf, type Labels, NAME } from './labels.ts';
+import { labelsKey, type Labels, NAME_LABEL } from './labels.ts';
 
 /** A series, with its samples in time order. */
 export interface Series {
@@ -13,22 +13,22 @@ export interface Series {
 /** Prometheus' lookback delta: an instant query ignores older samples. */
 const LOOKBACK_MS = 300_000;
 
-export class Store {
+export class SeriesStore {
   readonly #byName = new Map<string, Map<string, Series>>();
 
   append(labels: Labels, value: number | null, atMs: number): void {
-    put(this.seriesOf(labels), value, atMs);
+    appendSample(this.seriesOf(labels), value, atMs);
   }
 
   /** Returns the series with these labels, creating an empty one if needed. */
   seriesOf(labels: Labels): Series {
-    const name = labels[NAME]!;
+    const name = labels[NAME_LABEL]!;
     let family = this.#byName.get(name);
     if (family === undefined) {
       family = new Map();
       this.#byName.set(name, family);
     }
-    const key = keyOf(labels);
+    const key = labelsKey(labels);
     let series = family.get(key);
     if (series === undefined) {
       series = { labels, atMs: [], values: [] };
@@ -62,7 +62,7 @@ export class Store {
   }
 }
 
-export function put({ atMs: times, values }: Series, value: number | null, atMs: number): void {
+export function appendSample({ atMs: times, values }: Series, value: number | null, atMs: number): void {
   times.push(atMs);
   values.push(value);
 }
@@ -81,7 +81,7 @@ function lastSampleIndex({ atMs: times }: Series, atMs: number): number {
 }
 
 /** Returns the index of the sample that an instant query at `atMs` sees, or -1 if it sees none. */
-export function currentPlace(series: Series, atMs: number): number {
+export function currentSampleIndex(series: Series, atMs: number): number {
   const index = lastSampleIndex(series, atMs);
   if (index < 0 || series.values[index] === null) return -1;
   return series.atMs[index]! < atMs - LOOKBACK_MS ? -1 : index;

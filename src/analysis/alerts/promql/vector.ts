@@ -1,5 +1,5 @@
 /** PromQL instant vectors: one value per label set. */
-import { keyOf, type Labels } from './labels.ts';
+import { labelsKey, type Labels } from './labels.ts';
 
 export interface Sample {
   readonly labels: Labels;
@@ -15,9 +15,9 @@ export class EvaluationError extends Error {}
  * Returns the vector unchanged.
  * @throws EvaluationError if two samples have the same labels.
  */
-export function distinctly(vector: Vector): Vector {
+export function assertDistinctLabels(vector: Vector): Vector {
   if (vector.length < 2) return vector;
-  const seen = new Set(vector.map(({ labels }) => keyOf(labels)));
+  const seen = new Set(vector.map(({ labels }) => labelsKey(labels)));
   if (seen.size < vector.length) throw new EvaluationError('two series of the result have the same labels');
   return vector;
 }

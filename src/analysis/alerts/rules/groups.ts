@@ -3,12 +3,12 @@
  * alerts that fire.
  */
 import { evaluate } from '../promql/evaluate.ts';
-import type { Moment } from '../promql/functions.ts';
-import { keyOf, type Labels, NAME, without } from '../promql/labels.ts';
-import type { Store } from '../promql/store.ts';
-import { distinctly, EvaluationError, type Vector } from '../promql/vector.ts';
-import type { Group, Rule } from './rule.ts';
-import { filledIn } from './template.ts';
+import type { EvaluationContext } from '../promql/functions.ts';
+import { labelsKey, type Labels, NAME_LABEL, omitLabels } from '../promql/labels.ts';
+import type { SeriesStore } from '../promql/store.ts';
+import { assertDistinctLabels, EvaluationError, type Vector } from '../promql/vector.ts';
+import type { RuleGroup, PrometheusRule } from './rule.ts';
+import { expandLabelTemplate } from './template.ts';
 
 interface ActiveAlert {
   readonly labels: Labels;
@@ -26,14 +26,14 @@ export interface Firing {
 }
 
 /** Evaluates one rule group and keeps the state of its alerts and recorded series between evaluations. */
-export class RunningGroup {
-  readonly group: Group;
+export class GroupEvaluator {
+  readonly group: RuleGroup;
   readonly everyMs: number;
   nextMs: number;
-  readonly #active: ReadonlyMap<Rule, Map<string, ActiveAlert>>;
-  readonly #recorded = new Map<Rule, Map<string, Labels>>();
+  readonly #active: ReadonlyMap<PrometheusRule, Map<string, ActiveAlert>>;
+  readonly #recorded = new Map<PrometheusRule, Map<string, Labels>>();
 
-  constructor(group: Group, everyMs: number, firstMs: number) {
+  constructor(group: RuleGroup, everyMs: number, firstMs: number) {
     this.group = group;
     this.everyMs = everyMs;
     this.nextMs = firstMs;
@@ -41,19 +41,19 @@ export class RunningGroup {
   }
 
   /** Runs the next evaluation. A rule whose evaluation fails keeps its previous state. */
-  run(store: Store, zeroUnixMs: number, onFiring: (firing: Firing) => void): void {
+  run(store: SeriesStore, zeroUnixMs: number, onFiring: (firing: Firing) => void): void {
     const atMs = this.nextMs;
     this.nextMs += this.everyMs;
     for (const rule of this.group.rules) {
-      const result = resultOf(rule, { store, atMs, zeroUnixMs });
+      const result = evaluateRule(rule, { store, atMs, zeroUnixMs });
       if (result === null) continue;
       if (rule.kind === 'record') this.#record(rule, result, store, atMs);
       else this.#alert(rule, result, atMs, onFiring);
     }
   }
 
-  #record(rule: Rule, result: Vector, store: Store, atMs: number): void {
-    const current = new Map(result.map(({ labels }) => [keyOf(labels), labels]));
+  #record(rule: PrometheusRule, result: Vector, store: SeriesStore, atMs: number): void {
+    const current = new Map(result.map(({ labels }) => [labelsKey(labels), labels]));
     for (const { labels, value } of result) store.append(labels, value, atMs);
     for (const [key, labels] of this.#recorded.get(rule) ?? []) {
       if (!current.has(key)) store.append(labels, null, atMs);
@@ -61,11 +61,11 @@ export class RunningGroup {
     this.#recorded.set(rule, current);
   }
 
-  #alert(rule: Rule, result: Vector, atMs: number, onFiring: (firing: Firing) => void): void {
+  #alert(rule: PrometheusRule, result: Vector, atMs: number, onFiring: (firing: Firing) => void): void {
     const active = this.#active.get(rule)!;
     const current = new Set<string>();
     for (const { labels } of result) {
-      const key = keyOf(labels);
+      const key = labelsKey(labels);
       current.add(key);
       const existing = active.get(key);
       if (existing === undefined)
@@ -83,7 +83,7 @@ export class RunningGroup {
   }
 }
 
-function keepsFiring(alert: ActiveAlert, { keepFiringForMs }: Rule, atMs: number): boolean {
+function keepsFiring(alert: ActiveAlert, { keepFiringForMs }: PrometheusRule, atMs: number): boolean {
   if (!alert.isFiring || keepFiringForMs === 0) return false;
   alert.keptSinceMs ??= atMs;
   return atMs - alert.keptSinceMs < keepFiringForMs;
@@ -94,24 +94,24 @@ function compileLabelTemplates(ruleLabels: Labels): (labels: Labels, value: numb
   const texts = Object.entries(ruleLabels);
   if (!texts.some(([, text]) => text.includes('{{'))) return () => ruleLabels;
   return (labels, value) =>
-    Object.fromEntries(texts.map(([name, text]) => [name, filledIn(text, labels, value)]));
+    Object.fromEntries(texts.map(([name, text]) => [name, expandLabelTemplate(text, labels, value)]));
 }
 
 /**
  * Evaluates a rule's expression and applies its labels. Null if Prometheus would report an evaluation error.
  */
-export function resultOf(
-  { kind, name, expression, labels: ruleLabels }: Rule,
-  context: Moment,
+export function evaluateRule(
+  { kind, name, expression, labels: ruleLabels }: PrometheusRule,
+  context: EvaluationContext,
 ): Vector | null {
   try {
     const value = evaluate(expression, context);
     const vector = typeof value === 'number' ? [{ labels: {}, value }] : (value as Vector);
     const labelsFor =
-      kind === 'record' ? () => ({ ...ruleLabels, [NAME]: name }) : compileLabelTemplates(ruleLabels);
-    return distinctly(
+      kind === 'record' ? () => ({ ...ruleLabels, [NAME_LABEL]: name }) : compileLabelTemplates(ruleLabels);
+    return assertDistinctLabels(
       vector.map(({ labels, value }) => ({
-        labels: { ...without(labels, [NAME]), ...labelsFor(labels, value) },
+        labels: { ...omitLabels(labels, [NAME_LABEL]), ...labelsFor(labels, value) },
         value,
       })),
     );

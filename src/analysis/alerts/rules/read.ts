@@ -5,14 +5,14 @@
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addError, addWarning, type Problems } from '../../../util/parsing/problems.ts';
 import { child, childText, entriesOf, itemsOf, type YamlNode } from '../../../util/parsing/yamlTree.ts';
-import { EXPORTED } from '../exporter/questions.ts';
-import { whyUnknown } from '../exporter/unknown.ts';
-import { durationIn, refuseOthers } from '../prometheus/values.ts';
+import { EXPORTED_METRICS } from '../exporter/questions.ts';
+import { explainUnsupportedMetric } from '../exporter/unknown.ts';
+import { readDurationMs, rejectUnknownKeys } from '../prometheus/values.ts';
 import { type Expression, selectorsOf } from '../promql/expression.ts';
 import type { Labels } from '../promql/labels.ts';
 import { ExpressionError, parseExpression, typeOf } from '../promql/parse.ts';
-import type { Group, Rule, RuleBook, Unjudged } from './rule.ts';
-import { checkGroups, checkRule } from './soundness.ts';
+import type { RuleGroup, PrometheusRule, RuleSet, SkippedRule } from './rule.ts';
+import { validateGroupNames, validateRule } from './soundness.ts';
 
 const RULE_KEYS = ['alert', 'record', 'expr', 'for', 'keep_firing_for', 'labels', 'annotations'];
 const GROUP_KEYS = [
@@ -37,7 +37,7 @@ export function isRuleFile(root: YamlNode): boolean {
 interface RuleFileContext {
   readonly lines: readonly string[];
   readonly problems: Problems;
-  readonly unjudged: Unjudged[];
+  readonly unjudged: SkippedRule[];
 }
 
 /** Converts an offset in a YAML scalar to a position in the file. */
@@ -87,18 +87,18 @@ function readLabels(node: YamlNode): Labels {
   );
 }
 
-function readRule(node: YamlNode, file: RuleFileContext): Rule[] {
+function readRule(node: YamlNode, file: RuleFileContext): PrometheusRule[] {
   const { problems } = file;
-  refuseOthers(node, RULE_KEYS, problems);
-  checkRule(node, problems);
+  rejectUnknownKeys(node, RULE_KEYS, problems);
+  validateRule(node, problems);
   const alert = childText(node, 'alert');
   const name = alert ?? childText(node, 'record');
   if (name === undefined || name === null) {
     addError(problems, node.at, 'the rule has no name', { expected: 'alert: <name>, or record: <metric>' });
     return [];
   }
-  const forMs = durationIn(node, 'for', problems) ?? 0;
-  const keepFiringForMs = durationIn(node, 'keep_firing_for', problems) ?? 0;
+  const forMs = readDurationMs(node, 'for', problems) ?? 0;
+  const keepFiringForMs = readDurationMs(node, 'keep_firing_for', problems) ?? 0;
   const expression = readExpression(node, name, file);
   if (expression === null) return [];
   if (!['scalar', 'vector'].includes(typeOf(expression))) {
@@ -113,9 +113,9 @@ function readRule(node: YamlNode, file: RuleFileContext): Rule[] {
 
 const IGNORED_GROUP_KEYS = ['limit', 'query_offset'];
 
-function readGroup(node: YamlNode, file: RuleFileContext): Group {
+function readGroup(node: YamlNode, file: RuleFileContext): RuleGroup {
   const { problems } = file;
-  refuseOthers(node, GROUP_KEYS, problems);
+  rejectUnknownKeys(node, GROUP_KEYS, problems);
   for (const key of IGNORED_GROUP_KEYS) {
     const value = child(node, key);
     if (value !== undefined) addWarning(problems, value.at, `${key} is not followed here`);
@@ -123,7 +123,7 @@ function readGroup(node: YamlNode, file: RuleFileContext): Group {
   const labels = readLabels(node);
   return {
     name: childText(node, 'name') ?? '',
-    everyMs: durationIn(node, 'interval', problems),
+    everyMs: readDurationMs(node, 'interval', problems),
     rules: itemsOf(child(node, 'rules')).flatMap((each) =>
       readRule(each, file).map((rule) => ({ ...rule, labels: { ...labels, ...rule.labels } })),
     ),
@@ -134,19 +134,19 @@ function readGroup(node: YamlNode, file: RuleFileContext): Group {
  * Merges rule sets and drops, with a warning, rules that use an unavailable metric. Available are the
  * exporter's metrics, Prometheus' own `up`, and the output of recording rules in any of the files.
  */
-export function withoutStrangers(ruleSets: readonly RuleBook[], problems: Problems): RuleBook {
+export function mergeSupportedRules(ruleSets: readonly RuleSet[], problems: Problems): RuleSet {
   const groups = ruleSets.flatMap((ruleSet) => ruleSet.groups);
   const unjudged = ruleSets.flatMap((ruleSet) => ruleSet.unjudged);
   const recorded = groups.flatMap(({ rules }) =>
     rules.filter(({ kind }) => kind === 'record').map(({ name }) => name),
   );
-  const known = [...[...EXPORTED].map((name) => `redis_${name}`), 'up', ...recorded];
-  const isSupported = ({ name, at, expression }: Rule) => {
+  const known = [...[...EXPORTED_METRICS].map((name) => `redis_${name}`), 'up', ...recorded];
+  const isSupported = ({ name, at, expression }: PrometheusRule) => {
     const unknownSelector = selectorsOf(expression).find(
       ({ metric }) => metric !== null && !known.includes(metric),
     );
     if (unknownSelector === undefined) return true;
-    const why = whyUnknown(unknownSelector.metric!, known);
+    const why = explainUnsupportedMetric(unknownSelector.metric!, known);
     addWarning(problems, at, `${why}: the rule ${name} is not judged`);
     unjudged.push({ name, why });
     return false;
@@ -155,10 +155,10 @@ export function withoutStrangers(ruleSets: readonly RuleBook[], problems: Proble
   return { groups: supported.filter(({ rules }) => rules.length > 0), unjudged };
 }
 
-export function readRules(root: YamlNode, text: string, problems: Problems): RuleBook {
+export function readRules(root: YamlNode, text: string, problems: Problems): RuleSet {
   const file: RuleFileContext = { lines: text.split('\n'), problems, unjudged: [] };
   const groupNodes = itemsOf(findGroupsNode(root));
-  checkGroups(groupNodes, problems);
+  validateGroupNames(groupNodes, problems);
   const groups = groupNodes.map((each) => readGroup(each, file));
   return { groups, unjudged: file.unjudged };
 }

@@ -3,7 +3,7 @@ import type { Position } from '../../../util/parsing/diagnostic.ts';
 import type { Expression } from '../promql/expression.ts';
 import type { Labels } from '../promql/labels.ts';
 
-export interface Rule {
+export interface PrometheusRule {
   readonly kind: 'alert' | 'record';
   readonly name: string;
   readonly at: Position;
@@ -13,20 +13,20 @@ export interface Rule {
   readonly keepFiringForMs: number;
 }
 
-export interface Group {
+export interface RuleGroup {
   readonly name: string;
   /** Evaluation interval. Null if the group uses the global one. */
   readonly everyMs: number | null;
-  readonly rules: readonly Rule[];
+  readonly rules: readonly PrometheusRule[];
 }
 
 /** A rule that sentinelsim cannot evaluate, with the reason. Listed under `unjudged` in the JSON output. */
-export interface Unjudged {
+export interface SkippedRule {
   readonly name: string;
   readonly why: string;
 }
 
-export interface RuleBook {
-  readonly groups: readonly Group[];
-  readonly unjudged: readonly Unjudged[];
+export interface RuleSet {
+  readonly groups: readonly RuleGroup[];
+  readonly unjudged: readonly SkippedRule[];
 }

@@ -5,7 +5,7 @@ import { templateProblem } from './template.ts';
 
 const ALERT_ONLY_KEYS = ['for', 'keep_firing_for', 'annotations'];
 
-export function checkRule(node: YamlNode, problems: Problems): void {
+export function validateRule(node: YamlNode, problems: Problems): void {
   const isRecording = child(node, 'record') !== undefined;
   if (isRecording && child(node, 'alert') !== undefined) {
     addError(problems, node.at, 'a rule is an alert, or it records: not both', {
@@ -27,7 +27,7 @@ export function checkRule(node: YamlNode, problems: Problems): void {
 }
 
 /** Reports groups of one file that have the same name. */
-export function checkGroups(groups: readonly YamlNode[], problems: Problems): void {
+export function validateGroupNames(groups: readonly YamlNode[], problems: Problems): void {
   const names = new Set<string>();
   for (const group of groups) {
     const name = childText(group, 'name') ?? '';

@@ -54,7 +54,7 @@ function valueText(value: number): string {
  * Expands `{{ $labels.instance }}` and `{{ $value }}` in a label value. Labels matter because they
  * distinguish one alert from another.
  */
-export function filledIn(text: string, labels: Labels, value: number): string {
+export function expandLabelTemplate(text: string, labels: Labels, value: number): string {
   return text.replace(
     /\{\{\s*(?:\$labels|\.Labels)\.(\w+)\s*\}\}|\{\{\s*(?:\$value|\.Value)\s*\}\}/g,
     (_all, name) => (name === undefined ? valueText(value) : (labels[name] ?? '')),

@@ -4,20 +4,20 @@ import type { RunDocument } from '../../../domain/document/runDocument.ts';
 import { lostWritesOf, promotionsOf } from '../../../domain/metrics/figures.ts';
 import { gapsOfAll, totalOutageMs } from '../../../domain/metrics/outage.ts';
 import * as faults from '../../../experiment/faults/catalogue.ts';
-import type { Cost } from '../../../input/lint/fault.ts';
-import { count, list, span } from '../../../util/text/numbers.ts';
+import type { OutageCost } from '../../../input/lint/fault.ts';
+import { pluralize, formatList, formatMs } from '../../../util/text/numbers.ts';
 import {
-  areBack,
+  returnsText,
   beginAtMs,
-  death,
-  die,
+  crashSchedule,
+  diesText,
   duringMs,
   type FaultContext,
-  gapIn,
-  inSeconds,
+  longestWriteOutage,
+  wholeSecondsText,
   type Outage,
-  restart,
-  whole,
+  crashAndRestart,
+  withoutEarlyStop,
 } from './outage.ts';
 
 /**
@@ -31,16 +31,16 @@ const REPLICA_WRITES_MS = 10_000;
  * Describes a run in which a replica is promoted long before the application writes to it. Null if there was
  * no promotion.
  */
-function slowClientCost(run: RunDocument, { application }: FaultContext, cause: string): Cost | null {
+function slowClientCost(run: RunDocument, { application }: FaultContext, cause: string): OutageCost | null {
   const [first] = promotionsOf(run);
   if (first === undefined) return null;
-  const { ms, isOpen, text: duration } = gapIn(run);
+  const { ms, isOpen, text: duration } = longestWriteOutage(run);
   const effect = isOpen ? `cannot write for ${duration}` : `writes again after ${duration}`;
-  const text = `${cause}, ${first.to} takes over after ${span(first.promotedAt!)}, and ${application} ${effect}`;
+  const text = `${cause}, ${first.to} takes over after ${formatMs(first.promotedAt!)}, and ${application} ${effect}`;
   return { text, withoutWritesMs: ms };
 }
 
-export const APPLICATIONS = {
+export const CLIENT_OUTAGES = {
   silence: {
     schedule: ({ master, awayMs, timeoutMs }) => {
       const forMs = Math.max(awayMs, timeoutMs);
@@ -64,25 +64,25 @@ export const APPLICATIONS = {
   },
   'no-answer': {
     schedule: ({ nodes, master, awayMs }) => ({
-      timeline: restart([...nodes, master], 0, awayMs),
+      timeline: crashAndRestart([...nodes, master], 0, awayMs),
       lastsMs: awayMs + 10_000,
       outageStartMs: 0,
       client: { discover: nodes },
     }),
     cost: (run, context) => {
       const lost = [...context.nodes, context.master];
-      return slowClientCost(run, context, `${die(lost)} and ${areBack(lost, context.awayMs)}`);
+      return slowClientCost(run, context, `${diesText(lost)} and ${returnsText(lost, context.awayMs)}`);
     },
   },
   pinned: {
     schedule: (context) => ({
-      ...whole(death({ ...context, nodes: [context.master] })),
+      ...withoutEarlyStop(crashSchedule({ ...context, nodes: [context.master] })),
       client: { discover: null, connect: context.master },
     }),
     cost: ({ clients, durationMs }, { master, application }) => {
       const withoutWritesMs = Math.round(totalOutageMs.clippedAtZero(gapsOfAll(clients)));
       return {
-        text: `${master} dies: of the next ${inSeconds(durationMs)}, ${application} cannot write for ${span(withoutWritesMs)}`,
+        text: `${master} dies: of the next ${wholeSecondsText(durationMs)}, ${application} cannot write for ${formatMs(withoutWritesMs)}`,
         withoutWritesMs,
       };
     },
@@ -96,7 +96,7 @@ export const APPLICATIONS = {
     cost: ({ clients }, { master, nodes }) => {
       const lostWrites = lostWritesOf(clients) ?? 0;
       if (lostWrites === 0) return null;
-      const text = `an application writes to ${list(nodes)}: none of ${count(lostWrites, 'acknowledged write')} is on ${master}`;
+      const text = `an application writes to ${formatList(nodes)}: none of ${pluralize(lostWrites, 'acknowledged write')} is on ${master}`;
       return { text, lostWrites };
     },
   },

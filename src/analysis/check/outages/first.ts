@@ -2,22 +2,22 @@
 
 import { promotionsOf } from '../../../domain/metrics/figures.ts';
 import * as faults from '../../../experiment/faults/catalogue.ts';
-import { list, setting, span } from '../../../util/text/numbers.ts';
+import { formatList, formatExactMs, formatMs } from '../../../util/text/numbers.ts';
 import {
-  AFTERMATH_MS,
-  areBack,
+  RECOVERY_MS,
+  returnsText,
   beginAtMs,
-  death,
-  die,
+  crashSchedule,
+  diesText,
   duringMs,
   endAtMs,
-  losses,
+  lostWritesCost,
   type Outage,
-  pause,
+  downtimeCost,
   RESTART_MS,
-  restart,
-  untilReplaced,
-  whole,
+  crashAndRestart,
+  masterCrashCost,
+  withoutEarlyStop,
 } from './outage.ts';
 
 const FAULT_AT_MS = 10_000;
@@ -27,44 +27,44 @@ const ATTEMPT_MS = 5000;
 /** Time allowed for the replicas to resync from a restarted master. */
 const RESYNC_MS = 10_000;
 
-export const FIRST = {
+export const INITIAL_MASTER_OUTAGES = {
   'never-there': {
-    schedule: () => ({ timeline: [], lastsMs: AFTERMATH_MS }),
-    cost: (run, { master }) => pause(run, `${master} does not start`),
+    schedule: () => ({ timeline: [], lastsMs: RECOVERY_MS }),
+    cost: (run, { master }) => downtimeCost(run, `${master} does not start`),
   },
   reboot: {
-    schedule: (context) => death({ ...context, nodes: [...context.servers, ...context.sentinels] }),
-    cost: (run, { awayMs }) => pause(run, `the machine is away for ${setting(awayMs)}`),
+    schedule: (context) => crashSchedule({ ...context, nodes: [...context.servers, ...context.sentinels] }),
+    cost: (run, { awayMs }) => downtimeCost(run, `the machine is away for ${formatExactMs(awayMs)}`),
   },
   death: {
     involvesFailover: true,
-    schedule: death,
+    schedule: crashSchedule,
     cost: (run, context) =>
       context.nodes.includes(context.master)
-        ? untilReplaced(run, context)
-        : pause(run, `${die(context.nodes)} and ${areBack(context.nodes, context.awayMs)}`),
+        ? masterCrashCost(run, context)
+        : downtimeCost(run, `${diesText(context.nodes)} and ${returnsText(context.nodes, context.awayMs)}`),
   },
   'no-failover': {
     involvesFailover: true,
-    schedule: death,
-    cost: (run, context) => (promotionsOf(run).length > 0 ? null : untilReplaced(run, context)),
+    schedule: crashSchedule,
+    cost: (run, context) => (promotionsOf(run).length > 0 ? null : masterCrashCost(run, context)),
   },
   'late-replicas': {
     involvesFailover: true,
     schedule({ master, servers, downAfterMs }) {
       const replicas = servers.filter((server) => server !== master);
       const backMs = downAfterMs + ATTEMPT_MS;
-      const timeline = [...beginAtMs(faults.crash([master]), 0), ...restart(replicas, 0, backMs)];
-      return { timeline, lastsMs: backMs + AFTERMATH_MS, outageStartMs: 0 };
+      const timeline = [...beginAtMs(faults.crash([master]), 0), ...crashAndRestart(replicas, 0, backMs)];
+      return { timeline, lastsMs: backMs + RECOVERY_MS, outageStartMs: 0 };
     },
     cost(run, { master, servers, downAfterMs }) {
       const replicas = servers.filter((server) => server !== master);
       const backMs = downAfterMs + ATTEMPT_MS;
-      return pause(run, `${die(servers)}, and only ${list(replicas)} ${areBack(replicas, backMs)}`);
+      return downtimeCost(run, `${diesText(servers)}, and only ${formatList(replicas)} ${returnsText(replicas, backMs)}`);
     },
   },
   'no-return': {
-    schedule: (context) => whole(death(context)),
+    schedule: (context) => withoutEarlyStop(crashSchedule(context)),
     cost: (run, { master, servers, nodes, awayMs, nextMaster }) => {
       const [first] = promotionsOf(run);
       if (first === undefined || (nextMaster !== master && first.to !== nextMaster)) return null;
@@ -73,18 +73,18 @@ export const FIRST = {
         .map(({ node }) => node)
         .filter((node) => servers.includes(node));
       if (unsynced.length === 0) return null;
-      const description = `${list(unsynced)} still ${unsynced.length === 1 ? 'has' : 'have'} no data`;
+      const description = `${formatList(unsynced)} still ${unsynced.length === 1 ? 'has' : 'have'} no data`;
       return {
-        text: `${die(nodes)} and ${areBack(nodes, awayMs)}: ${setting(AFTERMATH_MS)} later ${description} of the new master`,
+        text: `${diesText(nodes)} and ${returnsText(nodes, awayMs)}: ${formatExactMs(RECOVERY_MS)} later ${description} of the new master`,
       };
     },
   },
   restart: {
     schedule: ({ master }) => ({
-      timeline: restart([master], FAULT_AT_MS, RESTART_MS),
+      timeline: crashAndRestart([master], FAULT_AT_MS, RESTART_MS),
       lastsMs: FAULT_AT_MS + RESYNC_MS,
     }),
-    cost: (run, { master }) => losses(run, `${master} dies and is back after ${setting(RESTART_MS)}`),
+    cost: (run, { master }) => lostWritesCost(run, `${master} dies and is back after ${formatExactMs(RESTART_MS)}`),
   },
   'cut-off': {
     schedule: ({ master, awayMs }) => ({
@@ -93,7 +93,7 @@ export const FIRST = {
       client: { at: master, discover: null, connect: master },
     }),
     cost: (run, { master, awayMs }) =>
-      losses(run, `${master} is cut off for ${setting(awayMs)}, with an application beside it`),
+      lostWritesCost(run, `${master} is cut off for ${formatExactMs(awayMs)}, with an application beside it`),
   },
   stall: {
     schedule: ({ master, downAfterMs }) => ({
@@ -103,7 +103,7 @@ export const FIRST = {
     cost: (run, { master, downAfterMs }) => {
       const [first] = promotionsOf(run);
       if (first === undefined) return null;
-      return pause(run, `${master} hangs for ${setting(downAfterMs + 1000)} and is replaced by ${first.to}`);
+      return downtimeCost(run, `${master} hangs for ${formatExactMs(downAfterMs + 1000)} and is replaced by ${first.to}`);
     },
   },
   'one-blind': {
@@ -115,14 +115,14 @@ export const FIRST = {
       const [first] = promotionsOf(run);
       if (first === undefined) return null;
       return {
-        text: `only ${list(nodes)} cannot reach ${master}: after ${span(first.promotedAt!)} ${first.to} takes the place of a healthy master`,
+        text: `only ${formatList(nodes)} cannot reach ${master}: after ${formatMs(first.promotedAt!)} ${first.to} takes the place of a healthy master`,
       };
     },
   },
   'name-gone': {
     involvesFailover: true,
     schedule: (context) => {
-      const { timeline, ...others } = death(context);
+      const { timeline, ...others } = crashSchedule(context);
       const dns = faults.dnsFailure([context.master], 1000 * LOOKUP_MS);
       return {
         ...others,
@@ -130,29 +130,29 @@ export const FIRST = {
       };
     },
     cost: (run, context) =>
-      untilReplaced(run, context, `where a look-up takes ${setting(LOOKUP_MS)} to fail, `),
+      masterCrashCost(run, context, `where a look-up takes ${formatExactMs(LOOKUP_MS)} to fail, `),
   },
   emptied: {
     schedule: ({ master }) => ({
       timeline: beginAtMs(faults.flushAll([master]), FAULT_AT_MS),
       lastsMs: FAULT_AT_MS + 1000,
     }),
-    cost: (run, { master }) => losses(run, `somebody sends FLUSHALL to ${master}`),
+    cost: (run, { master }) => lostWritesCost(run, `somebody sends FLUSHALL to ${master}`),
   },
   forgotten: {
     involvesFailover: true,
     schedule: (context) => {
-      const { timeline, ...others } = death({ ...context, nodes: [context.master] });
+      const { timeline, ...others } = crashSchedule({ ...context, nodes: [context.master] });
       const remove = beginAtMs(faults.removeMaster(context.nodes, context.name), 0);
       return { ...others, timeline: [...remove, ...timeline] };
     },
     cost: (run, context) =>
       promotionsOf(run).length > 0
         ? null
-        : untilReplaced(
+        : masterCrashCost(
             run,
             { ...context, nodes: [context.master] },
-            `somebody sends SENTINEL REMOVE to ${list(context.nodes)}, then `,
+            `somebody sends SENTINEL REMOVE to ${formatList(context.nodes)}, then `,
           ),
   },
 } as const satisfies Readonly<Record<string, Outage>>;

@@ -5,20 +5,20 @@ import type { RunDocument } from '../../../domain/document/runDocument.ts';
 import { promotionsOf } from '../../../domain/metrics/figures.ts';
 import type { TimelineEntry } from '../../../domain/scenario/scenario.ts';
 import * as faults from '../../../experiment/faults/catalogue.ts';
-import { list, setting } from '../../../util/text/numbers.ts';
+import { formatList, formatExactMs } from '../../../util/text/numbers.ts';
 import {
-  AFTERMATH_MS,
+  RECOVERY_MS,
   beginAtMs,
-  die,
+  diesText,
   duringMs,
   endAtMs,
   type FaultContext,
-  gapIn,
-  losses,
+  longestWriteOutage,
+  lostWritesCost,
   type Outage,
-  pause,
+  downtimeCost,
   RESTART_MS,
-  restart,
+  crashAndRestart,
 } from './outage.ts';
 
 /** Time by which a planned failover has completed. */
@@ -49,15 +49,15 @@ const withServerConfig = (
   ),
 });
 
-export const NEXT = {
+export const POST_FAILOVER_OUTAGES = {
   'new-master-restarts': {
     involvesFailover: true,
     schedule: ({ sentinels, name }) => ({
       timeline: [
         ...beginAtMs(faults.plannedFailover(sentinels.slice(0, 1), name), 0),
-        ...restart(['@master'], FAILOVER_DONE_MS, RESTART_MS),
+        ...crashAndRestart(['@master'], FAILOVER_DONE_MS, RESTART_MS),
       ],
-      lastsMs: FAILOVER_DONE_MS + 2 * AFTERMATH_MS,
+      lastsMs: FAILOVER_DONE_MS + 2 * RECOVERY_MS,
       outageStartMs: FAILOVER_DONE_MS,
     }),
     cost: (run) => {
@@ -65,7 +65,7 @@ export const NEXT = {
       // With several masters, `@master` refers to the first one, so the restart may have hit another server.
       if (!run.actions.some(({ do: action, args }) => action === 'kill' && args.flat().includes(to)))
         return null;
-      const cost = pause(run, `${to} takes over, and restarts ${setting(FAILOVER_DONE_MS)} later`, {
+      const cost = downtimeCost(run, `${to} takes over, and restarts ${formatExactMs(FAILOVER_DONE_MS)} later`, {
         fromMs: FAILOVER_DONE_MS,
       });
       return cost.withoutWritesMs! < MIN_DOWNTIME_MS ? null : cost;
@@ -76,13 +76,13 @@ export const NEXT = {
     schedule: (context) => ({
       timeline: [
         ...failoverIfNeeded(context),
-        ...restart([context.nextMaster], FAILOVER_DONE_MS, RESTART_MS),
+        ...crashAndRestart([context.nextMaster], FAILOVER_DONE_MS, RESTART_MS),
       ],
       lastsMs: FAILOVER_DONE_MS + LATER_MS,
     }),
     cost: (run, context) =>
       isIntendedMaster(run, context)
-        ? losses(run, `${context.nextMaster} takes over, dies and is back after ${setting(RESTART_MS)}`)
+        ? lostWritesCost(run, `${context.nextMaster} takes over, dies and is back after ${formatExactMs(RESTART_MS)}`)
         : null,
   },
   'new-master-cut-off': {
@@ -102,9 +102,9 @@ export const NEXT = {
     }),
     cost: (run, context) =>
       isIntendedMaster(run, context)
-        ? losses(
+        ? lostWritesCost(
             run,
-            `${context.nextMaster} takes over and is cut off for ${setting(context.awayMs)}, with an application beside it`,
+            `${context.nextMaster} takes over and is cut off for ${formatExactMs(context.awayMs)}, with an application beside it`,
           )
         : null,
   },
@@ -116,13 +116,13 @@ export const NEXT = {
         ...beginAtMs(faults.crash([nextMaster]), awayMs),
         ...endAtMs(faults.crash([master]), awayMs + LATER_MS),
       ],
-      lastsMs: awayMs + LATER_MS + 2 * AFTERMATH_MS,
+      lastsMs: awayMs + LATER_MS + 2 * RECOVERY_MS,
     }),
     cost(run, context) {
       const { master, nextMaster, awayMs } = context;
       if (!isIntendedMaster(run, context)) return null;
-      const cause = `${master} dies, ${nextMaster} takes over and dies ${setting(awayMs)} later; ${master} is back after ${setting(awayMs + LATER_MS)}`;
-      return losses(run, cause) ?? pause(run, cause);
+      const cause = `${master} dies, ${nextMaster} takes over and dies ${formatExactMs(awayMs)} later; ${master} is back after ${formatExactMs(awayMs + LATER_MS)}`;
+      return lostWritesCost(run, cause) ?? downtimeCost(run, cause);
     },
   },
   'shared-folder': {
@@ -138,15 +138,15 @@ export const NEXT = {
           verb: { do: 'command', target: [context.nextMaster], words: ['SAVE'] },
         },
         ...beginAtMs(faults.crash(context.nodes), FAILOVER_DONE_MS),
-        ...restart([context.nextMaster], FAILOVER_DONE_MS + LATER_MS, RESTART_MS),
+        ...crashAndRestart([context.nextMaster], FAILOVER_DONE_MS + LATER_MS, RESTART_MS),
       ],
       lastsMs: FAILOVER_DONE_MS + 2 * LATER_MS,
     }),
     cost: (run, context) =>
       isIntendedMaster(run, context)
-        ? losses(
+        ? lostWritesCost(
             run,
-            `${takeoverText(context)}${die(context.nodes)}, and ${setting(LATER_MS)} later ${context.nextMaster} restarts`,
+            `${takeoverText(context)}${diesText(context.nodes)}, and ${formatExactMs(LATER_MS)} later ${context.nextMaster} restarts`,
           )
         : null,
   },
@@ -156,13 +156,13 @@ export const NEXT = {
     schedule: (context) => ({
       timeline: [
         ...failoverIfNeeded(context),
-        ...restart([...context.servers, ...context.sentinels], FAILOVER_DONE_MS, RESTART_MS),
+        ...crashAndRestart([...context.servers, ...context.sentinels], FAILOVER_DONE_MS, RESTART_MS),
       ],
-      lastsMs: FAILOVER_DONE_MS + AFTERMATH_MS,
+      lastsMs: FAILOVER_DONE_MS + RECOVERY_MS,
     }),
     cost: (run, context) =>
       isIntendedMaster(run, context)
-        ? losses(run, `${takeoverText(context)}all containers are made anew`)
+        ? lostWritesCost(run, `${takeoverText(context)}all containers are made anew`)
         : null,
   },
   moved: {
@@ -170,27 +170,27 @@ export const NEXT = {
       const addresses = new Map([...deployment.addresses].filter(([name]) => !nodes.includes(name)));
       return { ...deployment, addresses };
     },
-    schedule: () => ({ timeline: [], lastsMs: AFTERMATH_MS }),
+    schedule: () => ({ timeline: [], lastsMs: RECOVERY_MS }),
     cost: (run, { nodes }) => {
-      const cost = pause(run, `${list(nodes)} has another address after a restart`);
+      const cost = downtimeCost(run, `${formatList(nodes)} has another address after a restart`);
       return cost.withoutWritesMs! < MIN_DOWNTIME_MS ? null : cost;
     },
   },
   'sentinels-restart': {
     involvesFailover: true,
     schedule: (context) => ({
-      timeline: [...failoverIfNeeded(context), ...restart(context.nodes, FAILOVER_DONE_MS, RESTART_MS)],
-      lastsMs: FAILOVER_DONE_MS + RESTART_MS + AFTERMATH_MS,
+      timeline: [...failoverIfNeeded(context), ...crashAndRestart(context.nodes, FAILOVER_DONE_MS, RESTART_MS)],
+      lastsMs: FAILOVER_DONE_MS + RESTART_MS + RECOVERY_MS,
       outageStartMs: FAILOVER_DONE_MS,
       client: { fromUs: 1000 * (FAILOVER_DONE_MS + RESTART_MS) },
     }),
     cost: (run, { nodes }) => {
       const [first] = promotionsOf(run);
-      const { ms, text } = gapIn(run);
+      const { ms, text } = longestWriteOutage(run);
       if (first === undefined || ms < MIN_DOWNTIME_MS) return null;
       const effect = `who connects then cannot write for ${text}`;
       return {
-        text: `${first.to} takes over, and ${list(nodes)} ${nodes.length === 1 ? 'restarts' : 'restart'}: ${effect}`,
+        text: `${first.to} takes over, and ${formatList(nodes)} ${nodes.length === 1 ? 'restarts' : 'restart'}: ${effect}`,
         withoutWritesMs: ms,
       };
     },

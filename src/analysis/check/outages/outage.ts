@@ -10,8 +10,8 @@ import { gapsEndingAfter, gapsOfAll, longestOutageMs } from '../../../domain/met
 import type { ClientPlan, TimelineEntry } from '../../../domain/scenario/scenario.ts';
 import { crash, type Fault } from '../../../experiment/faults/catalogue.ts';
 import { beginAt, during, endAt } from '../../../experiment/faults/schedule.ts';
-import type { Cost } from '../../../input/lint/fault.ts';
-import { count, list, setting, span } from '../../../util/text/numbers.ts';
+import type { OutageCost } from '../../../input/lint/fault.ts';
+import { pluralize, formatList, formatExactMs, formatMs } from '../../../util/text/numbers.ts';
 
 /** The nodes and parameters that an outage is simulated with. */
 export interface FaultContext {
@@ -55,7 +55,7 @@ export interface Outage {
   readonly modifyDeployment?: (deployment: Deployment, context: FaultContext) => Deployment;
   readonly schedule: (context: FaultContext) => FaultSchedule;
   /** Reads the cost from the run result. Null if the run did not show the problem. */
-  readonly cost: (run: RunDocument, context: FaultContext) => Cost | null;
+  readonly cost: (run: RunDocument, context: FaultContext) => OutageCost | null;
 }
 
 /** The scheduling functions of the fault catalogue, with times in milliseconds. */
@@ -65,29 +65,29 @@ export const duringMs = (fault: Fault, atMs: number, forMs: number): TimelineEnt
   during(fault, 1000 * atMs, 1000 * forMs);
 
 /** Crashes the nodes at `atMs` and restarts them `afterMs` later. */
-export const restart = (target: readonly string[], atMs: number, afterMs: number): TimelineEntry[] =>
+export const crashAndRestart = (target: readonly string[], atMs: number, afterMs: number): TimelineEntry[] =>
   duringMs(crash(target), atMs, afterMs);
 
 /** How long a run continues after a node has returned, to observe the effects. */
-export const AFTERMATH_MS = 30_000;
+export const RECOVERY_MS = 30_000;
 /** Time that Docker takes to restart a crashed container. */
 export const RESTART_MS = 500;
 
-export const die = (nodes: readonly string[]) => `${list(nodes)} ${nodes.length === 1 ? 'dies' : 'die'}`;
+export const diesText = (nodes: readonly string[]) => `${formatList(nodes)} ${nodes.length === 1 ? 'dies' : 'die'}`;
 
-export const areBack = (nodes: readonly string[], afterMs: number) =>
-  `${nodes.length === 1 ? 'is' : 'are'} back after ${setting(afterMs)}`;
+export const returnsText = (nodes: readonly string[], afterMs: number) =>
+  `${nodes.length === 1 ? 'is' : 'are'} back after ${formatExactMs(afterMs)}`;
 
-export const inSeconds = (ms: number) => `${Math.floor(ms / 1000)} s`;
+export const wholeSecondsText = (ms: number) => `${Math.floor(ms / 1000)} s`;
 
-export function death({ nodes, master, awayMs }: FaultContext): FaultSchedule {
-  const timeline = restart(nodes, 0, awayMs);
-  const lastsMs = awayMs + AFTERMATH_MS;
+export function crashSchedule({ nodes, master, awayMs }: FaultContext): FaultSchedule {
+  const timeline = crashAndRestart(nodes, 0, awayMs);
+  const lastsMs = awayMs + RECOVERY_MS;
   return nodes.includes(master) ? { timeline, lastsMs, outageStartMs: 0 } : { timeline, lastsMs };
 }
 
 /** Removes the early stop from a schedule, so that the run continues to its end. */
-export const whole = ({ timeline, lastsMs }: FaultSchedule): FaultSchedule => ({ timeline, lastsMs });
+export const withoutEarlyStop = ({ timeline, lastsMs }: FaultSchedule): FaultSchedule => ({ timeline, lastsMs });
 
 interface DowntimeOptions {
   readonly fromMs?: number;
@@ -103,22 +103,22 @@ interface WriteOutage {
 }
 
 /** Returns the longest write outage among those that end after `fromMs`. */
-export function gapIn({ clients, durationMs }: RunDocument, fromMs = 0): WriteOutage {
+export function longestWriteOutage({ clients, durationMs }: RunDocument, fromMs = 0): WriteOutage {
   const gaps = gapsEndingAfter(gapsOfAll(clients), fromMs);
   const ms = Math.round(longestOutageMs.wholeGap(gaps));
   const isOpen = gaps.some(([, to]) => to >= durationMs);
-  return { ms, isOpen, text: isOpen ? `over ${inSeconds(ms)}` : span(ms) };
+  return { ms, isOpen, text: isOpen ? `over ${wholeSecondsText(ms)}` : formatMs(ms) };
 }
 
-export function pause(
+export function downtimeCost(
   run: RunDocument,
   cause: string,
   { fromMs = 0, isWithoutFailover = false }: DowntimeOptions = {},
-): Cost {
-  const { ms, text } = gapIn(run, fromMs);
+): OutageCost {
+  const { ms, text } = longestWriteOutage(run, fromMs);
   const hasNoAcks = run.clients.every(({ acked }) => acked === 0);
   const effect = hasNoAcks
-    ? `not one write is accepted in ${inSeconds(run.durationMs)}`
+    ? `not one write is accepted in ${wholeSecondsText(run.durationMs)}`
     : `nobody can write for ${text}`;
   return {
     text: `${cause}: ${isWithoutFailover ? 'nobody takes over, and ' : ''}${effect}`,
@@ -129,18 +129,18 @@ export function pause(
 /**
  * Returns the downtime after a master crash: until a replica is promoted, or else until the master returns.
  */
-export function untilReplaced(run: RunDocument, { nodes, awayMs }: FaultContext, prefix = ''): Cost {
+export function masterCrashCost(run: RunDocument, { nodes, awayMs }: FaultContext, prefix = ''): OutageCost {
   const isWithoutFailover = promotionsOf(run).length === 0;
-  return pause(run, `${prefix}${die(nodes)}${isWithoutFailover ? ` and ${areBack(nodes, awayMs)}` : ''}`, {
+  return downtimeCost(run, `${prefix}${diesText(nodes)}${isWithoutFailover ? ` and ${returnsText(nodes, awayMs)}` : ''}`, {
     isWithoutFailover,
   });
 }
 
-export function losses(run: RunDocument, cause: string): Cost | null {
+export function lostWritesCost(run: RunDocument, cause: string): OutageCost | null {
   const lostWrites = lostWritesOf(run.clients) ?? 0;
   if (lostWrites === 0) return null;
   const acked = run.clients.reduce((sum, client) => sum + client.acked, 0);
   const lost =
-    lostWrites === acked ? `all ${count(acked, 'write')}` : count(lostWrites, 'acknowledged write');
+    lostWrites === acked ? `all ${pluralize(acked, 'write')}` : pluralize(lostWrites, 'acknowledged write');
   return { text: `${cause}: ${lost} ${lostWrites === 1 ? 'is' : 'are'} lost`, lostWrites };
 }

@@ -1,9 +1,9 @@
 /** Checks a runbook's checklist items and the claims in its prose against simulation results. */
 import type { Runbook } from '../reading/step.ts';
 import type { Evidence } from './evidence.ts';
-import { type Answer, topicOf } from './topics.ts';
+import { type TopicAnswer, findTopic } from './topics.ts';
 
-export interface Answered extends Answer {
+export interface CheckedStatement extends TopicAnswer {
   readonly line: number;
   readonly text: string;
 }
@@ -14,9 +14,9 @@ export interface Answered extends Answer {
  */
 const CLAIM_MARKER = /\d|\bsynchronous|\b(?:zero|no) downtime\b/i;
 
-export function answerChecklist({ checklist }: Runbook, evidence: Evidence): Answered[] {
+export function answerChecklist({ checklist }: Runbook, evidence: Evidence): CheckedStatement[] {
   return checklist.map(({ text, line }) => {
-    const answer = topicOf(text)?.answer(evidence, text) ?? {
+    const answer = findTopic(text)?.answer(evidence, text) ?? {
       isSo: null,
       what: 'nothing in the deployment tells',
     };
@@ -25,10 +25,10 @@ export function answerChecklist({ checklist }: Runbook, evidence: Evidence): Ans
 }
 
 /** Returns the false claims in the runbook's prose. Only the first claim on each topic is checked. */
-export function falseClaims({ prose }: Runbook, evidence: Evidence): Answered[] {
+export function findFalseClaims({ prose }: Runbook, evidence: Evidence): CheckedStatement[] {
   const checkedTopics = new Set<unknown>();
   return prose.flatMap(({ text, line }) => {
-    const topic = CLAIM_MARKER.test(text) && !/\?\W*$|https?:|^#|^\|/.test(text) ? topicOf(text) : undefined;
+    const topic = CLAIM_MARKER.test(text) && !/\?\W*$|https?:|^#|^\|/.test(text) ? findTopic(text) : undefined;
     if (topic?.isClaim === undefined || checkedTopics.has(topic)) return [];
     checkedTopics.add(topic);
     const answer = topic.answer(evidence, text);

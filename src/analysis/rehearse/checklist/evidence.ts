@@ -8,8 +8,8 @@ import type { RunDocument } from '../../../domain/document/runDocument.ts';
 import { lostWritesOf } from '../../../domain/metrics/figures.ts';
 import { isolate } from '../../../experiment/faults/catalogue.ts';
 import { during } from '../../../experiment/faults/schedule.ts';
-import type { Look } from '../../../experiment/host/containers/look.ts';
-import { failoverTest } from '../../../simulation/run/failoverTest.ts';
+import type { ClusterSnapshot } from '../../../experiment/host/containers/look.ts';
+import { failoverTestScenario } from '../../../simulation/run/failoverTest.ts';
 import { simulate } from '../../../simulation/run/simulate.ts';
 import type { MasterVerdict } from '../../../simulation/run/steps.ts';
 import { lazy } from '../../../util/memoize.ts';
@@ -17,7 +17,7 @@ import { lazy } from '../../../util/memoize.ts';
 const PARTITION_MS = 30_000;
 
 /** Result of one simulation with a client that writes ten times a second. */
-export interface Trial {
+export interface FaultRun {
   readonly document: RunDocument;
   readonly tests: readonly MasterVerdict[];
 }
@@ -25,25 +25,25 @@ export interface Trial {
 export interface Evidence {
   readonly deployment: Deployment;
   /** The cluster's state after start-up. */
-  readonly start: Look;
+  readonly start: ClusterSnapshot;
   /** Names of the containers that are unhealthy after start-up. */
   readonly unhealthy: readonly string[];
   /** Host ports published by the Redis and Sentinel containers. */
   readonly published: readonly string[];
   readonly text: string;
   /** Simulates a crash of the master. The result is cached. */
-  crash(): Trial;
+  crash(): FaultRun;
   /** Simulates a 30 s partition that isolates the master. The result is cached. */
-  partition(): Trial;
+  partition(): FaultRun;
 }
 
-export function evidenceOf(
+export function collectEvidence(
   deployment: Deployment,
   path: string,
   seed: number,
   initialFacts: Pick<Evidence, 'start' | 'unhealthy' | 'published' | 'text'>,
 ): Evidence {
-  const scenario = failoverTest(deployment);
+  const scenario = failoverTestScenario(deployment);
   const master =
     deployment.redis.find(({ config }) => config.replicaof === null)?.name ?? deployment.redis[0]!.name;
   const timeline = during(isolate([master]), 0, PARTITION_MS * 1000);
@@ -64,6 +64,6 @@ export function evidenceOf(
   };
 }
 
-export function lostIn({ document }: Trial): number {
+export function countLostWrites({ document }: FaultRun): number {
   return lostWritesOf(document.clients) ?? 0;
 }

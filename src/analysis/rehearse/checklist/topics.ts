@@ -3,10 +3,10 @@
  * it.
  */
 import { downtimeMs } from '../../../domain/metrics/outage.ts';
-import { count, list, span } from '../../../util/text/numbers.ts';
-import { type Evidence, lostIn } from './evidence.ts';
+import { pluralize, formatList, formatMs } from '../../../util/text/numbers.ts';
+import { type Evidence, countLostWrites } from './evidence.ts';
 
-export interface Answer {
+export interface TopicAnswer {
   /**
    * Whether the statement is true. Null if a simulation cannot decide. The name is a key of the JSON output.
    */
@@ -19,10 +19,10 @@ interface Topic {
   readonly pattern: RegExp;
   /** Set if the topic is also checked in prose, not only in checklist items. */
   readonly isClaim?: true;
-  answer(evidence: Evidence, text: string): Answer;
+  answer(evidence: Evidence, text: string): TopicAnswer;
 }
 
-const definiteAnswer = (isSo: boolean, what: string): Answer => ({ isSo, what });
+const definiteAnswer = (isSo: boolean, what: string): TopicAnswer => ({ isSo, what });
 
 /** Parses a time limit such as `<10s`, `within 10 seconds` or `under 1 min`. Null if the text has none. */
 function parseLimitMs(text: string): number | null {
@@ -40,11 +40,11 @@ const TOPICS: readonly Topic[] = [
       /\bsynchronous(?:ly)? replicat|\breplication is synchronous|\bbefore (?:the )?ACK\b|\bsynchrone Replikation/i,
     isClaim: true,
     answer(evidence) {
-      const lost = lostIn(evidence.partition());
+      const lost = countLostWrites(evidence.partition());
       const cost =
         lost === 0
           ? ''
-          : `; ${count(lost, 'acknowledged write')} ${lost === 1 ? 'is' : 'are'} lost when the master is cut off for 30 s`;
+          : `; ${pluralize(lost, 'acknowledged write')} ${lost === 1 ? 'is' : 'are'} lost when the master is cut off for 30 s`;
       return definiteAnswer(false, `Redis answers a write before any replica has it${cost}`);
     },
   },
@@ -54,7 +54,7 @@ const TOPICS: readonly Topic[] = [
     answer: (evidence) =>
       definiteAnswer(
         false,
-        `nobody can write for ${span(downtimeMs(evidence.crash().document.clients))} when the master crashes`,
+        `nobody can write for ${formatMs(downtimeMs(evidence.crash().document.clients))} when the master crashes`,
       ),
   },
   {
@@ -62,12 +62,12 @@ const TOPICS: readonly Topic[] = [
     isClaim: true,
     answer(evidence) {
       const lost =
-        lostIn(evidence.crash()) + evidence.crash().tests.reduce((sum, { missing }) => sum + missing, 0);
+        countLostWrites(evidence.crash()) + evidence.crash().tests.reduce((sum, { missing }) => sum + missing, 0);
       return definiteAnswer(
         lost === 0,
         lost === 0
           ? 'no acknowledged write is lost when the master crashes'
-          : `${count(lost, 'acknowledged write')} lost when the master crashes`,
+          : `${pluralize(lost, 'acknowledged write')} lost when the master crashes`,
       );
     },
   },
@@ -83,7 +83,7 @@ const TOPICS: readonly Topic[] = [
       const limit = parseLimitMs(text);
       return definiteAnswer(
         limit === null || tookMs <= limit,
-        `${list(tests.map(({ heir }) => heir!))} ${tests.length === 1 ? 'takes' : 'take'} over after ${span(tookMs)}`,
+        `${formatList(tests.map(({ heir }) => heir!))} ${tests.length === 1 ? 'takes' : 'take'} over after ${formatMs(tookMs)}`,
       );
     },
   },
@@ -94,7 +94,7 @@ const TOPICS: readonly Topic[] = [
       const nodes = [...start.nodes.values()];
       const up = nodes.filter(({ isUp }) => isUp).length;
       if (unhealthy.length > 0)
-        return definiteAnswer(false, `${list(unhealthy)} ${unhealthy.length === 1 ? 'is' : 'are'} unhealthy`);
+        return definiteAnswer(false, `${formatList(unhealthy)} ${unhealthy.length === 1 ? 'is' : 'are'} unhealthy`);
       return definiteAnswer(up === nodes.length, `${up} of ${nodes.length} run`);
     },
   },
@@ -106,7 +106,7 @@ const TOPICS: readonly Topic[] = [
       const linked = replicas.filter(({ link }) => link === 'up').length;
       return definiteAnswer(
         linked === replicas.length,
-        `${linked} of ${count(replicas.length, 'replica')} ${linked === 1 ? 'is' : 'are'} in sync`,
+        `${linked} of ${pluralize(replicas.length, 'replica')} ${linked === 1 ? 'is' : 'are'} in sync`,
       );
     },
   },
@@ -118,7 +118,7 @@ const TOPICS: readonly Topic[] = [
       const masters = [...start.masters.values()];
       return definiteAnswer(
         masters.length > 0 && up === deployment.sentinels.length,
-        `${up} of ${deployment.sentinels.length} Sentinels run, and name ${list(masters)}`,
+        `${up} of ${deployment.sentinels.length} Sentinels run, and name ${formatList(masters)}`,
       );
     },
   },
@@ -129,7 +129,7 @@ const TOPICS: readonly Topic[] = [
         published.length === 0,
         published.length === 0
           ? 'no port of Redis is published'
-          : `published on the host: ${list(published)}`,
+          : `published on the host: ${formatList(published)}`,
       ),
   },
   {
@@ -157,7 +157,7 @@ const TOPICS: readonly Topic[] = [
       const persistenceModes = [...(rdb ? ['RDB'] : []), ...(aof ? ['AOF'] : [])];
       return definiteAnswer(
         isSo,
-        `${list(masters.map(({ name }) => name))} ${masters.length === 1 ? 'writes' : 'write'} ${persistenceModes.length === 0 ? 'neither RDB nor AOF' : list(persistenceModes)}`,
+        `${formatList(masters.map(({ name }) => name))} ${masters.length === 1 ? 'writes' : 'write'} ${persistenceModes.length === 0 ? 'neither RDB nor AOF' : formatList(persistenceModes)}`,
       );
     },
   },
@@ -175,6 +175,6 @@ const TOPICS: readonly Topic[] = [
   },
 ];
 
-export function topicOf(text: string): Topic | undefined {
+export function findTopic(text: string): Topic | undefined {
   return TOPICS.find(({ pattern }) => pattern.test(text));
 }

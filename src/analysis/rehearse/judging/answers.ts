@@ -1,9 +1,9 @@
 /** Extracts cluster state from a step's output: master addresses, node roles and individual fields. */
-import type { Act } from '../../../experiment/host/dockerHost.ts';
-import type { Outcome } from '../rehearsal.ts';
+import type { CommandRecord } from '../../../experiment/host/dockerHost.ts';
+import type { LineResult } from '../rehearsal.ts';
 
 /** A master address returned by `SENTINEL get-master-addr-by-name`. */
-export interface NamedMaster {
+export interface ReportedMaster {
   /** The master name that was queried. */
   readonly master: string;
   /** The node at this address. Null if there is none. */
@@ -11,14 +11,14 @@ export interface NamedMaster {
   readonly address: string;
   readonly port: string;
   /** The command that returned the address. */
-  readonly record: Act;
+  readonly record: CommandRecord;
 }
 
-export type NodeAt = (host: string, port: number) => string | null;
+export type NodeLookup = (host: string, port: number) => string | null;
 
 const ADDRESS = /^(?:\d+\) )?"?([\w.:-]+)"?\s+(?:\d+\) )?"?(\d+)"?\s*$/;
 
-export function mastersNamed(lineResults: readonly Outcome[], nodeAt: NodeAt): readonly NamedMaster[] {
+export function findReportedMasters(lineResults: readonly LineResult[], nodeAt: NodeLookup): readonly ReportedMaster[] {
   return lineResults
     .flatMap(({ records }) => records)
     .flatMap((record) => {
@@ -33,7 +33,7 @@ export function mastersNamed(lineResults: readonly Outcome[], nodeAt: NodeAt): r
 
 const ROLE = /(?:^|[\s"])role:(master|slave)\b|^(?:1\) )?"?(master|slave)"?$/gm;
 
-export function rolesIn(text: string): ('master' | 'replica')[] {
+export function parseRoles(text: string): ('master' | 'replica')[] {
   return [...text.matchAll(ROLE)].map(([, field, first]) =>
     (field ?? first) === 'master' ? 'master' : 'replica',
   );
@@ -43,20 +43,20 @@ export function rolesIn(text: string): ('master' | 'replica')[] {
  * Returns the roles in the printed output, in order. If none is printed, returns the roles in `ROLE` and
  * `INFO` replies that a script captured.
  */
-export function rolesShown(lineResults: readonly Outcome[]): readonly ('master' | 'replica')[] {
-  const printedRoles = lineResults.flatMap(({ stdout }) => rolesIn(stdout));
+export function findRoles(lineResults: readonly LineResult[]): readonly ('master' | 'replica')[] {
+  const printedRoles = lineResults.flatMap(({ stdout }) => parseRoles(stdout));
   if (printedRoles.length > 0) return printedRoles;
   const queries = lineResults
     .flatMap(({ records }) => records)
     .filter(({ args }) => /\b(?:role|info)\b/i.test(args.join(' ')));
-  return queries.flatMap(({ result }) => rolesIn(result.stdout.replace(/\r/g, '')).slice(0, 1));
+  return queries.flatMap(({ result }) => parseRoles(result.stdout.replace(/\r/g, '')).slice(0, 1));
 }
 
 /**
  * Finds a field's value in the output, as `connected_slaves:2` or as a name line followed by a value line.
  * Undefined if the field is absent.
  */
-export function fieldShown(name: string, lineResults: readonly Outcome[]): string | undefined {
+export function findField(name: string, lineResults: readonly LineResult[]): string | undefined {
   const text = lineResults.map(({ stdout }) => stdout).join('\n');
   const escapedName = name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
   const match =

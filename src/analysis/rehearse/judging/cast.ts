@@ -3,11 +3,11 @@
  * command.
  */
 
-import type { Act, DockerHost } from '../../../experiment/host/dockerHost.ts';
+import type { CommandRecord, DockerHost } from '../../../experiment/host/dockerHost.ts';
 import { nodeAt } from '../../../simulation/run/addresses.ts';
 import { processOf } from '../../../simulation/run/roles.ts';
 import type { StepRun } from '../rehearsal.ts';
-import type { Cast } from './claims.ts';
+import type { ClusterContext } from './claims.ts';
 
 const DISRUPTIVE_COMMAND =
   /\b(?:stop|kill|down|restart|pause|rm|disconnect|shutdown|failover|debug|scale|delete|pkill|killall|replicaof|slaveof|isolate)\b/i;
@@ -16,10 +16,10 @@ const DISRUPTIVE_COMMAND =
  * Tracks the masters before the latest disruptive command (stop, kill, failover, ...) and the nodes that the
  * command targeted, whether or not it succeeded.
  */
-export class Disruptions {
-  #last: Pick<Cast, 'mastersBefore' | 'disruptedNodes'> = { mastersBefore: new Map(), disruptedNodes: [] };
+export class DisruptionTracker {
+  #last: Pick<ClusterContext, 'mastersBefore' | 'disruptedNodes'> = { mastersBefore: new Map(), disruptedNodes: [] };
 
-  update({ lineResults }: StepRun, { runtime }: DockerHost): Pick<Cast, 'mastersBefore' | 'disruptedNodes'> {
+  update({ lineResults }: StepRun, { runtime }: DockerHost): Pick<ClusterContext, 'mastersBefore' | 'disruptedNodes'> {
     const first = lineResults.flatMap(({ records }) => records).find(isDisruption);
     if (first === undefined) return this.#last;
     const containers = runtime.containers.filter(
@@ -30,14 +30,14 @@ export class Disruptions {
   }
 }
 
-export function isDisruption({ args, command }: Act): boolean {
+export function isDisruption({ args, command }: CommandRecord): boolean {
   return DISRUPTIVE_COMMAND.test(`${command} ${args.filter((arg) => !arg.startsWith('-')).join(' ')}`);
 }
 
-export function castOf(
+export function clusterContextOf(
   { runtime, data }: DockerHost,
-  lastDisruption: Pick<Cast, 'mastersBefore' | 'disruptedNodes'>,
-): Cast {
+  lastDisruption: Pick<ClusterContext, 'mastersBefore' | 'disruptedNodes'>,
+): ClusterContext {
   const { cluster } = runtime.simulation;
   const { redis, sentinels } = runtime.deployment;
   const { machines } = cluster.world.state;

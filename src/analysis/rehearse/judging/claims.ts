@@ -1,23 +1,23 @@
 /** Checks what a sentence of a runbook claims about a step against what the step did. */
 
-import { list } from '../../../util/text/numbers.ts';
-import { isCommand } from '../reading/words.ts';
-import type { Outcome, StepRun } from '../rehearsal.ts';
-import { fieldShown, mastersNamed, type NodeAt, rolesShown } from './answers.ts';
+import { formatList } from '../../../util/text/numbers.ts';
+import { isShellCommand } from '../reading/words.ts';
+import type { LineResult, StepRun } from '../rehearsal.ts';
+import { findField, findReportedMasters, type NodeLookup, findRoles } from './answers.ts';
 import {
-  CHANGED,
-  EMPTIED,
+  MASTER_CHANGED,
+  DATA_REMOVED,
   IS_MASTER,
   IS_REPLICA,
   isQuestion,
-  MASTER,
-  NOT,
-  withoutOthers,
+  MASTER_WORD,
+  NEGATION,
+  withoutOtherMasters,
 } from './lexicon.ts';
 
 /** Facts about the cluster that are needed to check a runbook's claims. */
-export interface Cast {
-  readonly nodeAt: NodeAt;
+export interface ClusterContext {
+  readonly nodeAt: NodeLookup;
   /** Maps a service, container or node name to its Redis nodes. */
   readonly nodesByName: ReadonlyMap<string, readonly string[]>;
   /** Address and port of every Redis server. */
@@ -35,16 +35,16 @@ export interface Cast {
 /**
  * Result of checking a sentence. Null if the sentence makes no claim that this step could confirm or refute.
  */
-export type Verdict = { readonly holds: true } | { readonly holds: false; readonly what: string } | null;
+export type ClaimVerdict = { readonly holds: true } | { readonly holds: false; readonly what: string } | null;
 
-const HOLDS: Verdict = { holds: true };
-const violated = (what: string): Verdict => ({ holds: false, what });
+const HOLDS: ClaimVerdict = { holds: true };
+const violated = (what: string): ClaimVerdict => ({ holds: false, what });
 
 interface ClaimInput {
   readonly text: string;
-  readonly lineResults: readonly Outcome[];
+  readonly lineResults: readonly LineResult[];
   readonly run: StepRun;
-  readonly context: Cast;
+  readonly context: ClusterContext;
 }
 
 /** Splits a sentence into clauses and flags the negated ones, as in `the new address, and not .10`. */
@@ -62,12 +62,12 @@ function splitClauses(text: string): { readonly text: string; readonly isNegated
  * target of an action.
  */
 const MASTER_KEYWORD = new RegExp(
-  `\\b(?:answers?|address|names?|named|${MASTER}|ip|take[ns]? over|took over|promot\\w+|says?|prints?|moved on|any ?more|Adresse|Antwort|übern\\w+)\\b`,
+  `\\b(?:answers?|address|names?|named|${MASTER_WORD}|ip|take[ns]? over|took over|promot\\w+|says?|prints?|moved on|any ?more|Adresse|Antwort|übern\\w+)\\b`,
   'i',
 );
 
 /** Returns the nodes that a text refers to by address, last octet, port or name. */
-function referencedNodes(text: string, { endpoints, nodesByName }: Cast): Set<string> {
+function referencedNodes(text: string, { endpoints, nodesByName }: ClusterContext): Set<string> {
   const referenced = new Set<string>();
   const isAboutMaster = MASTER_KEYWORD.test(text);
   for (const { node, address, port } of endpoints) {
@@ -90,14 +90,14 @@ function referencedNodes(text: string, { endpoints, nodesByName }: Cast): Set<st
  * Checks claims about which node is master: `the answer is 10.0.0.12 or 10.0.0.13`, `redis-2 has taken over`,
  * `not .10`.
  */
-function checkMasterIdentity({ text, lineResults, context }: ClaimInput): Verdict {
-  const reported = mastersNamed(lineResults, context.nodeAt);
+function checkMasterIdentity({ text, lineResults, context }: ClaimInput): ClaimVerdict {
+  const reported = findReportedMasters(lineResults, context.nodeAt);
   const last = reported.at(-1);
   if (last === undefined) return null;
   // If the last querying line asks several Sentinels, every reply must match the claim.
   const lastQueryLine = lineResults.findLast(({ records }) => records.includes(last.record))!;
   const answers = reported.filter(({ record }) => lastQueryLine.records.includes(record));
-  let verdict: Verdict = null;
+  let verdict: ClaimVerdict = null;
   for (const clause of splitClauses(text)) {
     const referenced = referencedNodes(clause.text, context);
     if (referenced.size === 0 || new Set(answers.map(({ master }) => master)).size > 1) continue;
@@ -113,7 +113,7 @@ function checkMasterIdentity({ text, lineResults, context }: ClaimInput): Verdic
 
 function stillOrNow(
   { master, node }: { master: string; node: string | null },
-  { mastersBefore }: Cast,
+  { mastersBefore }: ClusterContext,
 ): string {
   return mastersBefore.get(master) === node ? 'still' : 'now';
 }
@@ -122,7 +122,7 @@ function stillOrNow(
  * `another ...` claims a failover only together with one of these words; `from another container` does not.
  */
 const CHANGE_KEYWORD = new RegExp(
-  `\\b(?:is|as|now|becomes?|wird|ist|${MASTER}|answers?|address|names?|take[ns]?|took|promot\\w+)\\b`,
+  `\\b(?:is|as|now|becomes?|wird|ist|${MASTER_WORD}|answers?|address|names?|take[ns]?|took|promot\\w+)\\b`,
   'i',
 );
 
@@ -130,17 +130,17 @@ const CHANGE_KEYWORD = new RegExp(
 const CONDITIONAL_CLAUSE = /\b(?:if|in case|unless|falls|wenn|si)\b[^,]*$/i;
 
 /** Checks claims that a failover happened, such as `another node has taken over`. */
-function checkFailover({ text, lineResults, run, context }: ClaimInput): Verdict {
-  const phrase = CHANGED.exec(text)?.[0];
+function checkFailover({ text, lineResults, run, context }: ClaimInput): ClaimVerdict {
+  const phrase = MASTER_CHANGED.exec(text)?.[0];
   if (phrase === undefined || (/^another/i.test(phrase) && !CHANGE_KEYWORD.test(text))) return null;
-  if (CONDITIONAL_CLAUSE.test(text.slice(0, CHANGED.exec(text)!.index))) return null;
+  if (CONDITIONAL_CLAUSE.test(text.slice(0, MASTER_CHANGED.exec(text)!.index))) return null;
   const isNegated =
-    NOT.test(text.slice(0, CHANGED.exec(text)!.index + 1)) && !/\bnot (?:that|the)\b/i.test(text);
+    NEGATION.test(text.slice(0, MASTER_CHANGED.exec(text)!.index + 1)) && !/\bnot (?:that|the)\b/i.test(text);
   if (!context.hasSentinels)
     return isNegated || context.disruptedNodes.length === 0
       ? null
       : violated('nobody takes over: there is no Sentinel');
-  const reported = mastersNamed(lineResults, context.nodeAt);
+  const reported = findReportedMasters(lineResults, context.nodeAt);
   const last = reported.at(-1);
   const [firstMasterName] = run.after.masters.keys();
   const master = last?.master ?? firstMasterName;
@@ -159,11 +159,11 @@ function checkFailover({ text, lineResults, run, context }: ClaimInput): Verdict
 }
 
 /** Checks claims about a role, such as `it is a replica now` or `queue-b is the master`. */
-function checkRole({ text, lineResults }: ClaimInput): Verdict {
-  const roles = rolesShown(lineResults);
-  const plain = withoutOthers(text.replaceAll('`', ''));
+function checkRole({ text, lineResults }: ClaimInput): ClaimVerdict {
+  const roles = findRoles(lineResults);
+  const plain = withoutOtherMasters(text.replaceAll('`', ''));
   const [isMaster, isReplica] = [IS_MASTER.test(plain), IS_REPLICA.test(plain)];
-  if (roles.length === 0 || isMaster === isReplica || NOT.test(plain)) return null;
+  if (roles.length === 0 || isMaster === isReplica || NEGATION.test(plain)) return null;
   const expectedRole = isMaster ? 'master' : 'replica';
   return roles.includes(expectedRole)
     ? HOLDS
@@ -173,14 +173,14 @@ function checkRole({ text, lineResults }: ClaimInput): Verdict {
 }
 
 /** Checks claims about fields, such as `role:slave`, `num-slaves = 2` or `role:master or role:slave`. */
-function checkFields({ text, lineResults }: ClaimInput): Verdict {
-  let verdict: Verdict = null;
+function checkFields({ text, lineResults }: ClaimInput): ClaimVerdict {
+  let verdict: ClaimVerdict = null;
   const claimed = [...text.matchAll(/(?<![\w/])([a-z][a-z0-9]*(?:[_-][a-z0-9]+)*)\s?[:=]\s?([\w.]+)/g)].map(
     ([, name = '', value = '']) => ({ name, value: value.toLowerCase() }),
   );
   const hasAlternatives = /\W(?:or|oder|o|ou)\W/.test(text);
   for (const { name, value } of claimed) {
-    const actual = fieldShown(name, lineResults);
+    const actual = findField(name, lineResults);
     if (actual === undefined) continue;
     const matchesActual = (each: { name: string; value: string }) =>
       each.name === name && each.value === actual.toLowerCase();
@@ -197,12 +197,12 @@ const QUOTABLE_OUTPUT =
 const OUTPUT_KEYWORD =
   /\b(?:answers?|says?|prints?|shows?|returns?|outputs?|reads?|expected?|must|should|is|are|get|see|still|now|Antwort|steht|ergibt|kommt|dice|sale)\b|:\s*`[^`]*`|\(`/i;
 
-function combinedOutput(lineResults: readonly Outcome[]): string {
+function combinedOutput(lineResults: readonly LineResult[]): string {
   return lineResults.map(({ stdout, stderr }) => `${stdout}\n${stderr}`).join('\n');
 }
 
 /** Checks that text in backticks that looks like a reply appears in the output. */
-function checkQuotedOutput({ text, lineResults, run }: ClaimInput): Verdict {
+function checkQuotedOutput({ text, lineResults, run }: ClaimInput): ClaimVerdict {
   if (!lineResults.some(({ records }) => records.some(({ result }) => result.stdout !== ''))) return null;
   const commandText = run.step.lines.map((line) => line.text).join('\n');
   const quoted = [...text.matchAll(/`([^`]+)`/g)].map(([, each = '']) => each.trim());
@@ -210,7 +210,7 @@ function checkQuotedOutput({ text, lineResults, run }: ClaimInput): Verdict {
   const expected = [...quoted, ...(unquoted === undefined || quoted.length > 0 ? [] : [unquoted])].filter(
     (each) =>
       QUOTABLE_OUTPUT.test(each) &&
-      !isCommand(each) &&
+      !isShellCommand(each) &&
       (!commandText.includes(each) || /^(?:OK|PONG|\d+)$/.test(each)),
   );
   if (expected.length === 0 || !OUTPUT_KEYWORD.test(text)) return null;
@@ -236,7 +236,7 @@ function checkQuotedOutput({ text, lineResults, run }: ClaimInput): Verdict {
 }
 
 /** Checks claims that `down` or `rm` deletes all data, such as `so that the next group finds it empty`. */
-function checkDataRemoved({ text, lineResults, context }: ClaimInput): Verdict {
+function checkDataRemoved({ text, lineResults, context }: ClaimInput): ClaimVerdict {
   const down = lineResults
     .flatMap(({ records }) => records)
     .find(
@@ -244,16 +244,16 @@ function checkDataRemoved({ text, lineResults, context }: ClaimInput): Verdict {
         (command === 'docker compose' && (args.includes('down') || args.includes('rm'))) ||
         (command === 'docker' && args.includes('down')),
     );
-  if (down === undefined || !EMPTIED.test(text)) return null;
+  if (down === undefined || !DATA_REMOVED.test(text)) return null;
   if (context.keptVolumes.length === 0) return HOLDS;
-  return violated(`without -v the volumes stay, and the data with them: ${list(context.keptVolumes)}`);
+  return violated(`without -v the volumes stay, and the data with them: ${formatList(context.keptVolumes)}`);
 }
 
 /** Checks claims such as `all containers are healthy`. */
-function checkAllHealthy({ text, lineResults, context }: ClaimInput): Verdict {
+function checkAllHealthy({ text, lineResults, context }: ClaimInput): ClaimVerdict {
   if (
     !/\b(?:all|every|each|both|alle|todos|tous)\b.*\b(?:healthy|gesund|saludables?)\b/i.test(text) ||
-    NOT.test(text)
+    NEGATION.test(text)
   )
     return null;
   const lines = lineResults.flatMap(({ stdout }) => stdout.split('\n'));
@@ -263,7 +263,7 @@ function checkAllHealthy({ text, lineResults, context }: ClaimInput): Verdict {
   return violated(`${name} is unhealthy`);
 }
 
-const CHECKS: readonly ((input: ClaimInput) => Verdict)[] = [
+const CHECKS: readonly ((input: ClaimInput) => ClaimVerdict)[] = [
   checkFields,
   checkMasterIdentity,
   checkRole,
@@ -274,12 +274,12 @@ const CHECKS: readonly ((input: ClaimInput) => Verdict)[] = [
 ];
 
 /** Returns the sentence's first false claim, else a passing verdict if it has a true claim, else null. */
-export function judgeSentence(
+export function checkSentence(
   text: string,
-  lineResults: readonly Outcome[],
+  lineResults: readonly LineResult[],
   run: StepRun,
-  context: Cast,
-): Verdict {
+  context: ClusterContext,
+): ClaimVerdict {
   if (isQuestion(text)) return null;
   const input = { text, lineResults, run, context };
   const verdicts = CHECKS.map((check) => check(input)).filter((verdict) => verdict !== null);
@@ -290,11 +290,11 @@ export function judgeSentence(
  * Checks a line that a script printed. Only a claim that a failover happened counts, because such a line may
  * also name the former master.
  */
-export function judgeConclusion(
+export function checkPrintedClaim(
   text: string,
-  lineResults: readonly Outcome[],
+  lineResults: readonly LineResult[],
   run: StepRun,
-  context: Cast,
-): Verdict {
+  context: ClusterContext,
+): ClaimVerdict {
   return checkFailover({ text, lineResults, run, context });
 }

@@ -2,10 +2,10 @@
  * Detects lost data: keys that a runbook wrote and can no longer read, and backup restores that had no
  * effect.
  */
-import type { Act } from '../../../experiment/host/dockerHost.ts';
-import type { Outcome, StepRun } from '../rehearsal.ts';
-import type { Finding } from './errors.ts';
-import { errorIn } from './errors.ts';
+import type { CommandRecord } from '../../../experiment/host/dockerHost.ts';
+import type { LineResult, StepRun } from '../rehearsal.ts';
+import type { StepFinding } from './errors.ts';
+import { errorMessageOf } from './errors.ts';
 
 const WRITE_COMMANDS =
   /^(?:set|setex|setnx|getset|append|incr|incrby|decr|mset|lpush|rpush|sadd|zadd|zincrby|hset|hmset|hincrby|xadd|pfadd)$/i;
@@ -16,24 +16,24 @@ const READ_COMMANDS =
  * Returns the Redis read or write command with its arguments, without the redis-cli options. Empty if there
  * is none.
  */
-function dataCommandOf({ args }: Act): readonly string[] {
+function dataCommandOf({ args }: CommandRecord): readonly string[] {
   const index = args.findIndex((arg) => WRITE_COMMANDS.test(arg) || READ_COMMANDS.test(arg));
   return index < 0 ? [] : args.slice(index);
 }
 
 /** Tracks the keys that the runbook has written and not deleted. */
-export class Written {
+export class WrittenKeys {
   readonly #keys = new Set<string>();
 
   /** Reports each read in the step that returns nothing for a key written earlier. */
-  findMissing({ lineResults }: StepRun): Finding[] {
+  findMissing({ lineResults }: StepRun): StepFinding[] {
     return lineResults.flatMap((lineResult) =>
       lineResult.records.flatMap((record) => this.#checkCommand(lineResult, record)),
     );
   }
 
-  #checkCommand({ line }: Outcome, record: Act): Finding[] {
-    if (!/-cli$/.test(record.command) || errorIn(record) !== null) return [];
+  #checkCommand({ line }: LineResult, record: CommandRecord): StepFinding[] {
+    if (!/-cli$/.test(record.command) || errorMessageOf(record) !== null) return [];
     if (record.args.some((arg) => /^(?:flushall|flushdb)$/i.test(arg))) this.#keys.clear();
     const [name = '', key = ''] = dataCommandOf(record);
     const del = record.args.findIndex((arg) => /^(?:del|unlink)$/i.test(arg));
@@ -52,7 +52,7 @@ export class Written {
  * Reports a restored RDB file that has no effect, because the server loads its AOF instead or does not end up
  * as master.
  */
-export function lostRestorations({ restorations, lineResults, after }: StepRun): Finding[] {
+export function findFailedRestores({ restorations, lineResults, after }: StepRun): StepFinding[] {
   const line = lineResults.at(-1)?.line ?? 0;
   const masters = new Set(after.masters.values());
   const ignored = restorations.find(({ isIgnored }) => isIgnored);

@@ -1,13 +1,13 @@
 /** Turns the error messages of Redis, Docker and the shell in a step's output into findings. */
-import type { Act } from '../../../experiment/host/dockerHost.ts';
-import type { Outcome, StepRun } from '../rehearsal.ts';
+import type { CommandRecord } from '../../../experiment/host/dockerHost.ts';
+import type { LineResult, StepRun } from '../rehearsal.ts';
 import { EXPECTS_ERROR } from './lexicon.ts';
 
 /** Kinds of finding, most severe first: lost data, a false claim, a failed command. */
-export const KINDS = ['data', 'promise', 'error'] as const;
+export const FINDING_KINDS = ['data', 'promise', 'error'] as const;
 
-export interface Finding {
-  readonly kind: (typeof KINDS)[number];
+export interface StepFinding {
+  readonly kind: (typeof FINDING_KINDS)[number];
   /** Number of the runbook line that the finding refers to. */
   readonly line: number;
   /** Description of the problem, as shown in the report. */
@@ -57,7 +57,7 @@ function explainError(message: string): string {
 const INTERRUPTED_EXIT_CODE = 130;
 
 /** Returns the first error message of a command, or null if it succeeded. */
-export function errorIn({ command, result: { stdout, stderr, exitCode } }: Act): string | null {
+export function errorMessageOf({ command, result: { stdout, stderr, exitCode } }: CommandRecord): string | null {
   const isCli = /-cli$/.test(command);
   const cliError = isCli
     ? (/^AUTH failed: (WRONGPASS .+)$/m.exec(stderr)?.[1] ??
@@ -85,9 +85,9 @@ function isExpectedError(message: string, { step }: StepRun, comments: string): 
 
 const CONNECTION_ERROR = /Connection refused|Could not connect|not running/;
 
-function findFailedCommands(run: StepRun, lineResult: Outcome, comments: string): Finding[] {
+function findFailedCommands(run: StepRun, lineResult: LineResult, comments: string): StepFinding[] {
   return lineResult.records.flatMap((record) => {
-    const message = errorIn(record);
+    const message = errorMessageOf(record);
     if (message === null || (record.isCondition && CONNECTION_ERROR.test(message))) return [];
     // A Docker command whose failure the script handles, as in `docker rm x || true`, is no error.
     if (record.isCondition && /^(?:docker|docker compose)$/.test(record.command)) return [];
@@ -98,7 +98,7 @@ function findFailedCommands(run: StepRun, lineResult: Outcome, comments: string)
 }
 
 /** Reports a line such as `... | grep role:slave` that prints nothing. */
-function findEmptyGrep({ text, line, stdout, records }: Outcome): Finding[] {
+function findEmptyGrep({ text, line, stdout, records }: LineResult): StepFinding[] {
   const pattern = /\|\s*e?grep\s+(?!-[a-zA-Z]*[vqc])(?:-\S+\s+)*(?:"([^"]+)"|'([^']+)'|(\S+))\s*$/.exec(
     text.replace(/\s+#.*$/, ''),
   );
@@ -116,7 +116,7 @@ function findEmptyGrep({ text, line, stdout, records }: Outcome): Finding[] {
 /** Matches a failure message that a script prints itself. */
 const FAILURE_MESSAGE = /^\W*(?:\[?(?:FAIL(?:ED|URE)?|ERROR|NOT OK|FEHLER)\]?\b|✗|❌)[^\n]*$/m;
 
-function findPrintedFailure({ line, stdout, records }: Outcome): Finding[] {
+function findPrintedFailure({ line, stdout, records }: LineResult): StepFinding[] {
   const replyLines = new Set(records.flatMap(({ result }) => result.stdout.split('\n')));
   const scriptLines = stdout.split('\n').filter((text) => !replyLines.has(text));
   const failureLine = FAILURE_MESSAGE.exec(scriptLines.join('\n'))?.[0];
@@ -128,16 +128,16 @@ function findPrintedFailure({ line, stdout, records }: Outcome): Finding[] {
 /** Matches the errors with which the simulated shell aborts at an execution limit. */
 const LIMIT_ERROR = /too many iterations|limit exceeded|maximum .* exceeded|increase executionLimits/i;
 
-export function isEndless({ stderr }: StepRun): boolean {
+export function hitExecutionLimit({ stderr }: StepRun): boolean {
   return LIMIT_ERROR.test(stderr);
 }
 
-export function errorsIn(run: StepRun): Finding[] {
+export function findErrors(run: StepRun): StepFinding[] {
   const comments = run.step.lines
     .filter(({ text }) => text.includes('#'))
     .map(({ text }) => text.replace(/^[^#]*#/, ''))
     .join('\n');
-  const limitFindings: Finding[] = isEndless(run)
+  const limitFindings: StepFinding[] = hitExecutionLimit(run)
     ? [
         {
           kind: 'error',

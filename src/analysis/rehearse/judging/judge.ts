@@ -2,16 +2,16 @@
 
 import type { Sentence } from '../reading/step.ts';
 import type { StepRun } from '../rehearsal.ts';
-import { fieldShown, rolesIn, rolesShown } from './answers.ts';
-import { type Cast, judgeConclusion, judgeSentence } from './claims.ts';
-import { lostRestorations, Written } from './data.ts';
-import { errorsIn, type Finding, isEndless } from './errors.ts';
+import { findField, parseRoles, findRoles } from './answers.ts';
+import { type ClusterContext, checkPrintedClaim, checkSentence } from './claims.ts';
+import { findFailedRestores, WrittenKeys } from './data.ts';
+import { findErrors, type StepFinding, hitExecutionLimit } from './errors.ts';
 
-export type Verdict = 'ok' | 'wrong' | 'skip';
+export type StepVerdict = 'ok' | 'wrong' | 'skip';
 
-export interface Judgement {
-  readonly verdict: Verdict;
-  readonly findings: readonly Finding[];
+export interface StepEvaluation {
+  readonly verdict: StepVerdict;
+  readonly findings: readonly StepFinding[];
 }
 
 const CLUSTER_COMMAND =
@@ -22,7 +22,7 @@ const SLEEP_COMMAND = /^\s*sleep\s/;
  * Checks the claims in shell comments. A trailing comment refers to its own line, any other to the lines
  * below it.
  */
-function checkComments(run: StepRun, context: Cast): Finding[] {
+function checkComments(run: StepRun, context: ClusterContext): StepFinding[] {
   const { lines } = run.step;
   const comments = lines.flatMap(({ text, line }) => {
     const comment = /(?:^|\s)#(?!!)\s*(.*)$/.exec(text)?.[1];
@@ -37,13 +37,13 @@ function checkComments(run: StepRun, context: Cast): Finding[] {
     const scope = run.lineResults.filter((lineResult) =>
       isTrailing ? lineResult.line === line : lineResult.line > line && lineResult.line < next,
     );
-    const verdict = judgeSentence(comment, scope, run, context);
+    const verdict = checkSentence(comment, scope, run, context);
     return verdict === null || verdict.holds ? [] : [{ kind: 'promise', line, what: verdict.what }];
   });
 }
 
 /** Checks the messages that a script prints itself, such as an unconditional `Failover completed`. */
-function checkPrintedMessages(run: StepRun, context: Cast): Finding[] {
+function checkPrintedMessages(run: StepRun, context: ClusterContext): StepFinding[] {
   return run.lineResults.flatMap(({ stdout, line }, index) => {
     const scope = run.lineResults.slice(0, index + 1);
     const replyLines = new Set(
@@ -51,8 +51,8 @@ function checkPrintedMessages(run: StepRun, context: Cast): Finding[] {
     );
     if (replyLines.size === 0) return [];
     const scriptLines = stdout.split('\n').filter((text) => /[a-z]{3}/i.test(text) && !replyLines.has(text));
-    return scriptLines.flatMap((text): Finding[] => {
-      const verdict = judgeConclusion(text, scope, run, context);
+    return scriptLines.flatMap((text): StepFinding[] => {
+      const verdict = checkPrintedClaim(text, scope, run, context);
       return verdict === null || verdict.holds
         ? []
         : [{ kind: 'promise', line, what: `it prints "${text.trim()}", but ${verdict.what}` }];
@@ -70,7 +70,7 @@ const STABLE_FIELDS = [
   'quorum',
 ];
 
-function checkSampleFields({ step, lineResults }: StepRun): Finding[] {
+function checkSampleFields({ step, lineResults }: StepRun): StepFinding[] {
   const sample = { line: step.line, text: '', stdout: step.sampleOutput.join('\n'), stderr: '', records: [] };
   const configNames = lineResults
     .flatMap(({ records }) => records)
@@ -79,17 +79,17 @@ function checkSampleFields({ step, lineResults }: StepRun): Finding[] {
       return index >= 0 && /^get$/i.test(args[index + 1] ?? '') ? [args[index + 2] ?? ''] : [];
     });
   return [...STABLE_FIELDS, ...configNames].flatMap((name) => {
-    const [expected, actual] = [fieldShown(name, [sample]), fieldShown(name, lineResults)];
+    const [expected, actual] = [findField(name, [sample]), findField(name, lineResults)];
     if (expected === undefined || actual === undefined || expected === actual) return [];
     return [{ kind: 'promise', line: step.line, what: `the answer is ${name}: ${actual}, not ${expected}` }];
   });
 }
 
 /** Compares the roles and container health in the runbook's sample output with the actual output. */
-function checkSampleState({ step, lineResults }: StepRun, { nodesByName }: Cast): Finding[] {
+function checkSampleState({ step, lineResults }: StepRun, { nodesByName }: ClusterContext): StepFinding[] {
   const sample = step.sampleOutput.join('\n');
   const output = lineResults.map(({ stdout }) => stdout).join('\n');
-  const [expected, actual] = [rolesIn(sample), rolesShown(lineResults)];
+  const [expected, actual] = [parseRoles(sample), findRoles(lineResults)];
   const mismatch =
     expected.length === actual.length ? actual.find((each, index) => each !== expected[index]) : undefined;
   const role = mismatch === 'master' ? 'master, not slave' : 'slave, not master';
@@ -106,7 +106,7 @@ function checkSampleState({ step, lineResults }: StepRun, { nodesByName }: Cast)
 }
 
 /** Reports `master_link_status:down` in the output, unless the runbook says that the link is down. */
-function checkReplicationLink({ step, lineResults }: StepRun): Finding[] {
+function checkReplicationLink({ step, lineResults }: StepRun): StepFinding[] {
   const text = [...step.before, ...step.after].map((each) => each.text).join(' ');
   const lineResult = lineResults.findLast(({ stdout }) => stdout.includes('master_link_status:'));
   if (
@@ -128,7 +128,7 @@ function checkReplicationLink({ step, lineResults }: StepRun): Finding[] {
  * Reports a step after which all servers run but all are replicas, so the Sentinels have no master to
  * replace.
  */
-function checkMasterExists({ before, afterPause, lineResults, step }: StepRun): Finding[] {
+function checkMasterExists({ before, afterPause, lineResults, step }: StepRun): StepFinding[] {
   const servers = (snapshot: StepRun['afterPause']) =>
     [...snapshot.nodes.values()].filter(({ role }) => role !== null);
   const hasMaster = (snapshot: StepRun['afterPause']) =>
@@ -141,22 +141,22 @@ function checkMasterExists({ before, afterPause, lineResults, step }: StepRun): 
   ];
 }
 
-export class Judge {
-  readonly #writtenKeys = new Written();
+export class StepEvaluator {
+  readonly #writtenKeys = new WrittenKeys();
   /** Sentences between two steps that were already checked against the earlier step. */
   readonly #checkedSentences = new Set<string>();
 
-  evaluate(run: StepRun, context: Cast): Judgement {
+  evaluate(run: StepRun, context: ClusterContext): StepEvaluation {
     const records = run.lineResults.flatMap((lineResult) => lineResult.records);
     const missing = this.#writtenKeys.findMissing(run);
     const affectsCluster =
       records.some(({ command }) => CLUSTER_COMMAND.test(command)) ||
       run.lineResults.some(({ text }) => SLEEP_COMMAND.test(text));
-    if (!affectsCluster && !isEndless(run)) return { verdict: 'skip', findings: [] };
+    if (!affectsCluster && !hitExecutionLimit(run)) return { verdict: 'skip', findings: [] };
     const sentences = [...run.step.before, ...run.step.after];
     const findings = [
-      ...errorsIn(run),
-      ...lostRestorations(run),
+      ...findErrors(run),
+      ...findFailedRestores(run),
       ...sentences.flatMap((sentence) => this.#checkClaim(sentence, run, context)),
       ...checkComments(run, context),
       ...checkPrintedMessages(run, context),
@@ -169,10 +169,10 @@ export class Judge {
     return { verdict: findings.length > 0 ? 'wrong' : 'ok', findings };
   }
 
-  #checkClaim({ text, line, isShared }: Sentence, run: StepRun, context: Cast): Finding[] {
+  #checkClaim({ text, line, isShared }: Sentence, run: StepRun, context: ClusterContext): StepFinding[] {
     const key = `${line} ${text}`;
     if (this.#checkedSentences.has(key)) return [];
-    const verdict = judgeSentence(text, run.lineResults, run, context);
+    const verdict = checkSentence(text, run.lineResults, run, context);
     if (verdict === null) return [];
     if (isShared) this.#checkedSentences.add(key);
     return verdict.holds ? [] : [{ kind: 'promise', line, what: verdict.what }];

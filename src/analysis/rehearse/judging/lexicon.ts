@@ -2,7 +2,7 @@
 
 const anyOf = (...words: readonly string[]): string => `(?:${words.join('|')})`;
 
-export const MASTER = anyOf(
+export const MASTER_WORD = anyOf(
   'masters?',
   'primary',
   'primar(?:y|ies)',
@@ -13,7 +13,7 @@ export const MASTER = anyOf(
   'ma[iî]tre',
   'Primärknoten',
 );
-export const REPLICA = anyOf(
+export const REPLICA_WORD = anyOf(
   'slaves?',
   'replicas?',
   'standbys?',
@@ -62,25 +62,25 @@ const regex = (pattern: string, flags = 'i'): RegExp => new RegExp(pattern, flag
  * master`.
  */
 const OTHER_MASTER = regex(
-  `\\b(?:of|from|by|with|to|follows?|copies|behind|against|des|vom|dem|zum|del|al|du)\\s+(?:(?:the|its|a|any|den|dem|el|la|le)\\s+)?(?:(?:new|current|other|neuen|nuevo|nouveau)\\s+)*${MASTER}\\b|\\b(?:old|original|former|previous|ex|first|failed|stopped|alte[rn]?|ehemalige[rn]?|antiguo|ancien)[\\s-]+${MASTER}\\b`,
+  `\\b(?:of|from|by|with|to|follows?|copies|behind|against|des|vom|dem|zum|del|al|du)\\s+(?:(?:the|its|a|any|den|dem|el|la|le)\\s+)?(?:(?:new|current|other|neuen|nuevo|nouveau)\\s+)*${MASTER_WORD}\\b|\\b(?:old|original|former|previous|ex|first|failed|stopped|alte[rn]?|ehemalige[rn]?|antiguo|ancien)[\\s-]+${MASTER_WORD}\\b`,
   'gi',
 );
 
-export const IS_MASTER = regex(`\\b${LINKING_WORD}\\b(?:\\W+[\\w-]+){0,4}?\\W+${MASTER}\\b`);
-export const IS_REPLICA = regex(`\\b${LINKING_WORD}\\b(?:\\W+[\\w-]+){0,4}?\\W+${REPLICA}\\b`);
+export const IS_MASTER = regex(`\\b${LINKING_WORD}\\b(?:\\W+[\\w-]+){0,4}?\\W+${MASTER_WORD}\\b`);
+export const IS_REPLICA = regex(`\\b${LINKING_WORD}\\b(?:\\W+[\\w-]+){0,4}?\\W+${REPLICA_WORD}\\b`);
 
-export const withoutOthers = (text: string): string => text.replace(OTHER_MASTER, ' ');
+export const withoutOtherMasters = (text: string): string => text.replace(OTHER_MASTER, ' ');
 
-export const NOT =
+export const NEGATION =
   /\b(?:not|no|never|nobody|none|isn't|aren't|doesn't|won't|don't|cannot|can't|without|nicht|kein\w*|niemand|nie|no longer|nadie|nunca|pas|personne)\b/i;
 
 /** Matches a claim that the master has changed. */
-export const CHANGED = regex(
+export const MASTER_CHANGED = regex(
   anyOf(
     `\\b(?:has|have|had|will|should|must|to|now|soon)?\\s*(?:taken|takes?|took) over\\b`,
-    `\\banother\\s+(?:node|one|address|ip|redis|server|instance|container|${MASTER}|${REPLICA}|machine|host)\\b`,
-    `\\b(?:a )?different\\s+(?:node|one|address|ip|redis|server|${MASTER}|host|port)\\b`,
-    `\\bnew\\s+(?:redis\\s+)?${MASTER}\\b`,
+    `\\banother\\s+(?:node|one|address|ip|redis|server|instance|container|${MASTER_WORD}|${REPLICA_WORD}|machine|host)\\b`,
+    `\\b(?:a )?different\\s+(?:node|one|address|ip|redis|server|${MASTER_WORD}|host|port)\\b`,
+    `\\bnew\\s+(?:redis\\s+)?${MASTER_WORD}\\b`,
     `\\b(?:has|have) (?:moved on|switched|changed|failed over)\\b`,
     `\\bpromot(?:ed|es)\\b`,
     `\\bfail-?over\\W+(?:\\w+\\W+)?(?:completed?|successful(?:ly)?|done|succeeded|succeeds|worked|happened|finished|ok|passed)\\b`,
@@ -96,7 +96,7 @@ export const EXPECTS_ERROR =
   /\b(?:fails?|failed|failing|refused?|refuses|rejects?|rejected|errors?|denied|denies|not (?:possible|allowed|accepted)|cannot|can't|can no longer|won't|unable|no longer (?:answers?|reachable)|nobody (?:gets|can)|without (?:it|the password) |down|Fehler\w*|schlägt fehl|abgelehnt|verweigert|falla|erreur)\b/i;
 
 /** Matches a claim that all data is deleted. */
-export const EMPTIED =
+export const DATA_REMOVED =
   /\b(?:empty|emptied|from scratch|clean slate|fresh (?:start|cluster|data)|wipes?|wiped|erases?|without (?:your|any|the|old) \w*\s*(?:data|keys?|messages?|messages|entries)?|all data (?:is|are) (?:gone|deleted|removed)|(?:remove|delete|destroy)s? (?:all|everything|the data)|leer(?:en|es|er)?|alle Daten|vac[ií]o)\b/i;
 
 export const isQuestion = (text: string): boolean => /\?[)*_"']*$/.test(text);

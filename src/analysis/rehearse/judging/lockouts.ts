@@ -6,9 +6,9 @@ import type { RedisState } from '../../../../models/redis/index.ts';
 import type { SentinelState } from '../../../../models/sentinel/index.ts';
 import type { DockerRuntime } from '../../../experiment/host/containers/site.ts';
 import { processOf } from '../../../simulation/run/roles.ts';
-import { list } from '../../../util/text/numbers.ts';
+import { formatList } from '../../../util/text/numbers.ts';
 import type { StepRun } from '../rehearsal.ts';
-import type { Finding } from './errors.ts';
+import type { StepFinding } from './errors.ts';
 
 function canLogIn(master: RedisState, password: string): boolean {
   const { config } = master;
@@ -16,7 +16,7 @@ function canLogIn(master: RedisState, password: string): boolean {
 }
 
 /** Returns the replicas and Sentinels whose configured password the master rejects. */
-export function lockedOut(runtime: DockerRuntime): readonly string[] {
+export function findLockedOutNodes(runtime: DockerRuntime): readonly string[] {
   const { redis, sentinels } = runtime.deployment;
   const states = redis.flatMap(({ name }) => {
     const state = runtime.stateOf(name);
@@ -44,10 +44,10 @@ export function lockedOut(runtime: DockerRuntime): readonly string[] {
  * Attributes the locked-out nodes in `names` to the last step that ran `CONFIG SET requirepass`. Null if
  * there is no such step or `names` is empty.
  */
-export function lockoutIn(
+export function findLockoutStep(
   runs: readonly StepRun[],
   names: readonly string[],
-): { readonly run: StepRun; readonly finding: Finding } | null {
+): { readonly run: StepRun; readonly finding: StepFinding } | null {
   const changesPassword = ({ args }: { readonly args: readonly string[] }) =>
     /\bconfig set\b.*\brequirepass\b/i.test(args.join(' '));
   const run = runs.findLast(({ lineResults }) =>
@@ -56,6 +56,6 @@ export function lockoutIn(
   if (run === undefined || names.length === 0) return null;
   const { line } = run.lineResults.findLast(({ records }) => records.some(changesPassword))!;
   const [verb, subject] = names.length === 1 ? ['does', 'it is'] : ['do', 'they are'];
-  const what = `${list(names)} ${verb} not have the new password: ${subject} locked out with the next connection`;
+  const what = `${formatList(names)} ${verb} not have the new password: ${subject} locked out with the next connection`;
   return { run, finding: { kind: 'promise', line, what } };
 }

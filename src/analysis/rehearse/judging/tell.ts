@@ -1,11 +1,11 @@
 /**
  * Summarises in one sentence how a step changed the cluster or, if nothing changed, what the step printed.
  */
-import { list, span } from '../../../util/text/numbers.ts';
+import { formatList, formatMs } from '../../../util/text/numbers.ts';
 import type { StepRun } from '../rehearsal.ts';
-import { fieldShown, mastersNamed } from './answers.ts';
+import { findField, findReportedMasters } from './answers.ts';
 import { isDisruption } from './cast.ts';
-import type { Cast } from './claims.ts';
+import type { ClusterContext } from './claims.ts';
 
 const MAX_OUTPUT_LENGTH = 90;
 
@@ -18,7 +18,7 @@ function describeFailovers({ before, afterPause, lineResults, switchedMs }: Step
     const former = before.masters.get(name);
     if (former === undefined || former === node) return [];
     const time =
-      record === undefined || switchedMs === null ? '' : ` after ${span(switchedMs - record.atMs)}`;
+      record === undefined || switchedMs === null ? '' : ` after ${formatMs(switchedMs - record.atMs)}`;
     return [`${node} takes over from ${former}${time}`];
   });
 }
@@ -38,22 +38,22 @@ function describeNodeChanges({ before, afterPause: after }: StepRun): string[] {
   const replicas = up.filter((node) => after.nodes.get(node)!.role === 'replica');
   return [
     ...demoted.map((node) => `${node} is a replica now`),
-    ...(down.length === 0 ? [] : [`${list(down)} ${down.length === 1 ? 'is' : 'are'} down`]),
+    ...(down.length === 0 ? [] : [`${formatList(down)} ${down.length === 1 ? 'is' : 'are'} down`]),
     ...(up.length === 0
       ? []
       : [
-          `${list(up)} ${up.length === 1 ? 'runs' : 'run'} again${replicas.length === up.length && up.length === 1 ? ', as a replica' : ''}`,
+          `${formatList(up)} ${up.length === 1 ? 'runs' : 'run'} again${replicas.length === up.length && up.length === 1 ? ', as a replica' : ''}`,
         ]),
     ...(hasMaster(before) && !hasMaster(after) ? ['no server is a master now: nobody can write'] : []),
   ];
 }
 
-function describeOutput(run: StepRun, { nodeAt }: Cast): string[] {
-  const last = mastersNamed(run.lineResults, nodeAt).at(-1);
+function describeOutput(run: StepRun, { nodeAt }: ClusterContext): string[] {
+  const last = findReportedMasters(run.lineResults, nodeAt).at(-1);
   if (last !== undefined)
     return [`the Sentinels name ${last.node ?? 'nobody'} (${last.address}:${last.port})`];
   const fields = ['role', 'connected_slaves', 'master_link_status'].flatMap((name) => {
-    const value = fieldShown(name, run.lineResults);
+    const value = findField(name, run.lineResults);
     return value === undefined ? [] : [`${name}:${value}`];
   });
   if (fields.length > 0) return [`the answer is ${fields.join(', ')}`];
@@ -67,7 +67,7 @@ function describeOutput(run: StepRun, { nodeAt }: Cast): string[] {
   ];
 }
 
-export function tellOf(run: StepRun, context: Cast): string {
+export function describeStep(run: StepRun, context: ClusterContext): string {
   const effects = [...describeFailovers(run), ...describeNodeChanges(run)];
   const all = effects.length > 0 ? effects : describeOutput(run, context);
   return all.length > 0 ? all.join('; ') : 'no error';

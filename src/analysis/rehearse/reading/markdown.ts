@@ -1,7 +1,7 @@
 /** Parses a Markdown runbook. Each code block with a shell language or no language becomes a step. */
-import { type Piece, piecesOf } from './pieces.ts';
-import { type ChecklistItem, type Runbook, type Sentence, type Step, sentencesIn } from './step.ts';
-import { definedIn, type Session, typedIn } from './typed.ts';
+import { type MarkdownBlock, parseMarkdownBlocks } from './pieces.ts';
+import { type ChecklistItem, type Runbook, type Sentence, type Step, splitSentences } from './step.ts';
+import { definedCommandsOf, type InteractiveSession, parseCodeBlock } from './typed.ts';
 
 const SHELL_LANGUAGES =
   /^(?:|(?:ba|z|k|da|a)?sh|shell|console|shell-?session|sh-session|terminal|cmd|bash session)$/;
@@ -10,24 +10,24 @@ const OUTPUT_LANGUAGES = /^(?:text|txt|plaintext|output|log|none|)$/;
 
 const CHECKBOX = /^\[[ xX]\]\s+/;
 
-function isStep({ kind, language }: Piece): boolean {
+function isStep({ kind, language }: MarkdownBlock): boolean {
   return kind === 'code' && SHELL_LANGUAGES.test(language.replace(/[{\s:].*$/, ''));
 }
 
 /** Whether a block ends the text that belongs to a step: a heading, a list item or another step. */
-function isBoundary(block: Piece): boolean {
+function isBoundary(block: MarkdownBlock): boolean {
   return block.kind === 'heading' || block.kind === 'item' || isStep(block);
 }
 
-function sentencesOf(blocks: readonly Piece[]): Sentence[] {
-  return blocks.filter(({ kind }) => kind === 'text').flatMap(({ text, line }) => sentencesIn(text, line));
+function sentencesOf(blocks: readonly MarkdownBlock[]): Sentence[] {
+  return blocks.filter(({ kind }) => kind === 'text').flatMap(({ text, line }) => splitSentences(text, line));
 }
 
 /**
  * Returns the sentences between the previous boundary and the step at `index`. Sentences that may refer to
  * the previous step instead are marked as shared.
  */
-function sentencesBefore(blocks: readonly Piece[], index: number): Sentence[] {
+function sentencesBefore(blocks: readonly MarkdownBlock[], index: number): Sentence[] {
   let from = index;
   while (from > 0 && !isBoundary(blocks[from - 1]!)) from--;
   const sentences = sentencesOf(blocks.slice(from, index));
@@ -40,7 +40,7 @@ function sentencesBefore(blocks: readonly Piece[], index: number): Sentence[] {
   );
 }
 
-function sentencesAfter(blocks: readonly Piece[], index: number): Sentence[] {
+function sentencesAfter(blocks: readonly MarkdownBlock[], index: number): Sentence[] {
   let to = index + 1;
   while (to < blocks.length && !isBoundary(blocks[to]!)) to++;
   const sentences = sentencesOf(blocks.slice(index + 1, to));
@@ -52,7 +52,7 @@ function sentencesAfter(blocks: readonly Piece[], index: number): Sentence[] {
 }
 
 /** Returns the lines of the sample output blocks that follow a step. */
-function sampleOutputAfter(blocks: readonly Piece[], index: number): string[] {
+function sampleOutputAfter(blocks: readonly MarkdownBlock[], index: number): string[] {
   const lines: string[] = [];
   for (const block of blocks.slice(index + 1)) {
     if (block.kind === 'code' && !isStep(block) && OUTPUT_LANGUAGES.test(block.language))
@@ -71,11 +71,11 @@ function checklistOf(source: string): ChecklistItem[] {
   });
 }
 
-export function readMarkdown(file: string, source: string): Runbook {
-  const blocks = piecesOf(source);
+export function parseMarkdownRunbook(file: string, source: string): Runbook {
+  const blocks = parseMarkdownBlocks(source);
   const steps: Step[] = [];
   let title = '';
-  let openSession: Session | null = null;
+  let openSession: InteractiveSession | null = null;
   const definedCommands = new Set<string>();
   for (const [index, block] of blocks.entries()) {
     if (block.kind === 'heading') {
@@ -83,8 +83,8 @@ export function readMarkdown(file: string, source: string): Runbook {
       openSession = null;
     }
     if (!isStep(block)) continue;
-    const parsed = typedIn(block.text, block.line, block.language, openSession, definedCommands);
-    for (const name of definedIn(parsed.lines)) definedCommands.add(name);
+    const parsed = parseCodeBlock(block.text, block.line, block.language, openSession, definedCommands);
+    for (const name of definedCommandsOf(parsed.lines)) definedCommands.add(name);
     openSession = parsed.open;
     steps.push({
       n: steps.length + 1,

@@ -2,7 +2,7 @@
 import type { Nodes, Root } from 'mdast';
 import { fromMarkdown } from 'mdast-util-from-markdown';
 
-export interface Piece {
+export interface MarkdownBlock {
   readonly kind: 'heading' | 'item' | 'text' | 'code';
   /** The source text, without heading markers or code fences. */
   readonly text: string;
@@ -23,9 +23,9 @@ function firstCodeLine(node: Extract<Nodes, { type: 'code' }>, source: string): 
   return node.position!.start.line + (isFenced ? 1 : 0);
 }
 
-function collectBlocks(node: Nodes, source: string, blocks: Piece[]): void {
+function collectBlocks(node: Nodes, source: string, blocks: MarkdownBlock[]): void {
   const line = node.position?.start.line ?? 1;
-  const addBlock = (kind: Piece['kind'], text: string) => blocks.push({ kind, text, line, language: '' });
+  const addBlock = (kind: MarkdownBlock['kind'], text: string) => blocks.push({ kind, text, line, language: '' });
   switch (node.type) {
     case 'heading':
       addBlock('heading', sourceTextOf(node, source).replace(/^#+\s*|\s*#+$|\n[=-]+$/g, ''));
@@ -55,9 +55,9 @@ function collectBlocks(node: Nodes, source: string, blocks: Piece[]): void {
   }
 }
 
-export function piecesOf(source: string): readonly Piece[] {
+export function parseMarkdownBlocks(source: string): readonly MarkdownBlock[] {
   const root: Root = fromMarkdown(source);
-  const blocks: Piece[] = [];
+  const blocks: MarkdownBlock[] = [];
   collectBlocks(root, source, blocks);
   return blocks;
 }

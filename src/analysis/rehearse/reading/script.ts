@@ -1,5 +1,5 @@
 /** Splits a shell script into steps: groups of lines that start with a comment or a printed heading. */
-import { type Runbook, type Sentence, type Step, sentencesIn, type TypedLine } from './step.ts';
+import { type Runbook, type Sentence, type Step, splitSentences, type CommandLine } from './step.ts';
 
 /** Matches a command that prints a message: `echo "== stop the master"`, `log "..."`, `step 3 "..."`. */
 const PRINT_COMMAND =
@@ -12,7 +12,7 @@ const FUNCTION_DEFINITION = /^\s*(?:function\s+)?[\w-]+\s*\(\)|^\s*function\s+\w
  * Returns the message that a line prints, without quotes, variables and decoration. Null if it is no print
  * command.
  */
-export function toldIn(line: string): string | null {
+export function printedMessageOf(line: string): string | null {
   const rest = PRINT_COMMAND.exec(line)?.[1];
   if (rest === undefined) return null;
   const strings = [...rest.matchAll(/"((?:[^"\\]|\\.)*)"|'([^']*)'/g)].map(
@@ -29,7 +29,7 @@ export function toldIn(line: string): string | null {
 const functionNameOf = (text: string): string => /[\w-]+(?=\s*(?:\(\)|\{))/.exec(text)?.[0] ?? '';
 
 interface Section {
-  readonly lines: TypedLine[];
+  readonly lines: CommandLine[];
   readonly sentences: Sentence[];
   /**
    * Whether the section has a real command. A later message is that command's result or starts the next
@@ -42,7 +42,7 @@ function isRealCommand(text: string): boolean {
   return (
     text.trim() !== '' &&
     !text.trim().startsWith('#') &&
-    toldIn(text) === null &&
+    printedMessageOf(text) === null &&
     !/^\s*(?:set |\w+=[^$`]*$|fi\b|done\b|\}|else\b|then\b|esac\b|;;)/.test(text)
   );
 }
@@ -57,7 +57,7 @@ function findStepFunctions(source: string): ReadonlySet<string> {
     const calls = source.match(new RegExp(`^\\s*${name}(?:[^\\S\\n]+[^()\\n]*)?$`, 'gm')) ?? [];
     const mentions = source.match(new RegExp(`(?<![\\w-])${name}(?![\\w-])`, 'g')) ?? [];
     const isCalledOnce = calls.length === 1 && mentions.length === 2;
-    return isCalledOnce && (!/^\s/.test(calls[0]!.replace(/^\n+/, '')) || toldIn(first) !== null);
+    return isCalledOnce && (!/^\s/.test(calls[0]!.replace(/^\n+/, '')) || printedMessageOf(first) !== null);
   });
   return new Set(matching.map(([, name]) => name!));
 }
@@ -81,7 +81,7 @@ export function readsArguments(source: string): boolean {
   return /\$[1-9]|\$\{[1-9](?:\}|:?\?)/.test(topLevel);
 }
 
-export function readScript(file: string, source: string): Runbook {
+export function parseScriptRunbook(file: string, source: string): Runbook {
   const lines = source.split('\n').map((text, index) => ({ text, line: index + 1 }));
   const sections: Section[] = [];
   let current: Section = { lines: [], sentences: [], hasCommand: false };
@@ -96,7 +96,7 @@ export function readScript(file: string, source: string): Runbook {
   };
   for (const each of lines) {
     const { text, line } = each;
-    const message = toldIn(text);
+    const message = printedMessageOf(text);
     const comment = COMMENT.exec(text)?.[1];
     const level = isInStepFunction ? depth - 1 : depth;
     if (
@@ -110,7 +110,7 @@ export function readScript(file: string, source: string): Runbook {
       isInStepFunction = stepFunctions.has(functionNameOf(text));
     }
     current.lines.push(each);
-    if (!current.hasCommand) current.sentences.push(...sentencesIn(message ?? comment ?? '', line));
+    if (!current.hasCommand) current.sentences.push(...splitSentences(message ?? comment ?? '', line));
     if (isRealCommand(text)) current.hasCommand = true;
     depth = depthAfter(text, depth);
     wasBlank = text.trim() === '';

@@ -9,7 +9,7 @@ export interface Sentence {
 }
 
 /** A command line and its line number in the runbook. */
-export interface TypedLine {
+export interface CommandLine {
   readonly text: string;
   readonly line: number;
 }
@@ -19,7 +19,7 @@ export interface Step {
   readonly n: number;
   /** Number of the step's first line in the runbook, starting at 1. */
   readonly line: number;
-  readonly lines: readonly TypedLine[];
+  readonly lines: readonly CommandLine[];
   /** The sentences before and after the step. */
   readonly before: readonly Sentence[];
   readonly after: readonly Sentence[];
@@ -53,7 +53,7 @@ export interface Runbook {
  * Splits a text that starts at `line` into sentences. Dots in code, numbers and addresses do not end a
  * sentence.
  */
-export function sentencesIn(text: string, line: number): Sentence[] {
+export function splitSentences(text: string, line: number): Sentence[] {
   const ends = [
     ...text.matchAll(/`[^`]*`|(?<!(?:^|\n)\W*\d{1,2})[.!?]+[)*_"'»]*(?=\s|$)|\n\s*[-*] /g),
   ].filter(([end]) => !end.startsWith('`'));

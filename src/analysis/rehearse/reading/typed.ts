@@ -2,11 +2,11 @@
  * Extracts the shell commands from a runbook's code block, separating them from prompts and sample output.
  */
 
-import type { TypedLine } from './step.ts';
-import { firstWord, isCommand, isRedisCommand, isShellStart } from './words.ts';
+import type { CommandLine } from './step.ts';
+import { firstWord, isShellCommand, isRedisCommand, isShellOnlyCommand } from './words.ts';
 
-export interface Typed {
-  readonly lines: readonly TypedLine[];
+export interface ParsedCodeBlock {
+  readonly lines: readonly CommandLine[];
   /** Lines of the block that are sample output. */
   readonly sampleOutput: readonly string[];
   readonly skipReason: string | null;
@@ -21,7 +21,7 @@ const REDIS_PROMPT = /^\s*(?:[\w.-]+:\d+(?:\[\d+\])?|redis|valkey|not connected)
 const PLACEHOLDER =
   /<(?!<)[a-zA-Z][\w .:/|-]*[\w]>|\$\{?\bYOUR_|\bYOUR[-_][A-Z]|\byour[-_](?:password|host|ip|server|domain)\b|\{\{\s*[a-z_]+\s*\}\}(?!')|\b[xX]{3}\.[xX]{3}|\[(?:your|the)[ -][a-z -]+\]|\[(?:service|container|node|host|pod)(?:[ _-](?:name|id))?\]/;
 
-export function placeholderIn(text: string): string | null {
+export function findPlaceholder(text: string): string | null {
   const bare = text
     .replace(/<<-?\s*['"]?\w+['"]?/g, '')
     .replace(/--format[= ]('[^']*'|"[^"]*")|-f ('[^']*'|"[^"]*")/g, '');
@@ -36,9 +36,9 @@ const OPENS_REDIS =
 const OPENS_SHELL =
   /^(?:sudo\s+)?(?:docker(?:[- ]compose(?:\s+-\S+\s+\S+)*)?|podman|kubectl)\s+exec\s.*\s(?:--\s+)?(?:\/bin\/)?(?:ba|a)?sh\s*$/;
 
-export type Session = { readonly opener: string; readonly kind: 'redis' | 'shell' };
+export type InteractiveSession = { readonly opener: string; readonly kind: 'redis' | 'shell' };
 
-export function opensSession(line: string): Session | null {
+export function sessionOpenedBy(line: string): InteractiveSession | null {
   const bare = line.replace(/\s+#.*$/, '').trim();
   if (/[|<>;&]/.test(bare)) return null;
   if (OPENS_REDIS.test(bare) && !/^\s*(?:#|apt|yum|which|alias)/.test(bare))
@@ -52,8 +52,8 @@ const HEREDOC_END = 'WHAT_IS_TYPED';
  * Rewrites an interactive session as one command that reads the input lines from a here-document. In a
  * redis-cli session, comment lines are moved after the here-document, because redis-cli would run them.
  */
-function toHeredoc({ opener, kind }: Session, inputLines: readonly TypedLine[], line: number): TypedLine[] {
-  const isComment = ({ text }: TypedLine) => kind === 'redis' && text.startsWith('#');
+function toHeredoc({ opener, kind }: InteractiveSession, inputLines: readonly CommandLine[], line: number): CommandLine[] {
+  const isComment = ({ text }: CommandLine) => kind === 'redis' && text.startsWith('#');
   const commands = inputLines.filter((each) => !isComment(each));
   return [
     { text: `TYPED=1 ${opener} <<'${HEREDOC_END}'`, line },
@@ -63,8 +63,8 @@ function toHeredoc({ opener, kind }: Session, inputLines: readonly TypedLine[], 
   ];
 }
 
-function withoutPrompts(lines: readonly TypedLine[], prompt: RegExp): Pick<Typed, 'lines' | 'sampleOutput'> {
-  const commands: TypedLine[] = [];
+function withoutPrompts(lines: readonly CommandLine[], prompt: RegExp): Pick<ParsedCodeBlock, 'lines' | 'sampleOutput'> {
+  const commands: CommandLine[] = [];
   const sampleOutput: string[] = [];
   let isContinued = false;
   let heredocEnd: string | null = null;
@@ -91,13 +91,13 @@ function withoutPrompts(lines: readonly TypedLine[], prompt: RegExp): Pick<Typed
  * block.
  */
 function foldSessions(
-  lines: readonly TypedLine[],
-  open: Session | null,
-): { lines: TypedLine[]; sampleOutput: string[]; open: Session | null } {
-  const result: TypedLine[] = [];
+  lines: readonly CommandLine[],
+  open: InteractiveSession | null,
+): { lines: CommandLine[]; sampleOutput: string[]; open: InteractiveSession | null } {
+  const result: CommandLine[] = [];
   const sampleOutput: string[] = [];
   let session = open;
-  let inputLines: TypedLine[] = [];
+  let inputLines: CommandLine[] = [];
   let openedAt = lines[0]?.line ?? 1;
   const close = () => {
     if (session !== null && inputLines.length > 0) result.push(...toHeredoc(session, inputLines, openedAt));
@@ -125,14 +125,14 @@ function foldSessions(
           });
         continue;
       }
-      if (hasPrompts && !isShellStart(bare)) {
+      if (hasPrompts && !isShellOnlyCommand(bare)) {
         sampleOutput.push(each.text);
         continue;
       }
       close();
       session = null;
     }
-    const opened = opensSession(each.text);
+    const opened = sessionOpenedBy(each.text);
     if (opened !== null) {
       session = opened;
       openedAt = each.line;
@@ -140,7 +140,7 @@ function foldSessions(
       const isLast = each === lines.at(-1);
       if (isLast) result.push(...toHeredoc(opened, [], each.line));
     } else if (isPrompted) {
-      session = { opener: openerFor(each.text, bare), kind: 'redis' };
+      session = { opener: sessionOpenerFor(each.text, bare), kind: 'redis' };
       openedAt = each.line;
       inputLines = [{ text: bare, line: each.line }];
     } else result.push(each);
@@ -153,14 +153,14 @@ function foldSessions(
  * Chooses the pseudo-command that opens a session for a bare Redis command. A Sentinel is chosen if the
  * prompt's port starts with 26 or, without a port, for a `SENTINEL` command; otherwise the master.
  */
-export function openerFor(prompt: string, command: string): string {
+export function sessionOpenerFor(prompt: string, command: string): string {
   const port = /:(\d+)(?:\[\d+\])?>/.exec(prompt)?.[1];
   const isSentinel = port === undefined ? /^sentinel\b/i.test(command) : port.startsWith('26');
   return isSentinel ? 'at-a-sentinel' : 'at-the-master';
 }
 
 /** Returns the names of the functions and aliases that the lines define. */
-export function definedIn(lines: readonly TypedLine[]): string[] {
+export function definedCommandsOf(lines: readonly CommandLine[]): string[] {
   return lines.flatMap(({ text }) => {
     const [, keywordName, functionName, alias] =
       /^\s*(?:function\s+([\w-]+)|([\w-]+)\s*\(\)|alias\s+([\w-]+)=)/.exec(text) ?? [];
@@ -172,13 +172,13 @@ export function definedIn(lines: readonly TypedLine[]): string[] {
  * Parses a code block. `open` is the interactive session that the previous block left open; `definedCommands`
  * holds the functions and aliases that the runbook has defined so far.
  */
-export function typedIn(
+export function parseCodeBlock(
   text: string,
   firstLine: number,
   language: string,
-  open: Session | null,
+  open: InteractiveSession | null,
   definedCommands: ReadonlySet<string>,
-): Typed & { readonly open: Session | null } {
+): ParsedCodeBlock & { readonly open: InteractiveSession | null } {
   const all = text.split('\n').map((each, index) => ({ text: each, line: firstLine + index }));
   const prompt = [SHELL_PROMPT, ROOT_PROMPT].find((each) => all.some((line) => each.test(line.text)));
   const { lines, sampleOutput } =
@@ -188,17 +188,17 @@ export function typedIn(
     .map((each) => each.text.trim())
     .filter((each) => each !== '' && !each.startsWith('#'));
   if (commands.length === 0) return skip('there is nothing to type');
-  const placeholder = placeholderIn(commands.join('\n'));
+  const placeholder = findPlaceholder(commands.join('\n'));
   if (placeholder !== null) return skip(`a reader has to put something in for ${placeholder}`);
   const isRedisOnly = commands.every((each) => REDIS_PROMPT.test(each) || isRedisCommand(each));
   const isShell =
-    prompt !== undefined || commands.some((each) => isCommand(each) || definedCommands.has(firstWord(each)));
+    prompt !== undefined || commands.some((each) => isShellCommand(each) || definedCommands.has(firstWord(each)));
   if (!isShell && !isRedisOnly && open === null) {
     return skip(language === '' ? 'it is no command' : 'nothing of it is a command that concerns Redis');
   }
   const session =
     isRedisOnly && open === null && !REDIS_PROMPT.test(commands[0]!)
-      ? { opener: openerFor('', commands[0]!), kind: 'redis' as const }
+      ? { opener: sessionOpenerFor('', commands[0]!), kind: 'redis' as const }
       : open;
   const {
     lines: commandLines,

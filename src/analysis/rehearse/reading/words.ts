@@ -18,15 +18,15 @@ export function firstWord(line: string): string {
 }
 
 /** Whether the line looks like a shell command, a variable assignment or a function definition. */
-export function isCommand(line: string): boolean {
+export function isShellCommand(line: string): boolean {
   const word = firstWord(line);
   if (SHELL_COMMANDS.has(word) || /^(?:\.{0,2}\/|~\/)[\w./-]+$/.test(word)) return true;
   return /^[A-Za-z_]\w*=/.test(line.trim()) || /^[A-Za-z_][\w-]*\s*\(\)/.test(line.trim());
 }
 
 /** Whether the line is a shell command and no Redis command, so that it ends an open redis-cli session. */
-export function isShellStart(line: string): boolean {
-  return isCommand(line) && !isRedisCommand(line);
+export function isShellOnlyCommand(line: string): boolean {
+  return isShellCommand(line) && !isRedisCommand(line);
 }
 
 const EXTRA_REDIS_COMMANDS =

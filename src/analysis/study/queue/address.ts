@@ -41,7 +41,7 @@ function parseHosts(text: string, defaultPort: number): Host[] | null {
 }
 
 /** Returns null if the text is not a valid queue URL. */
-export function readAddress(text: string): QueueAddress | null {
+export function parseQueueAddress(text: string): QueueAddress | null {
   const [, scheme, user = '', password, hostText = '', path, last] = URL_PATTERN.exec(text) ?? [];
   const isSentinel = scheme === 'sentinel';
   const hosts = parseHosts(hostText, isSentinel ? 26379 : 6379);

@@ -12,11 +12,11 @@ import { QueueError } from './queueError.ts';
  * A job's result, or the simulator error that it threw. An error is returned like a result because a retry
  * would fail again.
  */
-export type Played = JobResult | { readonly key: string; readonly error: string };
+export type JobReply = JobResult | { readonly key: string; readonly error: string };
 
-export type JobQueue = BullMq.Queue<Job, Played>;
+export type JobQueue = BullMq.Queue<Job, JobReply>;
 
-export type Role = 'study' | 'worker';
+export type QueueRole = 'study' | 'worker';
 
 export interface QueueConnection {
   readonly bullmq: typeof BullMq;
@@ -26,7 +26,7 @@ export interface QueueConnection {
   /** The name of the queue. */
   readonly name: string;
   /** Counts the connected peers that have this role and the same build. */
-  countPeers(role: Role): Promise<number>;
+  countPeers(role: QueueRole): Promise<number>;
   /** Closes the main connection and stops all others from reconnecting to an unreachable Redis. */
   close(): void;
 }
@@ -41,7 +41,7 @@ type ConnectionOptions = QueueAddress['connection'] & {
  * Waits for `promise` for at most `ms` and ignores its errors. Used on shutdown, when Redis may be
  * unreachable.
  */
-export const atMost = (promise: Promise<unknown>, ms: number) =>
+export const waitAtMost = (promise: Promise<unknown>, ms: number) =>
   Promise.race([promise.catch(() => {}), new Promise((resolve) => setTimeout(resolve, ms).unref())]);
 
 /** Imports the optional dependencies on demand, so that only users of the queue need to install them. */
@@ -65,8 +65,8 @@ const CLIENT_NAME_PATTERN = / name=sentinelsim\/(study|worker)\/([^/\s]+)\/(\S+)
  * @throws QueueError if all connected peers of the other role have a different build, because they cannot
  * share jobs.
  */
-export async function enter(
-  role: Role,
+export async function connectToQueue(
+  role: QueueRole,
   address: QueueAddress,
   fullBuild: string,
   log: (text: string) => void,
@@ -86,7 +86,7 @@ export async function enter(
     client.disconnect();
   };
   client.on('error', ({ message }) => log(`${address.text}: ${message}; trying again`));
-  const listPeerBuilds = async (peerRole: Role) => {
+  const listPeerBuilds = async (peerRole: QueueRole) => {
     const list = String(await client.call('CLIENT', 'LIST'));
     return [...list.matchAll(CLIENT_NAME_PATTERN)]
       .filter(([, clientRole]) => clientRole === peerRole)

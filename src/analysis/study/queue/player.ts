@@ -7,7 +7,7 @@ import { EventEmitter, on } from 'node:events';
 import type { QueueEvents } from 'bullmq';
 import type { Job, JobExecutor, JobResult } from '../jobs.ts';
 import type { QueueAddress } from './address.ts';
-import { atMost, enter, type JobQueue, type Played, type QueueConnection } from './office.ts';
+import { waitAtMost, connectToQueue, type JobQueue, type JobReply, type QueueConnection } from './office.ts';
 
 /** Maximum number of jobs in the queue: enough for a hundred cores, and about 10 MB of Redis memory. */
 const MAX_QUEUED_JOBS = 1000;
@@ -70,7 +70,7 @@ class QueueExecutor implements JobExecutor {
       const replies = on(results, 'played', { signal: stop });
       fill();
       for (let count = 0; count < jobs.length; count++) {
-        const { value } = (await replies.next()) as { value: [Played] };
+        const { value } = (await replies.next()) as { value: [JobReply] };
         const [result] = value;
         if ('error' in result) throw new Error(result.error);
         yield result;
@@ -80,7 +80,7 @@ class QueueExecutor implements JobExecutor {
     } finally {
       clearInterval(timer);
       this.#events.off('completed', onCompleted);
-      await atMost(Promise.all([...pending.keys()].map((id) => this.#queue.remove(id))), SHUTDOWN_TIMEOUT_MS);
+      await waitAtMost(Promise.all([...pending.keys()].map((id) => this.#queue.remove(id))), SHUTDOWN_TIMEOUT_MS);
     }
   }
 
@@ -101,7 +101,7 @@ class QueueExecutor implements JobExecutor {
   }
 
   async close(): Promise<void> {
-    await atMost(Promise.all([this.#events.close(), this.#queue.close()]), SHUTDOWN_TIMEOUT_MS);
+    await waitAtMost(Promise.all([this.#events.close(), this.#queue.close()]), SHUTDOWN_TIMEOUT_MS);
     this.#queueConnection.close();
   }
 }
@@ -112,13 +112,13 @@ async function warnIfNoWorkers({ address: { text }, countPeers }: QueueConnectio
 }
 
 /** Connects to the queue as coordinator. `log` may be called repeatedly with the same text. */
-export async function onQueue(
+export async function createQueueExecutor(
   address: QueueAddress,
   build: string,
   log: (text: string) => void,
   stop: AbortSignal,
 ): Promise<JobExecutor> {
-  const queueConnection = await enter('study', address, build, log, stop);
+  const queueConnection = await connectToQueue('study', address, build, log, stop);
   await warnIfNoWorkers(queueConnection, log);
   return new QueueExecutor(queueConnection, log);
 }

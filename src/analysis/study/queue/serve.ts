@@ -1,8 +1,8 @@
 /** A queue worker: runs the jobs of studies with the same build until it is stopped. */
-import { Pool } from '../../../experiment/pool/pool.ts';
+import { ProcessPool } from '../../../experiment/pool/pool.ts';
 import type { Job, JobResult } from '../jobs.ts';
 import type { QueueAddress } from './address.ts';
-import { atMost, enter, type Played } from './office.ts';
+import { waitAtMost, connectToQueue, type JobReply } from './office.ts';
 
 /** If a worker does not renew its lock within this time, another worker takes over its jobs. */
 const LOCK_MS = 10_000;
@@ -12,7 +12,7 @@ const MAX_STALLED_COUNT = 1000;
 /** Time to finish the running jobs on shutdown. Other workers take over the rest. */
 const SHUTDOWN_TIMEOUT_MS = 8000;
 
-export interface Serving {
+export interface QueueWorkerOptions {
   /**
    * Module of the child processes. Jobs run there, so that they never block this process from renewing its
    * locks.
@@ -26,12 +26,12 @@ export interface Serving {
 }
 
 /** @returns the number of finished runs. */
-export async function serve(address: QueueAddress, build: string, options: Serving): Promise<number> {
+export async function runQueueWorker(address: QueueAddress, build: string, options: QueueWorkerOptions): Promise<number> {
   const { worker, processes, stop, onReady, log } = options;
-  const { bullmq, name, connection, close } = await enter('worker', address, build, log, stop);
-  const pool = new Pool<Job, JobResult>(worker, { name: 'study', data: null }, processes);
+  const { bullmq, name, connection, close } = await connectToQueue('worker', address, build, log, stop);
+  const pool = new ProcessPool<Job, JobResult>(worker, { name: 'study', data: null }, processes);
   let runs = 0;
-  const execute = async (job: Job): Promise<Played> => {
+  const execute = async (job: Job): Promise<JobReply> => {
     try {
       const result = await pool.run(job);
       runs += job.count;
@@ -40,7 +40,7 @@ export async function serve(address: QueueAddress, build: string, options: Servi
       return { key: job.key, error: String((error as Error).stack) };
     }
   };
-  const queue = new bullmq.Worker<Job, Played>(name, ({ data }) => execute(data), {
+  const queue = new bullmq.Worker<Job, JobReply>(name, ({ data }) => execute(data), {
     connection,
     concurrency: processes,
     lockDuration: LOCK_MS,
@@ -52,7 +52,7 @@ export async function serve(address: QueueAddress, build: string, options: Servi
   await queue.waitUntilReady();
   onReady();
   if (!stop.aborted) await new Promise((resolve) => stop.addEventListener('abort', resolve, { once: true }));
-  await atMost(queue.close(), SHUTDOWN_TIMEOUT_MS);
+  await waitAtMost(queue.close(), SHUTDOWN_TIMEOUT_MS);
   pool.close();
   close();
   return runs;

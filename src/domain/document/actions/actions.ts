@@ -1,28 +1,28 @@
 /** Classifies and describes the actions in a run result, using `ACTION_DESCRIPTIONS`. */
 import { lookUp } from '../../../../models/lookUp.ts';
-import { DURATION, parseDuration } from '../../../util/text/durations.ts';
-import { list } from '../../../util/text/numbers.ts';
+import { DURATION_PATTERN, parseDuration } from '../../../util/text/durations.ts';
+import { formatList } from '../../../util/text/numbers.ts';
 import type { Action } from '../../scenario/actionSyntax.ts';
-import type { Meaning } from '../../scenario/meaning.ts';
+import type { ActionMeaning } from '../../scenario/meaning.ts';
 import type { RunAction } from '../runDocument.ts';
-import { ACTION_DESCRIPTIONS, type ActionDescription, argumentsOf } from './descriptions.ts';
+import { ACTION_DESCRIPTIONS, type ActionDescription, recordedArgsOf } from './descriptions.ts';
 
 type RecordedAction = Pick<RunAction, 'do' | 'args'>;
 
 /** Converts a timeline action to its form in a run result, without targets. */
-export function actOf(action: Action): RecordedAction {
-  return { do: action.do, args: argumentsOf(action, [[]]) };
+export function toRecordedAction(action: Action): RecordedAction {
+  return { do: action.do, args: recordedArgsOf(action, [[]]) };
 }
 
 /** Returns the meaning of a recorded action. Undefined for an action that only other recorders produce. */
-export function meaningOf({ do: name, args }: RecordedAction): Meaning | undefined {
+export function meaningOf({ do: name, args }: RecordedAction): ActionMeaning | undefined {
   const meanings = lookUp<ActionDescription<never>>(ACTION_DESCRIPTIONS, name)?.meanings;
   const lastArg = isDuration(args.at(-1)) ? args.at(-2) : args.at(-1);
   return meanings?.find(({ when }) => when === undefined || when === lastArg);
 }
 
 function isDuration(arg: RecordedAction['args'][number] | undefined): arg is string {
-  return typeof arg === 'string' && DURATION.test(arg);
+  return typeof arg === 'string' && DURATION_PATTERN.test(arg);
 }
 
 /**
@@ -41,7 +41,7 @@ export function isFault(action: RecordedAction): boolean {
 }
 
 /** True for faults and for actions that may act as one: a command or a change of network conditions. */
-export function mayTakeAway(action: RecordedAction): boolean {
+export function mayBeFault(action: RecordedAction): boolean {
   return isFault(action) || meaningOf(action)?.effect === 'change';
 }
 
@@ -56,7 +56,7 @@ export function endsProcess(action: RecordedAction): boolean {
 }
 
 /** True if the action blocks packets to or from a node. */
-export function cutsOff(action: RecordedAction): boolean {
+export function isPartition(action: RecordedAction): boolean {
   const endedBy = meaningOf(action)?.endedBy;
   return endedBy === 'rejoin' || endedBy === 'heal';
 }
@@ -65,10 +65,10 @@ export function cutsOff(action: RecordedAction): boolean {
  * Describes an action as a phrase that follows a node name. For a partition it adds both sides, labelled by
  * `nameOf`.
  */
-export function happening(action: RecordedAction, nameOf = (node: string) => node): string {
+export function describeAction(action: RecordedAction, nameOf = (node: string) => node): string {
   const groups = action.args.filter((arg): arg is readonly string[] => Array.isArray(arg));
   const where = groups
-    .map((group) => list(group.map(nameOf)))
+    .map((group) => formatList(group.map(nameOf)))
     .join(action.do === 'cut-one-way' ? ' → ' : ' | ');
   return `${meaningOf(action)?.description ?? action.do}${where === '' ? '' : `: ${where}`}`;
 }

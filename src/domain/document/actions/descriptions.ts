@@ -1,30 +1,30 @@
 /** How each timeline action is described: in a run result, to a person, and as a fault or a repair. */
 import { durationText } from '../../../util/text/durations.ts';
-import { list } from '../../../util/text/numbers.ts';
-import { quoted } from '../../../util/text/shellCommand.ts';
+import { formatList } from '../../../util/text/numbers.ts';
+import { shellQuote } from '../../../util/text/shellCommand.ts';
 import type { Action, ActionName, ActionOf } from '../../scenario/actionSyntax.ts';
 import type { LinkConditions } from '../../scenario/conditions.ts';
-import type { Meaning } from '../../scenario/meaning.ts';
+import type { ActionMeaning } from '../../scenario/meaning.ts';
 import type { RunAction } from '../runDocument.ts';
 
 /** The node names that an action applies to: one group, two for a link, or none for all nodes. */
-export type Groups = readonly (readonly string[])[];
+export type TargetGroups = readonly (readonly string[])[];
 
 export interface ActionDescription<V extends Action> {
   /** Returns the arguments to record in a run result. Default: the names of the first group. */
-  recordedArgs?(action: V, groups: Groups): RunAction['args'];
+  recordedArgs?(action: V, groups: TargetGroups): RunAction['args'];
   /** The action also affects the other nodes on the machines of its targets. */
   readonly affectsMachines?: true;
   /** Formats the action as an instruction, such as `kill r1 (SIGKILL)`. */
   instruction(action: V): string;
-  readonly meanings: readonly [Meaning, ...Meaning[]];
+  readonly meanings: readonly [ActionMeaning, ...ActionMeaning[]];
 }
 
-const between = ([left, right]: Groups, link: string) => `${list(left!)} ${link} ${list(right!)}`;
+const between = ([left, right]: TargetGroups, link: string) => `${formatList(left!)} ${link} ${formatList(right!)}`;
 
 function cutDescription<V extends ActionOf<'cut' | 'cut-one-way'>>(
   instruction: (action: V) => string,
-  meaning: Pick<Meaning, 'description' | 'brief'>,
+  meaning: Pick<ActionMeaning, 'description' | 'brief'>,
 ): ActionDescription<V> {
   return {
     recordedArgs: (_, groups) => groups,
@@ -36,7 +36,7 @@ function cutDescription<V extends ActionOf<'cut' | 'cut-one-way'>>(
 
 export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescription<ActionOf<Name>> } = {
   kill: {
-    instruction: ({ target }) => `kill ${list(target)} (SIGKILL)`,
+    instruction: ({ target }) => `kill ${formatList(target)} (SIGKILL)`,
     meanings: [
       {
         effect: 'fault',
@@ -50,7 +50,7 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
     ],
   },
   stop: {
-    instruction: ({ target }) => `stop ${list(target)} (SIGTERM)`,
+    instruction: ({ target }) => `stop ${formatList(target)} (SIGTERM)`,
     meanings: [
       {
         effect: 'fault',
@@ -64,11 +64,11 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
     ],
   },
   start: {
-    instruction: ({ target }) => `start ${list(target)}`,
+    instruction: ({ target }) => `start ${formatList(target)}`,
     meanings: [{ effect: 'repair', description: 'started again', brief: 'starts', life: 'begins' }],
   },
   pause: {
-    instruction: ({ target }) => `pause ${list(target)}`,
+    instruction: ({ target }) => `pause ${formatList(target)}`,
     meanings: [
       {
         effect: 'fault',
@@ -82,14 +82,14 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
     ],
   },
   resume: {
-    instruction: ({ target }) => `resume ${list(target)}`,
+    instruction: ({ target }) => `resume ${formatList(target)}`,
     meanings: [
       { effect: 'repair', description: 'goes on where it was (SIGCONT)', brief: 'resumed', life: 'begins' },
     ],
   },
   isolate: {
     affectsMachines: true,
-    instruction: ({ target }) => `cut ${list(target)} off from everyone`,
+    instruction: ({ target }) => `cut ${formatList(target)} off from everyone`,
     meanings: [
       {
         effect: 'fault',
@@ -103,7 +103,7 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   },
   rejoin: {
     affectsMachines: true,
-    instruction: ({ target }) => `rejoin ${list(target)}`,
+    instruction: ({ target }) => `rejoin ${formatList(target)}`,
     meanings: [{ effect: 'repair', description: 'reaches everyone again', brief: 'rejoins' }],
   },
   cut: cutDescription(({ groups }) => `cut ${between(groups, 'from')}`, {
@@ -122,11 +122,11 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   },
   command: {
     recordedArgs: ({ words }, [names = []]) => [...names, ...words],
-    instruction: ({ target, words }) => `${list(target)} is sent ${words.join(' ')}`,
+    instruction: ({ target, words }) => `${formatList(target)} is sent ${words.join(' ')}`,
     meanings: [{ effect: 'change', description: 'sent a command', brief: 'command' }],
   },
   'redis-cli': {
-    instruction: ({ target, words }) => `at ${list(target)}: ${['redis-cli', ...words].map(quoted).join(' ')}`,
+    instruction: ({ target, words }) => `at ${formatList(target)}: ${['redis-cli', ...words].map(shellQuote).join(' ')}`,
     meanings: [{ effect: 'change', description: 'a command line is used', brief: 'command' }],
   },
   network: {
@@ -141,17 +141,17 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   clock: {
     recordedArgs: ({ byUs }, [names = []]) => [...names, byUs / 1000],
     affectsMachines: true,
-    instruction: ({ target, byUs }) => `the clock of ${list(target)} jumps by ${durationText(byUs)}`,
+    instruction: ({ target, byUs }) => `the clock of ${formatList(target)} jumps by ${durationText(byUs)}`,
     meanings: [{ effect: 'other', description: 'its wall clock jumps', brief: 'clock' }],
   },
   restore: {
     recordedArgs: ({ backup }, [names = []]) => [...names, backup],
-    instruction: ({ target, backup }) => `restore ${list(target)} from RDB backup ${backup}`,
+    instruction: ({ target, backup }) => `restore ${formatList(target)} from RDB backup ${backup}`,
     meanings: [{ effect: 'other', description: 'its data is replaced by an RDB backup', brief: 'restore' }],
   },
   'power-off': {
     affectsMachines: true,
-    instruction: ({ target }) => `power off ${list(target)}`,
+    instruction: ({ target }) => `power off ${formatList(target)}`,
     meanings: [
       {
         effect: 'fault',
@@ -167,7 +167,7 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   disk: {
     recordedArgs: ({ full }, [names = []]) => [...names, full ? 'full' : 'writable'],
     affectsMachines: true,
-    instruction: ({ target, full }) => `the disk of ${list(target)} ${full ? 'is full' : 'has room again'}`,
+    instruction: ({ target, full }) => `the disk of ${formatList(target)} ${full ? 'is full' : 'has room again'}`,
     meanings: [
       {
         when: 'full',
@@ -186,9 +186,9 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
       return [...names, 'unresolvable', ...(afterUs === 0 ? [] : [durationText(afterUs)])];
     },
     instruction({ target, afterUs }) {
-      if (afterUs === null) return `the name of ${list(target)} resolves again`;
+      if (afterUs === null) return `the name of ${formatList(target)} resolves again`;
       const slowly = afterUs === 0 ? '' : `, and each look-up of it takes ${durationText(afterUs)}`;
-      return `the name of ${list(target)} does not resolve${slowly}`;
+      return `the name of ${formatList(target)} does not resolve${slowly}`;
     },
     meanings: [
       {
@@ -212,9 +212,9 @@ function conditionsText({ latencyUs, jitterUs, lossPerMillion }: LinkConditions)
   return parts.join(', ');
 }
 
-export const descriptionOf = (action: Action) => ACTION_DESCRIPTIONS[action.do] as ActionDescription<Action>;
+export const actionDescriptionOf = (action: Action) => ACTION_DESCRIPTIONS[action.do] as ActionDescription<Action>;
 
 /** Returns the arguments that a run result records for an action applied to these groups. */
-export function argumentsOf(action: Action, groups: Groups): RunAction['args'] {
-  return descriptionOf(action).recordedArgs?.(action, groups) ?? groups[0] ?? [];
+export function recordedArgsOf(action: Action, groups: TargetGroups): RunAction['args'] {
+  return actionDescriptionOf(action).recordedArgs?.(action, groups) ?? groups[0] ?? [];
 }

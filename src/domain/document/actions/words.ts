@@ -1,14 +1,14 @@
 /** Formats timeline entries as text for people. */
 
-import { list, setting } from '../../../util/text/numbers.ts';
-import { forUsOf, type TimelineEntry } from '../../scenario/scenario.ts';
-import { descriptionOf } from './descriptions.ts';
+import { formatList, formatExactMs } from '../../../util/text/numbers.ts';
+import { actionDurationUs, type TimelineEntry } from '../../scenario/scenario.ts';
+import { actionDescriptionOf } from './descriptions.ts';
 
 /** Formats an entry as an instruction, without its start time: `cut r1 off from everyone, for 20 s`. */
-export function entryWords({ verb }: TimelineEntry): string {
-  const forUs = forUsOf(verb);
-  const instruction = descriptionOf(verb).instruction(verb);
-  return forUs === null ? instruction : `${instruction}, for ${setting(forUs / 1000)}`;
+export function timelineEntryText({ verb }: TimelineEntry): string {
+  const forUs = actionDurationUs(verb);
+  const instruction = actionDescriptionOf(verb).instruction(verb);
+  return forUs === null ? instruction : `${instruction}, for ${formatExactMs(forUs / 1000)}`;
 }
 
 /** Converts a verb phrase to the plural: `is cut off` to `are cut off`, `crashes` to `crash`. */
@@ -17,12 +17,12 @@ function toPluralVerb(plainText: string): string {
 }
 
 /** Formats an entry as a plain sentence that names no signals: `redis-master hangs for 20 s`. */
-export function mishapWords(entry: TimelineEntry): string {
+export function plainFaultText(entry: TimelineEntry): string {
   const { verb } = entry;
   if (verb.do === 'command') return verb.words.join(' ');
-  const plainText = descriptionOf(verb).meanings[0].plainText;
-  if (plainText === undefined || !('target' in verb)) return entryWords(entry);
-  const forUs = forUsOf(verb);
+  const plainText = actionDescriptionOf(verb).meanings[0].plainText;
+  if (plainText === undefined || !('target' in verb)) return timelineEntryText(entry);
+  const forUs = actionDurationUs(verb);
   const verbPhrase = verb.target.length === 1 ? plainText : toPluralVerb(plainText);
-  return `${list(verb.target)} ${verbPhrase}${forUs === null ? '' : ` for ${setting(forUs / 1000)}`}`;
+  return `${formatList(verb.target)} ${verbPhrase}${forUs === null ? '' : ` for ${formatExactMs(forUs / 1000)}`}`;
 }

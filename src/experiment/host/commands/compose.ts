@@ -2,17 +2,17 @@
 
 import type { RunningContainer } from '../containers/box.ts';
 import type { DockerHost } from '../dockerHost.ts';
-import { type Answer, type Call, failed, has, optionOf, printed, readOptions } from '../shell/call.ts';
-import { stateOf, statusOf } from './containerFields.ts';
-import { logsOf } from './containerViews.ts';
-import { variablesIn } from './docker.ts';
-import { startInOrder, untilHealthy } from './startOrder.ts';
-import { columns, templated } from './table.ts';
-import { removeVolume, volumesOf } from './volumes.ts';
+import { type CommandResult, type CommandCall, errorResult, hasOption, optionOf, successResult, parseOptions } from '../shell/call.ts';
+import { containerStateOf, containerStatusOf } from './containerFields.ts';
+import { printLogs } from './containerViews.ts';
+import { envOptionsOf } from './docker.ts';
+import { startInOrder, waitUntilHealthy } from './startOrder.ts';
+import { formatColumns, renderTemplateRows } from './table.ts';
+import { removeVolume, listVolumes } from './volumes.ts';
 
-type Subcommand = (call: Call, host: DockerHost) => Answer | Promise<Answer>;
+type Subcommand = (call: CommandCall, host: DockerHost) => CommandResult | Promise<CommandResult>;
 
-const noSuchService = (name: string) => failed(`no such service: ${name}`);
+const noSuchService = (name: string) => errorResult(`no such service: ${name}`);
 
 /**
  * Selects the containers of the named services, or all if `names` is empty. `missing` is the first unknown
@@ -37,7 +37,7 @@ function each(
   host: DockerHost,
   statusText: string,
   action: (containers: readonly RunningContainer[]) => void,
-): Answer {
+): CommandResult {
   const { containers, missing } = selectContainers(names, host);
   if (missing !== undefined) return noSuchService(missing);
   const existing = containers.filter(({ isRemoved }) => !isRemoved);
@@ -52,12 +52,12 @@ function each(
 const EXEC_VALUE_OPTIONS = 'e env u user w workdir index detach-keys';
 
 const exec: Subcommand = ({ args, stdin, isStdoutTty, isStdinTty }, host) => {
-  const options = readOptions(args, EXEC_VALUE_OPTIONS);
+  const options = parseOptions(args, EXEC_VALUE_OPTIONS);
   const [name = '', ...command] = options.rest;
-  const tty = isStdoutTty && !has(options, 'T', 'no-TTY', 'no-tty');
+  const tty = isStdoutTty && !hasOption(options, 'T', 'no-TTY', 'no-tty');
   const { containers, missing } = selectContainers([name], host);
   if (missing !== undefined || !containers.some((container) => host.runtime.isRunning(container))) {
-    return failed(`service "${name}" is not running`);
+    return errorResult(`service "${name}" is not running`);
   }
   const index = Number(optionOf(options, 'index') ?? 0);
   const container =
@@ -65,19 +65,19 @@ const exec: Subcommand = ({ args, stdin, isStdoutTty, isStdinTty }, host) => {
       ? containers.find((each) => host.runtime.isRunning(each))
       : containers.find((each) => each.index === index);
   if (container === undefined || container.isRemoved)
-    return failed(`service "${name}" is not running container #${index}`);
-  if (tty && !isStdinTty) return failed('the input device is not a TTY');
+    return errorResult(`service "${name}" is not running container #${index}`);
+  if (tty && !isStdinTty) return errorResult('the input device is not a TTY');
   return host.containerShells.exec(container, command, {
     stdin,
     tty,
     isStdoutTty: tty,
-    isDetached: has(options, 'd', 'detach'),
-    env: variablesIn(options),
+    isDetached: hasOption(options, 'd', 'detach'),
+    env: envOptionsOf(options),
   });
 };
 
 const up: Subcommand = async ({ args }, host) => {
-  const options = readOptions(
+  const options = parseOptions(
     args,
     'scale t timeout wait-timeout pull exit-code-from attach no-attach',
     true,
@@ -98,14 +98,14 @@ const up: Subcommand = async ({ args }, host) => {
   const kept = all.filter(({ service, index }) => index <= Number(scales.get(service.name) ?? service.count));
   const surplus = all.filter((container) => !kept.includes(container));
   if (surplus.length > 0) host.remove(surplus.filter(({ isRemoved }) => !isRemoved));
-  const shouldRecreate = has(options, 'force-recreate', 'V', 'renew-anon-volumes');
+  const shouldRecreate = hasOption(options, 'force-recreate', 'V', 'renew-anon-volumes');
   if (shouldRecreate) host.remove(kept.filter(({ isRemoved }) => !isRemoved));
   const started = kept.filter((container) => !host.runtime.isRunning(container));
   const timeoutS = optionOf(options, 'wait-timeout');
   const error =
     (await startInOrder(started, host)) ??
-    (has(options, 'wait')
-      ? await untilHealthy(kept, host, timeoutS === undefined ? undefined : 1000 * Number(timeoutS))
+    (hasOption(options, 'wait')
+      ? await waitUntilHealthy(kept, host, timeoutS === undefined ? undefined : 1000 * Number(timeoutS))
       : null);
   const lines = kept.map(
     (container) => ` Container ${container.name}  ${started.includes(container) ? 'Started' : 'Running'}\n`,
@@ -116,10 +116,10 @@ const up: Subcommand = async ({ args }, host) => {
 };
 
 const down: Subcommand = ({ args }, host) => {
-  const options = readOptions(args, 't timeout rmi', true);
+  const options = parseOptions(args, 't timeout rmi', true);
   const containers = host.runtime.containers.filter(({ isRemoved }) => !isRemoved);
   host.remove(containers);
-  if (has(options, 'v', 'volumes')) for (const name of volumesOf(host)) removeVolume(host, name);
+  if (hasOption(options, 'v', 'volumes')) for (const name of listVolumes(host)) removeVolume(host, name);
   return {
     stdout: '',
     stderr: containers.map(({ name }) => ` Container ${name}  Removed\n`).join(''),
@@ -129,29 +129,29 @@ const down: Subcommand = ({ args }, host) => {
 
 const ps: Subcommand = async ({ args }, host) => {
   await host.health.evaluate();
-  const options = readOptions(args, 'filter format status', true);
+  const options = parseOptions(args, 'filter format status', true);
   const { containers, missing } = selectContainers(options.rest, host);
   if (missing !== undefined) return noSuchService(missing);
   const listed = containers.filter(
     (container) =>
-      !container.isRemoved && (has(options, 'a', 'all') || stateOf(container, host) !== 'exited'),
+      !container.isRemoved && (hasOption(options, 'a', 'all') || containerStateOf(container, host) !== 'exited'),
   );
-  if (has(options, 'q', 'quiet')) return printed(listed.map(({ id }) => `${id}\n`).join(''));
-  if (has(options, 'services')) return printed(listed.map(({ service }) => `${service.name}\n`).join(''));
+  if (hasOption(options, 'q', 'quiet')) return successResult(listed.map(({ id }) => `${id}\n`).join(''));
+  if (hasOption(options, 'services')) return successResult(listed.map(({ service }) => `${service.name}\n`).join(''));
   const format = optionOf(options, 'format');
   const rows = listed.map((container) => ({
     Name: container.name,
     Names: container.name,
     Image: container.service.image,
     Service: container.service.name,
-    Status: statusOf(container, host),
-    State: stateOf(container, host),
+    Status: containerStatusOf(container, host),
+    State: containerStateOf(container, host),
     Health: host.health.statusOf(container) ?? '',
   }));
-  if (format === 'json') return printed(rows.map((row) => `${JSON.stringify(row)}\n`).join(''));
-  if (format !== undefined && format !== 'table') return printed(templated(format, rows));
-  return printed(
-    columns([
+  if (format === 'json') return successResult(rows.map((row) => `${JSON.stringify(row)}\n`).join(''));
+  if (format !== undefined && format !== 'table') return successResult(renderTemplateRows(format, rows));
+  return successResult(
+    formatColumns([
       ['NAME', 'IMAGE', 'SERVICE', 'STATUS'],
       ...rows.map((row) => [row.Name, row.Image, row.Service, row.Status]),
     ]),
@@ -159,25 +159,25 @@ const ps: Subcommand = async ({ args }, host) => {
 };
 
 const run: Subcommand = ({ args, stdin, isStdoutTty, isStdinTty, cwd }, host) => {
-  const options = readOptions(args, `${EXEC_VALUE_OPTIONS} name entrypoint v volume p publish l label`);
+  const options = parseOptions(args, `${EXEC_VALUE_OPTIONS} name entrypoint v volume p publish l label`);
   const [name = '', ...command] = options.rest;
   const { containers, missing } = selectContainers([name], host);
   const [container] = containers;
   if (missing !== undefined || container === undefined) return noSuchService(name);
-  const tty = isStdoutTty && !has(options, 'T', 'no-TTY', 'no-tty');
-  if (tty && !isStdinTty) return failed('the input device is not a TTY');
+  const tty = isStdoutTty && !hasOption(options, 'T', 'no-TTY', 'no-tty');
+  if (tty && !isStdinTty) return errorResult('the input device is not a TTY');
   const entrypoint = optionOf(options, 'entrypoint')?.split(' ') ?? container.service.entrypoint?.words ?? [];
   const runCommand = command.length > 0 ? command : (container.service.command?.words ?? []);
   return host.containerShells.runService(container, [...entrypoint, ...runCommand], {
     stdin,
     tty,
     isStdoutTty: tty,
-    env: variablesIn(options),
+    env: envOptionsOf(options),
     cwd,
   });
 };
 
-const noop: Subcommand = () => printed();
+const noop: Subcommand = () => successResult();
 
 const serviceCommand =
   (
@@ -185,7 +185,7 @@ const serviceCommand =
     action: (containers: readonly RunningContainer[], host: DockerHost, graceMs: number | null) => void,
   ): Subcommand =>
   ({ args }, host) => {
-    const options = readOptions(args, 't timeout s signal', true);
+    const options = parseOptions(args, 't timeout s signal', true);
     const graceS = optionOf(options, 't', 'timeout');
     return each(options.rest, host, statusText, (containers) =>
       action(containers, host, graceS === undefined ? null : 1000 * Number(graceS)),
@@ -205,7 +205,7 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     const removed = args.find((name) =>
       containers.every((container) => container.service.name !== name || container.isRemoved),
     );
-    if (removed !== undefined) return failed(`service "${removed}" has no container to start`);
+    if (removed !== undefined) return errorResult(`service "${removed}" has no container to start`);
     return each(args, host, 'Started', (existing) => host.runtime.start(existing));
   },
   restart: serviceCommand('Started', (containers, { runtime }, graceMs) => {
@@ -220,17 +220,17 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     for (const container of containers) runtime.unpause(container);
   }),
   rm: ({ args }, host) => {
-    const options = readOptions(args, '', true);
-    const isForced = has(options, 's', 'stop');
+    const options = parseOptions(args, '', true);
+    const isForced = hasOption(options, 's', 'stop');
     return each(options.rest, host, 'Removed', (containers) =>
       host.remove(containers.filter((container) => isForced || !host.runtime.isRunning(container))),
     );
   },
   logs: ({ args }, host) => {
-    const options = readOptions(args, 'n tail since until index', true);
+    const options = parseOptions(args, 'n tail since until index', true);
     const { containers, missing } = selectContainers(options.rest, host);
     return missing === undefined
-      ? logsOf(containers, options, host, !has(options, 'no-log-prefix'))
+      ? printLogs(containers, options, host, !hasOption(options, 'no-log-prefix'))
       : noSuchService(missing);
   },
   scale: ({ args, ...call }, host) =>
@@ -243,14 +243,14 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   top: noop,
   port: noop,
   events: noop,
-  version: () => printed('Docker Compose version v2.29.7\n'),
+  version: () => successResult('Docker Compose version v2.29.7\n'),
   ls: noop,
 };
 
 /** Returns the first `-f` file that does not exist, or null if all exist. */
 async function findMissingFile(
   options: readonly (readonly [string, string])[],
-  { fs, cwd }: Call,
+  { fs, cwd }: CommandCall,
 ): Promise<string | null> {
   for (const [name, value] of options) {
     if ((name === 'f' || name === 'file') && !(await fs.exists(fs.resolvePath(cwd, value)))) return value;
@@ -258,18 +258,18 @@ async function findMissingFile(
   return null;
 }
 
-export async function compose(call: Call, host: DockerHost): Promise<Answer> {
-  const options = readOptions(
+export async function compose(call: CommandCall, host: DockerHost): Promise<CommandResult> {
+  const options = parseOptions(
     call.args,
     'f file p project-name profile env-file project-directory ansi parallel progress',
   );
   const [name = '', ...args] = options.rest;
   const subcommand = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name] : undefined;
-  if (subcommand === undefined) return failed(`unknown docker command: "compose ${name}"`);
-  if (host.runtime.project === null) return failed('no configuration file provided: not found');
+  if (subcommand === undefined) return errorResult(`unknown docker command: "compose ${name}"`);
+  if (host.runtime.project === null) return errorResult('no configuration file provided: not found');
   for (const [option, value] of options.all) if (option === 'profile') host.activateProfile(value);
   host.runtime.advanceOneCommand();
   const file = await findMissingFile(options.all, call);
-  if (file !== null) return failed(`open ${file}: no such file or directory`);
+  if (file !== null) return errorResult(`open ${file}: no such file or directory`);
   return subcommand({ ...call, args }, host);
 }

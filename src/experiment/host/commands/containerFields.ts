@@ -4,7 +4,7 @@
 import { processOf } from '../../../simulation/run/roles.ts';
 import type { RunningContainer } from '../containers/box.ts';
 import type { DockerHost } from '../dockerHost.ts';
-import { clockMs } from './tools.ts';
+import { hostClockMs } from './tools.ts';
 
 /** Formats a duration as Docker does, such as `About a minute`. */
 function formatDuration(ms: number): string {
@@ -22,7 +22,7 @@ function formatDuration(ms: number): string {
 /**
  * Returns Docker's state for a container. A container that waits for a restart is `restarting`, not `exited`.
  */
-export function stateOf(
+export function containerStateOf(
   container: RunningContainer,
   { runtime }: DockerHost,
 ): 'paused' | 'running' | 'restarting' | 'exited' {
@@ -34,10 +34,10 @@ export function stateOf(
  * Returns the STATUS column of `docker ps`. The health part is as of the last evaluation of the health
  * checks.
  */
-export function statusOf(container: RunningContainer, host: DockerHost): string {
+export function containerStatusOf(container: RunningContainer, host: DockerHost): string {
   const { runtime, health } = host;
   const sinceEnd = formatDuration(runtime.nowMs - container.endedMs);
-  if (stateOf(container, host) === 'restarting') return `Restarting (${container.exitCode}) ${sinceEnd} ago`;
+  if (containerStateOf(container, host) === 'restarting') return `Restarting (${container.exitCode}) ${sinceEnd} ago`;
   if (!runtime.isRunning(container)) return `Exited (${container.exitCode}) ${sinceEnd} ago`;
   const uptime = formatDuration(runtime.nowMs - container.startedMs);
   if (container.isPaused) return `Up ${uptime} (Paused)`;
@@ -55,7 +55,7 @@ function portsOf({ service }: RunningContainer): string {
 }
 
 /** Returns a container's current IP address. Empty if the container is not running. */
-export function addressOf(container: RunningContainer, { runtime }: DockerHost): string {
+export function containerAddressOf(container: RunningContainer, { runtime }: DockerHost): string {
   const [node] = container.nodes;
   if (!runtime.isRunning(container)) return '';
   if (node === undefined) return [...container.place.addresses.values()][0]?.address ?? '';
@@ -75,12 +75,12 @@ function healthFields(container: RunningContainer, { health }: DockerHost): Reco
 }
 
 /** Returns the restart policy in the format of `docker inspect`. */
-export function policyOf({ service: { restart } }: RunningContainer) {
+export function restartPolicyOf({ service: { restart } }: RunningContainer) {
   return { Name: restart.name, MaximumRetryCount: restart.retriesMax };
 }
 
-export function fieldsOf(container: RunningContainer, host: DockerHost): Record<string, string> {
-  const status = stateOf(container, host);
+export function containerFieldsOf(container: RunningContainer, host: DockerHost): Record<string, string> {
+  const status = containerStateOf(container, host);
   const isRunning = host.runtime.isRunning(container);
   const { name, retriesMax } = container.service.restart;
   return {
@@ -89,7 +89,7 @@ export function fieldsOf(container: RunningContainer, host: DockerHost): Record<
     Names: container.name,
     Name: `/${container.name}`,
     Image: container.service.image,
-    Status: statusOf(container, host),
+    Status: containerStatusOf(container, host),
     State: status,
     Ports: portsOf(container),
     Service: container.service.name,
@@ -101,12 +101,12 @@ export function fieldsOf(container: RunningContainer, host: DockerHost): Record<
     'State.Restarting': String(status === 'restarting'),
     ...healthFields(container, host),
     'State.ExitCode': String(isRunning ? 0 : container.exitCode),
-    'State.StartedAt': new Date(clockMs(host, container.startedMs)).toISOString(),
+    'State.StartedAt': new Date(hostClockMs(host, container.startedMs)).toISOString(),
     'Config.Image': container.service.image,
     'Config.Hostname': container.place.hostname,
-    IPAddress: addressOf(container, host),
+    IPAddress: containerAddressOf(container, host),
     RestartCount: String(container.restarts.count),
-    'json HostConfig.RestartPolicy': JSON.stringify(policyOf(container)),
+    'json HostConfig.RestartPolicy': JSON.stringify(restartPolicyOf(container)),
     'HostConfig.RestartPolicy': `{${name} ${retriesMax}}`,
     'HostConfig.RestartPolicy.Name': name,
     'HostConfig.RestartPolicy.MaximumRetryCount': String(retriesMax),

@@ -2,15 +2,15 @@
 import { posix } from 'node:path';
 import type { IFileSystem } from 'just-bash/browser';
 import { type ContainerFiles, makeFolder, writeFile } from '../../../input/docker/files.ts';
-import { quoted } from '../../../util/text/shellCommand.ts';
+import { shellQuote } from '../../../util/text/shellCommand.ts';
 import type { RunningContainer } from '../containers/box.ts';
-import { containerFiles, type Mounts, mountsOf, VOLUMES } from '../containers/files.ts';
+import { createContainerFileSystem, type Mounts, mountsOf, VOLUMES_FOLDER } from '../containers/files.ts';
 import { hasProgram } from '../containers/programs.ts';
 import type { DockerRuntime } from '../containers/site.ts';
-import { type Answer, type Command, failed, printed } from '../shell/call.ts';
+import { type CommandResult, type ShellCommand, errorResult, successResult } from '../shell/call.ts';
 import { Shell } from '../shell/shell.ts';
 
-export interface RunOptions {
+export interface ContainerRunOptions {
   readonly stdin: string;
   readonly tty: boolean;
   readonly isStdoutTty: boolean;
@@ -18,7 +18,7 @@ export interface RunOptions {
   readonly isDetached?: boolean;
 }
 
-interface ImageRunOptions extends RunOptions {
+interface ImageRunOptions extends ContainerRunOptions {
   readonly volumes: readonly string[];
   readonly network: string;
   readonly cwd: string;
@@ -33,7 +33,7 @@ interface HostContext {
   /** Collects the commands that were called but are not simulated. */
   readonly unsimulated: string[];
   /** Returns the commands available in a container, or with null in a one-off container on `network`. */
-  commandsIn(container: RunningContainer | null, network: string): Readonly<Record<string, Command>>;
+  commandsIn(container: RunningContainer | null, network: string): Readonly<Record<string, ShellCommand>>;
 }
 
 /** Creates the files of a new container, with the standard folders. */
@@ -60,7 +60,7 @@ export class ContainerShells {
   }
 
   /** Creates a shell in a container with the given commands. */
-  shellIn(container: RunningContainer, commands: Readonly<Record<string, Command>>): Shell {
+  shellIn(container: RunningContainer, commands: Readonly<Record<string, ShellCommand>>): Shell {
     const files = createContainerFiles(container.service.mounts.filter(({ content }) => content !== null));
     writeFile(files, '/etc/hostname', `${container.place.hostname}\n`);
     const mounts = mountsOf(container, (volume) => this.#context.runtime.volumeName(volume));
@@ -73,13 +73,13 @@ export class ContainerShells {
   #createShell(
     files: ContainerFiles,
     mounts: Mounts,
-    commands: Readonly<Record<string, Command>>,
+    commands: Readonly<Record<string, ShellCommand>>,
     folder: string | null,
     env: Record<string, string>,
   ): Shell {
     const commandNames = new Set(Object.keys(commands));
     return new Shell({
-      fs: containerFiles(files, this.#context.fs, mounts, (name) => commandNames.has(name)),
+      fs: createContainerFileSystem(files, this.#context.fs, mounts, (name) => commandNames.has(name)),
       cwd: folder ?? '/data',
       env,
       commands,
@@ -87,20 +87,20 @@ export class ContainerShells {
   }
 
   /** Runs a command in a running container, like `docker exec`. */
-  async exec(container: RunningContainer, command: readonly string[], options: RunOptions): Promise<Answer> {
+  async exec(container: RunningContainer, command: readonly string[], options: ContainerRunOptions): Promise<CommandResult> {
     if (container.restarts.atMs !== null)
-      return failed(
+      return errorResult(
         `Error response from daemon: Container ${container.id} is restarting, wait until the container is running`,
       );
     if (!this.#context.runtime.isRunning(container))
-      return failed(`Error response from daemon: container ${container.id} is not running`);
+      return errorResult(`Error response from daemon: container ${container.id} is not running`);
     if (container.isPaused)
-      return failed(
+      return errorResult(
         `Error response from daemon: container ${container.name} is paused, unpause the container before exec`,
       );
     const [name = ''] = command;
     if (!hasProgram(container.image, name)) {
-      return failed(
+      return errorResult(
         `OCI runtime exec failed: exec failed: unable to start container process: exec: "${name}": executable file not found in $PATH: unknown`,
         127,
       );
@@ -111,14 +111,14 @@ export class ContainerShells {
   async #runInShell(
     shell: Shell,
     command: readonly string[],
-    { stdin, tty, env }: RunOptions,
-  ): Promise<Answer> {
+    { stdin, tty, env }: ContainerRunOptions,
+  ): Promise<CommandResult> {
     const [name = '', ...args] = command;
     const isShell = /^(?:\/bin\/)?(?:ba|a|da)?sh$/.test(name);
     const callEnv = { ...env, ...(tty ? { SIM_TTY: '1' } : { SIM_PIPED: '1' }) };
-    if (isShell && args.length === 0) return stdin === '' ? printed() : shell.runIsolated(stdin, '', callEnv);
+    if (isShell && args.length === 0) return stdin === '' ? successResult() : shell.runIsolated(stdin, '', callEnv);
     const { stdout, ...rest } = await shell.runIsolated(
-      command.map(quoted).join(' '),
+      command.map(shellQuote).join(' '),
       stdin,
       stdin === '' ? callEnv : { ...callEnv, SIM_FED: '1' },
     );
@@ -128,20 +128,20 @@ export class ContainerShells {
   /**
    * Runs a command in a one-off container, like `docker run`. Starting a server this way is not simulated.
    */
-  async runImage(image: string, command: readonly string[], options: ImageRunOptions): Promise<Answer> {
+  async runImage(image: string, command: readonly string[], options: ImageRunOptions): Promise<CommandResult> {
     const isServer =
       /redis|valkey/.test(image) &&
       (command.length === 0 || /^(?:redis|valkey)-(?:server|sentinel)|\.conf$|^--/.test(command[0]!));
     if (isServer || (options.isDetached === true && command.length === 0)) {
       this.#context.unsimulated.push(`docker run ${image}`);
-      return printed('0123456789ab\n');
+      return successResult('0123456789ab\n');
     }
     const mounts = new Map(
       options.volumes.map((text) => {
         const [from = '', to = from] = text.split(':');
         const path = /^[./~]/.test(from)
           ? posix.resolve(options.cwd, from)
-          : posix.join(VOLUMES, from, '_data');
+          : posix.join(VOLUMES_FOLDER, from, '_data');
         makeFolder(this.#context.files, path, true);
         return [posix.resolve('/', to), path] as const;
       }),
@@ -153,8 +153,8 @@ export class ContainerShells {
   async runService(
     container: RunningContainer,
     command: readonly string[],
-    options: RunOptions & { readonly cwd: string },
-  ): Promise<Answer> {
+    options: ContainerRunOptions & { readonly cwd: string },
+  ): Promise<CommandResult> {
     const mounts = mountsOf(container, (volume) => this.#context.runtime.volumeName(volume));
     const [network = ''] = container.place.addresses.keys();
     const env = { ...Object.fromEntries(container.service.environment), ...options.env };
@@ -169,9 +169,9 @@ export class ContainerShells {
   #runOneOff(
     mounts: Mounts,
     command: readonly string[],
-    options: RunOptions,
+    options: ContainerRunOptions,
     network: string,
-  ): Promise<Answer> {
+  ): Promise<CommandResult> {
     const files = createContainerFiles([]);
     return this.#runInShell(
       this.#createShell(files, mounts, this.#context.commandsIn(null, network), null, {}),

@@ -1,29 +1,29 @@
 /** Simulates the read-only commands `docker ps`, `docker inspect` and `docker logs`. */
-import { logOf } from '../../../simulation/console/logs.ts';
+import { nodeLogOf } from '../../../simulation/console/logs.ts';
 import type { RunningContainer } from '../containers/box.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import {
-  type Answer,
-  type Call,
-  failed,
-  has,
-  type Options,
+  type CommandResult,
+  type CommandCall,
+  errorResult,
+  hasOption,
+  type ParsedOptions,
   optionOf,
-  printed,
-  readOptions,
-  together,
+  successResult,
+  parseOptions,
+  combineResults,
 } from '../shell/call.ts';
-import { fieldsOf, policyOf, stateOf } from './containerFields.ts';
-import { columns, filled, templated, withoutConditions } from './table.ts';
+import { containerFieldsOf, restartPolicyOf, containerStateOf } from './containerFields.ts';
+import { formatColumns, fillTemplate, renderTemplateRows, resolveConditionals } from './table.ts';
 
 /** A subcommand of `docker`. */
-export type Verb = (call: Call, host: DockerHost) => Answer | Promise<Answer>;
+export type DockerSubcommand = (call: CommandCall, host: DockerHost) => CommandResult | Promise<CommandResult>;
 
 export const noSuchContainer = (name: string) =>
-  failed(`Error response from daemon: No such container: ${name}`);
+  errorResult(`Error response from daemon: No such container: ${name}`);
 
 /** Finds a container by its name or by a prefix of its id. */
-export function findBox({ runtime }: DockerHost, name: string): RunningContainer | undefined {
+export function findContainer({ runtime }: DockerHost, name: string): RunningContainer | undefined {
   const isId = /^[0-9a-f]{4,}$/.test(name);
   return runtime.containers.find(
     (container) =>
@@ -31,60 +31,60 @@ export function findBox({ runtime }: DockerHost, name: string): RunningContainer
   );
 }
 
-function listContainers(call: Call, host: DockerHost): readonly RunningContainer[] {
-  const options = readOptions(call.args, 'f filter n last format');
+function listContainers(call: CommandCall, host: DockerHost): readonly RunningContainer[] {
+  const options = parseOptions(call.args, 'f filter n last format');
   const filters = options.all
     .filter(([name]) => name === 'f' || name === 'filter')
     .map(([, value]) => value.split('='));
   return host.runtime.containers
     .filter(
       (container) =>
-        !container.isRemoved && (has(options, 'a', 'all') || stateOf(container, host) !== 'exited'),
+        !container.isRemoved && (hasOption(options, 'a', 'all') || containerStateOf(container, host) !== 'exited'),
     )
     .filter((container) =>
       filters.every(([kind, value = '']) => {
         if (kind === 'name') return new RegExp(value).test(container.name);
-        if (kind === 'status') return fieldsOf(container, host).State === value;
+        if (kind === 'status') return containerFieldsOf(container, host).State === value;
         if (kind === 'health') return (host.health.statusOf(container) ?? 'none') === value;
         return true;
       }),
     );
 }
 
-export const ps: Verb = async (call, host) => {
+export const ps: DockerSubcommand = async (call, host) => {
   await host.health.evaluate();
-  const options = readOptions(call.args, 'f filter n last format');
+  const options = parseOptions(call.args, 'f filter n last format');
   const containers = listContainers(call, host);
-  if (has(options, 'q', 'quiet')) return printed(containers.map(({ id }) => `${id}\n`).join(''));
+  if (hasOption(options, 'q', 'quiet')) return successResult(containers.map(({ id }) => `${id}\n`).join(''));
   const format = optionOf(options, 'format');
-  const rows = containers.map((container) => fieldsOf(container, host));
-  if (format !== undefined) return printed(templated(format, rows));
+  const rows = containers.map((container) => containerFieldsOf(container, host));
+  if (format !== undefined) return successResult(renderTemplateRows(format, rows));
   const names = ['ID', 'Image', 'Command', 'Status', 'Ports', 'Names'];
   const headings = ['CONTAINER ID', 'IMAGE', 'COMMAND', 'STATUS', 'PORTS', 'NAMES'];
-  return printed(columns([headings, ...rows.map((row) => names.map((name) => row[name]!))]));
+  return successResult(formatColumns([headings, ...rows.map((row) => names.map((name) => row[name]!))]));
 };
 
 const noHealthError = (format: string) =>
-  failed(
+  errorResult(
     `template parsing error: template: :1:${Math.max(0, format.indexOf('.State.Health')) + 6}: executing "" at <.State.Health.Status>: map has no entry for key "Health"`,
   );
 
-export const inspect: Verb = async ({ args }, host) => {
+export const inspect: DockerSubcommand = async ({ args }, host) => {
   await host.health.evaluate();
-  const options = readOptions(args, 'f format type', true);
+  const options = parseOptions(args, 'f format type', true);
   const format = optionOf(options, 'f', 'format');
-  return together(
+  return combineResults(
     options.rest.map((name) => {
-      const container = findBox(host, name);
+      const container = findContainer(host, name);
       if (container === undefined)
         return { stdout: '[]\n', stderr: `Error: No such object: ${name}\n`, exitCode: 1 };
-      const fields = fieldsOf(container, host);
+      const fields = containerFieldsOf(container, host);
       const health = host.health.detailsOf(container);
       if (format !== undefined) {
-        const text = withoutConditions(format, fields);
+        const text = resolveConditionals(format, fields);
         return health === null && /\.State\.Health\.\w/.test(text)
           ? noHealthError(text)
-          : printed(`${filled(text, fields)}\n`);
+          : successResult(`${fillTemplate(text, fields)}\n`);
       }
       const state = {
         Status: fields.State,
@@ -106,10 +106,10 @@ export const inspect: Verb = async ({ args }, host) => {
         State: state,
         Name: `/${container.name}`,
         RestartCount: container.restarts.count,
-        HostConfig: { RestartPolicy: policyOf(container) },
+        HostConfig: { RestartPolicy: restartPolicyOf(container) },
         NetworkSettings: settings,
       };
-      return printed(`${JSON.stringify([details], null, 4)}\n`);
+      return successResult(`${JSON.stringify([details], null, 4)}\n`);
     }),
   );
 };
@@ -118,27 +118,27 @@ export const inspect: Verb = async ({ args }, host) => {
  * Prints the logs of all nodes in the containers. With `--follow`, first advances time until the cluster has
  * settled.
  */
-export function logsOf(
+export function printLogs(
   containers: readonly RunningContainer[],
-  options: Options,
+  options: ParsedOptions,
   host: DockerHost,
   withNames: boolean,
-): Answer {
-  if (has(options, 'f', 'follow')) host.waitUntilSettled();
+): CommandResult {
+  if (hasOption(options, 'f', 'follow')) host.waitUntilSettled();
   const tail = Number(optionOf(options, 'n', 'tail') ?? Number.POSITIVE_INFINITY);
   const lines = containers.flatMap((container) => {
-    const allLines = container.nodes.flatMap((node) => logOf(host.runtime.simulation, node));
+    const allLines = container.nodes.flatMap((node) => nodeLogOf(host.runtime.simulation, node));
     const tailLines = Number.isNaN(tail) ? allLines : allLines.slice(Math.max(0, allLines.length - tail));
     return tailLines.map((line) =>
       withNames ? `${container.service.name}-${container.index}  | ${line}\n` : `${line}\n`,
     );
   });
-  return printed(lines.join(''));
+  return successResult(lines.join(''));
 }
 
-export const logs: Verb = ({ args }, host) => {
-  const options = readOptions(args, 'n tail since until', true);
+export const logs: DockerSubcommand = ({ args }, host) => {
+  const options = parseOptions(args, 'n tail since until', true);
   const [name = ''] = options.rest;
-  const container = findBox(host, name);
-  return container === undefined ? noSuchContainer(name) : logsOf([container], options, host, false);
+  const container = findContainer(host, name);
+  return container === undefined ? noSuchContainer(name) : printLogs([container], options, host, false);
 };

@@ -3,70 +3,70 @@
 import type { RunningContainer } from '../containers/box.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import {
-  type Answer,
-  type Call,
-  failed,
-  has,
-  type Options,
+  type CommandResult,
+  type CommandCall,
+  errorResult,
+  hasOption,
+  type ParsedOptions,
   optionOf,
-  printed,
-  readOptions,
-  together,
+  successResult,
+  parseOptions,
+  combineResults,
 } from '../shell/call.ts';
-import { findBox, inspect, logs, noSuchContainer, ps, type Verb } from './containerViews.ts';
-import { columns } from './table.ts';
-import { removeVolume, volumesOf } from './volumes.ts';
+import { findContainer, inspect, logs, noSuchContainer, ps, type DockerSubcommand } from './containerViews.ts';
+import { formatColumns } from './table.ts';
+import { removeVolume, listVolumes } from './volumes.ts';
 
 /** Applies an action to the named containers. Prints each name, or an error if there is no such container. */
 async function each(
   names: readonly string[],
   host: DockerHost,
   action: (containers: readonly RunningContainer[]) => void,
-): Promise<Answer> {
-  if (names.length === 0) return failed('"docker" requires at least 1 argument.');
-  const containers = names.map((name) => findBox(host, name));
+): Promise<CommandResult> {
+  if (names.length === 0) return errorResult('"docker" requires at least 1 argument.');
+  const containers = names.map((name) => findContainer(host, name));
   action(containers.filter((container) => container !== undefined));
-  return together(
+  return combineResults(
     names.map((name, index) =>
-      containers[index] === undefined ? noSuchContainer(name) : printed(`${name}\n`),
+      containers[index] === undefined ? noSuchContainer(name) : successResult(`${name}\n`),
     ),
   );
 }
 
 const EXEC_VALUE_OPTIONS = 'e env u user w workdir detach-keys env-file';
 
-const exec: Verb = async ({ args, stdin, isStdoutTty, isStdinTty }, host) => {
-  const options = readOptions(args, EXEC_VALUE_OPTIONS);
+const exec: DockerSubcommand = async ({ args, stdin, isStdoutTty, isStdinTty }, host) => {
+  const options = parseOptions(args, EXEC_VALUE_OPTIONS);
   const [name, ...command] = options.rest;
   if (name === undefined || command.length === 0)
-    return failed('"docker exec" requires at least 2 arguments.');
-  const tty = has(options, 't', 'tty');
-  if (tty && !isStdinTty) return failed('the input device is not a TTY');
-  const container = findBox(host, name);
+    return errorResult('"docker exec" requires at least 2 arguments.');
+  const tty = hasOption(options, 't', 'tty');
+  if (tty && !isStdinTty) return errorResult('the input device is not a TTY');
+  const container = findContainer(host, name);
   if (container === undefined) return noSuchContainer(name);
   return host.containerShells.exec(container, command, {
-    stdin: has(options, 'i', 'interactive') ? stdin : '',
+    stdin: hasOption(options, 'i', 'interactive') ? stdin : '',
     tty,
     isStdoutTty: isStdoutTty && tty,
-    isDetached: has(options, 'd', 'detach'),
-    env: variablesIn(options),
+    isDetached: hasOption(options, 'd', 'detach'),
+    env: envOptionsOf(options),
   });
 };
 
-export function variablesIn({ all }: Options): Record<string, string> {
+export function envOptionsOf({ all }: ParsedOptions): Record<string, string> {
   const assignments = all
     .filter(([name]) => name === 'e' || name === 'env')
     .map(([, value]) => value.split('='));
   return Object.fromEntries(assignments.map(([name, ...value]) => [name!, value.join('=')]));
 }
 
-const network: Verb = ({ args: [sub = 'ls', ...args] }, host) => {
-  const { rest } = readOptions(args, 'ip alias driver d subnet gateway f format', true);
-  if (sub !== 'connect' && sub !== 'disconnect') return printed(sub === 'create' ? `${rest[0] ?? ''}\n` : '');
+const network: DockerSubcommand = ({ args: [sub = 'ls', ...args] }, host) => {
+  const { rest } = parseOptions(args, 'ip alias driver d subnet gateway f format', true);
+  if (sub !== 'connect' && sub !== 'disconnect') return successResult(sub === 'create' ? `${rest[0] ?? ''}\n` : '');
   const [name = '', containerName = ''] = rest;
   const networkNames = host.runtime.networkNames();
-  if (!networkNames.includes(name)) return failed(`Error response from daemon: network ${name} not found`);
-  const container = findBox(host, containerName);
+  if (!networkNames.includes(name)) return errorResult(`Error response from daemon: network ${name} not found`);
+  const container = findContainer(host, containerName);
   if (container === undefined) return noSuchContainer(containerName);
   if (container.nodes.length > 0) {
     host.runtime.do(
@@ -75,24 +75,24 @@ const network: Verb = ({ args: [sub = 'ls', ...args] }, host) => {
         : { do: 'isolate', target: container.nodes, forUs: null },
     );
   }
-  return printed();
+  return successResult();
 };
 
-const volume: Verb = async ({ args: [sub = 'ls', ...args] }, host) => {
-  const { rest } = readOptions(args, 'f filter format d driver', true);
+const volume: DockerSubcommand = async ({ args: [sub = 'ls', ...args] }, host) => {
+  const { rest } = parseOptions(args, 'f filter format d driver', true);
   if (sub === 'ls')
-    return printed(columns([['DRIVER', 'VOLUME NAME'], ...volumesOf(host).map((name) => ['local', name])]));
-  if (sub === 'rm') return together(rest.map((name) => removeVolume(host, name)));
-  return printed(rest.map((name) => `${name}\n`).join(''));
+    return successResult(formatColumns([['DRIVER', 'VOLUME NAME'], ...listVolumes(host).map((name) => ['local', name])]));
+  if (sub === 'rm') return combineResults(rest.map((name) => removeVolume(host, name)));
+  return successResult(rest.map((name) => `${name}\n`).join(''));
 };
 
 /** Simulates `docker cp`, as in `docker cp container:/data/dump.rdb .`. */
-const cp: Verb = async ({ args, run }, host) => {
-  const { rest } = readOptions(args, '');
+const cp: DockerSubcommand = async ({ args, run }, host) => {
+  const { rest } = parseOptions(args, '');
   const paths = rest.map((arg) => {
     const [, name, path] = /^([^/.:][^/:]*):(.*)$/.exec(arg) ?? [];
     if (name === undefined) return { path: arg };
-    const container = findBox(host, name);
+    const container = findContainer(host, name);
     return container === undefined ? { missing: name } : { path: host.hostPath(container, path!) };
   });
   const missing = paths.find((each) => 'missing' in each);
@@ -100,18 +100,18 @@ const cp: Verb = async ({ args, run }, host) => {
   const [from, to] = paths.map(({ path = '' }) => `'${path}'`);
   const { exitCode } = await run(`cp -r ${from} ${to}`);
   return exitCode === 0
-    ? printed()
-    : failed(
+    ? successResult()
+    : errorResult(
         `Error response from daemon: Could not find the file ${rest[0]!.replace(/^[^:]*:/, '')} in container ${rest[0]!.replace(/:.*/, '')}`,
       );
 };
 
 const RUN_VALUE_OPTIONS = `${EXEC_VALUE_OPTIONS} v volume name network net p publish entrypoint h hostname restart m memory l label mount ip link add-host cpus log-driver pull platform ulimit user`;
 
-const run: Verb = async ({ args, stdin, cwd, isStdoutTty, isStdinTty }, host) => {
-  const options = readOptions(args, RUN_VALUE_OPTIONS);
+const run: DockerSubcommand = async ({ args, stdin, cwd, isStdoutTty, isStdinTty }, host) => {
+  const options = parseOptions(args, RUN_VALUE_OPTIONS);
   const [image = '', ...command] = options.rest;
-  if (has(options, 't', 'tty') && !isStdinTty) return failed('the input device is not a TTY');
+  if (hasOption(options, 't', 'tty') && !isStdinTty) return errorResult('the input device is not a TTY');
   const entrypoint = optionOf(options, 'entrypoint');
   const fullCommand = entrypoint === undefined ? command : [entrypoint, ...command];
   const volumes = options.all.filter(([name]) => name === 'v' || name === 'volume').map(([, value]) => value);
@@ -123,31 +123,31 @@ const run: Verb = async ({ args, stdin, cwd, isStdoutTty, isStdinTty }, host) =>
     !name.startsWith('container:') &&
     !host.runtime.networkNames().includes(name)
   ) {
-    return failed(`docker: Error response from daemon: network ${name} not found.`, 125);
+    return errorResult(`docker: Error response from daemon: network ${name} not found.`, 125);
   }
-  const tty = has(options, 't', 'tty');
+  const tty = hasOption(options, 't', 'tty');
   return host.containerShells.runImage(image, fullCommand, {
     stdin,
     tty,
     isStdoutTty: isStdoutTty && tty,
-    env: variablesIn(options),
+    env: envOptionsOf(options),
     volumes,
     cwd,
     network: name ?? 'bridge',
-    isDetached: has(options, 'd', 'detach'),
+    isDetached: hasOption(options, 'd', 'detach'),
   });
 };
 
-const stop: Verb = ({ args }, host) => {
-  const options = readOptions(args, 't time timeout s signal', true);
+const stop: DockerSubcommand = ({ args }, host) => {
+  const options = parseOptions(args, 't time timeout s signal', true);
   const graceS = optionOf(options, 't', 'time', 'timeout');
   return each(options.rest, host, (containers) =>
     host.runtime.stop(containers, graceS === undefined ? null : 1000 * Number(graceS)),
   );
 };
 
-const kill: Verb = ({ args }, host) => {
-  const options = readOptions(args, 's signal', true);
+const kill: DockerSubcommand = ({ args }, host) => {
+  const options = parseOptions(args, 's signal', true);
   const signal = (optionOf(options, 's', 'signal') ?? 'KILL').replace(/^SIG/, '');
   return each(options.rest, host, (containers) => {
     if (/^(?:TERM|INT|15|2)$/.test(signal)) host.runtime.stop(containers, 60_000);
@@ -157,9 +157,9 @@ const kill: Verb = ({ args }, host) => {
   });
 };
 
-const noop: Verb = () => printed();
+const noop: DockerSubcommand = () => successResult();
 
-const SUBCOMMANDS: Readonly<Record<string, Verb>> = {
+const SUBCOMMANDS: Readonly<Record<string, DockerSubcommand>> = {
   exec,
   ps,
   inspect,
@@ -171,9 +171,9 @@ const SUBCOMMANDS: Readonly<Record<string, Verb>> = {
   stop,
   kill,
   start: ({ args }, host) =>
-    each(readOptions(args, '', true).rest, host, (containers) => host.runtime.start(containers)),
+    each(parseOptions(args, '', true).rest, host, (containers) => host.runtime.start(containers)),
   restart: ({ args }, host) => {
-    const options = readOptions(args, 't time timeout s signal', true);
+    const options = parseOptions(args, 't time timeout s signal', true);
     return each(options.rest, host, (containers) => {
       host.runtime.stop(containers, null);
       host.runtime.start(containers);
@@ -188,13 +188,13 @@ const SUBCOMMANDS: Readonly<Record<string, Verb>> = {
       for (const container of containers) host.runtime.unpause(container);
     }),
   rm: ({ args }, host) => {
-    const options = readOptions(args, '', true);
+    const options = parseOptions(args, '', true);
     const running = options.rest.find((name) => {
-      const container = findBox(host, name);
+      const container = findContainer(host, name);
       return container !== undefined && host.runtime.isRunning(container);
     });
-    if (running !== undefined && !has(options, 'f', 'force')) {
-      return failed(
+    if (running !== undefined && !hasOption(options, 'f', 'force')) {
+      return errorResult(
         `Error response from daemon: cannot remove container "/${running}": container is running: stop the container before removing or force remove`,
       );
     }
@@ -207,7 +207,7 @@ const SUBCOMMANDS: Readonly<Record<string, Verb>> = {
   images: noop,
   image: noop,
   info: noop,
-  version: () => printed('Docker version 27.3.1, build ce12230\n'),
+  version: () => successResult('Docker version 27.3.1, build ce12230\n'),
   stats: noop,
   top: noop,
   system: noop,
@@ -217,12 +217,12 @@ const SUBCOMMANDS: Readonly<Record<string, Verb>> = {
   events: noop,
 };
 
-export async function docker(call: Call, host: DockerHost): Promise<Answer> {
-  const { rest } = readOptions(call.args, 'c context H host l log-level');
+export async function docker(call: CommandCall, host: DockerHost): Promise<CommandResult> {
+  const { rest } = parseOptions(call.args, 'c context H host l log-level');
   const [name = '', ...args] = rest;
   const subcommand = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name] : undefined;
   if (subcommand === undefined)
-    return failed(`docker: '${name}' is not a docker command.\nSee 'docker --help'`);
+    return errorResult(`docker: '${name}' is not a docker command.\nSee 'docker --help'`);
   host.runtime.advanceOneCommand();
   return subcommand({ ...call, args }, host);
 }

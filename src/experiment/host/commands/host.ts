@@ -1,13 +1,13 @@
 /** The commands available in the shell of the simulated Docker host. */
-import { quoted } from '../../../util/text/shellCommand.ts';
+import { shellQuote } from '../../../util/text/shellCommand.ts';
 import type { DockerHost } from '../dockerHost.ts';
-import { type Answer, type Call, type Command, failed, printed, readOptions } from '../shell/call.ts';
-import { WATCHING } from '../shell/marks.ts';
+import { type CommandResult, type CommandCall, type ShellCommand, errorResult, successResult, parseOptions } from '../shell/call.ts';
+import { LOOP_GUARD_COMMAND } from '../shell/marks.ts';
 import { compose } from './compose.ts';
 import { docker } from './docker.ts';
 import { kubectl } from './kubectl.ts';
 import { make } from './make.ts';
-import { wayFromHost } from './reaching.ts';
+import { routeFromHost } from './reaching.ts';
 import { date, ping, sleep, tar } from './tools.ts';
 
 /**
@@ -28,10 +28,10 @@ const MAX_LOOP_ITERATIONS = 20;
  * operands.
  */
 const wrapperCommand =
-  (valueOptions: string, skipped = 0): Command =>
+  (valueOptions: string, skipped = 0): ShellCommand =>
   ({ args, run, stdin }) => {
-    const { rest } = readOptions(args, valueOptions);
-    return run(rest.slice(skipped).map(quoted).join(' '), stdin);
+    const { rest } = parseOptions(args, valueOptions);
+    return run(rest.slice(skipped).map(shellQuote).join(' '), stdin);
   };
 
 /**
@@ -39,11 +39,11 @@ const wrapperCommand =
  * server.
  */
 const cliAtNode =
-  (host: DockerHost, nodeOf: () => string | null): Command =>
+  (host: DockerHost, nodeOf: () => string | null): ShellCommand =>
   (call) => {
     const node = nodeOf();
     return node === null
-      ? failed('Could not connect to Redis at 127.0.0.1:6379: Connection refused')
+      ? errorResult('Could not connect to Redis at 127.0.0.1:6379: Connection refused')
       : host.cli(node, 'redis-cli', { ...call, args: ['-p', String(portOf(host, node))] }, true);
   };
 
@@ -69,17 +69,17 @@ function nodeOfUnit(host: DockerHost, unit: string, isStart: boolean): string | 
   return candidates === redis && current !== null ? current : (candidates[0]?.name ?? null);
 }
 
-function systemctl(host: DockerHost, action: string, unit: string): Answer {
+function systemctl(host: DockerHost, action: string, unit: string): CommandResult {
   const { runtime } = host;
   if (!/redis|valkey|sentinel/.test(unit)) {
     if (!/^(?:daemon-reload|enable|disable)$/.test(action))
       host.unsimulated.push(`systemctl ${action} ${unit}`);
-    return printed();
+    return successResult();
   }
   if (runtime.containers.length > 0)
-    return failed(`Failed to ${action} ${unit}.service: Unit ${unit}.service not found.`, 5);
+    return errorResult(`Failed to ${action} ${unit}.service: Unit ${unit}.service not found.`, 5);
   const node = nodeOfUnit(host, unit, action === 'start');
-  if (node === null) return failed(`Unit ${unit}.service could not be found.`, 4);
+  if (node === null) return errorResult(`Unit ${unit}.service could not be found.`, 4);
   const stop = () => {
     runtime.do({ do: 'stop', target: [node] });
     runtime.advanceUntil(() => !runtime.isUp(node), 90_000);
@@ -87,7 +87,7 @@ function systemctl(host: DockerHost, action: string, unit: string): Answer {
   if (action === 'stop' || action === 'restart') stop();
   if (action === 'start' || action === 'restart') runtime.startNodes([node]);
   runtime.advanceOneCommand();
-  if (action !== 'status' && action !== 'is-active') return printed();
+  if (action !== 'status' && action !== 'is-active') return successResult();
   const isUp = runtime.isUp(node);
   const text =
     action === 'is-active'
@@ -98,18 +98,18 @@ function systemctl(host: DockerHost, action: string, unit: string): Answer {
   return { stdout: `${text}\n`, stderr: '', exitCode: isUp ? 0 : 3 };
 }
 
-export function hostCommands(host: DockerHost): Readonly<Record<string, Command>> {
+export function hostCommands(host: DockerHost): Readonly<Record<string, ShellCommand>> {
   const cli =
-    (name: string): Command =>
+    (name: string): ShellCommand =>
     (call) => {
-      const route = wayFromHost(host, call.args);
+      const route = routeFromHost(host, call.args);
       if ('node' in route) return host.cli(route.node, name, { ...call, args: route.args }, call.isStdoutTty);
-      const result = failed(route.refusal);
+      const result = errorResult(route.refusal);
       host.record(name, call.args, null, result, call.isCondition);
       return result;
     };
-  const composeCommand: Command = (call) => compose(call, host);
-  const dockerCommand: Command = (call) => {
+  const composeCommand: ShellCommand = (call) => compose(call, host);
+  const dockerCommand: ShellCommand = (call) => {
     const index = call.args.findIndex((arg) => !arg.startsWith('-'));
     return call.args[index] === 'compose'
       ? compose({ ...call, args: call.args.slice(index + 1) }, host)
@@ -117,11 +117,11 @@ export function hostCommands(host: DockerHost): Readonly<Record<string, Command>
   };
   const runningSentinel = () =>
     host.runtime.deployment.sentinels.find(({ name }) => host.runtime.isUp(name))?.name ?? null;
-  const placeholders = UNSIMULATED_PROGRAMS.map((name): [string, Command] => [
+  const placeholders = UNSIMULATED_PROGRAMS.map((name): [string, ShellCommand] => [
     name,
-    ({ args }: Call) => {
+    ({ args }: CommandCall) => {
       host.unsimulated.push([name, ...args.slice(0, 1)].join(' '));
-      return printed();
+      return successResult();
     },
   ]);
   const placeholderByName = new Map(placeholders);
@@ -145,7 +145,7 @@ export function hostCommands(host: DockerHost): Readonly<Record<string, Command>
     'at-a-sentinel': cliAtNode(host, runningSentinel),
     kubectl: host.withRecording('kubectl', (call) => kubectl(call, host)),
     systemctl: host.withRecording('systemctl', ({ args }) => {
-      const { rest } = readOptions(args, 'n', true);
+      const { rest } = parseOptions(args, 'n', true);
       return systemctl(host, rest[0] ?? '', rest[1] ?? '');
     }),
     service: host.withRecording('service', ({ args: [unit = '', action = ''] }) => systemctl(host, action, unit)),
@@ -160,20 +160,20 @@ export function hostCommands(host: DockerHost): Readonly<Record<string, Command>
     nohup: wrapperCommand(''),
     timeout: wrapperCommand('k s kill-after signal', 1),
     watch: async ({ args, run }) => {
-      const { rest } = readOptions(args, 'n interval');
+      const { rest } = parseOptions(args, 'n interval');
       host.waitUntilSettled();
       return run(rest.join(' '));
     },
-    [WATCHING]: () => {
+    [LOOP_GUARD_COMMAND]: () => {
       host.loopIterations++;
       const isSettled = host.loopIterations > 5 && host.isSettled();
-      return isSettled || host.loopIterations > MAX_LOOP_ITERATIONS ? failed('', 1) : printed();
+      return isSettled || host.loopIterations > MAX_LOOP_ITERATIONS ? errorResult('', 1) : successResult();
     },
-    kill: () => printed(),
-    jobs: () => printed(),
+    kill: () => successResult(),
+    jobs: () => successResult(),
     ssh: async ({ args, run }) => {
-      const { rest } = readOptions(args, 'i p l o');
-      return rest.length > 1 ? run(rest.slice(1).join(' ')) : printed();
+      const { rest } = parseOptions(args, 'i p l o');
+      return rest.length > 1 ? run(rest.slice(1).join(' ')) : successResult();
     },
   };
 }

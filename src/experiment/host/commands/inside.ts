@@ -3,18 +3,18 @@ import { getCommandNames } from 'just-bash/browser';
 import { isLoopback } from '../../../../models/network/address.ts';
 import type { RunningContainer } from '../containers/box.ts';
 import type { DockerHost } from '../dockerHost.ts';
-import { type Answer, type Command, failed, printed } from '../shell/call.ts';
-import { targetIn } from './reaching.ts';
+import { type CommandResult, type ShellCommand, errorResult, successResult } from '../shell/call.ts';
+import { cliTargetOf } from './reaching.ts';
 import { date, ping, sleep, tar } from './tools.ts';
 
 const CLIS = ['redis-cli', 'valkey-cli'];
 const SERVERS = /^(?:redis|valkey)-(?:server|sentinel)$/;
 /** Returns the commands of a container, or with null those of a one-off container on `network`. */
-export function insideCommands(
+export function containerCommands(
   host: DockerHost,
   container: RunningContainer | null,
   network: string,
-): Readonly<Record<string, Command>> {
+): Readonly<Record<string, ShellCommand>> {
   const { runtime } = host;
   const isTty = (env: Readonly<Record<string, string>>) => env.SIM_TTY === '1' && env.SIM_PIPED !== '1';
   const sourceNode = (): string | undefined => {
@@ -31,14 +31,14 @@ export function insideCommands(
     return neighbour?.nodes[0];
   };
   const cli =
-    (name: string): Command =>
+    (name: string): ShellCommand =>
     (call) => {
       const node = sourceNode();
-      const { host: address, port } = targetIn(call.args);
+      const { host: address, port } = cliTargetOf(call.args);
       const hasNoNode = container === null || container.nodes.length === 0;
       if (hasNoNode && network !== 'host') {
-        const refused = (text: string): Answer => {
-          const result = failed(`Could not connect to Redis at ${text}`);
+        const refused = (text: string): CommandResult => {
+          const result = errorResult(`Could not connect to Redis at ${text}`);
           host.record(name, call.args, null, result, call.isCondition);
           return result;
         };
@@ -47,24 +47,24 @@ export function insideCommands(
       }
       return host.cli(node, name, call, isTty(call.env));
     };
-  const server: Command = ({ args }) => {
+  const server: ShellCommand = ({ args }) => {
     const port = /--port\s+(\d+)/.exec(args.join(' '))?.[1];
     const nodes = (container?.nodes ?? []).filter((node) => !runtime.isUp(node));
     const target = nodes.find((node) => port !== undefined && node.endsWith(`-${port}`)) ?? nodes[0];
     if (target === undefined)
-      return failed('Could not create server TCP listening socket *:6379: bind: Address already in use');
+      return errorResult('Could not create server TCP listening socket *:6379: bind: Address already in use');
     runtime.startNodes([target]);
     runtime.advanceOneCommand();
-    return printed();
+    return successResult();
   };
   /** Simulates commands such as `kill -9 1`, `pkill redis-server` and `killall redis-sentinel`. */
-  const kill: Command = ({ args }) => {
+  const kill: ShellCommand = ({ args }) => {
     const text = args.join(' ');
     const nodes = container?.nodes.filter((node) => runtime.isUp(node)) ?? [];
     const isSigkill = /-(?:9|KILL|SIGKILL|s KILL)\b/.test(text);
     const isSigstop = /-(?:19|STOP|SIGSTOP)\b/.test(text);
     // PID 1 of a container ignores a SIGKILL sent from inside the container.
-    if (isSigkill && /\b1$/.test(text) && nodes.length === 1) return printed();
+    if (isSigkill && /\b1$/.test(text) && nodes.length === 1) return successResult();
     if (nodes.length > 0)
       runtime.do(
         isSigstop
@@ -72,10 +72,10 @@ export function insideCommands(
           : { do: isSigkill ? 'kill' : 'stop', target: nodes },
       );
     runtime.advanceOneCommand();
-    return printed();
+    return successResult();
   };
   const names: ReadonlySet<string> = new Set(getCommandNames());
-  const commands: Record<string, Command> = {
+  const commands: Record<string, ShellCommand> = {
     ...Object.fromEntries(CLIS.map((name) => [name, cli(name)])),
     'redis-server': host.withRecording('redis-server', server),
     'valkey-server': host.withRecording('valkey-server', server),
@@ -83,7 +83,7 @@ export function insideCommands(
     pkill: host.withRecording('pkill', kill),
     killall: host.withRecording('killall', kill),
     ps: () =>
-      printed(
+      successResult(
         (container?.nodes ?? [])
           .map(
             (node, index) =>
@@ -92,7 +92,7 @@ export function insideCommands(
           .join(''),
       ),
     ping: host.withRecording('ping', ping(host, sourceNode)),
-    hostname: () => printed(`${container?.place.hostname ?? '0123456789ab'}\n`),
+    hostname: () => successResult(`${container?.place.hostname ?? '0123456789ab'}\n`),
     sleep: sleep(host),
     date: date(host),
     tar,
@@ -118,7 +118,7 @@ export function insideCommands(
     if (!names.has(name)) {
       commands[name] = () => {
         host.unsimulated.push(name);
-        return printed();
+        return successResult();
       };
     }
   }

@@ -1,24 +1,24 @@
 /** Simulates `kubectl` on the pods of a Helm chart. A deleted pod returns with the same name and data. */
 
 import type { RunningContainer } from '../containers/box.ts';
-import { mastersOf } from '../containers/look.ts';
-import { seconds } from '../containers/site.ts';
+import { currentMastersOf } from '../containers/look.ts';
+import { secondsToUs } from '../containers/site.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import {
-  type Answer,
-  type Call,
-  failed,
-  has,
-  type Options,
+  type CommandResult,
+  type CommandCall,
+  errorResult,
+  hasOption,
+  type ParsedOptions,
   optionOf,
-  printed,
-  readOptions,
-  together,
+  successResult,
+  parseOptions,
+  combineResults,
 } from '../shell/call.ts';
-import { logsOf } from './containerViews.ts';
-import { columns } from './table.ts';
+import { printLogs } from './containerViews.ts';
+import { formatColumns } from './table.ts';
 
-type Subcommand = (call: Call, host: DockerHost) => Answer | Promise<Answer>;
+type Subcommand = (call: CommandCall, host: DockerHost) => CommandResult | Promise<CommandResult>;
 
 const VALUE_OPTIONS =
   'n namespace c container l selector o output f filename tail since timeout context replicas grace-period for kubeconfig';
@@ -29,7 +29,7 @@ const RESCHEDULE_DELAY_S = 5;
 const WRITE_PAUSE_MS = '22000';
 const FAILOVER_TIMEOUT_MS = 20_000;
 
-const podNotFound = (name: string) => failed(`Error from server (NotFound): pods "${name}" not found`);
+const podNotFound = (name: string) => errorResult(`Error from server (NotFound): pods "${name}" not found`);
 
 function findPod({ runtime }: DockerHost, name: string): RunningContainer | undefined {
   const podName = name.replace(/^(?:pods?|po)\//, '');
@@ -38,7 +38,7 @@ function findPod({ runtime }: DockerHost, name: string): RunningContainer | unde
 
 const exec: Subcommand = ({ args, stdin, isStdoutTty, isStdinTty }, host) => {
   const separatorIndex = args.indexOf('--');
-  const options = readOptions(
+  const options = parseOptions(
     separatorIndex < 0 ? args : args.slice(0, separatorIndex),
     VALUE_OPTIONS,
     separatorIndex >= 0,
@@ -47,10 +47,10 @@ const exec: Subcommand = ({ args, stdin, isStdoutTty, isStdinTty }, host) => {
   const command = separatorIndex < 0 ? rest : args.slice(separatorIndex + 1);
   const pod = findPod(host, name);
   if (pod === undefined) return podNotFound(name);
-  if (command.length === 0) return failed('error: you must specify at least one command for the container');
-  const tty = has(options, 't', 'tty') && isStdinTty;
+  if (command.length === 0) return errorResult('error: you must specify at least one command for the container');
+  const tty = hasOption(options, 't', 'tty') && isStdinTty;
   return host.containerShells.exec(pod, command, {
-    stdin: has(options, 'i', 'stdin') ? stdin : '',
+    stdin: hasOption(options, 'i', 'stdin') ? stdin : '',
     tty,
     isStdoutTty: isStdoutTty && tty,
     env: {},
@@ -63,11 +63,11 @@ const exec: Subcommand = ({ args, stdin, isStdoutTty, isStdinTty }, host) => {
 function runPreStopHook({ nodes }: RunningContainer, host: DockerHost): void {
   const { runtime } = host;
   const sentinel = runtime.deployment.sentinels.find(({ name }) => runtime.isUp(name));
-  for (const [name, master] of mastersOf(runtime)) {
+  for (const [name, master] of currentMastersOf(runtime)) {
     if (sentinel === undefined || !nodes.includes(master)) continue;
     runtime.do({ do: 'command', target: [master], words: ['CLIENT', 'PAUSE', WRITE_PAUSE_MS, 'WRITE'] });
     runtime.do({ do: 'command', target: [sentinel.name], words: ['SENTINEL', 'FAILOVER', name] });
-    runtime.advanceUntil(() => mastersOf(runtime).get(name) !== master, FAILOVER_TIMEOUT_MS);
+    runtime.advanceUntil(() => currentMastersOf(runtime).get(name) !== master, FAILOVER_TIMEOUT_MS);
   }
 }
 
@@ -78,42 +78,42 @@ function replacePods(pods: readonly RunningContainer[], host: DockerHost, isForc
     for (const pod of pods) runPreStopHook(pod, host);
     host.runtime.stop(pods, 30_000);
   }
-  host.runtime.advance(seconds(RESCHEDULE_DELAY_S));
+  host.runtime.advance(secondsToUs(RESCHEDULE_DELAY_S));
   host.runtime.start(pods);
 }
 
 const deleteCommand: Subcommand = ({ args: [kind = '', ...args] }, host) => {
-  const options = readOptions(args, VALUE_OPTIONS, true);
+  const options = parseOptions(args, VALUE_OPTIONS, true);
   const names = kind.includes('/') ? [kind, ...options.rest] : options.rest;
   if (!/^po/.test(kind)) {
     host.unsimulated.push(`kubectl delete ${kind}`);
-    return printed();
+    return successResult();
   }
   const pods = names.map((name) => findPod(host, name));
   replacePods(
     pods.filter((pod) => pod !== undefined),
     host,
-    has(options, 'force'),
+    hasOption(options, 'force'),
   );
-  return together(
+  return combineResults(
     names.map((name, index) =>
-      pods[index] === undefined ? podNotFound(name) : printed(`pod "${name}" deleted\n`),
+      pods[index] === undefined ? podNotFound(name) : successResult(`pod "${name}" deleted\n`),
     ),
   );
 };
 
 /** Simulates `kubectl get secret`. The chart stores the password in a secret, base64-encoded. */
-function printSecret(options: Options, { runtime }: DockerHost): Answer {
+function printSecret(options: ParsedOptions, { runtime }: DockerHost): CommandResult {
   const format = optionOf(options, 'o', 'output') ?? '';
   const password = btoa(runtime.deployment.redis[0]!.config.requirepass);
-  return printed(/jsonpath|template/.test(format) ? password : `data:\n  redis-password: ${password}\n`);
+  return successResult(/jsonpath|template/.test(format) ? password : `data:\n  redis-password: ${password}\n`);
 }
 
 const get: Subcommand = ({ args: [kind = '', ...args] }, host) => {
-  const options = readOptions(args, VALUE_OPTIONS, true);
+  const options = parseOptions(args, VALUE_OPTIONS, true);
   if (/^secrets?\b/.test(kind)) return printSecret(options, host);
-  if (has(options, 'w', 'watch')) host.waitUntilSettled();
-  if (!/^(?:po|pods?|all)/.test(kind)) return printed();
+  if (hasOption(options, 'w', 'watch')) host.waitUntilSettled();
+  if (!/^(?:po|pods?|all)/.test(kind)) return successResult();
   const rows = host.runtime.containers.map((pod) => {
     const isUp = host.runtime.isRunning(pod);
     return [
@@ -124,20 +124,20 @@ const get: Subcommand = ({ args: [kind = '', ...args] }, host) => {
       '2m',
     ];
   });
-  return printed(columns([['NAME', 'READY', 'STATUS', 'RESTARTS', 'AGE'], ...rows]));
+  return successResult(formatColumns([['NAME', 'READY', 'STATUS', 'RESTARTS', 'AGE'], ...rows]));
 };
 
 const rollout: Subcommand = ({ args: [action = ''] }, host) => {
   if (action === 'restart') for (const pod of host.runtime.containers.toReversed()) replacePods([pod], host);
   else host.unsimulated.push(`kubectl rollout ${action}`);
-  return printed();
+  return successResult();
 };
 
 const unsimulatedCommand =
   (name: string): Subcommand =>
   (_, host) => {
     host.unsimulated.push(`kubectl ${name}`);
-    return printed();
+    return successResult();
   };
 
 const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
@@ -145,25 +145,25 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   delete: deleteCommand,
   get,
   rollout,
-  wait: () => printed(),
+  wait: () => successResult(),
   logs: ({ args }, host) => {
-    const options = readOptions(args, VALUE_OPTIONS, true);
+    const options = parseOptions(args, VALUE_OPTIONS, true);
     const [name = '', containerName = optionOf(options, 'c', 'container')] = options.rest;
     const pod = findPod(host, name);
     if (pod === undefined) return podNotFound(name);
     const nodes = pod.nodes.filter((node) => node.endsWith('-sentinel') === (containerName === 'sentinel'));
     // In kubectl, `-n` is the namespace, not a number of lines.
     const values = new Map([...options.values].filter(([option]) => option !== 'n'));
-    return logsOf([{ ...pod, nodes }], { ...options, values }, host, false);
+    return printLogs([{ ...pod, nodes }], { ...options, values }, host, false);
   },
 };
 
-export async function kubectl(call: Call, host: DockerHost): Promise<Answer> {
-  const { rest } = readOptions(call.args, VALUE_OPTIONS);
+export async function kubectl(call: CommandCall, host: DockerHost): Promise<CommandResult> {
+  const { rest } = parseOptions(call.args, VALUE_OPTIONS);
   const [name = '', ...args] = rest;
   if (host.runtime.project !== null || host.runtime.containers.length === 0) {
     host.unsimulated.push(`kubectl ${name}`);
-    return printed();
+    return successResult();
   }
   host.runtime.advanceOneCommand();
   const subcommand = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name]! : unsimulatedCommand(name);

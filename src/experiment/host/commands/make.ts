@@ -1,5 +1,5 @@
 /** Simulates `make`: parses the Makefile and runs its recipes in the calling shell. */
-import { type Answer, type Call, optionOf, readOptions } from '../shell/call.ts';
+import { type CommandResult, type CommandCall, optionOf, parseOptions } from '../shell/call.ts';
 
 interface Rule {
   readonly prerequisites: readonly string[];
@@ -56,13 +56,13 @@ function parseMakefile(text: string, overrides: readonly (readonly [string, stri
 }
 
 class MakeRun {
-  readonly #call: Call;
+  readonly #call: CommandCall;
   readonly #file: Makefile;
   readonly #done = new Set<string>();
   #stdout = '';
   #stderr = '';
 
-  constructor(call: Call, file: Makefile) {
+  constructor(call: CommandCall, file: Makefile) {
     this.#call = call;
     this.#file = file;
   }
@@ -97,7 +97,7 @@ class MakeRun {
     return 0;
   }
 
-  async build(targets: readonly string[]): Promise<Answer> {
+  async build(targets: readonly string[]): Promise<CommandResult> {
     let exitCode = 0;
     for (const target of targets) {
       exitCode = await this.#make(target);
@@ -108,9 +108,9 @@ class MakeRun {
 }
 
 /** Runs `make`. Null if there is no Makefile. */
-export async function make(call: Call): Promise<Answer | null> {
+export async function make(call: CommandCall): Promise<CommandResult | null> {
   const { fs } = call;
-  const options = readOptions(call.args, 'f file C directory j', true);
+  const options = parseOptions(call.args, 'f file C directory j', true);
   const cwd = fs.resolvePath(call.cwd, optionOf(options, 'C', 'directory') ?? '.');
   const fileOption = optionOf(options, 'f', 'file');
   for (const name of fileOption === undefined ? MAKEFILE_NAMES : [fileOption]) {

@@ -1,19 +1,19 @@
 /** Runs container health check commands, each in its own fork of the simulated world. */
 
 import type { World } from '../../../engine/world.ts';
-import { redisCli } from '../../../simulation/console/redisCli.ts';
+import { runRedisCli } from '../../../simulation/console/redisCli.ts';
 import { nodeAt } from '../../../simulation/run/addresses.ts';
 import { applyAction } from '../../../simulation/run/applyAction.ts';
 import type { Cluster } from '../../../simulation/run/cluster.ts';
 import { processOf } from '../../../simulation/run/roles.ts';
-import { quoted } from '../../../util/text/shellCommand.ts';
+import { shellQuote } from '../../../util/text/shellCommand.ts';
 import type { RunningContainer } from '../containers/box.ts';
-import type { Probe } from '../containers/health.ts';
+import type { HealthProbe } from '../containers/health.ts';
 import { hasProgram } from '../containers/programs.ts';
 import type { DockerHost } from '../dockerHost.ts';
-import { type Command, failed, printed, readOptions } from '../shell/call.ts';
+import { type ShellCommand, errorResult, successResult, parseOptions } from '../shell/call.ts';
 import type { Shell } from '../shell/shell.ts';
-import { secondsOf } from './tools.ts';
+import { parseSleepSeconds } from './tools.ts';
 
 /** The forked world and the deadline of the health check that is being run. */
 interface ProbeState {
@@ -29,13 +29,13 @@ function probeCommands(
   container: RunningContainer,
   cluster: Cluster,
   state: ProbeState,
-): Readonly<Record<string, Command>> {
+): Readonly<Record<string, ShellCommand>> {
   const [node] = container.nodes;
   const ifInstalled =
-    (name: string, command: Command): Command =>
+    (name: string, command: ShellCommand): ShellCommand =>
     (call) =>
-      hasProgram(container.image, name) ? command(call) : failed(`sh: ${name}: not found`, 127);
-  const cli: Command = ({ args, stdin, env }) => {
+      hasProgram(container.image, name) ? command(call) : errorResult(`sh: ${name}: not found`, 127);
+  const cli: ShellCommand = ({ args, stdin, env }) => {
     const { world, untilUs } = state;
     const forkedCluster = { ...cluster, world };
     const simulation = {
@@ -43,26 +43,26 @@ function probeCommands(
       step: () => world.nextUs <= untilUs && world.step(),
     };
     const patienceMs = Math.max(0, untilUs - world.nowUs) / 1000;
-    return redisCli(simulation, node, args, { stdin, tty: false, env: { ...env }, timeoutMs: patienceMs });
+    return runRedisCli(simulation, node, args, { stdin, tty: false, env: { ...env }, timeoutMs: patienceMs });
   };
-  const connect: Command = ({ args }) => {
-    const [name = '', port = '0'] = readOptions(args, 'w', true).rest;
+  const connect: ShellCommand = ({ args }) => {
+    const [name = '', port = '0'] = parseOptions(args, 'w', true).rest;
     const forkedCluster = { ...cluster, world: state.world };
     const target = nodeAt(forkedCluster, { host: name, port: Number(port) }, node!);
     return target !== undefined && processOf(forkedCluster, target).status !== 'down'
-      ? printed()
-      : failed('', 1);
+      ? successResult()
+      : errorResult('', 1);
   };
   return {
-    ...Object.fromEntries(UNSIMULATED_PROGRAMS.map((name) => [name, ifInstalled(name, () => printed())])),
+    ...Object.fromEntries(UNSIMULATED_PROGRAMS.map((name) => [name, ifInstalled(name, () => successResult())])),
     nc: ifInstalled('nc', connect),
     'redis-cli': cli,
     'valkey-cli': cli,
-    hostname: () => printed(`${container.place.hostname}\n`),
+    hostname: () => successResult(`${container.place.hostname}\n`),
     sleep: ({ args }) => {
-      const us = args.reduce((sum, time) => sum + secondsOf(time), 0) * 1_000_000;
+      const us = args.reduce((sum, time) => sum + parseSleepSeconds(time), 0) * 1_000_000;
       state.world.runUntil(Math.min(state.untilUs, state.world.nowUs + Math.round(us)));
-      return printed();
+      return successResult();
     },
   };
 }
@@ -71,7 +71,7 @@ function probeCommands(
  * Creates the function that runs health checks. Checks of containers without Redis are not simulated and
  * always pass.
  */
-export function probeIn(host: DockerHost): Probe {
+export function createHealthProbe(host: DockerHost): HealthProbe {
   const sessions = new Map<RunningContainer, { readonly bench: ProbeState; readonly shell: Shell }>();
   const openSession = (container: RunningContainer, state: ProbeState) => {
     const session = {
@@ -88,7 +88,7 @@ export function probeIn(host: DockerHost): Probe {
     Object.assign(session.bench, state);
     const [name = '', , script = ''] = words;
     if (!hasProgram(container.image, name)) return { exitCode: -1, output: `${name}: not found`, tookMs: 0 };
-    const text = name === '/bin/sh' ? script : words.map(quoted).join(' ');
+    const text = name === '/bin/sh' ? script : words.map(shellQuote).join(' ');
     const { stdout, stderr, exitCode } = await session.shell.runIsolated(text, '', { SIM_PIPED: '1' });
     const tookMs = (state.world.nowUs - world.nowUs) / 1000;
     if (tookMs < timeoutMs) return { exitCode, output: stdout + stderr, tookMs };

@@ -6,13 +6,13 @@ import { isLoopback, isNumeric } from '../../../../models/network/address.ts';
 import { REDIS_PORT } from '../../../../models/network/ports.ts';
 import { processOf } from '../../../simulation/run/roles.ts';
 import type { DockerHost } from '../dockerHost.ts';
-import { readOptions } from '../shell/call.ts';
+import { parseOptions } from '../shell/call.ts';
 
 const VALUE_OPTIONS = 'h p a n u s i r d user pass';
 
 /** Returns the host and port that a redis-cli command line connects to. */
-export function targetIn(args: readonly string[]): { readonly host: string; readonly port: number } {
-  const { all } = readOptions(args, VALUE_OPTIONS);
+export function cliTargetOf(args: readonly string[]): { readonly host: string; readonly port: number } {
+  const { all } = parseOptions(args, VALUE_OPTIONS);
   const values = new Map(all);
   const [, host, port] = /^rediss?:\/\/(?:[^@]*@)?([^:/]+)(?::(\d+))?/.exec(values.get('u') ?? '') ?? [];
   return {
@@ -23,7 +23,7 @@ export function targetIn(args: readonly string[]): { readonly host: string; read
 
 /** Rewrites redis-cli arguments for running on the target node itself: no host, and the node's own port. */
 function toLocalArgs(args: readonly string[], port: number): readonly string[] {
-  const { all, rest } = readOptions(args, VALUE_OPTIONS);
+  const { all, rest } = parseOptions(args, VALUE_OPTIONS);
   const kept = all
     .filter(([name]) => !/^[hpu]$/.test(name))
     .flatMap(([name, value]) => [
@@ -37,8 +37,8 @@ function toLocalArgs(args: readonly string[], port: number): readonly string[] {
 
 type Route = { readonly node: string; readonly args: readonly string[] } | { readonly refusal: string };
 
-export function wayFromHost({ runtime }: DockerHost, args: readonly string[]): Route {
-  const { host, port } = targetIn(args);
+export function routeFromHost({ runtime }: DockerHost, args: readonly string[]): Route {
+  const { host, port } = cliTargetOf(args);
   const { redis, sentinels } = runtime.deployment;
   const nodes = [...redis, ...sentinels];
   const { cluster } = runtime.simulation;

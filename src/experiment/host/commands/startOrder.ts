@@ -1,5 +1,5 @@
 /** Starts containers in Docker Compose's dependency order and waits for their health checks. */
-import { healthyBefore } from '../../../input/compose/reading/healthCheck.ts';
+import { healthyDependencies } from '../../../input/compose/reading/healthCheck.ts';
 import type { RunningContainer } from '../containers/box.ts';
 import type { DockerHost } from '../dockerHost.ts';
 
@@ -20,7 +20,7 @@ function findStartError(
  * Implements `--wait`: advances time until all containers with a health check are healthy. Returns an error
  * or null.
  */
-export async function untilHealthy(
+export async function waitUntilHealthy(
   containers: readonly RunningContainer[],
   host: DockerHost,
   timeoutMs = Number.POSITIVE_INFINITY,
@@ -51,7 +51,7 @@ function startableContainers(
     for (const { service } of containers) {
       if (
         service.dependsOn.some((name) => blocked.has(name)) ||
-        !healthyBefore(service.yaml).every(isHealthy)
+        !healthyDependencies(service.yaml).every(isHealthy)
       )
         blocked.add(service.name);
     }
@@ -82,7 +82,7 @@ export async function startInOrder(
     runtime.start(next);
     pending = pending.filter((container) => !next.includes(container));
     const awaited = pending
-      .flatMap(({ service }) => healthyBefore(service.yaml))
+      .flatMap(({ service }) => healthyDependencies(service.yaml))
       .flatMap(containersOfService);
     const running = awaited.filter((container) => runtime.isRunning(container));
     // The remaining containers wait for each other, or for a container that will never start.

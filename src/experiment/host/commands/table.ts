@@ -2,14 +2,14 @@
 import { alignColumns } from '../../../util/text/columns.ts';
 
 /** Formats rows as aligned columns, three spaces apart. */
-export function columns(rows: readonly (readonly string[])[]): string {
+export function formatColumns(rows: readonly (readonly string[])[]): string {
   return alignColumns(rows, 3)
     .map((line) => `${line}\n`)
     .join('');
 }
 
 /** Replaces each `{{if .Field}}...{{else}}...{{end}}` in a template with the branch that applies. */
-export function withoutConditions(template: string, fields: Readonly<Record<string, string>>): string {
+export function resolveConditionals(template: string, fields: Readonly<Record<string, string>>): string {
   return template.replace(
     /\{\{-?\s*if\s+\.([\w.]+)\s*-?\}\}(.*?)(?:\{\{-?\s*else\s*-?\}\}(.*?))?\{\{-?\s*end\s*-?\}\}/gs,
     (_, name: string, then: string, otherwise = '') => (fields[name] ? then : otherwise),
@@ -20,7 +20,7 @@ export function withoutConditions(template: string, fields: Readonly<Record<stri
  * Fills in a template such as `{{.Names}}\t{{.Status}}`, including fields inside `range` or after a function
  * name.
  */
-export function filled(template: string, fields: Readonly<Record<string, string>>): string {
+export function fillTemplate(template: string, fields: Readonly<Record<string, string>>): string {
   return template
     .replace(/\\t/g, '\t')
     .replace(/\\n/g, '\n')
@@ -35,11 +35,11 @@ export function filled(template: string, fields: Readonly<Record<string, string>
 }
 
 /** Renders a template once per row. A template that starts with `table` also gets a header line. */
-export function templated(template: string, rows: readonly Readonly<Record<string, string>>[]): string {
+export function renderTemplateRows(template: string, rows: readonly Readonly<Record<string, string>>[]): string {
   const isTable = /^table\s/.test(template);
   const rowTemplate = template.replace(/^table\s+/, '');
-  const lines = rows.map((row) => filled(rowTemplate, row));
+  const lines = rows.map((row) => fillTemplate(rowTemplate, row));
   if (!isTable) return lines.map((line) => `${line}\n`).join('');
   const names = [...rowTemplate.matchAll(/\.(\w+)\s*\}\}/g)].map(([, name = '']) => name.toUpperCase());
-  return columns([names, ...lines.map((line) => line.split('\t'))]);
+  return formatColumns([names, ...lines.map((line) => line.split('\t'))]);
 }

@@ -2,38 +2,38 @@
 import { posix } from 'node:path';
 import { unixUs } from '../../../../models/calendar.ts';
 import { nodeAt } from '../../../simulation/run/addresses.ts';
-import { seconds } from '../containers/site.ts';
+import { secondsToUs } from '../containers/site.ts';
 import type { DockerHost } from '../dockerHost.ts';
-import { type Answer, type Command, failed, has, optionOf, printed, readOptions } from '../shell/call.ts';
+import { type CommandResult, type ShellCommand, errorResult, hasOption, optionOf, successResult, parseOptions } from '../shell/call.ts';
 
 const SECONDS_PER_UNIT: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3600, d: 86_400 };
 /** `sleep` does not advance simulated time past this limit, in seconds, so that a rehearsal always ends. */
 const MAX_SIMULATED_S = 3 * 3600;
 
-export function secondsOf(time: string): number {
+export function parseSleepSeconds(time: string): number {
   if (/^inf/.test(time)) return Number.POSITIVE_INFINITY;
   const [, amount = '0', unit = ''] = /^([\d.]+)([smhd]?)$/.exec(time) ?? [];
   return Number(amount) * SECONDS_PER_UNIT[unit]!;
 }
 
 export const sleep =
-  (host: DockerHost): Command =>
+  (host: DockerHost): ShellCommand =>
   ({ args }) => {
-    const requestedS = args.reduce((sum, time) => sum + secondsOf(time), 0);
-    host.runtime.advance(seconds(Math.min(requestedS, Math.max(0, MAX_SIMULATED_S - host.runtime.nowMs / 1000))));
-    return printed();
+    const requestedS = args.reduce((sum, time) => sum + parseSleepSeconds(time), 0);
+    host.runtime.advance(secondsToUs(Math.min(requestedS, Math.max(0, MAX_SIMULATED_S - host.runtime.nowMs / 1000))));
+    return successResult();
   };
 
 /** Converts a simulation time to the host's wall-clock time, in ms since the Unix epoch. */
-export function clockMs({ runtime: { simulation } }: DockerHost, atMs: number): number {
+export function hostClockMs({ runtime: { simulation } }: DockerHost, atMs: number): number {
   const { machines } = simulation.cluster.world.state;
   return unixUs(simulation.zeroUs + atMs * 1000 + machines[0]!.clockOffsetUs) / 1000;
 }
 
 export const date =
-  (host: DockerHost): Command =>
+  (host: DockerHost): ShellCommand =>
   ({ args, runBuiltin }) => {
-    const nowMs = clockMs(host, host.runtime.nowMs);
+    const nowMs = hostClockMs(host, host.runtime.nowMs);
     // The shell's built-in `date` does not support `%N` (fractions of a second).
     const expandedArgs = args.map((arg) =>
       arg
@@ -47,9 +47,9 @@ export const date =
 
 /** Simulates `ping`. Without `-c` it ends after 3 s, as if the user had pressed Ctrl-C. */
 export const ping =
-  (host: DockerHost, sourceNode: () => string | undefined): Command =>
+  (host: DockerHost, sourceNode: () => string | undefined): ShellCommand =>
   ({ args }) => {
-    const options = readOptions(args, 'c i W w s', true);
+    const options = parseOptions(args, 'c i W w s', true);
     const [name = ''] = options.rest;
     const { cluster } = host.runtime.simulation;
     const resolverNode = sourceNode() ?? host.runtime.deployment.redis[0]!.name;
@@ -57,10 +57,10 @@ export const ping =
     const node = nodeAt(cluster, { host: name, port: 0 }, resolverNode);
     const isNodeUp = node !== undefined && host.runtime.isUp(node);
     const container = host.runtime.containers.find((each) => each.service.name === name || each.name === name);
-    host.runtime.advance(seconds(Math.min(Number(optionOf(options, 'c') ?? 3), 10)));
+    host.runtime.advance(secondsToUs(Math.min(Number(optionOf(options, 'c') ?? 3), 10)));
     if (!isNodeUp && (container === undefined || !host.runtime.isRunning(container)))
-      return failed(`ping: bad address '${name}'`);
-    return printed(
+      return errorResult(`ping: bad address '${name}'`);
+    return successResult(
       `PING ${name} (${address}): 56 data bytes\n64 bytes from ${address}: seq=0 ttl=64 time=0.094 ms\n`,
     );
   };
@@ -76,14 +76,14 @@ const ARCHIVE_HEADER = 'archive\n';
  * Simulates `tar` for creating (`c`), extracting (`x`) and listing (`t`). An archive is JSON text after a
  * header line.
  */
-export const tar: Command = async ({ args, cwd, fs, stdin }): Promise<Answer> => {
+export const tar: ShellCommand = async ({ args, cwd, fs, stdin }): Promise<CommandResult> => {
   const dashedArgs =
     args[0] !== undefined && !args[0].startsWith('-') ? [`-${args[0]}`, ...args.slice(1)] : args;
-  const options = readOptions(dashedArgs, 'f file C directory exclude strip-components', true);
+  const options = parseOptions(dashedArgs, 'f file C directory exclude strip-components', true);
   const folder = fs.resolvePath(cwd, optionOf(options, 'C', 'directory') ?? '.');
   const name = optionOf(options, 'f', 'file') ?? '-';
   const archive = fs.resolvePath(cwd, name);
-  if (has(options, 'c', 'create')) {
+  if (hasOption(options, 'c', 'create')) {
     const entries: ArchiveEntry[] = [];
     const missing: string[] = [];
     const add = async (path: string): Promise<void> => {
@@ -106,15 +106,15 @@ export const tar: Command = async ({ args, cwd, fs, stdin }): Promise<Answer> =>
     };
   }
   if (name !== '-' && !(await fs.exists(archive)))
-    return failed(`tar: can't open '${name}': No such file or directory`);
+    return errorResult(`tar: can't open '${name}': No such file or directory`);
   const text = name === '-' ? stdin : await fs.readFile(archive);
-  if (!text.startsWith(ARCHIVE_HEADER)) return failed('tar: invalid tar magic');
+  if (!text.startsWith(ARCHIVE_HEADER)) return errorResult('tar: invalid tar magic');
   const entries = JSON.parse(text.slice(ARCHIVE_HEADER.length)) as ArchiveEntry[];
-  if (has(options, 't', 'list')) return printed(entries.map(({ path }) => `${path}\n`).join(''));
+  if (hasOption(options, 't', 'list')) return successResult(entries.map(({ path }) => `${path}\n`).join(''));
   for (const each of entries) {
     const path = fs.resolvePath(folder, each.path);
     await fs.mkdir(posix.dirname(path), { recursive: true });
     await fs.writeFile(path, each.text);
   }
-  return printed();
+  return successResult();
 };

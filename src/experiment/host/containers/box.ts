@@ -1,14 +1,14 @@
 /** The run-time state of a container on the simulated Docker host. */
-import type { Place } from '../../../input/compose/placing.ts';
+import type { ServiceInstance } from '../../../input/compose/placing.ts';
 import type { ComposeService } from '../../../input/compose/project.ts';
 import type { HealthCheck } from '../../../input/docker/healthCheck.ts';
 import type { Image } from '../../../input/docker/image.ts';
 
 /** Start time of the initial containers: they have been up for two minutes at time zero. */
-export const UP_SINCE_MS = -120_000;
+export const INITIAL_START_MS = -120_000;
 
 /** State of a container's automatic restarts. */
-export interface Restarts {
+export interface RestartState {
   /** Automatic restarts since the last manual start. */
   count: number;
   waitMs: number;
@@ -24,7 +24,7 @@ export interface RunningContainer {
   readonly service: ComposeService;
   /** Replica number within the Compose service, starting at 1. */
   readonly index: number;
-  readonly place: Place;
+  readonly place: ServiceInstance;
   /** Null if the image is unknown. */
   readonly image: Image | null;
   /** Null if the container has no health check. */
@@ -48,5 +48,5 @@ export interface RunningContainer {
   exitCode: number;
   /** True if the last exit was a kill for exceeding the memory limit. */
   isOutOfMemory: boolean;
-  readonly restarts: Restarts;
+  readonly restarts: RestartState;
 }

@@ -2,17 +2,17 @@
 
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import { buildsOf, imageOf } from '../../../input/compose/images.ts';
-import { type Place, placeContainers } from '../../../input/compose/placing.ts';
+import { type ServiceInstance, createInstances } from '../../../input/compose/placing.ts';
 import type { ComposeProject } from '../../../input/compose/project.ts';
 import { readHealthCheck } from '../../../input/compose/reading/healthCheck.ts';
 import { memoryLimit } from '../../../input/compose/reading/memoryLimit.ts';
 import { readProject } from '../../../input/compose/readProject.ts';
 import { healthCheckOf } from '../../../input/docker/healthCheck.ts';
-import { type RunningContainer, UP_SINCE_MS } from './box.ts';
+import { type RunningContainer, INITIAL_START_MS } from './box.ts';
 import { podsOf } from './pods.ts';
-import { noRestarts } from './restarts.ts';
+import { initialRestartState } from './restarts.ts';
 
-export interface Boxes {
+export interface ContainerSet {
   readonly project: ComposeProject | null;
   readonly containers: readonly RunningContainer[];
 }
@@ -21,7 +21,7 @@ export interface Boxes {
  * Returns the nodes in a container. A single node has the container's name; several are named
  * `<name>-<port>`.
  */
-function nodesIn({ name }: Place, { redis, sentinels }: Deployment): string[] {
+function nodesIn({ name }: ServiceInstance, { redis, sentinels }: Deployment): string[] {
   const nodes = [...redis, ...sentinels];
   return nodes
     .filter((node) => node.name === name || node.name === `${name}-${node.config.port}`)
@@ -29,13 +29,13 @@ function nodesIn({ name }: Place, { redis, sentinels }: Deployment): string[] {
 }
 
 /** Creates a deployment's containers or pods. The list is empty if the nodes run directly on hosts. */
-export function boxesOf(path: string, deployment: Deployment): Boxes {
+export function createContainers(path: string, deployment: Deployment): ContainerSet {
   const project = deployment.containers ? readProject([path], {}, []) : null;
   if (project === null)
     return { project: null, containers: deployment.containers ? podsOf(deployment, path) : [] };
   const builds = buildsOf(project);
   const services = [...project.services, ...project.inactive];
-  const containers = placeContainers({ ...project, services }).map((place): RunningContainer => {
+  const containers = createInstances({ ...project, services }).map((place): RunningContainer => {
     const { service } = place;
     const index = Number(/^-(\d+)$/.exec(place.name.slice(service.name.length))?.[1] ?? 1);
     const nodes = nodesIn(place, deployment);
@@ -56,11 +56,11 @@ export function boxesOf(path: string, deployment: Deployment): Boxes {
       isPaused: false,
       isStoppedByHand: false,
       wasRunning: isStarted,
-      startedMs: UP_SINCE_MS,
-      endedMs: UP_SINCE_MS,
+      startedMs: INITIAL_START_MS,
+      endedMs: INITIAL_START_MS,
       exitCode: 0,
       isOutOfMemory: false,
-      restarts: noRestarts(),
+      restarts: initialRestartState(),
     };
   });
   return { project, containers };

@@ -10,14 +10,14 @@ import {
   entryOf,
   makeFolder,
   readFile,
-  remove,
+  removePath,
   writeFile,
 } from '../../../input/docker/files.ts';
 import { processOf } from '../../../simulation/run/roles.ts';
 import type { DockerRuntime } from './site.ts';
 
 /** An RDB file that replaced a server's own and was found at the server's next start. */
-export interface Restoration {
+export interface RdbRestore {
   readonly node: string;
   readonly file: RdbFile;
   /** True if the server loads its AOF and ignores the RDB file. */
@@ -42,7 +42,7 @@ export class DataFiles {
   /** Node → the token of the RDB or AOF that its server last wrote or loaded. */
   readonly #rdbTokenByNode = new Map<string, string>();
   readonly #aofTokenByNode = new Map<string, string>();
-  readonly restorations: Restoration[] = [];
+  readonly restorations: RdbRestore[] = [];
 
   /** `pathOf` maps a path inside a node's container to the path on the host. */
   constructor(runtime: DockerRuntime, files: ContainerFiles, pathOf: (node: string, path: string) => string) {
@@ -152,7 +152,7 @@ export class DataFiles {
     this.#aofTokenByNode.delete(node);
     if (entryOf(this.#files, folder.path) === null) return;
     for (const path of [posix.join(folder.path, folder.rdbName), folder.aofPath]) {
-      if (entryOf(this.#files, path) !== null) remove(this.#files, path);
+      if (entryOf(this.#files, path) !== null) removePath(this.#files, path);
     }
   }
 

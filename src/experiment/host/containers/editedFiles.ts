@@ -7,7 +7,7 @@ import type { Program } from '../../../engine/program.ts';
 import type { ContainerFiles } from '../../../input/docker/files.ts';
 import { processOf } from '../../../simulation/run/roles.ts';
 import { InputError } from '../../../util/parsing/diagnostic.ts';
-import { withTexts } from '../../../util/parsing/source.ts';
+import { withFileOverrides } from '../../../util/parsing/source.ts';
 import type { DockerRuntime } from './site.ts';
 
 /**
@@ -70,7 +70,7 @@ export class EditedFiles {
     if (editsJson === this.#lastEditsJson || texts.size === 0) return this.#deployment;
     this.#lastEditsJson = editsJson;
     try {
-      this.#deployment = withTexts(texts, this.#reload);
+      this.#deployment = withFileOverrides(texts, this.#reload);
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
     }

@@ -4,30 +4,30 @@
 import { posix } from 'node:path';
 import { type FsStat, type IFileSystem, MountableFs } from 'just-bash/browser';
 import { type ContainerFiles, entryOf, makeFolder, makeLink } from '../../../input/docker/files.ts';
-import { bashFiles } from '../../../input/docker/shell/bashFiles.ts';
+import { createBashFileSystem } from '../../../input/docker/shell/bashFiles.ts';
 import type { RunningContainer } from './box.ts';
 
 /** Host folders for Docker volumes and for the writable layers of containers. */
-export const VOLUMES = '/var/lib/docker/volumes';
-export const LAYERS = '/var/lib/docker/overlay2';
+export const VOLUMES_FOLDER = '/var/lib/docker/volumes';
+export const LAYERS_FOLDER = '/var/lib/docker/overlay2';
 
 const NO_POSITION = { file: '', line: 0, column: 0 } as unknown as RunningContainer['service']['at'];
 
 /** Creates the host's files: the project folder and a few empty standard folders. */
-export function hostFiles(folder: string): ContainerFiles {
+export function createHostFiles(folder: string): ContainerFiles {
   const files: ContainerFiles = {
     image: new Map(),
     mounts: [{ target: folder, source: folder, content: null, readOnly: false, at: NO_POSITION }],
     written: new Map(),
     read: new Set(),
   };
-  for (const path of ['/tmp', '/root', '/etc', '/var/log', '/backup', '/dev', VOLUMES, LAYERS])
+  for (const path of ['/tmp', '/root', '/etc', '/var/log', '/backup', '/dev', VOLUMES_FOLDER, LAYERS_FOLDER])
     makeFolder(files, path, true);
   return files;
 }
 
 /** Makes `path` a symbolic link to the project folder, unless `path` exists. */
-export function nameFolder(files: ContainerFiles, path: string, folder: string): void {
+export function linkToProjectFolder(files: ContainerFiles, path: string, folder: string): void {
   if (entryOf(files, path) !== null) return;
   makeFolder(files, posix.dirname(path), true);
   makeLink(files, folder, path);
@@ -43,18 +43,18 @@ export function hostPathOf({ service, id }: RunningContainer, path: string, name
     containsPath,
   );
   const target = targets.sort((a, b) => b.length - a.length)[0];
-  if (target === undefined) return posix.join(LAYERS, id, path);
+  if (target === undefined) return posix.join(LAYERS_FOLDER, id, path);
   const rest = posix.relative(target, path);
   const source = service.mounts.find((mount) => mount.target === target)?.source;
   if (source != null) return posix.join(source, rest);
   const volume = service.volumes.get(target);
   return volume === undefined
-    ? posix.join(LAYERS, id, path)
-    : posix.join(VOLUMES, nameOf(volume), '_data', rest);
+    ? posix.join(LAYERS_FOLDER, id, path)
+    : posix.join(VOLUMES_FOLDER, nameOf(volume), '_data', rest);
 }
 
 /** Exposes one folder or file of a file system as the root of a new file system. */
-export function partOf(parent: IFileSystem, root: string): IFileSystem {
+export function subFileSystem(parent: IFileSystem, root: string): IFileSystem {
   const parentPath = (path: string) => (path === '/' ? root : posix.join(root, path));
   // Prefix the identity, because a file in the container may have the same path.
   const withHostIdentity = (stat: FsStat): FsStat => ({ ...stat, identity: `host:${stat.identity}` });
@@ -94,13 +94,13 @@ export function mountsOf(container: RunningContainer, nameOf: VolumeNames): Moun
 }
 
 /** Creates a container's file system: its own files, with parts of the host's file system mounted. */
-export function containerFiles(
+export function createContainerFileSystem(
   files: ContainerFiles,
   host: IFileSystem,
   mounts: Mounts,
   hasProgram: (name: string) => boolean,
 ): IFileSystem {
-  const fs = new MountableFs({ base: bashFiles(files, hasProgram) });
-  for (const [target, path] of mounts) fs.mount(target, partOf(host, path));
+  const fs = new MountableFs({ base: createBashFileSystem(files, hasProgram) });
+  for (const [target, path] of mounts) fs.mount(target, subFileSystem(host, path));
   return fs;
 }

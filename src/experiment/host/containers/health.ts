@@ -17,7 +17,7 @@ export interface ProbeResult {
 }
 
 /** Runs a container's health check against a snapshot of the world. */
-export type Probe = (container: RunningContainer, check: HealthCheck, world: World) => Promise<ProbeResult>;
+export type HealthProbe = (container: RunningContainer, check: HealthCheck, world: World) => Promise<ProbeResult>;
 
 interface PendingCheck {
   readonly atMs: number;
@@ -39,14 +39,14 @@ interface HealthState {
   last: ProbeResult | null;
 }
 
-export class Health {
+export class HealthMonitor {
   readonly #runtime: DockerRuntime;
-  readonly #probe: Probe;
+  readonly #probe: HealthProbe;
   readonly #states = new Map<RunningContainer, HealthState>();
   #latestSnapshot: PendingCheck | null = null;
 
   /** Treats containers that are already running as past their start period. */
-  constructor(runtime: DockerRuntime, probe: Probe) {
+  constructor(runtime: DockerRuntime, probe: HealthProbe) {
     this.#runtime = runtime;
     this.#probe = probe;
     for (const container of runtime.containers) {

@@ -3,7 +3,7 @@ import { type RedisState, redisView } from '../../../../models/redis/index.ts';
 import { currentMaster, processOf } from '../../../simulation/run/roles.ts';
 import type { DockerRuntime } from './site.ts';
 
-export interface NodeLook {
+export interface NodeSnapshot {
   readonly isUp: boolean;
   /** Null if the node is down, still starting, or a Sentinel. */
   readonly role: 'master' | 'replica' | null;
@@ -11,14 +11,14 @@ export interface NodeLook {
   readonly keys: number;
 }
 
-export interface Look {
+export interface ClusterSnapshot {
   readonly atMs: number;
   /** Master name → the node that most Sentinels report as master. */
   readonly masters: ReadonlyMap<string, string>;
-  readonly nodes: ReadonlyMap<string, NodeLook>;
+  readonly nodes: ReadonlyMap<string, NodeSnapshot>;
 }
 
-export function mastersOf({ simulation, deployment }: DockerRuntime): Map<string, string> {
+export function currentMastersOf({ simulation, deployment }: DockerRuntime): Map<string, string> {
   const names = new Set(deployment.sentinels.flatMap(({ config }) => config.masters.map(({ name }) => name)));
   const masters = new Map<string, string>();
   for (const name of names) {
@@ -28,7 +28,7 @@ export function mastersOf({ simulation, deployment }: DockerRuntime): Map<string
   return masters;
 }
 
-function serverSnapshotOf(runtime: DockerRuntime, name: string): NodeLook {
+function serverSnapshotOf(runtime: DockerRuntime, name: string): NodeSnapshot {
   const { status, state } = processOf(runtime.simulation.cluster, name);
   if (status === 'down' || status === 'booting')
     return { isUp: status === 'booting', role: null, link: null, keys: 0 };
@@ -36,14 +36,14 @@ function serverSnapshotOf(runtime: DockerRuntime, name: string): NodeLook {
   return { isUp: true, role, link, keys };
 }
 
-export function lookOf(runtime: DockerRuntime): Look {
+export function clusterSnapshotOf(runtime: DockerRuntime): ClusterSnapshot {
   const { redis, sentinels } = runtime.deployment;
   const sentinelEntries = sentinels.map(
     ({ name }) => [name, { isUp: runtime.isUp(name), role: null, link: null, keys: 0 }] as const,
   );
   return {
     atMs: runtime.nowMs,
-    masters: mastersOf(runtime),
+    masters: currentMastersOf(runtime),
     nodes: new Map([
       ...redis.map(({ name }) => [name, serverSnapshotOf(runtime, name)] as const),
       ...sentinelEntries,

@@ -3,18 +3,18 @@
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import type { ComposeService } from '../../../input/compose/project.ts';
 import { mapping } from '../../../input/compose/reading/nodes.ts';
-import { imageNamed } from '../../../input/docker/knownImages.ts';
-import { startOf } from '../../../util/parsing/problems.ts';
-import { type RunningContainer, UP_SINCE_MS } from './box.ts';
-import { noRestarts } from './restarts.ts';
+import { imageFromName } from '../../../input/docker/knownImages.ts';
+import { fileStart } from '../../../util/parsing/problems.ts';
+import { type RunningContainer, INITIAL_START_MS } from './box.ts';
+import { initialRestartState } from './restarts.ts';
 
 const IMAGE = 'bitnami/redis:latest';
 
 function serviceOf(pod: string, file: string, password: string): ComposeService {
   return {
     name: pod,
-    at: startOf(file),
-    yaml: mapping({}, startOf(file)),
+    at: fileStart(file),
+    yaml: mapping({}, fileStart(file)),
     image: IMAGE,
     build: null,
     entrypoint: null,
@@ -51,7 +51,7 @@ export function podsOf({ wiring, redis }: Deployment, file: string): RunningCont
       service,
       index: 1,
       place: { service, name: pod, hostname: pod, names: [pod], addresses: new Map(), sharesWith: null },
-      image: imageNamed(IMAGE),
+      image: imageFromName(IMAGE),
       check: null,
       memoryBytes: Number.POSITIVE_INFINITY,
       nodes,
@@ -60,11 +60,11 @@ export function podsOf({ wiring, redis }: Deployment, file: string): RunningCont
       isPaused: false,
       isStoppedByHand: false,
       wasRunning: true,
-      startedMs: UP_SINCE_MS,
-      endedMs: UP_SINCE_MS,
+      startedMs: INITIAL_START_MS,
+      endedMs: INITIAL_START_MS,
       exitCode: 0,
       isOutOfMemory: false,
-      restarts: noRestarts(),
+      restarts: initialRestartState(),
     };
   });
 }

@@ -1,5 +1,5 @@
 /** Docker's restart policies: which exited containers are restarted, and when. */
-import type { Restarts, RunningContainer } from './box.ts';
+import type { RestartState, RunningContainer } from './box.ts';
 
 /**
  * Docker's back-off: the delay doubles with each restart up to a maximum, and resets after 10 s of uptime.
@@ -8,7 +8,7 @@ const INITIAL_DELAY_MS = 100;
 const MAX_DELAY_MS = 60_000;
 const RESET_AFTER_MS = 10_000;
 
-export const noRestarts = (): Restarts => ({ count: 0, waitMs: INITIAL_DELAY_MS, atMs: null });
+export const initialRestartState = (): RestartState => ({ count: 0, waitMs: INITIAL_DELAY_MS, atMs: null });
 
 function shouldRestart({
   service,
@@ -23,7 +23,7 @@ function shouldRestart({
 }
 
 /** Schedules the restart of a container that has just exited, if its policy calls for one. */
-export function planRestart(container: RunningContainer, nowMs: number): void {
+export function scheduleRestart(container: RunningContainer, nowMs: number): void {
   if (!shouldRestart(container)) return;
   const { restarts } = container;
   if (nowMs - container.startedMs >= RESET_AFTER_MS) restarts.waitMs = INITIAL_DELAY_MS;

@@ -11,8 +11,8 @@ import { processOf } from '../../../simulation/run/roles.ts';
 import type { Simulation } from '../../../simulation/run/simulation.ts';
 import { SECOND_US } from '../../../util/time.ts';
 import type { RunningContainer } from './box.ts';
-import type { Boxes } from './boxes.ts';
-import { noRestarts, planRestart } from './restarts.ts';
+import type { ContainerSet } from './boxes.ts';
+import { initialRestartState, scheduleRestart } from './restarts.ts';
 
 /**
  * Interval for polling container states. Real Docker sees an exit at once, but also needs a moment to
@@ -36,7 +36,7 @@ export class DockerRuntime {
   onPoll: () => void = () => {};
   onAdvanced: () => void = () => {};
 
-  constructor(simulation: Simulation, { project, containers }: Boxes) {
+  constructor(simulation: Simulation, { project, containers }: ContainerSet) {
     this.simulation = simulation;
     this.project = project;
     this.containers = containers;
@@ -138,7 +138,7 @@ export class DockerRuntime {
     if (container.nodes.length > 0 && !container.isStoppedByHand)
       container.exitCode = this.#exitCodeOf(container);
     container.endedMs = this.nowMs;
-    planRestart(container, this.nowMs);
+    scheduleRestart(container, this.nowMs);
   }
 
   /**
@@ -217,7 +217,7 @@ export class DockerRuntime {
       container.isStoppedByHand = false;
       container.status = 'running';
       if (isUp) continue;
-      Object.assign(container.restarts, noRestarts());
+      Object.assign(container.restarts, initialRestartState());
       this.#launch(container);
     }
     this.advanceOneCommand();
@@ -249,4 +249,4 @@ export class DockerRuntime {
   }
 }
 
-export const seconds = (count: number): number => Math.round(count * SECOND_US);
+export const secondsToUs = (count: number): number => Math.round(count * SECOND_US);

@@ -1,13 +1,13 @@
 /** The interface of a simulated shell command, with helpers for building results and parsing options. */
 import type { IFileSystem } from 'just-bash/browser';
 
-export interface Answer {
+export interface CommandResult {
   readonly stdout: string;
   readonly stderr: string;
   readonly exitCode: number;
 }
 
-export interface Call {
+export interface CommandCall {
   /** The arguments, without the command name. */
   readonly args: readonly string[];
   readonly stdin: string;
@@ -21,23 +21,23 @@ export interface Call {
   /** True if the script tests the exit code: in an `if`, `while` or `until` condition, or before `||`. */
   readonly isCondition: boolean;
   /** Runs a script in the calling shell. */
-  run(text: string, stdin?: string): Promise<Answer>;
+  run(text: string, stdin?: string): Promise<CommandResult>;
   /** Runs the shell's built-in command of the same name. */
-  runBuiltin(args: readonly string[]): Promise<Answer>;
+  runBuiltin(args: readonly string[]): Promise<CommandResult>;
 }
 
-export type Command = (call: Call) => Answer | Promise<Answer>;
+export type ShellCommand = (call: CommandCall) => CommandResult | Promise<CommandResult>;
 
-export function printed(stdout = ''): Answer {
+export function successResult(stdout = ''): CommandResult {
   return { stdout, stderr: '', exitCode: 0 };
 }
 
-export function failed(message: string, exitCode = 1): Answer {
+export function errorResult(message: string, exitCode = 1): CommandResult {
   return { stdout: '', stderr: `${message}\n`, exitCode };
 }
 
 /** Combines the results of one command on several targets. The exit code is the first nonzero one. */
-export function together(results: readonly Answer[]): Answer {
+export function combineResults(results: readonly CommandResult[]): CommandResult {
   return {
     stdout: results.map(({ stdout }) => stdout).join(''),
     stderr: results.map(({ stderr }) => stderr).join(''),
@@ -45,7 +45,7 @@ export function together(results: readonly Answer[]): Answer {
   };
 }
 
-export interface Options {
+export interface ParsedOptions {
   /** Option name without hyphens → its last value, or the string `true` for a flag. */
   readonly values: ReadonlyMap<string, string>;
   readonly all: readonly (readonly [string, string])[];
@@ -56,7 +56,7 @@ export interface Options {
  * Parses options such as `-it`, `-n 5` and `--name=x`. `valueOptions` lists those that take a value,
  * separated by spaces. Parsing stops at the first operand unless `anywhere` is set.
  */
-export function readOptions(args: readonly string[], valueOptions: string, anywhere = false): Options {
+export function parseOptions(args: readonly string[], valueOptions: string, anywhere = false): ParsedOptions {
   const takesValue = new Set(valueOptions.split(' '));
   const all: [string, string][] = [];
   const rest: string[] = [];
@@ -89,10 +89,10 @@ export function readOptions(args: readonly string[], valueOptions: string, anywh
   return { values: new Map(all), all, rest };
 }
 
-export function has({ values }: Options, ...names: readonly string[]): boolean {
+export function hasOption({ values }: ParsedOptions, ...names: readonly string[]): boolean {
   return names.some((name) => values.has(name) && values.get(name) !== 'false');
 }
 
-export function optionOf({ values }: Options, ...names: readonly string[]): string | undefined {
+export function optionOf({ values }: ParsedOptions, ...names: readonly string[]): string | undefined {
   return names.map((name) => values.get(name)).find((value) => value !== undefined);
 }

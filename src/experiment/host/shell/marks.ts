@@ -11,9 +11,9 @@ type Statement = Script['statements'][number];
 type Command = Statement['pipelines'][number]['commands'][number];
 
 /** Name of the command that prints a line marker. */
-export const MARK = 'line-of-the-document';
+export const LINE_MARKER_COMMAND = 'line-of-the-document';
 /** Name of the command that replaces the condition of `while true`, so that the loop ends. */
-export const WATCHING = 'has-not-seen-enough';
+export const LOOP_GUARD_COMMAND = 'has-not-seen-enough';
 
 /** The context of a command, inherited by all commands that it calls. */
 interface CallContext {
@@ -27,7 +27,7 @@ interface CallContext {
 
 const DEFAULT_CONTEXT: CallContext = { isPiped: false, hasStdin: false, isCondition: false };
 
-export const VARIABLES: { readonly [Key in keyof CallContext]: string } = {
+export const CONTEXT_VARIABLES: { readonly [Key in keyof CallContext]: string } = {
   isPiped: 'SIM_PIPED',
   hasStdin: 'SIM_FED',
   isCondition: 'SIM_ASKED',
@@ -150,7 +150,7 @@ class Instrumenter {
       .filter((key) => commandContext[key])
       .map((key) => ({
         type: 'Assignment',
-        name: VARIABLES[key],
+        name: CONTEXT_VARIABLES[key],
         value: literal('1'),
         append: false,
         array: null,
@@ -165,7 +165,7 @@ class Instrumenter {
  */
 function withLineMarkers(
   script: Script,
-  { text, stepFunctions }: Source,
+  { text, stepFunctions }: ScriptSource,
   markOf: (line: number) => Statement,
 ): Script {
   const lines = text.split('\n').map((line) => line.trim());
@@ -195,7 +195,7 @@ function withLineMarkers(
   return { ...script, statements: markStatements(script.statements) };
 }
 
-export interface Source {
+export interface ScriptSource {
   readonly text: string;
   /** Names of the functions whose statements get line markers too. */
   readonly stepFunctions: ReadonlySet<string>;
@@ -205,9 +205,9 @@ export interface Source {
  * Creates the instrumenting plugin. `sourceOf` returns the top-level input, or null for a nested script,
  * which gets no markers because it belongs to the calling line.
  */
-export function markScript(bash: Bash, sourceOf: () => Source | null): Plugin {
-  const loopGuard = bash.transform(WATCHING).ast.statements;
-  const mark = bash.transform(`${MARK} 0`).ast.statements[0]!;
+export function instrumentationPlugin(bash: Bash, sourceOf: () => ScriptSource | null): Plugin {
+  const loopGuard = bash.transform(LOOP_GUARD_COMMAND).ast.statements;
+  const mark = bash.transform(`${LINE_MARKER_COMMAND} 0`).ast.statements[0]!;
   const markOf = (line: number): Statement =>
     JSON.parse(JSON.stringify(mark).replace('"value":"0"', `"value":"${line}"`)) as Statement;
   const instrumenter = new Instrumenter(loopGuard);

@@ -6,9 +6,9 @@ import {
   getCommandNames,
   type IFileSystem,
 } from 'just-bash/browser';
-import { quoted } from '../../../util/text/shellCommand.ts';
-import type { Answer, Call, Command } from './call.ts';
-import { MARK, markScript, type Source, VARIABLES } from './marks.ts';
+import { shellQuote } from '../../../util/text/shellCommand.ts';
+import type { CommandResult, CommandCall, ShellCommand } from './call.ts';
+import { LINE_MARKER_COMMAND, instrumentationPlugin, type ScriptSource, CONTEXT_VARIABLES } from './marks.ts';
 
 /** Execution limits that stop runaway scripts. Real runbooks run dozens of commands, not thousands. */
 const LIMITS = {
@@ -31,26 +31,26 @@ function decodeStdin({ stdin }: CommandContext): string {
   return DECODER.decode(Uint8Array.from(String(stdin ?? ''), (char) => char.charCodeAt(0)));
 }
 
-export interface Place {
+export interface ShellOptions {
   readonly fs: IFileSystem;
   readonly cwd: string;
   readonly env: Readonly<Record<string, string>>;
-  readonly commands: Readonly<Record<string, Command>>;
+  readonly commands: Readonly<Record<string, ShellCommand>>;
 }
 
 /** The output of one executed line. */
-export interface Said {
+export interface LineOutput {
   /** Line number in the executed text, starting at 1. */
   readonly line: number;
   readonly stdout: string;
   readonly stderr: string;
 }
 
-export interface Ran extends Answer {
-  readonly lineOutputs: readonly Said[];
+export interface ScriptResult extends CommandResult {
+  readonly lineOutputs: readonly LineOutput[];
 }
 
-const NO_STEP_FUNCTIONS: Source['stepFunctions'] = new Set();
+const NO_STEP_FUNCTIONS: ScriptSource['stepFunctions'] = new Set();
 
 const MARKER_BEGIN = '\u0001';
 const MARKER_END = '\u0002';
@@ -71,10 +71,10 @@ const MARKERS = new RegExp(`${MARKER_BEGIN}\\d+${MARKER_END}`, 'g');
 const withoutMarkers = (text: string): string => text.replace(MARKERS, '');
 
 export class Shell {
-  readonly #options: Place;
+  readonly #options: ShellOptions;
   readonly #bash: Bash;
   /** The input being run, until the instrumenting plugin takes it. */
-  #source: Source | null = null;
+  #source: ScriptSource | null = null;
   #env: Record<string, string>;
   #cwd: string;
   /**
@@ -86,7 +86,7 @@ export class Shell {
   /** Called with the line number when a line starts. */
   onLine: (line: number) => void = () => {};
 
-  constructor(options: Place) {
+  constructor(options: ShellOptions) {
     this.#options = options;
     this.#env = { ...options.env };
     this.#cwd = options.cwd;
@@ -94,7 +94,7 @@ export class Shell {
     const commands = Object.entries(options.commands).map(([name, command]) =>
       defineCommand(name, async (args, context) => command(this.#callOf(args, context, builtins.has(name)))),
     );
-    const mark = defineCommand(MARK, async ([line = '0']) => {
+    const mark = defineCommand(LINE_MARKER_COMMAND, async ([line = '0']) => {
       if (Number(line) > this.#preambleLines) this.onLine(Number(line) - this.#preambleLines);
       const text = `${MARKER_BEGIN}${line}${MARKER_END}`;
       return { stdout: text, stderr: text, exitCode: 0 };
@@ -112,13 +112,13 @@ export class Shell {
       this.#source = null;
       return source;
     };
-    this.#bash.registerTransformPlugin(markScript(this.#bash, sourceOf));
+    this.#bash.registerTransformPlugin(instrumentationPlugin(this.#bash, sourceOf));
   }
 
-  #callOf(args: readonly string[], context: CommandContext, hasBuiltin: boolean): Call {
+  #callOf(args: readonly string[], context: CommandContext, hasBuiltin: boolean): CommandCall {
     const env = context.exportedEnv ?? {};
     const isFlagSet = (name: string) => env[name] === '1';
-    const hasStdin = isFlagSet(VARIABLES.hasStdin);
+    const hasStdin = isFlagSet(CONTEXT_VARIABLES.hasStdin);
     const { cwd, fs } = context;
     return {
       args,
@@ -126,9 +126,9 @@ export class Shell {
       env,
       cwd,
       fs,
-      isStdoutTty: !isFlagSet(VARIABLES.isPiped),
+      isStdoutTty: !isFlagSet(CONTEXT_VARIABLES.isPiped),
       isStdinTty: !hasStdin || isFlagSet('TYPED'),
-      isCondition: isFlagSet(VARIABLES.isCondition),
+      isCondition: isFlagSet(CONTEXT_VARIABLES.isCondition),
       run: (text, stdin) => context.exec!(text, { cwd, env, ...(stdin === undefined ? {} : { stdin }) }),
       runBuiltin: (builtinArgs) =>
         hasBuiltin ? context.origCommand!([...builtinArgs]) : context.exec!('false', { cwd }),
@@ -138,11 +138,11 @@ export class Shell {
   /** Sets the positional parameters `$1`, `$2`, ... for later inputs. */
   setArguments(args: readonly string[]): void {
     if (args.length > 0)
-      this.#preamble = [`set -- ${args.map(quoted).join(' ')}`, this.#preamble].filter(Boolean).join('\n');
+      this.#preamble = [`set -- ${args.map(shellQuote).join(' ')}`, this.#preamble].filter(Boolean).join('\n');
   }
 
   /** Runs input as in an interactive session: the working directory, variables and functions persist. */
-  async runInput(input: string, stepFunctions: Source['stepFunctions'] = NO_STEP_FUNCTIONS): Promise<Ran> {
+  async runInput(input: string, stepFunctions: ScriptSource['stepFunctions'] = NO_STEP_FUNCTIONS): Promise<ScriptResult> {
     const text = aliasesToFunctions(input);
     const preamble = this.#preamble;
     const script = preamble === '' ? text : `${preamble}\n${text}`;
@@ -188,7 +188,7 @@ export class Shell {
   }
 
   /** Runs a command in a fresh environment, as `docker exec` does. */
-  async runIsolated(text: string, stdin: string, env: Readonly<Record<string, string>>): Promise<Answer> {
+  async runIsolated(text: string, stdin: string, env: Readonly<Record<string, string>>): Promise<CommandResult> {
     const all = { ...this.#options.env, ...env };
     const { stdout, stderr, exitCode } = await this.#run(exportsOf(all) + text, {
       rawScript: true,

@@ -5,7 +5,7 @@ import type { Variables } from './template.ts';
 
 export const PORTS_MAX = 100_000;
 
-export interface Around {
+export interface ServiceContext {
   /** All compose files merged into one tree. */
   readonly model: YamlMapping;
   readonly folder: string;

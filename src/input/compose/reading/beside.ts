@@ -3,16 +3,16 @@
  * Docker name is the same.
  */
 import { basename, dirname, resolve } from 'node:path';
-import { addError, startOf } from '../../../util/parsing/problems.ts';
+import { addError, fileStart } from '../../../util/parsing/problems.ts';
 import { child, entriesOf, type YamlMapping, type YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { loadInclude, resourcesOf } from './loadModel.ts';
 import { merge } from './merge.ts';
 import { readNetwork } from './networks.ts';
 import { isTrue, list, mapEntries, mapping, scalar, textOf } from './nodes.ts';
-import type { Project, Surroundings } from './plainFile.ts';
+import type { LoadState, FileScope } from './plainFile.ts';
 
 /** Normalizes a project name as Compose does: lower case, without invalid characters. */
-export function normalizeName(text: string): string {
+export function normalizeProjectName(text: string): string {
   return text
     .toLowerCase()
     .replace(/[^a-z0-9_-]/g, '')
@@ -97,12 +97,12 @@ function withServicesFirst(first: YamlNode | undefined, model: YamlMapping): Yam
 }
 
 /** Merges the model of the project `name` with the compose files of projects that run at the same time. */
-export function withBeside(
+export function mergeSiblingProjects(
   main: YamlMapping,
   name: string,
   files: readonly string[],
-  scope: Surroundings,
-  state: Project,
+  scope: FileScope,
+  state: LoadState,
 ): YamlMapping {
   const keys = new Map(
     [...dockerNames(main, 'networks', name)].map(([key, dockerName]) => [dockerName, key]),
@@ -110,11 +110,11 @@ export function withBeside(
   let siblings = mapping({}, main.at);
   let isFirst = false;
   for (const file of files) {
-    const at = startOf(file);
+    const at = fileStart(file);
     const item = mapping({ path: list([scalar(file, at)], at) }, at);
     const other = loadInclude(item, scope, state, []);
     if (other === null) continue;
-    const otherName = normalizeName(textOf(child(other, 'name')) || basename(resolve(dirname(file))));
+    const otherName = normalizeProjectName(textOf(child(other, 'name')) || basename(resolve(dirname(file))));
     const names = dockerNames(other, 'networks', otherName);
     isFirst ||= otherName !== name && needsNetwork(other, otherName, keys);
     // Match an external network by its suffix: the project that created it may be named differently from its

@@ -2,16 +2,16 @@
 import { isAbsolute, join } from 'node:path';
 import { addError } from '../../../util/parsing/problems.ts';
 import { child, type YamlMapping } from '../../../util/parsing/yamlTree.ts';
-import type { Build } from '../../docker/buildConfig.ts';
-import type { Around } from './around.ts';
+import type { BuildConfig } from '../../docker/buildConfig.ts';
+import type { ServiceContext } from './around.ts';
 import { readPairs } from './environment.ts';
 import { textOf, textOrNull } from './nodes.ts';
 import { isRemote } from './paths.ts';
 
 export function readBuild(
   service: YamlMapping,
-  { folder, variables, serviceProblems }: Around,
-): Build | null {
+  { folder, variables, serviceProblems }: ServiceContext,
+): BuildConfig | null {
   const node = child(service, 'build');
   if (node?.kind !== 'mapping') return null;
   const context = textOrNull(child(node, 'context')) ?? folder;

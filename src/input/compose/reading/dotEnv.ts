@@ -1,7 +1,7 @@
 /** Parses `.env` and `env_file` files as Compose does. */
 import { basename, dirname, join, resolve } from 'node:path';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
-import { addError, addWarning, type Problems, STAND_IN, startOf } from '../../../util/parsing/problems.ts';
+import { addError, addWarning, type Problems, SUBSTITUTE_FILE_RULE, fileStart } from '../../../util/parsing/problems.ts';
 import { listFolder, pathKind, readText } from '../../../util/parsing/source.ts';
 import { replaceVariables, type Variables } from './template.ts';
 
@@ -136,7 +136,7 @@ function findExample(file: string): string | null {
 }
 
 /** Finds the template to use in place of a missing `.env`. Null for files with any other name. */
-export function exampleOf(file: string): string | null {
+export function findDotEnvExample(file: string): string | null {
   return basename(file) === '.env' ? findExample(file) : null;
 }
 
@@ -148,7 +148,7 @@ function copyHint(from: string, file: string): string {
  * Hint to create a missing env file by copying a template or the only `.env.*` file. Empty if there is
  * neither.
  */
-export function hintToCopy(file: string): string {
+export function copyEnvFileHint(file: string): string {
   const example = findExample(file);
   if (example !== null) return copyHint(example, file);
   const [other, ...more] = listFolder(dirname(file)).filter((name) => /^\.env\.[\w-]+$/.test(name));
@@ -156,7 +156,7 @@ export function hintToCopy(file: string): string {
 }
 
 /** Hint that explains where to set a variable for the project in `folder`. */
-export function hintToSet(name: string, folder: string): string {
+export function setVariableHint(name: string, folder: string): string {
   const file = join(folder, '.env');
   const example = findExample(file);
   // The template was read in place of the missing `.env` and has no value for this variable either.
@@ -175,15 +175,15 @@ export function hintToSet(name: string, folder: string): string {
  */
 export function warnOfExample(file: string, example: string, isRequired: boolean, problems: Problems): void {
   const missing = isRequired ? 'Docker Compose starts nothing without .env' : 'there is no .env';
-  addWarning(problems, startOf(example), `${missing}: ${basename(example)} is taken in its place`, {
+  addWarning(problems, fileStart(example), `${missing}: ${basename(example)} is taken in its place`, {
     hint: `cp ${example} ${file}`,
-    rule: STAND_IN,
+    rule: SUBSTITUTE_FILE_RULE,
   });
 }
 
 /** Reads the variables of a `.env` file, falling back to its template. Empty if neither exists. */
 export function readDotEnv(file: string, known: Variables, problems: Problems): Variables {
-  const example = exampleOf(file);
+  const example = findDotEnvExample(file);
   const opened = readText(example ?? file);
   if ('error' in opened) return { get: () => undefined };
   const parsed = parseDotEnv(opened.text, example ?? file, known, problems);

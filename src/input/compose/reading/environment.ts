@@ -8,8 +8,8 @@ import {
   type YamlMapping,
   type YamlNode,
 } from '../../../util/parsing/yamlTree.ts';
-import type { Around } from './around.ts';
-import { exampleOf, hintToCopy, parseDotEnv, warnOfExample } from './dotEnv.ts';
+import type { ServiceContext } from './around.ts';
+import { findDotEnvExample, copyEnvFileHint, parseDotEnv, warnOfExample } from './dotEnv.ts';
 import { environmentText, textOf, unsetIn } from './nodes.ts';
 import type { Variables } from './template.ts';
 
@@ -30,11 +30,11 @@ export function readPairs(node: YamlNode | undefined, variables: Variables): Rea
 function readEnvFile(
   node: YamlNode,
   known: Variables,
-  { serviceProblems, problems }: Around,
+  { serviceProblems, problems }: ServiceContext,
 ): ReadonlyMap<string, string> {
   const path = child(node, 'path');
   const declaredPath = textOf(path);
-  const example = exampleOf(declaredPath);
+  const example = findDotEnvExample(declaredPath);
   const isRequired = textOf(child(node, 'required')) !== 'false';
   if (example !== null) warnOfExample(declaredPath, example, isRequired, problems);
   const file = example ?? declaredPath;
@@ -45,7 +45,7 @@ function readEnvFile(
   if (isRequired) {
     addError(serviceProblems, path?.at ?? node.at, `env_file: ${opened.error}`, {
       found: file,
-      hint: hintToCopy(file) || opened.hint,
+      hint: copyEnvFileHint(file) || opened.hint,
     });
   }
   return new Map();
@@ -54,7 +54,7 @@ function readEnvFile(
 /**
  * Lists the variables without a value that the command, entry point, `environment` or build arguments use.
  */
-export function readUnset(service: YamlMapping, { variables }: Around): readonly string[] {
+export function readUnset(service: YamlMapping, { variables }: ServiceContext): readonly string[] {
   const node = child(service, 'environment');
   const declared = readPairs(node, variables);
   const inEnvironment = entriesOf(node).flatMap(([name, { value }]) => {
@@ -69,7 +69,7 @@ export function readUnset(service: YamlMapping, { variables }: Around): readonly
   return [...new Set([...inCommand, ...inEnvironment, ...inBuildArgs])];
 }
 
-export function readEnvironment(service: YamlMapping, context: Around): ReadonlyMap<string, string> {
+export function readEnvironment(service: YamlMapping, context: ServiceContext): ReadonlyMap<string, string> {
   const { variables } = context;
   const declared = readPairs(child(service, 'environment'), variables);
   const known: Variables = { get: (name) => variables.get(name) ?? declared.get(name) };

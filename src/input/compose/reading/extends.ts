@@ -4,12 +4,12 @@ import { addError } from '../../../util/parsing/problems.ts';
 import { child, type YamlMapping, type YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { merge } from './merge.ts';
 import { textOf } from './nodes.ts';
-import { loadPlain, type Project, type Surroundings } from './plainFile.ts';
+import { loadSingleFile, type LoadState, type FileScope } from './plainFile.ts';
 import { suggestName } from './suggest.ts';
 
 interface ExtendsContext {
-  readonly scope: Surroundings;
-  readonly state: Project;
+  readonly scope: FileScope;
+  readonly state: LoadState;
   /** Cache of the files that base services come from. An entry is null if the file is unreadable. */
   readonly files: Map<string, YamlMapping | null>;
   /** Cache from a service as written to its resolved definition. */
@@ -32,7 +32,7 @@ function fileOf(extend: YamlNode, lookup: Lookup, context: ExtendsContext): Look
   if (file === '') return lookup;
   const { scope, state, files } = context;
   if (!files.has(file)) {
-    files.set(file, loadPlain(file, node!.at, { ...scope, folder: dirname(file) }, state));
+    files.set(file, loadSingleFile(file, node!.at, { ...scope, folder: dirname(file) }, state));
   }
   const root = files.get(file)!;
   return root === null ? null : { ...lookup, file, root };
@@ -83,11 +83,11 @@ function extendService(service: YamlMapping, lookup: Lookup, context: ExtendsCon
 }
 
 /** Resolves `extends` in all services of a file. */
-export function withExtends(
+export function resolveExtends(
   root: YamlMapping,
   file: string,
-  scope: Surroundings,
-  state: Project,
+  scope: FileScope,
+  state: LoadState,
 ): YamlMapping {
   const entry = root.entries.get('services');
   if (entry?.value.kind !== 'mapping') return root;

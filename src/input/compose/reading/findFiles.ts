@@ -1,9 +1,9 @@
 /** Finds the compose files that make up a project when they are not all given explicitly. */
 import { basename, dirname, join, resolve } from 'node:path';
-import { addError, addNote, type Problems, startOf } from '../../../util/parsing/problems.ts';
+import { addError, addNote, type Problems, fileStart } from '../../../util/parsing/problems.ts';
 import { listFolder, pathKind, readYamlText } from '../../../util/parsing/source.ts';
 import { readDotEnv } from './dotEnv.ts';
-import { pathFrom } from './paths.ts';
+import { resolveComposePath } from './paths.ts';
 import type { Variables } from './template.ts';
 
 /** Default file names, in Compose's lookup order. */
@@ -15,7 +15,7 @@ const OVERRIDE_NAMES = [
   'docker-compose.override.yaml',
 ];
 
-export interface Found {
+export interface ProjectFiles {
   readonly files: readonly string[];
   /** The variables from `.env`. */
   readonly variables: Variables;
@@ -26,14 +26,14 @@ function existingFiles(folder: string, names: readonly string[]): readonly strin
 }
 
 /** The compose file that Compose reads by default in a folder. Undefined if there is none. */
-export function usualFile(folder: string): string | undefined {
+export function findDefaultComposeFile(folder: string): string | undefined {
   return existingFiles(folder, DEFAULT_NAMES)[0];
 }
 
 function firstOf(files: readonly string[], problems: Problems): readonly string[] {
   const [first, ...others] = files;
   if (first !== undefined && others.length > 0) {
-    addNote(problems, startOf(first), `the folder has several compose files: this one is read`, {
+    addNote(problems, fileStart(first), `the folder has several compose files: this one is read`, {
       found: files.map((file) => basename(file)).join(', '),
     });
   }
@@ -66,7 +66,7 @@ function listComposeFiles(folder: string): readonly string[] {
 /** Hint that suggests which file or subfolder to pass when a folder has no default compose file. */
 function hintFor(folder: string, others: readonly string[]): string {
   if (others.length > 0) {
-    const [first = others[0], ...more] = composeFilesIn(folder);
+    const [first = others[0], ...more] = listRedisComposeFiles(folder);
     const fileOptions = more.slice(0, HINT_FILES_MAX).map((file) => ` --file ${file}`);
     return `name the file: ${first}${more.length === 0 ? '' : `, and${fileOptions.join('')} if ${more.length === 1 ? 'both' : 'they'} run together`}`;
   }
@@ -78,7 +78,7 @@ function hintFor(folder: string, others: readonly string[]): string {
 }
 
 /** The compose files in a folder, whatever their name, that mention Redis, Valkey or Sentinel. */
-export function composeFilesIn(folder: string): readonly string[] {
+export function listRedisComposeFiles(folder: string): readonly string[] {
   return listComposeFiles(folder).filter((file) => {
     const opened = readYamlText(file);
     return 'text' in opened && /redis|valkey|sentinel/i.test(opened.text);
@@ -92,7 +92,7 @@ function filesIn(folder: string, problems: Problems): readonly string[] {
   }
   const others = listComposeFiles(folder);
   if (others.length === 1) return others;
-  addError(problems, startOf(folder), 'the folder has no compose file that Docker Compose looks for', {
+  addError(problems, fileStart(folder), 'the folder has no compose file that Docker Compose looks for', {
     found: others.map((file) => basename(file)).join(', '),
     expected: DEFAULT_NAMES.join(', '),
     hint: hintFor(folder, others),
@@ -108,7 +108,7 @@ function defaultFiles(folder: string, variables: Variables, problems: Problems):
   return named
     .split(separator)
     .filter((file) => file !== '')
-    .map((file) => pathFrom(folder, file));
+    .map((file) => resolveComposePath(folder, file));
 }
 
 /**
@@ -125,7 +125,7 @@ function expandGivenFiles(given: readonly string[], folder: string, variables: V
  * Finds the project's compose files and variables. `given` is a list of compose files or one folder; empty
  * means the current directory.
  */
-export function findFiles(given: readonly string[], problems: Problems): Found {
+export function findProjectFiles(given: readonly string[], problems: Problems): ProjectFiles {
   const [first = '.'] = given;
   const isFolder = given.length <= 1 && pathKind(first) === 'folder';
   const folder = isFolder ? first : dirname(first);
@@ -140,6 +140,6 @@ export function findFiles(given: readonly string[], problems: Problems): Found {
 }
 
 /** Whether a folder has a compose file, whatever its name. */
-export function hasProject(folder: string): boolean {
-  return findFiles([folder], []).files.length > 0 || listComposeFiles(folder).length > 0;
+export function hasComposeFile(folder: string): boolean {
+  return findProjectFiles([folder], []).files.length > 0 || listComposeFiles(folder).length > 0;
 }

@@ -2,21 +2,21 @@
 import type { Problems } from '../../../util/parsing/problems.ts';
 import type { YamlEntry, YamlMapping, YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { isNull, list, mapEntries, mapping, scalar, textOf, unsetIn, type YamlScalar } from './nodes.ts';
-import { isRemote, pathFrom } from './paths.ts';
-import { reportNoText } from './shapes.ts';
-import { longPort, longVolume } from './shortForms.ts';
+import { isRemote, resolveComposePath } from './paths.ts';
+import { reportNonScalarItem } from './shapes.ts';
+import { expandPort, expandVolume } from './shortForms.ts';
 
-export interface Base {
+export interface NormalizeContext {
   /** The base folder for relative paths. */
   readonly folder: string;
   readonly problems: Problems;
 }
 
-type Normalizer = (node: YamlNode, context: Base) => YamlNode;
+type Normalizer = (node: YamlNode, context: NormalizeContext) => YamlNode;
 
 type NormalizersByKey = Readonly<Record<string, Normalizer>>;
 
-function normalizeKeys(node: YamlNode, normalizers: NormalizersByKey, context: Base): YamlNode {
+function normalizeKeys(node: YamlNode, normalizers: NormalizersByKey, context: NormalizeContext): YamlNode {
   if (node.kind !== 'mapping') return node;
   return mapEntries(node, (value, key) =>
     Object.hasOwn(normalizers, key) ? normalizers[key]!(value, context) : value,
@@ -39,7 +39,7 @@ function eachItem(normalize: Normalizer): Normalizer {
       : node;
 }
 
-function ifScalar(normalize: (node: YamlScalar, context: Base) => YamlNode): Normalizer {
+function ifScalar(normalize: (node: YamlScalar, context: NormalizeContext) => YamlNode): Normalizer {
   return (node, context) => (node.kind === 'scalar' && node.value !== null ? normalize(node, context) : node);
 }
 
@@ -49,7 +49,7 @@ function oneOrMany(normalize: Normalizer = (node) => node): Normalizer {
     eachItem(normalize)(node.kind === 'list' || isNull(node) ? node : list([node], node.at), context);
 }
 
-const PATH = ifScalar((node, { folder }) => scalar(pathFrom(folder, node.text), node.at));
+const PATH = ifScalar((node, { folder }) => scalar(resolveComposePath(folder, node.text), node.at));
 
 const MAYBE_REMOTE_PATH = ifScalar((node, context) => (isRemote(node.text) ? node : PATH(node, context)));
 
@@ -67,7 +67,7 @@ function pair(item: YamlNode): readonly [string, YamlEntry] {
 /** Converts a list of `name` or `name=value` items to a mapping. */
 const pairs: Normalizer = (node, { problems }) => {
   if (node.kind !== 'list') return node;
-  for (const item of node.items) if (item.kind !== 'scalar') reportNoText(item, problems);
+  for (const item of node.items) if (item.kind !== 'scalar') reportNonScalarItem(item, problems);
   const texts = node.items.filter((item) => item.kind === 'scalar');
   return { kind: 'mapping', at: node.at, entries: new Map(texts.map(pair)) };
 };
@@ -87,7 +87,7 @@ function shorthandFor(key: string): Normalizer {
 }
 
 const VOLUME: Normalizer = (node, context) => {
-  const long = ifScalar((short) => longVolume(short, context.problems))(node, context);
+  const long = ifScalar((short) => expandVolume(short, context.problems))(node, context);
   const isBind = long.kind === 'mapping' && textOf(long.entries.get('type')?.value) === 'bind';
   return isBind ? normalizeKeys(long, { source: PATH }, context) : long;
 };
@@ -115,7 +115,7 @@ const SERVICE: NormalizersByKey = {
   extends: (node, context) => normalizeKeys(shorthandFor('service')(node, context), { file: PATH }, context),
   extra_hosts: hosts,
   networks: pairs,
-  ports: eachItem((node, context) => ifScalar((short) => longPort(short, context.problems))(node, context)),
+  ports: eachItem((node, context) => ifScalar((short) => expandPort(short, context.problems))(node, context)),
   secrets: eachItem(shorthandFor('source')),
   tmpfs: oneOrMany(),
   volumes: eachItem(VOLUME),
@@ -146,6 +146,6 @@ const FILE: NormalizersByKey = {
 };
 
 /** Normalizes a whole compose file. */
-export function inLongForm(root: YamlMapping, context: Base): YamlMapping {
+export function toLongSyntax(root: YamlMapping, context: NormalizeContext): YamlMapping {
   return normalizeKeys(root, FILE, context) as YamlMapping;
 }

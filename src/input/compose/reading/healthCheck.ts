@@ -1,7 +1,7 @@
 /** Reads the `healthcheck:` section of a service and the `depends_on` conditions. */
-import { durationMs } from '../../../util/parsing/goDuration.ts';
+import { parseGoDurationMs } from '../../../util/parsing/goDuration.ts';
 import { child, entriesOf, itemsOf, type YamlMapping } from '../../../util/parsing/yamlTree.ts';
-import { type WrittenCheck, wordsOfTest } from '../../docker/healthCheck.ts';
+import { type HealthCheckSettings, healthCheckCommand } from '../../docker/healthCheck.ts';
 import { isTrue, textOf } from './nodes.ts';
 
 const DURATIONS = {
@@ -11,7 +11,7 @@ const DURATIONS = {
   startIntervalMs: 'start_interval',
 } as const;
 
-export function readHealthCheck(service: YamlMapping): WrittenCheck {
+export function readHealthCheck(service: YamlMapping): HealthCheckSettings {
   const check = child(service, 'healthcheck');
   if (isTrue(child(check, 'disable'))) return { words: [] };
   const test = child(check, 'test');
@@ -19,17 +19,17 @@ export function readHealthCheck(service: YamlMapping): WrittenCheck {
   const retries = Number(textOf(child(check, 'retries')));
   const durations = Object.entries(DURATIONS).map(([name, key]) => [
     name,
-    durationMs(textOf(child(check, key))) ?? 0,
+    parseGoDurationMs(textOf(child(check, key))) ?? 0,
   ]);
   return {
-    ...(test === undefined ? {} : { words: wordsOfTest(words) }),
+    ...(test === undefined ? {} : { words: healthCheckCommand(words) }),
     ...(Number.isInteger(retries) ? { retries } : {}),
     ...Object.fromEntries(durations),
   };
 }
 
 /** The dependencies that must meet `condition` before this service starts. */
-export function neededBefore(
+export function dependenciesWithCondition(
   service: YamlMapping,
   condition: 'service_healthy' | 'service_completed_successfully',
 ): readonly string[] {
@@ -38,6 +38,6 @@ export function neededBefore(
     .map(([name]) => name);
 }
 
-export function healthyBefore(service: YamlMapping): readonly string[] {
-  return neededBefore(service, 'service_healthy');
+export function healthyDependencies(service: YamlMapping): readonly string[] {
+  return dependenciesWithCondition(service, 'service_healthy');
 }

@@ -1,7 +1,7 @@
 /** Substitutes variables throughout a YAML tree. */
 import { addError, addNote, type Problems } from '../../../util/parsing/problems.ts';
 import type { YamlNode } from '../../../util/parsing/yamlTree.ts';
-import { hintToSet } from './dotEnv.ts';
+import { setVariableHint } from './dotEnv.ts';
 import { list, mapEntries, type YamlScalar } from './nodes.ts';
 import { replaceVariables, type Variables } from './template.ts';
 
@@ -23,7 +23,7 @@ function interpolateScalar(node: YamlScalar, interpolation: Interpolation): Yaml
     const name = result.missing;
     if (name !== null && missing.has(name)) return node;
     if (name !== null) missing.add(name);
-    const hint = name === null ? '' : hintToSet(name, folder);
+    const hint = name === null ? '' : setVariableHint(name, folder);
     addError(problems, node.at, result.refusal, { found: node.text, hint });
     return node;
   }
@@ -32,7 +32,7 @@ function interpolateScalar(node: YamlScalar, interpolation: Interpolation): Yaml
     unset.add(name);
     addNote(problems, node.at, `the variable ${name} is not set: nothing is put in its place`, {
       found: node.text,
-      hint: hintToSet(name, folder),
+      hint: setVariableHint(name, folder),
     });
   }
   const valueless = [...result.unset, ...result.empty];

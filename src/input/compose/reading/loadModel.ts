@@ -4,11 +4,11 @@ import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addError, addWarning, type Problems } from '../../../util/parsing/problems.ts';
 import { child, itemsOf, type YamlMapping, type YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { readDotEnv } from './dotEnv.ts';
-import { withExtends } from './extends.ts';
+import { resolveExtends } from './extends.ts';
 import { merge } from './merge.ts';
 import { mapping, textOf, textOrNull } from './nodes.ts';
 import { isRemote } from './paths.ts';
-import { loadPlain, type Project, type Surroundings } from './plainFile.ts';
+import { loadSingleFile, type LoadState, type FileScope } from './plainFile.ts';
 import type { Variables } from './template.ts';
 
 /** Whether the paths of an `include` can be loaded. Reports remote, cyclic and missing paths. */
@@ -48,8 +48,8 @@ function variablesOf(item: YamlNode, folder: string, variables: Variables, probl
 /** Loads one `include` item: a file and its overrides, with their own project folder and variables. */
 export function loadInclude(
   item: YamlNode,
-  scope: Surroundings,
-  state: Project,
+  scope: FileScope,
+  state: LoadState,
   ancestors: readonly string[],
 ): YamlMapping | null {
   const paths = itemsOf(child(item, 'path'));
@@ -69,8 +69,8 @@ export function resourcesOf(model: YamlMapping): YamlMapping {
 
 function withIncludes(
   root: YamlMapping,
-  scope: Surroundings,
-  state: Project,
+  scope: FileScope,
+  state: LoadState,
   ancestors: readonly string[],
 ): YamlMapping {
   const items = itemsOf(child(root, 'include'));
@@ -83,7 +83,7 @@ function withIncludes(
   return merge(included, root);
 }
 
-export interface NamedFile {
+export interface FileReference {
   readonly file: string;
   /** The position at which another file refers to this one. Null for a top-level file. */
   readonly namedAt: Position | null;
@@ -94,17 +94,17 @@ export interface NamedFile {
  * to detect cycles.
  */
 export function loadFiles(
-  files: readonly NamedFile[],
-  scope: Surroundings,
-  state: Project,
+  files: readonly FileReference[],
+  scope: FileScope,
+  state: LoadState,
   ancestors: readonly string[] = [],
 ): YamlMapping | null {
   let model: YamlMapping | null = null;
   for (const { file, namedAt } of files) {
-    const tree = loadPlain(file, namedAt, scope, state);
+    const tree = loadSingleFile(file, namedAt, scope, state);
     if (tree === null) continue;
     const included = withIncludes(tree, scope, state, [...ancestors, file]);
-    const extended = withExtends(included, file, scope, state);
+    const extended = resolveExtends(included, file, scope, state);
     model = merge(model ?? mapping({}, extended.at), extended);
   }
   return model;

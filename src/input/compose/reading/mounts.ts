@@ -10,8 +10,8 @@ import {
   type YamlNode,
 } from '../../../util/parsing/yamlTree.ts';
 import type { Mount } from '../../docker/files.ts';
-import type { Around } from './around.ts';
-import { hintToSet } from './dotEnv.ts';
+import type { ServiceContext } from './around.ts';
+import { setVariableHint } from './dotEnv.ts';
 import { isTrue, textOf, textOrNull } from './nodes.ts';
 
 function normalizeTarget(target: string): string {
@@ -23,7 +23,7 @@ function definitionOf(
   node: YamlNode,
   section: string,
   name: string,
-  { model, problems }: Around,
+  { model, problems }: ServiceContext,
 ): YamlNode | null {
   const definition = child(child(model, section), name);
   if (definition !== undefined) return definition;
@@ -35,7 +35,7 @@ function definitionOf(
 }
 
 /** The host folder that a named volume binds through `driver_opts`. Null for an ordinary volume. */
-function deviceOf(node: YamlNode, name: string, context: Around): string | null {
+function deviceOf(node: YamlNode, name: string, context: ServiceContext): string | null {
   const options = child(definitionOf(node, 'volumes', name, context) ?? undefined, 'driver_opts');
   const device = child(options, 'device');
   if (device === undefined || !/\bbind\b/.test(textOf(child(options, 'o')))) return null;
@@ -54,7 +54,7 @@ function deviceOf(node: YamlNode, name: string, context: Around): string | null 
 }
 
 /** Reports a missing bind source if `create_host_path` is false. Otherwise Docker creates the folder. */
-function checkSource(node: YamlNode, source: string, { serviceProblems }: Around): void {
+function checkSource(node: YamlNode, source: string, { serviceProblems }: ServiceContext): void {
   const creates = textOf(child(child(node, 'bind'), 'create_host_path')) !== 'false';
   if (creates || pathKind(source) !== 'missing') return;
   addError(serviceProblems, node.at, 'there is nothing to mount, and create_host_path is false', {
@@ -65,7 +65,7 @@ function checkSource(node: YamlNode, source: string, { serviceProblems }: Around
 /**
  * Whether a volume stays owned by root: Docker creates it, and no service that mounts it runs chown or chmod.
  */
-function isRootOwned(name: string | null, { model }: Around): boolean {
+function isRootOwned(name: string | null, { model }: ServiceContext): boolean {
   const definition = child(child(model, 'volumes'), name ?? '');
   if (isTrue(child(definition, 'external'))) return false;
   return !entriesOf(child(model, 'services')).some(([, { value }]) => {
@@ -75,7 +75,7 @@ function isRootOwned(name: string | null, { model }: Around): boolean {
   });
 }
 
-function volumeMount(node: YamlNode, context: Around): Mount {
+function volumeMount(node: YamlNode, context: ServiceContext): Mount {
   const type = textOf(child(node, 'type'));
   const source = textOrNull(child(node, 'source'));
   const target = normalizeTarget(textOf(child(node, 'target')));
@@ -104,7 +104,7 @@ const BASE_FOLDERS = { configs: '/', secrets: '/run/secrets' } as const;
 function contentOf(
   node: YamlNode,
   definition: YamlNode,
-  { variables, folder, serviceProblems }: Around,
+  { variables, folder, serviceProblems }: ServiceContext,
 ): string | null {
   const content = child(definition, 'content');
   if (content !== undefined) return textOf(content);
@@ -114,7 +114,7 @@ function contentOf(
   if (value === undefined) {
     addError(serviceProblems, node.at, `the variable ${name} is not set`, {
       found: name,
-      hint: hintToSet(name, folder),
+      hint: setVariableHint(name, folder),
     });
   }
   return value ?? '';
@@ -123,7 +123,7 @@ function contentOf(
 /**
  * The mount of a config or secret. A file is mounted read-only; inline content is copied into the container.
  */
-function fileMount(node: YamlNode, section: keyof typeof BASE_FOLDERS, context: Around): Mount | null {
+function fileMount(node: YamlNode, section: keyof typeof BASE_FOLDERS, context: ServiceContext): Mount | null {
   const name = textOf(child(node, 'source'));
   const definition = definitionOf(node, section, name, context);
   if (definition === null) return null;
@@ -150,7 +150,7 @@ function tmpfsMount(node: YamlNode): Mount {
 }
 
 /** The volumes of a service, plus those inherited through `volumes_from` whose target is still free. */
-function volumesOf(service: YamlMapping, { model }: Around): readonly YamlNode[] {
+function volumesOf(service: YamlMapping, { model }: ServiceContext): readonly YamlNode[] {
   const services = new Set<YamlNode>([service]);
   for (const each of services) {
     for (const item of itemsOf(child(each, 'volumes_from'))) {
@@ -166,7 +166,7 @@ function volumesOf(service: YamlMapping, { model }: Around): readonly YamlNode[]
   return [...volumes.values()];
 }
 
-export function readMounts(service: YamlMapping, context: Around): readonly Mount[] {
+export function readMounts(service: YamlMapping, context: ServiceContext): readonly Mount[] {
   const files = (section: keyof typeof BASE_FOLDERS) =>
     itemsOf(child(service, section)).map((node) => fileMount(node, section, context));
   const mounts = [
@@ -179,7 +179,7 @@ export function readMounts(service: YamlMapping, context: Around): readonly Moun
 }
 
 /** Maps the mount path of each named volume to the volume's name. */
-export function readVolumeNames(service: YamlMapping, context: Around): ReadonlyMap<string, string> {
+export function readVolumeNames(service: YamlMapping, context: ServiceContext): ReadonlyMap<string, string> {
   const volumes = volumesOf(service, context).filter((node) => textOf(child(node, 'type')) === 'volume');
   return new Map(
     volumes.flatMap((node) => {

@@ -1,10 +1,10 @@
 /** Reads networks and a service's network settings: attachments, extra hosts, links and published ports. */
 import { addError } from '../../../util/parsing/problems.ts';
 import { child, itemsOf, type YamlMapping, type YamlNode } from '../../../util/parsing/yamlTree.ts';
-import type { Attachment, ComposeNetwork, PublishedPort } from '../project.ts';
-import { type Around, PORTS_MAX } from './around.ts';
+import type { NetworkAttachment, ComposeNetwork, PublishedPort } from '../project.ts';
+import { type ServiceContext, PORTS_MAX } from './around.ts';
 import { isTrue, textOf, textOrNull } from './nodes.ts';
-import { ipamOf, isInside } from './subnets.ts';
+import { ipamOf, isInSubnet } from './subnets.ts';
 
 const DEFAULT_NETWORK = 'default';
 
@@ -36,12 +36,12 @@ export function readNetwork(key: string, model: YamlMapping): ComposeNetwork {
 }
 
 /** Reports a static address outside the network's subnet, which Docker rejects. */
-function checkAddress(node: YamlNode | undefined, name: string, { model, serviceProblems }: Around): void {
+function checkAddress(node: YamlNode | undefined, name: string, { model, serviceProblems }: ServiceContext): void {
   const address = textOf(node);
   const network = child(child(model, 'networks'), name);
   if (address === '' || child(network, 'external') !== undefined) return;
   const { subnet } = readNetwork(name, model);
-  if (subnet !== null && isInside(address, subnet)) return;
+  if (subnet !== null && isInSubnet(address, subnet)) return;
   addError(serviceProblems, node!.at, `the network ${name} has no such address`, {
     found: address,
     expected: subnet === null ? `a subnet under ipam of the network ${name}` : `an address of ${subnet}`,
@@ -50,7 +50,7 @@ function checkAddress(node: YamlNode | undefined, name: string, { model, service
 
 const BUILT_IN_MODE = /^(?:|host|none|bridge|(?:service|container):.*)$/;
 
-export function readAttachments(service: YamlMapping, context: Around): readonly Attachment[] {
+export function readAttachments(service: YamlMapping, context: ServiceContext): readonly NetworkAttachment[] {
   const { model, problems } = context;
   const networks = child(service, 'networks');
   const mode = child(service, 'network_mode');
@@ -84,7 +84,7 @@ export function readAttachments(service: YamlMapping, context: Around): readonly
 }
 
 /** Reads `extra_hosts` entries, written as `name=address` or `name:address`. */
-export function readExtraHosts(service: YamlMapping, { problems }: Around): ReadonlyMap<string, string> {
+export function readExtraHosts(service: YamlMapping, { problems }: ServiceContext): ReadonlyMap<string, string> {
   const hosts = new Map<string, string>();
   for (const item of itemsOf(child(service, 'extra_hosts'))) {
     const text = textOf(item);
@@ -115,7 +115,7 @@ function rangeOf(text: string): { readonly first: number; readonly length: numbe
 
 const PORT_MAX = 65_535;
 
-function readPort(node: YamlNode, { problems, budget }: Around): readonly PublishedPort[] {
+function readPort(node: YamlNode, { problems, budget }: ServiceContext): readonly PublishedPort[] {
   const protocol = textOf(child(node, 'protocol')).toLowerCase();
   if (protocol !== '' && protocol !== 'tcp') return [];
   const target = rangeOf(textOf(child(node, 'target')));
@@ -154,7 +154,7 @@ function isUnbridged(name: string, model: YamlMapping): boolean {
  * Reads the published TCP ports. Docker publishes none with host networking, or if all of the service's
  * networks are unbridged.
  */
-export function readPorts(service: YamlMapping, context: Around): readonly PublishedPort[] {
+export function readPorts(service: YamlMapping, context: ServiceContext): readonly PublishedPort[] {
   const mode = child(service, 'network_mode');
   if (textOf(mode) === 'host') return [];
   const networks = child(service, 'networks');

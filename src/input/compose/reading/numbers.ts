@@ -1,17 +1,17 @@
 /** Reads the container count and the stop grace period of a service. */
 import { DEFAULT_STOP_GRACE_MS } from '../../../domain/deployment/deployment.ts';
-import { durationMs } from '../../../util/parsing/goDuration.ts';
+import { parseGoDurationMs } from '../../../util/parsing/goDuration.ts';
 import { addError } from '../../../util/parsing/problems.ts';
 import { child, type YamlMapping, type YamlNode } from '../../../util/parsing/yamlTree.ts';
-import type { Around } from './around.ts';
+import type { ServiceContext } from './around.ts';
 import { textOf } from './nodes.ts';
-import { isOnNamedMachine, swarmMachines } from './swarm.ts';
+import { isPinnedToMachine, estimateSwarmSize } from './swarm.ts';
 
-export function readStopGraceMs(service: YamlMapping, { problems }: Around): number {
+export function readStopGraceMs(service: YamlMapping, { problems }: ServiceContext): number {
   const node = child(service, 'stop_grace_period');
   if (node === undefined) return DEFAULT_STOP_GRACE_MS;
   const text = textOf(node);
-  const duration = durationMs(text);
+  const duration = parseGoDurationMs(text);
   if (duration !== null) return duration;
   addError(problems, node.at, 'stop_grace_period is no duration', {
     found: text,
@@ -27,20 +27,20 @@ export const CONTAINERS_MAX = 1_000;
  * The `deploy.mode` node if the service runs once per swarm machine. Undefined if a container name, a machine
  * constraint or an explicit count fixes the number.
  */
-export function onEachMachine(service: YamlMapping): YamlNode | undefined {
+export function findGlobalMode(service: YamlMapping): YamlNode | undefined {
   const mode = child(child(service, 'deploy'), 'mode');
   const isGlobal = textOf(mode) === 'global' && child(service, 'container_name') === undefined;
-  return isGlobal && !isOnNamedMachine(service) && countedBy(service) === undefined ? mode : undefined;
+  return isGlobal && !isPinnedToMachine(service) && findExplicitCount(service) === undefined ? mode : undefined;
 }
 
-export function countedBy(service: YamlMapping): YamlNode | undefined {
+export function findExplicitCount(service: YamlMapping): YamlNode | undefined {
   return child(service, 'scale') ?? child(child(service, 'deploy'), 'replicas');
 }
 
 /** The number of containers, from `scale`, `deploy.replicas` or `deploy.mode`. */
-export function readCount(service: YamlMapping, { model, problems }: Around): number {
-  const node = countedBy(service);
-  if (node === undefined) return onEachMachine(service) === undefined ? 1 : swarmMachines(model);
+export function readContainerCount(service: YamlMapping, { model, problems }: ServiceContext): number {
+  const node = findExplicitCount(service);
+  if (node === undefined) return findGlobalMode(service) === undefined ? 1 : estimateSwarmSize(model);
   const count = Number(textOf(node) || Number.NaN);
   const name = child(service, 'container_name');
   if (!Number.isInteger(count) || count < 0 || count > CONTAINERS_MAX) {

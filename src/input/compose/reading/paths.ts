@@ -10,12 +10,12 @@ function isWindowsAbsolute(path: string): boolean {
 }
 
 /** Whether the source of a short-syntax volume is a host path rather than a volume name. */
-export function isPath(source: string): boolean {
+export function isHostPath(source: string): boolean {
   return /^[./~]/.test(source) || isWindowsAbsolute(source);
 }
 
 /** Resolves a path relative to `folder`, expanding `~`. */
-export function pathFrom(folder: string, path: string): string {
+export function resolveComposePath(folder: string, path: string): string {
   if (isWindowsAbsolute(path)) return path;
   const [from, rest] = /^~(?=$|[/\\])/.test(path) ? [homedir(), path.slice(1)] : [folder, path];
   const normalized = rest.replaceAll('\\', '/').replace(/\/+$/, '');

@@ -1,16 +1,16 @@
 /** Loads one compose file into a tree, with variables substituted and in long syntax. */
 import type { Position } from '../../../util/parsing/diagnostic.ts';
-import { addError, type Problems, startOf } from '../../../util/parsing/problems.ts';
+import { addError, type Problems, fileStart } from '../../../util/parsing/problems.ts';
 import { readYamlText } from '../../../util/parsing/source.ts';
-import { readYamlOfGo, type YamlMapping } from '../../../util/parsing/yamlTree.ts';
-import { inLongForm } from './forms.ts';
+import { readGoYaml, type YamlMapping } from '../../../util/parsing/yamlTree.ts';
+import { toLongSyntax } from './forms.ts';
 import { interpolateTree } from './interpolate.ts';
 import { merge } from './merge.ts';
 import { isNull, mapping } from './nodes.ts';
 import type { Variables } from './template.ts';
 
 /** State shared by all files of a project while it loads. */
-export interface Project {
+export interface LoadState {
   readonly problems: Problems;
   readonly unset: Set<string>;
   readonly missing: Set<string>;
@@ -21,12 +21,12 @@ export interface Project {
 }
 
 /** The base folder and variables that apply to a file. */
-export interface Surroundings {
+export interface FileScope {
   readonly folder: string;
   readonly variables: Variables;
 }
 
-export function newProject(problems: Problems): Project {
+export function createLoadState(problems: Problems): LoadState {
   return {
     problems,
     unset: new Set(),
@@ -39,27 +39,27 @@ export function newProject(problems: Problems): Project {
 const FILES_MAX = 200;
 const CHARACTERS_MAX = 1_048_576;
 
-function parse(file: string, namedAt: Position | null, { problems, read }: Project): YamlMapping | null {
+function parse(file: string, namedAt: Position | null, { problems, read }: LoadState): YamlMapping | null {
   const opened = readYamlText(file);
   if ('error' in opened) {
-    addError(problems, namedAt ?? startOf(file), opened.error, { found: file, hint: opened.hint });
+    addError(problems, namedAt ?? fileStart(file), opened.error, { found: file, hint: opened.hint });
     return null;
   }
   read.letters += opened.text.length;
   if (read.letters > CHARACTERS_MAX) {
-    addError(problems, namedAt ?? startOf(file), 'the compose files are too large', {
+    addError(problems, namedAt ?? fileStart(file), 'the compose files are too large', {
       expected: 'at most 1 MiB in all of them',
     });
     return null;
   }
   const errors: Problems = [];
-  const documents = readYamlOfGo(opened.text, file, errors);
+  const documents = readGoYaml(opened.text, file, errors);
   problems.push(...errors);
   if (errors.length > 0) return null;
   const mappings = documents.filter((document) => document.kind === 'mapping');
   const other = documents.find((document) => document.kind !== 'mapping' && !isNull(document));
   if (other === undefined) {
-    const [first = mapping({}, startOf(file)), ...others] = mappings;
+    const [first = mapping({}, fileStart(file)), ...others] = mappings;
     return others.reduce(merge, first);
   }
   addError(problems, other.at, 'this is no compose file', { expected: 'a mapping with services' });
@@ -70,7 +70,7 @@ function parse(file: string, namedAt: Position | null, { problems, read }: Proje
  * Parses a file, with caching and without substituting variables. `namedAt` is the position that refers to
  * the file.
  */
-export function parseFile(file: string, namedAt: Position | null, state: Project): YamlMapping | null {
+export function parseFile(file: string, namedAt: Position | null, state: LoadState): YamlMapping | null {
   const known = state.parsed.get(file);
   if (known !== undefined) return known;
   const root = parse(file, namedAt, state);
@@ -79,16 +79,16 @@ export function parseFile(file: string, namedAt: Position | null, state: Project
 }
 
 /** Loads a file without resolving `include` and `extends`. */
-export function loadPlain(
+export function loadSingleFile(
   file: string,
   namedAt: Position | null,
-  { folder, variables }: Surroundings,
-  state: Project,
+  { folder, variables }: FileScope,
+  state: LoadState,
 ): YamlMapping | null {
   const { problems, unset, missing, read } = state;
   if (read.files++ >= FILES_MAX) {
     if (read.files === FILES_MAX + 1) {
-      addError(problems, namedAt ?? startOf(file), `more than ${FILES_MAX} files are included and extended`);
+      addError(problems, namedAt ?? fileStart(file), `more than ${FILES_MAX} files are included and extended`);
     }
     return null;
   }
@@ -96,5 +96,5 @@ export function loadPlain(
   if (root === null) return null;
   const tree = interpolateTree(root, { variables, folder, unset, missing, problems }) as YamlMapping;
   // An unsubstituted variable is not a valid port or volume; suppress these follow-up errors.
-  return inLongForm(tree, { folder, problems: missing.size === 0 ? problems : [] });
+  return toLongSyntax(tree, { folder, problems: missing.size === 0 ? problems : [] });
 }

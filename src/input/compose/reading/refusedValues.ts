@@ -2,14 +2,14 @@
  * Warns of values that Docker Compose rejects although their meaning is clear; the project is still read as
  * intended. `scripts/compose.ts` verifies these checks against a real Docker Compose.
  */
-import { durationMs } from '../../../util/parsing/goDuration.ts';
-import { suggestion } from '../../../util/parsing/nearest.ts';
-import { addWarning, type Details, type Problems } from '../../../util/parsing/problems.ts';
+import { parseGoDurationMs } from '../../../util/parsing/goDuration.ts';
+import { typoSuggestion } from '../../../util/parsing/nearest.ts';
+import { addWarning, type DiagnosticDetails, type Problems } from '../../../util/parsing/problems.ts';
 import { child, entriesOf, type YamlMapping, type YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { isNull, textOf, unsetIn } from './nodes.ts';
 
 /** The reason why a value is rejected. `at` optionally points to a position inside the value. */
-type Rejection = Details & { readonly why: string; readonly at?: YamlNode['at'] };
+type Rejection = DiagnosticDetails & { readonly why: string; readonly at?: YamlNode['at'] };
 type Check = (node: YamlNode) => Rejection | null;
 
 const isText: Check = (node) =>
@@ -36,7 +36,7 @@ function matches(isValid: (text: string) => boolean, what: string, expected: str
 }
 
 const isDuration = matches(
-  (text) => durationMs(text) !== null,
+  (text) => parseGoDurationMs(text) !== null,
   'duration',
   'a number with a unit: 5s, 1m30s',
 );
@@ -69,7 +69,7 @@ function hasKeys(keys: string): Check {
     const [key, entry] =
       entriesOf(node).find(([each]) => !known.includes(each) && !each.startsWith('x-')) ?? [];
     if (entry === undefined) return null;
-    const hint = suggestion(key!, known);
+    const hint = typoSuggestion(key!, known);
     return { why: `it knows no ${key} here`, expected: known.join(', '), hint, at: entry.keyAt };
   };
 }
@@ -117,7 +117,7 @@ function childrenAt(node: YamlNode, step: string): readonly YamlNode[] {
   return node.kind === 'list' ? node.items : entriesOf(node).map(([, { value }]) => value);
 }
 
-export function warnOfRefusedValues(model: YamlMapping, problems: Problems): void {
+export function warnOfRejectedValues(model: YamlMapping, problems: Problems): void {
   for (const [path, check] of CHECKS) {
     const nodes = path
       .split('.')

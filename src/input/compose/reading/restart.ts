@@ -16,7 +16,7 @@ const POLICY_NAMES: ReadonlyMap<string, RestartPolicy['name']> = new Map([
  * Reads `deploy.restart_policy` if present, as Docker Compose does, and otherwise `restart` (such as
  * `on-failure:5`). A swarm ignores `restart` and by default replaces every container that exits.
  */
-export function readRestart(service: YamlMapping): RestartPolicy {
+export function readRestartPolicy(service: YamlMapping): RestartPolicy {
   const deploy = child(child(service, 'deploy'), 'restart_policy');
   const isSwarm = isForSwarm(service);
   const [condition = '', retries = ''] =

@@ -4,18 +4,18 @@ import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addError, addWarning } from '../../../util/parsing/problems.ts';
 import { child, itemsOf, type YamlMapping } from '../../../util/parsing/yamlTree.ts';
 import type { ComposeService } from '../project.ts';
-import type { Around } from './around.ts';
+import type { ServiceContext } from './around.ts';
 import { readBuild } from './build.ts';
-import { hintToSet } from './dotEnv.ts';
+import { setVariableHint } from './dotEnv.ts';
 import { readEnvironment, readUnset } from './environment.ts';
-import { usualFile } from './findFiles.ts';
+import { findDefaultComposeFile } from './findFiles.ts';
 import { readMounts, readVolumeNames } from './mounts.ts';
 import { readAttachments, readExtraHosts, readLinks, readPorts } from './networks.ts';
 import { textOf, textOrNull, unsetIn } from './nodes.ts';
-import { readCount, readStopGraceMs } from './numbers.ts';
-import { readRestart } from './restart.ts';
+import { readContainerCount, readStopGraceMs } from './numbers.ts';
+import { readRestartPolicy } from './restart.ts';
 import { suggestName } from './suggest.ts';
-import { readWords } from './words.ts';
+import { readCommandArgs } from './words.ts';
 
 export function profilesOf(service: YamlMapping): readonly string[] {
   return itemsOf(child(service, 'profiles')).map(textOf);
@@ -51,7 +51,7 @@ function dependenciesOf(service: YamlMapping): readonly Dependency[] {
 function readDependsOn(
   service: YamlMapping,
   active: ReadonlyMap<string, YamlMapping>,
-  { model, problems }: Around,
+  { model, problems }: ServiceContext,
 ): readonly string[] {
   const dependencies = dependenciesOf(service);
   for (const { name, at, isRequired } of dependencies) {
@@ -76,7 +76,7 @@ function checkImage(
   name: string,
   at: Position,
   service: YamlMapping,
-  { folder, problems, serviceProblems }: Around,
+  { folder, problems, serviceProblems }: ServiceContext,
 ): void {
   const image = child(service, 'image');
   const text = textOf(image);
@@ -86,11 +86,11 @@ function checkImage(
     if (unset !== undefined) {
       addError(problems, image!.at, `the service ${name} has no image: ${unset} has no value`, {
         found: `\${${unset}}`,
-        hint: hintToSet(unset, folder),
+        hint: setVariableHint(unset, folder),
       });
       return;
     }
-    const defaultFile = usualFile(dirname(at.file));
+    const defaultFile = findDefaultComposeFile(dirname(at.file));
     const mayBeOverride = defaultFile !== undefined && basename(defaultFile) !== basename(at.file);
     addError(problems, at, `the service ${name} has neither image nor build`, {
       found: name,
@@ -113,7 +113,7 @@ function checkContainerName(
   name: string,
   service: YamlMapping,
   active: ReadonlyMap<string, YamlMapping>,
-  { problems, serviceProblems }: Around,
+  { problems, serviceProblems }: ServiceContext,
 ): void {
   const node = child(service, 'container_name');
   // The real name is unknown if it uses an unset variable.
@@ -139,7 +139,7 @@ function checkContainerName(
   });
 }
 
-function checkHealth(service: YamlMapping, { problems }: Around): void {
+function checkHealth(service: YamlMapping, { problems }: ServiceContext): void {
   const test = child(child(service, 'healthcheck'), 'test');
   const [kind] = test?.kind === 'list' ? test.items : [];
   if (kind === undefined || /^(?:CMD|CMD-SHELL|NONE)$/.test(textOf(kind))) return;
@@ -154,7 +154,7 @@ export function readService(
   at: Position,
   service: YamlMapping,
   active: ReadonlyMap<string, YamlMapping>,
-  context: Around,
+  context: ServiceContext,
 ): ComposeService {
   const text = (key: string) => textOrNull(child(service, key));
   const image = text('image') ?? '';
@@ -168,8 +168,8 @@ export function readService(
     yaml: service,
     image,
     build,
-    entrypoint: readWords(child(service, 'entrypoint'), context),
-    command: readWords(child(service, 'command'), context),
+    entrypoint: readCommandArgs(child(service, 'entrypoint'), context),
+    command: readCommandArgs(child(service, 'command'), context),
     environment: readEnvironment(service, context),
     unset: readUnset(service, context),
     mounts: readMounts(service, context),
@@ -184,9 +184,9 @@ export function readService(
     links: readLinks(service),
     ports: readPorts(service, context),
     dependsOn: readDependsOn(service, active, context),
-    count: readCount(service, context),
+    count: readContainerCount(service, context),
     stopGraceMs: readStopGraceMs(service, context),
-    restart: readRestart(service),
+    restart: readRestartPolicy(service),
     profiles: profilesOf(service),
     problems: context.serviceProblems,
   };

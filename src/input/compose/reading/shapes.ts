@@ -1,10 +1,10 @@
 /** Validates the keys and value types of a compose file. Compose rejects anything that is not listed here. */
 import { dirname } from 'node:path';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
-import { suggestion } from '../../../util/parsing/nearest.ts';
+import { typoSuggestion } from '../../../util/parsing/nearest.ts';
 import { addError, addWarning, type Problems } from '../../../util/parsing/problems.ts';
 import { child, type YamlEntry, type YamlMapping, type YamlNode } from '../../../util/parsing/yamlTree.ts';
-import { composeFilesIn } from './findFiles.ts';
+import { listRedisComposeFiles } from './findFiles.ts';
 import { isNull } from './nodes.ts';
 
 type Kind = 'text' | 'list' | 'mapping' | 'nothing';
@@ -139,13 +139,13 @@ function checkKeys(node: YamlNode | undefined, where: string, known: Schema, pro
       addError(problems, entry.keyAt, `Docker Compose knows no ${key} in ${where}`, {
         found: key,
         expected: `a key of ${where}`,
-        hint: suggestion(key, [...known.keys()]),
+        hint: typoSuggestion(key, [...known.keys()]),
       });
     }
   }
 }
 
-export function reportNoText(item: YamlNode, problems: Problems): void {
+export function reportNonScalarItem(item: YamlNode, problems: Problems): void {
   addError(problems, item.at, `a ${item.kind} cannot stand in this list`, {
     found: item.kind === 'mapping' ? `${[...item.entries.keys()][0] ?? ''}: ...` : '',
     expected: 'a text',
@@ -165,7 +165,7 @@ function checkItems(service: YamlNode, problems: Problems): void {
       if (item.kind === 'scalar') continue;
       const isLong = item.kind === 'mapping' && [...item.entries.keys()].some((name) => known?.has(name));
       if (isLong) checkKeys(item, `an item of ${key}`, known!, problems);
-      else reportNoText(item, problems);
+      else reportNonScalarItem(item, problems);
     }
   }
 }
@@ -179,7 +179,7 @@ function checkEach(node: YamlNode | undefined, what: string, known: Schema, prob
  * Whether a file uses Compose format version 1, which has the services at the top level instead of under
  * `services:`.
  */
-export function isFirstFormat(model: YamlNode): boolean {
+export function isVersion1Format(model: YamlNode): boolean {
   const looksLikeService = ({ value }: YamlEntry) =>
     child(value, 'image') !== undefined || child(value, 'build') !== undefined;
   if (model.kind !== 'mapping') return false;
@@ -194,14 +194,14 @@ function reportVersion1Format(at: Position, problems: Problems): void {
 }
 
 /** Validates the merged files, which must be in long syntax. */
-export function checkShapes(model: YamlMapping, problems: Problems): void {
-  if (isFirstFormat(model)) {
+export function validateComposeSchema(model: YamlMapping, problems: Problems): void {
+  if (isVersion1Format(model)) {
     reportVersion1Format(model.at, problems);
     return;
   }
   if (!model.entries.has('services')) {
     const { file } = model.at;
-    const [other] = composeFilesIn(dirname(file)).filter((each) => each !== file);
+    const [other] = listRedisComposeFiles(dirname(file)).filter((each) => each !== file);
     addError(problems, model.at, 'the file has no services', {
       expected: 'a mapping under services:',
       hint: other === undefined ? '' : `${other} has some: name that file`,

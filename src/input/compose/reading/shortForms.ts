@@ -2,7 +2,7 @@
 import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import type { YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { mapping, scalar, type YamlScalar } from './nodes.ts';
-import { isPath } from './paths.ts';
+import { isHostPath } from './paths.ts';
 
 /** Splits a volume such as `C:\conf:/conf:ro` at its colons, except the one after a drive letter. */
 function volumeParts(text: string): readonly string[] {
@@ -16,7 +16,7 @@ function volumeParts(text: string): readonly string[] {
 }
 
 /** Expands `source:target:options`, or the bare target of an anonymous volume. */
-export function longVolume(node: YamlScalar, problems: Problems): YamlNode {
+export function expandVolume(node: YamlScalar, problems: Problems): YamlNode {
   const { text, at } = node;
   const parts = text.length <= 2 ? [text] : volumeParts(text);
   if (parts.length > 3 || parts.includes('')) {
@@ -29,7 +29,7 @@ export function longVolume(node: YamlScalar, problems: Problems): YamlNode {
   const isReadOnly = options.split(',').includes('ro');
   return mapping(
     {
-      type: scalar(source !== undefined && isPath(source) ? 'bind' : 'volume', at),
+      type: scalar(source !== undefined && isHostPath(source) ? 'bind' : 'volume', at),
       source: source === undefined ? undefined : scalar(source, at),
       target: scalar(target ?? '', at),
       read_only: scalar(String(isReadOnly), at),
@@ -64,7 +64,7 @@ function reportInvalidPort({ text, at }: YamlScalar, groups: PortGroups, problem
 }
 
 /** Expands a port such as `127.0.0.1:8000-8005:9000-9005/tcp`; only the target is required. */
-export function longPort(node: YamlScalar, problems: Problems): YamlNode {
+export function expandPort(node: YamlScalar, problems: Problems): YamlNode {
   const { text, at } = node;
   const groups: PortGroups | undefined = PORT.exec(text)?.groups;
   if (groups === undefined) {

@@ -3,11 +3,11 @@ import { addError, type Problems } from '../../../util/parsing/problems.ts';
 import { child, itemsOf, type YamlMapping, type YamlNode } from '../../../util/parsing/yamlTree.ts';
 import { textOf } from './nodes.ts';
 
-export function toNumber(address: string): number {
+export function ipToNumber(address: string): number {
   return address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
 }
 
-export function toAddress(number: number): string {
+export function numberToIp(number: number): string {
   return [24, 16, 8, 0].map((bits) => Math.floor(number / 2 ** bits) % 256).join('.');
 }
 
@@ -17,10 +17,10 @@ function sizeOf(subnet: string): number {
 
 /** The network address, as a number, of the subnet with `size` addresses that contains `address`. */
 function networkAddressOf(address: string, size: number): number {
-  return Math.floor(toNumber(address) / size) * size;
+  return Math.floor(ipToNumber(address) / size) * size;
 }
 
-export function isInside(address: string, subnet: string): boolean {
+export function isInSubnet(address: string, subnet: string): boolean {
   const size = sizeOf(subnet);
   return networkAddressOf(address, size) === networkAddressOf(subnet.split('/')[0]!, size);
 }
@@ -41,7 +41,7 @@ export function checkSubnet(name: string, model: YamlMapping, problems: Problems
   const subnet = textOf(node);
   const match = /^(\d+(?:\.\d+){3})\/(\d+)$/.exec(subnet);
   if (match === null || Number(match[2]) > 32 || child(network, 'external') !== undefined) return;
-  const corrected = `${toAddress(networkAddressOf(match[1]!, sizeOf(subnet)))}/${match[2]}`;
+  const corrected = `${numberToIp(networkAddressOf(match[1]!, sizeOf(subnet)))}/${match[2]}`;
   if (corrected === subnet) return;
   const dockerMessage = `invalid subnet ${subnet}: it should be ${corrected}`;
   addError(

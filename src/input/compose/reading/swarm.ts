@@ -27,7 +27,7 @@ function constraintsOf(service: YamlNode): readonly (readonly [string, string])[
  * The placement constraints of a service as a canonical string; empty if it has none. Services with different
  * strings are assumed to run on different machines.
  */
-export function askedMachines(service: YamlNode): string {
+export function placementKey(service: YamlNode): string {
   return constraintsOf(service)
     .map((each) => each.join('='))
     .sort()
@@ -56,7 +56,7 @@ export function isSpread(service: YamlNode): boolean {
 }
 
 /** Whether a constraint pins the service to one machine, so that `mode: global` yields a single container. */
-export function isOnNamedMachine(service: YamlMapping): boolean {
+export function isPinnedToMachine(service: YamlMapping): boolean {
   return constraintsOf(service).some(([property]) => /^node\.(?:hostname|id)$/.test(property));
 }
 
@@ -71,7 +71,7 @@ function minMachinesFor(service: YamlNode): number {
  * Estimates the number of swarm machines. A machine has one value per property, so services that require
  * different values need different machines.
  */
-export function swarmMachines(model: YamlMapping): number {
+export function estimateSwarmSize(model: YamlMapping): number {
   const needed = new Map<string, Map<string, number>>();
   const services = entriesOf(child(model, 'services')).map(([, { value }]) => value);
   for (const service of services) {

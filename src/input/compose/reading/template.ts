@@ -9,7 +9,7 @@ export interface Variables {
 }
 
 /** The substituted text with the variables that had no value, or the reason why substitution failed. */
-export type Replaced =
+export type SubstitutionResult =
   | {
       readonly text: string;
       readonly unset: readonly string[];
@@ -100,7 +100,7 @@ function expand(text: string, state: SubstitutionState, depth: number): string {
   return result + text.slice(consumed);
 }
 
-export function replaceVariables(text: string, variables: Variables): Replaced {
+export function replaceVariables(text: string, variables: Variables): SubstitutionResult {
   if (!text.includes('$')) return { text, unset: [], empty: [] };
   const state: SubstitutionState = { variables, unset: [], empty: [] };
   try {

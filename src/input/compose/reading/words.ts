@@ -1,8 +1,8 @@
 /** Reads `command` and `entrypoint`, splitting strings into arguments as Compose does. */
 import { addError, addWarning } from '../../../util/parsing/problems.ts';
 import type { YamlNode } from '../../../util/parsing/yamlTree.ts';
-import type { Words } from '../project.ts';
-import type { Around } from './around.ts';
+import type { CommandArgs } from '../project.ts';
+import type { ServiceContext } from './around.ts';
 import { isNull, textOf, type YamlScalar } from './nodes.ts';
 
 interface SplitState {
@@ -17,7 +17,7 @@ interface SplitState {
  * A split command line: its arguments, and the text from the first unquoted `;`, `&`, `|`, `<` or `>` on,
  * which Compose drops.
  */
-export interface Split {
+export interface SplitCommandLine {
   readonly words: readonly string[];
   readonly dropped: string;
 }
@@ -60,7 +60,7 @@ function readUnquoted(state: SplitState, char: string): boolean {
 }
 
 /** Splits a command line as Compose does, without a shell. Null if Compose rejects the line. */
-export function splitWords(text: string): Split | null {
+export function splitCommandLine(text: string): SplitCommandLine | null {
   const state: SplitState = { words: [], word: null, closing: '' };
   let i = 0;
   for (; i < text.length; i++) {
@@ -81,10 +81,10 @@ export function splitWords(text: string): Split | null {
   return { words: state.words, dropped: text.slice(i) };
 }
 
-type ProblemLists = Pick<Around, 'problems' | 'serviceProblems'>;
+type ProblemLists = Pick<ServiceContext, 'problems' | 'serviceProblems'>;
 
-function readLine(node: YamlScalar, { problems, serviceProblems }: ProblemLists): Words {
-  const split = splitWords(node.text);
+function readLine(node: YamlScalar, { problems, serviceProblems }: ProblemLists): CommandArgs {
+  const split = splitCommandLine(node.text);
   const folded = node.folded === true;
   if (split === null) {
     addError(problems, node.at, 'the command cannot be split into words', {
@@ -108,7 +108,7 @@ function readLine(node: YamlScalar, { problems, serviceProblems }: ProblemLists)
 }
 
 /** Reads `command` or `entrypoint`. Null if it is not set, so that the image's default applies. */
-export function readWords(node: YamlNode | undefined, context: ProblemLists): Words | null {
+export function readCommandArgs(node: YamlNode | undefined, context: ProblemLists): CommandArgs | null {
   if (node === undefined || isNull(node) || node.kind === 'mapping') return null;
   if (node.kind === 'scalar') return readLine(node, context);
   const folded = node.items.some((item) => item.kind === 'scalar' && item.folded === true);

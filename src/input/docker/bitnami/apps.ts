@@ -1,8 +1,8 @@
 /** The four Bitnami images (Redis or Valkey, server or Sentinel): their names, paths and default files. */
-import type { ContainerFiles, Entry } from '../files.ts';
-import type { Variables } from './variables.ts';
+import type { ContainerFiles, FileEntry } from '../files.ts';
+import type { VariableReader } from './variables.ts';
 
-export interface App {
+export interface BitnamiApp {
   /** The name used in the image name and in its paths, such as `redis-sentinel`. */
   readonly name: string;
   readonly product: 'redis' | 'valkey';
@@ -15,9 +15,9 @@ export interface App {
 }
 
 /** The inputs from which a Bitnami image's scripts write a container's configuration. */
-export interface Starting {
-  readonly app: App;
-  readonly get: Variables;
+export interface SetupContext {
+  readonly app: BitnamiApp;
+  readonly get: VariableReader;
   readonly files: ContainerFiles;
   readonly address: string;
   readonly isRoot: boolean;
@@ -25,7 +25,7 @@ export interface Starting {
   readonly version: readonly number[];
 }
 
-function appOf(product: App['product'], isSentinel: boolean): App {
+function appOf(product: BitnamiApp['product'], isSentinel: boolean): BitnamiApp {
   const name = isSentinel ? `${product}-sentinel` : product;
   const file = isSentinel ? 'sentinel.conf' : `${product}.conf`;
   const isRedis = product === 'redis';
@@ -39,17 +39,17 @@ function appOf(product: App['product'], isSentinel: boolean): App {
   };
 }
 
-const APPS: readonly App[] = [false, true].flatMap((isSentinel) => [
+const APPS: readonly BitnamiApp[] = [false, true].flatMap((isSentinel) => [
   appOf('redis', isSentinel),
   appOf('valkey', isSentinel),
 ]);
 
-export function appNamed(name: string): App | undefined {
+export function findBitnamiApp(name: string): BitnamiApp | undefined {
   return APPS.find((app) => app.name === name);
 }
 
 /** Whether `version` is `major.minor` or later. Missing parts count as the latest. */
-export function isFrom(version: readonly number[], major: number, minor: number): boolean {
+export function isImageAtLeast(version: readonly number[], major: number, minor: number): boolean {
   const [ownMajor = Number.POSITIVE_INFINITY, ownMinor = Number.POSITIVE_INFINITY] = version;
   return ownMajor > major || (ownMajor === major && ownMinor >= minor);
 }
@@ -80,26 +80,26 @@ const SENTINEL_CONFIG = [
   'sentinel failover-timeout mymaster 180000',
 ];
 
-export function comesWith({ isSentinel }: App): string {
+export function defaultConfigOf({ isSentinel }: BitnamiApp): string {
   return `${(isSentinel ? SENTINEL_CONFIG : SERVER_CONFIG).join('\n')}\n`;
 }
 
 const SCRIPTS = ['entrypoint', 'setup', 'run'];
-const FOLDER: Entry = { kind: 'folder', isNew: false };
+const FOLDER: FileEntry = { kind: 'folder', isNew: false };
 
-function foldersOf({ name }: App): readonly string[] {
+function foldersOf({ name }: BitnamiApp): readonly string[] {
   const home = `/opt/bitnami/${name}`;
   const scripts = ['/opt/bitnami', '/opt/bitnami/scripts', `/opt/bitnami/scripts/${name}`];
   return [...scripts, home, `${home}/etc`, '/bitnami', `/bitnami/${name}`, `/bitnami/${name}/conf`];
 }
 
 /** The files of an image. Its scripts delegate to the placeholder program `bitnami`, which emulates them. */
-export function filesOf(app: App): readonly (readonly [path: string, entry: Entry])[] {
-  const file = (text: string): Entry => ({ kind: 'file', text, executable: true, origin: null });
+export function imageFilesOf(app: BitnamiApp): readonly (readonly [path: string, entry: FileEntry])[] {
+  const file = (text: string): FileEntry => ({ kind: 'file', text, executable: true, origin: null });
   const folder = `/opt/bitnami/scripts/${app.name}`;
   return [
     ...foldersOf(app).map((path) => [path, FOLDER] as const),
-    [app.config, file(comesWith(app))],
+    [app.config, file(defaultConfigOf(app))],
     ...SCRIPTS.map(
       (name) =>
         [`${folder}/${name}.sh`, file(`#!/bin/bash\nexec bitnami ${app.name} ${name} "$@"\n`)] as const,

@@ -19,7 +19,7 @@ const VARIABLES: readonly (readonly [line: string, variable: string])[] = [
  * The variable that sets a line: `REDIS_SENTINEL_FAILOVER_TIMEOUT` for `sentinel failover-timeout mymaster
  * 1000`. Null if there is none.
  */
-export function variableFor(line: string, product: 'redis' | 'valkey'): string | null {
+export function bitnamiVariableFor(line: string, product: 'redis' | 'valkey'): string | null {
   const [, variable] = VARIABLES.find(([start]) => line.startsWith(`${start} `)) ?? [];
   if (variable === undefined) return null;
   return product === 'redis' ? `REDIS_${variable}` : `VALKEY_${variable.replace('MASTER', 'PRIMARY')}`;

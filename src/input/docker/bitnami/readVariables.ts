@@ -1,5 +1,5 @@
 /** The environment variables that Bitnami's images read, including those that are not emulated. */
-import type { App } from './apps.ts';
+import type { BitnamiApp } from './apps.ts';
 
 /** Matches a server image's variable names without their prefix. Valkey images use `PRIMARY` for `MASTER`. */
 const SERVER_VARIABLES =
@@ -8,7 +8,7 @@ const SENTINEL_VARIABLES =
   /^(?:MASTER_(?:HOST|PORT_NUMBER|USER|PASSWORD|SET)|SENTINEL_(?:HOST|MASTER_NAME|PORT_NUMBER|QUORUM|DOWN_AFTER_MILLISECONDS|FAILOVER_TIMEOUT|MASTER_REBOOT_DOWN_AFTER_PERIOD|RESOLVE_HOSTNAMES|PASSWORD|DATABASE|AOF_ENABLED|DISABLE_COMMANDS|ANNOUNCE_\w+|TLS_\w+|\w+_DIR))$/;
 
 /** Whether an image's scripts read a variable. */
-export function isRead({ prefix, master, isSentinel }: App, name: string): boolean {
+export function isKnownVariable({ prefix, master, isSentinel }: BitnamiApp, name: string): boolean {
   const baseName = name.replace(/_FILE$/, '');
   if (baseName === 'ALLOW_EMPTY_PASSWORD') return true;
   if (!baseName.startsWith(`${prefix}_`)) return false;

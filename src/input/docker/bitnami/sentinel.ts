@@ -1,8 +1,8 @@
 /** Generates sentinel.conf from environment variables, as Bitnami's Sentinel images do. */
-import { entryOf, makeLink, mountOf, readFile, realPath, remove, writeFile } from '../files.ts';
-import { isFrom, type Starting } from './apps.ts';
-import { tlsLines, tlsOf, tlsRefusals } from './tls.ts';
-import { emptyPassword, isYes, portError } from './variables.ts';
+import { entryOf, makeLink, mountOf, readFile, realPath, removePath, writeFile } from '../files.ts';
+import { isImageAtLeast, type SetupContext } from './apps.ts';
+import { tlsLines, tlsSettingsOf, tlsErrors } from './tls.ts';
+import { emptyPasswordError, isYes, portError } from './variables.ts';
 
 const MIN_UNPRIVILEGED_PORT = 1_024;
 
@@ -11,7 +11,7 @@ function isPositive(value: string): boolean {
 }
 
 /** Reads the settings from the environment, with the image's defaults. */
-function settingsOf({ app, get }: Starting) {
+function settingsOf({ app, get }: SetupContext) {
   const { prefix, master, product } = app;
   const sentinelVariable = (name: string, fallback?: string) => get(`${prefix}_SENTINEL_${name}`, fallback);
   const masterVariable = (name: string, fallback?: string) => get(`${prefix}_${master}_${name}`, fallback);
@@ -40,23 +40,23 @@ type Settings = ReturnType<typeof settingsOf>;
  * Whether a required password is missing. From Redis 8.10 the image needs a Sentinel password or
  * `ALLOW_EMPTY_PASSWORD`.
  */
-function lacksPassword({ app, get, version }: Starting, { password }: Settings): boolean {
+function lacksPassword({ app, get, version }: SetupContext, { password }: Settings): boolean {
   const [major] = version;
-  const isRequired = major !== undefined && app.product === 'redis' && isFrom(version, 8, 10);
+  const isRequired = major !== undefined && app.product === 'redis' && isImageAtLeast(version, 8, 10);
   return isRequired && password === '' && !isYes(get('ALLOW_EMPTY_PASSWORD'));
 }
 
 /** The image's error messages for settings that prevent the container from starting. */
-function validationErrors(setup: Starting, settings: Settings): readonly string[] {
+function validationErrors(setup: SetupContext, settings: Settings): readonly string[] {
   const { app, files, isRoot } = setup;
-  const tls = tlsOf(setup);
+  const tls = tlsSettingsOf(setup);
   const isPlainPortOff = tls !== null && settings.port === '0';
   const error = isPlainPortOff ? null : portError(settings.port, isRoot ? 0 : MIN_UNPRIVILEGED_PORT);
   const isReadOnly = mountOf(files, realPath(files, app.config))?.readOnly === true;
   const notPositive = (value: string, name: string) =>
     isPositive(value) ? [] : [`Invalid ${name} value (only positive integers allowed)`];
   return [
-    ...(lacksPassword(setup, settings) ? [emptyPassword(`${app.prefix}_SENTINEL_PASSWORD`)] : []),
+    ...(lacksPassword(setup, settings) ? [emptyPasswordError(`${app.prefix}_SENTINEL_PASSWORD`)] : []),
     ...(isReadOnly ? [`The configuration file ${app.config} is not writable`] : []),
     ...notPositive(settings.quorum, 'quorum'),
     ...notPositive(settings.downAfter, 'down-after-milliseconds'),
@@ -66,16 +66,16 @@ function validationErrors(setup: Starting, settings: Settings): readonly string[
       : [
           `An invalid port was specified in the environment variable ${app.prefix}_SENTINEL_PORT_NUMBER: ${error}`,
         ]),
-    ...tlsRefusals(setup, tls),
+    ...tlsErrors(setup, tls),
   ];
 }
 
 type Line = readonly [directive: string, value: string];
 
-function linesOf(setup: Starting, settings: Settings): readonly Line[] {
+function linesOf(setup: SetupContext, settings: Settings): readonly Line[] {
   const { version } = setup;
   const { set } = settings;
-  const tls = tlsOf(setup);
+  const tls = tlsSettingsOf(setup);
   const all: readonly Line[] = [
     ['requirepass', settings.password],
     ['sentinel monitor', `${set} ${settings.host} ${settings.masterPort} ${settings.quorum}`],
@@ -86,11 +86,11 @@ function linesOf(setup: Starting, settings: Settings): readonly Line[] {
     ['sentinel auth-user', settings.masterUser && `${set} ${settings.masterUser}`],
     ['sentinel announce-ip', settings.announceIp],
     ['sentinel announce-port', settings.announcePort],
-    ['sentinel resolve-hostnames', isFrom(version, 6, 2) ? settings.resolveHostnames : ''],
-    ['sentinel announce-hostnames', isFrom(version, 6, 2) ? settings.announceHostnames : ''],
+    ['sentinel resolve-hostnames', isImageAtLeast(version, 6, 2) ? settings.resolveHostnames : ''],
+    ['sentinel announce-hostnames', isImageAtLeast(version, 6, 2) ? settings.announceHostnames : ''],
     [
       'sentinel master-reboot-down-after-period',
-      isFrom(version, 7, 0) ? `${set} ${settings.rebootDownAfter}` : '',
+      isImageAtLeast(version, 7, 0) ? `${set} ${settings.rebootDownAfter}` : '',
     ],
     ['port', settings.port],
     ...tlsLines(setup, tls),
@@ -110,7 +110,7 @@ function setLine(text: string, [directive, value]: Line): string {
  * Writes sentinel.conf. Returns the error message with which the container exits, or null on success. The
  * file is kept in the volume; once it exists, the variables no longer affect it.
  */
-export function setUpSentinel(setup: Starting): string | null {
+export function setUpSentinel(setup: SetupContext): string | null {
   const { app, files } = setup;
   const settings = settingsOf(setup);
   const errors = validationErrors(setup, settings);
@@ -127,7 +127,7 @@ export function setUpSentinel(setup: Starting): string | null {
   const folder = app.config.replace('/sentinel.conf', '');
   const mount = files.mounts.find(({ target }) => target === folder || target === app.config);
   if (mount !== undefined) return `rm: cannot remove '${mount.target}': Device or resource busy`;
-  remove(files, folder);
+  removePath(files, folder);
   makeLink(files, volumeFolder, folder);
   return null;
 }

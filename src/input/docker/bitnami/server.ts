@@ -1,8 +1,8 @@
 /** Generates redis.conf from environment variables, as Bitnami's server images do. */
 import { entryOf, readFile, writeFile } from '../files.ts';
-import { type App, isFrom, type Starting } from './apps.ts';
-import { tlsLines, tlsOf, tlsRefusals } from './tls.ts';
-import { emptyPassword, isYes, portError } from './variables.ts';
+import { type BitnamiApp, isImageAtLeast, type SetupContext } from './apps.ts';
+import { tlsLines, tlsSettingsOf, tlsErrors } from './tls.ts';
+import { emptyPasswordError, isYes, portError } from './variables.ts';
 
 /** The replication settings: the master to replicate from, and the credentials for it. */
 interface Upstream {
@@ -15,10 +15,10 @@ interface Upstream {
   readonly password: string;
 }
 
-function upstreamOf({ app, get, version }: Starting): Upstream {
+function upstreamOf({ app, get, version }: SetupContext): Upstream {
   const { prefix, master, product } = app;
   const masterVariable = (name: string, fallback?: string) => get(`${prefix}_${master}_${name}`, fallback);
-  const hasUsers = product === 'redis' && isFrom(version, 7, 2);
+  const hasUsers = product === 'redis' && isImageAtLeast(version, 7, 2);
   const fallback = hasUsers && masterVariable('USER') === '' ? get(`${prefix}_PASSWORD`) : '';
   return {
     mode: get(`${prefix}_REPLICATION_MODE`),
@@ -29,29 +29,29 @@ function upstreamOf({ app, get, version }: Starting): Upstream {
   };
 }
 
-function isReplica({ product }: App, mode: string): boolean {
+function isReplica({ product }: BitnamiApp, mode: string): boolean {
   return mode === 'replica' || (mode === 'slave' && product === 'redis');
 }
 
 /** The image's error messages for invalid replica settings. */
-function replicaErrors({ app, get }: Starting, { port, password }: Upstream): readonly string[] {
+function replicaErrors({ app, get }: SetupContext, { port, password }: Upstream): readonly string[] {
   const name = `${app.prefix}_${app.master}`;
   const error = portError(port);
   return [
     ...(error === null
       ? []
       : [`An invalid port was specified in the environment variable ${name}_PORT_NUMBER: ${error}`]),
-    ...(password === '' && !isYes(get('ALLOW_EMPTY_PASSWORD')) ? [emptyPassword(`${name}_PASSWORD`)] : []),
+    ...(password === '' && !isYes(get('ALLOW_EMPTY_PASSWORD')) ? [emptyPasswordError(`${name}_PASSWORD`)] : []),
   ];
 }
 
 /** The image's error messages for settings that prevent the container from starting. */
-function validationErrors(setup: Starting, upstream: Upstream): readonly string[] {
+function validationErrors(setup: SetupContext, upstream: Upstream): readonly string[] {
   const { app, get } = setup;
   const password = `${app.prefix}_PASSWORD`;
   const errors = [
-    ...(get(password) === '' && !isYes(get('ALLOW_EMPTY_PASSWORD')) ? [emptyPassword(password)] : []),
-    ...tlsRefusals(setup, tlsOf(setup)),
+    ...(get(password) === '' && !isYes(get('ALLOW_EMPTY_PASSWORD')) ? [emptyPasswordError(password)] : []),
+    ...tlsErrors(setup, tlsSettingsOf(setup)),
   ];
   const { mode } = upstream;
   if (isReplica(app, mode)) return [...errors, ...replicaErrors(setup, upstream)];
@@ -67,7 +67,7 @@ function lineIfSet(directive: string, value: string): readonly Line[] {
   return value === '' ? [] : [[directive, value]];
 }
 
-function generalLines(setup: Starting): readonly Line[] {
+function generalLines(setup: SetupContext): readonly Line[] {
   const { app, get } = setup;
   const variable = (name: string, fallback?: string) => get(`${app.prefix}_${name}`, fallback);
   const isDefaultUser = app.product === 'valkey' || variable('USER') === '';
@@ -76,7 +76,7 @@ function generalLines(setup: Starting): readonly Line[] {
     ...lineIfSet('bind', isYes(variable('ALLOW_REMOTE_CONNECTIONS', 'yes')) ? '0.0.0.0 ::' : ''),
     ['appendonly', variable('AOF_ENABLED', 'yes')],
     ['port', variable('PORT_NUMBER', '6379')],
-    ...tlsLines(setup, tlsOf(setup)),
+    ...tlsLines(setup, tlsSettingsOf(setup)),
     ...lineIfSet('io-threads-do-reads', variable('IO_THREADS_DO_READS')),
     ...lineIfSet('io-threads', variable('IO_THREADS')),
     ['requirepass', variable('REQUIREPASS', isDefaultUser ? variable('PASSWORD') : '') || null],
@@ -84,16 +84,16 @@ function generalLines(setup: Starting): readonly Line[] {
   ];
 }
 
-function replicationLines(setup: Starting, upstream: Upstream): readonly Line[] {
+function replicationLines(setup: SetupContext, upstream: Upstream): readonly Line[] {
   const { app, get, address, version } = setup;
   const { mode, host, port, user, password } = upstream;
   if (mode === '') return [];
   const replicates = isReplica(app, mode);
   const auth = replicates || user !== '' ? password : get(`${app.prefix}_PASSWORD`);
-  if (!isFrom(version, 5, 0))
+  if (!isImageAtLeast(version, 5, 0))
     return [...lineIfSet('masterauth', auth), ...lineIfSet('slaveof', replicates ? `${host} ${port}` : '')];
   return [
-    ...lineIfSet('tls-replication', tlsOf(setup) === null ? '' : 'yes'),
+    ...lineIfSet('tls-replication', tlsSettingsOf(setup) === null ? '' : 'yes'),
     ['replica-announce-ip', get(`${app.prefix}_REPLICA_IP`, address)],
     // Defaults to the master's port rather than the server's own, as the real image does.
     ['replica-announce-port', get(`${app.prefix}_REPLICA_PORT`, port)],
@@ -114,7 +114,7 @@ function splitList(text: string): readonly string[] {
 }
 
 /** Lines for repeatable directives, which are appended to the file. */
-function appendedLines({ app, get, files }: Starting): readonly string[] {
+function appendedLines({ app, get, files }: SetupContext): readonly string[] {
   const { prefix, name } = app;
   const overrides = get(`${prefix}_OVERRIDES_FILE`, `/opt/bitnami/${name}/mounted-etc/overrides.conf`);
   return [
@@ -124,14 +124,14 @@ function appendedLines({ app, get, files }: Starting): readonly string[] {
   ];
 }
 
-function missingMasterError({ app: { prefix, master }, get }: Starting): string {
+function missingMasterError({ app: { prefix, master }, get }: SetupContext): string {
   const name = `${prefix}_${master}_HOST`;
   return get(`${prefix}_SENTINEL_HOST`) === ''
     ? `timeout reached before the port went into state "inuse" (${name} is not set)`
     : `the simulation cannot ask ${prefix}_SENTINEL_HOST for the master: set ${name}`;
 }
 
-function configure(setup: Starting, upstream: Upstream): void {
+function configure(setup: SetupContext, upstream: Upstream): void {
   const { app, files } = setup;
   const lines = [...generalLines(setup), ...replicationLines(setup, upstream)];
   const text = lines.reduce(setLine, readFile(files, app.config).text);
@@ -139,7 +139,7 @@ function configure(setup: Starting, upstream: Upstream): void {
 }
 
 /** Writes redis.conf. Returns the error message with which the container exits, or null on success. */
-export function setUpServer(setup: Starting): string | null {
+export function setUpServer(setup: SetupContext): string | null {
   const { app, files } = setup;
   const upstream = upstreamOf(setup);
   const errors = validationErrors(setup, upstream);

@@ -4,11 +4,11 @@
  */
 import { REDIS_PORT, SENTINEL_PORT } from '../../../../models/network/ports.ts';
 import { entryOf } from '../files.ts';
-import { isFrom, type Starting } from './apps.ts';
+import { isImageAtLeast, type SetupContext } from './apps.ts';
 import { isYes } from './variables.ts';
 
 /** The TLS settings from the environment. */
-export interface Tls {
+export interface TlsSettings {
   /** The prefix of the TLS variables, such as `REDIS_SENTINEL_TLS`. */
   readonly prefix: string;
   /** The configured plaintext port. `defaultPort` is the default for both this port and the TLS port. */
@@ -18,9 +18,9 @@ export interface Tls {
 }
 
 /** Reads the TLS settings. Null if TLS is disabled. */
-export function tlsOf({ app, get, version }: Starting): Tls | null {
+export function tlsSettingsOf({ app, get, version }: SetupContext): TlsSettings | null {
   const prefix = app.isSentinel ? `${app.prefix}_SENTINEL` : app.prefix;
-  if (!isFrom(version, 6, 0) || !isYes(get(`${prefix}_TLS_ENABLED`))) return null;
+  if (!isImageAtLeast(version, 6, 0) || !isYes(get(`${prefix}_TLS_ENABLED`))) return null;
   const defaultPort = String(app.isSentinel ? SENTINEL_PORT : REDIS_PORT);
   return {
     prefix: `${prefix}_TLS`,
@@ -35,7 +35,7 @@ export function tlsOf({ app, get, version }: Starting): Tls | null {
  * the file is optional.
  */
 function missingFileErrors(
-  { files, get }: Starting,
+  { files, get }: SetupContext,
   variable: string,
   description: string,
   unsetError = '',
@@ -47,10 +47,10 @@ function missingFileErrors(
     : [`The ${description} file in the specified path ${path} does not exist`];
 }
 
-function missingCaErrors(setup: Starting, prefix: string): readonly string[] {
+function missingCaErrors(setup: SetupContext, prefix: string): readonly string[] {
   const { app, files, get, version } = setup;
   const folder = get(`${prefix}_CA_DIR`);
-  const supportsCaFolder = app.product === 'redis' && isFrom(version, 7, 4);
+  const supportsCaFolder = app.product === 'redis' && isImageAtLeast(version, 7, 4);
   if (get(`${prefix}_CA_FILE`) !== '' || !supportsCaFolder)
     return missingFileErrors(
       setup,
@@ -68,7 +68,7 @@ function missingCaErrors(setup: Starting, prefix: string): readonly string[] {
 }
 
 /** The image's error messages for TLS settings that prevent the container from starting. */
-export function tlsRefusals(setup: Starting, tls: Tls | null): readonly string[] {
+export function tlsErrors(setup: SetupContext, tls: TlsSettings | null): readonly string[] {
   if (tls === null) return [];
   const { prefix, port, defaultPort, tlsPort } = tls;
   const isPortConflict = port === tlsPort && port !== defaultPort;
@@ -97,7 +97,7 @@ export function tlsRefusals(setup: Starting, tls: Tls | null): readonly string[]
 }
 
 /** The configuration lines for TLS. If both ports have the default value, the port is TLS-only. */
-export function tlsLines({ get }: Starting, tls: Tls | null): readonly (readonly [string, string])[] {
+export function tlsLines({ get }: SetupContext, tls: TlsSettings | null): readonly (readonly [string, string])[] {
   if (tls === null) return [];
   const { prefix, port, defaultPort, tlsPort } = tls;
   const isTlsOnly = tlsPort === defaultPort && (port === defaultPort || port === '0');

@@ -1,10 +1,10 @@
 /** Reads and validates environment variables as the scripts of Bitnami's images do. */
 import { posix } from 'node:path';
-import type { Call } from '../container.ts';
+import type { Invocation } from '../container.ts';
 import { type ContainerFiles, FileError, readFile } from '../files.ts';
 
 /** Returns the value of a variable. An empty variable counts as unset. */
-export type Variables = (name: string, fallback?: string) => string;
+export type VariableReader = (name: string, fallback?: string) => string;
 
 function readValueFile(files: ContainerFiles, path: string): string | null {
   try {
@@ -18,7 +18,7 @@ function readValueFile(files: ContainerFiles, path: string): string | null {
 /**
  * Creates a variable reader. `NAME_FILE` names a file that holds the value of `NAME`, and takes precedence.
  */
-export function variablesOf({ environment, folder }: Call, files: ContainerFiles): Variables {
+export function createVariableReader({ environment, folder }: Invocation, files: ContainerFiles): VariableReader {
   return (name, fallback = '') => {
     const file = environment.get(`${name}_FILE`) || null;
     const inFile = file === null ? null : readValueFile(files, posix.resolve(folder, file));
@@ -39,6 +39,6 @@ export function portError(value: string, minPort = 0): string | null {
 }
 
 /** The image's error message for a missing password. */
-export function emptyPassword(name: string): string {
+export function emptyPasswordError(name: string): string {
   return `The ${name} environment variable is empty or not set. Set the environment variable ALLOW_EMPTY_PASSWORD=yes to allow the container to be started with blank passwords.`;
 }

@@ -8,7 +8,7 @@ import { lookUp } from '../../../../models/lookUp.ts';
 import { defaultRedisConfig } from '../../../../models/redis/config.ts';
 import { NO_SUCH_MASTER } from '../../../../models/sentinel/commands/replies.ts';
 import type { MonitoredMaster } from '../../../../models/sentinel/config.ts';
-import type { Running, RunningRedis, RunningSentinel } from './running.ts';
+import type { RunningServer, RunningRedis, RunningSentinel } from './running.ts';
 import type { StartupScheduler } from './stage.ts';
 
 /** Sentinels discover each other after one hello period of two seconds. */
@@ -21,12 +21,12 @@ const text = (value: string | number): Reply => ({ kind: 'bulk', text: String(va
 const list = (items: readonly Reply[]): Reply => ({ kind: 'array', items });
 const error = (message: string): Reply => ({ kind: 'error', text: message });
 
-function addressOf({ container }: Running, host: string): string {
+function addressOf({ container }: RunningServer, host: string): string {
   return container.hosts.get(host)?.[0] ?? host;
 }
 
 function masterOf(
-  server: Running,
+  server: RunningServer,
   { host, port }: { host: string; port: number },
   scheduler: StartupScheduler,
 ) {
@@ -203,7 +203,7 @@ function ckquorumReply(server: RunningSentinel, master: MonitoredMaster, schedul
       );
 }
 
-function instanceReply(kind: string, { container, config }: Running): Reply {
+function instanceReply(kind: string, { container, config }: RunningServer): Reply {
   const { address } = container;
   return {
     kind: 'map',
@@ -264,7 +264,7 @@ function sentinelReply(
   return handler === address ? { kind: 'array', items: null } : NO_SUCH_MASTER;
 }
 
-export function answerOf(server: Running, words: readonly string[], scheduler: StartupScheduler): Reply {
+export function replyOf(server: RunningServer, words: readonly string[], scheduler: StartupScheduler): Reply {
   if (server.kind === 'sentinel') return sentinelReply(words, server, scheduler);
   return lookUp(REDIS_HANDLERS, words[0]?.toLowerCase() ?? '')?.(words, server, scheduler) ?? OK;
 }

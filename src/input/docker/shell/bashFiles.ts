@@ -8,14 +8,14 @@ import {
   FileError,
   makeFolder,
   makeLink,
-  namesIn,
+  listNames,
   readFile,
   realPath,
-  remove,
+  removePath,
   setExecutable,
   writeFile,
 } from '../files.ts';
-import { PATH } from '../image.ts';
+import { DEFAULT_PATH } from '../image.ts';
 
 /** All files have this fixed timestamp, so that a run depends only on their contents. */
 const EPOCH = new Date(0);
@@ -58,7 +58,7 @@ function copy(files: ContainerFiles, from: string, to: string): void {
     return;
   }
   makeFolder(files, to, true);
-  for (const name of namesIn(files, from)) copy(files, posix.join(from, name), posix.join(to, name));
+  for (const name of listNames(files, from)) copy(files, posix.join(from, name), posix.join(to, name));
 }
 
 const PROGRAM_STAT: FsStat = {
@@ -83,8 +83,8 @@ const BIN_FOLDERS = [
 ];
 
 /** Puts the shell's command folder at the front of PATH, before the container's folders. */
-export function withOwnPath(environment: ReadonlyMap<string, string>): Record<string, string> {
-  return { ...Object.fromEntries(environment), PATH: `${SHELL_BIN}:${environment.get('PATH') ?? PATH}` };
+export function withShellPath(environment: ReadonlyMap<string, string>): Record<string, string> {
+  return { ...Object.fromEntries(environment), PATH: `${SHELL_BIN}:${environment.get('PATH') ?? DEFAULT_PATH}` };
 }
 
 function isProgram(files: ContainerFiles, path: string): boolean {
@@ -113,7 +113,7 @@ function readTextOrStub(files: ContainerFiles, path: string, hasProgram: (name: 
 }
 
 /** Creates the shell's file system. `hasProgram` recognises the shell's commands, which have no files. */
-export function bashFiles(files: ContainerFiles, hasProgram: (name: string) => boolean): IFileSystem {
+export function createBashFileSystem(files: ContainerFiles, hasProgram: (name: string) => boolean): IFileSystem {
   const isKnown = (path: string) => isProgram(files, path) && hasProgram(posix.basename(path));
   const stat = (path: string, keepLast: boolean) =>
     isKnown(path) ? PROGRAM_STAT : statOf(files, path, keepLast);
@@ -131,21 +131,21 @@ export function bashFiles(files: ContainerFiles, hasProgram: (name: string) => b
     stat: async (path) => stat(path, false),
     lstat: async (path) => stat(path, true),
     mkdir: async (path, options) => makeFolder(files, path, options?.recursive),
-    readdir: async (path) => [...namesIn(files, path)],
+    readdir: async (path) => [...listNames(files, path)],
     rm: async (path, options) => {
       const entry = entryOf(files, path, true);
       if (entry === null && options?.force) return;
-      if (entry?.kind === 'folder' && !options?.recursive && namesIn(files, path).length > 0) {
+      if (entry?.kind === 'folder' && !options?.recursive && listNames(files, path).length > 0) {
         throw new FileError('ENOTEMPTY', path);
       }
-      remove(files, path);
+      removePath(files, path);
     },
     cp: async (from, to) => copy(files, from, to),
     mv: async (from, to) => {
       checkReplaceable(files, from);
       if (entryOf(files, to) !== null) checkReplaceable(files, to);
       copy(files, from, to);
-      remove(files, from);
+      removePath(files, from);
     },
     resolvePath: (base, path) => posix.resolve(base, path),
     // The shell expands globs folder by folder instead.

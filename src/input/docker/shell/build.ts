@@ -4,12 +4,12 @@
 import { Bash, defineCommand, getCommandNames } from 'just-bash/browser';
 import type { Container } from '../container.ts';
 import type { ContainerFiles, Layer } from '../files.ts';
-import { copyStep } from '../imageLayer.ts';
-import { bashFiles, withOwnPath } from './bashFiles.ts';
-import { envsubst, result } from './commands.ts';
-import { DOWNLOADERS, download } from './downloads.ts';
-import { mendPatterns } from './patterns.ts';
-import { askBeforeWriting, MAY_WRITE, mayWrite } from './redirections.ts';
+import { applyCopyStep } from '../imageLayer.ts';
+import { createBashFileSystem, withShellPath } from './bashFiles.ts';
+import { envsubst, execResult } from './commands.ts';
+import { DOWNLOADERS, emulateDownload } from './downloads.ts';
+import { globNegationPlugin } from './patterns.ts';
+import { writeCheckPlugin, WRITE_CHECK_COMMAND, checkWriteTargets } from './redirections.ts';
 
 /** The first word of each command in a script, found heuristically without parsing. */
 function commandNamesIn(script: string): readonly string[] {
@@ -34,32 +34,32 @@ export async function finishBuild(container: Container): Promise<Layer> {
     'eval',
     'shopt',
     'envsubst',
-    MAY_WRITE,
+    WRITE_CHECK_COMMAND,
   ]);
   for (const step of build) {
-    if (step.do === 'copy') copyStep(files, step);
+    if (step.do === 'copy') applyCopyStep(files, step);
     else {
       const unknownNames = commandNamesIn(step.script).filter(
         (name) => !known.has(name) && !name.includes('/'),
       );
       const bash = new Bash({
-        fs: bashFiles(files, (name) => known.has(name) || unknownNames.includes(name)),
+        fs: createBashFileSystem(files, (name) => known.has(name) || unknownNames.includes(name)),
         cwd: step.folder,
-        env: withOwnPath(step.environment),
+        env: withShellPath(step.environment),
         customCommands: [
-          ...unknownNames.map((name) => defineCommand(name, async () => result())),
+          ...unknownNames.map((name) => defineCommand(name, async () => execResult())),
           ...DOWNLOADERS.map((name) =>
             defineCommand(name, async (words, { cwd }) => {
-              download(files, name, words, cwd, placement.version ?? undefined);
-              return result();
+              emulateDownload(files, name, words, cwd, placement.version ?? undefined);
+              return execResult();
             }),
           ),
           defineCommand('envsubst', async (words, context) => envsubst(words, context, container)),
-          defineCommand(MAY_WRITE, async (paths, context) => mayWrite(files, paths, context)),
+          defineCommand(WRITE_CHECK_COMMAND, async (paths, context) => checkWriteTargets(files, paths, context)),
         ],
         defenseInDepth: false,
       });
-      for (const plugin of [mendPatterns, askBeforeWriting(bash)]) bash.registerTransformPlugin(plugin);
+      for (const plugin of [globNegationPlugin, writeCheckPlugin(bash)]) bash.registerTransformPlugin(plugin);
       await bash.exec(step.script, { rawScript: true });
     }
   }

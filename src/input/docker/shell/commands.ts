@@ -4,7 +4,7 @@
  */
 import type { CommandContext, ExecResult } from 'just-bash/browser';
 import { REDIS_PORT } from '../../../../models/network/ports.ts';
-import type { Container, Order } from '../container.ts';
+import type { Container, ReplicaofCommand } from '../container.ts';
 import { checkReplaceable } from '../files.ts';
 import { TOOLS } from './tools.ts';
 
@@ -14,7 +14,7 @@ type CommandHandler = (
   container: Container,
 ) => ExecResult | Promise<ExecResult>;
 
-export function result(stdout = '', exitCode = 0, stderr = ''): ExecResult {
+export function execResult(stdout = '', exitCode = 0, stderr = ''): ExecResult {
   return { stdout, stderr, exitCode };
 }
 
@@ -35,13 +35,13 @@ export const envsubst: CommandHandler = ([format], context) => {
     const name = braced ?? bare;
     return wanted === null || wanted.includes(name) ? (context.exportedEnv?.[name] ?? '') : whole;
   });
-  return result(text);
+  return execResult(text);
 };
 
 /**
  * Parses redis-cli arguments such as `-h r2 -p 6380 replicaof r1 6379`. Null if the command is not REPLICAOF.
  */
-export function orderIn(args: readonly string[]): Order | null {
+export function parseReplicaofCommand(args: readonly string[]): ReplicaofCommand | null {
   const index = args.findIndex((word) => /^(?:replicaof|slaveof)$/i.test(word));
   if (index === -1) return null;
   const option = (name: string) => args[args.indexOf(name) + 1] ?? '';
@@ -80,45 +80,45 @@ const nslookup: CommandHandler = (args, _, container) => {
     const reverse = `${name.split('.').reverse().join('.')}.in-addr.arpa`;
     const known = reverseLookup(name, container);
     return known === null
-      ? result('', 1, `** server can't find ${reverse}: NXDOMAIN\n`)
-      : result(`Server:\t\t127.0.0.11\nAddress:\t127.0.0.11:53\n\n${reverse}\tname = ${known}\n\n`);
+      ? execResult('', 1, `** server can't find ${reverse}: NXDOMAIN\n`)
+      : execResult(`Server:\t\t127.0.0.11\nAddress:\t127.0.0.11:53\n\n${reverse}\tname = ${known}\n\n`);
   }
   const addresses = addressesOf(name, container);
   const found = addresses.map((address) => `Name:\t${name}\nAddress: ${address}\n`).join('');
   return found === ''
-    ? result('', 1, `** server can't find ${name}: NXDOMAIN\n`)
-    : result(`Server:\t\t127.0.0.11\nAddress:\t127.0.0.11#53\n\nNon-authoritative answer:\n${found}\n`);
+    ? execResult('', 1, `** server can't find ${name}: NXDOMAIN\n`)
+    : execResult(`Server:\t\t127.0.0.11\nAddress:\t127.0.0.11#53\n\nNon-authoritative answer:\n${found}\n`);
 };
 
 const getent: CommandHandler = ([database, ...names], _, container) => {
-  if (database !== 'hosts' && database !== 'ahosts' && database !== 'ahostsv4') return result('', 2);
+  if (database !== 'hosts' && database !== 'ahosts' && database !== 'ahostsv4') return execResult('', 2);
   const name = firstOperand(names);
   const addresses = addressesOf(name, container);
   const kind = database === 'hosts' ? '' : 'STREAM ';
   const lines = addresses.map((address) => `${address.padEnd(15)} ${kind}${name}\n`);
-  return result(lines.join(''), lines.length === 0 ? 2 : 0);
+  return execResult(lines.join(''), lines.length === 0 ? 2 : 0);
 };
 
 const dig: CommandHandler = (args, _, container) => {
   const addresses = addressesOf(firstOperand(args.filter((word) => !/^(A|AAAA|IN)$/.test(word))), container);
-  return result(addresses.map((address) => `${address}\n`).join(''));
+  return execResult(addresses.map((address) => `${address}\n`).join(''));
 };
 
 const ping: CommandHandler = (args, _, container) => {
   const name = args.filter((word) => !/^-|^\d+$/.test(word))[0] ?? '';
   const [address] = addressesOf(name, container);
   return address === undefined
-    ? result('', 1, `ping: bad address '${name}'\n`)
-    : result(
+    ? execResult('', 1, `ping: bad address '${name}'\n`)
+    : execResult(
         `PING ${name} (${address}): 56 data bytes\n64 bytes from ${address}: seq=0 ttl=64 time=0.1 ms\n`,
       );
 };
 
 const hostname: CommandHandler = ([option], _, container) =>
-  result(`${/^-[iI]$/.test(option ?? '') ? container.address : container.hostname}\n`);
+  execResult(`${/^-[iI]$/.test(option ?? '') ? container.address : container.hostname}\n`);
 
 const id: CommandHandler = ([option]) =>
-  result(
+  execResult(
     option === undefined ? 'uid=0(root) gid=0(root) groups=0(root)\n' : /n/.test(option) ? 'root\n' : '0\n',
   );
 
@@ -132,20 +132,20 @@ const sed: CommandHandler = async (args, context, container) => {
       checkReplaceable(container.files, path);
     } catch {
       return container.isAlpine
-        ? result('', 1, `sed: can't move '${word}XXXXXX' to '${word}': Resource busy\n`)
-        : result('', 4, `sed: cannot rename ${word}: Device or resource busy\n`);
+        ? execResult('', 1, `sed: can't move '${word}XXXXXX' to '${word}': Resource busy\n`)
+        : execResult('', 4, `sed: cannot rename ${word}: Device or resource busy\n`);
     }
   }
   return context.origCommand!([...args]);
 };
 
-const noop: CommandHandler = () => result();
+const noop: CommandHandler = () => execResult();
 
 /** Whether a container has a command, judged from its base image and its RUN steps. */
 type IsAvailable = (container: Container) => boolean;
 
 const always: IsAvailable = () => true;
-export const inAlpine: IsAvailable = ({ isAlpine, installed }) =>
+export const hasNetworkTools: IsAvailable = ({ isAlpine, installed }) =>
   isAlpine || /dnsutils|bind-tools|busybox|iputils|netcat|nmap-ncat/.test(installed);
 
 export const COMMANDS: readonly (readonly [string, CommandHandler, IsAvailable])[] = [
@@ -154,9 +154,9 @@ export const COMMANDS: readonly (readonly [string, CommandHandler, IsAvailable])
   ['hostname', hostname, always],
   ['id', id, always],
   ['sed', sed, always],
-  ['uname', () => result('Linux\n'), always],
-  ['nslookup', nslookup, inAlpine],
-  ['ping', ping, inAlpine],
+  ['uname', () => execResult('Linux\n'), always],
+  ['nslookup', nslookup, hasNetworkTools],
+  ['ping', ping, hasNetworkTools],
   ['dig', dig, ({ installed }) => /dnsutils|bind-tools|bind9/.test(installed)],
   ['envsubst', envsubst, ({ installed }) => /gettext/.test(installed)],
   ...['chown', 'chgrp', 'trap', 'umask', 'ulimit', 'sysctl', 'sync', 'logger', 'setcap'].map(

@@ -1,5 +1,5 @@
 /** Support for scripts that leave servers running in a detached tmux or screen session. */
-import { quoted } from '../../../util/text/shellCommand.ts';
+import { shellQuote } from '../../../util/text/shellCommand.ts';
 
 /** Matches the options that take a value. */
 const VALUE_OPTIONS: Readonly<Record<string, RegExp>> = {
@@ -7,16 +7,16 @@ const VALUE_OPTIONS: Readonly<Record<string, RegExp>> = {
   screen: /^-[a-zA-Z]*[SctTeshp]$/,
 };
 
-export const TERMINALS = Object.keys(VALUE_OPTIONS);
+export const MULTIPLEXERS = Object.keys(VALUE_OPTIONS);
 
 /**
  * The command that `tmux new -d -s name "redis-server ..."` runs in the session. Empty if the session is only
  * an idle shell.
  */
-export function commandIn(multiplexer: string, args: readonly string[]): string {
+export function sessionCommandOf(multiplexer: string, args: readonly string[]): string {
   const words = args.filter(
     (word, index) => !word.startsWith('-') && !VALUE_OPTIONS[multiplexer]!.test(args[index - 1] ?? ''),
   );
   const command = multiplexer === 'tmux' ? words.slice(1) : words;
-  return command.length === 1 ? command[0]! : command.map(quoted).join(' ');
+  return command.length === 1 ? command[0]! : command.map(shellQuote).join(' ');
 }

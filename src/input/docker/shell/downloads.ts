@@ -6,7 +6,7 @@ import { posix } from 'node:path';
 import type { ServerVersion } from '../../../domain/deployment/serverVersion.ts';
 import type { ContainerFiles } from '../files.ts';
 import { writeFile } from '../files.ts';
-import { releasedFile } from '../packagedFiles.ts';
+import { upstreamConfFile } from '../packagedFiles.ts';
 
 export const DOWNLOADERS = ['wget', 'curl'];
 
@@ -14,7 +14,7 @@ export const DOWNLOADERS = ['wget', 'curl'];
  * Handles `wget https://.../redis.conf -O /etc/redis.conf` and `curl -fsSL https://.../sentinel.conf -o
  * sentinel.conf`.
  */
-export function download(
+export function emulateDownload(
   files: ContainerFiles,
   program: string,
   words: readonly string[],
@@ -26,5 +26,5 @@ export function download(
   const option = program === 'wget' ? /^(?:-\w*O|--output-document)$/ : /^(?:-\w*o|--output)$/;
   const index = words.findIndex((word) => option.test(word));
   const target = index === -1 ? name : (words[index + 1] ?? name);
-  writeFile(files, posix.resolve(folder, target), releasedFile(name as 'redis.conf', server));
+  writeFile(files, posix.resolve(folder, target), upstreamConfFile(name as 'redis.conf', server));
 }

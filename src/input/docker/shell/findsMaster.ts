@@ -1,14 +1,14 @@
 /** Tests whether a start script finds the new master when its container restarts after a failover. */
-import type { Container, Start } from '../container.ts';
-import { type Running, type RunningRedis, runningOf } from './running.ts';
-import type { Player, StartupScheduler } from './stage.ts';
+import type { Container, StartResult } from '../container.ts';
+import { type RunningServer, type RunningRedis, runningServerOf } from './running.ts';
+import type { ContainerState, StartupScheduler } from './stage.ts';
 
 interface Endpoint {
   readonly host: string;
   readonly port: number;
 }
 
-function masterOf(server: RunningRedis, scheduler: StartupScheduler): Running | null {
+function masterOf(server: RunningRedis, scheduler: StartupScheduler): RunningServer | null {
   const { replicaof } = server.config;
   return replicaof === null ? server : scheduler.serverAt(server.container, replicaof.host, replicaof.port);
 }
@@ -18,11 +18,11 @@ function masterOf(server: RunningRedis, scheduler: StartupScheduler): Running | 
  * Sentinels report `next` as master.
  */
 function afterFailover(
-  server: Running,
-  old: Running,
+  server: RunningServer,
+  old: RunningServer,
   next: RunningRedis,
   scheduler: StartupScheduler,
-): Running {
+): RunningServer {
   const endpoint: Endpoint = { host: next.container.address, port: next.config.port };
   if (server.kind === 'redis') {
     if (masterOf(server, scheduler) !== old) return server;
@@ -42,7 +42,7 @@ function afterFailover(
  * A replica's master, a master itself, or a Sentinel's first monitored master. Null if that master is not
  * running.
  */
-function masterFor(server: Running, scheduler: StartupScheduler): Running | null {
+function masterFor(server: RunningServer, scheduler: StartupScheduler): RunningServer | null {
   if (server.kind === 'redis') return masterOf(server, scheduler);
   const [first] = server.config.masters;
   return first === undefined ? null : scheduler.serverAt(server.container, first.host, first.port);
@@ -52,10 +52,10 @@ function masterFor(server: Running, scheduler: StartupScheduler): Running | null
  * Reruns the start script against a pretended failover and checks that it picks the new master. `run` starts
  * a container.
  */
-export async function findsMaster(
-  state: Player,
+export async function findsNewMaster(
+  state: ContainerState,
   scheduler: StartupScheduler,
-  run: (container: Container, state: Player) => Promise<Start>,
+  run: (container: Container, state: ContainerState) => Promise<StartResult>,
 ): Promise<boolean> {
   const [ownServer] = state.servers;
   if (!state.hasUsedCli || state.servers.length !== 1 || ownServer === undefined) return false;
@@ -77,7 +77,7 @@ export async function findsMaster(
     each.servers = before[index]!;
   });
   const [server] = restart.servers;
-  const started = server === undefined ? null : runningOf(server, container, 0);
+  const started = server === undefined ? null : runningServerOf(server, container, 0);
   if (started === null) return false;
   // The container's own server is the promoted replica.
   if (next === ownServer) return started.kind === 'redis' && started.config.replicaof === null;

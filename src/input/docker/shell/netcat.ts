@@ -1,14 +1,14 @@
 /** Emulates TCP port probes in scripts: `nc -z host port` and `/dev/tcp/host/port`. */
 import type { ExecResult } from 'just-bash/browser';
-import { type Asker, isAnswered } from './redisCli.ts';
+import { type ScriptClient, isReachable } from './redisCli.ts';
 
 export async function canConnect(
   host: string,
   port: number,
-  { container, scheduler, state, isInBackground, giveUp }: Asker,
+  { container, scheduler, state, isInBackground, giveUp }: ScriptClient,
 ): Promise<boolean> {
   const target = await scheduler.connect(container, host, port);
-  if (isAnswered(target)) return true;
+  if (isReachable(target)) return true;
   state.lastQuery = target;
   if (scheduler.shouldGiveUp(state, host, port)) await giveUp();
   return isInBackground && target.why !== 'unknown';
@@ -16,7 +16,7 @@ export async function canConnect(
 
 const VALUE_OPTIONS = /^-[a-z]*[wipqs]$/;
 
-export async function netcat(args: readonly string[], client: Asker): Promise<ExecResult> {
+export async function netcat(args: readonly string[], client: ScriptClient): Promise<ExecResult> {
   const [host = '', port = ''] = args.filter(
     (word, index) => !word.startsWith('-') && !VALUE_OPTIONS.test(args[index - 1] ?? ''),
   );

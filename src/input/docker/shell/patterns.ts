@@ -2,16 +2,16 @@
  * A shell plugin that rewrites `[!a-z]` to `[^a-z]` in globs, because the in-memory shell treats the `!` as a
  * literal character.
  */
-import { isNode, type Plugin, type Script } from './syntax.ts';
+import { isAstNode, type Plugin, type Script } from './syntax.ts';
 
 function fixNegations(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(fixNegations);
-  if (!isNode(value)) return value;
+  if (!isAstNode(value)) return value;
   if (value.type === 'Glob') return { ...value, pattern: String(value.pattern).replaceAll('[!', '[^') };
   return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, fixNegations(part)]));
 }
 
-export const mendPatterns: Plugin = {
+export const globNegationPlugin: Plugin = {
   name: 'patterns',
   transform: ({ ast }) => ({ ast: fixNegations(ast) as Script }),
 };

@@ -5,15 +5,15 @@
  */
 import type { Bash, CommandContext, ExecResult } from 'just-bash/browser';
 import { type ContainerFiles, checkWrite, FileError } from '../files.ts';
-import { result } from './commands.ts';
-import { isNode, type Node, type Plugin, type Script } from './syntax.ts';
+import { execResult } from './commands.ts';
+import { isAstNode, type AstNode, type Plugin, type Script } from './syntax.ts';
 
-export const MAY_WRITE = 'may-write';
+export const WRITE_CHECK_COMMAND = 'may-write';
 
 const OUTPUT_OPERATOR = /^(?:>|>>|>\||&>|&>>)$/;
 
 /** The targets of a command's output redirections, as AST words. */
-function targetsOf({ type, redirections }: Node): readonly unknown[] {
+function targetsOf({ type, redirections }: AstNode): readonly unknown[] {
   if (type === 'FunctionDef' || !Array.isArray(redirections)) return [];
   return redirections.filter(({ operator }) => OUTPUT_OPERATOR.test(operator)).map(({ target }) => target);
 }
@@ -21,10 +21,10 @@ function targetsOf({ type, redirections }: Node): readonly unknown[] {
 /** Wraps each command that redirects its output to FILE as `{ may-write FILE && COMMAND; }`. */
 function withWriteChecks(
   value: unknown,
-  guard: (targets: readonly unknown[], command: Node) => Node,
+  guard: (targets: readonly unknown[], command: AstNode) => AstNode,
 ): unknown {
   if (Array.isArray(value)) return value.map((item) => withWriteChecks(item, guard));
-  if (!isNode(value)) return value;
+  if (!isAstNode(value)) return value;
   const inner = Object.fromEntries(
     Object.entries(value).map(([key, part]) => [key, withWriteChecks(part, guard)]),
   );
@@ -32,14 +32,14 @@ function withWriteChecks(
   return targets.length === 0 ? inner : guard(targets, inner);
 }
 
-export function askBeforeWriting(bash: Bash): Plugin {
-  const { ast: template } = bash.transform(`{ ${MAY_WRITE} && true; }`);
+export function writeCheckPlugin(bash: Bash): Plugin {
+  const { ast: template } = bash.transform(`{ ${WRITE_CHECK_COMMAND} && true; }`);
   const [statement] = template.statements;
   const [pipeline] = statement!.pipelines;
   const [group] = pipeline!.commands as unknown as { readonly body: Script['statements'] }[];
   const [body] = group!.body;
   const [first, second] = body!.pipelines;
-  const guard = (args: readonly unknown[], command: Node): Node => ({
+  const guard = (args: readonly unknown[], command: AstNode): AstNode => ({
     ...group,
     body: [
       {
@@ -64,7 +64,7 @@ const REASONS: Readonly<Partial<Record<FileError['code'], string>>> = {
   EISDIR: 'Is a directory',
 };
 
-export function mayWrite(
+export function checkWriteTargets(
   files: ContainerFiles,
   paths: readonly string[],
   { fs, cwd }: CommandContext,
@@ -74,8 +74,8 @@ export function mayWrite(
       checkWrite(files, fs.resolvePath(cwd, path));
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
-      return result('', 1, `cannot create ${path}: ${REASONS[error.code] ?? error.message}\n`);
+      return execResult('', 1, `cannot create ${path}: ${REASONS[error.code] ?? error.message}\n`);
     }
   }
-  return result();
+  return execResult();
 }

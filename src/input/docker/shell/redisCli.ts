@@ -2,20 +2,20 @@
 import type { CommandContext, ExecResult } from 'just-bash/browser';
 import { logIn, needsNoAuth } from '../../../../models/acl/access.ts';
 import { errorReply, OK, PONG, type Reply } from '../../../../models/commands.ts';
-import { isFrom } from '../../../domain/deployment/versions.ts';
+import { isVersionAtLeast } from '../../../domain/deployment/versions.ts';
 import { type CliOptions, parseCli } from '../../../domain/redis-cli/cliOptions.ts';
-import { linesOf } from '../../../domain/redis-cli/cliOrder.ts';
-import { answerText } from '../../../domain/redis-cli/replyText.ts';
-import type { Awaited, Container } from '../container.ts';
-import { answerOf } from './answers.ts';
-import type { Running } from './running.ts';
-import type { Player, StartupScheduler } from './stage.ts';
+import { parseCliInput } from '../../../domain/redis-cli/cliOrder.ts';
+import { formatCliReply } from '../../../domain/redis-cli/replyText.ts';
+import type { AwaitedServer, Container } from '../container.ts';
+import { replyOf } from './answers.ts';
+import type { RunningServer } from './running.ts';
+import type { ContainerState, StartupScheduler } from './stage.ts';
 
 /** The script that makes a connection, and its execution state. */
-export interface Asker {
+export interface ScriptClient {
   readonly container: Container;
   readonly scheduler: StartupScheduler;
-  readonly state: Player;
+  readonly state: ContainerState;
   /**
    * Whether the caller is a background job. The in-memory shell runs such a job first, so the server that it
    * targets may start later.
@@ -38,7 +38,7 @@ function withoutTls(args: readonly string[]): readonly string[] {
 function withoutTimeout(args: readonly string[], { placement }: Container): readonly string[] {
   const index = args.indexOf('-t');
   const isOption = (index !== -1 && args.slice(0, index).some((word) => word.startsWith('-'))) || index === 0;
-  return isOption && isFrom(placement.version ?? undefined, '7.2') ? args.toSpliced(index, 2) : args;
+  return isOption && isVersionAtLeast(placement.version ?? undefined, '7.2') ? args.toSpliced(index, 2) : args;
 }
 
 /** The reply that any healthy server eventually gives; used if the actual server is not known. */
@@ -48,12 +48,12 @@ function genericReply([name = '']: readonly string[]): Reply {
 }
 
 /** Whether a connection succeeds. Null stands for a server that is not modelled and is assumed to answer. */
-export function isAnswered(target: Running | Awaited | null): target is Running | null {
+export function isReachable(target: RunningServer | AwaitedServer | null): target is RunningServer | null {
   return target === null || 'config' in target;
 }
 
 /** Sends AUTH if a password is given. Returns the error message, or an empty string if there is none. */
-function authenticate({ config }: Running, { user, password }: CliOptions): string {
+function authenticate({ config }: RunningServer, { user, password }: CliOptions): string {
   if (password === null) return '';
   const answer = logIn(config, { kind: 'AUTH', user, password });
   return 'refusal' in answer && answer.refusal.kind === 'error' ? answer.refusal.text : '';
@@ -64,7 +64,7 @@ const NOAUTH = errorReply('NOAUTH Authentication required.');
 export async function redisCli(
   args: readonly string[],
   context: CommandContext,
-  client: Asker,
+  client: ScriptClient,
 ): Promise<ExecResult> {
   const { container, scheduler, state } = client;
   const cliArgs = withoutTimeout(withoutTls(args), container);
@@ -78,15 +78,15 @@ export async function redisCli(
   const commands =
     parsed.words.length > 0
       ? [options.lastFromInput ? [...parsed.words, stdin] : parsed.words]
-      : linesOf(stdin).flatMap(({ words }) => (words === null ? [] : [words]));
+      : parseCliInput(stdin).flatMap(({ words }) => (words === null ? [] : [words]));
   state.hasUsedCli = true;
   const target = await scheduler.connect(container, host, port);
   const format = options.format ?? 'raw';
   const print = (answer: (words: readonly string[]) => Reply) =>
-    commands.map((words) => answerText(answer(words), words, format)).join('');
-  const startsLater = client.isInBackground && !isAnswered(target) && target.why !== 'unknown';
+    commands.map((words) => formatCliReply(answer(words), words, format)).join('');
+  const startsLater = client.isInBackground && !isReachable(target) && target.why !== 'unknown';
   if (target === null || startsLater) return { stdout: print(genericReply), stderr: '', exitCode: 0 };
-  if (!isAnswered(target)) {
+  if (!isReachable(target)) {
     state.lastQuery = target;
     if (scheduler.shouldGiveUp(state, host, port)) return client.giveUp();
     const reason =
@@ -97,7 +97,7 @@ export async function redisCli(
   }
   const authError = authenticate(target, options);
   const isAuthenticated = needsNoAuth(target.config) || (options.password !== null && authError === '');
-  const stdout = print((words) => (isAuthenticated ? answerOf(target, words, scheduler) : NOAUTH));
+  const stdout = print((words) => (isAuthenticated ? replyOf(target, words, scheduler) : NOAUTH));
   const firstLine = stdout.trim().split('\n')[0]!;
   state.lastQuery = { host, port, container: target.container.placement.name, why: 'answers', detail: firstLine };
   if (scheduler.shouldGiveUp(state, host, port)) return client.giveUp();

@@ -7,27 +7,27 @@ import {
   type ExecResult,
   getCommandNames,
 } from 'just-bash/browser';
-import { quoted } from '../../../util/text/shellCommand.ts';
+import { shellQuote } from '../../../util/text/shellCommand.ts';
 import {
-  type Call,
+  type Invocation,
   type Container,
-  type Order,
-  type Start,
+  type ReplicaofCommand,
+  type StartResult,
   type StartedServer,
-  serverOf,
+  startedServerOf,
 } from '../container.ts';
-import { follow, PROGRAM_NAMES, readsInput } from '../programs.ts';
-import { isDaemon, startAlone } from '../startedConfig.ts';
-import { BACKGROUND, FOREGROUND, GOES_ON, markBackground, WAIT } from './background.ts';
-import { bashFiles, withOwnPath } from './bashFiles.ts';
+import { resolveInvocation, PROGRAM_NAMES, readsScriptFromStdin } from '../programs.ts';
+import { isDaemon, startAsMainProcess } from '../startedConfig.ts';
+import { BACKGROUND_BEGIN, BACKGROUND_END, BACKGROUND_LOOP_GUARD, backgroundJobsPlugin, WAIT_FOR_SERVERS } from './background.ts';
+import { createBashFileSystem, withShellPath } from './bashFiles.ts';
 import { finishBuild } from './build.ts';
-import { COMMANDS, inAlpine, orderIn, result } from './commands.ts';
-import { commandIn, TERMINALS } from './detached.ts';
+import { COMMANDS, hasNetworkTools, parseReplicaofCommand, execResult } from './commands.ts';
+import { sessionCommandOf, MULTIPLEXERS } from './detached.ts';
 import { canConnect, netcat } from './netcat.ts';
-import { mendPatterns } from './patterns.ts';
-import { askBeforeWriting, MAY_WRITE, mayWrite } from './redirections.ts';
-import { type Asker, redisCli } from './redisCli.ts';
-import type { Player, StartupScheduler } from './stage.ts';
+import { globNegationPlugin } from './patterns.ts';
+import { writeCheckPlugin, WRITE_CHECK_COMMAND, checkWriteTargets } from './redirections.ts';
+import { type ScriptClient, redisCli } from './redisCli.ts';
+import type { ContainerState, StartupScheduler } from './stage.ts';
 
 /** Execution limits. A typical start script needs a few hundred commands. */
 const LIMITS = { maxCommandCount: 10_000, maxLoopIterations: 500, maxCallDepth: 100 };
@@ -59,9 +59,9 @@ const START_TIME_S = 1_735_689_600;
 interface ScriptRun {
   readonly container: Container;
   readonly scheduler: StartupScheduler;
-  readonly state: Player;
+  readonly state: ContainerState;
   readonly servers: StartedServer[];
-  readonly orders: Order[];
+  readonly orders: ReplicaofCommand[];
   readonly questions: Set<string>;
   /** The nesting depth of `&` background jobs. */
   background: number;
@@ -75,7 +75,7 @@ interface ScriptRun {
   gaveUp: boolean;
 }
 
-function clientOf(run: ScriptRun): Asker {
+function clientOf(run: ScriptRun): ScriptClient {
   const { container, scheduler, state, background, blockForever } = run;
   const giveUp = () => {
     run.gaveUp = true;
@@ -84,7 +84,7 @@ function clientOf(run: ScriptRun): Asker {
   return { container, scheduler, state, isInBackground: background > 0, giveUp };
 }
 
-function invocationOf(words: readonly string[], context: CommandContext, { container }: ScriptRun): Call {
+function invocationOf(words: readonly string[], context: CommandContext, { container }: ScriptRun): Invocation {
   const input = new TextDecoder().decode(
     Uint8Array.from(String(context.stdin ?? ''), (letter) => letter.charCodeAt(0)),
   );
@@ -92,15 +92,15 @@ function invocationOf(words: readonly string[], context: CommandContext, { conta
   return { words, environment, folder: context.cwd, isRoot: container.call.isRoot, input };
 }
 
-function startServer(run: ScriptRun, call: Call): Promise<ExecResult> | ExecResult {
-  const server = serverOf(call, run.container.files);
+function startServer(run: ScriptRun, call: Invocation): Promise<ExecResult> | ExecResult {
+  const server = startedServerOf(call, run.container.files);
   run.servers.push(server);
   run.scheduler.addServer(run.state, server);
-  return run.background > 0 || isDaemon(server) ? result() : run.blockForever();
+  return run.background > 0 || isDaemon(server) ? execResult() : run.blockForever();
 }
 
 function quoteCommand(words: readonly string[]): string {
-  return words.map(quoted).join(' ');
+  return words.map(shellQuote).join(' ');
 }
 
 /**
@@ -123,7 +123,7 @@ async function runProgram(
   words: readonly string[],
   context: CommandContext,
 ): Promise<ExecResult> {
-  const step = follow(run.container, invocationOf(words, context, run), true);
+  const step = resolveInvocation(run.container, invocationOf(words, context, run), true);
   if (step.do === 'serve') return startServer(run, step.call);
   const { cwd } = context;
   if (step.do === 'script') {
@@ -133,12 +133,12 @@ async function runProgram(
     return context.exec!(text, { cwd: folder, env });
   }
   const { failure } = step;
-  if (failure.why === 'ended') return result('', failure.status, `${failure.message}\n`);
-  if (failure.why === 'endless') return result('', 1, 'calls itself\n');
+  if (failure.why === 'ended') return execResult('', failure.status, `${failure.message}\n`);
+  if (failure.why === 'endless') return execResult('', 1, 'calls itself\n');
   // A wrapper may call one of the shell's own commands, as in `gosu redis mkdir ...`.
   const innerCommand = words.slice(words.indexOf(failure.program));
   return innerCommand.length === words.length && innerCommand[0] === words[0]
-    ? result('', 127, `${failure.program}: not found\n`)
+    ? execResult('', 127, `${failure.program}: not found\n`)
     : context.exec!(quoteCommand(innerCommand), { cwd });
 }
 
@@ -147,7 +147,7 @@ async function detach(run: ScriptRun, script: string, { cwd, exec }: CommandCont
   run.background++;
   await exec!(script, { cwd });
   run.background--;
-  return result();
+  return execResult();
 }
 
 function commandsOf(run: ScriptRun): CustomCommand[] {
@@ -162,7 +162,7 @@ function commandsOf(run: ScriptRun): CustomCommand[] {
     ),
     // The shell's own `bash` handles everything except a script on standard input.
     define('bash', (args, context) =>
-      readsInput(args) ? runProgram(run, ['bash', ...args], context) : context.origCommand!(args),
+      readsScriptFromStdin(args) ? runProgram(run, ['bash', ...args], context) : context.origCommand!(args),
     ),
     define('tail', (args, context) =>
       args.some((word) => /^-[a-z]*[fF]|^--follow/.test(word))
@@ -177,43 +177,43 @@ function commandsOf(run: ScriptRun): CustomCommand[] {
       if (run.scheduler.isFinished && ++run.rounds > MAX_LOOP_ROUNDS) return clientOf(run).giveUp();
       // A background job sleeps concurrently, so it does not advance the script's clock.
       if (run.background === 0) await run.scheduler.sleep(seconds);
-      return result();
+      return execResult();
     }),
     define('date', (args, context) => {
       const now = ['-d', `@${START_TIME_S + Math.floor(run.scheduler.nowS)}`];
       return context.origCommand!(args.includes('-d') ? args : [...now, ...args]);
     }),
-    define(MAY_WRITE, async (paths, context) => {
+    define(WRITE_CHECK_COMMAND, async (paths, context) => {
       for (const path of paths) {
         const [, host, port] = /^\/dev\/tcp\/([^/]+)\/(\d+)$/.exec(path) ?? [];
         if (host !== undefined && !(await canConnect(host, Number(port), clientOf(run)))) {
-          return result('', 1, `connect: Connection refused\n${path}: Connection refused\n`);
+          return execResult('', 1, `connect: Connection refused\n${path}: Connection refused\n`);
         }
       }
-      return mayWrite(container.files, paths, context);
+      return checkWriteTargets(container.files, paths, context);
     }),
     ...['redis-cli', 'valkey-cli'].map((name) =>
       define(name, async (args, context) => {
         run.questions.add([...args, context.exportedEnv?.REDISCLI_AUTH].join(' '));
         const reply = await redisCli(args, context, clientOf(run));
-        const replicaof = reply.exitCode === 0 ? orderIn(args) : null;
+        const replicaof = reply.exitCode === 0 ? parseReplicaofCommand(args) : null;
         if (replicaof !== null) run.orders.push(replicaof);
         return reply;
       }),
     ),
-    ...(inAlpine(container) ? [define('nc', (args) => netcat(args, clientOf(run)))] : []),
-    define(WAIT, () => (run.servers.length > 0 ? run.blockForever() : result())),
-    define(BACKGROUND, () => {
+    ...(hasNetworkTools(container) ? [define('nc', (args) => netcat(args, clientOf(run)))] : []),
+    define(WAIT_FOR_SERVERS, () => (run.servers.length > 0 ? run.blockForever() : execResult())),
+    define(BACKGROUND_BEGIN, () => {
       run.background++;
-      return result();
+      return execResult();
     }),
-    define(GOES_ON, () => result('', ++run.rounds > MAX_LOOP_ROUNDS ? 1 : 0)),
-    define(FOREGROUND, () => {
+    define(BACKGROUND_LOOP_GUARD, () => execResult('', ++run.rounds > MAX_LOOP_ROUNDS ? 1 : 0)),
+    define(BACKGROUND_END, () => {
       run.background--;
-      return result();
+      return execResult();
     }),
-    ...TERMINALS.filter((name) => container.installed.includes(name)).map((name) =>
-      define(name, (args, context) => detach(run, commandIn(name, args), context)),
+    ...MULTIPLEXERS.filter((name) => container.installed.includes(name)).map((name) =>
+      define(name, (args, context) => detach(run, sessionCommandOf(name, args), context)),
     ),
     ...COMMANDS.filter(([, , isAvailable]) => isAvailable(container)).map(([name, handler]) =>
       define(name, (args, context) => handler(args, context, container)),
@@ -256,17 +256,17 @@ function unknownProgramOf({ exitCode, stderr }: ExecResult): { readonly unknown?
 }
 
 /** Starts a container whose command is a script, or whose image needs a shell for its build. */
-export async function runScript(
+export async function runStartScript(
   unbuilt: Container,
-  state: Player,
+  state: ContainerState,
   scheduler: StartupScheduler,
-): Promise<Start> {
+): Promise<StartResult> {
   const image = unbuilt.build.length > 0 ? await finishBuild(unbuilt) : unbuilt.files.image;
   const built: Container = { ...unbuilt, files: { ...unbuilt.files, image } };
-  const step = follow(built, built.call);
+  const step = resolveInvocation(built, built.call);
   if (step.do === 'fail') return { servers: [], failure: step.failure };
   if (step.do === 'serve') {
-    const start = startAlone(serverOf(step.call, built.files));
+    const start = startAsMainProcess(startedServerOf(step.call, built.files));
     for (const server of start.servers) scheduler.addServer(state, server);
     return start;
   }
@@ -297,14 +297,14 @@ export async function runScript(
   const commands = commandsOf(run);
   const names = new Set<string>([...getCommandNames(), ...commands.map(({ name }) => name)]);
   const bash = new Bash({
-    fs: bashFiles(container.files, (name) => names.has(name)),
+    fs: createBashFileSystem(container.files, (name) => names.has(name)),
     cwd: folder,
-    env: { HOME: '/root', HOSTNAME: container.hostname, ...withOwnPath(environment) },
+    env: { HOME: '/root', HOSTNAME: container.hostname, ...withShellPath(environment) },
     customCommands: commands,
     executionLimits: LIMITS,
     defenseInDepth: false,
   });
-  const plugins = [mendPatterns, markBackground(bash), askBeforeWriting(bash)];
+  const plugins = [globNegationPlugin, backgroundJobsPlugin(bash), writeCheckPlugin(bash)];
   for (const plugin of plugins) bash.registerTransformPlugin(plugin);
   const text = bashCommandOf(step.shell, step.text, step.name, step.call.words, container.isAlpine);
   const exit = await Promise.race([bash.exec(text, { rawScript: true }), blocked]);
@@ -318,7 +318,7 @@ export async function runScript(
   }
   if (isEndless || exit === null) return { servers, replicaofCommands: orders, queries: questions, failure: null };
   const daemon = exit.exitCode === 0 ? servers.find(isDaemon) : undefined;
-  if (daemon !== undefined) return startAlone(daemon);
+  if (daemon !== undefined) return startAsMainProcess(daemon);
   return {
     servers: [],
     replicaofCommands: orders,

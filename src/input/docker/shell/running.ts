@@ -1,13 +1,13 @@
 /** A server that is already running while other containers start, with its parsed configuration. */
 import { defaultRedisConfig, type RedisConfig } from '../../../../models/redis/config.ts';
 import type { SentinelConfig } from '../../../../models/sentinel/config.ts';
-import { expandIncludes, readLines } from '../../../domain/deployment/confFile.ts';
+import { expandIncludes, readConfLines } from '../../../domain/deployment/confFile.ts';
 import { applyRedisLines } from '../../../domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../../domain/deployment/sentinelConf.ts';
-import { hasErrors, type Problems, startOf } from '../../../util/parsing/problems.ts';
+import { hasErrors, type Problems, fileStart } from '../../../util/parsing/problems.ts';
 import type { Container, StartedServer } from '../container.ts';
-import { readServerCall } from '../serverCall.ts';
-import { viewOf } from '../serverFiles.ts';
+import { parseServerCommandLine } from '../serverCall.ts';
+import { serverFileView } from '../serverFiles.ts';
 
 interface RunningBase {
   readonly container: Container;
@@ -24,19 +24,19 @@ export interface RunningSentinel extends RunningBase {
   readonly config: SentinelConfig;
 }
 
-export type Running = RunningRedis | RunningSentinel;
+export type RunningServer = RunningRedis | RunningSentinel;
 
 /**
  * Parses a started server's configuration. Null if the configuration is invalid, so that the server exits at
  * once.
  */
-export function runningOf(server: StartedServer, container: Container, sinceS: number): Running | null {
+export function runningServerOf(server: StartedServer, container: Container, sinceS: number): RunningServer | null {
   const version = container.placement.version ?? undefined;
-  const at = startOf('');
+  const at = fileStart('');
   const problems: Problems = [];
-  const call = readServerCall(server.words, at);
-  const view = viewOf(server, { folder: '/', file: '', commandAt: at, variableAt: () => at });
-  const fileLines = call.configPath === null ? [] : readLines(call.configPath, at, view, problems);
+  const call = parseServerCommandLine(server.words, at);
+  const view = serverFileView(server, { folder: '/', file: '', commandAt: at, variableAt: () => at });
+  const fileLines = call.configPath === null ? [] : readConfLines(call.configPath, at, view, problems);
   const lines = [...fileLines, ...expandIncludes(call.options, view, problems)];
   if (call.kind === 'sentinel') {
     const { config } = readSentinelLines(lines, problems, version);

@@ -4,8 +4,8 @@
  * then.
  */
 import { HOST_NETWORK } from '../../../../models/network/membership.ts';
-import type { Awaited, Container, Failure, Need, Start, StartedServer } from '../container.ts';
-import { type Running, runningOf } from './running.ts';
+import type { AwaitedServer, Container, StartFailure, ServiceDependency, StartResult, StartedServer } from '../container.ts';
+import { type RunningServer, runningServerOf } from './running.ts';
 
 /** Delay in seconds before a dependent or restarted container starts. */
 const DEPENDENT_START_DELAY_S = 0.5;
@@ -13,13 +13,13 @@ const DEPENDENT_START_DELAY_S = 0.5;
 const QUERY_DURATION_S = 0.02;
 
 /** A container and its startup progress. */
-export interface Player {
+export interface ContainerState {
   readonly container: Container;
   phase: 'created' | 'running' | 'settled';
-  failure: Failure | null;
-  servers: Running[];
+  failure: StartFailure | null;
+  servers: RunningServer[];
   /** The outcome of the script's last query, used to explain a script that does not get further. */
-  lastQuery: Awaited | null;
+  lastQuery: AwaitedServer | null;
   /** The number of queries per `host:port` since the last container or server state change. */
   readonly queryCounts: Map<string, number>;
   /** Whether the script has used redis-cli. */
@@ -48,7 +48,7 @@ function isBefore(a: Task, b: Task): boolean {
 const LOOPBACK = /^(?:|localhost|127\.0\.0\.\d+|0\.0\.0\.0|::1)$/;
 
 export class StartupScheduler {
-  readonly states: readonly Player[];
+  readonly states: readonly ContainerState[];
   #tasks: Task[] = [];
   /** Callbacks of exited containers that restart once another server has started. */
   #restartWaiters: ((hasChanged: boolean) => void)[] = [];
@@ -73,9 +73,9 @@ export class StartupScheduler {
    * Starts each container once its dependencies are met. `start` resolves when the container runs a server or
    * has exited.
    */
-  async startAll(start: (state: Player) => Promise<Start>): Promise<void> {
+  async startAll(start: (state: ContainerState) => Promise<StartResult>): Promise<void> {
     const pending = new Set(this.states);
-    const schedule = (state: Player, afterS: number) => {
+    const schedule = (state: ContainerState, afterS: number) => {
       pending.delete(state);
       const resume = () => this.#start(state, start);
       this.#tasks.push({ atS: this.#nowS + afterS, isQuery: false, resume });
@@ -96,7 +96,7 @@ export class StartupScheduler {
     this.isFinished = true;
   }
 
-  async #start(state: Player, start: (state: Player) => Promise<Start>): Promise<void> {
+  async #start(state: ContainerState, start: (state: ContainerState) => Promise<StartResult>): Promise<void> {
     state.phase = 'running';
     const { servers, failure } = await start(state);
     state.phase = 'settled';
@@ -129,7 +129,7 @@ export class StartupScheduler {
     });
   }
 
-  #isMet({ service, until }: Need): boolean {
+  #isMet({ service, until }: ServiceDependency): boolean {
     return this.states
       .filter(({ container }) => container.placement.service === service)
       .every(({ phase, failure, servers }) => {
@@ -158,15 +158,15 @@ export class StartupScheduler {
   }
 
   /** Resets a container's state before its script runs or reruns. */
-  resetForRun(state: Player): void {
+  resetForRun(state: ContainerState): void {
     state.lastQuery = null;
     state.queryCounts.clear();
     if (!this.isFinished) state.servers = [];
   }
 
-  addServer(state: Player, server: StartedServer): void {
+  addServer(state: ContainerState, server: StartedServer): void {
     if (this.isFinished) return;
-    const running = runningOf(server, state.container, this.#nowS);
+    const running = runningServerOf(server, state.container, this.#nowS);
     if (running === null) return;
     state.servers.push(running);
     this.#resetQueryCounts();
@@ -185,7 +185,7 @@ export class StartupScheduler {
   }
 
   /** Counts a query and returns true once the same address has been queried too often to expect progress. */
-  shouldGiveUp({ queryCounts }: Player, host: string, port: number): boolean {
+  shouldGiveUp({ queryCounts }: ContainerState, host: string, port: number): boolean {
     const hostPort = `${host}:${port}`;
     const times = (queryCounts.get(hostPort) ?? 0) + 1;
     queryCounts.set(hostPort, times);
@@ -198,11 +198,11 @@ export class StartupScheduler {
   }
 
   /** A server's uptime in virtual seconds. */
-  uptimeOf({ sinceS }: Running): number {
+  uptimeOf({ sinceS }: RunningServer): number {
     return this.#nowS - sinceS;
   }
 
-  get running(): readonly Running[] {
+  get running(): readonly RunningServer[] {
     return this.states.flatMap(({ servers }) => servers);
   }
 
@@ -211,7 +211,7 @@ export class StartupScheduler {
     { placement, hosts, hostname }: Container,
     name: string,
     port: number,
-  ): [readonly Player[], number] {
+  ): [readonly ContainerState[], number] {
     const host = placement.extraHosts.get(name) ?? name;
     const isOwn = LOOPBACK.test(host) || host === hostname;
     const targetAddresses = hosts.get(host) ?? [host];
@@ -220,7 +220,7 @@ export class StartupScheduler {
         ? other.machine === placement.machine
         : other.addresses.some((address) => targetAddresses.includes(address)),
     );
-    const listens = (state: Player) => state.servers.some(({ config }) => config.port === port);
+    const listens = (state: ContainerState) => state.servers.some(({ config }) => config.port === port);
     const isDockerHost = isOwn ? placement.machine === HOST_NETWORK : targets.length === 0 && !hosts.has(host);
     if (!isDockerHost || targets.some(listens)) return [targets, port];
     const publisher = this.states.find(({ container }) => container.placement.published.has(port));
@@ -235,18 +235,18 @@ export class StartupScheduler {
    * Returns the server that a container reaches at a host and port, or the reason why none answers. Null if
    * the target is not modelled.
    */
-  async connect(from: Container, host: string, port: number): Promise<Running | Awaited | null> {
+  async connect(from: Container, host: string, port: number): Promise<RunningServer | AwaitedServer | null> {
     await this.sleep(QUERY_DURATION_S, true);
     return this.serverAt(from, host, port) ?? this.#explainUnreachable(from, host, port);
   }
 
-  serverAt(from: Container, host: string, port: number): Running | null {
+  serverAt(from: Container, host: string, port: number): RunningServer | null {
     const [states, containerPort] = this.#resolveTarget(from, host, port);
     const servers = states.flatMap((state) => state.servers);
     return servers.find(({ config }) => config.port === containerPort) ?? null;
   }
 
-  #explainUnreachable(from: Container, host: string, port: number): Awaited | null {
+  #explainUnreachable(from: Container, host: string, port: number): AwaitedServer | null {
     const [[other]] = this.#resolveTarget(from, host, port);
     if (other === undefined) {
       const isKnown = from.hosts.has(host) || from.placement.extraHosts.has(host);

@@ -5,8 +5,8 @@ import type { Bash } from 'just-bash/browser';
 
 export type Plugin = Parameters<Bash['registerTransformPlugin']>[0];
 export type Script = Parameters<Plugin['transform']>[0]['ast'];
-export type Node = Readonly<Record<string, unknown>>;
+export type AstNode = Readonly<Record<string, unknown>>;
 
-export function isNode(value: unknown): value is Node {
+export function isAstNode(value: unknown): value is AstNode {
   return typeof value === 'object' && value !== null;
 }

@@ -1,17 +1,17 @@
 /** The worker thread that runs container start scripts while the main thread blocks. */
 import { type MessagePort, workerData } from 'node:worker_threads';
-import { useTexts } from '../../../util/parsing/source.ts';
-import { type Container, failed, type Start } from '../container.ts';
-import { trialsOf } from '../trials.ts';
-import { findsMaster } from './findsMaster.ts';
-import { runScript } from './runScript.ts';
-import { type Player, StartupScheduler } from './stage.ts';
+import { setFileOverrides } from '../../../util/parsing/source.ts';
+import { type Container, failedStart, type StartResult } from '../container.ts';
+import { startupTrials } from '../trials.ts';
+import { findsNewMaster } from './findsMaster.ts';
+import { runStartScript } from './runScript.ts';
+import { type ContainerState, StartupScheduler } from './stage.ts';
 
 /** The worker's input. */
-export interface Work {
+export interface ScriptWorkerInput {
   readonly containers: readonly Container[];
   /** Results of the containers that start without a shell; null for the others. */
-  readonly starts: readonly (Start | null)[];
+  readonly starts: readonly (StartResult | null)[];
   readonly port: MessagePort;
   /**
    * Shared counters: index 0 counts posted results, index 1 counts the pings that the worker has answered
@@ -26,16 +26,16 @@ export interface Work {
  * A container's start result so far, by index; a later message may replace it. Null signals that the worker
  * is done.
  */
-export type Answer = { readonly index: number; readonly start: Start } | null;
+export type ScriptWorkerMessage = { readonly index: number; readonly start: StartResult } | null;
 
 // Keep runs deterministic: they must depend only on the files.
 Math.random = () => 0.5;
 
-const { containers, starts, port, counters, texts } = workerData as Work;
-useTexts(texts);
+const { containers, starts, port, counters, texts } = workerData as ScriptWorkerInput;
+setFileOverrides(texts);
 port.on('message', () => Atomics.add(counters, 1, 1));
 
-function post(message: Answer): void {
+function post(message: ScriptWorkerMessage): void {
   port.postMessage(message);
   Atomics.add(counters, 0, 1);
   Atomics.notify(counters, 0);
@@ -43,13 +43,13 @@ function post(message: Answer): void {
 
 const scheduler = new StartupScheduler(containers);
 // Catch all errors: if the worker died, the main thread would keep waiting for it.
-const run = (container: Container, state: Player) =>
-  runScript(container, state, scheduler).catch((): Start => failed({ why: 'endless' }));
+const run = (container: Container, state: ContainerState) =>
+  runStartScript(container, state, scheduler).catch((): StartResult => failedStart({ why: 'endless' }));
 
 /** Maximum restarts of a container that exits because a dependency was not ready. */
 const MAX_RESTARTS = 10;
 
-async function startWithRestarts(state: Player): Promise<Start> {
+async function startWithRestarts(state: ContainerState): Promise<StartResult> {
   const { container } = state;
   let start = await run(container, state);
   for (let restarts = 0; restarts < MAX_RESTARTS; restarts++) {
@@ -62,7 +62,7 @@ async function startWithRestarts(state: Player): Promise<Start> {
   return start;
 }
 
-const scripted = new Map<Player, Start>();
+const scripted = new Map<ContainerState, StartResult>();
 await scheduler.startAll(async (state) => {
   const index = scheduler.states.indexOf(state);
   const known = starts[index]!;
@@ -76,10 +76,10 @@ await scheduler.startAll(async (state) => {
   return start;
 });
 for (const [state, first] of scripted) {
-  const start = (await findsMaster(state, scheduler, run)) ? { ...first, findsMaster: true } : first;
+  const start = (await findsNewMaster(state, scheduler, run)) ? { ...first, findsMaster: true } : first;
   if (start !== first) post({ index: scheduler.states.indexOf(state), start });
   if (state.container.trialVariables === undefined || start.servers.length === 0) continue;
-  const trials = trialsOf(state.container, start);
+  const trials = startupTrials(state.container, start);
   let next = trials.next();
   while (!next.done) next = trials.next(await run(next.value, state));
   post({ index: scheduler.states.indexOf(state), start: { ...start, trialResults: next.value } });

@@ -1,6 +1,6 @@
 /** Standard Debian and BusyBox tools that the in-memory shell lacks or whose options it does not support. */
 import type { CommandContext, ExecResult } from 'just-bash/browser';
-import { quoted } from '../../../util/text/shellCommand.ts';
+import { shellQuote } from '../../../util/text/shellCommand.ts';
 import type { Container } from '../container.ts';
 
 type Tool = (
@@ -52,7 +52,7 @@ const install: Tool = (args, { cwd, exec }) => {
   );
   const isFolder = args.some((word) => /^-[a-z]*d/.test(word));
   const command = [isFolder ? 'mkdir' : 'cp', ...(isFolder ? ['-p'] : []), ...paths];
-  return exec!(command.map(quoted).join(' '), { cwd });
+  return exec!(command.map(shellQuote).join(' '), { cwd });
 };
 
 const xargs: Tool = (args, context) =>
@@ -72,7 +72,7 @@ const mktemp: Tool = async (args, { cwd, exec, fs }) => {
   for (let number = 1; ; number++) {
     const path = fs.resolvePath(cwd, template.replace(/X+$/, String(number).padStart(6, '0')));
     if (await fs.exists(path)) continue;
-    await exec!(`${isFolder ? 'mkdir' : 'touch'} ${quoted(path)}`, { cwd });
+    await exec!(`${isFolder ? 'mkdir' : 'touch'} ${shellQuote(path)}`, { cwd });
     return output(`${path}\n`);
   }
 };
@@ -106,7 +106,7 @@ export const TOOLS: readonly (readonly [string, Tool, IsAvailable])[] = [
   ['mktemp', mktemp, always],
   [
     'realpath',
-    (args, { cwd, exec }) => exec!(['readlink', '-f', ...args].map(quoted).join(' '), { cwd }),
+    (args, { cwd, exec }) => exec!(['readlink', '-f', ...args].map(shellQuote).join(' '), { cwd }),
     always,
   ],
   ['nproc', () => output('1\n'), always],

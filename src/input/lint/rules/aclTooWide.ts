@@ -1,8 +1,8 @@
-import { SENTINEL_RULES, unlimitedWatcher } from '../logins.ts';
-import type { UnplayedRule } from '../rule.ts';
-import { nameOf, settingOf } from '../site.ts';
+import { SENTINEL_ACL_RULES, findUnrestrictedSentinel } from '../logins.ts';
+import type { StaticRule } from '../rule.ts';
+import { nameOf, sentinelOptionPosition } from '../site.ts';
 
-export const aclTooWide: UnplayedRule = {
+export const aclTooWide: StaticRule = {
   id: 'acl-too-wide',
   severity: 'note',
   when: 'The Sentinels log in as a user who may do everything, though there are users with rules of their own.',
@@ -12,11 +12,11 @@ export const aclTooWide: UnplayedRule = {
   unplayed: 'needs-an-intruder',
   find: ({ groups }) =>
     groups.flatMap((group) => {
-      const monitor = unlimitedWatcher(group);
+      const monitor = findUnrestrictedSentinel(group);
       if (monitor === undefined) return [];
       const message = `${nameOf(monitor.sentinel)} may do everything at ${nameOf(group.master)}, and needs little of it.`;
       return [
-        { at: settingOf(monitor, 'auth-user'), message, fix: `a user with the rules: ${SENTINEL_RULES}` },
+        { at: sentinelOptionPosition(monitor, 'auth-user'), message, fix: `a user with the rules: ${SENTINEL_ACL_RULES}` },
       ];
     }),
 };

@@ -1,11 +1,11 @@
 import { isLoopback, isNumeric } from '../../../../models/network/address.ts';
-import { redisAt } from '../../../domain/deployment/draft.ts';
-import { resolvesOnce } from '../../../domain/deployment/versions.ts';
-import { about, isWritten, saidOf } from '../reading.ts';
-import type { PlayedRule } from '../rule.ts';
-import { groupWith, lineOf, nameOf } from '../site.ts';
+import { findRedisDraft } from '../../../domain/deployment/draft.ts';
+import { resolvesHostnamesOnce } from '../../../domain/deployment/versions.ts';
+import { attachFault, appearsInFiles, hitsFromDiagnostics } from '../reading.ts';
+import type { SimulatedRule } from '../rule.ts';
+import { groupOfServer, directivePosition, nameOf } from '../site.ts';
 
-export const addressNotFixed: PlayedRule = {
+export const addressNotFixed: SimulatedRule = {
   id: 'address-not-fixed',
   severity: 'warning',
   when: 'An address stands in the files that Docker chose, or a name that is looked up only once.',
@@ -16,10 +16,10 @@ export const addressNotFixed: PlayedRule = {
   find: (context) => {
     const { draft, compose } = context;
     if (compose === null) return [];
-    const loadHits = saidOf(context, 'address-not-fixed');
+    const loadHits = hitsFromDiagnostics(context, 'address-not-fixed');
     const [group] = context.groups;
     const nodes = group === undefined ? [] : [nameOf(group.master)];
-    if (loadHits.length > 0) return about(loadHits, { outage: 'moved', group, nodes });
+    if (loadHits.length > 0) return attachFault(loadHits, { outage: 'moved', group, nodes });
     const addressesOf = (name: string) => [...(compose.origins.get(name)?.instance.addresses.values() ?? [])];
     const lines = [
       ...context.monitorSets.flatMap(({ monitors }) =>
@@ -29,25 +29,25 @@ export const addressNotFixed: PlayedRule = {
         const { replicaof } = replica.node.config;
         return replicaof === null
           ? []
-          : [{ from: replica, place: replicaof, at: lineOf(replica, 'replicaof') }];
+          : [{ from: replica, place: replicaof, at: directivePosition(replica, 'replicaof') }];
       }),
     ];
     for (const { from, place, at } of lines) {
       const { host } = place;
-      const to = redisAt(draft, place, from.node.name);
+      const to = findRedisDraft(draft, place, from.node.name);
       if (to === undefined || isLoopback(host)) continue;
       const dynamicAddresses = addressesOf(nameOf(to)).filter(({ isFixed }) => !isFixed);
-      if (dynamicAddresses.some(({ address }) => address === host) && isWritten(context, host, at)) {
+      if (dynamicAddresses.some(({ address }) => address === host) && appearsInFiles(context, host, at)) {
         const message = `${host} is ${nameOf(to)} only by chance: Docker may give it to another container at the next start.`;
         return [
-          { at, message, fault: { outage: 'moved', group: groupWith(context, to), nodes: [nameOf(to)] } },
+          { at, message, fault: { outage: 'moved', group: groupOfServer(context, to), nodes: [nameOf(to)] } },
         ];
       }
       if (
         dynamicAddresses.length > 0 &&
         !isNumeric(host) &&
         from.node.kind === 'sentinel' &&
-        resolvesOnce(from.node.server)
+        resolvesHostnamesOnce(from.node.server)
       ) {
         const message = `Before Redis 6.2 a Sentinel looks ${host} up once and goes on with the address: when ${nameOf(to)} gets another one, it watches the wrong place.`;
         return [{ at, message, fault: null }];

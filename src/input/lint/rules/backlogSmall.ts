@@ -1,11 +1,11 @@
-import { setting } from '../../../util/text/numbers.ts';
-import type { UnplayedRule } from '../rule.ts';
-import { lineOf, nameOf } from '../site.ts';
+import { formatExactMs } from '../../../util/text/numbers.ts';
+import type { StaticRule } from '../rule.ts';
+import { directivePosition, nameOf } from '../site.ts';
 
 const DEFAULT_BACKLOG_BYTES = 1_048_576;
 const RATE_BYTES_PER_SEC = 100_000;
 
-export const backlogSmall: UnplayedRule = {
+export const backlogSmall: StaticRule = {
   id: 'backlog-small',
   severity: 'note',
   when: 'repl-backlog-size is less than the default of 1 MB.',
@@ -18,7 +18,7 @@ export const backlogSmall: UnplayedRule = {
       const { replBacklogSizeBytes: bytes } = master.node.config;
       if (bytes >= DEFAULT_BACKLOG_BYTES) return [];
       const lastsMs = Math.round(bytes / RATE_BYTES_PER_SEC) * 1000;
-      const message = `The backlog of ${nameOf(master)} lasts ${setting(lastsMs)} at 100 kB of writes a second: a replica that is away for longer copies all data anew.`;
-      return [{ at: lineOf(master, 'repl-backlog-size'), message }];
+      const message = `The backlog of ${nameOf(master)} lasts ${formatExactMs(lastsMs)} at 100 kB of writes a second: a replica that is away for longer copies all data anew.`;
+      return [{ at: directivePosition(master, 'repl-backlog-size'), message }];
     }),
 };

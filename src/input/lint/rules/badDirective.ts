@@ -1,8 +1,8 @@
-import { about, oncePerMessage, saidOf } from '../reading.ts';
-import type { PlayedRule } from '../rule.ts';
-import { missing, refusedIn } from '../starting.ts';
+import { attachFault, oncePerMessage, hitsFromDiagnostics } from '../reading.ts';
+import type { SimulatedRule } from '../rule.ts';
+import { faultForMissingNodes, findNodesFailingToStart } from '../starting.ts';
 
-export const badDirective: PlayedRule = {
+export const badDirective: SimulatedRule = {
   id: 'bad-directive',
   severity: 'error',
   when: 'A line that the server refuses: an unknown word, a wrong unit, a comment after a value.',
@@ -10,5 +10,5 @@ export const badDirective: PlayedRule = {
   fix: 'Write the line as the server wants it.',
   source: 'loadServerConfigFromString, sentinelHandleConfiguration',
   find: (context) =>
-    about(oncePerMessage(saidOf(context, 'bad-directive')), missing(context, refusedIn(context))),
+    attachFault(oncePerMessage(hitsFromDiagnostics(context, 'bad-directive')), faultForMissingNodes(context, findNodesFailingToStart(context))),
 };

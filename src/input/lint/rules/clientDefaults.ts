@@ -1,7 +1,7 @@
-import { patientClients } from '../libraries.ts';
-import type { PlayedRule } from '../rule.ts';
+import { findClientsWithDefaults } from '../libraries.ts';
+import type { SimulatedRule } from '../rule.ts';
 
-export const clientDefaults: PlayedRule = {
+export const clientDefaults: SimulatedRule = {
   id: 'client-defaults',
   severity: 'warning',
   when: 'An application is built with a client library that waits for a dead master unless it is told otherwise, and its code does not do so.',
@@ -9,5 +9,5 @@ export const clientDefaults: PlayedRule = {
     'Sentinel names another master after seconds, and the application stays with the dead one for minutes.',
   fix: 'Time-outs for connections and commands.',
   source: 'docs/clients.md, recorded and simulated',
-  find: patientClients,
+  find: findClientsWithDefaults,
 };

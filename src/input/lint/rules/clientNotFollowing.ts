@@ -1,10 +1,10 @@
-import { list } from '../../../util/text/numbers.ts';
-import type { Fault } from '../fault.ts';
-import type { PlayedHit, PlayedRule } from '../rule.ts';
-import { pinnedIn, toldTo, watchedServers } from '../services.ts';
+import { formatList } from '../../../util/text/numbers.ts';
+import type { FindingFault } from '../fault.ts';
+import type { SimulatedHit, SimulatedRule } from '../rule.ts';
+import { findPinnedEndpoints, findClientEndpoints, monitoredServers } from '../services.ts';
 import { nameOf } from '../site.ts';
 
-export const clientNotFollowing: PlayedRule = {
+export const clientNotFollowing: SimulatedRule = {
   id: 'client-not-following',
   severity: 'warning',
   when: 'An application is given the address of one Redis, or of one Sentinel of several, or is on another network than the servers.',
@@ -12,19 +12,19 @@ export const clientNotFollowing: PlayedRule = {
   fix: 'A client library that asks Sentinels, and all of their addresses.',
   source: 'Redis documentation, "Guidelines for Redis clients with support for Redis Sentinel"; R-CLI-4',
   find: (context) => {
-    const endpoints = toldTo(context);
-    const servers = watchedServers(context);
-    const pinned = pinnedIn(context);
+    const endpoints = findClientEndpoints(context);
+    const servers = monitoredServers(context);
+    const pinned = findPinnedEndpoints(context);
     const isSentinel = (name: string) => context.draft.sentinels.some((each) => nameOf(each) === name);
     const services = [...new Set(endpoints.map(({ service }) => service))];
-    return services.flatMap((service): readonly PlayedHit[] => {
+    return services.flatMap((service): readonly SimulatedHit[] => {
       const serviceEndpoints = endpoints.filter((each) => each.service === service);
       const sentinels = new Set(serviceEndpoints.flatMap(({ nodes }) => nodes).filter(isSentinel));
       const pinnedEndpoint = pinned.find((each) => each.service === service);
       if (pinnedEndpoint !== undefined) {
         const sameAddress = pinned.filter(({ address }) => address === pinnedEndpoint.address);
         if (sameAddress[0] !== pinnedEndpoint) return [];
-        const names = list(sameAddress.map((each) => each.service.name));
+        const names = formatList(sameAddress.map((each) => each.service.name));
         const message =
           sameAddress.length === 1
             ? `${names} knows only ${pinnedEndpoint.address}: when another Redis takes over, it goes on asking that one.`
@@ -57,7 +57,7 @@ export const clientNotFollowing: PlayedRule = {
       const group =
         monitoredGroups.find(({ monitors }) => variableValues.includes(monitors[0]!.master.name)) ??
         monitoredGroups[0];
-      const fault: Fault = { outage: 'no-answer', group, nodes, application: service.name };
+      const fault: FindingFault = { outage: 'no-answer', group, nodes, application: service.name };
       return [
         {
           at: sentinelEndpoint!.at,

@@ -1,10 +1,10 @@
-import { setting } from '../../../util/text/numbers.ts';
-import type { PlayedRule } from '../rule.ts';
-import { toldTo } from '../services.ts';
+import { formatExactMs } from '../../../util/text/numbers.ts';
+import type { SimulatedRule } from '../rule.ts';
+import { findClientEndpoints } from '../services.ts';
 import { nameOf, serversOf } from '../site.ts';
-import { timeoutOf } from '../timeouts.ts';
+import { findClientTimeout } from '../timeouts.ts';
 
-export const clientTimeout: PlayedRule = {
+export const clientTimeout: SimulatedRule = {
   id: 'client-timeout',
   severity: 'warning',
   when: 'A variable of an application has it wait for an answer of Redis for longer than down-after-milliseconds.',
@@ -13,10 +13,10 @@ export const clientTimeout: PlayedRule = {
   fix: 'A time-out of a second or two.',
   source: 'docs/clients.md, recorded and simulated',
   find: (context) => {
-    const endpoints = toldTo(context);
+    const endpoints = findClientEndpoints(context);
     const services = [...new Set(endpoints.map(({ service }) => service))];
     return services.flatMap((service) => {
-      const timeout = timeoutOf(service);
+      const timeout = findClientTimeout(service);
       const nodes = endpoints.filter((each) => each.service === service).flatMap((each) => each.nodes);
       const group = context.groups.find((each) =>
         [...serversOf(each), ...each.monitors.map(({ sentinel }) => sentinel)].some((node) =>
@@ -25,7 +25,7 @@ export const clientTimeout: PlayedRule = {
       );
       const downAfterMs = Math.max(...(group?.monitors ?? []).map(({ master }) => master.downAfterMs));
       if (timeout === null || downAfterMs <= 0 || timeout.ms <= downAfterMs) return [];
-      const message = `${service.name} waits up to ${setting(timeout.ms)} for an answer of Redis, and the Sentinels replace a silent master after ${setting(downAfterMs)}: it goes on waiting for the old one.`;
+      const message = `${service.name} waits up to ${formatExactMs(timeout.ms)} for an answer of Redis, and the Sentinels replace a silent master after ${formatExactMs(downAfterMs)}: it goes on waiting for the old one.`;
       return [
         {
           at: timeout.at,

@@ -1,9 +1,9 @@
 import { isLoopback } from '../../../../models/network/address.ts';
-import { exposureOf, isOnHost, portAt } from '../exposure.ts';
-import type { UnplayedRule } from '../rule.ts';
+import { exposureOf, usesHostNetwork, publishedPortPosition } from '../exposure.ts';
+import type { StaticRule } from '../rule.ts';
 import { nameOf } from '../site.ts';
 
-export const clientsOutsideDocker: UnplayedRule = {
+export const clientsOutsideDocker: StaticRule = {
   id: 'clients-outside-docker',
   severity: 'warning',
   when: 'A port of a Sentinel is published, and the master that it names has an address that means nothing outside of Docker.',
@@ -21,8 +21,8 @@ export const clientsOutsideDocker: UnplayedRule = {
       });
       if (exposed === undefined) return [];
       const message = `Whoever asks ${nameOf(exposed.sentinel)} from outside is sent to an address at which only this machine and its containers find ${nameOf(master)}.`;
-      const isHostNetwork = compose !== null && isOnHost(compose, exposed.sentinel);
+      const isHostNetwork = compose !== null && usesHostNetwork(compose, exposed.sentinel);
       const fix = `sentinel monitor ${exposed.master.name} with the host's own address`;
-      return [{ at: portAt(compose, exposed.sentinel), message, ...(isHostNetwork && { fix }) }];
+      return [{ at: publishedPortPosition(compose, exposed.sentinel), message, ...(isHostNetwork && { fix }) }];
     }),
 };

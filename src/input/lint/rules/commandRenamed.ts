@@ -1,8 +1,8 @@
-import { renamedIn } from '../commandNames.ts';
-import { deniedIn } from '../logins.ts';
-import type { PlayedRule } from '../rule.ts';
+import { findRenamedCommands } from '../commandNames.ts';
+import { findMissingPermissions } from '../logins.ts';
+import type { SimulatedRule } from '../rule.ts';
 
-export const commandRenamed: PlayedRule = {
+export const commandRenamed: SimulatedRule = {
   id: 'command-renamed',
   severity: 'error',
   when: 'A command that Sentinels need has another name on the nodes, or their user may not run it.',
@@ -11,7 +11,7 @@ export const commandRenamed: PlayedRule = {
   source: 'sentinelInstanceMapCommand; R-NAME-2',
   find: ({ groups }) =>
     groups.flatMap((group) =>
-      [...renamedIn(group), ...deniedIn(group)].map((hit) => ({
+      [...findRenamedCommands(group), ...findMissingPermissions(group)].map((hit) => ({
         ...hit,
         fault: { outage: 'no-failover', group } as const,
       })),

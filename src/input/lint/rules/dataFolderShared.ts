@@ -1,10 +1,10 @@
-import { list } from '../../../util/text/numbers.ts';
-import { dataFolderIn, saves } from '../dataFolders.ts';
-import type { Fault } from '../fault.ts';
-import type { PlayedRule } from '../rule.ts';
-import { groupWith, nameOf } from '../site.ts';
+import { formatList } from '../../../util/text/numbers.ts';
+import { serverDataFolder, hasPersistence } from '../dataFolders.ts';
+import type { FindingFault } from '../fault.ts';
+import type { SimulatedRule } from '../rule.ts';
+import { groupOfServer, nameOf } from '../site.ts';
 
-export const dataFolderShared: PlayedRule = {
+export const dataFolderShared: SimulatedRule = {
   id: 'data-folder-shared',
   severity: 'error',
   when: 'Two servers write into one data folder.',
@@ -14,8 +14,8 @@ export const dataFolderShared: PlayedRule = {
   source: 'aofDelHistoryFiles, rdbSave',
   find: (context) => {
     const files = context.draft.redis.flatMap((server) => {
-      const { store, at } = dataFolderIn(context, server);
-      if (store === null || !saves(server)) return [];
+      const { store, at } = serverDataFolder(context, server);
+      if (store === null || !hasPersistence(server)) return [];
       const { appendfilename = '', appenddirname = '', dbfilename = '' } = server.node.config.unmodelled;
       const names = server.node.config.appendonly ? [appenddirname, appendfilename] : [dbfilename];
       return [{ server, at: at!, key: [store, server.node.config.appendonly, ...names].join('\n') }];
@@ -27,15 +27,15 @@ export const dataFolderShared: PlayedRule = {
     // Only AOF setups are simulated: an RDB snapshot predates the crash anyway, whichever server saved it.
     const { server } = shared.find((file) => file.server.node.config.replicaof === null) ?? shared[0]!;
     const others = shared.map((file) => nameOf(file.server)).filter((name) => name !== nameOf(server));
-    const fault: Fault | null = server.node.config.appendonly
+    const fault: FindingFault | null = server.node.config.appendonly
       ? {
           outage: 'shared-folder',
-          group: groupWith(context, server),
+          group: groupOfServer(context, server),
           nextMasterCandidates: [nameOf(server)],
           nodes: others,
         }
       : null;
-    const serverNames = list(shared.map(({ server }) => nameOf(server)));
+    const serverNames = formatList(shared.map(({ server }) => nameOf(server)));
     return [
       {
         at: shared[0]!.at,

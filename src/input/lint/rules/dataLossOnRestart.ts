@@ -1,11 +1,11 @@
-import { setting } from '../../../util/text/numbers.ts';
-import { saves } from '../dataFolders.ts';
-import type { Fault } from '../fault.ts';
-import type { PlayedRule } from '../rule.ts';
-import { restartAt, restarts } from '../services.ts';
-import { lineOf, nameOf } from '../site.ts';
+import { formatExactMs } from '../../../util/text/numbers.ts';
+import { hasPersistence } from '../dataFolders.ts';
+import type { FindingFault } from '../fault.ts';
+import type { SimulatedRule } from '../rule.ts';
+import { restartPolicyPosition, hasRestartPolicy } from '../services.ts';
+import { directivePosition, nameOf } from '../site.ts';
 
-export const dataLossOnRestart: PlayedRule = {
+export const dataLossOnRestart: SimulatedRule = {
   id: 'data-loss-on-restart',
   severity: 'warning',
   when: 'The master starts again by itself after a crash, and what it saved is old; or nothing is saved at all.',
@@ -16,18 +16,18 @@ export const dataLossOnRestart: PlayedRule = {
   find: ({ groups, compose }) =>
     groups.flatMap((group) => {
       const { master, replicas } = group;
-      const fault: Fault = { outage: 'restart', group };
+      const fault: FindingFault = { outage: 'restart', group };
       const service = compose?.origins.get(nameOf(master))?.instance.service;
       if (service === undefined || replicas.length === 0 || master.node.config.appendonly) return [];
-      const autoRestarts = restarts(service);
+      const autoRestarts = hasRestartPolicy(service);
       const name = nameOf(master);
-      if (!saves(master)) {
+      if (!hasPersistence(master)) {
         const message = autoRestarts
           ? `Nothing is saved, and Docker starts ${name} again at once after a crash: it comes back empty, the replicas copy that, and everything is gone.`
           : `${name} saves nothing: when somebody starts it again before the Sentinels notice, the replicas copy its empty memory.`;
         return [
           {
-            at: autoRestarts ? restartAt(service) : lineOf(master, 'save'),
+            at: autoRestarts ? restartPolicyPosition(service) : directivePosition(master, 'save'),
             severity: autoRestarts ? 'error' : 'warning',
             message,
             fault,
@@ -36,7 +36,7 @@ export const dataLossOnRestart: PlayedRule = {
       }
       if (!autoRestarts) return [];
       const maxSaveIntervalSec = Math.max(...master.node.config.save.map(({ seconds }) => seconds));
-      const message = `Docker starts ${name} again at once after a crash, with its last snapshot, and the replicas copy that: the writes since then are gone, up to ${setting(maxSaveIntervalSec * 1000)} of them.`;
-      return [{ at: restartAt(service), message, fault }];
+      const message = `Docker starts ${name} again at once after a crash, with its last snapshot, and the replicas copy that: the writes since then are gone, up to ${formatExactMs(maxSaveIntervalSec * 1000)} of them.`;
+      return [{ at: restartPolicyPosition(service), message, fault }];
     }),
 };

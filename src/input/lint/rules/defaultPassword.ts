@@ -1,14 +1,14 @@
 import { DEFAULT_USER } from '../../../../models/acl/user.ts';
 import type { RedisDraft } from '../../../domain/deployment/draft.ts';
-import { placeOf } from '../reading.ts';
-import type { UnplayedRule } from '../rule.ts';
-import { lineOf, nameOf } from '../site.ts';
+import { findWordPosition } from '../reading.ts';
+import type { StaticRule } from '../rule.ts';
+import { directivePosition, nameOf } from '../site.ts';
 
 function aclFileOmitsDefaultUser({ places }: RedisDraft): boolean {
   return places.has('aclfile') && !places.has(`user ${DEFAULT_USER}`);
 }
 
-export const defaultPassword: UnplayedRule = {
+export const defaultPassword: StaticRule = {
   id: 'default-password',
   severity: 'note',
   when: 'The password stands in plain text in the files; or the user default needs none, as an ACL file does not name it.',
@@ -27,7 +27,7 @@ export const defaultPassword: UnplayedRule = {
         const message = `The ACL file of ${nameOf(server)} does not name the user default, who then may do everything without a password.`;
         return [
           {
-            at: lineOf(server, 'aclfile'),
+            at: directivePosition(server, 'aclfile'),
             severity: 'warning',
             message,
             fix: 'add the line: user default off',
@@ -38,7 +38,7 @@ export const defaultPassword: UnplayedRule = {
         (password) => password !== '',
       );
       const at = passwords
-        .map((password) => placeOf(context, password, lineOf(server, 'requirepass', 'aclfile')))
+        .map((password) => findWordPosition(context, password, directivePosition(server, 'requirepass', 'aclfile')))
         .find((position) => position !== null);
       if (at != null) return [{ at, message: 'The password stands in plain text in the files.' }];
     }

@@ -1,9 +1,9 @@
-import { isFrom } from '../../../domain/deployment/versions.ts';
-import type { UnplayedRule } from '../rule.ts';
+import { isVersionAtLeast } from '../../../domain/deployment/versions.ts';
+import type { StaticRule } from '../rule.ts';
 
 const DEPRECATED_NAME = /^slaveof$|slave/;
 
-export const deprecatedDirective: UnplayedRule = {
+export const deprecatedDirective: StaticRule = {
   id: 'deprecated-directive',
   severity: 'note',
   when: 'A line has the name that a directive had before Redis 5.',
@@ -15,7 +15,7 @@ export const deprecatedDirective: UnplayedRule = {
     for (const { node, places } of draft.redis) {
       for (const { at, words } of places.values()) {
         const name = words[0]!.text.toLowerCase();
-        if (!DEPRECATED_NAME.test(name) || !isFrom(node.server, '5.0')) continue;
+        if (!DEPRECATED_NAME.test(name) || !isVersionAtLeast(node.server, '5.0')) continue;
         return [
           {
             at,

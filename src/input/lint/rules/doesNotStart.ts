@@ -1,6 +1,6 @@
-import { about, oncePerMessage, saidOf } from '../reading.ts';
-import type { PlayedHit, PlayedRule } from '../rule.ts';
-import { missing, refusedIn } from '../starting.ts';
+import { attachFault, oncePerMessage, hitsFromDiagnostics } from '../reading.ts';
+import type { SimulatedHit, SimulatedRule } from '../rule.ts';
+import { faultForMissingNodes, findNodesFailingToStart } from '../starting.ts';
 
 /**
  * Matches messages that name the failing server, container or image. All other messages are about the Compose
@@ -8,7 +8,7 @@ import { missing, refusedIn } from '../starting.ts';
  */
 const NAMES_CULPRIT = /\bstarts?\b|refuses|cannot be built|finds no settings/;
 
-function asComposeFileError(hit: PlayedHit): PlayedHit {
+function asComposeFileError(hit: SimulatedHit): SimulatedHit {
   const message = hit.message.replace(/^(?:The|This|There|No|A) /, (word) => word.toLowerCase());
   return {
     ...hit,
@@ -17,7 +17,7 @@ function asComposeFileError(hit: PlayedHit): PlayedHit {
   };
 }
 
-export const doesNotStart: PlayedRule = {
+export const doesNotStart: SimulatedRule = {
   id: 'does-not-start',
   severity: 'error',
   when: 'Docker Compose refuses the file, or a container ends before its server starts.',
@@ -25,7 +25,7 @@ export const doesNotStart: PlayedRule = {
   fix: 'See what the container says: its last words are in the message.',
   source: 'Compose specification; docker-entrypoint.sh of the official image',
   find: (context) =>
-    about(oncePerMessage(saidOf(context, 'does-not-start')), missing(context, refusedIn(context))).map(
+    attachFault(oncePerMessage(hitsFromDiagnostics(context, 'does-not-start')), faultForMissingNodes(context, findNodesFailingToStart(context))).map(
       (hit) => (NAMES_CULPRIT.test(hit.message) ? hit : asComposeFileError(hit)),
     ),
 };

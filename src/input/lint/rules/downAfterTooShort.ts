@@ -1,9 +1,9 @@
-import { setting } from '../../../util/text/numbers.ts';
-import { setFor } from '../edits.ts';
-import type { PlayedRule } from '../rule.ts';
-import { groupOf, settingOf } from '../site.ts';
+import { formatExactMs } from '../../../util/text/numbers.ts';
+import { sentinelOptionEdits } from '../edits.ts';
+import type { SimulatedRule } from '../rule.ts';
+import { groupOfMonitor, sentinelOptionPosition } from '../site.ts';
 
-export const downAfterTooShort: PlayedRule = {
+export const downAfterTooShort: SimulatedRule = {
   id: 'down-after-too-short',
   severity: 'warning',
   when: 'down-after-milliseconds is 1 s or less.',
@@ -18,15 +18,15 @@ export const downAfterTooShort: PlayedRule = {
       const { downAfterMs } = offender.master;
       const rawValue = offender.sentinel.places.get(`down-after-milliseconds ${name}`)?.words[3]?.text ?? '';
       const unitNote = /^\d+\D/.test(rawValue)
-        ? `${rawValue} means ${setting(downAfterMs)} to a Sentinel. `
+        ? `${rawValue} means ${formatExactMs(downAfterMs)} to a Sentinel. `
         : '';
       return [
         {
-          at: settingOf(offender, 'down-after-milliseconds'),
-          message: `${unitNote}After ${setting(downAfterMs)} of silence ${name} counts as dead: a long command or a busy machine is enough for a failover.`,
+          at: sentinelOptionPosition(offender, 'down-after-milliseconds'),
+          message: `${unitNote}After ${formatExactMs(downAfterMs)} of silence ${name} counts as dead: a long command or a busy machine is enough for a failover.`,
           fix: `sentinel down-after-milliseconds ${name} 5000`,
-          fault: { outage: 'stall', group: groupOf(context, offender) },
-          edits: monitors.flatMap((monitor) => setFor(monitor, 'down-after-milliseconds', 5000)),
+          fault: { outage: 'stall', group: groupOfMonitor(context, offender) },
+          edits: monitors.flatMap((monitor) => sentinelOptionEdits(monitor, 'down-after-milliseconds', 5000)),
         },
       ];
     }),

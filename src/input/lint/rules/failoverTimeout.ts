@@ -1,7 +1,7 @@
-import { setting } from '../../../util/text/numbers.ts';
-import { setFor } from '../edits.ts';
-import type { PlayedRule } from '../rule.ts';
-import { groupOf, settingOf } from '../site.ts';
+import { formatExactMs } from '../../../util/text/numbers.ts';
+import { sentinelOptionEdits } from '../edits.ts';
+import type { SimulatedRule } from '../rule.ts';
+import { groupOfMonitor, sentinelOptionPosition } from '../site.ts';
 
 /**
  * Interval at which the leader polls the promoted replica's role. With a shorter timeout it gives up between
@@ -9,7 +9,7 @@ import { groupOf, settingOf } from '../site.ts';
  */
 const MIN_TIMEOUT_MS = 1000;
 
-export const failoverTimeout: PlayedRule = {
+export const failoverTimeout: SimulatedRule = {
   id: 'failover-timeout',
   severity: 'warning',
   when: 'failover-timeout is below 1 s, or a minute and more; the default is 3 minutes.',
@@ -26,18 +26,18 @@ export const failoverTimeout: PlayedRule = {
       const { failoverTimeoutMs } = offender.master;
       return [
         {
-          at: settingOf(offender, 'failover-timeout'),
+          at: sentinelOptionPosition(offender, 'failover-timeout'),
           message:
             failoverTimeoutMs < MIN_TIMEOUT_MS
-              ? `After ${setting(failoverTimeoutMs)} the leader gives up, often before it has seen that ${name} has a new master.`
-              : `When an attempt to replace ${name} fails, the next one starts ${setting(2 * failoverTimeoutMs)} later.`,
+              ? `After ${formatExactMs(failoverTimeoutMs)} the leader gives up, often before it has seen that ${name} has a new master.`
+              : `When an attempt to replace ${name} fails, the next one starts ${formatExactMs(2 * failoverTimeoutMs)} later.`,
           fix: `sentinel failover-timeout ${name} 20000`,
           // A long timeout costs nothing unless the first failover attempt fails.
           fault: {
             outage: failoverTimeoutMs < MIN_TIMEOUT_MS ? 'death' : 'late-replicas',
-            group: groupOf(context, offender),
+            group: groupOfMonitor(context, offender),
           },
-          edits: monitors.flatMap((monitor) => setFor(monitor, 'failover-timeout', 20_000)),
+          edits: monitors.flatMap((monitor) => sentinelOptionEdits(monitor, 'failover-timeout', 20_000)),
         },
       ];
     }),

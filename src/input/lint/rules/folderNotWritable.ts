@@ -1,11 +1,11 @@
 import { posix } from 'node:path';
 import type { RedisDraft } from '../../../domain/deployment/draft.ts';
-import { list } from '../../../util/text/numbers.ts';
-import { folderOf } from '../dataFolders.ts';
-import { type Closed, closedFolder } from '../ownership.ts';
-import type { PlayedHit, PlayedRule } from '../rule.ts';
+import { formatList } from '../../../util/text/numbers.ts';
+import { containerDataPath } from '../dataFolders.ts';
+import { type UnwritableFolder, findUnwritableFolder } from '../ownership.ts';
+import type { SimulatedHit, SimulatedRule } from '../rule.ts';
 import { type LintContext, nameOf } from '../site.ts';
-import { missing } from '../starting.ts';
+import { faultForMissingNodes } from '../starting.ts';
 
 type FileKind = 'log' | 'append-only file' | 'snapshots';
 
@@ -27,7 +27,7 @@ const CONSEQUENCES: Readonly<Record<FileKind, readonly [string, string]>> = {
   ],
 };
 
-interface WriteFailure extends Closed {
+interface WriteFailure extends UnwritableFolder {
   readonly server: RedisDraft;
   readonly use: FileKind;
 }
@@ -36,14 +36,14 @@ interface WriteFailure extends Closed {
 function findWriteFailure({ compose }: LintContext, server: RedisDraft): readonly WriteFailure[] {
   const origin = compose?.origins.get(nameOf(server));
   if (origin === undefined) return [];
-  const folder = folderOf(origin, server);
+  const folder = containerDataPath(origin, server);
   const log = server.places.get('logfile')?.words[1]?.text ?? '';
-  const logFolder = log === '' ? null : closedFolder(origin, posix.dirname(posix.resolve(folder, log)));
+  const logFolder = log === '' ? null : findUnwritableFolder(origin, posix.dirname(posix.resolve(folder, log)));
   // A log in a root-owned volume fails on every machine, so it is reported as an error in the directive
   // instead.
   if (logFolder?.mount.isRootOwned) return [];
   if (logFolder !== null) return [{ server, use: 'log', ...logFolder }];
-  const data = closedFolder(origin, folder);
+  const data = findUnwritableFolder(origin, folder);
   const use = server.node.config.appendonly ? 'append-only file' : 'snapshots';
   return data === null ? [] : [{ server, use, ...data }];
 }
@@ -52,7 +52,7 @@ function findWriteFailure({ compose }: LintContext, server: RedisDraft): readonl
 const BITNAMI_FIX =
   'A named volume in place of the folder, or the folder given to the user of the image: chown -R 1001.';
 
-export const folderNotWritable: PlayedRule = {
+export const folderNotWritable: SimulatedRule = {
   id: 'folder-not-writable',
   severity: 'warning',
   when: 'On Linux a server may not write its log or its data: the folder belongs to another user, such as one that Docker makes because it is missing.',
@@ -62,7 +62,7 @@ export const folderNotWritable: PlayedRule = {
     'loadServerConfigFromString, aofOpenIfNeededOnServerStart; docker-entrypoint.sh of the official image',
   find: (context) => {
     const all = context.draft.redis.flatMap((server) => findWriteFailure(context, server));
-    return Object.entries(CONSEQUENCES).flatMap(([use, [singular, plural]]): readonly PlayedHit[] => {
+    return Object.entries(CONSEQUENCES).flatMap(([use, [singular, plural]]): readonly SimulatedHit[] => {
       const failures = all.filter((each) => each.use === use);
       const [first] = failures;
       if (first === undefined) return [];
@@ -72,8 +72,8 @@ export const folderNotWritable: PlayedRule = {
         : first.isMissing
           ? `On Linux Docker makes the missing folder of ${first.mount.target} for root, and redis-server runs as another user`
           : `On Linux the folder of ${first.mount.target} belongs to another user than redis, as whom the image runs redis-server`;
-      const message = `${cause}: ${list(names)} ${failures.length === 1 ? singular : plural}.`;
-      const fault = missing(context, names);
+      const message = `${cause}: ${formatList(names)} ${failures.length === 1 ? singular : plural}.`;
+      const fault = faultForMissingNodes(context, names);
       const isBitnami = !first.mount.isRootOwned && first.mount.target.startsWith('/bitnami/');
       return [
         {

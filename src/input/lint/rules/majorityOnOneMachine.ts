@@ -1,9 +1,9 @@
 import { majority } from '../../../../models/sentinel/quorum.ts';
-import { inWords, list } from '../../../util/text/numbers.ts';
-import type { PlayedRule } from '../rule.ts';
-import { groupOf, nameOf } from '../site.ts';
+import { spellCount, formatList } from '../../../util/text/numbers.ts';
+import type { SimulatedRule } from '../rule.ts';
+import { groupOfMonitor, nameOf } from '../site.ts';
 
-export const majorityOnOneMachine: PlayedRule = {
+export const majorityOnOneMachine: SimulatedRule = {
   id: 'majority-on-one-machine',
   severity: 'warning',
   when: 'So many Sentinels are on one machine that the others have no majority without it.',
@@ -25,8 +25,8 @@ export const majorityOnOneMachine: PlayedRule = {
       const [machine, nodes] = crowded;
       const colocated = sentinelNames.filter((each) => nodes.includes(each));
       const first = monitors.find(({ sentinel }) => colocated.includes(nameOf(sentinel)))!;
-      const message = `${list(colocated)} are on ${machine}: when that machine fails, the other ${inWords(sentinelNames.length - colocated.length)} of ${sentinelNames.length} Sentinels have no majority, and nobody replaces ${name}.`;
-      const group = groupOf(context, first);
+      const message = `${formatList(colocated)} are on ${machine}: when that machine fails, the other ${spellCount(sentinelNames.length - colocated.length)} of ${sentinelNames.length} Sentinels have no majority, and nobody replaces ${name}.`;
+      const group = groupOfMonitor(context, first);
       const lost = [...new Set([...nodes, ...(group === undefined ? [] : [nameOf(group.master)])])];
       return [{ at: first.sentinel.node.at, message, fault: { outage: 'no-failover', group, nodes: lost } }];
     });

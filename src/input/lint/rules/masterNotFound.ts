@@ -1,9 +1,9 @@
 import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
-import { agreedBy } from '../fault.ts';
-import { oncePerLine, saidOf } from '../reading.ts';
-import type { PlayedRule } from '../rule.ts';
+import { faultRelyingOnSentinels } from '../fault.ts';
+import { oncePerLine, hitsFromDiagnostics } from '../reading.ts';
+import type { SimulatedRule } from '../rule.ts';
 import type { LintContext } from '../site.ts';
-import { nodesAt } from '../starting.ts';
+import { nodesConfiguredAt } from '../starting.ts';
 
 /** An IP address that no container has may belong to another machine, so this is only a warning. */
 const MAY_BE_ELSEWHERE = /^[\d.]+ is not a Redis node/;
@@ -18,10 +18,10 @@ const MONITORS_NOTHING = /monitors? no master/;
 function isExplained(context: LintContext): boolean {
   const isRejectedMonitorLine = ({ severity, found }: Diagnostic) =>
     severity === 'error' && /^sentinel\s+monitor\s/i.test(found);
-  return saidOf(context, 'does-not-start').length > 0 || context.problems.some(isRejectedMonitorLine);
+  return hitsFromDiagnostics(context, 'does-not-start').length > 0 || context.problems.some(isRejectedMonitorLine);
 }
 
-export const masterNotFound: PlayedRule = {
+export const masterNotFound: SimulatedRule = {
   id: 'master-not-found',
   severity: 'error',
   when: 'The address that Sentinels watch leads to no Redis of the deployment.',
@@ -29,11 +29,11 @@ export const masterNotFound: PlayedRule = {
   fix: 'The service name of the master, or its fixed address.',
   source: 'sentinelReconnectInstance',
   find: (context) =>
-    oncePerLine(saidOf(context, 'master-not-found'))
+    oncePerLine(hitsFromDiagnostics(context, 'master-not-found'))
       .filter(({ message }) => !MONITORS_NOTHING.test(message) || !isExplained(context))
       .map((hit) => ({
         ...hit,
-        fault: agreedBy(context.groups[0], nodesAt(context, hit.at)),
+        fault: faultRelyingOnSentinels(context.groups[0], nodesConfiguredAt(context, hit.at)),
         severity: MAY_BE_ELSEWHERE.test(hit.message) ? 'warning' : 'error',
       })),
 };

@@ -1,8 +1,8 @@
-import { enterAsReplica } from '../logins.ts';
-import type { PlayedRule } from '../rule.ts';
-import { lineOf, nameOf } from '../site.ts';
+import { loginAsReplica } from '../logins.ts';
+import type { SimulatedRule } from '../rule.ts';
+import { directivePosition, nameOf } from '../site.ts';
 
-export const masterWithoutMasterauth: PlayedRule = {
+export const masterWithoutMasterauth: SimulatedRule = {
   id: 'master-without-masterauth',
   severity: 'warning',
   when: 'The nodes ask for a password, the replicas have it, and the first master does not.',
@@ -12,13 +12,13 @@ export const masterWithoutMasterauth: PlayedRule = {
   find: ({ groups }) =>
     groups.flatMap((group) => {
       const { master, replicas } = group;
-      const rejecting = replicas.find((replica) => enterAsReplica(master.node, replica.node) === null);
+      const rejecting = replicas.find((replica) => loginAsReplica(master.node, replica.node) === null);
       const replicasHaveMasterauth = replicas.some(({ node }) => node.config.masterauth !== '');
       if (master.node.config.masterauth !== '' || rejecting === undefined || !replicasHaveMasterauth)
         return [];
       const message = `${nameOf(master)} has no masterauth: when it is back after a failover, the new master refuses it, and it gets no data from there.`;
       return [
-        { at: lineOf(master, 'requirepass', 'aclfile'), message, fault: { outage: 'no-return', group } },
+        { at: directivePosition(master, 'requirepass', 'aclfile'), message, fault: { outage: 'no-return', group } },
       ];
     }),
 };

@@ -1,7 +1,7 @@
-import { evicted, killed, smaller } from '../memory.ts';
-import type { PlayedRule } from '../rule.ts';
+import { findUnsafeEviction, findOomKillRisk, findSmallerReplica } from '../memory.ts';
+import type { SimulatedRule } from '../rule.ts';
 
-export const memoryLimit: PlayedRule = {
+export const memoryLimit: SimulatedRule = {
   id: 'memory-limit',
   severity: 'warning',
   when: 'A container has a limit for its memory, and Redis none, or one that is too near to it; replicas have less than the master; or keys are evicted that must stay.',
@@ -9,5 +9,5 @@ export const memoryLimit: PlayedRule = {
   fix: 'maxmemory at half to two thirds of the limit, the same on all nodes, and noeviction where data must stay.',
   source: 'performEvictions; R-LOSS-18',
   find: (context) =>
-    context.groups.flatMap((group) => [...evicted(group), ...killed(context, group), ...smaller(group)]),
+    context.groups.flatMap((group) => [...findUnsafeEviction(group), ...findOomKillRisk(context, group), ...findSmallerReplica(group)]),
 };

@@ -1,9 +1,9 @@
-import { list } from '../../../util/text/numbers.ts';
-import { fenceFor } from '../edits.ts';
-import type { PlayedRule } from '../rule.ts';
-import { lineOf, nameOf } from '../site.ts';
+import { formatList } from '../../../util/text/numbers.ts';
+import { writeFenceEdits } from '../edits.ts';
+import type { SimulatedRule } from '../rule.ts';
+import { directivePosition, nameOf } from '../site.ts';
 
-export const minReplicasMasterOnly: PlayedRule = {
+export const minReplicasMasterOnly: SimulatedRule = {
   id: 'min-replicas-master-only',
   severity: 'warning',
   when: 'min-replicas-to-write stands on the first master, and on no replica.',
@@ -15,12 +15,12 @@ export const minReplicasMasterOnly: PlayedRule = {
       const { master, replicas } = group;
       const unfenced = replicas.filter(({ node }) => node.config.minReplicasToWrite === 0);
       if (master.node.config.minReplicasToWrite === 0 || unfenced.length === 0) return [];
-      const message = `min-replicas-to-write is missing on ${list(unfenced.map(nameOf))}: after a failover nothing keeps a master that is cut off from taking writes.`;
+      const message = `min-replicas-to-write is missing on ${formatList(unfenced.map(nameOf))}: after a failover nothing keeps a master that is cut off from taking writes.`;
       return [
         {
-          at: lineOf(master, 'min-replicas-to-write'),
+          at: directivePosition(master, 'min-replicas-to-write'),
           message,
-          edits: fenceFor(unfenced),
+          edits: writeFenceEdits(unfenced),
           fault: { outage: 'new-master-cut-off', group, nextMasterCandidates: unfenced.map(nameOf) },
         },
       ];

@@ -1,8 +1,8 @@
-import { inWords } from '../../../util/text/numbers.ts';
-import type { PlayedRule } from '../rule.ts';
-import { lineOf, nameOf } from '../site.ts';
+import { spellCount } from '../../../util/text/numbers.ts';
+import type { SimulatedRule } from '../rule.ts';
+import { directivePosition, nameOf } from '../site.ts';
 
-export const minReplicasTooHigh: PlayedRule = {
+export const minReplicasTooHigh: SimulatedRule = {
   id: 'min-replicas-too-high',
   severity: 'warning',
   when: 'min-replicas-to-write is the number of replicas, or more.',
@@ -19,15 +19,15 @@ export const minReplicasTooHigh: PlayedRule = {
       // After a failover the new master has one replica fewer, and its own config decides how many it
       // requires.
       const isSetOnAllReplicas = replicas.every(({ node }) => node.config.minReplicasToWrite >= length);
-      const replicaCountText = `there ${length === 1 ? 'is' : 'are'} ${inWords(length)}`;
+      const replicaCountText = `there ${length === 1 ? 'is' : 'are'} ${spellCount(length)}`;
       return [
         {
-          at: lineOf(master, 'min-replicas-to-write'),
+          at: directivePosition(master, 'min-replicas-to-write'),
           severity: required > length ? 'error' : 'warning',
           message:
             required > length
-              ? `${nameOf(master)} never takes a write: it asks for ${inWords(required)} replicas, and ${replicaCountText}.`
-              : `${nameOf(master)} asks for ${inWords(required)} ${required === 1 ? 'replica' : 'replicas'}, and ${replicaCountText}: one that is down stops all writes${isSetOnAllReplicas ? ', and so does a failover' : ''}.`,
+              ? `${nameOf(master)} never takes a write: it asks for ${spellCount(required)} replicas, and ${replicaCountText}.`
+              : `${nameOf(master)} asks for ${spellCount(required)} ${required === 1 ? 'replica' : 'replicas'}, and ${replicaCountText}: one that is down stops all writes${isSetOnAllReplicas ? ', and so does a failover' : ''}.`,
           fault: { outage: 'death', group, nodes: replicas.slice(0, 1).map(nameOf) },
         },
       ];

@@ -1,10 +1,10 @@
-import { list } from '../../../util/text/numbers.ts';
-import { agreedBy } from '../fault.ts';
-import { enterAsSentinel } from '../logins.ts';
-import type { PlayedRule } from '../rule.ts';
+import { formatList } from '../../../util/text/numbers.ts';
+import { faultRelyingOnSentinels } from '../fault.ts';
+import { loginAsSentinel } from '../logins.ts';
+import type { SimulatedRule } from '../rule.ts';
 import { nameOf } from '../site.ts';
 
-export const missingAuthPass: PlayedRule = {
+export const missingAuthPass: SimulatedRule = {
   id: 'missing-auth-pass',
   severity: 'error',
   when: 'The nodes ask for a password, and the Sentinels have none.',
@@ -15,10 +15,10 @@ export const missingAuthPass: PlayedRule = {
     groups.flatMap((group) => {
       const { master, monitors } = group;
       const lockedOut = monitors.filter(
-        (monitor) => monitor.master.authPass === '' && enterAsSentinel(monitor, master.node) === null,
+        (monitor) => monitor.master.authPass === '' && loginAsSentinel(monitor, master.node) === null,
       );
       if (lockedOut.length === 0) return [];
-      const sentinelNames = list(lockedOut.map(({ sentinel }) => nameOf(sentinel)));
+      const sentinelNames = formatList(lockedOut.map(({ sentinel }) => nameOf(sentinel)));
       const isAll = lockedOut.length === monitors.length;
       const isOne = lockedOut.length === 1;
       const effect = `${isOne ? 'it takes' : 'they take'} the master for dead${isAll ? ', and nobody replaces it' : ''}`;
@@ -28,7 +28,7 @@ export const missingAuthPass: PlayedRule = {
           at: lockedOut[0]!.at,
           severity: isAll ? 'error' : 'warning',
           message,
-          fault: agreedBy(
+          fault: faultRelyingOnSentinels(
             group,
             lockedOut.map(({ sentinel }) => nameOf(sentinel)),
           ),

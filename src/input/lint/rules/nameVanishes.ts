@@ -1,9 +1,9 @@
 import { isLoopback, isNumeric } from '../../../../models/network/address.ts';
 import { majority } from '../../../../models/sentinel/quorum.ts';
-import type { PlayedRule } from '../rule.ts';
+import type { SimulatedRule } from '../rule.ts';
 import { nameOf } from '../site.ts';
 
-export const nameVanishes: PlayedRule = {
+export const nameVanishes: SimulatedRule = {
   id: 'name-vanishes',
   severity: 'warning',
   when: 'The Sentinels watch the name of a container, which Docker forgets while that container is stopped.',

@@ -1,10 +1,10 @@
 import { isNumeric } from '../../../../models/network/address.ts';
-import { resolvesOnce } from '../../../domain/deployment/versions.ts';
-import { setting } from '../../../util/text/numbers.ts';
-import type { UnplayedRule } from '../rule.ts';
-import { lineOf, nameOf } from '../site.ts';
+import { resolvesHostnamesOnce } from '../../../domain/deployment/versions.ts';
+import { formatExactMs } from '../../../util/text/numbers.ts';
+import type { StaticRule } from '../rule.ts';
+import { directivePosition, nameOf } from '../site.ts';
 
-export const namesAndAddressesMixed: UnplayedRule = {
+export const namesAndAddressesMixed: StaticRule = {
   id: 'names-and-addresses-mixed',
   severity: 'note',
   when: 'Replicas follow a name, and the Sentinels know the address.',
@@ -21,10 +21,10 @@ export const namesAndAddressesMixed: UnplayedRule = {
       const monitorByIp = monitors.find(
         ({ sentinel, master }) =>
           !sentinel.node.config.resolveHostnames &&
-          (isNumeric(master.host) || resolvesOnce(sentinel.node.server)),
+          (isNumeric(master.host) || resolvesHostnamesOnce(sentinel.node.server)),
       );
       if (replicaByHostname === undefined || monitorByIp === undefined) return [];
-      const message = `${nameOf(replicaByHostname)} follows a name, the Sentinels know an address: with the first INFO after ${setting(monitorByIp.master.failoverTimeoutMs)}, which they ask for every 10 s, they re-point the replicas, and that cuts off their clients once.`;
-      return [{ at: lineOf(replicaByHostname, 'replicaof'), message }];
+      const message = `${nameOf(replicaByHostname)} follows a name, the Sentinels know an address: with the first INFO after ${formatExactMs(monitorByIp.master.failoverTimeoutMs)}, which they ask for every 10 s, they re-point the replicas, and that cuts off their clients once.`;
+      return [{ at: directivePosition(replicaByHostname, 'replicaof'), message }];
     }),
 };

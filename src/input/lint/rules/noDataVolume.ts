@@ -1,17 +1,17 @@
 import type { RedisDraft } from '../../../domain/deployment/draft.ts';
-import { list } from '../../../util/text/numbers.ts';
-import { dataFolderOf, saves } from '../dataFolders.ts';
-import type { Fault } from '../fault.ts';
-import { saidOf } from '../reading.ts';
-import type { PlayedRule } from '../rule.ts';
-import { type Group, nameOf, serversOf } from '../site.ts';
+import { formatList } from '../../../util/text/numbers.ts';
+import { containerDataFolder, hasPersistence } from '../dataFolders.ts';
+import type { FindingFault } from '../fault.ts';
+import { hitsFromDiagnostics } from '../reading.ts';
+import type { SimulatedRule } from '../rule.ts';
+import { type ReplicationGroup, nameOf, serversOf } from '../site.ts';
 
-function recreateFault(group: Group | undefined, withoutVolume: readonly RedisDraft[]): Fault {
+function recreateFault(group: ReplicationGroup | undefined, withoutVolume: readonly RedisDraft[]): FindingFault {
   const nodes = withoutVolume.map(nameOf);
   return { outage: 'made-anew', group, nodes, nextMasterCandidates: nodes };
 }
 
-export const noDataVolume: PlayedRule = {
+export const noDataVolume: SimulatedRule = {
   id: 'no-data-volume',
   severity: 'warning',
   when: 'The data of a server lies in its container alone.',
@@ -20,7 +20,7 @@ export const noDataVolume: PlayedRule = {
   fix: 'A named volume for each server.',
   source: 'VOLUME /data in the Dockerfile of the official image',
   find: (context) => [
-    ...saidOf(context, 'no-data-volume').map(({ at }) => ({
+    ...hitsFromDiagnostics(context, 'no-data-volume').map(({ at }) => ({
       at,
       message:
         'No pod has a volume for its data: when all are made anew, as by an upgrade of the cluster, it is gone.',
@@ -32,14 +32,14 @@ export const noDataVolume: PlayedRule = {
       const { compose } = context;
       const withoutVolume = serversOf(group).filter((server) => {
         const origin = compose?.origins.get(nameOf(server));
-        return origin !== undefined && saves(server) && dataFolderOf(origin, server).store === null;
+        return origin !== undefined && hasPersistence(server) && containerDataFolder(origin, server).store === null;
       });
       const [first] = withoutVolume;
       if (first === undefined) return [];
       const isAll = withoutVolume.length === serversOf(group).length;
       const message = isAll
         ? `No server of ${nameOf(group.master)} has a volume for its data: after docker compose down it is gone.`
-        : `${list(withoutVolume.map(nameOf))} ${withoutVolume.length === 1 ? 'has' : 'have'} no volume for the data: after a failover and docker compose down, what was written since is gone.`;
+        : `${formatList(withoutVolume.map(nameOf))} ${withoutVolume.length === 1 ? 'has' : 'have'} no volume for the data: after a failover and docker compose down, what was written since is gone.`;
       return [
         {
           at: first.node.at,

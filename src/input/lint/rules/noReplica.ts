@@ -1,7 +1,7 @@
-import type { PlayedRule } from '../rule.ts';
-import { isCutShort, isWhole, nameOf } from '../site.ts';
+import type { SimulatedRule } from '../rule.ts';
+import { hasTruncatedLine, areAllNodesKnown, nameOf } from '../site.ts';
 
-export const noReplica: PlayedRule = {
+export const noReplica: SimulatedRule = {
   id: 'no-replica',
   severity: 'error',
   when: 'The watched master has no replica.',
@@ -10,10 +10,10 @@ export const noReplica: PlayedRule = {
   source: 'sentinelSelectSlave; S-SELECT-1',
   find: (context) =>
     context.groups
-      .filter(() => !context.draft.redis.some((server) => isCutShort(context, server)))
+      .filter(() => !context.draft.redis.some((server) => hasTruncatedLine(context, server)))
       // A server that replicates from an unknown master is itself a replica.
       .filter(({ master }) => master.node.config.replicaof === null)
-      .filter(({ replicas }) => replicas.length === 0 && isWhole(context, 'redis'))
+      .filter(({ replicas }) => replicas.length === 0 && areAllNodesKnown(context, 'redis'))
       .map((group) => ({
         at: group.master.node.at,
         message: `${nameOf(group.master)} has no replica: when it dies, there is nobody who could take over.`,

@@ -1,8 +1,8 @@
-import type { UnplayedRule } from '../rule.ts';
-import { restarts } from '../services.ts';
+import type { StaticRule } from '../rule.ts';
+import { hasRestartPolicy } from '../services.ts';
 import { nameOf } from '../site.ts';
 
-export const noRestartPolicy: UnplayedRule = {
+export const noRestartPolicy: StaticRule = {
   id: 'no-restart-policy',
   severity: 'note',
   when: 'The master has no restart policy.',
@@ -14,7 +14,7 @@ export const noRestartPolicy: UnplayedRule = {
     groups
       .flatMap(({ master }) => {
         const service = compose?.origins.get(nameOf(master))?.instance.service;
-        return service === undefined || restarts(service) ? [] : [service];
+        return service === undefined || hasRestartPolicy(service) ? [] : [service];
       })
       .slice(0, 1)
       .map((service) => ({

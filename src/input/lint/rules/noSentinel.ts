@@ -1,7 +1,7 @@
-import { about, saidOf } from '../reading.ts';
-import type { PlayedRule } from '../rule.ts';
+import { attachFault, hitsFromDiagnostics } from '../reading.ts';
+import type { SimulatedRule } from '../rule.ts';
 
-export const noSentinel: PlayedRule = {
+export const noSentinel: SimulatedRule = {
   id: 'no-sentinel',
   severity: 'error',
   when: 'No Sentinel is among the containers that start.',
@@ -9,5 +9,5 @@ export const noSentinel: PlayedRule = {
   fix: 'Three Sentinels, on three machines.',
   source: 'Redis documentation, "High availability with Redis Sentinel"',
   find: (context) =>
-    about(saidOf(context, 'no-sentinel'), { outage: 'no-failover', group: context.groups[0] }),
+    attachFault(hitsFromDiagnostics(context, 'no-sentinel'), { outage: 'no-failover', group: context.groups[0] }),
 };

@@ -1,10 +1,10 @@
-import { inNamesOf } from '../../../domain/deployment/versions.ts';
-import { setting } from '../../../util/text/numbers.ts';
-import { fenceFor, lagFor } from '../edits.ts';
-import type { Fault } from '../fault.ts';
-import { onAllNodes } from '../notation.ts';
-import type { PlayedRule } from '../rule.ts';
-import { lineOf, nameOf, serversOf } from '../site.ts';
+import { withCompatibleDirectiveNames } from '../../../domain/deployment/versions.ts';
+import { formatExactMs } from '../../../util/text/numbers.ts';
+import { writeFenceEdits, maxLagEdits } from '../edits.ts';
+import type { FindingFault } from '../fault.ts';
+import { fixOnAllNodes } from '../notation.ts';
+import type { SimulatedRule } from '../rule.ts';
+import { directivePosition, nameOf, serversOf } from '../site.ts';
 
 /** Minimum time that a failover takes on top of down-after-milliseconds. */
 const FAILOVER_OVERHEAD_MS = 1000;
@@ -16,7 +16,7 @@ const FENCE_DELAY_MS = 2000;
 /** Lowest safe min-replicas-max-lag. Below it, one late acknowledgement stops writes. */
 const MIN_LAG_SEC = 3;
 
-export const noWriteFence: PlayedRule = {
+export const noWriteFence: SimulatedRule = {
   id: 'no-write-fence',
   severity: 'warning',
   when: 'A master that is cut off goes on taking writes: min-replicas-to-write is 0, or min-replicas-max-lag is longer than a failover takes; or a replica takes writes of its own.',
@@ -33,7 +33,7 @@ export const noWriteFence: PlayedRule = {
           ? []
           : [
               {
-                at: lineOf(writable, 'replica-read-only'),
+                at: directivePosition(writable, 'replica-read-only'),
                 message: `${nameOf(writable)} takes writes of its own, which are lost when it copies its master anew.`,
                 fix: 'replica-read-only yes',
                 fault: { outage: 'astray', group, nodes: [nameOf(writable)] } as const,
@@ -42,16 +42,16 @@ export const noWriteFence: PlayedRule = {
       // If every server is a replica, no master accepts writes.
       const hasMaster = context.draft.redis.some(({ node }) => node.config.replicaof === null);
       if (replicas.length === 0 || !hasMaster) return writableReplicaHits;
-      const fault: Fault = { outage: 'cut-off', group };
+      const fault: FindingFault = { outage: 'cut-off', group };
       if (minReplicasToWrite === 0 || minReplicasMaxLagSec === 0) {
         const directive = minReplicasToWrite === 0 ? 'min-replicas-to-write' : 'min-replicas-max-lag';
-        const message = `${nameOf(master)} goes on taking writes while it is cut off, as nothing sets ${inNamesOf([master.node.server], directive)}: they are lost when it is demoted.`;
+        const message = `${nameOf(master)} goes on taking writes while it is cut off, as nothing sets ${withCompatibleDirectiveNames([master.node.server], directive)}: they are lost when it is demoted.`;
         return [
           {
-            at: lineOf(master, directive),
+            at: directivePosition(master, directive),
             message,
-            fix: onAllNodes(['min-replicas-to-write 1', 'min-replicas-max-lag 3'], master, context),
-            edits: fenceFor(serversOf(group)),
+            fix: fixOnAllNodes(['min-replicas-to-write 1', 'min-replicas-max-lag 3'], master, context),
+            edits: writeFenceEdits(serversOf(group)),
             fault,
           },
           ...writableReplicaHits,
@@ -62,13 +62,13 @@ export const noWriteFence: PlayedRule = {
       const fenceMs = minReplicasMaxLagSec * 1000 + FENCE_DELAY_MS;
       if (monitors.length === 0 || minReplicasMaxLagSec <= MIN_LAG_SEC || fenceMs <= failoverMs)
         return writableReplicaHits;
-      const message = `${nameOf(master)} takes writes for up to ${setting(fenceMs)} after it was cut off, when another master may be there already: what both take, the old one loses.`;
+      const message = `${nameOf(master)} takes writes for up to ${formatExactMs(fenceMs)} after it was cut off, when another master may be there already: what both take, the old one loses.`;
       return [
         {
-          at: lineOf(master, 'min-replicas-max-lag', 'min-replicas-to-write'),
+          at: directivePosition(master, 'min-replicas-max-lag', 'min-replicas-to-write'),
           message,
-          fix: onAllNodes(['min-replicas-max-lag 3'], master, context),
-          edits: lagFor(serversOf(group)),
+          fix: fixOnAllNodes(['min-replicas-max-lag 3'], master, context),
+          edits: maxLagEdits(serversOf(group)),
           fault,
         },
         ...writableReplicaHits,

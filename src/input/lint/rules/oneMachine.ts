@@ -1,7 +1,7 @@
-import { startOf } from '../../../util/parsing/problems.ts';
-import type { Place } from '../../compose/placing.ts';
+import { fileStart } from '../../../util/parsing/problems.ts';
+import type { ServiceInstance } from '../../compose/placing.ts';
 import { isForSwarm } from '../../compose/reading/swarm.ts';
-import type { PlayedRule } from '../rule.ts';
+import type { SimulatedRule } from '../rule.ts';
 import type { LintContext } from '../site.ts';
 
 /** Returns the container that runs all servers and Sentinels. Null if there is no such container. */
@@ -12,7 +12,7 @@ function onlyContainer({ compose, draft }: LintContext): string | null {
     : null;
 }
 
-export const oneMachine: PlayedRule = {
+export const oneMachine: SimulatedRule = {
   id: 'one-machine',
   severity: 'note',
   when: 'All nodes are on one machine, as always with Docker Compose alone.',
@@ -28,9 +28,9 @@ export const oneMachine: PlayedRule = {
     } = context;
     if (compose === null || boxes.size > 0) return [];
     // A Docker Swarm has several machines.
-    const isElsewhere = ({ machine, service }: Place) => machine !== undefined || isForSwarm(service.yaml);
+    const isElsewhere = ({ machine, service }: ServiceInstance) => machine !== undefined || isForSwarm(service.yaml);
     if ([...compose.origins.values()].some(({ instance }) => isElsewhere(instance))) return [];
-    const at = (draft.redis[0] ?? draft.sentinels[0])?.node.at ?? startOf(draft.file);
+    const at = (draft.redis[0] ?? draft.sentinels[0])?.node.at ?? fileStart(draft.file);
     const fault = { outage: 'reboot', group } as const;
     const container = onlyContainer(context);
     if (container === null) {

@@ -1,12 +1,12 @@
 import { needsNoAuth } from '../../../../models/acl/access.ts';
 import { isProtected } from '../../../../models/acl/door.ts';
-import { list } from '../../../util/text/numbers.ts';
-import { exposureOf, isOnHost, isUnlocked, portAt } from '../exposure.ts';
-import type { Fault } from '../fault.ts';
-import type { PlayedRule } from '../rule.ts';
-import { isCutShort, lineOf, nameOf } from '../site.ts';
+import { formatList } from '../../../util/text/numbers.ts';
+import { exposureOf, usesHostNetwork, isProtectedModeOff, publishedPortPosition } from '../exposure.ts';
+import type { FindingFault } from '../fault.ts';
+import type { SimulatedRule } from '../rule.ts';
+import { hasTruncatedLine, directivePosition, nameOf } from '../site.ts';
 
-export const openToNetwork: PlayedRule = {
+export const openToNetwork: SimulatedRule = {
   id: 'open-to-network',
   severity: 'warning',
   when: 'A server or a Sentinel can be reached from everywhere, and asks for no password.',
@@ -17,27 +17,27 @@ export const openToNetwork: PlayedRule = {
     const { draft, compose, groups } = context;
     const exposed = [...draft.redis, ...draft.sentinels].filter(
       (each) =>
-        (exposureOf(compose, each) === 'everybody' || (compose === null && isUnlocked(each))) &&
+        (exposureOf(compose, each) === 'everybody' || (compose === null && isProtectedModeOff(each))) &&
         needsNoAuth(each.node.config) &&
         // A truncated server line may have set a password. A truncated Sentinel line is usually the master's
         // password, not its own.
-        (each.node.kind === 'sentinel' || !isCutShort(context, each)) &&
+        (each.node.kind === 'sentinel' || !hasTruncatedLine(context, each)) &&
         !isProtected(each.node.config, each.node.config),
     );
     const [first] = exposed;
     if (first === undefined) return [];
     const threat = first.node.kind === 'sentinel' ? 'tell them to forget the master' : 'delete all data';
-    const isPublished = compose !== null && !isOnHost(compose, first);
-    const message = `Anybody on the network can ${threat}: ${list(exposed.map(nameOf))} ${exposed.length === 1 ? 'is' : 'are'} ${isPublished ? 'published' : 'open to everybody'} without a password.`;
+    const isPublished = compose !== null && !usesHostNetwork(compose, first);
+    const message = `Anybody on the network can ${threat}: ${formatList(exposed.map(nameOf))} ${exposed.length === 1 ? 'is' : 'are'} ${isPublished ? 'published' : 'open to everybody'} without a password.`;
     const names = exposed.map(nameOf);
-    const fault: Fault =
+    const fault: FindingFault =
       first.node.kind === 'sentinel'
         ? { outage: 'forgotten', group: groups[0], nodes: names }
         : { outage: 'emptied', group: groups.find(({ master }) => names.includes(nameOf(master))) };
-    if (isPublished) return [{ at: portAt(compose, first), message, fault }];
+    if (isPublished) return [{ at: publishedPortPosition(compose, first), message, fault }];
     return [
       {
-        at: compose === null ? lineOf(first, 'protected-mode') : portAt(compose, first),
+        at: compose === null ? directivePosition(first, 'protected-mode') : publishedPortPosition(compose, first),
         message,
         fix: 'requirepass and masterauth, and sentinel auth-pass',
         fault,

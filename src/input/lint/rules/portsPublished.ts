@@ -1,10 +1,10 @@
 import { needsNoAuth } from '../../../../models/acl/access.ts';
-import { list } from '../../../util/text/numbers.ts';
-import { exposureOf, portAt } from '../exposure.ts';
-import type { UnplayedRule } from '../rule.ts';
+import { formatList } from '../../../util/text/numbers.ts';
+import { exposureOf, publishedPortPosition } from '../exposure.ts';
+import type { StaticRule } from '../rule.ts';
 import { nameOf } from '../site.ts';
 
-export const portsPublished: UnplayedRule = {
+export const portsPublished: StaticRule = {
   id: 'ports-published',
   severity: 'note',
   when: 'A server can be reached from everywhere, and only its password protects it.',
@@ -18,7 +18,7 @@ export const portsPublished: UnplayedRule = {
     );
     const [first] = exposed;
     if (first === undefined) return [];
-    const message = `${list(exposed.map(nameOf))} can be reached from everywhere: only the password protects ${exposed.length === 1 ? 'it' : 'them'}.`;
-    return [{ at: portAt(compose, first), message }];
+    const message = `${formatList(exposed.map(nameOf))} can be reached from everywhere: only the password protects ${exposed.length === 1 ? 'it' : 'them'}.`;
+    return [{ at: publishedPortPosition(compose, first), message }];
   },
 };

@@ -1,7 +1,7 @@
-import type { PlayedRule } from '../rule.ts';
-import { lineOf, nameOf } from '../site.ts';
+import type { SimulatedRule } from '../rule.ts';
+import { directivePosition, nameOf } from '../site.ts';
 
-export const priorityZero: PlayedRule = {
+export const priorityZero: SimulatedRule = {
   id: 'priority-zero',
   severity: 'error',
   when: 'Every replica has replica-priority 0, which forbids to promote it.',
@@ -15,7 +15,7 @@ export const priorityZero: PlayedRule = {
           replicas.length > 0 && replicas.every(({ node }) => node.config.replicaPriority === 0),
       )
       .map((group) => ({
-        at: lineOf(group.replicas[0]!, 'replica-priority'),
+        at: directivePosition(group.replicas[0]!, 'replica-priority'),
         message: `replica-priority 0 forbids to promote a replica, and all of them have it: when ${nameOf(group.master)} dies, nobody takes over.`,
         fault: { outage: 'no-failover', group },
       })),

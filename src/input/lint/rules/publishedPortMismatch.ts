@@ -1,14 +1,14 @@
-import { type RedisDraft, redisAt, type SentinelDraft } from '../../../domain/deployment/draft.ts';
-import { nodesBeside } from '../../../domain/deployment/whereabouts.ts';
+import { type RedisDraft, findRedisDraft, type SentinelDraft } from '../../../domain/deployment/draft.ts';
+import { nodesOnSameMachine } from '../../../domain/deployment/whereabouts.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { child } from '../../../util/parsing/yamlTree.ts';
-import { list } from '../../../util/text/numbers.ts';
+import { formatList } from '../../../util/text/numbers.ts';
 import { listensOn } from '../exposure.ts';
-import { about } from '../reading.ts';
-import type { Hit, PlayedHit, PlayedRule } from '../rule.ts';
-import { toldTo } from '../services.ts';
-import { type LintContext, lineOf, nameOf } from '../site.ts';
-import { missing } from '../starting.ts';
+import { attachFault } from '../reading.ts';
+import type { Hit, SimulatedHit, SimulatedRule } from '../rule.ts';
+import { findClientEndpoints } from '../services.ts';
+import { type LintContext, directivePosition, nameOf } from '../site.ts';
+import { faultForMissingNodes } from '../starting.ts';
 
 /**
  * Ports typically used for Redis and Sentinel. Other ports may belong to another program in the container.
@@ -25,14 +25,14 @@ function findUnusedPublishedPorts({ compose, draft }: LintContext): readonly Hit
     }),
   );
   return [...services].flatMap(([service, first]) => {
-    const colocated = nodes.filter((each) => nodesBeside(nameOf(first), draft.wiring).includes(nameOf(each)));
+    const colocated = nodes.filter((each) => nodesOnSameMachine(nameOf(first), draft.wiring).includes(nameOf(each)));
     if (colocated.some((each) => draft.unread?.includes(nameOf(each)))) return [];
     const unusedPort = service.ports.find(
       ({ target }) =>
         TYPICAL_PORTS.test(String(target)) && !colocated.some(({ node }) => listensOn(node, target)),
     );
     if (unusedPort === undefined) return [];
-    const ports = list(colocated.map(({ node }) => String(node.config.port)));
+    const ports = formatList(colocated.map(({ node }) => String(node.config.port)));
     const message = `${service.name} publishes its port ${unusedPort.target}, where nothing listens: it listens on ${ports}.`;
     return [{ at: child(service.yaml, 'ports')?.at ?? service.at, message }];
   });
@@ -55,7 +55,7 @@ function listConnections(context: LintContext): readonly Connection[] {
     ...monitorSets.flatMap(({ monitors }) =>
       monitors.map(({ sentinel, master: { host, port }, at }) => {
         const caller = nameOf(sentinel);
-        return { caller, host, port, at, node: redisAt(draft, { host, port }, caller) };
+        return { caller, host, port, at, node: findRedisDraft(draft, { host, port }, caller) };
       }),
     ),
     ...draft.redis.flatMap((replica) => {
@@ -67,12 +67,12 @@ function listConnections(context: LintContext): readonly Connection[] {
             {
               caller,
               ...replicaof,
-              at: lineOf(replica, 'replicaof'),
-              node: redisAt(draft, replicaof, caller),
+              at: directivePosition(replica, 'replicaof'),
+              node: findRedisDraft(draft, replicaof, caller),
             },
           ];
     }),
-    ...toldTo(context).map(({ service, nodes: [name, ...others], host, port, at }) => ({
+    ...findClientEndpoints(context).map(({ service, nodes: [name, ...others], host, port, at }) => ({
       ...{ caller: service.name, host, port, at },
       node: others.length === 0 ? nodeNamed(name) : undefined,
     })),
@@ -83,7 +83,7 @@ function listConnections(context: LintContext): readonly Connection[] {
  * Finds a published host port that is used inside the Docker network, where containers must use the port that
  * the server listens on.
  */
-function findHostPortUsedInternally(context: LintContext): readonly PlayedHit[] {
+function findHostPortUsedInternally(context: LintContext): readonly SimulatedHit[] {
   const wrong = listConnections(context).find(({ node, host, port }) => {
     const container = node === undefined ? undefined : context.compose?.origins.get(nameOf(node))?.instance;
     const isHostPort = container?.service.ports.some(
@@ -95,10 +95,10 @@ function findHostPortUsedInternally(context: LintContext): readonly PlayedHit[] 
   const { caller, host, port, at, node } = wrong;
   const message = `${caller} asks ${host} at port ${port}, which is one of the host: within the network it listens on ${node!.node.config.port}.`;
   const isNode = [...context.draft.redis, ...context.draft.sentinels].some((each) => nameOf(each) === caller);
-  return [{ at, message, fault: isNode ? missing(context, [caller]) : null }];
+  return [{ at, message, fault: isNode ? faultForMissingNodes(context, [caller]) : null }];
 }
 
-export const publishedPortMismatch: PlayedRule = {
+export const publishedPortMismatch: SimulatedRule = {
   id: 'published-port-mismatch',
   severity: 'warning',
   when: 'A port of a container is published on which no server of it listens, or one of the host is used within the network.',
@@ -106,7 +106,7 @@ export const publishedPortMismatch: PlayedRule = {
   fix: 'Publish the port that the server listens on, and use that one within the network.',
   source: 'Compose specification, `ports`',
   find: (context) => [
-    ...about(findUnusedPublishedPorts(context), null),
+    ...attachFault(findUnusedPublishedPorts(context), null),
     ...findHostPortUsedInternally(context),
   ],
 };

@@ -1,8 +1,8 @@
 import { majority } from '../../../../models/sentinel/quorum.ts';
-import type { PlayedRule } from '../rule.ts';
-import { groupOf, isWhole, nameOf, type Watcher } from '../site.ts';
+import type { SimulatedRule } from '../rule.ts';
+import { groupOfMonitor, areAllNodesKnown, nameOf, type Monitor } from '../site.ts';
 
-export const quorumNeedsAll: PlayedRule = {
+export const quorumNeedsAll: SimulatedRule = {
   id: 'quorum-needs-all',
   severity: 'warning',
   when: 'No Sentinel may be missing: the quorum, or the majority that elects a leader, is all of them.',
@@ -10,14 +10,14 @@ export const quorumNeedsAll: PlayedRule = {
   fix: 'Three Sentinels and quorum 2.',
   source: 'sentinelGetLeader; S-ELECT-2',
   find: (context) =>
-    !isWhole(context, 'sentinel')
+    !areAllNodesKnown(context, 'sentinel')
       ? []
       : context.monitorSets.flatMap(({ name, monitors }) => {
           const { length } = monitors;
-          const needsAll = ({ master }: Watcher) => Math.max(master.quorum, majority(length)) === length;
+          const needsAll = ({ master }: Monitor) => Math.max(master.quorum, majority(length)) === length;
           if (length < 2 || !monitors.every(needsAll)) return [];
           const [first] = monitors;
-          const group = groupOf(context, first);
+          const group = groupOfMonitor(context, first);
           const why =
             majority(length) === length
               ? `A leader needs the votes of ${length} of the ${length} Sentinels`

@@ -1,17 +1,17 @@
-import { nodesBeside } from '../../../domain/deployment/whereabouts.ts';
-import type { PlayedRule } from '../rule.ts';
-import { groupOf, type LintContext, nameOf, type Watcher } from '../site.ts';
+import { nodesOnSameMachine } from '../../../domain/deployment/whereabouts.ts';
+import type { SimulatedRule } from '../rule.ts';
+import { groupOfMonitor, type LintContext, nameOf, type Monitor } from '../site.ts';
 
 /** Whether a Sentinel runs on another machine than the master, so that a partition can separate them. */
-function isOnOtherMachine(context: LintContext, monitor: Watcher): boolean {
-  const master = groupOf(context, monitor)?.master;
+function isOnOtherMachine(context: LintContext, monitor: Monitor): boolean {
+  const master = groupOfMonitor(context, monitor)?.master;
   return (
     master !== undefined &&
-    !nodesBeside(nameOf(master), context.draft.wiring).includes(nameOf(monitor.sentinel))
+    !nodesOnSameMachine(nameOf(master), context.draft.wiring).includes(nameOf(monitor.sentinel))
   );
 }
 
-export const quorumOne: PlayedRule = {
+export const quorumOne: SimulatedRule = {
   id: 'quorum-one',
   severity: 'warning',
   when: 'Quorum 1 with several Sentinels.',
@@ -30,7 +30,7 @@ export const quorumOne: PlayedRule = {
           message,
           fault: {
             outage: 'one-blind',
-            group: groupOf(context, offender),
+            group: groupOfMonitor(context, offender),
             nodes: [nameOf(offender.sentinel)],
           },
         },

@@ -1,22 +1,22 @@
-import { inWords } from '../../../util/text/numbers.ts';
-import type { PlayedHit, PlayedRule } from '../rule.ts';
-import { groupOf, isWhole, type LintContext, nameOf, type Watch, type Watcher } from '../site.ts';
+import { spellCount } from '../../../util/text/numbers.ts';
+import type { SimulatedHit, SimulatedRule } from '../rule.ts';
+import { groupOfMonitor, areAllNodesKnown, type LintContext, nameOf, type MonitorSet, type Monitor } from '../site.ts';
 
 /** Groups Sentinels by the master that they actually monitor: they may use one name for different masters. */
-function splitByMaster(context: LintContext, { monitors }: Watch): readonly (readonly Watcher[])[] {
-  const groups = new Set(monitors.flatMap((monitor) => groupOf(context, monitor) ?? []));
+function splitByMaster(context: LintContext, { monitors }: MonitorSet): readonly (readonly Monitor[])[] {
+  const groups = new Set(monitors.flatMap((monitor) => groupOfMonitor(context, monitor) ?? []));
   if (groups.size < 2) return [monitors];
   return [...groups].map((group) => monitors.filter((monitor) => group.monitors.includes(monitor)));
 }
 
-function hitOf(context: LintContext, { name, monitors }: Watch, peers: readonly Watcher[]): PlayedHit | null {
+function hitOf(context: LintContext, { name, monitors }: MonitorSet, peers: readonly Monitor[]): SimulatedHit | null {
   const [offender, ...others] = peers.filter(({ master }) => master.quorum > peers.length);
   if (offender === undefined) return null;
-  const group = groupOf(context, offender);
+  const group = groupOfMonitor(context, offender);
   const isAll = others.length + 1 === peers.length;
   const isOneOfSeveral = peers.length < monitors.length && group !== undefined;
   const masterName = isOneOfSeveral ? nameOf(group.master) : name;
-  const countText = `${inWords(peers.length)} ${peers.length === 1 ? 'Sentinel watches' : 'Sentinels watch'} ${masterName}`;
+  const countText = `${spellCount(peers.length)} ${peers.length === 1 ? 'Sentinel watches' : 'Sentinels watch'} ${masterName}`;
   const mismatchNote = isOneOfSeveral ? `, and the others mean another server by ${name}` : '';
   const effect = isAll
     ? 'when the master dies, nobody takes over'
@@ -29,7 +29,7 @@ function hitOf(context: LintContext, { name, monitors }: Watch, peers: readonly 
   };
 }
 
-export const quorumUnreachable: PlayedRule = {
+export const quorumUnreachable: SimulatedRule = {
   id: 'quorum-unreachable',
   severity: 'error',
   when: 'The quorum is greater than the number of Sentinels that watch the master.',
@@ -37,7 +37,7 @@ export const quorumUnreachable: PlayedRule = {
   fix: 'Three Sentinels and quorum 2.',
   source: 'sentinelCheckObjectivelyDown; S-ODOWN-1',
   find: (context) =>
-    !isWhole(context, 'sentinel')
+    !areAllNodesKnown(context, 'sentinel')
       ? []
       : context.monitorSets.flatMap((monitorSet) =>
           splitByMaster(context, monitorSet).flatMap((peers) => hitOf(context, monitorSet, peers) ?? []),

@@ -1,8 +1,8 @@
-import { keptBy, type Loss } from '../rewriting.ts';
-import type { PlayedRule } from '../rule.ts';
+import { configPersistenceOf, type RewriteLoss } from '../rewriting.ts';
+import type { SimulatedRule } from '../rule.ts';
 import { nameOf } from '../site.ts';
 
-const LOSS_DESCRIPTIONS: Readonly<Record<Loss, string>> = {
+const LOSS_DESCRIPTIONS: Readonly<Record<RewriteLoss, string>> = {
   'no-file': 'There is no configuration file in which Redis could note a new role',
   'command-line': 'The role stands in the command',
   'written-anew': 'Each start gives the first role again',
@@ -13,7 +13,7 @@ const LOSS_DESCRIPTIONS: Readonly<Record<Loss, string>> = {
 
 const FIX = 'A folder with the configuration file for each node, copied there at the first start only.';
 
-export const rolesNotKept: PlayedRule = {
+export const rolesNotKept: SimulatedRule = {
   id: 'roles-not-kept',
   severity: 'warning',
   when: 'A node that restarts takes its first role: it stands on the command line, in the environment, or in a file that Redis cannot rewrite.',
@@ -30,7 +30,7 @@ export const rolesNotKept: PlayedRule = {
       const configuredReplicas = replicas.filter(({ node }) => node.config.replicaof !== null);
       const lossy = [...configuredReplicas, master]
         .filter((server) => !context.draft.unread?.includes(nameOf(server)))
-        .map((server) => ({ server, ...keptBy(context, server) }))
+        .map((server) => ({ server, ...configPersistenceOf(context, server) }))
         .filter(({ loss }) => loss !== null);
       const [first] = lossy;
       if (first === undefined) return [];

@@ -1,7 +1,7 @@
-import { oncePerLine, saidOf } from '../reading.ts';
-import type { UnplayedRule } from '../rule.ts';
+import { oncePerLine, hitsFromDiagnostics } from '../reading.ts';
+import type { StaticRule } from '../rule.ts';
 
-export const rolesOutdated: UnplayedRule = {
+export const rolesOutdated: StaticRule = {
   id: 'roles-outdated',
   severity: 'warning',
   when: 'The files of the Sentinels are from after a failover, and the servers start with the roles from before it.',
@@ -10,5 +10,5 @@ export const rolesOutdated: UnplayedRule = {
   fix: 'The sentinel monitor line of the first master, without the lines that Sentinel added.',
   source: 'sentinelCheckSubjectivelyDown; S-SDOWN-5',
   unplayed: 'at-the-start',
-  find: (context) => oncePerLine(saidOf(context, 'roles-outdated')),
+  find: (context) => oncePerLine(hitsFromDiagnostics(context, 'roles-outdated')),
 };

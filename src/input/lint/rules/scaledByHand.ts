@@ -1,9 +1,9 @@
-import { inWords } from '../../../util/text/numbers.ts';
-import type { Hit, UnplayedRule } from '../rule.ts';
-import { type LintContext, nameOf, type Watch } from '../site.ts';
+import { spellCount } from '../../../util/text/numbers.ts';
+import type { Hit, StaticRule } from '../rule.ts';
+import { type LintContext, nameOf, type MonitorSet } from '../site.ts';
 
 /** Checks whether the quorum is still reached without the `--scale` options found in a README or script. */
-function hitOf({ compose }: LintContext, { monitors }: Watch): Hit | null {
+function hitOf({ compose }: LintContext, { monitors }: MonitorSet): Hit | null {
   const services = new Set(
     monitors.flatMap(({ sentinel }) => compose?.origins.get(nameOf(sentinel))?.instance.service ?? []),
   );
@@ -12,15 +12,15 @@ function hitOf({ compose }: LintContext, { monitors }: Watch): Hit | null {
   const unscaledCount = monitors.length - scaled.reduce((sum, { count }) => sum + count - 1, 0);
   const quorum = Math.max(...monitors.map(({ master }) => master.quorum));
   if (first === undefined || unscaledCount >= quorum || monitors.length < quorum) return null;
-  const started = `${inWords(unscaledCount)} of ${inWords(monitors.length)} Sentinels`;
+  const started = `${spellCount(unscaledCount)} of ${spellCount(monitors.length)} Sentinels`;
   const options = scaled.map(({ name, count }) => `--scale ${name}=${count}`).join(' ');
   return {
     at: first.scale!.at,
-    message: `A plain docker compose up starts ${started}, and quorum ${quorum} needs ${inWords(quorum)}: without ${options} nobody takes over.`,
+    message: `A plain docker compose up starts ${started}, and quorum ${quorum} needs ${spellCount(quorum)}: without ${options} nobody takes over.`,
   };
 }
 
-export const scaledByHand: UnplayedRule = {
+export const scaledByHand: StaticRule = {
   id: 'scaled-by-hand',
   severity: 'warning',
   when: 'The compose file starts fewer Sentinels than the quorum; a README or a script adds the others with --scale.',

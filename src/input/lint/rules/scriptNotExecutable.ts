@@ -1,11 +1,11 @@
 import { posix } from 'node:path';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
-import { list } from '../../../util/text/numbers.ts';
-import { canRun } from '../../compose/namedFiles.ts';
-import type { Origin } from '../../compose/readNodes.ts';
+import { formatList } from '../../../util/text/numbers.ts';
+import { canExecute } from '../../compose/namedFiles.ts';
+import type { NodeOrigin } from '../../compose/readNodes.ts';
 import { entryOf } from '../../docker/files.ts';
-import type { PlayedHit, PlayedRule } from '../rule.ts';
-import { missing } from '../starting.ts';
+import type { SimulatedHit, SimulatedRule } from '../rule.ts';
+import { faultForMissingNodes } from '../starting.ts';
 
 interface Script {
   readonly file: string;
@@ -15,7 +15,7 @@ interface Script {
 /**
  * Finds a host file that Docker or the official entrypoint runs as a program although it is not executable.
  */
-function findNonExecutableScript({ instance: { service }, image, server }: Origin): Script | null {
+function findNonExecutableScript({ instance: { service }, image, server }: NodeOrigin): Script | null {
   const { entrypoint, command, at } = service;
   const first = (entrypoint?.words ?? image.entrypoint)[0];
   const second = (command?.words ?? (entrypoint === null ? image.command : []))[0];
@@ -25,11 +25,11 @@ function findNonExecutableScript({ instance: { service }, image, server }: Origi
     ? posix.resolve(image.workingFolder, program)
     : posix.join('/usr/local/bin', program);
   const entry = entryOf(server.files, path);
-  if (entry?.kind !== 'file' || entry.origin === null || canRun(server, image, path)) return null;
+  if (entry?.kind !== 'file' || entry.origin === null || canExecute(server, image, path)) return null;
   return { file: entry.origin, at: (program === first ? entrypoint?.at : command?.at) ?? at };
 }
 
-export const scriptNotExecutable: PlayedRule = {
+export const scriptNotExecutable: SimulatedRule = {
   id: 'script-not-executable',
   severity: 'error',
   when: 'A container starts with a script of this machine that is not executable.',
@@ -41,13 +41,13 @@ export const scriptNotExecutable: PlayedRule = {
       const script = findNonExecutableScript(origin);
       return script === null ? [] : [{ name, ...script }];
     });
-    return [...new Set(scripts.map(({ file }) => file))].map((file): PlayedHit => {
+    return [...new Set(scripts.map(({ file }) => file))].map((file): SimulatedHit => {
       const users = scripts.filter((each) => each.file === file);
       const names = users.map(({ name }) => name);
-      const fault = missing(context, names);
+      const fault = faultForMissingNodes(context, names);
       return {
         at: users[0]!.at,
-        message: `${file} is not executable: Docker cannot start ${list(names)}.`,
+        message: `${file} is not executable: Docker cannot start ${formatList(names)}.`,
         fix: `chmod +x ${file}`,
         fault: fault && { ...fault, unusableNodes: names },
       };

@@ -1,10 +1,10 @@
-import { list } from '../../../util/text/numbers.ts';
-import { agreedBy } from '../fault.ts';
-import { keptBy, type Loss } from '../rewriting.ts';
-import type { PlayedHit, PlayedRule, Severity } from '../rule.ts';
+import { formatList } from '../../../util/text/numbers.ts';
+import { faultRelyingOnSentinels } from '../fault.ts';
+import { configPersistenceOf, type RewriteLoss } from '../rewriting.ts';
+import type { SimulatedHit, SimulatedRule, Severity } from '../rule.ts';
 import { nameOf } from '../site.ts';
 
-export const sentinelConfigNotWritable: PlayedRule = {
+export const sentinelConfigNotWritable: SimulatedRule = {
   id: 'sentinel-config-not-writable',
   severity: 'error',
   when: 'A Sentinel may not write its configuration file: it is mounted read-only, or belongs to another user.',
@@ -12,8 +12,8 @@ export const sentinelConfigNotWritable: PlayedRule = {
   fix: 'Mount a folder that it may write, and copy a template there at the first start.',
   source: 'sentinelCheckConfigFile; S-PERSIST-8; docker-entrypoint.sh of the official image',
   find: (context) => {
-    const files = context.draft.sentinels.map((sentinel) => ({ sentinel, ...keptBy(context, sentinel) }));
-    const hitsFor = (loss: Loss, severity: Severity, why: string): PlayedHit[] => {
+    const files = context.draft.sentinels.map((sentinel) => ({ sentinel, ...configPersistenceOf(context, sentinel) }));
+    const hitsFor = (loss: RewriteLoss, severity: Severity, why: string): SimulatedHit[] => {
       const affected = files.filter((file) => file.loss === loss);
       if (affected.length === 0) return [];
       const names = affected.map(({ sentinel }) => nameOf(sentinel));
@@ -22,9 +22,9 @@ export const sentinelConfigNotWritable: PlayedRule = {
         {
           at: affected[0]!.at,
           severity,
-          message: `${why}, and a Sentinel must write its file: ${list(names)} ${exits}.`,
+          message: `${why}, and a Sentinel must write its file: ${formatList(names)} ${exits}.`,
           fault: {
-            ...agreedBy(context.groups[0], names),
+            ...faultRelyingOnSentinels(context.groups[0], names),
             ...(loss === 'not-owned' ? { unusableNodes: names } : {}),
           },
         },

@@ -1,11 +1,11 @@
 import type { SentinelDraft } from '../../../domain/deployment/draft.ts';
-import { list } from '../../../util/text/numbers.ts';
-import { agreedBy } from '../fault.ts';
-import { fileOf, keptBy } from '../rewriting.ts';
-import type { PlayedRule } from '../rule.ts';
-import { lineOf, nameOf } from '../site.ts';
+import { formatList } from '../../../util/text/numbers.ts';
+import { faultRelyingOnSentinels } from '../fault.ts';
+import { sentinelConfigKey, configPersistenceOf } from '../rewriting.ts';
+import type { SimulatedRule } from '../rule.ts';
+import { directivePosition, nameOf } from '../site.ts';
 
-export const sentinelConfigShared: PlayedRule = {
+export const sentinelConfigShared: SimulatedRule = {
   id: 'sentinel-config-shared',
   severity: 'warning',
   when: 'Several Sentinels write one file, or have the same id.',
@@ -20,25 +20,25 @@ export const sentinelConfigShared: PlayedRule = {
           keyOf(sentinel) !== '' &&
           sentinels.some((other, at) => at !== index && keyOf(other) === keyOf(sentinel)),
       );
-    const sameFile = duplicatesBy((sentinel) => fileOf(context, sentinel));
+    const sameFile = duplicatesBy((sentinel) => sentinelConfigKey(context, sentinel));
     const sameId = duplicatesBy(({ node }) => node.config.myId);
     return [
       ...(sameFile.length === 0
         ? []
         : [
             {
-              at: keptBy(context, sameFile[0]!).at,
-              message: `${list(sameFile.map(nameOf))} write into one file: each overwrites what the others know, and takes their id.`,
-              fault: agreedBy(context.groups[0], sameFile.map(nameOf)),
+              at: configPersistenceOf(context, sameFile[0]!).at,
+              message: `${formatList(sameFile.map(nameOf))} write into one file: each overwrites what the others know, and takes their id.`,
+              fault: faultRelyingOnSentinels(context.groups[0], sameFile.map(nameOf)),
             },
           ]),
       ...(sameId.length === 0
         ? []
         : [
             {
-              at: lineOf(sameId[0]!, 'myid'),
-              message: `${list(sameId.map(nameOf))} have the same myid, and take one another for themselves: they never agree.`,
-              fault: agreedBy(context.groups[0], sameId.map(nameOf)),
+              at: directivePosition(sameId[0]!, 'myid'),
+              message: `${formatList(sameId.map(nameOf))} have the same myid, and take one another for themselves: they never agree.`,
+              fault: faultRelyingOnSentinels(context.groups[0], sameId.map(nameOf)),
             },
           ]),
     ];

@@ -1,8 +1,8 @@
-import { keptBy } from '../rewriting.ts';
-import type { PlayedRule } from '../rule.ts';
+import { configPersistenceOf } from '../rewriting.ts';
+import type { SimulatedRule } from '../rule.ts';
 import { nameOf } from '../site.ts';
 
-export const sentinelStateLost: PlayedRule = {
+export const sentinelStateLost: SimulatedRule = {
   id: 'sentinel-state-lost',
   severity: 'warning',
   when: 'A Sentinel that restarts has forgotten what it knew: its file is mounted alone, which Redis cannot replace from 6.0.9 on, or each start writes it anew.',
@@ -12,7 +12,7 @@ export const sentinelStateLost: PlayedRule = {
   find: (context) => {
     const lossy = context.draft.sentinels
       .filter(({ node }) => node.config.masters.length > 0)
-      .map((sentinel) => ({ sentinel, ...keptBy(context, sentinel) }))
+      .map((sentinel) => ({ sentinel, ...configPersistenceOf(context, sentinel) }))
       .filter(({ loss }) => loss === 'mounted-alone' || loss === 'written-anew');
     const [first] = lossy;
     if (first === undefined) return [];

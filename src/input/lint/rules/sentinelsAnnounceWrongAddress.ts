@@ -1,10 +1,10 @@
 import { leadsBack } from '../../../../models/network/address.ts';
 import type { SentinelDraft } from '../../../domain/deployment/draft.ts';
-import { foundByOthers } from '../../../domain/deployment/whereabouts.ts';
-import { list } from '../../../util/text/numbers.ts';
-import { agreedBy } from '../fault.ts';
-import type { PlayedRule } from '../rule.ts';
-import { lineOf, nameOf } from '../site.ts';
+import { sentinelsReachableAsAnnounced } from '../../../domain/deployment/whereabouts.ts';
+import { formatList } from '../../../util/text/numbers.ts';
+import { faultRelyingOnSentinels } from '../fault.ts';
+import type { SimulatedRule } from '../rule.ts';
+import { directivePosition, nameOf } from '../site.ts';
 
 /**
  * Returns the `host:port` that a Sentinel announces. Empty without `announce-ip`: it then announces its own
@@ -14,7 +14,7 @@ function announcedAddress({ node: { config } }: SentinelDraft): string {
   return config.announceIp ? `${config.announceIp}:${config.announcePort || config.port}` : '';
 }
 
-export const sentinelsAnnounceWrongAddress: PlayedRule = {
+export const sentinelsAnnounceWrongAddress: SimulatedRule = {
   id: 'sentinels-announce-wrong-address',
   severity: 'warning',
   when: 'What a Sentinel announces leads to no Sentinel, or to another one.',
@@ -23,7 +23,7 @@ export const sentinelsAnnounceWrongAddress: PlayedRule = {
   source: 'sentinelSendHello, sentinelProcessHelloMessage; S-HELLO-1, S-HELLO-7',
   find: ({ draft, groups }) => {
     const { sentinels } = draft;
-    const reachable = foundByOthers(
+    const reachable = sentinelsReachableAsAnnounced(
       sentinels.map(({ node }) => node),
       draft,
     );
@@ -32,7 +32,7 @@ export const sentinelsAnnounceWrongAddress: PlayedRule = {
     const loopback = unreachable.every(({ node }) => leadsBack(node.config.announceIp ?? ''))
       ? unreachable[0]
       : undefined;
-    const names = list(unreachable.map(nameOf));
+    const names = formatList(unreachable.map(nameOf));
     const address = announcedAddress(sentinels[0]!);
     const isShared = address !== '' && sentinels.every((sentinel) => announcedAddress(sentinel) === address);
     const soleReachable = isShared && reachable.length === 1 ? reachable[0] : undefined;
@@ -40,13 +40,13 @@ export const sentinelsAnnounceWrongAddress: PlayedRule = {
       loopback !== undefined
         ? `${names} announce ${loopback.node.config.announceIp}, where whoever calls reaches itself: each takes its own answer for that of the others, and may replace a master alone.`
         : soleReachable !== undefined
-          ? `${list(sentinels.map(nameOf))} announce one address, and ${soleReachable.name} alone answers there: while that one is down, nobody replaces a master.`
+          ? `${formatList(sentinels.map(nameOf))} announce one address, and ${soleReachable.name} alone answers there: while that one is down, nobody replaces a master.`
           : `The others do not find ${names} where ${unreachable.length === 1 ? 'it says that it is, and cannot ask it' : 'they say that they are, and cannot ask them'} whether a master is down.`;
     return [
       {
-        at: lineOf(unreachable[0]!, 'announce-ip', 'announce-port'),
+        at: directivePosition(unreachable[0]!, 'announce-ip', 'announce-port'),
         message,
-        fault: agreedBy(groups[0], unreachable.map(nameOf)),
+        fault: faultRelyingOnSentinels(groups[0], unreachable.map(nameOf)),
       },
     ];
   },

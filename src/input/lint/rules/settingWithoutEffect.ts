@@ -1,8 +1,8 @@
-import { idleVariables, unreadFiles } from '../idle.ts';
-import { oncePerMessage, saidOf } from '../reading.ts';
-import type { UnplayedRule } from '../rule.ts';
+import { findUnusedVariables, findUnreadConfigFiles } from '../idle.ts';
+import { oncePerMessage, hitsFromDiagnostics } from '../reading.ts';
+import type { StaticRule } from '../rule.ts';
 
-export const settingWithoutEffect: UnplayedRule = {
+export const settingWithoutEffect: StaticRule = {
   id: 'setting-without-effect',
   severity: 'warning',
   when: 'A variable, a configuration file or a line of one is given to a node, and nothing reads it.',
@@ -11,7 +11,7 @@ export const settingWithoutEffect: UnplayedRule = {
   source: 'The start script of the container, which was run with another value',
   unplayed: 'said-elsewhere',
   find: (context) => [
-    ...oncePerMessage(saidOf(context, 'setting-without-effect')),
-    ...(context.compose === null ? [] : [...idleVariables(context.compose), ...unreadFiles(context.compose)]),
+    ...oncePerMessage(hitsFromDiagnostics(context, 'setting-without-effect')),
+    ...(context.compose === null ? [] : [...findUnusedVariables(context.compose), ...findUnreadConfigFiles(context.compose)]),
   ],
 };

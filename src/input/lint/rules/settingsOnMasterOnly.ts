@@ -1,8 +1,8 @@
 import type { RedisConfig } from '../../../../models/redis/config.ts';
-import { list } from '../../../util/text/numbers.ts';
-import type { Fault } from '../fault.ts';
-import type { PlayedRule } from '../rule.ts';
-import { lineOf, nameOf } from '../site.ts';
+import { formatList } from '../../../util/text/numbers.ts';
+import type { FindingFault } from '../fault.ts';
+import type { SimulatedRule } from '../rule.ts';
+import { directivePosition, nameOf } from '../site.ts';
 
 interface Setting {
   readonly directive: string;
@@ -36,7 +36,7 @@ const SETTINGS: readonly Setting[] = [
   },
 ];
 
-export const settingsOnMasterOnly: PlayedRule = {
+export const settingsOnMasterOnly: SimulatedRule = {
   id: 'settings-on-master-only',
   severity: 'warning',
   when: 'The first master has a setting that the next one lacks: appendonly, save, maxmemory or its policy.',
@@ -49,11 +49,11 @@ export const settingsOnMasterOnly: PlayedRule = {
         const { master, replicas } = group;
         const lacking = replicas.filter(({ node }) => isMissing(master.node.config, node.config));
         if (lacking.length === 0) return [];
-        const message = `Only ${nameOf(master)} has ${directive}: after a failover it is gone, as ${list(lacking.map(nameOf))} ${lacking.length === 1 ? 'lacks' : 'lack'} it.`;
-        const fault: Fault | null = isAboutRestarts
+        const message = `Only ${nameOf(master)} has ${directive}: after a failover it is gone, as ${formatList(lacking.map(nameOf))} ${lacking.length === 1 ? 'lacks' : 'lack'} it.`;
+        const fault: FindingFault | null = isAboutRestarts
           ? { outage: 'new-master-forgets', group, nextMasterCandidates: lacking.map(nameOf) }
           : null;
-        return [{ at: lineOf(master, directive), message, fault }];
+        return [{ at: directivePosition(master, directive), message, fault }];
       }),
     ),
 };

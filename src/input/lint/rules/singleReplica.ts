@@ -1,7 +1,7 @@
-import type { PlayedRule } from '../rule.ts';
-import { isWhole, nameOf } from '../site.ts';
+import type { SimulatedRule } from '../rule.ts';
+import { areAllNodesKnown, nameOf } from '../site.ts';
 
-export const singleReplica: PlayedRule = {
+export const singleReplica: SimulatedRule = {
   id: 'single-replica',
   severity: 'warning',
   when: 'The master has one replica.',
@@ -10,7 +10,7 @@ export const singleReplica: PlayedRule = {
   source: 'R-MINREP-8',
   find: (context) =>
     context.groups
-      .filter(({ replicas }) => replicas.length === 1 && isWhole(context, 'redis'))
+      .filter(({ replicas }) => replicas.length === 1 && areAllNodesKnown(context, 'redis'))
       .map((group) => {
         const {
           master,

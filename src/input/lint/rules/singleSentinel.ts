@@ -1,8 +1,8 @@
-import { saidOf } from '../reading.ts';
-import type { PlayedRule } from '../rule.ts';
-import { failedOf, groupOf, nameOf } from '../site.ts';
+import { hitsFromDiagnostics } from '../reading.ts';
+import type { SimulatedRule } from '../rule.ts';
+import { failedServices, groupOfMonitor, nameOf } from '../site.ts';
 
-export const singleSentinel: PlayedRule = {
+export const singleSentinel: SimulatedRule = {
   id: 'single-sentinel',
   severity: 'warning',
   when: 'One Sentinel watches the master, whatever the quorum.',
@@ -11,11 +11,11 @@ export const singleSentinel: PlayedRule = {
   fix: 'Three Sentinels on three machines, and quorum 2.',
   source: 'Redis documentation, "Fundamental things to know about Sentinel before deploying"',
   find: (context) => {
-    const failed = failedOf(context, 'sentinel');
+    const failed = failedServices(context, 'sentinel');
     const [only] = failed;
     if (only !== undefined) {
       // If `no-sentinel` is already reported, do not add that the failed Sentinel would be the only one.
-      const isMissing = saidOf(context, 'no-sentinel').length > 0;
+      const isMissing = hitsFromDiagnostics(context, 'no-sentinel').length > 0;
       const isAlone =
         !isMissing && context.monitorSets.length === 0 && failed.length === 1 && only.count === 1;
       const message = `${only.name} is the only Sentinel: while it is down, nobody replaces the master.`;
@@ -24,7 +24,7 @@ export const singleSentinel: PlayedRule = {
     return context.monitorSets
       .filter(({ monitors }) => monitors.length === 1)
       .map(({ name, monitors: [monitor] }) => {
-        const group = groupOf(context, monitor);
+        const group = groupOfMonitor(context, monitor);
         const only = nameOf(monitor.sentinel);
         return {
           at: monitor.at,

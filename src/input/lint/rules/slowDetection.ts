@@ -1,12 +1,12 @@
-import { setting } from '../../../util/text/numbers.ts';
-import { setFor } from '../edits.ts';
-import { lineAt, saidOf } from '../reading.ts';
-import type { PlayedRule } from '../rule.ts';
-import { groupOf, settingOf } from '../site.ts';
+import { formatExactMs } from '../../../util/text/numbers.ts';
+import { sentinelOptionEdits } from '../edits.ts';
+import { readLineAt, hitsFromDiagnostics } from '../reading.ts';
+import type { SimulatedRule } from '../rule.ts';
+import { groupOfMonitor, sentinelOptionPosition } from '../site.ts';
 
 const SLOW_THRESHOLD_MS = 20_000;
 
-export const slowDetection: PlayedRule = {
+export const slowDetection: SimulatedRule = {
   id: 'slow-detection',
   severity: 'warning',
   when: 'down-after-milliseconds is 20 s or more; the default is 30 s, that of images of bitnami 60 s.',
@@ -15,7 +15,7 @@ export const slowDetection: PlayedRule = {
   source: 'sentinelCheckSubjectivelyDown; S-SDOWN-2',
   find: (context) => {
     // A rejected down-after-milliseconds line may have been meant to set another value.
-    if (saidOf(context, 'bad-directive').some(({ at }) => /down-after/.test(lineAt(at)))) return [];
+    if (hitsFromDiagnostics(context, 'bad-directive').some(({ at }) => /down-after/.test(readLineAt(at)))) return [];
     return context.monitorSets.flatMap(({ name, monitors }) => {
       // A quorum of Sentinels must mark the master as down, so the quorum-th shortest timeout decides.
       const byTimeout = [...monitors].sort((a, b) => a.master.downAfterMs - b.master.downAfterMs);
@@ -24,11 +24,11 @@ export const slowDetection: PlayedRule = {
       const offender = monitors.find(({ master }) => master.downAfterMs === downAfterMs)!;
       return [
         {
-          at: settingOf(offender, 'down-after-milliseconds'),
-          message: `The Sentinels wait ${setting(downAfterMs)} before they take ${name} for dead, and nobody can write for that long at least.`,
+          at: sentinelOptionPosition(offender, 'down-after-milliseconds'),
+          message: `The Sentinels wait ${formatExactMs(downAfterMs)} before they take ${name} for dead, and nobody can write for that long at least.`,
           fix: `sentinel down-after-milliseconds ${name} 5000`,
-          edits: monitors.flatMap((monitor) => setFor(monitor, 'down-after-milliseconds', 5000)),
-          fault: { outage: 'death', group: groupOf(context, offender) },
+          edits: monitors.flatMap((monitor) => sentinelOptionEdits(monitor, 'down-after-milliseconds', 5000)),
+          fault: { outage: 'death', group: groupOfMonitor(context, offender) },
         },
       ];
     });

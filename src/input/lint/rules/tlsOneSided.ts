@@ -1,8 +1,8 @@
 import type { ConfLine } from '../../../domain/deployment/confFile.ts';
 import type { RedisDraft, SentinelDraft } from '../../../domain/deployment/draft.ts';
-import { list } from '../../../util/text/numbers.ts';
-import type { PlayedRule } from '../rule.ts';
-import { type Group, lineOf, nameOf } from '../site.ts';
+import { formatList } from '../../../util/text/numbers.ts';
+import type { SimulatedRule } from '../rule.ts';
+import { type ReplicationGroup, directivePosition, nameOf } from '../site.ts';
 
 function isSet(line: ConfLine | undefined, value: string): boolean {
   return (line?.words[1]?.text.toLowerCase() ?? '') === value;
@@ -19,7 +19,7 @@ function isEncrypted({ node: { config }, places }: RedisDraft, port: number): bo
 }
 
 /** Returns the Sentinels and replicas whose TLS setting does not match the master port they connect to. */
-function findTlsMismatches({ master, replicas, monitors }: Group) {
+function findTlsMismatches({ master, replicas, monitors }: ReplicationGroup) {
   const isWrong = (caller: RedisDraft | SentinelDraft, port: number) =>
     speaksTls(caller) !== isEncrypted(master, port);
   const mismatchedSentinels = monitors.filter((each) => isWrong(each.sentinel, each.master.port));
@@ -31,7 +31,7 @@ function findTlsMismatches({ master, replicas, monitors }: Group) {
   };
 }
 
-export const tlsOneSided: PlayedRule = {
+export const tlsOneSided: SimulatedRule = {
   id: 'tls-one-sided',
   severity: 'error',
   when: 'Of a master and those who call it, one side speaks TLS, and the other does not.',
@@ -53,16 +53,16 @@ export const tlsOneSided: PlayedRule = {
       const effect = affectsAllSentinels
         ? 'its Sentinels take it for dead, and nobody takes over'
         : mismatchedSentinels.length > 0
-          ? `${list(mismatchedSentinels.map(nameOf))} ${mismatchedSentinels.length === 1 ? 'takes' : 'take'} it for dead`
+          ? `${formatList(mismatchedSentinels.map(nameOf))} ${mismatchedSentinels.length === 1 ? 'takes' : 'take'} it for dead`
           : 'no data reaches them';
       const does = (names: readonly unknown[]) => (names.length === 1 ? 'does' : 'do');
       const cause =
         withoutTls.length > 0
-          ? `${nameOf(master)} answers with TLS only, and ${list(withoutTls.map(nameOf))} ${does(withoutTls)} not speak it`
-          : `${list(withTls.map(nameOf))} ${withTls.length === 1 ? 'speaks' : 'speak'} TLS only, and ${nameOf(master)} does not`;
+          ? `${nameOf(master)} answers with TLS only, and ${formatList(withoutTls.map(nameOf))} ${does(withoutTls)} not speak it`
+          : `${formatList(withTls.map(nameOf))} ${withTls.length === 1 ? 'speaks' : 'speak'} TLS only, and ${nameOf(master)} does not`;
       return [
         {
-          at: lineOf(master, 'tls-port'),
+          at: directivePosition(master, 'tls-port'),
           severity: preventsFailover ? 'error' : 'warning',
           message: `${cause}: ${effect}.`,
           fault: { outage: 'no-failover', group, unusableNodes: all.map(nameOf) },

@@ -1,7 +1,7 @@
 import { child } from '../../../util/parsing/yamlTree.ts';
-import type { UnplayedRule } from '../rule.ts';
+import type { StaticRule } from '../rule.ts';
 
-export const versionNotPinned: UnplayedRule = {
+export const versionNotPinned: StaticRule = {
   id: 'version-not-pinned',
   severity: 'note',
   when: 'The image of a node has no version.',

@@ -1,8 +1,8 @@
-import { isFrom } from '../../../domain/deployment/versions.ts';
+import { isVersionAtLeast } from '../../../domain/deployment/versions.ts';
 import { child } from '../../../util/parsing/yamlTree.ts';
-import type { UnplayedRule } from '../rule.ts';
+import type { StaticRule } from '../rule.ts';
 
-export const versionOutdated: UnplayedRule = {
+export const versionOutdated: StaticRule = {
   id: 'version-outdated',
   severity: 'warning',
   when: 'Redis before 6.2; or an image of bitnami with a version, which Docker Hub no longer has.',
@@ -17,7 +17,7 @@ export const versionOutdated: UnplayedRule = {
       const isGone = /^(?:docker\.io\/)?bitnami\//.test(image.name) && image.server.version.length > 0;
       if (isGone)
         return [{ at, message: `Docker Hub no longer has ${image.name}: a new machine cannot pull it.` }];
-      if (!isFrom(image.server, '6.2'))
+      if (!isVersionAtLeast(image.server, '6.2'))
         return [{ at, message: `${image.name} gets no security fixes any more.` }];
     }
     return [];

@@ -1,8 +1,8 @@
 /** The argument specification of `sentinelsim alerts`. */
 import type { Command } from 'commander';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
-import { addDeploymentOptions, collect } from './deploymentOptions.ts';
-import { readFirstSeed, readRuns } from './numbers.ts';
+import { addDeploymentOptions, collectRepeated } from './deploymentOptions.ts';
+import { parseFirstSeed, parseRunCount } from './numbers.ts';
 
 export interface AlertsRequest extends LoadOptions {
   readonly command: 'alerts';
@@ -38,9 +38,9 @@ export function registerAlerts(program: Command, accept: (request: AlertsRequest
     .description('tell when your Prometheus alerts fire, and for which fault none does')
     .usage('[options] <rules.yml...> <deployment|scenario>')
     .argument('<files...>', 'rule files of Prometheus, its prometheus.yml, and a deployment or a scenario')
-    .option('--seed <n>', 'seed of the first run', readFirstSeed, 1)
-    .option('--runs <n>', 'number of runs of each fault, with consecutive seeds', readRuns, DEFAULT_RUNS)
-    .option('--except <fault>', 'a fault that needs no alert (repeatable)', collect)
+    .option('--seed <n>', 'seed of the first run', parseFirstSeed, 1)
+    .option('--runs <n>', 'number of runs of each fault, with consecutive seeds', parseRunCount, DEFAULT_RUNS)
+    .option('--except <fault>', 'a fault that needs no alert (repeatable)', collectRepeated)
     .option('--metrics <file>', "write the series of the first run of each fault, in Prometheus' text format")
     .option('--json', 'print one JSON document and nothing else')
     .option('--no-color', 'plain text (as NO_COLOR does)')

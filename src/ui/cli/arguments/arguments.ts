@@ -7,26 +7,26 @@ import { type AlertsRequest, registerAlerts } from './alertsArguments.ts';
 import { type CheckRequest, registerCheck } from './checkArguments.ts';
 import { type CompareRequest, registerCompare } from './compareArguments.ts';
 import {
-  type Asked,
+  type ClientOption,
   addClientOption,
   addDeploymentOptions,
-  labFault,
-  targetIn,
+  labOptionConflict,
+  withTarget,
 } from './deploymentOptions.ts';
 import { type ExplainRequest, registerExplain } from './explainArguments.ts';
 import { type ExploreRequest, registerExplore } from './exploreArguments.ts';
 import { type ImportRequest, registerImport } from './importArguments.ts';
 import { type LabRequest, registerLab } from './labArguments.ts';
-import { GREATEST_SEED, readRuns, wholeNumber } from './numbers.ts';
-import { quietProgram } from './quietProgram.ts';
-import { type RehearseRequest, registerRehearse, scriptArguments } from './rehearseArguments.ts';
+import { MAX_SEED, parseRunCount, integerParser } from './numbers.ts';
+import { createQuietProgram } from './quietProgram.ts';
+import { type RehearseRequest, registerRehearse, splitScriptArguments } from './rehearseArguments.ts';
 import { registerShell, type ShellRequest } from './shellArguments.ts';
 import { registerSurvive, type SurviveRequest } from './surviveArguments.ts';
 import { registerTest, type TestRequest } from './testArguments.ts';
 import { registerWorker, type WorkerRequest } from './workerArguments.ts';
 
 /** The parsed arguments of `run`. As in all requests, options without a default are absent unless given. */
-export interface RunRequest extends LoadOptions, Asked {
+export interface RunRequest extends LoadOptions, ClientOption {
   readonly command: 'run';
   readonly target: string;
   readonly seed: number;
@@ -78,10 +78,10 @@ Exit status: 0 all expectations hold, 1 one does not, 2 bad input, 70 an error o
  * Parses the arguments after the program name.
  * @throws UsageError if they are invalid.
  */
-export function readArguments(argv: readonly string[]): Request {
-  const { own: args, given } = scriptArguments(argv);
+export function parseArguments(argv: readonly string[]): Request {
+  const { own: args, given } = splitScriptArguments(argv);
   let request: Request | null = null;
-  const { program, parse } = quietProgram('sentinelsim');
+  const { program, parse } = createQuietProgram('sentinelsim');
   program
     .description('Simulates how a Redis Sentinel deployment fails over, from a seed, in milliseconds.')
     .version(VERSION, '-V, --version', 'print the version')
@@ -91,8 +91,8 @@ export function readArguments(argv: readonly string[]): Request {
   addClientOption(addDeploymentOptions(program.command('run')))
     .description('simulate one scenario, or the failover test of a deployment, and tell what happened')
     .argument('[target]', 'a scenario file, a docker-compose file, or a folder with one')
-    .option('--seed <n>', 'seed of the (first) run', wholeNumber(0, GREATEST_SEED), 1)
-    .option('--runs <n>', 'number of runs, with consecutive seeds', readRuns, 1)
+    .option('--seed <n>', 'seed of the (first) run', integerParser(0, MAX_SEED), 1)
+    .option('--runs <n>', 'number of runs, with consecutive seeds', parseRunCount, 1)
     .option('--json', 'print one JSON document and nothing else')
     .option('--out <file>', 'also write one run document per line to this file')
     .option('--quiet', 'print only what does not hold')
@@ -104,7 +104,7 @@ export function readArguments(argv: readonly string[]): Request {
     .addHelpText('after', EXAMPLES)
     .action((target: string | undefined, options: Omit<RunRequest, 'command' | 'target'>) => {
       const { seed, runs, client = [], trace, lab } = options;
-      const conflict = labFault(options);
+      const conflict = labOptionConflict(options);
       if (conflict !== null) throw new UsageError(`error: ${conflict}`);
       if (lab && trace !== undefined)
         throw new UsageError('error: --lab shows runs that are told of: leave out --trace');
@@ -114,9 +114,9 @@ export function readArguments(argv: readonly string[]): Request {
         );
       if (runs > 1 && client.length > 0)
         throw new UsageError('error: --client tells of one run: leave out --runs, or see sentinelsim test');
-      if (seed > GREATEST_SEED - runs + 1)
+      if (seed > MAX_SEED - runs + 1)
         throw new UsageError(`error: --seed ${seed} leaves no room for ${runs} consecutive seeds`);
-      request = { command: 'run', ...targetIn(target, options, 'sentinelsim run --help') };
+      request = { command: 'run', ...withTarget(target, options, 'sentinelsim run --help') };
     });
   const accept = (parsed: Request) => {
     request = parsed;

@@ -2,7 +2,7 @@
 import { type Command, Option } from 'commander';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import { UsageError } from '../usageError.ts';
-import { addDeploymentOptions, targetIn } from './deploymentOptions.ts';
+import { addDeploymentOptions, withTarget } from './deploymentOptions.ts';
 
 export const FORMATS = ['text', 'json', 'sarif', 'github', 'junit'] as const;
 export const FAIL_ON = ['error', 'warning', 'note', 'never'] as const;
@@ -67,7 +67,7 @@ export function registerCheck(program: Command, accept: (request: CheckRequest) 
       if (options.yes && !options.fix) throw new UsageError('error: --yes is for --fix');
       if (options.watch && options.fix) throw new UsageError('error: --fix and --watch exclude each other');
       accept({
-        ...targetIn(target, options, 'sentinelsim check --help'),
+        ...withTarget(target, options, 'sentinelsim check --help'),
         command: 'check',
         format,
       } as CheckRequest);

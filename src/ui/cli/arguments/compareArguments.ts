@@ -1,8 +1,8 @@
 /** The argument specification of `sentinelsim compare`. */
 import type { Command } from 'commander';
-import { LEAST_SHARE } from '../../../analysis/compare/comparison.ts';
+import { MIN_AGREEING_SHARE } from '../../../analysis/compare/comparison.ts';
 import { UsageError } from '../usageError.ts';
-import { readFirstSeed, readRuns, wholeNumber } from './numbers.ts';
+import { parseFirstSeed, parseRunCount, integerParser } from './numbers.ts';
 
 export interface CompareRequest {
   readonly command: 'compare';
@@ -21,7 +21,7 @@ export interface CompareRequest {
 }
 
 const DEFAULT_RUNS = 200;
-const parsePercent = wholeNumber(0, 100);
+const parsePercent = integerParser(0, 100);
 
 const EXAMPLES = `
 Examples:
@@ -42,9 +42,9 @@ export function registerCompare(program: Command, accept: (request: CompareReque
     .description('compare recordings of a real cluster with simulated runs of the same scenario')
     .usage('[options] <real.json...> <scenario.yaml>')
     .argument('<files...>', 'recorded runs, and the scenario that they played as the last one')
-    .option('--seed <n>', 'seed of the first simulated run', readFirstSeed, 1)
-    .option('--runs <n>', 'number of simulated runs, with consecutive seeds', readRuns, DEFAULT_RUNS)
-    .option('--least <percent>', 'measures that have to agree', parsePercent, LEAST_SHARE * 100)
+    .option('--seed <n>', 'seed of the first simulated run', parseFirstSeed, 1)
+    .option('--runs <n>', 'number of simulated runs, with consecutive seeds', parseRunCount, DEFAULT_RUNS)
+    .option('--least <percent>', 'measures that have to agree', parsePercent, MIN_AGREEING_SHARE * 100)
     .option('--all', 'list what agrees, too')
     .option('--json', 'print one JSON document and nothing else')
     .option('--no-color', 'plain text (as NO_COLOR does)')

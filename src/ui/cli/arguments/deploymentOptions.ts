@@ -3,10 +3,10 @@ import { type Command, InvalidArgumentError } from 'commander';
 import type { Change } from '../../../domain/deployment/changes.ts';
 import type { Hosts, LoadOptions, Setting } from '../../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
-import { type Application, readApplication } from '../../../experiment/runner/applications.ts';
+import { type Application, parseApplication } from '../../../experiment/runner/applications.ts';
 import { UsageError } from '../usageError.ts';
 
-export const collect = (text: string, previous: readonly string[] | undefined) => [...(previous ?? []), text];
+export const collectRepeated = (text: string, previous: readonly string[] | undefined) => [...(previous ?? []), text];
 
 function parseChange(text: string, previous: readonly Change[] | undefined): readonly Change[] {
   const at = text.indexOf('=');
@@ -36,7 +36,7 @@ function parseHosts(text: string, previous: Hosts = new Map()): Hosts {
 
 export function addDeploymentOptions(command: Command): Command {
   return command
-    .option('-f, --file <file>', 'a further compose file, over the first (repeatable)', collect)
+    .option('-f, --file <file>', 'a further compose file, over the first (repeatable)', collectRepeated)
     .option('--set <key=value>', 'a value of x-sentinelsim, such as run.cache=off (repeatable)', parseSetting)
     .option('--hosts <list>', 'where configuration files run: a=10.0.0.1,b=10.0.0.2', parseHosts)
     .option(
@@ -47,7 +47,7 @@ export function addDeploymentOptions(command: Command): Command {
 }
 
 /** The client libraries given with `--client`. */
-export interface Asked {
+export interface ClientOption {
   readonly client?: readonly string[];
 }
 
@@ -55,12 +55,12 @@ export function addClientOption(command: Command): Command {
   return command.option(
     '--client <library>',
     'your client library: ioredis, or "ioredis { socketTimeout: 2000 }" (repeatable)',
-    collect,
+    collectRepeated,
   );
 }
 
 /** Converts the client libraries back to `--client` arguments. */
-export function clientWords({ client = [] }: Asked): readonly string[] {
+export function clientArgs({ client = [] }: ClientOption): readonly string[] {
   return client.flatMap((each) => ['--client', each]);
 }
 
@@ -69,16 +69,16 @@ export function clientWords({ client = [] }: Asked): readonly string[] {
  * @throws InputError for an unknown library.
  * @throws UsageError if the target is a scenario, which defines its own clients.
  */
-export function askedApplications({ client = [] }: Asked, { isDeployment }: PreparedRun): Application[] {
+export function requestedApplications({ client = [] }: ClientOption, { isDeployment }: PreparedRun): Application[] {
   if (client.length > 0 && !isDeployment)
     throw new UsageError(
       'error: --client: a scenario names its clients itself: clients: [{ name: app, like: ioredis, write: 100ms }]',
     );
-  return [...new Set(client)].map(readApplication);
+  return [...new Set(client)].map(parseApplication);
 }
 
 /** Returns an error message if `--lab` is combined with `--json` or `--quiet`, otherwise null. */
-export function labFault(options: {
+export function labOptionConflict(options: {
   readonly lab?: true;
   readonly json?: true;
   readonly quiet?: true;
@@ -91,7 +91,7 @@ export function labFault(options: {
  * Adds the target to the options. Without a target argument the first `-f` file is used, as in `docker
  * compose -f a -f b`.
  */
-export function targetIn<Options extends LoadOptions>(
+export function withTarget<Options extends LoadOptions>(
   target: string | undefined,
   options: Options,
   help: string,

@@ -2,8 +2,8 @@
 import type { Command } from 'commander';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import { UsageError } from '../usageError.ts';
-import { addDeploymentOptions, labFault } from './deploymentOptions.ts';
-import { readFirstSeed } from './numbers.ts';
+import { addDeploymentOptions, labOptionConflict } from './deploymentOptions.ts';
+import { parseFirstSeed } from './numbers.ts';
 
 export interface ExplainRequest extends LoadOptions {
   readonly command: 'explain';
@@ -33,14 +33,14 @@ export function registerExplain(program: Command, accept: (request: ExplainReque
   addDeploymentOptions(program.command('explain'))
     .description('tell why a failover happened, or did not, and why writes were refused or lost')
     .argument('[target]', 'a run document (.json, .jsonl), a scenario file, or a deployment')
-    .option('--seed <n>', 'seed of the run; in a file of several runs, which of them', readFirstSeed)
+    .option('--seed <n>', 'seed of the run; in a file of several runs, which of them', parseFirstSeed)
     .option('--json', 'print one JSON document and nothing else')
     .option('--lab', 'then show the run in the browser, where it is told')
     .option('--glossary [word]', 'print the meaning of every event, or of those that have to do with a word')
     .option('--no-color', 'plain text (as NO_COLOR does)')
     .addHelpText('after', EXAMPLES)
     .action((target: string | undefined, options: Omit<ExplainRequest, 'command' | 'target'>) => {
-      const conflict = targetError(target, options.glossary) ?? labFault(options);
+      const conflict = targetError(target, options.glossary) ?? labOptionConflict(options);
       if (conflict !== null) throw new UsageError(`error: ${conflict}\nSee sentinelsim explain --help.`);
       accept({ command: 'explain', ...(target === undefined ? {} : { target }), ...options });
     });

@@ -1,21 +1,21 @@
 /** The argument specification of `sentinelsim explore`. */
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { Part } from '../../../analysis/study/parts.ts';
-import { type QueueAddress, readAddress } from '../../../analysis/study/queue/address.ts';
+import type { Shard } from '../../../analysis/study/parts.ts';
+import { type QueueAddress, parseQueueAddress } from '../../../analysis/study/queue/address.ts';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import { UsageError } from '../usageError.ts';
 import {
-  type Asked,
+  type ClientOption,
   addClientOption,
   addDeploymentOptions,
-  collect,
-  labFault,
-  targetIn,
+  collectRepeated,
+  labOptionConflict,
+  withTarget,
 } from './deploymentOptions.ts';
-import { readFirstSeed, readRuns, wholeNumber } from './numbers.ts';
-import { readTime } from './testArguments.ts';
+import { parseFirstSeed, parseRunCount, integerParser } from './numbers.ts';
+import { parseTimeLimitMs } from './testArguments.ts';
 
-export interface ExploreRequest extends LoadOptions, Asked {
+export interface ExploreRequest extends LoadOptions, ClientOption {
   readonly command: 'explore';
   /** Deployments, or one study file. */
   readonly targets: readonly string[];
@@ -31,7 +31,7 @@ export interface ExploreRequest extends LoadOptions, Asked {
   readonly workers?: number;
   /** Address of a job queue whose remote workers run the study. */
   readonly on?: QueueAddress;
-  readonly shard?: Part;
+  readonly shard?: Shard;
   /** Result files of shards to merge. */
   readonly from?: readonly string[];
   readonly json?: true;
@@ -49,20 +49,20 @@ export interface ExploreRequest extends LoadOptions, Asked {
 }
 
 const MAX_WORKERS = 256;
-export const readWorkers = wholeNumber(1, MAX_WORKERS);
+export const parseWorkers = integerParser(1, MAX_WORKERS);
 export const DEFAULT_RUNS = 1000;
 
 const MAX_SHARDS = 10_000;
 
-function parseShard(text: string): Part {
+function parseShard(text: string): Shard {
   const [part = 0, of = 0] = /^\d+\/\d+$/.test(text) ? text.split('/').map(Number) : [];
   if (part < 1 || of < part || of > MAX_SHARDS)
     throw new InvalidArgumentError('Expected 1/8 to 8/8 for eight parts.');
   return { part, of };
 }
 
-export function readQueue(text: string): QueueAddress {
-  const address = readAddress(text);
+export function parseQueueOption(text: string): QueueAddress {
+  const address = parseQueueAddress(text);
   if (address === null)
     throw new InvalidArgumentError('Expected redis://host:6379 or sentinel://host1,host2/mymaster.');
   return address;
@@ -109,23 +109,23 @@ export function registerExplore(program: Command, accept: (request: ExploreReque
   addClientOption(addDeploymentOptions(program.command('explore')))
     .description('which configuration should I run? what each costs in a year, and which one to take')
     .argument('[targets...]', 'a deployment, several to compare, or a study file')
-    .option('--vary <name=values>', 'what to try: down-after-milliseconds=1s,5s (repeatable)', collect)
-    .option('--require <text>', 'what must hold: "p99 downtime within 10s" (repeatable)', collect)
+    .option('--vary <name=values>', 'what to try: down-after-milliseconds=1s,5s (repeatable)', collectRepeated)
+    .option('--require <text>', 'what must hold: "p99 downtime within 10s" (repeatable)', collectRepeated)
     .option('--faults <preset|file>', 'what happens in a year, and how often')
     .option(
       '--runs <n>',
       'runs of each variant; the first round, some hundreds, is always played',
-      readRuns,
+      parseRunCount,
       DEFAULT_RUNS,
     )
-    .option('--for <duration>', 'begin no new round of runs after this, such as 60s', readTime)
-    .option('--seed <n>', 'other luck', readFirstSeed, 1)
+    .option('--for <duration>', 'begin no new round of runs after this, such as 60s', parseTimeLimitMs)
+    .option('--seed <n>', 'other luck', parseFirstSeed, 1)
     .option(
       '--workers <n>',
       'processes (default: one a core); they change nothing in the result',
-      readWorkers,
+      parseWorkers,
     )
-    .option('--on <address>', 'have the workers at this Redis play it: redis://host', readQueue)
+    .option('--on <address>', 'have the workers at this Redis play it: redis://host', parseQueueOption)
     .addOption(
       new Option('--shard <part>', 'play part 2/8 of all runs, to be put together by --from')
         .argParser(parseShard)
@@ -150,9 +150,9 @@ export function registerExplore(program: Command, accept: (request: ExploreReque
     .addHelpText('after', EXAMPLES)
     .action((positionals: readonly string[], options: Partial<ExploreRequest>) => {
       const { vary = [], require = [] } = options;
-      const conflict = labFault(options);
+      const conflict = labOptionConflict(options);
       if (conflict !== null) throw new UsageError(`error: ${conflict}`);
-      const { target, ...otherOptions } = targetIn(positionals[0], options, 'sentinelsim explore --help');
+      const { target, ...otherOptions } = withTarget(positionals[0], options, 'sentinelsim explore --help');
       const targets = [target, ...positionals.slice(1)];
       accept({ ...otherOptions, command: 'explore', targets, vary, require } as ExploreRequest);
     });

@@ -2,11 +2,11 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import { isNodeName } from '../../../input/logs/files.ts';
 import { type Instant, parseInstant, parseZone } from '../../../util/text/calendar.ts';
-import { explainDuration, parseDuration } from '../../../util/text/durations.ts';
-import { wholeNumber } from './numbers.ts';
+import { describeInvalidDuration, parseDuration } from '../../../util/text/durations.ts';
+import { integerParser } from './numbers.ts';
 
 /** Value of `--from` or `--to`: an absolute time, or milliseconds after time zero. */
-export type EdgeOption = { readonly instant: Instant } | { readonly afterZeroMs: number };
+export type TimeBoundOption = { readonly instant: Instant } | { readonly afterZeroMs: number };
 
 export interface ImportRequest {
   readonly command: 'import';
@@ -20,8 +20,8 @@ export interface ImportRequest {
   /** Time zone of the logs, in minutes east of UTC. */
   readonly zone?: number;
   readonly zero?: Instant;
-  readonly from?: EdgeOption;
-  readonly to?: EdgeOption;
+  readonly from?: TimeBoundOption;
+  readonly to?: TimeBoundOption;
   readonly failover?: number;
   readonly json?: true;
   readonly out?: string;
@@ -67,7 +67,7 @@ export function registerImport(program: Command, accept: (request: ImportRequest
     .option(
       '--failover <n>',
       'only the n-th attempt, and what led to it',
-      wholeNumber(1, MAX_FAILOVER_NUMBER),
+      integerParser(1, MAX_FAILOVER_NUMBER),
     )
     .option('--json', 'print the run document and nothing else')
     .option('--out <file>', 'write the run document to this file')
@@ -107,7 +107,7 @@ function parseOffsetOption(
 
 function parseSignedMs(text: string): number {
   const us = parseDuration(text.replace(/^\+/, ''));
-  if (us === null) throw new InvalidArgumentError(`${explainDuration(text, true)}.`);
+  if (us === null) throw new InvalidArgumentError(`${describeInvalidDuration(text, true)}.`);
   return Math.round(us / 1000);
 }
 
@@ -119,7 +119,7 @@ function parseInstantOption(text: string): Instant {
   );
 }
 
-function parseTimeBound(text: string): EdgeOption {
+function parseTimeBound(text: string): TimeBoundOption {
   if (/^[+-]?[\d.]+[a-z]+$/.test(text)) return { afterZeroMs: parseSignedMs(text) };
   return { instant: parseInstantOption(text) };
 }

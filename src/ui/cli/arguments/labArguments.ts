@@ -1,9 +1,9 @@
 /** The argument specification of `sentinelsim lab`. */
 import { type Command, InvalidArgumentError } from 'commander';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
-import { momentMs } from '../../lab/moments.ts';
+import { parseTimeMs } from '../../lab/moments.ts';
 import { addDeploymentOptions } from './deploymentOptions.ts';
-import { GREATEST_SEED, wholeNumber } from './numbers.ts';
+import { MAX_SEED, integerParser } from './numbers.ts';
 
 export interface LabRequest extends LoadOptions {
   readonly command: 'lab';
@@ -32,7 +32,7 @@ Examples:
 The page is served to this machine alone, and holds no passwords. Ctrl-C ends it.`;
 
 function parseAtOption(text: string): number {
-  const ms = momentMs(text);
+  const ms = parseTimeMs(text);
   if (ms === null) throw new InvalidArgumentError('Expected a moment, such as -0.5s or 5.1s.');
   return ms;
 }
@@ -44,10 +44,10 @@ export function registerLab(program: Command, accept: (request: LabRequest) => v
     .option(
       '--seed <n>',
       'seed of the run; in a file of several runs, which of them',
-      wholeNumber(0, GREATEST_SEED),
+      integerParser(0, MAX_SEED),
     )
     .option('--at <time>', 'where to begin, such as 5.1s (default: just before the failover)', parseAtOption)
-    .option('--port <n>', 'port on this machine; 0: any that is free', wholeNumber(0, MAX_PORT), 0)
+    .option('--port <n>', 'port on this machine; 0: any that is free', integerParser(0, MAX_PORT), 0)
     .addHelpText('after', EXAMPLES)
     .action((target: string | undefined, options: Omit<LabRequest, 'command' | 'target'>) => {
       accept({ command: 'lab', ...(target === undefined ? {} : { target }), ...options });

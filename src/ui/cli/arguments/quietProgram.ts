@@ -1,6 +1,6 @@
 /** A commander program that neither prints nor exits. */
 import { Command, CommanderError } from 'commander';
-import { list } from '../../../util/text/numbers.ts';
+import { formatList } from '../../../util/text/numbers.ts';
 import { UsageError } from '../usageError.ts';
 
 export interface QuietProgram {
@@ -22,11 +22,11 @@ function withOwningCommands(errorText: string, { commands }: Command): string {
   const [, option] = /^error: unknown option '(--[\w-]+)/.exec(errorText) ?? [];
   const owners = commands.filter(({ options }) => options.some(({ long }) => long === option));
   if (option === undefined || owners.length === 0) return errorText;
-  const names = list(owners.map((command) => command.name()));
+  const names = formatList(owners.map((command) => command.name()));
   return `error: no option ${option} here: it is one of ${names}`;
 }
 
-export function quietProgram(name: string): QuietProgram {
+export function createQuietProgram(name: string): QuietProgram {
   let text = '';
   let errorText = '';
   const program = new Command(name).exitOverride().configureOutput({

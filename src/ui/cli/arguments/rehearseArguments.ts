@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import { addDeploymentOptions } from './deploymentOptions.ts';
-import { readFirstSeed } from './numbers.ts';
+import { parseFirstSeed } from './numbers.ts';
 
 export interface RehearseRequest extends LoadOptions {
   readonly command: 'rehearse';
@@ -38,7 +38,7 @@ Exit status: 0 every step does what the document says, 1 one does not, 2 bad inp
  * Splits the arguments of `rehearse` at `--` into those for sentinelsim (`own`) and those for the script
  * (`given`).
  */
-export function scriptArguments(args: readonly string[]): {
+export function splitScriptArguments(args: readonly string[]): {
   readonly own: readonly string[];
   readonly given: readonly string[];
 } {
@@ -55,7 +55,7 @@ export function registerRehearse(
     .description('type a runbook or a script into a simulated cluster: does each step do what it says?')
     .argument('<document>', 'a document in Markdown, or a shell script')
     .argument('[deployment]', "a docker-compose file, or a folder (default: the document's folder)")
-    .option('--seed <n>', 'other luck', readFirstSeed, 1)
+    .option('--seed <n>', 'other luck', parseFirstSeed, 1)
     .option('--json', 'print one JSON document and nothing else')
     .option('--md', 'print the document with its boxes ticked, and what happens under each step')
     .option('--html <file>', 'write the same as a page')

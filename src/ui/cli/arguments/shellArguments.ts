@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import { addDeploymentOptions } from './deploymentOptions.ts';
-import { GREATEST_SEED, wholeNumber } from './numbers.ts';
+import { MAX_SEED, integerParser } from './numbers.ts';
 
 export interface ShellRequest extends LoadOptions {
   readonly command: 'shell';
@@ -25,7 +25,7 @@ export function registerShell(program: Command, accept: (request: ShellRequest) 
   addDeploymentOptions(program.command('shell'))
     .description("operators' own commands, typed at a simulated cluster")
     .argument('[target]', 'a docker-compose file, a folder with one, or a scenario file', '.')
-    .option('--seed <n>', 'seed of the run; the first, in a drill any', wholeNumber(0, GREATEST_SEED))
+    .option('--seed <n>', 'seed of the run; the first, in a drill any', integerParser(0, MAX_SEED))
     .option('--drill', 'a fault that nobody tells you, and an account at the end')
     .option('--no-color', 'plain text (as NO_COLOR does)')
     .addHelpText('after', EXAMPLES)

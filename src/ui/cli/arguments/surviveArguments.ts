@@ -1,8 +1,8 @@
 /** The argument specification of `sentinelsim survive`. */
 import type { Command } from 'commander';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
-import { addDeploymentOptions, targetIn } from './deploymentOptions.ts';
-import { readFirstSeed, readRuns } from './numbers.ts';
+import { addDeploymentOptions, withTarget } from './deploymentOptions.ts';
+import { parseFirstSeed, parseRunCount } from './numbers.ts';
 
 export interface SurviveRequest extends LoadOptions {
   readonly command: 'survive';
@@ -40,13 +40,13 @@ export function registerSurvive(program: Command, accept: (request: SurviveReque
   addDeploymentOptions(program.command('survive'))
     .description('what can this deployment lose? every loss of one and of two, in one table')
     .argument('[target]', 'a deployment or a scenario file')
-    .option('--runs <n>', 'runs of each loss, with consecutive seeds', readRuns, DEFAULT_RUNS)
-    .option('--seed <n>', 'seed of the first run of each loss', readFirstSeed, 1)
+    .option('--runs <n>', 'runs of each loss, with consecutive seeds', parseRunCount, DEFAULT_RUNS)
+    .option('--seed <n>', 'seed of the first run of each loss', parseFirstSeed, 1)
     .option('--json', 'print one JSON document and nothing else')
     .option('--html <file>', 'write a page as well: the cluster as a map, and the table')
     .option('--no-color', 'plain text (as NO_COLOR does)')
     .addHelpText('after', EXAMPLES)
     .action((target: string | undefined, options: Omit<SurviveRequest, 'command' | 'target'>) => {
-      accept({ command: 'survive', ...targetIn(target, options, 'sentinelsim survive --help') });
+      accept({ command: 'survive', ...withTarget(target, options, 'sentinelsim survive --help') });
     });
 }

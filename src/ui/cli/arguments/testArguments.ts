@@ -1,19 +1,19 @@
 /** The argument specification of `sentinelsim test`. */
 import { type Command, InvalidArgumentError } from 'commander';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
-import { explainDuration, parseDuration } from '../../../util/text/durations.ts';
+import { describeInvalidDuration, parseDuration } from '../../../util/text/durations.ts';
 import { UsageError } from '../usageError.ts';
 import {
-  type Asked,
+  type ClientOption,
   addClientOption,
   addDeploymentOptions,
-  collect,
-  labFault,
-  targetIn,
+  collectRepeated,
+  labOptionConflict,
+  withTarget,
 } from './deploymentOptions.ts';
-import { readFirstSeed, readRuns, wholeNumber } from './numbers.ts';
+import { parseFirstSeed, parseRunCount, integerParser } from './numbers.ts';
 
-export interface TestRequest extends LoadOptions, Asked {
+export interface TestRequest extends LoadOptions, ClientOption {
   readonly command: 'test';
   readonly target: string;
   /** Only describe the properties named by `--property`; run nothing. */
@@ -47,7 +47,7 @@ export interface TestRequest extends LoadOptions, Asked {
 
 const MAX_WORKERS = 256;
 const MAX_FAULTS = 50;
-export const USUAL_FAULTS = 5;
+export const DEFAULT_MAX_FAULTS = 5;
 
 const EXAMPLES = `
 Every node crashes, hangs, is cut off, loses its machine and is shut down, one at a time, for long and
@@ -74,10 +74,10 @@ Exit status: 0 it survives, within all limits; 1 it does not; 2 bad input; 70 an
 itself; 130 interrupted.`;
 
 /** Parses a positive duration into milliseconds. */
-export function readTime(text: string): number {
+export function parseTimeLimitMs(text: string): number {
   const us = parseDuration(text);
   if (us === null || us <= 0) {
-    throw new InvalidArgumentError(us === null ? `${explainDuration(text)}.` : 'Expected more than zero.');
+    throw new InvalidArgumentError(us === null ? `${describeInvalidDuration(text)}.` : 'Expected more than zero.');
   }
   return us / 1000;
 }
@@ -86,23 +86,23 @@ export function registerTest(program: Command, accept: (request: TestRequest) =>
   addClientOption(addDeploymentOptions(program.command('test')))
     .description('what does this deployment survive? every single fault, and what comes of it')
     .argument('[target]', 'a deployment or a scenario file')
-    .option('--require <text>', 'a limit of yours, such as "downtime within 15s" (repeatable)', collect)
+    .option('--require <text>', 'a limit of yours, such as "downtime within 15s" (repeatable)', collectRepeated)
     .option('--faults <kinds>', 'random ones: crash, pause, partition, ... joined by commas; or none')
-    .option('--max-faults <n>', 'up to so many random faults in a run', wholeNumber(1, MAX_FAULTS))
+    .option('--max-faults <n>', 'up to so many random faults in a run', integerParser(1, MAX_FAULTS))
     .option(
       '--runs <n>',
       'number of runs, with consecutive seeds (default: 200, or what --time allows)',
-      readRuns,
+      parseRunCount,
     )
-    .option('--time <duration>', 'begin no new run after this, such as 60s', readTime)
-    .option('--seed <n>', 'seed of the first run', readFirstSeed, 1)
+    .option('--time <duration>', 'begin no new run after this, such as 60s', parseTimeLimitMs)
+    .option('--seed <n>', 'seed of the first run', parseFirstSeed, 1)
     .option(
       '--workers <n>',
       'processes (default: one a core); they change nothing in the result',
-      wholeNumber(1, MAX_WORKERS),
+      integerParser(1, MAX_WORKERS),
     )
     .option('--laws', 'test the laws of Sentinel itself, that is, this simulator')
-    .option('--property <name>', 'only this law, even one that Sentinel does not hold (repeatable)', collect)
+    .option('--property <name>', 'only this law, even one that Sentinel does not hold (repeatable)', collectRepeated)
     .option('--about', 'say what the law of --property means, and play nothing')
     .option('--json', 'print one JSON document and nothing else')
     .option('--lab', 'then show the runs that were found in the browser')
@@ -113,12 +113,12 @@ export function registerTest(program: Command, accept: (request: TestRequest) =>
     .addHelpText('after', EXAMPLES)
     .action((target: string | undefined, options: Partial<TestRequest>) => {
       const { about, property = [], require = [] } = options;
-      const conflict = labFault(options);
+      const conflict = labOptionConflict(options);
       if (conflict !== null) throw new UsageError(`error: ${conflict}`);
       if (about && property.length === 0) throw new UsageError('error: --about needs a --property');
       const targetOptions = about
         ? { ...options, target: '' }
-        : targetIn(target, options, 'sentinelsim test --help');
+        : withTarget(target, options, 'sentinelsim test --help');
       accept({ ...targetOptions, command: 'test', property, require } as TestRequest);
     });
 }

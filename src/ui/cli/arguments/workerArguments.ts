@@ -1,7 +1,7 @@
 /** The argument specification of `sentinelsim worker`. */
 import type { Command } from 'commander';
 import type { QueueAddress } from '../../../analysis/study/queue/address.ts';
-import { readQueue, readWorkers } from './exploreArguments.ts';
+import { parseQueueOption, parseWorkers } from './exploreArguments.ts';
 
 export interface WorkerRequest {
   readonly command: 'worker';
@@ -25,8 +25,8 @@ export function registerWorker(program: Command, accept: (request: WorkerRequest
   program
     .command('worker')
     .description('play runs for studies on other machines, until it is stopped')
-    .argument('<address>', 'redis://host, or sentinel://host1,host2/mymaster', readQueue)
-    .option('--workers <n>', 'processes (default: one a core)', readWorkers)
+    .argument('<address>', 'redis://host, or sentinel://host1,host2/mymaster', parseQueueOption)
+    .option('--workers <n>', 'processes (default: one a core)', parseWorkers)
     .option('--no-color', 'plain text (as NO_COLOR does)')
     .addHelpText('after', EXAMPLES)
     .action((address: QueueAddress, options: Omit<WorkerRequest, 'command' | 'address'>) =>

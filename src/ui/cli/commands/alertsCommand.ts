@@ -3,29 +3,29 @@
  */
 import { closeSync, writeSync } from 'node:fs';
 import { metricsText } from '../../../analysis/alerts/exposition.ts';
-import { faultPlays } from '../../../analysis/alerts/faultPlays.ts';
-import { type Fault, faultsOf } from '../../../analysis/alerts/faults.ts';
-import { sortFiles } from '../../../analysis/alerts/files.ts';
-import { type Installation, usualInstallation } from '../../../analysis/alerts/installation.ts';
-import { AFTERMATH_MS, monitored } from '../../../analysis/alerts/monitoring.ts';
-import { type Played, type Plays, type Watched, watching } from '../../../analysis/alerts/playing.ts';
-import { installationOf } from '../../../analysis/alerts/prometheus/targets.ts';
-import type { RuleBook } from '../../../analysis/alerts/rules/rule.ts';
-import { tallied } from '../../../analysis/alerts/tally.ts';
-import { isAlerted, judge } from '../../../analysis/alerts/verdicts.ts';
+import { buildFaultRuns } from '../../../analysis/alerts/faultPlays.ts';
+import { type AlertFault, listAlertFaults } from '../../../analysis/alerts/faults.ts';
+import { loadAlertInputs } from '../../../analysis/alerts/files.ts';
+import { type PrometheusSetup, defaultPrometheusSetup } from '../../../analysis/alerts/installation.ts';
+import { ALERT_TAIL_MS, withExporters } from '../../../analysis/alerts/monitoring.ts';
+import { type AlertRun, type AlertJob, type AlertRunResult, createAlertWorker } from '../../../analysis/alerts/playing.ts';
+import { resolvePrometheusSetup } from '../../../analysis/alerts/prometheus/targets.ts';
+import type { RuleSet } from '../../../analysis/alerts/rules/rule.ts';
+import { summarizeAlertTimes } from '../../../analysis/alerts/tally.ts';
+import { isAlerted, assessAlerts } from '../../../analysis/alerts/verdicts.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { prepare } from '../../../input/load/prepare.ts';
-import { suggestion } from '../../../util/parsing/nearest.ts';
+import { typoSuggestion } from '../../../util/parsing/nearest.ts';
 import type { Problems } from '../../../util/parsing/problems.ts';
 import { createPaint, type Paint } from '../../../util/text/paint.ts';
-import { faultsText } from '../../report/alerts/faultsText.ts';
-import { alertNames, scenarioText } from '../../report/alerts/scenarioText.ts';
+import { faultAlertsText } from '../../report/alerts/faultsText.ts';
+import { alertNames, scenarioAlertsText } from '../../report/alerts/scenarioText.ts';
 import type { AlertsRequest } from '../arguments/alertsArguments.ts';
-import { openFile } from '../outFiles.ts';
-import { playSeeds } from '../playSeeds.ts';
-import { type Output, printComplaint, printDiagnostics, printText } from '../printing.ts';
+import { openOutputFile } from '../outFiles.ts';
+import { runSeeds } from '../playSeeds.ts';
+import { type Output, printToStderr, printDiagnostics, printText } from '../printing.ts';
 import { UsageError } from '../usageError.ts';
-import { EXIT_FAILED, EXIT_HELD, EXIT_INTERRUPTED } from './runCommand.ts';
+import { EXIT_FAILED, EXIT_OK, EXIT_INTERRUPTED } from './runCommand.ts';
 
 /** Base duration of each fault. The longest `for` clause of the rules is added to it. */
 const BASE_FAULT_SEC = 180;
@@ -42,18 +42,18 @@ function singleTarget(others: readonly string[]): string {
 }
 
 /** Returns a fault duration that is long enough for the rule with the longest `for` clause. */
-function faultDurationSec({ groups }: RuleBook): number {
+function faultDurationSec({ groups }: RuleSet): number {
   const waits = groups.flatMap(({ rules }) => rules.map(({ forMs }) => forMs));
   return BASE_FAULT_SEC + Math.ceil(Math.max(0, ...waits) / 1000);
 }
 
-function faultsFor(request: AlertsRequest, prepared: PreparedRun, forSec: number): Fault[] {
-  const faults = faultsOf(prepared.scenario.deployment, forSec * 1_000_000);
+function faultsFor(request: AlertsRequest, prepared: PreparedRun, forSec: number): AlertFault[] {
+  const faults = listAlertFaults(prepared.scenario.deployment, forSec * 1_000_000);
   const { except = [] } = request;
   const names = faults.filter(({ isHarmless }) => !isHarmless).map(({ name }) => name);
   const unknownName = except.find((name) => !names.includes(name));
   if (unknownName !== undefined) {
-    const hint = suggestion(unknownName, names);
+    const hint = typoSuggestion(unknownName, names);
     throw new UsageError(
       `error: --except ${unknownName}: the faults are ${names.join(', ')}${hint === '' ? '' : `; ${hint}`}`,
     );
@@ -64,16 +64,16 @@ function faultsFor(request: AlertsRequest, prepared: PreparedRun, forSec: number
 /** Returns one run for a scenario, or one run per fault for a deployment. */
 function runsFor(
   prepared: PreparedRun,
-  faults: readonly Fault[],
-  installation: Installation,
+  faults: readonly AlertFault[],
+  installation: PrometheusSetup,
   forSec: number,
-): Played[] {
-  if (prepared.isDeployment) return faultPlays(prepared, faults, installation, forSec);
-  return [{ prepared: monitored(prepared, installation, AFTERMATH_MS), application: 0, isHealthy: false }];
+): AlertRun[] {
+  if (prepared.isDeployment) return buildFaultRuns(prepared, faults, installation, forSec);
+  return [{ prepared: withExporters(prepared, installation, ALERT_TAIL_MS), application: 0, isHealthy: false }];
 }
 
-function writeMetrics(path: string, { runs, installation, seed }: Plays, faults: readonly Fault[]): void {
-  const file = openFile('--metrics', path)!;
+function writeMetrics(path: string, { runs, installation, seed }: AlertJob, faults: readonly AlertFault[]): void {
+  const file = openOutputFile('--metrics', path)!;
   for (const piece of metricsText(runs, faults, installation, seed)) writeSync(file, piece);
   closeSync(file);
 }
@@ -83,38 +83,38 @@ type Report = readonly [text: string, status: number];
 
 function scenarioReport(
   { json, runs }: AlertsRequest,
-  { installation }: Plays,
-  book: RuleBook,
-  results: readonly Watched[],
+  { installation }: AlertJob,
+  book: RuleSet,
+  results: readonly AlertRunResult[],
   paint: Paint,
 ): Report {
-  const alerts = tallied(results.flatMap(({ fired, firedAtOtherPhases }) => [fired, ...firedAtOtherPhases]));
+  const alerts = summarizeAlertTimes(results.flatMap(({ fired, firedAtOtherPhases }) => [fired, ...firedAtOtherPhases]));
   const silent = alertNames(book).filter((name) => alerts.every(({ alert }) => alert !== name));
   const { unjudged } = book;
   const text = json
     ? JSON.stringify({ alerts, silent, unjudged })
-    : scenarioText(alerts, book, installation, runs, paint);
-  return [text, EXIT_HELD];
+    : scenarioAlertsText(alerts, book, installation, runs, paint);
+  return [text, EXIT_OK];
 }
 
 function faultsReport(
   { json }: AlertsRequest,
-  { installation }: Plays,
-  book: RuleBook,
-  results: readonly Watched[],
-  faults: readonly Fault[],
+  { installation }: AlertJob,
+  book: RuleSet,
+  results: readonly AlertRunResult[],
+  faults: readonly AlertFault[],
   paint: Paint,
 ): Report {
   const runsOf = (index: number) => results.filter((_, task) => task % faults.length === index);
-  const verdicts = judge(
+  const verdicts = assessAlerts(
     faults.map((fault, index) => [fault, runsOf(index)]),
     book,
   );
   const { useful, ...rest } = verdicts;
   const text = json
     ? JSON.stringify({ ...rest, useful: Object.fromEntries(useful), unjudged: book.unjudged })
-    : faultsText(verdicts, book, installation, paint);
-  return [text, verdicts.faults.every((each) => isAlerted(each, verdicts)) ? EXIT_HELD : EXIT_FAILED];
+    : faultAlertsText(verdicts, book, installation, paint);
+  return [text, verdicts.faults.every((each) => isAlerted(each, verdicts)) ? EXIT_OK : EXIT_FAILED];
 }
 
 /** Runs the command and returns the exit status. */
@@ -126,28 +126,28 @@ export async function alertsCommand(
 ): Promise<number> {
   const { runs, seed, metrics } = request;
   const warnings: Problems = [];
-  const { book, config, others } = sortFiles(request.files, warnings);
+  const { book, config, others } = loadAlertInputs(request.files, warnings);
   const prepared = prepare(singleTarget(others), request);
   const { isDeployment, scenario } = prepared;
   const installation =
-    config === null ? usualInstallation(scenario.deployment) : installationOf(config, prepared, warnings);
+    config === null ? defaultPrometheusSetup(scenario.deployment) : resolvePrometheusSetup(config, prepared, warnings);
   printDiagnostics(output, warnings);
   if (alertNames(book).length === 0) {
     throw new UsageError('error: there is no alert that can be judged: name a rule file of Prometheus');
   }
   const forSec = faultDurationSec(book);
   const faults = isDeployment ? faultsFor(request, prepared, forSec) : [];
-  const job: Plays = {
+  const job: AlertJob = {
     runs: runsFor(prepared, faults, installation, forSec),
     ...{ installation, groups: book.groups, seed, phaseCount: isDeployment ? 1 : EVALUATIONS_PER_RUN },
   };
   if (metrics !== undefined) writeMetrics(metrics, job, faults);
   const tasks = { seed: 0, runs: runs * job.runs.length };
-  const work = { name: 'alerts', data: job, perform: watching };
-  const results: Watched[] = [];
-  for await (const run of playSeeds(work, tasks, worker, output, interrupted)) results.push(run);
+  const work = { name: 'alerts', data: job, perform: createAlertWorker };
+  const results: AlertRunResult[] = [];
+  for await (const run of runSeeds(work, tasks, worker, output, interrupted)) results.push(run);
   if (interrupted.aborted) {
-    printComplaint(output, `interrupted after ${results.length} of ${tasks.runs} runs`);
+    printToStderr(output, `interrupted after ${results.length} of ${tasks.runs} runs`);
     return EXIT_INTERRUPTED;
   }
   const paint = createPaint(output.colour);

@@ -5,24 +5,24 @@
 import { type FSWatcher, watch, writeFileSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { createInterface } from 'node:readline/promises';
-import { findingsOf } from '../../../analysis/check/findings.ts';
-import { mended } from '../../../analysis/check/fix.ts';
-import { inspect } from '../../../analysis/check/inspect.ts';
-import { readingWords } from '../../../domain/deployment/loadOptions.ts';
-import type { Found } from '../../../input/lint/find.ts';
+import { checkDeployment } from '../../../analysis/check/findings.ts';
+import { applyFixes as mended } from '../../../analysis/check/fix.ts';
+import { loadLintContext } from '../../../analysis/check/inspect.ts';
+import { loadOptionsToArgs } from '../../../domain/deployment/loadOptions.ts';
+import type { LintResult as Found } from '../../../input/lint/find.ts';
 import type { Severity } from '../../../input/lint/rule.ts';
 import type { LintContext } from '../../../input/lint/site.ts';
 import { InputError } from '../../../util/parsing/diagnostic.ts';
-import { UNKNOWN } from '../../../util/parsing/problems.ts';
+import { UNSUPPORTED_RULE } from '../../../util/parsing/problems.ts';
 import { pathKind } from '../../../util/parsing/source.ts';
-import { count } from '../../../util/text/numbers.ts';
+import { pluralize } from '../../../util/text/numbers.ts';
 import { createPaint } from '../../../util/text/paint.ts';
-import { quoted } from '../../../util/text/shellCommand.ts';
+import { shellQuote } from '../../../util/text/shellCommand.ts';
 import { checkAnnotations, checkJson, checkJunit, checkSarif } from '../../report/check/checkOutputs.ts';
-import { checkText, differenceText } from '../../report/check/checkText.ts';
+import { checkText, diffText } from '../../report/check/checkText.ts';
 import type { CheckRequest } from '../arguments/checkArguments.ts';
-import { type Output, printComplaint, printDiagnostics, printText } from '../printing.ts';
-import { EXIT_FAILED, EXIT_HELD } from './runCommand.ts';
+import { type Output, printToStderr, printDiagnostics, printText } from '../printing.ts';
+import { EXIT_FAILED, EXIT_OK } from './runCommand.ts';
 
 interface LintResult {
   readonly context: LintContext;
@@ -35,15 +35,15 @@ const isOnGitHub = () => process.env.GITHUB_ACTIONS === 'true';
  * Lints the target. Input that sentinelsim cannot interpret is printed as a diagnostic and is not a finding.
  */
 function lint(request: CheckRequest, output: Output): LintResult {
-  const context = inspect(request.target, request);
-  const unknown = context.problems.filter(({ rule, severity }) => rule === UNKNOWN && severity === 'error');
+  const context = loadLintContext(request.target, request);
+  const unknown = context.problems.filter(({ rule, severity }) => rule === UNSUPPORTED_RULE && severity === 'error');
   if (unknown.length > 0 && context.groups.length === 0) throw new InputError(unknown);
   printDiagnostics(output, unknown);
   // Text output lists notes by name only, except on GitHub, where annotations need their details.
   const areNotesCollapsed = request.format === 'text' && request.notes !== true && !isOnGitHub();
   return {
     context,
-    found: findingsOf(context, ({ severity }) => !areNotesCollapsed || severity !== 'note'),
+    found: checkDeployment(context, ({ severity }) => !areNotesCollapsed || severity !== 'note'),
   };
 }
 
@@ -63,11 +63,11 @@ function print({ context, found }: LintResult, request: CheckRequest, output: Ou
       name: basename(resolve(folderOf(context))),
       showsNotes: request.notes === true,
       fixable: request.fix ? 0 : findings.filter((finding) => mended([finding]).length > 0).length,
-      target: [target, ...readingWords(request)].map(quoted).join(' '),
+      target: [target, ...loadOptionsToArgs(request)].map(shellQuote).join(' '),
     };
     printText(output, checkText(found, textOptions, createPaint(output.colour)));
     if (isOnGitHub()) {
-      for (const line of checkAnnotations(findings)) printComplaint(output, line);
+      for (const line of checkAnnotations(findings)) printToStderr(output, line);
     }
   }
 }
@@ -88,8 +88,8 @@ async function applyFixes({ found }: LintResult, { yes }: CheckRequest, output: 
     printText(output, '\nThere is no line that --fix could write for these.');
     return false;
   }
-  printText(output, `\n${differenceText(files, createPaint(output.colour))}`);
-  const fileCount = count(files.length, 'file');
+  printText(output, `\n${diffText(files, createPaint(output.colour))}`);
+  const fileCount = pluralize(files.length, 'file');
   if (!yes && process.stdin.isTTY !== true) {
     printText(output, `\nNothing is written: --yes writes ${fileCount}.`);
     return false;
@@ -103,10 +103,10 @@ async function applyFixes({ found }: LintResult, { yes }: CheckRequest, output: 
 const SEVERITY_ORDER: readonly Severity[] = ['note', 'warning', 'error'];
 
 function statusOf({ findings }: Found, { failOn }: CheckRequest): number {
-  if (failOn === 'never') return EXIT_HELD;
+  if (failOn === 'never') return EXIT_OK;
   const isFailing = ({ severity }: { severity: Severity }) =>
     SEVERITY_ORDER.indexOf(severity) >= SEVERITY_ORDER.indexOf(failOn);
-  return findings.some(isFailing) ? EXIT_FAILED : EXIT_HELD;
+  return findings.some(isFailing) ? EXIT_FAILED : EXIT_OK;
 }
 
 /** Debounce delay, because editors save a file in several steps. */
@@ -156,13 +156,13 @@ export async function checkCommand(
 ): Promise<number> {
   if (request.watch) {
     await watchAndLint(request, output, interrupted);
-    return EXIT_HELD;
+    return EXIT_OK;
   }
   const result = lint(request, output);
   print(result, request, output);
   if (request.save !== undefined) {
-    const { saveRuns } = await import('../savedRuns.ts');
-    for (const command of saveRuns(result.found.findings, request.save)) printComplaint(output, command);
+    const { saveFindingScenarios } = await import('../savedRuns.ts');
+    for (const command of saveFindingScenarios(result.found.findings, request.save)) printToStderr(output, command);
   }
   const isFixed = request.fix === true && (await applyFixes(result, request, output));
   return statusOf(isFixed ? lint(request, output).found : result.found, request);

@@ -1,7 +1,7 @@
 /** `sentinelsim compare`: compares recordings of a real cluster with simulated runs of the same scenario. */
-import { compareRuns, shareThatAgrees } from '../../../analysis/compare/comparison.ts';
-import { comparedDocument, Observer } from '../../../analysis/compare/document.ts';
-import { coverageOf, type Observed, restrict } from '../../../analysis/compare/observed.ts';
+import { compareRuns, agreeingShare } from '../../../analysis/compare/comparison.ts';
+import { comparedDocumentSchema, RunNormalizer } from '../../../analysis/compare/document.ts';
+import { coverageOf, type ObservedRun, restrictToCoverage } from '../../../analysis/compare/observed.ts';
 import { readRecordings } from '../../../analysis/compare/recordings.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { prepare } from '../../../input/load/prepare.ts';
@@ -9,9 +9,9 @@ import { simulate } from '../../../simulation/run/simulate.ts';
 import { comparisonJson } from '../../report/compare/json.ts';
 import { comparisonText } from '../../report/compare/table.ts';
 import type { CompareRequest } from '../arguments/compareArguments.ts';
-import { playSeeds } from '../playSeeds.ts';
-import { type Output, printComplaint, printDiagnostics, printText } from '../printing.ts';
-import { EXIT_FAILED, EXIT_HELD, EXIT_INTERRUPTED } from './runCommand.ts';
+import { runSeeds } from '../playSeeds.ts';
+import { type Output, printToStderr, printDiagnostics, printText } from '../printing.ts';
+import { EXIT_FAILED, EXIT_OK, EXIT_INTERRUPTED } from './runCommand.ts';
 
 /** Runs the command and returns the exit status. `interrupted` stops the work early. */
 export async function compareCommand(
@@ -23,31 +23,31 @@ export async function compareCommand(
   const prepared = prepare(request.scenario);
   const { scenario } = prepared;
   const { documents, warnings } = readRecordings(request.recordings, scenario);
-  const observer = new Observer(scenario);
+  const observer = new RunNormalizer(scenario);
   const servers = new Set(scenario.deployment.redis.map(({ name }) => name));
   const recorded = documents.map((document) => observer.normalize(document));
   const coverage = coverageOf(recorded, servers);
-  const work = { name: 'compare', data: prepared, perform: observed };
-  const simulated: Observed[] = [];
-  for await (const run of playSeeds(work, request, worker, output, interrupted)) simulated.push(run);
+  const work = { name: 'compare', data: prepared, perform: createCompareTask };
+  const simulated: ObservedRun[] = [];
+  for await (const run of runSeeds(work, request, worker, output, interrupted)) simulated.push(run);
   if (interrupted.aborted) {
-    printComplaint(output, `interrupted after ${simulated.length} of ${request.runs} runs`);
+    printToStderr(output, `interrupted after ${simulated.length} of ${request.runs} runs`);
     return EXIT_INTERRUPTED;
   }
   const measures = compareRuns(
     recorded,
-    simulated.map((run) => restrict(run, coverage, servers)),
+    simulated.map((run) => restrictToCoverage(run, coverage, servers)),
   );
   const { runs, seed, all = false, least } = request;
   const head = { scenario: scenario.name, recordings: recorded.length, runs, seed, coverage, least };
   if (request.json) printText(output, comparisonJson(measures, head));
   else printText(output, comparisonText(measures, { ...head, all, colour: output.colour }));
   printDiagnostics(output, warnings);
-  return shareThatAgrees(measures) * 100 >= least ? EXIT_HELD : EXIT_FAILED;
+  return agreeingShare(measures) * 100 >= least ? EXIT_OK : EXIT_FAILED;
 }
 
 /** Returns a function that simulates one seed and extracts the measures to compare. */
-export function observed(prepared: PreparedRun): (seed: number) => Observed {
-  const observer = new Observer(prepared.scenario);
-  return (seed) => observer.normalize(comparedDocument.parse(simulate(prepared, seed).document));
+export function createCompareTask(prepared: PreparedRun): (seed: number) => ObservedRun {
+  const observer = new RunNormalizer(prepared.scenario);
+  return (seed) => observer.normalize(comparedDocumentSchema.parse(simulate(prepared, seed).document));
 }

@@ -7,14 +7,14 @@ import type { Explanation } from '../../../analysis/explain/explanation.ts';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { readRunDocument } from '../../../input/recordings/readRunDocument.ts';
-import { suggestion } from '../../../util/parsing/nearest.ts';
+import { typoSuggestion } from '../../../util/parsing/nearest.ts';
 import { createPaint } from '../../../util/text/paint.ts';
 import { PAGE_WIDTH } from '../../../util/text/wrap.ts';
 import { isRunDocument } from '../../lab/documentExhibit.ts';
-import { eventNames, glossaryText, meaningOf } from '../../report/explain/glossary.ts';
+import { eventNames, glossaryText, eventDescription } from '../../report/explain/glossary.ts';
 import { explanationText } from '../../report/explain/text.ts';
 import type { ExplainRequest } from '../arguments/explainArguments.ts';
-import { type Output, printComplaint, printText } from '../printing.ts';
+import { type Output, printToStderr, printText } from '../printing.ts';
 import { UsageError } from '../usageError.ts';
 
 const DEFAULT_SEED = 1;
@@ -41,7 +41,7 @@ export function explainCommand(
 function explainFile(file: string, seed: number | null, output: Output): Explanation {
   const { run, of } = readRunDocument(file, seed);
   if (of > 1 && seed === null) {
-    printComplaint(output, `${file} holds ${of} runs; this is the first. --seed chooses another.`);
+    printToStderr(output, `${file} holds ${of} runs; this is the first. --seed chooses another.`);
   }
   return explainDocument(run);
 }
@@ -50,7 +50,7 @@ function printGlossary(word: string, json: true | undefined, output: Output): vo
   const paint = createPaint(output.colour);
   const text = glossaryText(PAGE_WIDTH, word, paint.bold);
   if (text === '') {
-    const hint = suggestion(
+    const hint = typoSuggestion(
       word,
       eventNames().map((name) => name.replace(/^[+-]/, '')),
     );
@@ -58,6 +58,6 @@ function printGlossary(word: string, json: true | undefined, output: Output): vo
   }
   if (json) {
     const shown = eventNames().filter((name) => text.includes(`  ${name} `));
-    printText(output, JSON.stringify(Object.fromEntries(shown.map((name) => [name, meaningOf(name)]))));
+    printText(output, JSON.stringify(Object.fromEntries(shown.map((name) => [name, eventDescription(name)]))));
   } else printText(output, text);
 }

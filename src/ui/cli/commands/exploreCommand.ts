@@ -1,44 +1,44 @@
 /** `sentinelsim explore`: runs a study and prints its result. */
 import { closeSync, writeSync } from 'node:fs';
 import type { Answer } from '../../../analysis/study/answer.ts';
-import { readDimension } from '../../../analysis/study/dimensions.ts';
+import { parseDimension } from '../../../analysis/study/dimensions.ts';
 import { explore } from '../../../analysis/study/explore.ts';
 import { planStudy } from '../../../analysis/study/plan.ts';
 import type { Study } from '../../../analysis/study/study.ts';
-import { type Question, readFaultFile, readStudyFile } from '../../../analysis/study/studyFile.ts';
-import { readingWords } from '../../../domain/deployment/loadOptions.ts';
+import { type StudyRequest, readFaultFile, readStudyFile } from '../../../analysis/study/studyFile.ts';
+import { loadOptionsToArgs } from '../../../domain/deployment/loadOptions.ts';
 import { PRESETS } from '../../../experiment/faults/yearlyRates.ts';
-import { readApplication } from '../../../experiment/runner/applications.ts';
-import { type Problems, throwErrors } from '../../../util/parsing/problems.ts';
+import { parseApplication } from '../../../experiment/runner/applications.ts';
+import { type Problems, throwIfErrors } from '../../../util/parsing/problems.ts';
 import { createPaint } from '../../../util/text/paint.ts';
-import { quoted } from '../../../util/text/shellCommand.ts';
+import { shellQuote } from '../../../util/text/shellCommand.ts';
 import { studyCsv } from '../../report/study/csv.ts';
 import { studyMarkdown } from '../../report/study/markdown.ts';
-import { studyText, tableLines } from '../../report/study/text.ts';
-import { clientWords } from '../arguments/deploymentOptions.ts';
+import { studyText, studyTableLines } from '../../report/study/text.ts';
+import { clientArgs } from '../arguments/deploymentOptions.ts';
 import { DEFAULT_RUNS, type ExploreRequest } from '../arguments/exploreArguments.ts';
-import { buildOf } from '../build.ts';
-import { checkFolder, openFile } from '../outFiles.ts';
-import { openPlayer } from '../players.ts';
+import { buildIdOf } from '../build.ts';
+import { assertWritableFolder, openOutputFile } from '../outFiles.ts';
+import { openExecutor } from '../players.ts';
 import { type Output, printDiagnostics, printText, startProgress } from '../printing.ts';
-import { startTable } from '../tableProgress.ts';
+import { startProgressTable } from '../tableProgress.ts';
 import { UsageError } from '../usageError.ts';
-import { EXIT_FAILED, EXIT_HELD, EXIT_INTERRUPTED } from './runCommand.ts';
+import { EXIT_FAILED, EXIT_OK, EXIT_INTERRUPTED } from './runCommand.ts';
 import { shardCommand } from './shardCommand.ts';
 
 /** Combines the study file, if any, with the command-line options, which extend or override it. */
-function questionOf(request: ExploreRequest): Question {
+function questionOf(request: ExploreRequest): StudyRequest {
   const problems: Problems = [];
   const { targets, faults, client = [], require, vary } = request;
   if (client.length > 1)
     throw new UsageError(
       'error: --client: one library at a time; to compare them: --vary client=ioredis,jedis',
     );
-  const dimensions = vary.map((text) => readDimension(text, problems)).filter((each) => each !== null);
-  throwErrors(problems);
+  const dimensions = vary.map((text) => parseDimension(text, problems)).filter((each) => each !== null);
+  throwIfErrors(problems);
   const { file = [], set = [], hosts = new Map(), change = [] } = request;
   const fromFile = targets.length === 1 ? readStudyFile(targets[0]!) : null;
-  const base: Question = fromFile ?? {
+  const base: StudyRequest = fromFile ?? {
     question: null,
     sources: targets.map((path) => ({ path, reading: { file, set, hosts, change } })),
     dimensions: [],
@@ -52,7 +52,7 @@ function questionOf(request: ExploreRequest): Question {
     dimensions: [...base.dimensions, ...dimensions],
     require: [...base.require, ...require],
     faults: faults === undefined ? base.faults : (PRESETS[faults] ?? readFaultFile(faults)),
-    application: client[0] === undefined ? base.application : readApplication(client[0]),
+    application: client[0] === undefined ? base.application : parseApplication(client[0]),
   };
 }
 
@@ -64,8 +64,8 @@ function reproduceCommand(request: ExploreRequest): string {
     'sentinelsim',
     'explore',
     ...targets,
-    ...readingWords(request),
-    ...clientWords(request),
+    ...loadOptionsToArgs(request),
+    ...clientArgs(request),
     ...vary.flatMap((text) => ['--vary', text]),
     ...require.flatMap((text) => ['--require', text]),
     ...(faults === undefined ? [] : ['--faults', faults]),
@@ -73,7 +73,7 @@ function reproduceCommand(request: ExploreRequest): string {
     ...(seed === 1 ? [] : ['--seed', String(seed)]),
     ...(isSharded(request) ? ['--shard', '1/1'] : []),
   ]
-    .map(quoted)
+    .map(shellQuote)
     .join(' ');
 }
 
@@ -84,9 +84,9 @@ async function runStudy(
   output: Output,
   stop: AbortSignal,
 ): Promise<Answer> {
-  const executor = await openPlayer(study, request, 'results.jsonl', worker, output, stop);
+  const executor = await openExecutor(study, request, 'results.jsonl', worker, output, stop);
   const progress = startProgress(output, study.runs * study.variants.length, study.timeMs);
-  const table = startTable(output, progress);
+  const table = startProgressTable(output, progress);
   let last: Answer | null = null;
   try {
     for await (const answer of explore(study, {
@@ -95,7 +95,7 @@ async function runStudy(
       progress: progress.update,
       folder: request.out,
     })) {
-      if (answer.end === 'underway') table.show(tableLines(answer, createPaint(output.colour)));
+      if (answer.end === 'underway') table.show(studyTableLines(answer, createPaint(output.colour)));
       last = answer;
     }
   } finally {
@@ -122,8 +122,8 @@ async function writeHtmlReport(
   labFolder: URL,
 ): Promise<void> {
   const { studyPage } = await import('../../report/study/studyPage.ts');
-  const { linkedTo, within } = await import('../reportLab.ts');
-  const { links, lab } = labUrl === undefined ? within(answer, labFolder) : await linkedTo(answer, labUrl);
+  const { hostedLabLinks, embeddedLabLinks } = await import('../reportLab.ts');
+  const { links, lab } = labUrl === undefined ? embeddedLabLinks(answer, labFolder) : await hostedLabLinks(answer, labUrl);
   writeSync(file, studyPage(answer, links, lab));
   closeSync(file);
 }
@@ -139,9 +139,9 @@ export async function exploreCommand(
   output: Output,
   interrupted: AbortSignal,
 ): Promise<number> {
-  checkFolder('--out', request.out);
+  assertWritableFolder('--out', request.out);
   const { seed, runs, for: timeMs = null } = request;
-  const build = buildOf(worker);
+  const build = buildIdOf(worker);
   const extent = {
     seed,
     runs,
@@ -154,14 +154,14 @@ export async function exploreCommand(
   if (!request.quiet) printDiagnostics(output, study.notes);
   if (request.shard !== undefined && request.shard.of > 1)
     return shardCommand(study, request.shard, request, worker, output, interrupted);
-  const htmlFile = openFile('--html', request.html);
+  const htmlFile = openOutputFile('--html', request.html);
   const answer = await runStudy(study, request, worker, output, interrupted);
   if (htmlFile !== null) await writeHtmlReport(htmlFile, answer, request.labSite, labFolder);
   printText(output, formatAnswer(answer, request, output));
   if (interrupted.aborted) return EXIT_INTERRUPTED;
   if (request.lab) {
-    const { showWorst } = await import('../foundExhibits.ts');
-    await showWorst(answer, labFolder, output, interrupted);
+    const { openWorstRunsInLab } = await import('../foundExhibits.ts');
+    await openWorstRunsInLab(answer, labFolder, output, interrupted);
   }
-  return answer.recommended === null ? EXIT_FAILED : EXIT_HELD;
+  return answer.recommended === null ? EXIT_FAILED : EXIT_OK;
 }

@@ -3,14 +3,14 @@
  */
 import { writeFileSync } from 'node:fs';
 import { type NameEntry, readLogFiles, readNamesFile } from '../../../input/logs/files.ts';
-import { type Imported, importLogs } from '../../../input/logs/importLogs.ts';
-import type { Edge, WindowWishes } from '../../../input/logs/window.ts';
+import { type ImportResult, importLogs } from '../../../input/logs/importLogs.ts';
+import type { WindowBoundary, WindowRequest } from '../../../input/logs/window.ts';
 import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
-import { suggestion } from '../../../util/parsing/nearest.ts';
+import { typoSuggestion } from '../../../util/parsing/nearest.ts';
 import type { Instant } from '../../../util/text/calendar.ts';
-import { summaryText } from '../../report/import/text.ts';
-import type { EdgeOption, ImportRequest } from '../arguments/importArguments.ts';
-import { type Output, printComplaint, printDiagnostics, printText } from '../printing.ts';
+import { importSummaryText } from '../../report/import/text.ts';
+import type { TimeBoundOption, ImportRequest } from '../arguments/importArguments.ts';
+import { type Output, printToStderr, printDiagnostics, printText } from '../printing.ts';
 import { UsageError } from '../usageError.ts';
 
 /** Runs the command and returns the exit status. Nothing is written until all input has been read. */
@@ -27,18 +27,18 @@ export function importCommand(request: ImportRequest, output: Output): number {
   const text = JSON.stringify(imported.document);
   if (request.out !== undefined) writeOutFile(request.out, `${text}\n`);
   if (request.json) printText(output, text);
-  else printText(output, summaryText(imported, outputHintLines(request)));
+  else printText(output, importSummaryText(imported, outputHintLines(request)));
   printDiagnostics(output, [...unusedNameWarnings(imported, request, nameEntries), ...imported.warnings]);
   if (request.verbose) {
     for (const { at, text: line } of imported.unrecognised)
-      printComplaint(output, `${at.file}:${at.line}: ${line}`);
+      printToStderr(output, `${at.file}:${at.line}: ${line}`);
   }
   return 0;
 }
 
-function timeWindowOf(request: ImportRequest, zoneMin: number): WindowWishes {
+function timeWindowOf(request: ImportRequest, zoneMin: number): WindowRequest {
   const atMs = (instant: Instant) => instant.localMs - (instant.zoneMin ?? zoneMin) * 60_000;
-  const boundOf = (option: EdgeOption | null = null): Edge | null =>
+  const boundOf = (option: TimeBoundOption | null = null): WindowBoundary | null =>
     option === null || 'afterZeroMs' in option ? option : { atMs: atMs(option.instant) };
   return {
     zeroMs: request.zero === undefined ? null : atMs(request.zero),
@@ -48,15 +48,15 @@ function timeWindowOf(request: ImportRequest, zoneMin: number): WindowWishes {
   };
 }
 
-function rejectUnknownOffsets({ unusedOffsets, names }: Imported): void {
+function rejectUnknownOffsets({ unusedOffsets, names }: ImportResult): void {
   const key = unusedOffsets[0];
   if (key === undefined) return;
-  const hint = suggestion(key, names.logs);
+  const hint = typoSuggestion(key, names.logs);
   throw new UsageError(`error: --offset ${key}: no log is called so${hint === '' ? '' : `; ${hint}`}`);
 }
 
 function unusedNameWarnings(
-  { names }: Imported,
+  { names }: ImportResult,
   { names: namesFile }: ImportRequest,
   nameEntries: readonly NameEntry[],
 ): Diagnostic[] {
@@ -68,7 +68,7 @@ function unusedNameWarnings(
       message: 'nothing in the logs is called so',
       found: key,
       expected: 'an address, host, id or log',
-      hint: suggestion(key, names.validKeys),
+      hint: typoSuggestion(key, names.validKeys),
     };
   });
 }

@@ -1,10 +1,10 @@
 /** `sentinelsim lab`: loads the target and serves the lab page for it. */
 
 import { prepare } from '../../../input/load/prepare.ts';
-import { documentExhibit, isRunDocument } from '../../lab/documentExhibit.ts';
+import { loadDocumentInput, isRunDocument } from '../../lab/documentExhibit.ts';
 import type { LabInput } from '../../lab/exhibit.ts';
 import { loadLesson } from '../../lab/lesson.ts';
-import { ownExhibit } from '../../lab/ownExhibit.ts';
+import { createLabInput } from '../../lab/ownExhibit.ts';
 import type { LabRequest } from '../arguments/labArguments.ts';
 import { type Output, printDiagnostics } from '../printing.ts';
 import { serveLab } from '../serveLab.ts';
@@ -29,7 +29,7 @@ export async function labCommand(
 
 /** Loads Markdown as a lesson and JSON as a run result. Any other target is loaded as `run` loads it. */
 function loadInput(target: string, request: LabRequest): LabInput {
-  if (isRunDocument(target)) return documentExhibit(target, request.seed ?? null);
+  if (isRunDocument(target)) return loadDocumentInput(target, request.seed ?? null);
   if (/\.md$/i.test(target)) return loadLesson(target, prepare);
-  return ownExhibit(prepare(target, request), request.seed ?? DEFAULT_SEED);
+  return createLabInput(prepare(target, request), request.seed ?? DEFAULT_SEED);
 }

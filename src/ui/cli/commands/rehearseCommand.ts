@@ -3,12 +3,12 @@ import { writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { rehearseInThread } from '../../../analysis/rehearse/inThread.ts';
 import { createPaint } from '../../../util/text/paint.ts';
-import { rehearsedPage } from '../../report/rehearse/html.ts';
-import { rehearsedJson } from '../../report/rehearse/json.ts';
-import { rehearsedMarkdown } from '../../report/rehearse/markdown.ts';
-import { rehearsedText } from '../../report/rehearse/text.ts';
+import { rehearsalHtml } from '../../report/rehearse/html.ts';
+import { rehearsalJson } from '../../report/rehearse/json.ts';
+import { rehearsalMarkdown } from '../../report/rehearse/markdown.ts';
+import { rehearsalText } from '../../report/rehearse/text.ts';
 import type { RehearseRequest } from '../arguments/rehearseArguments.ts';
-import { openFile } from '../outFiles.ts';
+import { openOutputFile } from '../outFiles.ts';
 import { type Output, printText } from '../printing.ts';
 
 /** Runs the command and returns the exit status. */
@@ -29,11 +29,11 @@ export async function rehearseCommand(request: RehearseRequest, output: Output):
     change,
     ...(hosts === undefined ? {} : { hosts }),
   };
-  const htmlFile = openFile('--html', request.html);
+  const htmlFile = openOutputFile('--html', request.html);
   const rehearsal = await rehearseInThread({ file, deployment, loadOptions: options, seed, scriptArgs: given });
-  if (htmlFile !== null) writeFileSync(htmlFile, rehearsedPage(rehearsal));
-  if (json) printText(output, rehearsedJson(rehearsal));
-  else if (md) printText(output, rehearsedMarkdown(rehearsal));
-  else printText(output, rehearsedText(rehearsal, quiet, createPaint(output.colour)));
+  if (htmlFile !== null) writeFileSync(htmlFile, rehearsalHtml(rehearsal));
+  if (json) printText(output, rehearsalJson(rehearsal));
+  else if (md) printText(output, rehearsalMarkdown(rehearsal));
+  else printText(output, rehearsalText(rehearsal, quiet, createPaint(output.colour)));
   return rehearsal.steps.some(({ verdict }) => verdict === 'wrong') ? 1 : 0;
 }

@@ -1,41 +1,41 @@
 /** `sentinelsim run`: simulates one or more seeds and prints the results. */
 import { closeSync, writeSync } from 'node:fs';
 import { forecastsOf } from '../../../analysis/clients/forecast.ts';
-import { slowNamesText } from '../../../analysis/clients/slowNames.ts';
+import { slowDnsWarning } from '../../../analysis/clients/slowNames.ts';
 import { evidenceOfRun } from '../../../analysis/explain/evidence.ts';
 import { explainRun, whyNoFailover } from '../../../analysis/explain/explain.ts';
 import type { NoFailover } from '../../../analysis/explain/explanation.ts';
-import { waitsInShort } from '../../../analysis/explain/waitFinding.ts';
-import { type LoadOptions, readingWords } from '../../../domain/deployment/loadOptions.ts';
+import { waitSummaries } from '../../../analysis/explain/waitFinding.ts';
+import { type LoadOptions, loadOptionsToArgs } from '../../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
-import { applicationsOf } from '../../../experiment/runner/applications.ts';
+import { selectApplications } from '../../../experiment/runner/applications.ts';
 import { prepare } from '../../../input/load/prepare.ts';
 import { type RunResult, simulate, simulateLazily } from '../../../simulation/run/simulate.ts';
-import { quoted } from '../../../util/text/shellCommand.ts';
-import { documentText, playedText } from '../../lab/played.ts';
-import { accountOf } from '../../report/run/account.ts';
-import { answersOf } from '../../report/run/answer.ts';
+import { shellQuote } from '../../../util/text/shellCommand.ts';
+import { runResultJson, embeddedScenarioJson } from '../../lab/played.ts';
+import { reportParagraphs } from '../../report/run/account.ts';
+import { headlinesOf } from '../../report/run/answer.ts';
 import {
-  failuresOf,
-  namedSeeds,
+  failedChecksOf,
+  notableSeeds,
   type RunSummary,
-  summaryOf,
-  summaryText,
+  summarizeRun,
+  runsSummaryText,
 } from '../../report/run/runsSummary.ts';
 import type { RunRequest } from '../arguments/arguments.ts';
-import { type Asked, askedApplications, clientWords } from '../arguments/deploymentOptions.ts';
-import { openFile } from '../outFiles.ts';
-import { playSeeds } from '../playSeeds.ts';
+import { type ClientOption, requestedApplications, clientArgs } from '../arguments/deploymentOptions.ts';
+import { openOutputFile } from '../outFiles.ts';
+import { runSeeds } from '../playSeeds.ts';
 import {
   type Output,
-  printComplaint,
+  printToStderr,
   printDiagnostics,
-  printPiece,
+  printChunk,
   printText,
   speedText,
 } from '../printing.ts';
 
-export const EXIT_HELD = 0;
+export const EXIT_OK = 0;
 export const EXIT_FAILED = 1;
 export const EXIT_INTERRUPTED = 130;
 
@@ -50,10 +50,10 @@ export async function runCommand(
   const prepared = prepare(request.target, { ...request, sentinelsOptional: true });
   if (request.trace !== undefined) {
     const { traceLines } = await import('../../../analysis/trace/trace.ts');
-    for (const line of traceLines(prepared, request.seed)) await printPiece(output, `${line}\n`);
-    return EXIT_HELD;
+    for (const line of traceLines(prepared, request.seed)) await printChunk(output, `${line}\n`);
+    return EXIT_OK;
   }
-  const file = openFile('--out', request.out);
+  const file = openOutputFile('--out', request.out);
   let outcome: RunOutcome;
   try {
     outcome =
@@ -65,8 +65,8 @@ export async function runCommand(
     if (!request.quiet) printDiagnostics(output, prepared.scenario.deployment.notes);
   }
   if (request.lab) {
-    const { showSeeds } = await import('../foundExhibits.ts');
-    await showSeeds(prepared, outcome.notableSeeds, labFolder, output, interrupted);
+    const { openSeedsInLab } = await import('../foundExhibits.ts');
+    await openSeedsInLab(prepared, outcome.notableSeeds, labFolder, output, interrupted);
   }
   return outcome.status;
 }
@@ -81,52 +81,52 @@ interface RunOutcome {
 
 /** Returns a shell command that reproduces one run. */
 export function replayCommand(
-  { target, ...options }: LoadOptions & Asked & { readonly target: string },
+  { target, ...options }: LoadOptions & ClientOption & { readonly target: string },
   seed: number,
 ): string {
   return [
     'sentinelsim',
     'run',
     target,
-    ...readingWords(options),
-    ...clientWords(options),
+    ...loadOptionsToArgs(options),
+    ...clientArgs(options),
     '--seed',
     String(seed),
   ]
-    .map(quoted)
+    .map(shellQuote)
     .join(' ');
 }
 
 function runOnce(request: RunRequest, prepared: PreparedRun, output: Output, file: number | null): number {
-  const requested = askedApplications(request, prepared);
+  const requested = requestedApplications(request, prepared);
   const startedAt = performance.now();
   const result = simulate(prepared, request.seed);
   const speed = speedText(result.simulatedMs, performance.now() - startedAt, '');
   const { document, tests } = result;
-  const text = file !== null || request.json ? documentText(document, playedText(prepared)) : '';
+  const text = file !== null || request.json ? runResultJson(document, embeddedScenarioJson(prepared)) : '';
   if (file !== null) writeSync(file, `${text}\n`);
-  const failures = failuresOf(document, tests);
+  const failures = failedChecksOf(document, tests);
   const replay = replayCommand(request, request.seed);
   if (request.json) printText(output, text);
   else if (!request.quiet) {
     const isReplaced = hasFailover(result);
     const { deployment } = prepared.scenario;
     const noFailover = isReplaced ? [] : noFailoverReasons(prepared, request.seed);
-    const slowNames = () => (isReplaced ? slowNamesText(deployment) : null);
-    const applications = () => forecastsOf(prepared, result, applicationsOf(requested, deployment));
+    const slowNames = () => (isReplaced ? slowDnsWarning(deployment) : null);
+    const applications = () => forecastsOf(prepared, result, selectApplications(requested, deployment));
     // For plain write-only clients the recorded errors already explain every wait.
     const isPlain = prepared.scenario.clients.every(({ library, task }) => !library && !task);
-    const waits = isPlain ? new Map() : waitsInShort(evidenceOfRun(prepared, request.seed));
+    const waits = isPlain ? new Map() : waitSummaries(evidenceOfRun(prepared, request.seed));
     const context = { deployment, tests, replay, speed, noFailover, waits, slowNames, applications };
     let separator = '';
-    for (const paragraph of accountOf(document, context, output)) {
+    for (const paragraph of reportParagraphs(document, context, output)) {
       printText(output, separator + paragraph);
       separator = '\n';
     }
   } else if (failures.length > 0) {
     printText(output, [...failures.map((text) => `✗ ${text}`), replay].join('\n'));
   }
-  return failures.length > 0 ? EXIT_FAILED : EXIT_HELD;
+  return failures.length > 0 ? EXIT_FAILED : EXIT_OK;
 }
 
 function noFailoverReasons(prepared: PreparedRun, seed: number): NoFailover[] {
@@ -156,12 +156,12 @@ interface RunTaskResult {
 }
 
 /** Returns a function that simulates one seed and summarizes the run. */
-export function told({ prepared, wantsJson }: RunTaskOptions): (seed: number) => RunTaskResult {
-  const scenarioJson = wantsJson ? playedText(prepared) : '';
+export function createRunTask({ prepared, wantsJson }: RunTaskOptions): (seed: number) => RunTaskResult {
+  const scenarioJson = wantsJson ? embeddedScenarioJson(prepared) : '';
   return (seed) => {
     const { document, tests, simulatedMs } = simulateLazily(prepared, seed);
-    const text = wantsJson ? documentText(document.toPlain(), scenarioJson) : null;
-    return { summary: summaryOf(document, tests), simulatedMs, text };
+    const text = wantsJson ? runResultJson(document.toPlain(), scenarioJson) : null;
+    return { summary: summarizeRun(document, tests), simulatedMs, text };
   };
 }
 
@@ -170,7 +170,7 @@ function describePermanentBlockers(prepared: PreparedRun, seed: number): string[
   const { document, tests } = simulate(prepared, seed);
   const reasons = whyNoFailover(explainRun(prepared, seed)).filter(({ lasting }) => lasting !== null);
   const blocked = tests.filter(({ name }) => reasons.some(({ master }) => master === name));
-  return answersOf(document, blocked, reasons);
+  return headlinesOf(document, blocked, reasons);
 }
 
 async function runMany(
@@ -182,26 +182,26 @@ async function runMany(
   interrupted: AbortSignal,
 ): Promise<RunOutcome> {
   const data = { prepared, wantsJson: request.json || file !== null };
-  const work = { name: 'run', data, perform: told };
+  const work = { name: 'run', data, perform: createRunTask };
   const runs: RunSummary[] = [];
   const startedAt = performance.now();
   let simulatedMs = 0;
-  if (request.json) await printPiece(output, '{"schema":"sentinelsim/runs/1","runs":[');
-  for await (const run of playSeeds(work, request, worker, output, interrupted)) {
+  if (request.json) await printChunk(output, '{"schema":"sentinelsim/runs/1","runs":[');
+  for await (const run of runSeeds(work, request, worker, output, interrupted)) {
     if (file !== null) writeSync(file, `${run.text}\n`);
-    if (request.json) await printPiece(output, `${runs.length === 0 ? '' : ','}${run.text}`);
+    if (request.json) await printChunk(output, `${runs.length === 0 ? '' : ','}${run.text}`);
     runs.push(run.summary);
     simulatedMs += run.simulatedMs;
   }
   const speed = speedText(simulatedMs, performance.now() - startedAt, '');
-  if (request.json) await printPiece(output, ']}\n');
+  if (request.json) await printChunk(output, ']}\n');
   else printSummary(request, prepared, output, runs, speed);
   if (interrupted.aborted) {
-    printComplaint(output, `interrupted after ${runs.length} of ${request.runs} runs`);
+    printToStderr(output, `interrupted after ${runs.length} of ${request.runs} runs`);
     return { status: EXIT_INTERRUPTED, notableSeeds: new Map() };
   }
-  const status = runs.some((run) => run.failed.length > 0) ? EXIT_FAILED : EXIT_HELD;
-  return { status, notableSeeds: namedSeeds(runs) };
+  const status = runs.some((run) => run.failed.length > 0) ? EXIT_FAILED : EXIT_OK;
+  return { status, notableSeeds: notableSeeds(runs) };
 }
 
 function printSummary(
@@ -225,5 +225,5 @@ function printSummary(
     replay: (seed: number) => replayCommand(request, seed),
     speed,
   };
-  printText(output, summaryText(shown, context, { colour: output.colour }));
+  printText(output, runsSummaryText(shown, context, { colour: output.colour }));
 }

@@ -3,32 +3,32 @@
  * merge.
  */
 import { join } from 'node:path';
-import { jobsOf, jobsOfPart, type Part, playPart, runsOfJobs } from '../../../analysis/study/parts.ts';
+import { fixedJobsOf, jobsOfShard, type Shard, runShard, countRuns } from '../../../analysis/study/parts.ts';
 import type { Study } from '../../../analysis/study/study.ts';
-import { count } from '../../../util/text/numbers.ts';
+import { pluralize } from '../../../util/text/numbers.ts';
 import type { ExploreRequest } from '../arguments/exploreArguments.ts';
-import { openPlayer } from '../players.ts';
+import { openExecutor } from '../players.ts';
 import { type Output, printText, startProgress } from '../printing.ts';
-import { EXIT_HELD, EXIT_INTERRUPTED } from './runCommand.ts';
+import { EXIT_OK, EXIT_INTERRUPTED } from './runCommand.ts';
 
 export async function shardCommand(
   study: Study,
-  part: Part,
+  part: Shard,
   request: ExploreRequest,
   worker: URL,
   output: Output,
   stop: AbortSignal,
 ): Promise<number> {
   const name = `part-${part.part}-of-${part.of}.jsonl`;
-  const jobs = jobsOfPart(jobsOf(study), part);
-  const executor = await openPlayer(study, request, name, worker, output, stop);
-  const progress = startProgress(output, runsOfJobs(jobs));
+  const jobs = jobsOfShard(fixedJobsOf(study), part);
+  const executor = await openExecutor(study, request, name, worker, output, stop);
+  const progress = startProgress(output, countRuns(jobs));
   try {
-    const runs = await playPart(jobs, executor, stop, progress.update);
+    const runs = await runShard(jobs, executor, stop, progress.update);
     progress.clear();
-    printText(output, `${join(request.out, name)}: ${count(runs, 'run')}, part ${part.part} of ${part.of}`);
+    printText(output, `${join(request.out, name)}: ${pluralize(runs, 'run')}, part ${part.part} of ${part.of}`);
   } finally {
     await executor.close();
   }
-  return stop.aborted ? EXIT_INTERRUPTED : EXIT_HELD;
+  return stop.aborted ? EXIT_INTERRUPTED : EXIT_OK;
 }

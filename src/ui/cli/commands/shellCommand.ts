@@ -8,17 +8,17 @@ import { createInterface, type Interface } from 'node:readline';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { DockerHost } from '../../../experiment/host/dockerHost.ts';
 import { openHost } from '../../../experiment/host/openHost.ts';
-import { counterexampleText, type Origin } from '../../../input/load/counterexampleFile.ts';
+import { counterexampleText, type CounterexampleOrigin } from '../../../input/load/counterexampleFile.ts';
 import { prepare } from '../../../input/load/prepare.ts';
-import { count } from '../../../util/text/numbers.ts';
+import { pluralize } from '../../../util/text/numbers.ts';
 import { createPaint } from '../../../util/text/paint.ts';
-import { quoted } from '../../../util/text/shellCommand.ts';
+import { shellQuote } from '../../../util/text/shellCommand.ts';
 import { completionsOf } from '../../shell/completion.ts';
 import { Drill, LABEL_WIDTH } from '../../shell/drill.ts';
-import { OWN_COMMANDS } from '../../shell/ownCommands.ts';
+import { BUILTIN_COMMANDS } from '../../shell/ownCommands.ts';
 import { Session } from '../../shell/session.ts';
 import type { ShellRequest } from '../arguments/shellArguments.ts';
-import { type Output, printPiece } from '../printing.ts';
+import { type Output, printChunk } from '../printing.ts';
 
 const DEFAULT_SEED = 1;
 const DRILL_SEED_RANGE = 1_000_000;
@@ -38,10 +38,10 @@ export async function shellCommand(
     seed,
     paint: createPaint(output.colour),
     save: (host, file) => saveSession(host, prepared, file, seed),
-    commands: OWN_COMMANDS,
+    commands: BUILTIN_COMMANDS,
     ...(drill === null ? {} : { drill }),
   });
-  await printPiece(output, greeting(session, drill !== null));
+  await printChunk(output, greeting(session, drill !== null));
   const lines = createInterface({
     input,
     ...(isTerminal
@@ -55,9 +55,9 @@ export async function shellCommand(
   lines.close();
   if (drill !== null) {
     const reproduceCommand = ['sentinelsim', 'shell', target, '--drill', '--seed', `${seed}`]
-      .map(quoted)
+      .map(shellQuote)
       .join(' ');
-    await printPiece(
+    await printChunk(
       output,
       `\n${drill.debrief(session)}${'again'.padEnd(LABEL_WIDTH)}${reproduceCommand}\n`,
     );
@@ -67,7 +67,7 @@ export async function shellCommand(
 
 function greeting({ host }: Session, isDrill: boolean): string {
   const { name, redis, sentinels } = host.runtime.deployment;
-  const heading = `${name}: ${count(redis.length, 'server')} and ${count(sentinels.length, 'Sentinel')}, simulated`;
+  const heading = `${name}: ${pluralize(redis.length, 'server')} and ${pluralize(sentinels.length, 'Sentinel')}, simulated`;
   const instructions = isDrill
     ? 'Something is wrong. Find it and mend it: the clock runs while you think. exit gives up.'
     : 'Type docker, docker compose or redis-cli; help lists the rest. Time passes only as long as commands take.';
@@ -97,7 +97,7 @@ async function runInteractive(
   showPrompt();
   for await (const line of lines) {
     if (drill !== null) session.advance(Math.round((performance.now() - promptedAtMs) * 1000));
-    await printPiece(output, await session.enter(line));
+    await printChunk(output, await session.enter(line));
     if (session.hasExited || drill?.isResolved(session) === true) return;
     showPrompt();
   }
@@ -112,8 +112,8 @@ async function runPiped(
   output: Output,
 ): Promise<void> {
   for await (const line of lines) {
-    await printPiece(output, `${session.prompt}${line}\n`);
-    await printPiece(output, await session.enter(line));
+    await printChunk(output, `${session.prompt}${line}\n`);
+    await printChunk(output, await session.enter(line));
     if (session.hasExited || drill?.isResolved(session) === true) return;
   }
 }
@@ -121,10 +121,10 @@ async function runPiped(
 function saveSession({ runtime }: DockerHost, prepared: PreparedRun, file: string, seed: number): string {
   const { simulation } = runtime;
   const { path, isDeployment, reading } = prepared;
-  const origin: Origin = isDeployment
+  const origin: CounterexampleOrigin = isDeployment
     ? { kind: 'deployment', path, ...(reading === undefined ? {} : { reading }) }
     : { kind: 'scenario', path, source: readFileSync(path, 'utf8') };
-  const reproduceCommand = ['sentinelsim', 'run', file, '--seed', `${seed}`].map(quoted).join(' ');
+  const reproduceCommand = ['sentinelsim', 'run', file, '--seed', `${seed}`].map(shellQuote).join(' ');
   const scenario = { ...simulation.prepared.scenario, durationUs: Math.ceil(simulation.nowUs) };
   const about = 'typed by hand in sentinelsim shell';
   const text = counterexampleText(scenario, origin, dirname(resolve(file)), {

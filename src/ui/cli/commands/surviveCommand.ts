@@ -1,20 +1,20 @@
 /** `sentinelsim survive`: simulates every single and double failure and prints the results. */
 import { writeFileSync } from 'node:fs';
-import { reportSilent } from '../../../analysis/study/plan.ts';
-import { groundsOf, lossesOf } from '../../../analysis/survive/losses.ts';
-import { playing, sceneOf } from '../../../analysis/survive/playing.ts';
+import { reportUnwritable } from '../../../analysis/study/plan.ts';
+import { topologiesOf, enumerateFailures } from '../../../analysis/survive/losses.ts';
+import { createSurviveTaskHandler, survivalScenarioOf } from '../../../analysis/survive/playing.ts';
 import { survive } from '../../../analysis/survive/survive.ts';
 import { Workers } from '../../../experiment/pool/workers.ts';
 import { prepare } from '../../../input/load/prepare.ts';
-import { type Problems, startOf, throwErrors } from '../../../util/parsing/problems.ts';
+import { type Problems, fileStart, throwIfErrors } from '../../../util/parsing/problems.ts';
 import { createPaint } from '../../../util/text/paint.ts';
 import { surviveJson } from '../../report/survive/json.ts';
 import { survivePage } from '../../report/survive/page.ts';
 import { surviveText } from '../../report/survive/text.ts';
 import type { SurviveRequest } from '../arguments/surviveArguments.ts';
-import { openFile } from '../outFiles.ts';
-import { type Output, printComplaint, printRemarks, printText, startProgress } from '../printing.ts';
-import { EXIT_FAILED, EXIT_HELD, EXIT_INTERRUPTED } from './runCommand.ts';
+import { openOutputFile } from '../outFiles.ts';
+import { type Output, printToStderr, printConfigWarnings, printText, startProgress } from '../printing.ts';
+import { EXIT_FAILED, EXIT_OK, EXIT_INTERRUPTED } from './runCommand.ts';
 
 /**
  * Runs the command and returns the exit status. If interrupted it prints no table, because a partial one
@@ -28,17 +28,17 @@ export async function surviveCommand(
 ): Promise<number> {
   const prepared = prepare(request.target, request);
   const { scenario } = prepared;
-  const grounds = groundsOf(scenario.deployment);
+  const grounds = topologiesOf(scenario.deployment);
   const problems: Problems = [];
   const { name } = scenario.deployment;
   for (const ground of grounds)
-    reportSilent({ name, scenario: sceneOf(ground, scenario) }, startOf(request.target), problems);
-  throwErrors(problems);
+    reportUnwritable({ name, scenario: survivalScenarioOf(ground, scenario) }, fileStart(request.target), problems);
+  throwIfErrors(problems);
 
   const { seed, runs, json } = request;
-  const htmlFile = openFile('--html', request.html);
-  const workers = new Workers(playing(), { name: 'survive', data: null }, worker);
-  const bar = startProgress(output, runs * grounds.reduce((sum, ground) => sum + lossesOf(ground).length, 0));
+  const htmlFile = openOutputFile('--html', request.html);
+  const workers = new Workers(createSurviveTaskHandler(), { name: 'survive', data: null }, worker);
+  const bar = startProgress(output, runs * grounds.reduce((sum, ground) => sum + enumerateFailures(ground).length, 0));
   let done = 0;
   const progress = (finishedRuns: number) => {
     done += finishedRuns;
@@ -51,11 +51,11 @@ export async function surviveCommand(
     },
   );
   if (interrupted.aborted) {
-    printComplaint(output, 'interrupted before every loss was played: --runs 5 is quicker');
+    printToStderr(output, 'interrupted before every loss was played: --runs 5 is quicker');
     return EXIT_INTERRUPTED;
   }
   if (htmlFile !== null) writeFileSync(htmlFile, survivePage(survivals));
   printText(output, json ? surviveJson(survivals) : surviveText(survivals, createPaint(output.colour)));
-  if (!json) printRemarks(output, scenario.deployment.notes, request.target);
-  return survivals.every(({ one }) => one.survived === one.all) ? EXIT_HELD : EXIT_FAILED;
+  if (!json) printConfigWarnings(output, scenario.deployment.notes, request.target);
+  return survivals.every(({ one }) => one.survived === one.all) ? EXIT_OK : EXIT_FAILED;
 }

@@ -4,30 +4,30 @@ import { closeSync, writeSync } from 'node:fs';
 import { catalogue } from '../../../../properties/catalogue.ts';
 import { type SavedCounterexample, saveCounterexamples } from '../../../analysis/test/counterexamples.ts';
 import type { SearchPlan } from '../../../analysis/test/plan.ts';
-import { type Search, search } from '../../../analysis/test/search.ts';
-import { readingWords } from '../../../domain/deployment/loadOptions.ts';
-import { runsOfSingleFaults } from '../../../experiment/faults/singleFaults.ts';
+import { type SearchSummary, search } from '../../../analysis/test/search.ts';
+import { loadOptionsToArgs } from '../../../domain/deployment/loadOptions.ts';
+import { countSingleFaultRuns } from '../../../experiment/faults/singleFaults.ts';
 import { prepare } from '../../../input/load/prepare.ts';
-import { count } from '../../../util/text/numbers.ts';
+import { pluralize } from '../../../util/text/numbers.ts';
 import { createPaint } from '../../../util/text/paint.ts';
-import { aboutProperty } from '../../report/test/aboutProperty.ts';
-import { answersText } from '../../report/test/answersText.ts';
+import { describeProperty } from '../../report/test/aboutProperty.ts';
+import { deploymentReportText } from '../../report/test/answersText.ts';
 import { counterexampleLines } from '../../report/test/counterexampleBlock.ts';
-import { annotations, searchJson, searchJunit } from '../../report/test/testOutputs.ts';
-import { paceText, searchText } from '../../report/test/testReport.ts';
-import { clientWords } from '../arguments/deploymentOptions.ts';
-import { MOST_RUNS } from '../arguments/numbers.ts';
+import { searchAnnotations, searchJson, searchJunit } from '../../report/test/testOutputs.ts';
+import { speedText, searchReportText } from '../../report/test/testReport.ts';
+import { clientArgs } from '../arguments/deploymentOptions.ts';
+import { MAX_RUNS } from '../arguments/numbers.ts';
 import type { TestRequest } from '../arguments/testArguments.ts';
-import { judgeLaws } from '../judgeLaws.ts';
-import { checkFolder, openFile } from '../outFiles.ts';
-import { type Output, printComplaint, printRemarks, printText, startProgress } from '../printing.ts';
-import { catalogued, planOf } from '../testPlan.ts';
-import { EXIT_FAILED, EXIT_HELD, EXIT_INTERRUPTED } from './runCommand.ts';
+import { evaluateProperties } from '../judgeLaws.ts';
+import { assertWritableFolder, openOutputFile } from '../outFiles.ts';
+import { type Output, printToStderr, printConfigWarnings, printText, startProgress } from '../printing.ts';
+import { findCatalogueProperty, buildSearchPlan } from '../testPlan.ts';
+import { EXIT_FAILED, EXIT_OK, EXIT_INTERRUPTED } from './runCommand.ts';
 
 const DEFAULT_RUNS = 200;
 
 function defaultRunCount({ space }: SearchPlan): number {
-  return space.kind === 'single' ? runsOfSingleFaults(space.base.scenario.deployment) : DEFAULT_RUNS;
+  return space.kind === 'single' ? countSingleFaultRuns(space.base.scenario.deployment) : DEFAULT_RUNS;
 }
 
 /** Runs the command and returns the exit status. `interrupted` stops the search early. */
@@ -39,38 +39,38 @@ export async function testCommand(
   interrupted: AbortSignal,
 ): Promise<number> {
   if (request.about) {
-    for (const name of request.property) printText(output, aboutProperty(catalogued(name)));
-    return EXIT_HELD;
+    for (const name of request.property) printText(output, describeProperty(findCatalogueProperty(name)));
+    return EXIT_OK;
   }
   const base = prepare(request.target, request);
-  const plan = planOf(request, base);
-  checkFolder('--out', request.out);
-  const junit = openFile('--junit', request.junit);
+  const plan = buildSearchPlan(request, base);
+  assertWritableFolder('--out', request.out);
+  const junit = openOutputFile('--junit', request.junit);
   // Print warnings first, so that the last line of output is the command that reproduces a failure.
-  if (!request.quiet) printRemarks(output, base.scenario.deployment.notes, request.target);
+  if (!request.quiet) printConfigWarnings(output, base.scenario.deployment.notes, request.target);
   try {
     const { time: timeMs = null, workers: processes = null } = request;
-    const runs = request.runs ?? (timeMs === null ? defaultRunCount(plan) : MOST_RUNS);
+    const runs = request.runs ?? (timeMs === null ? defaultRunCount(plan) : MAX_RUNS);
     const progress = startProgress(output, runs, request.runs === undefined ? timeMs : null);
     const extent = {
       runs,
       timeMs,
       processes,
       worker,
-      evaluateProperties: judgeLaws,
+      evaluateProperties,
       progress: request.quiet ? () => {} : progress.update,
     };
     const result = await search(plan, extent, interrupted).finally(progress.clear);
     const saved = saveCounterexamples(result.findings, plan, request.out);
     if (junit !== null) writeSync(junit, searchJunit(result, saved, request.target));
     if (process.env.GITHUB_ACTIONS === 'true') {
-      for (const line of annotations(result, saved)) printComplaint(output, line);
+      for (const line of searchAnnotations(result, saved)) printToStderr(output, line);
     }
-    if (result.interrupted) printComplaint(output, `interrupted after ${count(result.runs, 'run')}`);
+    if (result.interrupted) printToStderr(output, `interrupted after ${pluralize(result.runs, 'run')}`);
     print(request, plan, result, saved, output);
     if (request.lab) {
-      const { showFound } = await import('../foundExhibits.ts');
-      await showFound(saved, result.findings, plan, labFolder, output, interrupted);
+      const { openFindingsInLab } = await import('../foundExhibits.ts');
+      await openFindingsInLab(saved, result.findings, plan, labFolder, output, interrupted);
     }
     return statusOf(result);
   } finally {
@@ -81,7 +81,7 @@ export async function testCommand(
 function print(
   request: TestRequest,
   plan: SearchPlan,
-  result: Search,
+  result: SearchSummary,
   saved: readonly SavedCounterexample[],
   output: Output,
 ): void {
@@ -89,14 +89,14 @@ function print(
   const paint = createPaint(output.colour);
   if (request.json) {
     printText(output, searchJson(result, saved, target, seed));
-    printComplaint(output, paceText(result));
+    printToStderr(output, speedText(result));
   } else if (request.quiet) {
     for (const each of saved.filter(({ finding }) => finding.verdict === 'falsified')) {
       printText(output, counterexampleLines(each, seed, paint).join('\n'));
     }
   } else {
     if (plan.questions.length > 0) {
-      printText(output, answersText(result, saved, plan, paint));
+      printText(output, deploymentReportText(result, saved, plan, paint));
       return;
     }
     const about = aboutText(request, plan, result);
@@ -107,14 +107,14 @@ function print(
       next: continueCommandArgs(request, result),
       unasked: skippedProperties(request, plan),
     };
-    printText(output, searchText(result, saved, context, paint));
+    printText(output, searchReportText(result, saved, context, paint));
   }
 }
 
-function aboutText({ seed }: TestRequest, { space }: SearchPlan, { runs }: Search): string {
+function aboutText({ seed }: TestRequest, { space }: SearchPlan, { runs }: SearchSummary): string {
   const faults = space.kind === 'around' && space.kinds.length === 0 ? 'without' : 'with';
   const seeds = runs === 0 ? '' : runs === 1 ? `, seed ${seed}` : `, seeds ${seed} to ${seed + runs - 1}`;
-  return `${count(runs, 'run')} ${faults} random faults${seeds}`;
+  return `${pluralize(runs, 'run')} ${faults} random faults${seeds}`;
 }
 
 /**
@@ -127,13 +127,13 @@ function skippedProperties(request: TestRequest, { properties }: SearchPlan): st
 }
 
 /** Returns a command that continues the search on the next seeds for one minute. */
-function continueCommandArgs(request: TestRequest, result: Search): string[] {
+function continueCommandArgs(request: TestRequest, result: SearchSummary): string[] {
   return [
     'sentinelsim',
     'test',
     request.target,
-    ...readingWords(request),
-    ...clientWords(request),
+    ...loadOptionsToArgs(request),
+    ...clientArgs(request),
     ...(request.laws ? ['--laws'] : []),
     ...request.property.flatMap((name) => ['--property', name]),
     ...request.require.flatMap((text) => ['--require', text]),
@@ -146,7 +146,7 @@ function continueCommandArgs(request: TestRequest, result: Search): string[] {
   ];
 }
 
-function statusOf(result: Search): number {
+function statusOf(result: SearchSummary): number {
   if (result.interrupted) return EXIT_INTERRUPTED;
-  return result.findings.some(({ verdict }) => verdict === 'falsified') ? EXIT_FAILED : EXIT_HELD;
+  return result.findings.some(({ verdict }) => verdict === 'falsified') ? EXIT_FAILED : EXIT_OK;
 }

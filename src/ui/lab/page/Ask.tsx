@@ -2,47 +2,47 @@
  * The page header: title, introduction with editable parameters, quiz, and the effect of the user's changes.
  */
 import type { JSX } from 'preact';
-import { span } from '../../../util/text/numbers.ts';
-import { changeWords } from '../changes.ts';
-import { DIALS, type DialName, isDial } from '../dials.ts';
+import { formatMs } from '../../../util/text/numbers.ts';
+import { describeChange } from '../changes.ts';
+import { PARAMETERS, type ParameterName, isParameterName } from '../dials.ts';
 import type { Prediction } from '../exhibit.ts';
-import { longestWait } from '../verdict.ts';
-import { play } from './clock.ts';
-import { openDialMenu, openKeepMenu, openList } from './menus.tsx';
-import { called } from './names.ts';
+import { detectionOutageOf } from '../verdict.ts';
+import { setPlaying } from './clock.ts';
+import { openParameterMenu, openExportMenu, openInputList } from './menus.tsx';
+import { shortenNames } from './names.ts';
 import {
   changes,
-  exhibit,
-  guess,
-  isTold,
-  listed,
-  listedKind,
+  labInput,
+  quizChoice,
+  isRecorded,
+  inputList,
+  inputListKind,
   notice,
-  original,
+  originalView,
   prepared,
   seed,
   showsOriginal,
-  trouble,
+  errorMessage,
   undo,
-  verdict,
+  outcomeChange,
 } from './theatre.ts';
 
-export function Ask(): JSX.Element {
-  const input = exhibit.value;
-  const listIndex = listed.value.findIndex(({ title }) => title === input?.title);
+export function Header(): JSX.Element {
+  const input = labInput.value;
+  const listIndex = inputList.value.findIndex(({ title }) => title === input?.title);
   return (
     <header>
       <div class="crumb">
-        {listed.value.length > 0 && (
+        {inputList.value.length > 0 && (
           <button
             type="button"
             id="list"
             aria-haspopup="dialog"
-            onClick={(event) => openList(event.currentTarget)}
+            onClick={(event) => openInputList(event.currentTarget)}
           >
             {listIndex < 0
-              ? `${listedKind.value}s`
-              : `${listedKind.value} ${listIndex + 1} of ${listed.value.length}`}{' '}
+              ? `${inputListKind.value}s`
+              : `${inputListKind.value} ${listIndex + 1} of ${inputList.value.length}`}{' '}
             <span aria-hidden="true">▾</span>
           </button>
         )}
@@ -51,16 +51,16 @@ export function Ask(): JSX.Element {
             type="button"
             id="keep"
             aria-haspopup="dialog"
-            onClick={(event) => openKeepMenu(event.currentTarget)}
+            onClick={(event) => openExportMenu(event.currentTarget)}
           >
-            {isTold.value ? 'This run' : `Seed ${seed.value}`} <span aria-hidden="true">▾</span>
+            {isRecorded.value ? 'This run' : `Seed ${seed.value}`} <span aria-hidden="true">▾</span>
           </button>
         )}
       </div>
-      <h1 tabIndex={-1}>{called.value(input?.title ?? 'sentinelsim lab')}</h1>
+      <h1 tabIndex={-1}>{shortenNames.value(input?.title ?? 'sentinelsim lab')}</h1>
       {input !== null && (
         <p class="ask">
-          <TextWithParameters text={called.value(input.ask)} />
+          <TextWithParameters text={shortenNames.value(input.ask)} />
         </p>
       )}
       {input?.prediction != null && <Quiz prediction={input.prediction} />}
@@ -75,14 +75,14 @@ function TextWithParameters({ text }: { readonly text: string }): JSX.Element {
   return (
     <>
       {pieces.map((piece, index) =>
-        index % 2 === 0 || !isDial(piece) ? piece : <ParameterButton key={piece} name={piece} />,
+        index % 2 === 0 || !isParameterName(piece) ? piece : <ParameterButton key={piece} name={piece} />,
       )}
     </>
   );
 }
 
-function ParameterButton({ name }: { readonly name: DialName }): JSX.Element | null {
-  const { label, read, text } = DIALS[name];
+function ParameterButton({ name }: { readonly name: ParameterName }): JSX.Element | null {
+  const { label, read, text } = PARAMETERS[name];
   const value = read(prepared.value!.scenario);
   if (value === null) return null;
   const isChanged = changes.value.some((each) => each.kind === 'value' && each.dial === name);
@@ -93,7 +93,7 @@ function ParameterButton({ name }: { readonly name: DialName }): JSX.Element | n
       data-dial={name}
       data-changed={isChanged ? '' : undefined}
       aria-label={`${label}: ${text(value)}. Change it`}
-      onClick={(event) => openDialMenu(name, event.currentTarget)}
+      onClick={(event) => openParameterMenu(name, event.currentTarget)}
     >
       {text(value)}
     </button>
@@ -105,9 +105,9 @@ function ParameterButton({ name }: { readonly name: DialName }): JSX.Element | n
  * readers announce it.
  */
 function Quiz({ prediction: { choices, answer } }: { readonly prediction: Prediction }): JSX.Element {
-  const chosen = guess.value;
+  const chosen = quizChoice.value;
   // The explanation applies only to the lesson's original seed and settings.
-  const isUnchanged = changes.value.length === 0 && seed.value === exhibit.value!.seed;
+  const isUnchanged = changes.value.length === 0 && seed.value === labInput.value!.seed;
   if (chosen !== null)
     return (
       <p class="guess" tabIndex={-1} ref={(answer) => answer?.focus()}>
@@ -126,8 +126,8 @@ function Quiz({ prediction: { choices, answer } }: { readonly prediction: Predic
           type="button"
           key={text}
           onClick={() => {
-            guess.value = index;
-            play(true);
+            quizChoice.value = index;
+            setPlaying(true);
           }}
         >
           {text}
@@ -145,17 +145,17 @@ const HINT =
  * are not.
  */
 function StatusLine(): JSX.Element {
-  const isCompared = trouble.value === '' && verdict.value !== null;
+  const isCompared = errorMessage.value === '' && outcomeChange.value !== null;
   // A multi-line error is shown in place of the diagram instead.
-  const isShort = !trouble.value.includes('\n');
+  const isShort = !errorMessage.value.includes('\n');
   return (
     <div class="verdict">
       <span
         aria-live="polite"
         aria-atomic="true"
-        class={isShort && trouble.value !== '' ? 'trouble' : undefined}
+        class={isShort && errorMessage.value !== '' ? 'trouble' : undefined}
       >
-        {isShort && (trouble.value || (isCompared ? <Comparison /> : <Hint />))}
+        {isShort && (errorMessage.value || (isCompared ? <Comparison /> : <Hint />))}
       </span>
       {isCompared && (
         <>
@@ -179,27 +179,27 @@ function StatusLine(): JSX.Element {
 
 /** Shows the write downtime, unless that would give away the quiz answer, and a usage hint or notice. */
 function Hint(): JSX.Element {
-  const isQuizOpen = exhibit.value?.prediction != null && guess.value === null;
-  const outage = isQuizOpen || original.value === null ? null : longestWait(original.value);
+  const isQuizOpen = labInput.value?.prediction != null && quizChoice.value === null;
+  const outage = isQuizOpen || originalView.value === null ? null : detectionOutageOf(originalView.value);
   return (
     <>
       {outage !== null && (
         <>
-          <b>No write for {span(outage.ms)}</b>: it takes {span(outage.silentMs)} until a Sentinel gives up on{' '}
-          {called.value(outage.master)}.{' '}
+          <b>No write for {formatMs(outage.ms)}</b>: it takes {formatMs(outage.silentMs)} until a Sentinel gives up on{' '}
+          {shortenNames.value(outage.master)}.{' '}
         </>
       )}
-      <span class="muted wide">{notice.value || (isTold.value ? '' : HINT)}</span>
+      <span class="muted wide">{notice.value || (isRecorded.value ? '' : HINT)}</span>
     </>
   );
 }
 
 function Comparison(): JSX.Element {
-  const { now, before } = verdict.value!;
+  const { now, before } = outcomeChange.value!;
   return (
     <>
       <span class="muted wide">
-        {called.value(changes.value.map((each) => changeWords(each)).join(', '))}:{' '}
+        {shortenNames.value(changes.value.map((each) => describeChange(each)).join(', '))}:{' '}
       </span>
       <b>{now === '' ? 'Clients notice no difference' : now}</b>
       {now !== '' && <span class="muted"> instead of {before}</span>}

@@ -1,7 +1,7 @@
 /** The playback toolbar: play and step buttons, current time, speed, and time axis mode. */
 import type { JSX } from 'preact';
-import { moment } from '../../../util/text/numbers.ts';
-import { isPlaying, isStretched, now, PACES, type Pace, pace, play, rate, step } from './clock.ts';
+import { formatTime } from '../../../util/text/numbers.ts';
+import { isPlaying, isStretched, now, SPEEDS, type Speed, speed, setPlaying, playbackRate, stepBy } from './clock.ts';
 
 const ICONS = {
   previous: 'M4 3h2v12H4zM15 3v12L7 9z',
@@ -18,46 +18,46 @@ function Icon({ name }: { readonly name: keyof typeof ICONS }): JSX.Element {
   );
 }
 
-const speedLabel = (each: Pace) => (each === 'auto' ? 'Auto' : `${each}×`);
+const speedLabel = (each: Speed) => (each === 'auto' ? 'Auto' : `${each}×`);
 
 function rateText(value: number): string {
   const digits = value < 0.0095 ? 3 : value < 0.095 ? 2 : value < 9.5 ? 1 : 0;
   return `at ${value.toFixed(digits)}×`;
 }
 
-function selectSpeed(each: Pace): void {
+function selectSpeed(each: Speed): void {
   const isSingleButton = innerWidth <= 800;
-  pace.value = isSingleButton ? PACES[(PACES.indexOf(each) + 1) % PACES.length]! : each;
+  speed.value = isSingleButton ? SPEEDS[(SPEEDS.indexOf(each) + 1) % SPEEDS.length]! : each;
 }
 
-export function Controls(): JSX.Element {
+export function PlaybackControls(): JSX.Element {
   const isOn = isPlaying.value;
   return (
     <div class="bar">
       <div class="group">
-        <button type="button" class="icon" aria-label="Previous event" onClick={() => step(-1)}>
+        <button type="button" class="icon" aria-label="Previous event" onClick={() => stepBy(-1)}>
           <Icon name="previous" />
         </button>
         <button
           type="button"
           class="icon play"
           aria-label={isOn ? 'Pause' : 'Play'}
-          onClick={() => play(!isOn)}
+          onClick={() => setPlaying(!isOn)}
         >
           <Icon name={isOn ? 'pause' : 'play'} />
         </button>
-        <button type="button" class="icon" aria-label="Next event" onClick={() => step(1)}>
+        <button type="button" class="icon" aria-label="Next event" onClick={() => stepBy(1)}>
           <Icon name="next" />
         </button>
       </div>
-      <div class="time">{moment(now.value).replace('-', '−')}</div>
-      <span class="rate wide">{pace.value === 'auto' ? rateText(rate.value) : ''}</span>
+      <div class="time">{formatTime(now.value).replace('-', '−')}</div>
+      <span class="rate wide">{speed.value === 'auto' ? rateText(playbackRate.value) : ''}</span>
       <fieldset class="choice" aria-label="Pace">
-        {PACES.map((each) => (
+        {SPEEDS.map((each) => (
           <button
             type="button"
             key={each}
-            aria-pressed={each === pace.value}
+            aria-pressed={each === speed.value}
             title={
               each === 'auto' ? 'Slow where much happens, fast where nothing does' : `${each} times real time`
             }

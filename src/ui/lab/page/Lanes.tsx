@@ -2,15 +2,15 @@
 import { effect, signal, useComputed } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { moment } from '../../../util/text/numbers.ts';
-import { subjectAt } from '../sights.ts';
-import { beats, byEvents, fromEvents, isStretched, now, seek, view, zoom } from './clock.ts';
-import { type Lane, lanesOf, marksOf, type Span } from './lanes.ts';
-import { called } from './names.ts';
-import { clock } from './Story.tsx';
-import { altered, endAt, isTold, original, showing, startAt } from './theatre.ts';
-import { isLarge, size } from './theme.ts';
-import { toldLanes } from './toldLanes.ts';
+import { formatTime } from '../../../util/text/numbers.ts';
+import { focusedMasterAt } from '../sights.ts';
+import { narrationSteps, toAutoScreen, fromAutoScreen, isStretched, now, seek, visibleRange, zoom } from './clock.ts';
+import { type Lane, lanesOf, actionMarkersOf, type Span } from './lanes.ts';
+import { shortenNames } from './names.ts';
+import { formatSeconds } from './Story.tsx';
+import { changedView, endAt, isRecorded, originalView, shownView, startAt } from './theatre.ts';
+import { isPresentationMode, uiScale } from './theme.ts';
+import { recordedLanes } from './toldLanes.ts';
 
 /** Width of the timeline in SVG units, which equal pixels except in full-screen mode. */
 const width = signal(1200);
@@ -37,8 +37,8 @@ function axisOf(
 ): Axis {
   const left = isPhone ? 0 : 140;
   const right = pixels - RIGHT_MARGIN;
-  const toAxis = stretched ? byEvents : (t: number) => t;
-  const fromAxis = stretched ? fromEvents : (t: number) => t;
+  const toAxis = stretched ? toAutoScreen : (t: number) => t;
+  const fromAxis = stretched ? fromAutoScreen : (t: number) => t;
   const [a, b] = [toAxis(from), toAxis(to)];
   const x = (t: number) => left + ((toAxis(t) - a) / (b - a || 1)) * (right - left);
   return {
@@ -60,13 +60,13 @@ const HEIGHTS: Readonly<Record<Lane['kind'], readonly [number, number]>> = {
 };
 const PHONE_HEIGHTS: typeof HEIGHTS = { master: [16, 4], opinion: [8, 4], writes: [13, 5], phases: [0, 0] };
 
-export function Lanes(): JSX.Element {
+export function Timeline(): JSX.Element {
   const container = useRef<HTMLDivElement>(null);
   const xOf = ({ clientX }: MouseEvent) =>
-    (clientX - container.current!.getBoundingClientRect().left) / size.peek();
+    (clientX - container.current!.getBoundingClientRect().left) / uiScale.peek();
   useEffect(() => {
     const measure = () => {
-      width.value = container.current!.clientWidth / size.value;
+      width.value = container.current!.clientWidth / uiScale.value;
     };
     const observer = new ResizeObserver(measure);
     observer.observe(container.current!);
@@ -82,18 +82,18 @@ export function Lanes(): JSX.Element {
     };
   }, []);
   const isCrowded = useComputed(
-    () => Object.keys(showing.value?.trace.sentinels ?? {}).length > MAX_FULL_HEIGHT_SENTINELS,
+    () => Object.keys(shownView.value?.trace.sentinels ?? {}).length > MAX_FULL_HEIGHT_SENTINELS,
   );
   const axis = useComputed(() =>
-    axisOf(width.value, view.value, isStretched.value, innerWidth <= 800, isCrowded.value),
+    axisOf(width.value, visibleRange.value, isStretched.value, innerWidth <= 800, isCrowded.value),
   );
-  const master = useComputed(() => (showing.value === null ? '' : subjectAt(showing.value.trace, now.value)));
+  const master = useComputed(() => (shownView.value === null ? '' : focusedMasterAt(shownView.value.trace, now.value)));
   const lanes = useComputed(() => {
-    if (showing.value === null) return [];
-    if (isTold.value) return toldLanes(showing.value.trace.document, startAt.value);
-    const isChanged = altered.value !== null && showing.value === altered.value;
-    const all = lanesOf(showing.value, isChanged ? original.value : null, master.value, startAt.value);
-    if (isLarge.value) return all.filter(({ kind }) => kind === 'master' || kind === 'writes');
+    if (shownView.value === null) return [];
+    if (isRecorded.value) return recordedLanes(shownView.value.trace.document, startAt.value);
+    const isChanged = changedView.value !== null && shownView.value === changedView.value;
+    const all = lanesOf(shownView.value, isChanged ? originalView.value : null, master.value, startAt.value);
+    if (isPresentationMode.value) return all.filter(({ kind }) => kind === 'master' || kind === 'writes');
     return width.value <= 760 ? all.filter(({ kind }) => kind !== 'phases') : all;
   });
   const drawing = useComputed(() => <Drawing lanes={lanes.value} axis={axis.value} />);
@@ -113,7 +113,7 @@ export function Lanes(): JSX.Element {
       aria-valuemin={startAt.value}
       aria-valuemax={endAt.value}
       aria-valuenow={Math.round(now.value)}
-      aria-valuetext={moment(now.value)}
+      aria-valuetext={formatTime(now.value)}
       aria-description={description.value}
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId);
@@ -122,7 +122,7 @@ export function Lanes(): JSX.Element {
       onPointerMove={scrub}
     >
       {/* biome-ignore lint/a11y/noSvgWithoutTitle: a title would show as a tooltip over the whole SVG */}
-      <svg width="100%" height={height * size.value} viewBox={`0 0 ${width.value} ${height}`}>
+      <svg width="100%" height={height * uiScale.value} viewBox={`0 0 ${width.value} ${height}`}>
         {drawing}
         <Playhead axis={axis.value} height={height} />
       </svg>
@@ -213,7 +213,7 @@ function Row({
   readonly height: number;
 }): JSX.Element {
   const isSentinelLane = lane.kind === 'opinion';
-  const [from, to] = view.value;
+  const [from, to] = visibleRange.value;
   return (
     <g>
       {!axis.isPhone && (
@@ -235,7 +235,7 @@ const MAX_LABEL_LENGTH = 21;
 
 /** Shortens a long label to its last word, which is the part that distinguishes lanes. */
 function labelOf(lane: Lane): string {
-  const text = called.value(lane.label);
+  const text = shortenNames.value(lane.label);
   if (text.length <= MAX_LABEL_LENGTH) return text;
   const last = text.slice(text.lastIndexOf(' ') + 1);
   return last.length <= MAX_LABEL_LENGTH ? last : `…${last.slice(last.length - MAX_LABEL_LENGTH + 1)}`;
@@ -265,7 +265,7 @@ function Bar({
   readonly height: number;
 }): JSX.Element | null {
   const { look } = span;
-  const text = called.value(span.text);
+  const text = shortenNames.value(span.text);
   const [a, b] = [axis.clipped(span.from), axis.clipped(span.to)];
   const middle = y + height / 2;
   const fits = text !== '' && b - a > text.length * CHAR_WIDTH + 14;
@@ -332,10 +332,10 @@ function Tag({ x, y, text }: { readonly x: number; readonly y: number; readonly 
  * label.
  */
 function ActionMarkers({ axis, height }: { readonly axis: Axis; readonly height: number }): JSX.Element {
-  const [from, to] = view.value;
-  const marks = marksOf(showing.value!.trace.document)
+  const [from, to] = visibleRange.value;
+  const marks = actionMarkersOf(shownView.value!.trace.document)
     .filter(({ t }) => t >= from && t <= to)
-    .map(({ t, text }) => ({ t, text: called.value(text) }));
+    .map(({ t, text }) => ({ t, text: shortenNames.value(text) }));
   let nextFreeX = 0;
   return (
     <g class="marks">
@@ -365,12 +365,12 @@ const TICK_STEPS_MS = [
 ];
 
 function Ticks({ axis, y }: { readonly axis: Axis; readonly y: number }): JSX.Element {
-  const [from, to] = view.value;
+  const [from, to] = visibleRange.value;
   const maxTicks = axis.isPhone ? 5 : 13;
   const stepMs = TICK_STEPS_MS.find((step) => (to - from) / step <= maxTicks) ?? 3_600_000;
   const first = Math.ceil(from / stepMs);
   const times = isStretched.value
-    ? beats.value.map(({ t }) => t).filter((t) => t >= from && t <= to)
+    ? narrationSteps.value.map(({ t }) => t).filter((t) => t >= from && t <= to)
     : Array.from({ length: Math.floor(to / stepMs) - first + 1 }, (_, index) => (first + index) * stepMs);
   let last = Number.NEGATIVE_INFINITY;
   return (
@@ -384,7 +384,7 @@ function Ticks({ axis, y }: { readonly axis: Axis; readonly y: number }): JSX.El
             <path d={`M${x} ${y}v4`} />
             {isFree && (
               <text x={x} y={y + 17} text-anchor="middle">
-                {isStretched.value ? clock(t) : `${t / 1000} s`}
+                {isStretched.value ? formatSeconds(t) : `${t / 1000} s`}
               </text>
             )}
           </g>

@@ -5,10 +5,10 @@
 import { effect } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { now, pace } from './clock.ts';
+import { now, speed } from './clock.ts';
 import type { Layout } from './layout.ts';
-import { type Dot, type MessagePicture, Messenger } from './messagePicture.ts';
-import { showing } from './theatre.ts';
+import { type Dot, type MessageFrame, MessageAnimator } from './messagePicture.ts';
+import { shownView } from './theatre.ts';
 import { isDark } from './theme.ts';
 
 type Palette = Readonly<Record<Dot['hue'] | 'bg', string>>;
@@ -25,7 +25,7 @@ function readPalette(element: Element): Palette {
   };
 }
 
-export function Messages({ layout }: { readonly layout: Layout }): JSX.Element {
+export function MessageCanvas({ layout }: { readonly layout: Layout }): JSX.Element {
   const canvas = useRef<HTMLCanvasElement>(null);
   const { width, height, scale } = layout;
   useEffect(() => {
@@ -35,23 +35,23 @@ export function Messages({ layout }: { readonly layout: Layout }): JSX.Element {
     element.height = height * scale * pixelRatio;
     const context = element.getContext('2d')!;
     context.setTransform(scale * pixelRatio, 0, 0, scale * pixelRatio, 0, 0);
-    let animator: Messenger | null = null;
-    let trace = showing.peek()?.trace;
+    let animator: MessageAnimator | null = null;
+    let trace = shownView.peek()?.trace;
     let colours: Palette | null = null;
     let dark: boolean | null = null;
     return effect(() => {
-      const next = showing.value?.trace;
+      const next = shownView.value?.trace;
       if (next === undefined) return;
       if (animator === null || next !== trace) {
         trace = next;
-        animator = new Messenger(next.messages, next.document.clients, layout);
+        animator = new MessageAnimator(next.messages, next.document.clients, layout);
       }
       if (colours === null || dark !== isDark.value) {
         dark = isDark.value;
         colours = readPalette(element);
       }
       // Subscribe to the speed: the same instant is drawn differently at another speed.
-      pace.value;
+      speed.value;
       draw(context, animator.frameAt(now.value), colours, layout);
     });
   }, [layout]);
@@ -60,7 +60,7 @@ export function Messages({ layout }: { readonly layout: Layout }): JSX.Element {
 
 function draw(
   context: CanvasRenderingContext2D,
-  { dots, routes }: MessagePicture,
+  { dots, routes }: MessageFrame,
   colours: Palette,
   { width, height, isCompact }: Layout,
 ): void {

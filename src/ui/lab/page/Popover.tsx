@@ -9,15 +9,15 @@ interface PopoverState {
   content(): ComponentChildren;
 }
 
-export const opened = signal<PopoverState | null>(null);
+export const currentPopover = signal<PopoverState | null>(null);
 
-export function open(anchor: Element, title: string, content: () => ComponentChildren): void {
-  opened.value = { anchor, title, content };
+export function openPopover(anchor: Element, title: string, content: () => ComponentChildren): void {
+  currentPopover.value = { anchor, title, content };
 }
 
-export function close(): void {
-  const anchor = opened.value?.anchor;
-  opened.value = null;
+export function closePopover(): void {
+  const anchor = currentPopover.value?.anchor;
+  currentPopover.value = null;
   if (anchor instanceof HTMLElement || anchor instanceof SVGElement) anchor.focus();
 }
 
@@ -25,7 +25,7 @@ const MARGIN = 12;
 
 export function Popover(): JSX.Element | null {
   const container = useRef<HTMLDivElement>(null);
-  const { value } = opened;
+  const { value } = currentPopover;
   useLayoutEffect(() => {
     const element = container.current;
     if (element === null || value === null) return;
@@ -42,7 +42,7 @@ export function Popover(): JSX.Element | null {
   }, [value]);
   useLayoutEffect(() => {
     const closeOnOutsideClick = (event: PointerEvent) => {
-      if (opened.value !== null && !container.current?.contains(event.target as Node)) opened.value = null;
+      if (currentPopover.value !== null && !container.current?.contains(event.target as Node)) currentPopover.value = null;
     };
     addEventListener('pointerdown', closeOnOutsideClick, true);
     return () => removeEventListener('pointerdown', closeOnOutsideClick, true);
@@ -85,9 +85,9 @@ interface MenuItemProps {
 }
 
 /** A menu item. Selecting it closes the popover, then calls `onSelect`. */
-export function Item({ label, note = '', isChosen, mark = '', onSelect }: MenuItemProps): JSX.Element {
+export function MenuItem({ label, note = '', isChosen, mark = '', onSelect }: MenuItemProps): JSX.Element {
   const onClick = () => {
-    close();
+    closePopover();
     onSelect();
   };
   return (

@@ -6,11 +6,11 @@ import { useComputed } from '@preact/signals';
 import type { JSX } from 'preact';
 import type { Track } from '../../../analysis/trace/film.ts';
 import type { RunEvent } from '../../../domain/document/runDocument.ts';
-import { moment } from '../../../util/text/numbers.ts';
-import { meaningOf } from '../../report/explain/glossary.ts';
-import { shotAt } from '../sights.ts';
+import { formatTime } from '../../../util/text/numbers.ts';
+import { eventDescription } from '../../report/explain/glossary.ts';
+import { trackEntryAt } from '../sights.ts';
 import { now, seek } from './clock.ts';
-import { showing } from './theatre.ts';
+import { shownView } from './theatre.ts';
 
 /** Groups the events by node, keeping their order. */
 function eventsByNode(events: readonly RunEvent[]): Map<string, Track<RunEvent>> {
@@ -23,8 +23,8 @@ function eventsByNode(events: readonly RunEvent[]): Map<string, Track<RunEvent>>
   return new Map([...tracks].sort(([a], [b]) => a.localeCompare(b)));
 }
 
-export function Records(): JSX.Element {
-  const tracks = useComputed(() => eventsByNode(showing.value?.trace.document.events ?? []));
+export function LastEvents(): JSX.Element {
+  const tracks = useComputed(() => eventsByNode(shownView.value?.trace.document.events ?? []));
   return (
     <main class="records" aria-label="What each node wrote down last">
       {[...tracks.value].map(([node, track]) => (
@@ -35,23 +35,23 @@ export function Records(): JSX.Element {
 }
 
 function LastEvent({ node, track }: { readonly node: string; readonly track: Track<RunEvent> }): JSX.Element {
-  const { t, snapshot } = shotAt(track, now.value);
+  const { t, snapshot } = trackEntryAt(track, now.value);
   const isLater = t > now.value;
   return (
     <section data-node={node} data-later={isLater ? '' : undefined}>
       <h2>{node}</h2>
       {isLater ? (
-        <p>Its first line comes at {moment(t)}.</p>
+        <p>Its first line comes at {formatTime(t)}.</p>
       ) : (
         <>
-          <p>{meaningOf(snapshot.event) || snapshot.event}</p>
+          <p>{eventDescription(snapshot.event) || snapshot.event}</p>
           <button
             type="button"
             class="rule"
             onClick={() => seek(t)}
             title={`${snapshot.event} ${snapshot.message}`}
           >
-            {moment(t)} {snapshot.event} {snapshot.message}
+            {formatTime(t)} {snapshot.event} {snapshot.message}
           </button>
         </>
       )}

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { loadScript } from './loadScript.ts';
-import { open } from './Popover.tsx';
+import { openPopover } from './Popover.tsx';
 
 const rules = signal<Readonly<Record<string, string>>>({});
 
@@ -11,11 +11,11 @@ async function loadRules(): Promise<void> {
   rules.value = (globalThis as unknown as { sentinelsimRules: Record<string, string> }).sentinelsimRules;
 }
 
-export function Rule({ id }: { readonly id: string }): JSX.Element {
+export function RuleButton({ id }: { readonly id: string }): JSX.Element {
   const showRule = async (anchor: Element) => {
     // Load the text before opening, because the popover's position depends on its size.
     if (Object.keys(rules.value).length === 0) await loadRules();
-    open(anchor, id, () => (
+    openPopover(anchor, id, () => (
       <p class="why" id="why">
         {rules.value[id] ?? ''}
       </p>

@@ -3,25 +3,25 @@ import { signal, useComputed } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import {
-  clientSight,
-  type Sight,
-  sentinelSight,
-  serverSight,
-  shotAt,
-  subjectAt,
+  clientViewModel,
+  type NodeViewModel,
+  sentinelViewModel,
+  serverViewModel,
+  trackEntryAt,
+  focusedMasterAt,
   type Tone,
 } from '../sights.ts';
 import { now } from './clock.ts';
-import { LARGE, type Layout, layoutOf, type Place, type Point, pathOf, USUAL, wayBetween } from './layout.ts';
-import { Messages } from './Messages.tsx';
-import { called } from './names.ts';
+import { FULL_SCREEN_SCALE_RANGE, type Layout, layoutOf, type NodePosition, type Point, svgPathOf, NORMAL_SCALE_RANGE, routeBetween } from './layout.ts';
+import { MessageCanvas } from './Messages.tsx';
+import { shortenNames } from './names.ts';
 import { openNodeMenu } from './nodeMenu.tsx';
-import { showing, shownRun } from './theatre.ts';
-import { isLarge } from './theme.ts';
+import { shownView, shownRun } from './theatre.ts';
+import { isPresentationMode } from './theme.ts';
 
 const containerSize = signal<Point>([880, 390]);
 
-export function Stage(): JSX.Element {
+export function ClusterDiagram(): JSX.Element {
   const container = useRef<HTMLElement>(null);
   useEffect(() => {
     const measure = () => {
@@ -35,14 +35,14 @@ export function Stage(): JSX.Element {
   const layout = useComputed(() =>
     shownRun.value === null
       ? null
-      : layoutOf(shownRun.value.scenario, containerSize.value, isLarge.value ? LARGE : USUAL),
+      : layoutOf(shownRun.value.scenario, containerSize.value, isPresentationMode.value ? FULL_SCREEN_SCALE_RANGE : NORMAL_SCALE_RANGE),
   );
   const currentLayout = layout.value;
   return (
     <main class="stage" ref={container} aria-label="The cluster">
-      {currentLayout !== null && showing.value !== null && (
+      {currentLayout !== null && shownView.value !== null && (
         <>
-          <Messages layout={currentLayout} />
+          <MessageCanvas layout={currentLayout} />
           {/* biome-ignore lint/a11y/noSvgWithoutTitle: a title would show as a tooltip over the whole SVG */}
           <svg viewBox={`0 0 ${currentLayout.width} ${currentLayout.height}`}>
             <ReplicationLinks layout={currentLayout} />
@@ -65,13 +65,13 @@ const TONE_COLOURS: Readonly<Record<Tone, string>> = {
 
 /** Draws a line from each master to every replica that currently receives its replication stream. */
 function ReplicationLinks({ layout }: { readonly layout: Layout }): JSX.Element {
-  const { servers } = showing.value!.trace;
+  const { servers } = shownView.value!.trace;
   const links = Object.entries(servers).flatMap(([name, track]) => {
-    const { snapshot } = shotAt(track, now.value);
+    const { snapshot } = trackEntryAt(track, now.value);
     const { master } = snapshot;
     if (master === null || servers[master] === undefined) return [];
     if (snapshot.status !== 'running' || snapshot.link !== 'up' || !snapshot.isMasterReachable) return [];
-    return [pathOf(wayBetween(layout.places.get(master)!, layout.places.get(name)!, layout))];
+    return [svgPathOf(routeBetween(layout.places.get(master)!, layout.places.get(name)!, layout))];
   });
   return (
     <g class="links">
@@ -83,13 +83,13 @@ function ReplicationLinks({ layout }: { readonly layout: Layout }): JSX.Element 
 }
 
 /** Groups the currently isolated nodes by the x coordinate of their column. */
-function isolatedByColumn(layout: Layout): Map<number, Place[]> {
-  const { trace } = showing.value!;
-  const columns = new Map<number, Place[]>();
+function isolatedByColumn(layout: Layout): Map<number, NodePosition[]> {
+  const { trace } = shownView.value!;
+  const columns = new Map<number, NodePosition[]>();
   for (const place of layout.places.values()) {
     const track = trace.servers[place.name] ?? trace.clients[place.name] ?? firstMonitorTrack(place.name);
     const snapshot =
-      track === undefined ? null : shotAt<{ readonly isolation: number } | null>(track, now.value).snapshot;
+      track === undefined ? null : trackEntryAt<{ readonly isolation: number } | null>(track, now.value).snapshot;
     if (snapshot === null || snapshot.isolation === 0) continue;
     columns.set(place.x, [...(columns.get(place.x) ?? []), place]);
   }
@@ -97,7 +97,7 @@ function isolatedByColumn(layout: Layout): Map<number, Place[]> {
 }
 
 const marginOf = ({ isCompact }: Layout) => (isCompact ? 12 : 16);
-const widestOf = (places: readonly Place[], layout: Layout) =>
+const widestOf = (places: readonly NodePosition[], layout: Layout) =>
   Math.max(...places.map(({ radius }) => radius)) + marginOf(layout);
 
 function IsolationOutlines({ layout }: { readonly layout: Layout }): JSX.Element {
@@ -130,18 +130,18 @@ function IsolationOutlines({ layout }: { readonly layout: Layout }): JSX.Element
 }
 
 function firstMonitorTrack(name: string) {
-  return Object.values(showing.value!.trace.sentinels[name] ?? {})[0]?.track;
+  return Object.values(shownView.value!.trace.sentinels[name] ?? {})[0]?.track;
 }
 
 interface NodeProps {
-  readonly place: Place;
+  readonly place: NodePosition;
   readonly layout: Layout;
 }
 
 function Node({ place, layout }: NodeProps): JSX.Element {
   const { name, kind, x, y, radius } = place;
-  const { trace } = showing.value!;
-  const master = subjectAt(trace, now.value);
+  const { trace } = shownView.value!;
+  const master = focusedMasterAt(trace, now.value);
   const shape =
     kind === 'sentinel' ? (
       <SentinelShape place={place} layout={layout} master={master} />
@@ -152,11 +152,11 @@ function Node({ place, layout }: NodeProps): JSX.Element {
     );
   const viewModel =
     kind === 'sentinel'
-      ? sentinelSight(trace, name, master, now.value)
+      ? sentinelViewModel(trace, name, master, now.value)
       : kind === 'server'
-        ? serverSight(trace, name, now.value)
-        : clientSight(trace, name, now.value);
-  const [head, detail, brief] = [viewModel.head, viewModel.detail, viewModel.brief].map(called.value) as [
+        ? serverViewModel(trace, name, now.value)
+        : clientViewModel(trace, name, now.value);
+  const [head, detail, brief] = [viewModel.head, viewModel.detail, viewModel.brief].map(shortenNames.value) as [
     string,
     string,
     string,
@@ -176,7 +176,7 @@ function Node({ place, layout }: NodeProps): JSX.Element {
       transform={`translate(${x} ${y})`}
       tabindex={0}
       role="button"
-      aria-label={[...new Set([called.value(name), head, detail])].filter(Boolean).join(', ')}
+      aria-label={[...new Set([shortenNames.value(name), head, detail])].filter(Boolean).join(', ')}
       data-node={name}
       onClick={openMenu}
       onKeyDown={onKeyDown}
@@ -192,13 +192,13 @@ function Node({ place, layout }: NodeProps): JSX.Element {
 const CHAR_WIDTH = 7.3;
 
 /** Whether a name is short enough to be drawn inside the node's shape. */
-export const fits = (name: string) => name.length <= 3;
+export const fitsInShape = (name: string) => name.length <= 3;
 
-function NodeLabels({ place, viewModel, layout }: NodeProps & { readonly viewModel: Sight }): JSX.Element {
+function NodeLabels({ place, viewModel, layout }: NodeProps & { readonly viewModel: NodeViewModel }): JSX.Element {
   const { kind, radius } = place;
-  const name = called.value(place.name);
+  const name = shortenNames.value(place.name);
   const { head, detail, brief, tone } = viewModel;
-  const isNamed = kind === 'client' || (kind === 'server' && fits(name));
+  const isNamed = kind === 'client' || (kind === 'server' && fitsInShape(name));
   if (layout.isCompact) {
     const below = kind === 'client' ? 32 : radius + 18;
     // In the compact layout a label must fit the column width.
@@ -251,8 +251,8 @@ function NodeLabels({ place, viewModel, layout }: NodeProps & { readonly viewMod
   );
 }
 
-function ServerShape({ place: { name, radius } }: { readonly place: Place }): JSX.Element {
-  const { shape, tone } = serverSight(showing.value!.trace, name, now.value);
+function ServerShape({ place: { name, radius } }: { readonly place: NodePosition }): JSX.Element {
+  const { shape, tone } = serverViewModel(shownView.value!.trace, name, now.value);
   const hue = tone === 'bad' ? 'bad' : 'good';
   const isMaster = shape === 'takes writes' || shape === 'refuses';
   return (
@@ -264,7 +264,7 @@ function ServerShape({ place: { name, radius } }: { readonly place: Place }): JS
         stroke-width={isMaster ? 4 : 2}
         stroke-dasharray={shape === 'dead' ? '3 5' : 'none'}
       />
-      {fits(name) && (
+      {fitsInShape(name) && (
         <text
           class="name"
           y={6}
@@ -282,7 +282,7 @@ function ServerShape({ place: { name, radius } }: { readonly place: Place }): JS
 /** Draws a Sentinel as an eye that looks at the node it reports as master. The ring fills while no reply arrives. */
 function SentinelShape({ place, layout, master }: NodeProps & { readonly master: string }): JSX.Element {
   const { name, radius, x, y } = place;
-  const { isUp, isLeading, silence, host } = sentinelSight(showing.value!.trace, name, master, now.value);
+  const { isUp, isLeading, silence, host } = sentinelViewModel(shownView.value!.trace, name, master, now.value);
   const target = layout.places.get(host);
   const distance = target === undefined ? 1 : Math.hypot(target.x - x, target.y - y);
   const pupilShift = target === undefined ? 0 : (radius - (layout.isCompact ? 11 : 13)) / distance;
@@ -319,8 +319,8 @@ function SentinelShape({ place, layout, master }: NodeProps & { readonly master:
   );
 }
 
-function ClientShape({ place: { name, radius } }: { readonly place: Place }): JSX.Element {
-  const { tone } = clientSight(showing.value!.trace, name, now.value);
+function ClientShape({ place: { name, radius } }: { readonly place: NodePosition }): JSX.Element {
+  const { tone } = clientViewModel(shownView.value!.trace, name, now.value);
   return (
     <>
       <rect

@@ -1,17 +1,17 @@
 /** Shows errors in the user's files. It hides the diagram, which still belongs to the previous input. */
 import type { JSX } from 'preact';
-import { trouble } from './theatre.ts';
+import { errorMessage } from './theatre.ts';
 
-export function Trouble(): JSX.Element {
+export function ErrorPanel(): JSX.Element {
   return (
     <main class="stage refusal">
       <pre class="trouble" role="alert">
-        {trouble.value}
+        {errorMessage.value}
       </pre>
       <button
         type="button"
         onClick={() => {
-          trouble.value = '';
+          errorMessage.value = '';
         }}
       >
         Back to the picture

@@ -3,21 +3,21 @@
  * seconds.
  */
 import { batch, computed, effect, signal } from '@preact/signals';
-import type { Beat } from '../beats.ts';
-import { called } from './names.ts';
-import { altered, endAt, showing, startAt } from './theatre.ts';
+import type { NarrationStep } from '../beats.ts';
+import { shortenNames } from './names.ts';
+import { changedView, endAt, shownView, startAt } from './theatre.ts';
 
-export type Pace = 'auto' | number;
-export const PACES: readonly Pace[] = ['auto', 0.01, 0.1, 1, 10];
+export type Speed = 'auto' | number;
+export const SPEEDS: readonly Speed[] = ['auto', 0.01, 0.1, 1, 10];
 
 export const now = signal(0);
 export const isPlaying = signal(false);
-export const pace = signal<Pace>('auto');
+export const speed = signal<Speed>('auto');
 /** The visible range of the timeline, in ms after time zero. */
-export const view = signal<readonly [number, number]>([0, 1]);
+export const visibleRange = signal<readonly [number, number]>([0, 1]);
 export const isStretched = signal(false);
 
-export const isCalm = () => matchMedia('(prefers-reduced-motion:reduce)').matches;
+export const prefersReducedMotion = () => matchMedia('(prefers-reduced-motion:reduce)').matches;
 
 const clamp = (value: number, min: number, max: number) => Math.min(max, Math.max(min, value));
 
@@ -34,7 +34,7 @@ interface TimeMapping {
 const autoMapping = computed((): TimeMapping => {
   const runMs = [
     startAt.value,
-    ...beats.value.map(({ t }) => t).filter((t) => t > startAt.value),
+    ...narrationSteps.value.map(({ t }) => t).filter((t) => t > startAt.value),
     endAt.value,
   ];
   const seconds = [0];
@@ -61,26 +61,26 @@ function interpolate(from: readonly number[], to: readonly number[], value: numb
  * Converts run time to screen time at automatic speed, whatever speed is selected. Also used for the
  * stretched axis.
  */
-export const byEvents = (t: number) => interpolate(autoMapping.value.runMs, autoMapping.value.seconds, t);
-export const fromEvents = (s: number) => interpolate(autoMapping.value.seconds, autoMapping.value.runMs, s);
+export const toAutoScreen = (t: number) => interpolate(autoMapping.value.runMs, autoMapping.value.seconds, t);
+export const fromAutoScreen = (s: number) => interpolate(autoMapping.value.seconds, autoMapping.value.runMs, s);
 
 /** Convert between run time and screen time at the selected speed. */
-export const toScreen = (t: number) => (pace.value === 'auto' ? byEvents(t) : t / 1000 / pace.value);
-export const fromScreen = (s: number) => (pace.value === 'auto' ? fromEvents(s) : s * 1000 * pace.value);
+export const toScreen = (t: number) => (speed.value === 'auto' ? toAutoScreen(t) : t / 1000 / speed.value);
+export const fromScreen = (s: number) => (speed.value === 'auto' ? fromAutoScreen(s) : s * 1000 * speed.value);
 /** Current playback rate, in simulated seconds per real second. */
-export const rate = computed(() => (fromScreen(toScreen(now.value) + 0.01) - now.value) / 10);
+export const playbackRate = computed(() => (fromScreen(toScreen(now.value) + 0.01) - now.value) / 10);
 
-const withShortNames = ({ t, sentences }: Beat): Beat => {
+const withShortNames = ({ t, sentences }: NarrationStep): NarrationStep => {
   const [first, ...others] = sentences.map((each) => ({
     ...each,
-    text: called.value(each.text),
-    because: called.value(each.because),
+    text: shortenNames.value(each.text),
+    because: shortenNames.value(each.because),
   }));
   return { t, sentences: [first!, ...others] };
 };
-export const beats = computed((): readonly Beat[] => (showing.value?.narration ?? []).map(withShortNames));
+export const narrationSteps = computed((): readonly NarrationStep[] => (shownView.value?.narration ?? []).map(withShortNames));
 /** Index of the latest narration step reached; -1 before the first. */
-export const beatIndex = computed(() => beats.value.findLastIndex(({ t }) => t <= now.value + 0.02));
+export const currentStepIndex = computed(() => narrationSteps.value.findLastIndex(({ t }) => t <= now.value + 0.02));
 
 /** Run time at which playback stops after a step; infinite during normal playback. */
 let stopAt = Number.POSITIVE_INFINITY;
@@ -100,7 +100,7 @@ function onFrame(at: number): void {
   requestAnimationFrame(onFrame);
 }
 
-export function play(on: boolean): void {
+export function setPlaying(on: boolean): void {
   stopAt = Number.POSITIVE_INFINITY;
   targetStepIndex = -1;
   if (on && now.value >= endAt.value) now.value = startAt.value;
@@ -113,32 +113,32 @@ export function play(on: boolean): void {
 
 export function seek(t: number): void {
   batch(() => {
-    play(false);
+    setPlaying(false);
     now.value = clamp(t, startAt.value, endAt.value);
     keepInView();
   });
 }
 
 /** Plays from just before a narration step to just after it, then pauses. */
-export function goTo(index: number): void {
-  const all = beats.value;
+export function goToStep(index: number): void {
+  const all = narrationSteps.value;
   const target = all[index];
   if (target === undefined) return;
   const [before, after] = [all[index - 1]?.t ?? startAt.value, all[index + 1]?.t ?? endAt.value];
   const end = Math.min(fromScreen(toScreen(target.t) + 0.8), (target.t + after * 2) / 3);
-  if (isCalm()) {
+  if (prefersReducedMotion()) {
     seek(end);
     return;
   }
   seek(Math.max(fromScreen(toScreen(target.t) - 0.7), (before + target.t) / 2));
-  play(true);
+  setPlaying(true);
   stopAt = end;
   targetStepIndex = index;
 }
 
-export function step(direction: 1 | -1): void {
-  const from = isPlaying.value && targetStepIndex >= 0 ? targetStepIndex : beatIndex.value;
-  goTo(Math.max(0, from + direction));
+export function stepBy(direction: 1 | -1): void {
+  const from = isPlaying.value && targetStepIndex >= 0 ? targetStepIndex : currentStepIndex.value;
+  goToStep(Math.max(0, from + direction));
 }
 
 /** Moves the playhead by `seconds` of screen time. */
@@ -146,33 +146,33 @@ export function nudge(seconds: number): void {
   seek(fromScreen(toScreen(now.value) + seconds));
 }
 
-export function changePace(direction: 1 | -1): void {
-  pace.value = PACES[clamp(PACES.indexOf(pace.value) + direction, 0, PACES.length - 1)]!;
+export function changeSpeed(direction: 1 | -1): void {
+  speed.value = SPEEDS[clamp(SPEEDS.indexOf(speed.value) + direction, 0, SPEEDS.length - 1)]!;
 }
 
 /** Scrolls the timeline when the playhead leaves the visible range. */
 function keepInView(): void {
-  const [from, to] = view.value;
+  const [from, to] = visibleRange.value;
   if (now.value >= from && now.value <= to) return;
   const width = to - from;
   const left = clamp(now.value - width * 0.15, startAt.value, Math.max(startAt.value, endAt.value - width));
-  view.value = [left, left + width];
+  visibleRange.value = [left, left + width];
 }
 
 /** Widens the visible range when the changed run's failover ends beyond it. */
-export function followOutcomes(): void {
+export function keepFailoverInView(): void {
   effect(() => {
-    const switchAt = altered.value?.phases?.switchAt ?? Number.NEGATIVE_INFINITY;
-    const [from, to] = view.peek();
-    if (switchAt > to) view.value = [from, Math.min(endAt.peek(), switchAt + (switchAt - from) * 0.1)];
+    const switchAt = changedView.value?.phases?.switchAt ?? Number.NEGATIVE_INFINITY;
+    const [from, to] = visibleRange.peek();
+    if (switchAt > to) visibleRange.value = [from, Math.min(endAt.peek(), switchAt + (switchAt - from) * 0.1)];
   });
 }
 
 const MIN_RANGE_MS = 20;
 
 export function zoom(factor: number, middle = now.value): void {
-  const [from, to] = view.value;
+  const [from, to] = visibleRange.value;
   const [left, right] = [middle - (middle - from) * factor, middle + (to - middle) * factor];
   if (right - left < MIN_RANGE_MS) return;
-  view.value = [Math.max(startAt.value, left), Math.min(endAt.value, right)];
+  visibleRange.value = [Math.max(startAt.value, left), Math.min(endAt.value, right)];
 }

@@ -2,9 +2,9 @@
  * Opens files that the user drops on the page or picks in a dialog. They are read in the browser and never
  * uploaded.
  */
-import { present } from './exhibits.ts';
-import { loadFiles } from './keeping.ts';
-import { trouble } from './theatre.ts';
+import { showInput } from './exhibits.ts';
+import { loadFileSupport } from './keeping.ts';
+import { errorMessage } from './theatre.ts';
 
 type FileWithPath = [path: string, file: File];
 
@@ -40,16 +40,16 @@ async function loadAndShow(files: readonly FileWithPath[]): Promise<void> {
     const contents = files.map(
       async ([path, file]) => [path, new Uint8Array(await file.arrayBuffer())] as const,
     );
-    const { read } = await loadFiles();
+    const { read } = await loadFileSupport();
     const input = read(new Map(await Promise.all(contents)));
-    if (typeof input === 'string') trouble.value = input;
-    else await present(input);
+    if (typeof input === 'string') errorMessage.value = input;
+    else await showInput(input);
   } catch (error) {
-    trouble.value = error instanceof Error ? error.message : String(error);
+    errorMessage.value = error instanceof Error ? error.message : String(error);
   }
 }
 
-export function takeDrops(): void {
+export function listenForDrops(): void {
   addEventListener('dragover', (event) => event.preventDefault());
   addEventListener('drop', (event) => {
     event.preventDefault();

@@ -3,34 +3,34 @@
  * `file://`.
  */
 
-import { fromPlainText } from '../../../util/text/plainText.ts';
-import type { LabInput, Listed, ListedKind } from '../exhibit.ts';
-import { readLink } from '../link.ts';
-import { openingOf } from '../showing.ts';
-import { seek, view } from './clock.ts';
+import { parseWithMaps } from '../../../util/text/plainText.ts';
+import type { LabInput, InputListEntry, InputListKind } from '../exhibit.ts';
+import { decodeShareLink } from '../link.ts';
+import { initialTimeOf } from '../showing.ts';
+import { seek, visibleRange } from './clock.ts';
 import { loadScript } from './loadScript.ts';
-import { endAt, listed, listedKind, open, showing, startAt, trouble } from './theatre.ts';
+import { endAt, inputList, inputListKind, openInput, shownView, startAt, errorMessage } from './theatre.ts';
 
 /**
  * The global `sentinelsimLab`, which the scripts from `inputScript` and `inputListScript` call by these
  * method names.
  */
-export interface Stage {
-  list(entries: readonly Listed[], kind: ListedKind): void;
+export interface LabGlobal {
+  list(entries: readonly InputListEntry[], kind: InputListKind): void;
   exhibit(text: string): void;
 }
 
 let onInputText: (text: string) => void = () => {};
 
-export function awaitExhibits(): void {
-  const lab: Stage = {
+export function installLabGlobal(): void {
+  const lab: LabGlobal = {
     list(entries, kind) {
-      listed.value = entries;
-      listedKind.value = kind;
+      inputList.value = entries;
+      inputListKind.value = kind;
     },
     exhibit: (text) => onInputText(text),
   };
-  (globalThis as unknown as { sentinelsimLab: Stage }).sentinelsimLab = lab;
+  (globalThis as unknown as { sentinelsimLab: LabGlobal }).sentinelsimLab = lab;
 }
 
 async function load(file: string): Promise<LabInput> {
@@ -39,13 +39,13 @@ async function load(file: string): Promise<LabInput> {
     text = received;
   };
   await loadScript(file);
-  return fromPlainText<LabInput>(text);
+  return parseWithMaps<LabInput>(text);
 }
 
-export async function present(input: LabInput): Promise<void> {
-  await open(input, () => {
-    view.value = input.view ?? initialRange();
-    seek(input.at ?? openingOf(showing.value!));
+export async function showInput(input: LabInput): Promise<void> {
+  await openInput(input, () => {
+    visibleRange.value = input.view ?? initialRange();
+    seek(input.at ?? initialTimeOf(shownView.value!));
   });
   document.title = `${input.title} · sentinelsim lab`;
 }
@@ -54,19 +54,19 @@ export async function present(input: LabInput): Promise<void> {
  * Returns the initial timeline range: the first failover with some margin, or the whole run if there is none.
  */
 function initialRange(): readonly [number, number] {
-  const { phases = null } = showing.value ?? {};
+  const { phases = null } = shownView.value ?? {};
   if (phases === null || phases.switchAt === null) return [startAt.value, endAt.value];
   const durationMs = phases.switchAt - phases.startAt;
   return [phases.startAt - durationMs * 0.1, Math.min(endAt.value, phases.switchAt + durationMs * 0.35)];
 }
 
-export async function showExhibit(file: string): Promise<void> {
+export async function showInputFile(file: string): Promise<void> {
   try {
-    await present(await load(file));
+    await showInput(await load(file));
     // Focus the title, so that screen readers start there.
     document.querySelector('h1')!.focus();
   } catch (error) {
-    trouble.value = error instanceof Error ? error.message : String(error);
+    errorMessage.value = error instanceof Error ? error.message : String(error);
   }
 }
 
@@ -76,18 +76,18 @@ const BROKEN_LINK =
 /**
  * Shows the input in the URL fragment, or else the one in `start.js`, then loads the list of lessons or runs.
  */
-export async function showFirst(): Promise<void> {
+export async function showInitialInput(): Promise<void> {
   const first = load('start.js');
   let loadError = '';
-  const linked = await readLink(location.hash).catch(() => {
+  const linked = await decodeShareLink(location.hash).catch(() => {
     loadError = BROKEN_LINK;
     return null;
   });
   if (linked === null)
-    await first.then(present, (error: Error) => {
+    await first.then(showInput, (error: Error) => {
       loadError = error.message;
     });
-  else await present(linked);
-  if (loadError !== '') trouble.value = loadError;
+  else await showInput(linked);
+  if (loadError !== '') errorMessage.value = loadError;
   await loadScript('lessons.js');
 }

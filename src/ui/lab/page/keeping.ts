@@ -1,16 +1,16 @@
 /** Exports the current run as a share link, a scenario file or a run result. */
-import { plainText } from '../../../util/text/plainText.ts';
+import { stringifyWithMaps } from '../../../util/text/plainText.ts';
 import type { LabInput } from '../exhibit.ts';
-import type { Files } from '../files.ts';
-import { linkText } from '../link.ts';
-import { documentText } from '../played.ts';
+import type { FileSupport } from '../files.ts';
+import { encodeShareLink } from '../link.ts';
+import { runResultJson } from '../played.ts';
 import { now } from './clock.ts';
 import { loadScript } from './loadScript.ts';
-import { changes, exhibit, notice, prepared, seed, showing, shownRun } from './theatre.ts';
+import { changes, labInput, notice, prepared, seed, shownView, shownRun } from './theatre.ts';
 
-export async function linkToThis(): Promise<void> {
-  const input: LabInput = { ...exhibit.value!, seed: seed.value, changes: changes.value, at: now.value };
-  history.replaceState(null, '', await linkText(input));
+export async function copyShareLink(): Promise<void> {
+  const input: LabInput = { ...labInput.value!, seed: seed.value, changes: changes.value, at: now.value };
+  history.replaceState(null, '', await encodeShareLink(input));
   await navigator.clipboard?.writeText(location.href).then(
     () => {
       notice.value = 'The link is copied.';
@@ -22,11 +22,11 @@ export async function linkToThis(): Promise<void> {
 }
 
 /** Loaded on demand, because the code that reads and writes files is as large as the page itself. */
-let fileSupport: Promise<Files> | null = null;
+let fileSupport: Promise<FileSupport> | null = null;
 
-export function loadFiles(): Promise<Files> {
+export function loadFileSupport(): Promise<FileSupport> {
   fileSupport ??= loadScript('files.js').then(
-    () => (globalThis as unknown as { sentinelsimFiles: Files }).sentinelsimFiles,
+    () => (globalThis as unknown as { sentinelsimFiles: FileSupport }).sentinelsimFiles,
   );
   return fileSupport;
 }
@@ -41,20 +41,20 @@ function download(text: string, type: string, name: string): void {
 
 /** Returns the scenario file, including the user's changes. */
 export async function scenarioFile(): Promise<{ readonly name: string; readonly text: string }> {
-  const { scenarioText } = await loadFiles();
+  const { scenarioText } = await loadFileSupport();
   const run = prepared.value!;
   return { name: `${run.scenario.name}.yaml`, text: scenarioText(run, seed.value) };
 }
 
-export async function saveScenario(): Promise<void> {
+export async function downloadScenario(): Promise<void> {
   const { name, text } = await scenarioFile();
   download(text, 'text/yaml', name);
 }
 
 /** Downloads the run result, as `sentinelsim run --json` prints it. */
-export function saveDocument(): void {
-  const { document: run } = showing.value!.trace;
+export function downloadRunResult(): void {
+  const { document: run } = shownView.value!.trace;
   const simulated = shownRun.value;
-  const text = simulated === null ? JSON.stringify(run) : documentText(run, plainText(simulated));
+  const text = simulated === null ? JSON.stringify(run) : runResultJson(run, stringifyWithMaps(simulated));
   download(`${text}\n`, 'application/json', `${run.scenario}.json`);
 }

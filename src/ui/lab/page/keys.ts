@@ -1,50 +1,50 @@
 /** The lab's keyboard shortcuts. */
-import { changePace, isPlaying, isStretched, nudge, play, seek, step, view, zoom } from './clock.ts';
-import { openKeys, openList } from './menus.tsx';
-import { close, opened } from './Popover.tsx';
-import { altered, changes, endAt, otherLuck, seed, showsOriginal, startAt, undo } from './theatre.ts';
-import { enlarge, isDark, isLarge } from './theme.ts';
+import { changeSpeed, isPlaying, isStretched, nudge, setPlaying, seek, stepBy, visibleRange, zoom } from './clock.ts';
+import { openShortcutHelp, openInputList } from './menus.tsx';
+import { closePopover, currentPopover } from './Popover.tsx';
+import { changedView, changes, endAt, changeSeed, seed, showsOriginal, startAt, undo } from './theatre.ts';
+import { setPresentationMode, isDark, isPresentationMode } from './theme.ts';
 
 const elementById = (id: string) => document.getElementById(id) ?? document.body;
 
 const SHORTCUTS: Readonly<Record<string, () => void>> = {
-  ' ': () => play(!isPlaying.value),
-  ArrowRight: () => step(1),
-  ArrowLeft: () => step(-1),
+  ' ': () => setPlaying(!isPlaying.value),
+  ArrowRight: () => stepBy(1),
+  ArrowLeft: () => stepBy(-1),
   '.': () => nudge(0.1),
   ',': () => nudge(-0.1),
-  '[': () => changePace(-1),
-  ']': () => changePace(1),
+  '[': () => changeSpeed(-1),
+  ']': () => changeSpeed(1),
   '+': () => zoom(0.6),
   '=': () => zoom(0.6),
   '-': () => zoom(1.7),
   '0': () => {
-    view.value = [startAt.value, endAt.value];
+    visibleRange.value = [startAt.value, endAt.value];
   },
   t: () => {
     isStretched.value = !isStretched.value;
   },
   o: () => {
-    if (altered.value !== null) showsOriginal.value = !showsOriginal.value;
+    if (changedView.value !== null) showsOriginal.value = !showsOriginal.value;
   },
   u: () => {
     if (changes.value.length > 0) void undo();
   },
-  n: () => void otherLuck(seed.value + 1),
-  l: () => openList(elementById('list')),
+  n: () => void changeSeed(seed.value + 1),
+  l: () => openInputList(elementById('list')),
   d: () => {
     isDark.value = !isDark.value;
   },
-  f: () => enlarge(!isLarge.value),
-  '?': () => openKeys(elementById('keys')),
+  f: () => setPresentationMode(!isPresentationMode.value),
+  '?': () => openShortcutHelp(elementById('keys')),
   Home: () => seek(startAt.value),
   End: () => seek(endAt.value),
 };
 
-export function listenToKeys(): void {
+export function listenForShortcuts(): void {
   addEventListener('keydown', (event) => {
-    if (event.key === 'Escape') close();
-    if (opened.value !== null || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (event.key === 'Escape') closePopover();
+    if (currentPopover.value !== null || event.ctrlKey || event.metaKey || event.altKey) return;
     // Space activates a button that was focused by keyboard. After a mouse click it toggles playback instead.
     if (event.key === ' ' && event.target instanceof HTMLButtonElement) {
       if (event.target.matches(':focus-visible')) return;

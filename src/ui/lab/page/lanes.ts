@@ -3,13 +3,13 @@
  * failover phases.
  */
 
-import type { Opinion, Trace } from '../../../analysis/trace/film.ts';
-import type { ServerShot } from '../../../analysis/trace/shots.ts';
+import type { MonitorHistory, Trace } from '../../../analysis/trace/film.ts';
+import type { ServerSnapshot } from '../../../analysis/trace/shots.ts';
 import { meaningOf } from '../../../domain/document/actions/actions.ts';
 import type { RunAction, RunClient } from '../../../domain/document/runDocument.ts';
-import { FIGURES } from '../../../domain/metrics/figures.ts';
-import { count, list, span } from '../../../util/text/numbers.ts';
-import type { Showing } from '../showing.ts';
+import { RUN_METRICS } from '../../../domain/metrics/figures.ts';
+import { pluralize, formatList, formatMs } from '../../../util/text/numbers.ts';
+import type { RunView } from '../showing.ts';
 
 export interface Span {
   readonly from: number;
@@ -37,12 +37,12 @@ export interface Lane {
   readonly spans: readonly Span[];
 }
 
-export interface Mark {
+export interface ActionMarker {
   readonly t: number;
   readonly text: string;
 }
 
-export function marksOf({ actions }: Pick<Trace['document'], 'actions'>): Mark[] {
+export function actionMarkersOf({ actions }: Pick<Trace['document'], 'actions'>): ActionMarker[] {
   return actions.map((action) => ({ t: action.t, text: markerText(action) }));
 }
 
@@ -50,7 +50,7 @@ function markerText(action: RunAction): string {
   const args = action.args.flat().map(String);
   if (action.do === 'command') return args.join(' ');
   const [happens] = (meaningOf(action)?.description ?? action.do).split(/[:,]/);
-  return `${list(args.filter((word) => !/^\d/.test(word)))} ${happens}`;
+  return `${formatList(args.filter((word) => !/^\d/.test(word)))} ${happens}`;
 }
 
 /** Converts a track to intervals. Each lasts until the next entry, and the last one until `end`. */
@@ -73,7 +73,7 @@ function mergeAdjacent(spans: readonly Span[]): Span[] {
 }
 
 function masterLanes({ servers, document }: Trace): Lane[] {
-  const isMaster = ({ status, role }: ServerShot) =>
+  const isMaster = ({ status, role }: ServerSnapshot) =>
     status !== 'down' && status !== 'booting' && role === 'master';
   const all = Object.entries(servers).flatMap(([name, track]) => {
     const spans = toIntervals(track, document.durationMs).flatMap(({ from, to, snapshot }): Span[] => {
@@ -102,7 +102,7 @@ function masterLanes({ servers, document }: Trace): Lane[] {
   return lanes.map((spans, index) => ({ label: index === 0 ? 'Master' : '', kind: 'master', spans }));
 }
 
-function sentinelSpans({ track, silences }: Opinion, end: number): Span[] {
+function sentinelSpans({ track, silences }: MonitorHistory, end: number): Span[] {
   const states = toIntervals(track, end);
   const downSpans = states.flatMap(({ from, to, snapshot }): Span[] => {
     if (snapshot === null) return [{ from, to, look: 'gone', text: '' }];
@@ -135,26 +135,26 @@ function writeSpans({ gaps, lost }: RunClient, startAt: number, end: number): Sp
       from: Math.max(startAt, gapFrom),
       to: gapTo,
       look: 'gap',
-      text: isOpen ? 'no write to the end' : `no write for ${span(gapTo - gapFrom)}`,
+      text: isOpen ? 'no write to the end' : `no write for ${formatMs(gapTo - gapFrom)}`,
     });
     from = gapTo;
   }
   if (from < end) spans.push({ from, to: end, look: 'good soft', text: '' });
   if (lost === null || lost.count === 0) return spans;
-  const text = `${count(lost.count, 'write')} acknowledged, then lost`;
+  const text = `${pluralize(lost.count, 'write')} acknowledged, then lost`;
   return [
     ...spans,
     { from: lost.first!, to: Math.max(lost.last!, lost.first! + 1), look: 'bad hatched', text },
   ];
 }
 
-function phaseSpans({ phases }: Showing): Span[] {
+function phaseSpans({ phases }: RunView): Span[] {
   if (phases === null) return [];
   let at = phases.startAt;
   return phases.phases.map(({ name, ms }) => {
     const from = at;
     at += ms;
-    return { from, to: at, look: 'phase', text: `${FIGURES[name].label} ${span(ms)}` };
+    return { from, to: at, look: 'phase', text: `${RUN_METRICS[name].label} ${formatMs(ms)}` };
   });
 }
 
@@ -172,7 +172,7 @@ export function writesLanes(
   }));
 }
 
-export function lanesOf(runView: Showing, original: Showing | null, master: string, startAt: number): Lane[] {
+export function lanesOf(runView: RunView, original: RunView | null, master: string, startAt: number): Lane[] {
   const { trace } = runView;
   const originalDocument = original?.trace.document ?? { clients: [], durationMs: 0 };
   const phases = phaseSpans(runView);

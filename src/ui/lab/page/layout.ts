@@ -7,7 +7,7 @@ import type { Scenario } from '../../../domain/scenario/scenario.ts';
 export type Point = readonly [number, number];
 export type NodeKind = 'sentinel' | 'server' | 'client';
 
-export interface Place {
+export interface NodePosition {
   readonly name: string;
   readonly kind: NodeKind;
   readonly x: number;
@@ -29,18 +29,18 @@ export interface Layout {
   readonly columnWidth: number;
   /** Font size of labels in the compact layout, in SVG units. */
   readonly fontSize: number;
-  readonly places: ReadonlyMap<string, Place>;
+  readonly places: ReadonlyMap<string, NodePosition>;
 }
 
 const MIN_WIDE_COLUMN = 215;
 const MIN_CLIENT_COLUMN = 60;
 /** Minimum and maximum pixels per SVG unit. */
-export type Scales = readonly [number, number];
-export const USUAL: Scales = [0.92, 1.4];
-export const LARGE: Scales = [0.92, 2.4];
+export type ScaleRange = readonly [number, number];
+export const NORMAL_SCALE_RANGE: ScaleRange = [0.92, 1.4];
+export const FULL_SCREEN_SCALE_RANGE: ScaleRange = [0.92, 2.4];
 const clamp = (value: number, min: number, max: number) => Math.min(max, Math.max(min, value));
 
-export function layoutOf({ deployment, clients }: Scenario, pixels: Point, scales: Scales): Layout {
+export function layoutOf({ deployment, clients }: Scenario, pixels: Point, scales: ScaleRange): Layout {
   const sentinels = deployment.sentinels.map(({ name }) => name);
   const masters = deployment.redis.filter(({ config }) => config.replicaof === null);
   const replicas = deployment.redis.filter(({ config }) => config.replicaof !== null);
@@ -62,7 +62,7 @@ export function layoutOf({ deployment, clients }: Scenario, pixels: Point, scale
         clamp(columnWidth / 5.5, Math.min(20, columnWidth / 2 - 2), 30),
       ]
     : [23, height < 360 ? 28 : 32];
-  const places = new Map<string, Place>();
+  const places = new Map<string, NodePosition>();
   const add = (names: readonly string[], kind: NodeKind, y: number, reach: number) => {
     names.forEach((name, column) => {
       places.set(name, { name, kind, x: first + column * columnWidth, y, radius: reach });
@@ -104,16 +104,16 @@ function nearestFree(preferred: number, taken: ReadonlySet<number>, columns: num
 }
 
 /** The route between two nodes, as a quadratic Bézier curve with the control point `bend`. */
-export interface Way {
+export interface Route {
   readonly from: Point;
   readonly bend: Point;
   readonly to: Point;
 }
 
-const edgeOf = ({ kind, radius }: Place) => (kind === 'client' ? 20 : radius + (kind === 'server' ? 4 : 5));
+const edgeOf = ({ kind, radius }: NodePosition) => (kind === 'client' ? 20 : radius + (kind === 'server' ? 4 : 5));
 
 /** Nodes in the same row are connected by an arc above the row, all others by a straight line. */
-export function wayBetween(a: Place, b: Place, { isCompact }: Layout): Way {
+export function routeBetween(a: NodePosition, b: NodePosition, { isCompact }: Layout): Route {
   const [radiusA, radiusB] = [edgeOf(a), edgeOf(b)];
   if (a.kind === b.kind && a.y === b.y) {
     const distance = Math.abs(b.x - a.x);
@@ -134,13 +134,13 @@ export function wayBetween(a: Place, b: Place, { isCompact }: Layout): Way {
   return { from, bend: [(from[0] + to[0]) / 2, (from[1] + to[1]) / 2], to };
 }
 
-export function pointOn({ from, bend, to }: Way, fraction: number): Point {
+export function pointOn({ from, bend, to }: Route, fraction: number): Point {
   const rest = 1 - fraction;
   const mix = (a: number, b: number, c: number) =>
     rest * rest * a + 2 * rest * fraction * b + fraction * fraction * c;
   return [mix(from[0], bend[0], to[0]), mix(from[1], bend[1], to[1])];
 }
 
-export function pathOf({ from, bend, to }: Way): string {
+export function svgPathOf({ from, bend, to }: Route): string {
   return `M${from.join()}Q${bend.join()} ${to.join()}`;
 }

@@ -1,34 +1,34 @@
 /** Entry point of the lab page. The same script also runs as the Web Worker that simulates. */
 import { type JSX, render } from 'preact';
-import { Ask } from './Ask.tsx';
-import { Controls } from './Controls.tsx';
-import { followOutcomes } from './clock.ts';
-import { takeDrops } from './drops.ts';
-import { awaitExhibits, showFirst } from './exhibits.ts';
-import { listenToKeys } from './keys.ts';
-import { Lanes } from './Lanes.tsx';
-import { openKeys } from './menus.tsx';
+import { Header } from './Ask.tsx';
+import { PlaybackControls } from './Controls.tsx';
+import { keepFailoverInView } from './clock.ts';
+import { listenForDrops } from './drops.ts';
+import { installLabGlobal, showInitialInput } from './exhibits.ts';
+import { listenForShortcuts } from './keys.ts';
+import { Timeline } from './Lanes.tsx';
+import { openShortcutHelp } from './menus.tsx';
 import { Popover } from './Popover.tsx';
-import { Records } from './Records.tsx';
-import { Stage } from './Stage.tsx';
-import { Headline, Story } from './Story.tsx';
-import { serveOrders, WorkerClient } from './stageHand.ts';
-import { Trouble } from './Trouble.tsx';
-import { engage, isTold, showing, trouble } from './theatre.ts';
-import { applyTheme, enlarge, isDark, isLarge } from './theme.ts';
+import { LastEvents } from './Records.tsx';
+import { ClusterDiagram } from './Stage.tsx';
+import { Headline, Narration } from './Story.tsx';
+import { serveWorkerRequests, WorkerClient } from './stageHand.ts';
+import { ErrorPanel } from './Trouble.tsx';
+import { setWorkerClient, isRecorded, shownView, errorMessage } from './theatre.ts';
+import { applyTheme, setPresentationMode, isDark, isPresentationMode } from './theme.ts';
 
 function Page(): JSX.Element {
   return (
     <>
-      <Ask />
-      {trouble.value.includes('\n') ? <Trouble /> : isTold.value ? <Records /> : <Stage />}
+      <Header />
+      {errorMessage.value.includes('\n') ? <ErrorPanel /> : isRecorded.value ? <LastEvents /> : <ClusterDiagram />}
       <aside>
         <div class="tools">
-          <button type="button" id="keys" class="wide" onClick={(event) => openKeys(event.currentTarget)}>
+          <button type="button" id="keys" class="wide" onClick={(event) => openShortcutHelp(event.currentTarget)}>
             Keys
           </button>
-          <button type="button" class="wide" onClick={() => enlarge(!isLarge.value)}>
-            {isLarge.value ? 'Usual size' : 'Full screen'}
+          <button type="button" class="wide" onClick={() => setPresentationMode(!isPresentationMode.value)}>
+            {isPresentationMode.value ? 'Usual size' : 'Full screen'}
           </button>
           <button
             type="button"
@@ -39,14 +39,14 @@ function Page(): JSX.Element {
             {isDark.value ? 'Light' : 'Dark'}
           </button>
         </div>
-        {showing.value !== null && <Story />}
+        {shownView.value !== null && <Narration />}
       </aside>
       <footer>
-        {showing.value !== null && (
+        {shownView.value !== null && (
           <>
             <Headline />
-            <Controls />
-            <Lanes />
+            <PlaybackControls />
+            <Timeline />
           </>
         )}
       </footer>
@@ -57,15 +57,15 @@ function Page(): JSX.Element {
 
 function openPage(script: string): void {
   applyTheme();
-  engage(new WorkerClient(script));
-  awaitExhibits();
-  listenToKeys();
-  takeDrops();
-  followOutcomes();
+  setWorkerClient(new WorkerClient(script));
+  installLabGlobal();
+  listenForShortcuts();
+  listenForDrops();
+  keepFailoverInView();
   // Start loading the first input while the empty page renders.
-  void showFirst();
+  void showInitialInput();
   render(<Page />, document.getElementById('page')!);
 }
 
-if (typeof document === 'undefined') serveOrders();
+if (typeof document === 'undefined') serveWorkerRequests();
 else openPage(document.currentScript!.textContent!);

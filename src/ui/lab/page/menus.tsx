@@ -3,62 +3,62 @@
  * share and export.
  */
 import type { JSX } from 'preact';
-import { changeWords } from '../changes.ts';
-import { choicesOf, DIALS, type DialName } from '../dials.ts';
+import { describeChange } from '../changes.ts';
+import { parameterChoices, PARAMETERS, type ParameterName } from '../dials.ts';
 import { chooseFiles } from './drops.ts';
-import { showExhibit } from './exhibits.ts';
-import { linkToThis, saveDocument, saveScenario, scenarioFile } from './keeping.ts';
-import { Item, open } from './Popover.tsx';
+import { showInputFile } from './exhibits.ts';
+import { copyShareLink, downloadRunResult, downloadScenario, scenarioFile } from './keeping.ts';
+import { MenuItem, openPopover } from './Popover.tsx';
 import {
-  change,
+  addChange,
   changes,
-  exhibit,
-  isTold,
-  listed,
-  listedKind,
-  otherLuck,
+  labInput,
+  isRecorded,
+  inputList,
+  inputListKind,
+  changeSeed,
   prepared,
   seed,
 } from './theatre.ts';
 
-export function openDialMenu(name: DialName, anchor: Element): void {
-  const { label, text } = DIALS[name];
-  const originalScenario = exhibit.value!.prepared!.scenario;
-  const value = DIALS[name].read(prepared.value!.scenario);
-  open(anchor, label, () =>
-    choicesOf(name, originalScenario).map((choice) => (
-      <Item
+export function openParameterMenu(name: ParameterName, anchor: Element): void {
+  const { label, text } = PARAMETERS[name];
+  const originalScenario = labInput.value!.prepared!.scenario;
+  const value = PARAMETERS[name].read(prepared.value!.scenario);
+  openPopover(anchor, label, () =>
+    parameterChoices(name, originalScenario).map((choice) => (
+      <MenuItem
         key={choice}
         label={text(choice)}
-        note={choice === DIALS[name].read(originalScenario) ? 'as it was' : ''}
+        note={choice === PARAMETERS[name].read(originalScenario) ? 'as it was' : ''}
         isChosen={choice === value}
-        onSelect={() => void change({ kind: 'value', dial: name, value: choice })}
+        onSelect={() => void addChange({ kind: 'value', dial: name, value: choice })}
       />
     )),
   );
 }
 
-export function openList(anchor: Element): void {
-  open(anchor, `${listedKind.value}s`, () =>
-    listed.value.map(({ file, title }, index) => (
-      <Item
+export function openInputList(anchor: Element): void {
+  openPopover(anchor, `${inputListKind.value}s`, () =>
+    inputList.value.map(({ file, title }, index) => (
+      <MenuItem
         key={file}
         mark={String(index + 1)}
         label={title}
-        isChosen={title === exhibit.value?.title}
-        onSelect={() => void showExhibit(file)}
+        isChosen={title === labInput.value?.title}
+        onSelect={() => void showInputFile(file)}
       />
     )),
   );
 }
 
-export function openNext(): void {
-  const index = listed.value.findIndex(({ title }) => title === exhibit.value?.title);
-  const next = listed.value[(index + 1) % listed.value.length];
-  if (next !== undefined) void showExhibit(next.file);
+export function showNextInput(): void {
+  const index = inputList.value.findIndex(({ title }) => title === labInput.value?.title);
+  const next = inputList.value[(index + 1) % inputList.value.length];
+  if (next !== undefined) void showInputFile(next.file);
 }
 
-export const KEYS: readonly (readonly [string, string])[] = [
+export const SHORTCUT_HELP: readonly (readonly [string, string])[] = [
   ['Space', 'play, pause'],
   ['← →', 'previous, next event'],
   [', .', 'a tenth of a second back, on'],
@@ -74,10 +74,10 @@ export const KEYS: readonly (readonly [string, string])[] = [
   ['Enter', 'on a node: ask, and change the past'],
 ];
 
-export function openKeys(anchor: Element): void {
-  open(anchor, 'Keys', () => (
+export function openShortcutHelp(anchor: Element): void {
+  openPopover(anchor, 'Keys', () => (
     <dl class="keys">
-      {KEYS.map(([key, meaning]) => (
+      {SHORTCUT_HELP.map(([key, meaning]) => (
         <div key={key}>
           <dt>
             <kbd>{key}</kbd>
@@ -89,13 +89,13 @@ export function openKeys(anchor: Element): void {
   ));
 }
 
-export function openKeepMenu(anchor: Element): void {
-  open(anchor, 'This run', () => <ExportMenu />);
+export function openExportMenu(anchor: Element): void {
+  openPopover(anchor, 'This run', () => <ExportMenu />);
 }
 
 async function showScenario(): Promise<void> {
   const { name, text } = await scenarioFile();
-  open(document.getElementById('keep')!, name, () => <pre>{text}</pre>);
+  openPopover(document.getElementById('keep')!, name, () => <pre>{text}</pre>);
 }
 
 function ExportMenu(): JSX.Element {
@@ -104,26 +104,26 @@ function ExportMenu(): JSX.Element {
       {changes.value.length > 0 && (
         <ul class="changes">
           {changes.value.map((each) => (
-            <li key={changeWords(each)}>{changeWords(each)}</li>
+            <li key={describeChange(each)}>{describeChange(each)}</li>
           ))}
         </ul>
       )}
-      {!isTold.value && (
-        <Item
+      {!isRecorded.value && (
+        <MenuItem
           label="The same with other luck"
           note={`seed ${seed.value + 1}`}
-          onSelect={() => void otherLuck(seed.value + 1)}
+          onSelect={() => void changeSeed(seed.value + 1)}
         />
       )}
-      <Item label="Copy a link to it" note="holds everything" onSelect={() => void linkToThis()} />
-      <Item label="Open your own files" note="read here, never sent" onSelect={chooseFiles} />
-      {!isTold.value && (
+      <MenuItem label="Copy a link to it" note="holds everything" onSelect={() => void copyShareLink()} />
+      <MenuItem label="Open your own files" note="read here, never sent" onSelect={chooseFiles} />
+      {!isRecorded.value && (
         <>
-          <Item label="Read it as a scenario" note="each change is a line" onSelect={() => void showScenario()} />
-          <Item label="Download it as a scenario" note="YAML" onSelect={() => void saveScenario()} />
+          <MenuItem label="Read it as a scenario" note="each change is a line" onSelect={() => void showScenario()} />
+          <MenuItem label="Download it as a scenario" note="YAML" onSelect={() => void downloadScenario()} />
         </>
       )}
-      <Item label="Download what happened" note="JSON" onSelect={saveDocument} />
+      <MenuItem label="Download what happened" note="JSON" onSelect={downloadRunResult} />
     </>
   );
 }

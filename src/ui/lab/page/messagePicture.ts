@@ -6,10 +6,10 @@
  */
 
 import { MESSAGE_KINDS, type MessageKind } from '../../../analysis/trace/messageKinds.ts';
-import { type MessageTable, NOBODY } from '../../../analysis/trace/messageTable.ts';
+import { type MessageTable, NO_RECIPIENT } from '../../../analysis/trace/messageTable.ts';
 import type { RunClient } from '../../../domain/document/runDocument.ts';
-import { beats, fromScreen, rate, toScreen } from './clock.ts';
-import { type Layout, pointOn, type Way, wayBetween } from './layout.ts';
+import { narrationSteps, fromScreen, playbackRate, toScreen } from './clock.ts';
+import { type Layout, pointOn, type Route, routeBetween } from './layout.ts';
 import { startAt } from './theatre.ts';
 
 type Hue = 'muted' | 'ink' | 'good' | 'bad';
@@ -24,10 +24,10 @@ export interface Dot {
   readonly text: string;
 }
 
-export interface MessagePicture {
+export interface MessageFrame {
   readonly dots: readonly Dot[];
   /** The routes that carry a message, each with the opacity of its line. */
-  readonly routes: ReadonlyMap<Way, number>;
+  readonly routes: ReadonlyMap<Route, number>;
 }
 
 const TRAVEL_SEC = 0.9;
@@ -66,7 +66,7 @@ function firstRowFrom(sentAt: Float64Array, t: number): number {
 
 /** Returns the time of the last narration step before `t`. A message sent at `t` must not appear earlier. */
 function previousStepTime(t: number): number {
-  return beats.value.findLast((step) => step.t < t - 0.5)?.t ?? startAt.value;
+  return narrationSteps.value.findLast((step) => step.t < t - 0.5)?.t ?? startAt.value;
 }
 
 /**
@@ -85,11 +85,11 @@ function previousSimilarRows({ from, to, kind }: MessageTable): Int32Array {
   });
 }
 
-export class Messenger {
+export class MessageAnimator {
   readonly #table: MessageTable;
   readonly #clients: readonly RunClient[];
   readonly #layout: Layout;
-  readonly #routes = new Map<number, Way | null>();
+  readonly #routes = new Map<number, Route | null>();
   /** For each row, the previous row with the same kind, sender and recipient; -1 if there is none. */
   readonly #previousRows: Int32Array;
 
@@ -101,7 +101,7 @@ export class Messenger {
   }
 
   #isBackground(row: number): boolean {
-    return rate.value > BACKGROUND_MAX_RATE && BACKGROUND_KINDS.has(MESSAGE_KINDS[this.#table.kind[row]!]!);
+    return playbackRate.value > BACKGROUND_MAX_RATE && BACKGROUND_KINDS.has(MESSAGE_KINDS[this.#table.kind[row]!]!);
   }
 
   /**
@@ -116,25 +116,25 @@ export class Messenger {
     return slot(row) === slot(before);
   }
 
-  #route(from: number, to: number): Way | null {
+  #route(from: number, to: number): Route | null {
     const key = from * 256 + to;
     let route = this.#routes.get(key);
     if (route === undefined) {
       const { names } = this.#table;
       const [a, b] = [names[from], names[to]].map((name) => this.#layout.places.get(name ?? ''));
-      route = a === undefined || b === undefined || a === b ? null : wayBetween(a, b, this.#layout);
+      route = a === undefined || b === undefined || a === b ? null : routeBetween(a, b, this.#layout);
       this.#routes.set(key, route);
     }
     return route;
   }
 
-  frameAt(now: number): MessagePicture {
+  frameAt(now: number): MessageFrame {
     const { sentAt, notes } = this.#table;
     const at = toScreen(now);
     const first = firstRowFrom(sentAt, fromScreen(at - LABELLED_TRAVEL_SEC - 0.1));
     const last = firstRowFrom(sentAt, fromScreen(at + LABELLED_TRAVEL_SEC / 2 + 0.05));
     const dots: Dot[] = [];
-    const routes = new Map<Way, number>();
+    const routes = new Map<Route, number>();
     for (let row = first; row < last; row++) {
       const isLabelled = notes.has(row);
       if (!isLabelled && (this.#isCrowded(row) || this.#isBackground(row))) continue;
@@ -146,9 +146,9 @@ export class Messenger {
     return { dots, routes };
   }
 
-  #dot(row: number, at: number, isLabelled: boolean): { readonly dot: Dot; readonly way: Way } | null {
+  #dot(row: number, at: number, isLabelled: boolean): { readonly dot: Dot; readonly way: Route } | null {
     const { sentAt, arrivedAfter, answeredAfter, from, to, kind, notes } = this.#table;
-    if (to[row] === NOBODY) return null;
+    if (to[row] === NO_RECIPIENT) return null;
     const route = this.#route(from[row]!, to[row]!);
     if (route === null) return null;
     const sent = sentAt[row]!;
@@ -181,7 +181,7 @@ export class Messenger {
     const { radius, hue } = DOT_STYLES[messageKind];
     const isLostWrite = messageKind === 'write' && this.#isLostWrite(from[row]!, sent);
     const isLabelHidden =
-      fraction < 0.16 || (isLost && fraction > 0.8) || (messageKind === 'question' && rate.value > 0.6);
+      fraction < 0.16 || (isLost && fraction > 0.8) || (messageKind === 'question' && playbackRate.value > 0.6);
     return {
       way: route,
       dot: {

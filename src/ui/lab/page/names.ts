@@ -15,7 +15,7 @@ const ROLE = /^(master|primary|slave|replica|sentinel)$/i;
 const escapeRegExp = (text: string) => text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
 /** A function that replaces the full node names in a text with the short ones. */
-export const called = computed((): ((text: string) => string) => {
+export const shortenNames = computed((): ((text: string) => string) => {
   const { redis = [], sentinels = [] } = prepared.value?.scenario.deployment ?? {};
   const names = [...redis, ...sentinels].map(({ name }) => name);
   const prefix = names.length < 2 ? '' : commonPrefix(names);

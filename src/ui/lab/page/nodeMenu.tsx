@@ -3,15 +3,15 @@
  */
 import type { ComponentChildren, JSX } from 'preact';
 import type { Action } from '../../../domain/scenario/scenario.ts';
-import { moment, setting } from '../../../util/text/numbers.ts';
+import { formatTime, formatExactMs } from '../../../util/text/numbers.ts';
 import type { Sentence } from '../beats.ts';
-import { canBeWithout } from '../changes.ts';
-import { shotAt } from '../sights.ts';
-import { beats, now, seek } from './clock.ts';
-import type { Place } from './layout.ts';
-import { called } from './names.ts';
-import { Item, open } from './Popover.tsx';
-import { change, prepared, showing } from './theatre.ts';
+import { canRemoveNode } from '../changes.ts';
+import { trackEntryAt } from '../sights.ts';
+import { narrationSteps, now, seek } from './clock.ts';
+import type { NodePosition } from './layout.ts';
+import { shortenNames } from './names.ts';
+import { MenuItem, openPopover } from './Popover.tsx';
+import { addChange, prepared, shownView } from './theatre.ts';
 
 interface MenuAction {
   readonly label: string;
@@ -24,15 +24,15 @@ interface MenuAction {
 const FAULT_DURATION_US = 20_000_000;
 const RESTART_DELAY_US = 1_000_000;
 
-function nodeActions({ name, kind }: Place): MenuAction[] {
+function nodeActions({ name, kind }: NodePosition): MenuAction[] {
   const target = [name];
-  const { trace } = showing.value!;
+  const { trace } = shownView.value!;
   const server =
-    trace.servers[name] === undefined ? undefined : shotAt(trace.servers[name], now.value).snapshot;
+    trace.servers[name] === undefined ? undefined : trackEntryAt(trace.servers[name], now.value).snapshot;
   const history = Object.values(trace.sentinels[name] ?? {})[0];
   const isDead =
     server?.status === 'down' ||
-    (history !== undefined && shotAt(history.track, now.value).snapshot === null);
+    (history !== undefined && trackEntryAt(history.track, now.value).snapshot === null);
   const isolate: MenuAction = {
     label: 'Cut it off',
     note: 'for 20 s',
@@ -55,7 +55,7 @@ function nodeActions({ name, kind }: Place): MenuAction[] {
 }
 
 /** Returns the other servers and Sentinels. Empty for a client. */
-function peersOf({ name, kind }: Place): string[] {
+function peersOf({ name, kind }: NodePosition): string[] {
   if (kind === 'client') return [];
   const { deployment } = prepared.value!.scenario;
   return [...deployment.redis, ...deployment.sentinels]
@@ -66,13 +66,13 @@ function peersOf({ name, kind }: Place): string[] {
 const LATENCIES_MS = [10, 100, 500, 2000];
 
 /** Returns the faults that can be injected on the link between two nodes. */
-function linkActions({ name }: Place, peer: string): MenuAction[] {
+function linkActions({ name }: NodePosition, peer: string): MenuAction[] {
   const between = [[name], [peer]] as const;
   return [
     { label: 'Cut it', note: 'for 20 s', action: { do: 'cut', groups: between, forUs: FAULT_DURATION_US } },
     ...LATENCIES_MS.map(
       (ms): MenuAction => ({
-        label: `Slow it down to ${setting(ms)}`,
+        label: `Slow it down to ${formatExactMs(ms)}`,
         note: 'each way',
         action: { do: 'network', between, conditions: { latencyUs: ms * 1000 }, forUs: null },
       }),
@@ -80,7 +80,7 @@ function linkActions({ name }: Place, peer: string): MenuAction[] {
   ];
 }
 
-function commandsFor({ name, kind }: Place): MenuAction[] {
+function commandsFor({ name, kind }: NodePosition): MenuAction[] {
   const send = (words: readonly string[]): MenuAction => ({
     label: words.join(' '),
     note: '',
@@ -97,51 +97,51 @@ function commandsFor({ name, kind }: Place): MenuAction[] {
 
 /** Returns the latest narration sentence about the node, up to the current playback time. */
 function reasonFor(name: string): { readonly t: number; readonly sentence: Sentence } | null {
-  for (const { t, sentences } of beats.value.toReversed()) {
+  for (const { t, sentences } of narrationSteps.value.toReversed()) {
     if (t > now.value + 0.02) continue;
     const match =
       sentences.find(({ node }) => node === name) ??
-      sentences.find(({ text }) => new RegExp(`(?<![\\w-])${called.value(name)}(?![\\w-])`).test(text));
+      sentences.find(({ text }) => new RegExp(`(?<![\\w-])${shortenNames.value(name)}(?![\\w-])`).test(text));
     if (match !== undefined) return { t, sentence: match };
   }
   return null;
 }
 
-export function openNodeMenu(place: Place, anchor: Element): void {
+export function openNodeMenu(place: NodePosition, anchor: Element): void {
   const atUs = Math.round(now.value * 1000) + 1;
   const inject = async ({ action, followUp }: MenuAction) => {
     const later = followUp === undefined ? [] : [{ atUs: atUs + RESTART_DELAY_US, verb: followUp }];
-    if (await change({ kind: 'entries', entries: [{ atUs, verb: action }, ...later] })) seek(atUs / 1000);
+    if (await addChange({ kind: 'entries', entries: [{ atUs, verb: action }, ...later] })) seek(atUs / 1000);
   };
   const renderItems = (items: readonly MenuAction[]) =>
     items.map((item) => (
-      <Item key={item.label} label={item.label} note={item.note} onSelect={() => void inject(item)} />
+      <MenuItem key={item.label} label={item.label} note={item.note} onSelect={() => void inject(item)} />
     ));
-  const from = `from ${moment(now.value)} on`;
+  const from = `from ${formatTime(now.value)} on`;
   const submenuButton = (label: string, title: string, content: () => ComponentChildren) => (
-    <button type="button" key={label} onClick={() => open(anchor, `${title}, ${from}`, content)}>
+    <button type="button" key={label} onClick={() => openPopover(anchor, `${title}, ${from}`, content)}>
       {label}
     </button>
   );
   const peers = peersOf(place);
   const links = () =>
     peers.map((peer) =>
-      submenuButton(`To ${called.value(peer)} …`, `${place.name} to ${peer}`, () =>
+      submenuButton(`To ${shortenNames.value(peer)} …`, `${place.name} to ${peer}`, () =>
         renderItems(linkActions(place, peer)),
       ),
     );
   const commands = commandsFor(place);
-  open(anchor, `${place.name}, ${from}`, () => (
+  openPopover(anchor, `${place.name}, ${from}`, () => (
     <>
       <Reason name={place.name} />
       {renderItems(nodeActions(place))}
       {peers.length > 0 && submenuButton('Cut or slow one link …', place.name, links)}
       {commands.length > 0 && submenuButton('Send a command …', place.name, () => renderItems(commands))}
-      {canBeWithout(prepared.value!.scenario, place.name) && (
-        <Item
+      {canRemoveNode(prepared.value!.scenario, place.name) && (
+        <MenuItem
           label="Take it away"
           note="as if it had never been there"
-          onSelect={() => void change({ kind: 'without', node: place.name })}
+          onSelect={() => void addChange({ kind: 'without', node: place.name })}
         />
       )}
     </>
@@ -154,7 +154,7 @@ function Reason({ name }: { readonly name: string }): JSX.Element | null {
   const { t, sentence } = reason;
   return (
     <p class="why" id="why">
-      <span class="muted">{moment(t)} </span>
+      <span class="muted">{formatTime(t)} </span>
       {sentence.text}
       {sentence.because !== '' && <span class="muted">: {sentence.because}</span>}
       {sentence.rule !== null && <span class="rule"> {sentence.rule}</span>}

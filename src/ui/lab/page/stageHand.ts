@@ -3,11 +3,11 @@
  * protocol.
  */
 
-import { filmOf, type Trace } from '../../../analysis/trace/film.ts';
+import { recordTrace, type Trace } from '../../../analysis/trace/film.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { ExplainableRun } from '../../../input/recordings/dialects.ts';
-import { Wanted } from '../shims/wanted.ts';
-import { type Showing, type Story, storyOf, toldShowing } from '../showing.ts';
+import { MissingScriptError } from '../shims/wanted.ts';
+import { type RunView, type RunAnalysis, analyzeRun, recordedRunView } from '../showing.ts';
 import { loadScript } from './loadScript.ts';
 
 type WorkerRequest =
@@ -23,12 +23,12 @@ type WorkerRequest =
 type WorkerResponse = { readonly number: number } & (
   | { readonly script: string }
   | { readonly film: Trace }
-  | { readonly story: Story }
+  | { readonly story: RunAnalysis }
   | { readonly error: string }
 );
 
 /** Handles requests inside the worker. */
-export function serveOrders(): void {
+export function serveWorkerRequests(): void {
   const { postMessage } = globalThis as unknown as { postMessage(response: WorkerResponse): void };
   addEventListener('message', ({ data }: MessageEvent<WorkerRequest>) => {
     if ('script' in data) {
@@ -39,17 +39,17 @@ export function serveOrders(): void {
     const { number } = data;
     try {
       if ('told' in data) {
-        const { trace, ...story } = toldShowing(data.told);
+        const { trace, ...story } = recordedRunView(data.told);
         postMessage({ number, film: trace });
         postMessage({ number, story });
         return;
       }
       const { prepared, seed } = data;
-      const trace = filmOf(prepared, seed);
+      const trace = recordTrace(prepared, seed);
       postMessage({ number, film: trace });
-      postMessage({ number, story: storyOf(prepared, seed, trace.document) });
+      postMessage({ number, story: analyzeRun(prepared, seed, trace.document) });
     } catch (error) {
-      if (error instanceof Wanted) postMessage({ number, script: error.script });
+      if (error instanceof MissingScriptError) postMessage({ number, script: error.script });
       else postMessage({ number, error: error instanceof Error ? error.message : String(error) });
     }
   });
@@ -61,7 +61,7 @@ interface PendingRequest {
   readonly loadedScripts: Set<string>;
   trace: Trace | null;
   onTrace(trace: Trace): void;
-  resolve(runView: Showing): void;
+  resolve(runView: RunView): void;
   reject(error: Error): void;
 }
 
@@ -93,18 +93,18 @@ export class WorkerClient {
   }
 
   /** Simulates a run. `onTrace` receives the trace early, before the analysis is ready. */
-  simulate(prepared: PreparedRun, seed: number, onTrace: (trace: Trace) => void = () => {}): Promise<Showing> {
+  simulate(prepared: PreparedRun, seed: number, onTrace: (trace: Trace) => void = () => {}): Promise<RunView> {
     return this.#request((number) => ({ number, prepared, seed }), onTrace);
   }
 
-  analyzeRecording(recording: ExplainableRun): Promise<Showing> {
+  analyzeRecording(recording: ExplainableRun): Promise<RunView> {
     return this.#request((number) => ({ number, told: recording }));
   }
 
   #request(
     createRequest: (number: number) => WorkerRequest,
     onTrace: (trace: Trace) => void = () => {},
-  ): Promise<Showing> {
+  ): Promise<RunView> {
     const number = this.#nextNumber++;
     const request = createRequest(number);
     return new Promise((resolve, reject) => {

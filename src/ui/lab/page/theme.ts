@@ -5,14 +5,14 @@
 import { computed, effect, signal } from '@preact/signals';
 
 export const isDark = signal(false);
-export const isLarge = signal(false);
+export const isPresentationMode = signal(false);
 
 const viewHeight = signal(0);
 /** Window height in pixels that corresponds to a scale of 1 in full-screen mode. */
 const BASE_HEIGHT_PX = 640;
 /** Scale factor of the whole interface. */
-export const size = computed(() =>
-  isLarge.value ? Math.min(2.4, Math.max(1.1, viewHeight.value / BASE_HEIGHT_PX)) : 1,
+export const uiScale = computed(() =>
+  isPresentationMode.value ? Math.min(2.4, Math.max(1.1, viewHeight.value / BASE_HEIGHT_PX)) : 1,
 );
 
 export function applyTheme(): void {
@@ -23,20 +23,20 @@ export function applyTheme(): void {
   measure();
   addEventListener('resize', measure);
   effect(() => {
-    document.documentElement.style.setProperty('--size', String(size.value));
+    document.documentElement.style.setProperty('--size', String(uiScale.value));
     const { dataset } = document.documentElement;
     dataset.theme = isDark.value ? 'dark' : 'light';
-    dataset.size = isLarge.value ? 'large' : 'usual';
+    dataset.size = isPresentationMode.value ? 'large' : 'usual';
   });
   // The user can also leave full screen with the browser's own key.
   addEventListener('fullscreenchange', () => {
-    if (document.fullscreenElement === null) isLarge.value = false;
+    if (document.fullscreenElement === null) isPresentationMode.value = false;
   });
 }
 
 /** Switches large type on or off, together with full screen if the browser allows it. */
-export function enlarge(on: boolean): void {
-  isLarge.value = on;
+export function setPresentationMode(on: boolean): void {
+  isPresentationMode.value = on;
   if (on) void document.documentElement.requestFullscreen?.().catch(() => {});
   else if (document.fullscreenElement !== null) void document.exitFullscreen();
 }

@@ -51,7 +51,7 @@ function masterDownLanes({ events, durationMs }: RunDocument): Lane[] {
   }));
 }
 
-export function toldLanes(document: RunDocument, startAt: number): Lane[] {
+export function recordedLanes(document: RunDocument, startAt: number): Lane[] {
   return [
     ...reportedMasterLanes(document, startAt),
     ...masterDownLanes(document),

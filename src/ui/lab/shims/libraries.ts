@@ -3,9 +3,9 @@
  * client.
  */
 import type * as Libraries from '../../../../models/client/libraries/index.ts';
-import { wanted, wantedTable } from './wanted.ts';
+import { requireBundle, lazyTable } from './wanted.ts';
 
-const bundle = () => wanted<typeof Libraries>('sentinelsimLibraries', 'libraries.js');
+const bundle = () => requireBundle<typeof Libraries>('sentinelsimLibraries', 'libraries.js');
 
 export const findLibrary: typeof Libraries.findLibrary = (like) => bundle().findLibrary(like);
-export const libraryBehaviour = wantedTable(() => bundle().libraryBehaviour);
+export const libraryBehaviour = lazyTable(() => bundle().libraryBehaviour);

@@ -3,12 +3,12 @@
  * only if a run uses one. Each export must have the same name as in the module that this shim replaces.
  */
 import type * as OperatorCommands from '../typed.ts';
-import { wanted, wantedTable } from './wanted.ts';
+import { requireBundle, lazyTable } from './wanted.ts';
 
-const bundle = () => wanted<typeof OperatorCommands>('sentinelsimTyped', 'typed.js');
+const bundle = () => requireBundle<typeof OperatorCommands>('sentinelsimTyped', 'typed.js');
 
-export const DATA_COMMANDS = wantedTable(() => bundle().DATA_COMMANDS);
-export const SERVER_COMMANDS = wantedTable(() => bundle().SERVER_COMMANDS);
+export const DATA_COMMANDS = lazyTable(() => bundle().DATA_COMMANDS);
+export const SERVER_COMMANDS = lazyTable(() => bundle().SERVER_COMMANDS);
 export const applyWords: typeof OperatorCommands.applyWords = (...args) => bundle().applyWords(...args);
 export const clientKill: typeof OperatorCommands.clientKill = (...args) => bundle().clientKill(...args);
 export const configGet: typeof OperatorCommands.configGet = (...args) => bundle().configGet(...args);
@@ -18,7 +18,7 @@ export const debug: typeof OperatorCommands.debug = (...args) => bundle().debug(
 export const infoInFull: typeof OperatorCommands.infoInFull = (...args) => bundle().infoInFull(...args);
 export const machineMemory: typeof OperatorCommands.machineMemory = (...args) =>
   bundle().machineMemory(...args);
-export const orderOf: typeof OperatorCommands.orderOf = (...args) => bundle().orderOf(...args);
+export const cliOrderOf: typeof OperatorCommands.cliOrderOf = (...args) => bundle().cliOrderOf(...args);
 export const sentinelInfo: typeof OperatorCommands.sentinelInfo = (...args) => bundle().sentinelInfo(...args);
 export const set: typeof OperatorCommands.set = (...args) => bundle().set(...args);
 export const tellCopied: typeof OperatorCommands.tellCopied = (...args) => bundle().tellCopied(...args);

@@ -3,7 +3,7 @@
  */
 
 /** Aborts a run that needs a script which has not been loaded yet. */
-export class Wanted extends Error {
+export class MissingScriptError extends Error {
   readonly script: string;
 
   constructor(script: string) {
@@ -16,14 +16,14 @@ export class Wanted extends Error {
  * Returns the global `name` that `script` defines.
  * @throws MissingScriptError if the script has not been loaded.
  */
-export function wanted<Value>(name: string, script: string): Value {
+export function requireBundle<Value>(name: string, script: string): Value {
   const value = (globalThis as unknown as Record<string, Value | undefined>)[name];
-  if (value === undefined) throw new Wanted(script);
+  if (value === undefined) throw new MissingScriptError(script);
   return value;
 }
 
 /** Returns a proxy that calls `table` only when it is accessed. */
-export function wantedTable<Table extends object>(table: () => Table): Table {
+export function lazyTable<Table extends object>(table: () => Table): Table {
   return new Proxy({} as Table, {
     get: (_target, key) => Reflect.get(table(), key),
     ownKeys: () => Reflect.ownKeys(table()),

@@ -3,11 +3,11 @@
  * never fire, and false alarms.
  */
 
-import type { FalseAlarms, Verdicts } from '../../../analysis/alerts/verdicts.ts';
-import { labelled, PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
-import { LABEL, namesLine } from './scenarioText.ts';
+import type { FalseAlarms, AlertVerdicts } from '../../../analysis/alerts/verdicts.ts';
+import { withLabelColumn, PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
+import { LABEL_WIDTH, labelledNameLines } from './scenarioText.ts';
 
-function describeCoverage({ useful, faults }: Verdicts): string[] {
+function describeCoverage({ useful, faults }: AlertVerdicts): string[] {
   const kinds = new Set([...useful.values()].flat()).size;
   return [...useful]
     .filter(([, names]) => names.length > 0)
@@ -29,19 +29,19 @@ function falseAlarmLines({ always, late, during }: FalseAlarms): string[] {
   ];
   const lines = categories
     .filter(([, alerts]) => alerts.length > 0)
-    .flatMap(([when, alerts]) => wrap(`${when}: ${alerts.join(', ')}`, PAGE_WIDTH - LABEL));
-  return lines.length === 0 ? [] : ['', ...labelled('false alarms', lines, LABEL)];
+    .flatMap(([when, alerts]) => wrap(`${when}: ${alerts.join(', ')}`, PAGE_WIDTH - LABEL_WIDTH));
+  return lines.length === 0 ? [] : ['', ...withLabelColumn('false alarms', lines, LABEL_WIDTH)];
 }
 
-export function alarmLines(verdicts: Verdicts): string[] {
+export function alertUsefulnessLines(verdicts: AlertVerdicts): string[] {
   const { falseAlarms, fleeting, never } = verdicts;
   return [
-    ...namesLine('fires for', describeCoverage(verdicts)),
-    ...namesLine(
+    ...labelledNameLines('fires for', describeCoverage(verdicts)),
+    ...labelledNameLines(
       'goes out',
       fleeting.length === 0 ? [] : [`${fleeting.join(', ')}, before anybody has mended anything`],
     ),
-    ...namesLine('never fires', never),
+    ...labelledNameLines('never fires', never),
     ...falseAlarmLines(falseAlarms),
   ];
 }

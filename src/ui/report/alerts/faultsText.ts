@@ -1,19 +1,19 @@
 /** Formats the `alerts` report for a deployment as one screen. Faults that may raise no alert come first. */
 
-import type { Installation } from '../../../analysis/alerts/installation.ts';
-import type { RuleBook } from '../../../analysis/alerts/rules/rule.ts';
-import { type FaultVerdict, isAlerted, type Verdicts } from '../../../analysis/alerts/verdicts.ts';
+import type { PrometheusSetup } from '../../../analysis/alerts/installation.ts';
+import type { RuleSet } from '../../../analysis/alerts/rules/rule.ts';
+import { type FaultVerdict, isAlerted, type AlertVerdicts } from '../../../analysis/alerts/verdicts.ts';
 import { alignColumns } from '../../../util/text/columns.ts';
-import { count, inWords } from '../../../util/text/numbers.ts';
+import { pluralize, spellCount } from '../../../util/text/numbers.ts';
 import type { Paint } from '../../../util/text/paint.ts';
 import { PAGE_WIDTH } from '../../../util/text/wrap.ts';
-import { alarmLines } from './alarmsText.ts';
-import { paceLine, unjudgedLine } from './scenarioText.ts';
+import { alertUsefulnessLines } from './alarmsText.ts';
+import { intervalsLine, skippedRuleLines } from './scenarioText.ts';
 
 function headline(unalertedCount: number, faultCount: number): string {
-  if (unalertedCount === 0) return `Each of the ${inWords(faultCount)} faults raises an alert.`;
+  if (unalertedCount === 0) return `Each of the ${spellCount(faultCount)} faults raises an alert.`;
   if (unalertedCount === faultCount) return 'None of the faults is sure to raise an alert.';
-  return `${inWords(unalertedCount)} of ${inWords(faultCount)} faults may go unalerted.`.replace(
+  return `${spellCount(unalertedCount)} of ${spellCount(faultCount)} faults may go unalerted.`.replace(
     /^./,
     (letter) => letter.toUpperCase(),
   );
@@ -26,7 +26,7 @@ function downtimeText({ waitMs, isOpen }: FaultVerdict): string {
   return waitMs === 0 ? '–' : `${Math.max(1, Math.round(waitMs / 1000))} s`;
 }
 
-function rowOf(verdict: FaultVerdict, verdicts: Verdicts): readonly string[] {
+function rowOf(verdict: FaultVerdict, verdicts: AlertVerdicts): readonly string[] {
   const { fault, told, first, firstS } = verdict;
   const start = [fault.name, fault.text, downtimeText(verdict)];
   if (first === null || firstS === null) return [...start, 'never', 'none'];
@@ -45,7 +45,7 @@ function tableLines(rows: readonly (readonly string[])[]): string[] {
   );
 }
 
-export function faultsText(verdicts: Verdicts, ruleSet: RuleBook, setup: Installation, paint: Paint): string {
+export function faultAlertsText(verdicts: AlertVerdicts, ruleSet: RuleSet, setup: PrometheusSetup, paint: Paint): string {
   const { faults, runs } = verdicts;
   const unalerted = faults.filter((each) => !isAlerted(each, verdicts));
   const order = [...unalerted, ...faults.filter((each) => isAlerted(each, verdicts))];
@@ -55,10 +55,10 @@ export function faultsText(verdicts: Verdicts, ruleSet: RuleBook, setup: Install
     '',
     paint.dim(head!),
     ...lines.map((line, index) => (index < unalerted.length ? paint.red(line) : line)),
-    ...alarmLines(verdicts),
-    ...unjudgedLine(ruleSet),
+    ...alertUsefulnessLines(verdicts),
+    ...skippedRuleLines(ruleSet),
     '',
-    `told after: the median of ${count(runs, 'run')}, and the worst; each fault lasts until the end of its run`,
-    paceLine(setup),
+    `told after: the median of ${pluralize(runs, 'run')}, and the worst; each fault lasts until the end of its run`,
+    intervalsLine(setup),
   ].join('\n');
 }

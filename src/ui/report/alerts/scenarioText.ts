@@ -1,53 +1,53 @@
 /** Formats the `alerts` report for a scenario: which alerts fire and when, and which stay silent. */
 
-import type { Installation } from '../../../analysis/alerts/installation.ts';
-import type { RuleBook } from '../../../analysis/alerts/rules/rule.ts';
-import type { AlertTimes, Spread } from '../../../analysis/alerts/tally.ts';
+import type { PrometheusSetup } from '../../../analysis/alerts/installation.ts';
+import type { RuleSet } from '../../../analysis/alerts/rules/rule.ts';
+import type { AlertTimes, MinMedianMax } from '../../../analysis/alerts/tally.ts';
 import { alignColumns } from '../../../util/text/columns.ts';
-import { list, setting } from '../../../util/text/numbers.ts';
+import { formatList, formatExactMs } from '../../../util/text/numbers.ts';
 import type { Paint } from '../../../util/text/paint.ts';
-import { labelled, PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
+import { withLabelColumn, PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 
 /** Width of the label column. */
-export const LABEL = 14;
+export const LABEL_WIDTH = 14;
 
-const rangeText = ([min, median, max]: Spread): string =>
+const rangeText = ([min, median, max]: MinMedianMax): string =>
   min === max ? `${median} s` : `${median} s (${min} to ${max})`;
 
-export function alertNames({ groups }: RuleBook): string[] {
+export function alertNames({ groups }: RuleSet): string[] {
   const rules = groups.flatMap((group) => group.rules);
   return [...new Set(rules.filter(({ kind }) => kind === 'alert').map(({ name }) => name))];
 }
 
 /** Formats a labelled, wrapped list of names. Returns no lines for an empty list. */
-export function namesLine(label: string, names: readonly string[]): string[] {
+export function labelledNameLines(label: string, names: readonly string[]): string[] {
   if (names.length === 0) return [];
-  return ['', ...labelled(label, wrap(names.join(', '), PAGE_WIDTH - LABEL), LABEL)];
+  return ['', ...withLabelColumn(label, wrap(names.join(', '), PAGE_WIDTH - LABEL_WIDTH), LABEL_WIDTH)];
 }
 
-export function unjudgedLine({ unjudged }: RuleBook): string[] {
+export function skippedRuleLines({ unjudged }: RuleSet): string[] {
   const reasons = [...new Set(unjudged.map(({ why }) => why))];
   const namesOf = (reason: string) => unjudged.filter(({ why }) => why === reason).map(({ name }) => name);
-  return namesLine(
+  return labelledNameLines(
     'not judged',
     reasons.map((reason) => `${namesOf(reason).join(', ')} (${reason})`),
   );
 }
 
 /** Describes Prometheus' scrape and evaluation intervals. */
-export function paceLine({ targets, evaluateEveryMs, path }: Installation): string {
+export function intervalsLine({ targets, evaluateEveryMs, path }: PrometheusSetup): string {
   const intervalsMs = [...new Set(targets.map(({ everyMs }) => everyMs))].sort((one, other) => one - other);
   const source = path === null ? '' : ` (${path})`;
-  const scrapeText = list(intervalsMs.map(setting));
-  const evaluationText = setting(evaluateEveryMs);
+  const scrapeText = formatList(intervalsMs.map(formatExactMs));
+  const evaluationText = formatExactMs(evaluateEveryMs);
   if (scrapeText === evaluationText) return `Prometheus asks and evaluates every ${scrapeText}${source}`;
   return `Prometheus asks every ${scrapeText}, and evaluates every ${evaluationText}${source}`;
 }
 
-export function scenarioText(
+export function scenarioAlertsText(
   alerts: readonly AlertTimes[],
-  ruleSet: RuleBook,
-  setup: Installation,
+  ruleSet: RuleSet,
+  setup: PrometheusSetup,
   runs: number,
   paint: Paint,
 ): string {
@@ -64,6 +64,6 @@ export function scenarioText(
   const silent = alertNames(ruleSet).filter((name) => !fired.has(name));
   const body = rows.length === 0 ? ['No alert fires.'] : [paint.bold(lines[0]!), ...lines.slice(1)];
   const note = rows.length === 0 ? [] : ['', 'seconds after time zero: the median run, and all of them'];
-  const footer = ['', paceLine(setup)];
-  return [...body, ...note, ...namesLine('silent', silent), ...unjudgedLine(ruleSet), ...footer].join('\n');
+  const footer = ['', intervalsLine(setup)];
+  return [...body, ...note, ...labelledNameLines('silent', silent), ...skippedRuleLines(ruleSet), ...footer].join('\n');
 }

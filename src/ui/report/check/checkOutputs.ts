@@ -1,10 +1,10 @@
 /** Machine-readable output formats of `sentinelsim check`: JSON, SARIF, GitHub annotations and JUnit. */
 
 import { relative } from 'node:path';
-import { RULES } from '../../../analysis/check/catalogue.ts';
-import type { Played } from '../../../input/lint/fault.ts';
+import { LINT_RULES } from '../../../analysis/check/catalogue.ts';
+import type { SimulatedCost } from '../../../input/lint/fault.ts';
 import type { Finding } from '../../../input/lint/find.ts';
-import { annotation } from '../../../util/text/escapes.ts';
+import { formatGitHubAnnotation } from '../../../util/text/escapes.ts';
 import { VERSION } from '../../../util/version.ts';
 import { type JunitCase, junitXml } from '../junit.ts';
 
@@ -14,7 +14,7 @@ function messageOf({ message, played }: Finding): string {
 }
 
 /** Returns the cost without its scenario. JSON.stringify omits the undefined fields. */
-function costJson({ seed, text, withoutWritesMs, lostWrites }: Played): Omit<Played, 'scenario'> {
+function costJson({ seed, text, withoutWritesMs, lostWrites }: SimulatedCost): Omit<SimulatedCost, 'scenario'> {
   return { seed, text, withoutWritesMs: withoutWritesMs!, lostWrites: lostWrites! };
 }
 
@@ -42,7 +42,7 @@ export function checkJson(target: string, folder: string, findings: readonly Fin
 }
 
 export function checkSarif(findings: readonly Finding[]): string {
-  const rules = RULES.filter((rule) => findings.some((finding) => finding.rule === rule));
+  const rules = LINT_RULES.filter((rule) => findings.some((finding) => finding.rule === rule));
   return JSON.stringify({
     $schema: 'https://json.schemastore.org/sarif-2.1.0.json',
     version: '2.1.0',
@@ -86,7 +86,7 @@ const LEVELS = { error: 'error', warning: 'warning', note: 'notice' } as const;
 export function checkAnnotations(findings: readonly Finding[]): string[] {
   return findings.map((finding) => {
     const { rule, severity, at, mend } = finding;
-    return annotation(
+    return formatGitHubAnnotation(
       LEVELS[severity],
       { file: relative('', at.file), line: at.line, col: at.column, title: rule.id },
       `${messageOf(finding)}\nTo mend it: ${mend}`,
@@ -96,7 +96,7 @@ export function checkAnnotations(findings: readonly Finding[]): string[] {
 
 /** Formats one JUnit test case per rule. Rules with only notes pass. */
 export function checkJunit(target: string, findings: readonly Finding[]): string {
-  const cases = RULES.map(({ id }): JunitCase => {
+  const cases = LINT_RULES.map(({ id }): JunitCase => {
     const failures = findings.filter(({ rule, severity }) => rule.id === id && severity !== 'note');
     if (failures.length === 0) return { name: id, status: 'passed' };
     const lines = failures.map(

@@ -4,13 +4,13 @@
  */
 import { relative } from 'node:path';
 import type { ChangedFile } from '../../../analysis/check/fix.ts';
-import type { Finding, Found } from '../../../input/lint/find.ts';
-import { lineAt } from '../../../input/lint/reading.ts';
+import type { Finding, LintResult } from '../../../input/lint/find.ts';
+import { readLineAt } from '../../../input/lint/reading.ts';
 import type { Severity } from '../../../input/lint/rule.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
-import { count, list } from '../../../util/text/numbers.ts';
+import { pluralize, formatList } from '../../../util/text/numbers.ts';
 import type { Paint } from '../../../util/text/paint.ts';
-import { labelled, PAGE_WIDTH, wrap, wrapPieces } from '../../../util/text/wrap.ts';
+import { withLabelColumn, PAGE_WIDTH, wrap, wrapItems } from '../../../util/text/wrap.ts';
 
 const LABEL_WIDTH = 9;
 const WIDTH = PAGE_WIDTH - LABEL_WIDTH;
@@ -42,14 +42,14 @@ function findingText(
   paint: Paint,
 ): string[] {
   const position = positionText(at);
-  const line = truncate(lineAt(at), WIDTH - position.length - 2);
+  const line = truncate(readLineAt(at), WIDTH - position.length - 2);
   const fixLines = isRepeated
     ? []
-    : labelled(FIX_LABEL, wrap(mend, WIDTH - FIX_LABEL.length), FIX_LABEL.length);
+    : withLabelColumn(FIX_LABEL, wrap(mend, WIDTH - FIX_LABEL.length), FIX_LABEL.length);
   const costLines =
     played === undefined
       ? []
-      : labelled(COST_LABEL, wrap(played.text, WIDTH - COST_LABEL.length), COST_LABEL.length);
+      : withLabelColumn(COST_LABEL, wrap(played.text, WIDTH - COST_LABEL.length), COST_LABEL.length);
   const [first = '', ...rest] = wrap(`${message} [${rule.id}]`, WIDTH);
   return [
     paint[COLOURS[severity]](severity.padEnd(LABEL_WIDTH)) + paint.bold(first),
@@ -62,20 +62,20 @@ function findingText(
 /** Lists the ids of the rules that have notes, each once. */
 function notesText(notes: readonly Finding[]): string[] {
   const names = [...new Set(notes.map(({ rule }) => rule.id))];
-  return labelled('notes', wrapPieces([...names, '--notes tells more'], WIDTH), LABEL_WIDTH);
+  return withLabelColumn('notes', wrapItems([...names, '--notes tells more'], WIDTH), LABEL_WIDTH);
 }
 
-function summaryLine(name: string, { findings, allowed }: Found): string {
+function summaryLine(name: string, { findings, allowed }: LintResult): string {
   const countOf = (severity: Severity) => findings.filter((finding) => finding.severity === severity).length;
   const counts = (['error', 'warning', 'note'] as const).flatMap((severity) =>
-    countOf(severity) === 0 ? [] : [count(countOf(severity), severity)],
+    countOf(severity) === 0 ? [] : [pluralize(countOf(severity), severity)],
   );
   const hasOnlyNotes = findings.every(({ severity }) => severity === 'note');
-  const summary = list([...(hasOnlyNotes ? ['nothing that would hurt in an outage'] : []), ...counts]);
+  const summary = formatList([...(hasOnlyNotes ? ['nothing that would hurt in an outage'] : []), ...counts]);
   return `${name}   ${summary}${allowed === 0 ? '' : `; ${allowed} allowed`}`;
 }
 
-export interface CheckContext {
+export interface CheckTextOptions {
   readonly name: string;
   readonly showsNotes: boolean;
   /** Number of findings that `--fix` can fix. */
@@ -83,7 +83,7 @@ export interface CheckContext {
   readonly target: string;
 }
 
-export function checkText(result: Found, options: CheckContext, paint: Paint): string {
+export function checkText(result: LintResult, options: CheckTextOptions, paint: Paint): string {
   const { findings } = result;
   const reported = findings.filter(({ severity }) => options.showsNotes || severity !== 'note');
   const notes = findings.filter((finding) => !reported.includes(finding));
@@ -99,17 +99,17 @@ export function checkText(result: Found, options: CheckContext, paint: Paint): s
     ...(notes.length === 0 ? [] : notesText(notes)),
     ...(seed === undefined
       ? []
-      : labelled(
+      : withLabelColumn(
           COST_LABEL,
           [`with seed ${seed}, while an application writes ten times a second; --save <folder> keeps it`],
           LABEL_WIDTH,
         )),
     ...(options.fixable === 0
       ? []
-      : labelled(
+      : withLabelColumn(
           'next',
           [
-            `sentinelsim check ${options.target} --fix writes lines for ${count(options.fixable, 'of these', 'of these')}`,
+            `sentinelsim check ${options.target} --fix writes lines for ${pluralize(options.fixable, 'of these', 'of these')}`,
           ],
           LABEL_WIDTH,
         )),
@@ -121,7 +121,7 @@ export function checkText(result: Found, options: CheckContext, paint: Paint): s
 }
 
 /** Formats file changes like `diff -u0`. */
-export function differenceText(files: readonly ChangedFile[], paint: Paint): string {
+export function diffText(files: readonly ChangedFile[], paint: Paint): string {
   return files
     .flatMap(({ file, changes }) => [
       paint.bold(fileText(file)),

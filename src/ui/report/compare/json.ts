@@ -6,7 +6,7 @@ import type { Coverage } from '../../../analysis/compare/observed.ts';
 import { median } from '../../../domain/metrics/quantile.ts';
 
 /** Top-level fields of the JSON output. */
-export interface ComparisonHead {
+export interface ComparisonHeader {
   readonly scenario: string;
   readonly recordings: number;
   readonly runs: number;
@@ -17,7 +17,7 @@ export interface ComparisonHead {
 }
 
 /** Formats a comparison in the schema `sentinelsim/comparison/1`. Times are in milliseconds. */
-export function comparisonJson(measures: readonly ComparedMeasure[], header: ComparisonHead): string {
+export function comparisonJson(measures: readonly ComparedMeasure[], header: ComparisonHeader): string {
   const agreeing = measures.filter(({ agreement }) => agreement.agrees).length;
   return JSON.stringify({
     schema: 'sentinelsim/comparison/1',

@@ -7,11 +7,11 @@ import type { Sample, Unit } from '../../../analysis/compare/agreement.ts';
 import type { ComparedMeasure } from '../../../analysis/compare/comparison.ts';
 import type { Coverage } from '../../../analysis/compare/observed.ts';
 import { median } from '../../../domain/metrics/quantile.ts';
-import { list, moment, thousands } from '../../../util/text/numbers.ts';
+import { formatList, formatTime, formatNumber } from '../../../util/text/numbers.ts';
 import { createPaint, type Paint } from '../../../util/text/paint.ts';
-import { labelled, PAGE_WIDTH, wrap, wrapPieces } from '../../../util/text/wrap.ts';
+import { withLabelColumn, PAGE_WIDTH, wrap, wrapItems } from '../../../util/text/wrap.ts';
 
-export interface TableOptions {
+export interface ComparisonTextOptions {
   readonly scenario: string;
   readonly recordings: number;
   readonly runs: number;
@@ -40,7 +40,7 @@ function sampleText(occurrence: string, medianText: string, range: string): stri
 
 /** Formats a value without its unit: seconds as `5.056`, counts as `2,418`. */
 function formatValue(value: number, unit: Unit): string {
-  return unit === 'ms' ? moment(value).slice(0, -2) : thousands(Math.round(value * 10) / 10);
+  return unit === 'ms' ? formatTime(value).slice(0, -2) : formatNumber(Math.round(value * 10) / 10);
 }
 
 function formatSample({ values, runs }: Sample, unit: Unit): string {
@@ -88,7 +88,7 @@ function measureLines(compared: ComparedMeasure, paint: Paint): string[] {
     `${part.padEnd(PART_WIDTH)}${formatSample(recorded, unit)}${formatSample(simulated, unit)}`.trimEnd();
   const mark = agreement.agrees ? ' ' : paint.red('✗');
   const reason = wrap(reasonOf(compared), PAGE_WIDTH - PART_WIDTH - 2);
-  return [`${mark} ${figures}`, ...labelled('', reason, PART_WIDTH + 2).map((line) => paint.dim(line))];
+  return [`${mark} ${figures}`, ...withLabelColumn('', reason, PART_WIDTH + 2).map((line) => paint.dim(line))];
 }
 
 function groupBySubject(measures: readonly ComparedMeasure[]): Map<string, ComparedMeasure[]> {
@@ -125,7 +125,7 @@ function agreedLines(measures: readonly ComparedMeasure[]): string[] {
     kinds.get(kind)!.push(subject.replace(prefix, ''));
   }
   const lines = [...kinds].flatMap(([kind, subjects]) =>
-    labelled(kind, wrapPieces(subjects, PAGE_WIDTH - LABEL_WIDTH), LABEL_WIDTH),
+    withLabelColumn(kind, wrapItems(subjects, PAGE_WIDTH - LABEL_WIDTH), LABEL_WIDTH),
   );
   return lines.length === 0 ? [] : ['These agree', ...lines, ''];
 }
@@ -136,7 +136,7 @@ function missingText(coverage: Coverage): string[] {
     ...(coverage.redisEvents ? [] : ['log lines of the Redis servers']),
     ...(coverage.finalViews ? [] : ['final views']),
   ];
-  return missing.length === 0 ? [] : [`${list(missing)}: not in the recordings, so not compared`];
+  return missing.length === 0 ? [] : [`${formatList(missing)}: not in the recordings, so not compared`];
 }
 
 /** Formats a percentage such as `98.4 %`. Rounds down, so that only full agreement shows as 100 %. */
@@ -145,23 +145,23 @@ export function shareText(part: number, whole: number): string {
   return `${(Math.floor((part / Math.max(1, whole)) * 1000) / 10).toFixed(1)} %`;
 }
 
-export function comparisonText(measures: readonly ComparedMeasure[], options: TableOptions): string {
+export function comparisonText(measures: readonly ComparedMeasure[], options: ComparisonTextOptions): string {
   const { scenario, recordings, runs, all, colour, coverage, least, brief = false } = options;
   const paint = createPaint(colour);
   const differing = measures.filter(({ agreement }) => !agreement.agrees);
   const agreeing = measures.filter(({ agreement }) => agreement.agrees);
   const hint = all || brief ? '' : '; --all shows the figures of each';
   const requiredText = least === undefined || differing.length === 0 ? '' : `, ${least} % asked for`;
-  const verdict = `${thousands(agreeing.length)} of ${thousands(measures.length)} measures agree (${shareText(agreeing.length, measures.length)}${requiredText})${hint}`;
+  const verdict = `${formatNumber(agreeing.length)} of ${formatNumber(measures.length)} measures agree (${shareText(agreeing.length, measures.length)}${requiredText})${hint}`;
   return [
-    `${paint.bold(scenario)}   ${thousands(recordings)} recorded against ${thousands(runs)} simulated runs`,
+    `${paint.bold(scenario)}   ${formatNumber(recordings)} recorded against ${formatNumber(runs)} simulated runs`,
     '',
     ...sectionLines('These differ', differing, paint),
     ...(all ? sectionLines('These agree', agreeing, paint) : brief ? [] : agreedLines(measures)),
-    ...labelled('unknown', missingText(coverage), LABEL_WIDTH),
-    ...labelled('verdict', [verdict], LABEL_WIDTH),
+    ...withLabelColumn('unknown', missingText(coverage), LABEL_WIDTH),
+    ...withLabelColumn('verdict', [verdict], LABEL_WIDTH),
     ...(brief
       ? []
-      : labelled('how', wrap(METHOD_TEXT, PAGE_WIDTH - LABEL_WIDTH), LABEL_WIDTH).map(paint.dim)),
+      : withLabelColumn('how', wrap(METHOD_TEXT, PAGE_WIDTH - LABEL_WIDTH), LABEL_WIDTH).map(paint.dim)),
   ].join('\n');
 }

@@ -3,7 +3,7 @@ import { EVENT_TOPICS, EVENTS, isEventName } from '../../../../models/events.ts'
 import { wrap } from '../../../util/text/wrap.ts';
 
 /** One-line description of an event. Empty for an unknown event. */
-export function meaningOf(event: string): string {
+export function eventDescription(event: string): string {
   return isEventName(event) ? EVENTS[event].meaning : '';
 }
 
@@ -13,7 +13,7 @@ export function eventNames(): string[] {
 
 /** True if the search term occurs in the event's name or description, ignoring case. */
 function matchesSearch(event: string, searchTerm: string): boolean {
-  return `${event}\n${meaningOf(event)}`.toLowerCase().includes(searchTerm.toLowerCase());
+  return `${event}\n${eventDescription(event)}`.toLowerCase().includes(searchTerm.toLowerCase());
 }
 
 /**
@@ -36,7 +36,7 @@ export function glossaryText(
 function formatRows(events: readonly string[], width: number): string[] {
   const nameWidth = Math.max(...events.map((event) => event.length)) + 4;
   return events.flatMap((event) =>
-    wrap(meaningOf(event), width - nameWidth).map(
+    wrap(eventDescription(event), width - nameWidth).map(
       (line, index) => `${(index === 0 ? `  ${event}` : '').padEnd(nameWidth)}${line}`,
     ),
   );

@@ -1,9 +1,9 @@
 /** Formats the output of `explain` as text, 100 columns wide. */
 
 import type { Explanation, Finding, FindingKind, Step } from '../../../analysis/explain/explanation.ts';
-import { moment, span } from '../../../util/text/numbers.ts';
+import { formatTime, formatMs } from '../../../util/text/numbers.ts';
 import type { Paint } from '../../../util/text/paint.ts';
-import { labelled, PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
+import { withLabelColumn, PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 
 const TIME_WIDTH = 11;
 const MAX_NODE_WIDTH = 18;
@@ -26,7 +26,7 @@ function headerText(
   const facts = [
     scenario === '' ? 'run' : scenario,
     ...(seed === null ? [] : [`seed ${seed}`]),
-    span(durationMs),
+    formatMs(durationMs),
     ...(source === '' ? [] : [source]),
   ];
   const basisText =
@@ -69,7 +69,7 @@ function stepText(step: Step, nodeWidth: number, paint: Paint): string[] {
   const indent = TIME_WIDTH + 2 + nodeWidth + 2;
   const rule = step.rule === null ? '' : ` (${step.rule})`;
   const sentence = `${step.what}${step.because === '' ? '' : `: ${step.because}`}${rule}`;
-  const time = (step.at === null ? '' : moment(step.at)).padStart(TIME_WIDTH);
+  const time = (step.at === null ? '' : formatTime(step.at)).padStart(TIME_WIDTH);
   const node =
     (step.node ?? '').length > nodeWidth ? `${step.node!.slice(0, nodeWidth - 1)}…` : (step.node ?? '');
   return wrap(sentence, PAGE_WIDTH - indent).map((line, index) => {
@@ -85,6 +85,6 @@ function stepText(step: Step, nodeWidth: number, paint: Paint): string[] {
 
 function labelledNotes(label: string, sentences: readonly string[]): string[] {
   return sentences.flatMap((sentence, index) =>
-    labelled(index === 0 ? `  ${label}` : '', wrap(sentence, PAGE_WIDTH - LABEL_WIDTH - 2), LABEL_WIDTH + 2),
+    withLabelColumn(index === 0 ? `  ${label}` : '', wrap(sentence, PAGE_WIDTH - LABEL_WIDTH - 2), LABEL_WIDTH + 2),
   );
 }

@@ -1,16 +1,16 @@
 /** Formats the text summary that `import` prints about the logs it read. */
 
 import type { RunFailover } from '../../../domain/document/runDocument.ts';
-import type { Imported } from '../../../input/logs/importLogs.ts';
+import type { ImportResult } from '../../../input/logs/importLogs.ts';
 import { alignColumns } from '../../../util/text/columns.ts';
-import { count, moment, span } from '../../../util/text/numbers.ts';
+import { pluralize, formatTime, formatMs } from '../../../util/text/numbers.ts';
 
 const MAX_FAILOVERS = 20;
 
 /** Formats the summary. `savedLines` says where the run result was written, or how to save it. */
-export function summaryText(result: Imported, savedLines: readonly string[]): string {
+export function importSummaryText(result: ImportResult, savedLines: readonly string[]): string {
   const { nodes, zero, firstStamp, lastStamp, document } = result;
-  const logs = `${count(nodes.length, 'log')}, ${count(document.events.length, 'event')}`;
+  const logs = `${pluralize(nodes.length, 'log')}, ${pluralize(document.events.length, 'event')}`;
   const sections = [
     [
       `imported  ${logs}, ${firstStamp} to ${lastStamp} (${zero.zone})`,
@@ -27,12 +27,12 @@ export function summaryText(result: Imported, savedLines: readonly string[]): st
     .join('\n\n');
 }
 
-function nodeLines({ nodes, absent }: Imported): string[] {
+function nodeLines({ nodes, absent }: ImportResult): string[] {
   const rows = nodes.map(({ name, kind, file, keys, events }) => [
     name,
     kind === 'sentinel' ? 'Sentinel' : 'Redis',
     keys.length === 0 ? 'not placed' : keys.map(shortKey).join(', '),
-    `${count(events, 'event')} of ${file}`,
+    `${pluralize(events, 'event')} of ${file}`,
   ]);
   for (const name of absent) rows.push([name, '', '', 'no log']);
   return tableLines(['node', '', 'known as', 'log'], rows);
@@ -43,7 +43,7 @@ function shortKey(key: string): string {
   return /^[0-9a-f]{40}$/.test(key) ? key.slice(0, 8) : key;
 }
 
-function failoverLines({ failovers, document }: Imported): string[] {
+function failoverLines({ failovers, document }: ImportResult): string[] {
   if (failovers.length === 0) return ['no failover was tried'];
   const includedKeys = new Set(document.failovers.map(keyOf));
   const rows = failovers.slice(0, MAX_FAILOVERS).map((failover, index) => {
@@ -52,7 +52,7 @@ function failoverLines({ failovers, document }: Imported): string[] {
     const name = `${from} to ${to ?? '-'}`;
     return [
       String(index + 1),
-      moment(tryAt),
+      formatTime(tryAt),
       master,
       name,
       leader,
@@ -63,7 +63,7 @@ function failoverLines({ failovers, document }: Imported): string[] {
   });
   const lines = tableLines(['', 'tried at', 'master', 'failover', 'leader', 'epoch', 'outcome', ''], rows);
   const more = failovers.length - MAX_FAILOVERS;
-  if (more > 0) lines.push(`and ${count(more, 'more attempt')}`);
+  if (more > 0) lines.push(`and ${pluralize(more, 'more attempt')}`);
   if (failovers.length > 1 && includedKeys.size === failovers.length)
     lines.push('--failover <n> tells one of them alone');
   return lines;
@@ -75,16 +75,16 @@ function keyOf({ master, leader, epoch }: RunFailover): string {
 
 function durationText({ tryAt, switchAt, abortedAt }: RunFailover): string {
   const end = switchAt ?? abortedAt;
-  return end === null ? '' : ` after ${span(end - tryAt)}`;
+  return end === null ? '' : ` after ${formatMs(end - tryAt)}`;
 }
 
-function omittedLines({ unrecognised, unstamped, belowLevel, outsideWindow }: Imported): string[] {
+function omittedLines({ unrecognised, unstamped, belowLevel, outsideWindow }: ImportResult): string[] {
   const parts: string[] = [];
   if (unrecognised.length > 0)
-    parts.push(`${count(unrecognised.length, 'line')} not recognised (--verbose lists them)`);
-  if (unstamped.length > 0) parts.push(`${count(unstamped.length, 'line')} without Redis's stamp`);
-  if (belowLevel > 0) parts.push(`${count(belowLevel, 'event')} of level verbose or debug`);
-  if (outsideWindow > 0) parts.push(`${count(outsideWindow, 'event')} outside the span that was asked for`);
+    parts.push(`${pluralize(unrecognised.length, 'line')} not recognised (--verbose lists them)`);
+  if (unstamped.length > 0) parts.push(`${pluralize(unstamped.length, 'line')} without Redis's stamp`);
+  if (belowLevel > 0) parts.push(`${pluralize(belowLevel, 'event')} of level verbose or debug`);
+  if (outsideWindow > 0) parts.push(`${pluralize(outsideWindow, 'event')} outside the span that was asked for`);
   return parts.map((part, index) => `${(index === 0 ? 'left out' : '').padEnd(10)}${part}`);
 }
 

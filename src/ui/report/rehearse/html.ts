@@ -1,15 +1,15 @@
 /** Formats a rehearsal report as a standalone HTML page. */
 
-import type { Answered } from '../../../analysis/rehearse/checklist/checklist.ts';
-import type { Block, Rehearsed } from '../../../analysis/rehearse/rehearse.ts';
+import type { CheckedStatement } from '../../../analysis/rehearse/checklist/checklist.ts';
+import type { StepReport, RehearsalReport } from '../../../analysis/rehearse/rehearse.ts';
 import { html, type Markup } from '../../../util/html/markup.ts';
-import { page, section } from '../../../util/html/page.ts';
-import { type Row, table } from '../../../util/html/table.ts';
-import { condition, distinctFindings, headline, wrongSteps } from './order.ts';
+import { renderReportPage, renderSection } from '../../../util/html/page.ts';
+import { type Row, renderTable } from '../../../util/html/table.ts';
+import { caveatText, distinctFindings, headlineText, failedSteps } from './order.ts';
 
 const VERDICTS = { ok: 'met', wrong: 'missed', skip: 'open' } as const;
 
-function stepRow(step: Block): Row {
+function stepRow(step: StepReport): Row {
   const { n, line, verdict, what, title, commands } = step;
   const findings = distinctFindings(step).map((finding) => finding.what);
   const description =
@@ -24,38 +24,38 @@ function stepRow(step: Block): Row {
   };
 }
 
-function statementTable(caption: string, items: readonly Answered[]): Markup {
+function statementTable(caption: string, items: readonly CheckedStatement[]): Markup {
   const rows = items.map(
     ({ text, isSo, what }): Row => ({
       head: text.replace(/\*\*|`/g, ''),
       cells: [{ content: what, verdict: isSo === null ? 'open' : isSo ? 'met' : 'missed' }],
     }),
   );
-  return table({ caption, heads: ['what it says', 'what a run says'], rows, isRuled: true });
+  return renderTable({ caption, heads: ['what it says', 'what a run says'], rows, isRuled: true });
 }
 
-export function rehearsedPage(report: Rehearsed): string {
+export function rehearsalHtml(report: RehearsalReport): string {
   const { file, deployment, steps, checklist, claims } = report;
-  const [worst] = wrongSteps(report);
-  const stepTable = table({
+  const [worst] = failedSteps(report);
+  const stepTable = renderTable({
     caption: 'Every step of the document, what is typed and what comes of it',
     heads: ['step', 'typed', 'what happens'],
     rows: steps.map(stepRow),
     isRuled: true,
   });
-  return page({
+  return renderReportPage({
     about: `${file} on ${deployment}`,
     question: 'Does the document do what it says?',
-    answer: [headline(report), ...(worst === undefined ? [] : [`The worst: ${worst.what}.`])],
-    condition: `Everything was typed into a simulated cluster. ${condition(report)}`,
+    answer: [headlineText(report), ...(worst === undefined ? [] : [`The worst: ${worst.what}.`])],
+    condition: `Everything was typed into a simulated cluster. ${caveatText(report)}`,
     sections: [
-      section({ title: 'Every step' }, stepTable),
+      renderSection({ title: 'Every step' }, stepTable),
       ...(checklist.length === 0
         ? []
-        : [section({ title: 'The checklist' }, statementTable('The checklist', checklist))]),
+        : [renderSection({ title: 'The checklist' }, statementTable('The checklist', checklist))]),
       ...(claims.length === 0
         ? []
-        : [section({ title: 'What the text claims, and is not so' }, statementTable('Claims', claims))]),
+        : [renderSection({ title: 'What the text claims, and is not so' }, statementTable('Claims', claims))]),
     ],
     foot: 'sentinelsim rehearse',
   });

@@ -2,8 +2,8 @@
  * Formats a rehearsal report as the annotated runbook: checkboxes filled in and a result under each executed
  * step.
  */
-import type { Rehearsed } from '../../../analysis/rehearse/rehearse.ts';
-import { distinctFindings, headline, signOf } from './order.ts';
+import type { RehearsalReport } from '../../../analysis/rehearse/rehearse.ts';
+import { distinctFindings, headlineText, symbolOf } from './order.ts';
 
 /**
  * Returns the line number of the closing fence of the code block whose content starts at line `from`. Null if
@@ -16,7 +16,7 @@ function findClosingFence(lines: readonly string[], from: number): number | null
   return end < 0 ? null : end + 1;
 }
 
-export function rehearsedMarkdown(report: Rehearsed): string {
+export function rehearsalMarkdown(report: RehearsalReport): string {
   const lines = report.text.split('\n');
   const notes = new Map<number, string>();
   for (const step of report.steps) {
@@ -25,7 +25,7 @@ export function rehearsedMarkdown(report: Rehearsed): string {
     const indent = /^\s*/.exec(lines[fenceLine - 1]!)![0];
     const findings = distinctFindings(step).map(({ what }) => what);
     const text = (findings.length > 0 ? findings : [step.what]).join('; ');
-    notes.set(fenceLine, `\n${indent}> ${signOf(step.verdict === 'ok')} ${text}`);
+    notes.set(fenceLine, `\n${indent}> ${symbolOf(step.verdict === 'ok')} ${text}`);
   }
   const itemsByLine = new Map(report.checklist.map((item) => [item.line, item]));
   const annotated = lines.map((line, index) => {
@@ -33,8 +33,8 @@ export function rehearsedMarkdown(report: Rehearsed): string {
     const ticked =
       answer === undefined
         ? line
-        : `${line.replace(/\[[ xX]\]/, answer.isSo === true ? '[x]' : '[ ]')} (${signOf(answer.isSo)} ${answer.what})`;
+        : `${line.replace(/\[[ xX]\]/, answer.isSo === true ? '[x]' : '[ ]')} (${symbolOf(answer.isSo)} ${answer.what})`;
     return `${ticked}${notes.get(index + 1) ?? ''}`;
   });
-  return [`> ${headline(report)}`, '', ...annotated].join('\n');
+  return [`> ${headlineText(report)}`, '', ...annotated].join('\n');
 }

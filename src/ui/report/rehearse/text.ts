@@ -3,12 +3,12 @@
  * claims.
  */
 
-import type { Answered } from '../../../analysis/rehearse/checklist/checklist.ts';
-import type { Block, Rehearsed } from '../../../analysis/rehearse/rehearse.ts';
-import { span } from '../../../util/text/numbers.ts';
+import type { CheckedStatement } from '../../../analysis/rehearse/checklist/checklist.ts';
+import type { StepReport, RehearsalReport } from '../../../analysis/rehearse/rehearse.ts';
+import { formatMs } from '../../../util/text/numbers.ts';
 import type { Paint } from '../../../util/text/paint.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
-import { condition, distinctFindings, headline, quoteOf, SIGNS, wrongSteps } from './order.ts';
+import { caveatText, distinctFindings, headlineText, runbookLineOf, VERDICT_SYMBOLS, failedSteps } from './order.ts';
 
 const MAX_FINDINGS = 3;
 const PREFIX_WIDTH = 13;
@@ -21,26 +21,26 @@ function indentedLines(text: string, width: number): string[] {
   return wrap(text, PAGE_WIDTH - width).map((line) => `${' '.repeat(width)}${line}`);
 }
 
-function failedStepLines(report: Rehearsed, step: Block, paint: Paint): string[] {
+function failedStepLines(report: RehearsalReport, step: StepReport, paint: Paint): string[] {
   const { n, title, what } = step;
   const findings = distinctFindings(step).slice(0, MAX_FINDINGS);
   const shown = findings.length > 0 ? findings : [{ line: step.line, what }];
   const findingLines = shown.flatMap((finding) => [
     paint.dim(
-      `   ${String(finding.line).padStart(4)}  ${truncate(quoteOf(report, finding.line), PAGE_WIDTH - 9)}`,
+      `   ${String(finding.line).padStart(4)}  ${truncate(runbookLineOf(report, finding.line), PAGE_WIDTH - 9)}`,
     ),
     ...indentedLines(finding.what, 9).map(paint.red),
   ]);
   return [
-    `${paint.red(SIGNS.wrong)}  ${paint.bold(truncate(`step ${n}${title === '' ? '' : `, ${title}`}`, PAGE_WIDTH - 3))}`,
+    `${paint.red(VERDICT_SYMBOLS.wrong)}  ${paint.bold(truncate(`step ${n}${title === '' ? '' : `, ${title}`}`, PAGE_WIDTH - 3))}`,
     ...findingLines,
     '',
   ];
 }
 
 /** Formats one step. Its heading is included only if it differs from `previousTitle`. */
-function stepLines({ n, line, verdict, what, title }: Block, previousTitle: string, paint: Paint): string[] {
-  const prefix = `${String(n).padStart(3)} ${SIGNS[verdict]} ${String(line).padStart(5)}  `;
+function stepLines({ n, line, verdict, what, title }: StepReport, previousTitle: string, paint: Paint): string[] {
+  const prefix = `${String(n).padStart(3)} ${VERDICT_SYMBOLS[verdict]} ${String(line).padStart(5)}  `;
   const text =
     verdict === 'skip'
       ? `not played: ${what}`
@@ -50,8 +50,8 @@ function stepLines({ n, line, verdict, what, title }: Block, previousTitle: stri
   return verdict === 'skip' ? lines.map(paint.dim) : lines;
 }
 
-function statementLines({ isSo, text, what }: Answered, paint: Paint): string[] {
-  const sign = isSo === null ? paint.yellow('?') : isSo ? paint.green(SIGNS.ok) : paint.red(SIGNS.wrong);
+function statementLines({ isSo, text, what }: CheckedStatement, paint: Paint): string[] {
+  const sign = isSo === null ? paint.yellow('?') : isSo ? paint.green(VERDICT_SYMBOLS.ok) : paint.red(VERDICT_SYMBOLS.wrong);
   const [first = '', ...more] = wrap(`${text.replace(/\*\*|`/g, '')} (${what})`, PAGE_WIDTH - 3);
   return [`${sign}  ${first}`, ...more.map((rest) => `   ${rest}`)];
 }
@@ -60,10 +60,10 @@ function sectionLines(title: string, lines: readonly string[], paint: Paint): st
   return lines.length === 0 ? [] : [paint.bold(title), ...lines, ''];
 }
 
-export function rehearsedText(report: Rehearsed, isQuiet: boolean, paint: Paint): string {
+export function rehearsalText(report: RehearsalReport, isQuiet: boolean, paint: Paint): string {
   const { file, deployment, steps, checklist, claims, simulatedMs } = report;
-  const failureLines = wrongSteps(report).flatMap((step) => failedStepLines(report, step, paint));
-  const head = [...wrap(headline(report), PAGE_WIDTH).map(paint.bold), ''];
+  const failureLines = failedSteps(report).flatMap((step) => failedStepLines(report, step, paint));
+  const head = [...wrap(headlineText(report), PAGE_WIDTH).map(paint.bold), ''];
   if (isQuiet) return [...head, ...failureLines].join('\n').trimEnd();
   return [
     ...head,
@@ -83,7 +83,7 @@ export function rehearsedText(report: Rehearsed, isQuiet: boolean, paint: Paint)
       claims.flatMap((claim) => statementLines(claim, paint)),
       paint,
     ),
-    ...wrap(`${file} on ${deployment}, ${span(simulatedMs)} simulated. ${condition(report)}`, PAGE_WIDTH).map(
+    ...wrap(`${file} on ${deployment}, ${formatMs(simulatedMs)} simulated. ${caveatText(report)}`, PAGE_WIDTH).map(
       paint.dim,
     ),
   ].join('\n');

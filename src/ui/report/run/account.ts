@@ -1,20 +1,20 @@
 /** The text report of a run: what happened, how long it took, what clients saw, and notes on the result. */
 import type { Forecasts } from '../../../analysis/clients/forecast.ts';
-import { type StoryContext, storyContext } from '../../../analysis/explain/context.ts';
+import { type EventContext, createEventContext } from '../../../analysis/explain/context.ts';
 import type { NoFailover } from '../../../analysis/explain/explanation.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
-import { fromTheStart, type RunDocument, type RunFailover } from '../../../domain/document/runDocument.ts';
+import { eventsWithStartUp, type RunDocument, type RunFailover } from '../../../domain/document/runDocument.ts';
 import { phasesOf } from '../../../domain/metrics/phases.ts';
 import type { MasterVerdict, StepVerdict } from '../../../simulation/run/steps.ts';
-import { roughly, span } from '../../../util/text/numbers.ts';
+import { formatRoughTime, formatMs } from '../../../util/text/numbers.ts';
 import { createPaint, type Paint } from '../../../util/text/paint.ts';
-import { labelled, PAGE_WIDTH, wrap, wrapPieces } from '../../../util/text/wrap.ts';
-import { answersOf, conditionsText, pinnedText } from './answer.ts';
-import { applicationsText } from './applications.ts';
-import { chapterOf } from './chapter.ts';
+import { withLabelColumn, PAGE_WIDTH, wrap, wrapItems } from '../../../util/text/wrap.ts';
+import { headlinesOf, caveatsText, pinnedApplicationsText } from './answer.ts';
+import { clientLibraryTable } from './applications.ts';
+import { filterByMaster } from './chapter.ts';
 import { clientsText } from './clients.ts';
 import { headerText } from './header.ts';
-import { surprisesOf } from './surprises.ts';
+import { runNotesOf } from './surprises.ts';
 import { timelineText } from './timeline.ts';
 
 export interface ReportContext {
@@ -49,13 +49,13 @@ const LABEL_WIDTH = 10;
 
 /** The complete report, without a trailing newline. */
 export function reportText(document: RunDocument, context: ReportContext, options: ReportOptions): string {
-  return [...accountOf(document, context, options)].join('\n\n');
+  return [...reportParagraphs(document, context, options)].join('\n\n');
 }
 
 /**
  * Yields the report's paragraphs lazily, so the headline can be printed before the slower parts are computed.
  */
-export function* accountOf(
+export function* reportParagraphs(
   document: RunDocument,
   context: ReportContext,
   { colour }: ReportOptions,
@@ -66,14 +66,14 @@ export function* accountOf(
 
 function* sectionsOf(document: RunDocument, context: ReportContext, paint: Paint): Generator<string[]> {
   const { deployment, tests, noFailover, waits = new Map(), applications, slowNames } = context;
-  for (const text of answersOf(document, tests, noFailover)) yield wrap(text, PAGE_WIDTH).map(paint.bold);
-  for (const text of conditionsText(deployment, tests)) yield wrap(text, PAGE_WIDTH);
-  for (const text of pinnedText(document, tests, deployment?.pinned ?? [])) yield wrap(text, PAGE_WIDTH);
+  for (const text of headlinesOf(document, tests, noFailover)) yield wrap(text, PAGE_WIDTH).map(paint.bold);
+  for (const text of caveatsText(deployment, tests)) yield wrap(text, PAGE_WIDTH);
+  for (const text of pinnedApplicationsText(document, tests, deployment?.pinned ?? [])) yield wrap(text, PAGE_WIDTH);
   const forecasts = applications?.() ?? null;
-  if (forecasts !== null) yield applicationsText(forecasts, paint);
+  if (forecasts !== null) yield clientLibraryTable(forecasts, paint);
   const shownDocument =
-    document.actions.length === 0 ? { ...document, events: fromTheStart(document) } : document;
-  const story = storyContext(shownDocument, deployment);
+    document.actions.length === 0 ? { ...document, events: eventsWithStartUp(document) } : document;
+  const story = createEventContext(shownDocument, deployment);
   yield headerText(story, paint);
   if (tests.length > 1) {
     for (const test of tests) yield* masterSections(document, context, test, paint);
@@ -92,14 +92,14 @@ function masterSections(
   test: MasterVerdict,
   paint: Paint,
 ): string[][] {
-  const masterRun = chapterOf(document, deployment, test, tests);
-  const story = storyContext(masterRun.document, masterRun.deployment);
+  const masterRun = filterByMaster(document, deployment, test, tests);
+  const story = createEventContext(masterRun.document, masterRun.deployment);
   return [[paint.bold(`── ${test.name} ──`)], ...timelineSections(story, test, [], new Map(), paint)];
 }
 
 /** The timeline, the failover phases and client results, and the steps of the failover test. */
 function timelineSections(
-  story: StoryContext,
+  story: EventContext,
   test: MasterVerdict | undefined,
   noFailover: readonly NoFailover[],
   waits: NonNullable<ReportContext['waits']>,
@@ -117,7 +117,7 @@ function timelineSections(
   ];
 }
 
-function outcomeText(context: StoryContext, noFailover: readonly NoFailover[]): string[] {
+function outcomeText(context: EventContext, noFailover: readonly NoFailover[]): string[] {
   const { failovers, events, actions } = context.document;
   const lines: string[] = [];
   for (const failover of failovers) {
@@ -130,18 +130,18 @@ function outcomeText(context: StoryContext, noFailover: readonly NoFailover[]): 
 }
 
 function phaseLines(failover: RunFailover, measured: ReturnType<typeof phasesOf>): string[] {
-  const parts = measured.phases.map(({ name, ms }) => `${name} ${span(ms)}`);
+  const parts = measured.phases.map(({ name, ms }) => `${name} ${formatMs(ms)}`);
   const total =
     measured.switchAt === null
       ? 'no Sentinel has named the new master'
-      : `clients can find ${failover.to} ${span(measured.switchAt - measured.startAt)} after ${startName(failover, measured.startAt)}`;
-  return labelled('phases', [...wrapPieces(parts, PAGE_WIDTH - LABEL_WIDTH), total], LABEL_WIDTH);
+      : `clients can find ${failover.to} ${formatMs(measured.switchAt - measured.startAt)} after ${startName(failover, measured.startAt)}`;
+  return withLabelColumn('phases', [...wrapItems(parts, PAGE_WIDTH - LABEL_WIDTH), total], LABEL_WIDTH);
 }
 
 function startName(failover: RunFailover, startAt: number): string {
   if (failover.odownAt === null) return 'the command';
   return startAt < failover.tryAt && startAt !== failover.sdownAt
-    ? `the fault at ${roughly(startAt)}`
+    ? `the fault at ${formatRoughTime(startAt)}`
     : 'SDOWN';
 }
 
@@ -171,13 +171,13 @@ function expectationsText(document: RunDocument, paint: Paint): string[] {
 
 const NOTES_WIDTH = 16;
 
-function notesText(context: StoryContext, slowNames: string | null, paint: Paint): string[] {
-  const sentences = [...surprisesOf(context), ...(slowNames === null ? [] : [slowNames])];
+function notesText(context: EventContext, slowNames: string | null, paint: Paint): string[] {
+  const sentences = [...runNotesOf(context), ...(slowNames === null ? [] : [slowNames])];
   const noteLines = sentences.flatMap((sentence, index) =>
-    labelled(index === 0 ? 'worth knowing' : '', bullet(sentence), NOTES_WIDTH),
+    withLabelColumn(index === 0 ? 'worth knowing' : '', bullet(sentence), NOTES_WIDTH),
   );
   const unmodelledLines = context.document.unmodelled.flatMap((sentence, index) =>
-    labelled(index === 0 ? 'notes' : '', wrap(sentence, PAGE_WIDTH - NOTES_WIDTH), NOTES_WIDTH),
+    withLabelColumn(index === 0 ? 'notes' : '', wrap(sentence, PAGE_WIDTH - NOTES_WIDTH), NOTES_WIDTH),
   );
   return [
     ...noteLines.map((line) => line.replace(/^worth knowing/, paint.bold('worth knowing'))),
@@ -192,7 +192,7 @@ function bullet(sentence: string): string[] {
 }
 
 function footerText(context: ReportContext, paint: Paint): string[] {
-  const replayLine = labelled('again', [context.replay], LABEL_WIDTH).join('');
+  const replayLine = withLabelColumn('again', [context.replay], LABEL_WIDTH).join('');
   if (context.speed === '') return [replayLine];
   const freeWidth = PAGE_WIDTH - replayLine.length - context.speed.length;
   if (freeWidth >= 3) return [`${replayLine}${' '.repeat(freeWidth)}${paint.dim(context.speed)}`];

@@ -6,12 +6,12 @@ import { basename } from 'node:path';
 import type { NoFailover } from '../../../analysis/explain/explanation.ts';
 import type { Deployment, PinnedApplication } from '../../../domain/deployment/deployment.ts';
 import type { RunClient, RunDocument } from '../../../domain/document/runDocument.ts';
-import { pinnedName } from '../../../simulation/run/failoverTest.ts';
-import { isWaitingForReturn, type MasterVerdict } from '../../../simulation/run/steps.ts';
-import { count, list, roughly, setting, span } from '../../../util/text/numbers.ts';
+import { pinnedClientName } from '../../../simulation/run/failoverTest.ts';
+import { isDownUntilRestart, type MasterVerdict } from '../../../simulation/run/steps.ts';
+import { pluralize, formatList, formatRoughTime, formatExactMs, formatMs } from '../../../util/text/numbers.ts';
 
 /** One paragraph per master. Masters without a failover come first. */
-export function answersOf(
+export function headlinesOf(
   run: RunDocument,
   tests: readonly MasterVerdict[],
   noFailover: readonly NoFailover[],
@@ -31,7 +31,7 @@ export function answersOf(
 function failoverText(test: MasterVerdict, noFailover: readonly NoFailover[]): string {
   const { name, master, heir, tookMs, crashAt, backAt } = test;
   if (heir !== null && tookMs !== null)
-    return `When ${master} dies, ${heir} takes over after ${tookMs < 10_000 ? roughly(tookMs) : span(tookMs)}.`;
+    return `When ${master} dies, ${heir} takes over after ${tookMs < 10_000 ? formatRoughTime(tookMs) : formatMs(tookMs)}.`;
   if (!test.isWatched) {
     const manualOption = test.servers.length > 1 ? ', or makes a replica the master by hand' : '';
     return `Nobody takes over when ${master} dies: there is no Sentinel. Nobody can write until somebody starts it again${manualOption}.`;
@@ -43,7 +43,7 @@ function failoverText(test: MasterVerdict, noFailover: readonly NoFailover[]): s
     return `Nobody takes over when ${master} dies: ${why} (${at.file}:${at.line}). ${mend}`;
   }
   const because = reasons.length === 0 ? '' : `: ${reasons.at(-1)!.because}`;
-  return `In this run nobody takes over within ${setting(backAt - crashAt)} when ${master} dies${because}.`;
+  return `In this run nobody takes over within ${formatExactMs(backAt - crashAt)} when ${master} dies${because}.`;
 }
 
 /**
@@ -71,7 +71,7 @@ function writesText(run: RunDocument, test: MasterVerdict): string[] {
     const isNeverWritable = run.clients.find(({ name }) => name === test.client)?.acked === 0;
     return [`But nobody can write before ${isNeverWritable ? 'or after ' : ''}that${why}.`];
   }
-  const isWaiting = test.heir !== null && isWaitingForReturn(run, test);
+  const isWaiting = test.heir !== null && isDownUntilRestart(run, test);
   return isWaiting ? [`But nobody can write until ${test.master} is back.`] : [];
 }
 
@@ -90,7 +90,7 @@ function rejoinText(run: RunDocument, { heir, master, backAt, steps }: MasterVer
 function lossText(run: RunDocument, { client, missing }: MasterVerdict): string[] {
   const lost = missing + (run.clients.find(({ name }) => name === client)?.lost?.count ?? 0);
   if (lost === 0) return [];
-  return [`${count(lost, 'acknowledged write')} ${lost === 1 ? 'is' : 'are'} lost.`];
+  return [`${pluralize(lost, 'acknowledged write')} ${lost === 1 ? 'is' : 'are'} lost.`];
 }
 
 /**
@@ -112,7 +112,7 @@ const CAVEAT_RULES = [
  * Caveats that must hold for real behaviour to match the run, such as which address Docker assigns, or who
  * owns the files.
  */
-export function conditionsText(
+export function caveatsText(
   deployment: Deployment | undefined,
   tests: readonly MasterVerdict[],
 ): string[] {
@@ -129,7 +129,7 @@ export function conditionsText(
 /**
  * Describes the downtime and lost writes, after a failover, of applications that connect to one fixed server.
  */
-export function pinnedText(
+export function pinnedApplicationsText(
   run: RunDocument,
   tests: readonly MasterVerdict[],
   pinned: readonly PinnedApplication[],
@@ -138,7 +138,7 @@ export function pinnedText(
     const { master, heir, crashAt, endAt } = test;
     const affected = pinned.flatMap((each) => {
       const client =
-        run.clients.find(({ name }) => name === pinnedName(each.service)) ??
+        run.clients.find(({ name }) => name === pinnedClientName(each.service)) ??
         run.clients.find(({ name }) => name === each.service);
       return each.node === master && client !== undefined ? [{ ...each, client }] : [];
     });
@@ -147,14 +147,14 @@ export function pinnedText(
     const downtimesMs = affected.map(({ client }) => downtimeDuringTestMs(client, test));
     const lost = Math.max(...affected.map(({ client }) => client.lost?.count ?? 0));
     const at = `${basename(first.at.file)}:${first.at.line}`;
-    const downtimeText = `${span(Math.max(...downtimesMs))} of the ${span(endAt - crashAt)} after the crash`;
-    const writes = count(lost, 'acknowledged write');
+    const downtimeText = `${formatMs(Math.max(...downtimesMs))} of the ${formatMs(endAt - crashAt)} after the crash`;
+    const writes = pluralize(lost, 'acknowledged write');
     if (others.length === 0) {
       const loses = lost === 0 ? '' : `, and loses ${writes}`;
       return `${first.service} asks no Sentinel and stays with ${master} (${at}): it cannot write for ${downtimeText}${loses}.`;
     }
     const lose = lost === 0 ? '' : `, and lose up to ${writes} each`;
-    return `${list(affected.map(({ service }) => service))} ask no Sentinel and stay with ${master} (${at}): they cannot write for up to ${downtimeText}${lose}.`;
+    return `${formatList(affected.map(({ service }) => service))} ask no Sentinel and stay with ${master} (${at}): they cannot write for up to ${downtimeText}${lose}.`;
   });
 }
 

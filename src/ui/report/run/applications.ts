@@ -1,8 +1,8 @@
 /** The table that shows what applications see during a failover, with one row per client library. */
 
 import type { Forecast, Forecasts } from '../../../analysis/clients/forecast.ts';
-import { FAULT_NAMES, FAULTS, type Outcome } from '../../../experiment/runner/clientOutcomes.ts';
-import { list, roughly, thousands } from '../../../util/text/numbers.ts';
+import { CLIENT_FAULT_NAMES, CLIENT_FAULTS, type ClientOutcome } from '../../../experiment/runner/clientOutcomes.ts';
+import { formatList, formatRoughTime, formatNumber } from '../../../util/text/numbers.ts';
 import type { Paint } from '../../../util/text/paint.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 
@@ -14,14 +14,14 @@ const MAX_NAME_WIDTH = 24;
 const TCP_TIMEOUT_TEXT = 'over 15 min';
 
 function waitText(ms: number): string {
-  return ms < 9_950 ? roughly(ms) : `${Math.round(ms / 1000)} s`;
+  return ms < 9_950 ? formatRoughTime(ms) : `${Math.round(ms / 1000)} s`;
 }
 
-function outcomeText({ end, waitMs, lost }: Outcome): string {
+function outcomeText({ end, waitMs, lost }: ClientOutcome): string {
   if (end === 'gone') return 'gone with it';
   if (end === 'forsaken') return TCP_TIMEOUT_TEXT;
   const wait = end === 'waits' ? `over ${waitText(waitMs)}` : waitText(waitMs);
-  return lost === 0 ? wait : `${wait}, ${thousands(lost)} lost`;
+  return lost === 0 ? wait : `${wait}, ${formatNumber(lost)} lost`;
 }
 
 function fixText({ fix }: Forecast): string {
@@ -39,7 +39,7 @@ function isCollapsible({ isOwn, recoversPromptly, outcomes }: Forecast): boolean
 /** Such as `jedis and node-redis write again within 10 s each time`. */
 function collapsedText(forecasts: readonly Forecast[]): string {
   const waits = forecasts.flatMap(({ outcomes }) => Object.values(outcomes).map(({ waitMs }) => waitMs));
-  const names = list(forecasts.map(({ name }) => name));
+  const names = formatList(forecasts.map(({ name }) => name));
   const verb = forecasts.length === 1 ? 'writes' : 'write';
   return `${names} ${verb} again within ${Math.ceil(Math.max(...waits) / 1000)} s each time`;
 }
@@ -52,7 +52,7 @@ function legendText(hasLost: boolean, hasFixes: boolean, writesPerSecond: number
   ].join('');
 }
 
-export function applicationsText(
+export function clientLibraryTable(
   { master, isOneOfSeveral, forecasts: all, writesPerSecond }: Forecasts,
   paint: Paint,
 ): string[] {
@@ -61,11 +61,11 @@ export function applicationsText(
   const fixes = forecasts.map(fixText);
   const titles = [
     isOneOfSeveral ? `writes to ${master}` : 'your application',
-    ...FAULT_NAMES.map((fault) => FAULTS[fault].title),
+    ...CLIENT_FAULT_NAMES.map((fault) => CLIENT_FAULTS[fault].title),
   ];
   const rows = forecasts.map(({ name, outcomes }) => [
     name.length > MAX_NAME_WIDTH ? '' : name,
-    ...FAULT_NAMES.map((fault) => outcomeText(outcomes[fault])),
+    ...CLIENT_FAULT_NAMES.map((fault) => outcomeText(outcomes[fault])),
   ]);
   const widths = titles.map(
     (title, column) => Math.max(title.length, ...rows.map((row) => row[column]!.length)) + COLUMN_GAP,
@@ -73,7 +73,7 @@ export function applicationsText(
   const formatRow = (cells: readonly string[]) =>
     cells.map((cell, column) => cell.padEnd(widths[column]!)).join('');
   const tableWidth = widths.reduce((sum, width) => sum + width, 0);
-  const hasLost = forecasts.some(({ outcomes }) => FAULT_NAMES.some((fault) => outcomes[fault].lost > 0));
+  const hasLost = forecasts.some(({ outcomes }) => CLIENT_FAULT_NAMES.some((fault) => outcomes[fault].lost > 0));
   const hasFixes = fixes.some((text) => text !== '');
   return [
     paint.dim(`${formatRow(titles)}${hasFixes ? 'to set' : ''}`.trimEnd()),

@@ -3,7 +3,7 @@ import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import type { RunDocument } from '../../../domain/document/runDocument.ts';
 import type { MasterVerdict } from '../../../simulation/run/steps.ts';
 
-export interface Chapter {
+export interface MasterRun {
   readonly document: RunDocument;
   readonly deployment: Deployment | undefined;
 }
@@ -17,12 +17,12 @@ function groupNames({ name, servers }: MasterVerdict): readonly string[] {
  * Keeps everything that names the master's group. Entries that name no group, such as votes, are kept if they
  * occur during this master's test.
  */
-export function chapterOf(
+export function filterByMaster(
   document: RunDocument,
   deployment: Deployment | undefined,
   test: MasterVerdict,
   tests: readonly MasterVerdict[],
-): Chapter {
+): MasterRun {
   const own = new Set(groupNames(test));
   const others = new Set(tests.filter((each) => each !== test).flatMap(groupNames));
   const isRelevant = (t: number, tokens: readonly string[]): boolean =>

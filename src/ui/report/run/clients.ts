@@ -1,10 +1,10 @@
 /** The section of a run report that shows what each client saw. */
 import { lookUp } from '../../../../models/lookUp.ts';
 import type { RunClient, RunReceived } from '../../../domain/document/runDocument.ts';
-import { lossWords } from '../../../domain/document/words.ts';
-import { between, count, span, thousands } from '../../../util/text/numbers.ts';
+import { lossTextsOf } from '../../../domain/document/words.ts';
+import { formatTimeRange, pluralize, formatMs, formatNumber } from '../../../util/text/numbers.ts';
 import type { Paint } from '../../../util/text/paint.ts';
-import { labelled, PAGE_WIDTH, wrapPieces } from '../../../util/text/wrap.ts';
+import { withLabelColumn, PAGE_WIDTH, wrapItems } from '../../../util/text/wrap.ts';
 
 const MAX_GAPS = 3;
 
@@ -27,13 +27,13 @@ function clientText(client: RunClient, waits: readonly string[], labelWidth: num
     poolPieces(client),
     waits.slice(0, MAX_GAPS),
   ];
-  const lines = details.flatMap((pieces) => (pieces.length === 0 ? [] : wrapPieces(pieces, width)));
-  if (refusals.length > 0) lines.push(...wrapPieces([`failed: ${refusals[0]}`, ...refusals.slice(1)], width));
+  const lines = details.flatMap((pieces) => (pieces.length === 0 ? [] : wrapItems(pieces, width)));
+  if (refusals.length > 0) lines.push(...wrapItems([`failed: ${refusals[0]}`, ...refusals.slice(1)], width));
   const reasons = Object.entries(client.lost?.reasons ?? {});
   if (reasons.length > 0) {
     lines.push(
-      ...wrapPieces(
-        reasons.map(([reason, writes]) => `lost: ${thousands(writes)} because ${becauseText(reason)}`),
+      ...wrapItems(
+        reasons.map(([reason, writes]) => `lost: ${formatNumber(writes)} because ${lossReasonText(reason)}`),
         width,
       ),
     );
@@ -41,15 +41,15 @@ function clientText(client: RunClient, waits: readonly string[], labelWidth: num
   const lost = (client.lost?.count ?? 0) > 0;
   // A name that is too long for the label column gets its own line.
   const isLong = client.name.length >= labelWidth;
-  const text = labelled(isLong ? '' : client.name, lines, labelWidth);
+  const text = withLabelColumn(isLong ? '' : client.name, lines, labelWidth);
   return [...(isLong ? [client.name] : []), ...text].map((line) =>
     lost && line.includes(' lost ') ? line.replace(/[\d,]+ lost /, (text) => paint.red(text)) : line,
   );
 }
 
 /** Describes why writes were lost, with the rule id. */
-export function becauseText(reason: string): string {
-  const { because, rule } = lossWords(reason);
+export function lossReasonText(reason: string): string {
+  const { because, rule } = lossTextsOf(reason);
   return rule === null ? because : `${because} (${rule})`;
 }
 
@@ -63,7 +63,7 @@ function writerPieces(client: RunClient): string[] {
   if (writesNothing(client)) return client.received === undefined ? readerPieces(client) : [];
   // Pub/sub messages are not stored, so they cannot count as lost.
   const lost = sends === 'message' ? [] : [lostPiece(client)];
-  return [`${count(acked, sends)} acknowledged`, ...gapPieces(gaps), ...lost];
+  return [`${pluralize(acked, sends)} acknowledged`, ...gapPieces(gaps), ...lost];
 }
 
 /** For a read-only client in a recording that has no data about its reads. */
@@ -81,27 +81,27 @@ function receiverPieces({ received }: RunClient): string[] {
   if (received === undefined) return [];
   const { wanted, gaps, missed, again } = received;
   return [
-    `${count(received.count, wanted)} ${RECEIVED_VERBS[wanted]}`,
+    `${pluralize(received.count, wanted)} ${RECEIVED_VERBS[wanted]}`,
     ...gapPieces(gaps),
-    ...(missed === 0 ? [] : [`${thousands(missed)} missed`]),
-    ...(again === 0 ? [] : [`${thousands(again)} handed out twice`]),
+    ...(missed === 0 ? [] : [`${formatNumber(missed)} missed`]),
+    ...(again === 0 ? [] : [`${formatNumber(again)} handed out twice`]),
   ];
 }
 
 function poolPieces({ connections }: RunClient): string[] {
   if (connections === undefined) return [];
   const { count: all, hanging, wellAt } = connections;
-  const recovery = wellAt === null ? [] : [`the last that went on did so at ${span(wellAt)}`];
+  const recovery = wellAt === null ? [] : [`the last that went on did so at ${formatMs(wellAt)}`];
   if (hanging > 0) return [`${hanging} of ${all} connections hang at the end`, ...recovery];
-  return [`all ${all} connections are well${wellAt === null ? '' : ` from ${span(wellAt)} on`}`];
+  return [`all ${all} connections are well${wellAt === null ? '' : ` from ${formatMs(wellAt)} on`}`];
 }
 
 function gapPieces(gaps: RunClient['gaps']): string[] {
   if (gaps.length === 0) return ['no gap of over 0.3 s'];
   const shown = gaps.slice(0, MAX_GAPS);
-  const pieces = shown.map(([from, to]) => `none for ${span(to - from)} (${between(from, to)})`);
+  const pieces = shown.map(([from, to]) => `none for ${formatMs(to - from)} (${formatTimeRange(from, to)})`);
   const rest = gaps.length - shown.length;
-  if (rest > 0) pieces.push(`${count(rest, 'more gap')} of over 0.3 s`);
+  if (rest > 0) pieces.push(`${pluralize(rest, 'more gap')} of over 0.3 s`);
   return pieces;
 }
 
@@ -110,14 +110,14 @@ function lostPiece(client: RunClient): string {
   if (lost === null) return 'losses unknown: no one live master at the end';
   if (lost.count === 0) return '0 lost';
   const when =
-    lost.first === null || lost.last === null ? '' : `, acknowledged ${between(lost.first, lost.last)}`;
-  return `${thousands(lost.count)} lost${when === '' ? ' ' : when}`;
+    lost.first === null || lost.last === null ? '' : `, acknowledged ${formatTimeRange(lost.first, lost.last)}`;
+  return `${formatNumber(lost.count)} lost${when === '' ? ' ' : when}`;
 }
 
 function refusalPieces(client: RunClient): string[] {
   return Object.entries(client.refused).map(([kind, times]) => {
     const when = lookUp(client.refusedAt, kind);
-    const span = when === undefined ? '' : when[0] === when[1] ? '' : ` (${between(when[0], when[1])})`;
-    return `${thousands(times)} × ${kind}${span}`;
+    const span = when === undefined ? '' : when[0] === when[1] ? '' : ` (${formatTimeRange(when[0], when[1])})`;
+    return `${formatNumber(times)} × ${kind}${span}`;
   });
 }

@@ -3,40 +3,40 @@
 import { lookUp } from '../../../../models/lookUp.ts';
 import type { LostWrites, RunClient, RunDocument } from '../../../domain/document/runDocument.ts';
 import { FAILOVER_OUTCOMES, type FailoverOutcome } from '../../../domain/document/words.ts';
-import { added, FIGURES, type FigureName, type Figures, figuresOf } from '../../../domain/metrics/figures.ts';
+import { sumByName, RUN_METRICS, type MetricName, type RunMetrics, runMetricsOf } from '../../../domain/metrics/figures.ts';
 import { quantile } from '../../../domain/metrics/quantile.ts';
 import type { MasterVerdict } from '../../../simulation/run/steps.ts';
-import { count, span, thousands } from '../../../util/text/numbers.ts';
+import { pluralize, formatMs, formatNumber } from '../../../util/text/numbers.ts';
 import { createPaint, type Paint } from '../../../util/text/paint.ts';
-import { labelled, PAGE_WIDTH, wrap, wrapPieces } from '../../../util/text/wrap.ts';
-import { becauseText } from './clients.ts';
+import { withLabelColumn, PAGE_WIDTH, wrap, wrapItems } from '../../../util/text/wrap.ts';
+import { lossReasonText } from './clients.ts';
 
 /** The results kept from one run. */
 export interface RunSummary {
   readonly seed: number;
   readonly outcome: FailoverOutcome | 'none';
-  readonly figures: Figures;
+  readonly figures: RunMetrics;
   readonly refusals: readonly RunClient['refused'][];
   readonly losses: readonly LostWrites['reasons'][];
   /** Texts of the expectations and test steps that failed. */
   readonly failed: readonly string[];
 }
 
-export function summaryOf(document: RunDocument, tests: readonly MasterVerdict[]): RunSummary {
+export function summarizeRun(document: RunDocument, tests: readonly MasterVerdict[]): RunSummary {
   const { seed, failovers, clients } = document;
   const completed = failovers.find(({ outcome }) => outcome === 'completed');
   return {
     seed,
     outcome: (completed ?? failovers.at(-1))?.outcome ?? 'none',
-    figures: figuresOf(document),
+    figures: runMetricsOf(document),
     refusals: clients.map(({ refused }) => refused),
     losses: clients.map(({ lost }) => lost?.reasons ?? {}),
-    failed: failuresOf(document, tests),
+    failed: failedChecksOf(document, tests),
   };
 }
 
 /** Texts of the failed expectations and test steps. An undecided step does not count as failed. */
-export function failuresOf(document: RunDocument, tests: readonly MasterVerdict[]): string[] {
+export function failedChecksOf(document: RunDocument, tests: readonly MasterVerdict[]): string[] {
   return [
     ...document.expectations
       .filter((expectation) => !expectation.held)
@@ -61,11 +61,11 @@ export interface SummaryContext {
 const LABEL_WIDTH = 16;
 const FIGURE_WIDTH = 10;
 
-const SHOWN_METRICS: readonly FigureName[] = ['downtime', 'switch', 'lost', 'twoMasters'];
-const FORMAT_BY_UNIT = { ms: span, count: thousands };
+const SHOWN_METRICS: readonly MetricName[] = ['downtime', 'switch', 'lost', 'twoMasters'];
+const FORMAT_BY_UNIT = { ms: formatMs, count: formatNumber };
 
 /** The summary text, without a trailing newline. */
-export function summaryText(
+export function runsSummaryText(
   runs: readonly RunSummary[],
   context: SummaryContext,
   options: { readonly colour: boolean },
@@ -77,7 +77,7 @@ export function summaryText(
     runs.length === 1 ? `seed ${first.seed}` : `seeds ${first.seed} to ${runs[runs.length - 1]!.seed}`;
   const sections = [
     ...context.answers.map((text) => wrap(text, PAGE_WIDTH).map(paint.bold)),
-    [`${paint.bold(context.scenario)}   ${count(runs.length, 'run')}, ${seeds}`],
+    [`${paint.bold(context.scenario)}   ${pluralize(runs.length, 'run')}, ${seeds}`],
     distributionLines(runs, paint),
     [
       ...tallyLines(
@@ -93,7 +93,7 @@ export function summaryText(
       ...tallyLines(
         'lost',
         runs.flatMap(({ losses }) => losses),
-        (reason) => `because ${becauseText(reason)}`,
+        (reason) => `because ${lossReasonText(reason)}`,
       ),
     ],
     failureLines(runs, context, paint),
@@ -106,7 +106,7 @@ export function summaryText(
 }
 
 interface Distribution {
-  readonly name: FigureName;
+  readonly name: MetricName;
   /** The metric's value in each run that has one, worst last. */
   readonly known: readonly { readonly seed: number; readonly value: number }[];
   /** Null if all runs have the same value. */
@@ -129,7 +129,7 @@ function distributionsOf(runs: readonly RunSummary[]): Distribution[] {
 function distributionLines(runs: readonly RunSummary[], paint: Paint): string[] {
   const head = ['min', 'median', 'p95', 'max'].map((word) => word.padStart(FIGURE_WIDTH)).join('');
   const lines = distributionsOf(runs).map(({ name, known, worstSeed }) => {
-    const { label, unit } = FIGURES[name];
+    const { label, unit } = RUN_METRICS[name];
     const cells = [0, 50, 95, 100].map((percent) =>
       FORMAT_BY_UNIT[unit](quantile(known, percent)!.value).padStart(FIGURE_WIDTH),
     );
@@ -139,7 +139,7 @@ function distributionLines(runs: readonly RunSummary[], paint: Paint): string[] 
 }
 
 /** Every seed that the summary mentions, with the reason it is mentioned. */
-export function namedSeeds(runs: readonly RunSummary[]): Map<number, string> {
+export function notableSeeds(runs: readonly RunSummary[]): Map<number, string> {
   const reasons = new Map<number, string>();
   const addSeed = (seed: number, reason: string) => {
     if (!reasons.has(seed)) reasons.set(seed, reason);
@@ -147,7 +147,7 @@ export function namedSeeds(runs: readonly RunSummary[]): Map<number, string> {
   for (const [text, seeds] of failedSeeds(runs))
     for (const seed of seeds.slice(0, MAX_SEEDS)) addSeed(seed, `${text} does not hold`);
   for (const distribution of distributionsOf(runs)) {
-    const { label, unit } = FIGURES[distribution.name];
+    const { label, unit } = RUN_METRICS[distribution.name];
     if (distribution.worstSeed !== null)
       addSeed(
         distribution.worstSeed,
@@ -164,10 +164,10 @@ function tallyLines(
   counts: readonly Readonly<Record<string, number>>[],
   text: (name: string) => string,
 ): string[] {
-  const pieces = [...added(counts)]
+  const pieces = [...sumByName(counts)]
     .sort((a, b) => b[1] - a[1] || (a[0] < b[0] ? -1 : 1))
-    .map(([name, times]) => `${thousands(times)} ${text(name)}`);
-  return labelled(label, wrapPieces(pieces, PAGE_WIDTH - LABEL_WIDTH), LABEL_WIDTH);
+    .map(([name, times]) => `${formatNumber(times)} ${text(name)}`);
+  return withLabelColumn(label, wrapItems(pieces, PAGE_WIDTH - LABEL_WIDTH), LABEL_WIDTH);
 }
 
 function outcomeText(outcome: string): string {
@@ -193,7 +193,7 @@ function failureLines(runs: readonly RunSummary[], context: SummaryContext, pain
   return [...failedSeeds(runs)].flatMap(([text, seeds]) => {
     const shown = seeds.slice(0, MAX_SEEDS).join(', ') + (seeds.length > MAX_SEEDS ? ', …' : '');
     return [
-      `${paint.red('✗')} ${text}   in ${count(seeds.length, 'run')} of ${thousands(runs.length)}: seed ${shown}`,
+      `${paint.red('✗')} ${text}   in ${pluralize(seeds.length, 'run')} of ${formatNumber(runs.length)}: seed ${shown}`,
       `  ${context.replay(seeds[0]!)}`,
     ];
   });
@@ -204,7 +204,7 @@ const worstRunOf = (runs: readonly RunSummary[]) =>
 
 function footerLines(runs: readonly RunSummary[], context: SummaryContext, paint: Paint): string[] {
   return [
-    ...labelled(
+    ...withLabelColumn(
       'the worst run',
       [context.replay(worstRunOf(runs).seed), paint.dim(context.speed)],
       LABEL_WIDTH,

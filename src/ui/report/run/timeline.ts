@@ -3,16 +3,16 @@
  * right.
  */
 import { lookUp } from '../../../../models/lookUp.ts';
-import { type StoryContext, short } from '../../../analysis/explain/context.ts';
+import { type EventContext, shortLabel } from '../../../analysis/explain/context.ts';
 import { parseInstance } from '../../../domain/document/payload.ts';
 import type { RunEvent } from '../../../domain/document/runDocument.ts';
-import { moment } from '../../../util/text/numbers.ts';
+import { formatTime } from '../../../util/text/numbers.ts';
 import type { Paint } from '../../../util/text/paint.ts';
-import { labelled, PAGE_WIDTH, wrap, wrapPieces } from '../../../util/text/wrap.ts';
-import { tellAction } from './events/actions.ts';
-import { REDIS_TELLERS } from './events/redisTellers.ts';
-import { type Cell, type Item, item, mergeItems, type Row, type Tone } from './events/rows.ts';
-import { SENTINEL_TELLERS } from './events/sentinelTellers.ts';
+import { withLabelColumn, PAGE_WIDTH, wrap, wrapItems } from '../../../util/text/wrap.ts';
+import { appendActionItems } from './events/actions.ts';
+import { REDIS_FORMATTERS } from './events/redisTellers.ts';
+import { type TimelineCell, type TimelineItem, createTimelineItem, mergeItems, type TimelineRow, type Tone } from './events/rows.ts';
+import { SENTINEL_FORMATTERS } from './events/sentinelTellers.ts';
 
 const MIN_TIME_WIDTH = 9;
 const GAP = 2;
@@ -20,12 +20,12 @@ const CELL_WIDTH = 7;
 const MIN_TEXT_WIDTH = 30;
 
 /** The run's actions and events in time order, merged into rows. */
-export function timelineRows(context: StoryContext): Row[] {
-  const items: Item[] = [];
+export function timelineRows(context: EventContext): TimelineRow[] {
+  const items: TimelineItem[] = [];
   const { actions } = context.document;
   // A run without actions shows the deployment's start-up instead.
   const start = actions.length === 0 ? -Infinity : Math.min(0, ...actions.map((action) => action.t));
-  for (const action of actions) tellAction(context, action, items);
+  for (const action of actions) appendActionItems(context, action, items);
   for (const event of context.document.events) {
     if (event.t >= start) appendEventItems(context, event, items);
   }
@@ -34,26 +34,26 @@ export function timelineRows(context: StoryContext): Row[] {
   return mergeItems(items);
 }
 
-function appendEventItems(context: StoryContext, event: RunEvent, items: Item[]): void {
-  const formatter = lookUp(SENTINEL_TELLERS, event.event) ?? lookUp(REDIS_TELLERS, event.event);
+function appendEventItems(context: EventContext, event: RunEvent, items: TimelineItem[]): void {
+  const formatter = lookUp(SENTINEL_FORMATTERS, event.event) ?? lookUp(REDIS_FORMATTERS, event.event);
   const formatted = formatter?.(context, event) ?? null;
   if (formatted === null) return;
-  const eventItem = item({ at: event.t, node: event.node, ...formatted });
+  const eventItem = createTimelineItem({ at: event.t, node: event.node, ...formatted });
   items.push(eventItem);
   if (event.event === '+selected-slave') items.push(selectedReplicaItem(eventItem, event));
 }
 
 /** An extra item that marks the selected replica in the row of the selection. */
-function selectedReplicaItem(choice: Item, event: RunEvent): Item {
+function selectedReplicaItem(choice: TimelineItem, event: RunEvent): TimelineItem {
   return { ...choice, node: parseInstance(event.message).host, cell: 'chosen', text: '', rank: -1 };
 }
 
 /** The lines of the timeline, preceded by a legend of the abbreviated node names. */
-export function timelineText(context: StoryContext, paint: Paint): string[] {
+export function timelineText(context: EventContext, paint: Paint): string[] {
   const rows = timelineRows(context);
   if (rows.length === 0) return [];
   const nodes = [...context.nodeLabels.sentinels, ...context.nodeLabels.redis];
-  const timeWidth = Math.max(MIN_TIME_WIDTH, ...rows.map((row) => moment(row.at).length));
+  const timeWidth = Math.max(MIN_TIME_WIDTH, ...rows.map((row) => formatTime(row.at).length));
   const columnsWidth = timeWidth + GAP + nodes.length * (CELL_WIDTH + 1);
   const lines =
     columnsWidth + MIN_TEXT_WIDTH <= PAGE_WIDTH
@@ -64,31 +64,31 @@ export function timelineText(context: StoryContext, paint: Paint): string[] {
   return [...legendLines(context, nodes), ...lines];
 }
 
-function legendLines(context: StoryContext, nodes: readonly string[]): string[] {
-  const renamed = nodes.filter((node) => short(context, node) !== node);
+function legendLines(context: EventContext, nodes: readonly string[]): string[] {
+  const renamed = nodes.filter((node) => shortLabel(context, node) !== node);
   if (renamed.length === 0) return [];
-  const pieces = renamed.map((node) => `${short(context, node)} ${node}`);
-  return [...labelled('columns', wrapPieces(pieces, PAGE_WIDTH - 10), 10), ''];
+  const pieces = renamed.map((node) => `${shortLabel(context, node)} ${node}`);
+  return [...withLabelColumn('columns', wrapItems(pieces, PAGE_WIDTH - 10), 10), ''];
 }
 
 /**
  * Layout with one column per node. Descriptions start at column `textAt`, or go below the row if it is null.
  */
 function columnLayout(
-  context: StoryContext,
-  rows: readonly Row[],
+  context: EventContext,
+  rows: readonly TimelineRow[],
   nodes: readonly string[],
   paint: Paint,
   timeWidth: number,
   textAt: number | null,
 ): string[] {
-  const head = nodes.map((node) => short(context, node).padEnd(CELL_WIDTH)).join(' ');
+  const head = nodes.map((node) => shortLabel(context, node).padEnd(CELL_WIDTH)).join(' ');
   const lines = [paint.dim(`${'time'.padStart(timeWidth)}${' '.repeat(GAP)}${head}`.trimEnd())];
   const downNodes = new Set<string>();
   for (const row of rows) {
     updateDownNodes(row, downNodes, 'begins');
     const cells = nodes.map((node) => paintCell(cellOf(row, node, downNodes), paint)).join(' ');
-    const line = `${moment(row.at).padStart(timeWidth)}${' '.repeat(GAP)}${cells}`;
+    const line = `${formatTime(row.at).padStart(timeWidth)}${' '.repeat(GAP)}${cells}`;
     const textWidth = PAGE_WIDTH - (textAt ?? timeWidth + GAP);
     const text = descriptionLines(row, textWidth, paint);
     const indent = ' '.repeat(textAt ?? timeWidth + GAP);
@@ -100,7 +100,7 @@ function columnLayout(
   return lines;
 }
 
-function updateDownNodes(row: Row, downNodes: Set<string>, life: Cell['life']): void {
+function updateDownNodes(row: TimelineRow, downNodes: Set<string>, life: TimelineCell['life']): void {
   for (const [node, cell] of row.cells) {
     if (cell.life !== life) continue;
     if (life === 'ends') downNodes.add(node);
@@ -108,11 +108,11 @@ function updateDownNodes(row: Row, downNodes: Set<string>, life: Cell['life']): 
   }
 }
 
-function cellOf(row: Row, node: string, downNodes: ReadonlySet<string>): Cell {
+function cellOf(row: TimelineRow, node: string, downNodes: ReadonlySet<string>): TimelineCell {
   return row.cells.get(node) ?? { text: downNodes.has(node) ? '' : '·', tone: 'plain', life: 'same' };
 }
 
-function paintCell(cell: Cell, paint: Paint): string {
+function paintCell(cell: TimelineCell, paint: Paint): string {
   const text = cell.text === '·' ? paint.dim('·') : paintTone(cell.text, cell.tone, paint);
   return text + ' '.repeat(Math.max(0, CELL_WIDTH - cell.text.length));
 }
@@ -131,7 +131,7 @@ function paintTone(text: string, tone: Tone, paint: Paint): string {
 }
 
 /** The row's description, wrapped to the width and followed by the dimmed rule id. */
-function descriptionLines(row: Row, width: number, paint: Paint): string[] {
+function descriptionLines(row: TimelineRow, width: number, paint: Paint): string[] {
   if (row.text === '') return [];
   const lines = wrap(row.rule === '' ? row.text : `${row.text} ${row.rule}`, width);
   const last = lines[lines.length - 1]!;
@@ -145,7 +145,7 @@ const NODES_WIDTH = 24;
 const EVENT_WIDTH = 8;
 
 /** Layout for more nodes than fit as columns: each row lists the nodes, the event and the description. */
-function listLayout(context: StoryContext, rows: readonly Row[], paint: Paint, timeWidth: number): string[] {
+function listLayout(context: EventContext, rows: readonly TimelineRow[], paint: Paint, timeWidth: number): string[] {
   const indent = timeWidth + GAP + NODES_WIDTH + EVENT_WIDTH + 2;
   const gap = ' '.repeat(GAP);
   const head = `${'time'.padStart(timeWidth)}${gap}${'who'.padEnd(NODES_WIDTH)} what`;
@@ -154,9 +154,9 @@ function listLayout(context: StoryContext, rows: readonly Row[], paint: Paint, t
     const text = descriptionLines(row, PAGE_WIDTH - indent, paint);
     let first = true;
     for (const [cell, nodes] of groupCells(context, row)) {
-      const time = first ? moment(row.at) : '';
+      const time = first ? formatTime(row.at) : '';
       const label = paintTone(cell.text, cell.tone, paint) + ' '.repeat(EVENT_WIDTH - cell.text.length);
-      const names = wrapPieces(nodes, NODES_WIDTH).map((line) => line.replaceAll(' · ', ' '));
+      const names = wrapItems(nodes, NODES_WIDTH).map((line) => line.replaceAll(' · ', ' '));
       for (const [index, line] of names.entries()) {
         const left = `${(index === 0 ? time : '').padStart(timeWidth)}${gap}${line.padEnd(NODES_WIDTH)}`;
         const description = text.shift() ?? '';
@@ -169,14 +169,14 @@ function listLayout(context: StoryContext, rows: readonly Row[], paint: Paint, t
   return lines;
 }
 
-function groupCells(context: StoryContext, row: Row): [Cell, string[]][] {
-  const groups = new Map<string, [Cell, string[]]>();
+function groupCells(context: EventContext, row: TimelineRow): [TimelineCell, string[]][] {
+  const groups = new Map<string, [TimelineCell, string[]]>();
   for (const node of [...context.nodeLabels.sentinels, ...context.nodeLabels.redis, '']) {
     const cell = row.cells.get(node);
     if (cell === undefined) continue;
     const group = groups.get(cell.text);
-    if (group === undefined) groups.set(cell.text, [cell, [short(context, node)]]);
-    else group[1].push(short(context, node));
+    if (group === undefined) groups.set(cell.text, [cell, [shortLabel(context, node)]]);
+    else group[1].push(shortLabel(context, node));
   }
   return [...groups.values()];
 }

@@ -1,27 +1,27 @@
 /** The HTML tables of a study: the yearly costs of each variant, and which requirements it meets. */
-import type { Answer, Estimate, VariantAnswer, YearFigureWords } from '../../../analysis/study/answer.ts';
-import { html, type Markup, type Piece, prose } from '../../../util/html/markup.ts';
-import { section } from '../../../util/html/page.ts';
-import { type Cell, table } from '../../../util/html/table.ts';
-import { count, span } from '../../../util/text/numbers.ts';
-import { withReach, yearlyText } from '../../../util/text/yearlyNumbers.ts';
-import { figuresTable, wholeName } from './figuresTable.ts';
+import type { Answer, Estimate, VariantAnswer, YearFigureDescription } from '../../../analysis/study/answer.ts';
+import { html, type Markup, type HtmlContent, prose } from '../../../util/html/markup.ts';
+import { renderSection } from '../../../util/html/page.ts';
+import { type Cell, renderTable } from '../../../util/html/table.ts';
+import { pluralize, formatMs } from '../../../util/text/numbers.ts';
+import { formatWithMargin, formatYearlyValue } from '../../../util/text/yearlyNumbers.ts';
+import { dataTable, variantNameMarkup } from './figuresTable.ts';
 import { estimateText } from './text.ts';
 
 /**
  * The row heading of a variant. "As it is now" is omitted for compared deployments, which are all unchanged.
  */
-function rowHeading({ name, isRecommended, isCurrent, settings }: VariantAnswer): Piece {
+function rowHeading({ name, isRecommended, isCurrent, settings }: VariantAnswer): HtmlContent {
   const showsCurrent = isCurrent && settings.length > 0;
   const notes = [...(isRecommended ? ['recommended'] : []), ...(showsCurrent ? ['as it is now'] : [])];
-  return html`${wholeName(name)}${notes.length === 0 ? null : html` <small>${notes.join(', ')}</small>`}`;
+  return html`${variantNameMarkup(name)}${notes.length === 0 ? null : html` <small>${notes.join(', ')}</small>`}`;
 }
 
 /** Shows a difference only if it is statistically significant. */
-function differenceMarkup(difference: Estimate, { unit }: YearFigureWords): Markup | null {
+function differenceMarkup(difference: Estimate, { unit }: YearFigureDescription): Markup | null {
   const { value, low, high } = difference;
   if (high === null || (low <= 0 && high >= 0)) return null;
-  const label = `${yearlyText(Math.abs(value), unit)} ${value > 0 ? 'more' : 'less'}`;
+  const label = `${formatYearlyValue(Math.abs(value), unit)} ${value > 0 ? 'more' : 'less'}`;
   return html`<small class="${value > 0 ? 'bad' : 'good'}">${prose(label)}</small>`;
 }
 
@@ -38,7 +38,7 @@ function downtimeByFaultTable({ variants, faults }: Answer): Markup {
     .filter(({ ms }) => ms > 0)
     .sort((a, b) => b.ms - a.ms)
     .slice(0, MAX_FAULTS);
-  return figuresTable(
+  return dataTable(
     'Time without writes in a year, by fault',
     costs.map(({ name }) => name),
     variants.map((variant) => ({
@@ -49,15 +49,15 @@ function downtimeByFaultTable({ variants, faults }: Answer): Markup {
   );
 }
 
-function signedText({ value, low, high }: Estimate, { unit }: YearFigureWords): string {
+function signedText({ value, low, high }: Estimate, { unit }: YearFigureDescription): string {
   if (value === 0 && low === 0) return '0';
   const intervalWidth = (high ?? value) - low;
-  return `${value < 0 ? '−' : '+'}${withReach(Math.abs(value), intervalWidth / 2, unit)}`;
+  return `${value < 0 ? '−' : '+'}${formatWithMargin(Math.abs(value), intervalWidth / 2, unit)}`;
 }
 
 function differencesTable({ variants, figures, reference }: Answer): Markup | null {
   if (variants.length === 1) return null;
-  return figuresTable(
+  return dataTable(
     `Differences from ${reference} in a year`,
     figures.map(({ label }) => label),
     variants.flatMap((variant) => {
@@ -69,7 +69,7 @@ function differencesTable({ variants, figures, reference }: Answer): Markup | nu
   );
 }
 
-function figureMarkup({ year, difference }: VariantAnswer, figure: YearFigureWords): Markup {
+function figureMarkup({ year, difference }: VariantAnswer, figure: YearFigureDescription): Markup {
   const estimate = prose(estimateText(year[figure.name], figure.unit));
   return html`${estimate}${difference && differenceMarkup(difference[figure.name], figure)}`;
 }
@@ -77,7 +77,7 @@ function figureMarkup({ year, difference }: VariantAnswer, figure: YearFigureWor
 interface OptionalColumn {
   readonly head: string;
   happens(variant: VariantAnswer): boolean;
-  cell(variant: VariantAnswer): Piece;
+  cell(variant: VariantAnswer): HtmlContent;
 }
 
 /** Columns that are shown only if their event occurred in some variant. */
@@ -90,20 +90,20 @@ const OPTIONAL_COLUMNS: readonly OptionalColumn[] = [
   {
     head: 'mended by hand',
     happens: ({ stuck }) => stuck > 0,
-    cell: ({ stuck, runs }) => html`${stuck}<small>of ${count(runs, 'run')}</small>`,
+    cell: ({ stuck, runs }) => html`${stuck}<small>of ${pluralize(runs, 'run')}</small>`,
   },
 ];
 
-export function yearCosts(answer: Answer): Markup {
+export function yearlyCostsSection(answer: Answer): Markup {
   const { figures, variants, reference } = answer;
   const optionalColumns = OPTIONAL_COLUMNS.filter(({ happens }) => variants.some(happens));
   const differenceNote =
     variants.length === 1
       ? ''
       : ` The second line is the difference from ${reference}, where it is certain: all variants meet the same faults with the same luck.`;
-  return section(
+  return renderSection(
     { title: 'What a year costs', about: `Each figure with its 95 % interval.${differenceNote}` },
-    table({
+    renderTable({
       caption: 'What each variant costs in a year',
       heads: [
         '',
@@ -124,17 +124,17 @@ export function yearCosts(answer: Answer): Markup {
   );
 }
 
-export function requirements({ requirements: required, variants }: Answer): Markup | null {
+export function requirementsSection({ requirements: required, variants }: Answer): Markup | null {
   if (required.length === 0) return null;
   const isUndecided = variants.some((variant) =>
     variant.requirements.some(({ verdict }) => verdict === 'open'),
   );
-  return section(
+  return renderSection(
     {
       title: 'Against the requirements',
       about: `They were set before the runs.${isUndecided ? ' A question mark: too few runs to be certain.' : ''}`,
     },
-    table({
+    renderTable({
       caption: 'Which variant meets which requirement',
       heads: ['', ...required.map(({ text, about }) => html`${about}<b>${text}</b>`)],
       rows: variants.map((variant) => ({
@@ -146,7 +146,7 @@ export function requirements({ requirements: required, variants }: Answer): Mark
           const isDuration = unit === 'ms' && !isYearly;
           return {
             verdict,
-            content: prose(isDuration ? span(observed.value) : yearlyText(observed.value, unit)),
+            content: prose(isDuration ? formatMs(observed.value) : formatYearlyValue(observed.value, unit)),
           };
         }),
       })),

@@ -1,7 +1,7 @@
 /** A collapsible table with the data of a chart, for screen readers and for exact values. */
 import type { VariantAnswer } from '../../../analysis/study/answer.ts';
 import { html, type Markup, prose } from '../../../util/html/markup.ts';
-import { table } from '../../../util/html/table.ts';
+import { renderTable } from '../../../util/html/table.ts';
 
 interface DataRow {
   readonly variant: VariantAnswer;
@@ -9,21 +9,21 @@ interface DataRow {
 }
 
 /** Marks up a variant name so that lines wrap only at its commas. */
-export function wholeName(name: string): Markup {
+export function variantNameMarkup(name: string): Markup {
   return html`${name.split(', ').map((part, index) => html`${index === 0 ? null : ', '}<span class="word">${part}</span>`)}`;
 }
 
-export function figuresTable(
+export function dataTable(
   caption: string,
   heads: readonly string[],
   rows: readonly DataRow[],
   summary = 'The same in figures',
 ): Markup {
-  return html`<details><summary>${summary}</summary>${table({
+  return html`<details><summary>${summary}</summary>${renderTable({
     caption,
     heads: ['', ...heads],
     rows: rows.map(({ variant, texts }) => ({
-      head: wholeName(variant.name),
+      head: variantNameMarkup(variant.name),
       isPicked: variant.isRecommended,
       cells: texts.map((text) => ({ content: prose(text) })),
     })),

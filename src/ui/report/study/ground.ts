@@ -2,7 +2,7 @@
 import type { StudyRequirement } from '../../../analysis/study/answer.ts';
 import type { Axis } from '../../../util/html/axis.ts';
 import { html, type Markup } from '../../../util/html/markup.ts';
-import { type Frame, pixels, type Spot } from '../../../util/html/plot.ts';
+import { type ChartFrame, roundPixels, type LabelPosition } from '../../../util/html/plot.ts';
 
 interface RequirementRegion {
   readonly right: number;
@@ -11,9 +11,9 @@ interface RequirementRegion {
 }
 
 /** `limits` has the requirement for each axis. Returns null if neither axis has one. */
-export function groundOf(
+export function requirementRegionOf(
   limits: readonly (StudyRequirement | undefined)[],
-  { x, y, isNarrow }: Frame,
+  { x, y, isNarrow }: ChartFrame,
   scales: readonly Axis[],
 ): RequirementRegion | null {
   const defined = limits.filter((limit) => limit !== undefined);
@@ -23,18 +23,18 @@ export function groundOf(
   );
   const both = isNarrow ? 'meets both' : 'meets both requirements';
   return {
-    right: pixels(x(right)),
-    top: pixels(y(top)),
+    right: roundPixels(x(right)),
+    top: roundPixels(y(top)),
     words: defined.length === 2 ? both : `meets “${defined[0]!.text}”`,
   };
 }
 
-export function groundMarkup({ right, top }: RequirementRegion, { x, y }: Frame): Markup {
-  return html`<rect x="${x(0)}" y="${top}" width="${pixels(right - x(0))}" height="${pixels(y(0) - top)}" fill="var(--good-soft)"/>`;
+export function regionMarkup({ right, top }: RequirementRegion, { x, y }: ChartFrame): Markup {
+  return html`<rect x="${x(0)}" y="${top}" width="${roundPixels(right - x(0))}" height="${roundPixels(y(0) - top)}" fill="var(--good-soft)"/>`;
 }
 
 /** Candidate positions for the region's label: in a corner, or above the region. */
-export function spotsOn({ right, top }: RequirementRegion, { x, y }: Frame): Spot[] {
+export function regionLabelSpots({ right, top }: RequirementRegion, { x, y }: ChartFrame): LabelPosition[] {
   return [
     { x: x(0) + 10, y: y(0) - 12, anchor: 'start' },
     { x: right - 10, y: y(0) - 12, anchor: 'end' },

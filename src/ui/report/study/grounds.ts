@@ -3,12 +3,12 @@
  */
 import type { Answer, FaultShare, StudyFault, VariantAnswer } from '../../../analysis/study/answer.ts';
 import { html, type Markup, prose } from '../../../util/html/markup.ts';
-import { section } from '../../../util/html/page.ts';
-import { type Row, table } from '../../../util/html/table.ts';
-import { yearlyCount } from '../../../util/text/yearlyNumbers.ts';
+import { renderSection } from '../../../util/html/page.ts';
+import { type Row, renderTable } from '../../../util/html/table.ts';
+import { formatYearlyCount } from '../../../util/text/yearlyNumbers.ts';
 import { estimateText } from './text.ts';
 
-export const GROUNDS = 'rests-on';
+export const ASSUMPTIONS_ANCHOR = 'rests-on';
 
 const SOURCE_TEXTS: Readonly<Record<StudyFault['basis'], (source: string) => string>> = {
   measured: (source) => `Measured: ${source}`,
@@ -23,14 +23,14 @@ interface FaultRow {
 }
 
 /** The variant whose figures are shown: the recommended one, or else the reference. */
-export function shownOf({ variants, reference }: Answer): VariantAnswer {
+export function featuredVariantOf({ variants, reference }: Answer): VariantAnswer {
   return (
     variants.find(({ isRecommended }) => isRecommended) ?? variants.find(({ name }) => name === reference)!
   );
 }
 
 function faultRowsOf(answer: Answer): FaultRow[] {
-  const { shares } = shownOf(answer);
+  const { shares } = featuredVariantOf(answer);
   return answer.faults
     .map((fault, index) => ({ fault, share: shares[index]! }))
     .sort((a, b) => b.share.year.withoutWrites.value - a.share.year.withoutWrites.value);
@@ -38,7 +38,7 @@ function faultRowsOf(answer: Answer): FaultRow[] {
 
 function rateMarkup({ inAll, per, perYear }: StudyFault): Markup {
   const each = inAll === perYear ? null : html`<small>${prose(`${perYear} for each ${per}`)}</small>`;
-  return html`${yearlyCount(inAll)}${each}`;
+  return html`${formatYearlyCount(inAll)}${each}`;
 }
 
 /** Shows the median duration, with the rare long duration below it. */
@@ -60,7 +60,7 @@ function rowOf({ fault, share }: FaultRow): Row {
 }
 
 function faultTable(caption: string, faultRows: readonly FaultRow[]): Markup {
-  return table({
+  return renderTable({
     caption,
     isRuled: true,
     heads: ['', 'times a year', 'lasts', 'stops writes for'],
@@ -68,18 +68,18 @@ function faultTable(caption: string, faultRows: readonly FaultRow[]): Markup {
   });
 }
 
-export function grounds(answer: Answer): Markup {
+export function assumptionsSection(answer: Answer): Markup {
   const { turns, assumptions, application } = answer;
-  const featured = shownOf(answer);
+  const featured = featuredVariantOf(answer);
   const faultRows = faultRowsOf(answer);
   const compared = faultRows.filter(({ fault }) => !fault.isApart);
   const excluded = faultRows.filter(({ fault }) => fault.isApart);
   const writes = `The writes are those of ${application.name}, ${application.writesPerSecond} a second.`;
   const notes = [...(turns === null ? [] : [html`<b>${prose(turns)}</b>`]), writes, ...assumptions];
-  return section(
+  return renderSection(
     {
       title: 'What this rests on',
-      id: GROUNDS,
+      id: ASSUMPTIONS_ANCHOR,
       about: `This happens to the cluster in a year, and stops the writes for so long with “${featured.name}”; what costs most comes first. Replace what you know better with --faults.`,
     },
     faultTable('The faults of a year', compared),

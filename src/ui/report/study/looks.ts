@@ -4,16 +4,16 @@
  */
 import type { Answer, VariantAnswer } from '../../../analysis/study/answer.ts';
 
-export type Look = 'good' | 'bad' | 'name';
+export type VariantStyle = 'good' | 'bad' | 'name';
 
-export const COLOURS: Readonly<Record<Look, string>> = {
+export const STYLE_COLORS: Readonly<Record<VariantStyle, string>> = {
   good: 'var(--good)',
   bad: 'var(--bad)',
   name: 'var(--ink)',
 };
 
-export interface Looks {
-  of(variant: VariantAnswer): Look;
+export interface VariantStyles {
+  of(variant: VariantAnswer): VariantStyle;
   /** The variants with the highlighted ones first, so that their labels are placed first. */
   readonly byRank: readonly VariantAnswer[];
 }
@@ -32,11 +32,11 @@ function rejectedOf({ variants, recommended }: Answer): VariantAnswer | undefine
   return failing.sort((a, b) => a.price.value - b.price.value)[0];
 }
 
-export function looksOf(answer: Answer): Looks {
+export function variantStylesOf(answer: Answer): VariantStyles {
   const rejected = rejectedOf(answer);
-  const of = (variant: VariantAnswer): Look =>
+  const of = (variant: VariantAnswer): VariantStyle =>
     variant.isRecommended ? 'good' : variant === rejected ? 'bad' : 'name';
-  const ranks: readonly Look[] = ['good', 'bad', 'name'];
+  const ranks: readonly VariantStyle[] = ['good', 'bad', 'name'];
   const byRank = [...answer.variants].sort((a, b) => ranks.indexOf(of(a)) - ranks.indexOf(of(b)));
   return { of, byRank };
 }

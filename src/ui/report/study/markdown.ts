@@ -1,7 +1,7 @@
 /** Formats the result of a study as Markdown, for a pull request comment. */
 import type { Answer } from '../../../analysis/study/answer.ts';
-import { count } from '../../../util/text/numbers.ts';
-import { yearlyText } from '../../../util/text/yearlyNumbers.ts';
+import { pluralize } from '../../../util/text/numbers.ts';
+import { formatYearlyValue } from '../../../util/text/yearlyNumbers.ts';
 import { estimateText } from './text.ts';
 
 const escapeCell = (text: string) => text.replaceAll('|', '\\|');
@@ -11,7 +11,7 @@ const tableRow = (cells: readonly string[]) => `| ${cells.map(escapeCell).join('
 function changeText(answer: Answer, index: number, figure: Answer['figures'][number]): string {
   const change = answer.variants[index]!.difference?.[figure.name];
   if (change === undefined || change.high === null || (change.low <= 0 && change.high >= 0)) return '';
-  return ` (${change.value > 0 ? '+' : '−'}${yearlyText(Math.abs(change.value), figure.unit)})`;
+  return ` (${change.value > 0 ? '+' : '−'}${formatYearlyValue(Math.abs(change.value), figure.unit)})`;
 }
 
 export function studyMarkdown(answer: Answer): string {
@@ -34,6 +34,6 @@ export function studyMarkdown(answer: Answer): string {
     ),
     '',
     ...(turns === null ? [] : [turns, '']),
-    `${count(runs, 'run')}, 95 % intervals. Again: \`${command}\``,
+    `${pluralize(runs, 'run')}, 95 % intervals. Again: \`${command}\``,
   ].join('\n');
 }

@@ -4,16 +4,16 @@ import type { Answer, Estimate, StudyRequirement, VariantAnswer } from '../../..
 import { quantile } from '../../../domain/metrics/quantile.ts';
 import type { YearFigure } from '../../../experiment/runner/outcome.ts';
 import type { Unit } from '../../../util/html/axis.ts';
-import { span } from '../../../util/text/numbers.ts';
-import { yearlyText } from '../../../util/text/yearlyNumbers.ts';
+import { formatMs } from '../../../util/text/numbers.ts';
+import { formatYearlyValue } from '../../../util/text/yearlyNumbers.ts';
 
-export interface Range {
+export interface ValueRange {
   readonly value: number;
   readonly low: number;
   readonly high: number;
 }
 
-export interface Measure {
+export interface ChartMetric {
   readonly limits: YearFigure;
   readonly isYearly: boolean;
   readonly unit: Unit;
@@ -26,13 +26,13 @@ export interface Measure {
   readonly axis: string;
   /** Describes what the error bar of a point shows. */
   readonly errorBarLabel: string;
-  of(variant: VariantAnswer, reference: VariantAnswer): Range | null;
+  of(variant: VariantAnswer, reference: VariantAnswer): ValueRange | null;
   /** -1 if significantly lower than the reference, 1 if significantly higher, otherwise 0. */
   compare(variant: VariantAnswer, reference: VariantAnswer): number;
   text(value: number): string;
 }
 
-type MetricPair = readonly [Measure, Measure];
+type MetricPair = readonly [ChartMetric, ChartMetric];
 
 function significantSign({ low, high }: Estimate): number {
   if (high !== null && high < 0) return -1;
@@ -46,8 +46,8 @@ function significantSign({ low, high }: Estimate): number {
 function yearlyMetric(
   limits: YearFigure,
   unit: Unit,
-  labels: Pick<Measure, 'less' | 'more' | 'about' | 'axis'>,
-): Measure {
+  labels: Pick<ChartMetric, 'less' | 'more' | 'about' | 'axis'>,
+): ChartMetric {
   return {
     limits,
     unit,
@@ -66,11 +66,11 @@ function yearlyMetric(
       };
     },
     compare: ({ difference }) => (difference === null ? 0 : significantSign(difference[limits])),
-    text: (value) => yearlyText(value, unit),
+    text: (value) => formatYearlyValue(value, unit),
   };
 }
 
-const CRASH_DOWNTIME: Measure = {
+const CRASH_DOWNTIME: ChartMetric = {
   limits: 'withoutWrites',
   isYearly: false,
   unit: 'ms',
@@ -89,11 +89,11 @@ const CRASH_DOWNTIME: Measure = {
     if (median.high !== null && median.high < referenceMedian.low) return -1;
     return referenceMedian.high !== null && median.low > referenceMedian.high ? 1 : 0;
   },
-  text: span,
+  text: formatMs,
 };
 
 /** Ordered by importance to users. */
-const METRICS: readonly Measure[] = [
+const METRICS: readonly ChartMetric[] = [
   CRASH_DOWNTIME,
   yearlyMetric('needless', 'count', {
     less: 'Fewer needless failovers',
@@ -125,7 +125,7 @@ function countTradeOffs(
     .length;
 }
 
-export function limitOf({ requirements }: Answer, metric: Measure): StudyRequirement | undefined {
+export function requirementFor({ requirements }: Answer, metric: ChartMetric): StudyRequirement | undefined {
   return requirements.find(
     ({ limits, isYearly }) => limits === metric.limits && isYearly === metric.isYearly,
   );
@@ -135,7 +135,7 @@ export function limitOf({ requirements }: Answer, metric: Measure): StudyRequire
  * The two metrics with the strongest trade-off, favoring metrics with a requirement. Null if there is no
  * trade-off.
  */
-export function opposed(answer: Answer, reference: VariantAnswer): MetricPair | null {
+export function findTradeOffMetrics(answer: Answer, reference: VariantAnswer): MetricPair | null {
   const pairs = METRICS.flatMap((xMetric, index) =>
     METRICS.slice(index + 1).map((yMetric): MetricPair => [xMetric, yMetric]),
   );
@@ -144,7 +144,7 @@ export function opposed(answer: Answer, reference: VariantAnswer): MetricPair | 
       pair,
       weight:
         countTradeOffs(answer, reference, pair) *
-        (1 + pair.filter((metric) => limitOf(answer, metric)).length),
+        (1 + pair.filter((metric) => requirementFor(answer, metric)).length),
     }))
     .sort((a, b) => b.weight - a.weight);
   return ranked[0]!.weight > 0 ? ranked[0]!.pair : null;

@@ -1,12 +1,12 @@
 /** Places the labels of variants in charts. Variants at the same position share one label. */
 import type { VariantAnswer } from '../../../analysis/study/answer.ts';
 import type { Markup } from '../../../util/html/markup.ts';
-import { type Placer, type Spot, text } from '../../../util/html/plot.ts';
-import { count } from '../../../util/text/numbers.ts';
-import type { Look } from './looks.ts';
+import { type LabelPlacer, type LabelPosition, svgText } from '../../../util/html/plot.ts';
+import { pluralize } from '../../../util/text/numbers.ts';
+import type { VariantStyle } from './looks.ts';
 
 /** Candidate label positions around a point, preferred position first. */
-export function spotsBeside(x: number, y: number): Spot[] {
+export function labelSpotsAround(x: number, y: number): LabelPosition[] {
   return [
     { x: x + 12, y: y - 10, anchor: 'start' },
     { x: x - 12, y: y - 10, anchor: 'end' },
@@ -25,11 +25,11 @@ export function commonName(variants: readonly VariantAnswer[]): string {
   const [first, ...others] = variants.map(({ name }) => name.split(', '));
   const common = first!.filter((part) => others.every((parts) => parts.includes(part)));
   if (common.length > 0) return common.join(', ');
-  return `${first!.join(', ')} and ${count(others.length, 'other')}`;
+  return `${first!.join(', ')} and ${pluralize(others.length, 'other')}`;
 }
 
 /** Groups items that are at the same chart position as the first item of a group. */
-export function groupsOf<Item>(
+export function groupByPosition<Item>(
   items: readonly Item[],
   isSamePosition: (a: Item, b: Item) => boolean,
 ): Item[][] {
@@ -45,18 +45,18 @@ export function groupsOf<Item>(
 const LARGE_LABEL_LIMIT = 16;
 
 /** Places a label, falling back to "recommended" for the recommended variant. Null if no label fits. */
-export function nameMarkup(
-  placeLabel: Placer,
+export function labelMarkup(
+  placeLabel: LabelPlacer,
   variants: readonly VariantAnswer[],
-  style: Look,
-  spots: readonly Spot[],
+  style: VariantStyle,
+  spots: readonly LabelPosition[],
   isLarge = false,
 ): Markup | null {
   for (const label of [commonName(variants), ...(style === 'good' ? ['recommended'] : [])]) {
     const isEnlarged = isLarge && style !== 'name' && label.length < LARGE_LABEL_LIMIT;
     const spot = placeLabel(label, spots, isEnlarged ? 1.3 : 1);
     if (spot !== null)
-      return text(spot.x, spot.y, label, spot.anchor, `halo ${style}${isEnlarged ? ' large' : ''}`);
+      return svgText(spot.x, spot.y, label, spot.anchor, `halo ${style}${isEnlarged ? ' large' : ''}`);
   }
   return null;
 }

@@ -8,26 +8,26 @@ import type {
 } from '../../../analysis/study/answer.ts';
 import { type Axis, axisOf } from '../../../util/html/axis.ts';
 import { html, type Markup } from '../../../util/html/markup.ts';
-import { section } from '../../../util/html/page.ts';
+import { renderSection } from '../../../util/html/page.ts';
 import {
-  axes,
-  type Box,
-  boxOf,
-  type Frame,
-  picture,
-  pixels,
-  placer,
-  type Spot,
-  text,
+  renderAxes,
+  type BoundingBox,
+  labelBoxOf,
+  type ChartFrame,
+  renderChart,
+  roundPixels,
+  createLabelPlacer,
+  type LabelPosition,
+  svgText,
 } from '../../../util/html/plot.ts';
-import { count, setting, span } from '../../../util/text/numbers.ts';
-import { figuresTable } from './figuresTable.ts';
-import { COLOURS, type Look, looksOf } from './looks.ts';
-import { groupsOf, nameMarkup } from './names.ts';
+import { pluralize, formatExactMs, formatMs } from '../../../util/text/numbers.ts';
+import { dataTable } from './figuresTable.ts';
+import { STYLE_COLORS, type VariantStyle, variantStylesOf } from './looks.ts';
+import { groupByPosition, labelMarkup } from './names.ts';
 
 interface Curve {
   readonly variant: VariantAnswer;
-  readonly style: Look;
+  readonly style: VariantStyle;
   readonly crash: Outages;
 }
 
@@ -48,16 +48,16 @@ function outageAt(share: number, { ms }: Outages): number {
   return ms[Math.round(share * (ms.length - 1))]!;
 }
 
-function curvePath({ ms }: Outages, { x, y, width }: Frame, xAxis: Axis): string {
+function curvePath({ ms }: Outages, { x, y, width }: ChartFrame, xAxis: Axis): string {
   const shown = ms.filter((each) => xAxis.at(each) <= 1);
   const steps = shown.map(
-    (each, index) => `H${pixels(x(xAxis.at(each)))}V${pixels(y((index + 1) / ms.length))}`,
+    (each, index) => `H${roundPixels(x(xAxis.at(each)))}V${roundPixels(y((index + 1) / ms.length))}`,
   );
   return `M${x(0)} ${y(0)}${steps.join('')}H${width}`;
 }
 
 /** Bounding boxes along a curve, each about one text line high, that labels must avoid. */
-function curveBoxes({ crash }: Curve, { x, y }: Frame, xAxis: Axis): Box[] {
+function curveBoxes({ crash }: Curve, { x, y }: ChartFrame, xAxis: Axis): BoundingBox[] {
   const steps = 24;
   return Array.from({ length: steps }, (_, index) => ({
     left: x(xAxis.at(outageAt(index / steps, crash))) - 2,
@@ -68,8 +68,8 @@ function curveBoxes({ crash }: Curve, { x, y }: Frame, xAxis: Axis): Box[] {
 }
 
 /** Candidate label positions beside the curve or above it. */
-function labelSpotsAlong({ crash }: Curve, { x, y }: Frame, xAxis: Axis): Spot[] {
-  const beside = [0.24, 0.4, 0.6, 0.8, 0.1].flatMap((share): Spot[] => {
+function labelSpotsAlong({ crash }: Curve, { x, y }: ChartFrame, xAxis: Axis): LabelPosition[] {
+  const beside = [0.24, 0.4, 0.6, 0.8, 0.1].flatMap((share): LabelPosition[] => {
     const at = x(xAxis.at(outageAt(share, crash)));
     return [
       { x: at + 8, y: y(share), anchor: 'start' },
@@ -89,65 +89,65 @@ function tailAnnotation({
   const from = ms.findIndex((each) => each > 2.5 * median.value);
   const share = from < 0 ? 0 : (ms.length - from) / ms.length;
   if (share < 0.01 || share > 0.3) return null;
-  return { text: `1 crash in ${Math.round(1 / share)} takes over ${span(ms[from]!)}`, share };
+  return { text: `1 crash in ${Math.round(1 / share)} takes over ${formatMs(ms[from]!)}`, share };
 }
 
 interface LimitLine {
   readonly at: number;
   readonly words: string;
-  readonly spot: Spot;
+  readonly spot: LabelPosition;
 }
 
-function limitLinesOf({ requirements }: Answer, { x, y, isNarrow }: Frame, xAxis: Axis): LimitLine[] {
+function limitLinesOf({ requirements }: Answer, { x, y, isNarrow }: ChartFrame, xAxis: Axis): LimitLine[] {
   return requirements.filter(isAboutOutages).map(({ limit, text: required }) => {
-    const at = pixels(x(xAxis.at(limit)));
+    const at = roundPixels(x(xAxis.at(limit)));
     const anchor = at > x(0.6) ? 'end' : at < x(0.25) ? 'start' : 'middle';
-    const label = isNarrow ? setting(limit) : `required: ${required}`;
+    const label = isNarrow ? formatExactMs(limit) : `required: ${required}`;
     return { at, words: label, spot: { x: at, y: y(1) - 12, anchor } };
   });
 }
 
-function limitMarkup({ at, words, spot }: LimitLine, { y }: Frame): Markup {
-  return html`<line x1="${at}" x2="${at}" y1="${y(1) - 6}" y2="${y(0)}" stroke="var(--muted)" stroke-dasharray="2 4"/>${text(spot.x, spot.y, words, spot.anchor)}`;
+function limitMarkup({ at, words, spot }: LimitLine, { y }: ChartFrame): Markup {
+  return html`<line x1="${at}" x2="${at}" y1="${y(1) - 6}" y2="${y(0)}" stroke="var(--muted)" stroke-dasharray="2 4"/>${svgText(spot.x, spot.y, words, spot.anchor)}`;
 }
 
-function drawChart(answer: Answer, curves: readonly Curve[], frame: Frame): Markup {
+function drawChart(answer: Answer, curves: readonly Curve[], frame: ChartFrame): Markup {
   const required = answer.requirements.filter(isAboutOutages).map(({ limit }) => limit);
   const values = curves.flatMap(({ crash }) => [crash.median.value, outageAt(MAX_SHOWN_QUANTILE, crash)]);
   const xAxis = axisOf([...values, ...required], 'ms', frame.isNarrow ? 5 : 10);
   const limits = limitLinesOf(answer, frame, xAxis);
-  const placeLabel = placer(frame, [
+  const placeLabel = createLabelPlacer(frame, [
     ...curves.flatMap((curve) => curveBoxes(curve, frame, xAxis)),
-    ...limits.map(({ spot, words }) => boxOf(spot, words)),
+    ...limits.map(({ spot, words }) => labelBoxOf(spot, words)),
   ]);
   const medianX = ({ crash }: Curve) => frame.x(xAxis.at(crash.median.value));
-  const groups = groupsOf(curves, (a, b) => Math.abs(medianX(a) - medianX(b)) < 5);
-  return html`${axes(frame, xAxis, PERCENT_AXIS, ['', 'without writes after a crash'])}${limits.map((limit) => limitMarkup(limit, frame))}${[
+  const groups = groupByPosition(curves, (a, b) => Math.abs(medianX(a) - medianX(b)) < 5);
+  return html`${renderAxes(frame, xAxis, PERCENT_AXIS, ['', 'without writes after a crash'])}${limits.map((limit) => limitMarkup(limit, frame))}${[
     ...curves,
   ]
     .reverse()
     .map(({ style, crash }) => {
       const isPlain = style === 'name';
-      const color = isPlain ? 'var(--muted)' : COLOURS[style];
+      const color = isPlain ? 'var(--muted)' : STYLE_COLORS[style];
       return html`<path d="${curvePath(crash, frame, xAxis)}" fill="none" stroke="${color}" stroke-width="${isPlain ? 1.25 : 2.5}" stroke-linejoin="round"/>`;
     })}${groups.map((group) => {
     const variants = group.map(({ variant }) => variant);
-    return nameMarkup(placeLabel, variants, group[0]!.style, labelSpotsAlong(group[0]!, frame, xAxis));
+    return labelMarkup(placeLabel, variants, group[0]!.style, labelSpotsAlong(group[0]!, frame, xAxis));
   })}${curves.map((curve) => {
     const tail = curve.style === 'name' ? null : tailAnnotation(curve);
     if (tail === null) return null;
     const y = frame.y(1 - tail.share) + 20;
     const spot = placeLabel(tail.text, [{ x: frame.width, y, anchor: 'end' }]);
-    return spot && text(spot.x, spot.y, tail.text, spot.anchor, curve.style);
+    return spot && svgText(spot.x, spot.y, tail.text, spot.anchor, curve.style);
   })}`;
 }
 
 function quantileText({ value, low, high }: Estimate): string {
-  return `${span(value)} (${high === null ? `at least ${span(low)}` : `${span(low)} to ${span(high)}`})`;
+  return `${formatMs(value)} (${high === null ? `at least ${formatMs(low)}` : `${formatMs(low)} to ${formatMs(high)}`})`;
 }
 
-export function outages(answer: Answer): Markup | null {
-  const styles = looksOf(answer);
+export function outageSection(answer: Answer): Markup | null {
+  const styles = variantStylesOf(answer);
   const curves = styles.byRank.flatMap((variant): Curve[] =>
     variant.crash === null ? [] : [{ variant, crash: variant.crash, style: styles.of(variant) }],
   );
@@ -157,15 +157,15 @@ export function outages(answer: Answer): Markup | null {
   const [minRuns, maxRuns] = [Math.min(...runs), Math.max(...runs)];
   const crashCountText =
     minRuns === maxRuns
-      ? count(maxRuns, 'crash', 'crashes')
+      ? pluralize(maxRuns, 'crash', 'crashes')
       : `${minRuns} to ${maxRuns} crashes of each variant`;
-  return section(
+  return renderSection(
     {
       title,
       about: `The master dies and does not come back soon. Of ${crashCountText}, the percentage after which writes were possible again.`,
     },
-    picture(title, { wide: 310, narrow: 270 }, (frame) => drawChart(answer, curves, frame)),
-    figuresTable(
+    renderChart(title, { wide: 310, narrow: 270 }, (frame) => drawChart(answer, curves, frame)),
+    dataTable(
       title,
       ['half of them within', '99 of 100 within', 'crashes'],
       answer.variants.flatMap((variant) =>

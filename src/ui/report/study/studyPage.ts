@@ -1,14 +1,14 @@
 /** Renders the result of a study as one HTML page. */
 import type { Answer } from '../../../analysis/study/answer.ts';
 import { html, type Markup, prose } from '../../../util/html/markup.ts';
-import { page } from '../../../util/html/page.ts';
-import { count, list } from '../../../util/text/numbers.ts';
-import { yearlyCount } from '../../../util/text/yearlyNumbers.ts';
-import { requirements, yearCosts } from './costs.ts';
-import { GROUNDS, grounds, shownOf } from './grounds.ts';
-import { outages } from './outages.ts';
-import { tradeOff } from './tradeOff.ts';
-import { worstRuns } from './worstRuns.ts';
+import { renderReportPage } from '../../../util/html/page.ts';
+import { pluralize, formatList } from '../../../util/text/numbers.ts';
+import { formatYearlyCount } from '../../../util/text/yearlyNumbers.ts';
+import { requirementsSection, yearlyCostsSection } from './costs.ts';
+import { ASSUMPTIONS_ANCHOR, assumptionsSection, featuredVariantOf } from './grounds.ts';
+import { outageSection } from './outages.ts';
+import { tradeOffSection } from './tradeOff.ts';
+import { worstRunsSection } from './worstRuns.ts';
 
 const END_TEXTS: Readonly<Record<Answer['end'], string>> = {
   firm: 'enough to be certain',
@@ -24,15 +24,15 @@ const MAX_LISTED_FAULTS = 4;
  */
 function caveatMarkup(answer: Answer): Markup {
   const { faults, turns, decides } = answer;
-  const { shares } = shownOf(answer);
+  const { shares } = featuredVariantOf(answer);
   const listed = faults
     .map((fault, index) => ({ fault, ms: shares[index]!.year.withoutWrites.value }))
     .filter(({ fault, ms }) => !fault.isApart && ms > 0)
     .sort((a, b) => b.ms - a.ms)
     .slice(0, MAX_LISTED_FAULTS)
-    .map(({ fault }) => `${Number(yearlyCount(fault.inAll))} × ${fault.name}`);
-  const year = listed.length === 0 ? 'It rests on ' : `It rests on a year with ${list(listed)}: `;
-  return html`${prose(year)}<a href="#${GROUNDS}">all faults, and where their rates come from</a>.${
+    .map(({ fault }) => `${Number(formatYearlyCount(fault.inAll))} × ${fault.name}`);
+  const year = listed.length === 0 ? 'It rests on ' : `It rests on a year with ${formatList(listed)}: `;
+  return html`${prose(year)}<a href="#${ASSUMPTIONS_ANCHOR}">all faults, and where their rates come from</a>.${
     turns === null ? null : prose(` ${turns}`)
   }${decides === null ? null : prose(` Without the requirement “${decides}” another variant would be better.`)}`;
 }
@@ -47,18 +47,18 @@ export function studyPage(
   lab: Markup | null = null,
 ): string {
   const { deployment, runs, end, question, sentences, source, seed, command } = answer;
-  return page({
-    about: `${deployment} · ${count(runs, 'run')}, ${END_TEXTS[end]}`,
+  return renderReportPage({
+    about: `${deployment} · ${pluralize(runs, 'run')}, ${END_TEXTS[end]}`,
     question,
     answer: sentences,
     condition: caveatMarkup(answer),
     sections: [
-      tradeOff(answer),
-      outages(answer),
-      yearCosts(answer),
-      requirements(answer),
-      worstRuns(answer, links),
-      grounds(answer),
+      tradeOffSection(answer),
+      outageSection(answer),
+      yearlyCostsSection(answer),
+      requirementsSection(answer),
+      worstRunsSection(answer, links),
+      assumptionsSection(answer),
     ],
     foot: html`Simulated by ${source}, seed ${seed}. The same again:<br><code>${command}</code>`,
     lab,

@@ -2,11 +2,11 @@
  * Formats the result of a study for a terminal: the summary, a table that fits the page width, and the
  * assumptions.
  */
-import type { Answer, Estimate, VariantAnswer, YearFigureWords } from '../../../analysis/study/answer.ts';
-import { count, list, span } from '../../../util/text/numbers.ts';
+import type { Answer, Estimate, VariantAnswer, YearFigureDescription } from '../../../analysis/study/answer.ts';
+import { pluralize, formatList, formatMs } from '../../../util/text/numbers.ts';
 import type { Paint } from '../../../util/text/paint.ts';
-import { labelled, PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
-import { withReach, yearlyCount, yearlySpan, yearlyText } from '../../../util/text/yearlyNumbers.ts';
+import { withLabelColumn, PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
+import { formatWithMargin, formatYearlyCount, formatYearlyDuration, formatYearlyValue } from '../../../util/text/yearlyNumbers.ts';
 
 const INDENT = 11;
 const MIN_NAME_WIDTH = 12;
@@ -21,12 +21,12 @@ interface Column {
 /** Formats an estimate, e.g. `5.1 ±0.3 min`. An event that was never observed shows only its upper bound. */
 export function estimateText({ value, low, high }: Estimate, unit: 'ms' | 'count'): string {
   if (value === 0 && high === null) return '?';
-  if (value === 0) return high ? `< ${yearlyText(high, unit)}` : '0';
+  if (value === 0) return high ? `< ${formatYearlyValue(high, unit)}` : '0';
   const margin = high === null ? value - low : (high - low) / 2;
-  return margin < value / 100 ? yearlyText(value, unit) : withReach(value, margin, unit);
+  return margin < value / 100 ? formatYearlyValue(value, unit) : formatWithMargin(value, margin, unit);
 }
 
-const HEADINGS: Readonly<Record<YearFigureWords['name'], readonly [string, string]>> = {
+const HEADINGS: Readonly<Record<YearFigureDescription['name'], readonly [string, string]>> = {
   withoutWrites: ['no writes', 'for'],
   needless: ['needless', 'failovers'],
   lost: ['lost', 'writes'],
@@ -56,11 +56,11 @@ function columnsOf({ figures, variants, requirements }: Answer): Column[] {
 }
 
 function crashText(crash: VariantAnswer['crash']): string {
-  return crash === null ? '' : span(crash.median.value);
+  return crash === null ? '' : formatMs(crash.median.value);
 }
 
 /** The heading and rows of the table, with the recommended variant marked. */
-export function tableLines(answer: Answer, paint: Paint): string[] {
+export function studyTableLines(answer: Answer, paint: Paint): string[] {
   const { variants } = answer;
   const columns = columnsOf(answer);
   const widths = columns.map(({ head, cells }) =>
@@ -93,14 +93,14 @@ function requirementLines({ requirements, variants }: Answer): string[] {
     const missing = variants.flatMap(({ name, requirements: results }) => {
       const { verdict, observed } = results[index]!;
       return verdict === 'missed'
-        ? [`“${name}” (${unit === 'ms' ? span(observed!.value) : yearlyCount(observed!.value)})`]
+        ? [`“${name}” (${unit === 'ms' ? formatMs(observed!.value) : formatYearlyCount(observed!.value)})`]
         : [];
     });
     const undecided = variants.filter(({ requirements: results }) => results[index]!.verdict === 'open');
     return [
       `${text}: `,
-      missing.length === 0 ? 'all meet it' : `not met by ${list(missing)}`,
-      ...(undecided.length === 0 ? [] : [`, not certain for ${list(undecided.map(({ name }) => name))}`]),
+      missing.length === 0 ? 'all meet it' : `not met by ${formatList(missing)}`,
+      ...(undecided.length === 0 ? [] : [`, not certain for ${formatList(undecided.map(({ name }) => name))}`]),
     ].join('');
   });
 }
@@ -123,9 +123,9 @@ function mainFaultsText(answer: Answer): string[] {
   const totalMs = costs.reduce((sum, { ms }) => sum + ms, 0);
   const listed = costs.slice(0, MAX_LISTED_FAULTS).map(({ fault, ms }, index) => {
     const of = index === 0 ? ' of the time without writes' : '';
-    return `${yearlyCount(fault.inAll)} × ${fault.name} (${Math.round((100 * ms) / totalMs)} %${of})`;
+    return `${formatYearlyCount(fault.inAll)} × ${fault.name} (${Math.round((100 * ms) / totalMs)} %${of})`;
   });
-  return [`a year with ${list([...listed, ...(costs.length > MAX_LISTED_FAULTS ? ['rarer faults'] : [])])}`];
+  return [`a year with ${formatList([...listed, ...(costs.length > MAX_LISTED_FAULTS ? ['rarer faults'] : [])])}`];
 }
 
 function excludedFaultsText(answer: Answer): string[] {
@@ -134,7 +134,7 @@ function excludedFaultsText(answer: Answer): string[] {
   const { shares } = featuredVariantOf(answer);
   const ms = excluded.reduce((sum, { index }) => sum + shares[index]!.year.withoutWrites.value, 0);
   const listed = excluded.map(({ fault: { about, name } }) => `${about} (${name})`);
-  return [`${yearlySpan(ms)} a year without writes, whatever you choose: ${listed.join('; ')}`];
+  return [`${formatYearlyDuration(ms)} a year without writes, whatever you choose: ${listed.join('; ')}`];
 }
 
 /** For each worst run: the replay command, unwrapped so that it can be copied, and a description below it. */
@@ -152,14 +152,14 @@ function worstRunLines({ variants }: Answer): string[] {
 function methodText({ end, runs, variants, application }: Answer): string {
   const certain = end === 'firm' ? '; more of them would not change the answer' : '';
   const writeRate = `${application.name} writes ${application.writesPerSecond} times a second`;
-  return `${count(runs, 'run')} of ${count(variants.length, 'variant')}${certain}; ${writeRate}`;
+  return `${pluralize(runs, 'run')} of ${pluralize(variants.length, 'variant')}${certain}; ${writeRate}`;
 }
 
 export function studyText(answer: Answer, paint: Paint): string {
   const { sentences, deployment, decides, turns } = answer;
   const [name = ''] = deployment.split(':');
   const block = (label: string, texts: readonly string[]) =>
-    labelled(
+    withLabelColumn(
       label,
       texts.flatMap((text) => wrap(text, PAGE_WIDTH - INDENT)),
       INDENT,
@@ -172,7 +172,7 @@ export function studyText(answer: Answer, paint: Paint): string {
     head[0]!.replace(name, paint.bold(name)),
     ...head.slice(1),
     '',
-    ...tableLines(answer, paint),
+    ...studyTableLines(answer, paint),
     '',
     ...block('required', requirementLines(answer)),
     ...block('decides', decides === null ? [] : [`“${decides}”: without it another variant would be better`]),
@@ -180,6 +180,6 @@ export function studyText(answer: Answer, paint: Paint): string {
     ...block('rests on', mainFaultsText(answer)),
     ...block('apart', excludedFaultsText(answer)),
     ...block('played', [methodText(answer)]),
-    ...labelled('the worst', worstRunLines(answer), INDENT),
+    ...withLabelColumn('the worst', worstRunLines(answer), INDENT),
   ].join('\n');
 }

@@ -2,23 +2,23 @@
 import type { Answer, VariantAnswer } from '../../../analysis/study/answer.ts';
 import { type Axis, axisOf } from '../../../util/html/axis.ts';
 import { html, type Markup } from '../../../util/html/markup.ts';
-import { section } from '../../../util/html/page.ts';
-import { axes, type Box, boxOf, type Frame, picture, pixels, placer, text } from '../../../util/html/plot.ts';
-import { figuresTable } from './figuresTable.ts';
-import { groundMarkup, groundOf, spotsOn } from './ground.ts';
-import { COLOURS, type Look, looksOf } from './looks.ts';
-import { limitOf, type Measure, opposed, type Range } from './measures.ts';
-import { groupsOf, nameMarkup, spotsBeside } from './names.ts';
+import { renderSection } from '../../../util/html/page.ts';
+import { renderAxes, type BoundingBox, labelBoxOf, type ChartFrame, renderChart, roundPixels, createLabelPlacer, svgText } from '../../../util/html/plot.ts';
+import { dataTable } from './figuresTable.ts';
+import { regionMarkup, requirementRegionOf, regionLabelSpots } from './ground.ts';
+import { STYLE_COLORS, type VariantStyle, variantStylesOf } from './looks.ts';
+import { requirementFor, type ChartMetric, findTradeOffMetrics, type ValueRange } from './measures.ts';
+import { groupByPosition, labelMarkup, labelSpotsAround } from './names.ts';
 
 interface Point {
   readonly variant: VariantAnswer;
-  readonly xRange: Range;
-  readonly yRange: Range;
+  readonly xRange: ValueRange;
+  readonly yRange: ValueRange;
 }
 
 interface Plot {
   readonly answer: Answer;
-  readonly metrics: readonly [Measure, Measure];
+  readonly metrics: readonly [ChartMetric, ChartMetric];
   readonly points: readonly Point[];
 }
 
@@ -45,17 +45,17 @@ function axisFor({ answer, metrics, points }: Plot, dimension: 0 | 1, maxTicks: 
     const { value, high } = dimension === 0 ? point.xRange : point.yRange;
     return [value, Math.min(high, MAX_ERROR_BAR_FACTOR * value)];
   });
-  const limit = limitOf(answer, metric)?.limit;
+  const limit = requirementFor(answer, metric)?.limit;
   return axisOf(limit === undefined ? values : [...values, limit], metric.unit, maxTicks);
 }
 
 function markOf(
   { variant, xRange, yRange }: Point,
-  frame: Frame,
+  frame: ChartFrame,
   [horizontal, vertical]: readonly [Axis, Axis],
 ): Mark {
-  const x = (value: number) => pixels(frame.x(Math.min(1, horizontal.at(value))));
-  const y = (value: number) => pixels(frame.y(Math.min(1, vertical.at(value))));
+  const x = (value: number) => roundPixels(frame.x(Math.min(1, horizontal.at(value))));
+  const y = (value: number) => roundPixels(frame.y(Math.min(1, vertical.at(value))));
   return {
     variant,
     x: x(xRange.value),
@@ -71,15 +71,15 @@ function markOf(
 const MAX_UNCROWDED_POINTS = 8;
 
 /** The bounding boxes of a mark, which labels must avoid. */
-function markBoxes({ x, y, left, right, top, bottom }: Mark, _: number, { length }: readonly Mark[]): Box[] {
+function markBoxes({ x, y, left, right, top, bottom }: Mark, _: number, { length }: readonly Mark[]): BoundingBox[] {
   const disc = { left: x - 6, right: x + 6, top: y - 6, bottom: y + 6 };
   if (length > MAX_UNCROWDED_POINTS) return [disc];
   return [disc, { left, right, top: y - 1, bottom: y + 1 }, { left: x - 1, right: x + 1, top, bottom }];
 }
 
-function markMarkup(mark: Mark, style: Look, isFaint: boolean): Markup {
+function markMarkup(mark: Mark, style: VariantStyle, isFaint: boolean): Markup {
   const { variant, x, y, left, right, top, bottom } = mark;
-  const color = COLOURS[style];
+  const color = STYLE_COLORS[style];
   const radius = style === 'good' ? 8 : 5.5;
   return html`<path d="M${left} ${y}H${right}M${x} ${bottom}V${top}" stroke="${color}" stroke-width="1.5" fill="none"${isFaint ? html` opacity=".25"` : null}/><circle cx="${x}" cy="${y}" r="${radius}" fill="${color}" stroke="var(--bg)" stroke-width="2"><title>${variant.name}</title></circle>`;
 }
@@ -103,10 +103,10 @@ function connectorMarkup(connected: readonly Mark[]): Markup | null {
 
 const BOXES_PER_SEGMENT = 16;
 
-function connectorBoxes(connected: readonly Mark[]): Box[] {
+function connectorBoxes(connected: readonly Mark[]): BoundingBox[] {
   return connected.slice(1).flatMap((to, index) => {
     const from = connected[index]!;
-    return Array.from({ length: BOXES_PER_SEGMENT }, (_, step): Box => {
+    return Array.from({ length: BOXES_PER_SEGMENT }, (_, step): BoundingBox => {
       const [x, y] = [
         from.x + ((to.x - from.x) * step) / BOXES_PER_SEGMENT,
         from.y + ((to.y - from.y) * step) / BOXES_PER_SEGMENT,
@@ -116,28 +116,28 @@ function connectorBoxes(connected: readonly Mark[]): Box[] {
   });
 }
 
-function drawChart(plot: Plot, frame: Frame): Markup {
+function drawChart(plot: Plot, frame: ChartFrame): Markup {
   const { answer, metrics, points } = plot;
   const scales = [axisFor(plot, 0, frame.isNarrow ? 5 : 10), axisFor(plot, 1, 4)] as const;
   const marks = points.map((point) => markOf(point, frame, scales));
-  const styles = looksOf(answer);
+  const styles = variantStylesOf(answer);
   const ranked = styles.byRank.flatMap((variant) => marks.filter((mark) => mark.variant === variant));
   const connected = connectedMarks(marks);
-  const title = boxOf({ x: 0, y: 14, anchor: 'start' }, metrics[1].axis);
-  const placeLabel = placer(frame, [title, ...marks.flatMap(markBoxes), ...connectorBoxes(connected)]);
+  const title = labelBoxOf({ x: 0, y: 14, anchor: 'start' }, metrics[1].axis);
+  const placeLabel = createLabelPlacer(frame, [title, ...marks.flatMap(markBoxes), ...connectorBoxes(connected)]);
   const groupRadius = marks.length > MAX_UNCROWDED_POINTS ? 40 : 10;
-  const groups = groupsOf(ranked, (a, b) => Math.hypot(a.x - b.x, a.y - b.y) < groupRadius);
+  const groups = groupByPosition(ranked, (a, b) => Math.hypot(a.x - b.x, a.y - b.y) < groupRadius);
   const labels = groups.map((group) => {
     const { variant, x, y } = group[0]!;
     const variants = group.map((mark) => mark.variant);
-    return nameMarkup(placeLabel, variants, styles.of(variant), spotsBeside(x, y), true);
+    return labelMarkup(placeLabel, variants, styles.of(variant), labelSpotsAround(x, y), true);
   });
-  const limits = metrics.map((metric) => limitOf(answer, metric));
-  const region = groundOf(limits, frame, scales);
-  const regionLabelSpot = region && placeLabel(region.words, spotsOn(region, frame));
+  const limits = metrics.map((metric) => requirementFor(answer, metric));
+  const region = requirementRegionOf(limits, frame, scales);
+  const regionLabelSpot = region && placeLabel(region.words, regionLabelSpots(region, frame));
   const [first, second] = metrics;
   const xAxisLabel = frame.isNarrow ? first.axis : `${first.axis}: ${first.errorBarLabel}`;
-  return html`${region && groundMarkup(region, frame)}${axes(frame, ...scales, [second.axis, xAxisLabel])}${connectorMarkup(connected)}${ranked
+  return html`${region && regionMarkup(region, frame)}${renderAxes(frame, ...scales, [second.axis, xAxisLabel])}${connectorMarkup(connected)}${ranked
     .map((mark) =>
       markMarkup(
         mark,
@@ -145,12 +145,12 @@ function drawChart(plot: Plot, frame: Frame): Markup {
         marks.length > MAX_UNCROWDED_POINTS && styles.of(mark.variant) === 'name',
       ),
     )
-    .reverse()}${labels}${regionLabelSpot && text(regionLabelSpot.x, regionLabelSpot.y, region!.words, regionLabelSpot.anchor, 'good halo')}`;
+    .reverse()}${labels}${regionLabelSpot && svgText(regionLabelSpot.x, regionLabelSpot.y, region!.words, regionLabelSpot.anchor, 'good halo')}`;
 }
 
-export function tradeOff(answer: Answer): Markup | null {
+export function tradeOffSection(answer: Answer): Markup | null {
   const reference = answer.variants.find(({ name }) => name === answer.reference)!;
-  const metrics = opposed(answer, reference);
+  const metrics = findTradeOffMetrics(answer, reference);
   if (metrics === null) return null;
   const [first, second] = metrics;
   const points = answer.variants.flatMap((variant) => {
@@ -158,15 +158,15 @@ export function tradeOff(answer: Answer): Markup | null {
     return xRange && yRange ? [{ variant, xRange, yRange }] : [];
   });
   const title = `${first.less}, ${second.more}`;
-  return section(
+  return renderSection(
     {
       title,
       about: `${first.about[0]!.toUpperCase()}${first.about.slice(1)}, against ${second.about}. Down and to the left is better.`,
     },
-    picture(title, { wide: 390, narrow: 340 }, (frame) =>
+    renderChart(title, { wide: 390, narrow: 340 }, (frame) =>
       drawChart({ answer, metrics, points }, frame),
     ),
-    figuresTable(
+    dataTable(
       title,
       metrics.map(({ axis }) => axis),
       points.map(({ variant, xRange, yRange }) => ({

@@ -1,9 +1,9 @@
 /** The section of a study page that lists the worst run of each variant, with replay commands. */
 import type { Answer, VariantAnswer, WorstRun } from '../../../analysis/study/answer.ts';
 import { html, type Markup, prose } from '../../../util/html/markup.ts';
-import { section } from '../../../util/html/page.ts';
-import { list } from '../../../util/text/numbers.ts';
-import { quoted } from '../../../util/text/shellCommand.ts';
+import { renderSection } from '../../../util/html/page.ts';
+import { formatList } from '../../../util/text/numbers.ts';
+import { shellQuote } from '../../../util/text/shellCommand.ts';
 import { commonName } from './names.ts';
 
 interface WorstRunGroup {
@@ -32,14 +32,14 @@ function groupByWorstRun(variants: readonly VariantAnswer[]): WorstRunGroup[] {
 function replayMarkup({ file, seed, command }: WorstRun, links: ReadonlyMap<string, string>): Markup | null {
   if (file === null) return null;
   const link = links.get(file);
-  const lab = ['sentinelsim', 'lab', file, '--seed', String(seed)].map(quoted).join(' ');
+  const lab = ['sentinelsim', 'lab', file, '--seed', String(seed)].map(shellQuote).join(' ');
   return html`<code>${command}</code>${link === undefined ? html`<code>${lab}</code>` : html`<a href="${link}">See it happen</a>`}`;
 }
 
-export function worstRuns({ variants }: Answer, links: ReadonlyMap<string, string>): Markup | null {
+export function worstRunsSection({ variants }: Answer, links: ReadonlyMap<string, string>): Markup | null {
   const groups = groupByWorstRun(variants);
   if (groups.length === 0) return null;
-  return section(
+  return renderSection(
     {
       title: variants.length === 1 ? 'The worst run' : 'The worst run of each',
       about:
@@ -50,7 +50,7 @@ export function worstRuns({ variants }: Answer, links: ReadonlyMap<string, strin
     html`<ul class="list">${groups.map(({ variants: affected, runs }) => {
       const { happened, cost } = runs[0]!;
       return html`
-<li><b>${prose(affected.length > MAX_LISTED_NAMES ? commonName(affected) : list(affected.map(({ name }) => name)))}</b><div>${prose(`${happened}: ${cost}.`)}${runs.map((run) => replayMarkup(run, links))}</div></li>`;
+<li><b>${prose(affected.length > MAX_LISTED_NAMES ? commonName(affected) : formatList(affected.map(({ name }) => name)))}</b><div>${prose(`${happened}: ${cost}.`)}${runs.map((run) => replayMarkup(run, links))}</div></li>`;
     })}</ul>`,
   );
 }

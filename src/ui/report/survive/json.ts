@@ -1,10 +1,10 @@
 /** Formats the result of `sentinelsim survive` as one JSON document. */
 
-import type { Line } from '../../../analysis/survive/lines.ts';
+import type { SurvivalRow } from '../../../analysis/survive/lines.ts';
 import type { Survival } from '../../../analysis/survive/survive.ts';
-import { groupsOf } from '../../../simulation/run/groups.ts';
+import { masterGroupsOf } from '../../../simulation/run/groups.ts';
 
-function rowJson({ what, isSurvived, why, summary, failures }: Line) {
+function rowJson({ what, isSurvived, why, summary, failures }: SurvivalRow) {
   return {
     what,
     isSurvived,
@@ -18,7 +18,7 @@ function rowJson({ what, isSurvived, why, summary, failures }: Line) {
 }
 
 function survivalJson({ topology, one, two, lines, change }: Survival) {
-  const [group] = groupsOf(topology.deployment);
+  const [group] = masterGroupsOf(topology.deployment);
   return {
     master: group?.name ?? null,
     machines: [...topology.deployment.boxes.values()],

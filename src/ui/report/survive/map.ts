@@ -3,11 +3,11 @@
  * losing both is survived.
  */
 
-import type { Loss, PartKind } from '../../../analysis/survive/losses.ts';
+import type { Failure, ComponentKind } from '../../../analysis/survive/losses.ts';
 import type { Survival } from '../../../analysis/survive/survive.ts';
 import { firstMaster } from '../../../simulation/run/groups.ts';
 import { html, type Markup } from '../../../util/html/markup.ts';
-import { type Frame, picture, pixels, text } from '../../../util/html/plot.ts';
+import { type ChartFrame, renderChart, roundPixels, svgText } from '../../../util/html/plot.ts';
 
 type Nodes = readonly string[];
 
@@ -23,15 +23,15 @@ const PADDING = 14;
 const GLYPH_WIDTH = 22;
 
 /** Returns true if the failure of exactly these components is survived, both as a crash and as silence. */
-type SurvivalLookup = (kind: PartKind, ...ends: readonly Nodes[]) => boolean;
+type SurvivalLookup = (kind: ComponentKind, ...ends: readonly Nodes[]) => boolean;
 
 function createSurvivalLookup({ lines }: Survival): SurvivalLookup {
-  const keyOf = (kind: PartKind, ends: readonly Nodes[]) =>
+  const keyOf = (kind: ComponentKind, ends: readonly Nodes[]) =>
     `${kind}: ${ends
       .map((nodes) => nodes.join())
       .sort()
       .join(' | ')}`;
-  const hasSingleKind = ({ parts }: Loss) =>
+  const hasSingleKind = ({ parts }: Failure) =>
     parts.every(({ kind }) => kind !== 'link' && kind === parts[0]!.kind);
   const fatal = lines
     .filter(({ isSurvived }) => !isSurvived)
@@ -47,7 +47,7 @@ function createSurvivalLookup({ lines }: Survival): SurvivalLookup {
 }
 
 /** Arranges the machines in a circle that fills the frame, with the master's machine at the top. */
-function layOutMachines(machines: readonly Nodes[], { width, height }: Frame): MachinePosition[] {
+function layOutMachines(machines: readonly Nodes[], { width, height }: ChartFrame): MachinePosition[] {
   const widest = Math.max(...machines.map(widthOf));
   const tallest = Math.max(...machines.map(heightOf));
   const isCramped = 2 * widest + PADDING > width;
@@ -85,7 +85,7 @@ const colorOf = (isSurvived: boolean) => (isSurvived ? 'var(--good)' : 'var(--ba
 function pairLine(one: MachinePosition, other: MachinePosition, isSurvived: boolean): Markup {
   const color = colorOf(isSurvived);
   const [x, y] = [(one.x + other.x) / 2, (one.y + other.y) / 2];
-  return html`<line x1="${pixels(one.x)}" y1="${pixels(one.y)}" x2="${pixels(other.x)}" y2="${pixels(other.y)}" stroke="${color}" stroke-width="${isSurvived ? 2 : 1.5}"${isSurvived ? null : html` stroke-dasharray="3 5"`}/>${text(x, y + 5, isSurvived ? '✓' : '✗', 'middle', `halo large ${isSurvived ? 'good' : 'bad'}`)}`;
+  return html`<line x1="${roundPixels(one.x)}" y1="${roundPixels(one.y)}" x2="${roundPixels(other.x)}" y2="${roundPixels(other.y)}" stroke="${color}" stroke-width="${isSurvived ? 2 : 1.5}"${isSurvived ? null : html` stroke-dasharray="3 5"`}/>${svgText(x, y + 5, isSurvived ? '✓' : '✗', 'middle', `halo large ${isSurvived ? 'good' : 'bad'}`)}`;
 }
 
 /** A master is a filled circle, a replica is a ring, and a Sentinel is an eye. */
@@ -103,21 +103,21 @@ function machineMarkup(
   const { deployment } = survival.topology;
   const master = firstMaster(deployment);
   const [width, height] = [widthOf(nodes), heightOf(nodes)];
-  const [left, top] = [pixels(x - width / 2), pixels(y - height / 2)];
+  const [left, top] = [roundPixels(x - width / 2), roundPixels(y - height / 2)];
   const isSurvived = survives('machine', nodes);
-  return html`<rect x="${left}" y="${top}" width="${pixels(width)}" height="${height}" rx="10" fill="var(--bg)" stroke="${colorOf(isSurvived)}" stroke-width="2"${isSurvived ? null : html` stroke-dasharray="3 5"`}/>${nodes.map(
+  return html`<rect x="${left}" y="${top}" width="${roundPixels(width)}" height="${height}" rx="10" fill="var(--bg)" stroke="${colorOf(isSurvived)}" stroke-width="2"${isSurvived ? null : html` stroke-dasharray="3 5"`}/>${nodes.map(
     (name, index) => {
       const isServer = deployment.redis.some((node) => node.name === name);
       const role = name === master ? 'master' : isServer ? 'replica' : 'sentinel';
-      const middle = pixels(top + PADDING / 2 + LINE_HEIGHT * (index + 0.5));
+      const middle = roundPixels(top + PADDING / 2 + LINE_HEIGHT * (index + 0.5));
       const isProcessSurvived = survives('process', [name]);
       const color = isProcessSurvived ? 'var(--ink)' : 'var(--bad)';
-      return html`${glyph(left + PADDING + 6, middle, role, color)}${text(left + PADDING + GLYPH_WIDTH, middle + 4.5, name, 'start', isProcessSurvived ? 'name' : 'bad')}`;
+      return html`${glyph(left + PADDING + 6, middle, role, color)}${svgText(left + PADDING + GLYPH_WIDTH, middle + 4.5, name, 'start', isProcessSurvived ? 'name' : 'bad')}`;
     },
   )}`;
 }
 
-export function map(survival: Survival): Markup {
+export function machineMap(survival: Survival): Markup {
   const { deployment } = survival.topology;
   const master = firstMaster(deployment);
   const machines = [...deployment.boxes.values()].sort(
@@ -127,7 +127,7 @@ export function map(survival: Survival): Markup {
   const tallest = Math.max(...machines.map(heightOf));
   const wide = machines.length < 2 ? tallest + 4 : 160 + tallest + 24 * machines.length;
   const narrow = machines.length < 2 ? tallest + 4 : (tallest + 36) * Math.max(2, machines.length * 0.9);
-  return picture(
+  return renderChart(
     'The machines of the cluster, and which two can be lost together',
     { wide, narrow },
     (frame) => {

@@ -1,48 +1,48 @@
 /** Renders the result of `sentinelsim survive` as one HTML page. */
 
-import type { Line } from '../../../analysis/survive/lines.ts';
+import type { SurvivalRow } from '../../../analysis/survive/lines.ts';
 import type { Survival } from '../../../analysis/survive/survive.ts';
-import { groupsOf } from '../../../simulation/run/groups.ts';
+import { masterGroupsOf } from '../../../simulation/run/groups.ts';
 import { html, type Markup, prose } from '../../../util/html/markup.ts';
-import { page, section } from '../../../util/html/page.ts';
-import { table } from '../../../util/html/table.ts';
+import { renderReportPage, renderSection } from '../../../util/html/page.ts';
+import { renderTable } from '../../../util/html/table.ts';
 import { VERSION } from '../../../util/version.ts';
-import { map } from './map.ts';
-import { betterText, FIGURES, membersText, playedText, scoresText, whatText } from './words.ts';
+import { machineMap } from './map.ts';
+import { suggestionText, RESULT_COLUMNS, nodeCountsText, methodText, scoresText, failureNamesText } from './words.ts';
 
 const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 
-function tableRowOf(row: Line, survival: Survival) {
+function tableRowOf(row: SurvivalRow, survival: Survival) {
   const { isSurvived, why } = row;
   const reason = why === null ? null : html`<small>${prose(capitalize(why))}</small>`;
   return {
-    head: html`${isSurvived ? '✓' : '✗'} ${prose(capitalize(whatText(row)))}${reason}`,
-    cells: FIGURES.map(({ cell }) => ({ content: prose(cell(row, survival)) })),
+    head: html`${isSurvived ? '✓' : '✗'} ${prose(capitalize(failureNamesText(row)))}${reason}`,
+    cells: RESULT_COLUMNS.map(({ cell }) => ({ content: prose(cell(row, survival)) })),
   };
 }
 
 function sectionsOf(survival: Survival, title: string): Markup[] {
-  const suggestion = betterText(survival);
+  const suggestion = suggestionText(survival);
   const isAssumed = survival.topology.hostGroupNames.size === 0;
   const placementNote = isAssumed
     ? ' What is on which machine is assumed: x-sentinelsim: { boxes: … } in the compose file says it otherwise.'
     : '';
   return [
-    section(
+    renderSection(
       {
         title,
         about: `A frame is a machine, a line joins two that are lost at once. ✓ and blue: writes go on without your help. ✗, orange and dashed: they do not.${placementNote}`,
       },
-      map(survival),
+      machineMap(survival),
     ),
     ...(suggestion === null
       ? []
-      : [section({ title: 'To survive more' }, html`<p>${prose(capitalize(suggestion))}</p>`)]),
-    section(
+      : [renderSection({ title: 'To survive more' }, html`<p>${prose(capitalize(suggestion))}</p>`)]),
+    renderSection(
       { title: 'What comes of each loss', about: 'Losses that behave alike are one row.' },
-      table({
+      renderTable({
         caption: 'Losses, and what comes of them',
-        heads: ['lost', ...FIGURES.map((figure) => figure.title)],
+        heads: ['lost', ...RESULT_COLUMNS.map((figure) => figure.title)],
         rows: survival.lines.map((row) => tableRowOf(row, survival)),
         isRuled: true,
       }),
@@ -53,18 +53,18 @@ function sectionsOf(survival: Survival, title: string): Markup[] {
 export function survivePage(survivals: readonly Survival[]): string {
   const [first] = survivals;
   const { name } = first!.topology.deployment;
-  const nameOf = ({ topology }: Survival) => groupsOf(topology.deployment)[0]?.name ?? name;
+  const nameOf = ({ topology }: Survival) => masterGroupsOf(topology.deployment)[0]?.name ?? name;
   const hasOneMaster = survivals.length === 1;
-  return page({
+  return renderReportPage({
     about: hasOneMaster
-      ? membersText(first!)
-      : survivals.map((each) => `${nameOf(each)}: ${membersText(each)}`).join(' · '),
+      ? nodeCountsText(first!)
+      : survivals.map((each) => `${nameOf(each)}: ${nodeCountsText(each)}`).join(' · '),
     question: `What does ${name} survive?`,
     answer: survivals.map(
       (each) => `${capitalize(`${hasOneMaster ? '' : `${nameOf(each)}: `}${scoresText(each)}`)}.`,
     ),
     condition: null,
     sections: survivals.flatMap((each) => sectionsOf(each, hasOneMaster ? 'The map' : nameOf(each))),
-    foot: prose(`Simulated by sentinelsim ${VERSION}: ${playedText(first!)}.`),
+    foot: prose(`Simulated by sentinelsim ${VERSION}: ${methodText(first!)}.`),
   });
 }

@@ -1,17 +1,17 @@
 /** Formats the result of `sentinelsim survive` as a table for a terminal. */
 
-import type { Line } from '../../../analysis/survive/lines.ts';
+import type { SurvivalRow } from '../../../analysis/survive/lines.ts';
 import { machineName } from '../../../analysis/survive/losses.ts';
 import type { Survival } from '../../../analysis/survive/survive.ts';
-import { groupsOf } from '../../../simulation/run/groups.ts';
+import { masterGroupsOf } from '../../../simulation/run/groups.ts';
 import type { Paint } from '../../../util/text/paint.ts';
-import { labelled, PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
-import { betterText, type Column, FIGURES, membersText, playedText, scoresText, whatText } from './words.ts';
+import { withLabelColumn, PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
+import { suggestionText, type SurvivalColumn, RESULT_COLUMNS, nodeCountsText, methodText, scoresText, failureNamesText } from './words.ts';
 
 const MARK_WIDTH = 2;
 const GAP = 2;
 
-const COLUMNS: readonly Column[] = [{ title: 'lost', cell: whatText }, ...FIGURES];
+const COLUMNS: readonly SurvivalColumn[] = [{ title: 'lost', cell: failureNamesText }, ...RESULT_COLUMNS];
 const WIDTHS = [33, 13, 16, 13, 15];
 
 function formatCells(cells: readonly string[]): string[] {
@@ -25,7 +25,7 @@ function formatCells(cells: readonly string[]): string[] {
   );
 }
 
-function rowLines(row: Line, survival: Survival, paint: Paint): string[] {
+function rowLines(row: SurvivalRow, survival: Survival, paint: Paint): string[] {
   const mark = row.isSurvived ? paint.green('✓') : paint.red('✗');
   const lines = formatCells(COLUMNS.map(({ cell }) => cell(row, survival)));
   const why = row.why === null ? [] : wrap(`because ${row.why}`, PAGE_WIDTH - MARK_WIDTH - GAP);
@@ -44,20 +44,20 @@ function footnotes(survival: Survival): (readonly [string, string])[] {
   const machines = [...boxes.values()]
     .map((nodes) => `${isAssumed ? '' : `${machineName(topology, nodes)}: `}${nodes.join(' + ')}`)
     .join(' · ');
-  const suggestion = betterText(survival);
+  const suggestion = suggestionText(survival);
   return [
     ...(suggestion === null ? [] : [['to survive more', suggestion] as const]),
     [
       isAssumed ? 'machines' : 'boxes',
       `${machines}${isAssumed ? ' (assumed: x-sentinelsim: { boxes: … } in the compose file says it otherwise)' : ''}`,
     ],
-    ['played', playedText(survival)],
+    ['played', methodText(survival)],
   ];
 }
 
 function survivalText(survival: Survival, name: string, paint: Paint): string {
   return [
-    `${paint.bold(name)}   ${membersText(survival)}`,
+    `${paint.bold(name)}   ${nodeCountsText(survival)}`,
     '',
     ...wrap(`It survives ${scoresText(survival)}: writes go on without your help.`, PAGE_WIDTH),
     '',
@@ -65,7 +65,7 @@ function survivalText(survival: Survival, name: string, paint: Paint): string {
     ...survival.lines.flatMap((row) => rowLines(row, survival, paint)),
     '',
     ...footnotes(survival).flatMap(([label, text]) =>
-      labelled(label, wrap(text, PAGE_WIDTH - LABEL_WIDTH), LABEL_WIDTH),
+      withLabelColumn(label, wrap(text, PAGE_WIDTH - LABEL_WIDTH), LABEL_WIDTH),
     ),
   ].join('\n');
 }
@@ -75,7 +75,7 @@ export function surviveText(survivals: readonly Survival[], paint: Paint): strin
   return survivals
     .map((survival) => {
       const { deployment } = survival.topology;
-      const [group] = groupsOf(deployment);
+      const [group] = masterGroupsOf(deployment);
       return survivalText(survival, survivals.length > 1 ? group!.name : deployment.name, paint);
     })
     .join('\n\n\n');

@@ -1,13 +1,13 @@
 /** The full description of one protocol property, shown when the user asks for it by name. */
 
-import { ARENAS } from '../../../../properties/arena.ts';
+import { PRECONDITIONS } from '../../../../properties/arena.ts';
 import type { Property } from '../../../../properties/property.ts';
-import { labelled, PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
+import { withLabelColumn, PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 
 const LABEL_WIDTH = 22;
 
 /** A few lines of plain text: the property's statement, precondition, time limit, assumptions and rules. */
-export function aboutProperty(property: Property): string {
+export function describeProperty(property: Property): string {
   const { name, statement, arena, assumptions, parameters, formula, witness, rules, counterexample } =
     property;
   const rows: readonly (readonly [string, string | undefined])[] = [
@@ -17,7 +17,7 @@ export function aboutProperty(property: Property): string {
         ? 'holds'
         : 'does not hold: people expect it, and a real Sentinel breaks it',
     ],
-    ['judged', `${arena}: ${ARENAS[arena]}`],
+    ['judged', `${arena}: ${PRECONDITIONS[arena]}`],
     ['limit', formula],
     ['depends on', parameters.join(', ')],
     ['put to the test when', witness],
@@ -26,7 +26,7 @@ export function aboutProperty(property: Property): string {
   ];
   const filledRows = rows.filter(([, text]) => text !== undefined && text !== '');
   const lines = filledRows.flatMap(([label, text]) =>
-    labelled(label, wrap(text!, PAGE_WIDTH - LABEL_WIDTH), LABEL_WIDTH),
+    withLabelColumn(label, wrap(text!, PAGE_WIDTH - LABEL_WIDTH), LABEL_WIDTH),
   );
   return [name, '', ...wrap(statement, PAGE_WIDTH), '', ...lines, ''].join('\n');
 }

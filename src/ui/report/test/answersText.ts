@@ -4,17 +4,17 @@
  */
 
 import type { SavedCounterexample } from '../../../analysis/test/counterexamples.ts';
-import type { Law, SearchPlan } from '../../../analysis/test/plan.ts';
-import type { Finding, Search } from '../../../analysis/test/search.ts';
-import { mishapWords } from '../../../domain/document/actions/words.ts';
+import type { Check, SearchPlan } from '../../../analysis/test/plan.ts';
+import type { Finding, SearchSummary } from '../../../analysis/test/search.ts';
+import { plainFaultText } from '../../../domain/document/actions/words.ts';
 import type { TimelineEntry } from '../../../domain/scenario/scenario.ts';
-import { count, setting, span, thousands } from '../../../util/text/numbers.ts';
+import { pluralize, formatExactMs, formatMs, formatNumber } from '../../../util/text/numbers.ts';
 import type { Paint } from '../../../util/text/paint.ts';
-import { foldCommand } from '../../../util/text/shellCommand.ts';
-import { labelled, PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
+import { wrapCommand } from '../../../util/text/shellCommand.ts';
+import { withLabelColumn, PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 import { counterexampleLines } from './counterexampleBlock.ts';
 import { measuredText } from './rankedText.ts';
-import { paceText } from './testReport.ts';
+import { speedText } from './testReport.ts';
 
 /** How a check is shown in the table. */
 interface CheckDisplay {
@@ -27,7 +27,7 @@ interface CheckDisplay {
   readonly none: string | null;
 }
 
-const formatTime = (ms: number) => (ms === 0 ? '0 s' : span(ms));
+const formatTime = (ms: number) => (ms === 0 ? '0 s' : formatMs(ms));
 
 const CHECK_DISPLAYS: Readonly<Record<string, CheckDisplay>> = {
   'takes-over': { label: 'another takes over, writes wait for', show: formatTime, none: null },
@@ -35,7 +35,7 @@ const CHECK_DISPLAYS: Readonly<Record<string, CheckDisplay>> = {
   'comes-back': { label: 'all replicas are back in sync after', show: formatTime, none: null },
   'lost-writes': {
     label: 'acknowledged writes are lost',
-    show: thousands,
+    show: formatNumber,
     none: 'no acknowledged write is lost',
   },
   'second-master': {
@@ -45,7 +45,7 @@ const CHECK_DISPLAYS: Readonly<Record<string, CheckDisplay>> = {
   },
 };
 
-function displayOf({ name, requirement }: Law): CheckDisplay {
+function displayOf({ name, requirement }: Check): CheckDisplay {
   if (requirement === null) return CHECK_DISPLAYS[name]!;
   const format = (value: number) => measuredText(requirement.expectation, value);
   return { label: name, show: format, none: null };
@@ -59,10 +59,10 @@ const MARGIN = 11;
 function describeTimeline(timeline: readonly TimelineEntry[]): string {
   const [first, second] = timeline;
   if (first === undefined) return 'nothing fails';
-  if (timeline.length > 2) return count(timeline.length, 'fault');
-  if (second === undefined) return mishapWords(first);
-  if (second.verb.do !== 'start') return `${mishapWords(first)}, ${mishapWords(second)}`;
-  return `${mishapWords(first)}, back in ${setting((second.atUs - first.atUs) / 1000)}`;
+  if (timeline.length > 2) return pluralize(timeline.length, 'fault');
+  if (second === undefined) return plainFaultText(first);
+  if (second.verb.do !== 'start') return `${plainFaultText(first)}, ${plainFaultText(second)}`;
+  return `${plainFaultText(first)}, back in ${formatExactMs((second.atUs - first.atUs) / 1000)}`;
 }
 
 function worstFaultText({ counterexample }: Finding): string {
@@ -102,12 +102,12 @@ function capitalize(text: string): string {
 }
 
 /** The summary sentence: the first failed check, or else the worst downtime and write loss. */
-function summarySentence({ findings, runs }: Search): string {
+function summarySentence({ findings, runs }: SearchSummary): string {
   if (runs === 0) return 'No run was made.';
   const failed = findings.find(({ verdict }) => verdict === 'falsified');
   if (failed !== undefined) {
     const [first] = failed.counterexample!.prepared.scenario.timeline;
-    const when = first === undefined ? '' : ` when ${mishapWords(first)}`;
+    const when = first === undefined ? '' : ` when ${plainFaultText(first)}`;
     const violation = failed.counterexample!.violation ?? '';
     // The text looks like `nobody takes over: no write is taken ...`; the fault is inserted before the colon.
     const what = failed.check.requirement === null ? violation : `${failed.check.name} is not kept: ${violation}`;
@@ -115,8 +115,8 @@ function summarySentence({ findings, runs }: Search): string {
   }
   const worst = (name: string) => findings.find(({ check }) => check.name === name)?.worst?.value ?? 0;
   const [waitMs, lost] = [worst('takes-over'), worst('lost-writes')];
-  const waits = waitMs === 0 ? 'no write waits' : `writes wait for ${span(waitMs)} at most`;
-  const losses = lost === 0 ? 'none is lost' : `up to ${count(lost, 'acknowledged write')} are lost`;
+  const waits = waitMs === 0 ? 'no write waits' : `writes wait for ${formatMs(waitMs)} at most`;
+  const losses = lost === 0 ? 'none is lost' : `up to ${pluralize(lost, 'acknowledged write')} are lost`;
   return `It survives every fault that was tried: ${waits}, ${losses}.`;
 }
 
@@ -124,7 +124,7 @@ const SINGLE_FAULTS_TEXT =
   'every node crashes, hangs, is cut off, loses power and is shut down, for long and for short, one at a time; every master is told to fail over';
 const CLIENTS_TEXT = 'applications write 10 times a second, one of them beside each master';
 
-function methodText({ runs }: Search, { space, seed }: SearchPlan): string {
+function methodText({ runs }: SearchSummary, { space, seed }: SearchPlan): string {
   const hasNoAddedFaults = space.kind === 'around' && space.kinds.length === 0;
   const faults =
     space.kind === 'single'
@@ -134,12 +134,12 @@ function methodText({ runs }: Search, { space, seed }: SearchPlan): string {
         : 'random faults';
   const writes = space.kind !== 'clusters' && space.base.isDeployment ? `; ${CLIENTS_TEXT}` : '';
   const seeds = runs < 2 ? `seed ${seed}` : `seeds ${seed} to ${seed + runs - 1}`;
-  return `${faults}${writes}; ${count(runs, 'run')}, ${seeds}`;
+  return `${faults}${writes}; ${pluralize(runs, 'run')}, ${seeds}`;
 }
 
 /** The whole report. Its last line is a command. */
-export function answersText(
-  search: Search,
+export function deploymentReportText(
+  search: SearchSummary,
   saved: readonly SavedCounterexample[],
   plan: SearchPlan,
   paint: Paint,
@@ -153,7 +153,7 @@ export function answersText(
   const falsified = runs.filter(({ finding }) => finding.verdict === 'falsified');
   const worst = runs.filter((each) => !falsified.includes(each));
   const title = `${name}   `;
-  const [first = '', ...more] = labelled(
+  const [first = '', ...more] = withLabelColumn(
     title,
     wrap(summarySentence(search), PAGE_WIDTH - title.length),
     title.length,
@@ -166,11 +166,11 @@ export function answersText(
     paint.dim(`${' '.repeat(2 + LABEL_WIDTH)}${columns}   the worst when`),
     ...rows.flatMap((finding) => rowLines(finding, paint)),
     '',
-    ...labelled('tested', wrap(methodText(search, plan), PAGE_WIDTH - MARGIN), MARGIN),
-    ...labelled('speed', [paceText(search)], MARGIN),
-    ...labelled(
+    ...withLabelColumn('tested', wrap(methodText(search, plan), PAGE_WIDTH - MARGIN), MARGIN),
+    ...withLabelColumn('speed', [speedText(search)], MARGIN),
+    ...withLabelColumn(
       'the worst',
-      worst.flatMap(({ replayArgs }) => foldCommand(replayArgs, MARGIN)),
+      worst.flatMap(({ replayArgs }) => wrapCommand(replayArgs, MARGIN)),
       MARGIN,
     ),
     ...falsified.flatMap((each) => ['', ...counterexampleLines(each, plan.seed, paint)]),

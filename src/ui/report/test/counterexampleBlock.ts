@@ -4,15 +4,15 @@ import type { Finding as Cause } from '../../../analysis/explain/explanation.ts'
 import { explainCounterexample } from '../../../analysis/test/causes.ts';
 import type { SavedCounterexample } from '../../../analysis/test/counterexamples.ts';
 import type { Finding } from '../../../analysis/test/search.ts';
-import { actOf, isRepair } from '../../../domain/document/actions/actions.ts';
-import { entryWords } from '../../../domain/document/actions/words.ts';
+import { toRecordedAction, isRepair } from '../../../domain/document/actions/actions.ts';
+import { timelineEntryText } from '../../../domain/document/actions/words.ts';
 import type { RunDocument } from '../../../domain/document/runDocument.ts';
 import { phasesOf } from '../../../domain/metrics/phases.ts';
-import { count, moment, span, thousands } from '../../../util/text/numbers.ts';
+import { pluralize, formatTime, formatMs, formatNumber } from '../../../util/text/numbers.ts';
 import type { Paint } from '../../../util/text/paint.ts';
-import { foldCommand } from '../../../util/text/shellCommand.ts';
-import { labelled, PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
-import { rankedText } from './rankedText.ts';
+import { wrapCommand } from '../../../util/text/shellCommand.ts';
+import { withLabelColumn, PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
+import { percentileText } from './rankedText.ts';
 
 const LABEL_WIDTH = 12;
 const TIME_WIDTH = 11;
@@ -34,8 +34,8 @@ interface TimelineLine {
 function faultLines({ counterexample }: SavedCounterexample): TimelineLine[] {
   return counterexample.prepared.scenario.timeline.map((entry) => ({
     at: entry.atUs / 1000,
-    kind: isRepair(actOf(entry.verb)) ? 'repair' : 'fault',
-    text: entryWords(entry),
+    kind: isRepair(toRecordedAction(entry.verb)) ? 'repair' : 'fault',
+    text: timelineEntryText(entry),
   }));
 }
 
@@ -46,7 +46,7 @@ function failoverLines(document: RunDocument): TimelineLine[] {
       return { at: tryAt, kind: 'then', text: `${leader} attempts a failover in epoch ${epoch}: ${outcome}` };
     }
     const { startAt, phases } = phasesOf(failover, document.events, document.actions);
-    const parts = phases.map(({ name, ms }) => `${name} ${span(ms)}`).join(' · ');
+    const parts = phases.map(({ name, ms }) => `${name} ${formatMs(ms)}`).join(' · ');
     const promoteIndex = phases.findIndex(({ name }) => name === 'promote');
     const at = phases.slice(0, promoteIndex + 1).reduce((sum, { ms }) => sum + ms, startAt);
     return { at, kind: 'then', text: `${to} is the master in place of ${from}, by ${leader} (${parts})` };
@@ -70,8 +70,8 @@ function formatTimeline(lines: readonly TimelineLine[], paint: Paint): string[] 
   return [...lines]
     .sort((a, b) => a.at - b.at)
     .flatMap(({ at, kind, text }) => {
-      const label = `  ${moment(at).padStart(TIME_WIDTH)}  ${(kind === 'then' ? '' : kind).padEnd(KIND_WIDTH)}`;
-      const wrapped = labelled(label, wrap(text, PAGE_WIDTH - width), width);
+      const label = `  ${formatTime(at).padStart(TIME_WIDTH)}  ${(kind === 'then' ? '' : kind).padEnd(KIND_WIDTH)}`;
+      const wrapped = withLabelColumn(label, wrap(text, PAGE_WIDTH - width), width);
       return kind === 'then' ? wrapped : wrapped.map(paint.bold);
     });
 }
@@ -85,13 +85,13 @@ function isMissingFromTimeline({ kind }: Cause): boolean {
 function causeLines(cause: Cause): string[] {
   const steps = cause.steps.filter(({ because }) => because !== '');
   const shown = steps.slice(-MAX_STEPS).map(({ at, node, what, because, rule }) => {
-    const when = at === null ? '' : `${moment(at)}: `;
+    const when = at === null ? '' : `${formatTime(at)}: `;
     return `${when}${node === null ? '' : `${node} `}${what}: ${because}${rule === null ? '' : ` (${rule})`}`;
   });
   const omitted = steps.length - shown.length;
   return [
     cause.title,
-    ...(omitted === 0 ? [] : [`… ${count(omitted, 'step')} before, see explain`]),
+    ...(omitted === 0 ? [] : [`… ${pluralize(omitted, 'step')} before, see explain`]),
     ...shown,
   ];
 }
@@ -101,10 +101,10 @@ function statisticsText(finding: Finding, { counterexample }: SavedCounterexampl
   const { shrinks, index } = counterexample;
   const frequency =
     finding.check.requirement?.percentile == null
-      ? `broken in ${thousands(tally.violations)} of ${count(tally.witnesses, 'run')}`
-      : rankedText(finding);
-  const faults = count(
-    counterexample.prepared.scenario.timeline.filter((entry) => !isRepair(actOf(entry.verb))).length,
+      ? `broken in ${formatNumber(tally.violations)} of ${pluralize(tally.witnesses, 'run')}`
+      : percentileText(finding);
+  const faults = pluralize(
+    counterexample.prepared.scenario.timeline.filter((entry) => !isRepair(toRecordedAction(entry.verb))).length,
     'fault',
   );
   const shrunk =
@@ -112,7 +112,7 @@ function statisticsText(finding: Finding, { counterexample }: SavedCounterexampl
       ? `${faults}, not shrunk`
       : shrinks === 0
         ? faults
-        : `shrunk ${count(shrinks, 'time')} to ${faults}`;
+        : `shrunk ${pluralize(shrinks, 'time')} to ${faults}`;
   return `${frequency} · seed ${seed + index}, ${shrunk}`;
 }
 
@@ -122,13 +122,13 @@ export function counterexampleLines(saved: SavedCounterexample, seed: number, pa
   const { check } = finding;
   const { document, causes } = explainCounterexample(check, counterexample);
   const block = (label: string, texts: readonly string[]) =>
-    labelled(
+    withLabelColumn(
       label,
       texts.flatMap((text) => wrap(text, PAGE_WIDTH - LABEL_WIDTH - 2)),
       LABEL_WIDTH,
     ).map((line) => `  ${line}`);
   const command = (label: string, args: readonly string[]) =>
-    labelled(label, foldCommand(args, LABEL_WIDTH + 2), LABEL_WIDTH).map((line) => `  ${line}`);
+    withLabelColumn(label, wrapCommand(args, LABEL_WIDTH + 2), LABEL_WIDTH).map((line) => `  ${line}`);
   const fixes = [...new Set(causes.flatMap(({ toChange }) => toChange))];
   const fixLines = fixes.length > 1 ? fixes.map((fix) => `· ${fix}`) : fixes;
   return [

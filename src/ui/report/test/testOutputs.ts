@@ -1,12 +1,12 @@
 /** The machine-readable outputs of `sentinelsim test`: JSON, JUnit XML and GitHub annotations. */
 
 import type { SavedCounterexample } from '../../../analysis/test/counterexamples.ts';
-import type { Finding, Search } from '../../../analysis/test/search.ts';
+import type { Finding, SearchSummary } from '../../../analysis/test/search.ts';
 import { entryValue } from '../../../domain/scenario/timeline.ts';
-import { annotation } from '../../../util/text/escapes.ts';
-import { quoted } from '../../../util/text/shellCommand.ts';
+import { formatGitHubAnnotation } from '../../../util/text/escapes.ts';
+import { shellQuote } from '../../../util/text/shellCommand.ts';
 import { type JunitCase, junitXml } from '../junit.ts';
-import { rankedText } from './rankedText.ts';
+import { percentileText } from './rankedText.ts';
 
 function findSaved(saved: readonly SavedCounterexample[], finding: Finding): SavedCounterexample | undefined {
   return saved.find((each) => each.finding === finding);
@@ -14,7 +14,7 @@ function findSaved(saved: readonly SavedCounterexample[], finding: Finding): Sav
 
 /** The command that reproduces the violation, on one line. */
 function commandText({ replayArgs }: SavedCounterexample): string {
-  return replayArgs.map(quoted).join(' ');
+  return replayArgs.map(shellQuote).join(' ');
 }
 
 function tightestJson({ tally, check }: Finding) {
@@ -54,7 +54,7 @@ function findingJson(finding: Finding, saved: SavedCounterexample | undefined) {
 
 /** One JSON document, without machine-dependent values such as timings. */
 export function searchJson(
-  search: Search,
+  search: SearchSummary,
   saved: readonly SavedCounterexample[],
   target: string,
   seed: number,
@@ -65,7 +65,7 @@ export function searchJson(
 
 /** One line that explains why a check failed. */
 function failureMessage(finding: Finding): string {
-  return finding.atPercentile === null ? (finding.counterexample!.violation ?? '') : rankedText(finding);
+  return finding.atPercentile === null ? (finding.counterexample!.violation ?? '') : percentileText(finding);
 }
 
 function testCase(finding: Finding, saved: SavedCounterexample | undefined): JunitCase {
@@ -78,13 +78,13 @@ function testCase(finding: Finding, saved: SavedCounterexample | undefined): Jun
 }
 
 /** A JUnit report with one test case per check. */
-export function searchJunit(search: Search, saved: readonly SavedCounterexample[], target: string): string {
+export function searchJunit(search: SearchSummary, saved: readonly SavedCounterexample[], target: string): string {
   const cases = search.findings.map((finding) => testCase(finding, findSaved(saved, finding)));
   return junitXml('sentinelsim test', target, cases);
 }
 
 /** One `::error` line for GitHub Actions per failed check. */
-export function annotations(search: Search, saved: readonly SavedCounterexample[]): string[] {
+export function searchAnnotations(search: SearchSummary, saved: readonly SavedCounterexample[]): string[] {
   return search.findings
     .filter(({ verdict }) => verdict === 'falsified')
     .map((finding) => {
@@ -93,6 +93,6 @@ export function annotations(search: Search, saved: readonly SavedCounterexample[
       const location = file === null ? {} : { file, line: 1 };
       const replay = counterexample === undefined ? '' : `\nagain: ${commandText(counterexample)}`;
       const title = `sentinelsim test: ${finding.check.name}`;
-      return annotation('error', { ...location, title }, `${failureMessage(finding)}${replay}`);
+      return formatGitHubAnnotation('error', { ...location, title }, `${failureMessage(finding)}${replay}`);
     });
 }

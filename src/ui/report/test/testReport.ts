@@ -1,13 +1,13 @@
 /** The terminal report of `sentinelsim test` for protocol properties and requirements. */
 
 import type { SavedCounterexample } from '../../../analysis/test/counterexamples.ts';
-import type { Finding, Search } from '../../../analysis/test/search.ts';
-import { count, setting, span, thousands } from '../../../util/text/numbers.ts';
+import type { Finding, SearchSummary } from '../../../analysis/test/search.ts';
+import { pluralize, formatExactMs, formatMs, formatNumber } from '../../../util/text/numbers.ts';
 import type { Paint } from '../../../util/text/paint.ts';
-import { foldCommand } from '../../../util/text/shellCommand.ts';
-import { labelled, PAGE_WIDTH, wrap, wrapPieces } from '../../../util/text/wrap.ts';
+import { wrapCommand } from '../../../util/text/shellCommand.ts';
+import { withLabelColumn, PAGE_WIDTH, wrap, wrapItems } from '../../../util/text/wrap.ts';
 import { counterexampleLines } from './counterexampleBlock.ts';
-import { measuredText, rankedText } from './rankedText.ts';
+import { measuredText, percentileText } from './rankedText.ts';
 
 const MARKS: Readonly<Record<Finding['verdict'], string>> = { held: '✓', falsified: '✗', 'not tested': '·' };
 const NAME_WIDTH = 33;
@@ -20,7 +20,7 @@ function colorOf(verdict: Finding['verdict'], paint: Paint): (text: string) => s
 }
 
 /** The indexes of the runs that {@link detailTexts} mentions. */
-export function namedRuns({ tally, atPercentile, worst, check }: Finding): number[] {
+export function reportedRunIndexes({ tally, atPercentile, worst, check }: Finding): number[] {
   const atWorst = check.requirement === null ? null : worst;
   return [tally.first, tally.tightest, atPercentile ?? atWorst].flatMap((each) => each?.index ?? []);
 }
@@ -29,10 +29,10 @@ export function namedRuns({ tally, atPercentile, worst, check }: Finding): numbe
 function detailTexts({ tally, atPercentile, ...finding }: Finding, seed: number): readonly string[] {
   const { violations, first, tightest } = tally;
   const parts: string[] = [];
-  if (violations > 0) parts.push(`broken in ${thousands(violations)}, first by seed ${seed + first!.index}`);
+  if (violations > 0) parts.push(`broken in ${formatNumber(violations)}, first by seed ${seed + first!.index}`);
   if (tightest !== null) {
     const { observedMs, boundMs, index } = tightest;
-    parts.push(`${span(observedMs)} of ${setting(Math.round(boundMs))} (seed ${seed + index})`);
+    parts.push(`${formatMs(observedMs)} of ${formatExactMs(Math.round(boundMs))} (seed ${seed + index})`);
   }
   const { worst, check } = finding;
   if (atPercentile === null && worst !== null && check.requirement !== null) {
@@ -40,17 +40,17 @@ function detailTexts({ tally, atPercentile, ...finding }: Finding, seed: number)
     parts.push(`${value} at worst (seed ${seed + worst.index})`);
   }
   if (atPercentile !== null) {
-    parts.push(`${rankedText({ tally, atPercentile, ...finding })} (seed ${seed + atPercentile.index})`);
+    parts.push(`${percentileText({ tally, atPercentile, ...finding })} (seed ${seed + atPercentile.index})`);
   }
   return parts;
 }
 
 function findingLines(finding: Finding, seed: number, paint: Paint): string[] {
   const { check, verdict, tally } = finding;
-  const runs = verdict === 'not tested' ? 'no run' : count(tally.witnesses, 'run');
+  const runs = verdict === 'not tested' ? 'no run' : pluralize(tally.witnesses, 'run');
   const figures = `${runs.padStart(RUNS_WIDTH)}   `;
   const indent = 2 + NAME_WIDTH + figures.length;
-  const [head = '', ...rest] = wrapPieces(detailTexts(finding, seed), PAGE_WIDTH - indent);
+  const [head = '', ...rest] = wrapItems(detailTexts(finding, seed), PAGE_WIDTH - indent);
   const mark = colorOf(verdict, paint)(MARKS[verdict]);
   const names = wrap(check.name, check.name.length < NAME_WIDTH ? NAME_WIDTH : PAGE_WIDTH - 2);
   const lines = [...names.slice(0, -1)];
@@ -62,7 +62,7 @@ function findingLines(finding: Finding, seed: number, paint: Paint): string[] {
   return text.map((line, index) => `${index === 0 ? mark : ' '} ${line}`);
 }
 
-function tableLines({ findings }: Search, seed: number, paint: Paint): string[] {
+function tableLines({ findings }: SearchSummary, seed: number, paint: Paint): string[] {
   const kinds = new Set(findings.map(({ check }) => (check.requirement === null ? 'law' : 'requirement')));
   const hasTimes = findings.some(({ tally, atPercentile }) => tally.tightest !== null || atPercentile !== null);
   const title = `  ${[...kinds].join(' or ').padEnd(NAME_WIDTH)}${'tested in'.padStart(RUNS_WIDTH)}   `;
@@ -85,14 +85,14 @@ export interface ReportContext {
 }
 
 /** Reports runs per second and core, based on the wall-clock time without shrinking. */
-export function paceText(search: Search): string {
+export function speedText(search: SearchSummary): string {
   const { runs, runsMs, shrinkingMs, simulatedMs, processes, findings } = search;
   const runsPerSecond = runs / (runsMs / 1000) / processes;
-  const rounded = runsPerSecond < 10 ? runsPerSecond.toFixed(1) : thousands(Math.round(runsPerSecond));
-  const length = runs === 0 ? '' : ` of ${thousands(Math.round(simulatedMs / runs / 1000))} s`;
+  const rounded = runsPerSecond < 10 ? runsPerSecond.toFixed(1) : formatNumber(Math.round(runsPerSecond));
+  const length = runs === 0 ? '' : ` of ${formatNumber(Math.round(simulatedMs / runs / 1000))} s`;
   const hasShrunk = findings.some(({ counterexample }) => counterexample !== null);
-  const shrinking = hasShrunk ? ` · shrinking ${span(shrinkingMs)}` : '';
-  return `${rounded} runs${length} a second and core (${count(processes, 'core')}) · ${span(runsMs)} in all${shrinking}`;
+  const shrinking = hasShrunk ? ` · shrinking ${formatMs(shrinkingMs)}` : '';
+  return `${rounded} runs${length} a second and core (${pluralize(processes, 'core')}) · ${formatMs(runsMs)} in all${shrinking}`;
 }
 
 function verdictCountsText(findings: readonly Finding[]): string {
@@ -110,14 +110,14 @@ function verdictCountsText(findings: readonly Finding[]): string {
 /**
  * The whole report. Its last line is a command that replays the last counterexample or continues the search.
  */
-export function searchText(
-  search: Search,
+export function searchReportText(
+  search: SearchSummary,
   saved: readonly SavedCounterexample[],
   { target, about, seed, next, unasked }: ReportContext,
   paint: Paint,
 ): string {
   const block = (label: string, text: string) =>
-    labelled(label, wrap(text, PAGE_WIDTH - LABEL_WIDTH), LABEL_WIDTH);
+    withLabelColumn(label, wrap(text, PAGE_WIDTH - LABEL_WIDTH), LABEL_WIDTH);
   const head = `${target}   ${about}`;
   const title =
     head.length <= PAGE_WIDTH
@@ -136,8 +136,8 @@ export function searchText(
           'not asked',
           `${unasked.join(', ')}: people expect them, a real Sentinel breaks them (--property)`,
         )),
-    ...block('speed', paceText(search)),
-    ...(saved.length > 0 ? [] : labelled('next', foldCommand(next, LABEL_WIDTH), LABEL_WIDTH)),
+    ...block('speed', speedText(search)),
+    ...(saved.length > 0 ? [] : withLabelColumn('next', wrapCommand(next, LABEL_WIDTH), LABEL_WIDTH)),
     ...saved.flatMap((each) => ['', ...counterexampleLines(each, seed, paint)]),
   ].join('\n');
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { readAddress } from '../../../../src/analysis/study/queue/address.ts';
+import { parseQueueAddress } from '../../../../src/analysis/study/queue/address.ts';
 
 describe('queue address', () => {
   test.each([
@@ -18,13 +18,13 @@ describe('queue address', () => {
         db: 2,
       },
     ],
-  ])('parses %s', (text, connection) => expect(readAddress(text)!.connection).toMatchObject(connection));
+  ])('parses %s', (text, connection) => expect(parseQueueAddress(text)!.connection).toMatchObject(connection));
 
   test.each(['host:6379', 'http://host', 'redis://a,b', 'redis://host/name', 'sentinel://a,b', 'redis://'])(
     'rejects %s',
-    (text) => expect(readAddress(text)).toBeNull(),
+    (text) => expect(parseQueueAddress(text)).toBeNull(),
   );
 
   test('is displayed without credentials', () =>
-    expect(readAddress('sentinel://anna:secret@a,b/mymaster')!.text).toBe('sentinel://a,b/mymaster'));
+    expect(parseQueueAddress('sentinel://anna:secret@a,b/mymaster')!.text).toBe('sentinel://a,b/mymaster'));
 });

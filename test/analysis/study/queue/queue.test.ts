@@ -5,28 +5,28 @@ import { pathToFileURL } from 'node:url';
 import { Redis } from 'ioredis';
 import { afterEach, describe, expect, test } from 'vitest';
 import type { Answer } from '../../../../src/analysis/study/answer.ts';
-import { onCores } from '../../../../src/analysis/study/cores.ts';
+import { createLocalExecutor } from '../../../../src/analysis/study/cores.ts';
 import { explore } from '../../../../src/analysis/study/explore.ts';
 import type { JobExecutor } from '../../../../src/analysis/study/jobs.ts';
-import { type QueueAddress, readAddress } from '../../../../src/analysis/study/queue/address.ts';
-import { enter } from '../../../../src/analysis/study/queue/office.ts';
-import { onQueue } from '../../../../src/analysis/study/queue/player.ts';
+import { type QueueAddress, parseQueueAddress } from '../../../../src/analysis/study/queue/address.ts';
+import { connectToQueue } from '../../../../src/analysis/study/queue/office.ts';
+import { createQueueExecutor } from '../../../../src/analysis/study/queue/player.ts';
 import type { Study } from '../../../../src/analysis/study/study.ts';
 import { PRESETS } from '../../../../src/experiment/faults/yearlyRates.ts';
-import { buildOf } from '../../../../src/ui/cli/build.ts';
-import { studyOf } from '../asking.ts';
-import { endAll, hasRedis, start, startServer } from './realRedis.ts';
+import { buildIdOf } from '../../../../src/ui/cli/build.ts';
+import { exampleStudy } from '../asking.ts';
+import { killAll, hasRedis, startProcess, startServer } from './realRedis.ts';
 
 const CLI = resolve('dist/cli.js');
 const WORKER = pathToFileURL(resolve('dist/worker.js'));
-const build = buildOf(WORKER);
+const build = buildIdOf(WORKER);
 const ignoreLog = () => {};
 const stop = new AbortController().signal;
 
-const localAddress = (port: number) => readAddress(`redis://127.0.0.1:${port}`)!;
+const localAddress = (port: number) => parseQueueAddress(`redis://127.0.0.1:${port}`)!;
 
 const startWorker = (address: QueueAddress) =>
-  start(process.execPath, [CLI, 'worker', address.text, '--workers', '1']);
+  startProcess(process.execPath, [CLI, 'worker', address.text, '--workers', '1']);
 
 async function finalAnswer(study: Study, executor: JobExecutor): Promise<Answer> {
   let last: Answer | null = null;
@@ -47,11 +47,11 @@ function withHooks(executor: JobExecutor, hooks: Readonly<Record<number, () => v
   return { play, close: () => executor.close() };
 }
 
-afterEach(endAll);
+afterEach(killAll);
 
 describe.skipIf(!hasRedis)('a queue on a real Redis (needs redis-server and redis-sentinel)', () => {
   const faults = PRESETS['cloud-vm']!.filter(({ name }) => name === 'stall');
-  const study = { ...studyOf(['down-after-milliseconds=1s,5s'], { faults }, 100), build };
+  const study = { ...exampleStudy(['down-after-milliseconds=1s,5s'], { faults }, 100), build };
 
   test('1 master, 1 replica, 1 Sentinel: the result equals a local run after a worker and the master get SIGKILL', async () => {
     const master = await startServer('redis-server', []);
@@ -67,26 +67,26 @@ describe.skipIf(!hasRedis)('a queue on a real Redis (needs redis-server and redi
     const isReady = async () =>
       String(await sentinelClient.call('SENTINEL', 'REPLICAS', 'queue')).includes('master-link-status,ok');
     while (!(await isReady())) await sleep(100);
-    const address = readAddress(`sentinel://127.0.0.1:${sentinel.port}/queue`)!;
+    const address = parseQueueAddress(`sentinel://127.0.0.1:${sentinel.port}/queue`)!;
     const [workerToKill] = [startWorker(address), startWorker(address)];
-    const executor = await onQueue(address, build, ignoreLog, stop);
+    const executor = await createQueueExecutor(address, build, ignoreLog, stop);
     const hooks = { 3: () => workerToKill!.kill('SIGKILL'), 6: () => master.child.kill('SIGKILL') };
     const answer = await finalAnswer(study, withHooks(executor, hooks));
     expect(workerToKill!.signalCode).toBe('SIGKILL');
     expect(await masterPort()).toBe(replica.port);
     sentinelClient.disconnect();
-    expect(JSON.stringify(answer)).toBe(JSON.stringify(await finalAnswer(study, onCores(WORKER))));
+    expect(JSON.stringify(answer)).toBe(JSON.stringify(await finalAnswer(study, createLocalExecutor(WORKER))));
   });
 
   test('a coordinator and a worker of different builds reject each other, in either start order', async () => {
     const server = await startServer('redis-server', []);
     const address = localAddress(server.port);
-    const worker = await enter('worker', address, 'another-build', ignoreLog, stop);
-    await expect(onQueue(address, build, ignoreLog, stop)).rejects.toThrow(
+    const worker = await connectToQueue('worker', address, 'another-build', ignoreLog, stop);
+    await expect(createQueueExecutor(address, build, ignoreLog, stop)).rejects.toThrow(
       'install the same on all machines',
     );
     worker.close();
-    const study = await enter('study', address, 'another-build', ignoreLog, stop);
+    const study = await connectToQueue('study', address, 'another-build', ignoreLog, stop);
     expect(await once(startWorker(address), 'exit')).toEqual([2, null]);
     study.close();
   });

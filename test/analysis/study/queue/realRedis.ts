@@ -12,13 +12,13 @@ export const hasRedis = PROGRAMS.every((program) => spawnSync(program, ['--versi
 const started: ChildProcess[] = [];
 
 /** Starts a process that {@link killAll} ends after the test. */
-export function start(command: string, args: readonly string[]): ChildProcess {
+export function startProcess(command: string, args: readonly string[]): ChildProcess {
   const child = spawn(command, args, { stdio: 'ignore' });
   started.push(child);
   return child;
 }
 
-export async function endAll(): Promise<void> {
+export async function killAll(): Promise<void> {
   const running = started
     .splice(0)
     .filter(({ exitCode, signalCode }) => exitCode === null && signalCode === null);
@@ -47,5 +47,5 @@ export async function startServer(program: string, lines: readonly string[]): Pr
   mkdirSync(folder);
   const file = join(folder, 'server.conf');
   writeFileSync(file, [`port ${port}`, 'bind 127.0.0.1', `dir ${folder}`, ...lines, ''].join('\n'));
-  return { port, child: start(program, [file]) };
+  return { port, child: startProcess(program, [file]) };
 }

@@ -1,6 +1,6 @@
 /** Study results for tests: any number of variants, with figures derived from their index. */
 import type { Answer, Estimate, VariantAnswer, YearFigures } from '../../../../src/analysis/study/answer.ts';
-import { FIGURE_WORDS } from '../../../../src/analysis/study/answerOf.ts';
+import { FIGURE_DESCRIPTIONS } from '../../../../src/analysis/study/answerOf.ts';
 import type { YearFigure } from '../../../../src/experiment/runner/outcome.ts';
 
 const estimateAround = (value: number): Estimate => ({ value, low: 0.9 * value, high: 1.1 * value });
@@ -68,7 +68,7 @@ export function answerWith(variants: readonly VariantAnswer[], overrides: Partia
     turns: null,
     end: 'firm',
     requirements: [],
-    figures: FIGURE_WORDS,
+    figures: FIGURE_DESCRIPTIONS,
     variants,
     faults: [
       {

@@ -2,23 +2,23 @@
 
 import {
   demotedAfter,
-  lostMastership,
-  near,
+  findReplacingFailover,
+  findEventNear,
   promotedAfter,
-  redisNode,
-  type StoryContext,
-  short,
+  findRedisNode,
+  type EventContext,
+  shortLabel,
 } from '../../../../analysis/explain/context.ts';
-import { endsProcess, happening, meaningOf } from '../../../../domain/document/actions/actions.ts';
+import { endsProcess, describeAction, meaningOf } from '../../../../domain/document/actions/actions.ts';
 import type { RespJson, RunAction } from '../../../../domain/document/runDocument.ts';
-import type { Meaning } from '../../../../domain/scenario/meaning.ts';
-import { count, span } from '../../../../util/text/numbers.ts';
-import { type Item, item, type Tone } from './rows.ts';
+import type { ActionMeaning } from '../../../../domain/scenario/meaning.ts';
+import { pluralize, formatMs } from '../../../../util/text/numbers.ts';
+import { type TimelineItem, createTimelineItem, type Tone } from './rows.ts';
 
 /** Array replies with at most this many simple items are shown in full. */
 const MAX_REPLY_ITEMS = 3;
 
-const TONES: Readonly<Record<Meaning['effect'], Tone>> = {
+const TONES: Readonly<Record<ActionMeaning['effect'], Tone>> = {
   fault: 'bad',
   repair: 'good',
   change: 'warn',
@@ -26,18 +26,18 @@ const TONES: Readonly<Record<Meaning['effect'], Tone>> = {
 };
 
 /** Appends the timeline items for an action, one per affected node. */
-export function tellAction(context: StoryContext, action: RunAction, items: Item[]): void {
+export function appendActionItems(context: EventContext, action: RunAction, items: TimelineItem[]): void {
   if (action.do === 'command') {
     appendCommandItem(action, items);
     return;
   }
   const nodes = action.args.flat().filter((arg): arg is string => context.nodeLabels.shortNames.has(String(arg)));
   const meaning = meaningOf(action);
-  const defaultText = happening(action, (name) => short(context, name));
+  const defaultText = describeAction(action, (name) => shortLabel(context, name));
   for (const node of nodes.length === 0 ? [''] : nodes) {
     const text = action.do === 'start' ? startText(context, action, node, defaultText) : defaultText;
     items.push(
-      item({
+      createTimelineItem({
         at: action.t,
         node,
         cell: meaning?.brief ?? action.do.slice(0, 7),
@@ -52,30 +52,30 @@ export function tellAction(context: StoryContext, action: RunAction, items: Item
   }
 }
 
-function startText(context: StoryContext, action: RunAction, node: string, defaultText: string): string {
-  const lost = lostMastership(context, node, action.t);
+function startText(context: EventContext, action: RunAction, node: string, defaultText: string): string {
+  const lost = findReplacingFailover(context, node, action.t);
   const demotedAt = demotedAfter(context, node, action.t);
   if (lost === undefined || (demotedAt !== null && demotedAt - action.t < 1000)) return defaultText;
-  if (redisNode(context, node)?.told === 'by-sentinels')
+  if (findRedisNode(context, node)?.told === 'by-sentinels')
     return 'its script asks who is master, and follows it';
   const promotedAt = promotedAfter(context, node, action.t);
   if (promotedAt !== null && promotedAt < (demotedAt ?? Infinity)) {
-    return `back as a second master, promoted ${span(promotedAt - action.t)} later`;
+    return `back as a second master, promoted ${formatMs(promotedAt - action.t)} later`;
   }
-  return `back as a second master ${demotedAt === null ? 'to the end' : `for ${span(demotedAt - action.t)}`}${writesNote(context, node)}`;
+  return `back as a second master ${demotedAt === null ? 'to the end' : `for ${formatMs(demotedAt - action.t)}`}${writesNote(context, node)}`;
 }
 
-function writesNote(context: StoryContext, node: string): string {
-  const config = redisNode(context, node)?.config;
+function writesNote(context: EventContext, node: string): string {
+  const config = findRedisNode(context, node)?.config;
   if (config === undefined) return '';
   return config.minReplicasToWrite > 0 ? '; having no replicas, it refuses writes' : ' that accepts writes';
 }
 
-function appendCommandItem(action: RunAction, items: Item[]): void {
+function appendCommandItem(action: RunAction, items: TimelineItem[]): void {
   const [node, ...args] = action.args.map(String);
   const reply = action.reply === undefined ? '' : ` → ${replyText(action.reply)}`;
   items.push(
-    item({
+    createTimelineItem({
       at: action.t,
       node: node ?? '',
       cell: 'command',
@@ -96,16 +96,16 @@ function replyText(reply: RespJson): string {
 function itemsText(items: readonly RespJson[]): string {
   const isShort =
     items.length <= MAX_REPLY_ITEMS && items.every((each) => each !== null && !Array.isArray(each));
-  return isShort ? items.join(' ') : count(items.length, 'item');
+  return isShort ? items.join(' ') : pluralize(items.length, 'item');
 }
 
 function linesText(text: string): string {
   const lines = text.trimEnd().split('\n');
-  return lines.length === 1 ? lines[0]! : count(lines.length, 'line');
+  return lines.length === 1 ? lines[0]! : pluralize(lines.length, 'line');
 }
 
 /** True if a `ready` event only confirms a `start` action that the timeline already shows. */
-export function isStartTold(context: StoryContext, node: string, at: number): boolean {
+export function isStartShown(context: EventContext, node: string, at: number): boolean {
   return context.document.actions.some(
     (action) =>
       action.do === 'start' &&
@@ -118,9 +118,9 @@ export function isStartTold(context: StoryContext, node: string, at: number): bo
 /**
  * True if a replica's lost link follows from a fault, start or role change that the timeline already shows.
  */
-export function isExplainedLoss(context: StoryContext, at: number): boolean {
+export function isLinkLossExplained(context: EventContext, at: number): boolean {
   const byFault = context.document.actions.some(
     (action) => (action.do === 'start' || endsProcess(action)) && at >= action.t - 1 && at - action.t < 500,
   );
-  return byFault || near(context, 'role-changed', null, at, 20) !== undefined;
+  return byFault || findEventNear(context, 'role-changed', null, at, 20) !== undefined;
 }

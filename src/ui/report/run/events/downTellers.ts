@@ -1,51 +1,51 @@
 /** Timeline formatters for Sentinel's SDOWN, ODOWN and failover-delay events. */
 
 import {
-  duringFailover,
+  isDuringFailover,
   eventsOf,
   isFirstReport,
-  monitored,
-  near,
-  type StoryContext,
-  short,
+  findMonitoredMaster,
+  findEventNear,
+  type EventContext,
+  shortLabel,
 } from '../../../../analysis/explain/context.ts';
 import { parseDelay, parseInstance } from '../../../../domain/document/payload.ts';
 import type { RunEvent } from '../../../../domain/document/runDocument.ts';
-import { roughly, setting } from '../../../../util/text/numbers.ts';
-import type { Told } from './rows.ts';
-import { quorumWords } from './teller.ts';
+import { formatRoughTime, formatExactMs } from '../../../../util/text/numbers.ts';
+import type { FormattedEvent } from './rows.ts';
+import { formatQuorum } from './teller.ts';
 
-export function sdown(context: StoryContext, event: RunEvent): Told {
+export function formatSdown(context: EventContext, event: RunEvent): FormattedEvent {
   const { type, host, master } = parseInstance(event.message);
   const isFirst = isFirstReport(context, event, 10_000);
   if (type !== 'master') return formatNonMasterSdown(context, type, host);
-  const downAfter = monitored(context, master)?.downAfterMs;
+  const downAfter = findMonitoredMaster(context, master)?.downAfterMs;
   const [reason, rule] = downReason(context, host, event.t);
-  const limit = downAfter === undefined ? 'down-after' : `${setting(downAfter)} (down-after)`;
+  const limit = downAfter === undefined ? 'down-after' : `${formatExactMs(downAfter)} (down-after)`;
   return {
     cell: 'SDOWN',
     tone: 'bad',
     key: `sdown:${host}`,
     windowMs: 20,
-    text: isFirst ? `${short(context, host)} ${reason} for ${limit}` : '',
+    text: isFirst ? `${shortLabel(context, host)} ${reason} for ${limit}` : '',
     rule,
   };
 }
 
 /** Why the master was marked as down, and the id of the rule that applies. */
-function downReason(context: StoryContext, host: string, at: number): readonly [string, string] {
+function downReason(context: EventContext, host: string, at: number): readonly [string, string] {
   const before = (name: string) => eventsOf(context, name).filter(({ node, t }) => node === host && t <= at);
   if (before('disk-error').length > 0) return ['without a valid answer', 'S-PING-4'];
   const isReplica = before('role-changed').at(-1)?.message.startsWith('replica') ?? false;
   return isReplica ? ['a replica', 'S-SDOWN-5'] : ['silent', 'S-SDOWN-2'];
 }
 
-function formatNonMasterSdown(context: StoryContext, type: string, host: string): Told {
+function formatNonMasterSdown(context: EventContext, type: string, host: string): FormattedEvent {
   const kind = type === 'slave' ? 'a replica' : 'a peer';
   // S-HOST-2: an instance whose hostname did not resolve has no address.
-  const subject = host === '' ? `${kind} whose name is gone` : `${short(context, host)}, ${kind},`;
+  const subject = host === '' ? `${kind} whose name is gone` : `${shortLabel(context, host)}, ${kind},`;
   return {
-    cell: `${short(context, host)} down`.trim().slice(0, 7),
+    cell: `${shortLabel(context, host)} down`.trim().slice(0, 7),
     tone: 'warn',
     key: `sdown:${type}:${host}`,
     windowMs: 2000,
@@ -54,27 +54,27 @@ function formatNonMasterSdown(context: StoryContext, type: string, host: string)
   };
 }
 
-export function sdownEnds(context: StoryContext, event: RunEvent): Told | null {
+export function formatSdownEnd(context: EventContext, event: RunEvent): FormattedEvent | null {
   const { type, host } = parseInstance(event.message);
   return {
-    cell: type === 'master' ? 'sees it' : `sees ${short(context, host)}`.slice(0, 7),
+    cell: type === 'master' ? 'sees it' : `sees ${shortLabel(context, host)}`.slice(0, 7),
     tone: 'good',
     key: `seen:${type}:${host}`,
     windowMs: 2500,
-    text: `${short(context, host)} answers again`,
+    text: `${shortLabel(context, host)} answers again`,
   };
 }
 
-export function odown(context: StoryContext, event: RunEvent): Told {
+export function formatOdown(context: EventContext, event: RunEvent): FormattedEvent {
   const { master } = parseInstance(event.message);
-  const startsFailover = near(context, '+try-failover', event.node, event.t, 5) !== undefined;
-  const delayed = near(context, 'next-failover-delay', event.node, event.t, 5);
+  const startsFailover = findEventNear(context, '+try-failover', event.node, event.t, 5) !== undefined;
+  const delayed = findEventNear(context, 'next-failover-delay', event.node, event.t, 5);
   return {
     cell: 'ODOWN',
     tone: 'bad',
     key: startsFailover ? `try:${event.node}:${master}` : `odown:${event.node}:${master}`,
     windowMs: 20,
-    text: delayed === undefined ? `${quorumWords(event.message)}: it is down` : delayedText(delayed),
+    text: delayed === undefined ? `${formatQuorum(event.message)}: it is down` : delayedText(delayed),
     rule: delayed === undefined ? 'S-ODOWN-2' : 'S-START-2',
     rank: 1,
   };
@@ -86,13 +86,13 @@ export function odown(context: StoryContext, event: RunEvent): Told {
  */
 function delayedText(delayed: RunEvent): string {
   const from = parseDelay(delayed.message);
-  return from === null ? 'may not try itself yet' : `may try itself from ${roughly(from)}`;
+  return from === null ? 'may not try itself yet' : `may try itself from ${formatRoughTime(from)}`;
 }
 
-export function failoverDelayed(context: StoryContext, event: RunEvent): Told | null {
-  if (near(context, '+odown', event.node, event.t, 5) !== undefined) return null;
+export function formatFailoverDelay(context: EventContext, event: RunEvent): FormattedEvent | null {
+  if (findEventNear(context, '+odown', event.node, event.t, 5) !== undefined) return null;
   const from = parseDelay(event.message);
-  const until = from === null ? '' : `, not before ${roughly(from)}`;
+  const until = from === null ? '' : `, not before ${formatRoughTime(from)}`;
   return {
     cell: 'waits',
     tone: 'warn',
@@ -103,9 +103,9 @@ export function failoverDelayed(context: StoryContext, event: RunEvent): Told | 
   };
 }
 
-export function odownEnds(context: StoryContext, event: RunEvent): Told | null {
+export function formatOdownEnd(context: EventContext, event: RunEvent): FormattedEvent | null {
   const { master } = parseInstance(event.message);
-  if (duringFailover(context, master, event.t)) return null;
+  if (isDuringFailover(context, master, event.t)) return null;
   return {
     cell: '-ODOWN',
     tone: 'good',

@@ -3,25 +3,25 @@ import { majority } from '../../../../../models/sentinel/quorum.ts';
 import {
   attemptOf,
   eventsOf,
-  monitored,
-  near,
-  redisNode,
-  type StoryContext,
-  short,
+  findMonitoredMaster,
+  findEventNear,
+  findRedisNode,
+  type EventContext,
+  shortLabel,
   votesFor,
-  watchersOf,
+  countMonitoringSentinels,
 } from '../../../../analysis/explain/context.ts';
 import { parseInstance, parseVote } from '../../../../domain/document/payload.ts';
 import type { RunEvent } from '../../../../domain/document/runDocument.ts';
-import { count, span } from '../../../../util/text/numbers.ts';
-import type { Told } from './rows.ts';
+import { pluralize, formatMs } from '../../../../util/text/numbers.ts';
+import type { FormattedEvent } from './rows.ts';
 import type { EventFormatter } from './teller.ts';
-import { quorumWords } from './teller.ts';
+import { formatQuorum } from './teller.ts';
 
-export function tryFailover(context: StoryContext, event: RunEvent): Told {
+export function formatTryFailover(context: EventContext, event: RunEvent): FormattedEvent {
   const { master } = parseInstance(event.message);
   const attempt = attemptOf(context, event.node, master, event.t);
-  const odown = near(context, '+odown', event.node, event.t, 5);
+  const odown = findEventNear(context, '+odown', event.node, event.t, 5);
   const forMaster =
     context.nodeLabels.redis.length > 0 && countFailoverMasters(context) > 1 ? ` for ${master}` : '';
   const forced = attempt !== undefined && attempt.odownAt === null;
@@ -35,17 +35,17 @@ export function tryFailover(context: StoryContext, event: RunEvent): Told {
       ? `on demand${forMaster}: needs no votes`
       : odown === undefined
         ? requestText
-        : `${quorumWords(odown.message)}: ${requestText}`,
+        : `${formatQuorum(odown.message)}: ${requestText}`,
     rule: forced ? 'S-FORCE-1' : 'S-START-3',
     rank: 3,
   };
 }
 
-function countFailoverMasters(context: StoryContext): number {
+function countFailoverMasters(context: EventContext): number {
   return new Set(context.document.failovers.map((failover) => failover.master)).size;
 }
 
-export function vote(context: StoryContext, event: RunEvent): Told | null {
+export function formatVote(context: EventContext, event: RunEvent): FormattedEvent | null {
   const { candidate, epoch } = parseVote(event.message);
   const forced = context.document.failovers.some(
     (failover) => failover.leader === candidate && failover.epoch === epoch && failover.odownAt === null,
@@ -57,11 +57,11 @@ export function vote(context: StoryContext, event: RunEvent): Told | null {
   );
   const needed = votesNeeded(context, attempt?.master);
   return {
-    cell: `vote ${short(context, candidate)}`.slice(0, 7),
+    cell: `vote ${shortLabel(context, candidate)}`.slice(0, 7),
     tone: 'warn',
     key: `vote:${candidate}:${epoch}`,
     windowMs: 1500,
-    text: `epoch ${epoch}: ${count(votes, 'vote')}, needs ${needed}`,
+    text: `epoch ${epoch}: ${pluralize(votes, 'vote')}, needs ${needed}`,
     rule: 'S-ELECT-2',
   };
 }
@@ -70,14 +70,14 @@ export function vote(context: StoryContext, event: RunEvent): Told | null {
  * Votes needed to become leader: a majority of the master's Sentinels, and at least the quorum (S-ELECT-2).
  */
 function votesNeeded(
-  context: StoryContext,
+  context: EventContext,
   master = context.deployment?.sentinels[0]?.config.masters[0]?.name ?? '',
 ): number {
-  const quorum = monitored(context, master)?.quorum ?? 0;
-  return Math.max(majority(watchersOf(context, master) || context.nodeLabels.sentinels.length), quorum);
+  const quorum = findMonitoredMaster(context, master)?.quorum ?? 0;
+  return Math.max(majority(countMonitoringSentinels(context, master) || context.nodeLabels.sentinels.length), quorum);
 }
 
-export function elected(context: StoryContext, event: RunEvent): Told | null {
+export function formatElected(context: EventContext, event: RunEvent): FormattedEvent | null {
   const attempt = attemptOf(context, event.node, parseInstance(event.message).master, event.t);
   if (attempt !== undefined && attempt.odownAt === null) return null;
   return {
@@ -89,7 +89,7 @@ export function elected(context: StoryContext, event: RunEvent): Told | null {
   };
 }
 
-export function abort(cell: string, text: string, rule: string): EventFormatter {
+export function abortFormatter(cell: string, text: string, rule: string): EventFormatter {
   return (context, event) => {
     const attempt = attemptOf(context, event.node, parseInstance(event.message).master, event.t);
     const votes = attempt === undefined ? 0 : votesFor(context, event.node, attempt.epoch);
@@ -104,7 +104,7 @@ export function abort(cell: string, text: string, rule: string): EventFormatter 
   };
 }
 
-export function selected(context: StoryContext, event: RunEvent): Told {
+export function formatSelectedReplica(context: EventContext, event: RunEvent): FormattedEvent {
   const { host } = parseInstance(event.message);
   return {
     cell: 'chooses',
@@ -114,21 +114,21 @@ export function selected(context: StoryContext, event: RunEvent): Told {
   };
 }
 
-function choiceReason(context: StoryContext, chosen: string): string {
+function choiceReason(context: EventContext, chosen: string): string {
   const replicas = context.nodeLabels.redis.filter((node) => !context.nodeLabels.masters.has(node));
-  const priorities = replicas.map((node) => redisNode(context, node)?.config.replicaPriority);
+  const priorities = replicas.map((node) => findRedisNode(context, node)?.config.replicaPriority);
   if (priorities.includes(undefined)) return 'by priority, data, run id';
-  const own = redisNode(context, chosen)?.config.replicaPriority;
+  const own = findRedisNode(context, chosen)?.config.replicaPriority;
   if (own !== undefined && priorities.some((other) => other !== own)) return `replica-priority ${own}`;
   return 'most data, else lowest run id';
 }
 
-export function promoted(context: StoryContext, event: RunEvent): Told {
+export function formatPromotedReplica(context: EventContext, event: RunEvent): FormattedEvent {
   const { host } = parseInstance(event.message);
   const change = eventsOf(context, 'role-changed').findLast(
     (other) => other.node === host && other.message === 'master' && other.t <= event.t,
   );
-  const delayText = change === undefined ? '' : ` ${span(event.t - change.t)} later`;
+  const delayText = change === undefined ? '' : ` ${formatMs(event.t - change.t)} later`;
   return {
     cell: 'sees it',
     key: `promoted:${event.t}:${event.node}`,

@@ -1,15 +1,15 @@
 /** Factories for timeline formatters that describe an event with a fixed sentence. */
-import type { Item } from './rows.ts';
+import type { TimelineItem } from './rows.ts';
 import type { EventFormatter } from './teller.ts';
 
 /** Creates a formatter that shows a fixed cell and a fixed sentence. */
-export function plain(
+export function fixedText(
   cell: string,
-  tone: Item['tone'],
+  tone: TimelineItem['tone'],
   text: string,
   rule = '',
   windowMs = 1500,
-  life: Item['life'] = 'same',
+  life: TimelineItem['life'] = 'same',
 ): EventFormatter {
   return (_context, { event, message }) => {
     return { cell, tone, key: `${event}:${message}`, windowMs, life, text, rule };
@@ -17,12 +17,12 @@ export function plain(
 }
 
 /** Creates a formatter that shows a fixed sentence followed by the event's message. */
-export function quoting(
+export function textWithMessage(
   cell: string,
-  tone: Item['tone'],
+  tone: TimelineItem['tone'],
   text: string,
   windowMs = 100,
-  life: Item['life'] = 'same',
+  life: TimelineItem['life'] = 'same',
 ): EventFormatter {
   return (_context, { event, message }) => {
     const quoted = message === '' ? text : `${text}: ${message}`;

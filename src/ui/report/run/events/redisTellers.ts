@@ -5,20 +5,20 @@ import type { EventName } from '../../../../../models/events.ts';
 import {
   attemptOf,
   eventsOf,
-  lostMastership,
-  near,
-  redisNode,
-  type StoryContext,
-  short,
+  findReplacingFailover,
+  findEventNear,
+  findRedisNode,
+  type EventContext,
+  shortLabel,
 } from '../../../../analysis/explain/context.ts';
 import { parseInstance } from '../../../../domain/document/payload.ts';
 import type { RunEvent } from '../../../../domain/document/runDocument.ts';
-import { isExplainedLoss, isStartTold } from './actions.ts';
-import { quoting } from './plainTellers.ts';
-import type { Told } from './rows.ts';
+import { isLinkLossExplained, isStartShown } from './actions.ts';
+import { textWithMessage } from './plainTellers.ts';
+import type { FormattedEvent } from './rows.ts';
 import type { EventFormatter } from './teller.ts';
 
-function formatRoleChange(context: StoryContext, event: RunEvent): Told | null {
+function formatRoleChange(context: EventContext, event: RunEvent): FormattedEvent | null {
   if (event.message === 'master') {
     return {
       cell: 'MASTER',
@@ -28,14 +28,14 @@ function formatRoleChange(context: StoryContext, event: RunEvent): Told | null {
     };
   }
   const demoted =
-    lostMastership(context, event.node, event.t) !== undefined || wasFixedBySentinel(context, event);
+    findReplacingFailover(context, event.node, event.t) !== undefined || wasFixedBySentinel(context, event);
   const master = event.message.slice('replica '.length);
   return {
     cell: demoted ? 'replica' : 'follows',
     tone: 'good',
     key: demoted ? `demote:${event.node}` : reconfigurationKey(context, event),
     windowMs: 100,
-    text: `now a replica of ${short(context, master)}`,
+    text: `now a replica of ${shortLabel(context, master)}`,
     rank: 1,
   };
 }
@@ -44,16 +44,16 @@ function formatRoleChange(context: StoryContext, event: RunEvent): Told | null {
  * Describes what made the node a master: REPLICAOF NO ONE from a Sentinel or an operator, or a FAILOVER
  * command on its master.
  */
-function describePromotion(context: StoryContext, event: RunEvent): { text: string; rule: string } {
+function describePromotion(context: EventContext, event: RunEvent): { text: string; rule: string } {
   const isHandedOver = context.document.actions.some(
     ({ do: verb, args, t }) => verb === 'command' && args[1] === 'FAILOVER' && Math.abs(event.t - t) < 10_000,
   );
   if (isHandedOver) return { text: 'takes over by PSYNC FAILOVER', rule: 'R-FO-1' };
-  const isStart = near(context, 'ready', event.node, event.t, 5) !== undefined;
+  const isStart = findEventNear(context, 'ready', event.node, event.t, 5) !== undefined;
   return { text: isStart ? '' : 'obeys REPLICAOF NO ONE', rule: 'S-FSM-5' };
 }
 
-function wasFixedBySentinel(context: StoryContext, event: RunEvent): boolean {
+function wasFixedBySentinel(context: EventContext, event: RunEvent): boolean {
   return eventsOf(context, '+fix-slave-config').some(
     (command) => Math.abs(command.t - event.t) <= 50 && parseInstance(command.message).host === event.node,
   );
@@ -63,7 +63,7 @@ function wasFixedBySentinel(context: StoryContext, event: RunEvent): boolean {
  * Row key for a reconfigured replica. It shares the row in which the other Sentinels switch, which happens at
  * the same time.
  */
-function reconfigurationKey(context: StoryContext, event: RunEvent): string {
+function reconfigurationKey(context: EventContext, event: RunEvent): string {
   const command = eventsOf(context, '+slave-reconf-sent').find((sent) => Math.abs(sent.t - event.t) <= 100);
   const master = command?.message.split(' ')[5];
   const attempt =
@@ -71,8 +71,8 @@ function reconfigurationKey(context: StoryContext, event: RunEvent): string {
   return attempt ? `spread:${master}` : `follows:${event.t}`;
 }
 
-function formatReady(context: StoryContext, event: RunEvent): Told | null {
-  if (isStartTold(context, event.node, event.t)) return null;
+function formatReady(context: EventContext, event: RunEvent): FormattedEvent | null {
+  if (isStartShown(context, event.node, event.t)) return null;
   return {
     cell: 'ready',
     tone: 'good',
@@ -83,8 +83,8 @@ function formatReady(context: StoryContext, event: RunEvent): Told | null {
   };
 }
 
-function formatLinkLost(context: StoryContext, event: RunEvent): Told | null {
-  if (isExplainedLoss(context, event.t)) return null;
+function formatLinkLost(context: EventContext, event: RunEvent): FormattedEvent | null {
+  if (isLinkLossExplained(context, event.t)) return null;
   return {
     cell: 'no link',
     tone: 'warn',
@@ -94,7 +94,7 @@ function formatLinkLost(context: StoryContext, event: RunEvent): Told | null {
   };
 }
 
-function formatPartialResync(_context: StoryContext, event: RunEvent): Told | null {
+function formatPartialResync(_context: EventContext, event: RunEvent): FormattedEvent | null {
   return {
     cell: 'in sync',
     tone: 'good',
@@ -105,7 +105,7 @@ function formatPartialResync(_context: StoryContext, event: RunEvent): Told | nu
   };
 }
 
-function formatFullResync(context: StoryContext, event: RunEvent): Told | null {
+function formatFullResync(context: EventContext, event: RunEvent): FormattedEvent | null {
   const refusal = eventsOf(context, 'partial-resync-refused').findLast(
     (other) => other.t <= event.t && event.t - other.t < 60_000,
   );
@@ -126,8 +126,8 @@ function refusalReason(message: string): string {
   return 'all data sent';
 }
 
-function formatWritesRefused(context: StoryContext, event: RunEvent): Told {
-  const config = redisNode(context, event.node)?.config;
+function formatWritesRefused(context: EventContext, event: RunEvent): FormattedEvent {
+  const config = findRedisNode(context, event.node)?.config;
   const needed = config === undefined ? 'too few replicas' : `under ${config.minReplicasToWrite} good`;
   return {
     cell: 'refuses',
@@ -139,29 +139,29 @@ function formatWritesRefused(context: StoryContext, event: RunEvent): Told {
   };
 }
 
-export const REDIS_TELLERS: Partial<Record<EventName, EventFormatter>> = {
+export const REDIS_FORMATTERS: Partial<Record<EventName, EventFormatter>> = {
   'role-changed': formatRoleChange,
   ready: formatReady,
   'replica-link-lost': formatLinkLost,
   'partial-resync': formatPartialResync,
   'full-resync-done': formatFullResync,
   'writes-refused': formatWritesRefused,
-  'writes-accepted': quoting('accepts', 'good', 'writes are accepted again'),
-  'fatal-config': quoting('refuses', 'bad', 'refuses its configuration', 600_000, 'ends'),
-  exited: quoting('exits', 'bad', 'the process has ended by itself', 100, 'ends'),
-  loading: quoting('loading', 'warn', 'loads its data and answers -LOADING'),
-  loaded: quoting('loaded', 'good', 'has loaded its data'),
-  'replica-auth-failed': quoting('no auth', 'bad', 'the master refuses its password', 600_000),
-  'not-in-sync': quoting('no sync', 'bad', 'is not in sync, nor on its way', 600_000),
-  'master-timeout': quoting('timeout', 'warn', 'no data from its master for repl-timeout'),
-  'replica-timeout': quoting('timeout', 'warn', 'no acknowledgement from a replica for repl-timeout'),
-  'full-resync-failed': quoting(
+  'writes-accepted': textWithMessage('accepts', 'good', 'writes are accepted again'),
+  'fatal-config': textWithMessage('refuses', 'bad', 'refuses its configuration', 600_000, 'ends'),
+  exited: textWithMessage('exits', 'bad', 'the process has ended by itself', 100, 'ends'),
+  loading: textWithMessage('loading', 'warn', 'loads its data and answers -LOADING'),
+  loaded: textWithMessage('loaded', 'good', 'has loaded its data'),
+  'replica-auth-failed': textWithMessage('no auth', 'bad', 'the master refuses its password', 600_000),
+  'not-in-sync': textWithMessage('no sync', 'bad', 'is not in sync, nor on its way', 600_000),
+  'master-timeout': textWithMessage('timeout', 'warn', 'no data from its master for repl-timeout'),
+  'replica-timeout': textWithMessage('timeout', 'warn', 'no acknowledgement from a replica for repl-timeout'),
+  'full-resync-failed': textWithMessage(
     'disk',
     'bad',
     'cannot write the data set of its master: asks again',
     600_000,
   ),
-  'disk-error': quoting('disk', 'bad', 'a save failed; writes may get -MISCONF', 600_000),
-  'shutdown-waits': quoting('waits', 'warn', 'holds writes until the replicas have caught up'),
-  'shutdown-refused': quoting('stays', 'warn', 'the shutdown was refused'),
+  'disk-error': textWithMessage('disk', 'bad', 'a save failed; writes may get -MISCONF', 600_000),
+  'shutdown-waits': textWithMessage('waits', 'warn', 'holds writes until the replicas have caught up'),
+  'shutdown-refused': textWithMessage('stays', 'warn', 'the shutdown was refused'),
 };

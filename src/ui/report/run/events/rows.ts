@@ -6,7 +6,7 @@
 export type Tone = 'bad' | 'warn' | 'good' | 'plain';
 
 /** One event or action on one node, before it is merged into a row. */
-export interface Item {
+export interface TimelineItem {
   /** Time in ms after time zero. */
   readonly at: number;
   readonly node: string;
@@ -27,18 +27,18 @@ export interface Item {
   readonly life: 'ends' | 'begins' | 'same';
 }
 
-export interface Cell {
+export interface TimelineCell {
   readonly text: string;
   readonly tone: Tone;
-  readonly life: Item['life'];
+  readonly life: TimelineItem['life'];
 }
 
-export interface Row {
+export interface TimelineRow {
   readonly at: number;
   /** Time of the row's last item, in ms. */
   until: number;
   readonly key: string;
-  readonly cells: Map<string, Cell>;
+  readonly cells: Map<string, TimelineCell>;
   text: string;
   rule: string;
   rank: number;
@@ -47,17 +47,17 @@ export interface Row {
 const DEFAULTS = { tone: 'plain', windowMs: 0, text: '', rule: '', rank: 0, life: 'same' } as const;
 
 /** What a formatter returns: an item without time and node, which are taken from the event. */
-export type Told = Pick<Item, 'cell' | 'key'> & Partial<Omit<Item, 'at' | 'node'>>;
+export type FormattedEvent = Pick<TimelineItem, 'cell' | 'key'> & Partial<Omit<TimelineItem, 'at' | 'node'>>;
 
 /** Creates an item, with defaults for the omitted fields. */
-export function item(fields: Pick<Item, 'at' | 'node'> & Told): Item {
+export function createTimelineItem(fields: Pick<TimelineItem, 'at' | 'node'> & FormattedEvent): TimelineItem {
   return { ...DEFAULTS, ...fields };
 }
 
 /** Merges items into rows. The items must be sorted by time. */
-export function mergeItems(items: readonly Item[]): Row[] {
-  const rows: Row[] = [];
-  const latestRowByKey = new Map<string, Row>();
+export function mergeItems(items: readonly TimelineItem[]): TimelineRow[] {
+  const rows: TimelineRow[] = [];
+  const latestRowByKey = new Map<string, TimelineRow>();
   for (const next of items) {
     const row = latestRowByKey.get(next.key);
     if (row !== undefined && next.at - row.at <= next.windowMs) addToRow(row, next);
@@ -70,7 +70,7 @@ export function mergeItems(items: readonly Item[]): Row[] {
   return rows;
 }
 
-function startRow(first: Item): Row {
+function startRow(first: TimelineItem): TimelineRow {
   return {
     at: first.at,
     until: first.at,
@@ -82,7 +82,7 @@ function startRow(first: Item): Row {
   };
 }
 
-function addToRow(row: Row, next: Item): void {
+function addToRow(row: TimelineRow, next: TimelineItem): void {
   const existing = row.cells.get(next.node);
   if (existing === undefined || next.rank > row.rank) {
     row.cells.set(next.node, { text: next.cell, tone: next.tone, life: next.life });

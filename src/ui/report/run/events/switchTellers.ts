@@ -3,13 +3,13 @@
  * corrects a role.
  */
 
-import { eventsOf, near, type StoryContext, short } from '../../../../analysis/explain/context.ts';
+import { eventsOf, findEventNear, type EventContext, shortLabel } from '../../../../analysis/explain/context.ts';
 import { parseInstance, parseSwitch } from '../../../../domain/document/payload.ts';
 import type { RunEvent } from '../../../../domain/document/runDocument.ts';
-import type { Told } from './rows.ts';
+import type { FormattedEvent } from './rows.ts';
 import type { EventFormatter } from './teller.ts';
 
-export function switched(context: StoryContext, event: RunEvent): Told {
+export function formatSwitchMaster(context: EventContext, event: RunEvent): FormattedEvent {
   const { master, to } = parseSwitch(event.message);
   const attempt = context.document.failovers.find(
     (failover) =>
@@ -18,7 +18,7 @@ export function switched(context: StoryContext, event: RunEvent): Told {
   const hasOtherSwitched = eventsOf(context, '+switch-master').some(
     (other) => other.node !== event.node && other.t < event.t && parseSwitch(other.message).to === to,
   );
-  const name = short(context, to);
+  const name = shortLabel(context, to);
   return {
     cell: 'SWITCH',
     tone: 'good',
@@ -33,7 +33,7 @@ export function switched(context: StoryContext, event: RunEvent): Told {
   };
 }
 
-export function converts(_context: StoryContext, event: RunEvent): Told {
+export function formatConvertToReplica(_context: EventContext, event: RunEvent): FormattedEvent {
   const { host } = parseInstance(event.message);
   return {
     cell: 'demotes',
@@ -46,7 +46,7 @@ export function converts(_context: StoryContext, event: RunEvent): Told {
   };
 }
 
-export function repairs(_context: StoryContext, event: RunEvent): Told {
+export function formatFixReplicaConfig(_context: EventContext, event: RunEvent): FormattedEvent {
   const { host } = parseInstance(event.message);
   return {
     cell: 'repairs',
@@ -59,14 +59,14 @@ export function repairs(_context: StoryContext, event: RunEvent): Told {
   };
 }
 
-export function reboot(context: StoryContext, event: RunEvent): Told {
+export function formatReboot(context: EventContext, event: RunEvent): FormattedEvent {
   const { host } = parseInstance(event.message);
   return {
     cell: 'reboot',
     tone: 'warn',
     key: `reboot:${host}`,
     windowMs: 11_000,
-    text: `${short(context, host)} has a new run id`,
+    text: `${shortLabel(context, host)} has a new run id`,
     rule: 'S-INFO-3',
   };
 }
@@ -75,29 +75,29 @@ export function reboot(context: StoryContext, event: RunEvent): Told {
  * True if this event repeats for the same peer. Sentinels that announce the same address replace each other
  * with every hello message.
  */
-function isRepeatedReplacement(context: StoryContext, { event, node }: RunEvent): boolean {
+function isRepeatedReplacement(context: EventContext, { event, node }: RunEvent): boolean {
   const occurrences = eventsOf(context, event).filter((other) => other.node === node);
   return occurrences.length > new Set(occurrences.map(({ message }) => parseInstance(message).name)).size;
 }
 
-export function displaced(context: StoryContext, event: RunEvent): Told {
+export function formatPeerReplaced(context: EventContext, event: RunEvent): FormattedEvent {
   const base = { cell: 'address', tone: 'warn', rule: 'S-HELLO-7' } as const;
   if (isRepeatedReplacement(context, event)) {
     const text = 'several announce one address: of those, each knows who spoke last';
     return { ...base, key: 'one-address', windowMs: Infinity, text };
   }
   const { host, port } = parseInstance(event.message);
-  const text = `a new Sentinel in the place of another: ${short(context, host)}, port ${port}`;
+  const text = `a new Sentinel in the place of another: ${shortLabel(context, host)}, port ${port}`;
   return { ...base, key: `${event.event}:${event.message}`, windowMs: 1500, text };
 }
 
-export function learned(cell: string, text: string, rule: string): EventFormatter {
+export function discoveryFormatter(cell: string, text: string, rule: string): EventFormatter {
   return (context, event) => {
     const rediscovery =
-      near(context, '+switch-master', event.node, event.t, 5) ??
-      near(context, '+promoted-slave', event.node, event.t, 5);
+      findEventNear(context, '+switch-master', event.node, event.t, 5) ??
+      findEventNear(context, '+promoted-slave', event.node, event.t, 5);
     if (rediscovery !== undefined) return null;
-    const replacement = near(context, '+sentinel-invalid-addr', event.node, event.t, 5);
+    const replacement = findEventNear(context, '+sentinel-invalid-addr', event.node, event.t, 5);
     if (replacement !== undefined && isRepeatedReplacement(context, replacement)) return null;
     return { cell, key: `learn:${cell}`, windowMs: 3000, text, rule };
   };

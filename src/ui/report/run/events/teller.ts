@@ -1,14 +1,14 @@
 /** Turns one event into a timeline item. Returns null to leave the event out. */
 
-import type { StoryContext } from '../../../../analysis/explain/context.ts';
+import type { EventContext } from '../../../../analysis/explain/context.ts';
 import { parseQuorum } from '../../../../domain/document/payload.ts';
 import type { RunEvent } from '../../../../domain/document/runDocument.ts';
-import type { Told } from './rows.ts';
+import type { FormattedEvent } from './rows.ts';
 
-export type EventFormatter = (context: StoryContext, event: RunEvent) => Told | null;
+export type EventFormatter = (context: EventContext, event: RunEvent) => FormattedEvent | null;
 
 /** Such as `quorum 2/2`: the number of Sentinels that agree, and the number required. */
-export function quorumWords(message: string): string {
+export function formatQuorum(message: string): string {
   const quorum = parseQuorum(message);
   return quorum === null ? 'quorum' : `quorum ${quorum.agree}/${quorum.needed}`;
 }
