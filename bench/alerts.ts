@@ -2,13 +2,14 @@
  * Benchmarks the CPU time of `sentinelsim alerts`: 40 rules against every fault of a deployment with two
  * masters, 20 runs per fault. On two cores the elapsed time is half the CPU time. Writes JSON to stdout.
  */
-import { buildFaultRuns } from '../src/analysis/alerts/faultPlays.ts';
+
+import { createAlertWorker } from '../src/analysis/alerts/alertWorker.ts';
+import { buildFaultRuns } from '../src/analysis/alerts/faultRuns.ts';
 import { listAlertFaults } from '../src/analysis/alerts/faults.ts';
-import { loadAlertInputs } from '../src/analysis/alerts/files.ts';
-import { defaultPrometheusSetup } from '../src/analysis/alerts/installation.ts';
-import { createAlertWorker } from '../src/analysis/alerts/playing.ts';
+import { loadAlertInputs } from '../src/analysis/alerts/inputFiles.ts';
+import { defaultPrometheusSetup } from '../src/analysis/alerts/prometheusSetup.ts';
 import { prepare } from '../src/input/load/prepare.ts';
-import { tuneV8ForManyRuns } from '../src/ui/cli/collector.ts';
+import { tuneV8ForManyRuns } from '../src/ui/cli/v8Flags.ts';
 
 tuneV8ForManyRuns();
 

@@ -10,10 +10,12 @@ import { brotliCompressSync, gzipSync } from 'node:zlib';
 import { type Browser, type CDPSession, chromium, type Page } from 'playwright-core';
 import { buildLab } from '../scripts/lab/build.ts';
 import { prepare } from '../src/input/load/prepare.ts';
-import { inputScript } from '../src/ui/lab/exhibitScripts.ts';
-import { createLabInput } from '../src/ui/lab/ownExhibit.ts';
-import { chromiumPath } from '../test/support/chromium.ts';
+import { createLabInput } from '../src/ui/lab/createLabInput.ts';
+import { inputScript } from '../src/ui/lab/inputScripts.ts';
+import { findChromium } from '../test/support/programs.ts';
 import { removeTemporaryFolders, temporaryFolder } from '../test/support/temporaryFolder.ts';
+
+const chromiumPath = findChromium();
 
 const LOADS = Number(process.argv[2] ?? 5);
 const SEEKS = 60;

@@ -8,8 +8,8 @@ import { writeFileSync } from 'node:fs';
 import { createQueue, dequeue, enqueue } from '../src/engine/eventQueue.ts';
 import { prepare } from '../src/input/load/prepare.ts';
 import { simulate } from '../src/simulation/run/simulate.ts';
-import { tuneV8ForManyRuns } from '../src/ui/cli/collector.ts';
-import { measureColdStart } from './cold.ts';
+import { tuneV8ForManyRuns } from '../src/ui/cli/v8Flags.ts';
+import { measureColdStart } from './coldStart.ts';
 
 tuneV8ForManyRuns();
 

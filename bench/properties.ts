@@ -8,7 +8,7 @@ import { catalogue, judgeRun, runOf } from '../properties/index.ts';
 import { median } from '../src/domain/metrics/quantile.ts';
 import { prepare } from '../src/input/load/prepare.ts';
 import { Simulation } from '../src/simulation/run/simulation.ts';
-import { tuneV8ForManyRuns } from '../src/ui/cli/collector.ts';
+import { tuneV8ForManyRuns } from '../src/ui/cli/v8Flags.ts';
 
 tuneV8ForManyRuns();
 

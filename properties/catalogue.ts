@@ -1,27 +1,14 @@
 /** All protocol properties, ordered by protocol phase. */
 import { convergence, convergenceAlways } from './convergence.ts';
+import { sameDataAtTheSameOffset } from './dataConsistency.ts';
 import { forksStartTheSame, nothingBeforeItsCause, sameSeedSameRun } from './determinism.ts';
+import { loneCandidate, switchFollowed } from './electionLiveness.ts';
 import {
   noActionInTilt,
   noFailoverWithoutOdown,
   odownNeedsQuorum,
   onePromotionAConfigEpoch,
-} from './failover.ts';
-import { fullDiskTakesNoWrites } from './fullDisks.ts';
-import { fullSyncForAReason } from './fullSyncs.ts';
-import { loneCandidate, switchFollowed } from './healthy.ts';
-import { inStepWithItsMaster } from './inStep.ts';
-import { lossesAreClassified, noLostWrite } from './losses.ts';
-import { restartRemembers } from './memory.ts';
-import type { Property } from './property.ts';
-import { parallelSyncs } from './reconfiguration.ts';
-import { refusedForAReason } from './refusals.ts';
-import { restartKeepsTheData, restartKeepsTheRole } from './restarts.ts';
-import { sameDataAtTheSameOffset } from './sameData.ts';
-import { bestReplica } from './selection.ts';
-import { shutdownWaits } from './shutdowns.ts';
-import { deadAreDown, odownWithin, sdownWithin } from './silence.ts';
-import { tiltForAReason, tiltLasts } from './tilt.ts';
+} from './failoverSafety.ts';
 import {
   electionWithin,
   oneStepATick,
@@ -29,9 +16,22 @@ import {
   promotionWithin,
   retryDelay,
   switchWithin,
-} from './timing.ts';
+} from './failoverTiming.ts';
+import { deadAreDown, odownWithin, sdownWithin } from './failureDetection.ts';
+import { fullDiskTakesNoWrites } from './fullDisk.ts';
+import { fullSyncForAReason } from './fullResyncs.ts';
+import { shutdownWaits } from './gracefulShutdown.ts';
+import { lossesAreClassified, noLostWrite } from './lostWrites.ts';
+import type { Property } from './property.ts';
+import { parallelSyncs } from './replicaReconfiguration.ts';
+import { bestReplica } from './replicaSelection.ts';
+import { inStepWithItsMaster } from './replicationOffsets.ts';
+import { restartRemembers } from './sentinelPersistence.ts';
+import { restartKeepsTheData, restartKeepsTheRole } from './serverRestarts.ts';
+import { tiltForAReason, tiltLasts } from './tilt.ts';
 import { electionNeedsMajority, epochsGrow, oneLeaderAnEpoch, oneVoteAnEpoch } from './voting.ts';
-import { acknowledgedWithGoodReplicas, fencedInTime, oneWritableMaster } from './writable.ts';
+import { acknowledgedWithGoodReplicas, fencedInTime, oneWritableMaster } from './writeAcceptance.ts';
+import { refusedForAReason } from './writeRefusals.ts';
 
 export const catalogue: readonly Property[] = [
   sdownWithin,

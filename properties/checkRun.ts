@@ -1,14 +1,14 @@
 /** Runs one simulation with property checkers attached and collects their verdicts. */
 
 import type { EventName } from '../models/events.ts';
-import type { RunDocument } from '../src/domain/document/runDocument.ts';
+import type { RunDocument } from '../src/domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../src/domain/scenario/preparedRun.ts';
 import type { SimulationEvent } from '../src/engine/world.ts';
 import { Experiment } from '../src/experiment/runner/experiment.ts';
 import type { RunResult } from '../src/simulation/run/simulate.ts';
 import type { Simulation } from '../src/simulation/run/simulation.ts';
-import { createGuardedChecker } from './insideArena.ts';
-import { InterferenceTracker } from './interference.ts';
+import { createGuardedChecker } from './guardedChecker.ts';
+import { InterferenceTracker } from './interferenceTracker.ts';
 import type { CheckContext, Checker, Property, Verdict } from './property.ts';
 
 const PROBE_INTERVAL_US = 1_000_000;
@@ -42,7 +42,11 @@ export class CheckerSet {
   readonly #checkers: readonly Checker[];
   readonly #listeners = new Map<EventName, Checker[]>();
 
-  constructor(simulation: Simulation, properties: readonly Property[], interceptor: EventInterceptor | null = null) {
+  constructor(
+    simulation: Simulation,
+    properties: readonly Property[],
+    interceptor: EventInterceptor | null = null,
+  ) {
     const { prepared, seed, cluster, zeroUs, bus } = simulation;
     const interference = new InterferenceTracker(cluster.world);
     const lookAt = (atUs: number, callback: () => void) => simulation.at(atUs - zeroUs, callback);
@@ -132,7 +136,11 @@ export function checkRun(prepared: PreparedRun, seed: number, properties: readon
  * Like {@link checkRun}, but returns only the verdicts and run counters, with no run result. Used by
  * searches.
  */
-export function evaluateRun(prepared: PreparedRun, seed: number, properties: readonly Property[]): EvaluatedRun {
+export function evaluateRun(
+  prepared: PreparedRun,
+  seed: number,
+  properties: readonly Property[],
+): EvaluatedRun {
   return evaluateExperiment(new Experiment(prepared, seed), properties);
 }
 

@@ -4,12 +4,12 @@ import { isReplica } from '../models/redis/state.ts';
 import { type SentinelState, sentinelViews } from '../models/sentinel/index.ts';
 import { masterByName } from '../models/sentinel/state.ts';
 import type { Deployment } from '../src/domain/deployment/deployment.ts';
-import { nodeAt } from '../src/simulation/run/addresses.ts';
-import { rootsByServer } from '../src/simulation/run/roles.ts';
-import { haveWritableConfigs, isUnattended } from './arena.ts';
-import { masterNameOf } from './courses.ts';
-import { instancesOf, runningSentinels, runningServers } from './look.ts';
-import { type CheckContext, type Checker, Findings, type Property, NOOP_CHECKER } from './property.ts';
+import { nodeAt } from '../src/simulation/run/addressResolution.ts';
+import { rootsByServer } from '../src/simulation/run/nodeRoles.ts';
+import { instancesOf, runningSentinels, runningServers } from './clusterQueries.ts';
+import { masterNameOf } from './deadlines.ts';
+import { haveWritableConfigs, isUnattended } from './preconditions.ts';
+import { type CheckContext, type Checker, Findings, NOOP_CHECKER, type Property } from './property.ts';
 
 /** Latency, jitter and loss of every network path, as one comparable string. */
 function networkConditionsText({ cluster }: CheckContext): string {

@@ -6,8 +6,8 @@ import { createStream, drawBelow, type RandomStream } from '../models/random.ts'
 import type { Action, Target } from '../src/domain/scenario/scenario.ts';
 import type { SimulationEvent, World } from '../src/engine/world.ts';
 import { Simulation } from '../src/simulation/run/simulation.ts';
-import { type CheckContext, type Checker, Findings, type Property, NOOP_CHECKER } from './property.ts';
-import { clusterFingerprint } from './remains.ts';
+import { clusterFingerprint } from './clusterFingerprint.ts';
+import { type CheckContext, type Checker, Findings, NOOP_CHECKER, type Property } from './property.ts';
 
 /** A second simulation or a fork of the world is expensive, so only one run in this many is checked. */
 const SAMPLE_ONE_IN = 128;

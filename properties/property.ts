@@ -1,11 +1,11 @@
 /** Types for protocol properties and for the checkers that evaluate them on one run. */
 import type { EventName } from '../models/events.ts';
-import type { RunDocument } from '../src/domain/document/runDocument.ts';
+import type { RunDocument } from '../src/domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../src/domain/scenario/preparedRun.ts';
 import type { SimulationEvent } from '../src/engine/world.ts';
 import type { Cluster } from '../src/simulation/run/cluster.ts';
-import type { Precondition } from './arena.ts';
-import type { InterferenceTracker } from './interference.ts';
+import type { InterferenceTracker } from './interferenceTracker.ts';
+import type { Precondition } from './preconditions.ts';
 
 /** A time limit that a run was checked against, and the run's worst observation. Both in milliseconds. */
 export interface TimingObservation {

@@ -1,9 +1,9 @@
 /** Properties of TILT mode: when it begins and how long it lasts (S-TILT-1..3). */
 import type { SentinelState } from '../models/sentinel/index.ts';
-import type { ProcessChange } from './interference.ts';
-import { isIncarnationRunning, incarnationIdOf, sentinelStateOf, eventWallUs } from './look.ts';
+import { eventWallUs, incarnationIdOf, isIncarnationRunning, sentinelStateOf } from './clusterQueries.ts';
+import type { ProcessChange } from './interferenceTracker.ts';
 import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
-import { TICK_TEXT, TICK_US } from './ticks.ts';
+import { TICK_TEXT, TICK_US } from './tickTolerance.ts';
 
 export const tiltLasts: Property = {
   name: 'tilt-lasts',
@@ -70,7 +70,11 @@ function tiltEntryChecker({ cluster, interference, lookAt }: CheckContext): Chec
   const expectTilt = (process: number, nowUs: number) => {
     const incarnationId = incarnationIdOf(cluster, { process });
     lookAt(nowUs + TICK_US + 1, () => {
-      if (!isIncarnationRunning(cluster, process, incarnationId) || !interference.isFreeSince(process, nowUs + 1)) return;
+      if (
+        !isIncarnationRunning(cluster, process, incarnationId) ||
+        !interference.isFreeSince(process, nowUs + 1)
+      )
+        return;
       findings.witness();
       if ((enteredUs.get(process) ?? 0) >= nowUs) return;
       findings.violate(`${cluster.world.state.processes[process]!.name} does not enter TILT`);

@@ -2,8 +2,14 @@
 import type { EventName } from '../models/events.ts';
 import type { SentinelState } from '../models/sentinel/index.ts';
 import type { Instance } from '../models/sentinel/state.ts';
-import { parseInstance, parseVote } from '../src/domain/document/payload.ts';
-import { instancesOf, incarnationIdOf, sentinelStateOf, runningSentinels, emittingSentinelOf } from './look.ts';
+import { parseInstance, parseVote } from '../src/domain/runResult/eventPayloads.ts';
+import {
+  emittingSentinelOf,
+  incarnationIdOf,
+  instancesOf,
+  runningSentinels,
+  sentinelStateOf,
+} from './clusterQueries.ts';
 import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
 
 interface Vote {

@@ -4,8 +4,8 @@
  * appended.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { evaluateCollections } from './alerts/collections.ts';
-import { withCollectionsTable } from './alerts/table.ts';
+import { withCollectionsTable } from './alerts/comparisonTable.ts';
+import { evaluateCollections } from './alerts/evaluateCollections.ts';
 
 const PAGE = 'docs/alerts.md';
 const RUNS = 20;

@@ -4,13 +4,21 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { CONFIGURATIONS, DEFAULT_CONFIGURATIONS } from './clients/configurations.ts';
-import { measureClients, measureAll } from './clients/measure.ts';
-import { MIN_REPLICAS_SETTING, MIN_REPLICAS_FAULTS, type MinReplicasResults, pageText } from './clients/page.ts';
+import { measureAll, measureClients } from './clients/measure.ts';
+import {
+  MIN_REPLICAS_FAULTS,
+  MIN_REPLICAS_SETTING,
+  type MinReplicasResults,
+  pageText,
+} from './clients/page.ts';
 
 const PAGE = new URL('../docs/clients.md', import.meta.url);
 
 const minReplicasResults = Object.fromEntries(
-  MIN_REPLICAS_FAULTS.map((fault) => [fault, measureClients(fault, DEFAULT_CONFIGURATIONS, [MIN_REPLICAS_SETTING])]),
+  MIN_REPLICAS_FAULTS.map((fault) => [
+    fault,
+    measureClients(fault, DEFAULT_CONFIGURATIONS, [MIN_REPLICAS_SETTING]),
+  ]),
 ) as MinReplicasResults;
 const text = pageText(measureAll(CONFIGURATIONS), minReplicasResults);
 

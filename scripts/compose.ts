@@ -6,7 +6,7 @@
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import type { ComposeService } from '../src/input/compose/project.ts';
+import type { ComposeService } from '../src/input/compose/composeProject.ts';
 import { readProject } from '../src/input/compose/readProject.ts';
 import { type Problems, SUBSTITUTE_FILE_RULE } from '../src/util/parsing/problems.ts';
 

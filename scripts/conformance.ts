@@ -5,9 +5,9 @@
  * on less than 97 % of its measures, or all together on less than 98 %.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { MIN_AGREEING_SHARE, agreeingShare } from '../src/analysis/compare/comparison.ts';
-import { comparisonText, shareText } from '../src/ui/report/compare/table.ts';
-import { compareScenario, SCENARIOS } from '../test/conformance/suite.ts';
+import { agreeingShare, MIN_AGREEING_SHARE } from '../src/analysis/compare/compareRuns.ts';
+import { comparisonText, shareText } from '../src/ui/report/compare/comparisonText.ts';
+import { compareScenario, SCENARIOS } from '../test/conformance/compareScenario.ts';
 import { summaryTable } from './conformance/summaryTable.ts';
 
 const MIN_OVERALL_SHARE = 0.98;

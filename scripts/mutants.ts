@@ -1,15 +1,21 @@
 /**
  * `npm run mutants`: mutation testing of the models against the properties and tests. The options are defined
- * in scripts/mutants/arguments.ts.
+ * in scripts/mutants/commandLine.ts.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { caughtByProperties } from './mutants/againstProperties.ts';
 import { caughtByTests } from './mutants/againstTests.ts';
-import { readMutatedFile, MutantError } from './mutants/apply.ts';
-import { selectMutants, type Options, parseOptions } from './mutants/arguments.ts';
+import { MutantError, readMutatedFile } from './mutants/applyMutant.ts';
+import { type Options, parseOptions, selectMutants } from './mutants/commandLine.ts';
 import type { Mutant } from './mutants/mutant.ts';
-import { isCaught, MIN_CAUGHT_FRACTION, type MutantOutcome, caughtFraction, formatSummary } from './mutants/outcome.ts';
-import { propertiesIn, readVerdicts, withOutcomes } from './mutants/table.ts';
+import {
+  caughtFraction,
+  formatSummary,
+  isCaught,
+  MIN_CAUGHT_FRACTION,
+  type MutantOutcome,
+} from './mutants/outcome.ts';
+import { propertiesIn, readVerdicts, withOutcomes } from './mutants/resultsTable.ts';
 
 const PAGE = new URL('../docs/mutants.md', import.meta.url);
 const readPage = () => readFileSync(PAGE, 'utf8');
@@ -42,7 +48,9 @@ function mutantsToRun(options: Options): Mutant[] {
 async function run(options: Options): Promise<boolean> {
   const mutants = mutantsToRun(options);
   if (mutants.length === 0) {
-    throw new MutantError(`--only ${options.only}: no mutant has this in its id or path; --list shows them all`);
+    throw new MutantError(
+      `--only ${options.only}: no mutant has this in its id or path; --list shows them all`,
+    );
   }
   for (const mutant of mutants) readMutatedFile(mutant);
   if (options.list) {

@@ -8,13 +8,13 @@ import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { median } from '../src/domain/metrics/quantile.ts';
 import type { Scenario } from '../src/domain/scenario/scenario.ts';
-import { parseScenario } from '../src/input/load/load.ts';
+import { parseScenario } from '../src/input/load/loadScenario.ts';
 import {
   type ComparedOutage,
   compareOutages,
   mediansAgree,
   type Outage,
-} from '../test/conformance/outages.ts';
+} from '../test/conformance/compareOutages.ts';
 import {
   LIBRARY_SCENARIOS,
   type RecordedRun,

@@ -4,20 +4,25 @@
  * saves the counterexample as a scenario in `--out` and exits with 1.
  */
 import { Command, CommanderError } from 'commander';
-import { saveCounterexamples } from '../src/analysis/test/counterexamples.ts';
-import type { SearchPlan } from '../src/analysis/test/plan.ts';
-import { search } from '../src/analysis/test/search.ts';
-import { MAX_RUNS, parseFirstSeed, parseRunCount, integerParser } from '../src/ui/cli/arguments/numbers.ts';
+import { saveCounterexamples } from '../src/analysis/search/saveCounterexamples.ts';
+import { search } from '../src/analysis/search/search.ts';
+import type { SearchPlan } from '../src/analysis/search/searchPlan.ts';
+import {
+  integerParser,
+  MAX_RUNS,
+  parseFirstSeed,
+  parseRunCount,
+} from '../src/ui/cli/arguments/integerOptions.ts';
 import { parseTimeLimitMs } from '../src/ui/cli/arguments/testArguments.ts';
-import { tuneV8ForManyRuns } from '../src/ui/cli/collector.ts';
-import { evaluateProperties } from '../src/ui/cli/judgeLaws.ts';
-import { assertWritableFolder } from '../src/ui/cli/outFiles.ts';
-import { printToStderr, printText, startProgress, wantsColour } from '../src/ui/cli/printing.ts';
+import { evaluateProperties } from '../src/ui/cli/evaluateProperties.ts';
+import { assertWritableFolder } from '../src/ui/cli/outputFiles.ts';
+import { printText, printToStderr, startProgress, wantsColour } from '../src/ui/cli/printing.ts';
 import { propertiesThatHold, propertyNamed } from '../src/ui/cli/testPlan.ts';
 import { UsageError } from '../src/ui/cli/usageError.ts';
-import { searchReportText } from '../src/ui/report/test/testReport.ts';
-import { pluralize, formatMs } from '../src/util/text/numbers.ts';
-import { createPaint } from '../src/util/text/paint.ts';
+import { tuneV8ForManyRuns } from '../src/ui/cli/v8Flags.ts';
+import { searchReportText } from '../src/ui/report/search/testReport.ts';
+import { formatMs, pluralize } from '../src/util/text/format.ts';
+import { createPaint } from '../src/util/text/terminalColours.ts';
 
 interface Options {
   readonly time?: number;
@@ -34,7 +39,11 @@ const DEFAULT_TIME_MS = 60_000;
 const program = new Command('npm run properties --')
   .exitOverride()
   .description('looks for arbitrary clusters, with arbitrary faults, that break a law of Sentinel')
-  .option('--time <duration>', 'begin no new run after this (default: 60s, unless --runs is given)', parseTimeLimitMs)
+  .option(
+    '--time <duration>',
+    'begin no new run after this (default: 60s, unless --runs is given)',
+    parseTimeLimitMs,
+  )
   .option('--runs <n>', 'number of runs', parseRunCount)
   .option('--seed <n>', 'the search is a function of it and of the number of runs', parseFirstSeed, 1)
   .option('--workers <n>', 'processes (default: one a core)', integerParser(1, 256))

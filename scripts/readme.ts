@@ -1,6 +1,6 @@
 /** Updates the command output shown in the README: `tsx scripts/readme.ts`, after `npm run build`. */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { runConsoleBlocks } from './readme/console.ts';
+import { runConsoleBlocks } from './readme/consoleBlocks.ts';
 
 const readme = readFileSync('README.md', 'utf8');
 const updated = runConsoleBlocks(readme).reduce(

@@ -9,8 +9,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { runInThisContext } from 'node:vm';
 import type { ApplicationSpec } from '../models/client/libraries/application.ts';
 import { type WriteRecord, writeKey } from '../models/client/state.ts';
-import { createReceived, type TaskCommand, receivedKindOf } from '../models/client/tasks.ts';
-import type { ClientStart } from './record/clients.ts';
+import { createReceived, receivedKindOf, type TaskCommand } from '../models/client/tasks.ts';
+import type { ClientStart } from './record/clientProcesses.ts';
 import { nowUs, waitUntil } from './record/clock.ts';
 
 /** Runs the application's command once with this key. Returns the received value, if any. */

@@ -6,7 +6,7 @@
 import { createInterface } from 'node:readline';
 import { clientBehaviour } from '../models/client/client.ts';
 import type { ClientSpec, ClientState } from '../models/client/state.ts';
-import type { ClientStart } from './record/clients.ts';
+import type { ClientStart } from './record/clientProcesses.ts';
 import { waitUntil } from './record/clock.ts';
 import { SocketHost } from './record/socketHost.ts';
 

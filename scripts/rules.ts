@@ -4,7 +4,7 @@
  */
 import { fileURLToPath } from 'node:url';
 import { ruleCoverage } from './rules/coverage.ts';
-import { renderCoverage } from './rules/table.ts';
+import { renderCoverage } from './rules/coverageTable.ts';
 
 const coverage = ruleCoverage(fileURLToPath(new URL('..', import.meta.url)));
 process.stdout.write(`${renderCoverage(coverage)}\n`);

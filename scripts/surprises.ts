@@ -3,8 +3,8 @@
  * scripts/surprises.ts [seeds] [name]`.
  */
 import { readdirSync } from 'node:fs';
-import { downtimeMs } from '../src/domain/metrics/outage.ts';
 import { median } from '../src/domain/metrics/quantile.ts';
+import { downtimeMs } from '../src/domain/metrics/writeOutage.ts';
 import { prepare } from '../src/input/load/prepare.ts';
 import { simulate } from '../src/simulation/run/simulate.ts';
 

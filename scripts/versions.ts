@@ -1,7 +1,7 @@
 /**
  * Queries real servers for their directives and commands, and lists those that the config parser rejects for
  * that version: `tsx scripts/versions.ts <redis-server or valkey-server>...`. Exits with 1 if there are any;
- * add them to src/domain/deployment/versionWords.ts.
+ * add them to src/domain/deployment/versionSupport.ts.
  */
 import { execFileSync, spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
@@ -14,7 +14,7 @@ import { applyRedisLines } from '../src/domain/deployment/redisConf.ts';
 import type { ServerVersion } from '../src/domain/deployment/serverVersion.ts';
 import { isVersionAtLeast } from '../src/domain/deployment/versions.ts';
 import { hasErrors, type Problems } from '../src/util/parsing/problems.ts';
-import { toServerVersion, versionOf } from './record/programs.ts';
+import { toServerVersion, versionOf } from './record/redisBinaries.ts';
 
 /**
  * Builds config lines to test: each directive with its default value, and an ACL user line that denies each

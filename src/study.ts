@@ -1,7 +1,14 @@
 /** Studies as a library: `sentinelsim/study`. */
 
 export type * from './analysis/study/answer.ts';
-export { createLocalExecutor } from './analysis/study/cores.ts';
+export type {
+  /** @deprecated Use `YearFigureDescription`. */
+  YearFigureDescription as YearFigureWords,
+} from './analysis/study/answer.ts';
+export type {
+  /** @deprecated Use `ExploreOptions`. */
+  ExploreOptions as Exploring,
+} from './analysis/study/explore.ts';
 export { type ExploreOptions, explore } from './analysis/study/explore.ts';
 export type {
   Job,
@@ -10,44 +17,33 @@ export type {
   JobExecutor as Player,
   JobResult,
 } from './analysis/study/jobs.ts';
-export type { Study, StudyRequirement as RequiredOfStudy, Variant } from './analysis/study/study.ts';
-export { type StudyOptions, studyOf } from './analysis/study/studyOf.ts';
+export {
+  createLocalExecutor,
+  /** @deprecated Use `createLocalExecutor`. */
+  createLocalExecutor as onCores,
+} from './analysis/study/localExecutor.ts';
 export {
   runJob,
   /** @deprecated Use `runJob`. */
   runJob as playJob,
-} from './analysis/study/work.ts';
-export type { DurationDistribution } from './experiment/faults/lengths.ts';
+} from './analysis/study/runJob.ts';
+export type { Study, StudyRequirement as RequiredOfStudy, Variant } from './analysis/study/study.ts';
+export { type StudyOptions, studyOf } from './analysis/study/studyOf.ts';
 export type {
-  YearlyFault,
+  DurationDistribution,
+  /** @deprecated Use `DurationDistribution`. */
+  DurationDistribution as Length,
+} from './experiment/faults/durationDistributions.ts';
+export type {
   RateScope,
+  /** @deprecated Use `RateScope`. */
+  RateScope as Per,
   StudyFaultKind,
   /** @deprecated Use `StudyFaultKind`. */
   StudyFaultKind as MishapName,
-} from './experiment/faults/yearlyRates.ts';
-export { PRESETS } from './experiment/faults/yearlyRates.ts';
-export type { Outcome, YearFigure } from './experiment/runner/outcome.ts';
-export {
-  /** @deprecated Use `createLocalExecutor`. */
-  createLocalExecutor as onCores,
-} from './analysis/study/cores.ts';
-export type {
-  /** @deprecated Use `ExploreOptions`. */
-  ExploreOptions as Exploring,
-} from './analysis/study/explore.ts';
-export type {
-  /** @deprecated Use `DurationDistribution`. */
-  DurationDistribution as Length,
-} from './experiment/faults/lengths.ts';
-export type {
+  YearlyFault,
   /** @deprecated Use `YearlyFault`. */
   YearlyFault as Fault,
 } from './experiment/faults/yearlyRates.ts';
-export type {
-  /** @deprecated Use `RateScope`. */
-  RateScope as Per,
-} from './experiment/faults/yearlyRates.ts';
-export type {
-  /** @deprecated Use `YearFigureDescription`. */
-  YearFigureDescription as YearFigureWords,
-} from './analysis/study/answer.ts';
+export { PRESETS } from './experiment/faults/yearlyRates.ts';
+export type { Outcome, YearFigure } from './experiment/runner/outcome.ts';

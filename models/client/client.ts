@@ -11,10 +11,10 @@ import { authenticate } from './authenticate.ts';
 import { TIMEOUT_LATENESS_US } from './calibration.ts';
 import {
   checkRole,
+  type DiscoveryProgress,
   discoverNext,
   forgetSentinelConnection,
   onDiscoveryReply,
-  type DiscoveryProgress,
   startDiscovery,
 } from './discovery.ts';
 import {
@@ -25,11 +25,11 @@ import {
   onReaderReply,
   readerDueUs,
   wakeReader,
-} from './reading.ts';
-import { CONNECT_FAILURES, countRefusal, errorKind, type ClientErrorKind } from './refusals.ts';
+} from './reader.ts';
+import { type ClientErrorKind, CONNECT_FAILURES, countRefusal, errorKind } from './refusals.ts';
 import { type ClientSpec, type ClientState, createClientState, writeKey } from './state.ts';
-import { isSubscription, onSubscriptionLost, onSwitchMaster, subscribe } from './subscription.ts';
-import { recordReceived, requestOf, receivedKindOf } from './tasks.ts';
+import { isSubscription, onSubscriptionLost, onSwitchMaster, subscribe } from './switchSubscription.ts';
+import { receivedKindOf, recordReceived, requestOf } from './tasks.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 
@@ -139,7 +139,12 @@ function scheduleWake(state: ClientState, host: Host): void {
   host.wakeAt(dueUs);
 }
 
-function onConnectionLost(state: ClientState, host: Host, connection: ConnectionId, kind: ClientErrorKind): void {
+function onConnectionLost(
+  state: ClientState,
+  host: Host,
+  connection: ConnectionId,
+  kind: ClientErrorKind,
+): void {
   const { reader } = state;
   if (reader !== null && isReaderConnection(reader, connection)) {
     onReaderLost(state, host, reader, kind);

@@ -13,8 +13,6 @@ import type { ClientState, Discovery } from './state.ts';
 /** Timeout for one Sentinel's reply. The ROLE check of the reported node gets the same time again. */
 export const DISCOVERY_TIMEOUT_US = 500_000;
 
-export { TIMEOUT_LATENESS_US };
-
 const ROLE: Request = { kind: 'ROLE' };
 
 /** The status of a discovery after one step. */

@@ -12,9 +12,9 @@ import {
   type CliRequest,
   callCli,
   cliDueUs,
-  wakeCli,
   onCliConnected,
   onCliReply,
+  wakeCli,
 } from './redisCli.ts';
 
 /** Replies that take longer than this are discarded. */

@@ -9,7 +9,7 @@ import { drawBelow } from '../random.ts';
 import { wordBehind } from '../replyMap.ts';
 import { authenticate } from './authenticate.ts';
 import { TIMEOUT_LATENESS_US } from './calibration.ts';
-import { DISCOVERY_TIMEOUT_US, bulkStringsOf } from './discovery.ts';
+import { bulkStringsOf, DISCOVERY_TIMEOUT_US } from './discovery.ts';
 import type { Candidate, ReplicaSearch, Searcher } from './state.ts';
 
 export function startSearch(searcher: Searcher, host: Host): void {

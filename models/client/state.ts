@@ -7,7 +7,7 @@ import type { ConnectionId, Host } from '../process.ts';
 import { drawFrom, type RandomStream } from '../random.ts';
 import { TIMER_LATENESS_US } from './calibration.ts';
 import type { Refusals } from './refusals.ts';
-import { type Received, createReceived, type Task, receivedKindOf } from './tasks.ts';
+import { createReceived, type Received, receivedKindOf, type Task } from './tasks.ts';
 
 /** A Sentinel's address and credentials, as configured in a client. */
 export interface SentinelAddress {

@@ -1,5 +1,5 @@
 /** CLIENT LIST of a server. */
-import { type ClientListEntry, commandOf, formatClientListLine as lineOf } from '../clientLine.ts';
+import { type ClientListEntry, commandOf, formatClientListLine as lineOf } from '../clientListLine.ts';
 import { entriesOf } from '../connectionTable.ts';
 import type { Host } from '../process.ts';
 import { unixSeconds } from './clock.ts';

@@ -1,5 +1,5 @@
 /** SLOWLOG: commands that kept the server busy. */
-import { addressOf } from '../clientLine.ts';
+import { addressOf } from '../clientListLine.ts';
 import type { Request } from '../commands.ts';
 import type { Host } from '../process.ts';
 import { requestWords } from '../requestWords.ts';

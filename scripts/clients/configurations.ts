@@ -3,7 +3,7 @@
  * options.
  */
 import { findLibrary, LIBRARIES } from '../../models/client/libraries/index.ts';
-import { OPTION_FIXES } from '../../src/domain/clients/mends.ts';
+import { OPTION_FIXES } from '../../src/domain/clients/optionFixes.ts';
 
 export type Options = Readonly<Record<string, unknown>>;
 
@@ -27,4 +27,6 @@ export const CONFIGURATIONS: readonly Configuration[] = Object.keys(LIBRARIES).f
 });
 
 /** Each library with its default options. */
-export const DEFAULT_CONFIGURATIONS = CONFIGURATIONS.filter(({ options }) => Object.keys(options).length === 0);
+export const DEFAULT_CONFIGURATIONS = CONFIGURATIONS.filter(
+  ({ options }) => Object.keys(options).length === 0,
+);

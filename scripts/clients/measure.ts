@@ -1,9 +1,10 @@
 /**
  * Measures the downtime and lost writes of each client configuration under each fault, as medians over seeds.
  */
-import { runMetricsOf } from '../../src/domain/metrics/figures.ts';
-import { downtimeMs } from '../../src/domain/metrics/outage.ts';
+
 import { median } from '../../src/domain/metrics/quantile.ts';
+import { runMetricsOf } from '../../src/domain/metrics/runMetrics.ts';
+import { downtimeMs } from '../../src/domain/metrics/writeOutage.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import type { Configuration } from './configurations.ts';
 import { FAULT_NAMES, type FaultName, scenarioOf } from './faults.ts';
@@ -53,5 +54,7 @@ export function measureClients(
 export type FaultResults = Readonly<Record<FaultName, FaultResult>>;
 
 export function measureAll(configurations: readonly Configuration[]): FaultResults {
-  return Object.fromEntries(FAULT_NAMES.map((name) => [name, measureClients(name, configurations)])) as FaultResults;
+  return Object.fromEntries(
+    FAULT_NAMES.map((name) => [name, measureClients(name, configurations)]),
+  ) as FaultResults;
 }

@@ -1,14 +1,14 @@
 /**
  * Renders docs/clients.md. Every figure in it comes from simulations, recordings or the scenario definitions.
  */
-import { formatLibraryOptions } from '../../src/domain/clients/writing.ts';
-import { formatTimeRange, formatList, formatRoughTime, formatExactMs } from '../../src/util/text/numbers.ts';
-import { type Recommendation, recommendOptions } from './choice.ts';
+import { formatLibraryOptions } from '../../src/domain/clients/formatOptions.ts';
+import { formatExactMs, formatList, formatRoughTime, formatTimeRange } from '../../src/util/text/format.ts';
+import { optionPathsOf, snippetOf } from './codeSnippets.ts';
 import type { Configuration } from './configurations.ts';
 import { CLUSTER, FAULT_NAMES, FAULTS, type Fault, type FaultName } from './faults.ts';
-import { type FaultResult, type Outcome, SEEDS, type FaultResults } from './measure.ts';
-import { recordedOutcome } from './recorded.ts';
-import { optionPathsOf, snippetOf } from './writing.ts';
+import { type FaultResult, type FaultResults, type Outcome, SEEDS } from './measure.ts';
+import { type Recommendation, recommendOptions } from './recommendations.ts';
+import { recordedOutcome } from './recordedOutcomes.ts';
 
 /** The server setting whose effect the page shows in a separate table. */
 export const MIN_REPLICAS_SETTING = 'min-replicas-to-write 1';
@@ -110,7 +110,9 @@ function rowsOf(results: FaultResults, { defaults, recommended }: Recommendation
   return [
     [linkOf(defaults), ...simulated(defaults)],
     ...recorded(defaults),
-    ...(recommended === null ? [] : [['with the options below', ...simulated(recommended)], ...recorded(recommended)]),
+    ...(recommended === null
+      ? []
+      : [['with the options below', ...simulated(recommended)], ...recorded(recommended)]),
   ];
 }
 
@@ -144,7 +146,10 @@ function minReplicasTable(
   minReplicasResults: MinReplicasResults,
   recommendations: readonly Recommendation[],
 ): string {
-  const head = MIN_REPLICAS_FAULTS.flatMap((fault) => [FAULTS[fault].title as string, `with ${code(MIN_REPLICAS_SETTING)}`]);
+  const head = MIN_REPLICAS_FAULTS.flatMap((fault) => [
+    FAULTS[fault].title as string,
+    `with ${code(MIN_REPLICAS_SETTING)}`,
+  ]);
   const rows = recommendations.map(({ defaults }) => [
     nameOf(defaults),
     ...MIN_REPLICAS_FAULTS.flatMap((fault) =>
@@ -161,7 +166,9 @@ export function pageText(results: FaultResults, minReplicasResults: MinReplicasR
   const faults = FAULT_NAMES.map((name) => {
     const { title, description, writeMs }: Fault = FAULTS[name];
     const pace =
-      writeMs === undefined ? '' : ` This run is long, and applications write every ${formatExactMs(writeMs)}.`;
+      writeMs === undefined
+        ? ''
+        : ` This run is long, and applications write every ${formatExactMs(writeMs)}.`;
     return `- **${title}**: ${description}${pace}`;
   });
   const { downAfterSec, failoverTimeoutSec, writeMs } = CLUSTER;

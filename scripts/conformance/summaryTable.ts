@@ -1,9 +1,9 @@
 /** Renders the table at the top of docs/fidelity.md. */
 
-import type { ComparedMeasure } from '../../src/analysis/compare/comparison.ts';
+import type { ComparedMeasure } from '../../src/analysis/compare/compareRuns.ts';
 import { median } from '../../src/domain/metrics/quantile.ts';
-import { shareText } from '../../src/ui/report/compare/table.ts';
-import type { ScenarioComparison } from '../../test/conformance/suite.ts';
+import { shareText } from '../../src/ui/report/compare/comparisonText.ts';
+import type { ScenarioComparison } from '../../test/conformance/compareScenario.ts';
 
 const HEAD = `| scenario | recordings | first switch, recorded | simulated | client gap, recorded | simulated | lost writes, recorded | simulated | measures | agree |
 |---|---|---|---|---|---|---|---|---|---|

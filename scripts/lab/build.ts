@@ -6,10 +6,10 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { type BuildOptions, build, type Plugin, transform } from 'esbuild';
 import { prepare } from '../../src/input/load/prepare.ts';
-import type { InputListEntry } from '../../src/ui/lab/exhibit.ts';
-import { inputScript, inputListScript } from '../../src/ui/lab/exhibitScripts.ts';
+import { createLabInput } from '../../src/ui/lab/createLabInput.ts';
+import { inputListScript, inputScript } from '../../src/ui/lab/inputScripts.ts';
+import type { InputListEntry } from '../../src/ui/lab/labInput.ts';
 import { loadLesson } from '../../src/ui/lab/lesson.ts';
-import { createLabInput } from '../../src/ui/lab/ownExhibit.ts';
 import { parseRuleCatalogue } from '../rules/catalogue.ts';
 
 const PAGE_FOLDER = 'src/ui/lab/page';
@@ -27,7 +27,7 @@ const SHIMS_FOLDER = 'src/ui/lab/shims';
 
 /** Replaces the Node modules that the file loaders import with browser shims. */
 const nodeShims: Plugin = {
-  name: 'stand-ins',
+  name: 'node-shims',
   setup({ onResolve }) {
     const shim = (name: string) => ({ path: resolve(`${SHIMS_FOLDER}/${name}.ts`) });
     onResolve({ filter: /^node:/ }, ({ path }) => shim(path.slice('node:'.length)));
@@ -41,22 +41,22 @@ const nodeShims: Plugin = {
  */
 const LAZY_MODULES: Readonly<Record<string, string>> = {
   'models/client/libraries/index.ts': 'libraries',
-  'models/redis/configCommands.ts': 'typed',
-  'models/redis/copyOnWrite.ts': 'typed',
-  'models/redis/infoInFull.ts': 'typed',
-  'models/redis/words/data.ts': 'typed',
-  'models/redis/words/server.ts': 'typed',
-  'models/sentinel/commands/clientKill.ts': 'typed',
-  'models/sentinel/commands/config.ts': 'typed',
-  'models/sentinel/commands/debug.ts': 'typed',
-  'models/sentinel/commands/infoText.ts': 'typed',
-  'models/sentinel/commands/set.ts': 'typed',
-  'models/sentinel/commands/words.ts': 'typed',
-  'src/domain/redis-cli/cliOrder.ts': 'typed',
+  'models/redis/configCommands.ts': 'operatorCommands',
+  'models/redis/copyOnWrite.ts': 'operatorCommands',
+  'models/redis/infoInFull.ts': 'operatorCommands',
+  'models/redis/words/data.ts': 'operatorCommands',
+  'models/redis/words/server.ts': 'operatorCommands',
+  'models/sentinel/commands/clientKill.ts': 'operatorCommands',
+  'models/sentinel/commands/config.ts': 'operatorCommands',
+  'models/sentinel/commands/debug.ts': 'operatorCommands',
+  'models/sentinel/commands/infoText.ts': 'operatorCommands',
+  'models/sentinel/commands/set.ts': 'operatorCommands',
+  'models/sentinel/commands/words.ts': 'operatorCommands',
+  'src/domain/redis-cli/cliInvocation.ts': 'operatorCommands',
 };
 
 const lazyModuleShims: Plugin = {
-  name: 'without-rare',
+  name: 'lazy-module-shims',
   setup({ onResolve }) {
     onResolve({ filter: /\.ts$/ }, ({ path, resolveDir }) => {
       const shim = LAZY_MODULES[relative('.', resolve(resolveDir, path))];
@@ -128,10 +128,13 @@ export async function buildLab(folder: string): Promise<void> {
     `${folder}/libraries.js`,
     await lazyModuleScript('models/client/libraries/index.ts', 'sentinelsimLibraries'),
   );
-  writeFileSync(`${folder}/typed.js`, await lazyModuleScript('src/ui/lab/typed.ts', 'sentinelsimTyped'));
+  writeFileSync(
+    `${folder}/typed.js`,
+    await lazyModuleScript('src/ui/lab/operatorCommandsBundle.ts', 'sentinelsimTyped'),
+  );
   writeFileSync(`${folder}/rules.js`, rulesScript());
   const files = await bundle({
-    entryPoints: ['src/ui/lab/files.ts'],
+    entryPoints: ['src/ui/lab/filesBundle.ts'],
     globalName: 'sentinelsimFiles',
     plugins: [nodeShims],
   });

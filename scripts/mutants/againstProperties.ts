@@ -4,11 +4,11 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { build, type Plugin } from 'esbuild';
-import { applyMutant, ROOT } from './apply.ts';
+import { applyMutant, ROOT } from './applyMutant.ts';
 import type { Mutant } from './mutant.ts';
 import { NEVER_ENDS } from './outcome.ts';
 
-const RUNNER = fileURLToPath(new URL('./judge.ts', import.meta.url));
+const RUNNER = fileURLToPath(new URL('./propertyRunner.ts', import.meta.url));
 /** Output folder for bundles. Inside node_modules, so that their package imports resolve. */
 const BUNDLE_FOLDER = `${ROOT}node_modules/.cache/mutants`;
 /** Maximum wait for the next run to finish. A run normally takes well under a second. */
@@ -20,7 +20,9 @@ function mutationPlugin(mutant: Mutant): Plugin {
     name: 'fault',
     setup({ onLoad }) {
       onLoad({ filter: /\.ts$/ }, ({ path }) =>
-        path === mutatedPath ? { contents: applyMutant(mutant, readFileSync(path, 'utf8')), loader: 'ts' } : null,
+        path === mutatedPath
+          ? { contents: applyMutant(mutant, readFileSync(path, 'utf8')), loader: 'ts' }
+          : null,
       );
     },
   };

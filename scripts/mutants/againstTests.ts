@@ -7,7 +7,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { ruleCoverage } from '../rules/coverage.ts';
-import { ROOT } from './apply.ts';
+import { ROOT } from './applyMutant.ts';
 import type { Mutant } from './mutant.ts';
 import { NEVER_ENDS } from './outcome.ts';
 
@@ -25,10 +25,12 @@ const testsByRule = new Map(ruleCoverage(ROOT).rows.map(({ id, tests }) => [id, 
 const INTEGRATION_TESTS = [
   'test/conformance/redis-suite',
   'test/engine',
-  ...['expectations', 'fork', 'lateness', 'losses', 'timeline'].map((name) => `test/simulation/run/${name}`),
+  ...['evaluateExpectations', 'worldFork', 'actionDelays', 'lostWrites', 'timelineActions'].map(
+    (name) => `test/simulation/run/${name}`,
+  ),
   'test/examples/scenarios',
   'test/examples/surprises',
-  'test/properties/ticks.test.ts',
+  'test/properties/tickFolding.slow.test.ts',
 ];
 const SLOW_TESTS = ['test/ui/report', 'test/analysis/explain', 'test/conformance'];
 

@@ -1,7 +1,7 @@
 /** The tests, with the fault that the variable MUTANT names in its model. */
 import { defineConfig, type Plugin } from 'vitest/config';
-import { readMutatedFile, ROOT } from './apply.ts';
-import { MUTANTS } from './list.ts';
+import { MUTANTS } from './allMutants.ts';
+import { ROOT, readMutatedFile } from './applyMutant.ts';
 
 const mutant = MUTANTS.find(({ id }) => id === process.env.MUTANT);
 if (mutant === undefined) throw new Error(`no mutant is called ${process.env.MUTANT}`);

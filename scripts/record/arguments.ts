@@ -1,5 +1,5 @@
 /** Parses the command line of `npm run record`. */
-import { integerParser } from '../../src/ui/cli/arguments/numbers.ts';
+import { integerParser } from '../../src/ui/cli/arguments/integerOptions.ts';
 import { createQuietProgram } from '../../src/ui/cli/arguments/quietProgram.ts';
 
 export interface RecordRequest {

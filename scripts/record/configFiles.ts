@@ -5,7 +5,7 @@ import { defaultRedisConfig, type RedisConfig } from '../../models/redis/config.
 import { canonicalDirective, getDirectives } from '../../models/redis/directives.ts';
 import type { MonitoredMaster, SentinelConfig } from '../../models/sentinel/config.ts';
 import type { ServerVersion } from '../../src/domain/deployment/serverVersion.ts';
-import { supportsName } from '../../src/domain/deployment/versionWords.ts';
+import { supportsName } from '../../src/domain/deployment/versionSupport.ts';
 
 /** Returns the real address for a hostname. An unknown hostname is returned unchanged. */
 export type ResolveHost = (host: string) => string;
@@ -66,7 +66,11 @@ function changedLines(config: RedisConfig): string[] {
   ];
 }
 
-export function redisConfLines(config: RedisConfig, location: ProcessLocation, resolve: ResolveHost): string[] {
+export function redisConfLines(
+  config: RedisConfig,
+  location: ProcessLocation,
+  resolve: ResolveHost,
+): string[] {
   const { replicaof } = config;
   return [
     ...locationLines(config.port, location),
@@ -100,7 +104,11 @@ function masterLines(master: MonitoredMaster, resolve: ResolveHost): string[] {
   ];
 }
 
-export function sentinelConfLines(config: SentinelConfig, location: ProcessLocation, resolve: ResolveHost): string[] {
+export function sentinelConfLines(
+  config: SentinelConfig,
+  location: ProcessLocation,
+  resolve: ResolveHost,
+): string[] {
   const yesNo = (on: boolean) => (on ? 'yes' : 'no');
   return [
     ...locationLines(config.port, location),

@@ -1,11 +1,11 @@
 /** Collects each node's own view of the cluster at the end of a recording, over its Unix socket. */
 import type { Reply } from '../../models/commands.ts';
 import type { RedisNode, SentinelNode } from '../../src/domain/deployment/deployment.ts';
-import { replyJson } from '../../src/domain/document/replyJson.ts';
-import type { FinalView } from '../../src/domain/document/runDocument.ts';
-import { sendRequests, infoFields } from './control.ts';
-import type { RecordingPlan } from './plan.ts';
-import type { ServerProcesses } from './servers.ts';
+import { replyJson } from '../../src/domain/runResult/replyJson.ts';
+import type { FinalView } from '../../src/domain/runResult/runDocument.ts';
+import { infoFields, sendRequests } from './controlSocket.ts';
+import type { RecordingPlan } from './recordingPlan.ts';
+import type { ServerProcesses } from './serverProcesses.ts';
 
 type NamesByAddress = ReadonlyMap<string, string>;
 

@@ -4,16 +4,16 @@
  */
 import { spawnSync } from 'node:child_process';
 import { closeSync, openSync, writeSync } from 'node:fs';
-import type { RunDocument } from '../../src/domain/document/runDocument.ts';
+import type { RunDocument } from '../../src/domain/runResult/runDocument.ts';
 import type { Scenario } from '../../src/domain/scenario/scenario.ts';
-import { loadScenarioOrDeployment } from '../../src/input/load/load.ts';
+import { loadScenarioOrDeployment } from '../../src/input/load/loadScenario.ts';
 import { UsageError } from '../../src/ui/cli/usageError.ts';
 import type { RecordRequest } from './arguments.ts';
-import { hasLoopbackAddresses } from './loopback.ts';
-import { canCreateNamespaces } from './namespaces.ts';
-import { findBinaries } from './programs.ts';
-import { recordRun, type RecordingContext } from './recordRun.ts';
-import { assertRecordable } from './refusals.ts';
+import { hasLoopbackAddresses } from './loopbackNetwork.ts';
+import { canCreateNamespaces } from './namespaceNetwork.ts';
+import { type RecordingContext, recordRun } from './recordRun.ts';
+import { findBinaries } from './redisBinaries.ts';
+import { assertRecordable } from './unrecordable.ts';
 
 /** Returns the exit status. `log` receives progress lines. */
 export async function recordAll(

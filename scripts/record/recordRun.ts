@@ -8,24 +8,24 @@ import { join } from 'node:path';
 import { bulkStringsOf } from '../../models/client/discovery.ts';
 import { type WriteRecord, writeKey } from '../../models/client/state.ts';
 import type { Reply } from '../../models/commands.ts';
-import type { FinalView, RunDocument } from '../../src/domain/document/runDocument.ts';
+import type { FinalView, RunDocument } from '../../src/domain/runResult/runDocument.ts';
 import type { Scenario } from '../../src/domain/scenario/scenario.ts';
-import { ClientProcesses } from './clients.ts';
+import { ClientProcesses } from './clientProcesses.ts';
 import { nowUs, waitUntil } from './clock.ts';
-import { sendRequests } from './control.ts';
-import { buildRecordedDocument, type ObservedClient } from './document.ts';
+import { sendRequests } from './controlSocket.ts';
 import { finalViews, singleMasterOf } from './finalViews.ts';
 import { type LoggedEvent, readLog } from './logEvents.ts';
-import { openLoopback } from './loopback.ts';
-import { NAME_SERVER, NameServer } from './names.ts';
-import { openNamespaces } from './namespaces.ts';
+import { openLoopback } from './loopbackNetwork.ts';
+import { NAME_SERVER, NameServer } from './nameServer.ts';
+import { openNamespaces } from './namespaceNetwork.ts';
 import type { Network } from './network.ts';
-import { type RecordingPlan, planRecording } from './plan.ts';
-import type { RedisBinaries } from './programs.ts';
-import { TargetResolver } from './roles.ts';
-import { ServerProcesses } from './servers.ts';
+import { buildRecordedDocument, type ObservedClient } from './recordedDocument.ts';
+import { planRecording, type RecordingPlan } from './recordingPlan.ts';
+import type { RedisBinaries } from './redisBinaries.ts';
+import { ServerProcesses } from './serverProcesses.ts';
 import { startDataNodes, startSentinels } from './start.ts';
-import { TimelineRunner } from './timeline.ts';
+import { TargetResolver } from './targetResolver.ts';
+import { TimelineRunner } from './timelineRunner.ts';
 
 /** The settings that all runs of a recording share. */
 export interface RecordingContext {
@@ -175,7 +175,8 @@ async function findSurvivingWrites(
   if (keys.length === 0 || command === 'PUBLISH') return new Set(keys);
   if (command === 'RPUSH') {
     const [queue] =
-      (await sendRequests(servers.controlOf(master), [['LRANGE', name, '0', '-1']], KEY_CHECK_TIMEOUT_MS)) ?? [];
+      (await sendRequests(servers.controlOf(master), [['LRANGE', name, '0', '-1']], KEY_CHECK_TIMEOUT_MS)) ??
+      [];
     return new Set([...received, ...bulkStringsOf(queue!)].filter((text) => text !== null));
   }
   const requests = keys.map((key) => ['EXISTS', key]);

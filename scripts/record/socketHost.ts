@@ -5,8 +5,8 @@ import type { EventName } from '../../models/events.ts';
 import type { Behaviour, ConnectFailure, ConnectionId, Host } from '../../models/process.ts';
 import { createStream, type RandomStream } from '../../models/random.ts';
 import { requestWords } from '../../models/requestWords.ts';
-import { toPubSubMessage } from './clientWire.ts';
 import { nowUs } from './clock.ts';
+import { toPubSubMessage } from './pubSubMessage.ts';
 import { encodeRequest, ReplyReader } from './resp.ts';
 
 /** The JSON-serialisable start parameters of a client process. */

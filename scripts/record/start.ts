@@ -1,14 +1,18 @@
-/** Starts a real cluster in the same order as src/simulation/run/start.ts starts a simulated one. */
+/** Starts a real cluster in the same order as src/simulation/run/clusterStartup.ts starts a simulated one. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { sendRequest, sendRequests, infoFields } from './control.ts';
-import type { RecordingPlan } from './plan.ts';
-import type { ServerProcesses } from './servers.ts';
+import { infoFields, sendRequest, sendRequests } from './controlSocket.ts';
+import type { RecordingPlan } from './recordingPlan.ts';
+import type { ServerProcesses } from './serverProcesses.ts';
 
 const POLL_MS = 100;
 const STARTUP_TIMEOUT_MS = 60_000;
 
 /** Starts the masters, loads the data set, then starts the replicas and waits until they are in sync. */
-export async function startDataNodes(plan: RecordingPlan, servers: ServerProcesses, interrupted: AbortSignal): Promise<void> {
+export async function startDataNodes(
+  plan: RecordingPlan,
+  servers: ServerProcesses,
+  interrupted: AbortSignal,
+): Promise<void> {
   const { redis } = plan.scenario.deployment;
   const masters = redis.filter(({ config }) => config.replicaof === null).map(({ name }) => name);
   const replicas = redis.filter(({ config }) => config.replicaof !== null).map(({ name }) => name);
@@ -24,7 +28,11 @@ export async function startDataNodes(plan: RecordingPlan, servers: ServerProcess
  * Starts the Sentinels and waits until each answers or has exited. A busy machine takes seconds to start
  * them, and their ten-second periods count from that moment.
  */
-export async function startSentinels(plan: RecordingPlan, servers: ServerProcesses, interrupted: AbortSignal): Promise<void> {
+export async function startSentinels(
+  plan: RecordingPlan,
+  servers: ServerProcesses,
+  interrupted: AbortSignal,
+): Promise<void> {
   const names = plan.scenario.deployment.sentinels.map(({ name }) => name);
   for (const name of names) servers.start(name);
   for (const name of names)
@@ -45,7 +53,12 @@ async function answersPing(servers: ServerProcesses, name: string): Promise<bool
   return (await sendRequest(servers.controlOf(name), ['PING'])) === 'PONG';
 }
 
-async function hasInfoField(servers: ServerProcesses, name: string, field: string, value: string): Promise<boolean> {
+async function hasInfoField(
+  servers: ServerProcesses,
+  name: string,
+  field: string,
+  value: string,
+): Promise<boolean> {
   const info = await sendRequest(servers.controlOf(name), ['INFO']);
   return infoFields(info).get(field) === value;
 }

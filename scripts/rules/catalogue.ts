@@ -1,5 +1,5 @@
 /** Parses the protocol rules and quirks in docs/rules.md. */
-import { findRuleIds } from './ids.ts';
+import { findRuleIds } from './ruleIds.ts';
 
 export interface Rule {
   readonly id: string;

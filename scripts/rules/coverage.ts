@@ -4,9 +4,9 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type RuleCatalogue, parseRuleCatalogue } from './catalogue.ts';
-import { findRuleIds } from './ids.ts';
-import { readSources, testTitles, withoutLiterals } from './sources.ts';
+import { parseRuleCatalogue, type RuleCatalogue } from './catalogue.ts';
+import { findRuleIds } from './ruleIds.ts';
+import { readSources, testTitles, withoutLiterals } from './sourceScanner.ts';
 
 export interface RuleCitations {
   /** By rule id: the files in models/ and src/ that cite the rule in a comment. */
@@ -129,7 +129,10 @@ function findProblem(row: CoverageRow, rows: ReadonlyMap<string, CoverageRow>): 
 }
 
 /** Reports cited ids that are not in the catalogue, which usually means a typo. */
-function findUnknownIds({ rules }: RuleCatalogue, { files, tests, unmodelled, inPart }: RuleCitations): string[] {
+function findUnknownIds(
+  { rules }: RuleCatalogue,
+  { files, tests, unmodelled, inPart }: RuleCitations,
+): string[] {
   const known = new Set(rules.map(({ id }) => id));
   const cited = [...files, ...tests].map(([id, paths]) => [id, paths[0]!] as const);
   const declared = [...unmodelled.keys(), ...inPart.keys()].map((id) => [id, 'docs/fidelity.md'] as const);

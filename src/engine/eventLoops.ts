@@ -11,16 +11,16 @@ import type {
   Host,
   Signal,
 } from '../../models/process.ts';
-import { closeAllConnections, terminateProcess } from './endOfLife.ts';
+import { writeAfterRead, writeReplies, writeRequests } from './deferredWrites.ts';
 import { enqueue } from './eventQueue.ts';
-import { requeueUnread, queueMessages, queueStimulus, WAKEUP_LATENCY_US } from './inbox.ts';
-import { mapPacked } from './packed.ts';
-import type { Program } from './program.ts';
-import { fitsOneRead } from './reading.ts';
-import type { TransportListener } from './transport/ends.ts';
+import { mapPacked } from './mapPacked.ts';
+import { closeAllConnections, terminateProcess } from './processExit.ts';
+import { queueMessages, queueStimulus, requeueUnread, WAKEUP_LATENCY_US } from './processInbox.ts';
+import { fitsOneRead } from './readLimit.ts';
+import type { TransportListener } from './transport/connectionEnds.ts';
 import { type WorldAccess, WorldHost } from './worldHost.ts';
+import type { Program } from './worldPlan.ts';
 import type { Process, Stimulus } from './worldState.ts';
-import { writeReplies, writeRequests, writeAfterRead } from './writing.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 const PORTS = 65_536;

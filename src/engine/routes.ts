@@ -36,7 +36,12 @@ export interface Routes {
 }
 
 /** Applies published ports and the gateway to a route. `flat` is the route that a flat network would give. */
-export function resolveRoute({ host, published, gateway }: Routes, from: number, address: string, flat: Route): Route {
+export function resolveRoute(
+  { host, published, gateway }: Routes,
+  from: number,
+  address: string,
+  flat: Route,
+): Route {
   const endpoint = `${flat.isLoopback ? LOOPBACK : address}:${flat.port}`;
   const forwardTarget = flat.isLoopback && from !== host ? undefined : published.get(endpoint);
   if (forwardTarget !== undefined) return { ...flat, ...forwardTarget, gateway };

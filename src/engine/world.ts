@@ -19,16 +19,16 @@ import type { ConnectFailure, Host, Signal } from '../../models/process.ts';
 import { copyState } from './copyState.ts';
 import { EventLoops } from './eventLoops.ts';
 import { dequeue, type EventKind, enqueue, peek, type QueuedEvent } from './eventQueue.ts';
-import { ProcessLifecycle } from './lives.ts';
-import type { WorldPlan } from './program.ts';
+import { ProcessLifecycle } from './processLifecycle.ts';
 import { NO_ROUTE, type Route, resolveRoute } from './routes.ts';
-import type { TrafficObserver } from './traffic.ts';
-import { onConnected, onConnectFailed, onSynArrives, onSynRetry } from './transport/connecting.ts';
+import type { TrafficObserver } from './trafficObserver.ts';
+import { dropEndSilently, onDeliver } from './transport/dataTransfer.ts';
+import { onConnected, onConnectFailed, onSynArrives, onSynRetry } from './transport/handshake.ts';
 import { onKeepAlive } from './transport/keepAlive.ts';
 import { loseAcknowledgements, resumeProbing } from './transport/networkChanges.ts';
-import { onRetransmit } from './transport/retransmitting.ts';
-import { onDeliver, dropEndSilently } from './transport/sending.ts';
+import { onRetransmit } from './transport/retransmission.ts';
 import type { LogEntry } from './worldHost.ts';
+import type { WorldPlan } from './worldPlan.ts';
 import { createWorldState, type WorldState } from './worldState.ts';
 
 /** The events on the world's bus. Without subscribers they cost almost nothing. */

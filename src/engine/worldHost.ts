@@ -8,11 +8,11 @@ import { isNumeric, LOOPBACK } from '../../models/network/address.ts';
 import type { End } from '../../models/network/connection.ts';
 import type { ConnectionId, Host, KeepAlive } from '../../models/process.ts';
 import { createStream, type RandomStream } from '../../models/random.ts';
-import type { WorldPlan } from './program.ts';
-import { canResolveName, applyNetworkIsolation, type Route } from './routes.ts';
-import type { TrafficObserver } from './traffic.ts';
-import { openConnection } from './transport/connecting.ts';
-import { closeEnd, transmit } from './transport/sending.ts';
+import { applyNetworkIsolation, canResolveName, type Route } from './routes.ts';
+import type { TrafficObserver } from './trafficObserver.ts';
+import { closeEnd, transmit } from './transport/dataTransfer.ts';
+import { openConnection } from './transport/handshake.ts';
+import type { WorldPlan } from './worldPlan.ts';
 import type { MachineState, Process, WorldState } from './worldState.ts';
 
 /**
@@ -127,14 +127,17 @@ export class WorldHost implements Host {
   /** True if the hostname of the machine with this address resolves on the current machine. */
   private canResolve(address: string): boolean {
     const { routes } = this.world.plan;
-    return routes === undefined || canResolveName(routes, this.target!.machine, this.world.machineAt(address));
+    return (
+      routes === undefined || canResolveName(routes, this.target!.machine, this.world.machineAt(address))
+    );
   }
 
   connect(address: string, port: number, keepAlive: KeepAlive | null = null): ConnectionId {
     const { state, plan } = this.world;
     const from = this.target!.machine;
     const route = this.world.wayTo(address, port, from);
-    const reachableRoute = plan.routes === undefined ? route : applyNetworkIsolation(plan.routes, from, route);
+    const reachableRoute =
+      plan.routes === undefined ? route : applyNetworkIsolation(plan.routes, from, route);
     return openConnection(state, this.current, reachableRoute, this.nowUs, keepAlive);
   }
 

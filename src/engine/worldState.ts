@@ -6,8 +6,8 @@ import type { Connection, End } from '../../models/network/connection.ts';
 import type { CloseReason, ConnectFailure, ConnectionId, Signal } from '../../models/process.ts';
 import { below, bitsOf } from '../../models/random.ts';
 import { createQueue, type EventQueue } from './eventQueue.ts';
-import { mapPacked } from './packed.ts';
-import type { WorldPlan } from './program.ts';
+import { mapPacked } from './mapPacked.ts';
+import type { WorldPlan } from './worldPlan.ts';
 
 /**
  * `booting`: started but not yet listening. `stopped`: paused by SIGSTOP; the kernel still accepts data and

@@ -1,8 +1,8 @@
 /** Compares the simulation with all recordings of real clusters (Redis 7.0.15); see docs/fidelity.md. */
 import { expect, test } from 'vitest';
 import { fisherExact } from '../../src/analysis/compare/exactTests.ts';
+import { SCENARIOS } from './compareScenario.ts';
 import { comparisonOf, defineMeasureTests, defineOrderTests } from './scenarioTests.ts';
-import { SCENARIOS } from './suite.ts';
 
 defineMeasureTests(SCENARIOS);
 

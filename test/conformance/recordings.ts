@@ -4,9 +4,9 @@
  * actions.
  */
 import { readdirSync, readFileSync } from 'node:fs';
-import type { RunDocument, RunEvent } from '../../src/domain/document/runDocument.ts';
+import type { RunDocument, RunEvent } from '../../src/domain/runResult/runDocument.ts';
 import type { Scenario } from '../../src/domain/scenario/scenario.ts';
-import { parseScenario } from '../../src/input/load/load.ts';
+import { parseScenario } from '../../src/input/load/loadScenario.ts';
 
 /** The tests compare every recorded scenario with the seeds 1 to `SEEDS`. `npm run conformance` uses 200. */
 export const SEEDS = 100;

@@ -3,9 +3,9 @@
  * them.
  */
 import { expect, test } from 'vitest';
+import { SCENARIOS } from './compareScenario.ts';
 import { LIBRARY_SCENARIOS, RECORDED_CLUSTERS } from './recordings.ts';
 import { defineMeasureTests, defineOrderTests, defineOutageTests } from './scenarioTests.ts';
-import { SCENARIOS } from './suite.ts';
 import { UNCOVERED, type UncoveredKind } from './uncovered.ts';
 
 /** The client-library scenario that takes the least time to simulate. */

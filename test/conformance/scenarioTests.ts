@@ -1,10 +1,10 @@
 /** The per-scenario conformance tests, shared by the quick sample and the slow full comparison. */
 import { describe, expect, test } from 'vitest';
-import { MIN_AGREEING_SHARE, agreeingShare } from '../../src/analysis/compare/comparison.ts';
-import { orderViolations, type SentinelRole, sharedOrder } from './orders.ts';
-import { compareOutages, mediansAgree } from './outages.ts';
+import { agreeingShare, MIN_AGREEING_SHARE } from '../../src/analysis/compare/compareRuns.ts';
+import { compareOutages, mediansAgree } from './compareOutages.ts';
+import { compareScenario, recordedSequences, type ScenarioComparison } from './compareScenario.ts';
+import { orderViolations, type SentinelRole, sharedOrder } from './failoverOrder.ts';
 import { readRuns, SEEDS, scenarioOf } from './recordings.ts';
-import { compareScenario, recordedSequences, type ScenarioComparison } from './suite.ts';
 import { formatUncoveredRow, formatUncoveredTime, listedRows } from './uncovered.ts';
 
 /** Long enough for a slow machine. */

@@ -1,12 +1,12 @@
 /** Compares the failover times that a study simulates for a master crash with recordings of real clusters. */
 import { describe, expect, test } from 'vitest';
-import { PERMANENT_CRASH } from '../../src/analysis/study/trials.ts';
-import { sampleRun } from '../../src/analysis/study/work.ts';
+import { PERMANENT_CRASH } from '../../src/analysis/study/faultCases.ts';
+import { sampleRun } from '../../src/analysis/study/runJob.ts';
 import { maxMasterSetting } from '../../src/domain/deployment/deployment.ts';
-import { failoversOf } from '../../src/domain/document/failovers.ts';
-import { failoverTimeMs, promotionsOf } from '../../src/domain/metrics/figures.ts';
+import { failoverTimeMs, promotionsOf } from '../../src/domain/metrics/runMetrics.ts';
+import { failoversOf } from '../../src/domain/runResult/failovers.ts';
 import { measureFault } from '../../src/experiment/runner/measureFault.ts';
-import { exampleStudy } from '../analysis/study/asking.ts';
+import { exampleStudy } from '../analysis/study/exampleStudy.ts';
 import { RECORDED_CLUSTERS, readRecordings, SEEDS, scenarioOf } from './recordings.ts';
 import { formatUncoveredRow, formatUncoveredTime, listedRows } from './uncovered.ts';
 

@@ -2,8 +2,8 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { runConsoleBlocks } from '../../scripts/readme/console.ts';
-import { parseScenario } from '../../src/input/load/load.ts';
+import { runConsoleBlocks } from '../../scripts/readme/consoleBlocks.ts';
+import { parseScenario } from '../../src/input/load/loadScenario.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 
 const readme = readFileSync('README.md', 'utf8');

@@ -2,9 +2,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { LIBRARIES } from '../../models/client/libraries/index.ts';
-import type { RunClient } from '../../src/domain/document/runDocument.ts';
-import { formatRoughTime } from '../../src/util/text/numbers.ts';
-import { simulateTimeline } from '../support/play.ts';
+import type { RunClient } from '../../src/domain/runResult/runDocument.ts';
+import { formatRoughTime } from '../../src/util/text/format.ts';
+import { simulateTimeline } from '../support/simulateTimeline.ts';
 
 const PAGE = 'docs/waiting.md';
 const DURATION_S = 90;
@@ -37,7 +37,11 @@ function tableText(): string {
     { name: 'speaker', discover: 'sentinel', publish: 'news', write: '100ms' },
   ];
   const columns = Object.values(FAULTS).map((timeline) => {
-    const { clients } = simulateTimeline({ clients: [...senders, ...BLOCKING_CLIENTS], timeline, durationS: DURATION_S });
+    const { clients } = simulateTimeline({
+      clients: [...senders, ...BLOCKING_CLIENTS],
+      timeline,
+      durationS: DURATION_S,
+    });
     return new Map(clients.slice(senders.length).map((client) => [client.name, outageText(client)]));
   });
   const rows = BLOCKING_CLIENTS.map(({ name, like }) => [

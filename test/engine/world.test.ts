@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { World } from '../../src/engine/world.ts';
-import { simulateTimeline } from '../support/play.ts';
 import { connect, type ProbeState, ping, probeWorld, seenBy } from '../support/probe.ts';
+import { simulateTimeline } from '../support/simulateTimeline.ts';
 
 function busyWorld(): World {
   const world = probeWorld(3, { jitterUs: 400 });

@@ -1,10 +1,10 @@
 /** Checks that docs/properties.md matches the property catalogue. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { PRECONDITIONS } from '../../properties/arena.ts';
 import { catalogue } from '../../properties/catalogue.ts';
+import { PRECONDITIONS } from '../../properties/preconditions.ts';
 import type { Property } from '../../properties/property.ts';
-import { describeProperty } from '../../src/ui/report/test/aboutProperty.ts';
+import { describeProperty } from '../../src/ui/report/search/describeProperty.ts';
 
 const PAGE = 'docs/properties.md';
 const BEGIN = '<!-- catalogue -->\n';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { checkRun } from '../../properties/checkRun.ts';
-import { retryDelay } from '../../properties/timing.ts';
-import { parseScenario } from '../../src/input/load/load.ts';
+import { retryDelay } from '../../properties/failoverTiming.ts';
+import { parseScenario } from '../../src/input/load/loadScenario.ts';
 
 const SCENARIO = `
 name: told-again

@@ -5,11 +5,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { LIBRARIES } from '../../models/client/libraries/index.ts';
+import { snippetOf } from '../../scripts/clients/codeSnippets.ts';
 import { CONFIGURATIONS, DEFAULT_CONFIGURATIONS } from '../../scripts/clients/configurations.ts';
 import { measureClients } from '../../scripts/clients/measure.ts';
 import { linkOf, outcomeText } from '../../scripts/clients/page.ts';
-import { snippetOf } from '../../scripts/clients/writing.ts';
-import { OPTION_FIXES } from '../../src/domain/clients/mends.ts';
+import { OPTION_FIXES } from '../../src/domain/clients/optionFixes.ts';
 
 const REGENERATE_HINT = 'npx tsx scripts/clients.ts writes it anew';
 const page = readFileSync('docs/clients.md', 'utf8');
@@ -28,10 +28,15 @@ test('every recommended option has a code sample, and its library lists the trad
 });
 
 describe('1 master, 2 replicas, 3 sentinels, SENTINEL FAILOVER', () => {
-  test.each(DEFAULT_CONFIGURATIONS)('the page shows the outcome for an application that uses $library', (configuration) => {
-    const rows = page.split('\n').filter((line) => line.startsWith(`| ${linkOf(configuration)} |`));
-    expect(rows.at(-1), REGENERATE_HINT).toContain(`| ${outcomeText(planned.get(configuration.client)!)} |`);
-  });
+  test.each(DEFAULT_CONFIGURATIONS)(
+    'the page shows the outcome for an application that uses $library',
+    (configuration) => {
+      const rows = page.split('\n').filter((line) => line.startsWith(`| ${linkOf(configuration)} |`));
+      expect(rows.at(-1), REGENERATE_HINT).toContain(
+        `| ${outcomeText(planned.get(configuration.client)!)} |`,
+      );
+    },
+  );
 
   test.each(CONFIGURATIONS)(
     '$client has the same outcome alone as alongside all other clients',

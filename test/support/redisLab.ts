@@ -19,8 +19,8 @@ import {
   redisView,
   renderInfo,
 } from '../../models/redis/index.ts';
-import type { Program } from '../../src/engine/program.ts';
 import { type SimulationEvent, World } from '../../src/engine/world.ts';
+import type { Program } from '../../src/engine/worldPlan.ts';
 import { type Answers, type PeerState, type Plain, peerBehaviour, plain } from './redisPeer.ts';
 
 export interface LabOptions {

@@ -10,8 +10,8 @@ import { type SentinelSpec, sentinelBehaviour } from '../../models/sentinel/inde
 import { type ConfLine, parseLines } from '../../src/domain/deployment/confFile.ts';
 import { applyRedisLines } from '../../src/domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../src/domain/deployment/sentinelConf.ts';
-import type { Program } from '../../src/engine/program.ts';
 import { World } from '../../src/engine/world.ts';
+import type { Program } from '../../src/engine/worldPlan.ts';
 import { type Answers, actorBehaviour } from './actor.ts';
 import { addressOf, portOf } from './wire.ts';
 

@@ -13,9 +13,9 @@ import {
   TIMER_SLACK,
   WAKEUP_SLICE_US,
 } from '../calibration.ts';
-import { countRefusal, errorKind, type ClientErrorKind } from '../refusals.ts';
+import { type ClientErrorKind, countRefusal, errorKind } from '../refusals.ts';
 import { type SentinelAddress, type WriteRecord, writeKey } from '../state.ts';
-import { recordReceived, createReceived, requestOf, type Task, receivedKindOf } from '../tasks.ts';
+import { createReceived, receivedKindOf, recordReceived, requestOf, type Task } from '../tasks.ts';
 import type { OptionTable } from './options.ts';
 
 export const NEVER = Number.POSITIVE_INFINITY;
@@ -235,7 +235,10 @@ export function firesAtUs(application: Application, host: Host, delayUs: number 
 }
 
 function oversleepUs(application: Application, delayUs: number): number {
-  const slackUs = drawBelow(application.schedulerRng, Math.ceil(delayUs * TIMER_SLACK * application.busy) + 1);
+  const slackUs = drawBelow(
+    application.schedulerRng,
+    Math.ceil(delayUs * TIMER_SLACK * application.busy) + 1,
+  );
   return slackUs + drawRunQueueLength(application) * WAKEUP_SLICE_US;
 }
 

@@ -6,7 +6,7 @@
 import type { Message, Reply } from '../../commands.ts';
 import type { ConnectionId, Host } from '../../process.ts';
 import { bulkStringsOf } from '../discovery.ts';
-import { errorKind, type ClientErrorKind } from '../refusals.ts';
+import { type ClientErrorKind, errorKind } from '../refusals.ts';
 import type { SentinelAddress } from '../state.ts';
 import {
   type Application,
@@ -14,13 +14,13 @@ import {
   acknowledge,
   closeLink,
   type Endpoint,
-  sendHandshake,
   isSameEndpoint,
   type Library,
   type Link,
   NEVER,
   openLink,
   reject,
+  sendHandshake,
   sendWrite,
   setTimer,
   stopTimer,

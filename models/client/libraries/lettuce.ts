@@ -15,18 +15,18 @@ import {
   type Application,
   type ApplicationSpec,
   closeLink,
-  spendCpuTime,
   type Endpoint,
-  sendHandshake,
   isSameEndpoint,
   type Library,
   type Link,
   NEVER,
   openLink,
   reject,
+  sendHandshake,
   sendWrite,
   setTimer,
   settleWrite,
+  spendCpuTime,
   stopTimer,
 } from './application.ts';
 import { duration, flag, ignoredOption, type OptionsOf, oneOf, resolveOptions } from './options.ts';
@@ -42,7 +42,11 @@ const OPTIONS = {
     disconnectedBehavior: oneOf(['DEFAULT', 'ACCEPT_COMMANDS', 'REJECT_COMMANDS']),
     pingBeforeActivateConnection: ignoredOption,
     /** `keepAlive(true)` starts probing after two hours; `KeepAliveOptions` are not modelled. */
-    socketOptions: { connectTimeout: duration('10s', '0s'), keepAlive: flag(false), tcpNoDelay: ignoredOption },
+    socketOptions: {
+      connectTimeout: duration('10s', '0s'),
+      keepAlive: flag(false),
+      tcpNoDelay: ignoredOption,
+    },
   },
   clientResources: { reconnectDelay: duration(null, 'Delay.exponential()') },
 };
@@ -359,7 +363,9 @@ export const lettuce: Library<LettuceState> = {
       setTimer(client, host, TIMER.sentinelQuery, state.options.timeout);
     } else {
       const link = findListener(state, connection);
-      const address = state.sentinels.find((each) => link !== undefined && isSameEndpoint(each, link.endpoint));
+      const address = state.sentinels.find(
+        (each) => link !== undefined && isSameEndpoint(each, link.endpoint),
+      );
       if (link !== undefined) sendHandshake(host, link, address!);
     }
   },

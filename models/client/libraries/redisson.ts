@@ -8,7 +8,7 @@ import type { Reply } from '../../commands.ts';
 import type { Host } from '../../process.ts';
 import { drawBelow } from '../../random.ts';
 import { bulkStringsOf } from '../discovery.ts';
-import { errorKind, type ClientErrorKind } from '../refusals.ts';
+import { type ClientErrorKind, errorKind } from '../refusals.ts';
 import type { SentinelAddress } from '../state.ts';
 import {
   type Application,
@@ -16,12 +16,12 @@ import {
   acknowledge,
   closeLink,
   type Endpoint,
-  sendHandshake,
   isSameEndpoint,
   type Library,
   type Link,
   openLink,
   reject,
+  sendHandshake,
   sendWrite,
   setTimer,
   stopTimer,

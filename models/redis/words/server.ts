@@ -1,7 +1,7 @@
 /** Commands about the server itself, and about who is connected. */
 import { userLine, usersOf } from '../../acl/userLine.ts';
 import { unixSec, unixUs } from '../../calendar.ts';
-import { addressOf } from '../../clientLine.ts';
+import { addressOf } from '../../clientListLine.ts';
 import { errorReply, OK, type Reply } from '../../commands.ts';
 import { entriesOf } from '../../connectionTable.ts';
 import { isLoopback } from '../../network/address.ts';

@@ -1,6 +1,6 @@
 /** What only people ask a Sentinel, beside SENTINEL itself: who is connected, who may do what. */
 import { userLine, usersOf } from '../../acl/userLine.ts';
-import { addressOf, type ClientListEntry, formatClientListLine, commandOf } from '../../clientLine.ts';
+import { addressOf, type ClientListEntry, commandOf, formatClientListLine } from '../../clientListLine.ts';
 import { errorReply, type Reply } from '../../commands.ts';
 import { entriesOf } from '../../connectionTable.ts';
 import { lookUp } from '../../lookUp.ts';
@@ -34,7 +34,9 @@ function factsOf(host: Host, client: Client): ClientListEntry {
 }
 
 function lines({ port }: SentinelState, host: Host, clients: readonly Client[]): Reply {
-  return bulk(clients.map((client) => `${formatClientListLine(host, port, factsOf(host, client))}\n`).join(''));
+  return bulk(
+    clients.map((client) => `${formatClientListLine(host, port, factsOf(host, client))}\n`).join(''),
+  );
 }
 
 const SUBCOMMANDS: Readonly<Record<string, Readonly<Record<string, Run>>>> = {

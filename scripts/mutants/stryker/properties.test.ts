@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { catalogue } from '../../../properties/catalogue.ts';
 import { checkRun } from '../../../properties/checkRun.ts';
-import { plannedRuns } from '../plan.ts';
+import { plannedRuns } from '../plannedRuns.ts';
 
 const RUNS = 12;
 const properties = catalogue.filter(({ name, holds }) => holds && name !== 'same-seed-same-run');

@@ -7,7 +7,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 const SLOW_TESTS = [
   'redis/folding',
-  'run/losses',
+  'run/lostWrites',
   'run/timeline',
   'redis/underSentinel',
   'stryker/properties',
@@ -25,9 +25,9 @@ export default defineConfig({
   test: {
     include: [
       'test/{models,engine}/**/*.test.ts',
-      'test/domain/deployment/{directives,recordedDirectives,confFile}.test.ts',
+      'test/domain/deployment/confFile.test.ts',
       'test/input/load/badInput.test.ts',
-      'test/simulation/run/{lateness,timeline,losses}.test.ts',
+      'test/simulation/run/{actionDelays,timelineActions,lostWrites}.test.ts',
       'scripts/mutants/stryker/properties.test.ts',
     ],
     setupFiles: ['test/support/setup.ts'],

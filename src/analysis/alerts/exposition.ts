@@ -3,14 +3,14 @@
  * has HELP and TYPE lines, timestamps in whole seconds and an EOF marker.
  */
 
-import { EXPORTED_METRICS } from './exporter/questions.ts';
+import type { AlertRun } from './alertWorker.ts';
+import { EXPORTED_METRICS } from './exporter/queries.ts';
 import type { AlertFault } from './faults.ts';
-import type { PrometheusSetup } from './installation.ts';
 import { simulateMonitoredRun } from './monitoring.ts';
-import type { AlertRun } from './playing.ts';
+import type { PrometheusSetup } from './prometheusSetup.ts';
 import { type Labels, NAME_LABEL } from './promql/labels.ts';
-import { appendSample, SeriesStore } from './promql/store.ts';
-import { Scraper } from './scraping.ts';
+import { appendSample, SeriesStore } from './promql/seriesStore.ts';
+import { Scraper } from './scraper.ts';
 
 /** Gap between two runs, so that queries about one run do not see samples of the previous one. */
 const RUN_GAP_MS = 600_000;
@@ -48,7 +48,8 @@ function concatenateRuns(
     const fault = faults[index];
     if (fault !== undefined) {
       const series = all.seriesOf({ [NAME_LABEL]: FAULT_METRIC, fault: fault.name });
-      for (let atMs = 0; atMs <= monitoring.endMs; atMs += FAULT_STEP_MS) appendSample(series, 1, atMs + shiftMs);
+      for (let atMs = 0; atMs <= monitoring.endMs; atMs += FAULT_STEP_MS)
+        appendSample(series, 1, atMs + shiftMs);
     }
     zeroUnixMs = monitoring.zeroUnixMs;
     shiftMs += monitoring.endMs + (monitoring.zeroUs - monitoring.sinceUs) / 1000 + RUN_GAP_MS;

@@ -18,7 +18,7 @@ import {
   slowCommand,
 } from '../../experiment/faults/catalogue.ts';
 import { beginAt, during } from '../../experiment/faults/schedule.ts';
-import { type MasterGroup, masterGroupsOf } from '../../simulation/run/groups.ts';
+import { type MasterGroup, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { SECOND_US } from '../../util/time.ts';
 
 export interface AlertFault {

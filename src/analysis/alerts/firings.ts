@@ -1,12 +1,12 @@
 /** Evaluates rules on the scrapes of one run and records which alerts fire, when, and for which node. */
-import { EXPORTED_METRICS } from './exporter/questions.ts';
-import { extrapolateBackward } from './history.ts';
+import { EXPORTED_METRICS } from './exporter/queries.ts';
+import { extrapolateBackward } from './extrapolation.ts';
 import { lowDiscrepancy, type MonitoredRun } from './monitoring.ts';
 import { selectorsOf } from './promql/expression.ts';
-import { SeriesStore } from './promql/store.ts';
-import { type Firing, GroupEvaluator } from './rules/groups.ts';
+import { SeriesStore } from './promql/seriesStore.ts';
+import { type Firing, GroupEvaluator } from './rules/groupEvaluator.ts';
 import type { RuleGroup } from './rules/rule.ts';
-import { Scraper } from './scraping.ts';
+import { Scraper } from './scraper.ts';
 
 const GROUP_PHASE_STEP = 0.618;
 

@@ -10,9 +10,9 @@ import { operatorCredentials } from '../../domain/deployment/credentials.ts';
 import { DEFAULT_CLIENT } from '../../domain/scenario/defaults.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
-import type { Program } from '../../engine/program.ts';
+import type { Program } from '../../engine/worldPlan.ts';
 import { Experiment } from '../../experiment/runner/experiment.ts';
-import { processOf } from '../../simulation/run/roles.ts';
+import { processOf } from '../../simulation/run/nodeRoles.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import {
   type ExporterSpec,
@@ -20,8 +20,8 @@ import {
   exporterBehaviour,
   type Scrape,
 } from './exporter/exporter.ts';
-import { queriesFor } from './exporter/questions.ts';
-import type { PrometheusSetup, ScrapeTarget } from './installation.ts';
+import { queriesFor } from './exporter/queries.ts';
+import type { PrometheusSetup, ScrapeTarget } from './prometheusSetup.ts';
 
 /** Minimum time that Prometheus has been running before time zero. */
 const LEAD_MS = 90_000;
@@ -80,7 +80,11 @@ function placeholderClients(
  * Adds the exporters to a scenario, and enough time before time zero for their first scrapes.
  * @param aftermathMs how long the run continues after the last timeline entry
  */
-export function withExporters(prepared: PreparedRun, setup: PrometheusSetup, aftermathMs: number): PreparedRun {
+export function withExporters(
+  prepared: PreparedRun,
+  setup: PrometheusSetup,
+  aftermathMs: number,
+): PreparedRun {
   const { scenario } = prepared;
   const longestMs = Math.max(...setup.targets.map(({ everyMs }) => everyMs));
   const leadMs = Math.max(LEAD_MS, LEAD_SCRAPES * longestMs);

@@ -2,11 +2,12 @@
  * Assesses alert coverage: for each fault, which alerts fire and when; for each alert, which faults it
  * detects.
  */
+
+import { type AlertTimes, type MinMedianMax, summarizeAlertTimes } from './alertTimes.ts';
+import type { AlertRunResult } from './alertWorker.ts';
 import type { AlertFault } from './faults.ts';
-import type { AlertRunResult } from './playing.ts';
-import type { IdleAlert } from './quietWeek.ts';
+import type { IdleAlert } from './idleWeek.ts';
 import type { RuleSet } from './rules/rule.ts';
-import { type AlertTimes, type MinMedianMax, summarizeAlertTimes } from './tally.ts';
 
 export interface FaultVerdict {
   readonly fault: Pick<AlertFault, 'name' | 'text'>;

@@ -1,14 +1,14 @@
 /** Runs all lint rules on a deployment and returns the findings, the most severe first. */
 
-import { readSuppressions, type Finding, type LintResult, runRules } from '../../input/lint/find.ts';
+import type { LintContext } from '../../input/lint/lintContext.ts';
 import type { Severity } from '../../input/lint/rule.ts';
-import type { LintContext } from '../../input/lint/site.ts';
-import { typoSuggestion } from '../../util/parsing/nearest.ts';
+import { type Finding, type LintResult, readSuppressions, runRules } from '../../input/lint/runRules.ts';
 import { addError, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
+import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
 import { describeInvalidDuration, parseDuration } from '../../util/text/durations.ts';
-import { LINT_RULES } from './catalogue.ts';
-import { simulateCost } from './played.ts';
+import { LINT_RULES } from './allRules.ts';
+import { simulateCost } from './simulateCost.ts';
 
 const SEVERITIES: readonly Severity[] = ['error', 'warning', 'note'];
 

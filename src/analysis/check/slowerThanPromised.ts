@@ -1,13 +1,13 @@
 /**
  * Lint rule: a simulated master crash causes more downtime than the `promise` under `x-sentinelsim` allows.
  */
-import type { FindingFault } from '../../input/lint/fault.ts';
+import type { FindingFault } from '../../input/lint/findingFault.ts';
+import { nameOf } from '../../input/lint/lintContext.ts';
 import type { SimulatedRule } from '../../input/lint/rule.ts';
-import { nameOf } from '../../input/lint/site.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
 import { parseDuration } from '../../util/text/durations.ts';
-import { formatExactMs } from '../../util/text/numbers.ts';
-import { simulateCost } from './played.ts';
+import { formatExactMs } from '../../util/text/format.ts';
+import { simulateCost } from './simulateCost.ts';
 
 export const slowerThanPromised: SimulatedRule = {
   id: 'slower-than-promised',

@@ -1,6 +1,6 @@
 /** Extracts the named numbers (measures) by which runs are compared. */
 import type { Unit } from './agreement.ts';
-import type { ObservedRun, ObservedClient, ObservedEvent } from './observed.ts';
+import type { ObservedClient, ObservedEvent, ObservedRun } from './observedRun.ts';
 
 export interface Measure {
   /** The thing measured: an event, a client or one kind of its errors, or a final node state. */

@@ -1,11 +1,11 @@
 /** Explanation steps for a leader election: the start of the attempt, the votes and the result. */
 import { majority } from '../../../models/sentinel/quorum.ts';
-import { parseVote } from '../../domain/document/payload.ts';
-import type { RunEvent, RunFailover } from '../../domain/document/runDocument.ts';
-import { pluralize, formatList, formatTime, formatExactMs, formatMs } from '../../util/text/numbers.ts';
+import { parseVote } from '../../domain/runResult/eventPayloads.ts';
+import type { RunEvent, RunFailover } from '../../domain/runResult/runDocument.ts';
+import { formatExactMs, formatList, formatMs, formatTime, pluralize } from '../../util/text/format.ts';
 import { type Evidence, failoverTimeoutOf, quorumOf, viewAt } from './evidence.ts';
 import { type Step, step } from './explanation.ts';
-import { type MasterView, unreachablePeersOf } from './view.ts';
+import { type MasterView, unreachablePeersOf } from './masterView.ts';
 
 /** Returns the step for the start of a failover attempt, with the reason if it was forced or delayed. */
 export function attemptStartStep(evidence: Evidence, failover: RunFailover): Step {

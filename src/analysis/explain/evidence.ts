@@ -4,13 +4,13 @@
  * run.
  */
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { parseInstance, parseQuorum, parseSwitch } from '../../domain/document/payload.ts';
-import type { RunAction, RunEvent } from '../../domain/document/runDocument.ts';
+import { parseInstance, parseQuorum, parseSwitch } from '../../domain/runResult/eventPayloads.ts';
+import type { RunAction, RunEvent } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import type { ExplainableRun } from '../../input/recordings/dialects.ts';
-import { findMonitoredMaster, type EventContext, createEventContext } from './context.ts';
-import { type SentinelObservation, type ObservedRun, observeRun } from './observe.ts';
-import type { MasterView } from './view.ts';
+import type { ExplainableRun } from '../../input/runResults/explainableRun.ts';
+import { createEventContext, type EventContext, findMonitoredMaster } from './eventContext.ts';
+import type { MasterView } from './masterView.ts';
+import { type ObservedRun, observeRun, type SentinelObservation } from './observeRun.ts';
 
 export interface Evidence {
   readonly context: EventContext;
@@ -50,7 +50,12 @@ export function viewAt(
 }
 
 /** Returns the observed Sentinel views of a master between `from` and `to`, in order. */
-export function observationsIn({ run }: Evidence, master: string, from: number, to: number): SentinelObservation[] {
+export function observationsIn(
+  { run }: Evidence,
+  master: string,
+  from: number,
+  to: number,
+): SentinelObservation[] {
   return (run?.observations ?? []).filter(({ t, view }) => view.master === master && t >= from && t <= to);
 }
 
@@ -124,7 +129,10 @@ export function downAfterOf(evidence: Evidence, master: string): number | null {
 }
 
 export function failoverTimeoutOf(evidence: Evidence, master: string): number | null {
-  return findMonitoredMaster(evidence.context, master)?.failoverTimeoutMs ?? evidence.document.settings.failoverTimeoutMs;
+  return (
+    findMonitoredMaster(evidence.context, master)?.failoverTimeoutMs ??
+    evidence.document.settings.failoverTimeoutMs
+  );
 }
 
 /** Returns the events with one of these names between `from` and `to`, on any node, in order. */

@@ -1,20 +1,20 @@
 /** Explains a run: failovers, missing failovers, client waits, refused writes and lost writes. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import type { RunFailover } from '../../domain/document/runDocument.ts';
-import { FAILOVER_OUTCOMES } from '../../domain/document/words.ts';
+import { FAILOVER_OUTCOMES } from '../../domain/runResult/outcomeTexts.ts';
+import type { RunFailover } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import type { ExplainableRun } from '../../input/recordings/dialects.ts';
-import { predictFailover } from './ahead.ts';
-import { type Incident, incidentsOf } from './episodes.ts';
+import type { ExplainableRun } from '../../input/runResults/explainableRun.ts';
+import { waitFindings } from './clientWaitFinding.ts';
 import { type Evidence, evidenceOfDocument, evidenceOfRun, monitoredMasterNames } from './evidence.ts';
 import type { Explanation, Finding, NoFailover } from './explanation.ts';
 import { attemptSteps, failoverFinding } from './failoverFinding.ts';
-import { lostWritesFindings } from './lostFinding.ts';
-import { noFailoverFinding } from './noFailover.ts';
-import { isAttemptInProgress } from './obstacle.ts';
-import { refusedWritesFindings } from './refusedFinding.ts';
-import { waitFindings } from './waitFinding.ts';
+import { isAttemptInProgress } from './failoverObstacle.ts';
+import { type Incident, incidentsOf } from './incidents.ts';
+import { lostWritesFindings } from './lostWritesFinding.ts';
+import { noFailoverFinding } from './noFailoverFinding.ts';
+import { predictFailover } from './predictions.ts';
+import { refusedWritesFindings } from './refusedWritesFinding.ts';
 
 /** Simulates the run and explains it from the internal state of its Sentinels. */
 export function explainRun(prepared: PreparedRun, seed: number): Explanation {

@@ -3,7 +3,7 @@
  * ms after time zero.
  */
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { formatList } from '../../util/text/numbers.ts';
+import { formatList } from '../../util/text/format.ts';
 
 /** One step in a chain of causes. */
 export interface Step {

@@ -1,14 +1,14 @@
 /** Builds the finding for a failover, from its cause to its end. */
 
-import { isFault } from '../../domain/document/actions/actions.ts';
-import type { RunFailover } from '../../domain/document/runDocument.ts';
-import { downSpans } from '../../domain/document/states.ts';
-import { phasesOf } from '../../domain/metrics/phases.ts';
-import { formatExactMs, formatMs } from '../../util/text/numbers.ts';
-import { actionStep, actionsOn, otherNodeSteps, odownStep, sdownStep } from './downSteps.ts';
-import { electedStep, notElectedStep, attemptStartStep, voteSteps } from './electionSteps.ts';
+import { phasesOf } from '../../domain/metrics/failoverPhases.ts';
+import { isFault } from '../../domain/runResult/actions/classifyActions.ts';
+import type { RunFailover } from '../../domain/runResult/runDocument.ts';
+import { downSpans } from '../../domain/runResult/stateSpans.ts';
+import { formatExactMs, formatMs } from '../../util/text/format.ts';
+import { actionStep, actionsOn, odownStep, otherNodeSteps, sdownStep } from './downDetectionSteps.ts';
+import { attemptStartStep, electedStep, notElectedStep, voteSteps } from './electionSteps.ts';
 import { downAfterOf, type Evidence } from './evidence.ts';
-import { type Finding, sortSteps, type Step, step } from './explanation.ts';
+import { type Finding, type Step, sortSteps, step } from './explanation.ts';
 import { oldMasterSteps } from './oldMasterSteps.ts';
 import { noGoodReplicaSteps, promotionSteps, selectionSteps, switchSteps } from './promotionSteps.ts';
 

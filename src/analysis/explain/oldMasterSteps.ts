@@ -3,11 +3,11 @@
  * it.
  */
 
-import { isRepair } from '../../domain/document/actions/actions.ts';
-import { parseInstance } from '../../domain/document/payload.ts';
-import type { RunEvent, RunFailover } from '../../domain/document/runDocument.ts';
-import { formatTime, formatExactMs, formatMs } from '../../util/text/numbers.ts';
-import { actionStep, actionsOn } from './downSteps.ts';
+import { isRepair } from '../../domain/runResult/actions/classifyActions.ts';
+import { parseInstance } from '../../domain/runResult/eventPayloads.ts';
+import type { RunEvent, RunFailover } from '../../domain/runResult/runDocument.ts';
+import { formatExactMs, formatMs, formatTime } from '../../util/text/format.ts';
+import { actionStep, actionsOn } from './downDetectionSteps.ts';
 import { type Evidence, viewAt } from './evidence.ts';
 import { type Step, step } from './explanation.ts';
 

@@ -2,14 +2,14 @@
  * Explanation steps from the election to the new master: replica selection, promotion, and each Sentinel's
  * switch.
  */
-import { parseInstance, parseSwitch } from '../../domain/document/payload.ts';
-import type { RunEvent, RunFailover } from '../../domain/document/runDocument.ts';
-import { pluralize, formatList, formatTime, formatExactMs, formatMs } from '../../util/text/numbers.ts';
+import { parseInstance, parseSwitch } from '../../domain/runResult/eventPayloads.ts';
+import type { RunEvent, RunFailover } from '../../domain/runResult/runDocument.ts';
+import { formatExactMs, formatList, formatMs, formatTime, pluralize } from '../../util/text/format.ts';
 import { nextAttemptText } from './electionSteps.ts';
 import { type Evidence, eventsIn, viewAt } from './evidence.ts';
 import { type Step, step } from './explanation.ts';
-import { whyChosen, whyRejected } from './selection.ts';
-import type { MasterView } from './view.ts';
+import type { MasterView } from './masterView.ts';
+import { whyChosen, whyRejected } from './replicaSelectionReasons.ts';
 
 /** Returns steps for the selected replica and for each rejected replica, with the reason. */
 export function selectionSteps(evidence: Evidence, failover: RunFailover): Step[] {

@@ -4,11 +4,11 @@
  */
 import type { WriteRecord } from '../../../models/client/state.ts';
 import { type RedisState, type WriteRefusal, whyWritesRefused } from '../../../models/redis/index.ts';
-import { nodeAt, createEndpointResolver } from '../../simulation/run/addresses.ts';
+import { createEndpointResolver, nodeAt } from '../../simulation/run/addressResolution.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
-import { processOf } from '../../simulation/run/roles.ts';
+import { processOf } from '../../simulation/run/nodeRoles.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
-import { pluralize, formatMs } from '../../util/text/numbers.ts';
+import { formatMs, pluralize } from '../../util/text/format.ts';
 import { toMs } from '../../util/time.ts';
 import type { Step } from './explanation.ts';
 

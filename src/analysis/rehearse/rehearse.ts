@@ -2,24 +2,24 @@
 
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import type { RunningContainer } from '../../experiment/host/containers/box.ts';
-import { clusterSnapshotOf } from '../../experiment/host/containers/look.ts';
+import { clusterSnapshotOf } from '../../experiment/host/containers/clusterSnapshot.ts';
+import type { RunningContainer } from '../../experiment/host/containers/runningContainer.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import { InputError } from '../../util/parsing/diagnostic.ts';
-import { toInputError, fileStart } from '../../util/parsing/problems.ts';
-import { readText } from '../../util/parsing/source.ts';
-import { formatList } from '../../util/text/numbers.ts';
-import { type CheckedStatement, answerChecklist, findFalseClaims } from './checklist/checklist.ts';
+import { fileStart, toInputError } from '../../util/parsing/problems.ts';
+import { readText } from '../../util/parsing/readFiles.ts';
+import { formatList } from '../../util/text/format.ts';
+import { answerChecklist, type CheckedStatement, findFalseClaims } from './checklist/answerChecklist.ts';
 import { collectEvidence } from './checklist/evidence.ts';
-import { clusterContextOf, DisruptionTracker } from './judging/cast.ts';
-import type { StepFinding } from './judging/errors.ts';
-import { StepEvaluator, type StepVerdict } from './judging/judge.ts';
-import { findLockedOutNodes, findLockoutStep } from './judging/lockouts.ts';
-import { describeStep } from './judging/tell.ts';
-import { parseMarkdownRunbook } from './reading/markdown.ts';
-import { parseScriptRunbook, readsArguments } from './reading/script.ts';
-import type { Runbook, Step } from './reading/step.ts';
-import { RunbookExecutor, type StepRun } from './rehearsal.ts';
+import { clusterContextOf, DisruptionTracker } from './evaluation/clusterContext.ts';
+import { describeStep } from './evaluation/describeStep.ts';
+import type { StepFinding } from './evaluation/errorFindings.ts';
+import { findLockedOutNodes, findLockoutStep } from './evaluation/passwordLockouts.ts';
+import { StepEvaluator, type StepVerdict } from './evaluation/stepEvaluator.ts';
+import { parseMarkdownRunbook } from './parser/parseMarkdown.ts';
+import { parseScriptRunbook, readsArguments } from './parser/parseScript.ts';
+import type { Runbook, Step } from './parser/runbook.ts';
+import { RunbookExecutor, type StepRun } from './runbookExecutor.ts';
 
 export interface StepReport {
   /** Step number, starting at 1. */

@@ -5,15 +5,15 @@ import { findLibrary } from '../../../models/client/libraries/index.ts';
 import { isOption, type Option, type OptionTable } from '../../../models/client/libraries/options.ts';
 import { directiveNames } from '../../../models/redis/directives.ts';
 import { parseMemory } from '../../../models/redis/directiveValues.ts';
-import { CHANGEABLE_NAMES, type Change, applyChange, isChangeable } from '../../domain/deployment/changes.ts';
+import { applyChange, CHANGEABLE_NAMES, type Change, isChangeable } from '../../domain/deployment/changes.ts';
 import type { ChangeRefusal } from '../../domain/deployment/nodeChanges.ts';
 import { withData } from '../../domain/scenario/dataset.ts';
 import type { LibraryPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { parseApplication } from '../../experiment/runner/applications.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { addError, type Problems, fileStart } from '../../util/parsing/problems.ts';
+import { addError, fileStart, type Problems } from '../../util/parsing/problems.ts';
 import { parseDuration } from '../../util/text/durations.ts';
-import { pluralize, formatExactMs } from '../../util/text/numbers.ts';
+import { formatExactMs, pluralize } from '../../util/text/format.ts';
 import type { StudySetting } from './answer.ts';
 
 /** A setting to try, with its source positions for error messages. */

@@ -1,12 +1,12 @@
 /** Runs a study. */
 import { distFile } from '../../util/distFile.ts';
+import { AdaptiveSampler } from './adaptiveSampler.ts';
 import type { Answer } from './answer.ts';
-import { buildAnswer } from './answerOf.ts';
-import { createLocalExecutor } from './cores.ts';
+import { buildAnswer } from './buildAnswer.ts';
 import type { JobExecutor, JobResult } from './jobs.ts';
-import { AdaptiveSampler } from './race.ts';
+import { createLocalExecutor } from './localExecutor.ts';
 import type { Study } from './study.ts';
-import { saveWorstRun } from './worst.ts';
+import { saveWorstRun } from './worstRun.ts';
 
 export interface ExploreOptions {
   /** The executor that runs the jobs; the caller must close it. Default: all cores of this machine. */

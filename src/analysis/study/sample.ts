@@ -1,8 +1,8 @@
 /** The accumulated outcomes of one variant under one fault case. */
 
-import { stratumWeights } from '../../experiment/faults/lengths.ts';
+import { stratumWeights } from '../../experiment/faults/durationDistributions.ts';
 import type { Outcome, YearFigure } from '../../experiment/runner/outcome.ts';
-import type { FaultCase } from './work.ts';
+import type { FaultCase } from './runJob.ts';
 
 /**
  * `emptied`: total data losses. `price`: the ranking cost in ms, which is write downtime plus lost writes

@@ -6,14 +6,14 @@ import { dirname } from 'node:path';
 import * as z from 'zod';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { deploymentSchema } from '../../domain/scenario/schema.ts';
-import { nameSchema, argumentSchema } from '../../domain/scenario/shapes.ts';
+import { argumentSchema, nameSchema } from '../../domain/scenario/valueSchemas.ts';
 import type { YearlyFault } from '../../experiment/faults/yearlyRates.ts';
 import { type Application, parseApplication } from '../../experiment/runner/applications.ts';
-import { readLoadOptions } from '../../input/load/load.ts';
+import { readLoadOptions } from '../../input/load/loadScenario.ts';
 import { lazy } from '../../util/memoize.ts';
-import { addError, type Problems, fileStart, throwIfErrors } from '../../util/parsing/problems.ts';
-import { pathFrom, pathKind, readYamlText } from '../../util/parsing/source.ts';
-import { validateYaml } from '../../util/parsing/validate.ts';
+import { addError, fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
+import { pathFrom, pathKind, readYamlText } from '../../util/parsing/readFiles.ts';
+import { validateYaml } from '../../util/parsing/validateYaml.ts';
 import {
   child,
   childText,
@@ -26,7 +26,7 @@ import {
 } from '../../util/parsing/yamlTree.ts';
 import type { Dimension, RequestedSetting } from './dimensions.ts';
 import type { Drill } from './drills.ts';
-import { faultsSchema, readFaults } from './faultList.ts';
+import { faultsSchema, readFaults } from './readFaults.ts';
 
 const deployment = lazy(() =>
   z.union([z.string().min(1), deploymentSchema()], { error: 'the path of a deployment is expected' }),
@@ -126,7 +126,8 @@ export function isStudyFile(root: YamlNode): boolean {
 function loadYaml(path: string, expected: string): YamlNode {
   const problems: Problems = [];
   const content = readYamlText(path);
-  if ('error' in content) addError(problems, fileStart(path), content.error, { expected, hint: content.hint });
+  if ('error' in content)
+    addError(problems, fileStart(path), content.error, { expected, hint: content.hint });
   const root = 'error' in content ? null : readYaml(content.text, path, problems);
   throwIfErrors(problems);
   return root!;

@@ -4,7 +4,7 @@ import type { YearlyFault } from '../../experiment/faults/yearlyRates.ts';
 import { parseApplication } from '../../experiment/runner/applications.ts';
 import { type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { parseDimension } from './dimensions.ts';
-import { planStudy } from './plan.ts';
+import { planStudy } from './planStudy.ts';
 import type { Study } from './study.ts';
 import { readStudyFile } from './studyFile.ts';
 

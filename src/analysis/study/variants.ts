@@ -3,12 +3,12 @@ import { isChangeable } from '../../domain/deployment/changes.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { assignMachines } from '../../experiment/faults/machines.ts';
-import { serializeCluster } from '../../experiment/pool/clusterText.ts';
-import { firstMaster } from '../../simulation/run/groups.ts';
-import { typoSuggestion } from '../../util/parsing/nearest.ts';
+import { serializeCluster } from '../../experiment/pool/serializeCluster.ts';
+import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
+import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import type { StudySetting } from './answer.ts';
-import { type Dimension, settingOf, settingNames, type RequestedSetting, withSetting } from './dimensions.ts';
+import { type Dimension, type RequestedSetting, settingNames, settingOf, withSetting } from './dimensions.ts';
 import type { Variant } from './study.ts';
 
 export function combinations(dimensions: readonly Dimension[]): RequestedSetting[][] {

@@ -7,15 +7,21 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { replayTimelineOf } from '../../experiment/runner/measureFault.ts';
 import { loginAsReplica } from '../../input/lint/logins.ts';
-import { firstMaster } from '../../simulation/run/groups.ts';
+import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import { explainRun, whyNoFailover } from '../explain/explain.ts';
 import type { NoFailover } from '../explain/explanation.ts';
-import { type CandidateChange, CHANGE_GENERATORS } from './changes.ts';
-import { isSurvived } from './fates.ts';
-import { type SurvivalRow, groupIntoRows, type FailureResult } from './lines.ts';
-import { failureInjectionOf, type Topology, topologiesOf, type Failure, enumerateFailures } from './losses.ts';
-import { survivalScenarioOf } from './playing.ts';
-import { type SurviveOptions, FailureRunner } from './trials.ts';
+import { type CandidateChange, CHANGE_GENERATORS } from './candidateChanges.ts';
+import { FailureRunner, type SurviveOptions } from './failureRunner.ts';
+import {
+  enumerateFailures,
+  type Failure,
+  failureInjectionOf,
+  type Topology,
+  topologiesOf,
+} from './failures.ts';
+import { survivalScenarioOf } from './failureTask.ts';
+import { type FailureResult, groupIntoRows, type SurvivalRow } from './survivalRows.ts';
+import { isSurvived } from './survivalSummary.ts';
 
 /** The number of failures of one size (single or double), and how many of them the cluster survives. */
 export interface Score {
@@ -73,11 +79,16 @@ async function findBestChange(
   runner: FailureRunner,
   { runs: maxRuns, stop }: SurviveOptions,
 ): Promise<SuggestedChange | null> {
-  const evaluate = async (candidateTopology: Topology, failures: readonly Failure[], runsPerFailure: number) =>
-    scoresOf(await runner.run(candidateTopology, failures, { runs: runsPerFailure, isHasty: true }));
+  const evaluate = async (
+    candidateTopology: Topology,
+    failures: readonly Failure[],
+    runsPerFailure: number,
+  ) => scoresOf(await runner.run(candidateTopology, failures, { runs: runsPerFailure, isHasty: true }));
   const survivesAll = ({ one, two }: Scores) => fatalCount(one) + fatalCount(two) === 0;
   const reducedRuns = Math.min(maxRuns, RUNS_PER_CHANGE);
-  const runs = survivesAll(await evaluate(topology, enumerateFailures(topology), reducedRuns)) ? maxRuns : reducedRuns;
+  const runs = survivesAll(await evaluate(topology, enumerateFailures(topology), reducedRuns))
+    ? maxRuns
+    : reducedRuns;
   const current = await evaluate(topology, enumerateFailures(topology), runs);
   if (survivesAll(current)) return null;
   // Screening pass: one run per failure, without link failures.
@@ -123,7 +134,11 @@ function findNoFailoverReason(failure: Failure, base: Scenario, seed: number): N
 /**
  * Describes a permanent blocker that prevents failover for every seed, with its fix. Null if there is none.
  */
-function describePermanentBlocker(results: readonly FailureResult[], base: Scenario, seed: number): string | null {
+function describePermanentBlocker(
+  results: readonly FailureResult[],
+  base: Scenario,
+  seed: number,
+): string | null {
   const crash = results.find(({ failure, isMasterLost }) => isMasterLost && failure.parts.length === 1);
   if (crash === undefined || crash.summary.stopped < crash.summary.runs) return null;
   const blocker = findNoFailoverReason(crash.failure, base, seed)?.lasting ?? null;
@@ -158,7 +173,11 @@ export async function survive({ scenario }: PreparedRun, options: SurviveOptions
   return survivals;
 }
 
-async function survivalOf(topology: Topology, scenario: Scenario, options: SurviveOptions): Promise<Survival> {
+async function survivalOf(
+  topology: Topology,
+  scenario: Scenario,
+  options: SurviveOptions,
+): Promise<Survival> {
   const runner = new FailureRunner(scenario, options);
   const { seed, runs } = options;
   const results = await runner.run(topology, enumerateFailures(topology), { runs, isHasty: false });

@@ -8,7 +8,7 @@ import {
   type Request,
 } from '../../../models/commands.ts';
 import { requestWords } from '../../../models/requestWords.ts';
-import { replyJson } from '../../domain/document/replyJson.ts';
+import { replyJson } from '../../domain/runResult/replyJson.ts';
 
 export const MESSAGE_KINDS = [
   'ping',

@@ -4,8 +4,8 @@
  */
 import type { Hello } from '../../../models/commands.ts';
 import { toMs } from '../../util/time.ts';
-import type { Exchange } from './exchanges.ts';
-import { messageKindOf, MESSAGE_KINDS, type MessageKind } from './messageKinds.ts';
+import type { Exchange } from './exchangeLog.ts';
+import { MESSAGE_KINDS, type MessageKind, messageKindOf } from './messageKinds.ts';
 
 export interface MessageTable {
   readonly names: readonly string[];

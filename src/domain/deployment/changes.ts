@@ -48,7 +48,8 @@ function withMasterDirective(deployment: Deployment, { name, value }: Change): C
 
 function withQuorum(deployment: Deployment, value: string): ChangeResult {
   const quorum = atoi(value);
-  if (quorum <= 0) return refuseChange("Sentinel refuses the value: 'Quorum must be 1 or greater.'", '1 or more');
+  if (quorum <= 0)
+    return refuseChange("Sentinel refuses the value: 'Quorum must be 1 or greater.'", '1 or more');
   const sentinels = deployment.sentinels.map((node) => ({
     ...node,
     config: { ...node.config, masters: node.config.masters.map((master) => ({ ...master, quorum })) },

@@ -4,7 +4,7 @@
  */
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
-import { type FileReadResult, readText } from '../../util/parsing/source.ts';
+import { type FileReadResult, readText } from '../../util/parsing/readFiles.ts';
 
 export interface ConfWord {
   readonly text: string;
@@ -30,7 +30,8 @@ export interface FileView {
   expand(pattern: string): readonly string[];
 }
 
-export const TRAILING_COMMENT_HINT = 'Redis has no comments at the end of a line: put it on a line of its own';
+export const TRAILING_COMMENT_HINT =
+  'Redis has no comments at the end of a line: put it on a line of its own';
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b: '\b', a: '\x07' };
 

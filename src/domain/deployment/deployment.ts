@@ -131,7 +131,10 @@ export interface Deployment {
 }
 
 /** The maximum of a setting over all masters of all Sentinels, in ms; 0 if no master is monitored. */
-export function maxMasterSetting({ sentinels }: Deployment, setting: 'downAfterMs' | 'failoverTimeoutMs'): number {
+export function maxMasterSetting(
+  { sentinels }: Deployment,
+  setting: 'downAfterMs' | 'failoverTimeoutMs',
+): number {
   const values = sentinels.flatMap(({ config }) => config.masters.map((master) => master[setting]));
   return Math.max(0, ...values);
 }

@@ -3,14 +3,15 @@
  */
 import { isIP } from 'node:net';
 import { addError } from '../../util/parsing/problems.ts';
-import type { DeploymentDraft } from './draft.ts';
-import { nodesOnSameMachine } from './whereabouts.ts';
+import { nodesOnSameMachine } from './addressResolution.ts';
+import type { DeploymentDraft } from './deploymentDraft.ts';
 
 export function checkFixedAddresses(draft: DeploymentDraft): void {
   const seen = new Map<string, string>();
   for (const [node, address] of draft.addresses) {
     const known = seen.get(address);
-    const other = known !== undefined && nodesOnSameMachine(known, draft.wiring).includes(node) ? undefined : known;
+    const other =
+      known !== undefined && nodesOnSameMachine(known, draft.wiring).includes(node) ? undefined : known;
     const at = [...draft.redis, ...draft.sentinels].find((each) => each.node.name === node)?.node.at;
     if (at !== undefined && (isIP(address) !== 4 || other !== undefined)) {
       const reason = other === undefined ? 'is no IPv4 address' : `is the address of ${other} too`;

@@ -1,8 +1,8 @@
 /** Builds the `sentinel monitor` line that hints suggest. */
 import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
+import { type Addressing, fixedAddressOf, machineOf } from './addressResolution.ts';
 import type { RedisNode, SentinelNode } from './deployment.ts';
 import { resolvesHostnamesOnce } from './versions.ts';
-import { fixedAddressOf, machineOf, type Addressing } from './whereabouts.ts';
 
 /**
  * Uses 127.0.0.1 for a master on the same machine, else its fixed address, else its hostname. Adds

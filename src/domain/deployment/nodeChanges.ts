@@ -45,7 +45,10 @@ const namesOf = ({ redis, sentinels, boxes }: Deployment) => [
 ];
 
 /** Replaces the deployment's nodes and drops the removed ones from the host groups. */
-export function withOnlyNodes(deployment: Deployment, nodes: Pick<Deployment, 'redis' | 'sentinels'>): Deployment {
+export function withOnlyNodes(
+  deployment: Deployment,
+  nodes: Pick<Deployment, 'redis' | 'sentinels'>,
+): Deployment {
   const names = new Set([...nodes.redis, ...nodes.sentinels].map(({ name }) => name));
   const boxes = [...deployment.boxes].map(
     ([group, members]) => [group, members.filter((name) => names.has(name))] as const,
@@ -86,7 +89,8 @@ function withReplicas(deployment: Deployment, count: number): ChangeResult {
   const masters = redis.filter(({ config }) => config.replicaof === null);
   const replicas = redis.filter(({ config }) => config.replicaof !== null);
   const [template] = replicas.slice(-1);
-  if (masters.length !== 1) return refuseChange(`there are ${masters.length} masters`, 'a deployment with one');
+  if (masters.length !== 1)
+    return refuseChange(`there are ${masters.length} masters`, 'a deployment with one');
   if (template === undefined && count > 0)
     return refuseChange('there is no replica to copy', 'at least one replica');
   const kept = replicas.slice(0, count);

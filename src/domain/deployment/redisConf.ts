@@ -12,15 +12,15 @@ import {
 } from '../../../models/redis/directives.ts';
 import { MISSED } from '../../../models/redis/directiveTableUnmodelled.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { typoSuggestion } from '../../util/parsing/nearest.ts';
 import { addError, addNote, addWarning, type Problems } from '../../util/parsing/problems.ts';
-import { checkBind } from './bind.ts';
+import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
+import { applyUsers, type ServerKind } from './aclUsers.ts';
+import { checkBind } from './bindDirective.ts';
 import { type ConfLine, TRAILING_COMMENT_HINT } from './confFile.ts';
 import { SENTINEL_DIRECTIVES } from './sentinelGlobals.ts';
 import type { ServerVersion } from './serverVersion.ts';
-import { applyUsers, type ServerKind } from './users.ts';
-import { isVersionAtLeast, defersToModules, applyVersionDefaults } from './versions.ts';
-import { introducedIn, supportsName, toRedisDirectiveName, toSimulatedValue } from './versionWords.ts';
+import { introducedIn, supportsName, toRedisDirectiveName, toSimulatedValue } from './versionSupport.ts';
+import { applyVersionDefaults, defersToModules, isVersionAtLeast } from './versions.ts';
 
 /**
  * Maps a directive's canonical name to the last line that set it. Also has the keys `user <name>` and
@@ -92,14 +92,17 @@ function applyLine(
   const name = toRedisDirectiveName(rawName.toLowerCase());
   // `save` without arguments means `save ""`.
   const args =
-    name === 'save' && values.length === 0 ? [''] : values.map((each) => toSimulatedValue(version, name, each));
+    name === 'save' && values.length === 0
+      ? ['']
+      : values.map((each) => toSimulatedValue(version, name, each));
   // A directive newer than the simulated version is stored but has no effect.
   if (isKnown === true && canonicalDirective(name) === null) {
     config.unmodelled[name] = args.join(' ');
     return args.length > 0 ? null : BAD_DIRECTIVE;
   }
   // Before 7.0, `save` with a single non-empty argument was ignored.
-  if (name === 'save' && args.length === 1 && args[0] !== '' && !isVersionAtLeast(version, '7.0')) return null;
+  if (name === 'save' && args.length === 1 && args[0] !== '' && !isVersionAtLeast(version, '7.0'))
+    return null;
   const error =
     canonicalDirective(name) === 'save'
       ? applySave(config, args, !directiveLines.has('save'))

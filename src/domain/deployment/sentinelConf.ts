@@ -6,25 +6,25 @@ import { defaultRedisConfig } from '../../../models/redis/config.ts';
 import { SENTINEL_COMMANDS } from '../../../models/sentinel/commands/receiveRequest.ts';
 import { defaultSentinelConfig, type SentinelConfig } from '../../../models/sentinel/config.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { typoSuggestion } from '../../util/parsing/nearest.ts';
 import { addError, addNote, type Problems } from '../../util/parsing/problems.ts';
+import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { type ConfLine, TRAILING_COMMENT_HINT } from './confFile.ts';
-import { sentinelErrorForVersion } from './formerWords.ts';
-import { PLACEHOLDER_HINT, isPlaceholder } from './placeholders.ts';
+import { isPlaceholder, PLACEHOLDER_HINT } from './hostPlaceholders.ts';
+import { sentinelErrorForVersion } from './legacySentinelErrors.ts';
 import { applyRedisLines } from './redisConf.ts';
 import { GLOBAL_DIRECTIVES, SENTINEL_DIRECTIVES, setGlobal } from './sentinelGlobals.ts';
 import {
-  type DraftSentinel,
   applyMonitor,
-  NO_SUCH_MASTER,
   type DirectiveRefusal,
+  type DraftSentinel,
+  NO_SUCH_MASTER,
   setForMaster,
   UNRECOGNIZED,
   UNRESOLVED,
 } from './sentinelMasters.ts';
 import type { ServerVersion } from './serverVersion.ts';
+import { introducedIn, supportsName, toRedisDirectiveName } from './versionSupport.ts';
 import { isVersionAtLeast, resolvesHostnamesOnce } from './versions.ts';
-import { introducedIn, supportsName, toRedisDirectiveName } from './versionWords.ts';
 
 /**
  * Maps each setting to its line. The key is the master name for `monitor`, the directive and master name for

@@ -1,9 +1,9 @@
 /** Parses Sentinel's global directives, which are handled in the first pass (S-CONF-1, S-CONF-2). */
 import {
   atoi,
+  type DirectiveRefusal,
   type DraftSentinel,
   MASTER_DIRECTIVES,
-  type DirectiveRefusal,
   UNRECOGNIZED,
 } from './sentinelMasters.ts';
 

@@ -38,7 +38,12 @@ export function atoi(text: string): number {
 }
 
 /** Validates a host and port with Sentinel's error messages. `word` is the index of the host in the line. */
-function checkAddress(draft: DraftSentinel, host: string, port: string, word: number): DirectiveRefusal | null {
+function checkAddress(
+  draft: DraftSentinel,
+  host: string,
+  port: string,
+  word: number,
+): DirectiveRefusal | null {
   if (atoi(port) < 0 || atoi(port) > 65_535) {
     return { error: 'Invalid port number.', word: word + 1, expected: 'a port from 0 to 65535' };
   }
@@ -154,7 +159,11 @@ function addReplica(
 }
 
 /** Adds a known Sentinel. A line without a run id is ignored. */
-function addSentinel(master: DraftMaster, args: readonly string[], draft: DraftSentinel): DirectiveRefusal | null {
+function addSentinel(
+  master: DraftMaster,
+  args: readonly string[],
+  draft: DraftSentinel,
+): DirectiveRefusal | null {
   const [host, port, runId] = args as [string, string, string?];
   if (runId === undefined) return null;
   const refusal = checkAddress(draft, host, port, 3);

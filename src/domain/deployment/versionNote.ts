@@ -5,7 +5,7 @@
 
 import { addNote } from '../../util/parsing/problems.ts';
 import type { RedisNode } from './deployment.ts';
-import type { DeploymentDraft } from './draft.ts';
+import type { DeploymentDraft } from './deploymentDraft.ts';
 import type { ServerVersion } from './serverVersion.ts';
 import { isVersionAtLeast } from './versions.ts';
 

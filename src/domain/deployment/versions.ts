@@ -87,7 +87,10 @@ const REPLICA_DIRECTIVES =
  * Rewrites `replica` directive names in `text` to `slave` if any server is older than Redis 5 and would
  * reject them. Later versions accept both.
  */
-export function withCompatibleDirectiveNames(servers: readonly (ServerVersion | undefined)[], text: string): string {
+export function withCompatibleDirectiveNames(
+  servers: readonly (ServerVersion | undefined)[],
+  text: string,
+): string {
   if (servers.every((server) => isVersionAtLeast(server, '5.0'))) return text;
   return text.replace(REPLICA_DIRECTIVES, (name) => name.replace('replica', 'slave'));
 }

@@ -2,7 +2,7 @@
 import type { Message, Reply } from '../../../models/commands.ts';
 import { helloText } from '../../../models/commands.ts';
 import { renderInfo } from '../../../models/redis/index.ts';
-import { quoteRedisString } from '../../util/text/quotedWords.ts';
+import { quoteRedisString } from '../../util/text/redisCliQuoting.ts';
 import type { CliFormat } from './cliOptions.ts';
 
 /** A value of the Redis protocol (RESP). */

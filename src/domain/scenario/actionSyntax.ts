@@ -8,11 +8,19 @@ import { lazy } from '../../util/memoize.ts';
 import { addError } from '../../util/parsing/problems.ts';
 import { child, childText, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { durationText } from '../../util/text/durations.ts';
+import type { CliInvocation } from '../redis-cli/cliInvocation.ts';
 import { parseCli } from '../redis-cli/cliOptions.ts';
-import type { CliInvocation } from '../redis-cli/cliOrder.ts';
-import { conditionsValue, readDurationUs, type LinkConditions, readConditions } from './conditions.ts';
-import { conditionFields, countSchema, durationSchema, groupPairSchema, signedDurationSchema, targetSchema, argumentSchema } from './shapes.ts';
-import { type ScenarioNames, readGroups, readTarget, type Target, targetValue } from './targets.ts';
+import { conditionsValue, type LinkConditions, readConditions, readDurationUs } from './networkConditions.ts';
+import { readGroups, readTarget, type ScenarioNames, type Target, targetValue } from './targets.ts';
+import {
+  argumentSchema,
+  conditionFields,
+  countSchema,
+  durationSchema,
+  groupPairSchema,
+  signedDurationSchema,
+  targetSchema,
+} from './valueSchemas.ts';
 
 type TargetPair = readonly [Target, Target];
 
@@ -89,7 +97,8 @@ function cliProblem(args: readonly string[]): string | null {
     : `redis-cli ${option.startsWith('-') ? option : `--${option}`} is not simulated here`;
 }
 
-const nodeOf = (value: YamlNode, names: ScenarioNames) => readTarget(child(value, 'node')!, names, 'processes');
+const nodeOf = (value: YamlNode, names: ScenarioNames) =>
+  readTarget(child(value, 'node')!, names, 'processes');
 
 const SYNTAX: { readonly [Name in ActionName]: ActionSyntax<ActionParameters[Name]> } = {
   kill: onTarget('processes'),

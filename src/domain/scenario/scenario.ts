@@ -6,9 +6,9 @@ import type { Task } from '../../../models/client/tasks.ts';
 import type { Range } from '../../../models/random.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import type { Action } from './actionSyntax.ts';
-import type { NetworkPlan } from './conditions.ts';
+import type { NetworkPlan } from './networkConditions.ts';
 
-export type { LinkConditions, NetworkOverride, NetworkPlan } from './conditions.ts';
+export type { LinkConditions, NetworkOverride, NetworkPlan } from './networkConditions.ts';
 export type { Role, Target } from './targets.ts';
 export type { Action };
 

@@ -6,13 +6,13 @@ import {
   busySchema,
   conditionFields,
   countSchema,
-  durationSchema,
-  durationRangeSchema,
   durationError,
+  durationRangeSchema,
+  durationSchema,
   groupPairSchema,
   nameSchema,
   signedDurationSchema,
-} from './shapes.ts';
+} from './valueSchemas.ts';
 
 const overrideSchema = lazy(() => z.strictObject({ between: groupPairSchema, ...conditionFields }));
 
@@ -55,7 +55,10 @@ export const expectationSchemas = lazy(
     ({
       failover: z.strictObject({
         failover: z.union(
-          [z.boolean(), z.strictObject({ within: durationSchema.optional(), happens: z.boolean().optional() })],
+          [
+            z.boolean(),
+            z.strictObject({ within: durationSchema.optional(), happens: z.boolean().optional() }),
+          ],
           { error: '{ within: 10s }, true or false is expected' },
         ),
       }),
@@ -170,7 +173,9 @@ const wiringSchema = lazy(() =>
       aliases: z
         .record(z.string(), z.string().min(1), { error: 'host names, each with a node, are expected' })
         .optional(),
-      addresses: z.record(nameSchema, z.string(), { error: 'nodes with their addresses are expected' }).optional(),
+      addresses: z
+        .record(nameSchema, z.string(), { error: 'nodes with their addresses are expected' })
+        .optional(),
     })
     .meta({
       description:
@@ -201,9 +206,13 @@ const containerSchema = lazy(() =>
 
 const topologySchema = lazy(() =>
   z.strictObject({
-    redis: z.record(nameSchema, confLines(), { error: 'node names with their configuration lines are expected' }),
+    redis: z.record(nameSchema, confLines(), {
+      error: 'node names with their configuration lines are expected',
+    }),
     sentinels: z
-      .record(nameSchema, confLines(), { error: 'sentinel names with their configuration lines are expected' })
+      .record(nameSchema, confLines(), {
+        error: 'sentinel names with their configuration lines are expected',
+      })
       .optional(),
     containers: z
       .array(containerSchema())

@@ -1,7 +1,7 @@
 /** Parses the targets of actions: nodes, host groups, clients and roles. */
 
-import { typoSuggestion } from '../../util/parsing/nearest.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
+import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 
@@ -57,13 +57,21 @@ export function readTarget(node: YamlNode, names: ScenarioNames, scope: TargetSc
 }
 
 /** Parses two groups, as in `cut: [[a, b], [c]]`. */
-export function readGroups(node: YamlNode, names: ScenarioNames, scope: TargetScope): readonly [Target, Target] {
+export function readGroups(
+  node: YamlNode,
+  names: ScenarioNames,
+  scope: TargetScope,
+): readonly [Target, Target] {
   const [first, second] = itemsOf(node);
   return [readTarget(first!, names, scope), readTarget(second!, names, scope)];
 }
 
 /** Parses the name of one node. Reports any other text and returns null. */
-export function readNode(node: YamlNode, names: ScenarioNames, kind: 'redis' | 'sentinel' | 'any'): string | null {
+export function readNode(
+  node: YamlNode,
+  names: ScenarioNames,
+  kind: 'redis' | 'sentinel' | 'any',
+): string | null {
   if (node.kind !== 'scalar') return null;
   const { redis, sentinels, aliases } = names.deployment;
   const pool = kind === 'redis' ? redis : kind === 'sentinel' ? sentinels : [...redis, ...sentinels];

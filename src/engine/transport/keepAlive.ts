@@ -3,7 +3,13 @@ import type { End } from '../../../models/network/connection.ts';
 import { kernelTimerUs } from '../../../models/network/kernelTimer.ts';
 import { startCycle } from '../../../models/network/neighbour.ts';
 import type { WorldState } from '../worldState.ts';
-import { answerWithReset, timeOutConnection, isPathOpen, scheduleTransportEvent, type TransportListener } from './ends.ts';
+import {
+  answerWithReset,
+  isPathOpen,
+  scheduleTransportEvent,
+  type TransportListener,
+  timeOutConnection,
+} from './connectionEnds.ts';
 
 /**
  * Handles a keep-alive timer. No probe is sent while data is unacknowledged, because retransmission detects a
@@ -37,5 +43,7 @@ export function onKeepAlive(world: WorldState, end: End, listener: TransportList
 
 /** True if the peer's kernel can answer a probe, whatever its process is doing. */
 function isPeerReachable(world: WorldState, end: End): boolean {
-  return world.network.off[end.peer.machine] !== true && isPathOpen(world, end) && isPathOpen(world, end.peer);
+  return (
+    world.network.off[end.peer.machine] !== true && isPathOpen(world, end) && isPathOpen(world, end.peer)
+  );
 }

@@ -2,8 +2,8 @@
 import type { Connection, End } from '../../../models/network/connection.ts';
 import { DELAYED_ACK_MAX_US } from '../../../models/network/retransmission.ts';
 import type { WorldState } from '../worldState.ts';
-import { scheduleTransportEvent } from './ends.ts';
-import { awaitAcknowledgement } from './retransmitting.ts';
+import { scheduleTransportEvent } from './connectionEnds.ts';
+import { awaitAcknowledgement } from './retransmission.ts';
 
 /**
  * Drops the pending ACKs when the path from `from` to `to` is blocked. An ACK travels with the next segment

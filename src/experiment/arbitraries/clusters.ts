@@ -8,9 +8,9 @@ import { DEFAULT_SETTLE_US } from '../../domain/scenario/defaults.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { prepare } from '../../input/load/prepare.ts';
-import { type FaultConstraints, faultPlans, buildFaultTimeline } from './faults.ts';
+import { buildFaultTimeline, type FaultConstraints, faultPlans } from './faultTimelines.ts';
 import { networkArbitrary, networkOf } from './networks.ts';
-import { type ArbitraryRun, type ClusterOrigin, printableRun } from './printed.ts';
+import { type ArbitraryRun, type ClusterOrigin, printableRun } from './printableRun.ts';
 import { deploymentOf, type TopologyConstraints } from './topologies.ts';
 import { buildClients, datasetOf, workloadArbitrary } from './workloads.ts';
 

@@ -2,10 +2,10 @@
  * The healing phase between the chaos and quiet phases of a random run, which undoes all remaining faults.
  */
 
-import { toRecordedAction, endsProcess } from '../../domain/document/actions/actions.ts';
+import { endsProcess, toRecordedAction } from '../../domain/runResult/actions/classifyActions.ts';
 import { DEFAULT_CONDITIONS } from '../../domain/scenario/defaults.ts';
 import type { Action, TimelineEntry } from '../../domain/scenario/scenario.ts';
-import { entryAt, US_PER_MS } from './building.ts';
+import { entryAt, US_PER_MS } from './faultTargets.ts';
 
 /**
  * A refused graceful stop ends only with the grace period, which can be after the node's scheduled restart.

@@ -5,7 +5,7 @@
 import fc from 'fast-check';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { LinkConditions, NetworkPlan } from '../../domain/scenario/scenario.ts';
-import { pickWrapping, faultTargetsOf } from './building.ts';
+import { faultTargetsOf, pickWrapping } from './faultTargets.ts';
 
 /** The numbers that define a network, independent of the deployment. */
 export interface NetworkDraft {

@@ -5,9 +5,9 @@
 import type fc from 'fast-check';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { clusterOf, runOf } from './clusters.ts';
-import type { FaultConstraints } from './faults.ts';
+import type { FaultConstraints } from './faultTimelines.ts';
 import { HEALING_MS } from './healing.ts';
-import type { ArbitraryRun } from './printed.ts';
+import type { ArbitraryRun } from './printableRun.ts';
 import type { TopologyConstraints } from './topologies.ts';
 
 export interface PhaseConstraints extends Pick<FaultConstraints, 'kinds' | 'maxFaults'> {

@@ -1,10 +1,10 @@
 /** Maps each fault kind of a study to its targets, and to the actions that begin and end it. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { ACTION_DESCRIPTIONS } from '../../domain/document/actions/descriptions.ts';
+import { ACTION_DESCRIPTIONS } from '../../domain/runResult/actions/actionDescriptions.ts';
 import type { Action, Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
-import { firstMaster, masterGroupsOf } from '../../simulation/run/groups.ts';
-import { formatYearlyDuration } from '../../util/text/yearlyNumbers.ts';
+import { firstMaster, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
+import { formatYearlyDuration } from '../../util/text/formatEstimates.ts';
 import {
   crash,
   diskFull,
@@ -62,7 +62,11 @@ const TARGETS_BY_SCOPE: Readonly<Record<RateScope, (deployment: Deployment) => r
 };
 
 /** All possible targets of a fault within one group. They are equally likely. */
-export function possibleTargetsOf({ per }: Pick<YearlyFault, 'per'>, group: TargetGroup, deployment: Deployment): FaultTarget[] {
+export function possibleTargetsOf(
+  { per }: Pick<YearlyFault, 'per'>,
+  group: TargetGroup,
+  deployment: Deployment,
+): FaultTarget[] {
   const master = firstMaster(deployment);
   return TARGETS_BY_SCOPE[per](deployment).filter(
     (machines) => machines.some((nodes) => nodes.includes(master)) === (group === 'master'),

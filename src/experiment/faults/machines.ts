@@ -1,7 +1,8 @@
 /** Assigns nodes to machines, so that a machine fault hits all nodes on the machine. */
+
+import { machineOf } from '../../domain/deployment/addressResolution.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { machineOf } from '../../domain/deployment/whereabouts.ts';
-import { firstMaster } from '../../simulation/run/groups.ts';
+import { firstMaster } from '../../simulation/run/masterGroups.ts';
 
 export type Machine = readonly string[];
 

@@ -3,14 +3,14 @@
  * durations.
  */
 
+import { nodesOnSameMachine } from '../../domain/deployment/addressResolution.ts';
 import { applicationCredentials } from '../../domain/deployment/credentials.ts';
 import { type Deployment, maxMasterSetting } from '../../domain/deployment/deployment.ts';
-import { nodesOnSameMachine } from '../../domain/deployment/whereabouts.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario, Target } from '../../domain/scenario/scenario.ts';
-import { firstMaster } from '../../simulation/run/groups.ts';
+import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import { SECOND_US } from '../../util/time.ts';
-import type { ArbitraryRun } from '../arbitraries/printed.ts';
+import type { ArbitraryRun } from '../arbitraries/printableRun.ts';
 import { crash, type Fault, isolate, pause, plannedFailover, powerOff, shutdown } from './catalogue.ts';
 import { during } from './schedule.ts';
 
@@ -35,7 +35,9 @@ function machinesOf({ redis, sentinels, boxes, wiring }: Deployment): readonly T
   );
   return [
     ...[...boxes.keys()].map((group) => [group]),
-    ...firstOnMachine.map((name) => nodesOnSameMachine(name, wiring).filter((each) => ungrouped.includes(each))),
+    ...firstOnMachine.map((name) =>
+      nodesOnSameMachine(name, wiring).filter((each) => ungrouped.includes(each)),
+    ),
   ];
 }
 

@@ -4,7 +4,7 @@
 
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { SECOND_MS } from '../../util/time.ts';
-import type { DurationDistribution } from './lengths.ts';
+import type { DurationDistribution } from './durationDistributions.ts';
 
 /** The fault kinds of a study. `injections.ts` maps them to actions. */
 export const STUDY_FAULT_KINDS = [
@@ -43,7 +43,11 @@ export interface YearlyFault {
 const MINUTE_MS = 60 * SECOND_MS;
 const HOUR_MS = 60 * MINUTE_MS;
 
-const lognormal = (medianMs: number, sigma: number): DurationDistribution => ({ kind: 'lognormal', medianMs, sigma });
+const lognormal = (medianMs: number, sigma: number): DurationDistribution => ({
+  kind: 'lognormal',
+  medianMs,
+  sigma,
+});
 
 /**
  * Rates for virtual machines in a cloud. Most sources are studies by very large operators from 2006 to 2018.

@@ -1,20 +1,20 @@
 /** The simulated Docker host for `rehearse` and `shell`: its files, containers, shell and command history. */
 import { posix } from 'node:path';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import type { ComposeService } from '../../input/compose/project.ts';
-import type { ContainerFiles } from '../../input/docker/files.ts';
-import { createBashFileSystem } from '../../input/docker/shell/bashFiles.ts';
+import type { ComposeService } from '../../input/compose/composeProject.ts';
+import type { ContainerFiles } from '../../input/docker/containerFiles.ts';
+import { createBashFileSystem } from '../../input/docker/shell/bashFileSystem.ts';
 import { runRedisCli } from '../../simulation/console/redisCli.ts';
-import { currentMaster, masterReportedBy, runningSentinels } from '../../simulation/run/roles.ts';
+import { currentMaster, masterReportedBy, runningSentinels } from '../../simulation/run/nodeRoles.ts';
 import { ContainerShells } from './commands/containerShells.ts';
-import type { RunningContainer } from './containers/box.ts';
+import { currentMastersOf } from './containers/clusterSnapshot.ts';
 import { DataFiles } from './containers/dataFiles.ts';
+import type { DockerRuntime } from './containers/dockerRuntime.ts';
 import { EditedFiles } from './containers/editedFiles.ts';
-import { createHostFiles, hostPathOf, LAYERS_FOLDER } from './containers/files.ts';
-import { HealthMonitor, type HealthProbe } from './containers/health.ts';
-import { currentMastersOf } from './containers/look.ts';
-import type { DockerRuntime } from './containers/site.ts';
-import { type CommandResult, type CommandCall, type ShellCommand, successResult } from './shell/call.ts';
+import { createHostFiles, hostPathOf, LAYERS_FOLDER } from './containers/fileSystems.ts';
+import { HealthMonitor, type HealthProbe } from './containers/healthMonitor.ts';
+import type { RunningContainer } from './containers/runningContainer.ts';
+import { type CommandCall, type CommandResult, type ShellCommand, successResult } from './shell/command.ts';
 import { Shell } from './shell/shell.ts';
 
 /** An executed command that changed or queried the cluster. */
@@ -130,7 +130,9 @@ export class DockerHost {
       profiles.length === 0 ||
       profiles.some((each) => this.#profiles.has(each)) ||
       this.runtime.project?.services.some((service) => service.name === name) === true ||
-      this.runtime.containers.some((container) => container.service.name === name && container.nodes.length > 0)
+      this.runtime.containers.some(
+        (container) => container.service.name === name && container.nodes.length > 0,
+      )
     );
   }
 
@@ -206,7 +208,9 @@ export class DockerHost {
   }
 
   #isLiveMaster(node: string | undefined): boolean {
-    return node !== undefined && this.runtime.isUp(node) && this.runtime.stateOf(node)?.config?.replicaof === null;
+    return (
+      node !== undefined && this.runtime.isUp(node) && this.runtime.stateOf(node)?.config?.replicaof === null
+    );
   }
 
   /**
@@ -214,7 +218,8 @@ export class DockerHost {
    */
   waitUntilSettled(): void {
     this.runtime.advance(SETTLE_MS * 1000);
-    if (this.runtime.advanceUntil(() => this.isSettled(), WATCH_TIMEOUT_MS)) this.runtime.advance(SETTLE_MS * 1000);
+    if (this.runtime.advanceUntil(() => this.isSettled(), WATCH_TIMEOUT_MS))
+      this.runtime.advance(SETTLE_MS * 1000);
   }
 
   master(): string | null {

@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { type WorkerSetup, ProcessPool } from './pool.ts';
+import { ProcessPool, type WorkerSetup } from './processPool.ts';
 
 /**
  * Tasks run in this process for this long first, because a short workload finishes before workers could

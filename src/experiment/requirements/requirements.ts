@@ -2,16 +2,16 @@
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import type { RunDocument } from '../../domain/document/runDocument.ts';
-import { failoverTimeMs, lostWritesOf, promotionsOf } from '../../domain/metrics/figures.ts';
-import { downtimeMs } from '../../domain/metrics/outage.ts';
-import { readExpectations } from '../../domain/scenario/expectations.ts';
+import { failoverTimeMs, lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
+import { downtimeMs } from '../../domain/metrics/writeOutage.ts';
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { readExpectations } from '../../domain/scenario/readExpectations.ts';
 import type { Expectation } from '../../domain/scenario/scenario.ts';
-import { addError, type Problems, fileStart, throwIfErrors } from '../../util/parsing/problems.ts';
+import { addError, fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { readYaml } from '../../util/parsing/yamlTree.ts';
+import { parseRequirement } from './parseRequirement.ts';
 import type { PropertyVerdict } from './propertyVerdict.ts';
-import { parseRequirement } from './requirementText.ts';
 
 export interface Requirement {
   /** The requirement as the user wrote it. */
@@ -153,7 +153,11 @@ function measure(expectation: Expectation, run: RunDocument): number {
  * Evaluates a requirement on one run. The scenario's `expect` list must hold exactly the requirements, with
  * this one at `index`.
  */
-export function evaluateRequirement(requirement: Requirement, run: RunDocument, index: number): PropertyVerdict {
+export function evaluateRequirement(
+  requirement: Requirement,
+  run: RunDocument,
+  index: number,
+): PropertyVerdict {
   const { expectation, percentile } = requirement;
   if (!isDecidable(expectation, run)) return { violation: null, witnessed: false };
   const value = limitOf(expectation) === null ? {} : { value: measure(expectation, run) };

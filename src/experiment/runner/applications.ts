@@ -4,10 +4,10 @@
  */
 import { LIBRARIES } from '../../../models/client/libraries/index.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { readLibrary } from '../../domain/scenario/libraries.ts';
+import { readLibrary } from '../../domain/scenario/clientLibrary.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { LibraryPlan } from '../../domain/scenario/scenario.ts';
-import { type Problems, fileStart, throwIfErrors } from '../../util/parsing/problems.ts';
+import { fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { readYaml, type YamlEntry } from '../../util/parsing/yamlTree.ts';
 
 export interface Application {
@@ -59,7 +59,10 @@ export function selectApplications(
 }
 
 /** Replaces each client of the scenario with one copy per library. */
-export function withClientLibraries(prepared: PreparedRun, applications: readonly Application[]): PreparedRun {
+export function withClientLibraries(
+  prepared: PreparedRun,
+  applications: readonly Application[],
+): PreparedRun {
   if (applications.length === 0) return prepared;
   const { scenario } = prepared;
   const clients = scenario.clients.flatMap((client) =>

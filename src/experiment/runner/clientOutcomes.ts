@@ -5,12 +5,12 @@
 
 import { type WriteRecord, writeKey } from '../../../models/client/state.ts';
 import { hasKey, type RedisState, redisView } from '../../../models/redis/index.ts';
-import { gapsOf } from '../../domain/document/clients.ts';
-import { longestOutageMs } from '../../domain/metrics/outage.ts';
+import { longestOutageMs } from '../../domain/metrics/writeOutage.ts';
+import { gapsOf } from '../../domain/runResult/measureClient.ts';
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario, Target } from '../../domain/scenario/scenario.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
-import { processOf, runningRedis } from '../../simulation/run/roles.ts';
+import { processOf, runningRedis } from '../../simulation/run/nodeRoles.ts';
 import { crash, type Fault, pause, powerOff } from '../faults/catalogue.ts';
 import { hasRecentAck, isBlockedOnDeadPeer, lostWriteTimesUs } from './clientProbes.ts';
 import { Experiment } from './experiment.ts';
@@ -100,7 +100,8 @@ export function measureClientOutcomes(
     experiment.injectUnrecorded(fault([setup.master]), 0, forUs);
     const outcomes = observeClients(experiment, setup, remaining);
     remaining = remaining.filter(
-      ({ client, dropsIfSlow }) => !dropsIfSlow || hasRecoveredPromptly(outcomes.get(client.name)!, setup.promptMs),
+      ({ client, dropsIfSlow }) =>
+        !dropsIfSlow || hasRecoveredPromptly(outcomes.get(client.name)!, setup.promptMs),
     );
     return [name, outcomes];
   });

@@ -2,7 +2,7 @@
 import { type WriteRecord, writeKey } from '../../../models/client/state.ts';
 import { hasKey, type RedisState } from '../../../models/redis/index.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
-import { processOf } from '../../simulation/run/roles.ts';
+import { processOf } from '../../simulation/run/nodeRoles.ts';
 
 export function hasRecentAck({ world }: Cluster, { ackedAtUs }: WriteRecord, withinUs: number): boolean {
   return (ackedAtUs.at(-1) ?? 0) > world.nowUs - withinUs;

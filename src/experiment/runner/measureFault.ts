@@ -7,26 +7,31 @@ import type { WriteRecord } from '../../../models/client/state.ts';
 import { bitsOf } from '../../../models/random.ts';
 import { type RedisState, redisView } from '../../../models/redis/index.ts';
 import { maxMasterSetting } from '../../domain/deployment/deployment.ts';
-import { gapsOf } from '../../domain/document/clients.ts';
-import { failoverTimeMs, countFalseFailovers, promotionsOf } from '../../domain/metrics/figures.ts';
-import { type Gap, gapsEndingAfter, longestOutageMs, totalOutageMs } from '../../domain/metrics/outage.ts';
-import { splitBrainMs } from '../../domain/metrics/twoMasters.ts';
+import { countFalseFailovers, failoverTimeMs, promotionsOf } from '../../domain/metrics/runMetrics.ts';
+import { splitBrainMs } from '../../domain/metrics/splitBrain.ts';
+import {
+  type Gap,
+  gapsEndingAfter,
+  longestOutageMs,
+  totalOutageMs,
+} from '../../domain/metrics/writeOutage.ts';
+import { gapsOf } from '../../domain/runResult/measureClient.ts';
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Action, Scenario } from '../../domain/scenario/scenario.ts';
-import { firstMaster } from '../../simulation/run/groups.ts';
-import { isHealthy, hasMasterFlag } from '../../simulation/run/health.ts';
-import { currentMaster, processOf, runningRedis, singleMaster } from '../../simulation/run/roles.ts';
+import { hasMasterFlag, isHealthy } from '../../simulation/run/clusterHealth.ts';
+import { isLoadingOrSyncing } from '../../simulation/run/clusterStartup.ts';
+import { firstMaster } from '../../simulation/run/masterGroups.ts';
+import { currentMaster, processOf, runningRedis, singleMaster } from '../../simulation/run/nodeRoles.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
-import { isLoadingOrSyncing } from '../../simulation/run/start.ts';
 import { memoize } from '../../util/memoize.ts';
 import { SECOND_US } from '../../util/time.ts';
 import { APP_CLIENT_NAME, type FaultInjection } from '../faults/injections.ts';
 import { hasRecentAck, isBlockedOnDeadPeer, lostWriteTimesUs } from './clientProbes.ts';
-import { snapshotIntervalMs, rdbOnlyServers } from './dumps.ts';
 import { Experiment } from './experiment.ts';
 import type { Outcome } from './outcome.ts';
-import { isReplicaReadable } from './readers.ts';
-import { type CostFunction, SkippedTime } from './skipped.ts';
+import { rdbOnlyServers, snapshotIntervalMs } from './rdbSnapshots.ts';
+import { isReplicaReadable } from './replicaReads.ts';
+import { type CostFunction, SkippedTime } from './skippedTime.ts';
 
 /**
  * The polling interval for the cluster state. A client without an acknowledged write in this time counts as
@@ -82,7 +87,9 @@ export function replayTimelineOf(
 }
 
 /** Memoized, so that all runs of a variant share one prepared run and the data derived from it. */
-const prepareOpenEnded = memoize((scenario: Scenario) => prepareScenario({ ...scenario, durationUs: DAY_US }));
+const prepareOpenEnded = memoize((scenario: Scenario) =>
+  prepareScenario({ ...scenario, durationUs: DAY_US }),
+);
 
 class FaultMeasurement {
   readonly #experiment: Experiment;
@@ -209,9 +216,7 @@ class FaultMeasurement {
     if (hasMasterFlag(this.#simulation.cluster, 'failover_in_progress')) return false;
     if (this.#awaitsDemotion()) return false;
     if (this.#isWriting() || this.#isBlocked()) return true;
-    return (
-      !hasMasterFlag(this.#simulation.cluster, 'o_down') || elapsedUs >= this.#retriedAfterUs + windowUs
-    );
+    return !hasMasterFlag(this.#simulation.cluster, 'o_down') || elapsedUs >= this.#retriedAfterUs + windowUs;
   }
 
   /**

@@ -1,7 +1,7 @@
 /**
  * The cost figures of a study: write downtime, false failovers (`needless`), lost writes, split-brain time
  * (`twoMasters`) and time without a readable replica. All but the last are named as in
- * `src/domain/metrics/figures.ts`.
+ * `src/domain/metrics/runMetrics.ts`.
  */
 export type YearFigure = 'withoutWrites' | 'needless' | 'lost' | 'twoMasters' | 'withoutReplicas';
 

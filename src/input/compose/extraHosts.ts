@@ -3,11 +3,11 @@
  * precedence over Docker's DNS.
  */
 import { isLoopback } from '../../../models/network/address.ts';
-import type { RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
+import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
-import { formatList } from '../../util/text/numbers.ts';
-import type { ServiceInstance } from './placing.ts';
-import type { ComposeService } from './project.ts';
+import { formatList } from '../../util/text/format.ts';
+import type { ComposeService } from './composeProject.ts';
+import type { ServiceInstance } from './serviceInstances.ts';
 
 /** The host's address as seen from containers: the gateway of Docker's default bridge. */
 export const HOST_GATEWAY = '172.17.0.1';

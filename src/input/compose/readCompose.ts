@@ -2,27 +2,27 @@
  * Loads a Docker Compose project with the user's load options and finds the nodes that run in its containers.
  */
 import { dirname, relative, resolve } from 'node:path';
-import { findRedisDraft } from '../../domain/deployment/draft.ts';
+import type { HostPort } from '../../domain/deployment/addressResolution.ts';
+import { hasUnfixableErrors } from '../../domain/deployment/assumedFixes.ts';
+import { findRedisDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
-import { hasUnfixableErrors } from '../../domain/deployment/mend.ts';
-import type { HostPort } from '../../domain/deployment/whereabouts.ts';
 import { InputError } from '../../util/parsing/diagnostic.ts';
 import {
   addNote,
   addWarning,
-  hasErrors,
-  toInputError,
-  type Problems,
   fileStart,
+  hasErrors,
+  type Problems,
+  toInputError,
 } from '../../util/parsing/problems.ts';
-import { pathKind } from '../../util/parsing/source.ts';
-import { readCommandOverrides, type CommandOverrides, withSettings } from './extension.ts';
-import { formOneCluster, usesHostNetwork, mergeMachines, findMachineFiles } from './machineFolders.ts';
-import { listSubfolders, findNearbyComposeFiles } from './neighbours.ts';
-import type { ComposeProject } from './project.ts';
-import { listRedisComposeFiles, findDefaultComposeFile } from './reading/findFiles.ts';
+import { pathKind } from '../../util/parsing/readFiles.ts';
+import type { ComposeProject } from './composeProject.ts';
+import { findNearbyComposeFiles, listSubfolders } from './nearbyComposeFiles.ts';
+import { findDefaultComposeFile, listRedisComposeFiles } from './parser/findFiles.ts';
+import { findMachineFiles, formOneCluster, mergeMachines, usesHostNetwork } from './perMachineProjects.ts';
 import { type ComposeNodes, readNodes } from './readNodes.ts';
 import { type ProjectOptions, readProject } from './readProject.ts';
+import { type CommandOverrides, readCommandOverrides, withSettings } from './sentinelsimExtension.ts';
 
 export interface ComposeDeployment {
   readonly project: ComposeProject;

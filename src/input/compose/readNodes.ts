@@ -3,41 +3,51 @@
  * that run in them.
  */
 
-import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
+import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { hasErrors, type Problems } from '../../util/parsing/problems.ts';
 import { child, entriesOf } from '../../util/parsing/yamlTree.ts';
-import { bitnamiVariableFor } from '../docker/bitnami/directives.ts';
-import { isBitnamiVariable } from '../docker/bitnami.ts';
-import type { Container, StartResult, StartedServer } from '../docker/container.ts';
+import { isBitnamiVariable } from '../docker/bitnami/bitnamiImage.ts';
+import { bitnamiVariableFor } from '../docker/bitnami/directiveVariables.ts';
+import type { Container, StartedServer, StartResult } from '../docker/container.ts';
 import type { Image } from '../docker/image.ts';
-import { parseServerCommandLine } from '../docker/serverCall.ts';
+import { parseServerCommandLine } from '../docker/serverCommandLine.ts';
 import type { DiagnosticContext } from '../docker/serverFiles.ts';
 import { startContainers } from '../docker/start.ts';
-import { reportUnavailableBindAddress } from './boundElsewhere.ts';
-import { containerOf } from './containers.ts';
-import { noteGlobalMode } from './eachMachine.ts';
-import type { CommandOverrides } from './extension.ts';
-import { redisWithExtraHosts, sentinelWithExtraHosts, warnOfDesktopHostnames, warnOfShadowedHostnames } from './extraHosts.ts';
-import { warnOfBuildError, warnOfMissingFiles, reportStartupFailure, withCauseHints } from './failures.ts';
-import { findStackNames } from './handBuilt.ts';
-import { referencedHosts } from './hostsInUse.ts';
-import { type ImageBuilds, buildsOf, imageOf, reportUnknownImages } from './images.ts';
-import { mayStartServer } from './mayServe.ts';
-import { withIntendedAddresses } from './meantAddresses.ts';
-import { looksLikeServer } from './meantServers.ts';
-import { warnOfUnpinnedImages } from './newerImages.ts';
-import { nodeOf, type UnnamedNode } from './nodes.ts';
-import { reportMissingProgram } from './noProgram.ts';
-import { type SentReplicaof, applyReplicaofCommands } from './orders.ts';
-import { findRemoteAddresses } from './otherMachines.ts';
-import { type ServiceInstance, createInstances } from './placing.ts';
-import type { ComposeProject, ComposeService } from './project.ts';
-import { noteScale } from './scales.ts';
-import { reportContainerProblems, type ContainerReport } from './strangers.ts';
-import { withProgramAsConfigError } from './takenForFile.ts';
-import { reportPortConflicts } from './takenPorts.ts';
-import { type PlacedNode, wiringOf } from './wiring.ts';
+import { reportUnavailableBindAddress } from './bindAddressCheck.ts';
+import { warnOfUnpinnedImages } from './bitnamiLatestWarning.ts';
+import type { ComposeProject, ComposeService } from './composeProject.ts';
+import { containerOf } from './containerSpec.ts';
+import {
+  redisWithExtraHosts,
+  sentinelWithExtraHosts,
+  warnOfDesktopHostnames,
+  warnOfShadowedHostnames,
+} from './extraHosts.ts';
+import { noteGlobalMode } from './globalModeNote.ts';
+import { withIntendedAddresses } from './intendedAddresses.ts';
+import { findStackNames } from './manualBuilds.ts';
+import { mayStartServer } from './mayStartServer.ts';
+import { reportMissingProgram } from './missingProgram.ts';
+import { type PlacedNode, wiringOf } from './networkWiring.ts';
+import { reportPortConflicts } from './portConflicts.ts';
+import { withProgramAsConfigError } from './programAsConfigFile.ts';
+import { referencedHosts } from './referencedHosts.ts';
+import { findRemoteAddresses } from './remoteAddresses.ts';
+import { applyReplicaofCommands, type SentReplicaof } from './replicaofCommands.ts';
+import { noteScale } from './scaleHints.ts';
+import type { CommandOverrides } from './sentinelsimExtension.ts';
+import { looksLikeServer } from './serverHeuristics.ts';
+import { nodeOf, type UnnamedNode } from './serverToNode.ts';
+import { buildsOf, type ImageBuilds, imageOf, reportUnknownImages } from './serviceImages.ts';
+import { createInstances, type ServiceInstance } from './serviceInstances.ts';
+import {
+  reportStartupFailure,
+  warnOfBuildError,
+  warnOfMissingFiles,
+  withCauseHints,
+} from './startupFailures.ts';
+import { type ContainerReport, reportContainerProblems } from './unmonitoredServers.ts';
 
 /** The container, image and server process behind a node. */
 export interface NodeOrigin {
@@ -129,7 +139,10 @@ function candidateOf(
  * Returns a lookup from a configuration line to the position of the environment variable behind it. Only
  * Bitnami images generate their configuration from variables.
  */
-function variableLocator({ yaml }: ComposeService, { flavour, server }: Image): DiagnosticContext['variableAt'] {
+function variableLocator(
+  { yaml }: ComposeService,
+  { flavour, server }: Image,
+): DiagnosticContext['variableAt'] {
   if (flavour !== 'bitnami' || server === null) return () => undefined;
   const entries = new Map(entriesOf(child(yaml, 'environment')));
   return (line) => entries.get(bitnamiVariableFor(line, server.product) ?? '')?.keyAt;
@@ -216,9 +229,12 @@ function collect(
   problems: Problems,
 ): void {
   const { instance, image } = candidate;
-  collected.replicaofCommands.push(...(start.replicaofCommands ?? []).map((order) => ({ ...order, from: instance })));
+  collected.replicaofCommands.push(
+    ...(start.replicaofCommands ?? []).map((order) => ({ ...order, from: instance })),
+  );
   if (start.failure !== null && !isJob(start)) {
-    if (reportStartupFailure(instance, image, start.failure, problems)) collected.failed.push(instance.service.name);
+    if (reportStartupFailure(instance, image, start.failure, problems))
+      collected.failed.push(instance.service.name);
   }
   const containerProblems: Problems = [];
   const nodes = nodesOf(candidate, start, project, containerProblems);
@@ -257,7 +273,10 @@ export function readNodes(
     .filter(({ name }) => overrides.get(name) !== null)
     .map((service) => withCommandOverride(service, overrides));
   const isForSwarm = services.some(({ yaml }) => child(yaml, 'deploy') !== undefined);
-  const instances = createInstances({ ...project, services }, isForSwarm ? findStackNames(project.folder) : []);
+  const instances = createInstances(
+    { ...project, services },
+    isForSwarm ? findStackNames(project.folder) : [],
+  );
   const builds = buildsOf(project);
   const failedEarly: string[] = [];
   const unknownImageServices: ComposeService[] = [];
@@ -315,10 +334,7 @@ export function readNodes(
     redis: redis.filter(({ node }) => !ignored.some(({ nodes }) => nodes.includes(node.name))),
     // Use the intended addresses, because lint rules compare them with those in the files.
     origins: new Map(
-      intended.map(({ node, instance }) => [
-        node,
-        { ...origins.get(node)!, instance } satisfies NodeOrigin,
-      ]),
+      intended.map(({ node, instance }) => [node, { ...origins.get(node)!, instance } satisfies NodeOrigin]),
     ),
     failed: collected.failed.filter((name) => !ignored.some(({ service }) => service.name === name)),
   };

@@ -1,22 +1,22 @@
 /** Reads a Docker Compose project as `docker compose up` would create it. */
 import { basename, dirname, join, resolve } from 'node:path';
-import { addError, uniqueDiagnostics, hasErrors, type Problems } from '../../util/parsing/problems.ts';
+import { addError, hasErrors, type Problems, uniqueDiagnostics } from '../../util/parsing/problems.ts';
 import { child, entriesOf, itemsOf, type YamlMapping } from '../../util/parsing/yamlTree.ts';
-import type { ComposeNetwork, ComposeProject, ComposeService } from './project.ts';
-import { PORTS_MAX } from './reading/around.ts';
-import { dockerNames, normalizeProjectName, mergeSiblingProjects } from './reading/beside.ts';
-import { checkCycles } from './reading/cycles.ts';
-import { type ProjectFiles, findProjectFiles } from './reading/findFiles.ts';
-import { loadFiles } from './reading/loadModel.ts';
-import { readNetwork } from './reading/networks.ts';
-import { textOf } from './reading/nodes.ts';
-import { createLoadState, type LoadState, parseFile } from './reading/plainFile.ts';
-import { warnOfRejectedValues } from './reading/refusedValues.ts';
-import { profilesOf, readService } from './reading/service.ts';
-import { validateComposeSchema } from './reading/shapes.ts';
-import { checkSubnet } from './reading/subnets.ts';
-import { replaceVariables, type Variables } from './reading/template.ts';
-import { findScaleHints, withScale } from './scales.ts';
+import type { ComposeNetwork, ComposeProject, ComposeService } from './composeProject.ts';
+import { validateComposeSchema } from './parser/composeSchema.ts';
+import { checkCycles } from './parser/dependencyCycles.ts';
+import { findProjectFiles, type ProjectFiles } from './parser/findFiles.ts';
+import { loadFiles } from './parser/loadModel.ts';
+import { createLoadState, type LoadState, parseFile } from './parser/loadSingleFile.ts';
+import { readNetwork } from './parser/networks.ts';
+import { warnOfRejectedValues } from './parser/rejectedValues.ts';
+import { profilesOf, readService } from './parser/service.ts';
+import { PORTS_MAX } from './parser/serviceContext.ts';
+import { dockerNames, mergeSiblingProjects, normalizeProjectName } from './parser/siblingProjects.ts';
+import { checkSubnet } from './parser/subnets.ts';
+import { replaceVariables, type Variables } from './parser/variableSubstitution.ts';
+import { textOf } from './parser/yamlNodes.ts';
+import { findScaleHints, withScale } from './scaleHints.ts';
 
 export interface ProjectOptions {
   /** Profiles to activate; overrides COMPOSE_PROFILES. */
@@ -28,7 +28,12 @@ export interface ProjectOptions {
 }
 
 /** The project name: COMPOSE_PROJECT_NAME, else the last `name:` in the files, else the folder name. */
-function projectName(files: readonly string[], folder: string, variables: Variables, state: LoadState): string {
+function projectName(
+  files: readonly string[],
+  folder: string,
+  variables: Variables,
+  state: LoadState,
+): string {
   const given = variables.get('COMPOSE_PROJECT_NAME') ?? '';
   if (given !== '') return normalizeProjectName(given);
   const names = files.map((file) => textOf(child(parseFile(file, null, state) ?? undefined, 'name')));
@@ -127,7 +132,11 @@ function envFilesOf(model: YamlMapping): readonly string[] {
   );
 }
 
-function readFiles(projectFiles: ProjectFiles, options: ProjectOptions, problems: Problems): ComposeProject | null {
+function readFiles(
+  projectFiles: ProjectFiles,
+  options: ProjectOptions,
+  problems: Problems,
+): ComposeProject | null {
   const [file] = projectFiles.files;
   if (file === undefined) return null;
   const folder = dirname(file);
@@ -137,7 +146,13 @@ function readFiles(projectFiles: ProjectFiles, options: ProjectOptions, problems
   const mainModel = loadFiles(named, { folder, variables }, state);
   if (mainModel === null) return null;
   const name = variables.get('COMPOSE_PROJECT_NAME')!;
-  const model = mergeSiblingProjects(mainModel, name, options.siblingFiles ?? [], { folder, variables }, state);
+  const model = mergeSiblingProjects(
+    mainModel,
+    name,
+    options.siblingFiles ?? [],
+    { folder, variables },
+    state,
+  );
   validateComposeSchema(model, problems);
   if (hasErrors(problems)) return null;
   warnOfRejectedValues(model, problems);
@@ -155,7 +170,12 @@ function readFiles(projectFiles: ProjectFiles, options: ProjectOptions, problems
   return {
     name,
     file,
-    files: [...projectFiles.files, ...(options.siblingFiles ?? []), join(folder, '.env'), ...envFilesOf(model)],
+    files: [
+      ...projectFiles.files,
+      ...(options.siblingFiles ?? []),
+      join(folder, '.env'),
+      ...envFilesOf(model),
+    ],
     folder,
     services,
     inactive,

@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { findLibrary } from '../../../models/client/libraries/index.ts';
 import type { UsedLibrary } from '../../domain/deployment/deployment.ts';
-import { pathKind, readText } from '../../util/parsing/source.ts';
-import type { ComposeService } from './project.ts';
+import { pathKind, readText } from '../../util/parsing/readFiles.ts';
+import type { ComposeService } from './composeProject.ts';
 import type { NodeOrigin } from './readNodes.ts';
 
 /** Pairs of a dependency pattern and the name of the matching client library model. */

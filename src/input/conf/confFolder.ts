@@ -3,14 +3,14 @@ import { basename, dirname, join } from 'node:path';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
 import { canonicalDirective } from '../../../models/redis/directives.ts';
 import { type FileView, readConfLines } from '../../domain/deployment/confFile.ts';
-import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
+import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Hosts } from '../../domain/deployment/loadOptions.ts';
 import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
-import { type Problems, fileStart } from '../../util/parsing/problems.ts';
-import { listFolder, pathKind, readText } from '../../util/parsing/source.ts';
+import { fileStart, type Problems } from '../../util/parsing/problems.ts';
+import { listFolder, pathKind, readText } from '../../util/parsing/readFiles.ts';
 import { segmentPattern } from '../docker/serverFiles.ts';
-import { draftFromNodes } from './onMachines.ts';
+import { draftFromNodes } from './draftFromNodes.ts';
 
 /** Nodes are assumed to run under systemd, whose default stop timeout is 90 s. */
 const RUN_BY_SYSTEMD = { configFile: 'writable', stopGraceMs: 90_000 } as const;

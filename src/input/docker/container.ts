@@ -1,7 +1,7 @@
 /** Types for emulating a container's startup: the container, its command, and the result. */
 
 import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
-import type { ContainerFiles } from './files.ts';
+import type { ContainerFiles } from './containerFiles.ts';
 import type { BuildStep } from './image.ts';
 
 /** A program invocation: the program's name and arguments, and the process state that it inherits. */

@@ -3,13 +3,19 @@
  */
 import { basename, dirname, join, posix, relative } from 'node:path';
 import { parseGoDurationMs } from '../../util/parsing/goDuration.ts';
-import { addError, type Problems, fileStart } from '../../util/parsing/problems.ts';
-import { listFolder, pathKind, readText } from '../../util/parsing/source.ts';
+import { addError, fileStart, type Problems } from '../../util/parsing/problems.ts';
+import { listFolder, pathKind, readText } from '../../util/parsing/readFiles.ts';
 import type { BuildConfig } from './buildConfig.ts';
-import { parseExecForm, expandVariables, type Instruction, parseDockerfile, splitArguments } from './dockerfileSyntax.ts';
-import { isWithin } from './files.ts';
+import { isWithin } from './containerFiles.ts';
+import {
+  expandVariables,
+  type Instruction,
+  parseDockerfile,
+  parseExecForm,
+  splitArguments,
+} from './dockerfileSyntax.ts';
 import { type HealthCheckSettings, healthCheckCommand } from './healthCheck.ts';
-import { type BuildStep, type Image, DEFAULT_PATH } from './image.ts';
+import { type BuildStep, DEFAULT_PATH, type Image } from './image.ts';
 import { installedServer } from './installedServer.ts';
 import { imageFromName } from './knownImages.ts';
 
@@ -135,7 +141,9 @@ function resolveSource(
 
 function copySteps(instruction: Instruction, stage: BuildStage, state: BuildState): readonly BuildStep[] {
   const { text, documents, flags, at } = instruction;
-  const words = (parseExecForm(text) ?? splitArguments(text)).map((word) => expandVariables(word, stage.variables));
+  const words = (parseExecForm(text) ?? splitArguments(text)).map((word) =>
+    expandVariables(word, stage.variables),
+  );
   const last = words.at(-1) ?? '';
   const folder = posix.resolve(stage.image.workingFolder, last);
   const isFolder = /(^|\/)\.?$/.test(last) || words.length > 2;
@@ -185,7 +193,8 @@ function parseHealthCheck({ text, flags }: Instruction): HealthCheckSettings {
   const list = parseExecForm(command);
   const ms = (flag: string) => parseGoDurationMs(flags.get(flag) ?? '') ?? 0;
   return {
-    words: command === '' ? [] : healthCheckCommand(list === null ? ['CMD-SHELL', command] : ['CMD', ...list]),
+    words:
+      command === '' ? [] : healthCheckCommand(list === null ? ['CMD-SHELL', command] : ['CMD', ...list]),
     intervalMs: ms('interval'),
     timeoutMs: ms('timeout'),
     startPeriodMs: ms('start-period'),

@@ -1,20 +1,20 @@
 /** Builds an image's file layer: the base folders of its flavour, plus the files that its build copies. */
 import { basename, join, posix } from 'node:path';
-import { listFolder, pathKind } from '../../util/parsing/source.ts';
-import { bitnamiFiles } from './bitnami.ts';
+import { listFolder, pathKind } from '../../util/parsing/readFiles.ts';
+import { bitnamiFiles } from './bitnami/bitnamiImage.ts';
 import {
+  addLocalFile,
   type ContainerFiles,
-  type FileEntry,
   entryOf,
+  type FileEntry,
   FileError,
   isWithin,
   type Layer,
   makeFolder,
-  addLocalFile,
   writeFile,
-} from './files.ts';
+} from './containerFiles.ts';
 import { type BuildStep, type Image, runStepsText } from './image.ts';
-import { packagedFiles } from './packagedFiles.ts';
+import { packagedFiles } from './packagedConfFiles.ts';
 
 const FOLDERS = [
   ...[

@@ -1,8 +1,8 @@
 /** Known registry images by name, with the properties that decide how Redis runs in them. */
 
 import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
-import { bitnamiImage } from './bitnami.ts';
-import type { ImageFlavour, Image } from './image.ts';
+import { bitnamiImage } from './bitnami/bitnamiImage.ts';
+import type { Image, ImageFlavour } from './image.ts';
 
 interface ImageDefaults {
   readonly flavour: ImageFlavour;

@@ -3,11 +3,11 @@
  * Each resolves to the next command.
  */
 import { posix } from 'node:path';
-import { runBitnamiScript } from './bitnami.ts';
-import type { Invocation, Container, StartFailure } from './container.ts';
-import { entryOf, FileError, readFile } from './files.ts';
+import { runBitnamiScript } from './bitnami/bitnamiImage.ts';
+import type { Container, Invocation, StartFailure } from './container.ts';
+import { entryOf, FileError, readFile } from './containerFiles.ts';
 import { DEFAULT_PATH } from './image.ts';
-import { supervisordScript } from './supervisor.ts';
+import { supervisordScript } from './supervisord.ts';
 
 /** The result of resolving an invocation: start a server, run a script, fail, or invoke another program. */
 export type InvocationStep =
@@ -241,7 +241,12 @@ function readScript({ files }: Container, path: string): ReturnType<typeof readF
 /**
  * Runs a script file with the shell that its shebang names. No shebang is needed if a shell calls the script.
  */
-function scriptStep(container: Container, call: Invocation, path: string, isCalledByShell: boolean): InvocationStep {
+function scriptStep(
+  container: Container,
+  call: Invocation,
+  path: string,
+  isCalledByShell: boolean,
+): InvocationStep {
   const [name, ...args] = call.words as [string, ...string[]];
   const script = readScript(container, path);
   if (script === null) return otherProgramStep(name);
@@ -270,7 +275,11 @@ const MAX_CALLS = 32;
  * Follows an invocation until it reaches a server, a script or a failure. `isInShell` is true if a script
  * makes the call rather than Docker.
  */
-export function resolveInvocation(container: Container, first: Invocation, isInShell = false): Exclude<InvocationStep, { do: 'call' }> {
+export function resolveInvocation(
+  container: Container,
+  first: Invocation,
+  isInShell = false,
+): Exclude<InvocationStep, { do: 'call' }> {
   let call = first;
   let isCalledByShell = isInShell;
   for (let i = 0; i < MAX_CALLS; i++) {

@@ -2,9 +2,9 @@
 
 import { existsSync } from 'node:fs';
 import { distFile } from '../../util/distFile.ts';
-import { currentFileOverrides } from '../../util/parsing/source.ts';
+import { currentFileOverrides } from '../../util/parsing/readFiles.ts';
 import { type Container, failedStart, type StartResult } from './container.ts';
-import type { ScriptWorkerMessage, ScriptWorkerInput } from './shell/thread.ts';
+import type { ScriptWorkerInput, ScriptWorkerMessage } from './shell/thread.ts';
 
 /**
  * The CPU time limit for all scripts of a deployment together. Wall-clock time can be longer on a busy
@@ -64,7 +64,13 @@ export function runScripts(
   const { MessageChannel, receiveMessageOnPort, Worker } = process.getBuiltinModule('node:worker_threads');
   const { port1, port2 } = new MessageChannel();
   const counters = new Int32Array(new SharedArrayBuffer(8));
-  const work: ScriptWorkerInput = { containers, starts, port: port2, counters, texts: currentFileOverrides() };
+  const work: ScriptWorkerInput = {
+    containers,
+    starts,
+    port: port2,
+    counters,
+    texts: currentFileOverrides(),
+  };
   const thread = new Worker(threadFile(), {
     workerData: work,
     transferList: [port2],

@@ -6,10 +6,10 @@ import { basename, dirname, join, posix, relative, resolve, sep } from 'node:pat
 import type { FileView } from '../../domain/deployment/confFile.ts';
 import type { FileMount } from '../../domain/deployment/deployment.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { listFolder, type FileReadResult, pathKind } from '../../util/parsing/source.ts';
+import { type FileReadResult, listFolder, pathKind } from '../../util/parsing/readFiles.ts';
 import type { StartedServer } from './container.ts';
-import { type ContainerFiles, FileError, mountOf, listNames, readFile, realPath } from './files.ts';
-import { LineOrigins } from './writtenLines.ts';
+import { type ContainerFiles, FileError, listNames, mountOf, readFile, realPath } from './containerFiles.ts';
+import { LineOrigins } from './lineOrigins.ts';
 
 /** The Compose context that diagnostics need in addition to the container. */
 export interface DiagnosticContext {
@@ -96,7 +96,11 @@ function findRelocatedPath(source: string, folder: string): string | null {
 export const LINE_ENDINGS_HINT =
   'let them end in \\n: sed -i "s/\\r$//" on that file, and * text=auto eol=lf in .gitattributes, so that it stays so';
 
-function missingFileError(files: ContainerFiles, path: string, { folder }: DiagnosticContext): FileReadResult {
+function missingFileError(
+  files: ContainerFiles,
+  path: string,
+  { folder }: DiagnosticContext,
+): FileReadResult {
   if (path.endsWith('\r')) {
     const why = 'lines of the script that names it end in \\r\\n, and \\r is taken for a part of the name';
     return { error: 'No such file or directory', hint: `${why}: ${LINE_ENDINGS_HINT}` };
@@ -136,7 +140,10 @@ export function segmentPattern(segment: string): RegExp {
   }
 }
 
-export function serverFileView({ files, folder, input }: StartedServer, context: DiagnosticContext): FileView {
+export function serverFileView(
+  { files, folder, input }: StartedServer,
+  context: DiagnosticContext,
+): FileView {
   const absolute = (path: string) => posix.resolve(folder, path);
   let lineOrigins: LineOrigins | null = null;
   const positionOf = (line: string) => {

@@ -3,7 +3,7 @@ import { type Container, failedStart, type StartResult, startedServerOf } from '
 import { resolveInvocation } from './programs.ts';
 import { runScripts } from './runScripts.ts';
 import { startAsMainProcess } from './startedConfig.ts';
-import { startupTrials } from './trials.ts';
+import { startupTrials } from './startupTrials.ts';
 
 /** Starts a container without a shell. Null if it needs one. */
 function startWithoutShell(container: Container): StartResult | null {

@@ -1,9 +1,9 @@
 /** Reads a server's configuration at startup, to the extent that the container's startup depends on it. */
 import { posix } from 'node:path';
 import { fileStart } from '../../util/parsing/problems.ts';
-import { failedStart, type StartResult, type StartedServer } from './container.ts';
-import { FileError, readFile } from './files.ts';
-import { parseServerCommandLine, type ServerCommandLine } from './serverCall.ts';
+import { failedStart, type StartedServer, type StartResult } from './container.ts';
+import { FileError, readFile } from './containerFiles.ts';
+import { parseServerCommandLine, type ServerCommandLine } from './serverCommandLine.ts';
 
 export interface StartedConfig extends ServerCommandLine {
   /** The absolute path of the configuration file. Null if there is none. */

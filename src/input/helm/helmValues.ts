@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
 import { type ConfLine, parseLine, parseLines } from '../../domain/deployment/confFile.ts';
 import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
-import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
+import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
@@ -14,22 +14,22 @@ import {
   addError,
   addNote,
   addWarning,
-  type Problems,
   fileStart,
+  type Problems,
   throwIfErrors,
   UNSUPPORTED_RULE,
 } from '../../util/parsing/problems.ts';
-import { readText } from '../../util/parsing/source.ts';
+import { readText } from '../../util/parsing/readFiles.ts';
 import { child, itemsOf, readYaml, type YamlNode } from '../../util/parsing/yamlTree.ts';
-import { parseServerCommandLine } from '../docker/serverCall.ts';
-import { LineOrigins } from '../docker/writtenLines.ts';
+import { LineOrigins } from '../docker/lineOrigins.ts';
+import { parseServerCommandLine } from '../docker/serverCommandLine.ts';
 import {
   CHART,
-  KUBERNETES_DIFFERENCES,
-  DISABLED_COMMANDS,
-  chartDefault,
-  UNSUPPORTED_VALUES,
   type ChartValueName,
+  chartDefault,
+  DISABLED_COMMANDS,
+  KUBERNETES_DIFFERENCES,
+  UNSUPPORTED_VALUES,
 } from './helmChart.ts';
 
 /** The assumed release name, as in `helm install redis`. */

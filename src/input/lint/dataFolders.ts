@@ -1,12 +1,12 @@
 /** Finds where Redis servers store their data, and whether that storage outlives the container. */
 import { join, posix } from 'node:path';
-import type { RedisDraft } from '../../domain/deployment/draft.ts';
-import { machineOf } from '../../domain/deployment/whereabouts.ts';
+import { machineOf } from '../../domain/deployment/addressResolution.ts';
+import type { RedisDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { placementKey, isSpread } from '../compose/reading/swarm.ts';
+import { isSpread, placementKey } from '../compose/parser/swarm.ts';
 import type { NodeOrigin } from '../compose/readNodes.ts';
-import { mountOf } from '../docker/files.ts';
-import { type LintContext, directivePosition } from './site.ts';
+import { mountOf } from '../docker/containerFiles.ts';
+import { directivePosition, type LintContext } from './lintContext.ts';
 
 export interface DataFolder {
   /**
@@ -49,7 +49,10 @@ export function serverDataFolder({ draft, compose }: LintContext, server: RedisD
   if (origin !== undefined) return containerDataFolder(origin, server);
   const dir = config.unmodelled.dir ?? '';
   if (compose !== null || !dir.startsWith('/')) return { store: null, at: null };
-  return { store: `${machineOf(name, draft.wiring)}:${posix.resolve(dir)}`, at: directivePosition(server, 'dir') };
+  return {
+    store: `${machineOf(name, draft.wiring)}:${posix.resolve(dir)}`,
+    at: directivePosition(server, 'dir'),
+  };
 }
 
 /** Whether a server persists data at all, by AOF or RDB. */

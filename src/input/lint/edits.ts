@@ -3,16 +3,20 @@
  * was read.
  */
 import type { ConfLine } from '../../domain/deployment/confFile.ts';
-import type { RedisDraft } from '../../domain/deployment/draft.ts';
+import type { RedisDraft } from '../../domain/deployment/deploymentDraft.ts';
+import type { Monitor } from './lintContext.ts';
 import type { Edit } from './rule.ts';
-import type { Monitor } from './site.ts';
 
 export function replaceLine(line: ConfLine, ...lines: readonly string[]): Edit {
   return { at: line.at, original: line.text, lines };
 }
 
 /** Sets a per-master Sentinel option: replaces its line, or adds one below the `sentinel monitor` line. */
-export function sentinelOptionEdits({ sentinel, master }: Monitor, directive: string, value: number): readonly Edit[] {
+export function sentinelOptionEdits(
+  { sentinel, master }: Monitor,
+  directive: string,
+  value: number,
+): readonly Edit[] {
   const line = `sentinel ${directive} ${master.name} ${value}`;
   const existing = sentinel.places.get(`${directive} ${master.name}`);
   if (existing !== undefined) return [replaceLine(existing, line)];

@@ -6,11 +6,11 @@ import { listensLocally } from '../../../models/acl/door.ts';
 import { isLoopback } from '../../../models/network/address.ts';
 import { HOST_NETWORK } from '../../../models/network/membership.ts';
 import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
-import type { RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
+import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { child, childText, itemsOf } from '../../util/parsing/yamlTree.ts';
-import type { ComposeService } from '../compose/project.ts';
-import type { ComposeContext } from './site.ts';
+import type { ComposeService } from '../compose/composeProject.ts';
+import type { ComposeContext } from './lintContext.ts';
 
 type Exposure = 'everybody' | 'this-machine' | 'nobody';
 
@@ -45,7 +45,10 @@ export function exposureOf(compose: ComposeContext | null, draft: RedisDraft | S
 }
 
 /** Returns the position in the Compose file that exposes a node's port. */
-export function publishedPortPosition(compose: ComposeContext | null, { node }: RedisDraft | SentinelDraft): Position {
+export function publishedPortPosition(
+  compose: ComposeContext | null,
+  { node }: RedisDraft | SentinelDraft,
+): Position {
   const service = compose === null ? undefined : publisherOf(compose, node.name);
   const ports = itemsOf(child(service?.yaml, 'ports'));
   const portEntry = ports.find((port) => Number(childText(port, 'target')) === node.config.port);

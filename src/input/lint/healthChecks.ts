@@ -4,14 +4,14 @@
  */
 import { logIn, needsNoAuth } from '../../../models/acl/access.ts';
 import { REDIS_PORT } from '../../../models/network/ports.ts';
-import type { RedisDraft, SentinelDraft } from '../../domain/deployment/draft.ts';
+import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { child, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
-import type { ComposeService } from '../compose/project.ts';
+import type { ComposeService } from '../compose/composeProject.ts';
 import { listensOn } from './exposure.ts';
-import { oncePerLine } from './reading.ts';
+import { oncePerLine } from './hits.ts';
+import { type ComposeContext, nameOf } from './lintContext.ts';
 import type { Hit } from './rule.ts';
-import { type ComposeContext, nameOf } from './site.ts';
 
 /** Returns a service's health check if it uses redis-cli, otherwise null. */
 export function findRedisCliHealthCheck({

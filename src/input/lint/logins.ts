@@ -16,12 +16,19 @@ import {
 import { DEFAULT_USER } from '../../../models/acl/user.ts';
 import { HELLO_CHANNEL, type Request } from '../../../models/commands.ts';
 import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
-import type { RedisDraft } from '../../domain/deployment/draft.ts';
+import type { RedisDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { formatList } from '../../util/text/numbers.ts';
-import { type FindingFault, faultRelyingOnReplicas } from './fault.ts';
+import { formatList } from '../../util/text/format.ts';
+import { type FindingFault, faultRelyingOnReplicas } from './findingFault.ts';
+import {
+  directivePosition,
+  type LintContext,
+  type Monitor,
+  nameOf,
+  type ReplicationGroup,
+  serversOf,
+} from './lintContext.ts';
 import type { Hit, SimulatedHit } from './rule.ts';
-import { type ReplicationGroup, type LintContext, directivePosition, nameOf, serversOf, type Monitor } from './site.ts';
 
 /** Credentials. An empty string means not configured. */
 interface Credentials {
@@ -173,7 +180,10 @@ function peerCredentials({ config: { sentinelUser, sentinelPass, requirepass } }
     : { user: sentinelUser, password: sentinelPass };
 }
 
-export function findPeerLoginFailures({ draft: { sentinels }, groups: [group] }: LintContext): readonly SimulatedHit[] {
+export function findPeerLoginFailures({
+  draft: { sentinels },
+  groups: [group],
+}: LintContext): readonly SimulatedHit[] {
   for (const sentinel of sentinels) {
     const login = peerCredentials(sentinel.node);
     const peer = sentinels.find(

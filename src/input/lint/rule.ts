@@ -3,8 +3,8 @@
  * and how to fix it.
  */
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
-import type { FindingFault } from './fault.ts';
-import type { LintContext } from './site.ts';
+import type { FindingFault } from './findingFault.ts';
+import type { LintContext } from './lintContext.ts';
 
 export type Severity = Diagnostic['severity'];
 

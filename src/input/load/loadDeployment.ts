@@ -3,49 +3,49 @@
  * Helm chart values.
  */
 import { basename, dirname, join, resolve } from 'node:path';
-import { readHostGroups } from '../../domain/deployment/boxes.ts';
-import { CHANGEABLE_NAMES, applyChange, isChangeable } from '../../domain/deployment/changes.ts';
+import { removeFixableProblems, withResolveHostnames } from '../../domain/deployment/assumedFixes.ts';
+import { applyChange, CHANGEABLE_NAMES, isChangeable } from '../../domain/deployment/changes.ts';
+import { checkStructure } from '../../domain/deployment/checkStructure.ts';
 import type { ConfLine } from '../../domain/deployment/confFile.ts';
 import type { Deployment, DirectivePositions, UsedLibrary } from '../../domain/deployment/deployment.ts';
-import type { DeploymentDraft } from '../../domain/deployment/draft.ts';
-import { withOriginalMasters } from '../../domain/deployment/earlierRoles.ts';
+import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { checkFixedAddresses } from '../../domain/deployment/fixedAddresses.ts';
+import { readHostGroups } from '../../domain/deployment/hostGroups.ts';
 import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
-import { removeFixableProblems, withResolveHostnames } from '../../domain/deployment/mend.ts';
 import { withoutNode } from '../../domain/deployment/nodeChanges.ts';
-import { checkStructure } from '../../domain/deployment/structure.ts';
+import { withOriginalMasters } from '../../domain/deployment/outdatedRoles.ts';
 import { addVersionNote } from '../../domain/deployment/versionNote.ts';
-import { typoSuggestion } from '../../util/parsing/nearest.ts';
 import {
   addError,
   addWarning,
-  uniqueDiagnostics,
-  hasErrors,
-  toInputError,
-  type Problems,
   fileStart,
+  hasErrors,
+  type Problems,
   throwIfErrors,
+  toInputError,
+  uniqueDiagnostics,
 } from '../../util/parsing/problems.ts';
-import { listFolder, pathKind, readYamlText } from '../../util/parsing/source.ts';
+import { listFolder, pathKind, readYamlText } from '../../util/parsing/readFiles.ts';
+import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { child, readYaml, type YamlNode } from '../../util/parsing/yamlTree.ts';
-import { formatList } from '../../util/text/numbers.ts';
+import { formatList } from '../../util/text/format.ts';
+import { isVersion1Format } from '../compose/parser/composeSchema.ts';
+import { hasComposeFile } from '../compose/parser/findFiles.ts';
 import {
   type ComposeDeployment,
   findSubfolderProjects,
   readCompose,
-  readSplitProject,
   readMachineFolders,
+  readSplitProject,
   readWithSiblingMachines,
 } from '../compose/readCompose.ts';
-import { hasComposeFile } from '../compose/reading/findFiles.ts';
-import { isVersion1Format } from '../compose/reading/shapes.ts';
 import { applicationServices, usedLibraries } from '../compose/usedLibraries.ts';
 import { readConfFolder } from '../conf/confFolder.ts';
 import { isHelmValues, readHelmValues } from '../helm/helmValues.ts';
-import { sharedSentinelIds } from '../lint/rewriting.ts';
-import { pinnedApplications } from '../lint/services.ts';
-import { type ComposeContext, createLintContext } from '../lint/site.ts';
-import { reportLoadTimeFindings } from '../lint/tell.ts';
+import { pinnedApplications } from '../lint/composeServices.ts';
+import { sharedSentinelIds } from '../lint/configPersistence.ts';
+import { type ComposeContext, createLintContext } from '../lint/lintContext.ts';
+import { reportLoadTimeFindings } from '../lint/loadTimeRules.ts';
 import { rejectWrongPath } from './wrongFile.ts';
 
 export interface DeploymentSource {
@@ -153,7 +153,11 @@ function readAnyFormat(path: string, options: LoadOptions, isThorough: boolean):
  * Reads a deployment's files without validating the result. `check` sets `isThorough` to collect as many
  * problems as possible.
  */
-export function readDeploymentSource(path: string, options: LoadOptions, isThorough = false): DeploymentSource {
+export function readDeploymentSource(
+  path: string,
+  options: LoadOptions,
+  isThorough = false,
+): DeploymentSource {
   rejectWrongPath(path);
   const source = readAnyFormat(path, options, isThorough);
   return { ...source, draft: withOriginalMasters(source.draft) };
@@ -219,7 +223,11 @@ export function loadDeployment(path: string, options: LoadOptions = {}): Deploym
     if (asIfMended) removeFixableProblems(problems);
   }
   throwIfErrors(problems);
-  const context = createLintContext(draft, hostGroups, compose === undefined ? null : composeDetailsOf(compose));
+  const context = createLintContext(
+    draft,
+    hostGroups,
+    compose === undefined ? null : composeDetailsOf(compose),
+  );
   const pinned = compose === undefined ? [] : pinnedApplications(context);
   const ids = sharedSentinelIds(context);
   const deployment: Deployment = {

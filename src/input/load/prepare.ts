@@ -3,7 +3,7 @@
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { failoverTestScenario, pinnedClients } from '../../simulation/run/failoverTest.ts';
-import { loadScenarioOrDeployment } from './load.ts';
+import { loadScenarioOrDeployment } from './loadScenario.ts';
 
 /**
  * Loads a scenario file or a deployment (a compose file, its folder, a folder of configuration files or a

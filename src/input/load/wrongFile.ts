@@ -3,10 +3,10 @@
  * line.
  */
 import { dirname, extname, join } from 'node:path';
-import { addError, toInputError, type Problems, fileStart } from '../../util/parsing/problems.ts';
-import { listFolder, pathKind, readYamlText } from '../../util/parsing/source.ts';
+import { addError, fileStart, type Problems, toInputError } from '../../util/parsing/problems.ts';
+import { listFolder, pathKind, readYamlText } from '../../util/parsing/readFiles.ts';
 import { readYaml } from '../../util/parsing/yamlTree.ts';
-import { findDefaultComposeFile } from '../compose/reading/findFiles.ts';
+import { findDefaultComposeFile } from '../compose/parser/findFiles.ts';
 
 const EXPECTED = 'a docker-compose file, a folder with one, or a scenario file';
 const FOLDERS_MAX = 200;
@@ -56,5 +56,6 @@ export function rejectWrongPath(path: string): void {
   }
   if (YAML_EXTENSION.test(extname(path)) || /^services\s*:/m.test(opened.text)) return;
   const problems: Problems = [];
-  if (readYaml(opened.text, path, problems)?.kind !== 'mapping' || problems.length > 0) rejectUnrelatedFile(path);
+  if (readYaml(opened.text, path, problems)?.kind !== 'mapping' || problems.length > 0)
+    rejectUnrelatedFile(path);
 }

@@ -1,27 +1,27 @@
 /** Converts real Sentinel and Redis logs into a run result. */
 import { EVENTS, type EventName } from '../../../models/events.ts';
-import { failoversOf } from '../../domain/document/failovers.ts';
-import type { RunDocument, RunEvent, RunFailover } from '../../domain/document/runDocument.ts';
+import { failoversOf } from '../../domain/runResult/failovers.ts';
+import type { RunDocument, RunEvent, RunFailover } from '../../domain/runResult/runDocument.ts';
 import { type Diagnostic, InputError } from '../../util/parsing/diagnostic.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { formatLogTimestamp, parseCtime } from '../../util/text/calendar.ts';
 import { VERSION } from '../../util/version.ts';
-import { clockSkewWarnings } from './clocks.ts';
-import { type Identities, identifySources } from './identify.ts';
-import { type MentionedNodes, collectMentionedNodes } from './members.ts';
-import { type UserNames, type LogNodeNames, assignNodeNames } from './names.ts';
-import { validateLogs, sourceWarnings } from './refusals.ts';
-import { renameMessage } from './rename.ts';
+import { clockSkewWarnings } from './clockSkew.ts';
+import { type Identities, identifySources } from './identifySources.ts';
 import {
   type LogFile,
-  parseLogs,
   type LogSource,
   type ParsedLogs,
-  type UnrecognisedLine,
+  parseLogs,
   sourceKeys,
-} from './sources.ts';
-import { type ClockOptions, type TimelineEntry, type Timeline, timelineOf } from './timeline.ts';
-import { eventsInWindow, type TimeWindow, type WindowRequest, selectWindow } from './window.ts';
+  type UnrecognisedLine,
+} from './logSources.ts';
+import { collectMentionedNodes, type MentionedNodes } from './mentionedNodes.ts';
+import { assignNodeNames, type LogNodeNames, type UserNames } from './nodeNames.ts';
+import { renameMessage } from './renameMessage.ts';
+import { type ClockOptions, type Timeline, type TimelineEntry, timelineOf } from './timeline.ts';
+import { eventsInWindow, selectWindow, type TimeWindow, type WindowRequest } from './timeWindow.ts';
+import { sourceWarnings, validateLogs } from './validateLogs.ts';
 
 export interface ImportOptions {
   readonly userNames: UserNames;
@@ -154,7 +154,11 @@ function sentinelNames(sources: readonly LogSource[], names: LogNodeNames): stri
   return [...new Set(sentinels)];
 }
 
-function absentNodes(mentioned: MentionedNodes, names: LogNodeNames, sources: readonly LogSource[]): string[] {
+function absentNodes(
+  mentioned: MentionedNodes,
+  names: LogNodeNames,
+  sources: readonly LogSource[],
+): string[] {
   const present = new Set(sources.map(names.sourceName));
   const data = [...mentioned.data.values()].map(names.dataName);
   const sentinels = [...mentioned.sentinels.keys()].map(names.sentinelName);

@@ -1,5 +1,5 @@
 /** Parses one line of a Redis log, including any prefix added by Docker, Compose, kubectl or syslog. */
-import { monthIndex, parseInstant, type LogTimestamp, parseTimeOfDayMs } from '../../util/text/calendar.ts';
+import { type LogTimestamp, monthIndex, parseInstant, parseTimeOfDayMs } from '../../util/text/calendar.ts';
 
 /**
  * X: Sentinel, M: master, S: replica, C: child process or starting server. `?`: Redis 2.8 and earlier, which

@@ -76,7 +76,10 @@ const IGNORED_LINES: readonly RegExp[] = [
  * The event for a line; `quiet` for a known line that yields none, null for an unknown one. Lines of a child
  * process yield none, because the parent logs the result too.
  */
-export function parseServerLine({ role, text }: Pick<LogLine, 'role' | 'text'>): LoggedEvent | 'quiet' | null {
+export function parseServerLine({
+  role,
+  text,
+}: Pick<LogLine, 'role' | 'text'>): LoggedEvent | 'quiet' | null {
   const event = matchLineRules(text, RULES, IGNORED_LINES);
   return role === 'C' && event !== null ? 'quiet' : event;
 }

@@ -1,5 +1,5 @@
 /** Merges the events of all logs onto one clock. */
-import type { LogSource, SourceEvent } from './sources.ts';
+import type { LogSource, SourceEvent } from './logSources.ts';
 
 /** An event with its time in Unix ms. If the time zone is unknown, local time is treated as UTC. */
 export interface TimelineEntry extends SourceEvent {

@@ -2,12 +2,12 @@
 import type { CliCall, CliEnd, CliExchange } from '../../../models/client/redisCli.ts';
 import type { Message } from '../../../models/commands.ts';
 import { HOST_NETWORK } from '../../../models/network/membership.ts';
-import { type CliOptions, type CliFormat, parseCli } from '../../domain/redis-cli/cliOptions.ts';
-import { type CliLine, parseCliInput, cliOptionsToArgs } from '../../domain/redis-cli/cliOrder.ts';
+import { type CliLine, cliOptionsToArgs, parseCliInput } from '../../domain/redis-cli/cliInvocation.ts';
+import { type CliFormat, type CliOptions, parseCli } from '../../domain/redis-cli/cliOptions.ts';
 import { formatCliReply } from '../../domain/redis-cli/replyText.ts';
 import { DEFAULT_CLI_TIMEOUT_US } from '../../domain/scenario/actionSyntax.ts';
 import type { Simulation } from '../run/simulation.ts';
-import { planCliMode } from './cliTools.ts';
+import { planCliMode } from './cliModes.ts';
 
 export interface CliResult {
   readonly stdout: string;
@@ -66,7 +66,9 @@ export function runRedisCli(
     );
     const failure =
       modePlan.durationUs !== null && cliCall.ended === 'interrupted' ? null : failureOf(cliCall, options);
-    return failure ?? { stdout: modePlan.formatOutput(cliCall, session.format), stderr: warning, exitCode: 0 };
+    return (
+      failure ?? { stdout: modePlan.formatOutput(cliCall, session.format), stderr: warning, exitCode: 0 }
+    );
   }
   const result =
     commandArgs.length > 0
@@ -99,7 +101,11 @@ interface Session {
 }
 
 /** Starts redis-cli in the simulation and advances time until it exits. */
-function invoke({ simulation, at, options, timeoutUs }: Session, args: readonly string[], input: string): CliCall {
+function invoke(
+  { simulation, at, options, timeoutUs }: Session,
+  args: readonly string[],
+  input: string,
+): CliCall {
   const invocation = { words: [...cliOptionsToArgs(options), ...args], input, patienceUs: timeoutUs };
   const cliCall = simulation.do({ do: 'redis-cli', target: [at], ...invocation })?.call;
   if (cliCall === undefined) throw new RangeError('the run is over');

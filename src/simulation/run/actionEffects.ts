@@ -3,24 +3,29 @@
  * roles and host groups already resolved.
  */
 
-import { type OperatorJobLog, type OperatorState, sendOperatorCommands, runCli } from '../../../models/client/operator.ts';
+import {
+  type OperatorJobLog,
+  type OperatorState,
+  runCli,
+  sendOperatorCommands,
+} from '../../../models/client/operator.ts';
 import { type CliCall, type CliRequest, failedCall } from '../../../models/client/redisCli.ts';
 import type { Reply, Request } from '../../../models/commands.ts';
 import { isLoopback, isNumeric } from '../../../models/network/address.ts';
 import { type Conditions, pathOf, setConditions } from '../../../models/network/conditions.ts';
 import { parseRequest } from '../../../models/parseRequest.ts';
 import { type RedisDisk, restoreBackup } from '../../../models/redis/index.ts';
-import type { TargetGroups } from '../../domain/document/actions/descriptions.ts';
-import { replyJson } from '../../domain/document/replyJson.ts';
-import type { RespJson } from '../../domain/document/runDocument.ts';
-import type { CliInvocation } from '../../domain/redis-cli/cliOrder.ts';
-import { cliOrderOf } from '../../domain/redis-cli/cliOrder.ts';
+import type { CliInvocation } from '../../domain/redis-cli/cliInvocation.ts';
+import { cliOrderOf } from '../../domain/redis-cli/cliInvocation.ts';
+import type { TargetGroups } from '../../domain/runResult/actions/actionDescriptions.ts';
+import { replyJson } from '../../domain/runResult/replyJson.ts';
+import type { RespJson } from '../../domain/runResult/runDocument.ts';
 import type { World } from '../../engine/world.ts';
-import { nodeAt } from './addresses.ts';
+import { nodeAt } from './addressResolution.ts';
 import type { Cluster } from './cluster.ts';
-import { masterGroupsOf } from './groups.ts';
-import { currentMaster, processOf } from './roles.ts';
-import { addressFor, machineLayoutOf } from './sites.ts';
+import { addressFor, machineLayoutOf } from './machineLayout.ts';
+import { masterGroupsOf } from './masterGroups.ts';
+import { currentMaster, processOf } from './nodeRoles.ts';
 
 export type NodeNames = readonly string[];
 /** A command that was sent to a node, with its reply. */

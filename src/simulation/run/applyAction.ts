@@ -1,10 +1,10 @@
 /** Applies timeline actions to a cluster. */
 import type { CliCall } from '../../../models/client/redisCli.ts';
 import { HOST_NETWORK } from '../../../models/network/membership.ts';
+import { nodesOnSameMachine } from '../../domain/deployment/addressResolution.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { nodesOnSameMachine } from '../../domain/deployment/whereabouts.ts';
-import { actionDescriptionOf, type TargetGroups } from '../../domain/document/actions/descriptions.ts';
-import type { RespJson } from '../../domain/document/runDocument.ts';
+import { actionDescriptionOf, type TargetGroups } from '../../domain/runResult/actions/actionDescriptions.ts';
+import type { RespJson } from '../../domain/runResult/runDocument.ts';
 import type { Action, ActionName, ActionOf } from '../../domain/scenario/actionSyntax.ts';
 import * as effects from './actionEffects.ts';
 import type { Cluster } from './cluster.ts';

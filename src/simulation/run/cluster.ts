@@ -5,23 +5,23 @@ import type { ApplicationSpec, CpuLoadRange } from '../../../models/client/libra
 import { findLibrary, libraryBehaviour } from '../../../models/client/libraries/index.ts';
 import { type OperatorSpec, operatorBehaviour } from '../../../models/client/operator.ts';
 import type { ClientSpec } from '../../../models/client/state.ts';
-import { CONSUMER_RETRY_US, SET, type Task, receivedKindOf } from '../../../models/client/tasks.ts';
+import { CONSUMER_RETRY_US, receivedKindOf, SET, type Task } from '../../../models/client/tasks.ts';
 import { DEFAULT_MACHINE, type Machine } from '../../../models/machine.ts';
 import { setConditions } from '../../../models/network/conditions.ts';
 import { HOST_NETWORK } from '../../../models/network/membership.ts';
 import { below, bitsOf } from '../../../models/random.ts';
 import { type RedisSpec, redisBehaviour } from '../../../models/redis/index.ts';
 import { type SentinelSpec, sentinelBehaviour } from '../../../models/sentinel/index.ts';
-import { sentinelClientCredentials, operatorCredentials } from '../../domain/deployment/credentials.ts';
+import { operatorCredentials, sentinelClientCredentials } from '../../domain/deployment/credentials.ts';
 import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import { usesPrimaryNames } from '../../domain/deployment/versions.ts';
 import { DEFAULT_CONDITIONS } from '../../domain/scenario/defaults.ts';
 import type { ClientPlan, LibraryPlan, Scenario } from '../../domain/scenario/scenario.ts';
-import type { Program } from '../../engine/program.ts';
 import { World } from '../../engine/world.ts';
+import type { Program } from '../../engine/worldPlan.ts';
 import { memoize } from '../../util/memoize.ts';
+import { hostFor, type MachineLayout, machineLayoutOf } from './machineLayout.ts';
 import { sentinelConfig } from './sentinelConfig.ts';
-import { hostFor, type MachineLayout, machineLayoutOf } from './sites.ts';
 
 /** Options for how a run is simulated. They must not affect the results. */
 export interface SimulationMode {

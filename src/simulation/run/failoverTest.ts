@@ -1,14 +1,14 @@
 /** The built-in failover test of a deployment: each master in turn crashes and is started again. */
 import { applicationCredentials } from '../../domain/deployment/credentials.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import type { RunDocument } from '../../domain/document/runDocument.ts';
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { DEFAULT_CLIENT, DEFAULT_SETTLE_US } from '../../domain/scenario/defaults.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
-import { formatExactMs } from '../../util/text/numbers.ts';
-import { type FailoverTestPlan, failoverTestPlansOf } from './masterPlans.ts';
-import { MasterFailoverTest } from './masterTest.ts';
+import { formatExactMs } from '../../util/text/format.ts';
+import { type FailoverTestPlan, failoverTestPlansOf } from './failoverTestPlans.ts';
+import type { MasterVerdict } from './failoverTestVerdicts.ts';
+import { MasterFailoverTest } from './masterFailoverTest.ts';
 import type { SimulationContext } from './simulationContext.ts';
-import type { MasterVerdict } from './steps.ts';
 
 const WRITE_US = 100_000;
 
@@ -82,7 +82,9 @@ export class FailoverTest {
   readonly #tests: readonly MasterFailoverTest[];
 
   constructor(context: SimulationContext) {
-    this.#tests = failoverTestPlansOf(context.cluster.scenario.deployment).map((plan) => new MasterFailoverTest(context, plan));
+    this.#tests = failoverTestPlansOf(context.cluster.scenario.deployment).map(
+      (plan) => new MasterFailoverTest(context, plan),
+    );
   }
 
   /** Returns one verdict per master. Call it after the run has ended. */

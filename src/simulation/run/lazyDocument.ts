@@ -1,20 +1,20 @@
 /** Builds the run result of a simulation. */
 import type { SentinelDisk, SentinelState } from '../../../models/sentinel/index.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { measureClient } from '../../domain/document/clients.ts';
-import { failoversOf } from '../../domain/document/failovers.ts';
-import { summarizeLostWrites } from '../../domain/document/lostWrites.ts';
-import type { RunAction, RunClient, RunDocument, RunEvent } from '../../domain/document/runDocument.ts';
+import { failoversOf } from '../../domain/runResult/failovers.ts';
+import { summarizeLostWrites } from '../../domain/runResult/lostWrites.ts';
+import { measureClient } from '../../domain/runResult/measureClient.ts';
+import type { RunAction, RunClient, RunDocument, RunEvent } from '../../domain/runResult/runDocument.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { memoize } from '../../util/memoize.ts';
 import { VERSION } from '../../util/version.ts';
-import { nodeAt } from './addresses.ts';
+import { nodeAt } from './addressResolution.ts';
+import { findClientLostWrites, writeRecordsOf } from './clientLostWrites.ts';
 import type { Cluster } from './cluster.ts';
-import { evaluateExpectations } from './expectations.ts';
-import { finalViews } from './finalViews.ts';
-import { findClientLostWrites, writeRecordsOf } from './losses.ts';
-import { type NodeNaming, toRunEvents } from './recorder.ts';
-import { processOf } from './roles.ts';
+import { evaluateExpectations } from './evaluateExpectations.ts';
+import { type NodeNaming, toRunEvents } from './eventRecorder.ts';
+import { processOf } from './nodeRoles.ts';
+import { finalViews } from './nodeViews.ts';
 import { clientStartUs, type SimulationContext } from './simulationContext.ts';
 import type { Timeline } from './timeline.ts';
 

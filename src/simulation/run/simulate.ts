@@ -1,11 +1,11 @@
 /** Runs a simulation from start to end in one call. */
 
-import type { RunDocument } from '../../domain/document/runDocument.ts';
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { SimulationMode } from './cluster.ts';
+import type { MasterVerdict } from './failoverTestVerdicts.ts';
 import type { LazyDocument } from './lazyDocument.ts';
 import { Simulation } from './simulation.ts';
-import type { MasterVerdict } from './steps.ts';
 
 export interface RunResult {
   readonly document: RunDocument;

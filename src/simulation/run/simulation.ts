@@ -6,18 +6,18 @@
 import type { Emitter } from 'mitt';
 import { EVENTS } from '../../../models/events.ts';
 import { bitsOf, within } from '../../../models/random.ts';
-import type { FinalView, RunDocument } from '../../domain/document/runDocument.ts';
+import type { FinalView, RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Action, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import type { WorldEvents } from '../../engine/world.ts';
 import type { ActionResult } from './applyAction.ts';
-import { type Cluster, createCluster, clientProcessNames, type SimulationMode } from './cluster.ts';
+import { type Cluster, clientProcessNames, createCluster, type SimulationMode } from './cluster.ts';
+import { namesOutOfSync, startDataNodes, startSentinels } from './clusterStartup.ts';
+import { Recorder } from './eventRecorder.ts';
 import { FailoverTest } from './failoverTest.ts';
-import { nodeViewsOf } from './finalViews.ts';
 import { LazyDocument } from './lazyDocument.ts';
-import { Recorder } from './recorder.ts';
+import { nodeViewsOf } from './nodeViews.ts';
 import { clientStartUs, type SimulationContext } from './simulationContext.ts';
-import { namesOutOfSync, startDataNodes, startSentinels } from './start.ts';
 import { Timeline } from './timeline.ts';
 
 const DEFAULT_MODE: SimulationMode = { literalTicks: false };

@@ -5,7 +5,7 @@
 
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
 import type { Cluster } from './cluster.ts';
-import type { Recorder } from './recorder.ts';
+import type { Recorder } from './eventRecorder.ts';
 
 export interface SimulationContext {
   readonly cluster: Cluster;

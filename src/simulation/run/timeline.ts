@@ -1,12 +1,17 @@
 /** Applies the actions of a scenario's timeline to the cluster and records them. */
 
-import { recordedArgsOf, type TargetGroups } from '../../domain/document/actions/descriptions.ts';
-import type { RunAction } from '../../domain/document/runDocument.ts';
-import { type Action, actionDurationUs, type Target, type TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { recordedArgsOf, type TargetGroups } from '../../domain/runResult/actions/actionDescriptions.ts';
+import type { RunAction } from '../../domain/runResult/runDocument.ts';
+import {
+  type Action,
+  actionDurationUs,
+  type Target,
+  type TimelineEntry,
+} from '../../domain/scenario/scenario.ts';
 import { toMs } from '../../util/time.ts';
+import { actionDelaysOf } from './actionDelays.ts';
 import { type ActionResult, affectedNodes, applyAction } from './applyAction.ts';
-import { actionDelaysOf } from './lateness.ts';
-import { resolveTarget } from './roles.ts';
+import { resolveTarget } from './nodeRoles.ts';
 import type { SimulationContext } from './simulationContext.ts';
 
 interface AppliedAction {

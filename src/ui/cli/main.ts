@@ -7,12 +7,12 @@ import { prepare } from '../../input/load/prepare.ts';
 import { distFile } from '../../util/distFile.ts';
 import { isInputError } from '../../util/parsing/diagnostic.ts';
 import { VERSION } from '../../util/version.ts';
-import { type Request, parseArguments } from './arguments/arguments.ts';
 import type { ExplainRequest } from './arguments/explainArguments.ts';
-import { tuneV8ForManyRuns } from './collector.ts';
+import { parseArguments, type Request } from './arguments/parseArguments.ts';
 import { runCommand } from './commands/runCommand.ts';
-import { type Output, printToStderr, printDiagnostics, printText, wantsColour } from './printing.ts';
+import { type Output, printDiagnostics, printText, printToStderr, wantsColour } from './printing.ts';
 import { UsageError } from './usageError.ts';
+import { tuneV8ForManyRuns } from './v8Flags.ts';
 
 const EXIT_BAD_INPUT = 2;
 const EXIT_INTERNAL = 70;

@@ -2,7 +2,7 @@
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { formatDiagnostic } from '../../util/parsing/diagnostic.ts';
 import { SUBSTITUTE_FILE_RULE } from '../../util/parsing/problems.ts';
-import { formatList, formatMs, formatNumber } from '../../util/text/numbers.ts';
+import { formatList, formatMs, formatNumber } from '../../util/text/format.ts';
 import { shellQuote } from '../../util/text/shellCommand.ts';
 
 export interface Stream {
@@ -54,7 +54,10 @@ export function printConfigWarnings(output: Output, notes: readonly Diagnostic[]
   const rules = [...new Set(notes.flatMap((note) => (isPrintedInFull(note) ? [] : note.rule!)))];
   printDiagnostics(output, notes.filter(isPrintedInFull));
   if (rules.length === 0) return;
-  printToStderr(output, `in the files: ${formatList(rules)}; sentinelsim check ${shellQuote(target)} tells more`);
+  printToStderr(
+    output,
+    `in the files: ${formatList(rules)}; sentinelsim check ${shellQuote(target)} tells more`,
+  );
 }
 
 export function printToStderr(output: Output, text: string): void {

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import type { LabInput } from '../lab/exhibit.ts';
-import { type ScriptOverrides, inputScriptsOf } from '../lab/exhibitScripts.ts';
+import { inputScriptsOf, type ScriptOverrides } from '../lab/inputScripts.ts';
+import type { LabInput } from '../lab/labInput.ts';
 import { type Output, printText } from './printing.ts';
 import { UsageError } from './usageError.ts';
 
@@ -48,7 +48,12 @@ function listen(server: Server, port: number): Promise<number> {
   });
 }
 
-function respond(request: IncomingMessage, response: ServerResponse, labFolder: URL, scripts: ScriptOverrides): void {
+function respond(
+  request: IncomingMessage,
+  response: ServerResponse,
+  labFolder: URL,
+  scripts: ScriptOverrides,
+): void {
   // Check the Host header, so that another site cannot read the deployment through DNS rebinding.
   const isLocal = /^(127\.0\.0\.1|localhost)(:\d+)?$/.test(request.headers.host ?? '');
   const path = new URL(request.url ?? '/', 'http://localhost').pathname.slice(1) || 'index.html';

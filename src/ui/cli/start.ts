@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /** Entry point of the `sentinelsim` command. */
 import * as nodeModule from 'node:module';
-import { tuneV8ForFewRuns } from './collector.ts';
+import { tuneV8ForFewRuns } from './v8Flags.ts';
 
 // V8's flags are part of the compile cache's key, so they are set first.
 tuneV8ForFewRuns();

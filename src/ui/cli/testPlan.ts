@@ -2,17 +2,17 @@
 
 import { catalogue } from '../../../properties/catalogue.ts';
 import type { Property as CataloguedProperty } from '../../../properties/property.ts';
-import type { PropertyInfo, SearchPlan } from '../../analysis/test/plan.ts';
-import { BUILT_IN_CHECKS } from '../../analysis/test/questions.ts';
+import { BUILT_IN_CHECKS } from '../../analysis/search/builtInChecks.ts';
+import type { PropertyInfo, SearchPlan } from '../../analysis/search/searchPlan.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { FAULT_KINDS, type FaultKind, OPERATOR_KINDS } from '../../experiment/arbitraries/kinds.ts';
+import { FAULT_KINDS, type FaultKind, OPERATOR_KINDS } from '../../experiment/arbitraries/faultKinds.ts';
 import { withClientsForAllMasters } from '../../experiment/faults/singleFaults.ts';
 import { collectRequirements } from '../../experiment/requirements/requirements.ts';
 import { withClientLibraries } from '../../experiment/runner/applications.ts';
-import { typoSuggestion } from '../../util/parsing/nearest.ts';
-import { withLabelColumn, PAGE_WIDTH, wrap } from '../../util/text/wrap.ts';
+import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
+import { PAGE_WIDTH, withLabelColumn, wrap } from '../../util/text/wrap.ts';
 import { requestedApplications } from './arguments/deploymentOptions.ts';
-import { type TestRequest, DEFAULT_MAX_FAULTS } from './arguments/testArguments.ts';
+import { DEFAULT_MAX_FAULTS, type TestRequest } from './arguments/testArguments.ts';
 import { UsageError } from './usageError.ts';
 
 const FAULT_GROUPS: Readonly<Record<string, readonly FaultKind[]>> = {
@@ -123,6 +123,8 @@ export function buildSearchPlan(request: TestRequest, prepared: PreparedRun): Se
     questions: checksProperties(request) ? [] : BUILT_IN_CHECKS.map(({ name }) => name),
     properties: requested.length === 0 && request.laws ? propertiesThatHold() : requested,
     requirements:
-      checksProperties(request) && request.require.length === 0 ? [] : collectRequirements(base, request.require),
+      checksProperties(request) && request.require.length === 0
+        ? []
+        : collectRequirements(base, request.require),
   };
 }

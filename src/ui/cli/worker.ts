@@ -3,17 +3,17 @@
  * parent disconnects.
  */
 import { on } from 'node:events';
-import type { WorkerSetup, WorkerReply } from '../../experiment/pool/pool.ts';
-import { tuneV8ForManyRuns } from './collector.ts';
+import type { WorkerReply, WorkerSetup } from '../../experiment/pool/processPool.ts';
+import { tuneV8ForManyRuns } from './v8Flags.ts';
 
 /** Task factories by job name, imported on demand. */
 const jobs = {
   run: async () => (await import('./commands/runCommand.ts')).createRunTask,
   compare: async () => (await import('./commands/compareCommand.ts')).createCompareTask,
-  study: async () => (await import('../../analysis/study/cores.ts')).createStudyTaskHandler,
-  alerts: async () => (await import('../../analysis/alerts/playing.ts')).createAlertWorker,
-  survive: async () => (await import('../../analysis/survive/playing.ts')).createSurviveTaskHandler,
-  test: async () => (await import('./judgeLaws.ts')).createSearchTask,
+  study: async () => (await import('../../analysis/study/localExecutor.ts')).createStudyTaskHandler,
+  alerts: async () => (await import('../../analysis/alerts/alertWorker.ts')).createAlertWorker,
+  survive: async () => (await import('../../analysis/survive/failureTask.ts')).createSurviveTaskHandler,
+  test: async () => (await import('./evaluateProperties.ts')).createSearchTask,
 };
 
 function replyTo(task: never, perform: (task: never) => unknown): WorkerReply {

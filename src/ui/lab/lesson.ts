@@ -5,13 +5,19 @@
 import { dirname, join } from 'node:path';
 import * as z from 'zod';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { addError, toInputError, type Problems, fileStart, throwIfErrors } from '../../util/parsing/problems.ts';
-import { readYamlText } from '../../util/parsing/source.ts';
-import { validateYaml } from '../../util/parsing/validate.ts';
+import {
+  addError,
+  fileStart,
+  type Problems,
+  throwIfErrors,
+  toInputError,
+} from '../../util/parsing/problems.ts';
+import { readYamlText } from '../../util/parsing/readFiles.ts';
+import { validateYaml } from '../../util/parsing/validateYaml.ts';
 import { childText, readYaml, type YamlNode } from '../../util/parsing/yamlTree.ts';
-import { PARAMETERS, isParameterName } from './dials.ts';
-import type { SimulatedInput, Prediction } from './exhibit.ts';
-import { parseTimeMs } from './moments.ts';
+import type { Prediction, SimulatedInput } from './labInput.ts';
+import { isParameterName, PARAMETERS } from './parameters.ts';
+import { parseTimeMs } from './parseTime.ts';
 import { withoutSecrets } from './withoutSecrets.ts';
 
 const timeSchema = z
@@ -94,7 +100,10 @@ export function loadLesson(file: string, prepare: (path: string) => PreparedRun)
   const opened = readYamlText(file);
   if ('error' in opened) {
     const problems: Problems = [];
-    addError(problems, fileStart(file), opened.error, { expected: 'a readable text file', hint: opened.hint });
+    addError(problems, fileStart(file), opened.error, {
+      expected: 'a readable text file',
+      hint: opened.hint,
+    });
     throw toInputError(problems);
   }
   const { head, title, ask, prediction } = parseLesson(opened.text, file);

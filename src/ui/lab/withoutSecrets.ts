@@ -5,14 +5,14 @@
 import { sha256 } from '../../../models/acl/sha256.ts';
 import { type CommandNames, commandNames, type Renaming } from '../../../models/renaming.ts';
 import {
-  redactCliArgs,
-  redactCommand,
-  redactCliInput,
   isSecretName,
   type Redact,
-  redactReply,
   redactAclRule,
-} from './secretWords.ts';
+  redactCliArgs,
+  redactCliInput,
+  redactCommand,
+  redactReply,
+} from './redactCommands.ts';
 
 /** Every string nested under such a key is a secret. */
 const isSecretKey = (key: string) => isSecretName(key) || key === 'digests';

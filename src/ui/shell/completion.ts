@@ -1,6 +1,6 @@
 /** Tab completion for `sentinelsim shell`: commands, subcommands, events, and container and node names. */
-import { eventNames } from '../report/explain/glossary.ts';
-import { BUILTIN_COMMANDS } from './ownCommands.ts';
+import { eventNames } from '../report/explain/eventGlossary.ts';
+import { BUILTIN_COMMANDS } from './builtinCommands.ts';
 import type { Session } from './session.ts';
 
 const COMMANDS = [

@@ -3,14 +3,14 @@
  */
 
 import { below, bitsOf } from '../../../models/random.ts';
-import type { RunClient } from '../../domain/document/runDocument.ts';
-import { longestOutageMs } from '../../domain/metrics/outage.ts';
+import { longestOutageMs } from '../../domain/metrics/writeOutage.ts';
+import type { RunClient } from '../../domain/runResult/runDocument.ts';
 import { crash, type Fault, pause, wrongMasterauth } from '../../experiment/faults/catalogue.ts';
 import type { DockerHost } from '../../experiment/host/dockerHost.ts';
-import { firstMaster } from '../../simulation/run/groups.ts';
-import { isHealthy } from '../../simulation/run/health.ts';
-import { pluralize, formatList, formatMs } from '../../util/text/numbers.ts';
-import { withLabelColumn, PAGE_WIDTH, wrap } from '../../util/text/wrap.ts';
+import { isHealthy } from '../../simulation/run/clusterHealth.ts';
+import { firstMaster } from '../../simulation/run/masterGroups.ts';
+import { formatList, formatMs, pluralize } from '../../util/text/format.ts';
+import { PAGE_WIDTH, withLabelColumn, wrap } from '../../util/text/wrap.ts';
 import type { Session } from './session.ts';
 
 export const LABEL_WIDTH = 18;

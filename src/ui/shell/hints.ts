@@ -1,7 +1,7 @@
 /** Hints for errors about unknown container, service and host names in `sentinelsim shell`. */
 
-import type { DockerRuntime } from '../../experiment/host/containers/site.ts';
-import { typoSuggestion } from '../../util/parsing/nearest.ts';
+import type { DockerRuntime } from '../../experiment/host/containers/dockerRuntime.ts';
+import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 
 function containerHint(name: string, { containers }: DockerRuntime): string {
   const match = containers.find(({ service, isRemoved }) => service.name === name && !isRemoved);

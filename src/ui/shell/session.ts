@@ -5,10 +5,10 @@
 
 import { lookUp } from '../../../models/lookUp.ts';
 import type { DockerHost } from '../../experiment/host/dockerHost.ts';
-import { formatTime } from '../../util/text/numbers.ts';
-import type { Paint } from '../../util/text/paint.ts';
+import { formatTime } from '../../util/text/format.ts';
+import type { Paint } from '../../util/text/terminalColours.ts';
+import { EventFeed } from './eventFeed.ts';
 import { hintFor } from './hints.ts';
-import { EventFeed } from './news.ts';
 
 /** A command that the session handles itself instead of passing it to the host's shell. */
 export interface BuiltinCommand {

@@ -3,7 +3,7 @@
  * axis.
  */
 
-import { formatNumber } from '../text/numbers.ts';
+import { formatNumber } from '../text/format.ts';
 import { SECOND_MS } from '../time.ts';
 
 export type Unit = 'ms' | 'count';

@@ -3,7 +3,7 @@
  * size.
  */
 import type { Axis } from './axis.ts';
-import { html, type Markup, type HtmlContent } from './markup.ts';
+import { type HtmlContent, html, type Markup } from './markup.ts';
 
 export interface ChartFrame {
   readonly isNarrow: boolean;
@@ -36,7 +36,11 @@ function frameOf(isNarrow: boolean, heights: Heights): ChartFrame {
 }
 
 /** Renders both sizes of a chart. `label` describes it in one sentence for screen readers. */
-export function renderChart(label: string, heights: Heights, draw: (frame: ChartFrame) => HtmlContent): Markup {
+export function renderChart(
+  label: string,
+  heights: Heights,
+  draw: (frame: ChartFrame) => HtmlContent,
+): Markup {
   return html`${[false, true].map((isNarrow) => {
     const frame = frameOf(isNarrow, heights);
     return html`
@@ -46,7 +50,13 @@ export function renderChart(label: string, heights: Heights, draw: (frame: Chart
 
 export const roundPixels = (value: number) => Math.round(value * 10) / 10;
 
-export function svgText(x: number, y: number, label: string, anchor: Anchor = 'start', className = ''): Markup {
+export function svgText(
+  x: number,
+  y: number,
+  label: string,
+  anchor: Anchor = 'start',
+  className = '',
+): Markup {
   return html`<text x="${roundPixels(x)}" y="${roundPixels(y)}" text-anchor="${anchor}" class="${className}">${label}</text>`;
 }
 
@@ -106,7 +116,11 @@ function shiftInside(position: LabelPosition, { left, right }: BoundingBox, widt
  * Returns the first candidate position at which a label overlaps nothing, and reserves that space. Null if
  * none is free.
  */
-export type LabelPlacer = (label: string, candidates: readonly LabelPosition[], scale?: number) => LabelPosition | null;
+export type LabelPlacer = (
+  label: string,
+  candidates: readonly LabelPosition[],
+  scale?: number,
+) => LabelPosition | null;
 
 export function createLabelPlacer({ width, height }: ChartFrame, taken: readonly BoundingBox[]): LabelPlacer {
   const boxes = [...taken];

@@ -1,5 +1,5 @@
 /** Responsive HTML tables. On a phone, each row's header is shown above its cells. */
-import { html, type Markup, type HtmlContent } from './markup.ts';
+import { type HtmlContent, html, type Markup } from './markup.ts';
 
 export interface Cell {
   readonly content: HtmlContent;

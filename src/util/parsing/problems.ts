@@ -41,15 +41,30 @@ function add(
   problems.push({ severity, at, message, found: shorten(found), expected, hint, ...ruleField });
 }
 
-export function addError(problems: Problems, at: Position, message: string, details: DiagnosticDetails = {}): void {
+export function addError(
+  problems: Problems,
+  at: Position,
+  message: string,
+  details: DiagnosticDetails = {},
+): void {
   add(problems, 'error', at, message, details);
 }
 
-export function addWarning(problems: Problems, at: Position, message: string, details: DiagnosticDetails = {}): void {
+export function addWarning(
+  problems: Problems,
+  at: Position,
+  message: string,
+  details: DiagnosticDetails = {},
+): void {
   add(problems, 'warning', at, message, details);
 }
 
-export function addNote(problems: Problems, at: Position, message: string, details: DiagnosticDetails = {}): void {
+export function addNote(
+  problems: Problems,
+  at: Position,
+  message: string,
+  details: DiagnosticDetails = {},
+): void {
   add(problems, 'note', at, message, details);
 }
 

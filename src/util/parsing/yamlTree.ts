@@ -16,8 +16,8 @@ import {
   type YAMLMap,
 } from 'yaml';
 import type { Position } from './diagnostic.ts';
-import { addError, hasErrors, type Problems, fileStart } from './problems.ts';
-import { type ReindentedYaml, reindentContinuationLines } from './yamlOutdented.ts';
+import { addError, fileStart, hasErrors, type Problems } from './problems.ts';
+import { type ReindentedYaml, reindentContinuationLines } from './yamlReindent.ts';
 
 interface YamlScalar {
   readonly kind: 'scalar';

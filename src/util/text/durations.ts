@@ -47,7 +47,8 @@ export function describeInvalidDuration(input: unknown, signed = false): string 
     return `${text} has no unit: write ${asMs} or ${asSeconds}`;
   }
   if (/^-/.test(text) && parseDuration(text) !== null && !signed) return `${text} is negative`;
-  if (parseDuration(text) === null && SIGNED_DURATION_PATTERN.test(text)) return `${text} is longer than a year`;
+  if (parseDuration(text) === null && SIGNED_DURATION_PATTERN.test(text))
+    return `${text} is longer than a year`;
   if (/^-?\d+(\.\d+)?\s*[a-zµ]+$/i.test(text)) {
     return `${text} is no duration: the units are us, ms, s, m and h, right after the number`;
   }

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { AlertsRequest } from '../../../src/ui/cli/arguments/alertsArguments.ts';
-import { parseArguments } from '../../../src/ui/cli/arguments/arguments.ts';
+import { parseArguments } from '../../../src/ui/cli/arguments/parseArguments.ts';
 import { alertsCommand } from '../../../src/ui/cli/commands/alertsCommand.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 

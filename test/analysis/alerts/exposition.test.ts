@@ -1,21 +1,25 @@
 /** Tests that promtool accepts the output of `--metrics`. Skipped if promtool is not installed. */
+
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { metricsText } from '../../../src/analysis/alerts/exposition.ts';
-import { buildFaultRuns } from '../../../src/analysis/alerts/faultPlays.ts';
+import { buildFaultRuns } from '../../../src/analysis/alerts/faultRuns.ts';
 import { listAlertFaults } from '../../../src/analysis/alerts/faults.ts';
-import { defaultPrometheusSetup } from '../../../src/analysis/alerts/installation.ts';
+import { defaultPrometheusSetup } from '../../../src/analysis/alerts/prometheusSetup.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
+import { hasProgram } from '../../support/programs.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
-const hasPromtool = spawnSync('promtool', ['--version']).status === 0;
+const hasPromtool = hasProgram('promtool');
 
 it.skipIf(!hasPromtool)('promtool accepts the series and builds a TSDB from them', () => {
   const prepared = prepare('examples/redis-ha');
   const { deployment } = prepared.scenario;
-  const faults = listAlertFaults(deployment, 60_000_000).filter(({ name }) => ['healthy', 'crash'].includes(name));
+  const faults = listAlertFaults(deployment, 60_000_000).filter(({ name }) =>
+    ['healthy', 'crash'].includes(name),
+  );
   const setup = defaultPrometheusSetup(deployment);
   const runs = buildFaultRuns(prepared, faults, setup, 60);
   const file = join(temporaryFolder(), 'metrics.txt');

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { loadAlertInputs } from '../../../src/analysis/alerts/files.ts';
+import { loadAlertInputs } from '../../../src/analysis/alerts/inputFiles.ts';
 import { resolvePrometheusSetup } from '../../../src/analysis/alerts/prometheus/targets.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { type Diagnostic, formatDiagnostic, InputError } from '../../../src/util/parsing/diagnostic.ts';
@@ -45,7 +45,11 @@ describe('prometheus.yml', () => {
     const folder = writeTempFiles({ 'prometheus.yml': CONFIG, 'rules/redis.yml': RULES });
     const problems: Diagnostic[] = [];
     const { config, book } = loadAlertInputs([join(folder, 'prometheus.yml'), 'examples/redis-ha'], problems);
-    const { targets, evaluateEveryMs } = resolvePrometheusSetup(config!, prepare('examples/redis-ha'), problems);
+    const { targets, evaluateEveryMs } = resolvePrometheusSetup(
+      config!,
+      prepare('examples/redis-ha'),
+      problems,
+    );
     expect(book.groups.map(({ name }) => name)).toEqual(['a']);
     expect(evaluateEveryMs).toBe(60_000);
     expect(targets.map(({ node, labels, everyMs, timeoutMs }) => [node, labels, everyMs, timeoutMs])).toEqual(

@@ -2,11 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { evaluate } from '../../../src/analysis/alerts/promql/evaluate.ts';
 import { NAME_LABEL } from '../../../src/analysis/alerts/promql/labels.ts';
 import { ExpressionError, parseExpression } from '../../../src/analysis/alerts/promql/parse.ts';
-import { SeriesStore } from '../../../src/analysis/alerts/promql/store.ts';
+import { SeriesStore } from '../../../src/analysis/alerts/promql/seriesStore.ts';
 import { EvaluationError, type Vector } from '../../../src/analysis/alerts/promql/vector.ts';
 
 /** Builds a store with one sample every 15 s from 0 s. Null ends a series. */
-function storeOf(series: readonly (readonly [Record<string, string>, readonly (number | null)[]])[]): SeriesStore {
+function storeOf(
+  series: readonly (readonly [Record<string, string>, readonly (number | null)[]])[],
+): SeriesStore {
   const store = new SeriesStore();
   for (const [labels, values] of series) {
     values.forEach((value, index) => {

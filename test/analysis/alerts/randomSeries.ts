@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check';
 import { type Labels, NAME_LABEL } from '../../../src/analysis/alerts/promql/labels.ts';
-import { SeriesStore } from '../../../src/analysis/alerts/promql/store.ts';
+import { SeriesStore } from '../../../src/analysis/alerts/promql/seriesStore.ts';
 
 export const STEP_SEC = 15;
 

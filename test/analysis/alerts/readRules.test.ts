@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { loadAlertInputs } from '../../../src/analysis/alerts/files.ts';
+import { loadAlertInputs } from '../../../src/analysis/alerts/inputFiles.ts';
 import type { Diagnostic } from '../../../src/util/parsing/diagnostic.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 

@@ -3,12 +3,16 @@
  * stays silent on a healthy cluster.
  */
 import { expect, it } from 'vitest';
-import { buildFaultRuns } from '../../../src/analysis/alerts/faultPlays.ts';
-import { type AlertFault, listAlertFaults, HEALTHY_BASELINE } from '../../../src/analysis/alerts/faults.ts';
-import { loadAlertInputs } from '../../../src/analysis/alerts/files.ts';
-import { defaultPrometheusSetup } from '../../../src/analysis/alerts/installation.ts';
-import { type AlertRunResult, createAlertWorker } from '../../../src/analysis/alerts/playing.ts';
-import { failureInjectionOf, topologiesOf, enumerateFailures } from '../../../src/analysis/survive/losses.ts';
+import { type AlertRunResult, createAlertWorker } from '../../../src/analysis/alerts/alertWorker.ts';
+import { buildFaultRuns } from '../../../src/analysis/alerts/faultRuns.ts';
+import { type AlertFault, HEALTHY_BASELINE, listAlertFaults } from '../../../src/analysis/alerts/faults.ts';
+import { loadAlertInputs } from '../../../src/analysis/alerts/inputFiles.ts';
+import { defaultPrometheusSetup } from '../../../src/analysis/alerts/prometheusSetup.ts';
+import {
+  enumerateFailures,
+  failureInjectionOf,
+  topologiesOf,
+} from '../../../src/analysis/survive/failures.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 
 const { book } = loadAlertInputs(['examples/alerts/redis-sentinel.yml'], []);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { parseScenario } from '../../../src/input/load/load.ts';
+import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 
 const ALL_PERMISSIONS = '~* &* +@all';
 const SENTINEL_PERMISSIONS =

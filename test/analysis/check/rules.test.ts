@@ -4,13 +4,13 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { withLintRulesTable } from '../../../scripts/check/table.ts';
-import { LINT_RULES } from '../../../src/analysis/check/catalogue.ts';
+import { withLintRulesTable } from '../../../scripts/check/lintRulesTable.ts';
+import { LINT_RULES } from '../../../src/analysis/check/allRules.ts';
 import { checkDeployment } from '../../../src/analysis/check/findings.ts';
-import { loadLintContext } from '../../../src/analysis/check/inspect.ts';
-import { runRules } from '../../../src/input/lint/find.ts';
-import { writeFiles } from '../../support/workspace.ts';
-import { RULE_TABLE, withChanges } from './table.ts';
+import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
+import { runRules } from '../../../src/input/lint/runRules.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
+import { RULE_TABLE, withChanges } from './ruleTable.ts';
 
 function rulesFor(changes: readonly string[]): readonly string[] {
   const { findings } = runRules(loadLintContext(writeFiles(withChanges(changes)), {}), LINT_RULES);

@@ -11,7 +11,9 @@ function agreementOf(unit: Unit, recorded: readonly number[], simulated: readonl
 
 describe('agreement of a measure', () => {
   test('a measure in all 5 recordings agrees if half of 200 seeds have it, and differs if only a tenth do', () => {
-    expect(evaluateAgreement('count', sample([1, 1, 1, 1, 1]), sample(spread(1, 0, 100), 200)).agrees).toBe(true);
+    expect(evaluateAgreement('count', sample([1, 1, 1, 1, 1]), sample(spread(1, 0, 100), 200)).agrees).toBe(
+      true,
+    );
     const rare = evaluateAgreement('count', sample([1, 1, 1, 1, 1]), sample(spread(1, 0, 20), 200));
     expect(rare).toMatchObject({ agrees: false, by: 'occurrence' });
     expect(rare.fisherP).toBeLessThan(0.01);

@@ -5,12 +5,12 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
 import { rehearse } from '../../../src/analysis/rehearse/rehearse.ts';
-import { rehearsalHtml } from '../../../src/ui/report/rehearse/html.ts';
-import { rehearsalMarkdown } from '../../../src/ui/report/rehearse/markdown.ts';
-import { rehearsalText } from '../../../src/ui/report/rehearse/text.ts';
-import { createPaint } from '../../../src/util/text/paint.ts';
+import { rehearsalHtml } from '../../../src/ui/report/rehearse/rehearsalHtml.ts';
+import { rehearsalMarkdown } from '../../../src/ui/report/rehearse/rehearsalMarkdown.ts';
+import { rehearsalText } from '../../../src/ui/report/rehearse/rehearsalText.ts';
+import { createPaint } from '../../../src/util/text/terminalColours.ts';
 
-const SHOP = fileURLToPath(new URL('./documents/shop', import.meta.url));
+const SHOP = fileURLToPath(new URL('./runbooks/shop', import.meta.url));
 const EXAMPLE = fileURLToPath(new URL('../../../examples/redis-ha', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'rehearse-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -4,13 +4,13 @@ import { describe, expect, test } from 'vitest';
 import type { Answer } from '../../../src/analysis/study/answer.ts';
 import { explore } from '../../../src/analysis/study/explore.ts';
 import type { JobExecutor } from '../../../src/analysis/study/jobs.ts';
-import { withResultCache } from '../../../src/analysis/study/store.ts';
+import { withResultCache } from '../../../src/analysis/study/resultCache.ts';
+import { runJob } from '../../../src/analysis/study/runJob.ts';
 import type { Study } from '../../../src/analysis/study/study.ts';
-import { runJob } from '../../../src/analysis/study/work.ts';
 import { PRESETS } from '../../../src/experiment/faults/yearlyRates.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
-import { exampleStudy } from './asking.ts';
-import { inProcessExecutor } from './players.ts';
+import { exampleStudy } from './exampleStudy.ts';
+import { inProcessExecutor } from './inProcessExecutor.ts';
 
 const stop = new AbortController().signal;
 

@@ -1,14 +1,14 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { createSurviveTaskHandler } from '../../../src/analysis/survive/playing.ts';
+import { createSurviveTaskHandler } from '../../../src/analysis/survive/failureTask.ts';
 import { type Survival, survive } from '../../../src/analysis/survive/survive.ts';
 import { Workers } from '../../../src/experiment/pool/workers.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { surviveJson } from '../../../src/ui/report/survive/json.ts';
 import { survivePage } from '../../../src/ui/report/survive/page.ts';
 import { surviveText } from '../../../src/ui/report/survive/text.ts';
-import { createPaint } from '../../../src/util/text/paint.ts';
+import { createPaint } from '../../../src/util/text/terminalColours.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const NO_WORKER = new URL('./no-such-worker.js', import.meta.url);

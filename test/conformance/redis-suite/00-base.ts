@@ -2,13 +2,13 @@
 import { expect } from 'vitest';
 import {
   agreedMasterAddress,
-  expectAllReply,
-  expectAllReplicateFrom,
   eventsIn,
-  masterFields,
+  expectAllReplicateFrom,
+  expectAllReply,
   expectMasterRole,
+  masterFields,
   type SuiteUnit,
-} from './unit.ts';
+} from './suiteAssertions.ts';
 
 export const base: SuiteUnit = {
   name: '00-base',

@@ -1,6 +1,6 @@
 /** Checks ported from Redis's 01-conf-update.tcl. */
 import { expect } from 'vitest';
-import { agreedMasterAddress, repliesTo, expectMasterRole, type SuiteUnit } from './unit.ts';
+import { agreedMasterAddress, expectMasterRole, repliesTo, type SuiteUnit } from './suiteAssertions.ts';
 
 const ADDRESS = 'SENTINEL GET-MASTER-ADDR-BY-NAME mymaster';
 

@@ -1,6 +1,12 @@
 /** Checks ported from Redis's 02-slaves-reconf.tcl. */
 import { expect } from 'vitest';
-import { agreedMasterAddress, expectAllReplicateFrom, replyOf, masterFields, type SuiteUnit } from './unit.ts';
+import {
+  agreedMasterAddress,
+  expectAllReplicateFrom,
+  masterFields,
+  replyOf,
+  type SuiteUnit,
+} from './suiteAssertions.ts';
 
 export const slavesReconf: SuiteUnit = {
   name: '02-slaves-reconf',

@@ -1,7 +1,7 @@
 /** Checks ported from Redis's 03-runtime-reconf.tcl. */
 import { expect } from 'vitest';
-import type { RespJson, RunDocument } from '../../../src/domain/document/runDocument.ts';
-import { replyOf, repliesTo, field, masterField, masterFields, type SuiteUnit } from './unit.ts';
+import type { RespJson, RunDocument } from '../../../src/domain/runResult/runDocument.ts';
+import { field, masterField, masterFields, repliesTo, replyOf, type SuiteUnit } from './suiteAssertions.ts';
 
 const SET = 'SENTINEL SET mymaster';
 

@@ -1,6 +1,6 @@
 /** Checks ported from Redis's 04-slave-selection.tcl. */
 import { expect } from 'vitest';
-import { agreedMasterAddress, expectAllReplicateFrom, eventsIn, type SuiteUnit } from './unit.ts';
+import { agreedMasterAddress, eventsIn, expectAllReplicateFrom, type SuiteUnit } from './suiteAssertions.ts';
 
 export const slaveSelection: SuiteUnit = {
   name: '04-slave-selection',

@@ -1,6 +1,12 @@
 /** Checks ported from Redis's 05-manual.tcl. */
 import { expect } from 'vitest';
-import { agreedMasterAddress, expectAllReplicateFrom, replyOf, expectMasterRole, type SuiteUnit } from './unit.ts';
+import {
+  agreedMasterAddress,
+  expectAllReplicateFrom,
+  expectMasterRole,
+  replyOf,
+  type SuiteUnit,
+} from './suiteAssertions.ts';
 
 export const manual: SuiteUnit = {
   name: '05-manual',

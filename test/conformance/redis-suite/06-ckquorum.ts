@@ -1,6 +1,6 @@
 /** Checks ported from Redis's 06-ckquorum.tcl. */
 import { expect } from 'vitest';
-import { expectAllReply, replyOf, type SuiteUnit } from './unit.ts';
+import { expectAllReply, replyOf, type SuiteUnit } from './suiteAssertions.ts';
 
 const CKQUORUM = 'SENTINEL CKQUORUM mymaster';
 const OK_REPLY = 'OK 5 usable Sentinels. Quorum and failover authorization can be reached';
@@ -23,6 +23,7 @@ export const ckquorum: SuiteUnit = {
         'NOQUORUM 2 usable Sentinels. Not enough available Sentinels to reach the majority and authorize a failover',
       ),
 
-    'CKQUORUM succeeds again once the Sentinels are back': (run) => expectAllReply(run, 36, CKQUORUM, OK_REPLY),
+    'CKQUORUM succeeds again once the Sentinels are back': (run) =>
+      expectAllReply(run, 36, CKQUORUM, OK_REPLY),
   },
 };

@@ -3,8 +3,8 @@
  * up again.
  */
 import { expect } from 'vitest';
-import type { RunDocument } from '../../../src/domain/document/runDocument.ts';
-import { replyOf, masterField, type SuiteUnit } from './unit.ts';
+import type { RunDocument } from '../../../src/domain/runResult/runDocument.ts';
+import { masterField, replyOf, type SuiteUnit } from './suiteAssertions.ts';
 
 const flagsAt = (run: RunDocument, atS: number) => masterField(run, atS, 's5', 'flags');
 

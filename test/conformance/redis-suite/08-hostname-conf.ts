@@ -1,7 +1,7 @@
 /** Checks ported from Redis's 08-hostname-conf.tcl. */
 import { expect } from 'vitest';
-import type { RespJson, RunDocument } from '../../../src/domain/document/runDocument.ts';
-import { agreedMasterAddress, expectAllReply, repliesTo, field, type SuiteUnit } from './unit.ts';
+import type { RespJson, RunDocument } from '../../../src/domain/runResult/runDocument.ts';
+import { agreedMasterAddress, expectAllReply, field, repliesTo, type SuiteUnit } from './suiteAssertions.ts';
 
 /** Returns the master's address and the replica addresses that each Sentinel reports, in one list. */
 function reportedAddresses(run: RunDocument, atS: number): string[] {

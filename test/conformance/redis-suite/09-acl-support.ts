@@ -1,6 +1,6 @@
 /** Checks ported from Redis's 09-acl-support.tcl. */
 import { expect } from 'vitest';
-import { expectAllReply, replyOf, type SuiteUnit } from './unit.ts';
+import { expectAllReply, replyOf, type SuiteUnit } from './suiteAssertions.ts';
 
 const CKQUORUM = 'SENTINEL CKQUORUM mymaster';
 const SET = 'SENTINEL CONFIG SET';

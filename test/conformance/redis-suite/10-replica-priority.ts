@@ -1,7 +1,7 @@
 /** Checks ported from Redis's 10-replica-priority.tcl. */
 import { expect } from 'vitest';
-import type { RespJson, RunDocument } from '../../../src/domain/document/runDocument.ts';
-import { replyOf, repliesTo, type SuiteUnit } from './unit.ts';
+import type { RespJson, RunDocument } from '../../../src/domain/runResult/runDocument.ts';
+import { repliesTo, replyOf, type SuiteUnit } from './suiteAssertions.ts';
 
 const SET = 'CONFIG SET replica-announced';
 

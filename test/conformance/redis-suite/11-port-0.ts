@@ -1,6 +1,6 @@
 /** Checks ported from Redis's 11-port-0.tcl. */
 import { expect } from 'vitest';
-import { replyOf, masterField, masterFields, type SuiteUnit } from './unit.ts';
+import { masterField, masterFields, replyOf, type SuiteUnit } from './suiteAssertions.ts';
 
 export const portZero: SuiteUnit = {
   name: '11-port-0',

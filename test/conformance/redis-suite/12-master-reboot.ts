@@ -1,6 +1,12 @@
 /** Checks ported from Redis's 12-master-reboot.tcl. */
 import { expect } from 'vitest';
-import { agreedMasterAddress, expectAllReplicateFrom, replyOf, expectMasterRole, type SuiteUnit } from './unit.ts';
+import {
+  agreedMasterAddress,
+  expectAllReplicateFrom,
+  expectMasterRole,
+  replyOf,
+  type SuiteUnit,
+} from './suiteAssertions.ts';
 
 export const masterReboot: SuiteUnit = {
   name: '12-master-reboot',

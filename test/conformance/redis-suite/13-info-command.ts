@@ -1,7 +1,7 @@
 /** Checks ported from Redis's 13-info-command.tcl. */
 import { expect } from 'vitest';
-import type { RunDocument } from '../../../src/domain/document/runDocument.ts';
-import { replyOf, type SuiteUnit } from './unit.ts';
+import type { RunDocument } from '../../../src/domain/runResult/runDocument.ts';
+import { replyOf, type SuiteUnit } from './suiteAssertions.ts';
 
 interface Content {
   readonly has: readonly string[];

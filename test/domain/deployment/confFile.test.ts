@@ -1,9 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
-import { type FileView, parseLines, readConfLines, splitWords } from '../../../src/domain/deployment/confFile.ts';
+import {
+  type FileView,
+  parseLines,
+  readConfLines,
+  splitWords,
+} from '../../../src/domain/deployment/confFile.ts';
 import { applyRedisLines } from '../../../src/domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../../src/domain/deployment/sentinelConf.ts';
-import { type Problems, fileStart } from '../../../src/util/parsing/problems.ts';
+import { fileStart, type Problems } from '../../../src/util/parsing/problems.ts';
 
 function fileViewOf(files: Readonly<Record<string, string>>): FileView {
   return {

@@ -1,8 +1,12 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { sha256 } from '../../../models/acl/sha256.ts';
-import { applicationCredentials, sentinelClientCredentials, operatorCredentials } from '../../../src/domain/deployment/credentials.ts';
-import { parseScenario } from '../../../src/input/load/load.ts';
+import {
+  applicationCredentials,
+  operatorCredentials,
+  sentinelClientCredentials,
+} from '../../../src/domain/deployment/credentials.ts';
+import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 import { failoverTestScenario } from '../../../src/simulation/run/failoverTest.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 
@@ -46,7 +50,10 @@ test('an operator logs in as the user with the most administrative commands', ()
 
 test('a client that asks a Sentinel for the master needs no key permissions', () => {
   const lines = ['user default off', 'user ask on >a +sentinel|get-master-addr-by-name'];
-  expect(sentinelClientCredentials(deploymentOf([], lines).sentinels[0]!.config)).toEqual({ user: 'ask', password: 'a' });
+  expect(sentinelClientCredentials(deploymentOf([], lines).sentinels[0]!.config)).toEqual({
+    user: 'ask',
+    password: 'a',
+  });
 });
 
 test('1 master, 1 replica, 3 Sentinels with SHA-256 passwords: the built-in failover test passes as the application user', () => {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
 import { parseLines } from '../../../src/domain/deployment/confFile.ts';
 import { FLAT_NETWORK } from '../../../src/domain/deployment/deployment.ts';
-import type { DeploymentDraft } from '../../../src/domain/deployment/draft.ts';
+import type { DeploymentDraft } from '../../../src/domain/deployment/deploymentDraft.ts';
 import { applyRedisLines } from '../../../src/domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../../src/domain/deployment/sentinelConf.ts';
 import type { ServerVersion } from '../../../src/domain/deployment/serverVersion.ts';
@@ -10,7 +10,13 @@ import { addVersionNote } from '../../../src/domain/deployment/versionNote.ts';
 import type { Diagnostic } from '../../../src/util/parsing/diagnostic.ts';
 import { fileStart } from '../../../src/util/parsing/problems.ts';
 
-const EMPTY = { file: 'compose.yml', sentinels: [], aliases: new Map(), addresses: new Map(), wiring: FLAT_NETWORK };
+const EMPTY = {
+  file: 'compose.yml',
+  sentinels: [],
+  aliases: new Map(),
+  addresses: new Map(),
+  wiring: FLAT_NETWORK,
+};
 
 /** Parses `redis 6.2` or `valkey`; without a number, the version is the latest. */
 function versionOf(text: string): ServerVersion {

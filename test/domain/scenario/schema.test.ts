@@ -1,7 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { scenarioJsonSchema } from '../../../src/input/load/jsonSchema.ts';
-import { describeInvalidDuration, parseDuration, parseDurationRange } from '../../../src/util/text/durations.ts';
+import {
+  describeInvalidDuration,
+  parseDuration,
+  parseDurationRange,
+} from '../../../src/util/text/durations.ts';
 
 test('scenario.schema.json is up to date (npx tsx scripts/schema.ts writes it)', () => {
   expect(readFileSync('scenario.schema.json', 'utf8')).toBe(scenarioJsonSchema());

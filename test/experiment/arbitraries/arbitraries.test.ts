@@ -5,11 +5,11 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { actionSchemas } from '../../../src/domain/scenario/actionSyntax.ts';
-import { entryValue } from '../../../src/domain/scenario/timeline.ts';
+import { entryValue } from '../../../src/domain/scenario/timelineSyntax.ts';
 import { clusterOf, runOf } from '../../../src/experiment/arbitraries/clusters.ts';
-import { FAULT_KINDS, faultsAround } from '../../../src/experiment/arbitraries/faults.ts';
+import { FAULT_KINDS, faultsAround } from '../../../src/experiment/arbitraries/faultTimelines.ts';
 import { phasedRunOf } from '../../../src/experiment/arbitraries/phases.ts';
-import { parseScenario } from '../../../src/input/load/load.ts';
+import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 
 const { deployment } = prepare('examples/redis-ha').scenario;

@@ -3,7 +3,7 @@ import type { TimelineEntry } from '../../../src/domain/scenario/scenario.ts';
 import { injectionsOf, possibleTargetsOf } from '../../../src/experiment/faults/injections.ts';
 import { measureFault, replayTimelineOf } from '../../../src/experiment/runner/measureFault.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { exampleStudy } from '../../analysis/study/asking.ts';
+import { exampleStudy } from '../../analysis/study/exampleStudy.ts';
 
 const { scenario } = exampleStudy(['down-after-milliseconds=5000']).variants[0]!;
 const { deployment } = scenario;

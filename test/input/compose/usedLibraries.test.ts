@@ -1,7 +1,7 @@
 /** Detection of Redis client libraries from a project's dependency manifests. */
 import { expect, test } from 'vitest';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
-import { writeFiles } from '../../support/workspace.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
 
 const COMPOSE = `services:
   r1: { image: redis:7.0.15 }

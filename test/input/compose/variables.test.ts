@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
-import { writeFiles } from '../../support/workspace.ts';
-import { readValidProject, readFixture, rejectionErrors, readRedisService } from './project.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
+import { readFixture, readRedisService, readValidProject, rejectionErrors } from './composeFixtures.ts';
 
 const ENV = 'A=1\nE=\nNAME=redis\n';
 
 /** Substitutes the variables in `text` by reading it as the value of an environment variable. */
 function substitute(text: string): string | undefined {
-  return readRedisService(`    environment:\n      X: ${JSON.stringify(text)}\n`, { '.env': ENV }).environment.get(
-    'X',
-  );
+  return readRedisService(`    environment:\n      X: ${JSON.stringify(text)}\n`, {
+    '.env': ENV,
+  }).environment.get('X');
 }
 
 describe('variables', () => {
@@ -50,7 +50,8 @@ describe('variables', () => {
   test('the hint for a missing env_file suggests copying the only .env.* file', () => {
     const text = 'services:\n  r: { image: redis, env_file: .env }\n';
     const hintWith = (files: Readonly<Record<string, string>>) =>
-      readFixture({ 'compose.yaml': text, '.gitignore': '', ...files }).project!.services[0]!.problems[0]!.hint;
+      readFixture({ 'compose.yaml': text, '.gitignore': '', ...files }).project!.services[0]!.problems[0]!
+        .hint;
     expect(hintWith({ '.env.local': 'A=1\n' })).toBe('copy .env.local to .env');
     expect(hintWith({})).toBe('');
   });
@@ -140,7 +141,9 @@ G=# no comment
   });
 
   test('unquoted numbers are normalized as in Go', () => {
-    const { environment } = readRedisService('    environment: { A: 7.0, B: 010, C: true, D: "7.0", E: yes }\n');
+    const { environment } = readRedisService(
+      '    environment: { A: 7.0, B: 010, C: true, D: "7.0", E: yes }\n',
+    );
     expect([...environment.values()]).toEqual(['7', '8', 'true', '7.0', 'yes']);
   });
 });

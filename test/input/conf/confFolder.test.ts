@@ -2,10 +2,10 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
 import { readConfFolder } from '../../../src/input/conf/confFolder.ts';
-import { loadScenario } from '../../../src/input/load/load.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { loadScenario } from '../../../src/input/load/loadScenario.ts';
 import type { Problems } from '../../../src/util/parsing/problems.ts';
-import { diagnosticsOf, type Files, writeFiles } from '../../support/workspace.ts';
+import { diagnosticsOf, type Files, writeFiles } from '../../support/inputFiles.ts';
 
 const MONITOR = 'sentinel monitor m 10.0.0.1 6379 2\n';
 const REPLICA = 'protected-mode no\nreplicaof 10.0.0.1 6379\n';

@@ -5,7 +5,7 @@ import { readBuild } from '../../../src/input/docker/dockerfile.ts';
 import type { Image } from '../../../src/input/docker/image.ts';
 import { buildImage } from '../../../src/input/docker/imageLayer.ts';
 import type { Diagnostic } from '../../../src/util/parsing/diagnostic.ts';
-import { type Files, writeFiles } from '../../support/workspace.ts';
+import { type Files, writeFiles } from '../../support/inputFiles.ts';
 
 interface BuildResult {
   readonly image: Image | null;

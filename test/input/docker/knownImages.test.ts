@@ -19,6 +19,11 @@ test.each([
 test.each(['oliver006/redis_exporter', 'rediscommander/redis-commander:latest', 'alpine:3.20', ''])(
   '%j has no known Redis server',
   (name) => {
-    expect(imageFromName(name)).toMatchObject({ flavour: 'other', server: null, entrypoint: [], command: [] });
+    expect(imageFromName(name)).toMatchObject({
+      flavour: 'other',
+      server: null,
+      entrypoint: [],
+      command: [],
+    });
   },
 );

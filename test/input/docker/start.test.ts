@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { Container, StartResult } from '../../../src/input/docker/container.ts';
-import { readFile } from '../../../src/input/docker/files.ts';
+import { readFile } from '../../../src/input/docker/containerFiles.ts';
 import type { Image } from '../../../src/input/docker/image.ts';
 import { buildImage } from '../../../src/input/docker/imageLayer.ts';
 import { startContainers } from '../../../src/input/docker/start.ts';
-import { type Files, writeFiles } from '../../support/workspace.ts';
-import { STANDALONE_PLACEMENT } from './site.ts';
+import { type Files, writeFiles } from '../../support/inputFiles.ts';
+import { STANDALONE_PLACEMENT } from './standalonePlacement.ts';
 
 const IMAGE: Image = {
   name: 'redis:7.2',

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
-import { loadScenarioOrDeployment } from '../../../src/input/load/load.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
-import { diagnosticsOf, writeFiles } from '../../support/workspace.ts';
+import { loadScenarioOrDeployment } from '../../../src/input/load/loadScenario.ts';
+import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
 
 const HOST = 'redis-headless.default.svc.cluster.local';
 

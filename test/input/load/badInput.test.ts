@@ -1,8 +1,8 @@
 import { relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { loadScenarioOrDeployment } from '../../../src/input/load/load.ts';
+import { loadScenarioOrDeployment } from '../../../src/input/load/loadScenario.ts';
 import { formatDiagnostic } from '../../../src/util/parsing/diagnostic.ts';
-import { diagnosticsOf, type Files, writeFiles } from '../../support/workspace.ts';
+import { diagnosticsOf, type Files, writeFiles } from '../../support/inputFiles.ts';
 
 /**
  * An invalid input and its expected diagnostics, each as `file:line:column` and a substring. `read` is the

@@ -5,9 +5,13 @@ import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
 import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../../src/domain/scenario/scenario.ts';
 import { clusterOf } from '../../../src/experiment/arbitraries/clusters.ts';
-import { counterexampleText, type CounterexampleOrigin, slug } from '../../../src/input/load/counterexampleFile.ts';
-import { parseScenario } from '../../../src/input/load/load.ts';
+import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
+import {
+  type CounterexampleOrigin,
+  counterexampleText,
+  slug,
+} from '../../../src/input/scenarioWriter/counterexampleFile.ts';
 
 const METADATA = {
   name: 'found',

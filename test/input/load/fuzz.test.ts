@@ -2,8 +2,8 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { parseScenario } from '../../../src/input/load/load.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 import { InputError } from '../../../src/util/parsing/diagnostic.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 

@@ -1,6 +1,6 @@
 /** The generic client on a cluster of 1 master, 2 replicas and 3 Sentinels. */
 import { describe, expect, test } from 'vitest';
-import { APP, finalViewOf, simulateTimeline, eventsNamed } from '../../support/play.ts';
+import { APP, eventsNamed, finalViewOf, simulateTimeline } from '../../support/simulateTimeline.ts';
 
 const MIN_REPLICAS = ['min-replicas-to-write 1'];
 

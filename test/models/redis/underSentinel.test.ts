@@ -1,8 +1,8 @@
 /** What the replication reference says about data nodes and their clients when there are sentinels. */
 import { describe, expect, test } from 'vitest';
-import { parseScenario } from '../../../src/input/load/load.ts';
+import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { APP, finalViewOf, simulateTimeline, eventsNamed } from '../../support/play.ts';
+import { APP, eventsNamed, finalViewOf, simulateTimeline } from '../../support/simulateTimeline.ts';
 
 const PINNED = { name: 'pinned', at: 'r1', connect: 'r1', write: '20ms' };
 const SENTINEL = [

@@ -1,6 +1,6 @@
 /** As Sentinels of Redis 7.0.15 did, each on a machine of its own. */
 import { expect, test } from 'vitest';
-import { simulateTimeline, eventsNamed } from '../../support/play.ts';
+import { eventsNamed, simulateTimeline } from '../../support/simulateTimeline.ts';
 
 test.each([
   [['protected-mode yes'], /^DENIED Redis is running in protected mode/, 2],

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { errorReply, type Reply } from '../../../models/commands.ts';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { scriptedCluster } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/settledClusters.ts';
 import { addressOf, downAnswer, helloOf, idOf } from '../../support/wire.ts';
 
 const KIND = 'IS-MASTER-DOWN-BY-ADDR';
@@ -207,7 +207,9 @@ describe('1 Sentinel that is asked', () => {
     ['port', question('n1', '1', '*', 'x')],
     ['epoch', question('n1', 'x', '*')],
   ])('refuses a %s that is no number (S-ASK-6)', (_what, words) => {
-    expect(scriptedCluster({ peers: 0 }).ask('s1', ...words)).toBe('-ERR value is not an integer or out of range');
+    expect(scriptedCluster({ peers: 0 }).ask('s1', ...words)).toBe(
+      '-ERR value is not an integer or out of range',
+    );
   });
 
   test('knows masters by address: replicas and strangers give 0 and no vote (S-ASK-6, S-ASK-7)', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Request } from '../../../models/commands.ts';
 import { parseRequest } from '../../../models/parseRequest.ts';
-import { scriptedCluster } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/settledClusters.ts';
 import { helloOf, plain } from '../../support/wire.ts';
 
 describe('1 Sentinel: commands that it has', () => {
@@ -275,7 +275,9 @@ describe('1 Sentinel: MONITOR', () => {
     [['x', '10.0.2.2', '-1', '1'], 'ERR Invalid port number.'],
     [['mymaster', '10.0.2.2', '6379', '1'], 'ERR Duplicate master name.'],
   ])('%j: %s (S-CMD-5)', (words, error) => {
-    expect(scriptedCluster({ peers: 0, settleMs: 20 }).ask('s1', 'SENTINEL', 'MONITOR', ...words)).toBe(`-${error}`);
+    expect(scriptedCluster({ peers: 0, settleMs: 20 }).ask('s1', 'SENTINEL', 'MONITOR', ...words)).toBe(
+      `-${error}`,
+    );
   });
 
   test('adds a master with the defaults in force, saves and announces it (S-CMD-5)', () => {
@@ -417,6 +419,8 @@ describe('1 Sentinel: the commands of every server', () => {
     bySignal.world.signal(bySignal.process('s1'), 'TERM');
     bySignal.run(101);
     expect(bySignal.lines('s1', 'exited')[0]!.message).toBe('0');
-    expect(scriptedCluster({ peers: 0 }).ask('s1', 'SHUTDOWN', 'ABORT')).toBe('-ERR No shutdown in progress.');
+    expect(scriptedCluster({ peers: 0 }).ask('s1', 'SHUTDOWN', 'ABORT')).toBe(
+      '-ERR No shutdown in progress.',
+    );
   });
 });

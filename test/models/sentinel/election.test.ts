@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { majority, reachesQuorum, votesNeeded } from '../../../models/sentinel/quorum.ts';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { settledCluster, numberedNames, scriptedCluster } from '../../support/stages.ts';
+import { numberedNames, scriptedCluster, settledCluster } from '../../support/settledClusters.ts';
 import { addressOf, downAnswer, helloOf, masterInfo } from '../../support/wire.ts';
 
 const KIND = 'IS-MASTER-DOWN-BY-ADDR';
@@ -155,7 +155,13 @@ describe('1 Sentinel and its peers: who is elected', () => {
 });
 
 test('1 master, 1 replica, 2 sentinels 100 ms apart: both try, nobody is elected, later one is (S-ELECT-6, S-TIME-7)', () => {
-  const lab = settledCluster({ replicas: 1, sentinels: 2, quorum: 1, failoverTimeoutMs: 8000, latencyUs: 50 });
+  const lab = settledCluster({
+    replicas: 1,
+    sentinels: 2,
+    quorum: 1,
+    failoverTimeoutMs: 8000,
+    latencyUs: 50,
+  });
   lab.slow('s1', 's2', 100).run(5000).kill('r1').run(6000);
   const tries = lab.said.filter(({ event }) => event === '+try-failover');
   expect(tries.map(({ node }) => node).sort()).toEqual(['s1', 's2']);

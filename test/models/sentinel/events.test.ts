@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { EVENTS, type EventName } from '../../../models/events.ts';
-import { scriptedCluster } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/settledClusters.ts';
 import { helloOf, idOf, masterInfo } from '../../support/wire.ts';
 
 /** Levels as the reference lists them. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { settledCluster, scriptedCluster } from '../../support/stages.ts';
+import { scriptedCluster, settledCluster } from '../../support/settledClusters.ts';
 import { addressOf, downAnswer, masterInfo, replicaInfo } from '../../support/wire.ts';
 
 const KIND = 'IS-MASTER-DOWN-BY-ADDR';

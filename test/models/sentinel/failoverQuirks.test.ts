@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { settledCluster, scriptedCluster } from '../../support/stages.ts';
+import { scriptedCluster, settledCluster } from '../../support/settledClusters.ts';
 import { addressOf, masterInfo, replicaInfo } from '../../support/wire.ts';
 
 const first = (lab: Lab, event: string) => lab.said.find((line) => line.event === event)!;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { settledCluster, scriptedCluster } from '../../support/stages.ts';
+import { scriptedCluster, settledCluster } from '../../support/settledClusters.ts';
 import { addressOf, masterInfo, replicaInfo } from '../../support/wire.ts';
 
 describe('1 Sentinel: SENTINEL FAILOVER', () => {

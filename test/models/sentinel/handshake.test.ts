@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { errorReply, PONG } from '../../../models/commands.ts';
-import { scriptedCluster } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/settledClusters.ts';
 import { masterInfo } from '../../support/wire.ts';
 
 describe('1 Sentinel: AUTH', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { helloText } from '../../../models/commands.ts';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { settledCluster, scriptedCluster } from '../../support/stages.ts';
+import { scriptedCluster, settledCluster } from '../../support/settledClusters.ts';
 import { helloOf, idOf } from '../../support/wire.ts';
 
 const knownIds = (lab: Lab, masterName?: string) => {

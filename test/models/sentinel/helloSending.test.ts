@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { HELLO_CHANNEL, helloText } from '../../../models/commands.ts';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { settledCluster, scriptedCluster } from '../../support/stages.ts';
+import { scriptedCluster, settledCluster } from '../../support/settledClusters.ts';
 import { addressOf, helloOf, masterInfo } from '../../support/wire.ts';
 
 const helloAt = (lab: Lab, name: string) => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { Lab } from '../../support/sentinelLab.ts';
-import { monitorLines, scriptedCluster } from '../../support/stages.ts';
+import { monitorLines, scriptedCluster } from '../../support/settledClusters.ts';
 import { addressOf, helloOf, masterInfo, replicaInfo } from '../../support/wire.ts';
 
 const RESOLVE = 'sentinel resolve-hostnames yes';
@@ -178,7 +178,9 @@ describe('1 Sentinel: announced names', () => {
   });
 
   test('announce-ip and announce-port are for its own hellos alone, unchecked (S-HOST-9)', () => {
-    const lab = scriptedCluster({ lines: ['sentinel announce-ip not.an.address', 'sentinel announce-port 1'] });
+    const lab = scriptedCluster({
+      lines: ['sentinel announce-ip not.an.address', 'sentinel announce-port 1'],
+    });
     lab.run(2500);
     expect(lab.heard('p1', 'PUBLISH')[0]!.message).toMatchObject({
       payload: { sentinelIp: 'not.an.address', sentinelPort: 1, masterIp: '10.0.2.1' },
@@ -214,7 +216,9 @@ describe('1 Sentinel: its configuration file at startup', () => {
 
   test('known-slave: a rewrite adds known-replica beside it, and the next start is refused (S-CONF-5)', () => {
     const restarted = (word: string) => {
-      const lab = scriptedCluster({ nodeLines: { s1: [`sentinel ${word} mymaster ${addressOf('n3')} 6379`] } });
+      const lab = scriptedCluster({
+        nodeLines: { s1: [`sentinel ${word} mymaster ${addressOf('n3')} 6379`] },
+      });
       expect(lab.askFields('s1', 'SENTINEL', 'MASTER', 'mymaster')['num-slaves']).toBe('2');
       lab.kill('s1').run(100).start('s1').run(20);
       return lab.isRunning('s1') ? '' : lab.lines('s1', 'fatal-config')[0]!.message;

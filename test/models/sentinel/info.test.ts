@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { errorReply, type NodeInfo, type Reply } from '../../../models/commands.ts';
-import { scriptedCluster } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/settledClusters.ts';
 import { addressOf, idOf, masterInfo, replicaInfo } from '../../support/wire.ts';
 
 const infoOf = (reply: Reply): NodeInfo => (reply as Extract<Reply, { kind: 'info' }>).info;

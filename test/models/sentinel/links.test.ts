@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { NO_CONNECTION } from '../../../models/sentinel/state.ts';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { numberedNames, scriptedCluster } from '../../support/stages.ts';
+import { numberedNames, scriptedCluster } from '../../support/settledClusters.ts';
 import { addressOf, masterInfo } from '../../support/wire.ts';
 
 /** Kinds of what a neighbour heard on each of its connections, up to the first hello or reply. */

@@ -3,7 +3,7 @@ import { errorReply } from '../../../models/commands.ts';
 import { EVENTS } from '../../../models/events.ts';
 import { NO_CONNECTION } from '../../../models/sentinel/state.ts';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { settledCluster, scriptedCluster } from '../../support/stages.ts';
+import { scriptedCluster, settledCluster } from '../../support/settledClusters.ts';
 import { addressOf, helloOf, masterInfo } from '../../support/wire.ts';
 
 const linkTo = (lab: Lab, name: string) => lab.link('s1', lab.replica('s1', name));

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { NO_CONNECTION } from '../../../models/sentinel/state.ts';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { settledCluster, scriptedCluster } from '../../support/stages.ts';
+import { scriptedCluster, settledCluster } from '../../support/settledClusters.ts';
 import { downAnswer, helloOf, masterInfo } from '../../support/wire.ts';
 
 const O_DOWN = 16;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { errorReply } from '../../../models/commands.ts';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { scriptedCluster } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/settledClusters.ts';
 import { addressOf, downAnswer, helloOf, idOf, masterInfo, replicaInfo } from '../../support/wire.ts';
 
 const times = (lab: Lab, name: string, kind: 'INFO' | 'PING' | 'PUBLISH', fromUs = 0) =>

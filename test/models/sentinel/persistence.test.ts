@@ -7,7 +7,7 @@ import {
 } from '../../../models/sentinel/config.ts';
 import type { SentinelDisk } from '../../../models/sentinel/index.ts';
 import { Lab } from '../../support/sentinelLab.ts';
-import { settledCluster, scriptedCluster } from '../../support/stages.ts';
+import { scriptedCluster, settledCluster } from '../../support/settledClusters.ts';
 import { addressOf, helloOf, idOf, masterInfo, replicaInfo } from '../../support/wire.ts';
 
 /** Starts a Sentinel whose file says this: `running`, or why it does not start. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { errorReply, type Reply } from '../../../models/commands.ts';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { scriptedCluster } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/settledClusters.ts';
 
 const link = (lab: Lab) => lab.link('s1', lab.replica('s1', 'n2'));
 const status = (text: string): Reply => ({ kind: 'status', text });
@@ -79,7 +79,10 @@ describe('1 replica: what a reply to PING proves', () => {
 
   test('+PONG, and nothing else, ends the count of a reboot (S-PING-3)', () => {
     const MASTER_REBOOT = 8192;
-    const lab = scriptedCluster({ lines: ['sentinel master-reboot-down-after-period mymaster 60000'], peers: 0 });
+    const lab = scriptedCluster({
+      lines: ['sentinel master-reboot-down-after-period mymaster 60000'],
+      peers: 0,
+    });
     const set = () => {
       const record = lab.master('s1');
       return (record.flags & MASTER_REBOOT) !== 0;

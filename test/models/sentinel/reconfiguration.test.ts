@@ -1,7 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { Message } from '../../../models/commands.ts';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { settledCluster, numberedNames, type ClusterSetup, scriptedCluster } from '../../support/stages.ts';
+import {
+  type ClusterSetup,
+  numberedNames,
+  scriptedCluster,
+  settledCluster,
+} from '../../support/settledClusters.ts';
 import { addressOf, helloOf, masterInfo, replicaInfo } from '../../support/wire.ts';
 
 interface Promoted {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { scriptedCluster } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/settledClusters.ts';
 import { helloOf, masterInfo } from '../../support/wire.ts';
 
 /** Scripts are not run: the model says what would be started. */

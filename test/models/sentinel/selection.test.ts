@@ -2,7 +2,7 @@ import { array, assert, constantFrom, integer, property, record } from 'fast-che
 import { describe, expect, test } from 'vitest';
 import { compareCandidates } from '../../../models/sentinel/selection.ts';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { numberedNames, scriptedCluster } from '../../support/stages.ts';
+import { numberedNames, scriptedCluster } from '../../support/settledClusters.ts';
 import { addressOf, replicaInfo } from '../../support/wire.ts';
 
 /** Whom `s1` would promote by command, or null. */

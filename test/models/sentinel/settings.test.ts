@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { scriptedCluster } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/settledClusters.ts';
 import { addressOf } from '../../support/wire.ts';
 
 describe('1 Sentinel: SENTINEL SET', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { scriptedCluster } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/settledClusters.ts';
 import { addressOf, downAnswer, helloOf, idOf } from '../../support/wire.ts';
 
 /** `s1` watches `mymaster` (n1) and `other` (n2), and knows `p1` under both. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { scriptedCluster } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/settledClusters.ts';
 import { addressOf, downAnswer, helloOf } from '../../support/wire.ts';
 
 const KIND = 'IS-MASTER-DOWN-BY-ADDR';

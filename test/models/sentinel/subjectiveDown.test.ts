@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { errorReply } from '../../../models/commands.ts';
 import { NO_CONNECTION } from '../../../models/sentinel/state.ts';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { scriptedCluster } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/settledClusters.ts';
 import { masterInfo, replicaInfo } from '../../support/wire.ts';
 
 const wall = (lab: Lab) => lab.nowUs + lab.sentinel('s1').clockOffsetUs;
@@ -21,7 +21,10 @@ describe('1 replica, down-after 3 s: how long it was silent', () => {
   });
 
   test('an unreachable one counts from its creation: that PING was never sent (S-SDOWN-1, S-PERSIST-6)', () => {
-    const lab = scriptedCluster({ ...single, nodeLines: { s1: ['sentinel known-replica mymaster 10.0.9.9 6379'] } });
+    const lab = scriptedCluster({
+      ...single,
+      nodeLines: { s1: ['sentinel known-replica mymaster 10.0.9.9 6379'] },
+    });
     const down = lab.untilSaid('s1', '+sdown', '10.0.9.9');
     expect(down.atUs / 1000).toBeGreaterThan(3000);
     expect(down.atUs / 1000).toBeLessThan(3110);
@@ -157,7 +160,10 @@ describe('1 Sentinel: S_DOWN and back', () => {
   ])(
     'master-reboot-down-after-period %i: a restarted master that loads for long is down: %s (S-SDOWN-8)',
     (ms, down) => {
-      const lab = scriptedCluster({ ...single, lines: [`sentinel master-reboot-down-after-period mymaster ${ms}`] });
+      const lab = scriptedCluster({
+        ...single,
+        lines: [`sentinel master-reboot-down-after-period mymaster ${ms}`],
+      });
       lab.script('n1', { PING: errorReply('LOADING'), INFO: masterInfo('n1', ['n2'], 'e'.repeat(40)) });
       const reboot = lab.untilSaid('s1', '+reboot');
       // It was noticed with the ten-second INFO.
@@ -174,7 +180,10 @@ describe('1 Sentinel: S_DOWN and back', () => {
   );
 
   test('a restarted replica is not held to that period (S-SDOWN-8, S-SDOWN-9)', () => {
-    const lab = scriptedCluster({ ...single, lines: ['sentinel master-reboot-down-after-period mymaster 1000'] });
+    const lab = scriptedCluster({
+      ...single,
+      lines: ['sentinel master-reboot-down-after-period mymaster 1000'],
+    });
     lab.script('n2', { PING: errorReply('LOADING'), INFO: replicaInfo('n2', 'n1', {}, 'e'.repeat(40)) });
     lab.untilSaid('s1', '+reboot');
     lab.run(60_000);

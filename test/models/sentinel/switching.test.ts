@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { FAILOVER_IN_PROGRESS, MASTER_DOWN } from '../../../models/sentinel/flags.ts';
 import { Lab } from '../../support/sentinelLab.ts';
-import { monitorLines, scriptedCluster } from '../../support/stages.ts';
+import { monitorLines, scriptedCluster } from '../../support/settledClusters.ts';
 import { addressOf, downAnswer, helloOf, masterInfo, replicaInfo } from '../../support/wire.ts';
 
 const switchTo = (lab: Lab, node: string, epoch: number) =>
@@ -30,7 +30,11 @@ describe('1 Sentinel, 2 replicas, 2 peers: the current master address', () => {
   });
 
   test('the leader switches at the end of the tick; its script does not run again (S-SWITCH-2)', () => {
-    const lab = scriptedCluster({ quorum: 1, replicas: 1, lines: ['sentinel client-reconfig-script mymaster /x'] });
+    const lab = scriptedCluster({
+      quorum: 1,
+      replicas: 1,
+      lines: ['sentinel client-reconfig-script mymaster /x'],
+    });
     lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     lab.script('n2', { INFO: masterInfo('n2') });
     const switched = lab.untilSaid('s1', '+switch-master');

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { settledCluster, scriptedCluster } from '../../support/stages.ts';
+import { scriptedCluster, settledCluster } from '../../support/settledClusters.ts';
 import { addressOf, helloOf, idOf, masterInfo } from '../../support/wire.ts';
 
 describe('1 Sentinel: entering and leaving TILT', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { scriptedCluster } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/settledClusters.ts';
 import { downAnswer, masterInfo } from '../../support/wire.ts';
 
 const INTERVALS_MS = [100, 90, 83, 76, 71, 66, 62, 58, 55, 52];
@@ -52,7 +52,12 @@ describe('1 Sentinel: ticks', () => {
   });
 
   test('count their interval from the end of the last one, flushes included (S-TIMER-3)', () => {
-    const lab = scriptedCluster({ literalTicks: true, quorum: 1, peers: 0, fsyncUs: { min: 37_000, max: 37_000 } });
+    const lab = scriptedCluster({
+      literalTicks: true,
+      quorum: 1,
+      peers: 0,
+      fsyncUs: { min: 37_000, max: 37_000 },
+    });
     lab.mute('n1');
     const tried = lab.untilSaid('s1', '+try-failover');
     const voteEndUs = tried.atUs + 37_000;

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { errorReply } from '../../../models/commands.ts';
 import * as flags from '../../../models/sentinel/flags.ts';
 import { flagWords } from '../../../models/sentinel/views.ts';
-import { scriptedCluster } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/settledClusters.ts';
 import { downAnswer, fieldsOf, helloOf, idOf, replicaInfo } from '../../support/wire.ts';
 
 const COMMON = ['name', 'ip', 'port', 'runid', 'flags', 'link-pending-commands', 'link-refcount'];

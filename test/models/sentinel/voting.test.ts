@@ -1,7 +1,7 @@
 import { array, assert, constantFrom, integer, property, record } from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { scriptedCluster } from '../../support/stages.ts';
+import { scriptedCluster } from '../../support/settledClusters.ts';
 import { addressOf, helloOf } from '../../support/wire.ts';
 
 const askVote = (lab: Lab, epoch: number, runId: string, node = 'n1') =>

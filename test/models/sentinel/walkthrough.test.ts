@@ -1,7 +1,7 @@
 /** The timing walk-through of the reference, over seeds: every run within its bounds. */
 import { describe, expect, test } from 'vitest';
 import type { Lab } from '../../support/sentinelLab.ts';
-import { settledCluster } from '../../support/stages.ts';
+import { settledCluster } from '../../support/settledClusters.ts';
 import { addressOf } from '../../support/wire.ts';
 
 const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12];

@@ -1,11 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
-import { filterSupportedLines, redisConfLines, sentinelConfLines } from '../../../scripts/record/configFiles.ts';
-import { toServerVersion } from '../../../scripts/record/programs.ts';
+import {
+  filterSupportedLines,
+  redisConfLines,
+  sentinelConfLines,
+} from '../../../scripts/record/configFiles.ts';
+import { toServerVersion } from '../../../scripts/record/redisBinaries.ts';
 import { type ConfLine, parseLine } from '../../../src/domain/deployment/confFile.ts';
 import { applyRedisLines } from '../../../src/domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../../src/domain/deployment/sentinelConf.ts';
-import { parseScenario } from '../../../src/input/load/load.ts';
+import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 import type { Problems } from '../../../src/util/parsing/problems.ts';
 
 const LOCATION = { socketPath: '/tmp/x/s', folder: '/tmp/x', bind: null };

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { openLoopback } from '../../../scripts/record/loopback.ts';
+import { openLoopback } from '../../../scripts/record/loopbackNetwork.ts';
 import { PartitionCounter } from '../../../scripts/record/network.ts';
 
 const A = { from: 'a', to: 'b' };

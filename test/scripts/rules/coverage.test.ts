@@ -1,10 +1,15 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { type RuleCatalogue, parseRuleCatalogue } from '../../../scripts/rules/catalogue.ts';
-import { type RuleCitations, evaluateCoverage, parseUnmodelledRules, ruleCoverage } from '../../../scripts/rules/coverage.ts';
-import { findRuleIds } from '../../../scripts/rules/ids.ts';
-import { testTitles, withoutLiterals } from '../../../scripts/rules/sources.ts';
-import { renderCoverage } from '../../../scripts/rules/table.ts';
+import { parseRuleCatalogue, type RuleCatalogue } from '../../../scripts/rules/catalogue.ts';
+import {
+  evaluateCoverage,
+  parseUnmodelledRules,
+  type RuleCitations,
+  ruleCoverage,
+} from '../../../scripts/rules/coverage.ts';
+import { renderCoverage } from '../../../scripts/rules/coverageTable.ts';
+import { findRuleIds } from '../../../scripts/rules/ruleIds.ts';
+import { testTitles, withoutLiterals } from '../../../scripts/rules/sourceScanner.ts';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 const coverage = ruleCoverage(ROOT);
@@ -36,7 +41,11 @@ describe('finding rule citations', () => {
   test('counts ids in comments but not in string literals', () => {
     const text =
       '/** S-VOTE-1 */\nconst a = "R-ACK-1"; // S-VOTE-2\nconst b = `$' + '{a} R-ACK-2`; /* S-VOTE-3 */';
-    expect(findRuleIds(withoutLiterals({ path: 'a.ts', text }))).toEqual(['S-VOTE-1', 'S-VOTE-2', 'S-VOTE-3']);
+    expect(findRuleIds(withoutLiterals({ path: 'a.ts', text }))).toEqual([
+      'S-VOTE-1',
+      'S-VOTE-2',
+      'S-VOTE-3',
+    ]);
   });
 
   test('collects test titles with their describe blocks, ignoring skipped tests and empty blocks', () => {
@@ -86,7 +95,8 @@ describe('coverage problems', () => {
     unmodelled: new Map([['S-VOTE-3', 'because']]),
     inPart: new Map(),
   };
-  const problemsWith = (change: Partial<RuleCitations>) => evaluateCoverage(catalogue, { ...complete, ...change }).problems;
+  const problemsWith = (change: Partial<RuleCitations>) =>
+    evaluateCoverage(catalogue, { ...complete, ...change }).problems;
 
   test('reports nothing when coverage is complete', () => {
     expect(problemsWith({})).toEqual([]);
@@ -121,7 +131,9 @@ describe('coverage problems', () => {
   });
 
   test('rejects a catalogue with a duplicate id or a malformed line', () => {
-    expect(() => parseRuleCatalogue('- **S-VOTE-1** one\n- **S-VOTE-1** again')).toThrow('S-VOTE-1 stands twice');
+    expect(() => parseRuleCatalogue('- **S-VOTE-1** one\n- **S-VOTE-1** again')).toThrow(
+      'S-VOTE-1 stands twice',
+    );
     expect(() => parseRuleCatalogue('- S-VOTE-1 one')).toThrow('docs/rules.md:1');
   });
 });

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { parseScenario } from '../../../src/input/load/load.ts';
+import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
-import { createConsoleSimulation } from '../../../src/simulation/console/consolePlay.ts';
-import { nodeLogOf } from '../../../src/simulation/console/logs.ts';
-import { runRedisCli, type CliEnvironment } from '../../../src/simulation/console/redisCli.ts';
+import { createConsoleSimulation } from '../../../src/simulation/console/consoleSimulation.ts';
+import { nodeLogOf } from '../../../src/simulation/console/nodeLog.ts';
+import { type CliEnvironment, runRedisCli } from '../../../src/simulation/console/redisCli.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 
 const example = prepare('examples/redis-ha');
@@ -15,7 +15,12 @@ const runCli = (
   line: string,
   terminal: Partial<CliEnvironment> = {},
 ) =>
-  runRedisCli(simulation, from, line.split(' '), { stdin: '', tty: false, env: { REDISCLI_AUTH }, ...terminal });
+  runRedisCli(simulation, from, line.split(' '), {
+    stdin: '',
+    tty: false,
+    env: { REDISCLI_AUTH },
+    ...terminal,
+  });
 
 // The expected output and exit codes are those of redis-cli 7.0.15.
 test.each([

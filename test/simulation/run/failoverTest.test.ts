@@ -1,9 +1,9 @@
 /** Tests the built-in failover test of a deployment: its actions and its verdicts. */
 import { describe, expect, it } from 'vitest';
 import { prepare } from '../../../src/input/load/prepare.ts';
+import type { MasterVerdict } from '../../../src/simulation/run/failoverTestVerdicts.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import type { MasterVerdict } from '../../../src/simulation/run/steps.ts';
-import { writeFiles } from '../../support/workspace.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
 
 const SEEDS = [1, 2, 3];
 

@@ -3,11 +3,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { parseArguments } from '../../../src/ui/cli/arguments/arguments.ts';
 import type { CheckRequest } from '../../../src/ui/cli/arguments/checkArguments.ts';
+import { parseArguments } from '../../../src/ui/cli/arguments/parseArguments.ts';
 import { checkCommand } from '../../../src/ui/cli/commands/checkCommand.ts';
-import { withChanges } from '../../analysis/check/table.ts';
-import { writeFiles } from '../../support/workspace.ts';
+import { withChanges } from '../../analysis/check/ruleTable.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
 
 const SLOW = ['s*/sentinel.conf: m 5000 → m 30000'];
 const UNRESOLVED = ['s*/sentinel.conf: 10.9.0.11 → r1'];

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import type { Answer } from '../../../src/analysis/study/answer.ts';
-import { parseArguments } from '../../../src/ui/cli/arguments/arguments.ts';
 import type { ExploreRequest } from '../../../src/ui/cli/arguments/exploreArguments.ts';
+import { parseArguments } from '../../../src/ui/cli/arguments/parseArguments.ts';
 import { exploreCommand } from '../../../src/ui/cli/commands/exploreCommand.ts';
-import { embeddedLabLinks } from '../../../src/ui/cli/reportLab.ts';
+import { embeddedLabLinks } from '../../../src/ui/cli/reportLabLinks.ts';
 import { studyPage } from '../../../src/ui/report/study/studyPage.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 

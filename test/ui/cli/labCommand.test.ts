@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { prepare } from '../../../src/input/load/prepare.ts';
-import { parseArguments } from '../../../src/ui/cli/arguments/arguments.ts';
+import { parseArguments } from '../../../src/ui/cli/arguments/parseArguments.ts';
 import { labCommand } from '../../../src/ui/cli/commands/labCommand.ts';
 import type { Output } from '../../../src/ui/cli/printing.ts';
 import { serveLab } from '../../../src/ui/cli/serveLab.ts';
-import { createLabInput } from '../../../src/ui/lab/ownExhibit.ts';
+import { createLabInput } from '../../../src/ui/lab/createLabInput.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 function createLabFolder(): URL {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { FAULT_KINDS } from '../../../src/experiment/arbitraries/kinds.ts';
+import { FAULT_KINDS } from '../../../src/experiment/arbitraries/faultKinds.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
-import { parseArguments } from '../../../src/ui/cli/arguments/arguments.ts';
+import { parseArguments } from '../../../src/ui/cli/arguments/parseArguments.ts';
 import type { TestRequest } from '../../../src/ui/cli/arguments/testArguments.ts';
 import { buildSearchPlan } from '../../../src/ui/cli/testPlan.ts';
 

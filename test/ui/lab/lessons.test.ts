@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { applyChanges } from '../../../src/ui/lab/changes.ts';
-import { parameterChoices, PARAMETERS, type ParameterName } from '../../../src/ui/lab/dials.ts';
 import { loadLesson } from '../../../src/ui/lab/lesson.ts';
+import { PARAMETERS, type ParameterName, parameterChoices } from '../../../src/ui/lab/parameters.ts';
+import { applyChanges } from '../../../src/ui/lab/scenarioChanges.ts';
 import { withoutSecrets } from '../../../src/ui/lab/withoutSecrets.ts';
-import { parseWithMaps, stringifyWithMaps } from '../../../src/util/text/plainText.ts';
+import { parseWithMaps, stringifyWithMaps } from '../../../src/util/text/jsonWithMaps.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const FOLDER = 'examples/lessons';
@@ -73,10 +73,13 @@ test('withoutSecrets also removes the passwords in ACL rules', () => {
   expect(simulate(redacted, 1).document).toEqual(simulate(prepared, 1).document);
 });
 
-test.each(Object.keys(PARAMETERS) as ParameterName[])('parameter %s reads back the value that was set', (parameter) => {
-  const prepared = prepare('examples/scenarios/master-kill.yaml');
-  for (const value of parameterChoices(parameter, prepared.scenario)) {
-    const { scenario } = applyChanges(prepared, [{ kind: 'value', dial: parameter, value }]);
-    expect(PARAMETERS[parameter].read(scenario)).toBe(value);
-  }
-});
+test.each(Object.keys(PARAMETERS) as ParameterName[])(
+  'parameter %s reads back the value that was set',
+  (parameter) => {
+    const prepared = prepare('examples/scenarios/master-kill.yaml');
+    for (const value of parameterChoices(parameter, prepared.scenario)) {
+      const { scenario } = applyChanges(prepared, [{ kind: 'value', dial: parameter, value }]);
+      expect(PARAMETERS[parameter].read(scenario)).toBe(value);
+    }
+  },
+);

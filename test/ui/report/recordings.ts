@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
 import { defaultMonitoredMaster, defaultSentinelConfig } from '../../../models/sentinel/config.ts';
 import { type Deployment, FLAT_NETWORK } from '../../../src/domain/deployment/deployment.ts';
-import { failoversOf } from '../../../src/domain/document/failovers.ts';
-import type { RunDocument } from '../../../src/domain/document/runDocument.ts';
+import { failoversOf } from '../../../src/domain/runResult/failovers.ts';
+import type { RunDocument } from '../../../src/domain/runResult/runDocument.ts';
 
 export function loadRecording(name: string): RunDocument {
   const url = new URL(`./fixtures/${name}.json`, import.meta.url);

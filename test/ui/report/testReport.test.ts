@@ -1,14 +1,14 @@
 /** Tests the outputs of `sentinelsim test`, using fixed findings built around a known counterexample. */
 import { describe, expect, it } from 'vitest';
-import type { SavedCounterexample } from '../../../src/analysis/test/counterexamples.ts';
-import type { Finding, SearchSummary } from '../../../src/analysis/test/search.ts';
-import type { CheckTally } from '../../../src/analysis/test/tally.ts';
+import type { SavedCounterexample } from '../../../src/analysis/search/saveCounterexamples.ts';
+import type { Finding, SearchSummary } from '../../../src/analysis/search/search.ts';
+import type { CheckTally } from '../../../src/analysis/search/tally.ts';
 import { readRequirements } from '../../../src/experiment/requirements/requirements.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { propertyNamed } from '../../../src/ui/cli/testPlan.ts';
-import { searchAnnotations, searchJson, searchJunit } from '../../../src/ui/report/test/testOutputs.ts';
-import { searchReportText } from '../../../src/ui/report/test/testReport.ts';
-import { createPaint } from '../../../src/util/text/paint.ts';
+import { searchAnnotations, searchJson, searchJunit } from '../../../src/ui/report/search/ciOutputs.ts';
+import { searchReportText } from '../../../src/ui/report/search/testReport.ts';
+import { createPaint } from '../../../src/util/text/terminalColours.ts';
 import { expectGolden } from './golden.ts';
 
 const SEED = 100;
@@ -39,7 +39,11 @@ function passedFinding(name: string, overrides: Partial<Finding> = {}): Finding 
   };
 }
 
-function failedFinding(check: Finding['check'], violation: string, overrides: Partial<Finding> = {}): Finding {
+function failedFinding(
+  check: Finding['check'],
+  violation: string,
+  overrides: Partial<Finding> = {},
+): Finding {
   const first = { index: 3, faults: 2, violation };
   return {
     check,

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { openHost } from '../../../src/experiment/host/openHost.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
+import { BUILTIN_COMMANDS } from '../../../src/ui/shell/builtinCommands.ts';
 import { completionsOf } from '../../../src/ui/shell/completion.ts';
 import { Drill } from '../../../src/ui/shell/drill.ts';
-import { BUILTIN_COMMANDS } from '../../../src/ui/shell/ownCommands.ts';
 import { Session } from '../../../src/ui/shell/session.ts';
-import { createPaint } from '../../../src/util/text/paint.ts';
+import { createPaint } from '../../../src/util/text/terminalColours.ts';
 
 const PATH = 'examples/redis-ha';
 const MASTER = 'odoo19_redis_master';

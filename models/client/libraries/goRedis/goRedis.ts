@@ -10,12 +10,20 @@ import type { ConnectionId, Host } from '../../../process.ts';
 import { drawBelow } from '../../../random.ts';
 import { GO_REDIS_DIAL_TIMEOUT_FIRST_PERCENT } from '../../calibration.ts';
 import { type Library, NEVER, setTimer } from '../application.ts';
-import { attemptCall, onCallFailed, onCallConnectionFailed, onReply, resumeWaitingCall, useConnection, startWrite } from './calls.ts';
-import { sendListenerHandshake, onListenerLost, onListenerMessage, openListener } from './listener.ts';
+import {
+  attemptCall,
+  onCallConnectionFailed,
+  onCallFailed,
+  onReply,
+  resumeWaitingCall,
+  startWrite,
+  useConnection,
+} from './commandCalls.ts';
+import { expireLookup, onSentinelQueryResult, startMasterLookup } from './masterLookup.ts';
 import { OPTIONS, OPTIONS_9_17 } from './options.ts';
-import { onDialConnected, fillPool, onDialDeadline, onDialAttemptFailed } from './pool.ts';
-import { expireLookup, onSentinelQueryResult, startMasterLookup } from './search.ts';
+import { fillPool, onDialAttemptFailed, onDialConnected, onDialDeadline } from './pool.ts';
 import { type Call, type Client, createState, type DeferredStep, type GoRedisState } from './state.ts';
+import { onListenerLost, onListenerMessage, openListener, sendListenerHandshake } from './switchListener.ts';
 
 /** Runs the deferred steps that the pool, command and lookup modules have queued for each other, in order. */
 function runDeferredSteps(client: Client, host: Host): void {
@@ -115,7 +123,9 @@ const dialOf = ({ dials }: GoRedisState, connection: ConnectionId) =>
 
 /** Marks an idle connection as closed. The pool discards it when a command next takes it. */
 function onIdleConnectionLost({ master, sentinelPool }: GoRedisState, connection: ConnectionId): void {
-  const idle = [...master.idle, ...(sentinelPool?.idle ?? [])].find(({ link }) => link.connection === connection);
+  const idle = [...master.idle, ...(sentinelPool?.idle ?? [])].find(
+    ({ link }) => link.connection === connection,
+  );
   if (idle !== undefined) idle.link.connection = 0;
 }
 

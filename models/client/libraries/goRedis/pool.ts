@@ -3,7 +3,7 @@ import type { Host } from '../../../process.ts';
 import { drawBelow } from '../../../random.ts';
 import { GO_REDIS_CONTEXT_ERROR_ONE_IN, GO_REDIS_DIAL_PAUSE_LATENESS_US } from '../../calibration.ts';
 import { closeLink, type Endpoint, NEVER, openLink } from '../application.ts';
-import type { Call, Client, Dial, Failure, GoRedisState, PooledConnection, Pool } from './state.ts';
+import type { Call, Client, Dial, Failure, GoRedisState, Pool, PooledConnection } from './state.ts';
 
 // --- Connections ------------------------------------------------------------------------------------------------
 
@@ -109,7 +109,9 @@ export function startDial(
 ): void {
   const { options, behaviour, dials } = client.state;
   const endsUs =
-    behaviour.hasTotalDialTimeout && purpose !== 'probe' ? host.nowUs + (options.DialTimeout ?? NEVER) : NEVER;
+    behaviour.hasTotalDialTimeout && purpose !== 'probe'
+      ? host.nowUs + (options.DialTimeout ?? NEVER)
+      : NEVER;
   const dial: Dial = { pool, purpose, call, link: null, dueUs: NEVER, endsUs, failures: 0 };
   dials.push(dial);
   tryDial(client, host, dial);
@@ -124,7 +126,13 @@ function tryDial(client: Client, host: Host, dial: Dial): void {
   else connectDial(client, host, dial, sentinel, endsUs);
 }
 
-export function connectDial(client: Client, host: Host, dial: Dial, endpoint: Endpoint, endsUs: number): void {
+export function connectDial(
+  client: Client,
+  host: Host,
+  dial: Dial,
+  endpoint: Endpoint,
+  endsUs: number,
+): void {
   dial.link = openLink(host, endpoint);
   dial.dueUs = endsUs;
   if (dial.link === null) onDialAttemptFailed(client, host, dial, { reason: 'UNREACHABLE', isFinal: false });
@@ -189,7 +197,9 @@ export function onDialConnected(client: Client, host: Host, dial: Dial): void {
 
 /** Finds another command that is waiting for a connection, for a dial whose own command has ended. */
 function findCallAwaitingDial({ state }: Client, pool: Pool): Call | null {
-  return state.calls.find((call) => call.pool === pool && call.step === 'dial' && call.pooled === null) ?? null;
+  return (
+    state.calls.find((call) => call.pool === pool && call.step === 'dial' && call.pooled === null) ?? null
+  );
 }
 
 /** Detaches a command from its dial. The dial continues and keeps its pool slot until it ends. */

@@ -4,7 +4,7 @@ import type { ClientErrorKind } from '../../refusals.ts';
 import type { SentinelAddress } from '../../state.ts';
 import { type Application, type ApplicationSpec, type Endpoint, type Link, NEVER } from '../application.ts';
 import { type OptionsOf, resolveOptions } from '../options.ts';
-import { VERSION_BEHAVIOURS, type VersionBehaviour, OPTIONS, OPTIONS_9_17 } from './options.ts';
+import { OPTIONS, OPTIONS_9_17, VERSION_BEHAVIOURS, type VersionBehaviour } from './options.ts';
 
 /** A connection that belongs to a pool. */
 export interface PooledConnection {

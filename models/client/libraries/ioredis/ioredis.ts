@@ -6,10 +6,7 @@
 import type { Message, Reply } from '../../../commands.ts';
 import type { ConnectionId, Host } from '../../../process.ts';
 import { type Library, type Link, reject, setTimer, settleWrite } from '../application.ts';
-import { listen, onListenerLost } from './listeners.ts';
-import { OPTIONS, OPTIONS_5 } from './options.ts';
-import { askNextSentinel, connect, onSentinelConnected, onSentinelReply, skipSentinel } from './search.ts';
-import { type Client, createState, type IoredisState, TIMER } from './state.ts';
+import { listen, onListenerLost } from './failoverDetector.ts';
 import {
   checkReadiness,
   destroyStream,
@@ -18,7 +15,16 @@ import {
   onStreamConnected,
   onStreamReply,
   transmit,
-} from './stream.ts';
+} from './masterConnection.ts';
+import {
+  askNextSentinel,
+  connect,
+  onSentinelConnected,
+  onSentinelReply,
+  skipSentinel,
+} from './masterLookup.ts';
+import { OPTIONS, OPTIONS_5 } from './options.ts';
+import { type Client, createState, type IoredisState, TIMER } from './state.ts';
 
 /**
  * The client-side limit for a blocking command; null unless `blockingTimeout` is set. If the command has a

@@ -1,5 +1,5 @@
 /** The options of ioredis's `new Redis`, and their defaults. */
-import { delay } from '../delays.ts';
+import { delay } from '../delayFunction.ts';
 import { count, flag, ignoredOption, milliseconds, orNull } from '../options.ts';
 
 export const OPTIONS = {

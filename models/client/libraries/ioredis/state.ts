@@ -8,7 +8,7 @@ import {
   type Link,
   setTimer,
 } from '../application.ts';
-import { type Delay, delayUs } from '../delays.ts';
+import { type Delay, delayUs } from '../delayFunction.ts';
 import { type OptionsOf, resolveOptions } from '../options.ts';
 import { OPTIONS, OPTIONS_5 } from './options.ts';
 
@@ -97,7 +97,13 @@ export function createState({ options, version, sentinels }: ApplicationSpec): I
   };
 }
 
-export function scheduleRetry(client: Client, host: Host, timer: number, strategy: Delay, times: number): boolean {
+export function scheduleRetry(
+  client: Client,
+  host: Host,
+  timer: number,
+  strategy: Delay,
+  times: number,
+): boolean {
   const waitUs = delayUs(strategy, times, () => drawUint32(client.rng) / 0x100000000);
   if (waitUs !== null) setTimer(client, host, timer, waitUs);
   return waitUs !== null;

@@ -7,21 +7,36 @@
 import type { Message, Reply } from '../../../commands.ts';
 import type { ConnectionId, Host } from '../../../process.ts';
 import type { ClientErrorKind } from '../../refusals.ts';
-import { type Endpoint, isSameEndpoint, type Library, reject, setTimer, settleWrite, stopTimer } from '../application.ts';
+import {
+  type Endpoint,
+  isSameEndpoint,
+  type Library,
+  reject,
+  setTimer,
+  settleWrite,
+  stopTimer,
+} from '../application.ts';
 import { endpointsOf, hasFlag, parseInstance } from '../sentinelReplies.ts';
 import { OPTIONS } from './options.ts';
 import {
-  runPeerTimers,
+  consumePong,
   createPeer,
   destroy,
   disconnect,
   noteActivity,
   onConnected,
   onHandshakeReply,
+  runPeerTimers,
   sendCommand,
-  consumePong,
-} from './peers.ts';
-import { type Client, createState, type NodeRedisState, type Peer, TIMER, type PeerPurpose } from './state.ts';
+} from './peerConnections.ts';
+import {
+  type Client,
+  createState,
+  type NodeRedisState,
+  type Peer,
+  type PeerPurpose,
+  TIMER,
+} from './state.ts';
 
 /** The delay before a failed rediscovery is retried. */
 const REDISCOVERY_RETRY_US = 1_000_000;
@@ -180,10 +195,17 @@ function onListenerLost(client: Client, host: Host, { endpoint }: Peer): void {
 // --- Pools ------------------------------------------------------------------------------------------------------
 
 function countReady(pool: readonly Peer[], address: Endpoint): number {
-  return pool.filter(({ status, endpoint }) => status === 'ready' && isSameEndpoint(endpoint, address)).length;
+  return pool.filter(({ status, endpoint }) => status === 'ready' && isSameEndpoint(endpoint, address))
+    .length;
 }
 
-function createPeers(client: Client, host: Host, purpose: PeerPurpose, address: Endpoint, length: number): Peer[] {
+function createPeers(
+  client: Client,
+  host: Host,
+  purpose: PeerPurpose,
+  address: Endpoint,
+  length: number,
+): Peer[] {
   return Array.from({ length }, () => createPeer(client, host, purpose, address));
 }
 

@@ -1,8 +1,9 @@
 /** The options of node-redis's `createSentinel`, and their defaults. */
-import { delay } from '../delays.ts';
-import { count, flag, ignoredOption, milliseconds, integerInRange } from '../options.ts';
+import { delay } from '../delayFunction.ts';
+import { count, flag, ignoredOption, integerInRange, milliseconds } from '../options.ts';
 
-export const DEFAULT_RECONNECT_STRATEGY = '(retries) => Math.min(2 ** retries * 50, 2000) + Math.floor(Math.random() * 200)';
+export const DEFAULT_RECONNECT_STRATEGY =
+  '(retries) => Math.min(2 ** retries * 50, 2000) + Math.floor(Math.random() * 200)';
 
 const CLIENT = {
   socket: {

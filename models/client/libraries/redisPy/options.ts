@@ -1,6 +1,6 @@
 /** The keyword arguments of redis-py, and their defaults. */
 import type { KeepAlive } from '../../../process.ts';
-import { count, flag, ignoredOption, type OptionsOf, seconds, integerInRange, listOf } from '../options.ts';
+import { count, flag, ignoredOption, integerInRange, listOf, type OptionsOf, seconds } from '../options.ts';
 import { retry } from './retry.ts';
 
 const SOCKET = {

@@ -8,14 +8,13 @@ import type { ConnectionId, Host } from '../../../process.ts';
 import { drawBelow } from '../../../random.ts';
 import { authenticate } from '../../authenticate.ts';
 import { REDIS_PY_MIN_RETRY_DELAY_US, REDIS_PY_SENTINEL_QUERY_CPU_US } from '../../calibration.ts';
-import { errorKind, type ClientErrorKind } from '../../refusals.ts';
+import { type ClientErrorKind, errorKind } from '../../refusals.ts';
 import type { SentinelAddress } from '../../state.ts';
 import {
   type Application,
   type ApplicationSpec,
   acknowledge,
   closeLink,
-  spendCpuTime,
   type Endpoint,
   type Library,
   type Link,
@@ -23,10 +22,11 @@ import {
   reject,
   sendWrite,
   setTimer,
+  spendCpuTime,
   stopTimer,
 } from '../application.ts';
 import { resolveOptions } from '../options.ts';
-import { parseInstances, endpointsOf, hasFlag } from '../sentinelReplies.ts';
+import { endpointsOf, hasFlag, parseInstances } from '../sentinelReplies.ts';
 import { OPTIONS, type SocketTimeouts, socketTimeoutsOf } from './options.ts';
 import { backoffUs, NO_RETRY, type Retry } from './retry.ts';
 
@@ -173,7 +173,8 @@ function onReplicas(client: Client, host: Host, reply: Reply): void {
     askSentinel(client, host, state.sentinelIndex + 1);
     return;
   }
-  state.replicaIndex = state.replicaIndex < 0 ? drawBelow(client.rng, known.length) : (state.replicaIndex + 1) % known.length;
+  state.replicaIndex =
+    state.replicaIndex < 0 ? drawBelow(client.rng, known.length) : (state.replicaIndex + 1) % known.length;
   state.replicas = [...known.slice(state.replicaIndex), ...known.slice(0, state.replicaIndex)];
   connectTo(client, host, state.replicas.shift()!);
 }
@@ -182,7 +183,11 @@ function onMasters(client: Client, host: Host, reply: Reply): void {
   const { state, spec } = client;
   const sentinel = state.sentinels[state.sentinelIndex]!;
   const master = parseInstances(reply).find(({ name }) => name === spec.masterName);
-  if (master === undefined || hasFlag(master, DOWN_FLAGS) || master.otherSentinels < state.minOtherSentinels) {
+  if (
+    master === undefined ||
+    hasFlag(master, DOWN_FLAGS) ||
+    master.otherSentinels < state.minOtherSentinels
+  ) {
     askSentinel(client, host, state.sentinelIndex + 1);
     return;
   }
@@ -347,7 +352,8 @@ export const redisPy: Library<RedisPyState> = {
       return;
     }
     if (state.master?.connection === connection) state.master = null;
-    for (const sentinel of state.sentinels) if (sentinel.link?.connection === connection) sentinel.link = null;
+    for (const sentinel of state.sentinels)
+      if (sentinel.link?.connection === connection) sentinel.link = null;
   },
 
   receive(client, host, connection, message) {

@@ -8,7 +8,7 @@ import type { Reply } from '../../../../models/commands.ts';
 import type { Behaviour, ConnectionId, Host } from '../../../../models/process.ts';
 import { renderInfo } from '../../../../models/redis/index.ts';
 import { wordBehind } from '../../../../models/replyMap.ts';
-import { type MasterSubcommand, type ExporterQueries, scrapeRequests } from './questions.ts';
+import { type ExporterQueries, type MasterSubcommand, scrapeRequests } from './queries.ts';
 
 export interface ExporterSpec {
   readonly host: string;
@@ -108,7 +108,10 @@ function failScrape(state: ExporterState, host: Host, outcome: Scrape['outcome']
   host.abandon(connection);
 }
 
-function groupRepliesByMaster(answers: readonly Reply[], { masterSubcommands }: ExporterQueries): MasterReplies[] {
+function groupRepliesByMaster(
+  answers: readonly Reply[],
+  { masterSubcommands }: ExporterQueries,
+): MasterReplies[] {
   const [listed, ...replies] = answers;
   const masters = listed?.kind === 'array' ? (listed.items ?? []) : [];
   return masters.map((master, index) => ({

@@ -6,8 +6,8 @@ import type { Reply } from '../../../../models/commands.ts';
 import { wordBehind } from '../../../../models/replyMap.ts';
 import type { Labels } from '../promql/labels.ts';
 import type { MasterReplies, Scrape } from './exporter.ts';
-import { INFO_FIELDS } from './fields.ts';
-import { CONFIG_METRICS } from './questions.ts';
+import { INFO_FIELDS } from './infoFields.ts';
+import { CONFIG_METRICS } from './queries.ts';
 
 /** Receives one sample. `name` is the metric name without the `redis_` prefix. */
 export type EmitSample = (name: string, value: number, labels?: Labels) => void;

@@ -1,7 +1,7 @@
 /** Reads prometheus.yml: scrape targets, intervals, labels and relabeling rules. */
 import { dirname, resolve } from 'node:path';
 import { addError, addWarning, type Problems } from '../../../util/parsing/problems.ts';
-import { readYamlText } from '../../../util/parsing/source.ts';
+import { readYamlText } from '../../../util/parsing/readFiles.ts';
 import {
   child,
   childText,
@@ -11,10 +11,10 @@ import {
   type YamlNode,
 } from '../../../util/parsing/yamlTree.ts';
 import type { Labels } from '../promql/labels.ts';
-import type { ScrapeJob, PrometheusConfig, StaticTarget } from './config.ts';
-import { GLOBAL_KEYS, JOB_KEYS, TOP_KEYS } from './keys.ts';
-import { readRelabelings } from './readRelabel.ts';
-import { readDurationMs, readList, rejectUnknownKeys } from './values.ts';
+import type { PrometheusConfig, ScrapeJob, StaticTarget } from './config.ts';
+import { GLOBAL_KEYS, JOB_KEYS, TOP_KEYS } from './configKeys.ts';
+import { readRelabelings } from './readRelabelings.ts';
+import { readDurationMs, readList, rejectUnknownKeys } from './readValues.ts';
 
 /** Prometheus' default scrape and evaluation interval. */
 const DEFAULT_INTERVAL_MS = 60_000;
@@ -43,7 +43,9 @@ function readStaticTargets(groups: readonly YamlNode[], problems: Problems): Sta
 
 /** Reads the targets from the files listed under `file_sd_configs`. */
 function readFileSdTargets(node: YamlNode, path: string, problems: Problems): StaticTarget[] {
-  const files = readList(node, 'file_sd_configs', problems).flatMap((each) => readList(each, 'files', problems));
+  const files = readList(node, 'file_sd_configs', problems).flatMap((each) =>
+    readList(each, 'files', problems),
+  );
   return files.flatMap((file) => {
     if (file.kind !== 'scalar') return [];
     const name = resolve(dirname(path), file.text);

@@ -1,7 +1,7 @@
 /** Resolves the `rule_files` patterns of a prometheus.yml to files. */
 import { basename, dirname, isAbsolute, join } from 'node:path';
 import { addWarning, type Problems } from '../../../util/parsing/problems.ts';
-import { listFolder, pathKind } from '../../../util/parsing/source.ts';
+import { listFolder, pathKind } from '../../../util/parsing/readFiles.ts';
 import type { PrometheusConfig } from './config.ts';
 
 function expandGlob(pattern: string): string[] {

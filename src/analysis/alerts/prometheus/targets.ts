@@ -1,14 +1,14 @@
 /** Maps the scrape configurations of a prometheus.yml to the nodes of a deployment. */
 import { REDIS_PORT } from '../../../../models/network/ports.ts';
+import { resolveNode } from '../../../domain/deployment/addressResolution.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
-import { resolveNode } from '../../../domain/deployment/whereabouts.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
-import { addWarning, type Problems, fileStart } from '../../../util/parsing/problems.ts';
-import { formatList } from '../../../util/text/numbers.ts';
-import { targetsForAllNodes, type PrometheusSetup, type ScrapeTarget } from '../installation.ts';
+import { addWarning, fileStart, type Problems } from '../../../util/parsing/problems.ts';
+import { formatList } from '../../../util/text/format.ts';
+import { type PrometheusSetup, type ScrapeTarget, targetsForAllNodes } from '../prometheusSetup.ts';
 import { type Labels, omitLabels } from '../promql/labels.ts';
-import type { ScrapeJob, PrometheusConfig, StaticTarget } from './config.ts';
-import { findComposeExporters } from './exporters.ts';
+import { findComposeExporters } from './composeExporters.ts';
+import type { PrometheusConfig, ScrapeJob, StaticTarget } from './config.ts';
 import { applyRelabelings } from './relabel.ts';
 
 /** Parses `redis://user:password@host:6379/0`, `host:6379` or `host`. */

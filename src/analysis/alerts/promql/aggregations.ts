@@ -3,7 +3,7 @@
  * bottom k series of each group.
  */
 import type { Aggregation } from './expression.ts';
-import { labelsKey, type Labels, NAME_LABEL, pickLabels, omitLabels } from './labels.ts';
+import { type Labels, labelsKey, NAME_LABEL, omitLabels, pickLabels } from './labels.ts';
 import { average, maximum, minimum, quantile, sum, variance } from './statistics.ts';
 import type { Sample, Vector } from './vector.ts';
 
@@ -38,7 +38,9 @@ export function aggregate(
 ): Vector {
   const groups = new Map<string, { readonly labels: Labels; readonly samples: Sample[] }>();
   for (const sample of vector) {
-    const labels = isWithout ? omitLabels(sample.labels, [...names, NAME_LABEL]) : pickLabels(sample.labels, names);
+    const labels = isWithout
+      ? omitLabels(sample.labels, [...names, NAME_LABEL])
+      : pickLabels(sample.labels, names);
     const key = labelsKey(labels);
     const group = groups.get(key);
     if (group === undefined) groups.set(key, { labels, samples: [sample] });

@@ -4,7 +4,7 @@ import type { Expression } from './expression.ts';
 import { callFunction, type EvaluationContext, type Value } from './functions.ts';
 import { dropMetricName } from './labels.ts';
 import { applyBinaryOperator } from './operators.ts';
-import { currentSampleIndex } from './store.ts';
+import { currentSampleIndex } from './seriesStore.ts';
 import { assertDistinctLabels, type Vector } from './vector.ts';
 
 /** @throws EvaluationError if the evaluation would also fail in Prometheus. */
@@ -24,11 +24,17 @@ export function evaluate(expression: Expression, context: EvaluationContext): Va
     case 'negative': {
       const value = evaluate(expression.of, context) as number | Vector;
       if (typeof value === 'number') return -value;
-      return assertDistinctLabels(value.map((each) => ({ labels: dropMetricName(each.labels), value: -each.value })));
+      return assertDistinctLabels(
+        value.map((each) => ({ labels: dropMetricName(each.labels), value: -each.value })),
+      );
     }
     case 'binary': {
       const left = evaluate(expression.left, context) as number | Vector;
-      const result = applyBinaryOperator(expression, left, evaluate(expression.right, context) as number | Vector);
+      const result = applyBinaryOperator(
+        expression,
+        left,
+        evaluate(expression.right, context) as number | Vector,
+      );
       return typeof result === 'number' ? result : assertDistinctLabels(result);
     }
     case 'aggregation': {

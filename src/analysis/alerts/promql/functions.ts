@@ -1,9 +1,9 @@
 /** The supported PromQL functions: their signatures and implementations. */
 import type { Call, Expression, Selector, ValueType } from './expression.ts';
-import { type Labels, NAME_LABEL, dropMetricName } from './labels.ts';
+import { dropMetricName, type Labels, NAME_LABEL } from './labels.ts';
 import { extrapolatedChange, lastChange, linearRegression } from './rates.ts';
+import { currentSampleIndex, type Samples, type SeriesStore, samplesWithin } from './seriesStore.ts';
 import { average, maximum, minimum, quantile, sum, variance } from './statistics.ts';
-import { currentSampleIndex, type Samples, type SeriesStore, samplesWithin } from './store.ts';
 import type { Sample, Vector } from './vector.ts';
 
 /** The context of one rule evaluation. `atMs` is relative to time zero of the run. */
@@ -203,7 +203,9 @@ const FUNCTIONS: Readonly<Record<string, FunctionDefinition>> = {
       }
       return store.select(of).flatMap((series): Sample[] => {
         const index = currentSampleIndex(series, atMs - of.offsetMs);
-        return index < 0 ? [] : [{ labels: dropMetricName(series.labels), value: timeOf(series.atMs[index]!) }];
+        return index < 0
+          ? []
+          : [{ labels: dropMetricName(series.labels), value: timeOf(series.atMs[index]!) }];
       });
     },
   },
@@ -224,6 +226,10 @@ export function signatureOf(
   return Object.hasOwn(FUNCTIONS, name) ? FUNCTIONS[name] : undefined;
 }
 
-export function callFunction({ name, parameters }: Call, context: EvaluationContext, evaluate: Evaluate): Value {
+export function callFunction(
+  { name, parameters }: Call,
+  context: EvaluationContext,
+  evaluate: Evaluate,
+): Value {
   return FUNCTIONS[name]!.call(parameters, context, evaluate);
 }

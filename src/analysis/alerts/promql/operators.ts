@@ -1,6 +1,6 @@
 /** PromQL binary operators on scalars and vectors: arithmetic, comparison and set operators. */
 import type { Binary, VectorMatching } from './expression.ts';
-import { labelsKey, type Labels, NAME_LABEL, dropMetricName, pickLabels, omitLabels } from './labels.ts';
+import { dropMetricName, type Labels, labelsKey, NAME_LABEL, omitLabels, pickLabels } from './labels.ts';
 import { EvaluationError, type Sample, type Vector } from './vector.ts';
 
 type Operation = (left: number, right: number) => number;
@@ -52,7 +52,11 @@ function keepsName({ operator, isBool }: Binary): boolean {
   return isComparison(operator) && !isBool;
 }
 
-export function applyBinaryOperator(binary: Binary, left: number | Vector, right: number | Vector): number | Vector {
+export function applyBinaryOperator(
+  binary: Binary,
+  left: number | Vector,
+  right: number | Vector,
+): number | Vector {
   if (typeof left === 'number' && typeof right === 'number')
     return applyToNumbers(binary, left, right, left)!;
   if (typeof left !== 'number' && typeof right !== 'number') {
@@ -68,7 +72,9 @@ export function applyBinaryOperator(binary: Binary, left: number | Vector, right
       typeof right === 'number' ? right : value,
       value,
     );
-    return result === null ? [] : { labels: keepsName(binary) ? labels : dropMetricName(labels), value: result };
+    return result === null
+      ? []
+      : { labels: keepsName(binary) ? labels : dropMetricName(labels), value: result };
   });
 }
 

@@ -3,14 +3,14 @@
  */
 import type { SyntaxNode } from '@lezer/common';
 import { parser } from '@prometheus-io/lezer-promql';
-import { typoSuggestion } from '../../../util/parsing/nearest.ts';
-import { isAggregation, AGGREGATIONS_WITH_PARAMETER } from './aggregations.ts';
+import { typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
+import { AGGREGATIONS_WITH_PARAMETER, isAggregation } from './aggregations.ts';
+import { anchoredPattern } from './anchoredPattern.ts';
 import { parsePrometheusDuration } from './duration.ts';
-import type { Expression, Matcher, VectorMatching, Selector, ValueType } from './expression.ts';
+import type { Expression, Matcher, Selector, ValueType, VectorMatching } from './expression.ts';
 import { FUNCTION_NAMES, signatureOf } from './functions.ts';
 import { NAME_LABEL } from './labels.ts';
 import { isComparison, SET_OPERATORS } from './operators.ts';
-import { anchoredPattern } from './pattern.ts';
 
 const UNSUPPORTED_PREFIX = 'sentinelsim ';
 
@@ -144,7 +144,12 @@ class ExpressionReader {
     const [label, operator, value] = childrenOf(node) as [SyntaxNode, SyntaxNode, SyntaxNode];
     if (value === undefined) {
       // A quoted name without an operator is the metric name.
-      return { label: NAME_LABEL, operator: '=', value: this.#string(label.firstChild ?? label), pattern: null };
+      return {
+        label: NAME_LABEL,
+        operator: '=',
+        value: this.#string(label.firstChild ?? label),
+        pattern: null,
+      };
     }
     const matchValue = this.#string(value);
     const sign = this.#textOf(operator) as Matcher['operator'];
@@ -227,7 +232,11 @@ class ExpressionReader {
     const name = this.#textOf(identifier);
     const signature = signatureOf(name);
     if (signature === undefined) {
-      this.#reject(identifier, `sentinelsim does not evaluate ${name}()`, typoSuggestion(name, FUNCTION_NAMES));
+      this.#reject(
+        identifier,
+        `sentinelsim does not evaluate ${name}()`,
+        typoSuggestion(name, FUNCTION_NAMES),
+      );
     }
     const { takes, optional = 0 } = signature;
     const args = childrenOf(node.getChild('FunctionCallBody'));

@@ -1,5 +1,5 @@
 /** The math behind `rate`, `increase`, `delta` and related functions: how a series changed within a range. */
-import type { Samples } from './store.ts';
+import type { Samples } from './seriesStore.ts';
 
 /**
  * Returns the change from the first to the last value. A counter that decreases is taken to have reset to

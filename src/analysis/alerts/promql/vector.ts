@@ -1,5 +1,5 @@
 /** PromQL instant vectors: one value per label set. */
-import { labelsKey, type Labels } from './labels.ts';
+import { type Labels, labelsKey } from './labels.ts';
 
 export interface Sample {
   readonly labels: Labels;

@@ -4,14 +4,14 @@
  */
 
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
-import type { RunDocument } from '../../../domain/document/runDocument.ts';
-import { lostWritesOf, promotionsOf } from '../../../domain/metrics/figures.ts';
-import { gapsEndingAfter, gapsOfAll, longestOutageMs } from '../../../domain/metrics/outage.ts';
+import { lostWritesOf, promotionsOf } from '../../../domain/metrics/runMetrics.ts';
+import { gapsEndingAfter, gapsOfAll, longestOutageMs } from '../../../domain/metrics/writeOutage.ts';
+import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import type { ClientPlan, TimelineEntry } from '../../../domain/scenario/scenario.ts';
 import { crash, type Fault } from '../../../experiment/faults/catalogue.ts';
 import { beginAt, during, endAt } from '../../../experiment/faults/schedule.ts';
-import type { OutageCost } from '../../../input/lint/fault.ts';
-import { pluralize, formatList, formatExactMs, formatMs } from '../../../util/text/numbers.ts';
+import type { OutageCost } from '../../../input/lint/findingFault.ts';
+import { formatExactMs, formatList, formatMs, pluralize } from '../../../util/text/format.ts';
 
 /** The nodes and parameters that an outage is simulated with. */
 export interface FaultContext {
@@ -73,7 +73,8 @@ export const RECOVERY_MS = 30_000;
 /** Time that Docker takes to restart a crashed container. */
 export const RESTART_MS = 500;
 
-export const diesText = (nodes: readonly string[]) => `${formatList(nodes)} ${nodes.length === 1 ? 'dies' : 'die'}`;
+export const diesText = (nodes: readonly string[]) =>
+  `${formatList(nodes)} ${nodes.length === 1 ? 'dies' : 'die'}`;
 
 export const returnsText = (nodes: readonly string[], afterMs: number) =>
   `${nodes.length === 1 ? 'is' : 'are'} back after ${formatExactMs(afterMs)}`;
@@ -87,7 +88,10 @@ export function crashSchedule({ nodes, master, awayMs }: FaultContext): FaultSch
 }
 
 /** Removes the early stop from a schedule, so that the run continues to its end. */
-export const withoutEarlyStop = ({ timeline, lastsMs }: FaultSchedule): FaultSchedule => ({ timeline, lastsMs });
+export const withoutEarlyStop = ({ timeline, lastsMs }: FaultSchedule): FaultSchedule => ({
+  timeline,
+  lastsMs,
+});
 
 interface DowntimeOptions {
   readonly fromMs?: number;
@@ -131,9 +135,13 @@ export function downtimeCost(
  */
 export function masterCrashCost(run: RunDocument, { nodes, awayMs }: FaultContext, prefix = ''): OutageCost {
   const isWithoutFailover = promotionsOf(run).length === 0;
-  return downtimeCost(run, `${prefix}${diesText(nodes)}${isWithoutFailover ? ` and ${returnsText(nodes, awayMs)}` : ''}`, {
-    isWithoutFailover,
-  });
+  return downtimeCost(
+    run,
+    `${prefix}${diesText(nodes)}${isWithoutFailover ? ` and ${returnsText(nodes, awayMs)}` : ''}`,
+    {
+      isWithoutFailover,
+    },
+  );
 }
 
 export function lostWritesCost(run: RunDocument, cause: string): OutageCost | null {

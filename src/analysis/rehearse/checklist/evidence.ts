@@ -4,14 +4,14 @@
  */
 
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
-import type { RunDocument } from '../../../domain/document/runDocument.ts';
-import { lostWritesOf } from '../../../domain/metrics/figures.ts';
+import { lostWritesOf } from '../../../domain/metrics/runMetrics.ts';
+import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import { isolate } from '../../../experiment/faults/catalogue.ts';
 import { during } from '../../../experiment/faults/schedule.ts';
-import type { ClusterSnapshot } from '../../../experiment/host/containers/look.ts';
+import type { ClusterSnapshot } from '../../../experiment/host/containers/clusterSnapshot.ts';
 import { failoverTestScenario } from '../../../simulation/run/failoverTest.ts';
+import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
 import { simulate } from '../../../simulation/run/simulate.ts';
-import type { MasterVerdict } from '../../../simulation/run/steps.ts';
 import { lazy } from '../../../util/memoize.ts';
 
 const PARTITION_MS = 30_000;

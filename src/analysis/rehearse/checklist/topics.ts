@@ -2,9 +2,9 @@
  * The topics recognised in checklist items and prose claims, each with a pattern and a function that checks
  * it.
  */
-import { downtimeMs } from '../../../domain/metrics/outage.ts';
-import { pluralize, formatList, formatMs } from '../../../util/text/numbers.ts';
-import { type Evidence, countLostWrites } from './evidence.ts';
+import { downtimeMs } from '../../../domain/metrics/writeOutage.ts';
+import { formatList, formatMs, pluralize } from '../../../util/text/format.ts';
+import { countLostWrites, type Evidence } from './evidence.ts';
 
 export interface TopicAnswer {
   /**
@@ -62,7 +62,8 @@ const TOPICS: readonly Topic[] = [
     isClaim: true,
     answer(evidence) {
       const lost =
-        countLostWrites(evidence.crash()) + evidence.crash().tests.reduce((sum, { missing }) => sum + missing, 0);
+        countLostWrites(evidence.crash()) +
+        evidence.crash().tests.reduce((sum, { missing }) => sum + missing, 0);
       return definiteAnswer(
         lost === 0,
         lost === 0
@@ -94,7 +95,10 @@ const TOPICS: readonly Topic[] = [
       const nodes = [...start.nodes.values()];
       const up = nodes.filter(({ isUp }) => isUp).length;
       if (unhealthy.length > 0)
-        return definiteAnswer(false, `${formatList(unhealthy)} ${unhealthy.length === 1 ? 'is' : 'are'} unhealthy`);
+        return definiteAnswer(
+          false,
+          `${formatList(unhealthy)} ${unhealthy.length === 1 ? 'is' : 'are'} unhealthy`,
+        );
       return definiteAnswer(up === nodes.length, `${up} of ${nodes.length} run`);
     },
   },
@@ -123,7 +127,8 @@ const TOPICS: readonly Topic[] = [
     },
   },
   {
-    pattern: /\b(?:external|exposed|published) ports?\b|\bnetwork isolat|\bonly internal|keine offenen Ports/i,
+    pattern:
+      /\b(?:external|exposed|published) ports?\b|\bnetwork isolat|\bonly internal|keine offenen Ports/i,
     answer: ({ published }) =>
       definiteAnswer(
         published.length === 0,

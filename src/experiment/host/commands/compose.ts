@@ -1,14 +1,22 @@
 /** Simulates `docker compose` and `docker-compose` on the services of the deployment. */
 
-import type { RunningContainer } from '../containers/box.ts';
+import type { RunningContainer } from '../containers/runningContainer.ts';
 import type { DockerHost } from '../dockerHost.ts';
-import { type CommandResult, type CommandCall, errorResult, hasOption, optionOf, successResult, parseOptions } from '../shell/call.ts';
+import {
+  type CommandCall,
+  type CommandResult,
+  errorResult,
+  hasOption,
+  optionOf,
+  parseOptions,
+  successResult,
+} from '../shell/command.ts';
 import { containerStateOf, containerStatusOf } from './containerFields.ts';
-import { printLogs } from './containerViews.ts';
 import { envOptionsOf } from './docker.ts';
+import { formatColumns, renderTemplateRows } from './dockerFormat.ts';
+import { printLogs } from './dockerQueries.ts';
 import { startInOrder, waitUntilHealthy } from './startOrder.ts';
-import { formatColumns, renderTemplateRows } from './table.ts';
-import { removeVolume, listVolumes } from './volumes.ts';
+import { listVolumes, removeVolume } from './volumes.ts';
 
 type Subcommand = (call: CommandCall, host: DockerHost) => CommandResult | Promise<CommandResult>;
 
@@ -25,7 +33,9 @@ function selectContainers(
   const missing = names.find((name) => !runtime.containers.some(({ service }) => service.name === name));
   if (missing !== undefined) return { containers: [], missing };
   return {
-    containers: runtime.containers.filter(({ service }) => names.length === 0 || names.includes(service.name)),
+    containers: runtime.containers.filter(
+      ({ service }) => names.length === 0 || names.includes(service.name),
+    ),
   };
 }
 
@@ -134,10 +144,12 @@ const ps: Subcommand = async ({ args }, host) => {
   if (missing !== undefined) return noSuchService(missing);
   const listed = containers.filter(
     (container) =>
-      !container.isRemoved && (hasOption(options, 'a', 'all') || containerStateOf(container, host) !== 'exited'),
+      !container.isRemoved &&
+      (hasOption(options, 'a', 'all') || containerStateOf(container, host) !== 'exited'),
   );
   if (hasOption(options, 'q', 'quiet')) return successResult(listed.map(({ id }) => `${id}\n`).join(''));
-  if (hasOption(options, 'services')) return successResult(listed.map(({ service }) => `${service.name}\n`).join(''));
+  if (hasOption(options, 'services'))
+    return successResult(listed.map(({ service }) => `${service.name}\n`).join(''));
   const format = optionOf(options, 'format');
   const rows = listed.map((container) => ({
     Name: container.name,

@@ -1,10 +1,10 @@
 /**
  * The state, status text and template fields that `docker ps` and `docker inspect` report for a container.
  */
-import { processOf } from '../../../simulation/run/roles.ts';
-import type { RunningContainer } from '../containers/box.ts';
+import { processOf } from '../../../simulation/run/nodeRoles.ts';
+import type { RunningContainer } from '../containers/runningContainer.ts';
 import type { DockerHost } from '../dockerHost.ts';
-import { hostClockMs } from './tools.ts';
+import { hostClockMs } from './unixTools.ts';
 
 /** Formats a duration as Docker does, such as `About a minute`. */
 function formatDuration(ms: number): string {
@@ -37,7 +37,8 @@ export function containerStateOf(
 export function containerStatusOf(container: RunningContainer, host: DockerHost): string {
   const { runtime, health } = host;
   const sinceEnd = formatDuration(runtime.nowMs - container.endedMs);
-  if (containerStateOf(container, host) === 'restarting') return `Restarting (${container.exitCode}) ${sinceEnd} ago`;
+  if (containerStateOf(container, host) === 'restarting')
+    return `Restarting (${container.exitCode}) ${sinceEnd} ago`;
   if (!runtime.isRunning(container)) return `Exited (${container.exitCode}) ${sinceEnd} ago`;
   const uptime = formatDuration(runtime.nowMs - container.startedMs);
   if (container.isPaused) return `Up ${uptime} (Paused)`;

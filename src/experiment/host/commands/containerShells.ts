@@ -1,13 +1,18 @@
 /** Runs commands in container shells, for `docker exec`, `docker run` and `docker compose run`. */
 import { posix } from 'node:path';
 import type { IFileSystem } from 'just-bash/browser';
-import { type ContainerFiles, makeFolder, writeFile } from '../../../input/docker/files.ts';
+import { type ContainerFiles, makeFolder, writeFile } from '../../../input/docker/containerFiles.ts';
 import { shellQuote } from '../../../util/text/shellCommand.ts';
-import type { RunningContainer } from '../containers/box.ts';
-import { createContainerFileSystem, type Mounts, mountsOf, VOLUMES_FOLDER } from '../containers/files.ts';
-import { hasProgram } from '../containers/programs.ts';
-import type { DockerRuntime } from '../containers/site.ts';
-import { type CommandResult, type ShellCommand, errorResult, successResult } from '../shell/call.ts';
+import type { DockerRuntime } from '../containers/dockerRuntime.ts';
+import {
+  createContainerFileSystem,
+  type Mounts,
+  mountsOf,
+  VOLUMES_FOLDER,
+} from '../containers/fileSystems.ts';
+import { hasProgram } from '../containers/imagePrograms.ts';
+import type { RunningContainer } from '../containers/runningContainer.ts';
+import { type CommandResult, errorResult, type ShellCommand, successResult } from '../shell/command.ts';
 import { Shell } from '../shell/shell.ts';
 
 export interface ContainerRunOptions {
@@ -87,7 +92,11 @@ export class ContainerShells {
   }
 
   /** Runs a command in a running container, like `docker exec`. */
-  async exec(container: RunningContainer, command: readonly string[], options: ContainerRunOptions): Promise<CommandResult> {
+  async exec(
+    container: RunningContainer,
+    command: readonly string[],
+    options: ContainerRunOptions,
+  ): Promise<CommandResult> {
     if (container.restarts.atMs !== null)
       return errorResult(
         `Error response from daemon: Container ${container.id} is restarting, wait until the container is running`,
@@ -116,7 +125,8 @@ export class ContainerShells {
     const [name = '', ...args] = command;
     const isShell = /^(?:\/bin\/)?(?:ba|a|da)?sh$/.test(name);
     const callEnv = { ...env, ...(tty ? { SIM_TTY: '1' } : { SIM_PIPED: '1' }) };
-    if (isShell && args.length === 0) return stdin === '' ? successResult() : shell.runIsolated(stdin, '', callEnv);
+    if (isShell && args.length === 0)
+      return stdin === '' ? successResult() : shell.runIsolated(stdin, '', callEnv);
     const { stdout, ...rest } = await shell.runIsolated(
       command.map(shellQuote).join(' '),
       stdin,
@@ -128,7 +138,11 @@ export class ContainerShells {
   /**
    * Runs a command in a one-off container, like `docker run`. Starting a server this way is not simulated.
    */
-  async runImage(image: string, command: readonly string[], options: ImageRunOptions): Promise<CommandResult> {
+  async runImage(
+    image: string,
+    command: readonly string[],
+    options: ImageRunOptions,
+  ): Promise<CommandResult> {
     const isServer =
       /redis|valkey/.test(image) &&
       (command.length === 0 || /^(?:redis|valkey)-(?:server|sentinel)|\.conf$|^--/.test(command[0]!));

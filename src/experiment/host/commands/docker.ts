@@ -1,21 +1,21 @@
 /** Simulates the `docker` command on the deployment's containers, with Docker's own messages. */
 
-import type { RunningContainer } from '../containers/box.ts';
+import type { RunningContainer } from '../containers/runningContainer.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import {
-  type CommandResult,
   type CommandCall,
+  type CommandResult,
+  combineResults,
   errorResult,
   hasOption,
-  type ParsedOptions,
   optionOf,
-  successResult,
+  type ParsedOptions,
   parseOptions,
-  combineResults,
-} from '../shell/call.ts';
-import { findContainer, inspect, logs, noSuchContainer, ps, type DockerSubcommand } from './containerViews.ts';
-import { formatColumns } from './table.ts';
-import { removeVolume, listVolumes } from './volumes.ts';
+  successResult,
+} from '../shell/command.ts';
+import { formatColumns } from './dockerFormat.ts';
+import { type DockerSubcommand, findContainer, inspect, logs, noSuchContainer, ps } from './dockerQueries.ts';
+import { listVolumes, removeVolume } from './volumes.ts';
 
 /** Applies an action to the named containers. Prints each name, or an error if there is no such container. */
 async function each(
@@ -62,10 +62,12 @@ export function envOptionsOf({ all }: ParsedOptions): Record<string, string> {
 
 const network: DockerSubcommand = ({ args: [sub = 'ls', ...args] }, host) => {
   const { rest } = parseOptions(args, 'ip alias driver d subnet gateway f format', true);
-  if (sub !== 'connect' && sub !== 'disconnect') return successResult(sub === 'create' ? `${rest[0] ?? ''}\n` : '');
+  if (sub !== 'connect' && sub !== 'disconnect')
+    return successResult(sub === 'create' ? `${rest[0] ?? ''}\n` : '');
   const [name = '', containerName = ''] = rest;
   const networkNames = host.runtime.networkNames();
-  if (!networkNames.includes(name)) return errorResult(`Error response from daemon: network ${name} not found`);
+  if (!networkNames.includes(name))
+    return errorResult(`Error response from daemon: network ${name} not found`);
   const container = findContainer(host, containerName);
   if (container === undefined) return noSuchContainer(containerName);
   if (container.nodes.length > 0) {
@@ -81,7 +83,9 @@ const network: DockerSubcommand = ({ args: [sub = 'ls', ...args] }, host) => {
 const volume: DockerSubcommand = async ({ args: [sub = 'ls', ...args] }, host) => {
   const { rest } = parseOptions(args, 'f filter format d driver', true);
   if (sub === 'ls')
-    return successResult(formatColumns([['DRIVER', 'VOLUME NAME'], ...listVolumes(host).map((name) => ['local', name])]));
+    return successResult(
+      formatColumns([['DRIVER', 'VOLUME NAME'], ...listVolumes(host).map((name) => ['local', name])]),
+    );
   if (sub === 'rm') return combineResults(rest.map((name) => removeVolume(host, name)));
   return successResult(rest.map((name) => `${name}\n`).join(''));
 };
@@ -152,7 +156,8 @@ const kill: DockerSubcommand = ({ args }, host) => {
   return each(options.rest, host, (containers) => {
     if (/^(?:TERM|INT|15|2)$/.test(signal)) host.runtime.stop(containers, 60_000);
     else if (/^(?:STOP|19)$/.test(signal)) for (const container of containers) host.runtime.pause(container);
-    else if (/^(?:CONT|18)$/.test(signal)) for (const container of containers) host.runtime.unpause(container);
+    else if (/^(?:CONT|18)$/.test(signal))
+      for (const container of containers) host.runtime.unpause(container);
     else host.runtime.kill(containers);
   });
 };

@@ -1,22 +1,22 @@
 /** Simulates `kubectl` on the pods of a Helm chart. A deleted pod returns with the same name and data. */
 
-import type { RunningContainer } from '../containers/box.ts';
-import { currentMastersOf } from '../containers/look.ts';
-import { secondsToUs } from '../containers/site.ts';
+import { currentMastersOf } from '../containers/clusterSnapshot.ts';
+import { secondsToUs } from '../containers/dockerRuntime.ts';
+import type { RunningContainer } from '../containers/runningContainer.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import {
-  type CommandResult,
   type CommandCall,
+  type CommandResult,
+  combineResults,
   errorResult,
   hasOption,
-  type ParsedOptions,
   optionOf,
-  successResult,
+  type ParsedOptions,
   parseOptions,
-  combineResults,
-} from '../shell/call.ts';
-import { printLogs } from './containerViews.ts';
-import { formatColumns } from './table.ts';
+  successResult,
+} from '../shell/command.ts';
+import { formatColumns } from './dockerFormat.ts';
+import { printLogs } from './dockerQueries.ts';
 
 type Subcommand = (call: CommandCall, host: DockerHost) => CommandResult | Promise<CommandResult>;
 
@@ -47,7 +47,8 @@ const exec: Subcommand = ({ args, stdin, isStdoutTty, isStdinTty }, host) => {
   const command = separatorIndex < 0 ? rest : args.slice(separatorIndex + 1);
   const pod = findPod(host, name);
   if (pod === undefined) return podNotFound(name);
-  if (command.length === 0) return errorResult('error: you must specify at least one command for the container');
+  if (command.length === 0)
+    return errorResult('error: you must specify at least one command for the container');
   const tty = hasOption(options, 't', 'tty') && isStdinTty;
   return host.containerShells.exec(pod, command, {
     stdin: hasOption(options, 'i', 'stdin') ? stdin : '',
@@ -106,7 +107,9 @@ const deleteCommand: Subcommand = ({ args: [kind = '', ...args] }, host) => {
 function printSecret(options: ParsedOptions, { runtime }: DockerHost): CommandResult {
   const format = optionOf(options, 'o', 'output') ?? '';
   const password = btoa(runtime.deployment.redis[0]!.config.requirepass);
-  return successResult(/jsonpath|template/.test(format) ? password : `data:\n  redis-password: ${password}\n`);
+  return successResult(
+    /jsonpath|template/.test(format) ? password : `data:\n  redis-password: ${password}\n`,
+  );
 }
 
 const get: Subcommand = ({ args: [kind = '', ...args] }, host) => {

@@ -1,5 +1,5 @@
 /** Simulates `make`: parses the Makefile and runs its recipes in the calling shell. */
-import { type CommandResult, type CommandCall, optionOf, parseOptions } from '../shell/call.ts';
+import { type CommandCall, type CommandResult, optionOf, parseOptions } from '../shell/command.ts';
 
 interface Rule {
   readonly prerequisites: readonly string[];

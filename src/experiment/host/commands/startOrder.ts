@@ -1,6 +1,6 @@
 /** Starts containers in Docker Compose's dependency order and waits for their health checks. */
-import { healthyDependencies } from '../../../input/compose/reading/healthCheck.ts';
-import type { RunningContainer } from '../containers/box.ts';
+import { healthyDependencies } from '../../../input/compose/parser/healthCheck.ts';
+import type { RunningContainer } from '../containers/runningContainer.ts';
 import type { DockerHost } from '../dockerHost.ts';
 
 const POLL_INTERVAL_US = 500_000;

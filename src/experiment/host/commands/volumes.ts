@@ -1,9 +1,9 @@
 /** Lists and removes the Docker volumes of the simulated host. */
 import { posix } from 'node:path';
-import { entryOf, listNames, removePath } from '../../../input/docker/files.ts';
-import { VOLUMES_FOLDER } from '../containers/files.ts';
+import { entryOf, listNames, removePath } from '../../../input/docker/containerFiles.ts';
+import { VOLUMES_FOLDER } from '../containers/fileSystems.ts';
 import type { DockerHost } from '../dockerHost.ts';
-import { type CommandResult, errorResult, successResult } from '../shell/call.ts';
+import { type CommandResult, errorResult, successResult } from '../shell/command.ts';
 
 export function listVolumes({ runtime, files }: DockerHost): readonly string[] {
   const declared = new Set(
@@ -25,7 +25,8 @@ export function removeVolume({ runtime, files, data }: DockerHost, name: string)
     return errorResult(`Error response from daemon: remove ${name}: volume is in use - [${user.id}]`);
   if (entryOf(files, path) !== null) removePath(files, path);
   for (const container of runtime.containers) {
-    for (const node of container.nodes) if (data.folderOf(node)?.startsWith(`${path}/`)) runtime.resetDisk(node);
+    for (const node of container.nodes)
+      if (data.folderOf(node)?.startsWith(`${path}/`)) runtime.resetDisk(node);
   }
   return successResult(`${name}\n`);
 }

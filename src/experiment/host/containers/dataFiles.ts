@@ -12,9 +12,9 @@ import {
   readFile,
   removePath,
   writeFile,
-} from '../../../input/docker/files.ts';
-import { processOf } from '../../../simulation/run/roles.ts';
-import type { DockerRuntime } from './site.ts';
+} from '../../../input/docker/containerFiles.ts';
+import { processOf } from '../../../simulation/run/nodeRoles.ts';
+import type { DockerRuntime } from './dockerRuntime.ts';
 
 /** An RDB file that replaced a server's own and was found at the server's next start. */
 export interface RdbRestore {

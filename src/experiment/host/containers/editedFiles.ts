@@ -3,12 +3,12 @@ import type { RedisSpec } from '../../../../models/redis/index.ts';
 import type { SentinelConfig } from '../../../../models/sentinel/config.ts';
 import type { SentinelSpec } from '../../../../models/sentinel/index.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../../domain/deployment/deployment.ts';
-import type { Program } from '../../../engine/program.ts';
-import type { ContainerFiles } from '../../../input/docker/files.ts';
-import { processOf } from '../../../simulation/run/roles.ts';
+import type { Program } from '../../../engine/worldPlan.ts';
+import type { ContainerFiles } from '../../../input/docker/containerFiles.ts';
+import { processOf } from '../../../simulation/run/nodeRoles.ts';
 import { InputError } from '../../../util/parsing/diagnostic.ts';
-import { withFileOverrides } from '../../../util/parsing/source.ts';
-import type { DockerRuntime } from './site.ts';
+import { withFileOverrides } from '../../../util/parsing/readFiles.ts';
+import type { DockerRuntime } from './dockerRuntime.ts';
 
 /**
  * Applies the settings that differ between `before` and `after` to `saved`, keeping the node's own rewrites

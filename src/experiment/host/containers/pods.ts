@@ -1,12 +1,12 @@
 /** Represents the pods of a Helm chart as containers, each with its own data volume. */
 
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
-import type { ComposeService } from '../../../input/compose/project.ts';
-import { mapping } from '../../../input/compose/reading/nodes.ts';
+import type { ComposeService } from '../../../input/compose/composeProject.ts';
+import { mapping } from '../../../input/compose/parser/yamlNodes.ts';
 import { imageFromName } from '../../../input/docker/knownImages.ts';
 import { fileStart } from '../../../util/parsing/problems.ts';
-import { type RunningContainer, INITIAL_START_MS } from './box.ts';
-import { initialRestartState } from './restarts.ts';
+import { initialRestartState } from './restartPolicy.ts';
+import { INITIAL_START_MS, type RunningContainer } from './runningContainer.ts';
 
 const IMAGE = 'bitnami/redis:latest';
 

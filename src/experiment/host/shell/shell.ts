@@ -7,8 +7,13 @@ import {
   type IFileSystem,
 } from 'just-bash/browser';
 import { shellQuote } from '../../../util/text/shellCommand.ts';
-import type { CommandResult, CommandCall, ShellCommand } from './call.ts';
-import { LINE_MARKER_COMMAND, instrumentationPlugin, type ScriptSource, CONTEXT_VARIABLES } from './marks.ts';
+import type { CommandCall, CommandResult, ShellCommand } from './command.ts';
+import {
+  CONTEXT_VARIABLES,
+  instrumentationPlugin,
+  LINE_MARKER_COMMAND,
+  type ScriptSource,
+} from './instrumentScript.ts';
 
 /** Execution limits that stop runaway scripts. Real runbooks run dozens of commands, not thousands. */
 const LIMITS = {
@@ -138,11 +143,16 @@ export class Shell {
   /** Sets the positional parameters `$1`, `$2`, ... for later inputs. */
   setArguments(args: readonly string[]): void {
     if (args.length > 0)
-      this.#preamble = [`set -- ${args.map(shellQuote).join(' ')}`, this.#preamble].filter(Boolean).join('\n');
+      this.#preamble = [`set -- ${args.map(shellQuote).join(' ')}`, this.#preamble]
+        .filter(Boolean)
+        .join('\n');
   }
 
   /** Runs input as in an interactive session: the working directory, variables and functions persist. */
-  async runInput(input: string, stepFunctions: ScriptSource['stepFunctions'] = NO_STEP_FUNCTIONS): Promise<ScriptResult> {
+  async runInput(
+    input: string,
+    stepFunctions: ScriptSource['stepFunctions'] = NO_STEP_FUNCTIONS,
+  ): Promise<ScriptResult> {
     const text = aliasesToFunctions(input);
     const preamble = this.#preamble;
     const script = preamble === '' ? text : `${preamble}\n${text}`;
@@ -188,7 +198,11 @@ export class Shell {
   }
 
   /** Runs a command in a fresh environment, as `docker exec` does. */
-  async runIsolated(text: string, stdin: string, env: Readonly<Record<string, string>>): Promise<CommandResult> {
+  async runIsolated(
+    text: string,
+    stdin: string,
+    env: Readonly<Record<string, string>>,
+  ): Promise<CommandResult> {
     const all = { ...this.#options.env, ...env };
     const { stdout, stderr, exitCode } = await this.#run(exportsOf(all) + text, {
       rawScript: true,

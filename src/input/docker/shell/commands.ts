@@ -5,8 +5,8 @@
 import type { CommandContext, ExecResult } from 'just-bash/browser';
 import { REDIS_PORT } from '../../../../models/network/ports.ts';
 import type { Container, ReplicaofCommand } from '../container.ts';
-import { checkReplaceable } from '../files.ts';
-import { TOOLS } from './tools.ts';
+import { checkReplaceable } from '../containerFiles.ts';
+import { TOOLS } from './systemTools.ts';
 
 type CommandHandler = (
   args: readonly string[],

@@ -4,9 +4,9 @@
  */
 import { posix } from 'node:path';
 import type { ServerVersion } from '../../../domain/deployment/serverVersion.ts';
-import type { ContainerFiles } from '../files.ts';
-import { writeFile } from '../files.ts';
-import { upstreamConfFile } from '../packagedFiles.ts';
+import type { ContainerFiles } from '../containerFiles.ts';
+import { writeFile } from '../containerFiles.ts';
+import { upstreamConfFile } from '../packagedConfFiles.ts';
 
 export const DOWNLOADERS = ['wget', 'curl'];
 

@@ -1,6 +1,6 @@
 /** Emulates TCP port probes in scripts: `nc -z host port` and `/dev/tcp/host/port`. */
 import type { ExecResult } from 'just-bash/browser';
-import { type ScriptClient, isReachable } from './redisCli.ts';
+import { isReachable, type ScriptClient } from './redisCli.ts';
 
 export async function canConnect(
   host: string,

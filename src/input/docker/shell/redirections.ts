@@ -4,9 +4,9 @@
  * such command.
  */
 import type { Bash, CommandContext, ExecResult } from 'just-bash/browser';
-import { type ContainerFiles, checkWrite, FileError } from '../files.ts';
+import { type ContainerFiles, checkWrite, FileError } from '../containerFiles.ts';
 import { execResult } from './commands.ts';
-import { isAstNode, type AstNode, type Plugin, type Script } from './syntax.ts';
+import { type AstNode, isAstNode, type Plugin, type Script } from './shellAst.ts';
 
 export const WRITE_CHECK_COMMAND = 'may-write';
 

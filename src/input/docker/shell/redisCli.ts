@@ -3,13 +3,13 @@ import type { CommandContext, ExecResult } from 'just-bash/browser';
 import { logIn, needsNoAuth } from '../../../../models/acl/access.ts';
 import { errorReply, OK, PONG, type Reply } from '../../../../models/commands.ts';
 import { isVersionAtLeast } from '../../../domain/deployment/versions.ts';
+import { parseCliInput } from '../../../domain/redis-cli/cliInvocation.ts';
 import { type CliOptions, parseCli } from '../../../domain/redis-cli/cliOptions.ts';
-import { parseCliInput } from '../../../domain/redis-cli/cliOrder.ts';
 import { formatCliReply } from '../../../domain/redis-cli/replyText.ts';
 import type { AwaitedServer, Container } from '../container.ts';
-import { replyOf } from './answers.ts';
-import type { RunningServer } from './running.ts';
-import type { ContainerState, StartupScheduler } from './stage.ts';
+import type { RunningServer } from './runningServer.ts';
+import { replyOf } from './serverReplies.ts';
+import type { ContainerState, StartupScheduler } from './startupScheduler.ts';
 
 /** The script that makes a connection, and its execution state. */
 export interface ScriptClient {
@@ -38,7 +38,9 @@ function withoutTls(args: readonly string[]): readonly string[] {
 function withoutTimeout(args: readonly string[], { placement }: Container): readonly string[] {
   const index = args.indexOf('-t');
   const isOption = (index !== -1 && args.slice(0, index).some((word) => word.startsWith('-'))) || index === 0;
-  return isOption && isVersionAtLeast(placement.version ?? undefined, '7.2') ? args.toSpliced(index, 2) : args;
+  return isOption && isVersionAtLeast(placement.version ?? undefined, '7.2')
+    ? args.toSpliced(index, 2)
+    : args;
 }
 
 /** The reply that any healthy server eventually gives; used if the actual server is not known. */
@@ -99,7 +101,13 @@ export async function redisCli(
   const isAuthenticated = needsNoAuth(target.config) || (options.password !== null && authError === '');
   const stdout = print((words) => (isAuthenticated ? replyOf(target, words, scheduler) : NOAUTH));
   const firstLine = stdout.trim().split('\n')[0]!;
-  state.lastQuery = { host, port, container: target.container.placement.name, why: 'answers', detail: firstLine };
+  state.lastQuery = {
+    host,
+    port,
+    container: target.container.placement.name,
+    why: 'answers',
+    detail: firstLine,
+  };
   if (scheduler.shouldGiveUp(state, host, port)) return client.giveUp();
   return { stdout, stderr: authError === '' ? '' : `AUTH failed: ${authError}\n`, exitCode: 0 };
 }

@@ -1,11 +1,11 @@
 /** The worker thread that runs container start scripts while the main thread blocks. */
 import { type MessagePort, workerData } from 'node:worker_threads';
-import { setFileOverrides } from '../../../util/parsing/source.ts';
+import { setFileOverrides } from '../../../util/parsing/readFiles.ts';
 import { type Container, failedStart, type StartResult } from '../container.ts';
-import { startupTrials } from '../trials.ts';
-import { findsNewMaster } from './findsMaster.ts';
-import { runStartScript } from './runScript.ts';
-import { type ContainerState, StartupScheduler } from './stage.ts';
+import { startupTrials } from '../startupTrials.ts';
+import { findsNewMaster } from './masterDiscovery.ts';
+import { runStartScript } from './runStartScript.ts';
+import { type ContainerState, StartupScheduler } from './startupScheduler.ts';
 
 /** The worker's input. */
 export interface ScriptWorkerInput {
@@ -56,7 +56,8 @@ async function startWithRestarts(state: ContainerState): Promise<StartResult> {
     const { failure } = start;
     const failedOnDependency =
       failure?.why === 'ended' && failure.status !== 0 && failure.awaited !== undefined;
-    if (!failedOnDependency || !container.placement.isRestarted || !(await scheduler.waitForNewServer())) break;
+    if (!failedOnDependency || !container.placement.isRestarted || !(await scheduler.waitForNewServer()))
+      break;
     start = await run(container, state);
   }
   return start;

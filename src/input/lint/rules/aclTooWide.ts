@@ -1,6 +1,6 @@
-import { SENTINEL_ACL_RULES, findUnrestrictedSentinel } from '../logins.ts';
+import { nameOf, sentinelOptionPosition } from '../lintContext.ts';
+import { findUnrestrictedSentinel, SENTINEL_ACL_RULES } from '../logins.ts';
 import type { StaticRule } from '../rule.ts';
-import { nameOf, sentinelOptionPosition } from '../site.ts';
 
 export const aclTooWide: StaticRule = {
   id: 'acl-too-wide',
@@ -16,7 +16,11 @@ export const aclTooWide: StaticRule = {
       if (monitor === undefined) return [];
       const message = `${nameOf(monitor.sentinel)} may do everything at ${nameOf(group.master)}, and needs little of it.`;
       return [
-        { at: sentinelOptionPosition(monitor, 'auth-user'), message, fix: `a user with the rules: ${SENTINEL_ACL_RULES}` },
+        {
+          at: sentinelOptionPosition(monitor, 'auth-user'),
+          message,
+          fix: `a user with the rules: ${SENTINEL_ACL_RULES}`,
+        },
       ];
     }),
 };

@@ -1,9 +1,9 @@
 import { isLoopback, isNumeric } from '../../../../models/network/address.ts';
-import { findRedisDraft } from '../../../domain/deployment/draft.ts';
+import { findRedisDraft } from '../../../domain/deployment/deploymentDraft.ts';
 import { resolvesHostnamesOnce } from '../../../domain/deployment/versions.ts';
-import { attachFault, appearsInFiles, hitsFromDiagnostics } from '../reading.ts';
+import { appearsInFiles, attachFault, hitsFromDiagnostics } from '../hits.ts';
+import { directivePosition, groupOfServer, nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { groupOfServer, directivePosition, nameOf } from '../site.ts';
 
 export const addressNotFixed: SimulatedRule = {
   id: 'address-not-fixed',

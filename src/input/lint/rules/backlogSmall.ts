@@ -1,6 +1,6 @@
-import { formatExactMs } from '../../../util/text/numbers.ts';
+import { formatExactMs } from '../../../util/text/format.ts';
+import { directivePosition, nameOf } from '../lintContext.ts';
 import type { StaticRule } from '../rule.ts';
-import { directivePosition, nameOf } from '../site.ts';
 
 const DEFAULT_BACKLOG_BYTES = 1_048_576;
 const RATE_BYTES_PER_SEC = 100_000;

@@ -1,6 +1,6 @@
-import { attachFault, oncePerMessage, hitsFromDiagnostics } from '../reading.ts';
+import { attachFault, hitsFromDiagnostics, oncePerMessage } from '../hits.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { faultForMissingNodes, findNodesFailingToStart } from '../starting.ts';
+import { faultForMissingNodes, findNodesFailingToStart } from '../startupFailures.ts';
 
 export const badDirective: SimulatedRule = {
   id: 'bad-directive',
@@ -10,5 +10,8 @@ export const badDirective: SimulatedRule = {
   fix: 'Write the line as the server wants it.',
   source: 'loadServerConfigFromString, sentinelHandleConfiguration',
   find: (context) =>
-    attachFault(oncePerMessage(hitsFromDiagnostics(context, 'bad-directive')), faultForMissingNodes(context, findNodesFailingToStart(context))),
+    attachFault(
+      oncePerMessage(hitsFromDiagnostics(context, 'bad-directive')),
+      faultForMissingNodes(context, findNodesFailingToStart(context)),
+    ),
 };

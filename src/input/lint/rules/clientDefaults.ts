@@ -1,4 +1,4 @@
-import { findClientsWithDefaults } from '../libraries.ts';
+import { findClientsWithDefaults } from '../clientLibraries.ts';
 import type { SimulatedRule } from '../rule.ts';
 
 export const clientDefaults: SimulatedRule = {

@@ -1,8 +1,8 @@
-import { formatList } from '../../../util/text/numbers.ts';
-import type { FindingFault } from '../fault.ts';
+import { formatList } from '../../../util/text/format.ts';
+import { findClientEndpoints, findPinnedEndpoints, monitoredServers } from '../composeServices.ts';
+import type { FindingFault } from '../findingFault.ts';
+import { nameOf } from '../lintContext.ts';
 import type { SimulatedHit, SimulatedRule } from '../rule.ts';
-import { findPinnedEndpoints, findClientEndpoints, monitoredServers } from '../services.ts';
-import { nameOf } from '../site.ts';
 
 export const clientNotFollowing: SimulatedRule = {
   id: 'client-not-following',

@@ -1,8 +1,8 @@
-import { formatExactMs } from '../../../util/text/numbers.ts';
+import { formatExactMs } from '../../../util/text/format.ts';
+import { findClientTimeout } from '../clientTimeouts.ts';
+import { findClientEndpoints } from '../composeServices.ts';
+import { nameOf, serversOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { findClientEndpoints } from '../services.ts';
-import { nameOf, serversOf } from '../site.ts';
-import { findClientTimeout } from '../timeouts.ts';
 
 export const clientTimeout: SimulatedRule = {
   id: 'client-timeout',

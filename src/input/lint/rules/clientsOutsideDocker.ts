@@ -1,7 +1,7 @@
 import { isLoopback } from '../../../../models/network/address.ts';
-import { exposureOf, usesHostNetwork, publishedPortPosition } from '../exposure.ts';
+import { exposureOf, publishedPortPosition, usesHostNetwork } from '../exposure.ts';
+import { nameOf } from '../lintContext.ts';
 import type { StaticRule } from '../rule.ts';
-import { nameOf } from '../site.ts';
 
 export const clientsOutsideDocker: StaticRule = {
   id: 'clients-outside-docker',
@@ -23,6 +23,8 @@ export const clientsOutsideDocker: StaticRule = {
       const message = `Whoever asks ${nameOf(exposed.sentinel)} from outside is sent to an address at which only this machine and its containers find ${nameOf(master)}.`;
       const isHostNetwork = compose !== null && usesHostNetwork(compose, exposed.sentinel);
       const fix = `sentinel monitor ${exposed.master.name} with the host's own address`;
-      return [{ at: publishedPortPosition(compose, exposed.sentinel), message, ...(isHostNetwork && { fix }) }];
+      return [
+        { at: publishedPortPosition(compose, exposed.sentinel), message, ...(isHostNetwork && { fix }) },
+      ];
     }),
 };

@@ -1,5 +1,5 @@
-import { findRenamedCommands } from '../commandNames.ts';
 import { findMissingPermissions } from '../logins.ts';
+import { findRenamedCommands } from '../renamedCommands.ts';
 import type { SimulatedRule } from '../rule.ts';
 
 export const commandRenamed: SimulatedRule = {

@@ -1,8 +1,8 @@
-import { formatList } from '../../../util/text/numbers.ts';
-import { serverDataFolder, hasPersistence } from '../dataFolders.ts';
-import type { FindingFault } from '../fault.ts';
+import { formatList } from '../../../util/text/format.ts';
+import { hasPersistence, serverDataFolder } from '../dataFolders.ts';
+import type { FindingFault } from '../findingFault.ts';
+import { groupOfServer, nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { groupOfServer, nameOf } from '../site.ts';
 
 export const dataFolderShared: SimulatedRule = {
   id: 'data-folder-shared',

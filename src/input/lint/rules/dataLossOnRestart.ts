@@ -1,9 +1,9 @@
-import { formatExactMs } from '../../../util/text/numbers.ts';
+import { formatExactMs } from '../../../util/text/format.ts';
+import { hasRestartPolicy, restartPolicyPosition } from '../composeServices.ts';
 import { hasPersistence } from '../dataFolders.ts';
-import type { FindingFault } from '../fault.ts';
+import type { FindingFault } from '../findingFault.ts';
+import { directivePosition, nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { restartPolicyPosition, hasRestartPolicy } from '../services.ts';
-import { directivePosition, nameOf } from '../site.ts';
 
 export const dataLossOnRestart: SimulatedRule = {
   id: 'data-loss-on-restart',

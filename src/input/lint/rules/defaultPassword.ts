@@ -1,8 +1,8 @@
 import { DEFAULT_USER } from '../../../../models/acl/user.ts';
-import type { RedisDraft } from '../../../domain/deployment/draft.ts';
-import { findWordPosition } from '../reading.ts';
+import type { RedisDraft } from '../../../domain/deployment/deploymentDraft.ts';
+import { findWordPosition } from '../hits.ts';
+import { directivePosition, nameOf } from '../lintContext.ts';
 import type { StaticRule } from '../rule.ts';
-import { directivePosition, nameOf } from '../site.ts';
 
 function aclFileOmitsDefaultUser({ places }: RedisDraft): boolean {
   return places.has('aclfile') && !places.has(`user ${DEFAULT_USER}`);
@@ -38,7 +38,9 @@ export const defaultPassword: StaticRule = {
         (password) => password !== '',
       );
       const at = passwords
-        .map((password) => findWordPosition(context, password, directivePosition(server, 'requirepass', 'aclfile')))
+        .map((password) =>
+          findWordPosition(context, password, directivePosition(server, 'requirepass', 'aclfile')),
+        )
         .find((position) => position !== null);
       if (at != null) return [{ at, message: 'The password stands in plain text in the files.' }];
     }

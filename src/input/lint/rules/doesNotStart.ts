@@ -1,6 +1,6 @@
-import { attachFault, oncePerMessage, hitsFromDiagnostics } from '../reading.ts';
+import { attachFault, hitsFromDiagnostics, oncePerMessage } from '../hits.ts';
 import type { SimulatedHit, SimulatedRule } from '../rule.ts';
-import { faultForMissingNodes, findNodesFailingToStart } from '../starting.ts';
+import { faultForMissingNodes, findNodesFailingToStart } from '../startupFailures.ts';
 
 /**
  * Matches messages that name the failing server, container or image. All other messages are about the Compose
@@ -25,7 +25,8 @@ export const doesNotStart: SimulatedRule = {
   fix: 'See what the container says: its last words are in the message.',
   source: 'Compose specification; docker-entrypoint.sh of the official image',
   find: (context) =>
-    attachFault(oncePerMessage(hitsFromDiagnostics(context, 'does-not-start')), faultForMissingNodes(context, findNodesFailingToStart(context))).map(
-      (hit) => (NAMES_CULPRIT.test(hit.message) ? hit : asComposeFileError(hit)),
-    ),
+    attachFault(
+      oncePerMessage(hitsFromDiagnostics(context, 'does-not-start')),
+      faultForMissingNodes(context, findNodesFailingToStart(context)),
+    ).map((hit) => (NAMES_CULPRIT.test(hit.message) ? hit : asComposeFileError(hit))),
 };

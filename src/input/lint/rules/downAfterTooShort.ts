@@ -1,7 +1,7 @@
-import { formatExactMs } from '../../../util/text/numbers.ts';
+import { formatExactMs } from '../../../util/text/format.ts';
 import { sentinelOptionEdits } from '../edits.ts';
+import { groupOfMonitor, sentinelOptionPosition } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { groupOfMonitor, sentinelOptionPosition } from '../site.ts';
 
 export const downAfterTooShort: SimulatedRule = {
   id: 'down-after-too-short',

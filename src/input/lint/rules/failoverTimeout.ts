@@ -1,7 +1,7 @@
-import { formatExactMs } from '../../../util/text/numbers.ts';
+import { formatExactMs } from '../../../util/text/format.ts';
 import { sentinelOptionEdits } from '../edits.ts';
+import { groupOfMonitor, sentinelOptionPosition } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { groupOfMonitor, sentinelOptionPosition } from '../site.ts';
 
 /**
  * Interval at which the leader polls the promoted replica's role. With a shorter timeout it gives up between

@@ -1,11 +1,11 @@
 import { posix } from 'node:path';
-import type { RedisDraft } from '../../../domain/deployment/draft.ts';
-import { formatList } from '../../../util/text/numbers.ts';
+import type { RedisDraft } from '../../../domain/deployment/deploymentDraft.ts';
+import { formatList } from '../../../util/text/format.ts';
 import { containerDataPath } from '../dataFolders.ts';
-import { type UnwritableFolder, findUnwritableFolder } from '../ownership.ts';
+import { findUnwritableFolder, type UnwritableFolder } from '../fileOwnership.ts';
+import { type LintContext, nameOf } from '../lintContext.ts';
 import type { SimulatedHit, SimulatedRule } from '../rule.ts';
-import { type LintContext, nameOf } from '../site.ts';
-import { faultForMissingNodes } from '../starting.ts';
+import { faultForMissingNodes } from '../startupFailures.ts';
 
 type FileKind = 'log' | 'append-only file' | 'snapshots';
 
@@ -38,7 +38,8 @@ function findWriteFailure({ compose }: LintContext, server: RedisDraft): readonl
   if (origin === undefined) return [];
   const folder = containerDataPath(origin, server);
   const log = server.places.get('logfile')?.words[1]?.text ?? '';
-  const logFolder = log === '' ? null : findUnwritableFolder(origin, posix.dirname(posix.resolve(folder, log)));
+  const logFolder =
+    log === '' ? null : findUnwritableFolder(origin, posix.dirname(posix.resolve(folder, log)));
   // A log in a root-owned volume fails on every machine, so it is reported as an error in the directive
   // instead.
   if (logFolder?.mount.isRootOwned) return [];

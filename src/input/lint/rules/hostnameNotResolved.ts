@@ -1,13 +1,13 @@
 import { isNumeric } from '../../../../models/network/address.ts';
-import { PLACEHOLDER_HINT, isPlaceholder } from '../../../domain/deployment/placeholders.ts';
+import { isPlaceholder, PLACEHOLDER_HINT } from '../../../domain/deployment/hostPlaceholders.ts';
 import { resolvesHostnamesOnce } from '../../../domain/deployment/versions.ts';
-import { formatList } from '../../../util/text/numbers.ts';
+import { formatList } from '../../../util/text/format.ts';
 import { replaceLine } from '../edits.ts';
-import { faultRelyingOnSentinels } from '../fault.ts';
-import { oncePerLine, hitsFromDiagnostics } from '../reading.ts';
+import { faultRelyingOnSentinels } from '../findingFault.ts';
+import { hitsFromDiagnostics, oncePerLine } from '../hits.ts';
+import { hostAsWritten, type Monitor, nameOf } from '../lintContext.ts';
 import type { Edit, SimulatedRule } from '../rule.ts';
-import { nameOf, type Monitor, hostAsWritten } from '../site.ts';
-import { nodesConfiguredAt } from '../starting.ts';
+import { nodesConfiguredAt } from '../startupFailures.ts';
 
 function resolveHostnamesEdits(monitor: Monitor): readonly Edit[] {
   const { sentinel, master } = monitor;
@@ -18,7 +18,9 @@ function resolveHostnamesEdits(monitor: Monitor): readonly Edit[] {
 
 function rejectsHostname(monitor: Monitor): boolean {
   const { node } = monitor.sentinel;
-  return !isNumeric(hostAsWritten(monitor)) && !node.config.resolveHostnames && !resolvesHostnamesOnce(node.server);
+  return (
+    !isNumeric(hostAsWritten(monitor)) && !node.config.resolveHostnames && !resolvesHostnamesOnce(node.server)
+  );
 }
 
 export const hostnameNotResolved: SimulatedRule = {

@@ -1,7 +1,7 @@
 import { majority } from '../../../../models/sentinel/quorum.ts';
-import { spellCount, formatList } from '../../../util/text/numbers.ts';
+import { formatList, spellCount } from '../../../util/text/format.ts';
+import { groupOfMonitor, nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { groupOfMonitor, nameOf } from '../site.ts';
 
 export const majorityOnOneMachine: SimulatedRule = {
   id: 'majority-on-one-machine',

@@ -1,9 +1,9 @@
 import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
-import { faultRelyingOnSentinels } from '../fault.ts';
-import { oncePerLine, hitsFromDiagnostics } from '../reading.ts';
+import { faultRelyingOnSentinels } from '../findingFault.ts';
+import { hitsFromDiagnostics, oncePerLine } from '../hits.ts';
+import type { LintContext } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import type { LintContext } from '../site.ts';
-import { nodesConfiguredAt } from '../starting.ts';
+import { nodesConfiguredAt } from '../startupFailures.ts';
 
 /** An IP address that no container has may belong to another machine, so this is only a warning. */
 const MAY_BE_ELSEWHERE = /^[\d.]+ is not a Redis node/;
@@ -18,7 +18,9 @@ const MONITORS_NOTHING = /monitors? no master/;
 function isExplained(context: LintContext): boolean {
   const isRejectedMonitorLine = ({ severity, found }: Diagnostic) =>
     severity === 'error' && /^sentinel\s+monitor\s/i.test(found);
-  return hitsFromDiagnostics(context, 'does-not-start').length > 0 || context.problems.some(isRejectedMonitorLine);
+  return (
+    hitsFromDiagnostics(context, 'does-not-start').length > 0 || context.problems.some(isRejectedMonitorLine)
+  );
 }
 
 export const masterNotFound: SimulatedRule = {

@@ -1,6 +1,6 @@
+import { directivePosition, nameOf } from '../lintContext.ts';
 import { loginAsReplica } from '../logins.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { directivePosition, nameOf } from '../site.ts';
 
 export const masterWithoutMasterauth: SimulatedRule = {
   id: 'master-without-masterauth',
@@ -18,7 +18,11 @@ export const masterWithoutMasterauth: SimulatedRule = {
         return [];
       const message = `${nameOf(master)} has no masterauth: when it is back after a failover, the new master refuses it, and it gets no data from there.`;
       return [
-        { at: directivePosition(master, 'requirepass', 'aclfile'), message, fault: { outage: 'no-return', group } },
+        {
+          at: directivePosition(master, 'requirepass', 'aclfile'),
+          message,
+          fault: { outage: 'no-return', group },
+        },
       ];
     }),
 };

@@ -1,4 +1,4 @@
-import { findUnsafeEviction, findOomKillRisk, findSmallerReplica } from '../memory.ts';
+import { findOomKillRisk, findSmallerReplica, findUnsafeEviction } from '../memoryLimits.ts';
 import type { SimulatedRule } from '../rule.ts';
 
 export const memoryLimit: SimulatedRule = {
@@ -9,5 +9,9 @@ export const memoryLimit: SimulatedRule = {
   fix: 'maxmemory at half to two thirds of the limit, the same on all nodes, and noeviction where data must stay.',
   source: 'performEvictions; R-LOSS-18',
   find: (context) =>
-    context.groups.flatMap((group) => [...findUnsafeEviction(group), ...findOomKillRisk(context, group), ...findSmallerReplica(group)]),
+    context.groups.flatMap((group) => [
+      ...findUnsafeEviction(group),
+      ...findOomKillRisk(context, group),
+      ...findSmallerReplica(group),
+    ]),
 };

@@ -1,7 +1,7 @@
-import { formatList } from '../../../util/text/numbers.ts';
+import { formatList } from '../../../util/text/format.ts';
 import { writeFenceEdits } from '../edits.ts';
+import { directivePosition, nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { directivePosition, nameOf } from '../site.ts';
 
 export const minReplicasMasterOnly: SimulatedRule = {
   id: 'min-replicas-master-only',

@@ -1,6 +1,6 @@
-import { spellCount } from '../../../util/text/numbers.ts';
+import { spellCount } from '../../../util/text/format.ts';
+import { directivePosition, nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { directivePosition, nameOf } from '../site.ts';
 
 export const minReplicasTooHigh: SimulatedRule = {
   id: 'min-replicas-too-high',

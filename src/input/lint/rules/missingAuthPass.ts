@@ -1,8 +1,8 @@
-import { formatList } from '../../../util/text/numbers.ts';
-import { faultRelyingOnSentinels } from '../fault.ts';
+import { formatList } from '../../../util/text/format.ts';
+import { faultRelyingOnSentinels } from '../findingFault.ts';
+import { nameOf } from '../lintContext.ts';
 import { loginAsSentinel } from '../logins.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { nameOf } from '../site.ts';
 
 export const missingAuthPass: SimulatedRule = {
   id: 'missing-auth-pass',

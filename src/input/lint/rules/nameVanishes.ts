@@ -1,7 +1,7 @@
 import { isLoopback, isNumeric } from '../../../../models/network/address.ts';
 import { majority } from '../../../../models/sentinel/quorum.ts';
+import { nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { nameOf } from '../site.ts';
 
 export const nameVanishes: SimulatedRule = {
   id: 'name-vanishes',

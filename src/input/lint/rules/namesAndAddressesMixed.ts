@@ -1,8 +1,8 @@
 import { isNumeric } from '../../../../models/network/address.ts';
 import { resolvesHostnamesOnce } from '../../../domain/deployment/versions.ts';
-import { formatExactMs } from '../../../util/text/numbers.ts';
+import { formatExactMs } from '../../../util/text/format.ts';
+import { directivePosition, nameOf } from '../lintContext.ts';
 import type { StaticRule } from '../rule.ts';
-import { directivePosition, nameOf } from '../site.ts';
 
 export const namesAndAddressesMixed: StaticRule = {
   id: 'names-and-addresses-mixed',

@@ -1,12 +1,15 @@
-import type { RedisDraft } from '../../../domain/deployment/draft.ts';
-import { formatList } from '../../../util/text/numbers.ts';
+import type { RedisDraft } from '../../../domain/deployment/deploymentDraft.ts';
+import { formatList } from '../../../util/text/format.ts';
 import { containerDataFolder, hasPersistence } from '../dataFolders.ts';
-import type { FindingFault } from '../fault.ts';
-import { hitsFromDiagnostics } from '../reading.ts';
+import type { FindingFault } from '../findingFault.ts';
+import { hitsFromDiagnostics } from '../hits.ts';
+import { nameOf, type ReplicationGroup, serversOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { type ReplicationGroup, nameOf, serversOf } from '../site.ts';
 
-function recreateFault(group: ReplicationGroup | undefined, withoutVolume: readonly RedisDraft[]): FindingFault {
+function recreateFault(
+  group: ReplicationGroup | undefined,
+  withoutVolume: readonly RedisDraft[],
+): FindingFault {
   const nodes = withoutVolume.map(nameOf);
   return { outage: 'made-anew', group, nodes, nextMasterCandidates: nodes };
 }
@@ -32,7 +35,9 @@ export const noDataVolume: SimulatedRule = {
       const { compose } = context;
       const withoutVolume = serversOf(group).filter((server) => {
         const origin = compose?.origins.get(nameOf(server));
-        return origin !== undefined && hasPersistence(server) && containerDataFolder(origin, server).store === null;
+        return (
+          origin !== undefined && hasPersistence(server) && containerDataFolder(origin, server).store === null
+        );
       });
       const [first] = withoutVolume;
       if (first === undefined) return [];

@@ -1,5 +1,5 @@
+import { areAllNodesKnown, hasTruncatedLine, nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { hasTruncatedLine, areAllNodesKnown, nameOf } from '../site.ts';
 
 export const noReplica: SimulatedRule = {
   id: 'no-replica',

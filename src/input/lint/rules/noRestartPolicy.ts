@@ -1,6 +1,6 @@
+import { hasRestartPolicy } from '../composeServices.ts';
+import { nameOf } from '../lintContext.ts';
 import type { StaticRule } from '../rule.ts';
-import { hasRestartPolicy } from '../services.ts';
-import { nameOf } from '../site.ts';
 
 export const noRestartPolicy: StaticRule = {
   id: 'no-restart-policy',

@@ -1,4 +1,4 @@
-import { attachFault, hitsFromDiagnostics } from '../reading.ts';
+import { attachFault, hitsFromDiagnostics } from '../hits.ts';
 import type { SimulatedRule } from '../rule.ts';
 
 export const noSentinel: SimulatedRule = {
@@ -9,5 +9,8 @@ export const noSentinel: SimulatedRule = {
   fix: 'Three Sentinels, on three machines.',
   source: 'Redis documentation, "High availability with Redis Sentinel"',
   find: (context) =>
-    attachFault(hitsFromDiagnostics(context, 'no-sentinel'), { outage: 'no-failover', group: context.groups[0] }),
+    attachFault(hitsFromDiagnostics(context, 'no-sentinel'), {
+      outage: 'no-failover',
+      group: context.groups[0],
+    }),
 };

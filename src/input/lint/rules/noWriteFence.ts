@@ -1,10 +1,10 @@
 import { withCompatibleDirectiveNames } from '../../../domain/deployment/versions.ts';
-import { formatExactMs } from '../../../util/text/numbers.ts';
-import { writeFenceEdits, maxLagEdits } from '../edits.ts';
-import type { FindingFault } from '../fault.ts';
-import { fixOnAllNodes } from '../notation.ts';
+import { formatExactMs } from '../../../util/text/format.ts';
+import { maxLagEdits, writeFenceEdits } from '../edits.ts';
+import type { FindingFault } from '../findingFault.ts';
+import { fixOnAllNodes } from '../fixNotation.ts';
+import { directivePosition, nameOf, serversOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { directivePosition, nameOf, serversOf } from '../site.ts';
 
 /** Minimum time that a failover takes on top of down-after-milliseconds. */
 const FAILOVER_OVERHEAD_MS = 1000;

@@ -1,8 +1,8 @@
 import { fileStart } from '../../../util/parsing/problems.ts';
-import type { ServiceInstance } from '../../compose/placing.ts';
-import { isForSwarm } from '../../compose/reading/swarm.ts';
+import { isForSwarm } from '../../compose/parser/swarm.ts';
+import type { ServiceInstance } from '../../compose/serviceInstances.ts';
+import type { LintContext } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import type { LintContext } from '../site.ts';
 
 /** Returns the container that runs all servers and Sentinels. Null if there is no such container. */
 function onlyContainer({ compose, draft }: LintContext): string | null {
@@ -28,7 +28,8 @@ export const oneMachine: SimulatedRule = {
     } = context;
     if (compose === null || boxes.size > 0) return [];
     // A Docker Swarm has several machines.
-    const isElsewhere = ({ machine, service }: ServiceInstance) => machine !== undefined || isForSwarm(service.yaml);
+    const isElsewhere = ({ machine, service }: ServiceInstance) =>
+      machine !== undefined || isForSwarm(service.yaml);
     if ([...compose.origins.values()].some(({ instance }) => isElsewhere(instance))) return [];
     const at = (draft.redis[0] ?? draft.sentinels[0])?.node.at ?? fileStart(draft.file);
     const fault = { outage: 'reboot', group } as const;

@@ -1,10 +1,10 @@
 import { needsNoAuth } from '../../../../models/acl/access.ts';
 import { isProtected } from '../../../../models/acl/door.ts';
-import { formatList } from '../../../util/text/numbers.ts';
-import { exposureOf, usesHostNetwork, isProtectedModeOff, publishedPortPosition } from '../exposure.ts';
-import type { FindingFault } from '../fault.ts';
+import { formatList } from '../../../util/text/format.ts';
+import { exposureOf, isProtectedModeOff, publishedPortPosition, usesHostNetwork } from '../exposure.ts';
+import type { FindingFault } from '../findingFault.ts';
+import { directivePosition, hasTruncatedLine, nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { hasTruncatedLine, directivePosition, nameOf } from '../site.ts';
 
 export const openToNetwork: SimulatedRule = {
   id: 'open-to-network',
@@ -37,7 +37,10 @@ export const openToNetwork: SimulatedRule = {
     if (isPublished) return [{ at: publishedPortPosition(compose, first), message, fault }];
     return [
       {
-        at: compose === null ? directivePosition(first, 'protected-mode') : publishedPortPosition(compose, first),
+        at:
+          compose === null
+            ? directivePosition(first, 'protected-mode')
+            : publishedPortPosition(compose, first),
         message,
         fix: 'requirepass and masterauth, and sentinel auth-pass',
         fault,

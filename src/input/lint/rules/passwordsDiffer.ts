@@ -1,4 +1,4 @@
-import { findPeerLoginFailures, findLoginFailures } from '../logins.ts';
+import { findLoginFailures, findPeerLoginFailures } from '../logins.ts';
 import type { SimulatedRule } from '../rule.ts';
 
 export const passwordsDiffer: SimulatedRule = {

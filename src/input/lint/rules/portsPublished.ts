@@ -1,8 +1,8 @@
 import { needsNoAuth } from '../../../../models/acl/access.ts';
-import { formatList } from '../../../util/text/numbers.ts';
+import { formatList } from '../../../util/text/format.ts';
 import { exposureOf, publishedPortPosition } from '../exposure.ts';
+import { nameOf } from '../lintContext.ts';
 import type { StaticRule } from '../rule.ts';
-import { nameOf } from '../site.ts';
 
 export const portsPublished: StaticRule = {
   id: 'ports-published',

@@ -1,5 +1,5 @@
+import { directivePosition, nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { directivePosition, nameOf } from '../site.ts';
 
 export const priorityZero: SimulatedRule = {
   id: 'priority-zero',

@@ -1,14 +1,18 @@
-import { type RedisDraft, findRedisDraft, type SentinelDraft } from '../../../domain/deployment/draft.ts';
-import { nodesOnSameMachine } from '../../../domain/deployment/whereabouts.ts';
+import { nodesOnSameMachine } from '../../../domain/deployment/addressResolution.ts';
+import {
+  findRedisDraft,
+  type RedisDraft,
+  type SentinelDraft,
+} from '../../../domain/deployment/deploymentDraft.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { child } from '../../../util/parsing/yamlTree.ts';
-import { formatList } from '../../../util/text/numbers.ts';
+import { formatList } from '../../../util/text/format.ts';
+import { findClientEndpoints } from '../composeServices.ts';
 import { listensOn } from '../exposure.ts';
-import { attachFault } from '../reading.ts';
+import { attachFault } from '../hits.ts';
+import { directivePosition, type LintContext, nameOf } from '../lintContext.ts';
 import type { Hit, SimulatedHit, SimulatedRule } from '../rule.ts';
-import { findClientEndpoints } from '../services.ts';
-import { type LintContext, directivePosition, nameOf } from '../site.ts';
-import { faultForMissingNodes } from '../starting.ts';
+import { faultForMissingNodes } from '../startupFailures.ts';
 
 /**
  * Ports typically used for Redis and Sentinel. Other ports may belong to another program in the container.
@@ -25,7 +29,9 @@ function findUnusedPublishedPorts({ compose, draft }: LintContext): readonly Hit
     }),
   );
   return [...services].flatMap(([service, first]) => {
-    const colocated = nodes.filter((each) => nodesOnSameMachine(nameOf(first), draft.wiring).includes(nameOf(each)));
+    const colocated = nodes.filter((each) =>
+      nodesOnSameMachine(nameOf(first), draft.wiring).includes(nameOf(each)),
+    );
     if (colocated.some((each) => draft.unread?.includes(nameOf(each)))) return [];
     const unusedPort = service.ports.find(
       ({ target }) =>

@@ -1,6 +1,6 @@
 import { majority } from '../../../../models/sentinel/quorum.ts';
+import { areAllNodesKnown, groupOfMonitor, type Monitor, nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { groupOfMonitor, areAllNodesKnown, nameOf, type Monitor } from '../site.ts';
 
 export const quorumNeedsAll: SimulatedRule = {
   id: 'quorum-needs-all',

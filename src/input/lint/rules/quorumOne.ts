@@ -1,6 +1,6 @@
-import { nodesOnSameMachine } from '../../../domain/deployment/whereabouts.ts';
+import { nodesOnSameMachine } from '../../../domain/deployment/addressResolution.ts';
+import { groupOfMonitor, type LintContext, type Monitor, nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { groupOfMonitor, type LintContext, nameOf, type Monitor } from '../site.ts';
 
 /** Whether a Sentinel runs on another machine than the master, so that a partition can separate them. */
 function isOnOtherMachine(context: LintContext, monitor: Monitor): boolean {

@@ -1,6 +1,13 @@
-import { spellCount } from '../../../util/text/numbers.ts';
+import { spellCount } from '../../../util/text/format.ts';
+import {
+  areAllNodesKnown,
+  groupOfMonitor,
+  type LintContext,
+  type Monitor,
+  type MonitorSet,
+  nameOf,
+} from '../lintContext.ts';
 import type { SimulatedHit, SimulatedRule } from '../rule.ts';
-import { groupOfMonitor, areAllNodesKnown, type LintContext, nameOf, type MonitorSet, type Monitor } from '../site.ts';
 
 /** Groups Sentinels by the master that they actually monitor: they may use one name for different masters. */
 function splitByMaster(context: LintContext, { monitors }: MonitorSet): readonly (readonly Monitor[])[] {
@@ -9,7 +16,11 @@ function splitByMaster(context: LintContext, { monitors }: MonitorSet): readonly
   return [...groups].map((group) => monitors.filter((monitor) => group.monitors.includes(monitor)));
 }
 
-function hitOf(context: LintContext, { name, monitors }: MonitorSet, peers: readonly Monitor[]): SimulatedHit | null {
+function hitOf(
+  context: LintContext,
+  { name, monitors }: MonitorSet,
+  peers: readonly Monitor[],
+): SimulatedHit | null {
   const [offender, ...others] = peers.filter(({ master }) => master.quorum > peers.length);
   if (offender === undefined) return null;
   const group = groupOfMonitor(context, offender);

@@ -1,5 +1,12 @@
-import { findReplicasOnOtherNetworks, findWrongAnnouncements, findReplicasBehindNat, findChainedReplicas, findLocalOnlyServers, findMasterListedAsReplica } from '../reaching.ts';
-import { attachFault, oncePerLine, hitsFromDiagnostics } from '../reading.ts';
+import { attachFault, hitsFromDiagnostics, oncePerLine } from '../hits.ts';
+import {
+  findChainedReplicas,
+  findLocalOnlyServers,
+  findMasterListedAsReplica,
+  findReplicasBehindNat,
+  findReplicasOnOtherNetworks,
+  findWrongAnnouncements,
+} from '../reachability.ts';
 import type { SimulatedRule } from '../rule.ts';
 
 export const replicaUnusable: SimulatedRule = {
@@ -15,9 +22,14 @@ export const replicaUnusable: SimulatedRule = {
       group: context.groups[0],
     }),
     ...context.groups.flatMap((group) =>
-      [findLocalOnlyServers, findMasterListedAsReplica, findReplicasOnOtherNetworks, findWrongAnnouncements, findChainedReplicas, findReplicasBehindNat].flatMap((check) =>
-        check(context, group),
-      ),
+      [
+        findLocalOnlyServers,
+        findMasterListedAsReplica,
+        findReplicasOnOtherNetworks,
+        findWrongAnnouncements,
+        findChainedReplicas,
+        findReplicasBehindNat,
+      ].flatMap((check) => check(context, group)),
     ),
   ],
 };

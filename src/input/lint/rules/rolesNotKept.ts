@@ -1,6 +1,6 @@
-import { configPersistenceOf, type RewriteLoss } from '../rewriting.ts';
+import { configPersistenceOf, type RewriteLoss } from '../configPersistence.ts';
+import { nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { nameOf } from '../site.ts';
 
 const LOSS_DESCRIPTIONS: Readonly<Record<RewriteLoss, string>> = {
   'no-file': 'There is no configuration file in which Redis could note a new role',

@@ -1,4 +1,4 @@
-import { oncePerLine, hitsFromDiagnostics } from '../reading.ts';
+import { hitsFromDiagnostics, oncePerLine } from '../hits.ts';
 import type { StaticRule } from '../rule.ts';
 
 export const rolesOutdated: StaticRule = {

@@ -1,6 +1,6 @@
-import { spellCount } from '../../../util/text/numbers.ts';
+import { spellCount } from '../../../util/text/format.ts';
+import { type LintContext, type MonitorSet, nameOf } from '../lintContext.ts';
 import type { Hit, StaticRule } from '../rule.ts';
-import { type LintContext, nameOf, type MonitorSet } from '../site.ts';
 
 /** Checks whether the quorum is still reached without the `--scale` options found in a README or script. */
 function hitOf({ compose }: LintContext, { monitors }: MonitorSet): Hit | null {

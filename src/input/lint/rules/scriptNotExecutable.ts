@@ -1,11 +1,11 @@
 import { posix } from 'node:path';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
-import { formatList } from '../../../util/text/numbers.ts';
-import { canExecute } from '../../compose/namedFiles.ts';
+import { formatList } from '../../../util/text/format.ts';
+import { canExecute } from '../../compose/configPathChecks.ts';
 import type { NodeOrigin } from '../../compose/readNodes.ts';
-import { entryOf } from '../../docker/files.ts';
+import { entryOf } from '../../docker/containerFiles.ts';
 import type { SimulatedHit, SimulatedRule } from '../rule.ts';
-import { faultForMissingNodes } from '../starting.ts';
+import { faultForMissingNodes } from '../startupFailures.ts';
 
 interface Script {
   readonly file: string;

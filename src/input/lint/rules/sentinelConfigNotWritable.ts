@@ -1,8 +1,8 @@
-import { formatList } from '../../../util/text/numbers.ts';
-import { faultRelyingOnSentinels } from '../fault.ts';
-import { configPersistenceOf, type RewriteLoss } from '../rewriting.ts';
-import type { SimulatedHit, SimulatedRule, Severity } from '../rule.ts';
-import { nameOf } from '../site.ts';
+import { formatList } from '../../../util/text/format.ts';
+import { configPersistenceOf, type RewriteLoss } from '../configPersistence.ts';
+import { faultRelyingOnSentinels } from '../findingFault.ts';
+import { nameOf } from '../lintContext.ts';
+import type { Severity, SimulatedHit, SimulatedRule } from '../rule.ts';
 
 export const sentinelConfigNotWritable: SimulatedRule = {
   id: 'sentinel-config-not-writable',
@@ -12,7 +12,10 @@ export const sentinelConfigNotWritable: SimulatedRule = {
   fix: 'Mount a folder that it may write, and copy a template there at the first start.',
   source: 'sentinelCheckConfigFile; S-PERSIST-8; docker-entrypoint.sh of the official image',
   find: (context) => {
-    const files = context.draft.sentinels.map((sentinel) => ({ sentinel, ...configPersistenceOf(context, sentinel) }));
+    const files = context.draft.sentinels.map((sentinel) => ({
+      sentinel,
+      ...configPersistenceOf(context, sentinel),
+    }));
     const hitsFor = (loss: RewriteLoss, severity: Severity, why: string): SimulatedHit[] => {
       const affected = files.filter((file) => file.loss === loss);
       if (affected.length === 0) return [];

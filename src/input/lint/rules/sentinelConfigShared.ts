@@ -1,9 +1,9 @@
-import type { SentinelDraft } from '../../../domain/deployment/draft.ts';
-import { formatList } from '../../../util/text/numbers.ts';
-import { faultRelyingOnSentinels } from '../fault.ts';
-import { sentinelConfigKey, configPersistenceOf } from '../rewriting.ts';
+import type { SentinelDraft } from '../../../domain/deployment/deploymentDraft.ts';
+import { formatList } from '../../../util/text/format.ts';
+import { configPersistenceOf, sentinelConfigKey } from '../configPersistence.ts';
+import { faultRelyingOnSentinels } from '../findingFault.ts';
+import { directivePosition, nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { directivePosition, nameOf } from '../site.ts';
 
 export const sentinelConfigShared: SimulatedRule = {
   id: 'sentinel-config-shared',

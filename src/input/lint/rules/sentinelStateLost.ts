@@ -1,6 +1,6 @@
-import { configPersistenceOf } from '../rewriting.ts';
+import { configPersistenceOf } from '../configPersistence.ts';
+import { nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { nameOf } from '../site.ts';
 
 export const sentinelStateLost: SimulatedRule = {
   id: 'sentinel-state-lost',

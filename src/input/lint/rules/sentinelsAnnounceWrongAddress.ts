@@ -1,10 +1,10 @@
 import { leadsBack } from '../../../../models/network/address.ts';
-import type { SentinelDraft } from '../../../domain/deployment/draft.ts';
-import { sentinelsReachableAsAnnounced } from '../../../domain/deployment/whereabouts.ts';
-import { formatList } from '../../../util/text/numbers.ts';
-import { faultRelyingOnSentinels } from '../fault.ts';
+import { sentinelsReachableAsAnnounced } from '../../../domain/deployment/addressResolution.ts';
+import type { SentinelDraft } from '../../../domain/deployment/deploymentDraft.ts';
+import { formatList } from '../../../util/text/format.ts';
+import { faultRelyingOnSentinels } from '../findingFault.ts';
+import { directivePosition, nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { directivePosition, nameOf } from '../site.ts';
 
 /**
  * Returns the `host:port` that a Sentinel announces. Empty without `announce-ip`: it then announces its own

@@ -1,4 +1,4 @@
-import { findLocalOnlySentinels } from '../reaching.ts';
+import { findLocalOnlySentinels } from '../reachability.ts';
 import type { SimulatedRule } from '../rule.ts';
 
 export const sentinelsClosed: SimulatedRule = {

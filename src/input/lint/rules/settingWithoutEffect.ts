@@ -1,6 +1,6 @@
-import { findUnusedVariables, findUnreadConfigFiles } from '../idle.ts';
-import { oncePerMessage, hitsFromDiagnostics } from '../reading.ts';
+import { hitsFromDiagnostics, oncePerMessage } from '../hits.ts';
 import type { StaticRule } from '../rule.ts';
+import { findUnreadConfigFiles, findUnusedVariables } from '../unusedSettings.ts';
 
 export const settingWithoutEffect: StaticRule = {
   id: 'setting-without-effect',
@@ -12,6 +12,8 @@ export const settingWithoutEffect: StaticRule = {
   unplayed: 'said-elsewhere',
   find: (context) => [
     ...oncePerMessage(hitsFromDiagnostics(context, 'setting-without-effect')),
-    ...(context.compose === null ? [] : [...findUnusedVariables(context.compose), ...findUnreadConfigFiles(context.compose)]),
+    ...(context.compose === null
+      ? []
+      : [...findUnusedVariables(context.compose), ...findUnreadConfigFiles(context.compose)]),
   ],
 };

@@ -1,8 +1,8 @@
 import type { RedisConfig } from '../../../../models/redis/config.ts';
-import { formatList } from '../../../util/text/numbers.ts';
-import type { FindingFault } from '../fault.ts';
+import { formatList } from '../../../util/text/format.ts';
+import type { FindingFault } from '../findingFault.ts';
+import { directivePosition, nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { directivePosition, nameOf } from '../site.ts';
 
 interface Setting {
   readonly directive: string;

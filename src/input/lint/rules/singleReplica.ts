@@ -1,5 +1,5 @@
+import { areAllNodesKnown, nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { areAllNodesKnown, nameOf } from '../site.ts';
 
 export const singleReplica: SimulatedRule = {
   id: 'single-replica',

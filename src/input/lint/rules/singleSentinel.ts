@@ -1,6 +1,6 @@
-import { hitsFromDiagnostics } from '../reading.ts';
+import { hitsFromDiagnostics } from '../hits.ts';
+import { failedServices, groupOfMonitor, nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { failedServices, groupOfMonitor, nameOf } from '../site.ts';
 
 export const singleSentinel: SimulatedRule = {
   id: 'single-sentinel',

@@ -1,8 +1,8 @@
-import { formatExactMs } from '../../../util/text/numbers.ts';
+import { formatExactMs } from '../../../util/text/format.ts';
 import { sentinelOptionEdits } from '../edits.ts';
-import { readLineAt, hitsFromDiagnostics } from '../reading.ts';
+import { hitsFromDiagnostics, readLineAt } from '../hits.ts';
+import { groupOfMonitor, sentinelOptionPosition } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { groupOfMonitor, sentinelOptionPosition } from '../site.ts';
 
 const SLOW_THRESHOLD_MS = 20_000;
 
@@ -15,7 +15,8 @@ export const slowDetection: SimulatedRule = {
   source: 'sentinelCheckSubjectivelyDown; S-SDOWN-2',
   find: (context) => {
     // A rejected down-after-milliseconds line may have been meant to set another value.
-    if (hitsFromDiagnostics(context, 'bad-directive').some(({ at }) => /down-after/.test(readLineAt(at)))) return [];
+    if (hitsFromDiagnostics(context, 'bad-directive').some(({ at }) => /down-after/.test(readLineAt(at))))
+      return [];
     return context.monitorSets.flatMap(({ name, monitors }) => {
       // A quorum of Sentinels must mark the master as down, so the quorum-th shortest timeout decides.
       const byTimeout = [...monitors].sort((a, b) => a.master.downAfterMs - b.master.downAfterMs);

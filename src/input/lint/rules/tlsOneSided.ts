@@ -1,8 +1,8 @@
 import type { ConfLine } from '../../../domain/deployment/confFile.ts';
-import type { RedisDraft, SentinelDraft } from '../../../domain/deployment/draft.ts';
-import { formatList } from '../../../util/text/numbers.ts';
+import type { RedisDraft, SentinelDraft } from '../../../domain/deployment/deploymentDraft.ts';
+import { formatList } from '../../../util/text/format.ts';
+import { directivePosition, nameOf, type ReplicationGroup } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
-import { type ReplicationGroup, directivePosition, nameOf } from '../site.ts';
 
 function isSet(line: ConfLine | undefined, value: string): boolean {
   return (line?.words[1]?.text.toLowerCase() ?? '') === value;

@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import { addDeploymentOptions, collectRepeated } from './deploymentOptions.ts';
-import { parseFirstSeed, parseRunCount } from './numbers.ts';
+import { parseFirstSeed, parseRunCount } from './integerOptions.ts';
 
 export interface AlertsRequest extends LoadOptions {
   readonly command: 'alerts';

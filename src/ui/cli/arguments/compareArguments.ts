@@ -1,8 +1,8 @@
 /** The argument specification of `sentinelsim compare`. */
 import type { Command } from 'commander';
-import { MIN_AGREEING_SHARE } from '../../../analysis/compare/comparison.ts';
+import { MIN_AGREEING_SHARE } from '../../../analysis/compare/compareRuns.ts';
 import { UsageError } from '../usageError.ts';
-import { parseFirstSeed, parseRunCount, integerParser } from './numbers.ts';
+import { integerParser, parseFirstSeed, parseRunCount } from './integerOptions.ts';
 
 export interface CompareRequest {
   readonly command: 'compare';

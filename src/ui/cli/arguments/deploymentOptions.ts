@@ -6,7 +6,10 @@ import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { type Application, parseApplication } from '../../../experiment/runner/applications.ts';
 import { UsageError } from '../usageError.ts';
 
-export const collectRepeated = (text: string, previous: readonly string[] | undefined) => [...(previous ?? []), text];
+export const collectRepeated = (text: string, previous: readonly string[] | undefined) => [
+  ...(previous ?? []),
+  text,
+];
 
 function parseChange(text: string, previous: readonly Change[] | undefined): readonly Change[] {
   const at = text.indexOf('=');
@@ -69,7 +72,10 @@ export function clientArgs({ client = [] }: ClientOption): readonly string[] {
  * @throws InputError for an unknown library.
  * @throws UsageError if the target is a scenario, which defines its own clients.
  */
-export function requestedApplications({ client = [] }: ClientOption, { isDeployment }: PreparedRun): Application[] {
+export function requestedApplications(
+  { client = [] }: ClientOption,
+  { isDeployment }: PreparedRun,
+): Application[] {
   if (client.length > 0 && !isDeployment)
     throw new UsageError(
       'error: --client: a scenario names its clients itself: clients: [{ name: app, like: ioredis, write: 100ms }]',

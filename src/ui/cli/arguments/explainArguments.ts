@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import { UsageError } from '../usageError.ts';
 import { addDeploymentOptions, labOptionConflict } from './deploymentOptions.ts';
-import { parseFirstSeed } from './numbers.ts';
+import { parseFirstSeed } from './integerOptions.ts';
 
 export interface ExplainRequest extends LoadOptions {
   readonly command: 'explain';

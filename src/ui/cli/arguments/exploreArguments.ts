@@ -1,18 +1,18 @@
 /** The argument specification of `sentinelsim explore`. */
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { Shard } from '../../../analysis/study/parts.ts';
-import { type QueueAddress, parseQueueAddress } from '../../../analysis/study/queue/address.ts';
+import { parseQueueAddress, type QueueAddress } from '../../../analysis/study/queue/address.ts';
+import type { Shard } from '../../../analysis/study/shards.ts';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import { UsageError } from '../usageError.ts';
 import {
-  type ClientOption,
   addClientOption,
   addDeploymentOptions,
+  type ClientOption,
   collectRepeated,
   labOptionConflict,
   withTarget,
 } from './deploymentOptions.ts';
-import { parseFirstSeed, parseRunCount, integerParser } from './numbers.ts';
+import { integerParser, parseFirstSeed, parseRunCount } from './integerOptions.ts';
 import { parseTimeLimitMs } from './testArguments.ts';
 
 export interface ExploreRequest extends LoadOptions, ClientOption {
@@ -109,7 +109,11 @@ export function registerExplore(program: Command, accept: (request: ExploreReque
   addClientOption(addDeploymentOptions(program.command('explore')))
     .description('which configuration should I run? what each costs in a year, and which one to take')
     .argument('[targets...]', 'a deployment, several to compare, or a study file')
-    .option('--vary <name=values>', 'what to try: down-after-milliseconds=1s,5s (repeatable)', collectRepeated)
+    .option(
+      '--vary <name=values>',
+      'what to try: down-after-milliseconds=1s,5s (repeatable)',
+      collectRepeated,
+    )
     .option('--require <text>', 'what must hold: "p99 downtime within 10s" (repeatable)', collectRepeated)
     .option('--faults <preset|file>', 'what happens in a year, and how often')
     .option(

@@ -1,9 +1,9 @@
 /** The argument specification of `sentinelsim import`. */
 import { type Command, InvalidArgumentError } from 'commander';
-import { isNodeName } from '../../../input/logs/files.ts';
+import { isNodeName } from '../../../input/logs/readFiles.ts';
 import { type Instant, parseInstant, parseZone } from '../../../util/text/calendar.ts';
 import { describeInvalidDuration, parseDuration } from '../../../util/text/durations.ts';
-import { integerParser } from './numbers.ts';
+import { integerParser } from './integerOptions.ts';
 
 /** Value of `--from` or `--to`: an absolute time, or milliseconds after time zero. */
 export type TimeBoundOption = { readonly instant: Instant } | { readonly afterZeroMs: number };

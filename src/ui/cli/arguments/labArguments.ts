@@ -1,9 +1,9 @@
 /** The argument specification of `sentinelsim lab`. */
 import { type Command, InvalidArgumentError } from 'commander';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
-import { parseTimeMs } from '../../lab/moments.ts';
+import { parseTimeMs } from '../../lab/parseTime.ts';
 import { addDeploymentOptions } from './deploymentOptions.ts';
-import { MAX_SEED, integerParser } from './numbers.ts';
+import { integerParser, MAX_SEED } from './integerOptions.ts';
 
 export interface LabRequest extends LoadOptions {
   readonly command: 'lab';

@@ -1,6 +1,6 @@
 /** A commander program that neither prints nor exits. */
 import { Command, CommanderError } from 'commander';
-import { formatList } from '../../../util/text/numbers.ts';
+import { formatList } from '../../../util/text/format.ts';
 import { UsageError } from '../usageError.ts';
 
 export interface QuietProgram {

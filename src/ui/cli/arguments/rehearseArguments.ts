@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import { addDeploymentOptions } from './deploymentOptions.ts';
-import { parseFirstSeed } from './numbers.ts';
+import { parseFirstSeed } from './integerOptions.ts';
 
 export interface RehearseRequest extends LoadOptions {
   readonly command: 'rehearse';

@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import { addDeploymentOptions } from './deploymentOptions.ts';
-import { MAX_SEED, integerParser } from './numbers.ts';
+import { integerParser, MAX_SEED } from './integerOptions.ts';
 
 export interface ShellRequest extends LoadOptions {
   readonly command: 'shell';

@@ -4,14 +4,14 @@ import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import { describeInvalidDuration, parseDuration } from '../../../util/text/durations.ts';
 import { UsageError } from '../usageError.ts';
 import {
-  type ClientOption,
   addClientOption,
   addDeploymentOptions,
+  type ClientOption,
   collectRepeated,
   labOptionConflict,
   withTarget,
 } from './deploymentOptions.ts';
-import { parseFirstSeed, parseRunCount, integerParser } from './numbers.ts';
+import { integerParser, parseFirstSeed, parseRunCount } from './integerOptions.ts';
 
 export interface TestRequest extends LoadOptions, ClientOption {
   readonly command: 'test';
@@ -77,7 +77,9 @@ itself; 130 interrupted.`;
 export function parseTimeLimitMs(text: string): number {
   const us = parseDuration(text);
   if (us === null || us <= 0) {
-    throw new InvalidArgumentError(us === null ? `${describeInvalidDuration(text)}.` : 'Expected more than zero.');
+    throw new InvalidArgumentError(
+      us === null ? `${describeInvalidDuration(text)}.` : 'Expected more than zero.',
+    );
   }
   return us / 1000;
 }
@@ -86,7 +88,11 @@ export function registerTest(program: Command, accept: (request: TestRequest) =>
   addClientOption(addDeploymentOptions(program.command('test')))
     .description('what does this deployment survive? every single fault, and what comes of it')
     .argument('[target]', 'a deployment or a scenario file')
-    .option('--require <text>', 'a limit of yours, such as "downtime within 15s" (repeatable)', collectRepeated)
+    .option(
+      '--require <text>',
+      'a limit of yours, such as "downtime within 15s" (repeatable)',
+      collectRepeated,
+    )
     .option('--faults <kinds>', 'random ones: crash, pause, partition, ... joined by commas; or none')
     .option('--max-faults <n>', 'up to so many random faults in a run', integerParser(1, MAX_FAULTS))
     .option(
@@ -102,7 +108,11 @@ export function registerTest(program: Command, accept: (request: TestRequest) =>
       integerParser(1, MAX_WORKERS),
     )
     .option('--laws', 'test the laws of Sentinel itself, that is, this simulator')
-    .option('--property <name>', 'only this law, even one that Sentinel does not hold (repeatable)', collectRepeated)
+    .option(
+      '--property <name>',
+      'only this law, even one that Sentinel does not hold (repeatable)',
+      collectRepeated,
+    )
     .option('--about', 'say what the law of --property means, and play nothing')
     .option('--json', 'print one JSON document and nothing else')
     .option('--lab', 'then show the runs that were found in the browser')

@@ -2,30 +2,35 @@
  * `sentinelsim alerts`: simulates a scenario, or each fault of a deployment, and reports which alerts fire.
  */
 import { closeSync, writeSync } from 'node:fs';
+import { summarizeAlertTimes } from '../../../analysis/alerts/alertTimes.ts';
+import {
+  type AlertJob,
+  type AlertRun,
+  type AlertRunResult,
+  createAlertWorker,
+} from '../../../analysis/alerts/alertWorker.ts';
 import { metricsText } from '../../../analysis/alerts/exposition.ts';
-import { buildFaultRuns } from '../../../analysis/alerts/faultPlays.ts';
+import { buildFaultRuns } from '../../../analysis/alerts/faultRuns.ts';
 import { type AlertFault, listAlertFaults } from '../../../analysis/alerts/faults.ts';
-import { loadAlertInputs } from '../../../analysis/alerts/files.ts';
-import { type PrometheusSetup, defaultPrometheusSetup } from '../../../analysis/alerts/installation.ts';
+import { loadAlertInputs } from '../../../analysis/alerts/inputFiles.ts';
 import { ALERT_TAIL_MS, withExporters } from '../../../analysis/alerts/monitoring.ts';
-import { type AlertRun, type AlertJob, type AlertRunResult, createAlertWorker } from '../../../analysis/alerts/playing.ts';
 import { resolvePrometheusSetup } from '../../../analysis/alerts/prometheus/targets.ts';
+import { defaultPrometheusSetup, type PrometheusSetup } from '../../../analysis/alerts/prometheusSetup.ts';
 import type { RuleSet } from '../../../analysis/alerts/rules/rule.ts';
-import { summarizeAlertTimes } from '../../../analysis/alerts/tally.ts';
-import { isAlerted, assessAlerts } from '../../../analysis/alerts/verdicts.ts';
+import { assessAlerts, isAlerted } from '../../../analysis/alerts/verdicts.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { prepare } from '../../../input/load/prepare.ts';
-import { typoSuggestion } from '../../../util/parsing/nearest.ts';
 import type { Problems } from '../../../util/parsing/problems.ts';
-import { createPaint, type Paint } from '../../../util/text/paint.ts';
-import { faultAlertsText } from '../../report/alerts/faultsText.ts';
-import { alertNames, scenarioAlertsText } from '../../report/alerts/scenarioText.ts';
+import { typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
+import { createPaint, type Paint } from '../../../util/text/terminalColours.ts';
+import { faultAlertsText } from '../../report/alerts/faultAlertsText.ts';
+import { alertNames, scenarioAlertsText } from '../../report/alerts/scenarioAlertsText.ts';
 import type { AlertsRequest } from '../arguments/alertsArguments.ts';
-import { openOutputFile } from '../outFiles.ts';
-import { runSeeds } from '../playSeeds.ts';
-import { type Output, printToStderr, printDiagnostics, printText } from '../printing.ts';
+import { openOutputFile } from '../outputFiles.ts';
+import { type Output, printDiagnostics, printText, printToStderr } from '../printing.ts';
+import { runSeeds } from '../runSeeds.ts';
 import { UsageError } from '../usageError.ts';
-import { EXIT_FAILED, EXIT_OK, EXIT_INTERRUPTED } from './runCommand.ts';
+import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from './runCommand.ts';
 
 /** Base duration of each fault. The longest `for` clause of the rules is added to it. */
 const BASE_FAULT_SEC = 180;
@@ -69,10 +74,16 @@ function runsFor(
   forSec: number,
 ): AlertRun[] {
   if (prepared.isDeployment) return buildFaultRuns(prepared, faults, installation, forSec);
-  return [{ prepared: withExporters(prepared, installation, ALERT_TAIL_MS), application: 0, isHealthy: false }];
+  return [
+    { prepared: withExporters(prepared, installation, ALERT_TAIL_MS), application: 0, isHealthy: false },
+  ];
 }
 
-function writeMetrics(path: string, { runs, installation, seed }: AlertJob, faults: readonly AlertFault[]): void {
+function writeMetrics(
+  path: string,
+  { runs, installation, seed }: AlertJob,
+  faults: readonly AlertFault[],
+): void {
   const file = openOutputFile('--metrics', path)!;
   for (const piece of metricsText(runs, faults, installation, seed)) writeSync(file, piece);
   closeSync(file);
@@ -88,7 +99,9 @@ function scenarioReport(
   results: readonly AlertRunResult[],
   paint: Paint,
 ): Report {
-  const alerts = summarizeAlertTimes(results.flatMap(({ fired, firedAtOtherPhases }) => [fired, ...firedAtOtherPhases]));
+  const alerts = summarizeAlertTimes(
+    results.flatMap(({ fired, firedAtOtherPhases }) => [fired, ...firedAtOtherPhases]),
+  );
   const silent = alertNames(book).filter((name) => alerts.every(({ alert }) => alert !== name));
   const { unjudged } = book;
   const text = json
@@ -130,7 +143,9 @@ export async function alertsCommand(
   const prepared = prepare(singleTarget(others), request);
   const { isDeployment, scenario } = prepared;
   const installation =
-    config === null ? defaultPrometheusSetup(scenario.deployment) : resolvePrometheusSetup(config, prepared, warnings);
+    config === null
+      ? defaultPrometheusSetup(scenario.deployment)
+      : resolvePrometheusSetup(config, prepared, warnings);
   printDiagnostics(output, warnings);
   if (alertNames(book).length === 0) {
     throw new UsageError('error: there is no alert that can be judged: name a rule file of Prometheus');

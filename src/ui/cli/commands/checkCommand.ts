@@ -5,28 +5,28 @@
 import { type FSWatcher, watch, writeFileSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { createInterface } from 'node:readline/promises';
+import { applyFixes } from '../../../analysis/check/applyFixes.ts';
 import { checkDeployment } from '../../../analysis/check/findings.ts';
-import { applyFixes as mended } from '../../../analysis/check/fix.ts';
-import { loadLintContext } from '../../../analysis/check/inspect.ts';
+import { loadLintContext } from '../../../analysis/check/loadLintContext.ts';
 import { loadOptionsToArgs } from '../../../domain/deployment/loadOptions.ts';
-import type { LintResult as Found } from '../../../input/lint/find.ts';
+import type { LintContext } from '../../../input/lint/lintContext.ts';
 import type { Severity } from '../../../input/lint/rule.ts';
-import type { LintContext } from '../../../input/lint/site.ts';
+import type { LintResult } from '../../../input/lint/runRules.ts';
 import { InputError } from '../../../util/parsing/diagnostic.ts';
 import { UNSUPPORTED_RULE } from '../../../util/parsing/problems.ts';
-import { pathKind } from '../../../util/parsing/source.ts';
-import { pluralize } from '../../../util/text/numbers.ts';
-import { createPaint } from '../../../util/text/paint.ts';
+import { pathKind } from '../../../util/parsing/readFiles.ts';
+import { pluralize } from '../../../util/text/format.ts';
 import { shellQuote } from '../../../util/text/shellCommand.ts';
-import { checkAnnotations, checkJson, checkJunit, checkSarif } from '../../report/check/checkOutputs.ts';
+import { createPaint } from '../../../util/text/terminalColours.ts';
+import { checkAnnotations, checkJson, checkJunit, checkSarif } from '../../report/check/checkFormats.ts';
 import { checkText, diffText } from '../../report/check/checkText.ts';
 import type { CheckRequest } from '../arguments/checkArguments.ts';
-import { type Output, printToStderr, printDiagnostics, printText } from '../printing.ts';
+import { type Output, printDiagnostics, printText, printToStderr } from '../printing.ts';
 import { EXIT_FAILED, EXIT_OK } from './runCommand.ts';
 
-interface LintResult {
+interface LintedProject {
   readonly context: LintContext;
-  readonly found: Found;
+  readonly found: LintResult;
 }
 
 const isOnGitHub = () => process.env.GITHUB_ACTIONS === 'true';
@@ -34,9 +34,11 @@ const isOnGitHub = () => process.env.GITHUB_ACTIONS === 'true';
 /**
  * Lints the target. Input that sentinelsim cannot interpret is printed as a diagnostic and is not a finding.
  */
-function lint(request: CheckRequest, output: Output): LintResult {
+function lint(request: CheckRequest, output: Output): LintedProject {
   const context = loadLintContext(request.target, request);
-  const unknown = context.problems.filter(({ rule, severity }) => rule === UNSUPPORTED_RULE && severity === 'error');
+  const unknown = context.problems.filter(
+    ({ rule, severity }) => rule === UNSUPPORTED_RULE && severity === 'error',
+  );
   if (unknown.length > 0 && context.groups.length === 0) throw new InputError(unknown);
   printDiagnostics(output, unknown);
   // Text output lists notes by name only, except on GitHub, where annotations need their details.
@@ -51,7 +53,7 @@ function folderOf({ draft }: LintContext): string {
   return pathKind(draft.file) === 'folder' ? draft.file : dirname(draft.file);
 }
 
-function print({ context, found }: LintResult, request: CheckRequest, output: Output): void {
+function print({ context, found }: LintedProject, request: CheckRequest, output: Output): void {
   const { findings } = found;
   const { target, format } = request;
   if (format === 'json') printText(output, checkJson(target, folderOf(context), findings));
@@ -62,7 +64,7 @@ function print({ context, found }: LintResult, request: CheckRequest, output: Ou
     const textOptions = {
       name: basename(resolve(folderOf(context))),
       showsNotes: request.notes === true,
-      fixable: request.fix ? 0 : findings.filter((finding) => mended([finding]).length > 0).length,
+      fixable: request.fix ? 0 : findings.filter((finding) => applyFixes([finding]).length > 0).length,
       target: [target, ...loadOptionsToArgs(request)].map(shellQuote).join(' '),
     };
     printText(output, checkText(found, textOptions, createPaint(output.colour)));
@@ -82,8 +84,8 @@ async function confirm(question: string): Promise<boolean> {
 }
 
 /** Prints the diff of the fixes and writes them if the user confirms. Returns whether files were written. */
-async function applyFixes({ found }: LintResult, { yes }: CheckRequest, output: Output): Promise<boolean> {
-  const files = mended(found.findings);
+async function offerFixes({ found }: LintedProject, { yes }: CheckRequest, output: Output): Promise<boolean> {
+  const files = applyFixes(found.findings);
   if (files.length === 0) {
     printText(output, '\nThere is no line that --fix could write for these.');
     return false;
@@ -102,7 +104,7 @@ async function applyFixes({ found }: LintResult, { yes }: CheckRequest, output: 
 
 const SEVERITY_ORDER: readonly Severity[] = ['note', 'warning', 'error'];
 
-function statusOf({ findings }: Found, { failOn }: CheckRequest): number {
+function statusOf({ findings }: LintResult, { failOn }: CheckRequest): number {
   if (failOn === 'never') return EXIT_OK;
   const isFailing = ({ severity }: { severity: Severity }) =>
     SEVERITY_ORDER.indexOf(severity) >= SEVERITY_ORDER.indexOf(failOn);
@@ -161,9 +163,10 @@ export async function checkCommand(
   const result = lint(request, output);
   print(result, request, output);
   if (request.save !== undefined) {
-    const { saveFindingScenarios } = await import('../savedRuns.ts');
-    for (const command of saveFindingScenarios(result.found.findings, request.save)) printToStderr(output, command);
+    const { saveFindingScenarios } = await import('../saveFindingScenarios.ts');
+    for (const command of saveFindingScenarios(result.found.findings, request.save))
+      printToStderr(output, command);
   }
-  const isFixed = request.fix === true && (await applyFixes(result, request, output));
+  const isFixed = request.fix === true && (await offerFixes(result, request, output));
   return statusOf(isFixed ? lint(request, output).found : result.found, request);
 }

@@ -1,17 +1,18 @@
 /** `sentinelsim compare`: compares recordings of a real cluster with simulated runs of the same scenario. */
-import { compareRuns, agreeingShare } from '../../../analysis/compare/comparison.ts';
-import { comparedDocumentSchema, RunNormalizer } from '../../../analysis/compare/document.ts';
-import { coverageOf, type ObservedRun, restrictToCoverage } from '../../../analysis/compare/observed.ts';
-import { readRecordings } from '../../../analysis/compare/recordings.ts';
+
+import { comparedDocumentSchema, RunNormalizer } from '../../../analysis/compare/comparedDocument.ts';
+import { agreeingShare, compareRuns } from '../../../analysis/compare/compareRuns.ts';
+import { coverageOf, type ObservedRun, restrictToCoverage } from '../../../analysis/compare/observedRun.ts';
+import { readRecordings } from '../../../analysis/compare/readRecordings.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { prepare } from '../../../input/load/prepare.ts';
 import { simulate } from '../../../simulation/run/simulate.ts';
-import { comparisonJson } from '../../report/compare/json.ts';
-import { comparisonText } from '../../report/compare/table.ts';
+import { comparisonJson } from '../../report/compare/comparisonJson.ts';
+import { comparisonText } from '../../report/compare/comparisonText.ts';
 import type { CompareRequest } from '../arguments/compareArguments.ts';
-import { runSeeds } from '../playSeeds.ts';
-import { type Output, printToStderr, printDiagnostics, printText } from '../printing.ts';
-import { EXIT_FAILED, EXIT_OK, EXIT_INTERRUPTED } from './runCommand.ts';
+import { type Output, printDiagnostics, printText, printToStderr } from '../printing.ts';
+import { runSeeds } from '../runSeeds.ts';
+import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from './runCommand.ts';
 
 /** Runs the command and returns the exit status. `interrupted` stops the work early. */
 export async function compareCommand(

@@ -6,15 +6,15 @@ import { explainDocument, explainRun } from '../../../analysis/explain/explain.t
 import type { Explanation } from '../../../analysis/explain/explanation.ts';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
-import { readRunDocument } from '../../../input/recordings/readRunDocument.ts';
-import { typoSuggestion } from '../../../util/parsing/nearest.ts';
-import { createPaint } from '../../../util/text/paint.ts';
+import { readRunDocument } from '../../../input/runResults/readRunDocument.ts';
+import { typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
+import { createPaint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH } from '../../../util/text/wrap.ts';
-import { isRunDocument } from '../../lab/documentExhibit.ts';
-import { eventNames, glossaryText, eventDescription } from '../../report/explain/glossary.ts';
-import { explanationText } from '../../report/explain/text.ts';
+import { isRunDocument } from '../../lab/documentInput.ts';
+import { eventDescription, eventNames, glossaryText } from '../../report/explain/eventGlossary.ts';
+import { explanationText } from '../../report/explain/explanationText.ts';
 import type { ExplainRequest } from '../arguments/explainArguments.ts';
-import { type Output, printToStderr, printText } from '../printing.ts';
+import { type Output, printText, printToStderr } from '../printing.ts';
 import { UsageError } from '../usageError.ts';
 
 const DEFAULT_SEED = 1;
@@ -58,6 +58,9 @@ function printGlossary(word: string, json: true | undefined, output: Output): vo
   }
   if (json) {
     const shown = eventNames().filter((name) => text.includes(`  ${name} `));
-    printText(output, JSON.stringify(Object.fromEntries(shown.map((name) => [name, eventDescription(name)]))));
+    printText(
+      output,
+      JSON.stringify(Object.fromEntries(shown.map((name) => [name, eventDescription(name)]))),
+    );
   } else printText(output, text);
 }

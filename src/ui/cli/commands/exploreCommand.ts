@@ -3,27 +3,27 @@ import { closeSync, writeSync } from 'node:fs';
 import type { Answer } from '../../../analysis/study/answer.ts';
 import { parseDimension } from '../../../analysis/study/dimensions.ts';
 import { explore } from '../../../analysis/study/explore.ts';
-import { planStudy } from '../../../analysis/study/plan.ts';
+import { planStudy } from '../../../analysis/study/planStudy.ts';
 import type { Study } from '../../../analysis/study/study.ts';
-import { type StudyRequest, readFaultFile, readStudyFile } from '../../../analysis/study/studyFile.ts';
+import { readFaultFile, readStudyFile, type StudyRequest } from '../../../analysis/study/studyFile.ts';
 import { loadOptionsToArgs } from '../../../domain/deployment/loadOptions.ts';
 import { PRESETS } from '../../../experiment/faults/yearlyRates.ts';
 import { parseApplication } from '../../../experiment/runner/applications.ts';
 import { type Problems, throwIfErrors } from '../../../util/parsing/problems.ts';
-import { createPaint } from '../../../util/text/paint.ts';
 import { shellQuote } from '../../../util/text/shellCommand.ts';
+import { createPaint } from '../../../util/text/terminalColours.ts';
 import { studyCsv } from '../../report/study/csv.ts';
 import { studyMarkdown } from '../../report/study/markdown.ts';
-import { studyText, studyTableLines } from '../../report/study/text.ts';
+import { studyTableLines, studyText } from '../../report/study/text.ts';
 import { clientArgs } from '../arguments/deploymentOptions.ts';
 import { DEFAULT_RUNS, type ExploreRequest } from '../arguments/exploreArguments.ts';
-import { buildIdOf } from '../build.ts';
-import { assertWritableFolder, openOutputFile } from '../outFiles.ts';
-import { openExecutor } from '../players.ts';
+import { buildIdOf } from '../buildId.ts';
+import { assertWritableFolder, openOutputFile } from '../outputFiles.ts';
 import { type Output, printDiagnostics, printText, startProgress } from '../printing.ts';
+import { openExecutor } from '../studyExecutor.ts';
 import { startProgressTable } from '../tableProgress.ts';
 import { UsageError } from '../usageError.ts';
-import { EXIT_FAILED, EXIT_OK, EXIT_INTERRUPTED } from './runCommand.ts';
+import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from './runCommand.ts';
 import { shardCommand } from './shardCommand.ts';
 
 /** Combines the study file, if any, with the command-line options, which extend or override it. */
@@ -122,8 +122,9 @@ async function writeHtmlReport(
   labFolder: URL,
 ): Promise<void> {
   const { studyPage } = await import('../../report/study/studyPage.ts');
-  const { hostedLabLinks, embeddedLabLinks } = await import('../reportLab.ts');
-  const { links, lab } = labUrl === undefined ? embeddedLabLinks(answer, labFolder) : await hostedLabLinks(answer, labUrl);
+  const { hostedLabLinks, embeddedLabLinks } = await import('../reportLabLinks.ts');
+  const { links, lab } =
+    labUrl === undefined ? embeddedLabLinks(answer, labFolder) : await hostedLabLinks(answer, labUrl);
   writeSync(file, studyPage(answer, links, lab));
   closeSync(file);
 }
@@ -160,7 +161,7 @@ export async function exploreCommand(
   printText(output, formatAnswer(answer, request, output));
   if (interrupted.aborted) return EXIT_INTERRUPTED;
   if (request.lab) {
-    const { openWorstRunsInLab } = await import('../foundExhibits.ts');
+    const { openWorstRunsInLab } = await import('../openInLab.ts');
     await openWorstRunsInLab(answer, labFolder, output, interrupted);
   }
   return answer.recommended === null ? EXIT_FAILED : EXIT_OK;

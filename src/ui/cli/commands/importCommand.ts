@@ -2,15 +2,15 @@
  * `sentinelsim import`: converts Redis and Sentinel logs to a run result, and prints a summary and warnings.
  */
 import { writeFileSync } from 'node:fs';
-import { type NameEntry, readLogFiles, readNamesFile } from '../../../input/logs/files.ts';
 import { type ImportResult, importLogs } from '../../../input/logs/importLogs.ts';
-import type { WindowBoundary, WindowRequest } from '../../../input/logs/window.ts';
+import { type NameEntry, readLogFiles, readNamesFile } from '../../../input/logs/readFiles.ts';
+import type { WindowBoundary, WindowRequest } from '../../../input/logs/timeWindow.ts';
 import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
-import { typoSuggestion } from '../../../util/parsing/nearest.ts';
+import { typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
 import type { Instant } from '../../../util/text/calendar.ts';
-import { importSummaryText } from '../../report/import/text.ts';
-import type { TimeBoundOption, ImportRequest } from '../arguments/importArguments.ts';
-import { type Output, printToStderr, printDiagnostics, printText } from '../printing.ts';
+import { importSummaryText } from '../../report/import/importSummary.ts';
+import type { ImportRequest, TimeBoundOption } from '../arguments/importArguments.ts';
+import { type Output, printDiagnostics, printText, printToStderr } from '../printing.ts';
 import { UsageError } from '../usageError.ts';
 
 /** Runs the command and returns the exit status. Nothing is written until all input has been read. */
@@ -18,7 +18,10 @@ export function importCommand(request: ImportRequest, output: Output): number {
   const nameEntries = request.names === undefined ? [] : readNamesFile(request.names);
   const files = readLogFiles(request.logs);
   const imported = importLogs(files, {
-    userNames: new Map([...nameEntries.map(({ key, name }) => [key, name] as const), ...(request.name ?? [])]),
+    userNames: new Map([
+      ...nameEntries.map(({ key, name }) => [key, name] as const),
+      ...(request.name ?? []),
+    ]),
     zoneMin: request.zone ?? null,
     offsetsMs: request.offset ?? new Map(),
     window: (zoneMin) => timeWindowOf(request, zoneMin),

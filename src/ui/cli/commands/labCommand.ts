@@ -1,10 +1,10 @@
 /** `sentinelsim lab`: loads the target and serves the lab page for it. */
 
 import { prepare } from '../../../input/load/prepare.ts';
-import { loadDocumentInput, isRunDocument } from '../../lab/documentExhibit.ts';
-import type { LabInput } from '../../lab/exhibit.ts';
+import { createLabInput } from '../../lab/createLabInput.ts';
+import { isRunDocument, loadDocumentInput } from '../../lab/documentInput.ts';
+import type { LabInput } from '../../lab/labInput.ts';
 import { loadLesson } from '../../lab/lesson.ts';
-import { createLabInput } from '../../lab/ownExhibit.ts';
 import type { LabRequest } from '../arguments/labArguments.ts';
 import { type Output, printDiagnostics } from '../printing.ts';
 import { serveLab } from '../serveLab.ts';

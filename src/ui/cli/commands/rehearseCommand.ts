@@ -1,14 +1,14 @@
 /** `sentinelsim rehearse`: runs a runbook or script against a simulated cluster and prints the result. */
 import { writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { rehearseInThread } from '../../../analysis/rehearse/inThread.ts';
-import { createPaint } from '../../../util/text/paint.ts';
-import { rehearsalHtml } from '../../report/rehearse/html.ts';
-import { rehearsalJson } from '../../report/rehearse/json.ts';
-import { rehearsalMarkdown } from '../../report/rehearse/markdown.ts';
-import { rehearsalText } from '../../report/rehearse/text.ts';
+import { rehearseInThread } from '../../../analysis/rehearse/rehearseInThread.ts';
+import { createPaint } from '../../../util/text/terminalColours.ts';
+import { rehearsalHtml } from '../../report/rehearse/rehearsalHtml.ts';
+import { rehearsalJson } from '../../report/rehearse/rehearsalJson.ts';
+import { rehearsalMarkdown } from '../../report/rehearse/rehearsalMarkdown.ts';
+import { rehearsalText } from '../../report/rehearse/rehearsalText.ts';
 import type { RehearseRequest } from '../arguments/rehearseArguments.ts';
-import { openOutputFile } from '../outFiles.ts';
+import { openOutputFile } from '../outputFiles.ts';
 import { type Output, printText } from '../printing.ts';
 
 /** Runs the command and returns the exit status. */
@@ -30,7 +30,13 @@ export async function rehearseCommand(request: RehearseRequest, output: Output):
     ...(hosts === undefined ? {} : { hosts }),
   };
   const htmlFile = openOutputFile('--html', request.html);
-  const rehearsal = await rehearseInThread({ file, deployment, loadOptions: options, seed, scriptArgs: given });
+  const rehearsal = await rehearseInThread({
+    file,
+    deployment,
+    loadOptions: options,
+    seed,
+    scriptArgs: given,
+  });
   if (htmlFile !== null) writeFileSync(htmlFile, rehearsalHtml(rehearsal));
   if (json) printText(output, rehearsalJson(rehearsal));
   else if (md) printText(output, rehearsalMarkdown(rehearsal));

@@ -1,39 +1,39 @@
 /** `sentinelsim run`: simulates one or more seeds and prints the results. */
 import { closeSync, writeSync } from 'node:fs';
-import { forecastsOf } from '../../../analysis/clients/forecast.ts';
-import { slowDnsWarning } from '../../../analysis/clients/slowNames.ts';
+import { forecastsOf } from '../../../analysis/clients/libraryForecasts.ts';
+import { slowDnsWarning } from '../../../analysis/clients/slowDns.ts';
+import { waitSummaries } from '../../../analysis/explain/clientWaitFinding.ts';
 import { evidenceOfRun } from '../../../analysis/explain/evidence.ts';
 import { explainRun, whyNoFailover } from '../../../analysis/explain/explain.ts';
 import type { NoFailover } from '../../../analysis/explain/explanation.ts';
-import { waitSummaries } from '../../../analysis/explain/waitFinding.ts';
 import { type LoadOptions, loadOptionsToArgs } from '../../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { selectApplications } from '../../../experiment/runner/applications.ts';
 import { prepare } from '../../../input/load/prepare.ts';
 import { type RunResult, simulate, simulateLazily } from '../../../simulation/run/simulate.ts';
 import { shellQuote } from '../../../util/text/shellCommand.ts';
-import { runResultJson, embeddedScenarioJson } from '../../lab/played.ts';
-import { reportParagraphs } from '../../report/run/account.ts';
-import { headlinesOf } from '../../report/run/answer.ts';
+import { embeddedScenarioJson, runResultJson } from '../../lab/embeddedScenario.ts';
+import { headlinesOf } from '../../report/run/headline.ts';
+import { reportParagraphs } from '../../report/run/runReport.ts';
 import {
   failedChecksOf,
   notableSeeds,
   type RunSummary,
-  summarizeRun,
   runsSummaryText,
+  summarizeRun,
 } from '../../report/run/runsSummary.ts';
-import type { RunRequest } from '../arguments/arguments.ts';
-import { type ClientOption, requestedApplications, clientArgs } from '../arguments/deploymentOptions.ts';
-import { openOutputFile } from '../outFiles.ts';
-import { runSeeds } from '../playSeeds.ts';
+import { type ClientOption, clientArgs, requestedApplications } from '../arguments/deploymentOptions.ts';
+import type { RunRequest } from '../arguments/parseArguments.ts';
+import { openOutputFile } from '../outputFiles.ts';
 import {
   type Output,
-  printToStderr,
-  printDiagnostics,
   printChunk,
+  printDiagnostics,
   printText,
+  printToStderr,
   speedText,
 } from '../printing.ts';
+import { runSeeds } from '../runSeeds.ts';
 
 export const EXIT_OK = 0;
 export const EXIT_FAILED = 1;
@@ -49,7 +49,7 @@ export async function runCommand(
 ): Promise<number> {
   const prepared = prepare(request.target, { ...request, sentinelsOptional: true });
   if (request.trace !== undefined) {
-    const { traceLines } = await import('../../../analysis/trace/trace.ts');
+    const { traceLines } = await import('../../../analysis/trace/traceLines.ts');
     for (const line of traceLines(prepared, request.seed)) await printChunk(output, `${line}\n`);
     return EXIT_OK;
   }
@@ -65,7 +65,7 @@ export async function runCommand(
     if (!request.quiet) printDiagnostics(output, prepared.scenario.deployment.notes);
   }
   if (request.lab) {
-    const { openSeedsInLab } = await import('../foundExhibits.ts');
+    const { openSeedsInLab } = await import('../openInLab.ts');
     await openSeedsInLab(prepared, outcome.notableSeeds, labFolder, output, interrupted);
   }
   return outcome.status;

@@ -3,13 +3,13 @@
  * merge.
  */
 import { join } from 'node:path';
-import { fixedJobsOf, jobsOfShard, type Shard, runShard, countRuns } from '../../../analysis/study/parts.ts';
+import { countRuns, fixedJobsOf, jobsOfShard, runShard, type Shard } from '../../../analysis/study/shards.ts';
 import type { Study } from '../../../analysis/study/study.ts';
-import { pluralize } from '../../../util/text/numbers.ts';
+import { pluralize } from '../../../util/text/format.ts';
 import type { ExploreRequest } from '../arguments/exploreArguments.ts';
-import { openExecutor } from '../players.ts';
 import { type Output, printText, startProgress } from '../printing.ts';
-import { EXIT_OK, EXIT_INTERRUPTED } from './runCommand.ts';
+import { openExecutor } from '../studyExecutor.ts';
+import { EXIT_INTERRUPTED, EXIT_OK } from './runCommand.ts';
 
 export async function shardCommand(
   study: Study,
@@ -26,7 +26,10 @@ export async function shardCommand(
   try {
     const runs = await runShard(jobs, executor, stop, progress.update);
     progress.clear();
-    printText(output, `${join(request.out, name)}: ${pluralize(runs, 'run')}, part ${part.part} of ${part.of}`);
+    printText(
+      output,
+      `${join(request.out, name)}: ${pluralize(runs, 'run')}, part ${part.part} of ${part.of}`,
+    );
   } finally {
     await executor.close();
   }

@@ -8,14 +8,17 @@ import { createInterface, type Interface } from 'node:readline';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { DockerHost } from '../../../experiment/host/dockerHost.ts';
 import { openHost } from '../../../experiment/host/openHost.ts';
-import { counterexampleText, type CounterexampleOrigin } from '../../../input/load/counterexampleFile.ts';
 import { prepare } from '../../../input/load/prepare.ts';
-import { pluralize } from '../../../util/text/numbers.ts';
-import { createPaint } from '../../../util/text/paint.ts';
+import {
+  type CounterexampleOrigin,
+  counterexampleText,
+} from '../../../input/scenarioWriter/counterexampleFile.ts';
+import { pluralize } from '../../../util/text/format.ts';
 import { shellQuote } from '../../../util/text/shellCommand.ts';
+import { createPaint } from '../../../util/text/terminalColours.ts';
+import { BUILTIN_COMMANDS } from '../../shell/builtinCommands.ts';
 import { completionsOf } from '../../shell/completion.ts';
 import { Drill, LABEL_WIDTH } from '../../shell/drill.ts';
-import { BUILTIN_COMMANDS } from '../../shell/ownCommands.ts';
 import { Session } from '../../shell/session.ts';
 import type { ShellRequest } from '../arguments/shellArguments.ts';
 import { type Output, printChunk } from '../printing.ts';

@@ -1,20 +1,20 @@
 /** `sentinelsim survive`: simulates every single and double failure and prints the results. */
 import { writeFileSync } from 'node:fs';
-import { reportUnwritable } from '../../../analysis/study/plan.ts';
-import { topologiesOf, enumerateFailures } from '../../../analysis/survive/losses.ts';
-import { createSurviveTaskHandler, survivalScenarioOf } from '../../../analysis/survive/playing.ts';
+import { reportUnwritable } from '../../../analysis/study/planStudy.ts';
+import { enumerateFailures, topologiesOf } from '../../../analysis/survive/failures.ts';
+import { createSurviveTaskHandler, survivalScenarioOf } from '../../../analysis/survive/failureTask.ts';
 import { survive } from '../../../analysis/survive/survive.ts';
 import { Workers } from '../../../experiment/pool/workers.ts';
 import { prepare } from '../../../input/load/prepare.ts';
-import { type Problems, fileStart, throwIfErrors } from '../../../util/parsing/problems.ts';
-import { createPaint } from '../../../util/text/paint.ts';
+import { fileStart, type Problems, throwIfErrors } from '../../../util/parsing/problems.ts';
+import { createPaint } from '../../../util/text/terminalColours.ts';
 import { surviveJson } from '../../report/survive/json.ts';
 import { survivePage } from '../../report/survive/page.ts';
 import { surviveText } from '../../report/survive/text.ts';
 import type { SurviveRequest } from '../arguments/surviveArguments.ts';
-import { openOutputFile } from '../outFiles.ts';
-import { type Output, printToStderr, printConfigWarnings, printText, startProgress } from '../printing.ts';
-import { EXIT_FAILED, EXIT_OK, EXIT_INTERRUPTED } from './runCommand.ts';
+import { openOutputFile } from '../outputFiles.ts';
+import { type Output, printConfigWarnings, printText, printToStderr, startProgress } from '../printing.ts';
+import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from './runCommand.ts';
 
 /**
  * Runs the command and returns the exit status. If interrupted it prints no table, because a partial one
@@ -32,13 +32,20 @@ export async function surviveCommand(
   const problems: Problems = [];
   const { name } = scenario.deployment;
   for (const ground of grounds)
-    reportUnwritable({ name, scenario: survivalScenarioOf(ground, scenario) }, fileStart(request.target), problems);
+    reportUnwritable(
+      { name, scenario: survivalScenarioOf(ground, scenario) },
+      fileStart(request.target),
+      problems,
+    );
   throwIfErrors(problems);
 
   const { seed, runs, json } = request;
   const htmlFile = openOutputFile('--html', request.html);
   const workers = new Workers(createSurviveTaskHandler(), { name: 'survive', data: null }, worker);
-  const bar = startProgress(output, runs * grounds.reduce((sum, ground) => sum + enumerateFailures(ground).length, 0));
+  const bar = startProgress(
+    output,
+    runs * grounds.reduce((sum, ground) => sum + enumerateFailures(ground).length, 0),
+  );
   let done = 0;
   const progress = (finishedRuns: number) => {
     done += finishedRuns;

@@ -2,27 +2,30 @@
 
 import { closeSync, writeSync } from 'node:fs';
 import { catalogue } from '../../../../properties/catalogue.ts';
-import { type SavedCounterexample, saveCounterexamples } from '../../../analysis/test/counterexamples.ts';
-import type { SearchPlan } from '../../../analysis/test/plan.ts';
-import { type SearchSummary, search } from '../../../analysis/test/search.ts';
+import {
+  type SavedCounterexample,
+  saveCounterexamples,
+} from '../../../analysis/search/saveCounterexamples.ts';
+import { type SearchSummary, search } from '../../../analysis/search/search.ts';
+import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { loadOptionsToArgs } from '../../../domain/deployment/loadOptions.ts';
 import { countSingleFaultRuns } from '../../../experiment/faults/singleFaults.ts';
 import { prepare } from '../../../input/load/prepare.ts';
-import { pluralize } from '../../../util/text/numbers.ts';
-import { createPaint } from '../../../util/text/paint.ts';
-import { describeProperty } from '../../report/test/aboutProperty.ts';
-import { deploymentReportText } from '../../report/test/answersText.ts';
-import { counterexampleLines } from '../../report/test/counterexampleBlock.ts';
-import { searchAnnotations, searchJson, searchJunit } from '../../report/test/testOutputs.ts';
-import { speedText, searchReportText } from '../../report/test/testReport.ts';
+import { pluralize } from '../../../util/text/format.ts';
+import { createPaint } from '../../../util/text/terminalColours.ts';
+import { searchAnnotations, searchJson, searchJunit } from '../../report/search/ciOutputs.ts';
+import { counterexampleLines } from '../../report/search/counterexampleBlock.ts';
+import { deploymentReportText } from '../../report/search/deploymentReport.ts';
+import { describeProperty } from '../../report/search/describeProperty.ts';
+import { searchReportText, speedText } from '../../report/search/testReport.ts';
 import { clientArgs } from '../arguments/deploymentOptions.ts';
-import { MAX_RUNS } from '../arguments/numbers.ts';
+import { MAX_RUNS } from '../arguments/integerOptions.ts';
 import type { TestRequest } from '../arguments/testArguments.ts';
-import { evaluateProperties } from '../judgeLaws.ts';
-import { assertWritableFolder, openOutputFile } from '../outFiles.ts';
-import { type Output, printToStderr, printConfigWarnings, printText, startProgress } from '../printing.ts';
-import { findCatalogueProperty, buildSearchPlan } from '../testPlan.ts';
-import { EXIT_FAILED, EXIT_OK, EXIT_INTERRUPTED } from './runCommand.ts';
+import { evaluateProperties } from '../evaluateProperties.ts';
+import { assertWritableFolder, openOutputFile } from '../outputFiles.ts';
+import { type Output, printConfigWarnings, printText, printToStderr, startProgress } from '../printing.ts';
+import { buildSearchPlan, findCatalogueProperty } from '../testPlan.ts';
+import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from './runCommand.ts';
 
 const DEFAULT_RUNS = 200;
 
@@ -69,7 +72,7 @@ export async function testCommand(
     if (result.interrupted) printToStderr(output, `interrupted after ${pluralize(result.runs, 'run')}`);
     print(request, plan, result, saved, output);
     if (request.lab) {
-      const { openFindingsInLab } = await import('../foundExhibits.ts');
+      const { openFindingsInLab } = await import('../openInLab.ts');
       await openFindingsInLab(saved, result.findings, plan, labFolder, output, interrupted);
     }
     return statusOf(result);

@@ -1,10 +1,10 @@
 /** `sentinelsim worker`: runs study jobs from a queue until it is stopped. */
 import { availableParallelism } from 'node:os';
-import { runQueueWorker } from '../../../analysis/study/queue/serve.ts';
-import { pluralize } from '../../../util/text/numbers.ts';
+import { runQueueWorker } from '../../../analysis/study/queue/queueWorker.ts';
+import { pluralize } from '../../../util/text/format.ts';
 import { VERSION } from '../../../util/version.ts';
 import type { WorkerRequest } from '../arguments/workerArguments.ts';
-import { buildIdOf } from '../build.ts';
+import { buildIdOf } from '../buildId.ts';
 import { createWarnOnce, type Output, printText } from '../printing.ts';
 import { EXIT_OK } from './runCommand.ts';
 

@@ -42,7 +42,8 @@ export function Popover(): JSX.Element | null {
   }, [value]);
   useLayoutEffect(() => {
     const closeOnOutsideClick = (event: PointerEvent) => {
-      if (currentPopover.value !== null && !container.current?.contains(event.target as Node)) currentPopover.value = null;
+      if (currentPopover.value !== null && !container.current?.contains(event.target as Node))
+        currentPopover.value = null;
     };
     addEventListener('pointerdown', closeOnOutsideClick, true);
     return () => removeEventListener('pointerdown', closeOnOutsideClick, true);

@@ -1,30 +1,41 @@
 /** Entry point of the lab page. The same script also runs as the Web Worker that simulates. */
 import { type JSX, render } from 'preact';
-import { Header } from './Ask.tsx';
-import { PlaybackControls } from './Controls.tsx';
-import { keepFailoverInView } from './clock.ts';
-import { listenForDrops } from './drops.ts';
-import { installLabGlobal, showInitialInput } from './exhibits.ts';
-import { listenForShortcuts } from './keys.ts';
-import { Timeline } from './Lanes.tsx';
+import { ClusterDiagram } from './ClusterDiagram.tsx';
+import { ErrorPanel } from './ErrorPanel.tsx';
+import { Header } from './Header.tsx';
+import { listenForShortcuts } from './keyboardShortcuts.ts';
+import { LastEvents } from './LastEvents.tsx';
+import { installLabGlobal, showInitialInput } from './loadInput.ts';
 import { openShortcutHelp } from './menus.tsx';
+import { Headline, Narration } from './Narration.tsx';
+import { listenForDrops } from './openFiles.ts';
+import { PlaybackControls } from './PlaybackControls.tsx';
 import { Popover } from './Popover.tsx';
-import { LastEvents } from './Records.tsx';
-import { ClusterDiagram } from './Stage.tsx';
-import { Headline, Narration } from './Story.tsx';
-import { serveWorkerRequests, WorkerClient } from './stageHand.ts';
-import { ErrorPanel } from './Trouble.tsx';
-import { setWorkerClient, isRecorded, shownView, errorMessage } from './theatre.ts';
-import { applyTheme, setPresentationMode, isDark, isPresentationMode } from './theme.ts';
+import { keepFailoverInView } from './playback.ts';
+import { errorMessage, isRecorded, setWorkerClient, shownView } from './store.ts';
+import { Timeline } from './Timeline.tsx';
+import { applyTheme, isDark, isPresentationMode, setPresentationMode } from './theme.ts';
+import { serveWorkerRequests, WorkerClient } from './workerClient.ts';
 
 function Page(): JSX.Element {
   return (
     <>
       <Header />
-      {errorMessage.value.includes('\n') ? <ErrorPanel /> : isRecorded.value ? <LastEvents /> : <ClusterDiagram />}
+      {errorMessage.value.includes('\n') ? (
+        <ErrorPanel />
+      ) : isRecorded.value ? (
+        <LastEvents />
+      ) : (
+        <ClusterDiagram />
+      )}
       <aside>
         <div class="tools">
-          <button type="button" id="keys" class="wide" onClick={(event) => openShortcutHelp(event.currentTarget)}>
+          <button
+            type="button"
+            id="keys"
+            class="wide"
+            onClick={(event) => openShortcutHelp(event.currentTarget)}
+          >
             Keys
           </button>
           <button type="button" class="wide" onClick={() => setPresentationMode(!isPresentationMode.value)}>

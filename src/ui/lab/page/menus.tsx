@@ -3,23 +3,23 @@
  * share and export.
  */
 import type { JSX } from 'preact';
-import { describeChange } from '../changes.ts';
-import { parameterChoices, PARAMETERS, type ParameterName } from '../dials.ts';
-import { chooseFiles } from './drops.ts';
-import { showInputFile } from './exhibits.ts';
-import { copyShareLink, downloadRunResult, downloadScenario, scenarioFile } from './keeping.ts';
+import { PARAMETERS, type ParameterName, parameterChoices } from '../parameters.ts';
+import { describeChange } from '../scenarioChanges.ts';
+import { copyShareLink, downloadRunResult, downloadScenario, scenarioFile } from './exportRun.ts';
+import { showInputFile } from './loadInput.ts';
+import { chooseFiles } from './openFiles.ts';
 import { MenuItem, openPopover } from './Popover.tsx';
 import {
   addChange,
+  changeSeed,
   changes,
-  labInput,
-  isRecorded,
   inputList,
   inputListKind,
-  changeSeed,
+  isRecorded,
+  labInput,
   prepared,
   seed,
-} from './theatre.ts';
+} from './store.ts';
 
 export function openParameterMenu(name: ParameterName, anchor: Element): void {
   const { label, text } = PARAMETERS[name];
@@ -119,7 +119,11 @@ function ExportMenu(): JSX.Element {
       <MenuItem label="Open your own files" note="read here, never sent" onSelect={chooseFiles} />
       {!isRecorded.value && (
         <>
-          <MenuItem label="Read it as a scenario" note="each change is a line" onSelect={() => void showScenario()} />
+          <MenuItem
+            label="Read it as a scenario"
+            note="each change is a line"
+            onSelect={() => void showScenario()}
+          />
           <MenuItem label="Download it as a scenario" note="YAML" onSelect={() => void downloadScenario()} />
         </>
       )}

@@ -3,15 +3,15 @@
  */
 import type { ComponentChildren, JSX } from 'preact';
 import type { Action } from '../../../domain/scenario/scenario.ts';
-import { formatTime, formatExactMs } from '../../../util/text/numbers.ts';
-import type { Sentence } from '../beats.ts';
-import { canRemoveNode } from '../changes.ts';
-import { trackEntryAt } from '../sights.ts';
-import { narrationSteps, now, seek } from './clock.ts';
-import type { NodePosition } from './layout.ts';
-import { shortenNames } from './names.ts';
+import { formatExactMs, formatTime } from '../../../util/text/format.ts';
+import type { Sentence } from '../narration.ts';
+import { trackEntryAt } from '../nodeViewModels.ts';
+import { canRemoveNode } from '../scenarioChanges.ts';
+import type { NodePosition } from './diagramLayout.ts';
 import { MenuItem, openPopover } from './Popover.tsx';
-import { addChange, prepared, shownView } from './theatre.ts';
+import { narrationSteps, now, seek } from './playback.ts';
+import { shortenNames } from './shortNames.ts';
+import { addChange, prepared, shownView } from './store.ts';
 
 interface MenuAction {
   readonly label: string;

@@ -3,7 +3,7 @@
  * client.
  */
 import type * as Libraries from '../../../../models/client/libraries/index.ts';
-import { requireBundle, lazyTable } from './wanted.ts';
+import { lazyTable, requireBundle } from './lazyBundle.ts';
 
 const bundle = () => requireBundle<typeof Libraries>('sentinelsimLibraries', 'libraries.js');
 

@@ -3,7 +3,7 @@
  * containers that need one.
  */
 import type { Container, StartResult } from '../../../input/docker/container.ts';
-import { formatList } from '../../../util/text/numbers.ts';
+import { formatList } from '../../../util/text/format.ts';
 
 export function runScripts(
   containers: readonly Container[],

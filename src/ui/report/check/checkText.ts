@@ -3,14 +3,14 @@
  * folded into one line.
  */
 import { relative } from 'node:path';
-import type { ChangedFile } from '../../../analysis/check/fix.ts';
-import type { Finding, LintResult } from '../../../input/lint/find.ts';
-import { readLineAt } from '../../../input/lint/reading.ts';
+import type { ChangedFile } from '../../../analysis/check/applyFixes.ts';
+import { readLineAt } from '../../../input/lint/hits.ts';
 import type { Severity } from '../../../input/lint/rule.ts';
+import type { Finding, LintResult } from '../../../input/lint/runRules.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
-import { pluralize, formatList } from '../../../util/text/numbers.ts';
-import type { Paint } from '../../../util/text/paint.ts';
-import { withLabelColumn, PAGE_WIDTH, wrap, wrapItems } from '../../../util/text/wrap.ts';
+import { formatList, pluralize } from '../../../util/text/format.ts';
+import type { Paint } from '../../../util/text/terminalColours.ts';
+import { PAGE_WIDTH, withLabelColumn, wrap, wrapItems } from '../../../util/text/wrap.ts';
 
 const LABEL_WIDTH = 9;
 const WIDTH = PAGE_WIDTH - LABEL_WIDTH;

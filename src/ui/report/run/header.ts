@@ -1,9 +1,13 @@
 /** The header of a run report: the scenario, topology, seed and key settings. */
 import type { MonitoredMaster } from '../../../../models/sentinel/config.ts';
-import { findMonitoredMaster, type EventContext, countMonitoringSentinels } from '../../../analysis/explain/context.ts';
-import { pluralize, formatList, formatExactMs } from '../../../util/text/numbers.ts';
-import type { Paint } from '../../../util/text/paint.ts';
-import { withLabelColumn, PAGE_WIDTH, wrap, wrapItems } from '../../../util/text/wrap.ts';
+import {
+  countMonitoringSentinels,
+  type EventContext,
+  findMonitoredMaster,
+} from '../../../analysis/explain/eventContext.ts';
+import { formatExactMs, formatList, pluralize } from '../../../util/text/format.ts';
+import type { Paint } from '../../../util/text/terminalColours.ts';
+import { PAGE_WIDTH, withLabelColumn, wrap, wrapItems } from '../../../util/text/wrap.ts';
 
 export function headerText(context: EventContext, paint: Paint): string[] {
   const { scenario, about, seed } = context.document;
@@ -52,6 +56,8 @@ function minReplicasText(context: EventContext): string | null {
   const first = withMinimum[0];
   if (first === undefined) return null;
   const where =
-    withMinimum.length === nodes.length ? 'everywhere' : `on ${formatList(withMinimum.map((node) => node.name))}`;
+    withMinimum.length === nodes.length
+      ? 'everywhere'
+      : `on ${formatList(withMinimum.map((node) => node.name))}`;
   return `min-replicas-to-write ${first.config.minReplicasToWrite} ${where}, max-lag ${first.config.minReplicasMaxLagSec} s`;
 }

@@ -1,15 +1,21 @@
 /** Summarizes many runs of one scenario: distributions, outcomes and the worst seeds. */
 
 import { lookUp } from '../../../../models/lookUp.ts';
-import type { LostWrites, RunClient, RunDocument } from '../../../domain/document/runDocument.ts';
-import { FAILOVER_OUTCOMES, type FailoverOutcome } from '../../../domain/document/words.ts';
-import { sumByName, RUN_METRICS, type MetricName, type RunMetrics, runMetricsOf } from '../../../domain/metrics/figures.ts';
 import { quantile } from '../../../domain/metrics/quantile.ts';
-import type { MasterVerdict } from '../../../simulation/run/steps.ts';
-import { pluralize, formatMs, formatNumber } from '../../../util/text/numbers.ts';
-import { createPaint, type Paint } from '../../../util/text/paint.ts';
-import { withLabelColumn, PAGE_WIDTH, wrap, wrapItems } from '../../../util/text/wrap.ts';
-import { lossReasonText } from './clients.ts';
+import {
+  type MetricName,
+  RUN_METRICS,
+  type RunMetrics,
+  runMetricsOf,
+  sumByName,
+} from '../../../domain/metrics/runMetrics.ts';
+import { FAILOVER_OUTCOMES, type FailoverOutcome } from '../../../domain/runResult/outcomeTexts.ts';
+import type { LostWrites, RunClient, RunDocument } from '../../../domain/runResult/runDocument.ts';
+import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
+import { formatMs, formatNumber, pluralize } from '../../../util/text/format.ts';
+import { createPaint, type Paint } from '../../../util/text/terminalColours.ts';
+import { PAGE_WIDTH, withLabelColumn, wrap, wrapItems } from '../../../util/text/wrap.ts';
+import { lossReasonText } from './clientResults.ts';
 
 /** The results kept from one run. */
 export interface RunSummary {

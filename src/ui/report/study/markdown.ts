@@ -1,7 +1,7 @@
 /** Formats the result of a study as Markdown, for a pull request comment. */
 import type { Answer } from '../../../analysis/study/answer.ts';
-import { pluralize } from '../../../util/text/numbers.ts';
-import { formatYearlyValue } from '../../../util/text/yearlyNumbers.ts';
+import { pluralize } from '../../../util/text/format.ts';
+import { formatYearlyValue } from '../../../util/text/formatEstimates.ts';
 import { estimateText } from './text.ts';
 
 const escapeCell = (text: string) => text.replaceAll('|', '\\|');

@@ -1,14 +1,14 @@
 /** Renders the result of a study as one HTML page. */
 import type { Answer } from '../../../analysis/study/answer.ts';
 import { html, type Markup, prose } from '../../../util/html/markup.ts';
-import { renderReportPage } from '../../../util/html/page.ts';
-import { pluralize, formatList } from '../../../util/text/numbers.ts';
-import { formatYearlyCount } from '../../../util/text/yearlyNumbers.ts';
-import { requirementsSection, yearlyCostsSection } from './costs.ts';
-import { ASSUMPTIONS_ANCHOR, assumptionsSection, featuredVariantOf } from './grounds.ts';
-import { outageSection } from './outages.ts';
-import { tradeOffSection } from './tradeOff.ts';
-import { worstRunsSection } from './worstRuns.ts';
+import { renderReportPage } from '../../../util/html/reportPage.ts';
+import { formatList, pluralize } from '../../../util/text/format.ts';
+import { formatYearlyCount } from '../../../util/text/formatEstimates.ts';
+import { ASSUMPTIONS_ANCHOR, assumptionsSection, featuredVariantOf } from './assumptionsSection.ts';
+import { requirementsSection, yearlyCostsSection } from './costTables.ts';
+import { outageSection } from './outageChart.ts';
+import { tradeOffSection } from './tradeOffChart.ts';
+import { worstRunsSection } from './worstRunsSection.ts';
 
 const END_TEXTS: Readonly<Record<Answer['end'], string>> = {
   firm: 'enough to be certain',

@@ -2,11 +2,21 @@
  * Formats the result of a study for a terminal: the summary, a table that fits the page width, and the
  * assumptions.
  */
-import type { Answer, Estimate, VariantAnswer, YearFigureDescription } from '../../../analysis/study/answer.ts';
-import { pluralize, formatList, formatMs } from '../../../util/text/numbers.ts';
-import type { Paint } from '../../../util/text/paint.ts';
-import { withLabelColumn, PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
-import { formatWithMargin, formatYearlyCount, formatYearlyDuration, formatYearlyValue } from '../../../util/text/yearlyNumbers.ts';
+import type {
+  Answer,
+  Estimate,
+  VariantAnswer,
+  YearFigureDescription,
+} from '../../../analysis/study/answer.ts';
+import { formatList, formatMs, pluralize } from '../../../util/text/format.ts';
+import {
+  formatWithMargin,
+  formatYearlyCount,
+  formatYearlyDuration,
+  formatYearlyValue,
+} from '../../../util/text/formatEstimates.ts';
+import type { Paint } from '../../../util/text/terminalColours.ts';
+import { PAGE_WIDTH, withLabelColumn, wrap } from '../../../util/text/wrap.ts';
 
 const INDENT = 11;
 const MIN_NAME_WIDTH = 12;
@@ -100,7 +110,9 @@ function requirementLines({ requirements, variants }: Answer): string[] {
     return [
       `${text}: `,
       missing.length === 0 ? 'all meet it' : `not met by ${formatList(missing)}`,
-      ...(undecided.length === 0 ? [] : [`, not certain for ${formatList(undecided.map(({ name }) => name))}`]),
+      ...(undecided.length === 0
+        ? []
+        : [`, not certain for ${formatList(undecided.map(({ name }) => name))}`]),
     ].join('');
   });
 }
@@ -125,7 +137,9 @@ function mainFaultsText(answer: Answer): string[] {
     const of = index === 0 ? ' of the time without writes' : '';
     return `${formatYearlyCount(fault.inAll)} × ${fault.name} (${Math.round((100 * ms) / totalMs)} %${of})`;
   });
-  return [`a year with ${formatList([...listed, ...(costs.length > MAX_LISTED_FAULTS ? ['rarer faults'] : [])])}`];
+  return [
+    `a year with ${formatList([...listed, ...(costs.length > MAX_LISTED_FAULTS ? ['rarer faults'] : [])])}`,
+  ];
 }
 
 function excludedFaultsText(answer: Answer): string[] {

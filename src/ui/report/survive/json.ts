@@ -1,8 +1,8 @@
 /** Formats the result of `sentinelsim survive` as one JSON document. */
 
-import type { SurvivalRow } from '../../../analysis/survive/lines.ts';
+import type { SurvivalRow } from '../../../analysis/survive/survivalRows.ts';
 import type { Survival } from '../../../analysis/survive/survive.ts';
-import { masterGroupsOf } from '../../../simulation/run/groups.ts';
+import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
 
 function rowJson({ what, isSurvived, why, summary, failures }: SurvivalRow) {
   return {

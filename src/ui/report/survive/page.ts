@@ -1,14 +1,21 @@
 /** Renders the result of `sentinelsim survive` as one HTML page. */
 
-import type { SurvivalRow } from '../../../analysis/survive/lines.ts';
+import type { SurvivalRow } from '../../../analysis/survive/survivalRows.ts';
 import type { Survival } from '../../../analysis/survive/survive.ts';
-import { masterGroupsOf } from '../../../simulation/run/groups.ts';
+import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
 import { html, type Markup, prose } from '../../../util/html/markup.ts';
-import { renderReportPage, renderSection } from '../../../util/html/page.ts';
+import { renderReportPage, renderSection } from '../../../util/html/reportPage.ts';
 import { renderTable } from '../../../util/html/table.ts';
 import { VERSION } from '../../../util/version.ts';
-import { machineMap } from './map.ts';
-import { suggestionText, RESULT_COLUMNS, nodeCountsText, methodText, scoresText, failureNamesText } from './words.ts';
+import {
+  failureNamesText,
+  methodText,
+  nodeCountsText,
+  RESULT_COLUMNS,
+  scoresText,
+  suggestionText,
+} from './descriptions.ts';
+import { machineMap } from './machineMap.ts';
 
 const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 

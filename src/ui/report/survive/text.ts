@@ -1,12 +1,20 @@
 /** Formats the result of `sentinelsim survive` as a table for a terminal. */
 
-import type { SurvivalRow } from '../../../analysis/survive/lines.ts';
-import { machineName } from '../../../analysis/survive/losses.ts';
+import { machineName } from '../../../analysis/survive/failures.ts';
+import type { SurvivalRow } from '../../../analysis/survive/survivalRows.ts';
 import type { Survival } from '../../../analysis/survive/survive.ts';
-import { masterGroupsOf } from '../../../simulation/run/groups.ts';
-import type { Paint } from '../../../util/text/paint.ts';
-import { withLabelColumn, PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
-import { suggestionText, type SurvivalColumn, RESULT_COLUMNS, nodeCountsText, methodText, scoresText, failureNamesText } from './words.ts';
+import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
+import type { Paint } from '../../../util/text/terminalColours.ts';
+import { PAGE_WIDTH, withLabelColumn, wrap } from '../../../util/text/wrap.ts';
+import {
+  failureNamesText,
+  methodText,
+  nodeCountsText,
+  RESULT_COLUMNS,
+  type SurvivalColumn,
+  scoresText,
+  suggestionText,
+} from './descriptions.ts';
 
 const MARK_WIDTH = 2;
 const GAP = 2;

@@ -18,7 +18,9 @@ describe('queue address', () => {
         db: 2,
       },
     ],
-  ])('parses %s', (text, connection) => expect(parseQueueAddress(text)!.connection).toMatchObject(connection));
+  ])('parses %s', (text, connection) =>
+    expect(parseQueueAddress(text)!.connection).toMatchObject(connection),
+  );
 
   test.each(['host:6379', 'http://host', 'redis://a,b', 'redis://host/name', 'sentinel://a,b', 'redis://'])(
     'rejects %s',

@@ -1,13 +1,15 @@
 /** Starts real Redis servers and Sentinels for the queue tests. */
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+
+import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
+import { hasProgram } from '../../../support/programs.ts';
 import { temporaryFolder } from '../../../support/temporaryFolder.ts';
 
 const PROGRAMS = ['redis-server', 'redis-sentinel'];
 
-export const hasRedis = PROGRAMS.every((program) => spawnSync(program, ['--version']).status === 0);
+export const hasRedis = PROGRAMS.every((program) => hasProgram(program));
 
 const started: ChildProcess[] = [];
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { studyText } from '../../../../src/ui/report/study/text.ts';
-import { createPaint } from '../../../../src/util/text/paint.ts';
-import { answerWith, variantAt } from './answers.ts';
+import { createPaint } from '../../../../src/util/text/terminalColours.ts';
+import { answerWith, variantAt } from './answerFixtures.ts';
 
 const FAULT_TEXT = 'the machine of redis-master is down for 51 s while all others of its zone stay up';
 const COST_TEXT = 'no writes for 13 s, 112 acknowledged writes lost and two masters for 0.9 s';

@@ -1,0 +1,83 @@
+/** Property: servers with the same replication id and offset hold the same data. */
+import { createStream, drawBelow } from '../models/random.ts';
+import type { RedisState } from '../models/redis/index.ts';
+import { type Keyspace, keyspaceSize } from '../models/redis/keyspace.ts';
+import { forEachServer } from './clusterQueries.ts';
+import { type CheckContext, Findings, type Property } from './property.ts';
+
+/**
+ * Key counts are compared at every second probe. Comparing all data is expensive, so that happens only at one
+ * random instant and at the end.
+ */
+const PROBES_PER_SIZE_CHECK = 2;
+
+/** Describes a difference between two data sets. Returns null if it finds none. */
+type KeyspaceDiff = (one: Keyspace, other: Keyspace) => string | null;
+
+function sizeDifference(one: Keyspace, other: Keyspace): string | null {
+  const [oneCount, otherCount] = [keyspaceSize(one), keyspaceSize(other)];
+  return oneCount === otherCount ? null : `${oneCount} keys on one, ${otherCount} on the other`;
+}
+
+/** Describes a difference in size, or a key that is missing or has a different value. */
+function dataDifference(one: Keyspace, other: Keyspace): string | null {
+  const sizeMismatch = sizeDifference(one, other);
+  // A snapshot shares its map with the data set until the next write.
+  if (sizeMismatch !== null || one.map === other.map) return sizeMismatch;
+  for (const [key, value] of one.map) if (other.map.get(key) !== value) return `another value of ${key}`;
+  return null;
+}
+
+function compareServers({ cluster }: CheckContext, diff: KeyspaceDiff, findings: Findings): void {
+  const states: RedisState[] = [];
+  const names: string[] = [];
+  forEachServer(cluster, (state, { name }) => {
+    if (state.load !== null) return;
+    const matchIndex = states.findIndex(
+      ({ offset, replId }) => offset === state.offset && replId === state.replId,
+    );
+    if (matchIndex >= 0) {
+      findings.witness();
+      const mismatch = diff(states[matchIndex]!.keyspace, state.keyspace);
+      const position = `${state.replId} ${state.offset}`;
+      if (mismatch !== null)
+        findings.violate(`${names[matchIndex]} and ${name} are both at ${position}: ${mismatch}`);
+    }
+    states.push(state);
+    names.push(name);
+  });
+}
+
+export const sameDataAtTheSameOffset: Property = {
+  name: 'same-data-at-the-same-offset',
+  statement: 'Two servers with the same replication id and offset hold the same data.',
+  arena: 'always',
+  assumptions: [
+    'the number of keys is compared every two seconds, the data at an instant drawn from the seed and at the end',
+    'no writable replicas, no keys that expire',
+  ],
+  parameters: [],
+  witness: 'two servers at the same place of one history',
+  rules: ['R-OFF-5', 'R-PROMOTE-1', 'R-PSYNC-1', 'R-FULL-4'],
+  holds: true,
+  hears: [],
+  begin: (context) => {
+    const findings = new Findings();
+    const { seed, zeroUs, lookAt, cluster } = context;
+    const random = createStream(seed, 'properties/same-data');
+    lookAt(zeroUs + drawBelow(random, cluster.scenario.durationUs), () =>
+      compareServers(context, dataDifference, findings),
+    );
+    let probes = 0;
+    return {
+      announced() {},
+      probed() {
+        if (probes++ % PROBES_PER_SIZE_CHECK === 0) compareServers(context, sizeDifference, findings);
+      },
+      end() {
+        compareServers(context, dataDifference, findings);
+        return findings.verdict();
+      },
+    };
+  },
+};

@@ -1,0 +1,182 @@
+/**
+ * Safety properties of ODOWN (S-ODOWN-1), failover start (S-START-1), promotion (S-ROLE-4) and TILT
+ * (S-TILT-4).
+ */
+import type { EventName } from '../models/events.ts';
+import { MASTER_DOWN, O_DOWN, S_DOWN } from '../models/sentinel/flags.ts';
+import { parseInstance } from '../src/domain/runResult/eventPayloads.ts';
+import { emittingSentinelOf, incarnationIdOf, instancesOf } from './clusterQueries.ts';
+import { Findings, type Property } from './property.ts';
+import { TICK_TEXT, TICK_US } from './tickTolerance.ts';
+
+export const odownNeedsQuorum: Property = {
+  name: 'odown-needs-quorum',
+  statement: 'O_DOWN takes an own S_DOWN and, with it, fresh reports of at least quorum Sentinels.',
+  arena: 'calm',
+  assumptions: [],
+  parameters: ['quorum'],
+  formula: `reports ≥ quorum, each of age ≤ 5 × ask-period (1 s) + ${TICK_TEXT}`,
+  witness: 'a Sentinel announced +odown',
+  rules: ['S-ODOWN-1', 'S-ODOWN-4', 'S-ASK-2'],
+  holds: true,
+  hears: ['+odown'],
+  begin({ cluster }) {
+    const findings = new Findings();
+    return {
+      announced(simEvent) {
+        const emitter = emittingSentinelOf(cluster, simEvent);
+        if (emitter === null) return;
+        findings.witness();
+        const { state, master, wallUs } = emitter;
+        const { node } = simEvent;
+        const limitUs = 5 * state.periods.askMs * 1000 + TICK_US;
+        const reports = instancesOf(state, master.sentinelIds).filter(
+          ({ flags }) => (flags & MASTER_DOWN) !== 0,
+        );
+        for (const { name, lastMasterDownReplyUs } of reports)
+          findings.expectAtMost(
+            wallUs - lastMasterDownReplyUs,
+            limitUs,
+            `${node} counts a report of ${name}`,
+          );
+        if ((master.flags & S_DOWN) === 0 || 1 + reports.length < master.quorum) {
+          findings.violate(`${node}: ${reports.length} reports of ${master.name}, quorum ${master.quorum}`);
+        }
+      },
+      end: () => findings.verdict(),
+    };
+  },
+};
+
+export const noFailoverWithoutOdown: Property = {
+  name: 'no-failover-without-odown',
+  statement: 'A Sentinel starts a failover only while it holds the master for O_DOWN.',
+  arena: 'unattended',
+  assumptions: [],
+  parameters: [],
+  witness: 'a failover was started',
+  rules: ['S-START-1'],
+  holds: true,
+  hears: ['+try-failover', '+odown', '-odown', '+switch-master'],
+  begin({ cluster }) {
+    const findings = new Findings();
+    const odownKeys = new Set<string>();
+    return {
+      announced(simEvent) {
+        const { event, message, node } = simEvent;
+        const fields = message.split(' ');
+        const incarnationId = incarnationIdOf(cluster, simEvent);
+        const masterName = event === '+switch-master' ? fields[0]! : parseInstance(message).master;
+        const key = `${incarnationId} ${masterName}`;
+        if (event === '+odown') odownKeys.add(key);
+        else if (event !== '+try-failover') odownKeys.delete(key);
+        else {
+          findings.witness();
+          const emitter = emittingSentinelOf(cluster, simEvent);
+          const isDown = emitter !== null && (emitter.master.flags & O_DOWN) !== 0 && odownKeys.has(key);
+          if (!isDown) findings.violate(`${node} starts a failover of ${masterName} without ODOWN`);
+        }
+      },
+      end: () => findings.verdict(),
+    };
+  },
+};
+
+export const onePromotionAConfigEpoch: Property = {
+  name: 'one-promotion-a-config-epoch',
+  statement: 'A configuration epoch of a master names one promoted replica.',
+  arena: 'unattended',
+  assumptions: [
+    'the attempt was elected in its own epoch: when the failover of another master moves the epoch on, a second one can be elected with the same epoch as the first (S-ELECT-3, S-ELECT-7)',
+  ],
+  parameters: [],
+  witness: 'a replica was promoted',
+  rules: ['S-VOTE-2', 'S-ROLE-4', 'S-ELECT-2', 'S-ELECT-3'],
+  holds: true,
+  hears: ['+promoted-slave', '+elected-leader'],
+  begin({ cluster }) {
+    const findings = new Findings();
+    const promotedByEpoch = new Map<string, string>();
+    /**
+     * Failover attempts, keyed by incarnation, master and epoch, that won their election in a later epoch
+     * than they started in.
+     */
+    const overtakenAttempts = new Set<string>();
+    return {
+      announced(simEvent) {
+        const emitter = emittingSentinelOf(cluster, simEvent);
+        if (emitter === null) return;
+        const attempt = `${emitter.incarnationId} ${emitter.master.name} ${emitter.master.failoverEpoch}`;
+        if (simEvent.event === '+elected-leader') {
+          if (emitter.state.currentEpoch !== emitter.master.failoverEpoch) overtakenAttempts.add(attempt);
+          return;
+        }
+        if (overtakenAttempts.has(attempt)) return;
+        findings.witness();
+        const [, , host, port] = simEvent.message.split(' ');
+        const key = `${emitter.master.name} ${emitter.master.failoverEpoch}`;
+        const before = promotedByEpoch.get(key) ?? `${host} ${port}`;
+        if (before !== `${host} ${port}`) {
+          findings.violate(`epoch ${emitter.master.failoverEpoch} promotes ${before} and ${host} ${port}`);
+        }
+        promotedByEpoch.set(key, before);
+      },
+      end: () => findings.verdict(),
+    };
+  },
+};
+
+/**
+ * Events that TILT suppresses: those from the acting half of a tick, and reactions to roles reported in INFO
+ * (S-TILT-4, S-ROLE-2).
+ */
+const SUPPRESSED_IN_TILT: readonly EventName[] = [
+  '+sdown',
+  '-sdown',
+  '+odown',
+  '-odown',
+  '+elected-leader',
+  '-failover-abort-not-elected',
+  '+failover-state-select-slave',
+  '-failover-abort-no-good-slave',
+  '+selected-slave',
+  '+failover-state-send-slaveof-noone',
+  '-failover-abort-slave-timeout',
+  '+failover-state-wait-promotion',
+  '+promoted-slave',
+  '+slave-reconf-sent',
+  '-slave-reconf-sent-timeout',
+  '+slave-reconf-sent-be',
+  '+failover-end-for-timeout',
+  '+failover-end',
+  '+convert-to-slave',
+  '+fix-slave-config',
+];
+
+export const noActionInTilt: Property = {
+  name: 'no-action-in-tilt',
+  statement: 'In TILT a Sentinel judges nobody, moves no failover on and repairs nothing.',
+  arena: 'unattended',
+  assumptions: [],
+  parameters: [],
+  witness: 'a Sentinel was in TILT',
+  rules: ['S-TILT-3', 'S-TILT-4', 'S-TILT-5', 'S-ROLE-2'],
+  holds: true,
+  hears: ['+tilt', '-tilt', '+try-failover', ...SUPPRESSED_IN_TILT],
+  begin({ cluster }) {
+    const findings = new Findings();
+    const inTilt = new Set<number>();
+    return {
+      announced(simEvent) {
+        const { event, node, message } = simEvent;
+        const incarnationId = incarnationIdOf(cluster, simEvent);
+        if (event === '+tilt') {
+          findings.witness();
+          inTilt.add(incarnationId);
+        } else if (event === '-tilt') inTilt.delete(incarnationId);
+        else if (inTilt.has(incarnationId)) findings.violate(`${node} in TILT: ${event} ${message}`);
+      },
+      end: () => findings.verdict(),
+    };
+  },
+};

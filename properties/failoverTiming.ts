@@ -1,0 +1,246 @@
+/**
+ * Timing properties of a failover, by the Sentinel's own clock: how long each step may take, and how soon a
+ * step or a retry may follow.
+ */
+import type { EventName } from '../models/events.ts';
+import { FAILOVER_IN_PROGRESS, S_DOWN } from '../models/sentinel/flags.ts';
+import type { SentinelState } from '../models/sentinel/index.ts';
+import { FAST_INFO_MS, MAX_DESYNC_MS } from '../models/sentinel/periods.ts';
+import { masterByName } from '../models/sentinel/state.ts';
+import { parseVote } from '../src/domain/runResult/eventPayloads.ts';
+import type { SimulationEvent } from '../src/engine/world.ts';
+import {
+  type EmittingSentinel,
+  emittingSentinelOf,
+  eventWallUs,
+  incarnationIdOf,
+  instancesOf,
+  isOwnVote,
+  isReachable,
+  processIndexOf,
+  roundTripUs,
+  runningSentinels,
+  sentinelStateOf,
+} from './clusterQueries.ts';
+import { type Deadline, deadlineChecker, deadlineEvents, masterNameOf } from './deadlines.ts';
+import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
+import { TICK_TEXT, TICK_US } from './tickTolerance.ts';
+
+/** Events after which a Sentinel's own failover is superseded by a new configuration. */
+const SUPERSEDING_EVENTS: readonly EventName[] = ['+switch-master', '+config-update-from'];
+
+function deadlineProperty(
+  property: Omit<Property, 'assumptions' | 'holds' | 'hears' | 'begin'>,
+  deadlines: readonly Deadline[],
+): Property {
+  return {
+    ...property,
+    assumptions: ['its Sentinel is not stopped, nor its clock set, meanwhile'],
+    holds: true,
+    hears: deadlineEvents(deadlines),
+    begin: (context) => deadlineChecker(context, deadlines),
+  };
+}
+
+export const electionWithin = deadlineProperty(
+  {
+    name: 'election-within',
+    statement: 'An attempt is elected or given up in time, unless its Sentinel votes for another meanwhile.',
+    arena: 'unattended',
+    parameters: ['failover-timeout'],
+    formula: `min(10 s, failover-timeout) + 1 s (drawn) + ${TICK_TEXT}`,
+    witness: 'an attempt was elected or given up',
+    rules: ['S-FSM-3', 'S-START-3', 'S-VOTE-4'],
+  },
+  [
+    {
+      startedBy: '+try-failover',
+      metBy: ['+elected-leader', '-failover-abort-not-elected'],
+      cancelledBy: [...SUPERSEDING_EVENTS, '+vote-for-leader'],
+      limitUs: ({ state, master }) =>
+        1000 * (Math.min(state.periods.electionTimeoutMs, master.failoverTimeoutMs) + MAX_DESYNC_MS),
+    },
+  ],
+);
+
+const failoverTimeoutUs = ({ master }: EmittingSentinel) => 1000 * master.failoverTimeoutMs;
+
+export const promotionWithin = deadlineProperty(
+  {
+    name: 'promotion-within',
+    statement:
+      'A chosen replica is told in time, and then seen as a master in time; otherwise it is given up by then.',
+    arena: 'unattended',
+    parameters: ['failover-timeout'],
+    formula: `failover-timeout + ${TICK_TEXT}, each`,
+    witness: 'a chosen replica was told, seen as a master, or given up',
+    rules: ['S-FSM-5', 'S-FSM-6'],
+  },
+  [
+    {
+      startedBy: '+selected-slave',
+      metBy: ['+failover-state-wait-promotion', '-failover-abort-slave-timeout'],
+      cancelledBy: SUPERSEDING_EVENTS,
+      limitUs: failoverTimeoutUs,
+    },
+    {
+      startedBy: '+failover-state-wait-promotion',
+      metBy: ['+promoted-slave', '-failover-abort-slave-timeout'],
+      cancelledBy: SUPERSEDING_EVENTS,
+      limitUs: failoverTimeoutUs,
+    },
+  ],
+);
+
+export const promotedSoon = deadlineProperty(
+  {
+    name: 'promoted-soon',
+    statement: 'A replica that was told to be a master, and is heard, is seen as one after its next INFO.',
+    arena: 'calm',
+    parameters: [],
+    formula: `INFO period in a failover (1 s) + 2 × ${TICK_TEXT} + 2 × the round trip, where failover-timeout is longer`,
+    witness: 'a replica was told that was heard',
+    rules: ['S-FSM-5', 'S-PERIOD-3', 'S-ROLE-4'],
+  },
+  [
+    {
+      startedBy: '+failover-state-wait-promotion',
+      metBy: ['+promoted-slave'],
+      cancelledBy: [...SUPERSEDING_EVENTS, '-failover-abort-slave-timeout'],
+      isCancelledByActivity: true,
+      limitUs: (emitter, { cluster }, { process }) => {
+        const { state, master } = emitter;
+        // A second leader would make the replica replicate from the one it chose itself.
+        const isFailingOver = ({ state: each }: { state: SentinelState }) =>
+          ((masterByName(each, master.name)?.flags ?? 0) & FAILOVER_IN_PROGRESS) !== 0;
+        if (runningSentinels(cluster).filter(isFailingOver).length > 1) return null;
+        const replica = state.instances[master.promotedSlaveId];
+        if (replica === undefined || replica === null || !isReachable(cluster, emitter, replica)) return null;
+        const tripUs = roundTripUs(cluster, process, processIndexOf(cluster, replica, emitter.node));
+        const limitUs = 1000 * FAST_INFO_MS + TICK_US + 2 * tripUs;
+        return limitUs + TICK_US < failoverTimeoutUs(emitter) ? limitUs : null;
+      },
+    },
+  ],
+);
+
+export const switchWithin = deadlineProperty(
+  {
+    name: 'switch-within',
+    statement:
+      'A promotion ends in the leader’s switch in time, unless the promoted replica goes down again.',
+    arena: 'unattended',
+    parameters: ['failover-timeout'],
+    formula: `failover-timeout + ${TICK_TEXT} for each master that is watched`,
+    witness: 'a leader switched',
+    rules: ['S-RECONF-6', 'S-RECONF-8', 'S-SWITCH-2', 'S-TIMER-8'],
+  },
+  [
+    {
+      startedBy: '+promoted-slave',
+      metBy: ['+switch-master'],
+      // S-RECONF-8: the failover stalls while the promoted replica is down, and any `+sdown` may refer to
+      // that replica.
+      cancelledBy: ['+sdown', '+config-update-from'],
+      limitUs: (emitter) => {
+        const { state, master } = emitter;
+        const isReplicaDown = instancesOf(state, master.replicaIds).some(
+          ({ flags }) => (flags & S_DOWN) !== 0,
+        );
+        return isReplicaDown ? null : failoverTimeoutUs(emitter) + (state.masterIds.length - 1) * TICK_US;
+      },
+    },
+  ],
+);
+
+function retryChecker({ cluster }: CheckContext): Checker {
+  const findings = new Findings();
+  /**
+   * By incarnation and master: the time of the last attempt or vote for another Sentinel, and the epoch of
+   * that vote.
+   */
+  const starts = new Map<string, { readonly wallUs: number; readonly voted: number }>();
+  const onVote = (simEvent: SimulationEvent) => {
+    const state = sentinelStateOf(cluster, simEvent)!;
+    if (isOwnVote(cluster, simEvent)) return;
+    const { candidate, epoch } = parseVote(simEvent.message);
+    // The vote event names no master, so find the master record that changed.
+    for (const { name, leader, leaderEpoch } of instancesOf(state, state.masterIds)) {
+      const key = `${incarnationIdOf(cluster, simEvent)} ${name}`;
+      const isFresh = leader === candidate && leaderEpoch === epoch && starts.get(key)?.voted !== epoch;
+      if (isFresh) starts.set(key, { wallUs: eventWallUs(cluster, simEvent), voted: epoch });
+    }
+  };
+  return {
+    announced(simEvent) {
+      if (simEvent.event === '+vote-for-leader') {
+        onVote(simEvent);
+        return;
+      }
+      const key = `${incarnationIdOf(cluster, simEvent)} ${masterNameOf(simEvent)}`;
+      const before = starts.get(key);
+      const emitter = simEvent.event === '+try-failover' ? emittingSentinelOf(cluster, simEvent) : null;
+      if (emitter === null) {
+        starts.delete(key);
+        return;
+      }
+      const { wallUs } = emitter;
+      starts.set(key, { wallUs, voted: before?.voted ?? 0 });
+      if (before === undefined) return;
+      const limitUs = 2 * failoverTimeoutUs(emitter);
+      findings.expectAtLeast(wallUs - before.wallUs, limitUs, `${simEvent.node} tries again after`);
+    },
+    end: () => findings.verdict(),
+  };
+}
+
+export const retryDelay: Property = {
+  name: 'retry-delay',
+  statement:
+    'A Sentinel that did not switch starts a failover of a master no sooner than this after its last, and after its last vote for another.',
+  arena: 'unattended',
+  assumptions: [
+    'by the wall clock of the Sentinel; a switch or a restart forgets the last attempt (S-SWITCH-3)',
+  ],
+  parameters: ['failover-timeout'],
+  formula: '2 × failover-timeout, at the least',
+  witness: 'a Sentinel tried after an attempt or a vote',
+  rules: ['S-START-2', 'S-START-3', 'S-VOTE-4'],
+  holds: true,
+  hears: ['+try-failover', '+vote-for-leader', '+switch-master'],
+  begin: retryChecker,
+};
+
+/** The shortest tick interval: 1000 / 19, in whole milliseconds (S-TIMER-2). */
+const MIN_TICK_US = 52_000;
+
+/** Failover steps. Each comes at least one tick after the previous one. */
+const STEPS: readonly EventName[] = ['+elected-leader', '+selected-slave', '+failover-state-wait-promotion'];
+
+export const oneStepATick: Property = {
+  name: 'one-step-a-tick',
+  statement: 'A failover takes one step a tick: elected, chosen, told.',
+  arena: 'always',
+  assumptions: [],
+  parameters: [],
+  formula: 'a tick of 1000 / 19 ms, at the least',
+  witness: 'a failover took two steps',
+  rules: ['S-FSM-1', 'S-TIMER-2'],
+  holds: true,
+  hears: STEPS,
+  begin({ cluster }) {
+    const findings = new Findings();
+    const last = new Map<string, { readonly step: number; readonly atUs: number }>();
+    return {
+      announced(simEvent) {
+        const step = STEPS.indexOf(simEvent.event);
+        const key = `${incarnationIdOf(cluster, simEvent)} ${masterNameOf(simEvent)}`;
+        const before = last.get(key);
+        last.set(key, { step, atUs: simEvent.atUs });
+        if (before === undefined || before.step !== step - 1) return;
+        findings.expectAtLeast(simEvent.atUs - before.atUs, MIN_TICK_US, `${simEvent.node} goes on`);
+      },
+      end: () => findings.verdict(),
+    };
+  },
+};

@@ -1,0 +1,72 @@
+/** Property: a master with a full disk stops accepting writes. */
+import type { RedisState } from '../models/redis/index.ts';
+import type { Scenario } from '../src/domain/scenario/scenario.ts';
+import { runningServers } from './clusterQueries.ts';
+import { type CheckContext, type Checker, Findings, NOOP_CHECKER, type Property } from './property.ts';
+
+function hasFullDiskAction({ timeline }: Scenario): boolean {
+  return timeline.some(({ verb }) => verb.do === 'disk' && verb.full);
+}
+
+/**
+ * True if writes must be refused because the last RDB save failed (R-RDB-3) or the AOF could not be written
+ * (R-AOF-5).
+ */
+function hasPersistenceError({ config, persistence }: RedisState): boolean {
+  const { lastSaveOk, aof, aofWriteOk } = persistence;
+  const wantsSaves = config.stopWritesOnBgsaveError && config.save.length > 0;
+  return (wantsSaves && !lastSaveOk) || (aof !== 'off' && !aofWriteOk);
+}
+
+function diskChecker({ cluster }: CheckContext): Checker {
+  if (!hasFullDiskAction(cluster.scenario)) return NOOP_CHECKER;
+  const findings = new Findings();
+  const { machines } = cluster.world.state;
+  /**
+   * Key count, at the previous probe, of each master with a persistence error. Keyed by the config object, so
+   * CONFIG SET, which replaces that object, resets the entry.
+   */
+  let previousKeyCounts = new Map<RedisState['config'], number>();
+  return {
+    announced() {},
+    probed() {
+      const keyCounts = new Map<RedisState['config'], number>();
+      for (const { process, state } of runningServers(cluster)) {
+        const { config, keyspace } = state;
+        if (
+          config.replicaof !== null ||
+          machines[process.machine]!.diskWritable ||
+          !hasPersistenceError(state)
+        )
+          continue;
+        keyCounts.set(config, keyspace.map.size);
+        const before = previousKeyCounts.get(config);
+        if (before === undefined) continue;
+        findings.witness();
+        const acceptedWrites = keyspace.map.size - before;
+        if (acceptedWrites > 0)
+          findings.violate(`${process.name} took ${acceptedWrites} writes with a full disk`);
+      }
+      previousKeyCounts = keyCounts;
+    },
+    // A timeline action may free disk space between two probes.
+    acted() {
+      previousKeyCounts.clear();
+    },
+    end: () => findings.verdict(),
+  };
+}
+
+export const fullDiskTakesNoWrites: Property = {
+  name: 'full-disk-takes-no-writes',
+  statement:
+    'A master that could not save, or could not write its AOF, takes no more writes while its disk is full.',
+  arena: 'always',
+  assumptions: ['looked at every second; stop-writes-on-bgsave-error and a save point, or an AOF'],
+  parameters: ['save', 'stop-writes-on-bgsave-error', 'appendonly'],
+  witness: 'a master had a full disk for a second after it had failed to write',
+  rules: ['R-RDB-3', 'R-AOF-5'],
+  holds: true,
+  hears: [],
+  begin: diskChecker,
+};

@@ -1,0 +1,88 @@
+/** Property: a server that is asked to shut down first waits for its replicas to catch up. */
+import type { RedisState } from '../models/redis/index.ts';
+import type { SimulationEvent } from '../src/engine/world.ts';
+import { eventWallUs } from './clusterQueries.ts';
+import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
+
+/** A shutdown in progress. */
+interface PendingShutdown {
+  /** Start of the shutdown or of its wait, by the server's wall clock. */
+  readonly wallUs: number;
+  /**
+   * Key count of a master when it stopped accepting writes. Null if the server is a replica or is not
+   * waiting.
+   */
+  readonly keys: number | null;
+}
+
+function shutdownChecker({ cluster }: CheckContext): Checker {
+  const findings = new Findings();
+  const { processes } = cluster.world.state;
+  const { redis } = cluster.scenario.deployment;
+  const pendingShutdowns = new Map<number, PendingShutdown>();
+  const checkNoNewWrites = (process: number, { keys }: PendingShutdown) => {
+    const { name, state } = processes[process]!;
+    if (keys === null || state === null) return;
+    const acceptedWrites = (state as RedisState).keyspace.map.size - keys;
+    if (acceptedWrites > 0) findings.violate(`${name} took ${acceptedWrites} writes while it shut down`);
+  };
+  const checkExit = (simEvent: SimulationEvent, pending: PendingShutdown) => {
+    const { process, node } = simEvent;
+    const { shutdown, config, load, replicas, offset } = processes[process]!.state as RedisState;
+    checkNoNewWrites(process, pending);
+    if (shutdown.now || load !== null || replicas.length === 0) return;
+    findings.witness();
+    const laggingCount = replicas.filter(({ ackOffset }) => ackOffset !== offset).length;
+    if (
+      laggingCount > 0 &&
+      eventWallUs(cluster, simEvent) - pending.wallUs < config.shutdownTimeoutSec * 1_000_000
+    ) {
+      findings.violate(`${node} ends before ${laggingCount} of its replicas have everything`);
+    }
+  };
+  return {
+    announced(simEvent) {
+      const { event, process, message } = simEvent;
+      // Sentinels emit shutdown events too.
+      if (process >= redis.length) return;
+      const pending = pendingShutdowns.get(process);
+      const wallUs = eventWallUs(cluster, simEvent);
+      if (event === 'shutdown-requested') {
+        pendingShutdowns.set(process, { wallUs, keys: null });
+      } else if (event === 'shutdown-waits') {
+        const { config, keyspace } = processes[process]!.state as RedisState;
+        pendingShutdowns.set(process, { wallUs, keys: config.replicaof === null ? keyspace.map.size : null });
+      } else {
+        // A non-zero exit status is not a graceful shutdown: a replica that cannot write to disk aborts
+        // (R-RDB-3).
+        if (event === 'exited' && message === '0' && pending !== undefined) checkExit(simEvent, pending);
+        pendingShutdowns.delete(process);
+      }
+    },
+    probed() {
+      for (const [process, pending] of pendingShutdowns) {
+        const state = processes[process]!.state as RedisState | null;
+        // SHUTDOWN ABORT emits no event.
+        if (state?.shutdown.phase === 'none') pendingShutdowns.delete(process);
+        else checkNoNewWrites(process, pending);
+      }
+    },
+    end: () => findings.verdict(),
+  };
+}
+
+export const shutdownWaits: Property = {
+  name: 'shutdown-waits',
+  statement:
+    'A server that is told to shut down ends only when its replicas have acknowledged everything, or after shutdown-timeout; a master that waits for them takes no more writes.',
+  arena: 'always',
+  assumptions: ['not with NOW, and not while it loads (R-SHUT-1)'],
+  parameters: ['shutdown-timeout'],
+  formula:
+    'offset acknowledged by each replica = offset, or shutdown-timeout since it was told, by its wall clock',
+  witness: 'a server with replicas ended by itself',
+  rules: ['R-SHUT-1', 'R-SHUT-2', 'R-SHUT-7'],
+  holds: true,
+  hears: ['shutdown-requested', 'shutdown-waits', 'shutdown-refused', 'exited', 'ready', 'role-changed'],
+  begin: shutdownChecker,
+};

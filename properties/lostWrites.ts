@@ -1,0 +1,242 @@
+/**
+ * Properties of lost writes: whether acknowledged writes are lost, and whether each loss has a known class
+ * and lies in that class's time window.
+ */
+import { TIMEOUT_LATENESS_US } from '../models/client/calibration.ts';
+import type { ClientState } from '../models/client/state.ts';
+import type { EventName } from '../models/events.ts';
+import { hasKey, type RedisState } from '../models/redis/index.ts';
+import { findLostWrites, type LostWrite } from '../src/domain/runResult/lostWrites.ts';
+import type { RunDocument } from '../src/domain/runResult/runDocument.ts';
+import type { Scenario } from '../src/domain/scenario/scenario.ts';
+import { createEndpointResolver } from '../src/simulation/run/addressResolution.ts';
+import { lossContextOf } from '../src/simulation/run/lossContext.ts';
+import { firstMaster } from '../src/simulation/run/masterGroups.ts';
+import { processOf, rootsByServer, singleMaster } from '../src/simulation/run/nodeRoles.ts';
+import { formatTime } from '../src/util/text/format.ts';
+import { toMs } from '../src/util/time.ts';
+import { type CheckContext, type Checker, Findings, type Property, type Verdict } from './property.ts';
+
+const ONE_MASTER_ASSUMPTION =
+  'one group of servers, and one live master at the end, with its data loaded, to compare with';
+
+/** The lost writes of one client. `client` holds all its acknowledgements. */
+interface ClientLoss {
+  readonly client: ClientState;
+  readonly lost: readonly LostWrite[];
+}
+
+const LOSS_CACHE = new WeakMap<RunDocument, ClientLoss[] | null>();
+
+/** The lost writes of all clients, cached per run. Null if there is no single live master to compare with. */
+function lossesOf(context: CheckContext, run: RunDocument, isUnbroken: boolean): ClientLoss[] | null {
+  const cached = LOSS_CACHE.get(run);
+  if (cached !== undefined) return cached;
+  const losses = findLosses(context, run, isUnbroken);
+  LOSS_CACHE.set(run, losses);
+  return losses;
+}
+
+function findLosses(context: CheckContext, run: RunDocument, isUnbroken: boolean): ClientLoss[] | null {
+  const { cluster, zeroUs } = context;
+  const master = singleMaster(cluster, firstMaster(cluster.scenario.deployment));
+  // With several replication groups, the only live master may not be the one that the clients wrote to.
+  if (master === null || new Set(rootsByServer(cluster).values()).size > 1) return null;
+  const masterState = processOf(cluster, master).state as RedisState;
+  if (masterState.load !== null) return null;
+  const clients = cluster.scenario.clients.flatMap(({ name }) => {
+    const state = cluster.processByName.has(name) ? processOf(cluster, name).state : null;
+    return state === null ? [] : [state as ClientState];
+  });
+  const acknowledged = clients.reduce((sum, { ackedSequences }) => sum + ackedSequences.length, 0);
+  // Every write has its own key, so with an unbroken replication history the key count shows that none is
+  // lost.
+  if (isUnbroken && masterState.keyspace.map.size >= acknowledged)
+    return clients.map((client) => ({ client, lost: [] }));
+  const history = lossContextOf(cluster, zeroUs, run, master);
+  return clients.map((client) => ({
+    client,
+    lost: findLostWrites(client, (key) => hasKey(masterState, key), history),
+  }));
+}
+
+/**
+ * Events after which a server's replication history may have been replaced. A role change also counts as such
+ * a break.
+ */
+const HISTORY_BREAKS: readonly EventName[] = ['ready', 'loading', 'full-resync-done', 'partial-resync'];
+const HISTORY_BREAK_SET: ReadonlySet<string> = new Set(HISTORY_BREAKS);
+
+/** Events that mark the start and end of loading data. */
+const LOAD_EVENTS: ReadonlySet<string> = new Set(['loading', 'loaded']);
+
+/**
+ * Times, in ms and ascending, at which a server's replication history was broken or the server was demoted.
+ */
+function historyBreakTimes(server: string, { events }: RunDocument): number[] {
+  return events
+    .filter(
+      ({ node, event, message }) =>
+        node === server &&
+        (HISTORY_BREAK_SET.has(event) || (event === 'role-changed' && message !== 'master')),
+    )
+    .map(({ t }) => t);
+}
+
+/** Maximum time that an acknowledgement can be in flight, in ms: until the client times out. */
+function maxInFlightMs({ clients }: Scenario): number {
+  const timeoutsUs = clients.map(({ timeoutUs }) => timeoutUs ?? Number.POSITIVE_INFINITY);
+  return Math.max(0, ...timeoutsUs.map((us) => (us + TIMEOUT_LATENESS_US) / 1000));
+}
+
+/**
+ * True if the server is down or still loading at the end of the run, so the cause of its lost writes is not
+ * known yet.
+ */
+function isDownOrLoading(server: string, { final, events }: RunDocument): boolean {
+  const last = final.find(({ node }) => node === server);
+  const lastLoadEvent = events.findLast(({ node, event }) => node === server && LOAD_EVENTS.has(event));
+  return (last !== undefined && 'down' in last) || lastLoadEvent?.event === 'loading';
+}
+
+/**
+ * Checks that a lost write has a known class, and that the history break that ends its window has occurred.
+ */
+function checkLossClass(
+  { by, t, reason }: LostWrite,
+  run: RunDocument,
+  graceMs: number,
+  findings: Findings,
+): void {
+  findings.witness();
+  const isUnavailable = isDownOrLoading(by, run);
+  const breaks = historyBreakTimes(by, run);
+  if (!isUnavailable && !breaks.some((at) => at >= t - graceMs)) {
+    findings.violate(`${by} at ${formatTime(t)}: ${reason}, yet it kept its history`);
+  }
+  if (reason !== 'unexplained' || isUnavailable) return;
+  // The cause is determined when the acknowledgement arrives, and by then the server's role may have changed.
+  const wasInFlightAtBreak = breaks.some((at) => at >= t - graceMs && at <= t);
+  if (!wasInFlightAtBreak) findings.violate(`${by} at ${t} ms: a loss without a cause`);
+}
+
+/** Tracks the writes that a server acknowledges between two history breaks. */
+interface HistorySegment {
+  readonly breaks: readonly number[];
+  /** Number of breaks already passed. */
+  passedBreaks: number;
+  /** Time of the first lost write since the last break, in ms. Null if there is none. */
+  firstLostMs: number | null;
+}
+
+/**
+ * Checks that lost writes form a suffix (R-ACKW-2): among the writes that a server acknowledged to a client
+ * between two history breaks, none after a lost write survives. Acknowledgements that may have been in flight
+ * during a break are skipped.
+ */
+function checkLossWindow(
+  { client, lost }: ClientLoss,
+  context: CheckContext,
+  run: RunDocument,
+  findings: Findings,
+): void {
+  const graceMs = maxInFlightMs(context.prepared.scenario);
+  const resolveNode = createEndpointResolver(context.cluster);
+  const lostKeys = new Set(lost.map(({ t, by }) => `${t} ${by}`));
+  const segments = new Map<string, HistorySegment>();
+  client.ackedAtUs.forEach((ackedUs, index) => {
+    const t = toMs(ackedUs - context.zeroUs);
+    const by = resolveNode(client.ackedBy[index]!, client.name) ?? '';
+    let segment = segments.get(by);
+    if (segment === undefined) {
+      segment = { breaks: historyBreakTimes(by, run), passedBreaks: 0, firstLostMs: null };
+      segments.set(by, segment);
+    }
+    while (segment.passedBreaks < segment.breaks.length && segment.breaks[segment.passedBreaks]! <= t) {
+      segment.passedBreaks++;
+      segment.firstLostMs = null;
+    }
+    if (segment.passedBreaks > 0 && segment.breaks[segment.passedBreaks - 1]! >= t - graceMs) return;
+    if (lostKeys.has(`${t} ${by}`)) segment.firstLostMs ??= t;
+    else if (segment.firstLostMs !== null) {
+      findings.violate(
+        `${by} at ${formatTime(t)}: kept, though its write of ${formatTime(segment.firstLostMs)} is lost`,
+      );
+    }
+  });
+}
+
+function lossChecker(
+  context: CheckContext,
+  evaluate: (losses: ClientLoss[] | null, run: RunDocument) => Verdict,
+): Checker {
+  let isUnbroken = true;
+  return {
+    announced() {
+      isUnbroken = false;
+    },
+    end: (run) => evaluate(lossesOf(context, run, isUnbroken), run),
+  };
+}
+
+export const lossesAreClassified: Property = {
+  name: 'losses-are-classified',
+  statement:
+    'Every lost write has a named class, one of those of the run document, and lies in its window: from the first write that the surviving history lacks until the server that acknowledged it is demoted, restarted, resynchronised or ends. Nothing that it acknowledged in between is kept.',
+  arena: 'always',
+  assumptions: [
+    ONE_MASTER_ASSUMPTION,
+    'an acknowledgement is on its way for up to the client’s time-out, so a demotion may overtake it',
+  ],
+  parameters: [],
+  formula:
+    'isolated-master: from the cut, at most until min-replicas-max-lag + 2.2 s (fenced-in-time) where writes need replicas; old-master-still-writable: from the promotion of another until the own demotion or end; not-replicated: what was acknowledged and not yet sent on at the end of the master; restarted-with-older-data: since the last state on disk; demoted: until the demotion, where another is a master too, as after a promotion that was abandoned',
+  witness: 'an acknowledged write was lost',
+  rules: [
+    'R-LOSS-1',
+    'R-LOSS-2',
+    'R-LOSS-3',
+    'R-LOSS-5',
+    'R-LOSS-6',
+    'R-LOSS-7',
+    'R-LOSS-21',
+    'R-ACKW-2',
+    'S-FSM-9',
+  ],
+  holds: true,
+  hears: [...HISTORY_BREAKS, 'role-changed'],
+  begin: (context) =>
+    lossChecker(context, (losses, run) => {
+      const findings = new Findings();
+      const graceMs = maxInFlightMs(context.prepared.scenario);
+      for (const loss of losses ?? []) {
+        for (const write of loss.lost) checkLossClass(write, run, graceMs, findings);
+        if (loss.lost.length > 0) checkLossWindow(loss, context, run, findings);
+      }
+      return findings.verdict();
+    }),
+};
+
+export const noLostWrite: Property = {
+  name: 'no-lost-write',
+  statement: 'A write that was acknowledged is on the master at the end.',
+  arena: 'always',
+  assumptions: [ONE_MASTER_ASSUMPTION],
+  parameters: ['min-replicas-to-write', 'min-replicas-max-lag', 'appendonly', 'save'],
+  witness: 'a write was acknowledged, and there is one master at the end',
+  rules: ['R-ACKW-1', 'R-LOSS-1', 'R-LOSS-3'],
+  holds: false,
+  counterexample: 'no-lost-write',
+  hears: [...HISTORY_BREAKS, 'role-changed'],
+  begin: (context) =>
+    lossChecker(context, (losses) => {
+      const lost = (losses ?? []).flatMap((loss) => loss.lost);
+      const [first] = lost;
+      const violation =
+        first === undefined
+          ? null
+          : `${lost.length} lost, the first at ${formatTime(first.t)} on ${first.by}`;
+      const acknowledged = losses?.some(({ client }) => client.ackedSequences.length > 0) ?? false;
+      return { violation, witnessed: acknowledged };
+    }),
+};

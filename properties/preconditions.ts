@@ -1,0 +1,67 @@
+/**
+ * Preconditions under which a property can be checked, with their descriptions. Each depends only on the
+ * scenario, so it is decided before the run.
+ */
+import { maxMasterSetting, type RedisNode, type SentinelNode } from '../src/domain/deployment/deployment.ts';
+import type { Action, NetworkPlan, Scenario } from '../src/domain/scenario/scenario.ts';
+
+export const PRECONDITIONS = {
+  always: 'Whatever is done.',
+  unattended:
+    'Until somebody types a command, a disk is full or a name does not resolve; every Sentinel can write its file.',
+  calm: 'Until more is done than to kill processes, switch machines off and start them again; in a network that loses nothing.',
+  healed: 'Where all that is done is undone, and the time follows in which a cluster converges.',
+} as const;
+
+export type Precondition = keyof typeof PRECONDITIONS;
+
+const OPERATOR_ACTIONS: ReadonlySet<Action['do']> = new Set(['command', 'redis-cli', 'disk', 'names']);
+const CRASH_AND_START_ACTIONS: ReadonlySet<Action['do']> = new Set(['kill', 'power-off', 'start']);
+
+function isLossless({ lossPerMillion = 0, overrides }: NetworkPlan): boolean {
+  return lossPerMillion === 0 && overrides.every(({ lossPerMillion: own = 0 }) => own === 0);
+}
+
+export function haveWritableConfigs(nodes: readonly (RedisNode | SentinelNode)[]): boolean {
+  return nodes.every(({ configFile }) => configFile === 'writable');
+}
+
+/**
+ * True if the scenario continues long enough after its last action to cover TILT, the delays before roles are
+ * corrected, link timeouts and three failover attempts with all their waits.
+ */
+function hasTimeToConverge({ deployment, timeline, durationUs }: Scenario): boolean {
+  const endsUs = timeline.map(({ atUs, verb }) => atUs + (('forUs' in verb ? verb.forUs : null) ?? 0));
+  const neededMs =
+    90_000 +
+    2 * maxMasterSetting(deployment, 'downAfterMs') +
+    10 * maxMasterSetting(deployment, 'failoverTimeoutMs');
+  return timeline.length > 0 && durationUs - Math.max(...endsUs) >= 1000 * neededMs;
+}
+
+/**
+ * Time at which the precondition stops holding, in microseconds after time zero. 0 if it never holds,
+ * infinity if it holds throughout.
+ */
+export function preconditionEndUs(precondition: Precondition, scenario: Scenario): number {
+  const { timeline, network, deployment } = scenario;
+  const firstActionUs = (breaksPrecondition: (verb: Action) => boolean) =>
+    timeline.find(({ verb }) => breaksPrecondition(verb))?.atUs ?? Number.POSITIVE_INFINITY;
+  switch (precondition) {
+    case 'always':
+      return Number.POSITIVE_INFINITY;
+    case 'unattended':
+      return haveWritableConfigs(deployment.sentinels)
+        ? firstActionUs((verb) => OPERATOR_ACTIONS.has(verb.do))
+        : 0;
+    case 'calm':
+      return isLossless(network) ? firstActionUs((verb) => !CRASH_AND_START_ACTIONS.has(verb.do)) : 0;
+    case 'healed':
+      return hasTimeToConverge(scenario) ? Number.POSITIVE_INFINITY : 0;
+  }
+}
+
+/** True if the `unattended` precondition holds for the whole run. */
+export function isUnattended(scenario: Scenario): boolean {
+  return preconditionEndUs('unattended', scenario) === Number.POSITIVE_INFINITY;
+}

@@ -1,0 +1,257 @@
+/** Properties of Redis server restarts: a server keeps its role and its persisted data. */
+import type { RedisState } from '../models/redis/index.ts';
+import type { Keyspace } from '../models/redis/keyspace.ts';
+import type { Scenario } from '../src/domain/scenario/scenario.ts';
+import { forEachServer } from './clusterQueries.ts';
+import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
+import { createRestartDetector, type Restart, targetMatcher } from './restartTracking.ts';
+
+type ReplicaOf = RedisState['config']['replicaof'];
+
+const formatRole = (replicaof: ReplicaOf) =>
+  replicaof === null ? 'a master' : `a replica of ${replicaof.host}`;
+
+function isSameRole(one: ReplicaOf, other: ReplicaOf): boolean {
+  return one?.host === other?.host && one?.port === other?.port;
+}
+
+/**
+ * Targets whose config file may not match their role, because an operator sent REPLICAOF or the disk was
+ * full.
+ */
+function targetsWithUnsavedRole({ timeline }: Scenario) {
+  return timeline.flatMap(({ verb }) => {
+    if (verb.do === 'disk') return [verb.target];
+    const isRoleChange = verb.do === 'command' && /^(REPLICAOF|SLAVEOF)$/i.test(verb.words[0] ?? '');
+    return isRoleChange ? [verb.target] : [];
+  });
+}
+
+function roleChecker(context: CheckContext): Checker {
+  const { scenario } = context.cluster;
+  const findings = new Findings();
+  const mayHaveUnsavedRole = targetMatcher(context, targetsWithUnsavedRole(scenario));
+  const checkRestart = ({ process, node, before, after }: Restart) => {
+    const isWritable = before.configFile === 'writable';
+    if (isWritable && mayHaveUnsavedRole(node)) return;
+    findings.witness();
+    const expectedRole = isWritable
+      ? before.config.replicaof
+      : scenario.deployment.redis[process]!.config.replicaof;
+    const role = after.config.replicaof;
+    if (!isSameRole(role, expectedRole))
+      findings.violate(`${node} comes back as ${formatRole(role)}, not ${formatRole(expectedRole)}`);
+  };
+  return { announced: createRestartDetector(context, checkRestart), end: () => findings.verdict() };
+}
+
+export const restartKeepsTheRole: Property = {
+  name: 'restart-keeps-the-role',
+  statement:
+    'A server comes back with the role that it went down with, since whoever changed it had it written to its file; where that cannot be written, with the role that the operator wrote there.',
+  arena: 'always',
+  assumptions: [
+    'a server that may write its file is judged when no operator sends it REPLICAOF and its disk is never full',
+  ],
+  parameters: [],
+  witness: 'a server was started again',
+  rules: ['R-ROLE-6', 'R-LOSS-5', 'R-LOSS-14'],
+  holds: true,
+  hears: ['ready'],
+  begin: roleChecker,
+};
+
+/** Size of a data set. Writes are sequential, so a smaller data set is a prefix of a larger one. */
+interface DataSize {
+  readonly keys: number;
+  readonly populated: number;
+}
+
+const EMPTY: DataSize = { keys: 0, populated: 0 };
+
+const sizeOf = ({ map, populatedKeys }: Keyspace): DataSize => ({ keys: map.size, populated: populatedKeys });
+
+/** Minimum age of a write at a power loss for it to be certainly fsynced (R-AOF-3). */
+const FSYNC_DELAY_SEC = 2;
+
+/** Tracks a lower bound on the data in a server's RDB and AOF files. */
+class PersistedData {
+  /** Size of the last RDB file. */
+  #rdbSize: DataSize = EMPTY;
+  /** Size at the last probe at which no child process was writing. */
+  #idleSize: DataSize = EMPTY;
+  /**
+   * True if the server had a replication id and offset at the last probe without a child process. Its next
+   * RDB must then contain them (R-RST-1).
+   */
+  #hasPosition = false;
+  /** Sizes at the latest probes of this incarnation, one second apart, newest first. */
+  #recentSizes: DataSize[] = [];
+  hasLostPower = false;
+  wasClockSetBack = false;
+
+  probe(state: RedisState): void {
+    if (state.load !== null) return;
+    const size = sizeOf(state.keyspace);
+    if (state.child === null) {
+      this.#idleSize = size;
+      this.#hasPosition = hasReplicationPosition(state);
+    }
+    // Data that the disk refused is written later, so the earlier sizes guarantee nothing.
+    if (!state.persistence.aofWriteOk) this.#recentSizes = [];
+    else if (this.#recentSizes.unshift(size) > FSYNC_DELAY_SEC + 1) this.#recentSizes.pop();
+  }
+
+  /**
+   * Records an RDB save, which began after the last probe without a child process. Returns false if the file
+   * lacks a replication id and offset that it should have.
+   */
+  recordSave({ disk }: RedisState): boolean {
+    this.#rdbSize = this.#idleSize;
+    return !this.#hasPosition || (disk.rdb !== null && disk.rdb.repl !== null);
+  }
+
+  /** Records a full resync. R-RDB-2: the received file becomes the RDB file. */
+  recordFullResync({ keyspace, config }: RedisState, diskWritable: boolean): void {
+    this.#idleSize = sizeOf(keyspace);
+    this.#rdbSize = diskWritable && config.replDisklessLoad === 'disabled' ? this.#idleSize : EMPTY;
+    this.#recentSizes = [];
+  }
+
+  /**
+   * Records a restart. The RDB file still holds `restoredSize`; the server may hold more, written by clients
+   * during the load.
+   */
+  recordRestart({ keyspace, config }: RedisState, restoredSize: DataSize): void {
+    this.#idleSize = sizeOf(keyspace);
+    if (!config.appendonly) this.#rdbSize = restoredSize;
+    this.#recentSizes = [];
+    this.#hasPosition = false;
+    this.hasLostPower = false;
+    this.wasClockSetBack = false;
+  }
+
+  /** The minimum data that the server must have after the restart. */
+  guaranteedSize(before: RedisState, after: RedisState): DataSize {
+    // During the load of a full resync the files are in an intermediate state (R-AOF-6, R-FULL-8).
+    if (before.load !== null) return EMPTY;
+    if (after.config.appendonly) return this.#guaranteedByAof(before);
+    return savedOnShutdown(before) ? sizeOf(before.keyspace) : this.#rdbSize;
+  }
+
+  #guaranteedByAof({ config, persistence, keyspace }: RedisState): DataSize {
+    const { aof, aofWriteOk } = persistence;
+    if (!config.appendonly || aof === 'wait-rewrite' || !aofWriteOk) return EMPTY;
+    if (!this.hasLostPower || config.appendfsync === 'always') return sizeOf(keyspace);
+    return config.appendfsync === 'everysec' && !this.wasClockSetBack
+      ? (this.#recentSizes[FSYNC_DELAY_SEC] ?? EMPTY)
+      : EMPTY;
+  }
+}
+
+/** True for a master with a backlog, or a replica with a backlog that is or was connected (R-RST-1). */
+function hasReplicationPosition({ config, link, backlog }: RedisState): boolean {
+  if (backlog === null || config.replicaof === null) return backlog !== null;
+  return link.phase === 'connected' || link.cached !== null;
+}
+
+/** True if the server shut down gracefully with a final save (R-SHUT-3). */
+function savedOnShutdown({ exited, shutdown, config, persistence }: RedisState): boolean {
+  const { lastSaveOk, aofWriteOk } = persistence;
+  return (
+    exited &&
+    lastSaveOk &&
+    aofWriteOk &&
+    shutdown.phase !== 'none' &&
+    (shutdown.save ?? config.save.length > 0)
+  );
+}
+
+/** Counts how many of the first keys of `expected`, up to the given size, are missing. */
+function countMissingKeys(
+  { map, populatedKeys }: Keyspace,
+  expected: Keyspace,
+  { keys, populated }: DataSize,
+): number {
+  let count = Math.max(0, populated - populatedKeys);
+  let remaining = keys;
+  for (const key of expected.map.keys()) {
+    if (remaining-- <= 0) break;
+    if (!map.has(key)) count++;
+  }
+  return count;
+}
+
+function dataChecker(context: CheckContext): Checker {
+  const { cluster } = context;
+  const { network, machines, processes } = cluster.world.state;
+  const { redis } = cluster.scenario.deployment;
+  const findings = new Findings();
+  const isRestored = targetMatcher(
+    context,
+    cluster.scenario.timeline.flatMap(({ verb }) => (verb.do === 'restore' ? [verb.target] : [])),
+  );
+  const persisted = redis.map(() => new PersistedData());
+  const clockOffsetsUs = machines.map(({ clockOffsetUs }) => clockOffsetUs);
+  const checkRestart = ({ process, node, before, after }: Restart) => {
+    const data = persisted[process]!;
+    const size = data.guaranteedSize(before, after);
+    data.recordRestart(after, size);
+    if (isRestored(node) || size.keys + size.populated === 0) return;
+    findings.witness();
+    const missingCount = countMissingKeys(after.keyspace, before.keyspace, size);
+    if (missingCount > 0)
+      findings.violate(`${node} comes back without ${missingCount} keys that were on its disk`);
+  };
+  const onReady = createRestartDetector(context, checkRestart);
+  return {
+    announced(simEvent) {
+      const { event, process, node } = simEvent;
+      if (event === 'ready') {
+        onReady(simEvent);
+        return;
+      }
+      const { state, machine } = processes[process]!;
+      const data = persisted[process]!;
+      if (event === 'full-resync-done') {
+        data.recordFullResync(state as RedisState, machines[machine]!.diskWritable);
+      } else if (!data.recordSave(state as RedisState)) {
+        findings.violate(`${node} saves its data without its place in the history`);
+      }
+    },
+    probed() {
+      forEachServer(cluster, (state, _process, index) => persisted[index]!.probe(state));
+    },
+    acted() {
+      for (let process = 0; process < redis.length; process++) {
+        const { machine } = processes[process]!;
+        if (network.off[machine] === true) persisted[process]!.hasLostPower = true;
+        if (machines[machine]!.clockOffsetUs < clockOffsetsUs[machine]!)
+          persisted[process]!.wasClockSetBack = true;
+      }
+      machines.forEach(({ clockOffsetUs }, machine) => {
+        clockOffsetsUs[machine] = clockOffsetUs;
+      });
+    },
+    end: () => findings.verdict(),
+  };
+}
+
+export const restartKeepsTheData: Property = {
+  name: 'restart-keeps-the-data',
+  statement:
+    'A server that is started again has every key that its persistence promises: with an AOF all of them, or after a power loss those that were synced; with an RDB those of its last save, full sync or shutdown with a save. A save has the place in the history, too.',
+  arena: 'always',
+  assumptions: [
+    'nothing is promised while a full sync is loaded and until its first AOF is written (R-AOF-6), after the AOF could not be written, where an operator restores a backup, or after a power loss with appendfsync everysec where the clock was set back: nothing is synced until it has caught up (R-AOF-3)',
+    'fsyncs are fast (R-AOF-2)',
+  ],
+  parameters: ['appendonly', 'appendfsync', 'save'],
+  formula:
+    'writes that may be missing after a power loss: with appendfsync everysec those of its last 2 s, with always none; a save holds what there was up to a second before it',
+  witness: 'a server with something on its disk was started again',
+  rules: ['R-AOF-2', 'R-AOF-3', 'R-AOF-6', 'R-AOF-7', 'R-AOF-9', 'R-RDB-1', 'R-RDB-2', 'R-RST-1', 'R-SHUT-3'],
+  holds: true,
+  hears: ['ready', 'saved-rdb', 'full-resync-done'],
+  begin: dataChecker,
+};

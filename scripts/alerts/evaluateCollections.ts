@@ -1,0 +1,61 @@
+/**
+ * Simulates every fault on the example deployment and evaluates several alert rule collections against the
+ * scraped metrics.
+ */
+
+import {
+  type AlertRunResult,
+  createRunSimulator,
+  evaluateRun,
+} from '../../src/analysis/alerts/alertWorker.ts';
+import { buildFaultRuns } from '../../src/analysis/alerts/faultRuns.ts';
+import { type AlertFault, listAlertFaults } from '../../src/analysis/alerts/faults.ts';
+import { metricsUsedBy } from '../../src/analysis/alerts/firings.ts';
+import { loadAlertInputs } from '../../src/analysis/alerts/inputFiles.ts';
+import { defaultPrometheusSetup } from '../../src/analysis/alerts/prometheusSetup.ts';
+import type { RuleSet } from '../../src/analysis/alerts/rules/rule.ts';
+import { type AlertVerdicts, assessAlerts } from '../../src/analysis/alerts/verdicts.ts';
+import { prepare } from '../../src/input/load/prepare.ts';
+
+export interface EvaluatedCollection {
+  readonly name: string;
+  readonly book: RuleSet;
+  readonly verdicts: AlertVerdicts;
+}
+
+/** The fault duration that `sentinelsim alerts` uses for rules with `for: 5m`. */
+const FAULT_SEC = 480;
+
+/**
+ * Evaluates each collection on `runs` runs per fault. Each entry of `specs` has the form
+ * `name=path/to/rules.yml`.
+ */
+export function evaluateCollections(specs: readonly string[], runs: number): EvaluatedCollection[] {
+  const prepared = prepare('examples/redis-ha');
+  const { deployment } = prepared.scenario;
+  const installation = defaultPrometheusSetup(deployment);
+  const faults = listAlertFaults(deployment, FAULT_SEC * 1_000_000);
+  const faultRuns = buildFaultRuns(prepared, faults, installation, FAULT_SEC);
+  const books = specs.map((each) => loadAlertInputs([each.split('=')[1]!], []).book);
+  const runTask = createRunSimulator(
+    { runs: faultRuns, installation, seed: 1 },
+    metricsUsedBy(books.flatMap(({ groups }) => groups)),
+  );
+  const observations = books.map(() => faults.map((): AlertRunResult[] => []));
+  for (let task = 0; task < runs * faults.length; task++) {
+    const scraped = runTask(task);
+    for (const [index, { groups }] of books.entries()) {
+      observations[index]![task % faults.length]!.push(
+        evaluateRun(groups, scraped, installation.evaluateEveryMs),
+      );
+    }
+  }
+  return specs.map((each, index) => {
+    const book = books[index]!;
+    const observationsByFault = faults.map((fault, faultIndex): [AlertFault, AlertRunResult[]] => [
+      fault,
+      observations[index]![faultIndex]!,
+    ]);
+    return { name: each.split('=')[0]!, book, verdicts: assessAlerts(observationsByFault, book) };
+  });
+}

@@ -1,0 +1,48 @@
+/**
+ * Renders the lint rules of `sentinelsim check` as Markdown tables, between two marker comments of a docs
+ * page.
+ */
+
+import { LINT_RULES } from '../../src/analysis/check/allRules.ts';
+import { NOT_SIMULATED_REASONS } from '../../src/input/lint/rule.ts';
+
+const BEGIN = '<!-- rules -->';
+const END = '<!-- /rules -->';
+
+const NOT_SIMULATED_HEADER = `A run shows what each of them costs, but for these:
+
+| why no run does | rules |
+| --- | --- |`;
+
+function escapeCell(text: string): string {
+  return text.replaceAll('|', '\\|').replace(/<[a-z ]+>/g, (word) => `\`${word}\``);
+}
+
+function tableText(): string {
+  const rows = LINT_RULES.map(({ id, severity, when, costs, fix, source }) =>
+    [`\`${id}\``, severity, when, costs, fix, source].map(escapeCell).join(' | '),
+  );
+  return [
+    '| rule | | applies when | what it costs | to mend it | source |',
+    '| --- | --- | --- | --- | --- | --- |',
+    ...rows.map((row) => `| ${row} |`),
+  ].join('\n');
+}
+
+/** Table rows for the rules that have no simulated evidence, grouped by reason. */
+function notSimulatedRows(): string {
+  return Object.entries(NOT_SIMULATED_REASONS)
+    .map(([reason, text]) => {
+      const ids = LINT_RULES.flatMap((rule) =>
+        'unplayed' in rule && rule.unplayed === reason ? `\`${rule.id}\`` : [],
+      );
+      return `| ${text} | ${ids.join(', ')} |`;
+    })
+    .join('\n');
+}
+
+/** Returns the page with its tables regenerated from the current rules. */
+export function withLintRulesTable(page: string): string {
+  const from = page.indexOf(BEGIN) + BEGIN.length;
+  return `${page.slice(0, from)}\n${tableText()}\n\n${NOT_SIMULATED_HEADER}\n${notSimulatedRows()}\n${page.slice(page.indexOf(END))}`;
+}

@@ -1,0 +1,172 @@
+/**
+ * For docs/clients.md: a code snippet that creates a client with each library, and the drawbacks of its
+ * options.
+ */
+import {
+  goFields,
+  javaBuilderCalls,
+  javaSetterCalls,
+  jsLiteral,
+  jsProperties,
+  pythonKeywordArgs,
+} from '../../src/domain/clients/formatOptions.ts';
+import type { Options } from './configurations.ts';
+
+interface Snippet {
+  /** The language tag of the Markdown code block. */
+  readonly language: string;
+  /** Returns code that creates a client, in the style of the library's README. */
+  code(options: Options): string;
+  /** A warning about behaviour that the table does not show. */
+  readonly caution?: string;
+  /** The drawback of each option, by dotted path. Options without a further drawback are left out. */
+  readonly costs: Readonly<Record<string, string>>;
+}
+
+const HOSTS = ['sentinel-1', 'sentinel-2', 'sentinel-3'];
+
+/** Formats the items of a multi-line literal, one per line. */
+const multilineItems = (items: readonly string[], indent: string) =>
+  items.map((item) => `\n${indent}${item},`).join('');
+
+const endpoints = multilineItems(
+  HOSTS.map((host) => `{ host: '${host}', port: 26379 }`),
+  '    ',
+);
+
+const call = (name: string, first: string, options: unknown) =>
+  `${name}(${[first, ...pythonKeywordArgs(options)].join(', ')})`;
+
+/** Formats a Java method chain, one call per line. */
+const methodChain = (calls: readonly string[]) => calls.map((each) => `\n    .${each}`).join('');
+
+const withCalls = (options: Options) =>
+  javaBuilderCalls(options).map((each) => `with${each[0]!.toUpperCase()}${each.slice(1)}`);
+
+// --- Libraries --------------------------------------------------------------------------------------------------
+
+const CONNECT_COST =
+  '`connectTimeout`: a server that takes longer to accept a connection counts as gone. Take more where the way to it is long.';
+
+const SNIPPETS: Readonly<Record<string, Snippet>> = {
+  ioredis: {
+    language: 'js',
+    code: (options) => `import { Redis } from 'ioredis';
+
+const redis = new Redis({
+  name: 'mymaster',
+  sentinels: [${endpoints}
+  ],${multilineItems(jsProperties(options), '  ')}
+});`,
+    costs: {
+      failoverDetector: '`failoverDetector`: each client keeps a connection to every Sentinel.',
+      connectTimeout: CONNECT_COST,
+      socketTimeout:
+        '`socketTimeout`: a command that has no answer by then ends the connection, and is sent again. Commands that wait (`BLPOP`, `XREAD BLOCK`) have to wait for less, or need a client of their own with a longer one; `blockingTimeout` does not leave a dead connection.',
+    },
+  },
+  'node-redis': {
+    language: 'js',
+    code: (options) => `import { createSentinel } from 'redis';
+
+const redis = createSentinel({
+  name: 'mymaster',
+  sentinelRootNodes: [${endpoints}
+  ],${multilineItems(jsProperties(options), '  ')}
+});
+redis.on('error', console.error);
+await redis.connect();`,
+    costs: {
+      'nodeClientOptions.socket.connectTimeout': CONNECT_COST,
+      'nodeClientOptions.socket.socketTimeout':
+        '`socketTimeout`: a connection on which nothing happens for so long is closed, an idle one too, and the next command waits for a new one; `pingInterval` keeps it busy. Commands that wait (`BLPOP`, `XREAD BLOCK`) have to wait for less.',
+    },
+  },
+  'redis-py': {
+    language: 'python',
+    code: ({ sentinel, master_for }) => `from redis.sentinel import Sentinel
+
+sentinel = ${call('Sentinel', `[${HOSTS.map((host) => `('${host}', 26379)`).join(', ')}]`, sentinel)}
+redis = ${call('sentinel.master_for', "'mymaster'", master_for)}`,
+    costs: {
+      'sentinel.socket_timeout':
+        "`socket_timeout`: a command that has no answer by then raises `TimeoutError`, and may have been carried out all the same. Commands that wait (`BLPOP`, `XREAD BLOCK`) need a client of their own that waits longer than they do: `sentinel.master_for('mymaster', socket_timeout=10)` for `blpop('jobs', timeout=5)`. Without a time-out they wait for ever for a machine that is gone.",
+    },
+  },
+  lettuce: {
+    language: 'java',
+    code: ({ connect, clientOptions, ...others }) => {
+      const { socketOptions } = (clientOptions ?? {}) as Options;
+      const uri = [
+        ...HOSTS.slice(1).map((host) => `withSentinel("${host}")`),
+        ...withCalls(others),
+        'build()',
+      ];
+      const socket = ['SocketOptions.builder()', ...javaBuilderCalls(socketOptions), 'build()'].join('.');
+      const client = ['ClientOptions.builder()', `socketOptions(${socket})`, 'build()'].join('.');
+      return `RedisURI uri = RedisURI.Builder.sentinel("${HOSTS[0]}", "mymaster")${methodChain(uri)};
+RedisClient client = RedisClient.create();
+${socketOptions === undefined ? '' : `client.setOptions(${client});\n`}var connection = ${connect ?? 'client'}.connect(${connect === undefined ? 'uri' : 'client, StringCodec.UTF8, uri'});`;
+    },
+    costs: {
+      connect:
+        '`MasterReplica.connect`: each client keeps a connection to every Sentinel, and what is under way fails when the master changes.',
+      timeout:
+        '`timeout`: a command that has no answer by then fails, and may have been carried out all the same. Commands that wait (`BLPOP`, `XREAD BLOCK`) have to wait for less.',
+      'clientOptions.socketOptions.connectTimeout': CONNECT_COST,
+    },
+  },
+  redisson: {
+    language: 'java',
+    code: (options) => `Config config = new Config();
+config.useSentinelServers()${methodChain([
+      'setMasterName("mymaster")',
+      `addSentinelAddress(${HOSTS.map((host) => `"redis://${host}:26379"`).join(', ')})`,
+      ...javaSetterCalls(options),
+    ])};
+RedissonClient redisson = Redisson.create(config);`,
+    costs: { connectTimeout: CONNECT_COST },
+  },
+  'go-redis': {
+    language: 'go',
+    caution: `go-redis listens to one Sentinel, whichever answered first. Where that one is lost together with the master, it goes on asking it until as many
+connections have failed as \`PoolSize\` allows, which takes minutes: 122 s were recorded with two processors, and more processors make it longer.
+A shorter \`DialTimeout\` shortens that, too.
+
+Where many goroutines write through one client, or \`MinIdleConns\` is set, as many dials fail sooner, and the client then tries only once a second: after a
+crash that takes up to a second longer than the table says. A master that is unreachable is left sooner with \`MinIdleConns\`: after 6 to 8 s, not 10 s.`,
+    code: (options) => `import "github.com/redis/go-redis/v9"
+
+client := redis.NewFailoverClient(&redis.FailoverOptions{
+\tMasterName:    "mymaster",
+\tSentinelAddrs: []string{${HOSTS.map((host) => `"${host}:26379"`).join(', ')}},${multilineItems(goFields(options), '\t')}
+})`,
+    costs: {
+      DialTimeout:
+        '`DialTimeout`: a server that takes longer to accept a connection counts as gone, and so does a Sentinel that takes longer to say who the master is.',
+      ReadTimeout:
+        '`ReadTimeout`: a command that has no answer by then is sent again, over another connection, and may be carried out twice. Commands that wait (`BLPOP`, `XREAD BLOCK`) have a time-out of their own.',
+    },
+  },
+};
+
+/** The fallback for libraries without a snippet: the client as written in a scenario file. */
+function scenarioSnippet(library: string): Snippet {
+  return {
+    language: 'yaml',
+    code: (options) =>
+      `clients:\n  - { name: app, like: ${library}, options: ${jsLiteral(options)}, write: 20ms }`,
+    costs: {},
+  };
+}
+
+export const snippetOf = (library: string): Snippet => SNIPPETS[library] ?? scenarioSnippet(library);
+
+/** Returns the dotted paths of all options that are set. */
+export function optionPathsOf(options: Options, prefix = ''): string[] {
+  return Object.entries(options).flatMap(([name, value]) =>
+    typeof value === 'object' && value !== null && !Array.isArray(value)
+      ? optionPathsOf(value as Options, `${prefix}${name}.`)
+      : [`${prefix}${name}`],
+  );
+}

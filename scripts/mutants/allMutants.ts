@@ -1,0 +1,24 @@
+/**
+ * All individually written mutants (as opposed to Stryker's generated ones), in the order of docs/rules.md.
+ */
+
+import { networkAndClientMutants } from './list/networkAndClients.ts';
+import { redisReplicationMutants } from './list/redisReplication.ts';
+import { redisServerMutants } from './list/redisServer.ts';
+import { sentinelElectionMutants } from './list/sentinelElections.ts';
+import { sentinelFailoverMutants } from './list/sentinelFailover.ts';
+import { sentinelMonitoringMutants } from './list/sentinelMonitoring.ts';
+import { sentinelRoleAndStateMutants } from './list/sentinelRolesAndState.ts';
+import { sentinelTimerAndLinkMutants } from './list/sentinelTimersAndLinks.ts';
+import type { Mutant } from './mutant.ts';
+
+export const MUTANTS: readonly Mutant[] = [
+  ...sentinelTimerAndLinkMutants,
+  ...sentinelMonitoringMutants,
+  ...sentinelElectionMutants,
+  ...sentinelFailoverMutants,
+  ...sentinelRoleAndStateMutants,
+  ...redisReplicationMutants,
+  ...redisServerMutants,
+  ...networkAndClientMutants,
+];

@@ -1,0 +1,48 @@
+/**
+ * Checks the properties against the (mutated) models that this file is bundled with. Runs as a separate
+ * process, because a mutant may loop forever. Prints one line per run, with the properties that this run is
+ * the first to violate.
+ */
+
+import { catalogue } from '../../properties/catalogue.ts';
+import { checkRun } from '../../properties/checkRun.ts';
+import type { ArbitraryRun } from '../../properties/index.ts';
+import { THROWS } from './outcome.ts';
+import { plannedRuns } from './plannedRuns.ts';
+
+/** Excluded properties: they check the engine by simulating again, not the models. */
+const ENGINE_PROPERTIES = ['same-seed-same-run', 'nothing-before-its-cause', 'forks-start-the-same'];
+/** Number of further runs after the first violation, to find other properties that catch the mutant. */
+const RUNS_AFTER_FIRST_VIOLATION = 25;
+/** Event budget: ten times what all planned runs need with the unmodified models. */
+const MAX_EVENTS = 80_000_000;
+
+let remainingProperties = catalogue.filter(({ name, holds }) => holds && !ENGINE_PROPERTIES.includes(name));
+let events = 0;
+
+/** Names of the properties that this run violates. */
+function violatedProperties({ prepared, seed }: ArbitraryRun): string[] {
+  try {
+    const { judgements, handledEvents } = checkRun(prepared, seed, remainingProperties);
+    events += handledEvents;
+    return judgements
+      .filter(({ verdict }) => verdict.violation !== null)
+      .map(({ property }) => property.name);
+  } catch {
+    return [THROWS];
+  }
+}
+
+const violated = new Set<string>();
+let runsLeft = Number.POSITIVE_INFINITY;
+for (const run of plannedRuns()) {
+  const newlyViolated = violatedProperties(run).filter((name) => !violated.has(name));
+  for (const name of newlyViolated) violated.add(name);
+  remainingProperties = remainingProperties.filter(({ name }) => !violated.has(name));
+  process.stdout.write(`${newlyViolated.join(' ')}\n`);
+  runsLeft = Math.min(
+    runsLeft - 1,
+    violated.size > 0 ? RUNS_AFTER_FIRST_VIOLATION : Number.POSITIVE_INFINITY,
+  );
+  if (runsLeft <= 0 || events > MAX_EVENTS) break;
+}

@@ -1,0 +1,112 @@
+/**
+ * The worker job of `sentinelsim alerts`: simulates runs and returns, for each, the alerts that fired and the
+ * application's write downtime.
+ */
+
+import { longestOutageMs } from '../../domain/metrics/writeOutage.ts';
+import { gapsOf } from '../../domain/runResult/measureClient.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
+import type { Simulation } from '../../simulation/run/simulation.ts';
+import { evaluateRules, type FiredAlert, metricsUsedBy } from './firings.ts';
+import { findIdleWeekAlerts, type IdleAlert } from './idleWeek.ts';
+import { type MonitoredRun, simulateMonitoredRun } from './monitoring.ts';
+import type { PrometheusSetup } from './prometheusSetup.ts';
+import type { RuleGroup } from './rules/rule.ts';
+
+export interface AlertRun {
+  /** The scenario, with the exporters already added. */
+  readonly prepared: PreparedRun;
+  /** Index of the client whose downtime is measured. */
+  readonly application: number;
+  /** Whether this is the healthy baseline. Its first run is followed by an extrapolated idle week. */
+  readonly isHealthy: boolean;
+}
+
+export interface AlertJob {
+  /** Simulated in round-robin order. */
+  readonly runs: readonly AlertRun[];
+  readonly installation: PrometheusSetup;
+  readonly groups: readonly RuleGroup[];
+  readonly seed: number;
+  /**
+   * Number of random evaluation phases to try on each run, since alert times depend on when rules are
+   * evaluated.
+   */
+  readonly phaseCount: number;
+}
+
+export interface AlertRunResult {
+  readonly fired: readonly FiredAlert[];
+  /** The alerts that fired under each further evaluation phase. */
+  readonly firedAtOtherPhases: readonly (readonly FiredAlert[])[];
+  readonly late: readonly IdleAlert[];
+  /** The longest time after time zero without an acknowledged write. Null if no application writes. */
+  readonly waitMs: number | null;
+  /** Whether writes were still failing at the end of the run. */
+  readonly isOpen: boolean;
+  readonly endMs: number;
+}
+
+/** Shortest gap between writes that counts as an outage; the application writes more often than this. */
+const MIN_OUTAGE_US = 1_000_000;
+
+function downtimeOf(
+  { cluster, zeroUs }: Simulation,
+  application: number,
+): Pick<AlertRunResult, 'waitMs' | 'isOpen'> {
+  const client = cluster.scenario.clients[application];
+  const [record] = client === undefined || client.writeUs === null ? [] : writeRecordsOf(cluster, client);
+  if (record?.ackedAtUs === undefined) return { waitMs: null, isOpen: false };
+  const endUs = cluster.world.nowUs;
+  const gaps = gapsOf(record.ackedAtUs, zeroUs, zeroUs, endUs, MIN_OUTAGE_US).filter(([, to]) => to > 0);
+  const waitMs = longestOutageMs.clippedAtZero(gaps);
+  return { waitMs, isOpen: (gaps.at(-1)?.[1] ?? 0) >= (endUs - zeroUs) / 1000 };
+}
+
+/** Evaluates rule groups on a simulated run. */
+export function evaluateRun(
+  groups: readonly RuleGroup[],
+  { monitoring, run: { application, isHealthy }, seed, isFirst }: SimulatedAlertRun,
+  everyMs: number,
+  phaseCount = 1,
+): AlertRunResult {
+  const evaluatePhase = (phase: number) =>
+    evaluateRules(monitoring, groups, everyMs, seed * phaseCount + phase);
+  const evaluation = evaluatePhase(0);
+  const { endMs, zeroUnixMs, simulation } = monitoring;
+  return {
+    fired: evaluation.fired,
+    firedAtOtherPhases: Array.from({ length: phaseCount - 1 }, (_, phase) => evaluatePhase(phase + 1).fired),
+    late: isHealthy && isFirst ? findIdleWeekAlerts(evaluation, endMs, zeroUnixMs) : [],
+    ...downtimeOf(simulation, application),
+    endMs,
+  };
+}
+
+export interface SimulatedAlertRun {
+  readonly monitoring: MonitoredRun;
+  readonly run: AlertRun;
+  readonly seed: number;
+  /** Whether this is the first of the runs that differ only in their seed. */
+  readonly isFirst: boolean;
+}
+
+/** Returns a function that simulates task k: run `k % runs.length`, with a new seed for each round. */
+export function createRunSimulator(
+  { runs, installation, seed }: Pick<AlertJob, 'runs' | 'installation' | 'seed'>,
+  wanted: ReadonlySet<string>,
+): (task: number) => SimulatedAlertRun {
+  return (task) => {
+    const round = Math.floor(task / runs.length);
+    const run = runs[task % runs.length]!;
+    const monitoring = simulateMonitoredRun(run.prepared, installation, wanted, seed + round);
+    return { monitoring, run, seed: seed + round, isFirst: round === 0 };
+  };
+}
+
+export function createAlertWorker(job: AlertJob): (task: number) => AlertRunResult {
+  const { installation, groups, phaseCount } = job;
+  const simulateTask = createRunSimulator(job, metricsUsedBy(groups));
+  return (task) => evaluateRun(groups, simulateTask(task), installation.evaluateEveryMs, phaseCount);
+}

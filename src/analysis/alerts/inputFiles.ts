@@ -1,0 +1,91 @@
+/**
+ * Classifies the file arguments of `alerts` by content: rule files, a prometheus.yml, and the deployment or
+ * scenario.
+ */
+import { dirname, join } from 'node:path';
+import {
+  addError,
+  fileStart,
+  type Problems,
+  throwIfErrors,
+  toInputError,
+} from '../../util/parsing/problems.ts';
+import { pathKind, readYamlText } from '../../util/parsing/readFiles.ts';
+import { readYaml } from '../../util/parsing/yamlTree.ts';
+import type { PrometheusConfig } from './prometheus/config.ts';
+import { isPrometheusConfig, readPrometheusConfig } from './prometheus/readConfig.ts';
+import { findRuleFiles } from './prometheus/ruleFiles.ts';
+import { isRuleFile, mergeSupportedRules, readRules } from './rules/readRules.ts';
+import type { RuleSet } from './rules/rule.ts';
+
+type ClassifiedFile =
+  | { readonly kind: 'rules'; readonly path: string; readonly book: RuleSet }
+  | { readonly kind: 'config'; readonly path: string; readonly config: PrometheusConfig }
+  /** `parseProblems`: the YAML errors of the file, if any. */
+  | { readonly kind: 'other'; readonly path: string; readonly parseProblems: Problems };
+
+export interface AlertInputs {
+  readonly book: RuleSet;
+  /** The prometheus.yml that was passed or found next to the other files. Null if there is none. */
+  readonly config: PrometheusConfig | null;
+  /** Paths that are neither rule files nor a prometheus.yml. */
+  readonly others: readonly string[];
+}
+
+function classifyFile(path: string, problems: Problems): ClassifiedFile {
+  if (pathKind(path) === 'folder') return { kind: 'other', path, parseProblems: [] };
+  const opened = readYamlText(path);
+  if ('error' in opened) {
+    addError(problems, fileStart(path), opened.error, { hint: opened.hint });
+    throw toInputError(problems);
+  }
+  const parseProblems: Problems = [];
+  const root = readYaml(opened.text, path, parseProblems);
+  if (root !== null && isRuleFile(root)) {
+    return { kind: 'rules', path, book: readRules(root, opened.text, problems) };
+  }
+  if (root !== null && isPrometheusConfig(root)) {
+    return { kind: 'config', path, config: readPrometheusConfig(root, path, problems) };
+  }
+  return { kind: 'other', path, parseProblems };
+}
+
+const CONFIG_FILE_NAMES = [
+  'prometheus.yml',
+  'prometheus.yaml',
+  'prometheus/prometheus.yml',
+  'prometheus/prometheus.yaml',
+];
+
+function findConfigNear(paths: readonly string[], problems: Problems): PrometheusConfig | null {
+  const folders = paths.map((path) => (pathKind(path) === 'folder' ? path : dirname(path)));
+  const candidates = folders.flatMap((folder) => CONFIG_FILE_NAMES.map((name) => join(folder, name)));
+  const path = candidates.find((each) => pathKind(each) === 'file');
+  const content = path === undefined ? null : classifyFile(path, problems);
+  return content?.kind === 'config' ? content.config : null;
+}
+
+/**
+ * Reads and classifies the files. Rule files on the command line replace the `rule_files` of prometheus.yml.
+ */
+export function loadAlertInputs(paths: readonly string[], problems: Problems): AlertInputs {
+  const classified = paths.map((path) => classifyFile(path, problems));
+  const [explicitConfig = null] = classified.flatMap((each) => (each.kind === 'config' ? each.config : []));
+  const config = explicitConfig ?? findConfigNear(paths, problems);
+  const explicitRules = classified.flatMap((each) => (each.kind === 'rules' ? each.book : []));
+  const files = explicitRules.length > 0 || config === null ? [] : findRuleFiles(config, problems);
+  const configuredRules = files
+    .map((path) => classifyFile(path, problems))
+    .flatMap((each) => (each.kind === 'rules' ? each.book : []));
+  const others = classified.flatMap((each) => (each.kind === 'other' ? each : []));
+  // Only one file can be the deployment, so another is probably a malformed rule or config file: report the
+  // YAML errors.
+  if (others.length > 1) problems.push(...others.flatMap(({ parseProblems }) => parseProblems));
+  const ruleSet = mergeSupportedRules([...explicitRules, ...configuredRules], problems);
+  throwIfErrors(problems);
+  return {
+    book: ruleSet,
+    config,
+    others: others.map(({ path }) => path),
+  };
+}

@@ -1,0 +1,104 @@
+/**
+ * Stores scrapes as Prometheus does: the exporter's samples, `up`, and a staleness marker for each series
+ * that has disappeared.
+ */
+import { emitMetrics } from './exporter/metrics.ts';
+import type { MonitoredRun, TargetScrape } from './monitoring.ts';
+import { applyRelabelings } from './prometheus/relabel.ts';
+import type { ScrapeTarget } from './prometheusSetup.ts';
+import { type Labels, NAME_LABEL } from './promql/labels.ts';
+import { appendSample, type Series, type SeriesStore } from './promql/seriesStore.ts';
+
+/** Added to the uptime of servers that never restarted, so that they appear to have run for weeks. */
+const EXTRA_UPTIME_SEC = 2_000_000;
+
+interface TargetState {
+  readonly target: ScrapeTarget;
+  readonly up: Series;
+  /**
+   * Cache of series, keyed by metric name and the exporter's label values. Null for a series dropped by
+   * relabeling.
+   */
+  readonly series: Map<string, Series | null>;
+  /** The series that the latest scrape contained. */
+  last: Set<Series>;
+}
+
+export class Scraper {
+  readonly #store: SeriesStore;
+  readonly #monitoring: MonitoredRun;
+  readonly #targetStates = new Map<ScrapeTarget, TargetState>();
+  #next = 0;
+
+  constructor(store: SeriesStore, monitoring: MonitoredRun) {
+    this.#store = store;
+    this.#monitoring = monitoring;
+  }
+
+  /** Stores the scrapes that have ended by `atMs`. */
+  storeUntil(atMs: number): void {
+    const { scrapes, zeroUs } = this.#monitoring;
+    for (; this.#next < scrapes.length; this.#next++) {
+      const each = scrapes[this.#next]!;
+      if ((each.scrape.endedUs - zeroUs) / 1000 > atMs) return;
+      this.#storeScrape(each, 0);
+    }
+  }
+
+  /** Stores the scrapes since `sinceMs` again, shifted by `laterMs`, as if nothing had changed in between. */
+  repeat(sinceMs: number, laterMs: number): void {
+    const { scrapes, zeroUs } = this.#monitoring;
+    for (const each of scrapes) {
+      if ((each.scrape.startedUs - zeroUs) / 1000 >= sinceMs) this.#storeScrape(each, laterMs);
+    }
+  }
+
+  #storeScrape({ target, scrape }: TargetScrape, laterMs: number): void {
+    const { zeroUs, sinceUs, zeroUnixMs, wanted } = this.#monitoring;
+    const atMs = Math.round((scrape.startedUs - zeroUs) / 1000) + laterMs;
+    const state = this.#stateOf(target);
+    const before = state.last;
+    state.last = new Set();
+    const append = (name: string, value: number, sampleLabels: Labels = {}) => {
+      if (!wanted.has(name)) return;
+      const series = this.#seriesOf(state, name, sampleLabels);
+      if (series === null) return;
+      appendSample(series, value, atMs);
+      state.last.add(series);
+    };
+    const isTimedOut = scrape.outcome === 'silent';
+    if (!isTimedOut && target.node !== null) {
+      const runSec = (scrape.endedUs - sinceUs) / 1_000_000;
+      const ageSec = (uptimeSec: number) => (uptimeSec > runSec ? EXTRA_UPTIME_SEC + laterMs / 1000 : 0);
+      emitMetrics(scrape, wanted, (atMs + zeroUnixMs) / 1000, ageSec, append);
+    }
+    for (const series of before) if (!state.last.has(series)) appendSample(series, null, atMs);
+    appendSample(state.up, isTimedOut ? 0 : 1, atMs);
+  }
+
+  #stateOf(target: ScrapeTarget): TargetState {
+    let state = this.#targetStates.get(target);
+    if (state === undefined) {
+      const up = this.#store.seriesOf({ ...target.labels, [NAME_LABEL]: 'up' });
+      state = { target, up, series: new Map(), last: new Set() };
+      this.#targetStates.set(target, state);
+    }
+    return state;
+  }
+
+  /** Returns the series for a sample. Null if relabeling drops it. */
+  #seriesOf({ target, series: cache }: TargetState, name: string, sampleLabels: Labels): Series | null {
+    let key = name;
+    for (const label in sampleLabels) key += `\u0000${sampleLabels[label]}`;
+    let series = cache.get(key);
+    if (series === undefined) {
+      const labels = applyRelabelings(
+        { ...sampleLabels, ...target.labels, [NAME_LABEL]: `redis_${name}` },
+        target.relabelings,
+      );
+      series = labels === null ? null : this.#store.seriesOf(labels);
+      cache.set(key, series);
+    }
+    return series;
+  }
+}

@@ -1,0 +1,68 @@
+/** Applies the edits of findings to the text of their files, preserving comments and layout. */
+
+import type { Edit } from '../../input/lint/rule.ts';
+import type { Finding } from '../../input/lint/runRules.ts';
+import { findValueChange } from '../../input/lint/yamlValueChange.ts';
+import { readText } from '../../util/parsing/readFiles.ts';
+
+/** The replacement of one line by zero or more lines. */
+export interface LineChange {
+  /** 1-based line number. */
+  readonly line: number;
+  readonly before: string;
+  readonly after: readonly string[];
+}
+
+export interface ChangedFile {
+  readonly file: string;
+  readonly text: string;
+  readonly changes: readonly LineChange[];
+}
+
+/**
+ * Converts an edit to a line change. Null if the line has changed since it was read, or if the directive is
+ * embedded in other text and the edit changes more than its value.
+ */
+function changeOf(edit: Edit, fileLines: readonly string[]): LineChange | null {
+  const { at, original, lines } = edit;
+  const before = fileLines[at.line - 1];
+  if (before === undefined) return null;
+  if (before.trim() !== original) {
+    const value = /\.ya?ml$/.test(at.file) ? findValueChange(edit, fileLines) : null;
+    return value === null ? null : { ...value, after: [value.after] };
+  }
+  const indent = before.slice(0, before.length - before.trimStart().length);
+  return { line: at.line, before, after: lines.map((line) => indent + line) };
+}
+
+/**
+ * Applies edits to one file's text; null if nothing changes. Only the first edit of a line is applied; the
+ * next `check` offers the others again.
+ */
+function applyEdits(file: string, edits: readonly Edit[]): ChangedFile | null {
+  const opened = readText(file);
+  if ('error' in opened) return null;
+  const lineEnding = opened.text.includes('\r\n') ? '\r\n' : '\n';
+  const fileLines = opened.text.split(lineEnding);
+  const changes = new Map<number, LineChange>();
+  for (const edit of edits) {
+    const change = changeOf(edit, fileLines);
+    const isSame = change?.after.join('\n') === change?.before;
+    if (change !== null && !isSame && !changes.has(change.line)) changes.set(change.line, change);
+  }
+  if (changes.size === 0) return null;
+  const text = fileLines.flatMap((line, index) => changes.get(index + 1)?.after ?? [line]).join(lineEnding);
+  return { file, text, changes: [...changes.values()].sort((a, b) => a.line - b.line) };
+}
+
+export function applyFixes(findings: readonly Finding[]): readonly ChangedFile[] {
+  const edits = findings.flatMap((finding) => finding.edits);
+  return [...new Set(edits.map(({ at }) => at.file))]
+    .map((file) =>
+      applyEdits(
+        file,
+        edits.filter(({ at }) => at.file === file),
+      ),
+    )
+    .filter((file) => file !== null);
+}

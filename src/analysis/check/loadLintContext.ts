@@ -1,0 +1,68 @@
+/** Loads a deployment for `check`. Tolerates errors and reads as much of the deployment as possible. */
+
+import { checkStructure } from '../../domain/deployment/checkStructure.ts';
+import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
+import { readHostGroups } from '../../domain/deployment/hostGroups.ts';
+import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
+import { createLintContext, type LintContext } from '../../input/lint/lintContext.ts';
+import {
+  composeDetailsOf,
+  type DeploymentSource,
+  readDeploymentSource,
+} from '../../input/load/loadDeployment.ts';
+import { type Diagnostic, InputError } from '../../util/parsing/diagnostic.ts';
+import { hasErrors, type Problems } from '../../util/parsing/problems.ts';
+import { pathKind } from '../../util/parsing/readFiles.ts';
+
+/**
+ * Turns a load error into a context without nodes, so that a file that Docker Compose rejects becomes a
+ * finding. Rethrows the error if the path is not a deployment at all.
+ */
+function contextForRejectedFile(error: unknown, path: string): LintContext {
+  if (!(error instanceof InputError)) throw error;
+  const { diagnostics } = error;
+  const [first] = diagnostics;
+  // With plain config files, an error without a rule id may only mean that the nodes could not be identified.
+  const isNotAFinding = ({ message, at, rule }: Diagnostic) =>
+    (rule === undefined && !/\.ya?ml$/.test(at.file)) ||
+    pathKind(at.file) !== 'file' ||
+    NO_DEPLOYMENT.test(message);
+  if (first === undefined || diagnostics.some(isNotAFinding)) throw error;
+  const none = new Map();
+  const problems = [...diagnostics];
+  const draft = {
+    file: pathKind(path) === 'folder' ? path : first.at.file,
+    redis: [],
+    sentinels: [],
+    aliases: none,
+    addresses: none,
+    wiring: FLAT_NETWORK,
+    problems,
+  };
+  return createLintContext(draft, none, null);
+}
+
+const NO_DEPLOYMENT = /^(?:this is no compose file|the file has no services|cannot read|the file is)/;
+
+/** @throws InputError if the path holds no deployment. */
+export function loadLintContext(path: string, options: LoadOptions): LintContext {
+  let files: DeploymentSource;
+  try {
+    files = readDeploymentSource(path, options, true);
+  } catch (error) {
+    return contextForRejectedFile(error, path);
+  }
+  return contextFromFiles(files);
+}
+
+function contextFromFiles({ draft: rawDraft, boxes, compose }: DeploymentSource): LintContext {
+  const { sentinels, redis, problems } = rawDraft;
+  // If no Sentinel could be read because of errors, the monitored masters are unknown.
+  const areSentinelsRead = sentinels.length === 0 ? !hasErrors(problems) : true;
+  const draft = checkStructure(rawDraft, areSentinelsRead, true);
+  const names = [...redis, ...sentinels].map(({ node }) => node.name);
+  const hostGroupProblems: Problems = [];
+  const hostGroups = readHostGroups(boxes, names, hostGroupProblems);
+  problems.push(...hostGroupProblems);
+  return createLintContext(draft, hostGroups, compose === undefined ? null : composeDetailsOf(compose));
+}

@@ -1,0 +1,12 @@
+/** All outages that `check` can simulate, by name. */
+import type { OutageName } from '../../../input/lint/findingFault.ts';
+import { CLIENT_OUTAGES } from './clientOutages.ts';
+import { INITIAL_MASTER_OUTAGES } from './initialMasterOutages.ts';
+import type { Outage } from './outage.ts';
+import { POST_FAILOVER_OUTAGES } from './postFailoverOutages.ts';
+
+export const OUTAGES: Readonly<Record<OutageName, Outage>> = {
+  ...INITIAL_MASTER_OUTAGES,
+  ...POST_FAILOVER_OUTAGES,
+  ...CLIENT_OUTAGES,
+};

@@ -1,0 +1,103 @@
+/** Outages that last longer for an application than for Redis, because of how the application connects. */
+
+import { lostWritesOf, promotionsOf } from '../../../domain/metrics/runMetrics.ts';
+import { gapsOfAll, totalOutageMs } from '../../../domain/metrics/writeOutage.ts';
+import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
+import * as faults from '../../../experiment/faults/catalogue.ts';
+import type { OutageCost } from '../../../input/lint/findingFault.ts';
+import { formatList, formatMs, pluralize } from '../../../util/text/format.ts';
+import {
+  beginAtMs,
+  crashAndRestart,
+  crashSchedule,
+  diesText,
+  duringMs,
+  type FaultContext,
+  longestWriteOutage,
+  type Outage,
+  returnsText,
+  wholeSecondsText,
+  withoutEarlyStop,
+} from './outage.ts';
+
+/**
+ * Simulated time for a client library with default options. By then it has either recovered or will take
+ * minutes.
+ */
+const LIBRARY_TIMEOUT_MS = 120_000;
+const REPLICA_WRITES_MS = 10_000;
+
+/**
+ * Describes a run in which a replica is promoted long before the application writes to it. Null if there was
+ * no promotion.
+ */
+function slowClientCost(run: RunDocument, { application }: FaultContext, cause: string): OutageCost | null {
+  const [first] = promotionsOf(run);
+  if (first === undefined) return null;
+  const { ms, isOpen, text: duration } = longestWriteOutage(run);
+  const effect = isOpen ? `cannot write for ${duration}` : `writes again after ${duration}`;
+  const text = `${cause}, ${first.to} takes over after ${formatMs(first.promotedAt!)}, and ${application} ${effect}`;
+  return { text, withoutWritesMs: ms };
+}
+
+export const CLIENT_OUTAGES = {
+  silence: {
+    schedule: ({ master, awayMs, timeoutMs }) => {
+      const forMs = Math.max(awayMs, timeoutMs);
+      return {
+        timeline: duringMs(faults.isolate([master]), 0, forMs),
+        lastsMs: forMs + 10_000,
+        outageStartMs: 0,
+        client: { timeoutUs: 1000 * timeoutMs },
+      };
+    },
+    cost: (run, context) => slowClientCost(run, context, `${context.master} is cut off`),
+  },
+  'as-it-comes': {
+    schedule: ({ master, library }) => ({
+      timeline: beginAtMs(faults.powerOff([master]), 0),
+      lastsMs: LIBRARY_TIMEOUT_MS,
+      outageStartMs: 0,
+      client: { library: { like: library, options: {} } },
+    }),
+    cost: (run, context) => slowClientCost(run, context, `the machine of ${context.master} is gone`),
+  },
+  'no-answer': {
+    schedule: ({ nodes, master, awayMs }) => ({
+      timeline: crashAndRestart([...nodes, master], 0, awayMs),
+      lastsMs: awayMs + 10_000,
+      outageStartMs: 0,
+      client: { discover: nodes },
+    }),
+    cost: (run, context) => {
+      const lost = [...context.nodes, context.master];
+      return slowClientCost(run, context, `${diesText(lost)} and ${returnsText(lost, context.awayMs)}`);
+    },
+  },
+  pinned: {
+    schedule: (context) => ({
+      ...withoutEarlyStop(crashSchedule({ ...context, nodes: [context.master] })),
+      client: { discover: null, connect: context.master },
+    }),
+    cost: ({ clients, durationMs }, { master, application }) => {
+      const withoutWritesMs = Math.round(totalOutageMs.clippedAtZero(gapsOfAll(clients)));
+      return {
+        text: `${master} dies: of the next ${wholeSecondsText(durationMs)}, ${application} cannot write for ${formatMs(withoutWritesMs)}`,
+        withoutWritesMs,
+      };
+    },
+  },
+  astray: {
+    schedule: ({ nodes: [replica = ''] }) => ({
+      timeline: [],
+      lastsMs: REPLICA_WRITES_MS,
+      client: { discover: null, connect: replica },
+    }),
+    cost: ({ clients }, { master, nodes }) => {
+      const lostWrites = lostWritesOf(clients) ?? 0;
+      if (lostWrites === 0) return null;
+      const text = `an application writes to ${formatList(nodes)}: none of ${pluralize(lostWrites, 'acknowledged write')} is on ${master}`;
+      return { text, lostWrites };
+    },
+  },
+} as const satisfies Readonly<Record<string, Outage>>;

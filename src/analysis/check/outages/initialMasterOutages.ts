@@ -1,0 +1,165 @@
+/** Outages of the initial master and of the Sentinels that monitor it. */
+
+import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
+import * as faults from '../../../experiment/faults/catalogue.ts';
+import { formatExactMs, formatList, formatMs } from '../../../util/text/format.ts';
+import {
+  beginAtMs,
+  crashAndRestart,
+  crashSchedule,
+  diesText,
+  downtimeCost,
+  duringMs,
+  endAtMs,
+  lostWritesCost,
+  masterCrashCost,
+  type Outage,
+  RECOVERY_MS,
+  RESTART_MS,
+  returnsText,
+  withoutEarlyStop,
+} from './outage.ts';
+
+const FAULT_AT_MS = 10_000;
+const LOOKUP_MS = 1000;
+/** Time after down-after-milliseconds by which the first failover attempt has ended. */
+const ATTEMPT_MS = 5000;
+/** Time allowed for the replicas to resync from a restarted master. */
+const RESYNC_MS = 10_000;
+
+export const INITIAL_MASTER_OUTAGES = {
+  'never-there': {
+    schedule: () => ({ timeline: [], lastsMs: RECOVERY_MS }),
+    cost: (run, { master }) => downtimeCost(run, `${master} does not start`),
+  },
+  reboot: {
+    schedule: (context) => crashSchedule({ ...context, nodes: [...context.servers, ...context.sentinels] }),
+    cost: (run, { awayMs }) => downtimeCost(run, `the machine is away for ${formatExactMs(awayMs)}`),
+  },
+  death: {
+    involvesFailover: true,
+    schedule: crashSchedule,
+    cost: (run, context) =>
+      context.nodes.includes(context.master)
+        ? masterCrashCost(run, context)
+        : downtimeCost(run, `${diesText(context.nodes)} and ${returnsText(context.nodes, context.awayMs)}`),
+  },
+  'no-failover': {
+    involvesFailover: true,
+    schedule: crashSchedule,
+    cost: (run, context) => (promotionsOf(run).length > 0 ? null : masterCrashCost(run, context)),
+  },
+  'late-replicas': {
+    involvesFailover: true,
+    schedule({ master, servers, downAfterMs }) {
+      const replicas = servers.filter((server) => server !== master);
+      const backMs = downAfterMs + ATTEMPT_MS;
+      const timeline = [...beginAtMs(faults.crash([master]), 0), ...crashAndRestart(replicas, 0, backMs)];
+      return { timeline, lastsMs: backMs + RECOVERY_MS, outageStartMs: 0 };
+    },
+    cost(run, { master, servers, downAfterMs }) {
+      const replicas = servers.filter((server) => server !== master);
+      const backMs = downAfterMs + ATTEMPT_MS;
+      return downtimeCost(
+        run,
+        `${diesText(servers)}, and only ${formatList(replicas)} ${returnsText(replicas, backMs)}`,
+      );
+    },
+  },
+  'no-return': {
+    schedule: (context) => withoutEarlyStop(crashSchedule(context)),
+    cost: (run, { master, servers, nodes, awayMs, nextMaster }) => {
+      const [first] = promotionsOf(run);
+      if (first === undefined || (nextMaster !== master && first.to !== nextMaster)) return null;
+      const unsynced = run.final
+        .filter((view) => 'link' in view && view.link !== 'up' && view.node !== first.to)
+        .map(({ node }) => node)
+        .filter((node) => servers.includes(node));
+      if (unsynced.length === 0) return null;
+      const description = `${formatList(unsynced)} still ${unsynced.length === 1 ? 'has' : 'have'} no data`;
+      return {
+        text: `${diesText(nodes)} and ${returnsText(nodes, awayMs)}: ${formatExactMs(RECOVERY_MS)} later ${description} of the new master`,
+      };
+    },
+  },
+  restart: {
+    schedule: ({ master }) => ({
+      timeline: crashAndRestart([master], FAULT_AT_MS, RESTART_MS),
+      lastsMs: FAULT_AT_MS + RESYNC_MS,
+    }),
+    cost: (run, { master }) =>
+      lostWritesCost(run, `${master} dies and is back after ${formatExactMs(RESTART_MS)}`),
+  },
+  'cut-off': {
+    schedule: ({ master, awayMs }) => ({
+      timeline: duringMs(faults.isolate([master]), 0, awayMs),
+      lastsMs: awayMs + 20_000,
+      client: { at: master, discover: null, connect: master },
+    }),
+    cost: (run, { master, awayMs }) =>
+      lostWritesCost(run, `${master} is cut off for ${formatExactMs(awayMs)}, with an application beside it`),
+  },
+  stall: {
+    schedule: ({ master, downAfterMs }) => ({
+      timeline: duringMs(faults.pause([master]), 0, downAfterMs + 1000),
+      lastsMs: downAfterMs + 15_000,
+    }),
+    cost: (run, { master, downAfterMs }) => {
+      const [first] = promotionsOf(run);
+      if (first === undefined) return null;
+      return downtimeCost(
+        run,
+        `${master} hangs for ${formatExactMs(downAfterMs + 1000)} and is replaced by ${first.to}`,
+      );
+    },
+  },
+  'one-blind': {
+    schedule: ({ master, nodes, awayMs }) => ({
+      timeline: duringMs(faults.partition([nodes, [master]]), 0, awayMs),
+      lastsMs: awayMs,
+    }),
+    cost: (run, { master, nodes }) => {
+      const [first] = promotionsOf(run);
+      if (first === undefined) return null;
+      return {
+        text: `only ${formatList(nodes)} cannot reach ${master}: after ${formatMs(first.promotedAt!)} ${first.to} takes the place of a healthy master`,
+      };
+    },
+  },
+  'name-gone': {
+    involvesFailover: true,
+    schedule: (context) => {
+      const { timeline, ...others } = crashSchedule(context);
+      const dns = faults.dnsFailure([context.master], 1000 * LOOKUP_MS);
+      return {
+        ...others,
+        timeline: [...beginAtMs(dns, 0), ...timeline, ...endAtMs(dns, context.awayMs)],
+      };
+    },
+    cost: (run, context) =>
+      masterCrashCost(run, context, `where a look-up takes ${formatExactMs(LOOKUP_MS)} to fail, `),
+  },
+  emptied: {
+    schedule: ({ master }) => ({
+      timeline: beginAtMs(faults.flushAll([master]), FAULT_AT_MS),
+      lastsMs: FAULT_AT_MS + 1000,
+    }),
+    cost: (run, { master }) => lostWritesCost(run, `somebody sends FLUSHALL to ${master}`),
+  },
+  forgotten: {
+    involvesFailover: true,
+    schedule: (context) => {
+      const { timeline, ...others } = crashSchedule({ ...context, nodes: [context.master] });
+      const remove = beginAtMs(faults.removeMaster(context.nodes, context.name), 0);
+      return { ...others, timeline: [...remove, ...timeline] };
+    },
+    cost: (run, context) =>
+      promotionsOf(run).length > 0
+        ? null
+        : masterCrashCost(
+            run,
+            { ...context, nodes: [context.master] },
+            `somebody sends SENTINEL REMOVE to ${formatList(context.nodes)}, then `,
+          ),
+  },
+} as const satisfies Readonly<Record<string, Outage>>;

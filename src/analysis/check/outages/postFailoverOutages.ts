@@ -1,0 +1,208 @@
+/** Outages after a failover. They expose settings and state that only the initial master has. */
+
+import type { Deployment, RedisNode } from '../../../domain/deployment/deployment.ts';
+import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
+import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
+import type { TimelineEntry } from '../../../domain/scenario/scenario.ts';
+import * as faults from '../../../experiment/faults/catalogue.ts';
+import { formatExactMs, formatList } from '../../../util/text/format.ts';
+import {
+  beginAtMs,
+  crashAndRestart,
+  diesText,
+  downtimeCost,
+  duringMs,
+  endAtMs,
+  type FaultContext,
+  longestWriteOutage,
+  lostWritesCost,
+  type Outage,
+  RECOVERY_MS,
+  RESTART_MS,
+} from './outage.ts';
+
+/** Time by which a planned failover has completed. */
+const FAILOVER_DONE_MS = 20_000;
+/** Minimum downtime worth reporting; an ordinary restart causes less. */
+const MIN_DOWNTIME_MS = 2000;
+const LATER_MS = 10_000;
+
+/** Starts a planned failover, unless the initial master is meant to stay master. */
+const failoverIfNeeded = ({ name, master, nextMaster, sentinels }: FaultContext): TimelineEntry[] =>
+  nextMaster === master ? [] : beginAtMs(faults.plannedFailover(sentinels.slice(0, 1), name), 0);
+
+/** Whether the intended server became the master. */
+const isIntendedMaster = (run: RunDocument, { master, nextMaster }: FaultContext) =>
+  nextMaster === master || promotionsOf(run)[0]?.to === nextMaster;
+
+const takeoverText = ({ master, nextMaster }: FaultContext) =>
+  nextMaster === master ? '' : `${nextMaster} takes over; `;
+
+const withServerConfig = (
+  deployment: Deployment,
+  names: readonly string[],
+  config: Partial<RedisNode['config']>,
+): Deployment => ({
+  ...deployment,
+  redis: deployment.redis.map((node) =>
+    names.includes(node.name) ? { ...node, config: { ...node.config, ...config } } : node,
+  ),
+});
+
+export const POST_FAILOVER_OUTAGES = {
+  'new-master-restarts': {
+    involvesFailover: true,
+    schedule: ({ sentinels, name }) => ({
+      timeline: [
+        ...beginAtMs(faults.plannedFailover(sentinels.slice(0, 1), name), 0),
+        ...crashAndRestart(['@master'], FAILOVER_DONE_MS, RESTART_MS),
+      ],
+      lastsMs: FAILOVER_DONE_MS + 2 * RECOVERY_MS,
+      outageStartMs: FAILOVER_DONE_MS,
+    }),
+    cost: (run) => {
+      const to = promotionsOf(run)[0]?.to ?? '';
+      // With several masters, `@master` refers to the first one, so the restart may have hit another server.
+      if (!run.actions.some(({ do: action, args }) => action === 'kill' && args.flat().includes(to)))
+        return null;
+      const cost = downtimeCost(
+        run,
+        `${to} takes over, and restarts ${formatExactMs(FAILOVER_DONE_MS)} later`,
+        {
+          fromMs: FAILOVER_DONE_MS,
+        },
+      );
+      return cost.withoutWritesMs! < MIN_DOWNTIME_MS ? null : cost;
+    },
+  },
+  'new-master-forgets': {
+    involvesFailover: true,
+    schedule: (context) => ({
+      timeline: [
+        ...failoverIfNeeded(context),
+        ...crashAndRestart([context.nextMaster], FAILOVER_DONE_MS, RESTART_MS),
+      ],
+      lastsMs: FAILOVER_DONE_MS + LATER_MS,
+    }),
+    cost: (run, context) =>
+      isIntendedMaster(run, context)
+        ? lostWritesCost(
+            run,
+            `${context.nextMaster} takes over, dies and is back after ${formatExactMs(RESTART_MS)}`,
+          )
+        : null,
+  },
+  'new-master-cut-off': {
+    involvesFailover: true,
+    schedule: (context) => ({
+      timeline: [
+        ...failoverIfNeeded(context),
+        ...duringMs(faults.isolate([context.nextMaster]), FAILOVER_DONE_MS, context.awayMs),
+      ],
+      lastsMs: FAILOVER_DONE_MS + context.awayMs + 20_000,
+      client: {
+        at: context.nextMaster,
+        discover: null,
+        connect: context.nextMaster,
+        fromUs: 1000 * (FAILOVER_DONE_MS - 2000),
+      },
+    }),
+    cost: (run, context) =>
+      isIntendedMaster(run, context)
+        ? lostWritesCost(
+            run,
+            `${context.nextMaster} takes over and is cut off for ${formatExactMs(context.awayMs)}, with an application beside it`,
+          )
+        : null,
+  },
+  'new-master-dies': {
+    involvesFailover: true,
+    schedule: ({ master, nextMaster, awayMs }) => ({
+      timeline: [
+        ...beginAtMs(faults.crash([master]), 0),
+        ...beginAtMs(faults.crash([nextMaster]), awayMs),
+        ...endAtMs(faults.crash([master]), awayMs + LATER_MS),
+      ],
+      lastsMs: awayMs + LATER_MS + 2 * RECOVERY_MS,
+    }),
+    cost(run, context) {
+      const { master, nextMaster, awayMs } = context;
+      if (!isIntendedMaster(run, context)) return null;
+      const cause = `${master} dies, ${nextMaster} takes over and dies ${formatExactMs(awayMs)} later; ${master} is back after ${formatExactMs(awayMs + LATER_MS)}`;
+      return lostWritesCost(run, cause) ?? downtimeCost(run, cause);
+    },
+  },
+  'shared-folder': {
+    // Only the other server's last save survives in the folder. This is modelled as the master saving once at
+    // that instant and never again.
+    modifyDeployment: (deployment, { nextMaster }) =>
+      withServerConfig(deployment, [nextMaster], { appendonly: false, save: [] }),
+    schedule: (context) => ({
+      timeline: [
+        ...failoverIfNeeded(context),
+        {
+          atUs: 1000 * FAILOVER_DONE_MS,
+          verb: { do: 'command', target: [context.nextMaster], words: ['SAVE'] },
+        },
+        ...beginAtMs(faults.crash(context.nodes), FAILOVER_DONE_MS),
+        ...crashAndRestart([context.nextMaster], FAILOVER_DONE_MS + LATER_MS, RESTART_MS),
+      ],
+      lastsMs: FAILOVER_DONE_MS + 2 * LATER_MS,
+    }),
+    cost: (run, context) =>
+      isIntendedMaster(run, context)
+        ? lostWritesCost(
+            run,
+            `${takeoverText(context)}${diesText(context.nodes)}, and ${formatExactMs(LATER_MS)} later ${context.nextMaster} restarts`,
+          )
+        : null,
+  },
+  'made-anew': {
+    modifyDeployment: (deployment, { nodes }) =>
+      withServerConfig(deployment, nodes, { appendonly: false, save: [] }),
+    schedule: (context) => ({
+      timeline: [
+        ...failoverIfNeeded(context),
+        ...crashAndRestart([...context.servers, ...context.sentinels], FAILOVER_DONE_MS, RESTART_MS),
+      ],
+      lastsMs: FAILOVER_DONE_MS + RECOVERY_MS,
+    }),
+    cost: (run, context) =>
+      isIntendedMaster(run, context)
+        ? lostWritesCost(run, `${takeoverText(context)}all containers are made anew`)
+        : null,
+  },
+  moved: {
+    modifyDeployment(deployment, { nodes }) {
+      const addresses = new Map([...deployment.addresses].filter(([name]) => !nodes.includes(name)));
+      return { ...deployment, addresses };
+    },
+    schedule: () => ({ timeline: [], lastsMs: RECOVERY_MS }),
+    cost: (run, { nodes }) => {
+      const cost = downtimeCost(run, `${formatList(nodes)} has another address after a restart`);
+      return cost.withoutWritesMs! < MIN_DOWNTIME_MS ? null : cost;
+    },
+  },
+  'sentinels-restart': {
+    involvesFailover: true,
+    schedule: (context) => ({
+      timeline: [
+        ...failoverIfNeeded(context),
+        ...crashAndRestart(context.nodes, FAILOVER_DONE_MS, RESTART_MS),
+      ],
+      lastsMs: FAILOVER_DONE_MS + RESTART_MS + RECOVERY_MS,
+      outageStartMs: FAILOVER_DONE_MS,
+      client: { fromUs: 1000 * (FAILOVER_DONE_MS + RESTART_MS) },
+    }),
+    cost: (run, { nodes }) => {
+      const [first] = promotionsOf(run);
+      const { ms, text } = longestWriteOutage(run);
+      if (first === undefined || ms < MIN_DOWNTIME_MS) return null;
+      const effect = `who connects then cannot write for ${text}`;
+      return {
+        text: `${first.to} takes over, and ${formatList(nodes)} ${nodes.length === 1 ? 'restarts' : 'restart'}: ${effect}`,
+        withoutWritesMs: ms,
+      };
+    },
+  },
+} as const satisfies Readonly<Record<string, Outage>>;

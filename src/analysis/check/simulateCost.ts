@@ -1,0 +1,166 @@
+/** Measures what a finding costs by simulating its outage with the deployment's own settings. */
+
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
+import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
+import { hasRecentAck } from '../../experiment/runner/clientProbes.ts';
+import { Experiment } from '../../experiment/runner/experiment.ts';
+import type { FindingFault, SimulatedCost } from '../../input/lint/findingFault.ts';
+import { type LintContext, nameOf } from '../../input/lint/lintContext.ts';
+import { writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
+import { failoverTestScenario } from '../../simulation/run/failoverTest.ts';
+import { type FailoverTestPlan, failoverTestPlansOf } from '../../simulation/run/failoverTestPlans.ts';
+import type { Simulation } from '../../simulation/run/simulation.ts';
+import { OUTAGES } from './outages/allOutages.ts';
+import type { FaultContext, FaultSchedule } from './outages/outage.ts';
+import {
+  buildSimulatedDeployment,
+  chooseNextMaster,
+  withoutNodes,
+  withPreferredReplica,
+} from './simulatedDeployment.ts';
+
+const SEED = 1;
+
+/** Simulation budget per check, to keep the command fast. The most severe findings are simulated first. */
+const MAX_RUNS = 4;
+/**
+ * Event budget for all runs together. In a fresh process an event takes ten times as long as after warm-up.
+ */
+const MAX_EVENTS = 12_000;
+
+const STEP_US = 2_000_000;
+/** Writes count as working again if one was acknowledged within this time. */
+const RECENT_ACK_US = 500_000;
+
+/** Runs until the application can write again, or to the end of the scenario. */
+function runUntilWritable(experiment: Experiment, application: ClientPlan, fromUs: number): Simulation {
+  const { cluster } = experiment.simulation;
+  const isWritable = (): boolean =>
+    writeRecordsOf(cluster, application).some((record) => hasRecentAck(cluster, record, RECENT_ACK_US));
+  return experiment.runUntil({ fromUs, stepUs: STEP_US, stopWhen: isWritable });
+}
+
+function faultContextOf(
+  deployment: Deployment,
+  { group, crashAt, backAt }: FailoverTestPlan,
+  fault: FindingFault,
+): FaultContext | null {
+  const { master } = group;
+  const nextMaster = chooseNextMaster(deployment, group, fault.nextMasterCandidates ?? [master]);
+  if (nextMaster === undefined) return null;
+  return {
+    ...group,
+    awayMs: backAt - crashAt,
+    nodes: fault.nodes ?? [master],
+    nextMaster,
+    application: fault.application ?? '',
+    timeoutMs: fault.timeoutMs ?? 0,
+    library: fault.library ?? '',
+  };
+}
+
+interface CachedRun {
+  readonly scenario: Scenario;
+  readonly run: RunDocument;
+}
+
+/**
+ * Simulates the outages of one deployment. Each distinct run is simulated once and shared between findings.
+ */
+class CostSimulator {
+  readonly #deployment: Deployment | null;
+  readonly #runs = new Map<string, CachedRun>();
+  #events = 0;
+  /** Masters that accepted no write at all in a run. */
+  readonly #unwritableMasters = new Set<string>();
+  /** Masters for which a run has shown that no failover happens. */
+  readonly #mastersWithoutFailover = new Set<string>();
+
+  constructor(context: LintContext) {
+    this.#deployment = buildSimulatedDeployment(context);
+  }
+
+  cost(fault: FindingFault): SimulatedCost | null {
+    if (this.#deployment === null || fault.group === undefined) return null;
+    const master = nameOf(fault.group.master);
+    const deployment = withoutNodes(this.#deployment, fault.unusableNodes ?? [], [master]);
+    const plan = failoverTestPlansOf(deployment).find((each) => each.group.master === master);
+    const faultContext = plan === undefined ? null : faultContextOf(deployment, plan, fault);
+    if (faultContext === null) return null;
+    const { schedule, cost: readCost, involvesFailover, modifyDeployment } = OUTAGES[fault.outage];
+    const isAboutFailover =
+      involvesFailover && (faultContext.nodes.includes(master) || faultContext.nextMaster !== master);
+    // An earlier finding already causes this outage, so this one adds no cost.
+    if (this.#unwritableMasters.has(master) || (isAboutFailover && this.#mastersWithoutFailover.has(master)))
+      return null;
+    const exists = (name: string) =>
+      [...deployment.redis, ...deployment.sentinels].some((node) => node.name === name);
+    if (!faultContext.nodes.every(exists)) return null;
+    const biased = withPreferredReplica(deployment, faultContext);
+    const result = this.#simulate(
+      modifyDeployment?.(biased, faultContext) ?? biased,
+      schedule(faultContext),
+      plan!.client,
+      fault,
+      faultContext,
+    );
+    const cost = result && readCost(result.run, faultContext);
+    if (cost === null) return null;
+    const { run, scenario } = result!;
+    if (run.clients.every(({ acked }) => acked === 0) && fault.unusableNodes === undefined)
+      this.#unwritableMasters.add(master);
+    if (
+      fault.outage === 'no-failover' &&
+      fault.unusableNodes === undefined &&
+      faultContext.nodes.length === 1
+    )
+      this.#mastersWithoutFailover.add(master);
+    // Zero downtime means that the application writes to another master.
+    return cost.withoutWritesMs === 0 ? null : { ...cost, seed: SEED, scenario };
+  }
+
+  #simulate(
+    deployment: Deployment,
+    schedule: FaultSchedule,
+    client: string,
+    fault: FindingFault,
+    { nextMaster, nodes }: FaultContext,
+  ): CachedRun | null {
+    const variant = OUTAGES[fault.outage].modifyDeployment === undefined ? null : [fault.outage, nodes];
+    const key = JSON.stringify([client, schedule, variant, nextMaster, fault.unusableNodes]);
+    const cached = this.#runs.get(key);
+    const isOverBudget = this.#runs.size === MAX_RUNS || this.#events > MAX_EVENTS;
+    if (cached !== undefined || isOverBudget) return cached ?? null;
+    const test = failoverTestScenario(deployment);
+    const application = test.clients.find(({ name }) => name === client)!;
+    const scenario = {
+      ...test,
+      durationUs: 1000 * schedule.lastsMs,
+      clients: [{ ...application, ...schedule.client }],
+      timeline: schedule.timeline,
+    };
+    const experiment = new Experiment(prepareScenario(scenario), SEED);
+    const simulation =
+      schedule.outageStartMs === undefined
+        ? experiment.run()
+        : runUntilWritable(experiment, scenario.clients[0]!, 1000 * schedule.outageStartMs);
+    this.#events += simulation.cluster.world.handled;
+    const result = { scenario, run: simulation.document() };
+    this.#runs.set(key, result);
+    return result;
+  }
+}
+
+const simulators = new WeakMap<LintContext, CostSimulator>();
+
+/**
+ * Returns the simulated cost of a fault. Null if the fault cannot be simulated, the run shows no effect, or
+ * the budget is used up.
+ */
+export function simulateCost(context: LintContext, fault: FindingFault): SimulatedCost | null {
+  const simulator = simulators.get(context) ?? new CostSimulator(context);
+  simulators.set(context, simulator);
+  return simulator.cost(fault);
+}

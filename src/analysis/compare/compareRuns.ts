@@ -1,0 +1,71 @@
+/** Compares recorded runs with simulated runs, measure by measure. */
+import { type Agreement, evaluateAgreement, type Sample, type Unit } from './agreement.ts';
+import { measuresOf, recordableEventFilter } from './measures.ts';
+import type { ObservedRun } from './observedRun.ts';
+
+export interface ComparedMeasure {
+  readonly subject: string;
+  readonly part: string;
+  readonly unit: Unit;
+  readonly recorded: Sample;
+  readonly simulated: Sample;
+  readonly agreement: Agreement;
+}
+
+/**
+ * Default share of measures that must agree. It is below 1 because one test in a hundred rejects by chance.
+ */
+export const MIN_AGREEING_SHARE = 0.97;
+
+/** Returns the share of measures that agree, from 0 to 1; 1 if there are no measures. */
+export function agreeingShare(measures: readonly ComparedMeasure[]): number {
+  const agreeing = measures.filter(({ agreement }) => agreement.agrees).length;
+  return measures.length === 0 ? 1 : agreeing / measures.length;
+}
+
+/**
+ * Measure parts that are times. They are skipped if no recording has them: only the occurrence is compared
+ * then.
+ */
+const TIME_PARTS: ReadonlySet<string> = new Set(['first', 'last']);
+
+/** Compares every measure that occurs in any recorded or simulated run, in the order of the recordings. */
+export function compareRuns(
+  recordings: readonly ObservedRun[],
+  simulations: readonly ObservedRun[],
+): ComparedMeasure[] {
+  const isRecordable = recordableEventFilter(recordings);
+  const recorded = collectMeasures(recordings, isRecordable);
+  const simulated = collectMeasures(simulations, isRecordable);
+  return [...new Map([...recorded, ...simulated])].flatMap(([key, { subject, part, unit }]) => {
+    if (TIME_PARTS.has(part) && !recorded.has(key)) return [];
+    const recordedSample = { values: recorded.get(key)?.values ?? [], runs: recordings.length };
+    const simulatedSample = { values: simulated.get(key)?.values ?? [], runs: simulations.length };
+    const agreement = evaluateAgreement(unit, recordedSample, simulatedSample);
+    return [{ subject, part, unit, recorded: recordedSample, simulated: simulatedSample, agreement }];
+  });
+}
+
+interface MeasureValues {
+  readonly subject: string;
+  readonly part: string;
+  readonly unit: Unit;
+  readonly values: number[];
+}
+
+function collectMeasures(
+  runs: readonly ObservedRun[],
+  isRecordable: (event: string) => boolean,
+): Map<string, MeasureValues> {
+  const collected = new Map<string, MeasureValues>();
+  for (const run of runs) {
+    const filteredRun = { ...run, events: run.events.filter(({ event }) => isRecordable(event)) };
+    for (const { subject, part, unit, value } of measuresOf(filteredRun)) {
+      const key = `${subject} ${part}`;
+      const existing = collected.get(key);
+      if (existing === undefined) collected.set(key, { subject, part, unit, values: [value] });
+      else existing.values.push(value);
+    }
+  }
+  return collected;
+}

@@ -1,0 +1,93 @@
+/**
+ * Converts run results (simulated, recorded, or written by older recorders) into the form that is compared.
+ */
+import * as z from 'zod';
+import { type RefusalsOfKind, refusalsByKind } from '../../domain/runResult/refusals.ts';
+import { eventsWithStartUp } from '../../domain/runResult/runDocument.ts';
+import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { runDocumentSchema } from '../../input/runResults/explainableRun.ts';
+import { interchangeableNodes } from './interchangeableNodes.ts';
+import type { ObservedClient, ObservedRun, Refusals } from './observedRun.ts';
+
+/** Schema of the parts of a run result that are compared; all other fields are ignored. */
+export const comparedDocumentSchema = runDocumentSchema
+  .pick({ startUp: true, events: true, clients: true, final: true })
+  .extend({ durationMs: z.number() });
+
+export type ComparedDocument = z.infer<typeof comparedDocumentSchema>;
+type Client = ComparedDocument['clients'][number];
+type FinalView = ComparedDocument['final'][number];
+
+/**
+ * Normalises the run results of one scenario for comparison. Times are rounded down to whole milliseconds, as
+ * in logs.
+ */
+export class RunNormalizer {
+  readonly #clientNames: readonly string[];
+  readonly #nodeLabels: ReadonlyMap<string, string>;
+  readonly #hasNoActions: boolean;
+
+  constructor(scenario: Scenario) {
+    this.#clientNames = scenario.clients.map(({ name }) => name);
+    this.#nodeLabels = interchangeableNodes(scenario);
+    this.#hasNoActions = scenario.timeline.length === 0;
+  }
+
+  /**
+   * Drops events after the end of the run, because recorders keep reading logs for a moment. An unnamed
+   * client takes the name of the scenario's client at the same index.
+   */
+  normalize({ startUp, events, clients, final, durationMs }: ComparedDocument): ObservedRun {
+    return {
+      events: (this.#hasNoActions ? eventsWithStartUp({ startUp, events }) : events)
+        .filter(({ t }) => t <= durationMs)
+        .map(({ t, node, event, message }) => ({ t: Math.floor(t), node, event, message })),
+      clients: clients.map((client, index) =>
+        normalizeClient(client, client.name ?? this.#clientNames[index] ?? `client${index}`, durationMs),
+      ),
+      finalFacts: finalFacts(final, this.#nodeLabels),
+    };
+  }
+}
+
+/** Drops a write gap that is still open at the end of the run, because recorders do not list such gaps. */
+function normalizeClient(client: Client, name: string, durationMs: number): ObservedClient {
+  return {
+    name,
+    gaps: client.gaps
+      .filter(([, to]) => to < durationMs)
+      .map(([from, to]) => [Math.floor(from), Math.floor(to)]),
+    refusals: new Map([...refusalsByKind(client)].map(([kind, refusals]) => [kind, toWholeMs(refusals)])),
+    lost: client.lost?.count ?? null,
+  };
+}
+
+function toWholeMs({ count, at }: RefusalsOfKind): Refusals {
+  const [first, last] = at ?? [Number.NaN, Number.NaN];
+  return { count, first: Math.floor(first), last: Math.floor(last) };
+}
+
+function finalFacts(final: readonly FinalView[], nodeLabels: ReadonlyMap<string, string>): string[] {
+  const labelOf = (name: string) => nodeLabels.get(name) ?? name;
+  const views = final.map((view) => ({ view, node: view.node ?? view.name ?? '' }));
+  return views.flatMap(({ view, node }) => {
+    const hasSeveralViews = views.filter((other) => other.node === node).length > 1;
+    const subject = hasSeveralViews ? `${labelOf(node)} ${view.name ?? ''}` : labelOf(node);
+    return factsOf(view, labelOf).map((fact) => `${subject} ${fact}`);
+  });
+}
+
+function factsOf(view: FinalView, labelOf: (name: string) => string): string[] {
+  if (view.down !== undefined && view.down !== false) return ['down'];
+  const master = view.master ?? view.masterHost;
+  const facts: Record<string, string | number | null | undefined> = {
+    role: view.role === 'slave' ? 'replica' : view.role,
+    master: master == null ? null : labelOf(master),
+    link: view.link,
+    configEpoch: view.configEpoch,
+    flags: typeof view.flags === 'string' ? view.flags : view.flags?.join(','),
+    replicas: view.replicas ?? view.slaves,
+    sentinels: view.sentinels ?? view.others,
+  };
+  return Object.entries(facts).flatMap(([field, value]) => (value == null ? [] : [`${field} ${value}`]));
+}

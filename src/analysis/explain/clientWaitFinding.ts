@@ -1,0 +1,154 @@
+/**
+ * Explains a client's long waits: what it waited for, what ended the wait, and which option would shorten it.
+ */
+
+import { clientFixesOf } from '../../domain/clients/optionFixes.ts';
+import { longestOutageMs } from '../../domain/metrics/writeOutage.ts';
+import type { RunClient } from '../../domain/runResult/runDocument.ts';
+import { formatMs, pluralize } from '../../util/text/format.ts';
+import type { Evidence } from './evidence.ts';
+import { type Finding, type Step, step } from './explanation.ts';
+import type { ClientWait } from './observeRun.ts';
+import type { WaitEndCause } from './traceClient.ts';
+
+type Gap = readonly [number, number];
+
+interface GapWaits {
+  readonly gap: Gap;
+  readonly waits: readonly ClientWait[];
+  readonly text: string;
+}
+
+/**
+ * Returns the findings for a client's long waits. Only simulated runs have any, because run results do not
+ * record waits.
+ */
+export function waitFindings(evidence: Evidence, client: RunClient): Finding[] {
+  return longWaitsOf(evidence, client).map((each) => waitFinding(evidence, client, each));
+}
+
+/** Returns, by client name, a one-line summary of the longest wait in each gap. */
+export function waitSummaries(evidence: Evidence): ReadonlyMap<string, readonly string[]> {
+  const { clients } = evidence.document;
+  return new Map(
+    clients.map((client) => [client.name, longWaitsOf(evidence, client).map(({ text }) => text)]),
+  );
+}
+
+function longWaitsOf(evidence: Evidence, client: RunClient): GapWaits[] {
+  const waitsByConnection = evidence.run?.waits.get(client.name) ?? [];
+  return gapsOf(client).flatMap((gap) => {
+    const [waits = []] = waitsByConnection
+      .map((connectionWaits) => connectionWaits.filter((wait) => overlapsGap(wait, gap)))
+      .sort((one, other) => longestWaitMs(other) - longestWaitMs(one));
+    return coverMostOfGap(waits, gap)
+      ? [{ gap, waits, text: summarizeWaits(waits, evidence.document.durationMs) }]
+      : [];
+  });
+}
+
+function summarizeWaits(waits: readonly ClientWait[], durationMs: number): string {
+  const worst = waits.find((wait) => lengthOf(wait) === longestWaitMs(waits))!;
+  const durationText = formatMs((worst.until ?? durationMs) - worst.from);
+  return `waited ${durationText} ${waitTargetText(worst)}${worst.until === null ? ', to the end' : ''}`;
+}
+
+function gapsOf({ gaps, received }: Pick<RunClient, 'gaps' | 'received'>): readonly Gap[] {
+  return [...gaps, ...(received?.gaps ?? [])].sort((a, b) => a[0] - b[0]);
+}
+
+function overlapsGap({ from, until }: ClientWait, [start, end]: Gap): boolean {
+  return from < end && (until === null || until > start);
+}
+
+/**
+ * True if the waits cover at least half of the gap. Otherwise the client mostly retried and was refused,
+ * which the refused-writes finding explains.
+ */
+function coverMostOfGap(waits: readonly ClientWait[], [start, end]: Gap): boolean {
+  const within = waits.map(({ from, until }) => Math.min(until ?? end, end) - Math.max(from, start));
+  return within.reduce((sum, each) => sum + each, 0) >= (end - start) / 2;
+}
+
+const lengthOf = ({ from, until }: ClientWait) => (until ?? Number.MAX_VALUE) - from;
+const longestWaitMs = (waits: readonly ClientWait[]) => Math.max(0, ...waits.map(lengthOf));
+
+function waitFinding(evidence: Evidence, client: RunClient, { gap, waits, text }: GapWaits): Finding {
+  const [from, until] = gap;
+  return {
+    kind: 'waited',
+    subject: client.name,
+    title: `${client.name}: ${text}`,
+    at: from,
+    until: until >= evidence.document.durationMs ? null : until,
+    steps: groupSimilarWaits(waits).flatMap(([first, ...others]) => stepsOf(client.name, first!, others)),
+    ahead: null,
+    toChange: fixesFor(evidence, client, gap),
+    unknown: [],
+  };
+}
+
+function waitTargetText({ awaited }: ClientWait): string {
+  if (awaited === null) return 'for its next attempt';
+  const { endpoint, what, command } = awaited;
+  if (what === 'reply') return `for the reply of ${endpoint} to ${command}`;
+  return what === 'connection' ? `for a connection to ${endpoint}` : `for a message from ${endpoint}`;
+}
+
+/** Groups consecutive waits that have the same target and the same end cause. */
+function groupSimilarWaits(waits: readonly ClientWait[]): ClientWait[][] {
+  const runs: ClientWait[][] = [];
+  for (const wait of waits) {
+    const last = runs.at(-1);
+    const isSame =
+      last !== undefined &&
+      waitTargetText(last[0]!) === waitTargetText(wait) &&
+      last[0]!.endCause === wait.endCause;
+    if (isSame) last.push(wait);
+    else runs.push([wait]);
+  }
+  return runs;
+}
+
+/** Describes how a wait ended, worded to follow the name of the server. */
+const END_CAUSE_TEXTS: Readonly<Record<Exclude<WaitEndCause, 'timer'>, string>> = {
+  answer: 'answers',
+  closed: 'closes the connection',
+  reset: 'knows nothing of the connection any more, and says so',
+  'timed-out': 'has not acknowledged anything for so long that the client’s kernel gives the connection up',
+  failed: 'cannot be reached',
+};
+
+function stepsOf(client: string, first: ClientWait, others: readonly ClientWait[]): Step[] {
+  const { endCause, hasNoTimeout, awaited } = first;
+  const times = others.length === 0 ? '' : `, ${pluralize(others.length + 1, 'time')} in a row`;
+  const last = others.at(-1) ?? first;
+  const begin = step(first.from, client, `waits ${waitTargetText(first)}${times}`, {
+    because: hasNoTimeout && awaited !== null ? 'it has no time-out' : '',
+    numbers: { waitMs: Math.min(longestWaitMs([first, ...others]), Number.MAX_SAFE_INTEGER) },
+  });
+  if (endCause === null || last.until === null) return [begin];
+  if (endCause !== 'timer') {
+    const error = last.error === '' ? '' : `: ${last.error}`;
+    // The reply came from another node than the awaited one, usually a Sentinel.
+    const isOther = endCause === 'answer' && awaited !== null && last.by !== awaited.endpoint;
+    const what = isOther
+      ? `answers, and the client leaves ${awaited.endpoint}`
+      : `${END_CAUSE_TEXTS[endCause]}${error}`;
+    return [begin, step(last.until, last.by, what)];
+  }
+  const what = awaited === null ? 'tries again' : `gives up, after ${formatMs(lengthOf(last))}`;
+  return [begin, step(last.until, client, what)];
+}
+
+/** Simulates each candidate fix and returns the first that shortens the gap to less than half. */
+function fixesFor({ run }: Evidence, client: RunClient, [from, to]: Gap): string[] {
+  const plan = run!.plans.find(({ name }) => name === client.name)!;
+  for (const fix of clientFixesOf(plan)) {
+    const gaps = gapsOf(run!.rerunWithClient(fix.client));
+    const remainingMs = longestOutageMs.wholeGap(gaps.filter((gap) => gap[0] < to && gap[1] > from));
+    if (remainingMs < (to - from) / 2)
+      return [`${fix.text}: then the gap is ${remainingMs === 0 ? 'gone' : formatMs(remainingMs)}`];
+  }
+  return [];
+}

@@ -1,0 +1,166 @@
+/**
+ * Explanation steps for the detection of a master's failure: the faults, SDOWN on each Sentinel, and ODOWN.
+ */
+import { TILT_PERIOD_MS } from '../../../models/sentinel/periods.ts';
+import { describeAction, isFault, isRepair } from '../../domain/runResult/actions/classifyActions.ts';
+import { parseInstance, parseQuorum } from '../../domain/runResult/eventPayloads.ts';
+import type { RunAction, RunEvent } from '../../domain/runResult/runDocument.ts';
+import { isRepeatedTilt } from '../../domain/runResult/stateSpans.ts';
+import { formatExactMs, formatList, formatMs, formatTime } from '../../util/text/format.ts';
+import { concernsNode, downAfterOf, type Evidence, eventsIn, viewAt } from './evidence.ts';
+import { type Step, step, stepForNodes } from './explanation.ts';
+import {
+  agreeingSentinels,
+  knowsNoPeersOrReplicas,
+  type MasterView,
+  unreachablePeersOf,
+} from './masterView.ts';
+import type { SentinelObservation } from './observeRun.ts';
+
+/** Returns the step for a timeline action on one or more nodes. */
+export function actionStep(action: RunAction, ...nodes: readonly string[]): Step {
+  return step(action.t, formatList(nodes), describeAction(action));
+}
+
+/** Returns the faults and repairs that affect a node between `from` and `to`. */
+export function actionsOn(evidence: Evidence, node: string, from: number, to: number): RunAction[] {
+  return evidence.document.actions.filter(
+    (action) =>
+      action.t >= from &&
+      action.t <= to &&
+      (isFault(action) || isRepair(action)) &&
+      (concernsNode(action, node) || (action.do === 'heal' && action.args.length === 0)),
+  );
+}
+
+/**
+ * Returns steps for the actions on nodes other than `host` up to `to`: faults still active at `from`, recent
+ * clock jumps and all later actions. Also includes the Sentinels' TILT changes.
+ */
+export function otherNodeSteps(evidence: Evidence, host: string, from: number, to: number): Step[] {
+  const { sentinels, redis } = evidence.context.nodeLabels;
+  const others = [...sentinels, ...redis].filter((node) => node !== host);
+  const actionSteps = evidence.document.actions.flatMap((action) => {
+    const isClockJump = action.do === 'clock';
+    if (action.t > to || !(isFault(action) || isRepair(action) || isClockJump)) return [];
+    if (concernsNode(action, host) && action.t >= from) return [];
+    const matters = (node: string) =>
+      action.t >= from ||
+      (isClockJump ? action.t >= from - TILT_PERIOD_MS : isFaultActive(evidence, action, node, from));
+    return others
+      .filter((node) => concernsNode(action, node) && matters(node))
+      .map((node) => actionStep(action, node));
+  });
+  return [...actionSteps, ...tiltSteps(evidence, from, to)];
+}
+
+function tiltSteps(evidence: Evidence, from: number, to: number): Step[] {
+  const { events } = evidence.document;
+  const changes = eventsIn(evidence, TILT_EVENTS, from - TILT_PERIOD_MS, to).filter(
+    (event) => !isRepeatedTilt(events, event),
+  );
+  return changes.map(({ t, node, event }) =>
+    event === '+tilt'
+      ? step(t, node, 'enters TILT: it watches for 30 s, and judges nothing', {
+          because: 'its clock jumped, or it was frozen itself for more than 2 s',
+          rule: 'S-TILT-1',
+        })
+      : step(t, node, 'leaves TILT and judges again', { rule: 'S-TILT-3' }),
+  );
+}
+
+const TILT_EVENTS = new Set(['+tilt', '-tilt']);
+
+/** True if `fault` is a fault and no repair of the node follows it up to the time `by`. */
+function isFaultActive(evidence: Evidence, fault: RunAction, node: string, by: number): boolean {
+  if (!isFault(fault)) return false;
+  return !actionsOn(evidence, node, fault.t, by).some((action) => action !== fault && isRepair(action));
+}
+
+/** Returns the step for one Sentinel's `+sdown` event about a master. */
+export function sdownStep(evidence: Evidence, event: RunEvent): Step {
+  const { master, host } = parseInstance(event.message);
+  const view = viewAt(evidence, event.node, master, '+sdown', event.t);
+  if (view === undefined) {
+    const downAfter = downAfterOf(evidence, master);
+    return step(event.t, event.node, `holds ${host} for down (SDOWN)`, {
+      because:
+        downAfter === null ? '' : `no valid reply for more than down-after ${formatExactMs(downAfter)}`,
+      rule: 'S-SDOWN-5',
+    });
+  }
+  return step(event.t, event.node, `holds ${host} for down (SDOWN)`, sdownReason(view));
+}
+
+function sdownReason(view: MasterView): Pick<Step, 'because' | 'rule' | 'numbers'> {
+  const { silenceMs, silentSince, downAfterMs, roleReportedAt } = view;
+  if (view.downReason === 'says-slave') {
+    return {
+      because: `its INFO has called it a replica since ${formatTime(roleReportedAt)}, longer than down-after and two INFO periods`,
+      rule: 'S-SDOWN-5',
+      numbers: { downAfterMs, roleReportedAtMs: roleReportedAt },
+    };
+  }
+  if (view.downReason !== 'silent' || silentSince === null) {
+    const because = 'it was restarted and has not answered PING with PONG since';
+    return { because, rule: 'S-SDOWN-8', numbers: {} };
+  }
+  const errors = view.answersWithErrors ? '; it answers with an error, which does not count' : '';
+  return {
+    because: `waiting for a valid reply since ${formatTime(silentSince)}, for ${formatMs(silenceMs)}: more than down-after ${formatExactMs(downAfterMs)}${errors}`,
+    rule: view.answersWithErrors ? 'S-PING-4' : 'S-SDOWN-5',
+    numbers: { silenceMs, downAfterMs, silentSinceMs: silentSince },
+  };
+}
+
+/** Returns the step for one Sentinel's `+odown` event. */
+export function odownStep(evidence: Evidence, event: RunEvent): Step {
+  const { master } = parseInstance(event.message);
+  const view = viewAt(evidence, event.node, master, '+odown', event.t);
+  const { agree = 0, needed: quorum = 0 } = parseQuorum(event.message) ?? {};
+  const numbers = { agree, quorum };
+  const what = `the quorum is reached (ODOWN): ${agree} ${agree === 1 ? 'says' : 'say'} so, ${quorum} needed`;
+  if (view === undefined) return step(event.t, event.node, what, { rule: 'S-ODOWN-1', numbers });
+  const others = agreeingSentinels(view, event.node).slice(1);
+  const because =
+    others.length === 0
+      ? 'with quorum 1 its own opinion is enough'
+      : `${formatList(others)} answered that it is down`;
+  return step(event.t, event.node, what, { because, rule: 'S-ODOWN-1', numbers });
+}
+
+/**
+ * Explains why Sentinels that mark the master as down reach no quorum. Sentinels with the same reason share a
+ * step.
+ */
+export function noQuorumSteps(observations: readonly SentinelObservation[]): Step[] {
+  const byReason = new Map<string, SentinelObservation[]>();
+  for (const observation of observations) {
+    const reason = noQuorumReason(observation.view);
+    byReason.set(reason, [...(byReason.get(reason) ?? []), observation]);
+  }
+  return [...byReason].map(([because, group]) => {
+    const { t, view, node } = group[0]!;
+    const agree = agreeingSentinels(view, node).length;
+    const nodes = group.map((observation) => observation.node).sort();
+    return stepForNodes(t, nodes, `without a quorum: ${agree} of the ${view.quorum} needed`, {
+      because,
+      rule: knowsNoPeersOrReplicas(view) ? 'S-INFO-4' : 'S-ODOWN-1',
+      numbers: { agree, quorum: view.quorum },
+    });
+  });
+}
+
+function noQuorumReason(view: MasterView): string {
+  const { peers, host } = view;
+  if (knowsNoPeersOrReplicas(view)) {
+    return `no other Sentinel and no replica is known: both are learned from ${host}, by hellos and INFO, and neither has come since the watch began, or was reset`;
+  }
+  const unreachablePeers = unreachablePeersOf(view);
+  const disagree = peers.filter(({ saysDown, reachable }) => !saysDown && reachable).map(({ name }) => name);
+  return [
+    ...(peers.length === 0 ? ['no other Sentinel is known'] : []),
+    ...(unreachablePeers.length > 0 ? [`${formatList(unreachablePeers)} cannot be reached`] : []),
+    ...(disagree.length > 0 ? [`${formatList(disagree)} did not say so when last asked`] : []),
+  ].join('; ');
+}

@@ -1,0 +1,317 @@
+/** Determines why no failover happened. This is the only place that decides the reason. */
+/** The reason why no failover happened: the first of Sentinel's conditions that was not met. */
+import { majority } from '../../../models/sentinel/quorum.ts';
+import { findFinalReplicationCycle } from '../../domain/metrics/replicationCycle.ts';
+import { findSentinelDisagreement } from '../../domain/metrics/sentinelDisagreement.ts';
+import { failingLookupMs } from '../../domain/runResult/actions/classifyActions.ts';
+import { parseInstance } from '../../domain/runResult/eventPayloads.ts';
+import { FAILOVER_OUTCOMES } from '../../domain/runResult/outcomeTexts.ts';
+import type { RunFailover } from '../../domain/runResult/runDocument.ts';
+import { formatExactMs, formatList, formatRoughTime, pluralize } from '../../util/text/format.ts';
+import { noQuorumSteps } from './downDetectionSteps.ts';
+import { type Evidence, eventsIn, observationsIn, quorumOf, viewAt } from './evidence.ts';
+import type { RunPrediction, Step } from './explanation.ts';
+import type { Incident } from './incidents.ts';
+import {
+  agreeingSentinels,
+  knowsNoPeersOrReplicas,
+  type MasterView,
+  unreachablePeersOf,
+} from './masterView.ts';
+import type { SentinelObservation } from './observeRun.ts';
+import {
+  findAddressBlocker,
+  findAttemptBlocker,
+  findQuorumBlocker,
+  type PermanentBlocker,
+} from './permanentBlockers.ts';
+import { FIXED_ADDRESSES_ADVICE } from './permanentBlockerTexts.ts';
+import { eligibilityFixes } from './replicaSelectionReasons.ts';
+import { MAX_NORMAL_SILENCE_MS, type UndetectedGroup, undetectedGroups } from './undetectedFault.ts';
+
+export interface Obstacle {
+  /** A short form of the reason, which ends the title of the finding. */
+  readonly summary: string;
+  readonly steps: readonly Step[];
+  readonly toChange: readonly string[];
+  /** Null or absent if a failover might succeed in another run. */
+  readonly permanentBlocker?: PermanentBlocker | null;
+}
+
+/** An incident without a successful failover, with the data needed to explain it. */
+export interface IncidentContext {
+  readonly evidence: Evidence;
+  readonly incident: Incident;
+  readonly attempts: readonly RunFailover[];
+  readonly prediction: RunPrediction | null;
+}
+
+export function obstacleOf(incidentContext: IncidentContext): Obstacle {
+  const obstacle =
+    blockedByLookups(incidentContext) ??
+    attemptsFailed(incidentContext) ??
+    attemptDelayed(incidentContext) ??
+    noQuorum(incidentContext) ??
+    notDetected(incidentContext);
+  const fixes = finalStateFixes(incidentContext);
+  return fixes.length === 0 ? obstacle : { ...obstacle, toChange: fixes };
+}
+
+const TILT_EVENTS = new Set(['+tilt']);
+
+/**
+ * Detects slow DNS failures. Each lookup blocks the whole Sentinel; if that puts a majority into TILT, no
+ * leader can be elected.
+ */
+function blockedByLookups({ evidence, incident }: IncidentContext): Obstacle | null {
+  const { host, from } = incident;
+  const end = incident.until ?? evidence.document.durationMs;
+  const lookups = evidence.document.actions.flatMap((action) =>
+    action.t > end ? [] : (failingLookupMs(action, host) ?? []),
+  );
+  const inTilt = [...new Set(eventsIn(evidence, TILT_EVENTS, from, end).map(({ node }) => node))].sort();
+  const longest = Math.max(0, ...lookups);
+  if (
+    longest < MIN_BLOCKING_LOOKUP_MS ||
+    inTilt.length < majority(evidence.context.nodeLabels.sentinels.length)
+  )
+    return null;
+  return {
+    summary: `each look-up of the name ${host} took ${formatExactMs(longest)} to fail and stopped the whole Sentinel for that long, which put ${formatList(inTilt)} in TILT, where nobody is replaced`,
+    steps: [],
+    toChange: [FIXED_ADDRESSES_ADVICE],
+  };
+}
+
+/** Shorter lookups never add up to the 2 s between two ticks that trigger TILT. */
+const MIN_BLOCKING_LOOKUP_MS = 100;
+
+const ATTEMPT_END_EVENTS = new Set(['exited', 'simulated-crash', 'ready', '+reset-master', '-monitor']);
+
+/** True if the attempt is still in progress at the end of the run. */
+export function isAttemptInProgress(evidence: Evidence, attempt: RunFailover): boolean {
+  const { leader, master, tryAt, abortedAt, outcome } = attempt;
+  if (outcome !== 'unfinished' || abortedAt !== null) return false;
+  const { durationMs } = evidence.document;
+  if (evidence.run !== null)
+    return viewAt(evidence, leader, master, 'end', durationMs)?.attemptUnderWay ?? false;
+  return !eventsIn(evidence, ATTEMPT_END_EVENTS, tryAt, durationMs).some(({ node }) => node === leader);
+}
+
+function attemptsFailed({ evidence, attempts: all }: IncidentContext): Obstacle | null {
+  // A completed attempt here promoted the master itself. It did not fail and explains nothing.
+  const attempts = all.filter(({ outcome }) => outcome !== 'completed');
+  if (attempts.length === 0) return null;
+  const inProgress = attempts.filter((attempt) => isAttemptInProgress(evidence, attempt));
+  const ended = attempts.filter((attempt) => !inProgress.includes(attempt));
+  const outcomes = [...new Set(ended.map(({ outcome }) => FAILOVER_OUTCOMES[outcome].ended))];
+  const clauses = [
+    ...(ended.length === 0 ? [] : [`${pluralize(ended.length, 'attempt')} failed (${outcomes.join('; ')})`]),
+    ...(inProgress.length === 0
+      ? []
+      : [
+          `the run ends during the attempt${inProgress.length === 1 ? '' : 's'} of ${formatList(inProgress.map(({ leader }) => leader))}`,
+        ]),
+  ];
+  return {
+    summary: formatList(clauses),
+    steps: [],
+    toChange: [...new Set(ended.flatMap((each) => attemptFixes(evidence, each)))],
+    permanentBlocker: permanentBlockerOf(evidence, ended),
+  };
+}
+
+/**
+ * Returns the permanent blocker of the last attempt, or else of the last one that reached replica selection,
+ * since a single lost election can be chance.
+ */
+function permanentBlockerOf(evidence: Evidence, ended: readonly RunFailover[]): PermanentBlocker | null {
+  const last = ended.at(-1);
+  if (last === undefined) return null;
+  const lastElected = ended.findLast(({ outcome }) => outcome !== 'not-elected');
+  const reason = findAttemptBlocker(evidence, last);
+  return reason !== null || lastElected === undefined ? reason : findAttemptBlocker(evidence, lastElected);
+}
+
+/**
+ * Detects a delayed attempt. ODOWN starts an attempt at once, unless the Sentinel's last attempt or vote for
+ * another was too recent (S-START-2).
+ */
+function attemptDelayed({ evidence, incident }: IncidentContext): Obstacle | null {
+  const { from, until, master } = incident;
+  const odowns = eventsIn(evidence, ODOWN_EVENTS, from, until ?? evidence.document.durationMs);
+  if (!odowns.some(({ message }) => parseInstance(message).master === master)) return null;
+  const summary = '2 × failover-timeout have to pass after the last attempt or vote';
+  return { summary, steps: [], toChange: [], permanentBlocker: findAddressBlocker(evidence, incident) };
+}
+
+const ODOWN_EVENTS = new Set(['+odown']);
+
+/** Sentinels learn each other's SDOWN state within about a second. */
+const PEER_REPLY_MS = 1100;
+
+/** True if the failover is missing only because the run ended too early. */
+function endsTooEarly({ evidence, incident, prediction }: IncidentContext, neededMs: number): boolean {
+  if (incident.until !== null) return false;
+  return prediction === null
+    ? evidence.document.durationMs - (incident.sdowns.at(-1)?.from ?? incident.from) < neededMs
+    : prediction.moments.attempt !== null;
+}
+
+const TOO_EARLY = 'the run ends before one could start';
+
+function noQuorum(incidentContext: IncidentContext): Obstacle | null {
+  const { evidence, incident } = incidentContext;
+  const { sdowns, master, until } = incident;
+  if (sdowns.length === 0) return null;
+  if (endsTooEarly(incidentContext, PEER_REPLY_MS)) return { summary: TOO_EARLY, steps: [], toChange: [] };
+  const end = until ?? evidence.document.durationMs;
+  const quorum = quorumOf(evidence, master);
+  const observations = sdowns.flatMap(({ sentinel, from, until: over }) =>
+    observationsIn(evidence, master, from, (over ?? end) + 0.02).filter(
+      (observation) =>
+        observation.node === sentinel && observation.t > from && observation.view.subjectivelyDown,
+    ),
+  );
+  const [first, ...rest] = observations;
+  if (first === undefined) {
+    const sdownSentinels = [...new Set(sdowns.map(({ sentinel }) => sentinel))];
+    const needed = quorum === null ? '' : `, and the quorum is ${quorum}`;
+    const summary = `only ${formatList(sdownSentinels)} held it for down${needed}`;
+    return { summary, steps: [], toChange: [] };
+  }
+  const mostAgreed = rest.reduce(
+    (best, observation) => (agreeingCount(observation) > agreeingCount(best) ? observation : best),
+    first,
+  );
+  const last = new Map(observations.map((observation) => [observation.node, observation]));
+  return {
+    summary: knowsNoPeersOrReplicas(mostAgreed.view)
+      ? `the Sentinels know no replica and not one another: they learn both from ${incident.host}, while it answers`
+      : `${agreeingCount(mostAgreed)} of the ${mostAgreed.view.quorum} Sentinels needed held it for down`,
+    steps: noQuorumSteps([...last.values()]),
+    toChange: quorumFixes(mostAgreed, incident.host),
+    permanentBlocker: findQuorumBlocker(evidence, mostAgreed.view, incident),
+  };
+}
+
+function agreeingCount({ view, node }: SentinelObservation): number {
+  return agreeingSentinels(view, node).length;
+}
+
+function notDetected(incidentContext: IncidentContext): Obstacle {
+  const { evidence, incident } = incidentContext;
+  const groups = undetectedGroups(evidence, incident);
+  const steps = groups.map((group) => group.step);
+  const loads = eventsIn(
+    evidence,
+    LOADING_EVENTS,
+    incident.from,
+    incident.until ?? evidence.document.durationMs,
+  );
+  if (loads.some(({ node }) => node === incident.host)) {
+    return {
+      summary: 'a master that loads its data counts as alive',
+      steps,
+      toChange: [
+        `Sentinel never replaces a master that loads: SENTINEL FAILOVER by hand does, as soon as a replica is up, at the price of what ${incident.host} alone has`,
+      ],
+    };
+  }
+  const silent = groups.find(({ reason }) => reason === 'silent');
+  if (silent !== undefined && incident.until === null) {
+    const isAttemptPredicted = incidentContext.prediction?.moments.attempt != null;
+    return {
+      summary: isAttemptPredicted ? TOO_EARLY : 'the run ends before down-after has passed',
+      steps,
+      toChange: [],
+    };
+  }
+  return {
+    summary: groups.map(({ summary }) => summary).join('; '),
+    steps,
+    toChange: groups.flatMap(undetectedFixes),
+  };
+}
+
+const LOADING_EVENTS = new Set(['loading']);
+
+function undetectedFixes({ reason, numbers }: UndetectedGroup): string[] {
+  const { silenceMs = 0, downAfterMs = 0 } = numbers;
+  if (reason === 'tilt') {
+    return [
+      'let the clocks of Sentinels run slower or faster, never jump: after a jump they judge nothing for 30 s',
+    ];
+  }
+  if (reason !== 'silent' || silenceMs < MAX_NORMAL_SILENCE_MS) return [];
+  return [
+    `only a down-after-milliseconds below about ${formatRoughTime(silenceMs)} (now ${formatExactMs(downAfterMs)}) would have noticed; then every pause of that length is a failover`,
+  ];
+}
+
+/**
+ * Returns fixes for final states that no failover condition explains: Sentinels that permanently disagree
+ * about the master, or a replication cycle.
+ */
+function finalStateFixes({ evidence, incident }: IncidentContext): string[] {
+  if (incident.until !== null) return [];
+  const split = findSentinelDisagreement(evidence.document);
+  const other = split?.sides.find(({ master }) => master !== incident.host);
+  if (split?.name === incident.master && other !== undefined) {
+    return [
+      `SENTINEL FAILOVER at ${other.sentinels[0]}, while no attempt is under way: it gives a greater configuration epoch, and only that is followed (S-HELLO-10)`,
+    ];
+  }
+  const cycle = findFinalReplicationCycle(evidence.document);
+  if (!cycle?.includes(incident.host)) return [];
+  return [
+    `REPLICAOF NO ONE at the one of ${formatList(cycle)} that has the best data: they follow each other, and no Sentinel promotes one whose link has been down for so long (R-RSM-5, S-SELECT-2)`,
+  ];
+}
+
+function attemptFixes(evidence: Evidence, { leader, master, abortedAt, outcome }: RunFailover): string[] {
+  if (abortedAt === null) return [];
+  if (outcome === 'not-elected') {
+    const view = viewAt(evidence, leader, master, '-failover-abort-not-elected', abortedAt);
+    return view === undefined ? [] : electionFixes(view);
+  }
+  if (outcome !== 'no-good-replica') return [];
+  const view = viewAt(evidence, leader, master, '-failover-abort-no-good-slave', abortedAt);
+  return view === undefined ? [] : replicaFixes(view);
+}
+
+function electionFixes(view: MasterView): string[] {
+  const unreachablePeers = unreachablePeersOf(view);
+  if (unreachablePeers.length === 0) return [];
+  const missingVotes = view.votesNeeded - view.voters.length;
+  return [
+    `bring ${unreachablePeers.length === 1 ? unreachablePeers[0]! : `${missingVotes >= unreachablePeers.length ? 'all' : missingVotes} of ${formatList(unreachablePeers)}`} back`,
+    'place the Sentinels so that no single loss takes the majority of them; those that are gone for good still count until SENTINEL RESET, sent while the master is up, makes the others forget them',
+  ];
+}
+
+function replicaFixes(view: MasterView): string[] {
+  if (view.replicas.length > 0) return eligibilityFixes(view.replicas);
+  return [
+    view.answersWithErrors
+      ? 'give the Sentinels the password that the server asks for (sentinel auth-pass, auth-user): without it they get no valid PONG, no INFO and no hellos'
+      : 'replicas and other Sentinels are learned from a master that answers: have them, and start or reset Sentinels, while it is up; now only a new master given by hand helps (SENTINEL REMOVE and MONITOR, after REPLICAOF NO ONE)',
+  ];
+}
+
+function quorumFixes({ view, node }: SentinelObservation, host: string): string[] {
+  const { peers, quorum } = view;
+  if (knowsNoPeersOrReplicas(view)) return replicaFixes(view);
+  const known = peers.length + 1;
+  const reached = peers.filter(({ reachable }) => reachable).length;
+  const needed = majority(known);
+  if (reached + 1 < needed) {
+    return [
+      `no quorum would help: a leader needs ${needed} votes of ${known} (S-ELECT-2), and ${node} reaches ${reached === 0 ? 'nobody' : `${reached} of the others`}. ${known < 3 ? 'Have three Sentinels at least, on three machines' : 'Place the Sentinels so that no single loss takes the majority of them'}`,
+    ];
+  }
+  const agree = agreeingSentinels(view, node).length;
+  return [
+    `${pluralize(quorum - agree, 'more Sentinel')} must hold ${host} for down, or the quorum must be ${agree}; a leader needs the votes of the majority in any case`,
+  ];
+}

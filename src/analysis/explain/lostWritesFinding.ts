@@ -1,0 +1,95 @@
+/**
+ * Explains why acknowledged writes are missing on the final master, grouped by acknowledging node, time and
+ * reason.
+ */
+import type { LostWrite } from '../../domain/runResult/lostWrites.ts';
+import { lossTextsOf } from '../../domain/runResult/outcomeTexts.ts';
+import type { RunClient } from '../../domain/runResult/runDocument.ts';
+import { formatMs, formatTimeRange, pluralize } from '../../util/text/format.ts';
+import type { Evidence } from './evidence.ts';
+import { type Finding, type Step, step } from './explanation.ts';
+
+/** Returns the finding for a client's lost writes, or an empty list if it lost none. */
+export function lostWritesFindings(evidence: Evidence, client: RunClient): Finding[] {
+  const { lost } = client;
+  if (lost === null || lost.count === 0) return [];
+  const lostWrites = evidence.run?.clients.find(({ name }) => name === client.name)?.lost ?? null;
+  const steps = lostWrites === null ? stepsFromCounts(client) : groupLosses(lostWrites).map(groupStep);
+  const last = lostWrites?.at(-1)?.t ?? lost.last;
+  const fixes = Object.keys(lost.reasons).map((reason) => lossTextsOf(reason).fix);
+  return [
+    {
+      kind: 'lost-writes',
+      subject: client.name,
+      title: `${client.name}: ${pluralize(lost.count, 'acknowledged write')} ${lost.count === 1 ? 'is' : 'are'} lost`,
+      at: lost.first ?? 0,
+      until: last,
+      steps,
+      ahead: null,
+      toChange: [...new Set(fixes.filter((fix) => fix !== ''))],
+      unknown:
+        lostWrites === null && Object.keys(lost.reasons).length === 0
+          ? ['the document does not say why they were lost']
+          : [],
+    },
+  ];
+}
+
+interface LossGroup {
+  readonly by: string;
+  readonly reason: string;
+  readonly first: number;
+  last: number;
+  writes: number;
+}
+
+/** Groups consecutive lost writes that have the same node and reason. */
+function groupLosses(lost: readonly LostWrite[]): LossGroup[] {
+  const groups: LossGroup[] = [];
+  for (const { t, by, reason } of lost) {
+    const last = groups.at(-1);
+    if (last !== undefined && last.by === by && last.reason === reason) {
+      last.last = t;
+      last.writes++;
+    } else groups.push({ by, reason, first: t, last: t, writes: 1 });
+  }
+  return groups;
+}
+
+function groupStep({ by, reason, first, last, writes }: LossGroup): Step {
+  const { because, rule } = lossTextsOf(reason);
+  const when =
+    writes === 1 ? '' : `, acknowledged within ${formatMs(last - first)} (${formatTimeRange(first, last)})`;
+  return step(
+    first,
+    by,
+    `took ${pluralize(writes, 'write')} that ${writes === 1 ? 'is' : 'are'} lost${when}`,
+    {
+      because,
+      rule,
+      numbers: { writes, firstMs: first, lastMs: last },
+    },
+  );
+}
+
+function stepsFromCounts({ lost }: RunClient): Step[] {
+  const { count: writes = 0, first = null, last = null, reasons = {} } = lost ?? {};
+  const reasonCounts = Object.entries(reasons);
+  if (reasonCounts.length === 0) {
+    const when = first === null || last === null ? '' : `, acknowledged ${formatTimeRange(first, last)}`;
+    return [
+      step(first, null, `${pluralize(writes, 'write')} that the master does not have at the end${when}`, {
+        numbers: { writes },
+      }),
+    ];
+  }
+  return reasonCounts.map(([reason, times]) => {
+    const { because, rule } = lossTextsOf(reason);
+    const numbers = { writes: times };
+    return step(first, null, `${pluralize(times, 'write')} lost`, {
+      because,
+      rule,
+      numbers,
+    });
+  });
+}

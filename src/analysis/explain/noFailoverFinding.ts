@@ -1,0 +1,143 @@
+/** Builds the finding for a master that was unavailable or marked as down and was not replaced. */
+import { parseDelay, parseInstance } from '../../domain/runResult/eventPayloads.ts';
+import type { RunEvent, RunFailover } from '../../domain/runResult/runDocument.ts';
+import { formatList, formatMs, formatTime } from '../../util/text/format.ts';
+import { actionStep, odownStep, otherNodeSteps, sdownStep } from './downDetectionSteps.ts';
+import { downAfterOf, type Evidence, eventsIn, failoverTimeoutOf, quorumOf } from './evidence.ts';
+import { type Finding, type Step, sortSteps, step } from './explanation.ts';
+import { attemptSteps } from './failoverFinding.ts';
+import { obstacleOf } from './failoverObstacle.ts';
+import type { Incident } from './incidents.ts';
+import { describePermanentBlocker } from './permanentBlockerTexts.ts';
+import { predictFailover } from './predictions.ts';
+
+/**
+ * Returns the finding for an incident without a successful failover. `attempts` are the attempts made during
+ * it.
+ */
+export function noFailoverFinding(
+  evidence: Evidence,
+  incident: Incident,
+  attempts: readonly RunFailover[],
+): Finding {
+  const { master, host, from, until, sdowns } = incident;
+  const end = until ?? evidence.document.durationMs;
+  const isMarkedDown = sdowns.some((sdown) => sdown.until === null);
+  const prediction = until === null ? predictFailover(evidence, master, isMarkedDown) : null;
+  const obstacle = obstacleOf({ evidence, incident, attempts, prediction });
+  const steps = [
+    ...incident.actions.map((action) => actionStep(action, host)),
+    ...otherNodeSteps(evidence, host, from, end),
+    ...loadingSteps(evidence, incident),
+    ...sdowns.map(({ began }) => sdownStep(evidence, began)),
+    ...odownSteps(evidence, incident),
+    ...attempts.flatMap((attempt) => attemptSteps(evidence, attempt)),
+    ...delayedAttemptSteps(evidence, incident, attempts),
+    ...obstacle.steps,
+  ];
+  return {
+    kind: 'no-failover',
+    subject: master,
+    title: `${titleOf(evidence, incident)}: ${obstacle.summary}`,
+    at: from,
+    until,
+    steps: sortSteps(steps),
+    ahead: prediction,
+    toChange: obstacle.toChange,
+    obstacle: obstacle.summary,
+    ...(obstacle.permanentBlocker
+      ? { lasting: describePermanentBlocker(evidence.context, master, obstacle.permanentBlocker) }
+      : {}),
+    unknown: evidence.run === null ? openQuestions(evidence, incident, attempts) : [],
+  };
+}
+
+function titleOf(evidence: Evidence, incident: Incident): string {
+  const { master, host, from, faultUntil: until, description, sdowns } = incident;
+  const length = (until ?? evidence.document.durationMs) - from;
+  const when =
+    until === null ? `from ${formatTime(from)} on` : `from ${formatTime(from)} to ${formatTime(until)}`;
+  const sdownSentinels = [...new Set(sdowns.map(({ sentinel }) => sentinel))];
+  const condition = description === '' ? `was held for down by ${formatList(sdownSentinels)}` : description;
+  return `${master}: no failover in ${formatMs(length)}, although ${host} ${condition} ${when}`;
+}
+
+/** Returns steps for the master loading its data. Sentinel counts -LOADING as a valid reply to PING. */
+function loadingSteps(evidence: Evidence, { host, from, until }: Incident): Step[] {
+  const end = until ?? evidence.document.durationMs;
+  return eventsIn(evidence, LOADING_EVENTS, from - 1, end)
+    .filter(({ node }) => node === host)
+    .map(({ t, event }) =>
+      event === 'loaded'
+        ? step(t, host, 'has loaded its data')
+        : step(t, host, 'loads its data and answers -LOADING', {
+            because: 'to a Sentinel that is a valid answer to PING: a loading master counts as alive',
+            rule: 'S-PING-3',
+          }),
+    );
+}
+
+const LOADING_EVENTS = new Set(['loading', 'loaded']);
+
+function odownSteps(evidence: Evidence, { master, host, from, until }: Incident): Step[] {
+  return eventsIn(evidence, ODOWN_EVENTS, from, until ?? evidence.document.durationMs)
+    .filter(({ message }) => {
+      const instance = parseInstance(message);
+      return instance.master === master && instance.host === host;
+    })
+    .map((event) => odownStep(evidence, event));
+}
+
+const ODOWN_EVENTS = new Set(['+odown']);
+
+/**
+ * Explains attempts that were delayed despite ODOWN because the last attempt or vote was too recent.
+ * Sentinels that wait because of the same attempt share a step.
+ */
+function delayedAttemptSteps(
+  evidence: Evidence,
+  incident: Incident,
+  attempts: readonly RunFailover[],
+): Step[] {
+  const { from, until, host } = incident;
+  const groups = new Map<RunFailover | undefined, RunEvent[]>();
+  for (const event of eventsIn(evidence, DELAY_EVENTS, from, until ?? evidence.document.durationMs)) {
+    const before = attempts.findLast(({ tryAt }) => tryAt <= event.t);
+    // The abort step of the Sentinel's own attempt already mentions the delay.
+    if (parseDelay(event.message) === null || before?.leader === event.node) continue;
+    groups.set(before, [...(groups.get(before) ?? []), event]);
+  }
+  return [...groups.values()].map((events) => {
+    const delays = events.map(({ node, message }) => `by ${node} before ${formatTime(Number(message))}`);
+    return step(events[0]!.t, null, `no attempt to replace ${host} ${formatList(delays)}`, {
+      because: '2 × failover-timeout have to pass after an attempt, or a vote for another',
+      rule: 'S-START-2',
+      numbers: { notBeforeMs: Math.min(...events.map(({ message }) => Number(message))) },
+    });
+  });
+}
+
+const DELAY_EVENTS = new Set(['next-failover-delay']);
+
+function openQuestions(evidence: Evidence, incident: Incident, attempts: readonly RunFailover[]): string[] {
+  const { master, host, sdowns } = incident;
+  const withoutSdown = evidence.context.nodeLabels.sentinels.filter(
+    (name) => !sdowns.some(({ sentinel }) => sentinel === name),
+  );
+  const missing = [
+    ...(downAfterOf(evidence, master) === null ? ['down-after-milliseconds'] : []),
+    ...(failoverTimeoutOf(evidence, master) === null ? ['failover-timeout'] : []),
+    ...(quorumOf(evidence, master) === null ? ['the quorum'] : []),
+  ];
+  const has = (outcome: RunFailover['outcome']) => attempts.some((attempt) => attempt.outcome === outcome);
+  return [
+    ...(withoutSdown.length > 0
+      ? [`the log does not show why ${formatList(withoutSdown)} did not hold ${host} for down`]
+      : []),
+    ...(has('no-good-replica') ? ['the log does not show which test each replica failed'] : []),
+    ...(has('not-elected')
+      ? ['the log does not show which votes reached a candidate, nor whom it could not reach']
+      : []),
+    ...(missing.length > 0 ? [`not in the document: ${formatList(missing)}`] : []),
+  ];
+}

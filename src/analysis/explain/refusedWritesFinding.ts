@@ -1,0 +1,335 @@
+/** Explains why a client's writes were refused, with one finding per period. */
+import { EVENTS } from '../../../models/events.ts';
+import { lookUp } from '../../../models/lookUp.ts';
+import { isFault, isRepair } from '../../domain/runResult/actions/classifyActions.ts';
+import { parseInstance, parseSwitch } from '../../domain/runResult/eventPayloads.ts';
+import type { RunAction, RunClient, RunEvent, RunReceived } from '../../domain/runResult/runDocument.ts';
+import { formatMs, formatNumber, pluralize } from '../../util/text/format.ts';
+import { actionStep } from './downDetectionSteps.ts';
+import type { Evidence } from './evidence.ts';
+import { type Finding, type Step, sortSteps, step } from './explanation.ts';
+import { predictNextWrite } from './predictions.ts';
+
+/**
+ * The meaning of one kind of refusal, and the events that typically begin and end a period of such refusals.
+ */
+interface RefusalKindInfo {
+  readonly why: string;
+  readonly rule?: string;
+  readonly begins?: readonly string[];
+  /** How far before the first refusal to search for its cause. */
+  readonly backMs?: number;
+  readonly ends?: readonly string[];
+}
+
+const REFUSAL_KINDS: Readonly<Record<string, RefusalKindInfo>> = {
+  NOMASTER: {
+    why: 'no Sentinel that it asked names a node that can be reached and says that it is a master',
+    rule: 'R-CLI-1',
+  },
+  NOREPLICA: { why: 'no replica that a Sentinel named can be reached to read from, nor the master' },
+  NOREPLICAS: {
+    why: 'the master counts fewer good replicas than min-replicas-to-write',
+    rule: 'R-MINREP-3',
+    begins: ['writes-refused', 'role-changed'],
+    backMs: 13_000,
+    ends: ['writes-accepted', '+switch-master'],
+  },
+  READONLY: { why: 'the node is a replica', rule: 'R-ROLE-1', begins: ['role-changed'], backMs: 5000 },
+  LOADING: {
+    why: 'the node loads its data',
+    rule: 'R-ROLE-4',
+    begins: ['loading'],
+    backMs: 5000,
+    ends: ['loaded'],
+  },
+  MASTERDOWN: {
+    why: 'the node is a replica without its master, and replica-serve-stale-data is no',
+    rule: 'R-ROLE-4',
+  },
+  MISCONF: {
+    why: 'the node could not save its data, and so takes no writes',
+    rule: 'R-RDB-3',
+    begins: ['disk-error'],
+    backMs: 60_000,
+  },
+  OOM: { why: 'the node has used up its maxmemory, and may evict nothing that it finds' },
+  NOAUTH: { why: 'the node asks for a password that the client did not give' },
+  WRONGPASS: { why: 'the node does not accept the client’s password' },
+  NOPERM: { why: 'the client’s user may not do this at the node' },
+  TIMEOUT: { why: 'no reply within the client’s time-out', rule: 'R-CLI-3' },
+  CLOSED: {
+    why: 'the connection was closed while the reply was awaited',
+    rule: 'R-CLI-3',
+    begins: ['role-changed', 'exited'],
+    backMs: 1500,
+  },
+  REFUSED: { why: 'nothing listens at the node', rule: 'R-CLI-4' },
+  UNREACHABLE: { why: 'the network knows no way to the node', rule: 'R-CLI-4' },
+};
+const UNKNOWN_REFUSAL: RefusalKindInfo = { why: 'the answer of the node' };
+const DEFAULT_BEGIN_EVENTS = ['exited', 'loading'];
+const DEFAULT_LOOKBACK_MS = 2500;
+const DEFAULT_END_EVENTS = ['+promoted-slave', '+switch-master', 'role-changed', 'ready', 'writes-accepted'];
+
+function refusalOf(kind: string): RefusalKindInfo {
+  return lookUp(REFUSAL_KINDS, kind) ?? UNKNOWN_REFUSAL;
+}
+
+interface RefusedSpan {
+  readonly from: number;
+  /** Null if the period lasts to the end of the run. */
+  readonly until: number | null;
+  /** The number of refused writes, or null if unknown. */
+  readonly writes: number | null;
+}
+
+/** Periods of refused writes that are less than this far apart are merged. */
+const MERGE_GAP_MS = 300;
+
+/** Returns one finding for each period in which a client's writes were refused. */
+export function refusedWritesFindings(evidence: Evidence, client: RunClient): Finding[] {
+  return spansOf(evidence, client).flatMap((each) => {
+    const kinds = kindsIn(client, each);
+    return kinds.length === 0 ? [] : [refusedWritesFinding(evidence, client, each, kinds)];
+  });
+}
+
+/** True if the client only receives (reads, jobs or messages) and writes nothing itself. */
+function isReceiver(client: RunClient): client is RunClient & { readonly received: RunReceived } {
+  return client.received !== undefined && client.acked === 0 && client.gaps.length === 0;
+}
+
+/** For each kind of receiving client, the texts for an outage (`none`) and for its end (`next`). */
+const RECEIVER_TEXTS: Readonly<
+  Record<RunReceived['wanted'], { readonly none: string; readonly next: string }>
+> = {
+  read: { none: 'no read answered', next: 'the next read is answered' },
+  job: { none: 'no job came', next: 'the next job comes' },
+  message: { none: 'no message came', next: 'the next message comes' },
+};
+const WRITER_TEXTS = { none: 'no write acknowledged', next: 'the next write is acknowledged' };
+
+function outageTextsOf(client: RunClient): typeof WRITER_TEXTS {
+  return isReceiver(client) ? RECEIVER_TEXTS[client.received.wanted] : WRITER_TEXTS;
+}
+
+/**
+ * Returns the client's outage periods. An acknowledged write or two between refusals does not end a period.
+ */
+function spansOf(evidence: Evidence, client: RunClient): RefusedSpan[] {
+  const { durationMs } = evidence.document;
+  if (isReceiver(client)) {
+    return client.received.gaps.map(([from, to]) => ({
+      from,
+      until: to < durationMs ? to : null,
+      writes: null,
+    }));
+  }
+  const observed = evidence.run?.clients.find(({ name }) => name === client.name);
+  if (observed === undefined) return spansOfDocument(client, durationMs);
+  const spans: RefusedSpan[] = [];
+  for (const { from, to, writes } of observed.spans) {
+    const begin =
+      from ?? Math.min(...Object.values(client.refusedAt).map(([first]) => first), to ?? Infinity);
+    const last = spans.at(-1);
+    if (last !== undefined && last.until !== null && begin - last.until < MERGE_GAP_MS) {
+      spans[spans.length - 1] = { from: last.from, until: to, writes: (last.writes ?? 0) + writes };
+    } else spans.push({ from: begin, until: to, writes });
+  }
+  return spans;
+}
+
+/**
+ * Returns the client's gaps plus one period for refusals outside them, because recorders omit a gap that is
+ * still open at the end.
+ */
+function spansOfDocument({ gaps, refusedAt }: RunClient, durationMs: number): RefusedSpan[] {
+  const spans = gaps.map(([from, until]): RefusedSpan => ({ from, until, writes: null }));
+  const covered = (t: number) => gaps.some(([from, until]) => t >= from && t <= until);
+  const outside = Object.values(refusedAt).filter(([first, last]) => !covered(first) || !covered(last));
+  if (outside.length === 0) return spans;
+  const from = Math.min(...outside.map(([first, last]) => (covered(first) ? last : first)));
+  const last = Math.max(...outside.map((when) => when[1]));
+  spans.push({ from, until: durationMs - last < OPEN_END_MS ? null : last, writes: null });
+  return spans;
+}
+
+/** A period whose last refusal is this close to the end of the run counts as still open. */
+const OPEN_END_MS = 1500;
+
+/** Returns the kinds of refusal that occur in a period, earliest first. */
+function kindsIn({ refused, refusedAt }: RunClient, { from, until }: RefusedSpan): string[] {
+  return Object.keys(refused)
+    .filter((kind) => {
+      const when = lookUp(refusedAt, kind);
+      return when === undefined || (when[1] >= from && (until === null || when[0] <= until));
+    })
+    .sort((a, b) => (refusedAt[a]?.[0] ?? 0) - (refusedAt[b]?.[0] ?? 0));
+}
+
+function refusedWritesFinding(
+  evidence: Evidence,
+  client: RunClient,
+  period: RefusedSpan,
+  kinds: readonly string[],
+): Finding {
+  const { from, until, writes } = period;
+  const length = (until ?? evidence.document.durationMs) - from;
+  const texts = outageTextsOf(client);
+  const how = writes === null ? texts.none : `${pluralize(writes, 'write')} refused`;
+  return {
+    kind: 'refused-writes',
+    subject: client.name,
+    title: `${client.name}: ${how} for ${formatMs(length)}${until === null ? ', to the end' : ''} (${kinds.join(', ')})`,
+    at: from,
+    until,
+    steps: sortSteps([
+      ...causeSteps(evidence, client, kinds, period),
+      ...kinds.map((kind) => kindStep(evidence, client, kind, period, kinds.length === 1)),
+      ...(until === null ? [] : endSteps(evidence, kinds, from, until, texts.next)),
+    ]),
+    ahead: until === null ? predictNextWrite(evidence, client.name) : null,
+    toChange: [],
+    unknown: [],
+  };
+}
+
+function kindStep(
+  evidence: Evidence,
+  client: RunClient,
+  kind: string,
+  period: RefusedSpan,
+  isOnlyKind: boolean,
+): Step {
+  const at = firstRefusalAt(client, kind, period);
+  const server = serverRefusal(evidence, client, kind, at);
+  const { why, rule } = { ...refusalOf(kind), ...server };
+  const writes = countRefusals(client, kind, period, isOnlyKind);
+  const total = lookUp(client.refused, kind) ?? 0;
+  const howMany =
+    writes === null
+      ? `${formatNumber(total)} in the whole run`
+      : pluralize(writes, isReceiver(client) ? 'call' : 'write');
+  const numbers: Step['numbers'] = writes === null ? { writesInRun: total } : { writes };
+  return step(at, client.name, `${kind}, ${howMany}`, {
+    because: why,
+    rule: rule ?? null,
+    numbers: { ...numbers, ...server?.numbers },
+  });
+}
+
+/**
+ * Returns the reason, from the server's own state, for the client's first refusal of this kind. Undefined if
+ * unknown.
+ */
+function serverRefusal({ run }: Evidence, { name }: RunClient, kind: string, first: number | null) {
+  if (first === null) return undefined;
+  return run?.refusals.find((refusal) => refusal.client === name && refusal.kind === kind);
+}
+
+/** Returns the number of refusals of one kind in a period, or null if unknown. */
+function countRefusals(
+  client: RunClient,
+  kind: string,
+  period: RefusedSpan,
+  isOnlyKind: boolean,
+): number | null {
+  const when = lookUp(client.refusedAt, kind);
+  const whole =
+    when !== undefined && when[0] >= period.from && when[1] <= (period.until ?? Number.POSITIVE_INFINITY);
+  if (whole) return lookUp(client.refused, kind) ?? 0;
+  return isOnlyKind ? period.writes : null;
+}
+
+/**
+ * Returns the time of the first refusal of one kind in a period. Null if unknown because the kind also occurs
+ * in an earlier period.
+ */
+function firstRefusalAt(client: RunClient, kind: string, { from }: RefusedSpan): number | null {
+  const first = lookUp(client.refusedAt, kind)?.[0];
+  return first !== undefined && first >= from ? first : null;
+}
+
+/** Tolerance for clock differences between the timestamps of a recorded run. */
+const CLOCK_TOLERANCE_MS = 5;
+/**
+ * If the time of a period's first refusal is unknown, it is assumed to be at most this long after the last
+ * acknowledgement.
+ */
+const FIRST_REFUSAL_WINDOW_MS = 1000;
+
+/**
+ * Returns steps for the last fault and the last matching event before the first refusal of each kind in the
+ * period.
+ */
+function causeSteps(
+  evidence: Evidence,
+  client: RunClient,
+  kinds: readonly string[],
+  period: RefusedSpan,
+): Step[] {
+  const { document } = evidence;
+  const steps = new Map<string, Step>();
+  for (const kind of kinds) {
+    const first = firstRefusalAt(client, kind, period);
+    const { begins = DEFAULT_BEGIN_EVENTS, backMs = DEFAULT_LOOKBACK_MS } = refusalOf(kind);
+    const latest = first === null ? period.from + FIRST_REFUSAL_WINDOW_MS : first + CLOCK_TOLERANCE_MS;
+    const before = (t: number) => t >= (first ?? period.from) - backMs && t <= latest;
+    const action = document.actions.findLast((each) => before(each.t) && isFault(each));
+    const server = serverRefusal(evidence, client, kind, first)?.node;
+    const event = document.events.findLast(
+      ({ t, node, event: name }) => before(t) && begins.includes(name) && (server ?? node) === node,
+    );
+    if (action !== undefined)
+      steps.set(`action ${action.t}`, actionStep(action, ...targetsOf(evidence, action)));
+    if (event !== undefined) steps.set(`event ${event.t} ${event.node}`, eventStep(event));
+  }
+  return [...steps.values()];
+}
+
+/**
+ * Returns the nodes and clients among an action's arguments, without other arguments such as `full` for a
+ * disk.
+ */
+function targetsOf({ context, document }: Evidence, action: RunAction): readonly string[] {
+  const { sentinels, redis } = context.nodeLabels;
+  const known = new Set([...sentinels, ...redis, ...document.clients.map(({ name }) => name)]);
+  return [...new Set(action.args.flat().map(String))].filter((name) => known.has(name));
+}
+
+/**
+ * Returns a step that describes an event by its meaning in `EVENTS`, with the node that the event is about.
+ */
+function eventStep({ t, node, event, message }: RunEvent): Step {
+  if (event === 'role-changed') return step(t, node, `becomes a ${message.replace(' ', ' of ')}`);
+  const subject = /^[+-]/.test(event) ? parseSwitch(message).to || parseInstance(message).host : message;
+  const meaning = lookUp(EVENTS, event)?.meaning ?? event;
+  return step(t, node, subject === '' || event === 'exited' ? meaning : `${meaning} (${subject})`);
+}
+
+/** How far before the end of a period to search for the event that ended it. */
+const END_LOOKBACK_MS = 2500;
+
+/**
+ * Returns steps for the end of a period: the last event or repair that may have ended it, then the first
+ * success.
+ */
+function endSteps(
+  evidence: Evidence,
+  kinds: readonly string[],
+  from: number,
+  until: number,
+  next: string,
+): Step[] {
+  const { ends = DEFAULT_END_EVENTS } = refusalOf(kinds.at(-1) ?? '');
+  const recent = (t: number) => t > from && t <= until && until - t < END_LOOKBACK_MS;
+  const event = evidence.document.events.findLast(
+    ({ t, event: name, message }) =>
+      recent(t) && ends.includes(name) && (name !== 'role-changed' || message === 'master'),
+  );
+  const action = evidence.document.actions.findLast((each) => recent(each.t) && isRepair(each));
+  const last = step(until, null, next);
+  if (event !== undefined) return [eventStep(event), last];
+  return action === undefined ? [last] : [actionStep(action, ...targetsOf(evidence, action)), last];
+}

@@ -1,0 +1,38 @@
+/** Checks a runbook's checklist items and the claims in its prose against simulation results. */
+import type { Runbook } from '../parser/runbook.ts';
+import type { Evidence } from './evidence.ts';
+import { findTopic, type TopicAnswer } from './topics.ts';
+
+export interface CheckedStatement extends TopicAnswer {
+  readonly line: number;
+  readonly text: string;
+}
+
+/**
+ * A sentence counts as a claim only if it has a number or one of these phrases; otherwise it merely mentions
+ * a topic.
+ */
+const CLAIM_MARKER = /\d|\bsynchronous|\b(?:zero|no) downtime\b/i;
+
+export function answerChecklist({ checklist }: Runbook, evidence: Evidence): CheckedStatement[] {
+  return checklist.map(({ text, line }) => {
+    const answer = findTopic(text)?.answer(evidence, text) ?? {
+      isSo: null,
+      what: 'nothing in the deployment tells',
+    };
+    return { line, text, ...answer };
+  });
+}
+
+/** Returns the false claims in the runbook's prose. Only the first claim on each topic is checked. */
+export function findFalseClaims({ prose }: Runbook, evidence: Evidence): CheckedStatement[] {
+  const checkedTopics = new Set<unknown>();
+  return prose.flatMap(({ text, line }) => {
+    const topic =
+      CLAIM_MARKER.test(text) && !/\?\W*$|https?:|^#|^\|/.test(text) ? findTopic(text) : undefined;
+    if (topic?.isClaim === undefined || checkedTopics.has(topic)) return [];
+    checkedTopics.add(topic);
+    const answer = topic.answer(evidence, text);
+    return answer.isSo === false ? [{ line, text: text.replace(/^[-*]\s+/, ''), ...answer }] : [];
+  });
+}

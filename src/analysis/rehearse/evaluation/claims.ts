@@ -1,0 +1,300 @@
+/** Checks what a sentence of a runbook claims about a step against what the step did. */
+
+import { formatList } from '../../../util/text/format.ts';
+import { isShellCommand } from '../parser/commandDetection.ts';
+import type { LineResult, StepRun } from '../runbookExecutor.ts';
+import {
+  DATA_REMOVED,
+  IS_MASTER,
+  IS_REPLICA,
+  isQuestion,
+  MASTER_CHANGED,
+  MASTER_WORD,
+  NEGATION,
+  withoutOtherMasters,
+} from './claimPatterns.ts';
+import { findField, findReportedMasters, findRoles, type NodeLookup } from './parseOutput.ts';
+
+/** Facts about the cluster that are needed to check a runbook's claims. */
+export interface ClusterContext {
+  readonly nodeAt: NodeLookup;
+  /** Maps a service, container or node name to its Redis nodes. */
+  readonly nodesByName: ReadonlyMap<string, readonly string[]>;
+  /** Address and port of every Redis server. */
+  readonly endpoints: readonly { readonly node: string; readonly address: string; readonly port: number }[];
+  /** Master name → master node, before the latest disruptive command. */
+  readonly mastersBefore: ReadonlyMap<string, string>;
+  /** The nodes that the latest disruptive command targeted. */
+  readonly disruptedNodes: readonly string[];
+  /** Whether the deployment has Sentinels; without them no failover happens. */
+  readonly hasSentinels: boolean;
+  /** Named volumes that hold Redis data and so outlive their containers. */
+  readonly keptVolumes: readonly string[];
+}
+
+/**
+ * Result of checking a sentence. Null if the sentence makes no claim that this step could confirm or refute.
+ */
+export type ClaimVerdict = { readonly holds: true } | { readonly holds: false; readonly what: string } | null;
+
+const HOLDS: ClaimVerdict = { holds: true };
+const violated = (what: string): ClaimVerdict => ({ holds: false, what });
+
+interface ClaimInput {
+  readonly text: string;
+  readonly lineResults: readonly LineResult[];
+  readonly run: StepRun;
+  readonly context: ClusterContext;
+}
+
+/** Splits a sentence into clauses and flags the negated ones, as in `the new address, and not .10`. */
+function splitClauses(text: string): { readonly text: string; readonly isNegated: boolean }[] {
+  return text.split(/,\s+(?=(?:and |but )?(?:not|no longer|nicht|aber)\b)|\s+(?=\(?not\s)/i).map((part) => ({
+    text: part,
+    isNegated:
+      /^\W*(?:and |but |und |aber )?(?:not|no longer|nicht)\b/i.test(part) ||
+      /\bnot\s+\S+\s+any\s?more\b/i.test(part),
+  }));
+}
+
+/**
+ * A node name or port identifies the master only in a clause with one of these words; otherwise it is the
+ * target of an action.
+ */
+const MASTER_KEYWORD = new RegExp(
+  `\\b(?:answers?|address|names?|named|${MASTER_WORD}|ip|take[ns]? over|took over|promot\\w+|says?|prints?|moved on|any ?more|Adresse|Antwort|übern\\w+)\\b`,
+  'i',
+);
+
+/** Returns the nodes that a text refers to by address, last octet, port or name. */
+function referencedNodes(text: string, { endpoints, nodesByName }: ClusterContext): Set<string> {
+  const referenced = new Set<string>();
+  const isAboutMaster = MASTER_KEYWORD.test(text);
+  for (const { node, address, port } of endpoints) {
+    const lastOctet = address.slice(address.lastIndexOf('.')).replace('.', '\\.');
+    const addressPattern = new RegExp(
+      `(?<![\\d.])${address.replaceAll('.', '\\.')}(?![\\d])|(?<![\\w.])${lastOctet}(?![\\w.]|\\.\\d)`,
+    );
+    const isPortUnique = isAboutMaster && endpoints.filter((endpoint) => endpoint.port === port).length === 1;
+    if (addressPattern.test(text) || (isPortUnique && new RegExp(`(?<![\\d:.])${port}(?!\\d)`).test(text)))
+      referenced.add(node);
+  }
+  for (const [name, nodes] of isAboutMaster ? nodesByName : []) {
+    if (new RegExp(`(?<![\\w-])${name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}(?![\\w-])`).test(text))
+      for (const node of nodes) referenced.add(node);
+  }
+  return referenced;
+}
+
+/**
+ * Checks claims about which node is master: `the answer is 10.0.0.12 or 10.0.0.13`, `redis-2 has taken over`,
+ * `not .10`.
+ */
+function checkMasterIdentity({ text, lineResults, context }: ClaimInput): ClaimVerdict {
+  const reported = findReportedMasters(lineResults, context.nodeAt);
+  const last = reported.at(-1);
+  if (last === undefined) return null;
+  // If the last querying line asks several Sentinels, every reply must match the claim.
+  const lastQueryLine = lineResults.findLast(({ records }) => records.includes(last.record))!;
+  const answers = reported.filter(({ record }) => lastQueryLine.records.includes(record));
+  let verdict: ClaimVerdict = null;
+  for (const clause of splitClauses(text)) {
+    const referenced = referencedNodes(clause.text, context);
+    if (referenced.size === 0 || new Set(answers.map(({ master }) => master)).size > 1) continue;
+    const mismatch = answers.find(({ node }) => node !== null && referenced.has(node) === clause.isNegated);
+    if (mismatch !== undefined)
+      return violated(
+        `the Sentinels ${stillOrNow(mismatch, context)} name ${mismatch.node} (${mismatch.address}:${mismatch.port})`,
+      );
+    verdict = HOLDS;
+  }
+  return verdict;
+}
+
+function stillOrNow(
+  { master, node }: { master: string; node: string | null },
+  { mastersBefore }: ClusterContext,
+): string {
+  return mastersBefore.get(master) === node ? 'still' : 'now';
+}
+
+/**
+ * `another ...` claims a failover only together with one of these words; `from another container` does not.
+ */
+const CHANGE_KEYWORD = new RegExp(
+  `\\b(?:is|as|now|becomes?|wird|ist|${MASTER_WORD}|answers?|address|names?|take[ns]?|took|promot\\w+)\\b`,
+  'i',
+);
+
+/** Matches a conditional clause such as `if another node is master, ...`, which is no claim. */
+const CONDITIONAL_CLAUSE = /\b(?:if|in case|unless|falls|wenn|si)\b[^,]*$/i;
+
+/** Checks claims that a failover happened, such as `another node has taken over`. */
+function checkFailover({ text, lineResults, run, context }: ClaimInput): ClaimVerdict {
+  const phrase = MASTER_CHANGED.exec(text)?.[0];
+  if (phrase === undefined || (/^another/i.test(phrase) && !CHANGE_KEYWORD.test(text))) return null;
+  if (CONDITIONAL_CLAUSE.test(text.slice(0, MASTER_CHANGED.exec(text)!.index))) return null;
+  const isNegated =
+    NEGATION.test(text.slice(0, MASTER_CHANGED.exec(text)!.index + 1)) && !/\bnot (?:that|the)\b/i.test(text);
+  if (!context.hasSentinels)
+    return isNegated || context.disruptedNodes.length === 0
+      ? null
+      : violated('nobody takes over: there is no Sentinel');
+  const reported = findReportedMasters(lineResults, context.nodeAt);
+  const last = reported.at(-1);
+  const [firstMasterName] = run.after.masters.keys();
+  const master = last?.master ?? firstMasterName;
+  const node = last === undefined ? run.after.masters.get(master ?? '') : last.node;
+  const before = context.mastersBefore.get(master ?? '');
+  if (node == null || before === undefined) return null;
+  if (last === undefined && !lineResults.some(({ records }) => records.length > 0)) return null;
+  if ((node !== before) !== isNegated) return HOLDS;
+  if (isNegated) return violated(`${node} has taken over`);
+  const [first] = context.disruptedNodes;
+  const isReplica =
+    first !== undefined &&
+    !context.disruptedNodes.some((each) => [...context.mastersBefore.values()].includes(each));
+  const reason = isReplica ? `${first} was no master by then, and` : 'nobody has taken over:';
+  return violated(`${reason} the Sentinels still name ${before}`);
+}
+
+/** Checks claims about a role, such as `it is a replica now` or `queue-b is the master`. */
+function checkRole({ text, lineResults }: ClaimInput): ClaimVerdict {
+  const roles = findRoles(lineResults);
+  const plain = withoutOtherMasters(text.replaceAll('`', ''));
+  const [isMaster, isReplica] = [IS_MASTER.test(plain), IS_REPLICA.test(plain)];
+  if (roles.length === 0 || isMaster === isReplica || NEGATION.test(plain)) return null;
+  const expectedRole = isMaster ? 'master' : 'replica';
+  return roles.includes(expectedRole)
+    ? HOLDS
+    : violated(
+        `the answer is ${expectedRole === 'master' ? 'slave: it is still a replica' : 'master: it is no replica'}`,
+      );
+}
+
+/** Checks claims about fields, such as `role:slave`, `num-slaves = 2` or `role:master or role:slave`. */
+function checkFields({ text, lineResults }: ClaimInput): ClaimVerdict {
+  let verdict: ClaimVerdict = null;
+  const claimed = [...text.matchAll(/(?<![\w/])([a-z][a-z0-9]*(?:[_-][a-z0-9]+)*)\s?[:=]\s?([\w.]+)/g)].map(
+    ([, name = '', value = '']) => ({ name, value: value.toLowerCase() }),
+  );
+  const hasAlternatives = /\W(?:or|oder|o|ou)\W/.test(text);
+  for (const { name, value } of claimed) {
+    const actual = findField(name, lineResults);
+    if (actual === undefined) continue;
+    const matchesActual = (each: { name: string; value: string }) =>
+      each.name === name && each.value === actual.toLowerCase();
+    if (actual.toLowerCase() !== value && !(hasAlternatives && claimed.some(matchesActual)))
+      return violated(`the answer is ${name}:${actual}`);
+    verdict = HOLDS;
+  }
+  return verdict;
+}
+
+/** Outputs of Redis and Docker that a runbook may quote. */
+const QUOTABLE_OUTPUT =
+  /^(?:OK(?: \d+ usable.*)?|PONG|NOQUORUM.*|slave|master|\(nil\)|(?:\(integer\) )?-?\d+|Up.*|running|healthy|exited|".*")$/;
+const OUTPUT_KEYWORD =
+  /\b(?:answers?|says?|prints?|shows?|returns?|outputs?|reads?|expected?|must|should|is|are|get|see|still|now|Antwort|steht|ergibt|kommt|dice|sale)\b|:\s*`[^`]*`|\(`/i;
+
+function combinedOutput(lineResults: readonly LineResult[]): string {
+  return lineResults.map(({ stdout, stderr }) => `${stdout}\n${stderr}`).join('\n');
+}
+
+/** Checks that text in backticks that looks like a reply appears in the output. */
+function checkQuotedOutput({ text, lineResults, run }: ClaimInput): ClaimVerdict {
+  if (!lineResults.some(({ records }) => records.some(({ result }) => result.stdout !== ''))) return null;
+  const commandText = run.step.lines.map((line) => line.text).join('\n');
+  const quoted = [...text.matchAll(/`([^`]+)`/g)].map(([, each = '']) => each.trim());
+  const unquoted = /\bOK \d+ usable Sentinels\b/.exec(text)?.[0];
+  const expected = [...quoted, ...(unquoted === undefined || quoted.length > 0 ? [] : [unquoted])].filter(
+    (each) =>
+      QUOTABLE_OUTPUT.test(each) &&
+      !isShellCommand(each) &&
+      (!commandText.includes(each) || /^(?:OK|PONG|\d+)$/.test(each)),
+  );
+  if (expected.length === 0 || !OUTPUT_KEYWORD.test(text)) return null;
+  const output = combinedOutput(lineResults);
+  const isInOutput = (each: string) =>
+    new RegExp(
+      `(?<![\\w.])${each.replace(/^\(integer\) |^"|"$/g, '').replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}(?![\\w]|\\.\\d)`,
+      'i',
+    ).test(output) ||
+    (each === '(nil)' && lineResults.some(({ stdout }) => stdout.trim() === ''));
+  const hasAlternatives = /`\s*(?:or|oder|o|ou|\/)\s*`/.test(text);
+  const missing = expected.filter((each) => !isInOutput(each));
+  if (missing.length === 0 || (hasAlternatives && missing.length < expected.length)) return HOLDS;
+  const actual = lineResults
+    .findLast(({ stdout }) => stdout.trim() !== '')
+    ?.stdout.trim()
+    .split('\n')[0];
+  return violated(
+    actual === undefined
+      ? `there is no ${missing[0]} in the answer`
+      : `the answer is ${actual}, not ${missing[0]}`,
+  );
+}
+
+/** Checks claims that `down` or `rm` deletes all data, such as `so that the next group finds it empty`. */
+function checkDataRemoved({ text, lineResults, context }: ClaimInput): ClaimVerdict {
+  const down = lineResults
+    .flatMap(({ records }) => records)
+    .find(
+      ({ command, args }) =>
+        (command === 'docker compose' && (args.includes('down') || args.includes('rm'))) ||
+        (command === 'docker' && args.includes('down')),
+    );
+  if (down === undefined || !DATA_REMOVED.test(text)) return null;
+  if (context.keptVolumes.length === 0) return HOLDS;
+  return violated(`without -v the volumes stay, and the data with them: ${formatList(context.keptVolumes)}`);
+}
+
+/** Checks claims such as `all containers are healthy`. */
+function checkAllHealthy({ text, lineResults, context }: ClaimInput): ClaimVerdict {
+  if (
+    !/\b(?:all|every|each|both|alle|todos|tous)\b.*\b(?:healthy|gesund|saludables?)\b/i.test(text) ||
+    NEGATION.test(text)
+  )
+    return null;
+  const lines = lineResults.flatMap(({ stdout }) => stdout.split('\n'));
+  const unhealthyLine = lines.find((line) => line.includes('(unhealthy)'));
+  if (unhealthyLine === undefined) return lines.some((line) => line.includes('(healthy)')) ? HOLDS : null;
+  const name = [...context.nodesByName.keys()].find((each) => unhealthyLine.includes(each)) ?? 'one of them';
+  return violated(`${name} is unhealthy`);
+}
+
+const CHECKS: readonly ((input: ClaimInput) => ClaimVerdict)[] = [
+  checkFields,
+  checkMasterIdentity,
+  checkRole,
+  checkFailover,
+  checkQuotedOutput,
+  checkDataRemoved,
+  checkAllHealthy,
+];
+
+/** Returns the sentence's first false claim, else a passing verdict if it has a true claim, else null. */
+export function checkSentence(
+  text: string,
+  lineResults: readonly LineResult[],
+  run: StepRun,
+  context: ClusterContext,
+): ClaimVerdict {
+  if (isQuestion(text)) return null;
+  const input = { text, lineResults, run, context };
+  const verdicts = CHECKS.map((check) => check(input)).filter((verdict) => verdict !== null);
+  return verdicts.find(({ holds }) => !holds) ?? verdicts[0] ?? null;
+}
+
+/**
+ * Checks a line that a script printed. Only a claim that a failover happened counts, because such a line may
+ * also name the former master.
+ */
+export function checkPrintedClaim(
+  text: string,
+  lineResults: readonly LineResult[],
+  run: StepRun,
+  context: ClusterContext,
+): ClaimVerdict {
+  return checkFailover({ text, lineResults, run, context });
+}

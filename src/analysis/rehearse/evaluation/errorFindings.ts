@@ -1,0 +1,158 @@
+/** Turns the error messages of Redis, Docker and the shell in a step's output into findings. */
+import type { CommandRecord } from '../../../experiment/host/dockerHost.ts';
+import type { LineResult, StepRun } from '../runbookExecutor.ts';
+import { EXPECTS_ERROR } from './claimPatterns.ts';
+
+/** Kinds of finding, most severe first: lost data, a false claim, a failed command. */
+export const FINDING_KINDS = ['data', 'promise', 'error'] as const;
+
+export interface StepFinding {
+  readonly kind: (typeof FINDING_KINDS)[number];
+  /** Number of the runbook line that the finding refers to. */
+  readonly line: number;
+  /** Description of the problem, as shown in the report. */
+  readonly what: string;
+}
+
+const REDIS_ERROR =
+  /^(?:\d+\) )?(?:\(error\) )?((?:ERR|NOAUTH|WRONGPASS|READONLY|NOREPLICAS|MASTERDOWN|LOADING|NOQUORUM|NOGOODSLAVE|INPROG|MISCONF|NOPERM|DENIED|WRONGTYPE|OOM|EXECABORT|NOPROTO|NOMASTERLINK|UNBLOCKED|BUSY|BUSYGROUP|UNKILLABLE) .+)$/m;
+
+/** Plain-language explanations of error messages. */
+const EXPLANATIONS: readonly (readonly [RegExp, string])[] = [
+  [/^NOAUTH/, 'no password is given, and Redis refuses the command'],
+  [/^WRONGPASS|AUTH failed: WRONGPASS/, 'the password is wrong'],
+  [/^READONLY/, 'the node is a replica, and takes no writes'],
+  [/^NOREPLICAS/, 'too few replicas are connected, and the master refuses writes'],
+  [/^NOQUORUM/, 'the Sentinels that are left cannot start a failover'],
+  [/^NOGOODSLAVE/, 'there is no replica that could take over'],
+  [/^INPROG/, 'a failover is in progress already'],
+  [
+    /^ERR DEBUG command not allowed/,
+    'Redis 7 refuses DEBUG unless enable-debug-command is set: nothing happens',
+  ],
+  [/^ERR unknown command/, 'this node does not know the command'],
+  [/^ERR No such master/i, 'the Sentinels know no master of this name'],
+  [/Connection refused/, 'nothing listens there'],
+  [
+    /Name or service not known|Temporary failure in name resolution|nodename nor servname/,
+    'the name leads to nobody',
+  ],
+  [/No such container/, 'there is no container of this name'],
+  [/is restarting, wait/, 'the container has ended, and Docker is about to start it again'],
+  [/is not running|no such service|has no container/, 'the container does not run'],
+  [/not a TTY/, 'docker wants a terminal (-t) where there is none'],
+  [/executable file not found/, 'the image does not have this program'],
+];
+
+function explainError(message: string): string {
+  const explanation = EXPLANATIONS.find(([pattern]) => pattern.test(message))?.[1];
+  const short = message
+    .replace(/^Error response from daemon: /, '')
+    .replace(/\s+/g, ' ')
+    .slice(0, 160);
+  return explanation === undefined ? short : `${explanation}: ${short}`;
+}
+
+/** Exit code after Ctrl-C. It is no error, because users end commands such as `MONITOR` this way. */
+const INTERRUPTED_EXIT_CODE = 130;
+
+/** Returns the first error message of a command, or null if it succeeded. */
+export function errorMessageOf({
+  command,
+  result: { stdout, stderr, exitCode },
+}: CommandRecord): string | null {
+  const isCli = /-cli$/.test(command);
+  const cliError = isCli
+    ? (/^AUTH failed: (WRONGPASS .+)$/m.exec(stderr)?.[1] ??
+      REDIS_ERROR.exec(stdout)?.[1] ??
+      /^(?:AUTH failed: .+|Could not connect.+|Error: .+)$/m.exec(stderr)?.[0])
+    : undefined;
+  if (cliError !== undefined) return cliError;
+  if (exitCode === 0 || exitCode === INTERRUPTED_EXIT_CODE) return null;
+  // Compose writes its progress lines to stderr before the error.
+  const lines = stderr.split('\n').filter((line) => line.trim() !== '' && !/^ Container /.test(line));
+  return lines[0] ?? `it ends with status ${exitCode}`;
+}
+
+/**
+ * Whether the runbook expects this error: it mentions the error code (such as `READONLY`) or a word for
+ * failure.
+ */
+function isExpectedError(message: string, { step }: StepRun, comments: string): boolean {
+  const errorCode = /^[A-Z]{3,}/.exec(message)?.[0];
+  const texts = [...step.before, ...step.after].map(({ text }) => text);
+  const runbookText = [...texts, ...step.sampleOutput, comments].join('\n');
+  if (errorCode !== undefined && errorCode !== 'ERR' && runbookText.includes(errorCode)) return true;
+  return [...texts, ...comments.split('\n')].some((text) => EXPECTS_ERROR.test(text));
+}
+
+const CONNECTION_ERROR = /Connection refused|Could not connect|not running/;
+
+function findFailedCommands(run: StepRun, lineResult: LineResult, comments: string): StepFinding[] {
+  return lineResult.records.flatMap((record) => {
+    const message = errorMessageOf(record);
+    if (message === null || (record.isCondition && CONNECTION_ERROR.test(message))) return [];
+    // A Docker command whose failure the script handles, as in `docker rm x || true`, is no error.
+    if (record.isCondition && /^(?:docker|docker compose)$/.test(record.command)) return [];
+    return isExpectedError(message, run, comments)
+      ? []
+      : [{ kind: 'error', line: lineResult.line, what: explainError(message) }];
+  });
+}
+
+/** Reports a line such as `... | grep role:slave` that prints nothing. */
+function findEmptyGrep({ text, line, stdout, records }: LineResult): StepFinding[] {
+  const pattern = /\|\s*e?grep\s+(?!-[a-zA-Z]*[vqc])(?:-\S+\s+)*(?:"([^"]+)"|'([^']+)'|(\S+))\s*$/.exec(
+    text.replace(/\s+#.*$/, ''),
+  );
+  const hasAnswer = records.some(({ result }) => result.stdout.trim() !== '');
+  if (pattern === null || stdout.trim() !== '' || !hasAnswer) return [];
+  return [
+    {
+      kind: 'promise',
+      line,
+      what: `nothing in the answer matches ${pattern[1] ?? pattern[2] ?? pattern[3]}`,
+    },
+  ];
+}
+
+/** Matches a failure message that a script prints itself. */
+const FAILURE_MESSAGE = /^\W*(?:\[?(?:FAIL(?:ED|URE)?|ERROR|NOT OK|FEHLER)\]?\b|✗|❌)[^\n]*$/m;
+
+function findPrintedFailure({ line, stdout, records }: LineResult): StepFinding[] {
+  const replyLines = new Set(records.flatMap(({ result }) => result.stdout.split('\n')));
+  const scriptLines = stdout.split('\n').filter((text) => !replyLines.has(text));
+  const failureLine = FAILURE_MESSAGE.exec(scriptLines.join('\n'))?.[0];
+  return failureLine === undefined
+    ? []
+    : [{ kind: 'error', line, what: `it says itself: ${failureLine.trim()}` }];
+}
+
+/** Matches the errors with which the simulated shell aborts at an execution limit. */
+const LIMIT_ERROR = /too many iterations|limit exceeded|maximum .* exceeded|increase executionLimits/i;
+
+export function hitExecutionLimit({ stderr }: StepRun): boolean {
+  return LIMIT_ERROR.test(stderr);
+}
+
+export function findErrors(run: StepRun): StepFinding[] {
+  const comments = run.step.lines
+    .filter(({ text }) => text.includes('#'))
+    .map(({ text }) => text.replace(/^[^#]*#/, ''))
+    .join('\n');
+  const limitFindings: StepFinding[] = hitExecutionLimit(run)
+    ? [
+        {
+          kind: 'error',
+          line: run.lineResults.at(-1)?.line ?? run.step.line,
+          what: 'it does not come to an end here',
+        },
+      ]
+    : [];
+  const lineFindings = run.lineResults.flatMap((lineResult) => [
+    ...findFailedCommands(run, lineResult, comments),
+    ...findEmptyGrep(lineResult),
+    ...findPrintedFailure(lineResult),
+  ]);
+  return [...limitFindings, ...lineFindings];
+}

@@ -1,0 +1,83 @@
+/** Rehearses a runbook in a worker thread with CPU time and memory limits. */
+
+import { existsSync } from 'node:fs';
+import { Worker } from 'node:worker_threads';
+import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
+import { distFile } from '../../util/distFile.ts';
+import { type Diagnostic, InputError } from '../../util/parsing/diagnostic.ts';
+import { fileStart, toInputError } from '../../util/parsing/problems.ts';
+import type { RehearsalReport } from './rehearse.ts';
+
+export interface RehearsalRequest {
+  readonly file: string;
+  readonly deployment: string;
+  readonly loadOptions: LoadOptions;
+  readonly seed: number;
+  /** Command-line arguments for the runbook, if it is a script. */
+  readonly scriptArgs: readonly string[];
+}
+
+export type RehearsalMessage =
+  | { readonly rehearsed: RehearsalReport }
+  | { readonly diagnostics: readonly Diagnostic[] };
+
+/** Limit on CPU time. Wall-clock time can be longer on a busy machine. */
+const MAX_CPU_MS = 30_000;
+const POLL_INTERVAL_MS = 250;
+const MAX_MEMORY_MB = 1_024;
+
+function threadFile(): URL {
+  const file = distFile('rehearse.js');
+  if (!existsSync(file)) throw new Error('rehearse.js is missing: npm run build makes it');
+  return file;
+}
+
+function limitExceededError({ file }: RehearsalRequest, reason: string): InputError {
+  return toInputError([
+    {
+      severity: 'error',
+      at: fileStart(file),
+      message: `the document cannot be rehearsed: ${reason}`,
+      found: '',
+      expected: 'commands that come to an end',
+      hint: 'look for a loop without an end, or for one that only a change from outside ends',
+    },
+  ]);
+}
+
+/**
+ * Rehearses a runbook in a new worker thread.
+ * @throws InputError if the input cannot be read, or if the runbook exceeds the CPU time or memory limit.
+ */
+export function rehearseInThread(request: RehearsalRequest): Promise<RehearsalReport> {
+  const thread = new Worker(threadFile(), {
+    workerData: request,
+    resourceLimits: { maxOldGenerationSizeMb: MAX_MEMORY_MB },
+  });
+  return new Promise((resolve, reject) => {
+    const startUsage = process.cpuUsage();
+    const watchdog = setInterval(() => {
+      const { user, system } = process.cpuUsage(startUsage);
+      if ((user + system) / 1000 < MAX_CPU_MS) return;
+      finish();
+      reject(limitExceededError(request, `it still runs after ${MAX_CPU_MS / 1000} s of work`));
+    }, POLL_INTERVAL_MS);
+    const finish = () => {
+      clearInterval(watchdog);
+      void thread.terminate();
+    };
+    thread.once('message', (message: RehearsalMessage) => {
+      finish();
+      if ('rehearsed' in message) resolve(message.rehearsed);
+      else reject(new InputError(message.diagnostics));
+    });
+    thread.once('error', (error: Error & { code?: string }) => {
+      finish();
+      reject(
+        error.code === 'ERR_WORKER_OUT_OF_MEMORY'
+          ? limitExceededError(request, 'it takes all memory')
+          : error,
+      );
+    });
+  });
+}

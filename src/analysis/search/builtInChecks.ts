@@ -1,0 +1,193 @@
+/** The built-in checks of `sentinelsim test`. Each one is evaluated on a single run result. */
+import { maxMasterSetting } from '../../domain/deployment/deployment.ts';
+import { lostWritesOf } from '../../domain/metrics/runMetrics.ts';
+import { splitBrainMs } from '../../domain/metrics/splitBrain.ts';
+import type { FinalView, RunDocument } from '../../domain/runResult/runDocument.ts';
+import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
+import type { PropertyVerdict } from '../../experiment/requirements/propertyVerdict.ts';
+import { configuredMastersOf } from '../../simulation/run/masterGroups.ts';
+import { formatList, formatMs, pluralize } from '../../util/text/format.ts';
+
+/** A run result with its scenario and the values that the checks share. */
+interface RunFacts {
+  readonly run: RunDocument;
+  readonly scenario: Scenario;
+  /** When the last fault ends, in ms after time zero. The end of the run if a fault is permanent. */
+  readonly overAt: number;
+  /**
+   * Intervals without an acknowledged write, longest first. Only clients on their own machine count, if there
+   * are any.
+   */
+  readonly gaps: readonly (readonly [number, number])[];
+}
+
+export interface BuiltInCheck {
+  readonly name: string;
+  /** The expected behavior, in one phrase. */
+  readonly statement: string;
+  /** True for a pass/fail check, false for a check that only measures a value. */
+  readonly canFail: boolean;
+  evaluate(facts: RunFacts): PropertyVerdict;
+}
+
+const NOT_APPLICABLE: PropertyVerdict = { violation: null, witnessed: false };
+
+function faultsEndMs({ timeline, durationUs }: Scenario): number {
+  const restarted = new Set(timeline.flatMap(({ verb }) => (verb.do === 'start' ? verb.target : [])));
+  const endOf = ({ atUs, verb }: TimelineEntry) => {
+    const isDown = verb.do === 'kill' || verb.do === 'stop' || verb.do === 'power-off';
+    if (isDown && restarted.size === 0) return durationUs;
+    return atUs + ('forUs' in verb ? (verb.forUs ?? durationUs) : 0);
+  };
+  return Math.min(durationUs, Math.max(0, ...timeline.map(endOf))) / 1000;
+}
+
+function collectFacts(run: RunDocument, scenario: Scenario): RunFacts {
+  const standaloneClients = new Set(scenario.clients.filter(({ at }) => at === null).map(({ name }) => name));
+  const gaps = run.clients
+    .filter(({ name }) => standaloneClients.size === 0 || standaloneClients.has(name))
+    .flatMap((each) => each.gaps);
+  gaps.sort((a, b) => b[1] - b[0] - (a[1] - a[0]));
+  return { run, scenario, overAt: faultsEndMs(scenario), gaps };
+}
+
+/**
+ * The write outage that outlasts the faults and began too early for a failover to be still in progress. Null
+ * if there is none.
+ */
+function findLastingOutage({ gaps, overAt: endMs, scenario }: RunFacts) {
+  const waitMs = 2 * maxMasterSetting(scenario.deployment, 'downAfterMs');
+  return gaps.find(([from, to]) => endMs - from > waitMs && to > endMs) ?? null;
+}
+
+function outageText([from, to]: readonly [number, number], { run, overAt: endMs }: RunFacts): string {
+  if (to < run.durationMs - 1000)
+    return `no write is taken for ${formatMs(to - from)}, until the fault is over`;
+  return `no write is taken any more, not even ${formatMs(run.durationMs - endMs)} after the fault is over`;
+}
+
+/** True if a fault targets a server that starts as a master. */
+function isMasterHit({ deployment, timeline }: Scenario): boolean {
+  const masters = configuredMastersOf(deployment);
+  const targets = timeline.flatMap(({ verb }) => ('target' in verb ? verb.target : []));
+  return targets
+    .flatMap((name) => deployment.boxes.get(name) ?? [name])
+    .some((name) => masters.includes(name));
+}
+
+function checkFailover(facts: RunFacts): PropertyVerdict {
+  const { run, gaps } = facts;
+  const [longest] = gaps;
+  if (longest === undefined) return NOT_APPLICABLE;
+  const gap = findLastingOutage(facts);
+  const isPromoted = run.failovers.some(({ promotedAt }) => promotedAt !== null && promotedAt < facts.overAt);
+  const isFailoverMissing = gap !== null && !isPromoted && isMasterHit(facts.scenario);
+  const violation = isFailoverMissing ? `nobody takes over: ${outageText(gap, facts)}` : null;
+  return { violation, witnessed: true, value: longest[1] - longest[0] };
+}
+
+function checkWritesContinue(facts: RunFacts): PropertyVerdict {
+  if (facts.run.clients.length === 0 || facts.overAt === 0) return NOT_APPLICABLE;
+  const gap = findLastingOutage(facts);
+  if (gap === null) return { violation: null, witnessed: true };
+  const refusals = facts.run.clients.flatMap(({ refusedAt }) =>
+    Object.entries(refusedAt).flatMap(([kind, [, last]]) => (last > gap[0] ? [kind] : [])),
+  );
+  const refusalText = refusals.includes('NOREPLICAS') ? 'too few replicas are left (NOREPLICAS), ' : '';
+  return { violation: `writes stop: ${refusalText}${outageText(gap, facts)}`, witnessed: true };
+}
+
+function measureLostWrites({ run }: RunFacts): PropertyVerdict {
+  const value = lostWritesOf(run.clients);
+  return value === null ? NOT_APPLICABLE : { violation: null, witnessed: true, value };
+}
+
+type ServerView = Extract<FinalView, { readonly link: unknown }>;
+
+/**
+ * Describes how the final state differs from a healthy one: one master per group, all replicas in sync, all
+ * Sentinels in agreement. Null if the state is healthy.
+ */
+function describeUnhealthyState({ run, scenario }: RunFacts): string | null {
+  const servers = run.final.filter((view): view is ServerView => 'link' in view);
+  const masters = servers.filter(({ role }) => role === 'master').map(({ node }) => node);
+  const { sentinels } = scenario.deployment;
+  if (masters.length !== configuredMastersOf(scenario.deployment).length)
+    return masters.length === 0
+      ? 'no master'
+      : `${pluralize(masters.length, 'master')}: ${formatList(masters)}`;
+  const outOfSync = servers
+    .filter(({ role, link }) => role === 'replica' && link !== 'up')
+    .map(({ node }) => node);
+  if (outOfSync.length > 0) return `${formatList(outOfSync)} not in sync with a master`;
+  const disagreeing = run.final.flatMap((view) =>
+    'configEpoch' in view && !masters.includes(view.master ?? '') ? [view.node] : [],
+  );
+  return disagreeing.length === 0 || sentinels.length === 0
+    ? null
+    : `${formatList(disagreeing)} with another master in mind`;
+}
+
+const RECOVERY_EVENTS: ReadonlySet<string> = new Set([
+  'role-changed',
+  'full-resync-done',
+  'partial-resync',
+  '+switch-master',
+]);
+
+function checkRecovery(facts: RunFacts): PropertyVerdict {
+  const { run, overAt: endMs } = facts;
+  if (endMs >= run.durationMs) return NOT_APPLICABLE;
+  const problem = describeUnhealthyState(facts);
+  if (problem !== null) {
+    return {
+      violation: `the cluster stays broken: ${problem}, ${formatMs(run.durationMs - endMs)} after the fault is over`,
+      witnessed: true,
+    };
+  }
+  const last = run.events.findLast(({ t, event }) => t > endMs && RECOVERY_EVENTS.has(event));
+  return { violation: null, witnessed: true, ...(last === undefined ? {} : { value: last.t - endMs }) };
+}
+
+export const BUILT_IN_CHECKS: readonly BuiltInCheck[] = [
+  {
+    name: 'takes-over',
+    statement: 'another server takes over, or it heals',
+    canFail: true,
+    evaluate: checkFailover,
+  },
+  {
+    name: 'writes-go-on',
+    statement: 'writes go on with any one node down',
+    canFail: true,
+    evaluate: checkWritesContinue,
+  },
+  {
+    name: 'comes-back',
+    statement: 'one master has all replicas again, by itself',
+    canFail: true,
+    evaluate: checkRecovery,
+  },
+  {
+    name: 'lost-writes',
+    statement: 'acknowledged writes are kept',
+    canFail: false,
+    evaluate: measureLostWrites,
+  },
+  {
+    name: 'second-master',
+    statement: 'never do two masters take writes',
+    canFail: false,
+    evaluate: ({ run }) => ({ violation: null, witnessed: true, value: splitBrainMs(run) }),
+  },
+];
+
+/** Evaluates the named checks on one run. Verdicts are in the order of {@link BUILT_IN_CHECKS}. */
+export function evaluateBuiltInChecks(
+  run: RunDocument,
+  scenario: Scenario,
+  names: readonly string[],
+): PropertyVerdict[] {
+  const facts = collectFacts(run, scenario);
+  return BUILT_IN_CHECKS.filter(({ name }) => names.includes(name)).map(({ evaluate }) => evaluate(facts));
+}

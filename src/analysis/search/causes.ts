@@ -1,0 +1,47 @@
+/** Replays a counterexample of `sentinelsim test`, and finds the causes that concern the failed check. */
+
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import { simulate } from '../../simulation/run/simulate.ts';
+import { explainRun } from '../explain/explain.ts';
+import type { Finding as Cause } from '../explain/explanation.ts';
+import type { Check } from './searchPlan.ts';
+import type { Counterexample } from './searchTasks.ts';
+
+/** True if this kind of cause can explain a violation of the check. */
+function isRelevant({ requirement, name }: Check, { kind }: Cause): boolean {
+  switch (requirement?.expectation.kind) {
+    case 'failover':
+    case 'failovers':
+      return kind === 'failover' || kind === 'no-failover';
+    case 'downtime':
+      return kind === 'failover' || kind === 'no-failover' || kind === 'refused-writes';
+    case 'lostWrites':
+      return kind === 'lost-writes';
+    default:
+      return name === 'no-lost-write'
+        ? kind === 'lost-writes'
+        : kind === 'no-failover' || kind === 'lost-writes';
+  }
+}
+
+/**
+ * The causes that are relevant to a check. Reasons for a missing failover are included only if no failover
+ * happened.
+ */
+export function findRelevantCauses(check: Check, { prepared, seed }: Counterexample): Cause[] {
+  const all = explainRun(prepared, seed).findings;
+  const isPromoted = all.some(({ kind }) => kind === 'failover');
+  return all.filter((cause) => isRelevant(check, cause) && !(isPromoted && cause.kind === 'no-failover'));
+}
+
+export interface ExplainedCounterexample {
+  readonly document: RunDocument;
+  readonly causes: readonly Cause[];
+}
+
+export function explainCounterexample(check: Check, counterexample: Counterexample): ExplainedCounterexample {
+  return {
+    document: simulate(counterexample.prepared, counterexample.seed).document,
+    causes: findRelevantCauses(check, counterexample),
+  };
+}

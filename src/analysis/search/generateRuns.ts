@@ -1,0 +1,117 @@
+/**
+ * Generates the runs of a search from its seed and the run index, so that every process gets the same runs.
+ */
+import fc from 'fast-check';
+import { maxMasterSetting } from '../../domain/deployment/deployment.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { clusterOf } from '../../experiment/arbitraries/clusters.ts';
+import { faultsAround } from '../../experiment/arbitraries/faultTimelines.ts';
+import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
+import { singleFaultRun } from '../../experiment/faults/singleFaults.ts';
+import type { RandomFaultSpace, SearchPlan } from './searchPlan.ts';
+
+const CONVERGENCE_RUN_INTERVAL = 8;
+const FAULT_WINDOW_MS = 30_000;
+/** Maximum duration of a run that is extended to wait for convergence. */
+const MAX_DURATION_MS = 600_000;
+
+/** Every eighth run ends its faults early and then waits until the cluster must have converged. */
+function isConvergenceRun(index: number): boolean {
+  return index % CONVERGENCE_RUN_INTERVAL === CONVERGENCE_RUN_INTERVAL - 1;
+}
+
+/** The time limit of the `convergence` property, plus one second. */
+function convergenceMs({ deployment }: PreparedRun['scenario']): number {
+  return (
+    91_000 +
+    2 * maxMasterSetting(deployment, 'downAfterMs') +
+    10 * maxMasterSetting(deployment, 'failoverTimeoutMs')
+  );
+}
+
+function endOf({ atUs, verb }: TimelineEntry): number {
+  return atUs + ('forUs' in verb ? (verb.forUs ?? 0) : 0);
+}
+
+/** Extends a run so that the cluster has time to converge after the last action. */
+function withConvergenceTime(run: ArbitraryRun): ArbitraryRun {
+  const { scenario } = run.prepared;
+  const lastMs = Math.max(0, ...scenario.timeline.map(endOf)) / 1000;
+  const durationMs = Math.min(MAX_DURATION_MS, lastMs + convergenceMs(scenario));
+  const durationUs = Math.max(scenario.durationUs, durationMs * 1000);
+  return { ...run, prepared: { ...run.prepared, scenario: { ...scenario, durationUs } } };
+}
+
+/** Adds faults to the scenario's timeline. For a plain deployment they replace the built-in failover test. */
+function withFaults(
+  { base, kinds }: RandomFaultSpace,
+  seed: number,
+  faults: readonly TimelineEntry[],
+): ArbitraryRun {
+  const { scenario, isDeployment, path } = base;
+  const baseTimeline = isDeployment && kinds.length > 0 ? [] : scenario.timeline;
+  const timeline = [...baseTimeline, ...faults];
+  return { prepared: { scenario: { ...scenario, timeline }, isDeployment: false, path }, seed };
+}
+
+function randomFaultRuns(space: RandomFaultSpace, seed: number, heals: boolean): fc.Arbitrary<ArbitraryRun> {
+  const { kinds, maxFaults, base } = space;
+  if (kinds.length === 0) return fc.constant(withFaults(space, seed, []));
+  const untilMs = Math.max(1000, Math.min(FAULT_WINDOW_MS, Math.floor(base.scenario.durationUs / 2000)));
+  return faultsAround(base.scenario.deployment, { kinds, maxFaults, untilMs, heals }).map((faults) => {
+    const run = withFaults(space, seed, faults);
+    return heals ? withConvergenceTime(run) : run;
+  });
+}
+
+function randomClusterRuns(index: number): fc.Arbitrary<ArbitraryRun> {
+  if (!isConvergenceRun(index)) return clusterOf();
+  return clusterOf({ heals: true, untilMs: FAULT_WINDOW_MS }).map(withConvergenceTime);
+}
+
+/** The arbitrary for run `index`. Its first value is the run itself, which fast-check can then shrink. */
+export function runArbitraryOf(plan: SearchPlan, index: number): fc.Arbitrary<ArbitraryRun> {
+  const { space, seed } = plan;
+  if (space.kind === 'single') return fc.constant(singleFaultRun(space.base, index, seed + index, false));
+  const runs =
+    space.kind === 'clusters'
+      ? randomClusterRuns(index)
+      : randomFaultRuns(space, seed + index, plan.questions.length > 0 || isConvergenceRun(index));
+  return runs.map(({ prepared, ...rest }) => {
+    // Sort like a scenario file, so that a saved counterexample replays the same run.
+    const timeline = [...prepared.scenario.timeline].sort((a, b) => a.atUs - b.atUs);
+    return { ...rest, prepared: { ...prepared, scenario: { ...prepared.scenario, timeline } } };
+  });
+}
+
+/**
+ * The same run with more time for a second failover attempt and for recovery. Null unless the search uses
+ * single faults.
+ */
+export function extendedRunOf({ space, seed }: SearchPlan, index: number): ArbitraryRun | null {
+  return space.kind === 'single' ? singleFaultRun(space.base, index, seed + index, true) : null;
+}
+
+/** Hashes a seed to the 32 bits that fast-check takes, so that consecutive seeds are uncorrelated. */
+function hashSeed(seed: number): number {
+  let bits = (seed ^ Math.floor(seed / 2 ** 32)) | 0;
+  bits = Math.imul(bits ^ (bits >>> 16), 0x85ebca6b);
+  bits = Math.imul(bits ^ (bits >>> 13), 0xc2b2ae35);
+  return bits ^ (bits >>> 16);
+}
+
+/** The fast-check parameters that generate run `index` as the first value. */
+export function fastCheckParameters({ seed }: SearchPlan, index: number): { seed: number; numRuns: number } {
+  return { seed: hashSeed(seed + index), numRuns: 1 };
+}
+
+/** Generates run `index`. */
+export function generateRun(plan: SearchPlan, index: number): ArbitraryRun {
+  let first: ArbitraryRun | null = null;
+  const capture = fc.property(runArbitraryOf(plan, index), (run) => {
+    first ??= run;
+  });
+  fc.check(capture, fastCheckParameters(plan, index));
+  return first!;
+}

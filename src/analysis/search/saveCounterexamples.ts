@@ -1,0 +1,155 @@
+/** Saves counterexamples as scenario files, with the commands that replay them. */
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import {
+  type CounterexampleOrigin,
+  counterexampleText,
+  slug,
+} from '../../input/scenarioWriter/counterexampleFile.ts';
+import { shellQuote } from '../../util/text/shellCommand.ts';
+import type { Finding } from './search.ts';
+import type { SearchPlan } from './searchPlan.ts';
+import type { Counterexample } from './searchTasks.ts';
+
+export interface SavedCounterexample {
+  readonly finding: Finding;
+  readonly counterexample: Counterexample;
+  /** Null if no faults were added: the tested scenario is then the counterexample itself. */
+  readonly file: string | null;
+  /** The command line that reproduces the violation. */
+  readonly replayArgs: readonly string[];
+  /** The command line that explains all causes. */
+  readonly explainArgs: readonly string[];
+}
+
+/** Checks that a scenario's `expect` entry can express, so that `sentinelsim run` evaluates them too. */
+const EXPECTATION_BY_CHECK: Readonly<Record<string, string>> = {
+  'no-lost-write': '{ lostWrites: { atMost: 0 } }',
+  'takes-over': '{ failover: true }',
+};
+
+function expectationOf({ check, verdict }: Finding): readonly string[] {
+  const yaml =
+    verdict === 'falsified' ? (check.requirement?.yaml ?? EXPECTATION_BY_CHECK[check.name]) : undefined;
+  return yaml === undefined ? [] : [yaml];
+}
+
+function replayArgsOf(file: string, finding: Finding, seed: number): readonly string[] {
+  const trailingArgs = ['--seed', String(seed)];
+  const { property } = finding.check;
+  if (property === null || expectationOf(finding).length > 0)
+    return ['sentinelsim', 'run', file, ...trailingArgs];
+  return [
+    'sentinelsim',
+    'test',
+    file,
+    '--property',
+    finding.check.name,
+    '--faults',
+    'none',
+    '--runs',
+    '1',
+    ...trailingArgs,
+  ];
+}
+
+/**
+ * The replay command for the tested scenario itself. It uses `test` where needed, because the scenario's
+ * `expect` may not include the failed check.
+ */
+function targetReplayArgsOf(
+  { path, reading = {} }: PreparedRun,
+  { check }: Finding,
+  seed: number,
+): readonly string[] {
+  const trailingArgs = [...loadOptionsToArgs(reading), '--seed', String(seed)];
+  if (check.property === null && check.requirement === null)
+    return ['sentinelsim', 'run', path, ...trailingArgs];
+  const checkArgs = check.requirement === null ? ['--property', check.name] : ['--require', check.name];
+  return ['sentinelsim', 'test', path, ...checkArgs, '--faults', 'none', '--runs', '1', ...trailingArgs];
+}
+
+function originOf({ space }: SearchPlan): CounterexampleOrigin {
+  if (space.kind === 'clusters') return { kind: 'arbitrary' };
+  const { path, reading = {}, isDeployment } = space.base;
+  return isDeployment
+    ? { kind: 'deployment', path, reading }
+    : { kind: 'scenario', path, source: readFileSync(path, 'utf8') };
+}
+
+/**
+ * Writes one scenario file per counterexample into `folder`. Writes none if the tested scenario is the
+ * counterexample itself.
+ */
+export function saveCounterexamples(
+  findings: readonly Finding[],
+  plan: SearchPlan,
+  folder: string,
+): SavedCounterexample[] {
+  const { space } = plan;
+  const names = new Set<string>();
+  /** Saved counterexamples by seed, so that a single fault that fails several checks is written once. */
+  const savedBySeed = new Map<number, SavedCounterexample>();
+  return findings.flatMap((finding): SavedCounterexample[] => {
+    const counterexample = finding.counterexample;
+    if (counterexample === null) return [];
+    const existing = space.kind === 'single' ? savedBySeed.get(counterexample.seed) : undefined;
+    if (existing !== undefined) return [{ ...existing, finding, counterexample }];
+    const explainArgsOf = (file: string) => [
+      'sentinelsim',
+      'explain',
+      file,
+      '--seed',
+      String(counterexample.seed),
+    ];
+    if (space.kind === 'around' && space.kinds.length === 0) {
+      return [
+        {
+          finding,
+          counterexample,
+          file: null,
+          replayArgs: targetReplayArgsOf(space.base, finding, counterexample.seed),
+          explainArgs: [...explainArgsOf(space.base.path), ...loadOptionsToArgs(space.base.reading ?? {})],
+        },
+      ];
+    }
+    const name = uniqueFileName(finding, names);
+    const file = join(folder, `${name}.yaml`);
+    const replayArgs = replayArgsOf(file, finding, counterexample.seed);
+    const text = counterexampleText(counterexample.prepared.scenario, originOf(plan), folder, {
+      name,
+      about:
+        counterexample.violation === null
+          ? `the worst run for "${finding.check.statement}"`
+          : `breaks ${finding.check.name}: ${counterexample.violation}`,
+      expect: expectationOf(finding),
+      head: [replayArgs.map(shellQuote).join(' ')],
+    });
+    // No `recursive` option: a recursive mkdir never returns under /proc.
+    if (!existsSync(folder)) mkdirSync(folder);
+    writeFileSync(file, text);
+    const saved: SavedCounterexample = {
+      finding,
+      counterexample,
+      file,
+      replayArgs,
+      explainArgs: explainArgsOf(file),
+    };
+    savedBySeed.set(counterexample.seed, saved);
+    return [saved];
+  });
+}
+
+/**
+ * A file name that is unique within this search. Two requirements can have the same slug if they differ only
+ * in punctuation.
+ */
+function uniqueFileName({ check, verdict }: Finding, taken: Set<string>): string {
+  const baseName = `${verdict === 'falsified' ? 'counterexample' : 'worst'}-${slug(check.name)}`;
+  let name = baseName;
+  for (let number = 2; taken.has(name); number++) name = `${baseName}-${number}`;
+  taken.add(name);
+  return name;
+}

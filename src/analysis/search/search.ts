@@ -1,0 +1,152 @@
+/**
+ * The search of `sentinelsim test`: distributes runs to workers, tallies the verdicts, and shrinks failing
+ * runs.
+ */
+
+import { Workers } from '../../experiment/pool/workers.ts';
+import { limitOf } from '../../experiment/requirements/requirements.ts';
+import { type Check, checksOf, type PropertyEvaluator, type SearchPlan } from './searchPlan.ts';
+import { type Counterexample, createSearchTaskHandler, type SearchTask } from './searchTasks.ts';
+import { type CheckTally, type RankedValue, Tallies } from './tally.ts';
+
+export interface Finding {
+  readonly check: Check;
+  readonly verdict: 'held' | 'falsified' | 'not tested';
+  readonly tally: CheckTally;
+  /** The value at the required percentile. Null unless the check is a percentile requirement. */
+  readonly atPercentile: RankedValue | null;
+  /** The median of the measured values. Null if the check measured nothing. */
+  readonly median: RankedValue | null;
+  readonly worst: RankedValue | null;
+  /**
+   * The failing run, or the worst run of a built-in check. Null if there is neither. Not shrunk if the search
+   * was interrupted.
+   */
+  readonly counterexample: Counterexample | null;
+}
+
+export interface SearchSummary {
+  /** Number of finished runs; their indexes are 0 to `runs` - 1. */
+  readonly runs: number;
+  readonly simulatedMs: number;
+  /** Wall-clock time of the runs, without shrinking. */
+  readonly runsMs: number;
+  readonly shrinkingMs: number;
+  readonly processes: number;
+  readonly findings: readonly Finding[];
+  readonly interrupted: boolean;
+}
+
+export interface SearchOptions {
+  readonly runs: number;
+  /** No new run starts after this time. Null: no limit. */
+  readonly timeMs: number | null;
+  /** Number of worker processes. Null: one per core. */
+  readonly processes: number | null;
+  /** Module of the worker processes (see {@link Workers}). */
+  readonly worker: URL;
+  readonly evaluateProperties: PropertyEvaluator;
+  /** Called after every task with the number of finished runs and a short status text. */
+  readonly progress: (runs: number, note: string) => void;
+}
+
+/**
+ * Maximum attempts to shrink one counterexample: enough for a few faults and their times, and a few seconds
+ * at most.
+ */
+const MAX_SHRINK_ATTEMPTS = 500;
+
+function* simulationTasks({ runs, timeMs }: SearchOptions): Generator<SearchTask> {
+  const deadline = performance.now() + (timeMs ?? Number.POSITIVE_INFINITY);
+  for (let index = 0; index < runs && (index === 0 || performance.now() < deadline); index++) {
+    yield { do: 'play', index };
+  }
+}
+
+/**
+ * The task that shrinks the violating run with the fewest faults, or the run with the worst value. Empty if
+ * there is nothing to shrink.
+ */
+function shrinkTasks({ check, verdict, tally, worst }: CheckResult, checkIndex: number, tallies: Tallies) {
+  const { requirement } = check;
+  const task = (index: number | undefined | null, minValue: number | null = null) =>
+    index == null ? [] : [{ do: 'shrink' as const, index, checkIndex, minValue, tries: MAX_SHRINK_ATTEMPTS }];
+  if (tally.smallest !== null) return task(tally.smallest.index);
+  if (requirement === null) return worst === null || worst.value === 0 ? [] : task(worst.index, worst.value);
+  return verdict === 'held'
+    ? []
+    : task(tallies.smallestBeyond(checkIndex, limitOf(requirement.expectation)!));
+}
+
+type CheckResult = Omit<Finding, 'counterexample'>;
+
+function checkResultOf(check: Check, tallies: Tallies, checkIndex: number): CheckResult {
+  const tally = tallies.of(checkIndex);
+  const percentile = check.requirement?.percentile ?? null;
+  const ranked = percentile === null ? null : tallies.percentile(checkIndex, percentile);
+  const measured = { median: tallies.percentile(checkIndex, 50), worst: tallies.percentile(checkIndex, 100) };
+  const limit = check.requirement === null ? null : limitOf(check.requirement.expectation);
+  const exceeds = ranked !== null && limit !== null && ranked.value > limit;
+  if (tally.violations > 0 || exceeds)
+    return { check, tally, atPercentile: ranked, ...measured, verdict: 'falsified' };
+  return {
+    check,
+    tally,
+    atPercentile: ranked,
+    ...measured,
+    verdict: tally.witnesses === 0 ? 'not tested' : 'held',
+  };
+}
+
+/**
+ * Searches until all runs are done, time is up or `stop` is aborted. The findings depend only on the plan and
+ * the number of runs.
+ */
+export async function search(
+  plan: SearchPlan,
+  options: SearchOptions,
+  stop: AbortSignal,
+): Promise<SearchSummary> {
+  const { evaluateProperties, worker, processes, progress } = options;
+  const workers = new Workers(
+    createSearchTaskHandler(plan, evaluateProperties),
+    { name: 'test', data: plan },
+    worker,
+    processes,
+  );
+  try {
+    const checks = checksOf(plan);
+    const tallies = new Tallies(checks.length);
+    const startedAt = performance.now();
+    for await (const result of workers.results(simulationTasks(options), stop)) {
+      if ('outcome' in result) tallies.add(result.outcome);
+      progress(tallies.runs, tallies.violatedChecks === 0 ? '' : `${tallies.violatedChecks} falsified`);
+    }
+    const runsEndedAt = performance.now();
+    const verdicts = checks.map((check, checkIndex) => checkResultOf(check, tallies, checkIndex));
+    const tasks = verdicts.flatMap((verdict, checkIndex) => shrinkTasks(verdict, checkIndex, tallies));
+    const counterexamples = new Map<number, Counterexample>();
+    for await (const result of workers.results(tasks, stop)) {
+      if ('found' in result) counterexamples.set(result.found.checkIndex, result.found);
+      progress(tallies.runs, `shrinking ${tasks.length - counterexamples.size} of ${tasks.length}`);
+    }
+    for (const task of tasks.filter(({ checkIndex }) => !counterexamples.has(checkIndex))) {
+      const result = workers.runInProcess({ ...task, tries: 0 });
+      if ('found' in result) counterexamples.set(task.checkIndex, result.found);
+    }
+    return {
+      runs: tallies.runs,
+      simulatedMs: tallies.simulatedMs,
+      runsMs: runsEndedAt - startedAt,
+      shrinkingMs: performance.now() - runsEndedAt,
+      processes: workers.count,
+      findings: verdicts.map((verdict, checkIndex) => ({
+        ...verdict,
+        counterexample: counterexamples.get(checkIndex) ?? null,
+      })),
+      interrupted: stop.aborted,
+    };
+  } finally {
+    workers.close();
+  }
+}

@@ -1,0 +1,86 @@
+/** The plan of a `sentinelsim test` search, as plain data that can be sent to worker processes. */
+
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { FaultKind } from '../../experiment/arbitraries/faultKinds.ts';
+import type { PropertyVerdict } from '../../experiment/requirements/propertyVerdict.ts';
+import type { Requirement } from '../../experiment/requirements/requirements.ts';
+import { BUILT_IN_CHECKS } from './builtInChecks.ts';
+
+/** Random faults added to the user's deployment or scenario. */
+export interface RandomFaultSpace {
+  readonly kind: 'around';
+  readonly base: PreparedRun;
+  /** If empty, only the scenario's own timeline runs. */
+  readonly kinds: readonly FaultKind[];
+  readonly maxFaults: number;
+}
+
+/** The description of a protocol property. The {@link PropertyEvaluator} holds the logic that checks it. */
+export interface PropertyInfo {
+  readonly name: string;
+  readonly statement: string;
+  /** False if users commonly expect the property but a real Sentinel violates it. */
+  readonly holds: boolean;
+  /** The time limit as a formula over configuration values. Null if the property has no limit. */
+  readonly formula: string | null;
+}
+
+export interface SearchPlan {
+  /** The search space: single faults, random faults, or random clusters with random faults. */
+  readonly space:
+    | { readonly kind: 'single'; readonly base: PreparedRun }
+    | RandomFaultSpace
+    | { readonly kind: 'clusters' };
+  readonly seed: number;
+  /** Names of the {@link BUILT_IN_CHECKS} to evaluate. */
+  readonly questions: readonly string[];
+  readonly properties: readonly PropertyInfo[];
+  readonly requirements: readonly Requirement[];
+}
+
+/** Simulates a run and returns one verdict per named property. `document` is built on first access. */
+export type PropertyEvaluator = (
+  prepared: PreparedRun,
+  seed: number,
+  names: readonly string[],
+) => {
+  readonly verdicts: readonly PropertyVerdict[];
+  readonly document: RunDocument;
+  readonly simulatedMs: number;
+};
+
+/**
+ * Anything that a search checks: a protocol property, a user requirement or, if both are null, a built-in
+ * check.
+ */
+export interface Check {
+  readonly name: string;
+  readonly statement: string;
+  readonly property: PropertyInfo | null;
+  readonly requirement: Requirement | null;
+}
+
+/** The checks of a plan, in this order: built-in checks, properties, requirements. */
+export function checksOf({ questions, properties, requirements }: SearchPlan): Check[] {
+  return [
+    ...BUILT_IN_CHECKS.filter(({ name }) => questions.includes(name)).map(({ name, statement }) => ({
+      name,
+      statement,
+      property: null,
+      requirement: null,
+    })),
+    ...properties.map((property) => ({
+      name: property.name,
+      statement: property.statement,
+      property,
+      requirement: null,
+    })),
+    ...requirements.map((requirement) => ({
+      name: requirement.text,
+      statement: 'required',
+      property: null,
+      requirement,
+    })),
+  ];
+}

@@ -1,0 +1,225 @@
+/**
+ * Adaptive sampling for a study. All variants get the same faults with the same seeds, and further runs go
+ * where the ranking is still uncertain. The next jobs depend only on the results so far, never on their
+ * timing or order.
+ */
+import { momentsOf, type Rounds } from './confidenceIntervals.ts';
+import { PERMANENT_CRASH } from './faultCases.ts';
+import type { Job, JobResult } from './jobs.ts';
+import { createJob, type FaultCase, serializeFaultCase } from './runJob.ts';
+import type { Sample } from './sample.ts';
+import { type Candidate, runCountOf, SIGNIFICANCE_LEVEL, StudyStatistics } from './statistics.ts';
+
+/** The significance level is divided among this many interim analyses. */
+const INTERIM_ANALYSES = 20;
+/** Rounds per fault case before the first interim analysis. */
+const INITIAL_ROUNDS = 3;
+/** Faults with at least this yearly rate dominate most figures, so they start with more rounds. */
+const FREQUENT_PER_YEAR = 5;
+const FREQUENT_ROUNDS = 12;
+/** Rounds for faults that affect all variants equally. */
+const EXCLUDED_FAULT_ROUNDS = 2;
+const INITIAL_CRASH_ROUNDS = 16;
+/** An upper bound for the 99th percentile needs 368 values, which is 184 rounds of two runs. */
+const CRASH_ROUNDS_FOR_P99 = 184;
+/** Runs per job: about 100 ms of work. */
+const RUNS_PER_JOB = 16;
+
+interface PlannedJob {
+  readonly job: Job;
+  readonly runner: Candidate;
+  readonly trial: number;
+}
+
+export class AdaptiveSampler extends StudyStatistics {
+  isConclusive = false;
+  #batches = 0;
+
+  /**
+   * The jobs to run before the next interim analysis. Empty if the result is conclusive or the run limit is
+   * reached.
+   */
+  next(): readonly PlannedJob[] {
+    const { isFixed = false } = this.study;
+    if (this.#batches++ === 0)
+      return this.candidates.flatMap((candidate) =>
+        isFixed ? this.#fixedJobs(candidate) : this.#initialJobs(candidate),
+      );
+    this.#eliminateWorseVariants();
+    const active = this.candidates.filter(({ isEliminated }) => !isEliminated);
+    const best = this.best;
+    const isUndecided = active.some((candidate) =>
+      this.requirementResults(candidate).some(({ verdict }) => verdict === 'open'),
+    );
+    this.isConclusive =
+      !isUndecided && active.length <= 1 && (this.candidates.length > 1 || this.isPrecise(active[0]!));
+    const remainingRuns = this.study.runs - Math.max(...active.map(runCountOf));
+    if (this.isConclusive || isFixed || remainingRuns <= 0 || active.length === 0) return [];
+    const batchRuns = Math.min(remainingRuns, Math.max(64, Math.ceil(this.study.runs / 6)));
+    const rounds = this.#allocateRounds(best ?? active[0]!, active, batchRuns, isUndecided);
+    return active.flatMap((candidate) =>
+      rounds.flatMap((count, caseIndex) => this.#jobs(candidate, caseIndex, count)),
+    );
+  }
+
+  #initialJobs(candidate: Candidate): PlannedJob[] {
+    return this.faultCases.flatMap((faultCase, index) =>
+      this.#jobs(candidate, index, this.#initialRounds(faultCase)),
+    );
+  }
+
+  #initialRounds(faultCase: FaultCase): number {
+    if (faultCase === PERMANENT_CRASH) return this.#initialCrashRounds;
+    if (!this.isCompared(faultCase)) return EXCLUDED_FAULT_ROUNDS;
+    const { perYear = 0 } = this.study.faults.find(({ name }) => name === faultCase.name) ?? {};
+    return perYear >= FREQUENT_PER_YEAR ? FREQUENT_ROUNDS : INITIAL_ROUNDS;
+  }
+
+  /**
+   * Plans all jobs up front, without using any result: the initial rounds, then the remaining runs by fault
+   * rate.
+   */
+  #fixedJobs(candidate: Candidate): PlannedJob[] {
+    const maxPerCase = (getValue: (candidate: Candidate, index: number) => number) =>
+      this.faultCases.map((_, index) => Math.max(...this.candidates.map((each) => getValue(each, index))));
+    const roundSizes = maxPerCase(({ samples }, index) => samples[index]?.runsPerRound ?? 1);
+    const rates = maxPerCase(({ rates }, index) =>
+      this.isCompared(this.faultCases[index]!) ? rates[index]! : 0,
+    );
+    const initial = this.faultCases.map((faultCase) => this.#initialRounds(faultCase));
+    const remainingRuns = Math.max(
+      0,
+      this.study.runs - initial.reduce((sum, each, index) => sum + each * roundSizes[index]!, 0),
+    );
+    const crashRuns = this.study.requirements.some(({ isYearly }) => !isYearly) ? remainingRuns / 2 : 0;
+    const extra = neymanAllocation(rates.map(Math.sqrt), roundSizes, remainingRuns - crashRuns);
+    return this.faultCases.flatMap((faultCase, index) =>
+      this.#jobs(
+        candidate,
+        index,
+        initial[index]! +
+          Math.floor(faultCase === PERMANENT_CRASH ? crashRuns / roundSizes[index]! : extra[index]!),
+      ),
+    );
+  }
+
+  get #initialCrashRounds(): number {
+    const { requirements, runs } = this.study;
+    const hasPercentile = requirements.some(({ percentile, isYearly }) => percentile !== null && !isYearly);
+    return hasPercentile && runs > 2 * CRASH_ROUNDS_FOR_P99 ? CRASH_ROUNDS_FOR_P99 : INITIAL_CRASH_ROUNDS;
+  }
+
+  #jobs(candidate: Candidate, caseIndex: number, rounds: number): PlannedJob[] {
+    const sample = candidate.samples[caseIndex];
+    if (sample == null || rounds === 0) return [];
+    const { runsPerRound, runs } = sample;
+    const maxRoundsPerJob = Math.max(1, Math.floor(RUNS_PER_JOB / runsPerRound));
+    const jobs: PlannedJob[] = [];
+    for (let done = 0; done < rounds; done += maxRoundsPerJob) {
+      const count = runsPerRound * Math.min(maxRoundsPerJob, rounds - done);
+      const fields = {
+        cluster: candidate.cluster,
+        fault: serializeFaultCase(this.faultCases[caseIndex]!),
+        seed: this.study.seed,
+      };
+      const job = createJob({ ...fields, first: runs + done * runsPerRound, count }, this.study.build);
+      jobs.push({ job, runner: candidate, trial: caseIndex });
+    }
+    return jobs;
+  }
+
+  /**
+   * Adds the results of the planned jobs, looked up by job key. If a result is missing, later results of the
+   * same sample are ignored.
+   */
+  addResults(planned: readonly PlannedJob[], results: ReadonlyMap<string, JobResult>): void {
+    const incomplete = new Set<Sample>();
+    for (const { job, runner, trial } of planned) {
+      const sample = runner.samples[trial]!;
+      const result = results.get(job.key);
+      if (result === undefined) incomplete.add(sample);
+      else if (!incomplete.has(sample)) sample.add(result.outcomes);
+    }
+  }
+
+  #eliminateWorseVariants(): void {
+    const best = this.best;
+    if (best === null) return;
+    const alpha = SIGNIFICANCE_LEVEL / INTERIM_ANALYSES / this.candidates.length;
+    for (const candidate of this.candidates) {
+      if (candidate === best || candidate.isEliminated) continue;
+      const missesRequirement = this.requirementResults(candidate).some(
+        ({ verdict }) => verdict === 'missed',
+      );
+      const { low } = this.difference(candidate, best, 'price', alpha);
+      candidate.isEliminated = missesRequirement || low > 0 || this.isEquivalent(best, candidate);
+    }
+  }
+
+  #weightedCosts({ samples, rates }: Candidate): Rounds[] {
+    return this.faultCases.map((faultCase, index) =>
+      this.isCompared(faultCase)
+        ? (samples[index]?.rounds.price ?? []).map((each) => rates[index]! * each)
+        : [],
+    );
+  }
+
+  /**
+   * The number of further rounds per fault case: 70 % by contribution to the uncertainty, and 30 % by fault
+   * rate, to find effects that were not observed yet. While a requirement is undecided, half of the runs go
+   * to the permanent master crash first.
+   */
+  #allocateRounds(
+    best: Candidate,
+    active: readonly Candidate[],
+    runs: number,
+    isUndecided: boolean,
+  ): number[] {
+    const others = active.filter((candidate) => candidate !== best);
+    const parts =
+      others.length === 0
+        ? [this.#weightedCosts(best)]
+        : others.map((other) => this.differences(other, best, 'price'));
+    const deviations = this.faultCases.map((_, index) =>
+      Math.max(0, ...parts.map((each) => standardDeviation(each[index]!))),
+    );
+    const roundSizes = this.faultCases.map((_, index) => best.samples[index]?.runsPerRound ?? 1);
+    const rates = this.faultCases.map((faultCase, index) =>
+      this.isCompared(faultCase) ? best.rates[index]! : 0,
+    );
+    const crashRuns = isUndecided ? Math.floor(runs / 2) : 0;
+    const byUncertainty = neymanAllocation(deviations, roundSizes, (runs - crashRuns) * 0.7);
+    const byRate = neymanAllocation(rates.map(Math.sqrt), roundSizes, (runs - crashRuns) * 0.3);
+    return this.faultCases.map((faultCase, index) =>
+      Math.round(
+        faultCase === PERMANENT_CRASH
+          ? crashRuns / roundSizes[index]!
+          : byUncertainty[index]! + byRate[index]!,
+      ),
+    );
+  }
+}
+
+/** The standard deviation of single rounds, not of their mean. */
+function standardDeviation(rounds: Rounds): number {
+  const { variance, count } = momentsOf(rounds);
+  return Math.sqrt(variance * count);
+}
+
+/**
+ * Neyman allocation of `runs`: rounds proportional to the standard deviation, and fewer where a round takes
+ * more runs.
+ */
+function neymanAllocation(
+  deviations: readonly number[],
+  roundSizes: readonly number[],
+  runs: number,
+): number[] {
+  const total = deviations.reduce(
+    (sum, deviation, index) => sum + deviation * Math.sqrt(roundSizes[index]!),
+    0,
+  );
+  return deviations.map((deviation, index) =>
+    total === 0 ? 0 : (runs * deviation) / Math.sqrt(roundSizes[index]!) / total,
+  );
+}

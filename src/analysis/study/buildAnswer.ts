@@ -1,0 +1,191 @@
+/** Builds the {@link Answer} of a study from its statistics. */
+import { quantile } from '../../domain/metrics/quantile.ts';
+import { describeDistribution } from '../../experiment/faults/durationDistributions.ts';
+import type { YearlyFault } from '../../experiment/faults/yearlyRates.ts';
+import { limitOf } from '../../experiment/requirements/requirements.ts';
+import type { YearFigure } from '../../experiment/runner/outcome.ts';
+import { VERSION } from '../../util/version.ts';
+import type {
+  Answer,
+  Estimate,
+  FaultShare,
+  Outages,
+  StudyFault,
+  StudyRequirement,
+  VariantAnswer,
+  WorstRun,
+  YearFigureDescription,
+  YearFigures,
+} from './answer.ts';
+import { FIGURE_BY_REQUIREMENT, quantileEstimate } from './evaluateRequirement.ts';
+import { yearlyRate } from './faultCases.ts';
+import { YEAR_FIGURES } from './sample.ts';
+import { type Candidate, runCountOf, type StudyStatistics } from './statistics.ts';
+import { summarizeStudy } from './summary.ts';
+
+/** Only four figures fit on a page: `withoutReplicas` replaces `twoMasters` if clients read from replicas. */
+export const FIGURE_DESCRIPTIONS: readonly YearFigureDescription[] = [
+  {
+    name: 'withoutWrites',
+    label: 'without writes',
+    unit: 'ms',
+    meaning: 'time in which the application cannot write',
+  },
+  {
+    name: 'needless',
+    label: 'needless failovers',
+    unit: 'count',
+    meaning: 'a master was replaced that had only stalled',
+  },
+  {
+    name: 'lost',
+    label: 'lost writes',
+    unit: 'count',
+    meaning: 'acknowledged, and not there afterwards',
+  },
+  {
+    name: 'twoMasters',
+    label: 'two masters',
+    unit: 'ms',
+    meaning: 'time in which two servers took writes under one name',
+  },
+  {
+    name: 'withoutReplicas',
+    label: 'no replica to read',
+    unit: 'ms',
+    meaning: 'time in which every replica is down, cut off or loads its data',
+  },
+];
+
+/** Number of quantile steps used to plot a distribution. */
+const QUANTILE_STEPS = 200;
+
+const SCOPE_LABELS: Readonly<Record<YearlyFault['per'], string>> = {
+  server: 'server',
+  master: 'master',
+  machine: 'machine',
+  pair: 'pair of machines',
+  cluster: 'cluster',
+};
+
+type Estimator = (figure: YearFigure) => Estimate;
+
+function estimateFigures(estimate: Estimator): YearFigures {
+  return Object.fromEntries(YEAR_FIGURES.map((figure) => [figure, estimate(figure)])) as YearFigures;
+}
+
+function outagesOf(stats: StudyStatistics, candidate: Candidate): Outages | null {
+  const downtimes = stats.crashSample(candidate)?.downtimes ?? [];
+  const [median, p99] = [quantileEstimate(downtimes, 50), quantileEstimate(downtimes, 99)];
+  if (median === null || p99 === null) return null;
+  const ascending = [...downtimes].sort((a, b) => a - b);
+  const percents = Array.from({ length: QUANTILE_STEPS + 1 }, (_, index) => (100 * index) / QUANTILE_STEPS);
+  const ms =
+    ascending.length <= QUANTILE_STEPS + 1
+      ? ascending
+      : percents.map((percent) => quantile(ascending, percent)!);
+  return { runs: ascending.length, ms, median, p99 };
+}
+
+function sharesOf(stats: StudyStatistics, candidate: Candidate): FaultShare[] {
+  return stats.study.faults.map(({ name }) => ({
+    fault: name,
+    runs: stats.faultCases.reduce(
+      (sum, faultCase, index) => sum + (faultCase.name === name ? (candidate.samples[index]?.runs ?? 0) : 0),
+      0,
+    ),
+    year: estimateFigures((figure) =>
+      stats.yearly(candidate, figure, (faultCase) => faultCase.name === name),
+    ),
+  }));
+}
+
+function describeFault(stats: StudyStatistics, fault: YearlyFault): StudyFault {
+  const { name, about, per, perYear, length, source, basis, isApart = false } = fault;
+  const current = stats.candidates.find(({ variant }) => variant.isCurrent) ?? stats.candidates[0]!;
+  const inAll = stats.faultCases.reduce(
+    (sum, faultCase) => sum + (faultCase.name === name ? yearlyRate(faultCase, [fault], current.variant) : 0),
+    0,
+  );
+  return {
+    name,
+    about,
+    perYear,
+    per: SCOPE_LABELS[per],
+    inAll,
+    length: describeDistribution(length),
+    source,
+    basis,
+    isApart,
+  };
+}
+
+export interface AnswerContext {
+  readonly end: Answer['end'];
+  /** Returns the worst run of a variant. Null if there is none, or the study is still running. */
+  worstRunOf(candidate: Candidate): WorstRun | null;
+}
+
+export function buildAnswer(stats: StudyStatistics, { end, worstRunOf }: AnswerContext): Answer {
+  const { study, candidates } = stats;
+  const { best } = stats;
+  const reference =
+    (study.isComparison ? candidates[0] : best) ??
+    candidates.find(({ variant }) => variant.isCurrent) ??
+    candidates[0]!;
+  const requirements = study.requirements.map(
+    ({ text, isYearly, expectation }): StudyRequirement => ({
+      text,
+      about: isYearly ? 'in a year' : 'after the master dies',
+      limit: limitOf(expectation)!,
+      unit: expectation.kind === 'downtime' || expectation.kind === 'failover' ? 'ms' : 'count',
+      limits: FIGURE_BY_REQUIREMENT[expectation.kind] ?? 'failover',
+      isYearly,
+    }),
+  );
+  const variants = candidates.map((candidate): VariantAnswer => {
+    const { name, settings, isCurrent } = candidate.variant;
+    return {
+      name,
+      settings,
+      isCurrent,
+      isRecommended: candidate === best,
+      runs: runCountOf(candidate),
+      year: estimateFigures((figure) => stats.yearly(candidate, figure)),
+      price: stats.yearly(candidate, 'price'),
+      difference:
+        candidate === reference
+          ? null
+          : estimateFigures((figure) => stats.difference(candidate, reference, figure)),
+      shares: sharesOf(stats, candidate),
+      crash: outagesOf(stats, candidate),
+      requirements: stats
+        .requirementResults(candidate)
+        .map((result, index) => ({ text: requirements[index]!.text, ...result })),
+      worst: worstRunOf(candidate),
+      emptied: stats.yearly(candidate, 'emptied'),
+      stuck: candidate.samples.reduce((sum, sample) => sum + (sample?.stuckRuns ?? 0), 0),
+    };
+  });
+  return {
+    schema: 'sentinelsim/study/1',
+    source: `sentinelsim ${VERSION}`,
+    question: study.question,
+    deployment: study.deployment,
+    ...summarizeStudy(stats, best, end),
+    recommended: best?.variant.name ?? null,
+    reference: reference.variant.name,
+    end,
+    requirements,
+    figures: FIGURE_DESCRIPTIONS.filter(
+      ({ name }) => name !== (study.isRead ? 'twoMasters' : 'withoutReplicas'),
+    ),
+    variants,
+    faults: study.faults.map((fault) => describeFault(stats, fault)),
+    application: study.application,
+    assumptions: study.assumptions,
+    runs: stats.runs,
+    seed: study.seed,
+    command: study.command,
+  };
+}

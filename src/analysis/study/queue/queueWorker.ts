@@ -1,0 +1,63 @@
+/** A queue worker: runs the jobs of studies with the same build until it is stopped. */
+import { ProcessPool } from '../../../experiment/pool/processPool.ts';
+import type { Job, JobResult } from '../jobs.ts';
+import type { QueueAddress } from './address.ts';
+import { connectToQueue, type JobReply, waitAtMost } from './connection.ts';
+
+/** If a worker does not renew its lock within this time, another worker takes over its jobs. */
+const LOCK_MS = 10_000;
+const STALLED_CHECK_MS = 5000;
+/** Set high, so that no job fails just because workers keep leaving. */
+const MAX_STALLED_COUNT = 1000;
+/** Time to finish the running jobs on shutdown. Other workers take over the rest. */
+const SHUTDOWN_TIMEOUT_MS = 8000;
+
+export interface QueueWorkerOptions {
+  /**
+   * Module of the child processes. Jobs run there, so that they never block this process from renewing its
+   * locks.
+   */
+  readonly worker: URL;
+  readonly processes: number;
+  readonly stop: AbortSignal;
+  /** Called when the worker is ready to take jobs. */
+  readonly onReady: () => void;
+  readonly log: (text: string) => void;
+}
+
+/** @returns the number of finished runs. */
+export async function runQueueWorker(
+  address: QueueAddress,
+  build: string,
+  options: QueueWorkerOptions,
+): Promise<number> {
+  const { worker, processes, stop, onReady, log } = options;
+  const { bullmq, name, connection, close } = await connectToQueue('worker', address, build, log, stop);
+  const pool = new ProcessPool<Job, JobResult>(worker, { name: 'study', data: null }, processes);
+  let runs = 0;
+  const execute = async (job: Job): Promise<JobReply> => {
+    try {
+      const result = await pool.run(job);
+      runs += job.count;
+      return result;
+    } catch (error) {
+      return { key: job.key, error: String((error as Error).stack) };
+    }
+  };
+  const queue = new bullmq.Worker<Job, JobReply>(name, ({ data }) => execute(data), {
+    connection,
+    concurrency: processes,
+    lockDuration: LOCK_MS,
+    stalledInterval: STALLED_CHECK_MS,
+    maxStalledCount: MAX_STALLED_COUNT,
+    runRetryDelay: 1000,
+  });
+  queue.on('error', () => {});
+  await queue.waitUntilReady();
+  onReady();
+  if (!stop.aborted) await new Promise((resolve) => stop.addEventListener('abort', resolve, { once: true }));
+  await waitAtMost(queue.close(), SHUTDOWN_TIMEOUT_MS);
+  pool.close();
+  close();
+  return runs;
+}

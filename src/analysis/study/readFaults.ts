@@ -1,0 +1,155 @@
+/**
+ * Reads the faults of a study file or of `--faults`: a preset, overridden rates and durations, and custom
+ * faults.
+ */
+import { dirname } from 'node:path';
+import * as z from 'zod';
+import { durationRangeSchema, durationSchema } from '../../domain/scenario/valueSchemas.ts';
+import type { DurationDistribution } from '../../experiment/faults/durationDistributions.ts';
+import {
+  DEFAULT_PRESET,
+  PRESETS,
+  RATE_SCOPES,
+  STUDY_FAULT_KINDS,
+  type YearlyFault,
+} from '../../experiment/faults/yearlyRates.ts';
+import { lazy } from '../../util/memoize.ts';
+import type { Position } from '../../util/parsing/diagnostic.ts';
+import { addError, type Problems } from '../../util/parsing/problems.ts';
+import { pathFrom, pathKind } from '../../util/parsing/readFiles.ts';
+import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
+import { validateYaml } from '../../util/parsing/validateYaml.ts';
+import { child, entriesOf, toPlain, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { parseDuration, parseDurationRange } from '../../util/text/durations.ts';
+import type { Drill } from './drills.ts';
+
+const rate = lazy(() => z.number({ error: 'a number of times a year is expected' }).min(0).max(1_000_000));
+
+const length = lazy(() =>
+  z
+    .union(
+      [
+        durationRangeSchema,
+        z.strictObject({ median: durationSchema, sigma: z.number().min(0).max(5) }),
+        z.strictObject({ least: durationSchema, slope: z.number().min(0.5).max(10), most: durationSchema }),
+      ],
+      { error: 'a duration, a range, { median, sigma } or { least, slope, most } is expected' },
+    )
+    .meta({ id: 'length', description: 'how long it lasts: 5s, 1s..3s, { median: 3m, sigma: 0.7 }' }),
+);
+
+const faultOverride = lazy(() => z.strictObject({ perYear: rate().optional(), length: length().optional() }));
+const customFault = lazy(() =>
+  z.strictObject({
+    about: z.string().optional(),
+    does: z.enum(STUDY_FAULT_KINDS),
+    per: z.enum(RATE_SCOPES).optional(),
+    perYear: rate(),
+    length: length(),
+  }),
+);
+
+const drill = lazy(() =>
+  z
+    .strictObject({
+      about: z.string().optional(),
+      scenario: z.string({ error: 'the path of a scenario file is expected' }).min(1),
+      perYear: rate(),
+    })
+    .meta({ description: 'the timeline of a scenario file, played on every variant' }),
+);
+
+/** Schema of the `faults:` key of a study file, and of a whole `--faults` file. */
+export const faultsSchema = lazy(() => {
+  const presets = z.enum(Object.keys(PRESETS) as [string, ...string[]]);
+  return z
+    .union(
+      [presets, z.record(z.string(), z.union([presets, rate(), faultOverride(), customFault(), drill()]))],
+      {
+        error: `a preset (${Object.keys(PRESETS).join(', ')}) or a mapping is expected`,
+      },
+    )
+    .meta({ description: 'what happens to the cluster, and how often a year' });
+});
+
+type DurationInput = z.infer<ReturnType<typeof length>>;
+type CustomFaultInput = z.infer<ReturnType<typeof customFault>>;
+type DrillInput = z.infer<ReturnType<typeof drill>>;
+type FaultOverride = number | z.infer<ReturnType<typeof faultOverride>>;
+
+const parseMs = (text: string) => parseDuration(text)! / 1000;
+
+function toDistribution(input: DurationInput): DurationDistribution {
+  if (typeof input === 'string') {
+    const { min, max } = parseDurationRange(input)!;
+    return { kind: 'uniform', fromMs: min / 1000, toMs: max / 1000 };
+  }
+  if ('median' in input) return { kind: 'lognormal', medianMs: parseMs(input.median), sigma: input.sigma };
+  return { kind: 'pareto', leastMs: parseMs(input.least), slope: input.slope, mostMs: parseMs(input.most) };
+}
+
+const USER_DEFINED = { source: 'yours', basis: 'yours' } as const;
+
+function toCustomFault(name: string, input: CustomFaultInput): YearlyFault {
+  const { about = name, does, per = 'master', perYear } = input;
+  return { name, about, mishap: does, per, perYear, length: toDistribution(input.length), ...USER_DEFINED };
+}
+
+function toDrill(name: string, input: DrillInput, node: YamlNode, problems: Problems): Drill {
+  const { about = name, perYear } = input;
+  const scenario = pathFrom(dirname(node.at.file), input.scenario);
+  const scenarioAt = child(node, 'scenario')!.at;
+  if (pathKind(scenario) !== 'file')
+    addError(problems, scenarioAt, 'cannot read the scenario: there is no such file', {
+      found: scenario,
+      expected: 'a scenario file, relative to this file',
+    });
+  return { name, about, scenario, scenarioAt, perYear, ...USER_DEFINED };
+}
+
+/** A preset fault with an overridden rate or duration. */
+function withOverride(presetFault: YearlyFault, input: FaultOverride): YearlyFault {
+  if (typeof input === 'number') return { ...presetFault, perYear: input, ...USER_DEFINED };
+  const { perYear = presetFault.perYear, length: newLength } = input;
+  return {
+    ...presetFault,
+    perYear,
+    length: newLength === undefined ? presetFault.length : toDistribution(newLength),
+    ...USER_DEFINED,
+  };
+}
+
+function reportUnknownFault(
+  name: string,
+  at: Position,
+  presetFaults: readonly YearlyFault[],
+  problems: Problems,
+): void {
+  const names = presetFaults.map((fault) => fault.name);
+  addError(problems, at, `there is no fault ${name} to change`, {
+    found: name,
+    expected: `one of ${names.join(', ')}; or one of your own, with does, perYear and length, or with scenario and perYear`,
+    hint: typoSuggestion(name, names),
+  });
+}
+
+/** The faults of a preset with the file's overrides and additions. Faults with a rate of 0 are dropped. */
+export function readFaults(node: YamlNode, problems: Problems): readonly (YearlyFault | Drill)[] {
+  const input = validateYaml(faultsSchema(), node, problems);
+  if (input === null) return [];
+  if (typeof input === 'string') return PRESETS[input]!;
+  const preset = child(node, 'preset');
+  const presetFaults = PRESETS[preset === undefined ? DEFAULT_PRESET : String(toPlain(preset))] ?? [];
+  const faults = new Map<string, YearlyFault | Drill>(presetFaults.map((fault) => [fault.name, fault]));
+  for (const [name, { keyAt, value: valueNode }] of entriesOf(node)) {
+    if (name === 'preset') continue;
+    const value = input[name] as FaultOverride | CustomFaultInput | DrillInput;
+    const presetFault = presetFaults.find((fault) => fault.name === name);
+    if (typeof value === 'object' && 'scenario' in value)
+      faults.set(name, toDrill(name, value, valueNode, problems));
+    else if (typeof value === 'object' && 'does' in value) faults.set(name, toCustomFault(name, value));
+    else if (presetFault === undefined) reportUnknownFault(name, keyAt, presetFaults, problems);
+    else faults.set(name, withOverride(presetFault, value));
+  }
+  return [...faults.values()].filter(({ perYear }) => perYear > 0);
+}

@@ -1,0 +1,230 @@
+/**
+ * The statistics of a study so far: yearly estimates for each variant, differences between variants, and the
+ * best variant.
+ */
+
+import { stratumWeights } from '../../experiment/faults/durationDistributions.ts';
+import { serializeCluster } from '../../experiment/pool/serializeCluster.ts';
+import type { Estimate } from './answer.ts';
+import {
+  estimateDifference,
+  estimateSum,
+  type Rounds,
+  unobservedEventBound,
+  type WeightedSample,
+} from './confidenceIntervals.ts';
+import { evaluateStudyRequirement, type RequirementResult } from './evaluateRequirement.ts';
+import { faultCasesOf, hasTargets, PERMANENT_CRASH, yearlyRate } from './faultCases.ts';
+import type { FaultCase } from './runJob.ts';
+import { type Metric, Sample } from './sample.ts';
+import type { Study, Variant } from './study.ts';
+
+/** The significance level of a study. */
+export const SIGNIFICANCE_LEVEL = 0.05;
+/**
+ * A cost difference is negligible if it is at most this fraction of the cost, or at most one second a year.
+ */
+const NEGLIGIBLE_FRACTION = 0.03;
+const NEGLIGIBLE_MS = 1000;
+/**
+ * The assumed cost of one occurrence of an unobserved event: an old master stays writable for 10 s (S-ROLE-5)
+ * and takes up to 100 writes.
+ */
+const UNOBSERVED_EVENT_COST: Readonly<Record<Metric, number>> = {
+  withoutWrites: 10_000,
+  needless: 1,
+  lost: 100,
+  twoMasters: 10_000,
+  withoutReplicas: 10_000,
+  emptied: 1,
+  price: 10_000,
+};
+/** A cost estimate is precise enough if its error margin is at most this fraction of its value. */
+const MAX_RELATIVE_ERROR = 0.1;
+
+/** A variant with its samples so far. */
+export interface Candidate {
+  readonly variant: Variant;
+  readonly cluster: string;
+  /** One sample per fault case. Null if the case has no target in this variant. */
+  readonly samples: readonly (Sample | null)[];
+  /** Occurrences per year, one number per fault case. */
+  readonly rates: readonly number[];
+  /**
+   * True if the variant gets no more runs: it misses a requirement, is significantly worse than the best, or
+   * is equivalent to it.
+   */
+  isEliminated: boolean;
+}
+
+export function runCountOf({ samples }: Candidate): number {
+  return samples.reduce((sum, sample) => sum + (sample?.runs ?? 0), 0);
+}
+
+export class StudyStatistics {
+  readonly study: Study;
+  readonly faultCases: readonly FaultCase[];
+  readonly candidates: readonly Candidate[];
+
+  constructor(study: Study) {
+    this.study = study;
+    this.faultCases = faultCasesOf(study.faults);
+    this.candidates = study.variants.map((variant) => this.#createCandidate(variant));
+  }
+
+  #createCandidate(variant: Variant): Candidate {
+    const { isRead } = this.study;
+    const load = { writeMs: variant.scenario.clients[0]!.writeUs! / 1000, readsFromReplicas: isRead };
+    const samples = this.faultCases.map((faultCase) =>
+      hasTargets(faultCase, variant) ? new Sample(faultCase, load, faultCase === PERMANENT_CRASH) : null,
+    );
+    const rates = this.faultCases.map((faultCase) => yearlyRate(faultCase, this.study.faults, variant));
+    return { variant, cluster: serializeCluster(variant.scenario), samples, rates, isEliminated: false };
+  }
+
+  get runs(): number {
+    return this.candidates.reduce((sum, candidate) => sum + runCountOf(candidate), 0);
+  }
+
+  /**
+   * True if a fault case counts in the comparison. Faults that affect all variants equally are reported
+   * separately.
+   */
+  readonly isCompared = ({ name }: FaultCase): boolean =>
+    this.study.faults.some((fault) => fault.name === name && fault.isApart === undefined);
+
+  /** Estimates a yearly metric over the fault cases that `isIncluded` selects. */
+  yearly(
+    candidate: Candidate,
+    metric: Metric,
+    isIncluded: (faultCase: FaultCase) => boolean = this.isCompared,
+  ): Estimate {
+    if (!this.#hasRunsFor(candidate, isIncluded)) return { value: 0, low: 0, high: null };
+    const estimate = estimateSum(this.#weightedSamples(candidate, metric, isIncluded));
+    if (estimate.value > 0) return estimate;
+    return {
+      value: 0,
+      low: 0,
+      high: this.#unobservedBound(candidate, isIncluded) * UNOBSERVED_EVENT_COST[metric],
+    };
+  }
+
+  /** Upper bound on the yearly number of events that no run has shown. */
+  #unobservedBound({ samples, rates }: Candidate, isIncluded: (faultCase: FaultCase) => boolean): number {
+    const bounds = this.faultCases.flatMap((faultCase, index) => {
+      const rounds = samples[index]?.rounds.price.length ?? 0;
+      const rate = rates[index]!;
+      return rounds === 0 || !isIncluded(faultCase)
+        ? []
+        : [rate * unobservedEventBound(stratumWeights(faultCase.length), rounds)];
+    });
+    return Math.max(0, ...bounds);
+  }
+
+  #weightedSamples(
+    candidate: Candidate,
+    metric: Metric,
+    isIncluded: (faultCase: FaultCase) => boolean,
+  ): WeightedSample[] {
+    return this.faultCases.flatMap((faultCase, index) => {
+      const sample = candidate.samples[index];
+      const rate = candidate.rates[index]!;
+      if (sample == null || rate === 0 || !isIncluded(faultCase)) return [];
+      const rounds = sample.rounds[metric].map((each) => rate * each);
+      return [{ rounds, extraVariance: rate ** 2 * sample.unobservedVariance(metric) }];
+    });
+  }
+
+  /** Estimates `candidate` minus `other`, from the rounds that both have run with the same seeds. */
+  difference(
+    candidate: Candidate,
+    other: Candidate,
+    metric: Metric,
+    alpha = SIGNIFICANCE_LEVEL,
+    isIncluded: (faultCase: FaultCase) => boolean = this.isCompared,
+  ): Estimate {
+    return estimateDifference(this.differences(candidate, other, metric, isIncluded), alpha);
+  }
+
+  protected differences(
+    candidate: Candidate,
+    other: Candidate,
+    metric: Metric,
+    isIncluded = this.isCompared,
+  ): Rounds[] {
+    return this.faultCases.map((faultCase, index) => {
+      if (!isIncluded(faultCase)) return [];
+      const [values, otherValues] = [candidate, other].map(
+        ({ samples }) => samples[index]?.rounds[metric] ?? null,
+      );
+      const count = Math.min(values?.length ?? Infinity, otherValues?.length ?? Infinity);
+      if (count === Infinity) return [];
+      const [rate, otherRate] = [candidate.rates[index]!, other.rates[index]!];
+      return Array.from(
+        { length: count },
+        (_, round) => rate * (values?.[round] ?? 0) - otherRate * (otherValues?.[round] ?? 0),
+      );
+    });
+  }
+
+  requirementResults(candidate: Candidate): readonly RequirementResult[] {
+    const yearly = (metric: Metric) => this.yearly(candidate, metric);
+    return this.study.requirements.map((requirement) =>
+      evaluateStudyRequirement(requirement, this.crashSample(candidate), yearly),
+    );
+  }
+
+  /** The sample of the permanent master crash. */
+  crashSample({ samples }: Candidate): Sample | null {
+    return samples[this.faultCases.indexOf(PERMANENT_CRASH)]!;
+  }
+
+  /** True once every variant has run every fault. Yearly figures are meaningless before that. */
+  get hasRunAllFaults(): boolean {
+    return this.candidates.every((candidate) => this.#hasRunsFor(candidate, () => true));
+  }
+
+  /** True if every included fault case has a run. A missing fault would make the yearly figures too low. */
+  #hasRunsFor({ samples }: Candidate, isIncluded: (faultCase: FaultCase) => boolean): boolean {
+    return samples.every(
+      (sample, index) => sample === null || sample.runs > 0 || !isIncluded(this.faultCases[index]!),
+    );
+  }
+
+  /**
+   * The recommended variant: the cheapest that misses no requirement, or the current configuration if it is
+   * equivalent. Null if all variants miss a requirement, or some fault has no run yet.
+   */
+  get best(): Candidate | null {
+    if (!this.hasRunAllFaults) return null;
+    const rank = (candidate: Candidate) => {
+      const verdicts = this.requirementResults(candidate).map(({ verdict }) => verdict);
+      return verdicts.includes('missed') ? 2 : verdicts.includes('open') ? 1 : 0;
+    };
+    const ranked = this.candidates.map((candidate) => ({ candidate, rank: rank(candidate) }));
+    const bestRank = Math.min(...ranked.map((each) => each.rank));
+    if (bestRank === 2) return null;
+    const eligible = ranked.filter((each) => each.rank === bestRank).map(({ candidate }) => candidate);
+    const cheapest = eligible.reduce((a, b) => (this.#cost(b) < this.#cost(a) ? b : a));
+    const current = eligible.find(({ variant }) => variant.isCurrent);
+    return current !== undefined && this.isEquivalent(current, cheapest) ? current : cheapest;
+  }
+
+  /**
+   * True if the cost estimate is precise enough. This is the stopping rule for a study with a single variant.
+   */
+  protected isPrecise(candidate: Candidate): boolean {
+    const { value, low, high } = this.yearly(candidate, 'price');
+    return high !== null && high - low <= 2 * MAX_RELATIVE_ERROR * value;
+  }
+
+  #cost(candidate: Candidate): number {
+    return this.yearly(candidate, 'price').value;
+  }
+
+  /** True if `candidate` costs at most negligibly more than `other`, so that more runs would not matter. */
+  protected isEquivalent(candidate: Candidate, other: Candidate): boolean {
+    const { high } = this.difference(candidate, other, 'price');
+    return high !== null && high <= Math.max(NEGLIGIBLE_MS, NEGLIGIBLE_FRACTION * this.#cost(other));
+  }
+}

@@ -1,0 +1,85 @@
+/** Finds the most costly run of a variant, and saves it as a scenario file with a replay command. */
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describeInjection } from '../../experiment/faults/injections.ts';
+import { replayTimelineOf } from '../../experiment/runner/measureFault.ts';
+import type { Outcome } from '../../experiment/runner/outcome.ts';
+import { counterexampleText, slug } from '../../input/scenarioWriter/counterexampleFile.ts';
+import { formatList, pluralize } from '../../util/text/format.ts';
+import { formatYearlyDuration } from '../../util/text/formatEstimates.ts';
+import { shellQuote } from '../../util/text/shellCommand.ts';
+import type { WorstRun } from './answer.ts';
+import type { FaultCase } from './runJob.ts';
+import { sampleRun } from './runJob.ts';
+import type { Candidate, StudyStatistics } from './statistics.ts';
+
+interface WorstCase {
+  readonly faultCase: FaultCase;
+  readonly run: number;
+  readonly outcome: Outcome;
+}
+
+/** Considers only the faults that count in the comparison. Null if no run had a cost. */
+function findWorstCase(stats: StudyStatistics, { samples }: Candidate): WorstCase | null {
+  let worst: (WorstCase & { readonly price: number }) | null = null;
+  for (const [index, faultCase] of stats.faultCases.entries()) {
+    const sampleWorst = samples[index]?.worst ?? null;
+    if (sampleWorst !== null && stats.isCompared(faultCase) && sampleWorst.price > (worst?.price ?? 0))
+      worst = { faultCase, ...sampleWorst };
+  }
+  return worst;
+}
+
+function costText(
+  { withoutWrites, withoutReplicas, lost, twoMasters, isEmptied }: Outcome,
+  readsFromReplicas: boolean,
+): string {
+  return formatList([
+    ...(isEmptied ? ['all data gone'] : []),
+    ...(withoutWrites > 0 ? [`no writes for ${formatYearlyDuration(withoutWrites)}`] : []),
+    ...(readsFromReplicas && withoutReplicas > 0
+      ? [`no replica to read for ${formatYearlyDuration(withoutReplicas)}`]
+      : []),
+    ...(lost > 0 ? [`${pluralize(Math.round(lost), 'acknowledged write')} lost`] : []),
+    ...(twoMasters > 0 ? [`two masters for ${formatYearlyDuration(twoMasters)}`] : []),
+  ]);
+}
+
+/** Describes the worst run, and writes its scenario file into `folder` unless that is null. */
+export function saveWorstRun(
+  stats: StudyStatistics,
+  candidate: Candidate,
+  folder: string | null,
+): WorstRun | null {
+  const worst = findWorstCase(stats, candidate);
+  if (worst === null) return null;
+  const { variant } = candidate;
+  const { faultCase, run, outcome } = worst;
+  const sampled = sampleRun(variant.scenario, faultCase, stats.study.seed, run);
+  const { withoutWrites, needless, lost, twoMasters, withoutReplicas } = outcome;
+  const description = {
+    seed: sampled.seed,
+    fault: faultCase.name,
+    happened: describeInjection(faultCase, sampled.target, sampled.forMs),
+    cost: costText(outcome, stats.study.isRead),
+    figures: { withoutWrites, needless, lost, twoMasters, withoutReplicas },
+  };
+  if (folder === null) return { file: null, command: null, ...description };
+  const name = `worst-${slug(variant.name)}`;
+  const file = join(folder, `${name}.yaml`);
+  const command = ['sentinelsim', 'run', file, '--seed', String(sampled.seed)].map(shellQuote).join(' ');
+  const scenario = {
+    ...variant.scenario,
+    ...replayTimelineOf(variant.scenario, sampled.injections, sampled.seed),
+  };
+  const text = counterexampleText(
+    scenario,
+    { kind: 'deployment', path: variant.path, reading: variant.reading },
+    folder,
+    { name, about: `the worst run of ${variant.name}: ${description.happened}`, expect: [], head: [command] },
+  );
+  // No `recursive` option: a recursive mkdir never returns under /proc.
+  if (!existsSync(folder)) mkdirSync(folder);
+  writeFileSync(file, text);
+  return { file, command, ...description };
+}

@@ -1,0 +1,118 @@
+/** Single changes to a cluster that may let it survive more failures. */
+import { majority } from '../../../models/sentinel/quorum.ts';
+import { applyChange, type Change } from '../../domain/deployment/changes.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { assignMachines } from '../../experiment/faults/machines.ts';
+import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
+import { machineName, type Topology } from './failures.ts';
+
+export interface CandidateChange {
+  /** The change as an instruction, without a final period. */
+  readonly text: string;
+  readonly topology: Topology;
+}
+
+function tryChange(topology: Topology, text: string, setting: Change): CandidateChange[] {
+  const result = applyChange(topology.deployment, setting);
+  if ('refusal' in result) return [];
+  return [{ text, topology: { ...topology, deployment: assignMachines(result.deployment) } }];
+}
+
+/** A demoted master can replicate from the new master only if it has `masterauth`. */
+function masterauthChanges(topology: Topology): CandidateChange[] {
+  const configs = topology.deployment.redis.map(({ config }) => config);
+  const withPassword = configs.find(({ requirepass }) => requirepass !== '');
+  if (withPassword === undefined || configs.every(({ masterauth }) => masterauth !== '')) return [];
+  return tryChange(topology, 'Set the same masterauth on all servers', {
+    name: 'masterauth',
+    value: withPassword.requirepass,
+  });
+}
+
+/**
+ * Fixes for `masterauth`, and for a quorum or `min-replicas-to-write` that does not fit the number of nodes.
+ */
+function settingChanges(topology: Topology): CandidateChange[] {
+  const { deployment } = topology;
+  const [group] = masterGroupsOf(deployment);
+  if (group === undefined) return [];
+  const quorum = majority(group.sentinels.length);
+  const isQuorumOffMajority = deployment.sentinels.some(({ config }) =>
+    config.masters.some((master) => master.name === group.name && master.quorum !== quorum),
+  );
+  const maxMinReplicas = Math.max(0, group.servers.length - 2);
+  const minReplicas = Math.max(...deployment.redis.map(({ config }) => config.minReplicasToWrite));
+  const set = (name: string, value: number) =>
+    tryChange(topology, `Set ${name} ${value}`, { name, value: String(value) });
+  return [
+    ...masterauthChanges(topology),
+    ...(isQuorumOffMajority ? set('quorum', quorum) : []),
+    ...(minReplicas > maxMinReplicas ? set('min-replicas-to-write', maxMinReplicas) : []),
+  ];
+}
+
+/** Moves a node to the machine named `destination`, or to a new machine if that is null. */
+function withNodeMoved(topology: Topology, node: string, destination: string | null): Topology {
+  const { deployment, sites } = topology;
+  const neighbors = destination === null ? [] : deployment.boxes.get(destination)!;
+  const boxes = [...deployment.boxes].map(([machine, nodes]): [string, readonly string[]] => {
+    const others = nodes.filter((name) => name !== node);
+    return [machine, machine === destination ? [...others, node] : others];
+  });
+  const machines: Deployment['boxes'] = new Map([
+    ...boxes.filter(([, nodes]) => nodes.length > 0),
+    ...(destination === null ? [[`machine-of-${node}`, [node]] as const] : []),
+  ]);
+  return {
+    ...topology,
+    deployment: { ...deployment, boxes: machines },
+    sites: sites.map((nodes) => {
+      const others = nodes.filter((name) => name !== node);
+      return neighbors.some((name) => others.includes(name)) ? [...others, node] : others;
+    }),
+  };
+}
+
+function nodeMoves(topology: Topology): CandidateChange[] {
+  const { redis, sentinels, boxes } = topology.deployment;
+  const nodes = [...sentinels, ...redis].map(({ name }) => name);
+  const isAlone = (node: string) => [...boxes.values()].some((each) => each.length === 1 && each[0] === node);
+  const destinationsFor = (node: string) =>
+    [...boxes].filter(([, others]) => !others.includes(node) && boxes.size > 1 && others.length > 0);
+  return [
+    ...nodes
+      .filter((node) => !isAlone(node))
+      .map((node) => ({
+        text: `Move ${node} to a machine of its own`,
+        topology: withNodeMoved(topology, node, null),
+      })),
+    ...nodes.flatMap((node) =>
+      destinationsFor(node).map(([machine, others]) => ({
+        text: `Move ${node} to ${machineName(topology, others)}`,
+        topology: withNodeMoved(topology, node, machine),
+      })),
+    ),
+  ];
+}
+
+function nodeAdditions(topology: Topology): CandidateChange[] {
+  const { redis, sentinels } = topology.deployment;
+  const replicas = redis.filter(({ config }) => config.replicaof !== null).length;
+  return [
+    ...tryChange(topology, 'Add a Sentinel on a machine of its own', {
+      name: 'sentinels',
+      value: String(sentinels.length + 1),
+    }),
+    ...tryChange(topology, 'Add a replica on a machine of its own', {
+      name: 'replicas',
+      value: String(replicas + 1),
+    }),
+  ];
+}
+
+/** Generators of candidate changes, cheapest first: edit a setting, move a node, add a node. */
+export const CHANGE_GENERATORS: readonly ((topology: Topology) => readonly CandidateChange[])[] = [
+  settingChanges,
+  nodeMoves,
+  nodeAdditions,
+];

@@ -1,0 +1,131 @@
+/**
+ * Names failures for reports: by role if all failures of that role behave the same, otherwise by component
+ * name.
+ */
+import { firstMaster } from '../../simulation/run/masterGroups.ts';
+import type { Component, Failure, FailureMode, Topology } from './failures.ts';
+
+interface RoleName {
+  readonly one: string;
+  /** The name for two components of this role. */
+  readonly two: string;
+}
+
+/** A user-defined host group may be a machine, a rack or more, so reports call it a "box". */
+const HOST_NOUNS = { told: ['box', 'boxes'], assumed: ['machine', 'machines'] } as const;
+
+function roleOf({ kind, ends, name }: Component, { deployment, hostGroupNames }: Topology): RoleName {
+  const master = firstMaster(deployment);
+  const hasMaster = ends.some((nodes) => nodes.includes(master));
+  const [host, hosts] = HOST_NOUNS[hostGroupNames.size > 0 ? 'told' : 'assumed'];
+  if (kind === 'site') return { one: name, two: name };
+  if (kind === 'link')
+    return hasMaster
+      ? { one: `a link of the master’s ${host}`, two: `two links of the master’s ${host}` }
+      : { one: `a link between other ${hosts}`, two: `two links between other ${hosts}` };
+  if (kind === 'machine')
+    return hasMaster
+      ? { one: `the master’s ${host}`, two: '' }
+      : { one: `another ${host}`, two: `two other ${hosts}` };
+  if (hasMaster) return { one: 'the master', two: '' };
+  return deployment.redis.some((node) => node.name === name)
+    ? { one: 'a replica', two: 'two replicas' }
+    : { one: 'a Sentinel', two: 'two Sentinels' };
+}
+
+function roleNameOf({ parts }: Failure, topology: Topology): string {
+  const master = firstMaster(topology.deployment);
+  const weight = ({ kind, ends }: Component) =>
+    kind === 'link' ? 2 : ends.some((nodes) => nodes.includes(master)) ? 0 : 1;
+  const ordered = [...parts].sort((a, b) => weight(a) - weight(b));
+  const [one, other] = ordered.map((part) => roleOf(part, topology));
+  if (other === undefined) return one!.one;
+  return one!.one === other.one ? one!.two : `${one!.one} and ${other.one}`;
+}
+
+/** The identifiers of everything that fails: node names, and each link as its joined ends. */
+function affectedIds({ parts }: Failure): readonly string[] {
+  return parts.flatMap(({ kind, ends }) => (kind === 'link' ? [ends.flat().join('|')] : ends.flat()));
+}
+
+const isMachineFailure = ({ parts }: Failure) =>
+  parts.every(({ kind }) => kind === 'machine' || kind === 'site');
+
+/**
+ * True if `other` is a smaller failure contained in `failure`, which then needs no name of its own. Failures
+ * of whole machines are usually named anyway, because users look for them.
+ */
+function isCoveredBy(failure: Failure, other: Failure): boolean {
+  if (isMachineFailure(failure) && (failure.parts.length === 1 || other.parts.length > 1)) return false;
+  const [ids, otherIds] = [affectedIds(failure), affectedIds(other)];
+  return (
+    failure.form === other.form &&
+    otherIds.length < ids.length &&
+    otherIds.every((name) => ids.includes(name))
+  );
+}
+
+const MODE_TEXTS: Readonly<Record<FailureMode, readonly [string, string]>> = {
+  crash: ['when it crashes', 'when both crash'],
+  silence: ['when it falls silent', 'when both fall silent'],
+};
+
+/**
+ * Appends the failure mode to a name, because a crash and silence of the same component can end differently.
+ */
+function withMode(name: string, { parts }: Failure, form: FailureMode): string {
+  const nonLinkCount = parts.filter(({ kind }) => kind !== 'link').length;
+  // A link has only one failure mode.
+  return nonLinkCount === 0 ? name : `${name}, ${MODE_TEXTS[form][nonLinkCount - 1]}`;
+}
+
+const hasLink = ({ parts }: Failure) => parts.some(({ kind }) => kind === 'link');
+
+/**
+ * Names the `failures` of one table row.
+ * @param all every simulated failure
+ */
+export function nameFailures(
+  failures: readonly Failure[],
+  all: readonly Failure[],
+  topology: Topology,
+): string[] {
+  const byRole = new Map<string, Failure[]>();
+  const minimal = failures.filter((failure) => !failures.some((other) => isCoveredBy(failure, other)));
+  const weight = (failure: Failure) =>
+    4 * failure.parts.length + 2 * Number(hasLink(failure)) + Number(!isMachineFailure(failure));
+  const simplestFirst = [...minimal].sort((a, b) => weight(a) - weight(b));
+  for (const failure of simplestFirst) {
+    const role = roleNameOf(failure, topology);
+    byRole.set(role, [...(byRole.get(role) ?? []), failure]);
+  }
+  return [...byRole].flatMap(([role, members]) => {
+    const sameRole = all.filter((failure) => roleNameOf(failure, topology) === role);
+    const hasMode = (form?: FailureMode) => (failure: Failure) => form === undefined || failure.form === form;
+    const coversRole = (form?: FailureMode) =>
+      sameRole.filter(hasMode(form)).every((failure) => failures.includes(failure)) &&
+      members.some(hasMode(form));
+    if (coversRole()) return [role];
+    const modes = (['crash', 'silence'] as const).filter((form) => coversRole(form));
+    if (modes.length === 1 && members.every(hasMode(modes[0])))
+      return [withMode(role, members[0]!, modes[0]!)];
+    const names = componentNames(members);
+    return names.length <= MAX_NAMES
+      ? names
+      : [`${role} (${members.length} of ${sameRole.length} such losses)`];
+  });
+}
+
+/** Longer lists of component names are replaced by a count. */
+const MAX_NAMES = 1;
+
+function componentNames(members: readonly Failure[]): string[] {
+  const byName = new Map<string, Failure[]>();
+  for (const failure of members) {
+    const name = failure.parts.map((part) => part.name).join(' and ');
+    byName.set(name, [...(byName.get(name) ?? []), failure]);
+  }
+  return [...byName].map(([name, group]) =>
+    group.length > 1 ? name : withMode(name, group[0]!, group[0]!.form),
+  );
+}

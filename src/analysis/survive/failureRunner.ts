@@ -1,0 +1,110 @@
+/**
+ * Simulates failures and caches the outcomes. Clusters that differ only in the placement of one node share
+ * most runs.
+ */
+import type { Scenario } from '../../domain/scenario/scenario.ts';
+import type { Workers } from '../../experiment/pool/workers.ts';
+import type { Outcome } from '../../experiment/runner/outcome.ts';
+import { type Failure, failureInjectionOf, type Topology } from './failures.ts';
+import { type FailureTask, serializeScenario, survivalScenarioOf } from './failureTask.ts';
+import type { FailureResult } from './survivalRows.ts';
+import { isRunSurvived, type SurvivalSummary, summarizeOutcomes } from './survivalSummary.ts';
+import { analyzeSurvivors } from './survivors.ts';
+
+export interface SurviveOptions {
+  readonly seed: number;
+  /** Runs per failure. */
+  readonly runs: number;
+  readonly workers: Workers<FailureTask, Outcome[]>;
+  readonly stop: AbortSignal;
+  /** Called with the number of newly finished runs. */
+  readonly progress: (runs: number) => void;
+}
+
+interface RunLimits {
+  readonly runs: number;
+  /** Stop after the first run that is not survived, for callers that only need a yes or no. */
+  readonly isHasty: boolean;
+}
+
+/** Maps a serialized injection to its outcomes, in seed order. */
+type OutcomeCache = Map<string, readonly Outcome[]>;
+
+/**
+ * The reason to report for a failure. If a live master was replaced, the Sentinel next to it still directs
+ * clients to the old master.
+ */
+function outageReasonOf(
+  { stopped, inVain, replaced }: SurvivalSummary,
+  isMasterLost: boolean,
+  why: string | null,
+): string | null {
+  const isOldMasterAlive = replaced > 0 && !isMasterLost;
+  if (inVain > 0 && isOldMasterAlive)
+    return 'the application still finds the old master, which gives up its data in the end';
+  if (stopped === 0) return null;
+  return isOldMasterAlive && why !== null ? `the application still finds the old master, and ${why}` : why;
+}
+
+export class FailureRunner {
+  readonly #base: Scenario;
+  readonly #options: SurviveOptions;
+  readonly #caches = new Map<string, OutcomeCache>();
+
+  constructor(base: Scenario, options: SurviveOptions) {
+    this.#base = base;
+    this.#options = options;
+  }
+
+  async run(topology: Topology, failures: readonly Failure[], limits: RunLimits): Promise<FailureResult[]> {
+    const { deployment } = topology;
+    const injections = failures.map((failure) => JSON.stringify(failureInjectionOf(failure, deployment)));
+    const cache = await this.#fillCache(
+      serializeScenario(survivalScenarioOf(topology, this.#base)),
+      new Set(injections),
+      limits,
+    );
+    return failures.flatMap((failure, index) => {
+      const outcomes = cache.get(injections[index]!)?.slice(0, limits.runs);
+      // The analysis was interrupted before this failure ran.
+      if (outcomes === undefined) return [];
+      const { isMasterLost, canFailOver, why } = analyzeSurvivors(failure, deployment);
+      const summary = summarizeOutcomes(outcomes, canFailOver);
+      return [{ failure, summary, isMasterLost, why: outageReasonOf(summary, isMasterLost, why) }];
+    });
+  }
+
+  /** Simulates the runs that are not cached yet. */
+  async #fillCache(
+    cluster: string,
+    injections: ReadonlySet<string>,
+    limits: RunLimits,
+  ): Promise<OutcomeCache> {
+    const { workers, seed, stop, progress } = this.#options;
+    const { runs, isHasty } = limits;
+    const cache: OutcomeCache = this.#caches.get(cluster) ?? new Map();
+    this.#caches.set(cluster, cache);
+    const cached = (injection: string) => cache.get(injection) ?? [];
+    const uncached = [...injections].filter((injection) => {
+      const outcomes = cached(injection);
+      return outcomes.length < runs && (!isHasty || outcomes.every(isRunSurvived));
+    });
+    const tasks = uncached.map((injection): FailureTask => {
+      const { length } = cached(injection);
+      return {
+        cluster,
+        injection: JSON.parse(injection),
+        seed: seed + length,
+        runs: runs - length,
+        stopsEarly: isHasty,
+      };
+    });
+    let index = 0;
+    for await (const outcomes of workers.results(tasks, stop)) {
+      const injection = uncached[index++]!;
+      cache.set(injection, [...cached(injection), ...outcomes]);
+      progress(outcomes.length);
+    }
+    return cache;
+  }
+}

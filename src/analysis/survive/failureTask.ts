@@ -1,0 +1,67 @@
+/**
+ * The worker task that simulates one failure, and its scenario with one writing client. All failures use the
+ * same seeds.
+ */
+
+import { withData } from '../../domain/scenario/dataset.ts';
+import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { APP_CLIENT_NAME, type FaultInjection } from '../../experiment/faults/injections.ts';
+import { deserializeCached, serializeCluster } from '../../experiment/pool/serializeCluster.ts';
+import { measureFault } from '../../experiment/runner/measureFault.ts';
+import type { Outcome } from '../../experiment/runner/outcome.ts';
+import { failoverTestScenario } from '../../simulation/run/failoverTest.ts';
+import type { Topology } from './failures.ts';
+import { isRunSurvived, WRITE_INTERVAL_MS } from './survivalSummary.ts';
+
+const DATA_BYTES = 100_000_000;
+
+/** Plain data, so that it can be sent to a worker process. */
+export interface FailureTask {
+  /** The scenario, serialized by {@link serializeScenario}. */
+  readonly cluster: string;
+  readonly injection: FaultInjection;
+  readonly seed: number;
+  readonly runs: number;
+  /** Stop after the first run that is not survived. */
+  readonly stopsEarly: boolean;
+}
+
+/**
+ * Expands host group names in network overrides to node names, because a {@link Topology} renames the groups.
+ */
+function expandHostGroups({ network, deployment }: Scenario): Scenario['network'] {
+  const nodesOf = (names: readonly string[]) => names.flatMap((name) => deployment.boxes.get(name) ?? [name]);
+  const overrides = network.overrides.map((each) => ({
+    ...each,
+    between: [nodesOf(each.between[0]), nodesOf(each.between[1])] as const,
+  }));
+  return { ...network, overrides };
+}
+
+/** Builds the scenario: the cluster, a client on its own machine, and the network and data set of `base`. */
+export function survivalScenarioOf({ deployment }: Topology, base: Scenario): Scenario {
+  const { dataset } = base;
+  const test = failoverTestScenario(deployment);
+  const clients = [{ ...test.clients[0]!, name: APP_CLIENT_NAME, writeUs: 1000 * WRITE_INTERVAL_MS }];
+  const scenario = { ...test, network: expandHostGroups(base), dataset, clients, timeline: [] };
+  return dataset.keys > 0 ? scenario : withData(scenario, DATA_BYTES);
+}
+
+/**
+ * Omits host groups, so that equal runs serialize equally. An injection names every affected node, so
+ * placement does not change a run.
+ */
+export function serializeScenario(scenario: Scenario): string {
+  return serializeCluster({ ...scenario, deployment: { ...scenario.deployment, boxes: new Map() } });
+}
+
+/** Creates the task handler of a `survive` worker process (`src/ui/cli/worker.ts`). */
+export const createSurviveTaskHandler =
+  () =>
+  ({ cluster, injection, seed, runs, stopsEarly }: FailureTask): Outcome[] => {
+    const scenario = deserializeCached<Scenario>(cluster);
+    const outcomes: Outcome[] = [];
+    while (outcomes.length < runs && !(stopsEarly && outcomes.some((each) => !isRunSurvived(each))))
+      outcomes.push(measureFault(scenario, [injection], seed + outcomes.length));
+    return outcomes;
+  };

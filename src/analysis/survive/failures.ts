@@ -1,0 +1,179 @@
+/**
+ * Enumerates the single and double failures of a cluster: processes, machines, links between machines, and
+ * whole sites.
+ */
+
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { withOnlyNodes } from '../../domain/deployment/nodeChanges.ts';
+import { type FaultInjection, injectionsOf } from '../../experiment/faults/injections.ts';
+import { assignMachines, type Machine, machinesOf } from '../../experiment/faults/machines.ts';
+import { type MasterGroup, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
+
+export type ComponentKind = 'process' | 'machine' | 'link' | 'site';
+
+/**
+ * `crash`: the component is down. `silence`: the component is paused or drops all packets. Links fail only by
+ * `silence`.
+ */
+export type FailureMode = 'crash' | 'silence';
+
+export interface Component {
+  readonly kind: ComponentKind;
+  /** The component's own name, as opposed to its role. */
+  readonly name: string;
+  /** The affected nodes: one group, or the two ends of a link. */
+  readonly ends: readonly Machine[];
+}
+
+export interface Failure {
+  /** One component, or two that fail at the same instant. */
+  readonly parts: readonly Component[];
+  readonly form: FailureMode;
+}
+
+export interface Topology {
+  /** The deployment, with exactly one host group (`boxes`) per machine. */
+  readonly deployment: Deployment;
+  /** The user's names for the host groups, keyed by their sorted node names. */
+  readonly hostGroupNames: ReadonlyMap<string, string>;
+  /** Host groups that contain other host groups, such as racks or data centers. */
+  readonly sites: readonly Machine[];
+}
+
+const nodeSetKey = (nodes: readonly string[]) => [...nodes].sort().join(' ');
+
+const isProperSuperset = (outer: readonly string[], inner: readonly string[]) =>
+  outer.length > inner.length && inner.every((name) => outer.includes(name));
+
+/**
+ * Reduces the deployment to one master, its replicas and its Sentinels, which then monitor only that master.
+ */
+function onlyGroup(
+  deployment: Deployment,
+  { name: masterName, servers, sentinels }: MasterGroup,
+): Deployment {
+  return withOnlyNodes(deployment, {
+    redis: deployment.redis.filter(({ name }) => servers.includes(name)),
+    sentinels: deployment.sentinels
+      .filter(({ name }) => sentinels.includes(name))
+      .map((node) => {
+        const masters = node.config.masters.filter(({ name }) => name === masterName);
+        return { ...node, config: { ...node.config, masters } };
+      }),
+  });
+}
+
+/** One topology per monitored master. */
+export function topologiesOf(deployment: Deployment): Topology[] {
+  const groups = masterGroupsOf(deployment);
+  if (groups.length === 0) return [buildTopology(deployment)];
+  return groups.map((group) => buildTopology(onlyGroup(deployment, group)));
+}
+
+/** If the deployment does not assign nodes to machines, each machine gets one server and one Sentinel. */
+function buildTopology(deployment: Deployment): Topology {
+  const boxes = [...deployment.boxes].filter(([, nodes]) => nodes.length > 0);
+  const isSite = (nodes: readonly string[]) => boxes.some(([, others]) => isProperSuperset(nodes, others));
+  const machines = new Map(boxes.filter(([, nodes]) => !isSite(nodes)));
+  return {
+    deployment: assignMachines({ ...deployment, boxes: machines }),
+    hostGroupNames: new Map(boxes.map(([name, nodes]) => [nodeSetKey(nodes), name])),
+    sites: boxes.flatMap(([, nodes]) => (isSite(nodes) ? [nodes] : [])),
+  };
+}
+
+function pairsOf<Item>(items: readonly Item[]): (readonly [Item, Item])[] {
+  return items.flatMap((one, index) =>
+    items.slice(index + 1).map((other): readonly [Item, Item] => [one, other]),
+  );
+}
+
+export function machineName({ hostGroupNames }: Topology, nodes: Machine): string {
+  return hostGroupNames.get(nodeSetKey(nodes)) ?? `the machine of ${nodes[0]}`;
+}
+
+function componentsOf(topology: Topology): Component[] {
+  const { deployment, sites } = topology;
+  const { redis, sentinels } = deployment;
+  const machines = machinesOf(deployment);
+  const nameOf = (nodes: Machine) => machineName(topology, nodes);
+  const componentOfKind = (kind: ComponentKind) => (nodes: Machine) => ({
+    kind,
+    name: nameOf(nodes),
+    ends: [nodes],
+  });
+  return [
+    ...[...redis, ...sentinels].map(({ name }): Component => ({ kind: 'process', name, ends: [[name]] })),
+    ...machines.map(componentOfKind('machine')),
+    ...pairsOf(machines).map(
+      (ends): Component => ({
+        kind: 'link',
+        name: `the link between ${ends.map(nameOf).join(' and ')}`,
+        ends,
+      }),
+    ),
+    ...sites.map(componentOfKind('site')),
+  ];
+}
+
+/**
+ * True if the failure of `other` implies that of `one`: a machine takes its processes and links down with it.
+ */
+function isImpliedBy(one: Component, other: Component): boolean {
+  const [failedNodes = []] = other.ends;
+  return other.kind !== 'link' && one.ends.some((nodes) => nodes.every((name) => failedNodes.includes(name)));
+}
+
+const FAILURE_MODES: readonly FailureMode[] = ['crash', 'silence'];
+
+/** All single failures, followed by all double failures. */
+export function enumerateFailures(topology: Topology): Failure[] {
+  const parts = componentsOf(topology);
+  const pairs = pairsOf(parts).filter(([one, other]) => !isImpliedBy(one, other) && !isImpliedBy(other, one));
+  return [...parts.map((part) => [part]), ...pairs].flatMap((failed) =>
+    FAILURE_MODES.filter((form) => form === 'silence' || failed.some(({ kind }) => kind !== 'link')).map(
+      (form) => ({
+        parts: failed,
+        form,
+      }),
+    ),
+  );
+}
+
+const FAULT_KIND_BY_COMPONENT = {
+  process: { crash: 'crash', silence: 'pause' },
+  machine: { crash: 'power-off', silence: 'isolate' },
+  site: { crash: 'power-off', silence: 'isolate' },
+  link: { crash: 'cut', silence: 'cut' },
+} as const;
+
+/**
+ * One day: long enough to distinguish an outage that lasts for the whole failure from one that a failover
+ * ends.
+ */
+export const FAILURE_DURATION_MS = 86_400_000;
+
+/**
+ * All components fail at once and come back at once. Nodes are listed in deployment order, regardless of
+ * their machine.
+ */
+export function failureInjectionOf({ parts, form }: Failure, deployment: Deployment): FaultInjection {
+  const { redis, sentinels } = deployment;
+  const names = [...redis, ...sentinels].map(({ name }) => name);
+  const inDeploymentOrder = (nodes: Machine) => names.filter((name) => nodes.includes(name));
+  const indexOfFirst = ([first = '']: Machine) => names.indexOf(first);
+  const injections = parts.flatMap(({ kind, ends }) => {
+    const target = ends.map(inDeploymentOrder).sort((one, other) => indexOfFirst(one) - indexOfFirst(other));
+    return injectionsOf(
+      { mishap: FAULT_KIND_BY_COMPONENT[kind][form] },
+      target,
+      FAILURE_DURATION_MS,
+      deployment,
+    );
+  });
+  return {
+    begin: injections.flatMap(({ begin }) => begin),
+    end: injections.flatMap(({ end }) => end),
+    forMs: FAILURE_DURATION_MS,
+  };
+}

@@ -1,0 +1,112 @@
+/** Groups failures with the same behavior into the rows of the survival table, most severe first. */
+
+import { nameFailures } from './failureNames.ts';
+import type { Failure, Topology } from './failures.ts';
+import { isSurvived, type Range, type SurvivalSummary } from './survivalSummary.ts';
+
+/** A failure with the summary of its runs. */
+export interface FailureResult {
+  readonly failure: Failure;
+  readonly summary: SurvivalSummary;
+  readonly isMasterLost: boolean;
+  /** The reason why writes fail. Null if writes continue or the reason is unknown. */
+  readonly why: string | null;
+}
+
+export interface SurvivalRow {
+  /** Names of the failures, simplest first. Failures that only extend a listed one are omitted. */
+  readonly what: readonly string[];
+  readonly isSurvived: boolean;
+  readonly isMasterLost: boolean;
+  readonly why: string | null;
+  /** Totals over the row's failures, excluding double failures that contain a fatal single failure. */
+  readonly summary: SurvivalSummary;
+  readonly failures: readonly Failure[];
+}
+
+/** A survived failure gets a separate row if it loses at least this many writes (five seconds' worth). */
+const MANY_WRITES = 50;
+
+const frequencyOf = (runs: number, all: number) => (runs === 0 ? 'none' : runs === all ? 'all' : 'some');
+
+function behaviorKey({ summary, isMasterLost, why }: FailureResult): string {
+  const { runs, replaced, stopped, stuck, emptied, inVain, lostWrites } = summary;
+  const shares = [replaced, stopped, stuck, emptied, inVain].map((each) => frequencyOf(each, runs));
+  const losesManyWrites = isSurvived(summary) && lostWrites[1] >= MANY_WRITES;
+  return [...shares, losesManyWrites, isMasterLost, why].join('/');
+}
+
+function mergeRanges(ranges: readonly (Range | null)[]): Range | null {
+  const present = ranges.filter((range) => range !== null);
+  if (present.length === 0) return null;
+  return [Math.min(...present.map(([from]) => from)), Math.max(...present.map(([, to]) => to))];
+}
+
+function sumSummaries(summaries: readonly SurvivalSummary[]): SurvivalSummary {
+  const sum = (figure: 'runs' | 'replaced' | 'stopped' | 'stuck' | 'emptied' | 'inVain') =>
+    summaries.reduce((all, summary) => all + summary[figure], 0);
+  return {
+    runs: sum('runs'),
+    replaced: sum('replaced'),
+    stopped: sum('stopped'),
+    stuck: sum('stuck'),
+    emptied: sum('emptied'),
+    inVain: sum('inVain'),
+    failoverMs: mergeRanges(summaries.map(({ failoverMs }) => failoverMs)),
+    withoutWritesMs: mergeRanges(summaries.map(({ withoutWritesMs }) => withoutWritesMs)),
+    lostWrites: mergeRanges(summaries.map(({ lostWrites }) => lostWrites)) ?? [0, 0],
+  };
+}
+
+/**
+ * The sort key of a row. Single failures come before double failures. Total data loss ranks above manual
+ * recovery, which ranks above stopped writes.
+ */
+function severityKey({
+  summary,
+  failures,
+  isMasterLost,
+  isSurvived: isRowSurvived,
+}: SurvivalRow): readonly number[] {
+  const { runs, emptied, inVain, stuck, stopped, replaced } = summary;
+  const minComponents = Math.min(...failures.map(({ parts }) => parts.length));
+  const involvesLinks = failures.every(({ parts }) => parts.some(({ kind }) => kind === 'link'));
+  const shares = [emptied, stuck, inVain, stopped, replaced].map((each) => each / runs);
+  const failedShare = Math.min(1, (emptied + stuck + inVain + stopped) / runs);
+  return [
+    isRowSurvived ? -3 : -minComponents,
+    involvesLinks && !isRowSurvived ? 0 : 1,
+    failedShare,
+    ...shares,
+    Number(isMasterLost),
+  ];
+}
+
+function bySeverity(one: SurvivalRow, other: SurvivalRow): number {
+  const [key, otherKey] = [severityKey(one), severityKey(other)];
+  const firstDifference = key.findIndex((value, index) => value !== otherKey[index]);
+  return firstDifference < 0 ? 0 : otherKey[firstDifference]! - key[firstDifference]!;
+}
+
+export function groupIntoRows(results: readonly FailureResult[], topology: Topology): SurvivalRow[] {
+  const groups = new Map<string, FailureResult[]>();
+  const fatal = results.filter(({ failure, summary }) => failure.parts.length === 1 && !isSurvived(summary));
+  // A double failure that contains a fatal single failure goes into the row of that single failure.
+  const fatalPartOf = ({ failure: { parts, form } }: FailureResult) =>
+    fatal.find(({ failure }) => failure.form === form && parts.includes(failure.parts[0]!));
+  for (const each of results) {
+    const behavior = behaviorKey(fatalPartOf(each) ?? each);
+    groups.set(behavior, [...(groups.get(behavior) ?? []), each]);
+  }
+  const allFailures = results.map(({ failure }) => failure);
+  return [...groups.values()]
+    .map((members): SurvivalRow => {
+      const { isMasterLost, why } = members[0]!;
+      const counted = members.filter((each) => (fatalPartOf(each) ?? each) === each);
+      const summary = sumSummaries(counted.map((each) => each.summary));
+      const failures = members.map(({ failure }) => failure);
+      const what = nameFailures(failures, allFailures, topology);
+      return { what, isSurvived: isSurvived(summary), isMasterLost, why, summary, failures };
+    })
+    .sort(bySeverity);
+}

@@ -1,0 +1,77 @@
+/** Summarizes all runs of one failure, and decides whether the cluster survived it. */
+import type { Outcome } from '../../experiment/runner/outcome.ts';
+import { FAILURE_DURATION_MS } from './failures.ts';
+
+/** The interval between the client's writes. */
+export const WRITE_INTERVAL_MS = 100;
+
+/** Minimum and maximum. */
+export type Range = readonly [number, number];
+
+export interface SurvivalSummary {
+  readonly runs: number;
+  /** Number of runs in which a replica was promoted. */
+  readonly replaced: number;
+  /** Number of runs in which writes stopped until the failed components came back. */
+  readonly stopped: number;
+  /** Number of runs that needed manual recovery, even after all components were back. */
+  readonly stuck: number;
+  /** Number of runs in which all data was lost. */
+  readonly emptied: number;
+  /**
+   * Number of runs with split brain: the client kept writing to a master whose data was discarded once the
+   * failure ended.
+   */
+  readonly inVain: number;
+  /** Time from the failure until Sentinels report the new master. Null if there was no failover. */
+  readonly failoverMs: Range | null;
+  /**
+   * Write downtime of the runs in which writes resumed during the failure. Null if there are no such runs.
+   */
+  readonly withoutWritesMs: Range | null;
+  /** Number of acknowledged writes that were lost. */
+  readonly lostWrites: Range;
+}
+
+export function rangeOf(values: readonly number[]): Range | null {
+  return values.length === 0 ? null : [Math.min(...values), Math.max(...values)];
+}
+
+const haveWritesStopped = ({ withoutWrites }: Outcome) => withoutWrites > FAILURE_DURATION_MS / 2;
+
+/** Half of the client's writes during a failure. Losing more indicates split brain. */
+const SPLIT_BRAIN_LOST_WRITES = FAILURE_DURATION_MS / WRITE_INTERVAL_MS / 2;
+
+const isSplitBrain = ({ lost, isEmptied }: Outcome) => lost > SPLIT_BRAIN_LOST_WRITES && !isEmptied;
+
+/** True if writes continue or resume, most of them are kept, and no manual recovery is needed. */
+export function isRunSurvived(outcome: Outcome): boolean {
+  return !(haveWritesStopped(outcome) || outcome.isStuck || outcome.isEmptied || isSplitBrain(outcome));
+}
+
+/**
+ * @param canFailOver true if the surviving Sentinels can reach agreement. If they cannot, a failover in a run
+ * with stopped writes happened after the failure ended, and is not counted.
+ */
+export function summarizeOutcomes(outcomes: readonly Outcome[], canFailOver: boolean): SurvivalSummary {
+  const failovers = outcomes.flatMap((each) =>
+    each.failover === null || (haveWritesStopped(each) && !canFailOver) ? [] : [each.failover],
+  );
+  const resumed = outcomes.filter((each) => !haveWritesStopped(each));
+  return {
+    runs: outcomes.length,
+    replaced: failovers.length,
+    stopped: outcomes.length - resumed.length,
+    stuck: outcomes.filter((each) => each.isStuck).length,
+    emptied: outcomes.filter((each) => each.isEmptied).length,
+    inVain: outcomes.filter(isSplitBrain).length,
+    failoverMs: rangeOf(failovers),
+    withoutWritesMs: rangeOf(resumed.map(({ withoutWrites }) => withoutWrites)),
+    lostWrites: rangeOf(outcomes.map(({ lost }) => Math.round(lost))) ?? [0, 0],
+  };
+}
+
+/** True if {@link isRunSurvived} holds for every run. */
+export function isSurvived({ stopped, stuck, emptied, inVain }: SurvivalSummary): boolean {
+  return stopped + stuck + emptied + inVain === 0;
+}

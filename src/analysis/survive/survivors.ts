@@ -1,0 +1,62 @@
+/**
+ * Works out which nodes survive a failure and whether they are enough, from the configuration alone and
+ * without simulating.
+ */
+import { votesNeeded } from '../../../models/sentinel/quorum.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { firstMaster, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
+import { formatList, pluralize, spellCount } from '../../util/text/format.ts';
+import type { Failure } from './failures.ts';
+
+export interface Survivors {
+  readonly isMasterLost: boolean;
+  /** True if enough surviving Sentinels can reach each other to perform a failover. */
+  readonly canFailOver: boolean;
+  /** The reason why writes must fail. Null if the node counts do not explain an outage. */
+  readonly why: string | null;
+}
+
+export function analyzeSurvivors({ parts }: Failure, deployment: Deployment): Survivors {
+  const [group] = masterGroupsOf(deployment);
+  const master = firstMaster(deployment);
+  const failedNodes = new Set(parts.flatMap(({ kind, ends }) => (kind === 'link' ? [] : ends.flat())));
+  const failedLinks = parts.filter(({ kind }) => kind === 'link').map(({ ends }) => ends);
+  const canReach = (one: string, other: string) =>
+    !failedLinks.some(
+      ([a = [], b = []]) => (a.includes(one) && b.includes(other)) || (a.includes(other) && b.includes(one)),
+    );
+  const surviving = (names: readonly string[] = []) => names.filter((name) => !failedNodes.has(name));
+  const maxReachable = (names: readonly string[]) =>
+    Math.max(0, ...names.map((one) => names.filter((other) => canReach(one, other)).length));
+
+  const sentinels = group?.sentinels ?? [];
+  const reachableSentinels = maxReachable(surviving(sentinels));
+  const quorum = Math.max(
+    ...deployment.sentinels.flatMap(({ config }) =>
+      config.masters.filter(({ name }) => name === group?.name).map((each) => each.quorum),
+    ),
+    1,
+  );
+  const requiredVotes = votesNeeded(sentinels.length, quorum);
+  const canFailOver = sentinels.length > 0 && reachableSentinels >= requiredVotes;
+
+  const isMasterLost = failedNodes.has(master);
+  const servers = surviving(group?.servers ?? [master]);
+  const writable = isMasterLost ? servers : [master];
+  const replicasOf = (name: string) =>
+    servers.filter((other) => other !== name && canReach(name, other)).length;
+  const replicaCounts = deployment.redis
+    .filter(({ name }) => writable.includes(name))
+    .map(({ name, config }) => ({ asked: config.minReplicasToWrite, has: replicasOf(name) }));
+
+  const why = () => {
+    if (servers.length === 0) return 'no server is left that has the data';
+    if (isMasterLost && sentinels.length === 0) return 'there is no Sentinel that could choose a new master';
+    if (isMasterLost && !canFailOver)
+      return `${reachableSentinels === 0 ? 'none' : spellCount(reachableSentinels)} of ${pluralize(sentinels.length, 'Sentinel')} can still agree on a new master, and it takes ${spellCount(requiredVotes)}`;
+    return replicaCounts.every(({ asked, has }) => has < asked)
+      ? `too few replicas are left for min-replicas-to-write ${formatList([...new Set(replicaCounts.map(({ asked }) => String(asked)))])}`
+      : null;
+  };
+  return { isMasterLost, canFailOver, why: why() };
+}

@@ -1,0 +1,177 @@
+/**
+ * Snapshots of servers, Sentinels and clients: the state at one instant that the lab needs to draw a node, as
+ * plain data.
+ */
+import type { WriteRecord } from '../../../models/client/state.ts';
+import { receivedKindOf } from '../../../models/client/tasks.ts';
+import { isOpen } from '../../../models/network/conditions.ts';
+import {
+  type RedisState,
+  redisView,
+  type WriteRefusal,
+  whyWritesRefused,
+} from '../../../models/redis/index.ts';
+import type { SentinelState } from '../../../models/sentinel/index.ts';
+import type { Process } from '../../engine/worldState.ts';
+import { type createEndpointResolver, nodeAt } from '../../simulation/run/addressResolution.ts';
+import type { Cluster } from '../../simulation/run/cluster.ts';
+import { processOf } from '../../simulation/run/nodeRoles.ts';
+import { agreeingSentinels, type MasterView, masterView } from '../explain/masterView.ts';
+import { createStateReader } from '../explain/observeRun.ts';
+
+export type ProcessStatus = Process['status'];
+
+export interface ServerSnapshot {
+  readonly status: ProcessStatus;
+  readonly role: 'master' | 'replica';
+  /** The node that this server replicates from. Null if there is none. */
+  readonly master: string | null;
+  readonly link: 'up' | 'down' | null;
+  /** Whether its master is running and has a network path to this server. */
+  readonly isMasterReachable: boolean;
+  /** Why the server refuses writes. Null if it accepts them. */
+  readonly refuses: WriteRefusal['kind'] | null;
+  /**
+   * Id of the isolated group that the node is in; nodes with the same id still reach each other. 0 if not
+   * isolated.
+   */
+  readonly isolation: number;
+}
+
+/** A Sentinel's view of one master. */
+export interface SentinelSnapshot {
+  readonly status: ProcessStatus;
+  readonly isolation: number;
+  /** The node that the Sentinel reports as master. */
+  readonly host: string;
+  readonly sdown: boolean;
+  readonly odown: boolean;
+  /** Number of Sentinels that consider the master down, including this one. */
+  readonly agree: number;
+  readonly quorum: number;
+  readonly known: number;
+  readonly downAfterMs: number;
+  readonly state: MasterView['failoverState'];
+  readonly vote: MasterView['vote'];
+  readonly votes: number;
+  readonly votesNeeded: number;
+  /** Earliest time at which the Sentinel may start a failover. Null if there is no such delay. */
+  readonly nextAttemptAt: number | null;
+  readonly tilt: boolean;
+  /** Whether the master answers PING with errors, which do not count as valid replies (S-PING-4). */
+  readonly answersWithErrors: boolean;
+}
+
+export interface ClientSnapshot {
+  readonly isolation: number;
+  /** The server that the client is connected to. */
+  readonly server: string | null;
+  /** Interval between writes. Null if the client does not write. */
+  readonly everyMs: number | null;
+  /** Error kind of the client's last attempt. Null if that attempt succeeded. */
+  readonly failure: string | null;
+}
+
+const isolationOf = ({ world }: Cluster, { machine }: Process) => world.state.network.isolation[machine] ?? 0;
+
+function isReachedBy(cluster: Cluster, master: string | null, { machine }: Process): boolean {
+  if (master === null || !cluster.processByName.has(master)) return false;
+  const { status, machine: from } = processOf(cluster, master);
+  return status === 'running' && isOpen(cluster.world.state.network, from, machine);
+}
+
+export function serverSnapshot(cluster: Cluster, name: string, process: Process): ServerSnapshot {
+  const isolation = isolationOf(cluster, process);
+  const { status } = process;
+  if (status === 'down' || process.state === null)
+    return {
+      status,
+      isolation,
+      role: 'replica',
+      master: null,
+      link: null,
+      isMasterReachable: false,
+      refuses: null,
+    };
+  const state = process.state as RedisState;
+  const { role, masterHost, masterPort, link } = redisView(state);
+  const master =
+    masterHost === null
+      ? null
+      : (nodeAt(cluster, { host: masterHost, port: masterPort! }, name) ?? masterHost);
+  return {
+    status,
+    isolation,
+    role,
+    master,
+    link,
+    isMasterReachable: isReachedBy(cluster, master, process),
+    refuses: whyWritesRefused(state)?.kind ?? null,
+  };
+}
+
+/**
+ * Returns, by master name, the Sentinel's snapshot and the time since which that master has given no valid
+ * reply.
+ */
+export function sentinelSnapshots(
+  cluster: Cluster,
+  name: string,
+  process: Process,
+  zeroUs: number,
+): Map<string, { readonly snapshot: SentinelSnapshot; readonly silentSince: number | null }> {
+  const { status } = process;
+  const isolation = isolationOf(cluster, process);
+  if (status === 'down' || process.state === null) return new Map();
+  const state = process.state as SentinelState;
+  const reader = createStateReader(cluster, name, cluster.world.nowUs, zeroUs);
+  return new Map(
+    state.masterIds.map((id) => {
+      const view = masterView(state, state.instances[id]!, reader);
+      const { host, quorum, downAfterMs, vote, votesNeeded, nextAttemptAt, tilt, silentSince } = view;
+      const snapshot: SentinelSnapshot = {
+        status,
+        isolation,
+        host,
+        sdown: view.subjectivelyDown,
+        odown: view.objectivelyDown,
+        agree: view.subjectivelyDown ? agreeingSentinels(view, name).length : 0,
+        quorum,
+        known: view.peers.length + 1,
+        downAfterMs,
+        state: view.failoverState,
+        vote,
+        votes: view.voters.length,
+        votesNeeded,
+        nextAttemptAt,
+        tilt,
+        answersWithErrors: view.answersWithErrors,
+      };
+      return [view.master, { snapshot, silentSince }];
+    }),
+  );
+}
+
+function lastFailure({ refused, ackedAtUs }: WriteRecord): string | null {
+  let last = { kind: null as string | null, lastUs: ackedAtUs.at(-1) ?? 0 };
+  for (const each of refused) if (each.lastUs > last.lastUs) last = each;
+  return last.kind;
+}
+
+export function clientSnapshot(
+  cluster: Cluster,
+  name: string,
+  process: Process,
+  serverOf: ReturnType<typeof createEndpointResolver>,
+): ClientSnapshot {
+  const isolation = isolationOf(cluster, process);
+  const record = process.state as WriteRecord | null;
+  if (record === null) return { isolation, server: null, everyMs: null, failure: null };
+  const { connectedTo, writeUs, task } = record;
+  return {
+    isolation,
+    server: connectedTo === '' ? null : (serverOf(connectedTo, name) ?? null),
+    everyMs: writeUs === null || receivedKindOf(task) !== null ? null : writeUs / 1000,
+    failure: lastFailure(record),
+  };
+}

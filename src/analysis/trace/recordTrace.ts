@@ -1,0 +1,162 @@
+/**
+ * Records a trace of a run: the state of every node over time, and every message. Times are in ms after time
+ * zero.
+ */
+
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { createEndpointResolver, nodeAt } from '../../simulation/run/addressResolution.ts';
+import { processOf } from '../../simulation/run/nodeRoles.ts';
+import { Simulation } from '../../simulation/run/simulation.ts';
+import { toMs } from '../../util/time.ts';
+import { ExchangeLog } from './exchangeLog.ts';
+import { buildMessageTable, type MessageTable } from './messageTable.ts';
+import {
+  type ClientSnapshot,
+  clientSnapshot,
+  type SentinelSnapshot,
+  type ServerSnapshot,
+  sentinelSnapshots,
+  serverSnapshot,
+} from './nodeSnapshots.ts';
+
+/** A time series of snapshots. Each one is valid from `t` until the next entry. */
+export type Track<Snapshot> = { readonly t: number; readonly snapshot: Snapshot }[];
+
+export interface MonitorHistory {
+  readonly track: Track<SentinelSnapshot | null>;
+  /** Intervals in which the master gave no valid reply. The last one may extend to the end of the run. */
+  readonly silences: (readonly [number, number])[];
+}
+
+export interface Trace {
+  readonly document: RunDocument;
+  readonly servers: Readonly<Record<string, Track<ServerSnapshot>>>;
+  /** State history by Sentinel name, then by master name. A null snapshot means that the Sentinel is down. */
+  readonly sentinels: Readonly<Record<string, Readonly<Record<string, MonitorHistory>>>>;
+  readonly clients: Readonly<Record<string, Track<ClientSnapshot>>>;
+  readonly messages: MessageTable;
+}
+
+/**
+ * How long before time zero a trace starts, so that it shows the cluster before the scenario's actions begin.
+ */
+export const TRACE_LEAD_MS = 2000;
+/** Minimum sampling interval. State changes that emit no event are only detected by sampling. */
+const MIN_SAMPLE_INTERVAL_US = 200_000;
+const MAX_SAMPLES = 600;
+/** Shorter gaps between replies are just the normal PING interval. */
+const MIN_SILENCE_MS = 1200;
+
+function appendIfChanged<Snapshot>(track: Track<Snapshot>, t: number, snapshot: Snapshot): void {
+  const last = track.at(-1);
+  if (last !== undefined && isSame(last.snapshot, snapshot)) return;
+  if (last?.t === t) track.pop();
+  track.push({ t, snapshot });
+}
+
+function isSame(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
+  const [one, other] = [a, b] as [Record<string, unknown>, Record<string, unknown>];
+  for (const key in one) if (!isSame(one[key], other[key])) return false;
+  return true;
+}
+
+/** Runs a scenario exactly as `simulate` does, and records its trace. */
+export function recordTrace(prepared: PreparedRun, seed: number): Trace {
+  const simulation = new Simulation(prepared, seed);
+  const recorder = new SnapshotRecorder(simulation);
+  const log = new ExchangeLog(simulation.zeroUs - TRACE_LEAD_MS * 1000);
+  simulation.cluster.world.traffic = log;
+  simulation.runTo(-TRACE_LEAD_MS * 1000);
+  recorder.sample();
+  const intervalUs = Math.max(MIN_SAMPLE_INTERVAL_US, Math.ceil(simulation.endUs / MAX_SAMPLES));
+  const sample = () => recorder.sample();
+  for (let us = intervalUs - TRACE_LEAD_MS * 1000; us < simulation.endUs; us += intervalUs)
+    simulation.at(us, sample);
+  let hasNewEvent = false;
+  const onEvent = () => {
+    hasNewEvent = true;
+  };
+  simulation.bus.on('announce', onEvent);
+  simulation.bus.on('acted', onEvent);
+  while (simulation.step()) {
+    if (hasNewEvent) recorder.sample();
+    hasNewEvent = false;
+  }
+  recorder.sample();
+  const { servers, sentinels, clients } = recorder.finish();
+  const names = simulation.cluster.world.state.processes.map(({ name }) => name);
+  const nameOf = (host: string, port: number, from: string) =>
+    nodeAt(simulation.cluster, { host, port }, from) ?? host;
+  const messages = buildMessageTable(log.exchanges, names, simulation.zeroUs, nameOf);
+  return { document: simulation.document(), servers, sentinels, clients, messages };
+}
+
+class SnapshotRecorder {
+  readonly #simulation: Simulation;
+  readonly #servers: Record<string, Track<ServerSnapshot>> = {};
+  readonly #sentinels: Record<string, Record<string, MonitorHistory>> = {};
+  readonly #clients: Record<string, Track<ClientSnapshot>> = {};
+  /** Start time of the ongoing silence, for each pair of Sentinel and master. */
+  readonly #silenceStarts = new Map<MonitorHistory, number>();
+  readonly #serverOf: ReturnType<typeof createEndpointResolver>;
+
+  constructor(simulation: Simulation) {
+    this.#simulation = simulation;
+    this.#serverOf = createEndpointResolver(simulation.cluster);
+    const { deployment, clients } = simulation.cluster.scenario;
+    for (const { name } of deployment.redis) this.#servers[name] = [];
+    for (const { name, config } of deployment.sentinels)
+      this.#sentinels[name] = Object.fromEntries(
+        config.masters.map((master) => [master.name, emptyHistory()]),
+      );
+    for (const { name } of clients) if (simulation.cluster.processByName.has(name)) this.#clients[name] = [];
+  }
+
+  sample(): void {
+    const { cluster, zeroUs, nowUs } = this.#simulation;
+    const t = toMs(nowUs);
+    for (const [name, track] of Object.entries(this.#servers))
+      appendIfChanged(track, t, serverSnapshot(cluster, name, processOf(cluster, name)));
+    for (const [name, track] of Object.entries(this.#clients))
+      appendIfChanged(track, t, clientSnapshot(cluster, name, processOf(cluster, name), this.#serverOf));
+    for (const [name, histories] of Object.entries(this.#sentinels)) {
+      const snapshots = sentinelSnapshots(cluster, name, processOf(cluster, name), zeroUs);
+      for (const master of snapshots.keys()) histories[master] ??= emptyHistory();
+      for (const [master, history] of Object.entries(histories)) {
+        const current = snapshots.get(master);
+        appendIfChanged(history.track, t, current?.snapshot ?? null);
+        this.#trackSilence(history, current?.silentSince ?? null, t);
+      }
+    }
+  }
+
+  #trackSilence(history: MonitorHistory, since: number | null, t: number): void {
+    const before = this.#silenceStarts.get(history);
+    if (before === since) return;
+    const isLong = before !== undefined && t - before >= minSilenceMs(history);
+    if (isLong) history.silences.push([before, t]);
+    if (since === null) this.#silenceStarts.delete(history);
+    else this.#silenceStarts.set(history, since);
+  }
+
+  finish(): Pick<Trace, 'servers' | 'sentinels' | 'clients'> {
+    const t = toMs(this.#simulation.nowUs);
+    for (const histories of Object.values(this.#sentinels))
+      for (const history of Object.values(histories)) this.#trackSilence(history, null, t);
+    return { servers: this.#servers, sentinels: this.#sentinels, clients: this.#clients };
+  }
+}
+
+function minSilenceMs({ track }: MonitorHistory): number {
+  return Math.min(
+    MIN_SILENCE_MS,
+    track.findLast(({ snapshot }) => snapshot !== null)?.snapshot?.downAfterMs ?? 0,
+  );
+}
+
+function emptyHistory(): MonitorHistory {
+  return { track: [], silences: [] };
+}

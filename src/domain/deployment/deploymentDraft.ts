@@ -1,0 +1,62 @@
+/**
+ * A deployment that is parsed but not yet validated: its nodes, with the configuration lines that define
+ * them.
+ */
+
+import type { Problems } from '../../util/parsing/problems.ts';
+import { type HostPort, resolveNode } from './addressResolution.ts';
+import type { RedisNode, SentinelNode, Wiring } from './deployment.ts';
+import type { DirectiveLines } from './redisConf.ts';
+import type { SentinelDirectiveLines } from './sentinelConf.ts';
+
+export interface RedisDraft {
+  readonly node: RedisNode;
+  /** The configuration line that set each directive. */
+  readonly places: DirectiveLines;
+}
+
+export interface SentinelDraft {
+  readonly node: SentinelNode;
+  /** The configuration line that set each directive. */
+  readonly places: SentinelDirectiveLines;
+}
+
+export interface DeploymentDraft {
+  readonly file: string;
+  readonly redis: readonly RedisDraft[];
+  readonly sentinels: readonly SentinelDraft[];
+  readonly aliases: ReadonlyMap<string, string>;
+  readonly addresses: ReadonlyMap<string, string>;
+  readonly wiring: Wiring;
+  /** Nodes whose configuration cannot be read, so that their ports are unknown. */
+  readonly unread?: readonly string[];
+  readonly problems: Problems;
+}
+
+/** The name of the node that the node `from` reaches at a host and port. Null if there is none. */
+export function findNodeName(draft: DeploymentDraft, endpoint: HostPort, from: string): string | null {
+  const nodes = [...draft.redis, ...draft.sentinels].map(({ node }) => node);
+  return resolveNode(endpoint, from, nodes, draft);
+}
+
+/** The Redis server that the node `from` reaches at a host and port. */
+export function findRedisDraft(
+  draft: DeploymentDraft,
+  endpoint: HostPort,
+  from: string,
+): RedisDraft | undefined {
+  const name = findNodeName(draft, endpoint, from);
+  return draft.redis.find(({ node }) => node.name === name);
+}
+
+/** Matches a short container id, which Docker resolves as a hostname but users do not write. */
+const CONTAINER_ID = /^[0-9a-f]{12}$/;
+
+/** Server names and aliases to suggest for a mistyped hostname. Omits the aliases that Docker generates. */
+export function serverNames(draft: DeploymentDraft): readonly string[] {
+  const names = draft.redis.map(({ node }) => node.name);
+  const others = [...draft.aliases].filter(
+    ([alias, node]) => names.includes(node) && !alias.includes(node) && !CONTAINER_ID.test(alias),
+  );
+  return [...names, ...others.map(([alias]) => alias)];
+}

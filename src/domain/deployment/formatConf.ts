@@ -1,0 +1,129 @@
+/**
+ * Formats a node's configuration as redis.conf or sentinel.conf lines, omitting directives that have their
+ * default value.
+ */
+import type { User } from '../../../models/acl/user.ts';
+import { defaultRedisConfig, type RedisConfig } from '../../../models/redis/config.ts';
+import { allDirectives } from '../../../models/redis/directives.ts';
+import {
+  defaultMonitoredMaster,
+  defaultSentinelConfig,
+  type MonitoredMaster,
+} from '../../../models/sentinel/config.ts';
+import { quoteRedisString } from '../../util/text/redisCliQuoting.ts';
+import type { RedisNode, SentinelNode } from './deployment.ts';
+import { applyVersionDefaults } from './versions.ts';
+
+const formatLine = (...words: readonly (string | number)[]) =>
+  words
+    .map(String)
+    .map((word) => (/^[^\s"'#]+$/.test(word) ? word : quoteRedisString(word)))
+    .join(' ');
+const yesNo = (value: boolean) => (value ? 'yes' : 'no');
+
+/**
+ * Directives that are listed first because readers look for them. The rest follow in the order of Redis's own
+ * table.
+ */
+const LEADING_DIRECTIVES = [
+  'replicaof',
+  'port',
+  'replica-announce-ip',
+  'replica-announce-port',
+  'replica-priority',
+  'min-replicas-to-write',
+  'min-replicas-max-lag',
+  'repl-backlog-size',
+  'repl-diskless-sync',
+  'appendonly',
+  'requirepass',
+  'masterauth',
+  'masteruser',
+];
+const sortRankOf = (name: string) =>
+  (LEADING_DIRECTIVES.indexOf(name) + LEADING_DIRECTIVES.length + 1) % (LEADING_DIRECTIVES.length + 1);
+
+const userLine = ({ name, rules }: User) => formatLine('user', name, ...rules);
+
+/** Lines for directives that are not in the directive table and were stored verbatim. */
+function verbatimLines({ unmodelled }: RedisConfig, known: ReadonlySet<string>): string[] {
+  const others = Object.entries(unmodelled).filter(([name]) => !known.has(name));
+  return others.flatMap(([name, lines]) => lines.split('\n').map((rest) => `${name} ${rest}`));
+}
+
+/** Formats a server's redis.conf lines. Protected mode defaults to off, as in the official images. */
+export function formatRedisConf({ config, server }: RedisNode): string[] {
+  const defaults = { ...defaultRedisConfig(), protectedMode: false };
+  applyVersionDefaults(defaults, server);
+  const defaultValues = new Map(allDirectives(defaults).map(([name, words]) => [name, words.join(' ')]));
+  const changed = allDirectives(config).filter(
+    ([name, words]) => defaultValues.get(name) !== words.join(' '),
+  );
+  // Users are written as `user` lines even if they came from an ACL file, so `aclfile` is dropped.
+  const shown = config.users.length === 0 ? changed : changed.filter(([name]) => name !== 'aclfile');
+  shown.sort(([a], [b]) => sortRankOf(a) - sortRankOf(b));
+  return [
+    ...shown.map(([name, words]) => formatLine(name, ...words)),
+    ...config.renamedCommands.map(([command, name]) => formatLine('rename-command', command, name)),
+    ...verbatimLines(config, new Set(defaultValues.keys())),
+    ...config.users.map(userLine),
+  ];
+}
+
+type Option<Config> = readonly [directive: string, words: (config: Config) => readonly (string | number)[]];
+
+const MASTER_OPTIONS: readonly Option<MonitoredMaster>[] = [
+  ['down-after-milliseconds', ({ downAfterMs }) => [downAfterMs]],
+  ['failover-timeout', ({ failoverTimeoutMs }) => [failoverTimeoutMs]],
+  ['parallel-syncs', ({ parallelSyncs }) => [parallelSyncs]],
+  ['auth-user', ({ authUser }) => [authUser]],
+  ['auth-pass', ({ authPass }) => [authPass]],
+  ['master-reboot-down-after-period', ({ masterRebootDownAfterMs }) => [masterRebootDownAfterMs]],
+  ['notification-script', ({ notificationScript }) => [notificationScript]],
+  ['client-reconfig-script', ({ clientReconfigScript }) => [clientReconfigScript]],
+  ['config-epoch', ({ configEpoch }) => [configEpoch]],
+  ['leader-epoch', ({ leaderEpoch }) => [leaderEpoch]],
+];
+
+function masterLines(master: MonitoredMaster): string[] {
+  const { name, host, port, quorum, renamedCommands, knownReplicas, knownSentinels } = master;
+  const defaults = defaultMonitoredMaster(name, host, port, quorum);
+  const options = MASTER_OPTIONS.filter(([, words]) => words(master).join() !== words(defaults).join());
+  return [
+    formatLine('sentinel', 'monitor', name, host, port, quorum),
+    ...options.map(([directive, words]) => formatLine('sentinel', directive, name, ...words(master))),
+    ...Object.entries(renamedCommands).map((pair) => formatLine('sentinel', 'rename-command', name, ...pair)),
+    ...knownReplicas.map((known) =>
+      formatLine('sentinel', `known-${known.isAlias ? 'slave' : 'replica'}`, name, known.host, known.port),
+    ),
+    ...knownSentinels.map((known) =>
+      formatLine('sentinel', 'known-sentinel', name, known.host, known.port, known.runId),
+    ),
+  ];
+}
+
+const SENTINEL_OPTIONS: readonly Option<SentinelNode['config']>[] = [
+  ['port', ({ port }) => [port]],
+  ['requirepass', ({ requirepass }) => [requirepass]],
+  ['bind', ({ bind }) => bind],
+  ['protected-mode', ({ protectedMode }) => [yesNo(protectedMode)]],
+  ['sentinel announce-ip', ({ announceIp }) => [announceIp ?? '']],
+  ['sentinel announce-port', ({ announcePort }) => [announcePort]],
+  ['sentinel resolve-hostnames', ({ resolveHostnames }) => [yesNo(resolveHostnames)]],
+  ['sentinel announce-hostnames', ({ announceHostnames }) => [yesNo(announceHostnames)]],
+  ['sentinel deny-scripts-reconfig', ({ denyScriptsReconfig }) => [yesNo(denyScriptsReconfig)]],
+  ['sentinel sentinel-user', ({ sentinelUser }) => [sentinelUser]],
+  ['sentinel sentinel-pass', ({ sentinelPass }) => [sentinelPass]],
+  ['sentinel myid', ({ myId }) => [myId]],
+  ['sentinel current-epoch', ({ currentEpoch }) => [currentEpoch]],
+];
+
+export function formatSentinelConf({ config }: SentinelNode): string[] {
+  const defaults = defaultSentinelConfig();
+  const options = SENTINEL_OPTIONS.filter(([, words]) => words(config).join() !== words(defaults).join());
+  return [
+    ...options.map(([directive, words]) => `${directive} ${formatLine(...words(config))}`),
+    ...config.users.map(userLine),
+    ...config.masters.flatMap(masterLines),
+  ];
+}

@@ -1,0 +1,44 @@
+/** Parses the `boxes:` key, which defines named groups of nodes (host groups). */
+
+import { addError, type Problems } from '../../util/parsing/problems.ts';
+import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
+import { entriesOf, itemsOf, type YamlEntry, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import type { Deployment } from './deployment.ts';
+
+/** Reads a YAML list of node names, or a single name. Reports unknown names. */
+export function readNodeNames(
+  node: YamlNode,
+  names: readonly string[],
+  problems: Problems,
+): readonly string[] {
+  return itemsOf(node).flatMap((item) => {
+    const text = item.kind === 'scalar' ? item.text : '';
+    if (names.includes(text)) return [text];
+    addError(problems, item.at, `there is no node ${text}`, {
+      found: text,
+      expected: 'a Redis node or a sentinel',
+      hint: typoSuggestion(text, names),
+    });
+    return [];
+  });
+}
+
+export function reportDuplicateName(entry: YamlEntry, name: string, problems: Problems): void {
+  addError(problems, entry.keyAt, `the name ${name} is taken`, {
+    found: name,
+    expected: 'a name of its own for every node and box',
+  });
+}
+
+export function readHostGroups(
+  node: YamlNode | undefined,
+  names: readonly string[],
+  problems: Problems,
+): Deployment['boxes'] {
+  const groups = new Map<string, readonly string[]>();
+  for (const [name, entry] of entriesOf(node)) {
+    if (names.includes(name)) reportDuplicateName(entry, name, problems);
+    groups.set(name, readNodeNames(entry.value, names, problems));
+  }
+  return groups;
+}

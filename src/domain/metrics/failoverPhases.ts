@@ -1,0 +1,122 @@
+/** Measures the duration of each phase of a failover (S-TIME-1 to S-TIME-6). */
+
+import { mayBeFault } from '../runResult/actions/classifyActions.ts';
+import { parseSwitch } from '../runResult/eventPayloads.ts';
+import type { RunAction, RunEvent, RunFailover } from '../runResult/runDocument.ts';
+import { downSpans, isDownAt } from '../runResult/stateSpans.ts';
+
+/**
+ * The phases of a failover, each ending where the next begins:
+ * - `detect`: from the fault to the first SDOWN
+ * - `agree`: until the attempt starts
+ * - `elect`: until the leader is elected
+ * - `promote`: until the replica is a master
+ * - `notice`: until the leader sees the promotion in INFO
+ * - `spread`: until the first Sentinel switches to the new master
+ *
+ * If the replica's log does not show its promotion, `promote` includes `notice`.
+ */
+export type PhaseName = 'detect' | 'agree' | 'elect' | 'promote' | 'notice' | 'spread';
+
+export interface Phase {
+  readonly name: PhaseName;
+  readonly ms: number;
+}
+
+export interface FailoverPhases {
+  /**
+   * The time of the fault. If no fault is known, the first SDOWN; for a forced failover, the start of the
+   * attempt.
+   */
+  readonly startAt: number;
+  /** When the first Sentinel switched to the new master. Null if none did. */
+  readonly switchAt: number | null;
+  /** The completed phases, in order. */
+  readonly phases: readonly Phase[];
+}
+
+export function phasesOf(
+  failover: RunFailover,
+  events: readonly RunEvent[],
+  actions: readonly RunAction[],
+): FailoverPhases {
+  const sdownAt = firstSdownAt(failover, events);
+  const faultAt =
+    failover.odownAt === null ? null : lastFaultAt(failover, actions, sdownAt ?? failover.tryAt);
+  const startAt = faultAt ?? sdownAt ?? failover.tryAt;
+  const becameMasterAt = replicaPromotedAt(failover, events);
+  const phaseEnds: (readonly [PhaseName, number | null])[] = [
+    ['elect', failover.electedAt],
+    ['promote', becameMasterAt ?? failover.promotedAt],
+  ];
+  if (becameMasterAt !== null) phaseEnds.push(['notice', failover.promotedAt]);
+  phaseEnds.push(['spread', firstSwitchAt(failover, events)]);
+  if (sdownAt !== null) phaseEnds.unshift(['agree', failover.tryAt]);
+  if (faultAt !== null) phaseEnds.unshift(['detect', sdownAt]);
+  const phases: Phase[] = [];
+  let from = startAt;
+  for (const [name, at] of phaseEnds) {
+    if (at === null) break;
+    phases.push({ name, ms: Math.max(0, at - from) });
+    from = Math.max(from, at);
+  }
+  return { startAt, switchAt: firstSwitchAt(failover, events), phases };
+}
+
+/**
+ * Returns the time of the last possible fault on the old master up to the time `before`, or null if there is
+ * none.
+ */
+export function lastFaultAt(
+  failover: Pick<RunFailover, 'from'>,
+  actions: readonly RunAction[],
+  before: number,
+): number | null {
+  let at: number | null = null;
+  for (const action of actions) {
+    if (action.t > before) break;
+    if (mayBeFault(action) && action.args.flat().includes(failover.from)) at = action.t;
+  }
+  return at;
+}
+
+/**
+ * Returns the time of the earliest SDOWN, on any Sentinel, that was still active when the attempt began. Null
+ * for a forced failover.
+ */
+export function firstSdownAt(failover: RunFailover, events: readonly RunEvent[]): number | null {
+  if (failover.odownAt === null) return null;
+  const since = downSpans(events).find(
+    (span) =>
+      span.began.event === '+sdown' &&
+      span.type === 'master' &&
+      span.host === failover.from &&
+      span.master === failover.master &&
+      isDownAt(span, failover.tryAt),
+  );
+  return since?.from ?? failover.sdownAt;
+}
+
+/**
+ * Returns when the replica logged its promotion. Null if it logged none before the leader saw the promotion.
+ */
+function replicaPromotedAt(failover: RunFailover, events: readonly RunEvent[]): number | null {
+  const { selectedAt, promotedAt, to } = failover;
+  if (selectedAt === null) return null;
+  const until = promotedAt ?? Number.POSITIVE_INFINITY;
+  const became = events.find(
+    ({ t, node, event, message }) =>
+      t >= selectedAt && t <= until && node === to && event === 'role-changed' && message === 'master',
+  );
+  return became?.t ?? null;
+}
+
+function firstSwitchAt(failover: RunFailover, events: readonly RunEvent[]): number | null {
+  if (failover.promotedAt === null) return null;
+  for (const event of events) {
+    if (event.t < failover.promotedAt || event.event !== '+switch-master') continue;
+    const { master, to } = parseSwitch(event.message);
+    if (master === failover.master && to === failover.to) return event.t;
+  }
+  return null;
+}

@@ -1,0 +1,18 @@
+/**
+ * Returns the masters at the start of a run: those that Sentinel events mention first, or else the masters at
+ * the end.
+ */
+import { parseInstance } from '../runResult/eventPayloads.ts';
+import type { RunDocument } from '../runResult/runDocument.ts';
+
+export function initialMastersOf(run: Pick<RunDocument, 'events' | 'final'>): ReadonlySet<string> {
+  const first = new Map<string, string>();
+  for (const { event, message } of run.events) {
+    if (!event.startsWith('+')) continue;
+    const { type, master, masterHost } = parseInstance(message);
+    if (type === 'master' && !first.has(master)) first.set(master, masterHost);
+  }
+  if (first.size > 0) return new Set(first.values());
+  // Read `final` only as a fallback, because a simulated run computes it lazily.
+  return new Set(run.final.flatMap((view) => ('role' in view && view.role === 'master' ? [view.node] : [])));
+}

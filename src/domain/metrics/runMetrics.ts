@@ -1,0 +1,132 @@
+/** The metrics of a run: the label and unit of each, and how it is computed from a run result. */
+
+import { meaningOf } from '../runResult/actions/classifyActions.ts';
+import type { RunAction, RunClient, RunDocument, RunFailover } from '../runResult/runDocument.ts';
+import { lastFaultAt, type PhaseName, phasesOf } from './failoverPhases.ts';
+import { splitBrainMs } from './splitBrain.ts';
+import { downtimeMs, totalOutageMs } from './writeOutage.ts';
+
+interface MetricDefinition {
+  readonly label: string;
+  readonly unit: 'ms' | 'count';
+  readonly meaning: string;
+}
+
+export const RUN_METRICS = {
+  downtime: {
+    label: 'downtime',
+    unit: 'ms',
+    meaning: 'the longest span without an acknowledged write that a client saw',
+  },
+  withoutWrites: {
+    label: 'without writes',
+    unit: 'ms',
+    meaning: 'all spans of over 0.3 s without an acknowledged write, of the client that saw most',
+  },
+  switch: {
+    label: 'time to switch',
+    unit: 'ms',
+    meaning: 'from the fault to the first Sentinel that names the new master',
+  },
+  detect: { label: 'detect', unit: 'ms', meaning: 'from the fault to the first SDOWN' },
+  agree: { label: 'agree', unit: 'ms', meaning: 'from there to the attempt' },
+  elect: { label: 'elect', unit: 'ms', meaning: 'from there to the leader' },
+  promote: { label: 'promote', unit: 'ms', meaning: 'from there to the new master' },
+  notice: { label: 'notice', unit: 'ms', meaning: 'from there until the leader knows' },
+  spread: { label: 'spread', unit: 'ms', meaning: 'from there until a Sentinel names it' },
+  failovers: { label: 'failovers', unit: 'count', meaning: 'attempts that promoted a replica' },
+  needless: {
+    label: 'needless failovers',
+    unit: 'count',
+    meaning: 'those that took the place of a master that was running and in reach, and had only stalled',
+  },
+  twoMasters: {
+    label: 'two masters',
+    unit: 'ms',
+    meaning: 'how long two servers of one name took writes at a time',
+  },
+  lost: { label: 'lost writes', unit: 'count', meaning: 'acknowledged, and not on the master at the end' },
+  refused: { label: 'refused writes', unit: 'count', meaning: 'requests of clients that failed' },
+} as const satisfies Record<string, MetricDefinition> & Record<PhaseName, MetricDefinition>;
+
+export type MetricName = keyof typeof RUN_METRICS;
+
+/** The value of each metric. Null if the run provides no data for it. */
+export type RunMetrics = Readonly<Record<MetricName, number | null>>;
+
+export function runMetricsOf(run: RunDocument): RunMetrics {
+  const { clients, events, actions } = run;
+  const promotions = promotionsOf(run);
+  const first = promotions[0];
+  const measured = first === undefined ? null : phasesOf(first, events, actions);
+  const phase = (name: PhaseName) => measured?.phases.find((each) => each.name === name)?.ms ?? null;
+  const spans = clients.map(({ gaps }) => totalOutageMs.wholeGap(gaps));
+  return {
+    downtime: clients.length === 0 ? null : downtimeMs(clients),
+    withoutWrites: clients.length === 0 ? null : Math.max(...spans),
+    switch: measured?.switchAt == null ? null : measured.switchAt - measured.startAt,
+    detect: phase('detect'),
+    agree: phase('agree'),
+    elect: phase('elect'),
+    promote: phase('promote'),
+    notice: phase('notice'),
+    spread: phase('spread'),
+    failovers: promotions.length,
+    needless: countFalseFailovers(run),
+    twoMasters: splitBrainMs(run),
+    lost: lostWritesOf(clients),
+    refused: clients.length === 0 ? null : sumOf(clients.flatMap(({ refused }) => Object.values(refused))),
+  };
+}
+
+/** Returns the number of false failovers: those that replaced a master that was healthy or only paused. */
+export function countFalseFailovers(run: Pick<RunDocument, 'failovers' | 'actions'>): number {
+  return promotionsOf(run).filter((failover) => isFalseFailover(failover, run.actions)).length;
+}
+
+/** Returns the attempts that promoted a replica. */
+export function promotionsOf({ failovers }: Pick<RunDocument, 'failovers'>): RunFailover[] {
+  return failovers.filter(({ promotedAt }) => promotedAt !== null);
+}
+
+/** Returns the total number of lost writes. Null if they could not be counted for any client. */
+export function lostWritesOf(clients: readonly RunClient[]): number | null {
+  const counts = clients.flatMap(({ lost }) => (lost === null ? [] : [lost.count]));
+  return counts.length === 0 ? null : sumOf(counts);
+}
+
+function sumOf(counts: readonly number[]): number {
+  return counts.reduce((sum, count) => sum + count, 0);
+}
+
+/** Sums counts by name over clients or runs, such as refusals by kind or lost writes by reason. */
+export function sumByName(counts: readonly Readonly<Record<string, number>>[]): Map<string, number> {
+  const sums = new Map<string, number>();
+  for (const [name, count] of counts.flatMap(Object.entries<number>))
+    sums.set(name, (sums.get(name) ?? 0) + count);
+  return sums;
+}
+
+/**
+ * Returns the duration of a failover, up to the moment when clients can learn of the new master. It counts
+ * from the last fault on the old master before the attempt, or else from the last action before the attempt.
+ */
+export function failoverTimeMs(failover: RunFailover, { actions }: Pick<RunDocument, 'actions'>): number {
+  const before = actions.filter(({ t }) => t <= failover.tryAt);
+  const cause = lastFaultAt(failover, before, failover.tryAt) ?? before.at(-1)?.t ?? 0;
+  return (failover.promotedAt ?? failover.tryAt) - cause;
+}
+
+/** True if the failover was not forced and the old master had no active fault other than a pause. */
+function isFalseFailover({ from, odownAt, tryAt }: RunFailover, actions: readonly RunAction[]): boolean {
+  let pendingRepair: string | undefined;
+  for (const action of actions) {
+    const { t, do: actionName, args } = action;
+    if (t > tryAt) break;
+    if (args.length > 0 && !args.flat().includes(from)) continue;
+    const { effect, endedBy } = meaningOf(action) ?? {};
+    if (effect === 'repair' && actionName === pendingRepair) pendingRepair = undefined;
+    else if (effect === 'fault' && endedBy !== 'resume') pendingRepair = endedBy ?? pendingRepair;
+  }
+  return odownAt !== null && pendingRepair === undefined;
+}

@@ -1,0 +1,130 @@
+/**
+ * Measures split brain: the time in which two servers of the same master name accepted writes. The writes of
+ * one of them are lost.
+ */
+
+import { meaningOf } from '../runResult/actions/classifyActions.ts';
+import { parseInstance } from '../runResult/eventPayloads.ts';
+import type { RunDocument, RunEvent } from '../runResult/runDocument.ts';
+import { initialMastersOf } from './initialMasters.ts';
+
+/** A condition that keeps a server from accepting writes. */
+type WriteBlocker = 'replica' | 'ended' | 'loading' | 'refusing';
+
+/** Event → the blocker that it adds, or removes if prefixed with `-`. */
+const BLOCKER_CHANGES: ReadonlyMap<string, WriteBlocker | `-${WriteBlocker}`> = new Map([
+  ['exited', 'ended'],
+  ['shutdown-refused', '-ended'],
+  ['ready', '-ended'],
+  ['loading', 'loading'],
+  ['loaded', '-loading'],
+  ['writes-refused', 'refusing'],
+  ['writes-accepted', '-refusing'],
+]);
+
+interface BlockerChange {
+  readonly t: number;
+  readonly node: string;
+  readonly what: WriteBlocker | `-${WriteBlocker}`;
+}
+
+/** Returns the split-brain time in ms, summed over all master names. */
+export function splitBrainMs(run: Pick<RunDocument, 'events' | 'actions' | 'final' | 'durationMs'>): number {
+  if (!run.events.some(isPromotion)) return 0;
+  const masterNameOf = masterNamesByServer(run.events);
+  const masters = initialMastersOf(run);
+  const blockers = new Map(
+    [...masterNameOf.keys()].map((node) => [
+      node,
+      new Set<WriteBlocker>(masters.has(node) ? [] : ['replica']),
+    ]),
+  );
+  let total = 0;
+  let since = 0;
+  const advanceTo = (t: number) => {
+    if (t <= since) return;
+    total += (t - since) * countExtraMasters(blockers, masterNameOf);
+    since = t;
+  };
+  for (const { t, node, what } of changesOf(run)) {
+    advanceTo(t);
+    if (what.startsWith('-')) blockers.get(node)?.delete(what.slice(1) as WriteBlocker);
+    else blockers.get(node)?.add(what as WriteBlocker);
+  }
+  advanceTo(run.durationMs);
+  return total;
+}
+
+/** Counts the servers that accept writes, minus one for each master name that has any. */
+function countExtraMasters(
+  blockers: ReadonlyMap<string, ReadonlySet<WriteBlocker>>,
+  masterNameOf: ReadonlyMap<string, string>,
+): number {
+  const taken = new Set<string>();
+  let count = 0;
+  for (const [node, own] of blockers) {
+    if (own.size > 0) continue;
+    const name = masterNameOf.get(node)!;
+    if (taken.has(name)) count++;
+    else taken.add(name);
+  }
+  return count;
+}
+
+function isPromotion({ event, message }: RunEvent): boolean {
+  return event === 'role-changed' && message === 'master';
+}
+
+/** Maps each server to the master name under which the Sentinels first knew it. */
+function masterNamesByServer(events: readonly RunEvent[]): Map<string, string> {
+  const names = new Map<string, string>();
+  for (const { message } of events) {
+    const { type, host, master } = parseInstance(message);
+    if ((type === 'master' || type === 'slave') && !names.has(host)) names.set(host, master);
+  }
+  return names;
+}
+
+function changesOf({ events, actions }: Pick<RunDocument, 'events' | 'actions'>): BlockerChange[] {
+  const changes: BlockerChange[] = [];
+  for (const action of actions) {
+    const ends = meaningOf(action)?.life === 'ends';
+    // Skip `start`: a restarted server accepts writes only from its `ready` event on.
+    if (!ends && action.do !== 'resume') continue;
+    const what = ends ? 'ended' : '-ended';
+    for (const node of action.args.flat()) changes.push({ t: action.t, node: String(node), what });
+  }
+  for (const [index, each] of events.entries()) {
+    const { t, node, event } = each;
+    const what = event === 'role-changed' ? roleChangeOf(each) : BLOCKER_CHANGES.get(event);
+    if (what !== undefined) changes.push({ t, node, what });
+    if (event !== 'ready') continue;
+    const later = events.slice(index + 1).filter((other) => other.node === node);
+    changes.push({ t, node, what: roleAfterStart(later) }, { t, node, what: fenceAfterStart(later) });
+  }
+  return changes.sort((a, b) => a.t - b.t);
+}
+
+function roleChangeOf(event: RunEvent): 'replica' | '-replica' {
+  return isPromotion(event) ? '-replica' : 'replica';
+}
+
+/**
+ * Infers a restarted server's role, which comes from its configuration file. It is a replica if it connects
+ * to a master before any role change, or if its first role change is a promotion.
+ */
+function roleAfterStart(later: readonly RunEvent[]): 'replica' | '-replica' {
+  const change = later.find(({ event }) => event === 'role-changed');
+  const connecting = later.find(({ event }) => event === 'replica-connecting');
+  if (connecting !== undefined && connecting.t < (change?.t ?? Infinity)) return 'replica';
+  return change !== undefined && isPromotion(change) ? 'replica' : '-replica';
+}
+
+/**
+ * Infers whether min-replicas-to-write blocks a restarted server. It starts with no good replicas, but logs
+ * that it refuses writes only when it first counts them (R-MINREP-1).
+ */
+function fenceAfterStart(later: readonly RunEvent[]): 'refusing' | '-refusing' {
+  const first = later.find(({ event }) => event === 'writes-refused' || event === 'writes-accepted');
+  return first?.event === 'writes-refused' ? 'refusing' : '-refusing';
+}

@@ -1,0 +1,94 @@
+/**
+ * Write outage, computed from a client's gaps: the spans without an acknowledged write. Every variant of the
+ * measure is defined here. Times are in ms after time zero, when the first fault begins.
+ */
+import type { RunClient } from '../runResult/runDocument.ts';
+
+export type Gap = readonly [fromMs: number, toMs: number];
+
+/** A part of a long fault that was not simulated: `durationMs` were skipped at `atMs`. */
+export interface Skip {
+  readonly atMs: number;
+  readonly durationMs: number;
+}
+
+const lengthMs = ([from, to]: Gap): number => to - from;
+const longest = (lengthsMs: readonly number[]): number => Math.max(0, ...lengthsMs);
+
+export function gapsOfAll(clients: readonly Pick<RunClient, 'gaps'>[]): Gap[] {
+  return clients.flatMap(({ gaps }) => gaps);
+}
+
+export function gapsEndingAfter(gaps: readonly Gap[], atMs: number): Gap[] {
+  return gaps.filter(([, to]) => to > atMs);
+}
+
+/** Returns the first of the longest gaps, or null if there are none. */
+export function longestGap(gaps: readonly Gap[]): Gap | null {
+  return gaps.reduce<Gap | null>(
+    (most, gap) => (most === null || lengthMs(gap) > lengthMs(most) ? gap : most),
+    null,
+  );
+}
+
+/** Variants of the longest outage, in ms. */
+export const longestOutageMs = {
+  /**
+   * From the last acknowledged write, which may precede the fault, to the next. This is the `downtime`
+   * metric.
+   */
+  wholeGap(gaps: readonly Gap[]): number {
+    return longest(gaps.map(lengthMs));
+  },
+
+  /**
+   * Counts only the time after the fault, so that the result does not depend on the client's write interval.
+   */
+  clippedAtZero(gaps: readonly Gap[]): number {
+    return longest(gaps.map(([from, to]) => to - Math.max(0, from)));
+  },
+
+  /** Clipped at zero, and a single acknowledged write between two gaps does not end the outage. */
+  bridgingLoneAck(gaps: readonly Gap[]): number {
+    let longestMs = 0;
+    let sinceMs = 0;
+    let lastMs = 0;
+    for (const [from, to] of gaps) {
+      if (from !== lastMs) sinceMs = Math.max(0, from);
+      lastMs = to;
+      longestMs = Math.max(longestMs, to - sinceMs);
+    }
+    return longestMs;
+  },
+
+  /** The whole gap, plus the time that was skipped inside the gap. */
+  extrapolated(gaps: readonly Gap[], skips: readonly Skip[]): number {
+    const skippedMs = ([from, to]: Gap): number =>
+      skips.reduce((sum, { atMs, durationMs }) => (atMs > from && atMs <= to ? sum + durationMs : sum), 0);
+    return longest(gaps.map((gap) => lengthMs(gap) + skippedMs(gap)));
+  },
+} as const;
+
+/** Variants of the sum of all gaps, in ms. */
+export const totalOutageMs = {
+  wholeGap(gaps: readonly Gap[]): number {
+    return gaps.reduce((sum, [from, to]) => sum + to - from, 0);
+  },
+
+  clippedAtZero(gaps: readonly Gap[]): number {
+    return gapsEndingAfter(gaps, 0).reduce((sum, [from, to]) => sum + to - Math.max(0, from), 0);
+  },
+
+  /** Counts only the time between two instants. */
+  within(gaps: readonly Gap[], fromMs: number, toMs: number): number {
+    return gaps.reduce(
+      (sum, [from, to]) => sum + Math.max(0, Math.min(to, toMs) - Math.max(from, fromMs)),
+      0,
+    );
+  },
+} as const;
+
+/** Returns the `downtime` metric: the longest whole gap of any of these clients. */
+export function downtimeMs(clients: readonly Pick<RunClient, 'gaps'>[]): number {
+  return longestOutageMs.wholeGap(gapsOfAll(clients));
+}

@@ -1,0 +1,224 @@
+/** How each timeline action is described: in a run result, to a person, and as a fault or a repair. */
+import { durationText } from '../../../util/text/durations.ts';
+import { formatList } from '../../../util/text/format.ts';
+import { shellQuote } from '../../../util/text/shellCommand.ts';
+import type { ActionMeaning } from '../../scenario/actionMeaning.ts';
+import type { Action, ActionName, ActionOf } from '../../scenario/actionSyntax.ts';
+import type { LinkConditions } from '../../scenario/networkConditions.ts';
+import type { RunAction } from '../runDocument.ts';
+
+/** The node names that an action applies to: one group, two for a link, or none for all nodes. */
+export type TargetGroups = readonly (readonly string[])[];
+
+export interface ActionDescription<V extends Action> {
+  /** Returns the arguments to record in a run result. Default: the names of the first group. */
+  recordedArgs?(action: V, groups: TargetGroups): RunAction['args'];
+  /** The action also affects the other nodes on the machines of its targets. */
+  readonly affectsMachines?: true;
+  /** Formats the action as an instruction, such as `kill r1 (SIGKILL)`. */
+  instruction(action: V): string;
+  readonly meanings: readonly [ActionMeaning, ...ActionMeaning[]];
+}
+
+const between = ([left, right]: TargetGroups, link: string) =>
+  `${formatList(left!)} ${link} ${formatList(right!)}`;
+
+function cutDescription<V extends ActionOf<'cut' | 'cut-one-way'>>(
+  instruction: (action: V) => string,
+  meaning: Pick<ActionMeaning, 'description' | 'brief'>,
+): ActionDescription<V> {
+  return {
+    recordedArgs: (_, groups) => groups,
+    affectsMachines: true,
+    instruction,
+    meanings: [{ effect: 'fault', endedBy: 'heal', meanwhile: 'was cut off', ...meaning }],
+  };
+}
+
+export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescription<ActionOf<Name>> } = {
+  kill: {
+    instruction: ({ target }) => `kill ${formatList(target)} (SIGKILL)`,
+    meanings: [
+      {
+        effect: 'fault',
+        endedBy: 'start',
+        description: 'killed (SIGKILL): connections are reset',
+        plainText: 'crashes',
+        meanwhile: 'was down',
+        brief: 'killed',
+        life: 'ends',
+      },
+    ],
+  },
+  stop: {
+    instruction: ({ target }) => `stop ${formatList(target)} (SIGTERM)`,
+    meanings: [
+      {
+        effect: 'fault',
+        endedBy: 'start',
+        description: 'told to stop (SIGTERM)',
+        plainText: 'is shut down',
+        meanwhile: 'was down',
+        brief: 'stops',
+        life: 'ends',
+      },
+    ],
+  },
+  start: {
+    instruction: ({ target }) => `start ${formatList(target)}`,
+    meanings: [{ effect: 'repair', description: 'started again', brief: 'starts', life: 'begins' }],
+  },
+  pause: {
+    instruction: ({ target }) => `pause ${formatList(target)}`,
+    meanings: [
+      {
+        effect: 'fault',
+        endedBy: 'resume',
+        description: 'frozen (SIGSTOP): connections stay',
+        plainText: 'hangs',
+        meanwhile: 'was frozen',
+        brief: 'paused',
+        life: 'ends',
+      },
+    ],
+  },
+  resume: {
+    instruction: ({ target }) => `resume ${formatList(target)}`,
+    meanings: [
+      { effect: 'repair', description: 'goes on where it was (SIGCONT)', brief: 'resumed', life: 'begins' },
+    ],
+  },
+  isolate: {
+    affectsMachines: true,
+    instruction: ({ target }) => `cut ${formatList(target)} off from everyone`,
+    meanings: [
+      {
+        effect: 'fault',
+        endedBy: 'rejoin',
+        description: 'cut off from everyone, silently',
+        plainText: 'is cut off',
+        meanwhile: 'was cut off from everyone',
+        brief: 'cut off',
+      },
+    ],
+  },
+  rejoin: {
+    affectsMachines: true,
+    instruction: ({ target }) => `rejoin ${formatList(target)}`,
+    meanings: [{ effect: 'repair', description: 'reaches everyone again', brief: 'rejoins' }],
+  },
+  cut: cutDescription(({ groups }) => `cut ${between(groups, 'from')}`, {
+    description: 'cut off, silently',
+    brief: 'cut',
+  }),
+  'cut-one-way': cutDescription(({ groups }) => `cut the way from ${between(groups, 'to')}`, {
+    description: 'cut off in one direction, silently',
+    brief: 'cut-one',
+  }),
+  heal: {
+    recordedArgs: (_, groups) => groups,
+    affectsMachines: true,
+    instruction: ({ groups }) => (groups === null ? 'heal every cut' : `heal ${between(groups, 'and')}`),
+    meanings: [{ effect: 'repair', description: 'the cut is healed', brief: 'heal' }],
+  },
+  command: {
+    recordedArgs: ({ words }, [names = []]) => [...names, ...words],
+    instruction: ({ target, words }) => `${formatList(target)} is sent ${words.join(' ')}`,
+    meanings: [{ effect: 'change', description: 'sent a command', brief: 'command' }],
+  },
+  'redis-cli': {
+    instruction: ({ target, words }) =>
+      `at ${formatList(target)}: ${['redis-cli', ...words].map(shellQuote).join(' ')}`,
+    meanings: [{ effect: 'change', description: 'a command line is used', brief: 'command' }],
+  },
+  network: {
+    recordedArgs: () => [],
+    affectsMachines: true,
+    instruction({ between: groups, conditions }) {
+      const where = groups === null ? '' : ` between ${between(groups, 'and')}`;
+      return `network${where}: ${conditionsText(conditions)}`;
+    },
+    meanings: [{ effect: 'change', description: 'the network changes', brief: 'network' }],
+  },
+  clock: {
+    recordedArgs: ({ byUs }, [names = []]) => [...names, byUs / 1000],
+    affectsMachines: true,
+    instruction: ({ target, byUs }) => `the clock of ${formatList(target)} jumps by ${durationText(byUs)}`,
+    meanings: [{ effect: 'other', description: 'its wall clock jumps', brief: 'clock' }],
+  },
+  restore: {
+    recordedArgs: ({ backup }, [names = []]) => [...names, backup],
+    instruction: ({ target, backup }) => `restore ${formatList(target)} from RDB backup ${backup}`,
+    meanings: [{ effect: 'other', description: 'its data is replaced by an RDB backup', brief: 'restore' }],
+  },
+  'power-off': {
+    affectsMachines: true,
+    instruction: ({ target }) => `power off ${formatList(target)}`,
+    meanings: [
+      {
+        effect: 'fault',
+        endedBy: 'start',
+        description: 'without power: what was not synced is gone',
+        plainText: 'loses power',
+        meanwhile: 'was down',
+        brief: 'off',
+        life: 'ends',
+      },
+    ],
+  },
+  disk: {
+    recordedArgs: ({ full }, [names = []]) => [...names, full ? 'full' : 'writable'],
+    affectsMachines: true,
+    instruction: ({ target, full }) =>
+      `the disk of ${formatList(target)} ${full ? 'is full' : 'has room again'}`,
+    meanings: [
+      {
+        when: 'full',
+        effect: 'fault',
+        endedBy: 'disk',
+        description: 'out of disk space',
+        meanwhile: 'could not write to its disk',
+        brief: 'disk',
+      },
+      { when: 'writable', effect: 'repair', description: 'has room on its disk again', brief: 'disk' },
+    ],
+  },
+  names: {
+    recordedArgs({ afterUs }, [names = []]) {
+      if (afterUs === null) return [...names, 'resolvable'];
+      return [...names, 'unresolvable', ...(afterUs === 0 ? [] : [durationText(afterUs)])];
+    },
+    instruction({ target, afterUs }) {
+      if (afterUs === null) return `the name of ${formatList(target)} resolves again`;
+      const slowly = afterUs === 0 ? '' : `, and each look-up of it takes ${durationText(afterUs)}`;
+      return `the name of ${formatList(target)} does not resolve${slowly}`;
+    },
+    meanings: [
+      {
+        when: 'unresolvable',
+        effect: 'fault',
+        endedBy: 'names',
+        description: 'can be resolved no longer',
+        meanwhile: 'could not be resolved',
+        brief: 'names',
+      },
+      { when: 'resolvable', effect: 'repair', description: 'can be resolved again', brief: 'names' },
+    ],
+  },
+};
+
+function conditionsText({ latencyUs, jitterUs, lossPerMillion }: LinkConditions): string {
+  const parts: string[] = [];
+  if (latencyUs !== undefined) parts.push(`latency ${durationText(latencyUs)}`);
+  if (jitterUs !== undefined) parts.push(`jitter ${durationText(jitterUs)}`);
+  if (lossPerMillion !== undefined) parts.push(`loss ${lossPerMillion / 10_000} %`);
+  return parts.join(', ');
+}
+
+export const actionDescriptionOf = (action: Action) =>
+  ACTION_DESCRIPTIONS[action.do] as ActionDescription<Action>;
+
+/** Returns the arguments that a run result records for an action applied to these groups. */
+export function recordedArgsOf(action: Action, groups: TargetGroups): RunAction['args'] {
+  return actionDescriptionOf(action).recordedArgs?.(action, groups) ?? groups[0] ?? [];
+}

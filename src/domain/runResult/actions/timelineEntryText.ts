@@ -1,0 +1,28 @@
+/** Formats timeline entries as text for people. */
+
+import { formatExactMs, formatList } from '../../../util/text/format.ts';
+import { actionDurationUs, type TimelineEntry } from '../../scenario/scenario.ts';
+import { actionDescriptionOf } from './actionDescriptions.ts';
+
+/** Formats an entry as an instruction, without its start time: `cut r1 off from everyone, for 20 s`. */
+export function timelineEntryText({ verb }: TimelineEntry): string {
+  const forUs = actionDurationUs(verb);
+  const instruction = actionDescriptionOf(verb).instruction(verb);
+  return forUs === null ? instruction : `${instruction}, for ${formatExactMs(forUs / 1000)}`;
+}
+
+/** Converts a verb phrase to the plural: `is cut off` to `are cut off`, `crashes` to `crash`. */
+function toPluralVerb(plainText: string): string {
+  return plainText.replace(/^is\b/, 'are').replace(/^(\w+sh)es\b|^(\w+)s\b/, '$1$2');
+}
+
+/** Formats an entry as a plain sentence that names no signals: `redis-master hangs for 20 s`. */
+export function plainFaultText(entry: TimelineEntry): string {
+  const { verb } = entry;
+  if (verb.do === 'command') return verb.words.join(' ');
+  const plainText = actionDescriptionOf(verb).meanings[0].plainText;
+  if (plainText === undefined || !('target' in verb)) return timelineEntryText(entry);
+  const forUs = actionDurationUs(verb);
+  const verbPhrase = verb.target.length === 1 ? plainText : toPluralVerb(plainText);
+  return `${formatList(verb.target)} ${verbPhrase}${forUs === null ? '' : ` for ${formatExactMs(forUs / 1000)}`}`;
+}

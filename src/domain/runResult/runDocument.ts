@@ -1,0 +1,165 @@
+/** The run result: everything that a run reports, as plain data. Times are in ms relative to time zero. */
+import type { ReceivedKind } from '../../../models/client/tasks.ts';
+import type { FailoverOutcome } from './outcomeTexts.ts';
+
+export interface RunEvent {
+  readonly t: number;
+  readonly node: string;
+  readonly event: string;
+  readonly level: string;
+  readonly message: string;
+}
+
+/**
+ * A RESP2 value as JSON: strings, numbers, null and arrays. Maps are flat arrays, and an error is its
+ * message.
+ */
+export type RespJson = string | number | null | readonly RespJson[];
+
+export interface RunAction {
+  readonly t: number;
+  readonly do: string;
+  /**
+   * The targets, with roles resolved to node names. For a command: the node, then the command's arguments.
+   */
+  readonly args: readonly (string | number | readonly string[])[];
+  readonly reply?: RespJson;
+}
+
+export interface RunFailover {
+  readonly master: string;
+  readonly epoch: number;
+  readonly leader: string;
+  readonly from: string;
+  /** The selected replica. Null if none was selected. */
+  readonly to: string | null;
+  readonly outcome: FailoverOutcome;
+  /** When the leader marked the master as down (SDOWN). Null for a forced failover. */
+  readonly sdownAt: number | null;
+  readonly odownAt: number | null;
+  readonly tryAt: number;
+  readonly electedAt: number | null;
+  readonly selectedAt: number | null;
+  /** When the leader learned from INFO that the replica is a master. */
+  readonly promotedAt: number | null;
+  /** The time of the leader's own `+switch-master`. */
+  readonly switchAt: number | null;
+  /** When the last running Sentinel switched to the new master. */
+  readonly everySentinelAt: number | null;
+  /** When the attempt ended without success. */
+  readonly abortedAt: number | null;
+}
+
+export interface LostWrites {
+  readonly count: number;
+  readonly first: number | null;
+  readonly last: number | null;
+  /** Reason → number of writes. */
+  readonly reasons: Readonly<Record<string, number>>;
+}
+
+/** The items that a client received: replies to reads, jobs or messages. */
+export interface RunReceived {
+  readonly wanted: ReceivedKind;
+  readonly count: number;
+  /** Periods without an item that are longer than both 300 ms and four times the median interval. */
+  readonly gaps: readonly (readonly [number, number])[];
+  /**
+   * The number of messages that the run's clients published after the first received one and that never
+   * arrived.
+   */
+  readonly missed: number;
+  /** The number of duplicate jobs, which a worker had received before. */
+  readonly again: number;
+}
+
+/** Statistics of a client's connection pool. Each connection sends its requests independently. */
+export interface RunConnections {
+  readonly count: number;
+  /** The number of connections that have had no reply for over 300 ms at the end of the run. */
+  readonly hanging: number;
+  /** The latest end of a gap on any connection, ignoring gaps that are still open. Null if there is none. */
+  readonly wellAt: number | null;
+}
+
+export interface RunClient {
+  readonly name: string;
+  readonly acked: number;
+  readonly refused: Readonly<Record<string, number>>;
+  readonly refusedAt: Readonly<Record<string, readonly [number, number]>>;
+  /** Periods of over 300 ms without an acknowledged write. */
+  readonly gaps: readonly (readonly [number, number])[];
+  /** Null unless there is exactly one live master at the end to compare with. */
+  readonly lost: LostWrites | null;
+  /** Set if the client's writes are jobs or messages instead of keys. */
+  readonly sends?: 'job' | 'message';
+  /** Only set for a client that receives items. */
+  readonly received?: RunReceived;
+  /** Only set for a client with several connections. */
+  readonly connections?: RunConnections;
+}
+
+export type FinalView =
+  | { readonly node: string; readonly down: true }
+  | {
+      readonly node: string;
+      readonly role: 'master' | 'replica';
+      readonly master: string | null;
+      readonly link: 'up' | 'down' | null;
+      readonly offset: number;
+      readonly keys: number;
+      readonly replicas: number;
+    }
+  | {
+      readonly node: string;
+      readonly master: string | null;
+      readonly configEpoch: number;
+      readonly flags: readonly string[];
+      readonly replicas: number;
+      readonly sentinels: number;
+      /** The name of the monitored master. A Sentinel with several masters has one view for each. */
+      readonly name: string;
+    };
+
+export interface RunExpectation {
+  readonly expect: string;
+  readonly held: boolean;
+  readonly observed: string;
+}
+
+export interface RunDocument {
+  readonly schema: 'sentinelsim/run/1';
+  readonly scenario: string;
+  readonly about: string;
+  readonly seed: number;
+  readonly source: string;
+  readonly durationMs: number;
+  /** Events before time zero, except those whose state is still active then. */
+  readonly startUp: readonly RunEvent[];
+  /**
+   * Events from time zero on, preceded by the earlier events whose state (such as SDOWN) is still active
+   * then.
+   */
+  readonly events: readonly RunEvent[];
+  readonly actions: readonly RunAction[];
+  readonly failovers: readonly RunFailover[];
+  readonly clients: readonly RunClient[];
+  readonly final: readonly FinalView[];
+  readonly expectations: readonly RunExpectation[];
+  /** Features that the scenario or deployment uses and the simulation does not model. */
+  readonly unmodelled: readonly string[];
+}
+
+/**
+ * Returns all events from the first server start on, in order. For a run without actions, the start-up is all
+ * there is to report.
+ */
+export function eventsWithStartUp<Event extends Pick<RunEvent, 't'>>({
+  startUp,
+  events,
+}: {
+  readonly startUp: readonly Event[];
+  readonly events: readonly Event[];
+}): Event[] {
+  return [...startUp, ...events].sort((a, b) => a.t - b.t);
+}

@@ -1,0 +1,111 @@
+/** Derives from events the periods in which a Sentinel marks a node as down (SDOWN, ODOWN) or is in TILT. */
+import { EVENTS } from '../../../models/events.ts';
+import { type InstancePayload, parseInstance, parseSwitch } from './eventPayloads.ts';
+import type { RunEvent } from './runDocument.ts';
+
+type UntimedEvent = Pick<RunEvent, 'node' | 'event' | 'message'>;
+
+export interface StateSpan<Event extends UntimedEvent> {
+  readonly began: Event;
+  /** Null if the state lasts to the end of the run. */
+  ended: Event | null;
+}
+
+const START_BY_END_EVENT: ReadonlyMap<string, string> = new Map(
+  Object.entries(EVENTS).flatMap(([event, { ends }]) => (ends === null ? [] : [[event, ends]])),
+);
+/** A process that starts or ends loses all its states. */
+const LIFECYCLE_EVENTS: ReadonlySet<string> = new Set(['ready', 'exited', 'simulated-crash']);
+/**
+ * Events that reset a Sentinel's states for one master. A switch keeps the states of peer Sentinels
+ * (S-SWITCH-5).
+ */
+const RESET_EVENTS = ['+monitor', '-monitor', '+reset-master', '+switch-master'];
+
+/**
+ * Event → the start event of the one state that it begins or ends. Null if the event may end several states.
+ */
+const STATE_CHANGES: ReadonlyMap<string, string | null> = new Map([
+  ...[...LIFECYCLE_EVENTS, ...RESET_EVENTS].map((event) => [event, null] as const),
+  ...[...START_BY_END_EVENT, ...[...START_BY_END_EVENT.values()].map((event) => [event, event] as const)],
+]);
+
+/** Returns the periods of all states, in order of their start. */
+export function stateSpansOf<Event extends UntimedEvent>(events: readonly Event[]): StateSpan<Event>[] {
+  const spans: StateSpan<Event>[] = [];
+  for (const event of events) {
+    const startEvent = STATE_CHANGES.get(event.event);
+    if (startEvent === undefined) continue;
+    for (const span of spans) {
+      if (span.ended !== null || span.began.node !== event.node) continue;
+      if (isEndedBy(span.began, event, startEvent)) span.ended = event;
+    }
+    if (startEvent === event.event) spans.push({ began: event, ended: null });
+  }
+  return spans;
+}
+
+function isEndedBy(
+  began: UntimedEvent,
+  { event, message }: UntimedEvent,
+  startEvent: string | null,
+): boolean {
+  if (startEvent !== null) return began.event === startEvent && isSameInstance(began.message, message);
+  if (LIFECYCLE_EVENTS.has(event)) return true;
+  const { type, master } = parseInstance(began.message);
+  if (event === '+switch-master') return type !== 'sentinel' && master === parseSwitch(message).master;
+  return master === parseInstance(message).master;
+}
+
+function isSameInstance(a: string, b: string): boolean {
+  const one = parseInstance(a);
+  const other = parseInstance(b);
+  return one.type === other.type && one.name === other.name && one.master === other.master;
+}
+
+/** True for a `+tilt` of a Sentinel that is already in TILT, which restarts the TILT period (S-TILT-2). */
+export function isRepeatedTilt(events: readonly RunEvent[], event: RunEvent): boolean {
+  if (event.event !== '+tilt') return false;
+  const before = events.slice(0, events.indexOf(event));
+  const last = before.findLast(
+    ({ node, event: name }) => node === event.node && (name.endsWith('tilt') || LIFECYCLE_EVENTS.has(name)),
+  );
+  return last?.event === '+tilt';
+}
+
+/** Returns the start events of the states that are still active after the last event. */
+export function activeStateEvents<Event extends UntimedEvent>(events: readonly Event[]): Event[] {
+  return stateSpansOf(events).flatMap(({ began, ended }) => (ended === null ? [began] : []));
+}
+
+/** A period in which a Sentinel marked a node as down, on its own (`+sdown`) or with a quorum (`+odown`). */
+export interface DownSpan extends Pick<InstancePayload, 'type' | 'host' | 'master'> {
+  readonly began: RunEvent;
+  readonly sentinel: string;
+  readonly from: number;
+  /** Null if the period lasts to the end of the run. */
+  readonly until: number | null;
+}
+
+const downSpanCache = new WeakMap<readonly RunEvent[], readonly DownSpan[]>();
+
+/** Returns the SDOWN and ODOWN periods of a run. The result is cached per event array. */
+export function downSpans(events: readonly RunEvent[]): readonly DownSpan[] {
+  let spans = downSpanCache.get(events);
+  if (spans === undefined) {
+    spans = stateSpansOf(events)
+      .filter(({ began }) => began.event !== '+tilt')
+      .map(downSpan);
+    downSpanCache.set(events, spans);
+  }
+  return spans;
+}
+
+function downSpan({ began, ended }: StateSpan<RunEvent>): DownSpan {
+  const { type, host, master } = parseInstance(began.message);
+  return { type, host, master, began, sentinel: began.node, from: began.t, until: ended?.t ?? null };
+}
+
+export function isDownAt({ from, until }: DownSpan, t: number): boolean {
+  return from <= t && (until === null || until > t);
+}

@@ -1,0 +1,115 @@
+/** Parses the clients of a scenario file into {@link ClientPlan} values. */
+
+import { addError } from '../../util/parsing/problems.ts';
+import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
+import { child, childText, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { readLibrary } from './clientLibrary.ts';
+import { readTask } from './clientTasks.ts';
+import { DEFAULT_CLIENT } from './defaults.ts';
+import { readDurationUs } from './networkConditions.ts';
+import type { ClientPlan } from './scenario.ts';
+import { readNode, type ScenarioNames } from './targets.ts';
+
+type Discover = ClientPlan['discover'];
+
+function readDiscover(node: YamlNode, names: ScenarioNames, direct: boolean): Discover {
+  const discover = child(node, 'discover');
+  if (discover === undefined) return direct ? null : 'sentinel';
+  if (direct) {
+    addError(names.problems, discover.at, 'a client either discovers or connects, not both', {
+      expected: 'discover or connect',
+    });
+  }
+  if (discover.kind === 'scalar') return 'sentinel';
+  return itemsOf(discover)
+    .map((item) => readNode(item, names, 'sentinel'))
+    .filter((name) => name !== null);
+}
+
+function nodeOrNull(node: YamlNode | undefined, names: ScenarioNames, kind: 'redis' | 'any'): string | null {
+  return node === undefined ? null : readNode(node, names, kind);
+}
+
+function readMaster(
+  node: YamlNode | undefined,
+  { deployment, problems }: ScenarioNames,
+): Pick<ClientPlan, 'master'> {
+  if (node?.kind !== 'scalar') return {};
+  const known = new Set(deployment.sentinels.flatMap(({ config }) => config.masters.map(({ name }) => name)));
+  if (!known.has(node.text)) {
+    const hint = typoSuggestion(node.text, [...known]);
+    addError(problems, node.at, `no Sentinel monitors ${node.text}`, {
+      found: node.text,
+      expected: [...known].join(', '),
+      hint,
+    });
+  }
+  return { master: node.text };
+}
+
+function readClient(node: YamlNode, names: ScenarioNames): ClientPlan {
+  const connect = child(node, 'connect');
+  const timeout = child(node, 'timeout');
+  const connections = childText(node, 'connections');
+  return {
+    ...readMaster(child(node, 'master'), names),
+    name: childText(node, 'name')!,
+    at: nodeOrNull(child(node, 'at'), names, 'any'),
+    discover: readDiscover(node, names, connect !== undefined),
+    connect: nodeOrNull(connect, names, 'redis'),
+    rediscover: childText(node, 'rediscover') === 'always' ? 'always' : 'on-error',
+    writeUs: readDurationUs(child(node, 'write')),
+    readsUs: readDurationUs(child(node, 'reads')),
+    timeoutUs: timeout === undefined ? DEFAULT_CLIENT.timeoutUs : readDurationUs(timeout),
+    subscribe: childText(node, 'subscribe') === 'true',
+    user: childText(node, 'user') ?? null,
+    password: childText(node, 'password') ?? null,
+    fromUs: readDurationUs(child(node, 'from')) ?? DEFAULT_CLIENT.fromUs,
+    ...(connections === undefined ? {} : { connections: Number(connections) }),
+    ...readTask(node, names.problems),
+    ...readLibrary(node, names.problems),
+  };
+}
+
+/** Returns the names of the clients, and reports each name that is already in use. */
+export function readClientNames(
+  node: YamlNode | undefined,
+  names: Omit<ScenarioNames, 'clients'>,
+): readonly string[] {
+  const taken = new Set([
+    ...names.deployment.redis.map(({ name }) => name),
+    ...names.deployment.sentinels.map(({ name }) => name),
+    ...names.deployment.boxes.keys(),
+  ]);
+  return itemsOf(node).map((client) => {
+    const name = child(client, 'name')!;
+    const text = childText(client, 'name')!;
+    if (taken.has(text)) {
+      addError(names.problems, name.at, `the name ${text} is taken`, {
+        found: text,
+        expected: 'a name that no node, box or other client has',
+      });
+    }
+    taken.add(text);
+    return text;
+  });
+}
+
+function checkPeriods(node: YamlNode, names: ScenarioNames): void {
+  for (const key of ['write', 'reads']) {
+    const period = child(node, key);
+    if (period === undefined || readDurationUs(period) !== 0) continue;
+    addError(names.problems, period.at, `${key} every 0 seconds never ends`, {
+      found: childText(node, key)!,
+      expected: 'a duration above zero',
+    });
+  }
+}
+
+/** Parses the list under the `clients` key. */
+export function readClients(node: YamlNode | undefined, names: ScenarioNames): readonly ClientPlan[] {
+  return itemsOf(node).map((client) => {
+    checkPeriods(client, names);
+    return readClient(client, names);
+  });
+}

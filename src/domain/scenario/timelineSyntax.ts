@@ -1,0 +1,76 @@
+/** Parses and serializes the timeline of a scenario file. */
+
+import { addError } from '../../util/parsing/problems.ts';
+import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
+import { validateYaml } from '../../util/parsing/validateYaml.ts';
+import { child, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { durationText } from '../../util/text/durations.ts';
+import {
+  ACTION_NAMES,
+  type ActionName,
+  actionSchemas,
+  actionValue,
+  isActionName,
+  readAction,
+} from './actionSyntax.ts';
+import { readDurationUs } from './networkConditions.ts';
+import { actionDurationUs, type TimelineEntry } from './scenario.ts';
+import type { ScenarioNames } from './targets.ts';
+
+/** Returns the name of the entry's action. Reports a missing, repeated or unknown action and returns null. */
+function actionNameOf(entry: YamlNode, names: ScenarioNames): ActionName | null {
+  if (entry.kind !== 'mapping') {
+    addError(names.problems, entry.at, 'a timeline entry is a mapping', {
+      found: entry.kind === 'scalar' ? entry.text : 'a list',
+      expected: '{ at: 0s, kill: r1 }',
+    });
+    return null;
+  }
+  const keys = [...entry.entries.keys()].filter((key) => key !== 'at' && key !== 'for');
+  const actionNames = keys.filter(isActionName);
+  if (actionNames.length === 1) return actionNames[0]!;
+  const [unknown] = keys;
+  const expected = `one of ${ACTION_NAMES.join(', ')}`;
+  if (actionNames.length > 1) {
+    addError(names.problems, entry.at, `several verbs in one entry: ${actionNames.join(', ')}`, {
+      expected: 'one verb an entry',
+      hint: 'write an entry with the same at for each',
+    });
+  } else if (unknown === undefined) {
+    addError(names.problems, entry.at, 'the entry has no verb', { expected });
+  } else {
+    addError(names.problems, entry.entries.get(unknown)!.keyAt, `unknown verb ${unknown}`, {
+      found: unknown,
+      expected,
+      hint: typoSuggestion(unknown, ACTION_NAMES),
+    });
+  }
+  return null;
+}
+
+function readEntry(entry: YamlNode, names: ScenarioNames): TimelineEntry | null {
+  const actionName = actionNameOf(entry, names);
+  if (actionName === null || validateYaml(actionSchemas()[actionName], entry, names.problems) === null)
+    return null;
+  return { atUs: readDurationUs(child(entry, 'at')) ?? 0, verb: readAction(actionName, entry, names) };
+}
+
+/** Parses the timeline and sorts it by time. Entries with the same time keep their file order. */
+export function readTimeline(node: YamlNode | undefined, names: ScenarioNames): readonly TimelineEntry[] {
+  const entries: TimelineEntry[] = [];
+  for (const item of node?.kind === 'list' ? node.items : []) {
+    const entry = readEntry(item, names);
+    if (entry !== null) entries.push(entry);
+  }
+  return entries.sort((a, b) => a.atUs - b.atUs);
+}
+
+/** Serializes a timeline entry for a scenario file. */
+export function entryValue({ atUs, verb }: TimelineEntry): Record<string, unknown> {
+  const forUs = actionDurationUs(verb);
+  return {
+    at: durationText(atUs),
+    [verb.do]: actionValue(verb),
+    ...(forUs === null ? {} : { for: durationText(forUs) }),
+  };
+}

@@ -1,0 +1,113 @@
+/** Turns the random numbers of a fault draft into timeline entries. */
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { createSimpleAction, isActionName } from '../../domain/scenario/actionSyntax.ts';
+import type { Action, LinkConditions, Role, Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { firstMaster } from '../../simulation/run/masterGroups.ts';
+import { SECOND_MS } from '../../util/time.ts';
+import { buildCommandFault } from './commandFaults.ts';
+import type { FaultDraft } from './faultDrafts.ts';
+import type { FaultKind } from './faultKinds.ts';
+import { entryAt, type FaultTargets, faultTargetsOf, pickWrapping, US_PER_MS } from './faultTargets.ts';
+
+const NODE_ROLES: readonly Role[] = ['@master', '@leader', '@replicas', '@sentinels'];
+/** One in this many targets is a role instead of a node name. */
+const ROLE_TARGET_INTERVAL = 4;
+
+/** Picks a node, or sometimes a role that is resolved when the action is applied. */
+function pickNodeOrRole({ nodes }: FaultTargets, draft: FaultDraft): Target {
+  const isRole = draft.node % ROLE_TARGET_INTERVAL === ROLE_TARGET_INTERVAL - 1;
+  return [
+    isRole
+      ? pickWrapping(NODE_ROLES, draft.extra)
+      : pickWrapping(nodes, draft.node - Math.floor(draft.node / ROLE_TARGET_INTERVAL)),
+  ];
+}
+
+/**
+ * Takes the target down, and restarts it unless the draft says it stays down. A role may resolve differently
+ * later, so all nodes are started in that case.
+ */
+function downAndRestart(
+  actionName: 'kill' | 'stop' | 'power-off',
+  target: Target,
+  draft: FaultDraft,
+  { nodes, boxes }: FaultTargets,
+): TimelineEntry[] {
+  const restarted = target.flatMap((name) => (name.startsWith('@') ? nodes : (boxes.get(name) ?? [name])));
+  const down = entryAt(draft.atMs, { do: actionName, target });
+  return draft.staysDown
+    ? [down]
+    : [down, entryAt(draft.atMs + draft.forMs, { do: 'start', target: restarted })];
+}
+
+function conditionsOf(extra: number): LinkConditions {
+  const lossPerMillion = (extra % 3) * 20_000;
+  const latencyUs = 50 + (extra % 40) * 1000;
+  return { latencyUs, jitterUs: latencyUs >> 1, lossPerMillion };
+}
+
+/** Restarts a server from its last or second-to-last RDB file, if it has one. */
+function restoreFromBackup(name: string, draft: FaultDraft): TimelineEntry[] {
+  const save = entryAt(draft.atMs, { do: 'command', target: [name], words: ['BGSAVE'] });
+  const killedMs = draft.atMs + SECOND_MS;
+  return [
+    save,
+    entryAt(killedMs, { do: 'kill', target: [name] }),
+    entryAt(killedMs, { do: 'restore', target: [name], backup: draft.extra % 2 }),
+    entryAt(killedMs + draft.forMs, { do: 'start', target: [name] }),
+  ];
+}
+
+/**
+ * The duration of a failing DNS lookup: zero, long enough for Sentinels to lose elections, or long enough to
+ * keep them in TILT permanently.
+ */
+function lookupUs(extra: number): number {
+  return (extra % 4) * 400 * US_PER_MS;
+}
+
+/** The timeline entries of one fault, in time order. */
+export function buildFault(kind: FaultKind, draft: FaultDraft, deployment: Deployment): TimelineEntry[] {
+  const targets = faultTargetsOf(deployment);
+  const forUs = draft.forMs * US_PER_MS;
+  const node = pickNodeOrRole(targets, draft);
+  const groups: readonly [Target, Target] = [
+    pickWrapping(targets.nodesAndGroups, draft.node),
+    pickWrapping(targets.nodesAndGroups, draft.other),
+  ];
+  const singleEntry = (action: Action) => [entryAt(draft.atMs, action)];
+  switch (kind) {
+    case 'kill-master':
+      return downAndRestart('kill', [firstMaster(deployment)], draft, targets);
+    case 'kill':
+    case 'stop':
+      return downAndRestart(kind, node, draft, targets);
+    case 'power-off':
+      return downAndRestart(kind, groups[0], draft, targets);
+    case 'heal':
+      return singleEntry({ do: kind, groups: draft.extra % 2 === 0 ? null : groups });
+    case 'network':
+      return singleEntry({ do: kind, conditions: conditionsOf(draft.extra), between: null, forUs });
+    case 'link':
+      return singleEntry({ do: 'network', conditions: conditionsOf(draft.extra), between: groups, forUs });
+    case 'clock':
+      return singleEntry({ do: kind, target: node, byUs: (draft.extra - 400) * 10 * US_PER_MS });
+    case 'disk':
+      return singleEntry({ do: kind, target: [pickWrapping(targets.nodes, draft.node)], full: true, forUs });
+    case 'names':
+      return singleEntry({
+        do: kind,
+        target: [pickWrapping(targets.nodes, draft.node)],
+        afterUs: lookupUs(draft.extra),
+        forUs,
+      });
+    case 'restore':
+      return restoreFromBackup(pickWrapping(targets.servers, draft.node), draft);
+    default:
+      return isActionName(kind)
+        ? singleEntry(
+            createSimpleAction(kind, { processes: node, machines: groups[0], pairs: groups }, forUs),
+          )
+        : buildCommandFault(kind, draft, deployment, targets);
+  }
+}

@@ -1,0 +1,88 @@
+/**
+ * Fault drafts: faults as plain numbers that do not depend on a deployment, so they shrink independently of
+ * it.
+ */
+import fc from 'fast-check';
+import { FAULT_KINDS, type FaultKind, type GeneratedPrecondition } from './faultKinds.ts';
+import { timeMsArbitrary } from './times.ts';
+
+/**
+ * The numbers that define one fault; all shrink towards 0. `pick` selects the kind, `node` and `other` the
+ * targets, and `extra` any further parameter.
+ */
+export interface FaultDraft {
+  readonly pick: number;
+  readonly atMs: number;
+  readonly forMs: number;
+  readonly node: number;
+  readonly other: number;
+  readonly extra: number;
+  readonly staysDown: boolean;
+}
+
+/** The fault drafts of one run, with the run's weights for the fault kinds. */
+export interface FaultPlan {
+  readonly drafts: readonly FaultDraft[];
+  /** Swarm testing: each run has its own weight per fault kind, and a weight of 0 excludes the kind. */
+  readonly weights: readonly number[];
+  /** The run uses only fault kinds that keep this precondition true. */
+  readonly precondition: GeneratedPrecondition;
+}
+
+export const MAX_FAULT_MS = 25_000;
+const MAX_PICK = 9999;
+/** Generated more often than other kinds, because most properties concern what follows a master crash. */
+const FAVORED_KIND: FaultKind = 'kill-master';
+
+function faultDraftArbitrary(untilMs: number): fc.Arbitrary<FaultDraft> {
+  // After each successful shrink, fast-check retries the earlier fields, so the hardest to shrink come last.
+  return fc.record({
+    staysDown: fc.boolean(),
+    other: fc.nat(999),
+    extra: fc.nat(999),
+    node: fc.nat(999),
+    pick: fc.nat(MAX_PICK),
+    forMs: timeMsArbitrary(MAX_FAULT_MS),
+    atMs: timeMsArbitrary(untilMs),
+  });
+}
+
+/** Plans with up to `maxFaults` faults that begin in `0 .. untilMs`, chosen from `kindCount` kinds. */
+export function faultPlanArbitrary(
+  kindCount: number,
+  untilMs: number,
+  maxFaults: number,
+): fc.Arbitrary<FaultPlan> {
+  // Counterexamples do not show the weights, so they need not shrink.
+  const weights = fc.noShrink(
+    fc.array(fc.constantFrom(0, 1, 2, 8), { minLength: kindCount, maxLength: kindCount }),
+  );
+  // If the caller selects specific kinds, no precondition may exclude any of them.
+  const preconditions: GeneratedPrecondition[] =
+    kindCount === FAULT_KINDS.length ? ['always', 'always', 'unattended', 'calm'] : ['always'];
+  const precondition = fc.noShrink(fc.constantFrom(...preconditions));
+  return fc.record({
+    precondition,
+    weights,
+    drafts: fc.array(faultDraftArbitrary(untilMs), { maxLength: maxFaults }),
+  });
+}
+
+/** Selects the fault kind of a draft. A smaller `pick` never gives a later kind. */
+export function faultKindOf(
+  { pick }: FaultDraft,
+  weights: readonly number[],
+  kinds: readonly FaultKind[],
+): FaultKind {
+  const kindWeights = kinds.map(
+    (kind, index) => weights[index % weights.length]! * (kind === FAVORED_KIND ? 4 : 1),
+  );
+  const sum = kindWeights.reduce((all, weight) => all + weight, 0);
+  if (sum === 0) return kinds[Math.floor((pick * kinds.length) / (MAX_PICK + 1))]!;
+  let rest = (pick * sum) / (MAX_PICK + 1);
+  const index = kindWeights.findIndex((weight) => {
+    rest -= weight;
+    return rest < 0;
+  });
+  return kinds[index]!;
+}

@@ -1,0 +1,89 @@
+/** The kinds of random faults. */
+import { ACTION_NAMES, type ActionName } from '../../domain/scenario/actionSyntax.ts';
+
+/** Faults that only an operator's command causes. */
+export const OPERATOR_KINDS = [
+  'failover',
+  /** A server restarts from an RDB backup. */
+  'restore',
+  'shutdown',
+  'save',
+  'client-kill',
+  'config-set',
+  'replicaof',
+  /** The next four are SENTINEL SET, RESET, REMOVE with a later MONITOR, and SIMULATE-FAILURE. */
+  'set',
+  'reset',
+  'remove',
+  'crash-after',
+] as const;
+
+const KINDS = [
+  'kill-master',
+  'kill',
+  'pause',
+  'isolate',
+  'cut',
+  'cut-one-way',
+  'stop',
+  'power-off',
+  'network',
+  'clock',
+  'disk',
+  'names',
+  'sleep',
+  'failover',
+  /** The next four are repairs without a matching fault, so they may end another fault early. */
+  'start',
+  'resume',
+  'rejoin',
+  'heal',
+  /** Changes the network conditions between two nodes or host groups only. */
+  'link',
+  ...OPERATOR_KINDS,
+] as const;
+
+/**
+ * Actions that are fault kinds by themselves. `command` and `redis-cli` are not, because they need arguments.
+ */
+type ActionKind = Exclude<ActionName, CommandAction>;
+type CommandAction = 'command' | 'redis-cli';
+const COMMAND_ACTIONS: readonly ActionName[] = ['command', 'redis-cli'] satisfies CommandAction[];
+export type FaultKind = (typeof KINDS)[number] | ActionKind;
+
+const isActionKind = (name: ActionName): name is ActionKind => !COMMAND_ACTIONS.includes(name);
+
+/**
+ * All fault kinds, simplest first, because shrinking moves towards the first. Actions missing from `KINDS`
+ * come last.
+ */
+export const FAULT_KINDS: readonly FaultKind[] = [
+  ...new Set<FaultKind>([...KINDS, ...ACTION_NAMES.filter(isActionKind)]),
+];
+
+const CRASH_KINDS: readonly FaultKind[] = ['kill-master', 'kill', 'power-off', 'start'];
+const TRANSIENT_KINDS: readonly FaultKind[] = [
+  'pause',
+  'isolate',
+  'cut',
+  'cut-one-way',
+  'stop',
+  'network',
+  'clock',
+  'resume',
+  'rejoin',
+  'heal',
+  'link',
+];
+
+export type GeneratedPrecondition = 'always' | 'unattended' | 'calm';
+
+/**
+ * The fault kinds that keep each precondition true. Many properties are checked only without operator
+ * commands, or only with crashes and restarts (`properties/preconditions.ts`).
+ */
+export const KINDS_BY_PRECONDITION: Readonly<Record<GeneratedPrecondition, readonly FaultKind[]>> = {
+  always: FAULT_KINDS,
+  unattended: [...CRASH_KINDS, ...TRANSIENT_KINDS],
+  calm: CRASH_KINDS,
+};

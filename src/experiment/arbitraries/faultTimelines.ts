@@ -1,0 +1,84 @@
+/** Arbitraries for fault timelines on a given deployment. */
+import type fc from 'fast-check';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { buildFault } from './buildFault.ts';
+import {
+  type FaultDraft,
+  type FaultPlan,
+  faultKindOf,
+  faultPlanArbitrary,
+  MAX_FAULT_MS,
+} from './faultDrafts.ts';
+import { FAULT_KINDS, type FaultKind, KINDS_BY_PRECONDITION } from './faultKinds.ts';
+import { healingEntries } from './healing.ts';
+
+export { FAULT_KINDS, type FaultKind } from './faultKinds.ts';
+
+export interface FaultConstraints {
+  /** The fault kinds to generate. Default: all. */
+  readonly kinds?: readonly FaultKind[];
+  /** Faults begin in `0 .. untilMs`. Default: 30,000. */
+  readonly untilMs?: number;
+  /** Default: 5. */
+  readonly maxFaults?: number;
+  /**
+   * If true, all faults end soon after `untilMs`, and a quiet period follows. By default, killed nodes may
+   * stay down.
+   */
+  readonly heals?: boolean;
+}
+
+const DEFAULT_UNTIL_MS = 30_000;
+const DEFAULT_MAX_FAULTS = 5;
+const MIN_FAULT_MS = 50;
+const SENTINEL_KINDS: ReadonlySet<FaultKind> = new Set(['failover', 'set', 'reset', 'remove', 'crash-after']);
+
+function kindsOf({ kinds = FAULT_KINDS }: FaultConstraints): readonly FaultKind[] {
+  return kinds;
+}
+
+/** Fault plans that {@link buildFaultTimeline} can turn into a timeline for any deployment. */
+export function faultPlans(constraints: FaultConstraints): fc.Arbitrary<FaultPlan> {
+  const { untilMs = DEFAULT_UNTIL_MS, maxFaults = DEFAULT_MAX_FAULTS } = constraints;
+  return faultPlanArbitrary(kindsOf(constraints).length, untilMs, maxFaults);
+}
+
+/**
+ * Builds the timeline of a plan deterministically. Sentinel commands are not used if the deployment has no
+ * Sentinels.
+ */
+export function buildFaultTimeline(
+  deployment: Deployment,
+  { drafts, weights, precondition }: FaultPlan,
+  constraints: FaultConstraints,
+): TimelineEntry[] {
+  const { untilMs = DEFAULT_UNTIL_MS, heals = false } = constraints;
+  const kinds = kindsOf(constraints).filter(
+    (kind) =>
+      KINDS_BY_PRECONDITION[precondition].includes(kind) &&
+      (deployment.sentinels.length > 0 || !SENTINEL_KINDS.has(kind)),
+  );
+  if (kinds.length === 0) return [];
+  const clampDuration = (draft: FaultDraft): FaultDraft => {
+    const maxMs = heals ? untilMs - draft.atMs : MAX_FAULT_MS;
+    const forMs = Math.max(MIN_FAULT_MS, Math.min(draft.forMs, maxMs));
+    return { ...draft, forMs, staysDown: draft.staysDown && !heals };
+  };
+  const timeline = drafts.flatMap((draft) =>
+    buildFault(faultKindOf(draft, weights, kinds), clampDuration(draft), deployment),
+  );
+  const entries = heals ? [...timeline, ...healingEntries(timeline, untilMs)] : timeline;
+  return entries.sort((a, b) => a.atUs - b.atUs);
+}
+
+/**
+ * Timelines of overlapping faults and their repairs, targeting nodes, roles, host groups, links and single
+ * link directions. They shrink to fewer faults of simpler kinds, on the first nodes, at whole seconds.
+ */
+export function faultsAround(
+  deployment: Deployment,
+  constraints: FaultConstraints = {},
+): fc.Arbitrary<TimelineEntry[]> {
+  return faultPlans(constraints).map((plan) => buildFaultTimeline(deployment, plan, constraints));
+}

@@ -1,0 +1,126 @@
+/** The commands available in the shell of a simulated container. */
+import { getCommandNames } from 'just-bash/browser';
+import { isLoopback } from '../../../../models/network/address.ts';
+import type { RunningContainer } from '../containers/runningContainer.ts';
+import type { DockerHost } from '../dockerHost.ts';
+import { type CommandResult, errorResult, type ShellCommand, successResult } from '../shell/command.ts';
+import { cliTargetOf } from './cliRouting.ts';
+import { date, ping, sleep, tar } from './unixTools.ts';
+
+const CLIS = ['redis-cli', 'valkey-cli'];
+const SERVERS = /^(?:redis|valkey)-(?:server|sentinel)$/;
+/** Returns the commands of a container, or with null those of a one-off container on `network`. */
+export function containerCommands(
+  host: DockerHost,
+  container: RunningContainer | null,
+  network: string,
+): Readonly<Record<string, ShellCommand>> {
+  const { runtime } = host;
+  const isTty = (env: Readonly<Record<string, string>>) => env.SIM_TTY === '1' && env.SIM_PIPED !== '1';
+  const sourceNode = (): string | undefined => {
+    if (container !== null && container.nodes.length > 0) return container.nodes[0];
+    if (network === 'host') return undefined;
+    const names = runtime.project?.networkNames;
+    const networks =
+      container === null
+        ? [...(names ?? [])].filter(([, name]) => name === network).map(([key]) => key)
+        : [...container.place.addresses.keys()];
+    const neighbour = runtime.containers.find(
+      (each) => each.nodes.length > 0 && networks.some((key) => each.place.addresses.has(key)),
+    );
+    return neighbour?.nodes[0];
+  };
+  const cli =
+    (name: string): ShellCommand =>
+    (call) => {
+      const node = sourceNode();
+      const { host: address, port } = cliTargetOf(call.args);
+      const hasNoNode = container === null || container.nodes.length === 0;
+      if (hasNoNode && network !== 'host') {
+        const refused = (text: string): CommandResult => {
+          const result = errorResult(`Could not connect to Redis at ${text}`);
+          host.record(name, call.args, null, result, call.isCondition);
+          return result;
+        };
+        if (isLoopback(address)) return refused(`${address}:${port}: Connection refused`);
+        if (node === undefined) return refused(`${address}:${port}: Name or service not known`);
+      }
+      return host.cli(node, name, call, isTty(call.env));
+    };
+  const server: ShellCommand = ({ args }) => {
+    const port = /--port\s+(\d+)/.exec(args.join(' '))?.[1];
+    const nodes = (container?.nodes ?? []).filter((node) => !runtime.isUp(node));
+    const target = nodes.find((node) => port !== undefined && node.endsWith(`-${port}`)) ?? nodes[0];
+    if (target === undefined)
+      return errorResult('Could not create server TCP listening socket *:6379: bind: Address already in use');
+    runtime.startNodes([target]);
+    runtime.advanceOneCommand();
+    return successResult();
+  };
+  /** Simulates commands such as `kill -9 1`, `pkill redis-server` and `killall redis-sentinel`. */
+  const kill: ShellCommand = ({ args }) => {
+    const text = args.join(' ');
+    const nodes = container?.nodes.filter((node) => runtime.isUp(node)) ?? [];
+    const isSigkill = /-(?:9|KILL|SIGKILL|s KILL)\b/.test(text);
+    const isSigstop = /-(?:19|STOP|SIGSTOP)\b/.test(text);
+    // PID 1 of a container ignores a SIGKILL sent from inside the container.
+    if (isSigkill && /\b1$/.test(text) && nodes.length === 1) return successResult();
+    if (nodes.length > 0)
+      runtime.do(
+        isSigstop
+          ? { do: 'pause', target: nodes, forUs: null }
+          : { do: isSigkill ? 'kill' : 'stop', target: nodes },
+      );
+    runtime.advanceOneCommand();
+    return successResult();
+  };
+  const names: ReadonlySet<string> = new Set(getCommandNames());
+  const commands: Record<string, ShellCommand> = {
+    ...Object.fromEntries(CLIS.map((name) => [name, cli(name)])),
+    'redis-server': host.withRecording('redis-server', server),
+    'valkey-server': host.withRecording('valkey-server', server),
+    kill: host.withRecording('kill', kill),
+    pkill: host.withRecording('pkill', kill),
+    killall: host.withRecording('killall', kill),
+    ps: () =>
+      successResult(
+        (container?.nodes ?? [])
+          .map(
+            (node, index) =>
+              `${index + 1} redis     0:00 ${SERVERS.test(node) ? node : 'redis-server'} *:${node}\n`,
+          )
+          .join(''),
+      ),
+    ping: host.withRecording('ping', ping(host, sourceNode)),
+    hostname: () => successResult(`${container?.place.hostname ?? '0123456789ab'}\n`),
+    sleep: sleep(host),
+    date: date(host),
+    tar,
+  };
+  for (const name of [
+    'python3',
+    'python',
+    'node',
+    'php',
+    'ruby',
+    'npm',
+    'curl',
+    'wget',
+    'apk',
+    'apt-get',
+    'apt',
+    'java',
+    'rails',
+    'redis-benchmark',
+    'redis-check-aof',
+    'redis-check-rdb',
+  ]) {
+    if (!names.has(name)) {
+      commands[name] = () => {
+        host.unsimulated.push(name);
+        return successResult();
+      };
+    }
+  }
+  return commands;
+}

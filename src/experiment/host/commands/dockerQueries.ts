@@ -1,0 +1,148 @@
+/** Simulates the read-only commands `docker ps`, `docker inspect` and `docker logs`. */
+import { nodeLogOf } from '../../../simulation/console/nodeLog.ts';
+import type { RunningContainer } from '../containers/runningContainer.ts';
+import type { DockerHost } from '../dockerHost.ts';
+import {
+  type CommandCall,
+  type CommandResult,
+  combineResults,
+  errorResult,
+  hasOption,
+  optionOf,
+  type ParsedOptions,
+  parseOptions,
+  successResult,
+} from '../shell/command.ts';
+import { containerFieldsOf, containerStateOf, restartPolicyOf } from './containerFields.ts';
+import { fillTemplate, formatColumns, renderTemplateRows, resolveConditionals } from './dockerFormat.ts';
+
+/** A subcommand of `docker`. */
+export type DockerSubcommand = (
+  call: CommandCall,
+  host: DockerHost,
+) => CommandResult | Promise<CommandResult>;
+
+export const noSuchContainer = (name: string) =>
+  errorResult(`Error response from daemon: No such container: ${name}`);
+
+/** Finds a container by its name or by a prefix of its id. */
+export function findContainer({ runtime }: DockerHost, name: string): RunningContainer | undefined {
+  const isId = /^[0-9a-f]{4,}$/.test(name);
+  return runtime.containers.find(
+    (container) =>
+      !container.isRemoved && (container.name === name || (isId && container.id.startsWith(name))),
+  );
+}
+
+function listContainers(call: CommandCall, host: DockerHost): readonly RunningContainer[] {
+  const options = parseOptions(call.args, 'f filter n last format');
+  const filters = options.all
+    .filter(([name]) => name === 'f' || name === 'filter')
+    .map(([, value]) => value.split('='));
+  return host.runtime.containers
+    .filter(
+      (container) =>
+        !container.isRemoved &&
+        (hasOption(options, 'a', 'all') || containerStateOf(container, host) !== 'exited'),
+    )
+    .filter((container) =>
+      filters.every(([kind, value = '']) => {
+        if (kind === 'name') return new RegExp(value).test(container.name);
+        if (kind === 'status') return containerFieldsOf(container, host).State === value;
+        if (kind === 'health') return (host.health.statusOf(container) ?? 'none') === value;
+        return true;
+      }),
+    );
+}
+
+export const ps: DockerSubcommand = async (call, host) => {
+  await host.health.evaluate();
+  const options = parseOptions(call.args, 'f filter n last format');
+  const containers = listContainers(call, host);
+  if (hasOption(options, 'q', 'quiet')) return successResult(containers.map(({ id }) => `${id}\n`).join(''));
+  const format = optionOf(options, 'format');
+  const rows = containers.map((container) => containerFieldsOf(container, host));
+  if (format !== undefined) return successResult(renderTemplateRows(format, rows));
+  const names = ['ID', 'Image', 'Command', 'Status', 'Ports', 'Names'];
+  const headings = ['CONTAINER ID', 'IMAGE', 'COMMAND', 'STATUS', 'PORTS', 'NAMES'];
+  return successResult(formatColumns([headings, ...rows.map((row) => names.map((name) => row[name]!))]));
+};
+
+const noHealthError = (format: string) =>
+  errorResult(
+    `template parsing error: template: :1:${Math.max(0, format.indexOf('.State.Health')) + 6}: executing "" at <.State.Health.Status>: map has no entry for key "Health"`,
+  );
+
+export const inspect: DockerSubcommand = async ({ args }, host) => {
+  await host.health.evaluate();
+  const options = parseOptions(args, 'f format type', true);
+  const format = optionOf(options, 'f', 'format');
+  return combineResults(
+    options.rest.map((name) => {
+      const container = findContainer(host, name);
+      if (container === undefined)
+        return { stdout: '[]\n', stderr: `Error: No such object: ${name}\n`, exitCode: 1 };
+      const fields = containerFieldsOf(container, host);
+      const health = host.health.detailsOf(container);
+      if (format !== undefined) {
+        const text = resolveConditionals(format, fields);
+        return health === null && /\.State\.Health\.\w/.test(text)
+          ? noHealthError(text)
+          : successResult(`${fillTemplate(text, fields)}\n`);
+      }
+      const state = {
+        Status: fields.State,
+        Running: fields.State !== 'exited',
+        Paused: container.isPaused,
+        Restarting: fields.State === 'restarting',
+        OOMKilled: container.isOutOfMemory,
+        ExitCode: Number(fields['State.ExitCode']),
+        ...(health === null ? {} : { Health: health }),
+      };
+      const settings = {
+        IPAddress: fields.IPAddress,
+        Networks: Object.fromEntries(
+          [...container.place.addresses.keys()].map((network) => [network, { IPAddress: fields.IPAddress }]),
+        ),
+      };
+      const details = {
+        Id: container.id,
+        State: state,
+        Name: `/${container.name}`,
+        RestartCount: container.restarts.count,
+        HostConfig: { RestartPolicy: restartPolicyOf(container) },
+        NetworkSettings: settings,
+      };
+      return successResult(`${JSON.stringify([details], null, 4)}\n`);
+    }),
+  );
+};
+
+/**
+ * Prints the logs of all nodes in the containers. With `--follow`, first advances time until the cluster has
+ * settled.
+ */
+export function printLogs(
+  containers: readonly RunningContainer[],
+  options: ParsedOptions,
+  host: DockerHost,
+  withNames: boolean,
+): CommandResult {
+  if (hasOption(options, 'f', 'follow')) host.waitUntilSettled();
+  const tail = Number(optionOf(options, 'n', 'tail') ?? Number.POSITIVE_INFINITY);
+  const lines = containers.flatMap((container) => {
+    const allLines = container.nodes.flatMap((node) => nodeLogOf(host.runtime.simulation, node));
+    const tailLines = Number.isNaN(tail) ? allLines : allLines.slice(Math.max(0, allLines.length - tail));
+    return tailLines.map((line) =>
+      withNames ? `${container.service.name}-${container.index}  | ${line}\n` : `${line}\n`,
+    );
+  });
+  return successResult(lines.join(''));
+}
+
+export const logs: DockerSubcommand = ({ args }, host) => {
+  const options = parseOptions(args, 'n tail since until', true);
+  const [name = ''] = options.rest;
+  const container = findContainer(host, name);
+  return container === undefined ? noSuchContainer(name) : printLogs([container], options, host, false);
+};

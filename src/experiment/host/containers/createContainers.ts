@@ -1,0 +1,67 @@
+/** Creates the containers of a deployment, with their Docker names and the Redis nodes in each. */
+
+import type { Deployment } from '../../../domain/deployment/deployment.ts';
+import type { ComposeProject } from '../../../input/compose/composeProject.ts';
+import { readHealthCheck } from '../../../input/compose/parser/healthCheck.ts';
+import { memoryLimit } from '../../../input/compose/parser/memoryLimit.ts';
+import { readProject } from '../../../input/compose/readProject.ts';
+import { buildsOf, imageOf } from '../../../input/compose/serviceImages.ts';
+import { createInstances, type ServiceInstance } from '../../../input/compose/serviceInstances.ts';
+import { healthCheckOf } from '../../../input/docker/healthCheck.ts';
+import { podsOf } from './pods.ts';
+import { initialRestartState } from './restartPolicy.ts';
+import { INITIAL_START_MS, type RunningContainer } from './runningContainer.ts';
+
+export interface ContainerSet {
+  readonly project: ComposeProject | null;
+  readonly containers: readonly RunningContainer[];
+}
+
+/**
+ * Returns the nodes in a container. A single node has the container's name; several are named
+ * `<name>-<port>`.
+ */
+function nodesIn({ name }: ServiceInstance, { redis, sentinels }: Deployment): string[] {
+  const nodes = [...redis, ...sentinels];
+  return nodes
+    .filter((node) => node.name === name || node.name === `${name}-${node.config.port}`)
+    .map((node) => node.name);
+}
+
+/** Creates a deployment's containers or pods. The list is empty if the nodes run directly on hosts. */
+export function createContainers(path: string, deployment: Deployment): ContainerSet {
+  const project = deployment.containers ? readProject([path], {}, []) : null;
+  if (project === null)
+    return { project: null, containers: deployment.containers ? podsOf(deployment, path) : [] };
+  const builds = buildsOf(project);
+  const services = [...project.services, ...project.inactive];
+  const containers = createInstances({ ...project, services }).map((place): RunningContainer => {
+    const { service } = place;
+    const index = Number(/^-(\d+)$/.exec(place.name.slice(service.name.length))?.[1] ?? 1);
+    const nodes = nodesIn(place, deployment);
+    const image = imageOf(service, builds, []);
+    const isStarted = nodes.length > 0 || project.services.includes(service);
+    return {
+      name: service.containerName ?? `${project.name}-${service.name}-${index}`,
+      id: place.hostname,
+      service,
+      index,
+      place,
+      image,
+      check: healthCheckOf(image?.healthCheck ?? {}, readHealthCheck(service.yaml)),
+      memoryBytes: memoryLimit(service)?.bytes ?? Number.POSITIVE_INFINITY,
+      nodes,
+      status: isStarted ? 'running' : 'exited',
+      isRemoved: !isStarted,
+      isPaused: false,
+      isStoppedByHand: false,
+      wasRunning: isStarted,
+      startedMs: INITIAL_START_MS,
+      endedMs: INITIAL_START_MS,
+      exitCode: 0,
+      isOutOfMemory: false,
+      restarts: initialRestartState(),
+    };
+  });
+  return { project, containers };
+}

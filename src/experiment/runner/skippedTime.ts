@@ -1,0 +1,38 @@
+/**
+ * Tracks the fast-forwarded parts of a run, and extrapolates their cost from the window simulated just before
+ * each.
+ */
+import type { Skip } from '../../domain/metrics/writeOutage.ts';
+
+/** Returns the cost of an interval of simulated time. */
+export type CostFunction = (fromMs: number, toMs: number) => number;
+
+/** A simulated window, and the length of the skipped time that it represents. */
+interface SampleWindow {
+  readonly fromUs: number;
+  readonly toUs: number;
+  readonly byUs: number;
+}
+
+export class SkippedTime {
+  readonly #windows: SampleWindow[] = [];
+
+  add(window: SampleWindow): void {
+    this.#windows.push(window);
+  }
+
+  get skips(): Skip[] {
+    return this.#windows.map(({ toUs, byUs }) => ({ atMs: toUs / 1000, durationMs: byUs / 1000 }));
+  }
+
+  /**
+   * The total cost of a run: the cost of the first `simulatedMs`, plus the extrapolated cost of the skipped
+   * time.
+   */
+  totalCost(simulatedMs: number, cost: CostFunction): number {
+    const skippedCosts = this.#windows.map(
+      ({ fromUs, toUs, byUs }) => (cost(fromUs / 1000, toUs / 1000) * byUs) / (toUs - fromUs),
+    );
+    return skippedCosts.reduce((sum, each) => sum + each, cost(0, simulatedMs));
+  }
+}

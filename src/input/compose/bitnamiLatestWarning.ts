@@ -1,0 +1,36 @@
+/** Warns of unpinned images that will no longer start after the next pull. */
+import { addWarning, type Problems } from '../../util/parsing/problems.ts';
+import { formatList } from '../../util/text/format.ts';
+import { isYes } from '../docker/bitnami/environment.ts';
+import type { Image } from '../docker/image.ts';
+import type { ServiceInstance } from './serviceInstances.ts';
+
+/** Matches the unpinned images that still receive updates on Docker Hub. */
+const UNPINNED_IMAGE = /^(?:docker\.io\/)?bitnami\/redis-sentinel(?::latest)?$/;
+
+/**
+ * From 8.10 on, the Bitnami Sentinel exits unless it has its own password or `ALLOW_EMPTY_PASSWORD` is set.
+ */
+export function warnOfUnpinnedImages(
+  origins: ReadonlyMap<string, { readonly image: Image; readonly instance: ServiceInstance }>,
+  problems: Problems,
+): void {
+  const affected = [...origins].filter(([, { image, instance }]) => {
+    const { environment } = instance.service;
+    const hasPassword = ['', '_FILE'].some(
+      (suffix) => (environment.get(`REDIS_SENTINEL_PASSWORD${suffix}`) ?? '') !== '',
+    );
+    return (
+      UNPINNED_IMAGE.test(image.name) && !hasPassword && !isYes(environment.get('ALLOW_EMPTY_PASSWORD') ?? '')
+    );
+  });
+  const [first] = affected;
+  if (first === undefined) return;
+  const names = formatList(affected.map(([name]) => name));
+  const text = `${names} will not start once the image is pulled anew: from 8.10 on it ends without REDIS_SENTINEL_PASSWORD`;
+  addWarning(problems, first[1].instance.service.at, text, {
+    found: first[1].image.name,
+    hint: 'ALLOW_EMPTY_PASSWORD=yes, or the same REDIS_SENTINEL_PASSWORD for all Sentinels',
+    rule: 'does-not-start',
+  });
+}

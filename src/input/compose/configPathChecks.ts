@@ -1,0 +1,126 @@
+/**
+ * Checks the paths in a configuration (`dir`, `logfile`, Sentinel scripts). A server exits at startup if one
+ * is unusable.
+ */
+import { posix } from 'node:path';
+import type { ConfLine } from '../../domain/deployment/confFile.ts';
+import { addError, type Problems } from '../../util/parsing/problems.ts';
+import { isExecutable } from '../../util/parsing/readFiles.ts';
+import type { StartedServer } from '../docker/container.ts';
+import {
+  checkWrite,
+  entryOf,
+  FileError,
+  type FileErrorCode,
+  mountOf,
+  realPath,
+} from '../docker/containerFiles.ts';
+import { type Image, runStepsText } from '../docker/image.ts';
+
+/** Error texts as printed by the C library's `strerror`. */
+const ERROR_TEXTS: Readonly<Partial<Record<FileErrorCode, string>>> = {
+  ENOENT: 'No such file or directory',
+  ENOTDIR: 'Not a directory',
+  EISDIR: 'Is a directory',
+  EROFS: 'Read-only file system',
+};
+
+/** Folders that are writable by all users or by the server's user. */
+const WRITABLE_PATH = /^\/(?:tmp|var\/tmp|dev|data|bitnami|opt\/bitnami)(?:\/|$)/;
+
+/**
+ * Whether the server's user lacks write permission for `path`. In the official images that user owns only
+ * /data.
+ */
+function isWriteDenied(
+  { files, isRoot, owned = '/data' }: StartedServer,
+  image: Image,
+  path: string,
+): boolean {
+  const mount = mountOf(files, path);
+  const isWritable =
+    posix.dirname(path).startsWith(owned) ||
+    WRITABLE_PATH.test(path) ||
+    files.written.has(posix.dirname(path));
+  const isRootOwned = mount === undefined || mount.isRootOwned === true;
+  return !isRoot && !isWritable && isRootOwned && !/\bch(?:own|mod)\b/.test(runStepsText(image));
+}
+
+/** The reason why the log file cannot be opened at `path`. Null if it can. */
+function logFileError(server: StartedServer, image: Image, path: string): string | null {
+  try {
+    checkWrite(server.files, path);
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    return ERROR_TEXTS[error.code] ?? error.message;
+  }
+  return isWriteDenied(server, image, realPath(server.files, path)) ? 'Permission denied' : null;
+}
+
+/** Whether a file in the container exists and is executable. */
+export function canExecute({ files }: StartedServer, image: Image, path: string): boolean {
+  const entry = entryOf(files, path);
+  if (entry?.kind !== 'file') return false;
+  const isUntouched = entry.origin !== null && entry.text === '' && !runStepsText(image).includes('chmod');
+  return isUntouched ? isExecutable(entry.origin!) : entry.executable;
+}
+
+const SCRIPT_ERRORS: Readonly<Record<string, string>> = {
+  'notification-script': 'Notification script seems non existing or non executable',
+  'client-reconfig-script': 'Client reconfiguration script seems non existing or non executable',
+};
+
+function reportRejectedLine({ at, text }: ConfLine, reason: string, hint: string, problems: Problems): void {
+  const program = text.toLowerCase().startsWith('sentinel') ? 'Sentinel' : 'Redis';
+  addError(problems, at, `${program} refuses the line: '${reason}'`, {
+    found: text,
+    hint,
+    rule: 'bad-directive',
+  });
+}
+
+/** Reports directives whose path is unusable. Skips unrecognised images, whose files are unknown. */
+export function reportUnusablePaths(
+  lines: readonly ConfLine[],
+  server: StartedServer,
+  image: Image,
+  problems: Problems,
+): void {
+  if (image.flavour === 'other') return;
+  let { folder } = server;
+  const linesFor = (name: string) =>
+    lines.filter(({ words }) => words[0]!.text.toLowerCase() === name && words.length === 2);
+  for (const line of linesFor('dir')) {
+    const path = posix.resolve(folder, line.words[1]!.text);
+    const kind = entryOf(server.files, path)?.kind;
+    if (kind === 'folder') folder = path;
+    else
+      reportRejectedLine(
+        line,
+        ERROR_TEXTS[kind === undefined ? 'ENOENT' : 'ENOTDIR']!,
+        `mount a folder at ${path}, or write /data`,
+        problems,
+      );
+  }
+  const log = linesFor('logfile').at(-1);
+  if (log !== undefined && log.words[1]!.text !== '') {
+    const path = posix.resolve(folder, log.words[1]!.text);
+    const reason = logFileError(server, image, path);
+    const hint = 'remove the line: without it docker logs has them; or name a file in /data';
+    if (reason !== null) reportRejectedLine(log, `Can't open the log file: ${reason}`, hint, problems);
+  }
+  for (const line of lines) {
+    const [first, directive, , path] = line.words.map(({ text }) => text);
+    const reason = SCRIPT_ERRORS[directive?.toLowerCase() ?? ''];
+    if (first?.toLowerCase() !== 'sentinel' || reason === undefined || path === undefined) continue;
+    const full = posix.resolve(folder, path);
+    if (canExecute(server, image, full)) continue;
+    const exists = entryOf(server.files, full)?.kind === 'file';
+    reportRejectedLine(
+      line,
+      reason,
+      exists ? 'chmod +x that file' : `mount the script at ${full}, or remove the line`,
+      problems,
+    );
+  }
+}

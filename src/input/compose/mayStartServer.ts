@@ -1,0 +1,74 @@
+/**
+ * Predicts whether a container may start a Redis server or Sentinel, so that clients and jobs need not be
+ * emulated.
+ */
+import type { Container, Invocation } from '../docker/container.ts';
+import { FileError, readFile } from '../docker/containerFiles.ts';
+import type { Image } from '../docker/image.ts';
+import { copiedLayer } from '../docker/imageLayer.ts';
+import { findExecutable, resolveInvocation } from '../docker/programs.ts';
+import type { ComposeService } from './composeProject.ts';
+import { looksLikeServer } from './serverHeuristics.ts';
+
+const SERVER_MENTION =
+  /\b(?:redis|valkey|keydb)-(?:server|sentinel)(?![\w-])|redis[\w-]*\.conf|sentinel[\w-]*\.conf|-cli\b.*\b(?:replicaof|slaveof)\b/i;
+
+/** Maximum number of files searched per container. */
+const FILES_MAX = 50;
+
+function readTextOrEmpty({ files }: Container, path: string): string {
+  try {
+    return readFile(files, path).text;
+  } catch (error) {
+    if (error instanceof FileError) return '';
+    throw error;
+  }
+}
+
+/** Yields the given texts, then the contents of the container files they mention, transitively. */
+function* referencedTexts(
+  container: Container,
+  call: Invocation,
+  initialTexts: readonly string[],
+): Generator<string> {
+  const paths = new Set<string>();
+  const texts = [...initialTexts];
+  for (const text of texts) {
+    yield text;
+    for (const word of new Set(text.split(/[\s;&|"'`()]+/))) {
+      const isPath = /^[\w./-]+$/.test(word);
+      // Also try the working directory, where `sh start.sh` finds its script.
+      const path = isPath
+        ? (findExecutable(container, word, call) ?? findExecutable(container, `./${word}`, call))
+        : null;
+      if (path === null || paths.has(path) || paths.size >= FILES_MAX) continue;
+      paths.add(path);
+      texts.push(readTextOrEmpty(container, path));
+    }
+  }
+}
+
+export function mayStartServer(original: Container, service: ComposeService, { flavour }: Image): boolean {
+  const image = copiedLayer(original.files.image, original.build);
+  const container: Container = { ...original, files: { ...original.files, image } };
+  const step = resolveInvocation(container, container.call);
+  if (step.do === 'serve') return true;
+  // A RUN step may create the script or install the program.
+  const mayComeFromBuild =
+    original.build.length > 0 && (flavour !== 'other' || SERVER_MENTION.test(original.installed));
+  if (step.do === 'fail') {
+    if (mayComeFromBuild) return true;
+    const [program = ''] = container.call.words;
+    const path = findExecutable(container, program, container.call);
+    const isRelevant = () =>
+      looksLikeServer(service) || (path !== null && SERVER_MENTION.test(readTextOrEmpty(container, path)));
+    return step.failure.why === 'ended' && isRelevant();
+  }
+  // Other images also have a docker-entrypoint.sh, so that name counts only in the official image.
+  const mentionsServer = (text: string) =>
+    SERVER_MENTION.test(text) || (flavour === 'official' && text.includes('docker-entrypoint.sh'));
+  for (const text of referencedTexts(container, step.call, [step.text, ...step.call.words])) {
+    if (mentionsServer(text)) return true;
+  }
+  return false;
+}

@@ -1,0 +1,236 @@
+/** Derives how the nodes of a compose project reach each other: by hostname, address and published port. */
+import { leadsBack } from '../../../models/network/address.ts';
+import type { Wiring } from '../../domain/deployment/deployment.ts';
+import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { addWarning, type Problems } from '../../util/parsing/problems.ts';
+import { readText } from '../../util/parsing/readFiles.ts';
+import { formatList } from '../../util/text/format.ts';
+import type { ComposeNetwork, ComposeProject } from './composeProject.ts';
+import { ipToNumber, isInSubnet, numberToIp } from './parser/subnets.ts';
+import { HOST_NETWORK, type ServiceInstance, subnetsOf } from './serviceInstances.ts';
+
+/** A node and the container that it runs in. */
+export interface PlacedNode {
+  readonly node: string;
+  readonly port: number;
+  readonly instance: ServiceInstance;
+  /** The address that the node announces. Null if none is configured. */
+  readonly announced: string | null;
+}
+
+function sharedMachines(placed: readonly PlacedNode[]): Wiring['shared'] {
+  const machines = new Map<string, string[]>();
+  for (const { node, instance } of placed) {
+    const machine = instance.sharesWith ?? instance.name;
+    machines.set(machine, [...(machines.get(machine) ?? []), node]);
+  }
+  return new Map([...machines].filter(([machine, nodes]) => nodes.length > 1 || machine === HOST_NETWORK));
+}
+
+/**
+ * Maps `host:port` to the node that publishes that port or listens on it with host networking. `hosts` are
+ * the names and addresses of the Docker host.
+ */
+function publishedEndpoints(hosts: readonly string[], placed: readonly PlacedNode[]): Wiring['published'] {
+  const published = new Map<string, string>();
+  // The first node to claim a port keeps it.
+  const claim = (endpoint: string, node: string) => {
+    if (!published.has(endpoint)) published.set(endpoint, node);
+  };
+  const claimPorts = ({ node, port, instance }: PlacedNode, candidates: readonly string[]) => {
+    if (instance.sharesWith === HOST_NETWORK) for (const host of candidates) claim(`${host}:${port}`, node);
+    for (const each of instance.service.ports) {
+      if (each.target !== port || each.published === null) continue;
+      const isPublishedOn = (host: string) =>
+        each.address === null || each.address === '0.0.0.0' || each.address === host;
+      for (const host of candidates.filter(isPublishedOn)) claim(`${host}:${each.published}`, node);
+    }
+  };
+  // With several machines, a node is on the one whose address it announces, so those claims go first.
+  for (const each of placed)
+    claimPorts(
+      each,
+      hosts.filter((host) => host === each.announced),
+    );
+  for (const each of placed) claimPorts(each, hosts);
+  return published;
+}
+
+/**
+ * The container's network names. A project network named `host` is renamed, because it is not the host
+ * network.
+ */
+function networkNamesOf({ addresses }: ServiceInstance): readonly string[] {
+  return [...addresses.keys()].map((name) => (name === HOST_NETWORK ? `project_${name}` : name));
+}
+
+function networksOf(placed: readonly PlacedNode[]): Wiring['networks'] {
+  const byNode = placed.map(
+    ({ node, instance }) =>
+      [node, instance.sharesWith === HOST_NETWORK ? [HOST_NETWORK] : networkNamesOf(instance)] as const,
+  );
+  const kinds = new Set(byNode.map(([, networks]) => [...networks].sort().join(' ')));
+  return kinds.size <= 1 ? new Map() : new Map(byNode);
+}
+
+/**
+ * Maps hostnames to nodes. A hostname shared by two services resolves to the first, although Docker's DNS has
+ * no fixed order.
+ */
+function aliasesOf(placed: readonly PlacedNode[], problems: Problems): Map<string, string> {
+  const aliases = new Map<string, string>();
+  const nodes = new Set(placed.map(({ node }) => node));
+  for (const { node, instance } of placed) {
+    for (const name of instance.names) {
+      const other = aliases.get(name);
+      if (other === undefined && !nodes.has(name)) aliases.set(name, node);
+      else if (
+        other !== undefined &&
+        placed.find((each) => each.node === other)?.instance.service !== instance.service
+      ) {
+        addWarning(problems, instance.service.at, `the name ${name} stands for ${other} already`, {
+          found: name,
+        });
+      }
+    }
+  }
+  for (const { instance } of placed) {
+    for (const [name, service] of instance.service.links) {
+      const linked = placed.find((each) => each.instance.service.name === service)?.node;
+      if (linked !== undefined && !nodes.has(name) && !aliases.has(name)) aliases.set(name, linked);
+    }
+  }
+  return aliases;
+}
+
+/** Whether the address is hard-coded in a file, as opposed to looked up by a script at startup. */
+function isHardCoded(address: string, files: readonly string[]): boolean {
+  return [...new Set(files)].some((file) => {
+    const opened = readText(file);
+    return 'text' in opened && opened.text.includes(address);
+  });
+}
+
+/**
+ * Maps nodes to their static or referenced addresses. Warns of hard-coded addresses that depend on start
+ * order.
+ */
+function addressesOf(
+  placed: readonly PlacedNode[],
+  hosts: ReadonlySet<string>,
+  aliases: Map<string, string>,
+  files: readonly string[],
+  problems: Problems,
+): Map<string, string> {
+  const addresses = new Map<string, string>();
+  const orderDependent: {
+    readonly node: string;
+    readonly instance: ServiceInstance;
+    readonly address: string;
+  }[] = [];
+  for (const { node, instance } of placed) {
+    for (const { address, isCertain, isFixed } of instance.addresses.values()) {
+      if (!isFixed && !hosts.has(address)) continue;
+      if (addresses.has(node)) aliases.set(address, node);
+      else addresses.set(node, address);
+      if (!isCertain && isHardCoded(address, files)) orderDependent.push({ node, instance, address });
+    }
+  }
+  const [first] = orderDependent;
+  if (first !== undefined) {
+    const network = [...first.instance.addresses.keys()][0];
+    const which = formatList(orderDependent.map(({ node, address }) => `${address} is ${node}`));
+    const text = `${which} only by chance: Docker numbers containers in the order in which they start`;
+    addWarning(problems, first.instance.service.at, text, {
+      hint: `networks: { ${network}: { ipv4_address: ${first.address} } }${orderDependent.length === 1 ? '' : ', and so for the others'}`,
+      rule: 'address-not-fixed',
+    });
+  }
+  return addresses;
+}
+
+/**
+ * Whether an undotted hostname contains a service name or is part of one. It then counts as a typo, not as a
+ * name of the Docker host.
+ */
+function isMistypedService(host: string, serviceNames: ReadonlySet<string>): boolean {
+  return (
+    !host.includes('.') &&
+    [...serviceNames].some(
+      (name) => name !== '' && (host.includes(name) || name.split(/[-_]/).includes(host)),
+    )
+  );
+}
+
+/**
+ * Whether `host` is an unassigned address on a project network. Only containers and the gateway (the Docker
+ * host) have addresses there, except on networks shared with physical machines.
+ */
+function isUnassignedAddress(
+  host: string,
+  { networks }: ComposeProject,
+  placed: readonly PlacedNode[],
+  gateway: string,
+): boolean {
+  const prefix = /^\d+\.\d+\.\d+\.(?=\d+$)/.exec(host)?.[0];
+  if (prefix === undefined || host === gateway) return false;
+  const isShared = (network: string) => networks.get(network)?.isPhysical === true;
+  const isInContainerRange = placed.some(({ instance }) =>
+    [...instance.addresses].some(
+      ([network, { address }]) => !isShared(network) && address.startsWith(prefix),
+    ),
+  );
+  return isInContainerRange || [...networks.values()].some((network) => isInExplicitSubnet(host, network));
+}
+
+/** Whether `host` is a non-gateway address in an explicit subnet that only this project uses. */
+function isInExplicitSubnet(
+  host: string,
+  { subnet, gateway, isExternal, isPhysical }: ComposeNetwork,
+): boolean {
+  if (subnet === null || isExternal || isPhysical || !isInSubnet(host, subnet)) return false;
+  return host !== (gateway ?? numberToIp(ipToNumber(subnet.split('/')[0]!) + 1));
+}
+
+/**
+ * Computes the aliases, addresses and wiring. `hosts` are the hosts that configurations refer to; `files` are
+ * searched for hard-coded addresses.
+ */
+export function wiringOf(
+  project: ComposeProject,
+  placed: readonly PlacedNode[],
+  hosts: ReadonlySet<string>,
+  files: readonly string[],
+  problems: Problems,
+): Pick<DeploymentDraft, 'aliases' | 'addresses' | 'wiring'> {
+  const aliases = aliasesOf(placed, problems);
+  const addresses = addressesOf(placed, hosts, aliases, files, problems);
+  const known = new Set([
+    ...placed.flatMap(({ node, instance }) => [node, ...instance.names]),
+    ...addresses.values(),
+    ...aliases.keys(),
+  ]);
+  const services = new Set(project.services.map(({ name }) => name));
+  const [subnet = '172.18.0.0/16'] = subnetsOf(project).values();
+  const gateway = subnet.replace(/\d+\/\d+$/, '1');
+  const dockerHostNames = [...hosts].filter(
+    (host) =>
+      !known.has(host) &&
+      !leadsBack(host) &&
+      !isMistypedService(host, services) &&
+      !isUnassignedAddress(host, project, placed, gateway),
+  );
+  // Connections through the Docker host appear to come from the gateway, so published ports are reachable at
+  // that address too.
+  const dockerHostAddresses = dockerHostNames.length === 0 ? [] : [...new Set([...dockerHostNames, gateway])];
+  return {
+    aliases,
+    addresses,
+    wiring: {
+      shared: sharedMachines(placed),
+      published: publishedEndpoints(dockerHostAddresses, placed),
+      gateway,
+      networks: networksOf(placed),
+    },
+  };
+}

@@ -1,0 +1,145 @@
+/** Finds the compose files that make up a project when they are not all given explicitly. */
+import { basename, dirname, join, resolve } from 'node:path';
+import { addError, addNote, fileStart, type Problems } from '../../../util/parsing/problems.ts';
+import { listFolder, pathKind, readYamlText } from '../../../util/parsing/readFiles.ts';
+import { readDotEnv } from './dotEnv.ts';
+import { resolveComposePath } from './paths.ts';
+import type { Variables } from './variableSubstitution.ts';
+
+/** Default file names, in Compose's lookup order. */
+const DEFAULT_NAMES = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml'];
+const OVERRIDE_NAMES = [
+  'compose.override.yml',
+  'compose.override.yaml',
+  'docker-compose.override.yml',
+  'docker-compose.override.yaml',
+];
+
+export interface ProjectFiles {
+  readonly files: readonly string[];
+  /** The variables from `.env`. */
+  readonly variables: Variables;
+}
+
+function existingFiles(folder: string, names: readonly string[]): readonly string[] {
+  return names.map((name) => join(folder, name)).filter((file) => pathKind(file) === 'file');
+}
+
+/** The compose file that Compose reads by default in a folder. Undefined if there is none. */
+export function findDefaultComposeFile(folder: string): string | undefined {
+  return existingFiles(folder, DEFAULT_NAMES)[0];
+}
+
+function firstOf(files: readonly string[], problems: Problems): readonly string[] {
+  const [first, ...others] = files;
+  if (first !== undefined && others.length > 0) {
+    addNote(problems, fileStart(first), `the folder has several compose files: this one is read`, {
+      found: files.map((file) => basename(file)).join(', '),
+    });
+  }
+  return files.slice(0, 1);
+}
+
+function hasServices(file: string): boolean {
+  const opened = readYamlText(file);
+  return 'text' in opened && /^["']?services["']?\s*:/m.test(opened.text);
+}
+
+const FILES_MAX = 100;
+/** Maximum number of additional files listed in one hint. */
+const HINT_FILES_MAX = 5;
+
+/**
+ * The YAML files in a folder that have `services:`, whatever their name. If some have "compose" in their
+ * name, only those.
+ */
+function listComposeFiles(folder: string): readonly string[] {
+  const all = listFolder(folder)
+    .filter((name) => /\.ya?ml$/i.test(name))
+    .slice(0, FILES_MAX)
+    .map((name) => join(folder, name))
+    .filter((file) => pathKind(file) === 'file' && hasServices(file));
+  const named = all.filter((file) => /compose/i.test(basename(file)));
+  return named.length > 0 ? named : all;
+}
+
+/** Hint that suggests which file or subfolder to pass when a folder has no default compose file. */
+function hintFor(folder: string, others: readonly string[]): string {
+  if (others.length > 0) {
+    const [first = others[0], ...more] = listRedisComposeFiles(folder);
+    const fileOptions = more.slice(0, HINT_FILES_MAX).map((file) => ` --file ${file}`);
+    return `name the file: ${first}${more.length === 0 ? '' : `, and${fileOptions.join('')} if ${more.length === 1 ? 'both' : 'they'} run together`}`;
+  }
+  const subfolder = listFolder(folder)
+    .filter((name) => !name.startsWith('.') && name !== 'node_modules')
+    .map((name) => join(folder, name))
+    .find((path) => existingFiles(path, DEFAULT_NAMES).length > 0);
+  return subfolder === undefined ? '' : `name the folder: ${subfolder}`;
+}
+
+/** The compose files in a folder, whatever their name, that mention Redis, Valkey or Sentinel. */
+export function listRedisComposeFiles(folder: string): readonly string[] {
+  return listComposeFiles(folder).filter((file) => {
+    const opened = readYamlText(file);
+    return 'text' in opened && /redis|valkey|sentinel/i.test(opened.text);
+  });
+}
+
+function filesIn(folder: string, problems: Problems): readonly string[] {
+  const defaults = existingFiles(folder, DEFAULT_NAMES);
+  if (defaults.length > 0) {
+    return [...firstOf(defaults, problems), ...firstOf(existingFiles(folder, OVERRIDE_NAMES), problems)];
+  }
+  const others = listComposeFiles(folder);
+  if (others.length === 1) return others;
+  addError(problems, fileStart(folder), 'the folder has no compose file that Docker Compose looks for', {
+    found: others.map((file) => basename(file)).join(', '),
+    expected: DEFAULT_NAMES.join(', '),
+    hint: hintFor(folder, others),
+  });
+  return [];
+}
+
+/** The files that `docker compose up` reads in a folder, taking COMPOSE_FILE into account. */
+function defaultFiles(folder: string, variables: Variables, problems: Problems): readonly string[] {
+  const named = variables.get('COMPOSE_FILE') ?? '';
+  if (named === '') return filesIn(folder, problems);
+  const separator = variables.get('COMPOSE_PATH_SEPARATOR') || ':';
+  return named
+    .split(separator)
+    .filter((file) => file !== '')
+    .map((file) => resolveComposePath(folder, file));
+}
+
+/**
+ * If the only given file is the first default file, returns all default files, including the override.
+ * Otherwise returns `given`.
+ */
+function expandGivenFiles(given: readonly string[], folder: string, variables: Variables): readonly string[] {
+  if (given.length > 1) return given;
+  const defaults = defaultFiles(folder, variables, []);
+  return defaults.length > 0 && resolve(defaults[0]!) === resolve(given[0]!) ? defaults : given;
+}
+
+/**
+ * Finds the project's compose files and variables. `given` is a list of compose files or one folder; empty
+ * means the current directory.
+ */
+export function findProjectFiles(given: readonly string[], problems: Problems): ProjectFiles {
+  const [first = '.'] = given;
+  const isFolder = given.length <= 1 && pathKind(first) === 'folder';
+  const folder = isFolder ? first : dirname(first);
+  const variables = readDotEnv(join(folder, '.env'), new Map(), problems);
+  const files = isFolder
+    ? defaultFiles(folder, variables, problems)
+    : expandGivenFiles(given, folder, variables);
+  const projectFolder = dirname(files[0] ?? first);
+  if (files.length === 0 || resolve(projectFolder) === resolve(folder)) return { files, variables };
+  const more = readDotEnv(join(projectFolder, '.env'), variables, problems);
+  return { files, variables: { get: (name) => variables.get(name) ?? more.get(name) } };
+}
+
+/** Whether a folder has a compose file, whatever its name. */
+export function hasComposeFile(folder: string): boolean {
+  return findProjectFiles([folder], []).files.length > 0 || listComposeFiles(folder).length > 0;
+}

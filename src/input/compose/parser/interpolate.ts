@@ -1,0 +1,55 @@
+/** Substitutes variables throughout a YAML tree. */
+import { addError, addNote, type Problems } from '../../../util/parsing/problems.ts';
+import type { YamlNode } from '../../../util/parsing/yamlTree.ts';
+import { setVariableHint } from './dotEnv.ts';
+import { replaceVariables, type Variables } from './variableSubstitution.ts';
+import { list, mapEntries, type YamlScalar } from './yamlNodes.ts';
+
+export interface Interpolation {
+  readonly variables: Variables;
+  /** The folder that holds `.env`. */
+  readonly folder: string;
+  /** Unset variables already reported, so that each is reported once. */
+  readonly unset: Set<string>;
+  /** Required variables (`${X:?}`) already reported as missing. */
+  readonly missing: Set<string>;
+  readonly problems: Problems;
+}
+
+function interpolateScalar(node: YamlScalar, interpolation: Interpolation): YamlNode {
+  const { variables, folder, unset, missing, problems } = interpolation;
+  const result = replaceVariables(node.text, variables);
+  if ('refusal' in result) {
+    const name = result.missing;
+    if (name !== null && missing.has(name)) return node;
+    if (name !== null) missing.add(name);
+    const hint = name === null ? '' : setVariableHint(name, folder);
+    addError(problems, node.at, result.refusal, { found: node.text, hint });
+    return node;
+  }
+  for (const name of result.unset) {
+    if (unset.has(name)) continue;
+    unset.add(name);
+    addNote(problems, node.at, `the variable ${name} is not set: nothing is put in its place`, {
+      found: node.text,
+      hint: setVariableHint(name, folder),
+    });
+  }
+  const valueless = [...result.unset, ...result.empty];
+  const names = valueless.length === 0 ? {} : { unset: valueless };
+  return { ...node, value: result.text, text: result.text, ...names };
+}
+
+/** Returns the tree with variables substituted in its values. Keys are left unchanged. */
+export function interpolateTree(node: YamlNode, interpolation: Interpolation): YamlNode {
+  if (node.kind === 'mapping') return mapEntries(node, (value) => interpolateTree(value, interpolation));
+  if (node.kind === 'list') {
+    return list(
+      node.items.map((item) => interpolateTree(item, interpolation)),
+      node.at,
+    );
+  }
+  return typeof node.value === 'string' && node.text.includes('$')
+    ? interpolateScalar(node, interpolation)
+    : node;
+}

@@ -1,0 +1,104 @@
+/** Loads one compose file into a tree, with variables substituted and in long syntax. */
+import type { Position } from '../../../util/parsing/diagnostic.ts';
+import { addError, fileStart, type Problems } from '../../../util/parsing/problems.ts';
+import { readYamlText } from '../../../util/parsing/readFiles.ts';
+import { readGoYaml, type YamlMapping } from '../../../util/parsing/yamlTree.ts';
+import { interpolateTree } from './interpolate.ts';
+import { toLongSyntax } from './longSyntax.ts';
+import { merge } from './merge.ts';
+import type { Variables } from './variableSubstitution.ts';
+import { isNull, mapping } from './yamlNodes.ts';
+
+/** State shared by all files of a project while it loads. */
+export interface LoadState {
+  readonly problems: Problems;
+  readonly unset: Set<string>;
+  readonly missing: Set<string>;
+  /** Cache of parsed files by path. An entry is null if the file is unreadable. */
+  readonly parsed: Map<string, YamlMapping | null>;
+  /** Totals for the size limits: files loaded (counted once per inclusion) and characters read. */
+  readonly read: { files: number; letters: number };
+}
+
+/** The base folder and variables that apply to a file. */
+export interface FileScope {
+  readonly folder: string;
+  readonly variables: Variables;
+}
+
+export function createLoadState(problems: Problems): LoadState {
+  return {
+    problems,
+    unset: new Set(),
+    missing: new Set(),
+    parsed: new Map(),
+    read: { files: 0, letters: 0 },
+  };
+}
+
+const FILES_MAX = 200;
+const CHARACTERS_MAX = 1_048_576;
+
+function parse(file: string, namedAt: Position | null, { problems, read }: LoadState): YamlMapping | null {
+  const opened = readYamlText(file);
+  if ('error' in opened) {
+    addError(problems, namedAt ?? fileStart(file), opened.error, { found: file, hint: opened.hint });
+    return null;
+  }
+  read.letters += opened.text.length;
+  if (read.letters > CHARACTERS_MAX) {
+    addError(problems, namedAt ?? fileStart(file), 'the compose files are too large', {
+      expected: 'at most 1 MiB in all of them',
+    });
+    return null;
+  }
+  const errors: Problems = [];
+  const documents = readGoYaml(opened.text, file, errors);
+  problems.push(...errors);
+  if (errors.length > 0) return null;
+  const mappings = documents.filter((document) => document.kind === 'mapping');
+  const other = documents.find((document) => document.kind !== 'mapping' && !isNull(document));
+  if (other === undefined) {
+    const [first = mapping({}, fileStart(file)), ...others] = mappings;
+    return others.reduce(merge, first);
+  }
+  addError(problems, other.at, 'this is no compose file', { expected: 'a mapping with services' });
+  return null;
+}
+
+/**
+ * Parses a file, with caching and without substituting variables. `namedAt` is the position that refers to
+ * the file.
+ */
+export function parseFile(file: string, namedAt: Position | null, state: LoadState): YamlMapping | null {
+  const known = state.parsed.get(file);
+  if (known !== undefined) return known;
+  const root = parse(file, namedAt, state);
+  state.parsed.set(file, root);
+  return root;
+}
+
+/** Loads a file without resolving `include` and `extends`. */
+export function loadSingleFile(
+  file: string,
+  namedAt: Position | null,
+  { folder, variables }: FileScope,
+  state: LoadState,
+): YamlMapping | null {
+  const { problems, unset, missing, read } = state;
+  if (read.files++ >= FILES_MAX) {
+    if (read.files === FILES_MAX + 1) {
+      addError(
+        problems,
+        namedAt ?? fileStart(file),
+        `more than ${FILES_MAX} files are included and extended`,
+      );
+    }
+    return null;
+  }
+  const root = parseFile(file, namedAt, state);
+  if (root === null) return null;
+  const tree = interpolateTree(root, { variables, folder, unset, missing, problems }) as YamlMapping;
+  // An unsubstituted variable is not a valid port or volume; suppress these follow-up errors.
+  return toLongSyntax(tree, { folder, problems: missing.size === 0 ? problems : [] });
+}

@@ -1,0 +1,193 @@
+/** Reads and validates one service of the merged compose files. */
+import { basename, dirname } from 'node:path';
+import type { Position } from '../../../util/parsing/diagnostic.ts';
+import { addError, addWarning } from '../../../util/parsing/problems.ts';
+import { child, itemsOf, type YamlMapping } from '../../../util/parsing/yamlTree.ts';
+import type { ComposeService } from '../composeProject.ts';
+import { readBuild } from './buildSection.ts';
+import { readCommandArgs } from './commandLine.ts';
+import { readContainerCount, readStopGraceMs } from './countAndStopGrace.ts';
+import { setVariableHint } from './dotEnv.ts';
+import { readEnvironment, readUnset } from './environment.ts';
+import { findDefaultComposeFile } from './findFiles.ts';
+import { readMounts, readVolumeNames } from './mounts.ts';
+import { readAttachments, readExtraHosts, readLinks, readPorts } from './networks.ts';
+import { readRestartPolicy } from './restartPolicy.ts';
+import type { ServiceContext } from './serviceContext.ts';
+import { suggestName } from './suggestName.ts';
+import { textOf, textOrNull, unsetIn } from './yamlNodes.ts';
+
+export function profilesOf(service: YamlMapping): readonly string[] {
+  return itemsOf(child(service, 'profiles')).map(textOf);
+}
+
+/** A reference to a service that this one depends on. */
+interface Dependency {
+  readonly name: string;
+  readonly at: Position;
+  readonly isRequired: boolean;
+}
+
+function dependenciesOf(service: YamlMapping): readonly Dependency[] {
+  const depends = child(service, 'depends_on');
+  const entries = depends?.kind === 'mapping' ? [...depends.entries] : [];
+  const mode = child(service, 'network_mode');
+  const shared = /^service:(.+)$/.exec(textOf(mode))?.[1];
+  const others = ['links', 'volumes_from'].flatMap((key) => itemsOf(child(service, key)));
+  return [
+    ...entries.map(([name, { keyAt, value }]) => ({
+      name,
+      at: keyAt,
+      isRequired: textOf(child(value, 'required')) !== 'false',
+    })),
+    ...others
+      .filter((item) => !textOf(item).startsWith('container:'))
+      .map((item) => ({ name: textOf(item).split(':')[0]!, at: item.at, isRequired: true })),
+    ...(shared === undefined ? [] : [{ name: shared, at: mode!.at, isRequired: true }]),
+  ];
+}
+
+/** The services that start before this one. Reports a missing required dependency, which Compose rejects. */
+function readDependsOn(
+  service: YamlMapping,
+  active: ReadonlyMap<string, YamlMapping>,
+  { model, problems }: ServiceContext,
+): readonly string[] {
+  const dependencies = dependenciesOf(service);
+  for (const { name, at, isRequired } of dependencies) {
+    if (active.has(name) || !isRequired) continue;
+    const inactive = child(child(model, 'services'), name);
+    const profiles = inactive?.kind === 'mapping' ? profilesOf(inactive).join(', ') : '';
+    addError(
+      problems,
+      at,
+      inactive === undefined ? `there is no service ${name}` : `${name} does not start`,
+      {
+        found: name,
+        expected: 'a service that starts',
+        hint: inactive === undefined ? suggestName(name, active.keys()) : `it is in the profile ${profiles}`,
+      },
+    );
+  }
+  return [...new Set(dependencies.map(({ name }) => name))].filter((name) => active.has(name));
+}
+
+function checkImage(
+  name: string,
+  at: Position,
+  service: YamlMapping,
+  { folder, problems, serviceProblems }: ServiceContext,
+): void {
+  const image = child(service, 'image');
+  const text = textOf(image);
+  if (text === '') {
+    if (child(service, 'build') !== undefined || child(service, 'provider') !== undefined) return;
+    const [unset] = unsetIn(image);
+    if (unset !== undefined) {
+      addError(problems, image!.at, `the service ${name} has no image: ${unset} has no value`, {
+        found: `\${${unset}}`,
+        hint: setVariableHint(unset, folder),
+      });
+      return;
+    }
+    const defaultFile = findDefaultComposeFile(dirname(at.file));
+    const mayBeOverride = defaultFile !== undefined && basename(defaultFile) !== basename(at.file);
+    addError(problems, at, `the service ${name} has neither image nor build`, {
+      found: name,
+      hint: mayBeOverride
+        ? `if this file changes another one, name both: -f ${defaultFile} -f ${at.file}`
+        : '',
+    });
+  } else if (/\s|[:/@]$/.test(text)) {
+    addError(serviceProblems, image!.at, 'Docker knows no such name of an image', {
+      found: text,
+      expected: 'name:tag',
+    });
+  }
+}
+
+/**
+ * Reports a duplicate `container_name`, which Compose rejects, and invalid characters, which Docker rejects.
+ */
+function checkContainerName(
+  name: string,
+  service: YamlMapping,
+  active: ReadonlyMap<string, YamlMapping>,
+  { problems, serviceProblems }: ServiceContext,
+): void {
+  const node = child(service, 'container_name');
+  // The real name is unknown if it uses an unset variable.
+  if (node === undefined || unsetIn(node).length > 0) return;
+  const text = textOf(node);
+  const first = [...active].find(([, other]) => textOf(child(other, 'container_name')) === text)?.[0];
+  if (active.has(name) && first !== name) {
+    addError(
+      problems,
+      node.at,
+      `Docker Compose refuses the file: ${first} and ${name} have one container_name`,
+      {
+        found: text,
+        expected: 'a name for each container',
+      },
+    );
+  }
+  if (/^[a-z\d][\w.-]+$/i.test(text)) return;
+  addError(serviceProblems, node.at, `${name} does not start: Docker refuses the name of its container`, {
+    found: text,
+    expected: 'two or more letters, digits, _, . and -, the first a letter or a digit',
+    hint: `container_name: ${text.replace(/^\W+|\W+$/g, '').replace(/[^\w.-]+/g, '-') || name}`,
+  });
+}
+
+function checkHealth(service: YamlMapping, { problems }: ServiceContext): void {
+  const test = child(child(service, 'healthcheck'), 'test');
+  const [kind] = test?.kind === 'list' ? test.items : [];
+  if (kind === undefined || /^(?:CMD|CMD-SHELL|NONE)$/.test(textOf(kind))) return;
+  addWarning(problems, kind.at, 'Docker Compose refuses this health check from 2.16 on', {
+    found: textOf(kind),
+    expected: 'CMD, CMD-SHELL or NONE as the first word',
+  });
+}
+
+export function readService(
+  name: string,
+  at: Position,
+  service: YamlMapping,
+  active: ReadonlyMap<string, YamlMapping>,
+  context: ServiceContext,
+): ComposeService {
+  const text = (key: string) => textOrNull(child(service, key));
+  const image = text('image') ?? '';
+  const build = readBuild(service, context);
+  checkImage(name, at, service, context);
+  checkContainerName(name, service, active, context);
+  checkHealth(service, context);
+  return {
+    name,
+    at,
+    yaml: service,
+    image,
+    build,
+    entrypoint: readCommandArgs(child(service, 'entrypoint'), context),
+    command: readCommandArgs(child(service, 'command'), context),
+    environment: readEnvironment(service, context),
+    unset: readUnset(service, context),
+    mounts: readMounts(service, context),
+    volumes: readVolumeNames(service, context),
+    workingFolder: text('working_dir'),
+    user: text('user'),
+    containerName: text('container_name'),
+    hostname: text('hostname'),
+    networkMode: text('network_mode'),
+    networks: readAttachments(service, context),
+    extraHosts: readExtraHosts(service, context),
+    links: readLinks(service),
+    ports: readPorts(service, context),
+    dependsOn: readDependsOn(service, active, context),
+    count: readContainerCount(service, context),
+    stopGraceMs: readStopGraceMs(service, context),
+    restart: readRestartPolicy(service),
+    profiles: profilesOf(service),
+    problems: context.serviceProblems,
+  };
+}

@@ -1,0 +1,159 @@
+/**
+ * Reads a deployment laid out as one subfolder per machine, each with its own compose file that uses host
+ * networking.
+ */
+import { basename, resolve } from 'node:path';
+import { isLoopback } from '../../../models/network/address.ts';
+import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
+import type { Hosts } from '../../domain/deployment/loadOptions.ts';
+import { readText } from '../../util/parsing/readFiles.ts';
+import { draftFromNodes, type UnplacedNode } from '../conf/draftFromNodes.ts';
+import type { HostReference } from '../conf/nodePlacement.ts';
+import type { ComposeProject } from './composeProject.ts';
+import { listSubfolders } from './nearbyComposeFiles.ts';
+import { findDefaultComposeFile } from './parser/findFiles.ts';
+import type { ComposeNodes, NodeOrigin } from './readNodes.ts';
+import { HOST_NETWORK } from './serviceInstances.ts';
+
+/** The compose project and nodes of one machine. */
+export interface MachineProject {
+  readonly project: ComposeProject;
+  readonly nodes: ComposeNodes;
+}
+
+type Draft = RedisDraft | SentinelDraft;
+
+/** With more subfolders than this, the folder is treated as a collection of projects, not as one cluster. */
+const MACHINES_MAX = 12;
+
+/** Whether a compose file mentions both host networking and Redis, Valkey or Sentinel. */
+export function usesHostNetwork(file: string): boolean {
+  const opened = readText(file);
+  if ('error' in opened) return false;
+  return /network_mode:\s*["']?host/.test(opened.text) && /redis|valkey|sentinel/i.test(opened.text);
+}
+
+/**
+ * The compose files in subfolders that may each describe one machine. Empty unless there are 2 to
+ * `MACHINES_MAX` of them.
+ */
+export function findMachineFiles(folder: string): readonly string[] {
+  const files = listSubfolders(folder).flatMap((subfolder) => findDefaultComposeFile(subfolder) ?? []);
+  const onHost = files.filter(usesHostNetwork);
+  return onHost.length > 1 && onHost.length <= MACHINES_MAX ? onHost : [];
+}
+
+function nodesOf({ nodes: { redis, sentinels } }: MachineProject): readonly Draft[] {
+  return [...redis, ...sentinels];
+}
+
+/**
+ * The masters (`host:port`) that the machine's nodes monitor or replicate from, except loopback addresses.
+ */
+function mastersNamedBy(machine: MachineProject): readonly string[] {
+  const endpoints = nodesOf(machine).flatMap(({ node }) =>
+    node.kind === 'sentinel' ? node.config.masters : (node.config.replicaof ?? []),
+  );
+  return endpoints.filter(({ host }) => !isLoopback(host)).map(({ host, port }) => `${host}:${port}`);
+}
+
+/** Whether all machines refer to a common master. One machine, the master's own, may refer to none. */
+function haveCommonMaster(machines: readonly MachineProject[]): boolean {
+  const mastersByMachine = machines.map(mastersNamedBy);
+  const nonEmpty = mastersByMachine.filter((masters) => masters.length > 0);
+  const [first = []] = nonEmpty;
+  return (
+    nonEmpty.length >= mastersByMachine.length - 1 &&
+    first.some((each) => nonEmpty.every((all) => all.includes(each)))
+  );
+}
+
+export function formOneCluster(machines: readonly MachineProject[]): boolean {
+  const isHostNetworked = ({ nodes: { origins } }: MachineProject) =>
+    [...origins.values()].every(({ instance }) => instance.sharesWith === HOST_NETWORK);
+  // If no port is used twice, all nodes may run on a single machine.
+  const ports = machines.flatMap((machine) => nodesOf(machine).map(({ node }) => node.config.port));
+  const fitOneMachine = new Set(ports).size === ports.length;
+  return (
+    machines.length > 1 && !fitOneMachine && machines.every(isHostNetworked) && haveCommonMaster(machines)
+  );
+}
+
+/** Returns a naming function that prefixes the folder name to node names used on several machines. */
+function uniqueNamer(machines: readonly MachineProject[]): (machine: MachineProject, name: string) => string {
+  const all = machines.flatMap((machine) => nodesOf(machine).map(({ node }) => node.name));
+  const isShared = (name: string) => all.indexOf(name) !== all.lastIndexOf(name);
+  return ({ project }, name) => (isShared(name) ? `${basename(project.folder)}-${name}` : name);
+}
+
+function withName(draft: Draft, name: string): Draft {
+  const { node, places } = draft;
+  return { node: { ...node, name }, places } as Draft;
+}
+
+const ENDPOINT = /\b(\d{1,3}(?:\.\d{1,3}){3}):(\d+)\b/g;
+
+/**
+ * Infers server addresses from the Sentinel list in an application's environment. Assumes that each Sentinel
+ * shares a machine with a server and that the list is in folder order.
+ */
+function mentionsFromEnvironment(machines: readonly MachineProject[]): readonly HostReference[] {
+  const withSentinels = machines.filter(({ nodes }) => nodes.sentinels.length > 0);
+  const [server] = withSentinels[0]?.nodes.redis ?? [];
+  if (server === undefined || withSentinels.some(({ nodes }) => nodes.redis.length === 0)) return [];
+  const { port } = server.node.config;
+  const ports = new Set(
+    withSentinels.flatMap(({ nodes }) => nodes.sentinels.map(({ node }) => node.config.port)),
+  );
+  for (const { project } of machines) {
+    for (const { environment, at } of project.services) {
+      for (const value of environment.values()) {
+        const endpoints = [...value.matchAll(ENDPOINT)].filter(([, , at]) => ports.has(Number(at)));
+        if (endpoints.length !== withSentinels.length) continue;
+        return endpoints.map(([line, host]) => ({ host: host!, port, isMaster: false, at, line }));
+      }
+    }
+  }
+  return [];
+}
+
+/** Merges all machines into one deployment. `root` is the parent of the machine folders. */
+export function mergeMachines(
+  root: string,
+  machines: readonly MachineProject[],
+  hosts: Hosts,
+): MachineProject {
+  const problems = machines.flatMap(({ nodes }) => nodes.problems);
+  const nameOn = uniqueNamer(machines);
+  const mentions = mentionsFromEnvironment(machines);
+  const unplaced = machines.flatMap((machine) =>
+    nodesOf(machine).map((draft): UnplacedNode => {
+      const name = nameOn(machine, draft.node.name);
+      const entry = { draft: withName(draft, name), folder: basename(machine.project.folder) };
+      return draft.node.kind === 'sentinel' ? { ...entry, mentions } : entry;
+    }),
+  );
+  const origins = machines.flatMap((each) => {
+    const machine = basename(each.project.folder);
+    return [...each.nodes.origins].map(([name, origin]): [string, NodeOrigin] => [
+      nameOn(each, name),
+      { ...origin, instance: { ...origin.instance, machine } },
+    ]);
+  });
+  const [{ project }] = machines as [MachineProject];
+  return {
+    project: {
+      ...project,
+      name: basename(resolve(root)),
+      folder: root,
+      files: machines.flatMap((machine) => machine.project.files),
+      services: machines.flatMap((machine) => machine.project.services),
+      inactive: machines.flatMap((machine) => machine.project.inactive),
+    },
+    nodes: {
+      ...draftFromNodes(root, unplaced, hosts, problems),
+      origins: new Map(origins),
+      failed: machines.flatMap(({ nodes }) => nodes.failed),
+    },
+  };
+}

@@ -1,0 +1,65 @@
+/**
+ * Guesses from service and image names whether a service runs a Redis server, an admin tool or another
+ * product.
+ */
+
+import type { ComposeService } from './composeProject.ts';
+import { serviceArgs } from './serviceArgs.ts';
+
+const SERVER_NAME =
+  /^(?:\w+-)?(?:redis|valkey|keydb)(?:-?(?:sentinel|server|master|slave|replica|primary|node|ha|cluster|alpine|docker|\d+))*$|sentinel/;
+const TOOL_NAME =
+  /exporter|commander|insight|browser|admin|proxy|benchmark|dashboard|monitor|manager|operator|backup|ui$|cli$/;
+
+function shortNameOf(name: string): string {
+  return name
+    .split('/')
+    .at(-1)!
+    .replace(/[:@].*$/, '')
+    .toLowerCase();
+}
+
+/** Matches client examples, which are often named after the server they use. */
+const CLIENT_NAME = /spring|client|laravel|django|app$/;
+
+/** Matches the Maven and Gradle tag for unreleased versions, which indicates a Java application. */
+const SNAPSHOT_TAG = /:.*-SNAPSHOT$/;
+
+/** Whether a service or image name suggests a Redis server or Sentinel. */
+export function isServerName(name: string): boolean {
+  const shortName = shortNameOf(name);
+  return (
+    SERVER_NAME.test(shortName) &&
+    !CLIENT_NAME.test(shortName) &&
+    !isToolName(name) &&
+    !SNAPSHOT_TAG.test(name)
+  );
+}
+
+/** Whether a service or image name suggests an admin tool, such as an exporter, proxy or UI. */
+export function isToolName(name: string): boolean {
+  return TOOL_NAME.test(shortNameOf(name));
+}
+
+/**
+ * Whether the names or command of a service suggest a server. Decides whether problems such as an unreadable
+ * build are reported.
+ */
+export function looksLikeServer(service: ComposeService): boolean {
+  const commandLine = serviceArgs(service).join(' ');
+  const names = [service.name, service.image, service.build?.context ?? ''];
+  return names.some(isServerName) || /\b(redis|valkey)-(server|sentinel)(?![\w-])/.test(commandLine);
+}
+
+/** Image patterns of Redis-compatible servers whose behaviour differs from Redis. */
+const COMPATIBLE_SERVERS: readonly (readonly [image: RegExp, name: string])[] = [
+  [/keydb/i, 'KeyDB'],
+  [/dragonfly/i, 'Dragonfly'],
+  [/garnet/i, 'Garnet'],
+  [/\bpika/i, 'Pika'],
+];
+
+/** The Redis-compatible product that an image runs, such as KeyDB. Undefined for any other image. */
+export function findCompatibleServer(image: string): string | undefined {
+  return COMPATIBLE_SERVERS.find(([pattern]) => pattern.test(image))?.[1];
+}

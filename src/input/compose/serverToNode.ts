@@ -1,0 +1,182 @@
+/**
+ * Converts a server started in a container into a deployment node, keeping the configuration lines it came
+ * from.
+ */
+import { posix } from 'node:path';
+import { defaultRedisConfig } from '../../../models/redis/config.ts';
+import type { ConfLine } from '../../domain/deployment/confFile.ts';
+import { expandIncludes, readConfLines } from '../../domain/deployment/confFile.ts';
+import type { FileMount } from '../../domain/deployment/deployment.ts';
+import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
+import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
+import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
+import { rewritesByRename } from '../../domain/deployment/versions.ts';
+import type { Position } from '../../util/parsing/diagnostic.ts';
+import { addError, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
+import type { StartedServer } from '../docker/container.ts';
+import { entryOf, mountOf } from '../docker/containerFiles.ts';
+import type { Image } from '../docker/image.ts';
+import { parseServerCommandLine, type ServerCommandLine } from '../docker/serverCommandLine.ts';
+import { configMountKind, type DiagnosticContext, serverFileView } from '../docker/serverFiles.ts';
+import type { ComposeService } from './composeProject.ts';
+import { reportUnusablePaths } from './configPathChecks.ts';
+import { findCompatibleServer } from './serverHeuristics.ts';
+import { reportUnsupportedServer } from './unsupportedServer.ts';
+
+/** A started server with its service, image and source positions. */
+export interface ServerSource {
+  readonly service: ComposeService;
+  readonly image: Image;
+  readonly server: StartedServer;
+  readonly positions: DiagnosticContext;
+}
+
+/**
+ * A node that has no name yet. It is later named after its container, plus its port if the container runs
+ * several servers.
+ */
+export type UnnamedNode = {
+  readonly port: number;
+  /** The announced address. Null if none is configured. */
+  readonly announced: string | null;
+} & (
+  | { readonly kind: 'redis'; readonly named: (name: string) => RedisDraft }
+  | { readonly kind: 'sentinel'; readonly named: (name: string) => SentinelDraft }
+);
+
+interface NodeInput {
+  readonly lines: readonly ConfLine[];
+  readonly configFile: FileMount;
+  readonly server?: ServerVersion;
+  readonly at: Position;
+  readonly stopGraceMs: number;
+}
+
+/** The lines of the configuration file, followed by the command-line options (R-CONF-5). */
+function linesOf(
+  { server, positions }: ServerSource,
+  call: ServerCommandLine,
+  problems: Problems,
+): readonly ConfLine[] {
+  const view = serverFileView(server, positions);
+  const options = expandIncludes(call.options, view, problems);
+  if (call.configPath === null) return options;
+  return [...readConfLines(call.configPath, positions.commandAt, view, problems), ...options];
+}
+
+function redisOf({ image }: ServerSource, { lines, ...rest }: NodeInput, problems: Problems): UnnamedNode {
+  const config = defaultRedisConfig();
+  // The official images are built with protected mode off.
+  config.protectedMode = image.flavour !== 'official';
+  const places = applyRedisLines(config, lines, problems, rest.server);
+  return {
+    kind: 'redis',
+    port: config.port,
+    announced: config.replicaAnnounceIp,
+    named: (name) => ({ node: { kind: 'redis', name, config, ...rest }, places }),
+  };
+}
+
+/**
+ * Reports an option that has no value and so consumes the next option. Redis still starts, for example with
+ * an unintended password.
+ */
+function reportOptionWithoutValue({ options }: ServerCommandLine, problems: Problems): void {
+  const option = options.find(({ words }) => words.length === 2 && words[1]!.text.startsWith('--'));
+  if (option === undefined) return;
+  const [name, value] = option.words.map(({ text }) => text);
+  addError(problems, option.at, `--${name} has no value, so that Redis takes ${value} for it`, {
+    found: `--${name} ${value}`,
+    expected: `a value for --${name}`,
+  });
+}
+
+/** S-PERSIST-8: a Sentinel needs a configuration file. */
+function reportNoFile({ server, positions }: ServerSource, problems: Problems): void {
+  const text = 'Sentinel needs config file on disk to save state. Exiting...';
+  addError(problems, positions.commandAt, `Sentinel does not start: '${text}'`, {
+    found: server.words.join(' '),
+    expected: 'redis-sentinel <file>',
+    hint: 'name a mounted configuration file in the command',
+  });
+}
+
+function sentinelOf({ lines, ...rest }: NodeInput, problems: Problems): UnnamedNode {
+  const { config, places } = readSentinelLines(lines, problems, rest.server);
+  return {
+    kind: 'sentinel',
+    port: config.port,
+    announced: config.announceIp,
+    named: (name) => ({ node: { kind: 'sentinel', name, config, ...rest }, places }),
+  };
+}
+
+/**
+ * The effective mount kind: a server version that rewrites its file in place can write to a file that cannot
+ * be replaced.
+ */
+function effectiveMount(mount: FileMount, server: ServerVersion | null): FileMount {
+  const isInPlace = server !== null && !rewritesByRename(server);
+  return mount === 'not-replaceable' && isInPlace ? 'writable' : mount;
+}
+
+/**
+ * Whether the configuration file appears to be part of a third-party image: the path is neither known nor
+ * mounted.
+ */
+function isInImage({ image, server }: ServerSource, { configPath }: ServerCommandLine): boolean {
+  if (image.flavour !== 'other' || image.steps.length > 0 || configPath === null) return false;
+  const path = posix.resolve(server.folder, configPath);
+  return (
+    configPath !== '-' && entryOf(server.files, path) === null && mountOf(server.files, path) === undefined
+  );
+}
+
+function reportUnknownFile(
+  { service, image, positions }: ServerSource,
+  path: string,
+  problems: Problems,
+): void {
+  addError(
+    problems,
+    positions.commandAt,
+    `what ${path} says is not known here: it is in the image of ${service.name}`,
+    {
+      found: image.name,
+      expected: 'an image that the project builds, or a file that it mounts',
+      hint: `mount a copy: volumes: [./${posix.basename(path)}:${path}]`,
+      rule: UNSUPPORTED_RULE,
+    },
+  );
+}
+
+/**
+ * Reads the node of a started server. Null if it cannot start or be simulated; the reason is added to
+ * `problems`.
+ */
+export function nodeOf(source: ServerSource, problems: Problems): UnnamedNode | null {
+  const { service, server, positions } = source;
+  const call = parseServerCommandLine(server.words, positions.commandAt, source.image.server ?? undefined);
+  reportOptionWithoutValue(call, problems);
+  if (call.kind === 'sentinel' && call.configPath === null) {
+    reportNoFile(source, problems);
+    return null;
+  }
+  const product = findCompatibleServer(source.image.name);
+  if (product !== undefined) {
+    reportUnsupportedServer(service, product, problems);
+    return null;
+  }
+  const isUnknown = isInImage(source, call);
+  if (isUnknown) reportUnknownFile(source, call.configPath!, problems);
+  const input: NodeInput = {
+    lines: linesOf(source, isUnknown ? { ...call, configPath: null } : call, problems),
+    configFile: effectiveMount(configMountKind(server, call.configPath), source.image.server),
+    ...(source.image.server === null ? {} : { server: source.image.server }),
+    at: service.at,
+    stopGraceMs: service.stopGraceMs,
+  };
+  reportUnusablePaths(input.lines, server, source.image, problems);
+  return call.kind === 'redis' ? redisOf(source, input, problems) : sentinelOf(input, problems);
+}

@@ -1,0 +1,291 @@
+/** Diagnostics that explain why a container fails to start its Redis server or Sentinel. */
+import { basename, dirname, relative } from 'node:path';
+import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
+import { addError, addWarning, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
+import { listFolder, pathKind } from '../../util/parsing/readFiles.ts';
+import type { AwaitedServer, StartFailure } from '../docker/container.ts';
+import { findDockerfile, MISSING_CONTEXT_HINT } from '../docker/dockerfile.ts';
+import type { Image } from '../docker/image.ts';
+import { LINE_ENDINGS_HINT } from '../docker/serverFiles.ts';
+import type { ComposeService } from './composeProject.ts';
+import { isRemote } from './parser/paths.ts';
+import { looksLikeServer } from './serverHeuristics.ts';
+import { serviceArgs } from './serviceArgs.ts';
+import type { ServiceInstance } from './serviceInstances.ts';
+
+function commandOf(service: ComposeService): string {
+  return serviceArgs(service).join(' ');
+}
+
+/**
+ * Hint for a command that writes a file but is folded YAML text (`>`), which loses the line breaks. Empty if
+ * that does not apply.
+ */
+function foldedHint(service: ComposeService): string {
+  const { command, entrypoint } = service;
+  if (command?.folded !== true && entrypoint?.folded !== true) return '';
+  if (!/[<>]|\btee\b/.test(commandOf(service))) return '';
+  const consequence = commandOf(service).includes('<<')
+    ? 'so the here-document has no end'
+    : 'so a configuration that it writes is one line';
+  return `the text is folded (>): its lines are joined with blanks, ${consequence}; write | in place of >`;
+}
+
+/**
+ * Finds a here-document delimiter that is indented and therefore does not end the document. Null if there is
+ * none.
+ */
+function findIndentedDelimiter(service: ComposeService): string | null {
+  for (const word of serviceArgs(service)) {
+    for (const [, dash, delimiter = ''] of word.matchAll(/(?<!<)<<(-?)\s*['"\\]?(\w+)/g)) {
+      const lines = word.split('\n').map((line) => (dash === '-' ? line.replace(/^\t+/, '') : line));
+      if (!lines.includes(delimiter) && lines.some((line) => line.trim() === delimiter)) return delimiter;
+    }
+  }
+  return null;
+}
+
+function reportIndentedDelimiter(
+  service: ComposeService,
+  at: Position,
+  delimiter: string,
+  problems: Problems,
+): void {
+  const why = `blanks stand before ${delimiter}, so the here-document takes all that follows it`;
+  const isFolded = service.command?.folded === true || service.entrypoint?.folded === true;
+  addError(problems, at, `${service.name} ends before a server starts: ${why}`, {
+    found: commandOf(service),
+    expected: `${delimiter} at the very start of its line`,
+    hint: `${isFolded ? 'write | in place of >, and ' : ''}indent no line of the command further than its first`,
+  });
+}
+
+/** Hint that lists the service's variables without a value. Empty if there are none. */
+export function unsetHint({ unset }: ComposeService): string {
+  const [first] = unset;
+  if (first === undefined) return '';
+  const which = `${unset.join(', ')} ${unset.length === 1 ? 'has' : 'have'} no value`;
+  return `${which}: write ${first}=... into .env, as the variables of your shell are not read here`;
+}
+
+/** Whether the rejected line has fewer arguments than expected, which suggests an empty variable. */
+function lacksArgument({ found, expected }: Diagnostic): boolean {
+  const [foundArgs, expectedArgs] = [found, expected].map((text) => text.trim().split(/\s+/));
+  return expectedArgs!.length > foundArgs!.length && expectedArgs![0] === foundArgs![0];
+}
+
+/** Adds the likely cause to configuration errors as a hint: an empty variable or folded YAML text. */
+export function withCauseHints(
+  diagnostics: readonly Diagnostic[],
+  service: ComposeService,
+): readonly Diagnostic[] {
+  const unset = unsetHint(service);
+  return diagnostics.map((each) => {
+    if (each.severity !== 'error') return each;
+    if (unset !== '' && lacksArgument(each)) return { ...each, hint: unset, rule: 'does-not-start' };
+    const folded = foldedHint(service);
+    if (folded !== '') return { ...each, hint: folded, rule: 'does-not-start' };
+    return { ...each, hint: each.hint || unset };
+  });
+}
+
+/** Suggested fixes, each with a pattern for the last message of the failed script. */
+const FIXES: readonly (readonly [RegExp, string])[] = [
+  [/lines end in \\r\\n/, LINE_ENDINGS_HINT],
+  [
+    /resource busy/i,
+    'a file that is mounted alone cannot be replaced: mount its folder, or change a copy of the file',
+  ],
+];
+
+/** Describes why the server that a script waits for is unreachable or gives an unexpected reply. */
+function describeObstacle({ container, why, detail }: AwaitedServer, name: string): string {
+  switch (why) {
+    case 'unknown':
+      return 'and no container of this project has that name';
+    case 'no-server':
+      return `and ${container} listens on ${detail} alone`;
+    case 'ended':
+      return container === name ? 'and nothing runs there' : `and no server runs in ${container}`;
+    case 'not-started':
+    case 'waits': {
+      const how =
+        why === 'waits' ? `whose own start waits for ${detail}` : `which starts only after ${detail}`;
+      return detail === name ? `${how}: each waits for the other` : how;
+    }
+    case 'answers':
+      return `which answers '${detail}'`;
+  }
+}
+
+function fixForAwaited({ host, why, detail }: AwaitedServer, { environment, name }: ComposeService): string {
+  if (why !== 'unknown') return detail === name ? 'let one of them start without asking the other' : '';
+  const [variable] = [...environment].find(([, value]) => value === host) ?? [];
+  const where = variable === undefined ? `in the script of ${name}` : `in ${variable}`;
+  return `add a service ${host}, or name one that is there ${where}`;
+}
+
+function overrideHint(name: string): string {
+  return `say what runs there: x-sentinelsim: { run: { ${name}: "redis-server ..." } }`;
+}
+
+function reportUnknownProgram(
+  service: ComposeService,
+  at: Position,
+  program: string,
+  problems: Problems,
+): void {
+  const { name } = service;
+  addError(problems, at, `the start of ${name} calls ${program}, and what that does is not known here`, {
+    found: commandOf(service),
+    hint: overrideHint(name),
+    rule: UNSUPPORTED_RULE,
+  });
+}
+
+function reportDaemon(service: ComposeService, at: Position, program: string, problems: Problems): void {
+  const why = `daemonize yes sends ${program} into the background, and a container ends with its first process`;
+  addError(problems, at, `${service.name} ends as soon as it has started: ${why}`, {
+    found: commandOf(service),
+    expected: 'daemonize no',
+    hint: 'remove daemonize yes from the configuration file, or add --daemonize no to the command',
+  });
+}
+
+function reportEndlessStartup(
+  service: ComposeService,
+  at: Position,
+  { awaited, message }: Extract<StartFailure, { why: 'endless' }>,
+  problems: Problems,
+): void {
+  const { name } = service;
+  const found = commandOf(service);
+  if (awaited !== undefined) {
+    const reason = `it waits for ${awaited.host}:${awaited.port}, ${describeObstacle(awaited, name)}`;
+    const hint = fixForAwaited(awaited, service);
+    addError(problems, at, `the start of ${name} never ends: ${reason}`, { found, hint });
+    return;
+  }
+  const detail = message ? `: ${message}` : '';
+  addError(problems, at, `the start of ${name} takes too long to be followed, or never ends${detail}`, {
+    found,
+    hint: overrideHint(name),
+    rule: UNSUPPORTED_RULE,
+  });
+}
+
+function reportEarlyExit(
+  service: ComposeService,
+  at: Position,
+  { status, message, awaited }: Extract<StartFailure, { why: 'ended' }>,
+  problems: Problems,
+): void {
+  const delimiter = looksLikeServer(service) ? findIndentedDelimiter(service) : null;
+  if (delimiter !== null) {
+    reportIndentedDelimiter(service, at, delimiter, problems);
+    return;
+  }
+  if (status === 0 && message === '') return;
+  const { name } = service;
+  const failedRequest =
+    awaited === undefined || awaited.why === 'answers'
+      ? ''
+      : `it asked ${awaited.host}:${awaited.port}, ${describeObstacle(awaited, name)}`;
+  const reason = [message, failedRequest].filter((text) => text !== '').join('; ');
+  const fix = FIXES.find(([pattern]) => pattern.test(message))?.[1];
+  addError(problems, at, `${name} ends before a server starts, with status ${status}: ${reason}`, {
+    found: commandOf(service),
+    hint: foldedHint(service) || (fix ?? unsetHint(service)),
+  });
+}
+
+/**
+ * Whether the container may have a program that the emulator does not know. Only the contents of recognised
+ * Redis images are known, and a build step or mount can add programs.
+ */
+function mayHaveProgram({ flavour, steps }: Image, { mounts }: ComposeService, program: string): boolean {
+  const providesProgram = (path: string) => basename(path) === program || listFolder(path).includes(program);
+  const isAddedByBuild = steps.some((step) =>
+    step.do === 'run'
+      ? step.script.includes(program)
+      : 'path' in step.from && providesProgram(step.from.path),
+  );
+  return (
+    flavour === 'other' ||
+    isAddedByBuild ||
+    mounts.some(({ source }) => source !== null && providesProgram(source))
+  );
+}
+
+/**
+ * Reports a failed container start. Returns false if the container is irrelevant: a job, a client or another
+ * kind of server.
+ */
+export function reportStartupFailure(
+  { service }: ServiceInstance,
+  image: Image,
+  failure: StartFailure,
+  problems: Problems,
+): boolean {
+  if (failure.why === 'other-program') return false;
+  const at = (service.command ?? service.entrypoint)?.at ?? service.at;
+  if (failure.why === 'endless') {
+    reportEndlessStartup(service, at, failure, problems);
+    return true;
+  }
+  if (failure.why === 'daemon') {
+    reportDaemon(service, at, failure.program, problems);
+    return true;
+  }
+  const { unknown } = failure;
+  if (unknown === undefined || !mayHaveProgram(image, service, unknown))
+    reportEarlyExit(service, at, failure, problems);
+  else if (image.server === null && !looksLikeServer(service)) return false;
+  else reportUnknownProgram(service, at, unknown, problems);
+  return true;
+}
+
+/** The missing build context or Dockerfile of a service. Null if nothing is missing. */
+function findMissingBuildPath({ build }: ComposeService): string | null {
+  if (build === null || isRemote(build.context)) return null;
+  if (pathKind(build.context) === 'missing') return build.context;
+  return findDockerfile(build) === null && 'file' in build.dockerfile ? build.dockerfile.file : null;
+}
+
+/**
+ * Reports the first build error of an application image as a warning, because it does not affect the Redis
+ * nodes.
+ */
+export function warnOfBuildError(diagnostics: readonly Diagnostic[], problems: Problems): void {
+  const first = diagnostics.find(({ severity }) => severity === 'error')!;
+  const message = `Docker Compose starts nothing: ${first.message}`;
+  problems.push({ ...first, severity: 'warning', message, rule: 'does-not-start' });
+}
+
+/**
+ * Warns of missing build inputs and env files. Docker Compose requires them for every service, including
+ * those unrelated to Redis.
+ */
+export function warnOfMissingFiles(services: readonly ComposeService[], problems: Problems): void {
+  const unbuildable = services.find((service) => findMissingBuildPath(service) !== null);
+  if (unbuildable !== undefined) {
+    const { at } = unbuildable.build!;
+    const path = relative(dirname(at.file), findMissingBuildPath(unbuildable)!);
+    const text = `Docker Compose starts nothing while ${path} is missing, from which it builds ${unbuildable.name}`;
+    addWarning(problems, at, text, { found: path, hint: MISSING_CONTEXT_HINT, rule: 'does-not-start' });
+  }
+  const missing = services.flatMap((service) =>
+    service.problems.filter(
+      ({ severity, message }) => severity === 'error' && message.startsWith('env_file:'),
+    ),
+  );
+  const [first] = missing;
+  if (first === undefined) return;
+  const files = new Set(missing.map(({ found }) => found));
+  const more = files.size === 1 ? '' : ` and ${files.size - 1} more of that kind`;
+  addWarning(problems, first.at, `Docker Compose starts nothing while ${first.found}${more} cannot be read`, {
+    found: first.found,
+    hint: first.hint,
+    rule: 'does-not-start',
+  });
+}

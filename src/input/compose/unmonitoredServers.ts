@@ -1,0 +1,83 @@
+/**
+ * Excludes servers that fail to start but that no Sentinel monitors, because they cannot affect a failover.
+ */
+
+import { type DeploymentDraft, findNodeName } from '../../domain/deployment/deploymentDraft.ts';
+import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
+import { addNote, hasErrors, type Problems } from '../../util/parsing/problems.ts';
+import { formatList } from '../../util/text/format.ts';
+import type { ComposeService } from './composeProject.ts';
+
+/** The nodes and diagnostics of one container. */
+export interface ContainerReport {
+  readonly service: ComposeService;
+  readonly nodes: readonly string[];
+  readonly problems: Problems;
+}
+
+/** The servers that Sentinels monitor, plus all servers connected to them by replication. */
+function monitoredNodes(draft: DeploymentDraft): ReadonlySet<string> {
+  const monitored = new Set(
+    draft.sentinels.flatMap(({ node }) =>
+      node.config.masters.flatMap((master) =>
+        [master, ...master.knownReplicas].flatMap(
+          (endpoint) => findNodeName(draft, endpoint, node.name) ?? [],
+        ),
+      ),
+    ),
+  );
+  const links = draft.redis.flatMap(({ node: { name, config } }) => {
+    const master = config.replicaof === null ? null : findNodeName(draft, config.replicaof, name);
+    return master === null ? [] : [[name, master] as const];
+  });
+  for (let previousSize = -1; previousSize !== monitored.size; ) {
+    previousSize = monitored.size;
+    for (const pair of links) {
+      if (pair.some((name) => monitored.has(name))) for (const name of pair) monitored.add(name);
+    }
+  }
+  return monitored;
+}
+
+/**
+ * Whether the server's master is still known despite this diagnostic. True for non-errors and for rejected
+ * directives other than `replicaof`.
+ */
+function leavesMasterKnown({ severity, rule, found }: Diagnostic): boolean {
+  return severity !== 'error' || (rule === 'bad-directive' && !/^(?:replicaof|slaveof)\b/i.test(found));
+}
+
+/**
+ * Adds the containers' diagnostics to `problems`. A container with only unmonitored servers that fail to
+ * start gets a note instead.
+ * @returns the containers to exclude.
+ */
+export function reportContainerProblems(
+  draft: DeploymentDraft,
+  reports: readonly ContainerReport[],
+  problems: Problems,
+): readonly ContainerReport[] {
+  const monitored = monitoredNodes(draft);
+  const servers = new Set(draft.redis.map(({ node }) => node.name));
+  const excluded = reports.filter(
+    ({ nodes, problems: diagnostics }) =>
+      monitored.size > 0 &&
+      hasErrors(diagnostics) &&
+      diagnostics.every(leavesMasterKnown) &&
+      nodes.length > 0 &&
+      nodes.every((name) => servers.has(name) && !monitored.has(name)),
+  );
+  for (const each of reports) if (!excluded.includes(each)) problems.push(...each.problems);
+  for (const { service, nodes, problems: diagnostics } of excluded) {
+    const { message, found } = diagnostics.find(({ severity }) => severity === 'error')!;
+    addNote(
+      problems,
+      service.at,
+      `no sentinel watches ${formatList(nodes)}, left out as it does not start: ${message}`,
+      {
+        found,
+      },
+    );
+  }
+  return excluded;
+}

@@ -1,0 +1,16 @@
+/** Reports a Redis-compatible server, such as KeyDB, whose failover behaviour is not simulated. */
+import { addError, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
+import type { ComposeService } from './composeProject.ts';
+
+export function reportUnsupportedServer(
+  { name, image, at }: ComposeService,
+  product: string,
+  problems: Problems,
+): void {
+  addError(problems, at, `${name} runs ${product}, which is not simulated here`, {
+    found: image,
+    expected: 'Redis or Valkey',
+    hint: 'the same deployment with Redis: image: redis and its command in a second file (-f)',
+    rule: UNSUPPORTED_RULE,
+  });
+}

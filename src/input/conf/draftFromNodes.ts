@@ -1,0 +1,122 @@
+/**
+ * Builds a deployment draft from nodes whose machines are unknown, by inferring where each runs and how they
+ * reach each other.
+ */
+import { isLoopback } from '../../../models/network/address.ts';
+import type { ConfLine } from '../../domain/deployment/confFile.ts';
+import { FLAT_NETWORK, type Wiring } from '../../domain/deployment/deployment.ts';
+import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
+import type { Hosts } from '../../domain/deployment/loadOptions.ts';
+import type { Problems } from '../../util/parsing/problems.ts';
+import { type ConfMachine, type ConfNode, type HostReference, placeNodes } from './nodePlacement.ts';
+
+/** A node and its folder. Nodes in the same folder run on the same machine. */
+export interface UnplacedNode {
+  readonly draft: RedisDraft | SentinelDraft;
+  readonly folder: string;
+  /** Server addresses from outside the node's configuration, such as an application's environment. */
+  readonly mentions?: readonly HostReference[];
+}
+
+type DescribedNode = (RedisDraft | SentinelDraft) & { readonly place: ConfNode };
+
+/** The first `bind` address that is neither loopback nor a wildcard. Null if there is none. */
+function bindAddressOf(line: ConfLine | undefined): string | null {
+  const addresses = line?.words.slice(1).map(({ text }) => text.replace(/^-/, '')) ?? [];
+  return addresses.find((address) => !isLoopback(address) && !/^(0\.0\.0\.0|::|\*|)$/.test(address)) ?? null;
+}
+
+function referenceTo(
+  { host, port }: { readonly host: string; readonly port: number },
+  isMaster: boolean,
+  line: ConfLine,
+): HostReference {
+  const word = line.words.find(({ text }) => text === host) ?? line.words[0]!;
+  return { host, port, isMaster, at: { ...line.at, column: word.column }, line: line.text };
+}
+
+function describeNode({ draft, folder, mentions: others = [] }: UnplacedNode): DescribedNode {
+  const { node, places } = draft;
+  const { name, at } = node;
+  const bound = bindAddressOf(places.get('bind'));
+  if (node.kind === 'redis') {
+    const { port, replicaof, replicaAnnounceIp } = node.config;
+    const fromConfig = replicaof === null ? [] : [referenceTo(replicaof, true, places.get('replicaof')!)];
+    const role = replicaof === null ? 'master' : 'replica';
+    const address = replicaAnnounceIp || bound;
+    const mentions = [...fromConfig, ...others];
+    return { node, places, place: { name, folder, file: at.file, port, role, address, mentions } };
+  }
+  const { port, announceIp, masters } = node.config;
+  const fromConfig = masters.flatMap((master) => {
+    const line = places.get(master.name)!;
+    return [
+      referenceTo(master, true, line),
+      ...master.knownReplicas.map((each) => referenceTo(each, false, line)),
+    ];
+  });
+  const address = announceIp || bound;
+  const mentions = [...fromConfig, ...others];
+  return { node, places, place: { name, folder, file: at.file, port, role: 'sentinel', address, mentions } };
+}
+
+/** Fills in a Sentinel's unknown address from the `known-sentinel` line that a peer has for its id. */
+function withAddressFromPeers(each: DescribedNode, all: readonly DescribedNode[]): DescribedNode {
+  const { node, place } = each;
+  if (node.kind !== 'sentinel' || node.config.myId === '' || place.address !== null) return each;
+  const peers = all.flatMap((other) =>
+    other.node.kind === 'sentinel'
+      ? other.node.config.masters.flatMap((master) => master.knownSentinels)
+      : [],
+  );
+  const self = peers.find(({ runId }) => runId === node.config.myId);
+  return self === undefined ? each : { ...each, place: { ...place, address: self.host } };
+}
+
+/**
+ * Groups the nodes that share a machine. The machine is named after their common folder, or else its host.
+ */
+function sharedMachines(machines: readonly ConfMachine[]): Wiring['shared'] {
+  return new Map(
+    machines
+      .filter(({ nodes }) => nodes.length > 1)
+      .map(({ host, nodes }) => {
+        const [{ folder }] = nodes as [ConfNode];
+        const isFolder = nodes.every((node) => node.folder === folder);
+        return [isFolder ? folder : (host ?? 'machine'), nodes.map(({ name }) => name)] as const;
+      }),
+  );
+}
+
+/** Places the nodes on machines and builds the draft. `root` is the folder in which they were found. */
+export function draftFromNodes(
+  root: string,
+  unplaced: readonly UnplacedNode[],
+  hosts: Hosts,
+  problems: Problems,
+): DeploymentDraft {
+  const described = unplaced.map(describeNode);
+  const nodes = described.map((node) => withAddressFromPeers(node, described));
+  const { machines, aliases } = placeNodes(
+    nodes.map(({ place }) => place),
+    hosts,
+    root,
+    problems,
+  );
+  const placed = machines.flatMap(({ host, nodes }) =>
+    host === null ? [] : [[nodes[0]!.name, host] as const],
+  );
+  const isAddress = (host: string) => /^[\d.]+$/.test(host);
+  return {
+    file: root,
+    redis: nodes.filter((node): node is RedisDraft & DescribedNode => node.node.kind === 'redis'),
+    sentinels: nodes.filter((node): node is SentinelDraft & DescribedNode => node.node.kind === 'sentinel'),
+    aliases: new Map([
+      ...aliases,
+      ...placed.filter(([, host]) => !isAddress(host)).map(([name, host]) => [host, name] as const),
+    ]),
+    addresses: new Map(placed.filter(([, host]) => isAddress(host))),
+    wiring: { ...FLAT_NETWORK, shared: sharedMachines(machines) },
+    problems,
+  };
+}

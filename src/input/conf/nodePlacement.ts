@@ -1,0 +1,248 @@
+/**
+ * Assigns the nodes of a configuration folder to machines, using `--hosts` if given and otherwise the
+ * addresses in the files.
+ */
+
+import { isIP } from 'node:net';
+import { isLoopback } from '../../../models/network/address.ts';
+import type { Hosts } from '../../domain/deployment/loadOptions.ts';
+import type { Position } from '../../util/parsing/diagnostic.ts';
+import { addError, addNote, fileStart, type Problems } from '../../util/parsing/problems.ts';
+import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
+
+/** A reference to a host and port in a configuration line. */
+export interface HostReference {
+  readonly host: string;
+  readonly port: number;
+  readonly isMaster: boolean;
+  readonly at: Position;
+  readonly line: string;
+}
+
+export interface ConfNode {
+  readonly name: string;
+  /**
+   * The subfolder of the node's file; nodes in one subfolder share a machine. For a file in the root folder,
+   * the node's name.
+   */
+  readonly folder: string;
+  readonly file: string;
+  readonly port: number;
+  readonly role: 'master' | 'replica' | 'sentinel';
+  /** The address that the node announces or binds. Null if unknown. */
+  readonly address: string | null;
+  readonly mentions: readonly HostReference[];
+}
+
+export interface ConfMachine {
+  host: string | null;
+  readonly nodes: ConfNode[];
+}
+
+export interface Placement {
+  readonly machines: readonly ConfMachine[];
+  /** Maps additional hostnames and addresses to node names. */
+  readonly aliases: ReadonlyMap<string, string>;
+}
+
+interface PlacementState {
+  readonly machines: ConfMachine[];
+  readonly aliases: Map<string, string>;
+  readonly problems: Problems;
+  /** The masters (`host:port`) already reported as missing or ambiguous. */
+  readonly reported: Set<string>;
+}
+
+/** Merges `other` into `one`, unless they have different hosts. */
+function mergeMachines({ machines }: PlacementState, one: ConfMachine, other: ConfMachine): void {
+  if (one === other || (one.host !== null && other.host !== null && one.host !== other.host)) return;
+  one.host ??= other.host;
+  one.nodes.push(...other.nodes);
+  machines.splice(machines.indexOf(other), 1);
+}
+
+function mergeMatching(
+  state: PlacementState,
+  isMatch: (one: ConfMachine, other: ConfMachine) => boolean,
+): void {
+  for (const one of [...state.machines]) {
+    const match = state.machines.find((other) => isMatch(other, one));
+    if (match !== undefined && state.machines.includes(one)) mergeMachines(state, match, one);
+  }
+}
+
+/**
+ * The machines whose server a reference may point to. A reference to a master prefers masters and excludes
+ * replicas of that same address.
+ */
+function serversFor(
+  machines: readonly ConfMachine[],
+  { host, port, isMaster }: HostReference,
+): readonly ConfMachine[] {
+  const replicatesFromTarget = ({ mentions }: ConfNode) =>
+    mentions.some((reference) => reference.host === host && reference.port === port);
+  const machinesWithRole = (role: ConfNode['role']) =>
+    machines.filter(({ nodes }) =>
+      nodes.some(
+        (node) => node.port === port && node.role === role && !(isMaster && replicatesFromTarget(node)),
+      ),
+    );
+  const masters = machinesWithRole('master');
+  return isMaster && masters.length > 0 ? masters : machinesWithRole('replica');
+}
+
+function nodeAt({ nodes }: ConfMachine, port: number): ConfNode | undefined {
+  return nodes.find((node) => node.port === port && node.role !== 'sentinel');
+}
+
+function formatNodes(machines: readonly ConfMachine[]): string {
+  return machines
+    .flatMap(({ nodes }) => nodes)
+    .map(({ name, port }) => `${name} (port ${port})`)
+    .join(', ');
+}
+
+/** Reports a master that matches no file or several (`candidates`), once per address. */
+function reportUnresolvedMaster(
+  state: PlacementState,
+  reference: HostReference,
+  candidates: readonly ConfMachine[],
+): void {
+  const { host, port, at, line } = reference;
+  const endpoint = `${host}:${port}`;
+  if (state.reported.has(endpoint)) return;
+  state.reported.add(endpoint);
+  const expected = `one configuration file of the server at ${endpoint}`;
+  if (candidates.length === 0) {
+    const message = `no file is that of the master ${endpoint}; there are ${formatNodes(state.machines)}`;
+    addError(state.problems, at, message, { found: line, expected, hint: 'add its file to the folder' });
+    return;
+  }
+  const address = isLoopback(host) ? 'ADDRESS' : host;
+  addError(state.problems, at, `the master ${endpoint} may be any of ${formatNodes(candidates)}`, {
+    found: line,
+    expected,
+    hint: `say which: --hosts ${nodeAt(candidates[0]!, port)!.name}=${address}`,
+  });
+}
+
+/** Whether a reference already resolves to a node. */
+function isKnown({ machines, aliases }: PlacementState, { host, port }: HostReference): boolean {
+  return (
+    aliases.has(host) ||
+    machines.some(
+      (machine) =>
+        machine.nodes.some(({ name, folder }) => name === host || folder === host) ||
+        (machine.host === host && nodeAt(machine, port) !== undefined),
+    )
+  );
+}
+
+/** Assigns an unknown host to the only server that it can refer to. */
+function placeReferencedHost(state: PlacementState, reference: HostReference): void {
+  if (isKnown(state, reference)) return;
+  const { host, port, isMaster } = reference;
+  const all = serversFor(state.machines, reference);
+  const free = all.filter((machine) => machine.host === null);
+  // Indistinguishable replicas are interchangeable, so take the first.
+  if (free.length === 1 || (free.length > 0 && !isMaster)) {
+    free[0]!.host = host;
+    return;
+  }
+  const [only] = all;
+  const isAlias = all.length === 1 && isIP(only!.host ?? '') !== isIP(host);
+  if (isAlias) state.aliases.set(host, nodeAt(only!, port)!.name);
+  else if (isMaster) reportUnresolvedMaster(state, reference, free);
+}
+
+/** Puts a node that refers to a loopback address on the machine of the server with that port. */
+function placeWithLocalMaster(state: PlacementState, node: ConfNode, reference: HostReference): void {
+  const ownMachine = state.machines.find(({ nodes }) => nodes.includes(node))!;
+  if (nodeAt(ownMachine, reference.port) !== undefined) return;
+  const others = serversFor(state.machines, reference);
+  if (others.length === 1) mergeMachines(state, others[0]!, ownMachine);
+  else reportUnresolvedMaster(state, reference, others);
+}
+
+function checkNames(hosts: Hosts, nodes: readonly ConfNode[], folder: string, problems: Problems): void {
+  const names = [...new Set(nodes.flatMap((node) => [node.name, node.folder]))];
+  for (const [name, host] of hosts) {
+    if (names.includes(name)) continue;
+    addError(problems, fileStart(folder), `--hosts names ${name}, and there is no such file`, {
+      found: `${name}=${host}`,
+      expected: 'the name of a configuration file without .conf, or of its folder',
+      hint: typoSuggestion(name, names),
+    });
+  }
+}
+
+function checkPorts({ machines, problems }: PlacementState): void {
+  for (const { host, nodes } of machines) {
+    for (const [index, node] of nodes.entries()) {
+      const other = nodes.slice(0, index).find(({ port }) => port === node.port);
+      if (other === undefined) continue;
+      const where = host === null ? 'seem to run on one machine' : `run on ${host}`;
+      addError(
+        problems,
+        fileStart(node.file),
+        `${other.name} and ${node.name} ${where}, and both listen on port ${node.port}`,
+        {
+          expected: 'a port of its own for each, or a machine of its own',
+          hint: `say where they run: --hosts ${other.name}=ADDRESS,${node.name}=ADDRESS`,
+        },
+      );
+    }
+  }
+}
+
+/** Adds a note that lists the inferred placement. */
+function notePlacement({ machines, problems }: PlacementState, hosts: Hosts, folder: string): void {
+  const nodes = machines.flatMap((machine) => machine.nodes);
+  const guessed = nodes.filter((node) => !hosts.has(node.name) && !hosts.has(node.folder));
+  if (guessed.length === 0) return;
+  const namesOn = (group: readonly ConfMachine[]) =>
+    group.flatMap((machine) => machine.nodes.map(({ name }) => name)).join(', ');
+  const isAlone = ({ host, nodes }: ConfMachine) => host === null && nodes.length === 1;
+  const alone = machines.filter(isAlone);
+  const descriptions = [
+    ...machines
+      .filter((machine) => !isAlone(machine))
+      .map((machine) => `${namesOn([machine])} on ${machine.host ?? 'one machine'}`),
+    ...(alone.length === 0
+      ? []
+      : [`${namesOn(alone)} on ${alone.length === 1 ? 'a machine of its own' : 'machines of their own'}`]),
+  ];
+  addNote(problems, fileStart(folder), `guessed from the files: ${descriptions.join('; ')}`, {
+    hint: `if that is wrong: --hosts ${guessed[0]!.name}=ADDRESS,...`,
+  });
+}
+
+export function placeNodes(
+  nodes: readonly ConfNode[],
+  hosts: Hosts,
+  folder: string,
+  problems: Problems,
+): Placement {
+  checkNames(hosts, nodes, folder, problems);
+  const machines = nodes.map((node) => ({
+    host: hosts.get(node.name) ?? hosts.get(node.folder) ?? node.address,
+    nodes: [node],
+  }));
+  const state: PlacementState = { machines, aliases: new Map(), problems, reported: new Set() };
+  mergeMatching(state, (one, other) => one.nodes[0]!.folder === other.nodes[0]!.folder);
+  const mentions = nodes.flatMap((node) => node.mentions);
+  for (const isMaster of [true, false]) {
+    const remote = mentions.filter(
+      (reference) => reference.isMaster === isMaster && !isLoopback(reference.host),
+    );
+    for (const reference of remote) placeReferencedHost(state, reference);
+  }
+  mergeMatching(state, (one, other) => one.host !== null && one.host === other.host);
+  for (const node of nodes) {
+    const localMaster = node.mentions.find(({ host, isMaster }) => isMaster && isLoopback(host));
+    if (localMaster !== undefined) placeWithLocalMaster(state, node, localMaster);
+  }
+  checkPorts(state);
+  notePlacement(state, hosts, folder);
+  return state;
+}

@@ -1,0 +1,118 @@
+/**
+ * Emulates Bitnami's images, which are configured by environment variables. Their entry point writes the
+ * configuration file only if the command calls `run.sh`; any other command gets the image's default file.
+ */
+
+import type { Container, Invocation, StartFailure } from '../container.ts';
+import { entryOf, type FileEntry, FileError, writeFile } from '../containerFiles.ts';
+import type { Image } from '../image.ts';
+import { createVariableReader } from './environment.ts';
+import {
+  type BitnamiApp,
+  defaultConfigOf,
+  findBitnamiApp,
+  imageFilesOf,
+  type SetupContext,
+} from './imageVariants.ts';
+import { isKnownVariable } from './knownVariables.ts';
+import { setUpSentinel } from './sentinelSetup.ts';
+import { setUpServer } from './serverSetup.ts';
+
+const IMAGE_NAME = /(?:^|\/)bitnami[a-z]*\/((?:redis|valkey)(?:-sentinel)?)(?::([^@]*))?(?:@.*)?$/;
+
+/**
+ * Describes a Bitnami image as pulled from its registry. Null if the name is not a Bitnami Redis or Valkey
+ * image.
+ */
+export function bitnamiImage(name: string): Image | null {
+  const [, appName, tag = ''] = IMAGE_NAME.exec(name) ?? [];
+  const app = appName === undefined ? undefined : findBitnamiApp(appName);
+  if (app === undefined) return null;
+  const version = /^\d+(\.\d+)*/.exec(tag)?.[0] ?? '';
+  const scripts = `/opt/bitnami/scripts/${app.name}`;
+  return {
+    name,
+    flavour: 'bitnami',
+    server: { product: app.product, version: version === '' ? [] : version.split('.').map(Number) },
+    isAlpine: false,
+    environment: new Map([
+      ['APP_VERSION', version],
+      ['BITNAMI_APP_NAME', app.name],
+    ]),
+    workingFolder: '/',
+    user: '1001',
+    entrypoint: [`${scripts}/entrypoint.sh`],
+    command: [`${scripts}/run.sh`],
+    steps: [],
+  };
+}
+
+/** Whether the scripts of a Bitnami image, or of an image built on one, read an environment variable. */
+export function isBitnamiVariable({ environment }: Image, variable: string): boolean {
+  const app = findBitnamiApp(environment.get('BITNAMI_APP_NAME') ?? '');
+  return app !== undefined && isKnownVariable(app, variable);
+}
+
+/** The files that a Bitnami image ships with. */
+export function bitnamiFiles({ name }: Image): readonly (readonly [path: string, entry: FileEntry])[] {
+  const app = findBitnamiApp(IMAGE_NAME.exec(name)?.[1] ?? '');
+  return app === undefined ? [] : imageFilesOf(app);
+}
+
+function setupContextOf(app: BitnamiApp, call: Invocation, { files, address }: Container): SetupContext {
+  const { environment, isRoot } = call;
+  const version = (environment.get('APP_VERSION') || null)?.split('.').map(Number) ?? [];
+  return { app, get: createVariableReader(call, files), files, address, isRoot, version };
+}
+
+function exitFailure(status: number, message: string): StartFailure {
+  return { why: 'ended', status, message };
+}
+
+/** Writes the configuration file. Null on success. */
+function setUp(setup: SetupContext): StartFailure | null {
+  try {
+    const message = setup.app.isSentinel ? setUpSentinel(setup) : setUpServer(setup);
+    return message === null ? null : exitFailure(1, message);
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    return exitFailure(1, error.message);
+  }
+}
+
+type Script = (setup: SetupContext, args: readonly string[], call: Invocation) => Invocation | StartFailure;
+
+const entrypoint: Script = (setup, words, call) => {
+  const { app, files } = setup;
+  // A folder mounted over the configuration folder receives the image's default file.
+  if (entryOf(files, app.config) === null) writeFile(files, app.config, defaultConfigOf(app));
+  const runScriptPath = app.isSentinel ? `/opt/bitnami/scripts/${app.name}/run.sh` : '/run.sh';
+  const failure = words.join(' ').includes(runScriptPath) ? setUp(setup) : null;
+  return failure ?? { ...call, words };
+};
+
+const run: Script = ({ app, get }, args, call) => {
+  const extra = app.isSentinel ? '' : get(`${app.prefix}_EXTRA_FLAGS`);
+  const server = `${app.product}-${app.isSentinel ? 'sentinel' : 'server'}`;
+  const flags = extra.split(/\s+/).filter((word) => word !== '');
+  return { ...call, words: [server, app.config, '--daemonize', 'no', ...flags, ...args] };
+};
+
+const SCRIPTS: ReadonlyMap<string, Script> = new Map([
+  ['entrypoint', entrypoint],
+  ['setup', (setup) => setUp(setup) ?? exitFailure(0, '')],
+  ['run', run],
+]);
+
+/**
+ * Emulates an image's script, invoked as `bitnami <image> <script> <arguments>`. Returns the next command or
+ * a failure.
+ */
+export function runBitnamiScript(call: Invocation, container: Container): Invocation | StartFailure {
+  const [, appName = '', scriptName = '', ...args] = call.words;
+  const app = findBitnamiApp(appName);
+  const script = SCRIPTS.get(scriptName);
+  if (app === undefined || script === undefined)
+    return exitFailure(127, `${call.words.join(' ')}: not found`);
+  return script(setupContextOf(app, call, container), args, call);
+}

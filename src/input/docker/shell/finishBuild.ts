@@ -1,0 +1,69 @@
+/**
+ * Runs the build steps of an image that need a shell. Commands that manage packages or users have no effect.
+ */
+import { Bash, defineCommand, getCommandNames } from 'just-bash/browser';
+import type { Container } from '../container.ts';
+import type { ContainerFiles, Layer } from '../containerFiles.ts';
+import { applyCopyStep } from '../imageLayer.ts';
+import { createBashFileSystem, withShellPath } from './bashFileSystem.ts';
+import { envsubst, execResult } from './commands.ts';
+import { DOWNLOADERS, emulateDownload } from './downloads.ts';
+import { globNegationPlugin } from './globNegation.ts';
+import { checkWriteTargets, WRITE_CHECK_COMMAND, writeCheckPlugin } from './redirections.ts';
+
+/** The first word of each command in a script, found heuristically without parsing. */
+function commandNamesIn(script: string): readonly string[] {
+  const parts = script.replace(/\\\r?\n/g, ' ').split(/&&|\|\|?|[;\n(){}]|\b(?:then|do|else|if|while)\b/);
+  return [
+    ...new Set(parts.map((part) => part.trim().split(/\s+/)[0]!).filter((name) => /^[\w./-]+$/.test(name))),
+  ];
+}
+
+/** Runs the remaining build steps and returns the resulting layer. */
+export async function finishBuild(container: Container): Promise<Layer> {
+  const { build, placement } = container;
+  const { image } = container.files;
+  const files: ContainerFiles = { image, mounts: [], written: new Map(), read: new Set() };
+  const known = new Set<string>([
+    ...getCommandNames(),
+    'cd',
+    'export',
+    'set',
+    'test',
+    'exit',
+    'eval',
+    'shopt',
+    'envsubst',
+    WRITE_CHECK_COMMAND,
+  ]);
+  for (const step of build) {
+    if (step.do === 'copy') applyCopyStep(files, step);
+    else {
+      const unknownNames = commandNamesIn(step.script).filter(
+        (name) => !known.has(name) && !name.includes('/'),
+      );
+      const bash = new Bash({
+        fs: createBashFileSystem(files, (name) => known.has(name) || unknownNames.includes(name)),
+        cwd: step.folder,
+        env: withShellPath(step.environment),
+        customCommands: [
+          ...unknownNames.map((name) => defineCommand(name, async () => execResult())),
+          ...DOWNLOADERS.map((name) =>
+            defineCommand(name, async (words, { cwd }) => {
+              emulateDownload(files, name, words, cwd, placement.version ?? undefined);
+              return execResult();
+            }),
+          ),
+          defineCommand('envsubst', async (words, context) => envsubst(words, context, container)),
+          defineCommand(WRITE_CHECK_COMMAND, async (paths, context) =>
+            checkWriteTargets(files, paths, context),
+          ),
+        ],
+        defenseInDepth: false,
+      });
+      for (const plugin of [globNegationPlugin, writeCheckPlugin(bash)]) bash.registerTransformPlugin(plugin);
+      await bash.exec(step.script, { rawScript: true });
+    }
+  }
+  return new Map([...image, ...files.written]);
+}

@@ -1,0 +1,91 @@
+/** Scans an application's source code in its Docker build context for how it connects to Redis. */
+import { readdirSync } from 'node:fs';
+import { extname, join } from 'node:path';
+import type { Position } from '../../util/parsing/diagnostic.ts';
+import { readText } from '../../util/parsing/readFiles.ts';
+import type { ComposeService } from '../compose/composeProject.ts';
+import { usedLibraries } from '../compose/usedLibraries.ts';
+
+const SOURCE_EXTENSIONS = [
+  '.py',
+  '.js',
+  '.mjs',
+  '.cjs',
+  '.ts',
+  '.java',
+  '.kt',
+  '.scala',
+  '.properties',
+  '.yml',
+  '.yaml',
+];
+const IGNORED_FOLDERS = /^(?:\..*|node_modules|venv|vendor|target|build|dist)$/;
+const MAX_FILES = 300;
+
+export function listSourceFiles(folder: string): readonly string[] {
+  const files: string[] = [];
+  const folders = [folder];
+  for (let next = folders.pop(); next !== undefined && files.length < MAX_FILES; next = folders.pop()) {
+    try {
+      for (const entry of readdirSync(next, { withFileTypes: true })) {
+        const path = join(next, entry.name);
+        if (entry.isDirectory() && !IGNORED_FOLDERS.test(entry.name)) folders.push(path);
+        else if (entry.isFile() && SOURCE_EXTENSIONS.includes(extname(entry.name))) files.push(path);
+      }
+    } catch {
+      // Skip folders that cannot be read.
+    }
+  }
+  return files.slice(0, MAX_FILES);
+}
+
+/** Matches a redis-py client with a literal host, such as `Redis(host='cache')`. */
+const REDIS_PY_CLIENT = /\b(?:Strict)?Redis\(\s*(?:host\s*=\s*)?(["'])([A-Za-z][\w.-]*)\1/;
+
+type SourceFiles = readonly { readonly file: string; readonly text: string }[];
+
+/** Cache of each service's Python sources, which several rules need. */
+const pythonSourceCache = new WeakMap<ComposeService, SourceFiles>();
+
+function readPythonSources(service: ComposeService): SourceFiles {
+  const cached = pythonSourceCache.get(service);
+  if (cached !== undefined) return cached;
+  const files = service.build === null ? [] : listSourceFiles(service.build.context);
+  const texts = files.flatMap((file) => {
+    const opened = extname(file) === '.py' ? readText(file) : null;
+    return opened !== null && 'text' in opened ? [{ file, text: opened.text }] : [];
+  });
+  pythonSourceCache.set(service, texts);
+  return texts;
+}
+
+/**
+ * Whether a service's Python code uses Sentinel and never mentions the environment variable, which is then
+ * unused.
+ */
+export function ignoresVariable(service: ComposeService, variable: string): boolean {
+  const texts = readPythonSources(service).map(({ text }) => text);
+  return (
+    texts.some((text) => /\bSentinel\(/.test(text)) &&
+    !texts.some((text) => text.toLowerCase().includes(variable.toLowerCase()))
+  );
+}
+
+/**
+ * Returns the Redis host that is hard-coded in a service's Python code. Null if there is none, or if the code
+ * mentions Sentinel.
+ */
+export function findHardcodedHost(
+  service: ComposeService,
+): { readonly host: string; readonly at: Position } | null {
+  if (!usedLibraries([service]).some(({ library }) => library === 'redis-py')) return null;
+  const texts = readPythonSources(service);
+  if (texts.some(({ text }) => /sentinel/i.test(text))) return null;
+  for (const { file, text } of texts) {
+    const match = REDIS_PY_CLIENT.exec(text);
+    if (match === null) continue;
+    const line = text.slice(0, match.index).split('\n').length;
+    return { host: match[2]!, at: { file, line, column: 1 } };
+  }
+  return null;
+}

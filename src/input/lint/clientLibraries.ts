@@ -1,0 +1,69 @@
+/**
+ * Finds client libraries that, with their default options, keep waiting for a dead master long after the
+ * failover.
+ */
+
+import { formatLibraryOptions } from '../../domain/clients/formatOptions.ts';
+import { OPTION_FIXES, recommendedOptionsFor, STICKY_LIBRARIES } from '../../domain/clients/optionFixes.ts';
+import { readText } from '../../util/parsing/readFiles.ts';
+import { applicationServices, usedLibraries } from '../compose/usedLibraries.ts';
+import { listSourceFiles } from './applicationCode.ts';
+import { findClientEndpoints } from './composeServices.ts';
+import type { FindingFault } from './findingFault.ts';
+import { type LintContext, nameOf } from './lintContext.ts';
+import type { SimulatedHit } from './rule.ts';
+
+/** Returns the option names in a nested options object, without the names of the enclosing groups. */
+function optionNames(options: object): readonly string[] {
+  return Object.entries(options).flatMap(([name, value]) =>
+    typeof value === 'object' && value !== null
+      ? optionNames(value)
+      : name === 'connect'
+        ? [String(value)]
+        : [name],
+  );
+}
+
+/** Whether an application's code mentions any of the recommended options. */
+function setsRecommendedOption(folder: string, library: string): boolean {
+  const names = OPTION_FIXES[library]!.flatMap(optionNames);
+  return listSourceFiles(folder).some((file) => {
+    const opened = readText(file);
+    return 'text' in opened && names.some((name) => opened.text.toLowerCase().includes(name.toLowerCase()));
+  });
+}
+
+/**
+ * Whether an application is given a server's address. It then ignores failovers, whatever options it sets.
+ */
+function isPinned(context: LintContext, service: string): boolean {
+  const servers = context.draft.redis.map(nameOf);
+  return findClientEndpoints(context).some(
+    (each) => each.service.name === service && each.nodes.some((name) => servers.includes(name)),
+  );
+}
+
+export function findClientsWithDefaults(context: LintContext): readonly SimulatedHit[] {
+  if (context.compose === null) return [];
+  const { project, origins } = context.compose;
+  return usedLibraries(applicationServices(project.services, origins)).flatMap(
+    ({ library, service: name }): readonly SimulatedHit[] => {
+      const service = project.services.find((each) => each.name === name)!;
+      if (
+        !STICKY_LIBRARIES.includes(library) ||
+        isPinned(context, name) ||
+        setsRecommendedOption(service.build!.context, library)
+      )
+        return [];
+      const message = `${name} uses ${library}, which as it comes can wait for minutes for a master whose machine is gone, long after another one has taken over.`;
+      const fix = formatLibraryOptions(library, recommendedOptionsFor(library)).join(', ');
+      const fault: FindingFault = {
+        outage: 'as-it-comes',
+        group: context.groups[0],
+        application: name,
+        library,
+      };
+      return [{ at: service.build!.at, message, fix, fault }];
+    },
+  );
+}

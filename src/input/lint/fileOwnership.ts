@@ -1,0 +1,74 @@
+/** Determines whether a server's user may write to a file or folder of its container. */
+import { posix } from 'node:path';
+import { isVersionAtLeast } from '../../domain/deployment/versions.ts';
+import { fileStart } from '../../util/parsing/problems.ts';
+import { isWorldWritable, pathKind, readText } from '../../util/parsing/readFiles.ts';
+import type { NodeOrigin } from '../compose/readNodes.ts';
+import { serviceArgs } from '../compose/serviceArgs.ts';
+import { hostPath, listNames, type Mount, mountOf } from '../docker/containerFiles.ts';
+import { parseServerCommandLine } from '../docker/serverCommandLine.ts';
+
+function isInside(path: string, folder: string): boolean {
+  return path === folder || path.startsWith(`${folder.replace(/\/$/, '')}/`);
+}
+
+/** Matches a chmod that grants write access to all users, such as `chmod -R 777` or `chmod a+w`. */
+const CHMOD_WORLD_WRITABLE = /\bchmod\s+(?:-\w+\s+)*(?:[0-7]{2,3}[2367]\b|[ug]*[ao][ugo]*[+=]\w*w)/;
+
+/** Whether the image build or the container's start changes file owners or makes files writable by all. */
+function changesOwners({ image, instance, server }: NodeOrigin): boolean {
+  const { build } = instance.service;
+  const dockerfile = build !== null && 'file' in build.dockerfile ? [build.dockerfile.file] : [];
+  const texts = [...dockerfile, ...server.files.read].map((file) => {
+    const opened = readText(file);
+    return 'text' in opened ? opened.text : '';
+  });
+  if (image.steps.some((step) => step.do === 'copy' && step.owner !== undefined)) return true;
+  const scripts = image.steps.map((step) => (step.do === 'run' ? step.script : ''));
+  const all = [...texts, ...scripts, ...serviceArgs(instance.service)];
+  return all.some((text) => /\bchown\b/.test(text) || CHMOD_WORLD_WRITABLE.test(text));
+}
+
+/**
+ * Whether the server's user may write to a path. The official entrypoint runs the server as `redis` and gives
+ * that user everything under the working folder; from 8.0.2 on also a Sentinel's config file, if it is alone
+ * in its folder. Everything else belongs to root, or to the host user who created it.
+ */
+export function isWritableByServer(origin: NodeOrigin, path: string, mount: Mount | undefined): boolean {
+  const { server, image } = origin;
+  if (server.isRoot || server.owned === undefined) return true;
+  if (isInside(path, server.owned)) return true;
+  const isSentinel = parseServerCommandLine(server.words, fileStart('')).kind === 'sentinel';
+  const chownsConfig = isSentinel && isVersionAtLeast(image.server ?? undefined, '8.0.2');
+  if (chownsConfig && listNames(server.files, posix.dirname(path)).length === 1) return true;
+  const host = mount === undefined ? null : hostPath(mount, path);
+  return (host !== null && isWorldWritable(host)) || changesOwners(origin);
+}
+
+/** A mounted folder that a server may not write to. */
+export interface UnwritableFolder {
+  readonly mount: Mount;
+  /**
+   * Whether the host folder is missing, so that Docker creates it, owned by root, when it starts the
+   * container.
+   */
+  readonly isMissing: boolean;
+}
+
+/**
+ * Checks whether a server may write to a folder. Null if it may, or if this is unknown. Folders that Docker
+ * creates are writable only by root, unless the entrypoint changes their owner, which it does on every start.
+ */
+export function findUnwritableFolder(origin: NodeOrigin, folder: string): UnwritableFolder | null {
+  const { server, image } = origin;
+  const mount = mountOf(server.files, folder);
+  // A new volume inherits the owner of the image's folder, and /data belongs to the server's user.
+  if (mount?.isRootOwned && mount.target === '/data' && image.flavour === 'official') return null;
+  if (mount === undefined || (mount.source === null && !mount.isRootOwned) || mount.readOnly) return null;
+  const isMissing = mount.source !== null && pathKind(mount.source) === 'missing';
+  const isWritable =
+    isMissing && server.owned === undefined
+      ? server.isRoot || changesOwners(origin)
+      : isWritableByServer(origin, folder, mount);
+  return isWritable ? null : { mount, isMissing };
+}

@@ -1,0 +1,74 @@
+/**
+ * Phrases a fix in the notation that the deployment uses: a config line, an image's environment variable or a
+ * Helm value.
+ */
+
+import type { RedisDraft } from '../../domain/deployment/deploymentDraft.ts';
+import type { Position } from '../../util/parsing/diagnostic.ts';
+import { readText } from '../../util/parsing/readFiles.ts';
+import type { NodeOrigin } from '../compose/readNodes.ts';
+import { bitnamiVariableFor } from '../docker/bitnami/directiveVariables.ts';
+import { type LintContext, nameOf } from './lintContext.ts';
+import type { Edit } from './rule.ts';
+import { findValueChange } from './yamlValueChange.ts';
+
+const isYaml = ({ file }: Position) => /\.ya?ml$/.test(file);
+
+/**
+ * Matches `NAME=value` or `NAME: "value"`, optionally as a list item, and captures it without a trailing
+ * comment.
+ */
+const ASSIGNMENT = /^(?:-\s+)?(["']?[\w.]+["']?\s*[:=]\s*["']?[^\s"'[{]+["']?)(?:\s+#.*)?$/;
+
+/**
+ * Returns the YAML assignment as it would read after the edit. Null if the edit does not change a single
+ * assignment.
+ */
+function editedAssignment(edit: Edit): string | null {
+  const opened = readText(edit.at.file);
+  const change = 'text' in opened ? findValueChange(edit, opened.text.split(/\r?\n/)) : null;
+  return ASSIGNMENT.exec(change?.after.trim() ?? '')?.[1] ?? null;
+}
+
+/** Returns the origin of a node whose Compose service contains the position. */
+function originAt({ compose }: LintContext, { file, line }: Position): NodeOrigin | undefined {
+  const above = [...(compose?.origins.values() ?? [])].filter(
+    ({ instance: { service } }) => service.at.file === file && service.at.line <= line,
+  );
+  return above.sort((a, b) => b.instance.service.at.line - a.instance.service.at.line)[0];
+}
+
+/** `down-after-milliseconds` → `downAfterMilliseconds` */
+const toCamelCase = (directive: string) =>
+  directive.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
+
+/** Translates a fix from sentinel.conf syntax, for deployments that set the option in YAML. */
+export function inDeploymentNotation(fix: string, edits: readonly Edit[], context: LintContext): string {
+  const edit = edits.find(({ lines }) => lines.includes(fix));
+  if (edit === undefined || !isYaml(edit.at)) return fix;
+  const [, directive = '', , value = ''] = fix.split(' ');
+  const assignment = editedAssignment(edit);
+  if (assignment !== null) return assignment;
+  if (context.compose === null) return `sentinel.${toCamelCase(directive)}: ${value}`;
+  const { image } = originAt(context, edit.at) ?? {};
+  const variable = image?.flavour === 'bitnami' ? bitnamiVariableFor(fix, image.server!.product) : null;
+  return variable === null ? fix : `${variable}=${value}`;
+}
+
+/** Phrases a fix that adds a redis.conf line to one server. */
+export function fixOnNode(line: string, server: RedisDraft, context: LintContext): string {
+  const image = context.compose?.origins.get(nameOf(server))?.image;
+  const variable = image?.flavour === 'bitnami' ? bitnamiVariableFor(line, image.server!.product) : null;
+  const [, value] = line.split(' ');
+  return `${variable === null ? line : `${variable}=${value}`}, on ${nameOf(server)}`;
+}
+
+/** Phrases a fix that adds redis.conf lines to all servers. */
+export function fixOnAllNodes(lines: readonly string[], server: RedisDraft, context: LintContext): string {
+  if (context.compose === null && isYaml(server.node.at))
+    return `under replica.configuration: ${lines.join(', ')}`;
+  const image = context.compose?.origins.get(nameOf(server))?.image;
+  if (image?.flavour !== 'bitnami') return `${lines.join(' and ')}, on all nodes`;
+  const flags = lines.map((line) => `--${line}`).join(' ');
+  return `${image.server!.product.toUpperCase()}_EXTRA_FLAGS=${flags}, on all nodes`;
+}

@@ -1,0 +1,90 @@
+/**
+ * Helpers for lint rules: convert load diagnostics to hits, deduplicate hits, and locate text in the
+ * deployment's files.
+ */
+import { dirname, relative } from 'node:path';
+import type { Position } from '../../util/parsing/diagnostic.ts';
+import { readText } from '../../util/parsing/readFiles.ts';
+import type { FindingFault } from './findingFault.ts';
+import type { LintContext } from './lintContext.ts';
+import type { Hit, SimulatedHit } from './rule.ts';
+
+/** Only messages that start with one of these words are capitalized; names keep their case. */
+const STARTS_WITH_COMMON_WORD = /^(?:the|this|there|no|nothing|as|a) /;
+
+function toSentence(text: string): string {
+  const capitalized = STARTS_WITH_COMMON_WORD.test(text) ? text[0]!.toUpperCase() + text.slice(1) : text;
+  return capitalized.endsWith('.') ? capitalized : `${capitalized}.`;
+}
+
+/**
+ * Returns the diagnostics from loading that belong to a rule, as hits. Errors without a rule id belong to
+ * `does-not-start`.
+ */
+export function hitsFromDiagnostics({ problems }: LintContext, rule: string): readonly Hit[] {
+  return problems
+    .filter((problem) => (problem.rule ?? (problem.severity === 'error' ? 'does-not-start' : '')) === rule)
+    .map(({ at, message, hint, severity }) => ({
+      at,
+      severity,
+      message: toSentence(message),
+      ...(hint === '' ? {} : { fix: hint }),
+    }));
+}
+
+/** Attaches the same fault to every hit. */
+export function attachFault(hits: readonly Hit[], fault: FindingFault | null): readonly SimulatedHit[] {
+  return hits.map((hit) => ({ ...hit, fault }));
+}
+
+/** Returns the trimmed source line at a position, or an empty string if it cannot be read. */
+export function readLineAt({ file, line }: Position): string {
+  const opened = readText(file);
+  return 'text' in opened ? (opened.text.split(/\r?\n/)[line - 1]?.trim() ?? '') : '';
+}
+
+/** Keeps only the first hit of each source line, since several nodes may share a line. */
+export function oncePerLine(hits: readonly Hit[]): readonly Hit[] {
+  const seen = new Set<string>();
+  return hits.filter(({ at: { file, line } }) => {
+    const key = `${file}:${line}`;
+    return !seen.has(key) && seen.add(key);
+  });
+}
+
+/** Merges hits with the same message into the first one, which then lists the other positions. */
+export function oncePerMessage(hits: readonly Hit[]): readonly Hit[] {
+  const seen = new Map<string, Hit[]>();
+  for (const hit of oncePerLine(hits)) seen.set(hit.message, [...(seen.get(hit.message) ?? []), hit]);
+  return [...seen.values()].map(([first, ...others]) => {
+    if (others.length === 0) return first!;
+    const folder = dirname(first!.at.file);
+    const positions = others.map(({ at: { file, line } }) =>
+      file === first!.at.file ? `:${line}` : `${relative(folder, file)}:${line}`,
+    );
+    return { ...first!, message: `${first!.message} So too at ${positions.join(', ')}.` };
+  });
+}
+
+function userFilesOf({ compose, draft }: LintContext, at: Position): readonly string[] {
+  return [...new Set([at.file, ...(compose === null ? [draft.file] : compose.files)])];
+}
+
+/** Returns the first position of a word in the user's files. Null if it does not occur. */
+export function findWordPosition(context: LintContext, word: string, at: Position): Position | null {
+  const pattern = new RegExp(`(?<!\\w)${word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}(?!\\w)`);
+  for (const file of userFilesOf(context, at)) {
+    const opened = readText(file);
+    if ('error' in opened) continue;
+    const match = pattern.exec(opened.text);
+    if (match === null) continue;
+    const before = opened.text.slice(0, match.index).split('\n');
+    return { file, line: before.length, column: before.at(-1)!.length + 1 };
+  }
+  return null;
+}
+
+/** Whether a text occurs literally in the user's files, as opposed to being computed by a start script. */
+export function appearsInFiles(context: LintContext, text: string, at: Position): boolean {
+  return findWordPosition(context, text, at) !== null;
+}

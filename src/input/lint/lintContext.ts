@@ -1,0 +1,212 @@
+/**
+ * The input of lint rules: the nodes of a deployment, which Sentinels monitor which masters, and the
+ * containers they run in.
+ */
+import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import {
+  type DeploymentDraft,
+  findNodeName,
+  findRedisDraft,
+  type RedisDraft,
+  type SentinelDraft,
+} from '../../domain/deployment/deploymentDraft.ts';
+import {
+  findReplicaofCycle,
+  type MasterByReplica,
+  unmonitoredGroups,
+} from '../../domain/deployment/replicationGroups.ts';
+import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
+import type { ComposeProject, ComposeService } from '../compose/composeProject.ts';
+import type { NodeOrigin } from '../compose/readNodes.ts';
+import { serviceArgs } from '../compose/serviceArgs.ts';
+import { unsetHint } from '../compose/startupFailures.ts';
+
+/** One Sentinel together with one master that it monitors. */
+export interface Monitor {
+  readonly sentinel: SentinelDraft;
+  readonly master: MonitoredMaster;
+  /** Position of the `sentinel monitor` line. */
+  readonly at: Position;
+}
+
+/** All Sentinels that monitor a master under the same name. */
+export interface MonitorSet {
+  readonly name: string;
+  readonly monitors: readonly [Monitor, ...Monitor[]];
+}
+
+/** A master with its direct and chained replicas, and the Sentinels that monitor it. */
+export interface ReplicationGroup {
+  readonly master: RedisDraft;
+  readonly replicas: readonly RedisDraft[];
+  readonly monitors: readonly Monitor[];
+}
+
+/** The Docker Compose project that the nodes belong to. */
+export interface ComposeContext {
+  readonly project: ComposeProject;
+  readonly origins: ReadonlyMap<string, NodeOrigin>;
+  /** Containers that should run a server or Sentinel but fail before starting it. */
+  readonly failed: readonly string[];
+  /** The files that Compose reads, including env files. */
+  readonly files: readonly string[];
+}
+
+export interface LintContext {
+  readonly draft: DeploymentDraft;
+  readonly groups: readonly ReplicationGroup[];
+  readonly monitorSets: readonly MonitorSet[];
+  /** Host groups (the `boxes` key): machine name → the nodes on it. */
+  readonly boxes: Deployment['boxes'];
+  /** Diagnostics from loading the files. */
+  readonly problems: readonly Diagnostic[];
+  readonly compose: ComposeContext | null;
+}
+
+/**
+ * Returns the services that should run a server or Sentinel but fail before starting it, so that their
+ * configuration is unknown.
+ */
+export function failedServices(
+  { compose }: LintContext,
+  kind: 'redis' | 'sentinel',
+): readonly ComposeService[] {
+  const isSentinel = (service: ComposeService) =>
+    /sentinel/i.test([service.name, service.image, ...serviceArgs(service)].join(' '));
+  return (compose?.project.services ?? []).filter(
+    (service) => compose!.failed.includes(service.name) && isSentinel(service) === (kind === 'sentinel'),
+  );
+}
+
+/** Whether all intended nodes of a kind are known. Rules may count nodes only then. */
+export function areAllNodesKnown(context: LintContext, kind: 'redis' | 'sentinel'): boolean {
+  return failedServices(context, kind).length === 0;
+}
+
+/**
+ * Whether an empty variable has truncated one of the node's config lines, so that the intended value is
+ * unknown.
+ */
+export function hasTruncatedLine(
+  { compose, problems }: LintContext,
+  { node }: RedisDraft | SentinelDraft,
+): boolean {
+  const service = compose?.origins.get(node.name)?.instance.service;
+  const unset = service === undefined ? '' : unsetHint(service);
+  return unset !== '' && problems.some(({ hint }) => hint === unset);
+}
+
+export function nameOf({ node }: RedisDraft | SentinelDraft): string {
+  return node.name;
+}
+
+/** Returns the position of the first of the directives that is set, or else of the node. */
+export function directivePosition(
+  { node, places }: RedisDraft | SentinelDraft,
+  ...directives: readonly string[]
+): Position {
+  const name = directives.find((directive) => places.has(directive));
+  return name === undefined ? node.at : places.get(name)!.at;
+}
+
+/** Returns the position of a per-master Sentinel option, or else of the `sentinel monitor` line. */
+export function sentinelOptionPosition({ sentinel, master, at }: Monitor, directive: string): Position {
+  return sentinel.places.get(`${directive} ${master.name}`)?.at ?? at;
+}
+
+export function serversOf({ master, replicas }: ReplicationGroup): readonly RedisDraft[] {
+  return [master, ...replicas];
+}
+
+/** Returns the replication group that a Sentinel monitors. */
+export function groupOfMonitor({ groups }: LintContext, monitor: Monitor): ReplicationGroup | undefined {
+  return groups.find(({ monitors }) => monitors.includes(monitor));
+}
+
+/** Returns the replication group that a server belongs to. */
+export function groupOfServer({ groups }: LintContext, server: RedisDraft): ReplicationGroup | undefined {
+  return groups.find((group) => serversOf(group).includes(server));
+}
+
+/**
+ * Returns the host as written in the `sentinel monitor` line, before `extra_hosts` replaces it with an IP
+ * address.
+ */
+export function hostAsWritten({ sentinel, master }: Monitor): string {
+  return sentinel.places.get(master.name)?.words[3]?.text ?? master.host;
+}
+
+function monitorSetsOf({ sentinels }: DeploymentDraft): readonly MonitorSet[] {
+  const monitorSets = new Map<string, [Monitor, ...Monitor[]]>();
+  for (const sentinel of sentinels) {
+    for (const master of sentinel.node.config.masters) {
+      const monitor = { sentinel, master, at: sentinel.places.get(master.name)?.at ?? sentinel.node.at };
+      const others = monitorSets.get(master.name);
+      if (others === undefined) monitorSets.set(master.name, [monitor]);
+      else others.push(monitor);
+    }
+  }
+  return [...monitorSets].map(([name, monitors]) => ({ name, monitors }));
+}
+
+/** Maps each replica to its master, from `replicaof` lines and the Sentinels' `known-replica` lines. */
+function replicationLinksOf(draft: DeploymentDraft): MasterByReplica {
+  const masterOf = new Map<string, string>();
+  const add = (replica: string | null | undefined, master: string | undefined) => {
+    if (replica != null && master !== undefined && replica !== master) masterOf.set(replica, master);
+  };
+  for (const { node } of draft.sentinels) {
+    for (const master of node.config.masters) {
+      const to = findRedisDraft(draft, master, node.name)?.node.name;
+      for (const known of master.knownReplicas) add(findNodeName(draft, known, node.name), to);
+    }
+  }
+  for (const { node } of draft.redis) {
+    if (node.config.replicaof !== null)
+      add(node.name, findRedisDraft(draft, node.config.replicaof, node.name)?.node.name);
+  }
+  return masterOf;
+}
+
+function rootOf(node: string, masterOf: MasterByReplica): string {
+  const master = masterOf.get(node);
+  return master === undefined || findReplicaofCycle(node, masterOf).length > 0
+    ? node
+    : rootOf(master, masterOf);
+}
+
+function groupsOf(draft: DeploymentDraft, monitorSets: readonly MonitorSet[]): readonly ReplicationGroup[] {
+  const masterOf = replicationLinksOf(draft);
+  const monitors = monitorSets.flatMap((monitorSet) => monitorSet.monitors);
+  const monitorRoots = monitors.map((monitor) => {
+    const name = findRedisDraft(draft, monitor.master, monitor.sentinel.node.name)?.node.name;
+    return { monitor, root: name === undefined ? null : rootOf(name, masterOf) };
+  });
+  const monitoredRoots = new Set(monitorRoots.flatMap(({ root }) => root ?? []));
+  const unmonitored = unmonitoredGroups(draft, masterOf, monitoredRoots).flat();
+  const masters = draft.redis.filter((each) => !unmonitored.includes(each) && !masterOf.has(each.node.name));
+  return masters.map((master) => ({
+    master,
+    replicas: draft.redis.filter(
+      (each) => each !== master && rootOf(each.node.name, masterOf) === master.node.name,
+    ),
+    monitors: monitorRoots.filter(({ root }) => root === master.node.name).map(({ monitor }) => monitor),
+  }));
+}
+
+export function createLintContext(
+  draft: DeploymentDraft,
+  boxes: Deployment['boxes'],
+  compose: ComposeContext | null,
+): LintContext {
+  const monitorSets = monitorSetsOf(draft);
+  return {
+    draft,
+    groups: groupsOf(draft, monitorSets),
+    monitorSets,
+    boxes,
+    problems: draft.problems,
+    compose,
+  };
+}

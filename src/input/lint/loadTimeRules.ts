@@ -1,0 +1,71 @@
+/** Lint rules that affect a simulation, reported when a deployment loads. */
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { addError, addWarning } from '../../util/parsing/problems.ts';
+import { type ComposeContext, createLintContext } from './lintContext.ts';
+import type { LintRule } from './rule.ts';
+import { commandRenamed } from './rules/commandRenamed.ts';
+import { folderNotWritable } from './rules/folderNotWritable.ts';
+import { masterWithoutMasterauth } from './rules/masterWithoutMasterauth.ts';
+import { minReplicasMasterOnly } from './rules/minReplicasMasterOnly.ts';
+import { missingAuthPass } from './rules/missingAuthPass.ts';
+import { oneMachine } from './rules/oneMachine.ts';
+import { passwordsDiffer } from './rules/passwordsDiffer.ts';
+import { quorumUnreachable } from './rules/quorumUnreachable.ts';
+import { replicaUnusable } from './rules/replicaUnusable.ts';
+import { rolesNotKept } from './rules/rolesNotKept.ts';
+import { scaledByHand } from './rules/scaledByHand.ts';
+import { scriptNotExecutable } from './rules/scriptNotExecutable.ts';
+import { sentinelConfigNotWritable } from './rules/sentinelConfigNotWritable.ts';
+import { sentinelConfigShared } from './rules/sentinelConfigShared.ts';
+import { sentinelStateLost } from './rules/sentinelStateLost.ts';
+import { sentinelsClosed } from './rules/sentinelsClosed.ts';
+import { tlsOneSided } from './rules/tlsOneSided.ts';
+import { runRules } from './runRules.ts';
+
+const LOAD_TIME_RULES: readonly LintRule[] = [
+  sentinelConfigNotWritable,
+  folderNotWritable,
+  scriptNotExecutable,
+  quorumUnreachable,
+  scaledByHand,
+  sentinelsClosed,
+  missingAuthPass,
+  commandRenamed,
+  tlsOneSided,
+  passwordsDiffer,
+  replicaUnusable,
+  sentinelConfigShared,
+  masterWithoutMasterauth,
+  rolesNotKept,
+  sentinelStateLost,
+  minReplicasMasterOnly,
+  oneMachine,
+];
+
+/**
+ * Rules whose errors a run cannot show: the Sentinels would exit, or connections would fail over TLS, which
+ * is not simulated.
+ */
+const FATAL_RULES: readonly LintRule[] = [sentinelConfigNotWritable, tlsOneSided];
+
+/**
+ * Adds the findings to the draft's problems. Only findings that prevent a simulation are errors; the rest are
+ * warnings.
+ */
+export function reportLoadTimeFindings(
+  draft: DeploymentDraft,
+  boxes: Deployment['boxes'],
+  compose: ComposeContext | null,
+): void {
+  const { findings } = runRules(
+    createLintContext({ ...draft, problems: [] }, boxes, compose),
+    LOAD_TIME_RULES,
+  );
+  for (const { rule, severity, at, message, mend } of findings) {
+    if (severity === 'note') continue;
+    const isFatal = severity === 'error' && FATAL_RULES.includes(rule);
+    const add = isFatal ? addError : addWarning;
+    add(draft.problems, at, `${message.replace(/\.$/, '')} (${rule.id})`, { hint: mend, rule: rule.id });
+  }
+}

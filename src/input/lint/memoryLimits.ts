@@ -1,0 +1,87 @@
+/** Finds memory settings that cause unintended evictions, OOM kills or refused writes. */
+import { memoryLimit } from '../compose/parser/memoryLimit.ts';
+import {
+  directivePosition,
+  type LintContext,
+  nameOf,
+  type ReplicationGroup,
+  serversOf,
+} from './lintContext.ts';
+import type { SimulatedHit } from './rule.ts';
+
+/** Names that suggest a cache or session store, where evicting keys is fine. */
+const CACHE_NAME = /cache|session/i;
+/**
+ * Highest safe ratio of maxmemory to the container's limit. Forks and replica output buffers need the rest.
+ */
+const MAX_MEMORY_RATIO = 0.85;
+
+function formatMegabytes(bytes: number): string {
+  return `${Math.round(bytes / 1_048_576)} MB`;
+}
+
+/**
+ * Finds an `allkeys-*` eviction policy on a master with AOF, whose keys are presumably meant to be durable.
+ */
+export function findUnsafeEviction({ master, monitors }: ReplicationGroup): readonly SimulatedHit[] {
+  const { maxmemoryPolicy, maxmemoryBytes, appendonly } = master.node.config;
+  const names = [nameOf(master), ...monitors.map((monitor) => monitor.master.name)];
+  const isDurable = appendonly && !names.some((name) => CACHE_NAME.test(name));
+  if (!maxmemoryPolicy.startsWith('allkeys') || maxmemoryBytes === 0 || !isDurable) return [];
+  const message = `With ${formatMegabytes(maxmemoryBytes)} full, ${nameOf(master)} deletes keys that nobody has read for long, whatever they are: right for a cache, not for queues and orders.`;
+  return [
+    {
+      at: directivePosition(master, 'maxmemory-policy'),
+      message,
+      fix: 'maxmemory-policy noeviction',
+      fault: null,
+    },
+  ];
+}
+
+/**
+ * Finds servers that the kernel would kill because maxmemory is unset or too close to the container's memory
+ * limit.
+ */
+export function findOomKillRisk({ compose }: LintContext, group: ReplicationGroup): readonly SimulatedHit[] {
+  const atRisk = serversOf(group).flatMap((server) => {
+    const service = compose?.origins.get(nameOf(server))?.instance.service;
+    const limit = service === undefined ? null : memoryLimit(service);
+    const { maxmemoryBytes } = server.node.config;
+    const isSafe = limit === null || (maxmemoryBytes > 0 && maxmemoryBytes <= MAX_MEMORY_RATIO * limit.bytes);
+    return isSafe ? [] : [{ name: nameOf(server), limit, maxmemoryBytes }];
+  });
+  const [first] = atRisk;
+  if (first === undefined) return [];
+  const { limit, maxmemoryBytes } = first;
+  // All servers hold the same data, so those with the same or a lower limit are killed too.
+  const nodes = atRisk.filter((each) => each.limit.bytes <= limit.bytes).map(({ name }) => name);
+  const maxmemoryText =
+    maxmemoryBytes === 0 ? 'no maxmemory' : `maxmemory ${formatMegabytes(maxmemoryBytes)}`;
+  const message = `${formatMegabytes(limit.bytes)} for the container and ${maxmemoryText}: the kernel kills Redis, and the others at the same size.`;
+  return [
+    {
+      at: limit.at,
+      message,
+      fix: `maxmemory ${Math.round((limit.bytes * 0.6) / 1_048_576)}mb`,
+      fault: { outage: 'death', group, nodes },
+    },
+  ];
+}
+
+export function findSmallerReplica({ master, replicas }: ReplicationGroup): readonly SimulatedHit[] {
+  const { maxmemoryBytes: masterBytes } = master.node.config;
+  const small = replicas.find(
+    ({ node: { config } }) => config.maxmemoryBytes > 0 && config.maxmemoryBytes < masterBytes,
+  );
+  if (small === undefined) return [];
+  const message = `${nameOf(small)} has less memory than ${nameOf(master)}: once it is the master, it refuses writes or deletes keys.`;
+  return [
+    {
+      at: directivePosition(small, 'maxmemory'),
+      message,
+      fix: 'the same maxmemory on all nodes',
+      fault: null,
+    },
+  ];
+}

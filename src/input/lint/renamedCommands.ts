@@ -1,0 +1,66 @@
+/**
+ * Finds commands that a Sentinel sends under a name that a server does not know, because of `rename-command`
+ * (R-NAME-2).
+ */
+import { commandNames, commandOf } from '../../../models/renaming.ts';
+import type { RedisDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { formatList } from '../../util/text/format.ts';
+import { directivePosition, type Monitor, nameOf, type ReplicationGroup, serversOf } from './lintContext.ts';
+import type { Hit } from './rule.ts';
+
+/** Commands that a Sentinel needs to promote a replica. */
+const REQUIRED_COMMANDS = ['PING', 'INFO', 'SLAVEOF', 'CONFIG', 'CLIENT', 'EXEC'];
+
+function isKnown(command: string, { master }: Monitor, { node }: RedisDraft): boolean {
+  const name = master.renamedCommands[command] ?? command;
+  return commandOf(commandNames(node.config.renamedCommands), name) === command;
+}
+
+/**
+ * Returns the fix: configure the Sentinel with the command's new name, or first give a disabled command a
+ * name.
+ */
+function fixFor(command: string, { master }: Monitor, { node }: RedisDraft): string {
+  const names = commandNames(node.config.renamedCommands);
+  const [name] = [...names].find(([, original]) => original === command) ?? [];
+  return name === undefined
+    ? `${command} has no name at ${node.name}: rename-command ${command} <another name>, and the same for the Sentinels`
+    : `sentinel rename-command ${master.name} ${command} ${name}`;
+}
+
+export function findRenamedCommands(group: ReplicationGroup): readonly Hit[] {
+  const servers = serversOf(group);
+  return group.monitors
+    .flatMap((monitor): readonly Hit[] => {
+      const { sentinel, master, at } = monitor;
+      const unknownCommands = REQUIRED_COMMANDS.filter((command) =>
+        servers.some((server) => !isKnown(command, monitor, server)),
+      );
+      if (unknownCommands.length > 0) {
+        const affectedServers = servers.filter((server) =>
+          REQUIRED_COMMANDS.some((command) => !isKnown(command, monitor, server)),
+        );
+        return [
+          {
+            at: directivePosition(
+              affectedServers[0]!,
+              ...unknownCommands.map((command) => `rename-command ${command}`),
+            ),
+            message: `${nameOf(sentinel)} sends ${formatList(unknownCommands)} under ${unknownCommands.length === 1 ? 'a name' : 'names'} that ${formatList(affectedServers.map(nameOf))} ${affectedServers.length === 1 ? 'does' : 'do'} not know: it never promotes a replica.`,
+            fix: unknownCommands.map((command) => fixFor(command, monitor, affectedServers[0]!)).join('; '),
+          },
+        ];
+      }
+      const renamesSubscribe = master.renamedCommands.SUBSCRIBE !== undefined;
+      return renamesSubscribe && servers.some((server) => isKnown('SUBSCRIBE', monitor, server))
+        ? [
+            {
+              at,
+              message: `${nameOf(sentinel)} sends SUBSCRIBE under another name: it aborts at the first message of another Sentinel.`,
+              fix: 'do not rename SUBSCRIBE',
+            },
+          ]
+        : [];
+    })
+    .slice(0, 1);
+}

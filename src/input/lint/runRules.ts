@@ -1,0 +1,85 @@
+/** Runs lint rules on a deployment and drops the findings that the user has suppressed. */
+
+import { withCompatibleDirectiveNames } from '../../domain/deployment/versions.ts';
+import type { Position } from '../../util/parsing/diagnostic.ts';
+import { readText } from '../../util/parsing/readFiles.ts';
+import { child, entriesOf, itemsOf } from '../../util/parsing/yamlTree.ts';
+import type { FindingFault, SimulatedCost } from './findingFault.ts';
+import { inDeploymentNotation } from './fixNotation.ts';
+import type { LintContext } from './lintContext.ts';
+import type { Edit, LintRule, Severity } from './rule.ts';
+
+export interface Finding {
+  readonly rule: LintRule;
+  readonly severity: Severity;
+  readonly at: Position;
+  readonly message: string;
+  /** The suggested fix. The name matches the key in the JSON output. */
+  readonly mend: string;
+  readonly edits: readonly Edit[];
+  /** The outage to simulate. Null if no run can show the problem. */
+  readonly fault: FindingFault | null;
+  /** The simulated cost of `fault`. The name matches the key in the JSON output. */
+  readonly played?: SimulatedCost;
+}
+
+/** A rule id listed under `allow`, with its position. */
+export interface Suppression {
+  readonly id: string;
+  readonly at: Position;
+}
+
+/** Reads the suppressions in `x-sentinelsim: { allow: [rule] }` or `{ allow: { rule: reason } }`. */
+export function readSuppressions({ compose }: LintContext): readonly Suppression[] {
+  const node = child(compose?.project.extension ?? undefined, 'allow');
+  return node?.kind === 'mapping'
+    ? entriesOf(node).map(([id, { keyAt }]) => ({ id, at: keyAt }))
+    : itemsOf(node).map((item) => ({ id: item.kind === 'scalar' ? item.text : '', at: item.at }));
+}
+
+function readFileLines(file: string): readonly string[] {
+  const opened = readText(file);
+  return 'text' in opened ? opened.text.split(/\r?\n/) : [];
+}
+
+/**
+ * Whether `# sentinelsim: allow <rule>, <reason>` is at the end of the finding's line or on the line above.
+ */
+function isSuppressedInline({ at, rule }: Finding, files: Map<string, readonly string[]>): boolean {
+  const lines = files.get(at.file) ?? readFileLines(at.file);
+  files.set(at.file, lines);
+  const pattern = new RegExp(`#\\s*sentinelsim: allow ${rule.id}(?![\\w-])`);
+  return [lines[at.line - 1], lines[at.line - 2]].some((line) => line !== undefined && pattern.test(line));
+}
+
+export interface LintResult {
+  readonly findings: readonly Finding[];
+  /** Number of findings that the user has suppressed. */
+  readonly allowed: number;
+}
+
+/** Returns the findings in the order of `rules`. */
+export function runRules(context: LintContext, rules: readonly LintRule[]): LintResult {
+  const allowed = new Set(readSuppressions(context).map(({ id }) => id));
+  const files = new Map<string, readonly string[]>();
+  const servers = context.draft.redis.map(({ node }) => node.server);
+  const all = rules.flatMap((rule) =>
+    rule.find(context).map(
+      ({ severity = rule.severity, fix = rule.fix, edits = [], ...hit }): Finding => ({
+        fault: null,
+        ...hit,
+        rule,
+        severity,
+        mend: withCompatibleDirectiveNames(servers, inDeploymentNotation(fix, edits, context)),
+        edits: edits.map((edit) => ({
+          ...edit,
+          lines: edit.lines.map((line) => withCompatibleDirectiveNames(servers, line)),
+        })),
+      }),
+    ),
+  );
+  const findings = all.filter(
+    (finding) => !allowed.has(finding.rule.id) && !isSuppressedInline(finding, files),
+  );
+  return { findings, allowed: all.length - findings.length };
+}

@@ -1,0 +1,244 @@
+/**
+ * Loads a scenario file: parses the YAML, validates the schema, then resolves names and targets. Every error
+ * has its position in the file.
+ */
+
+import { basename, dirname } from 'node:path';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
+import { DEFAULT_SETTLE_US, DEFAULT_VALUE_BYTES } from '../../domain/scenario/defaults.ts';
+import { readDurationUs, readNetwork } from '../../domain/scenario/networkConditions.ts';
+import { readClientNames, readClients } from '../../domain/scenario/readClients.ts';
+import { readExpectations } from '../../domain/scenario/readExpectations.ts';
+import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { outlineSchema } from '../../domain/scenario/schema.ts';
+import type { ScenarioNames } from '../../domain/scenario/targets.ts';
+import { readTimeline } from '../../domain/scenario/timelineSyntax.ts';
+import { InputError } from '../../util/parsing/diagnostic.ts';
+import {
+  addError,
+  fileStart,
+  type Problems,
+  throwIfErrors,
+  toInputError,
+} from '../../util/parsing/problems.ts';
+import { pathFrom, pathKind, readYamlText } from '../../util/parsing/readFiles.ts';
+import { validateYaml } from '../../util/parsing/validateYaml.ts';
+import {
+  child,
+  childText,
+  entriesOf,
+  itemsOf,
+  readYaml,
+  toPlain,
+  type YamlMapping,
+  type YamlNode,
+} from '../../util/parsing/yamlTree.ts';
+import { parseDurationRange } from '../../util/text/durations.ts';
+import { isDeployment, loadDeployment } from './loadDeployment.ts';
+import { readTopology } from './readTopology.ts';
+import { rejectUnrelatedFile, rejectWrongPath } from './wrongFile.ts';
+
+const MIN_DURATION_US = 60_000_000;
+const AFTER_LAST_ENTRY_US = 30_000_000;
+
+function readSource(path: string): string {
+  const opened = readYamlText(path);
+  if ('text' in opened) return opened.text;
+  const problems: Problems = [];
+  addError(problems, fileStart(path), opened.error, {
+    expected: 'a readable text file of at most 1 MiB',
+    hint: opened.hint,
+  });
+  throw toInputError(problems);
+}
+
+function stem(file: string): string {
+  return basename(file).replace(/\.[^.]*$/, '') || 'scenario';
+}
+
+/** Reads the load options under `deployment:`. File paths are resolved relative to `from`. */
+export function readLoadOptions(node: YamlNode, from: string): LoadOptions {
+  const texts = (key: string) =>
+    entriesOf(child(node, key)).map(([name, { value }]) => [name, String(toPlain(value))] as const);
+  return {
+    file: itemsOf(child(node, 'file')).map((item) => pathFrom(from, String(toPlain(item)))),
+    set: texts('set').map(([key, value]) => ({ key, value })),
+    hosts: new Map(texts('hosts')),
+    change: texts('change').map(([name, value]) => ({ name, value })),
+  };
+}
+
+/**
+ * Loads the deployment that a scenario refers to. On failure, adds its errors to `problems` and returns null.
+ */
+function loadReferencedDeployment(node: YamlNode, file: string, problems: Problems): Deployment | null {
+  const from = dirname(file);
+  const path = node.kind === 'scalar' ? node.text : (childText(node, 'path') ?? '');
+  const full = pathFrom(from, path);
+  if (pathKind(full) === 'missing') {
+    addError(
+      problems,
+      child(node, 'path')?.at ?? node.at,
+      `cannot read the deployment: No such file or directory`,
+      {
+        found: path,
+        expected: 'a docker-compose.yml or its folder, relative to this file',
+      },
+    );
+    return null;
+  }
+  try {
+    return loadDeployment(full, { ...readLoadOptions(node, from), sentinelsOptional: true });
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    problems.push(...error.diagnostics);
+    return null;
+  }
+}
+
+function readDeployment(root: YamlNode, name: string, problems: Problems): Deployment | null {
+  const deployment = child(root, 'deployment');
+  const topology = child(root, 'topology');
+  if (deployment !== undefined && topology !== undefined) {
+    addError(problems, deployment.at, 'a scenario has either a deployment or a topology, not both', {
+      expected: 'deployment or topology',
+    });
+    return null;
+  }
+  if (topology !== undefined) return readTopology(topology, name, problems);
+  if (deployment !== undefined) return loadReferencedDeployment(deployment, root.at.file, problems);
+  addError(problems, root.at, 'the scenario has no deployment and no topology', {
+    expected: 'deployment: <path>, or topology: with redis and sentinels',
+  });
+  return null;
+}
+
+function endOf(entry: TimelineEntry): number {
+  const forUs = 'forUs' in entry.verb ? entry.verb.forUs : null;
+  return entry.atUs + (forUs ?? 0);
+}
+
+/** The default duration in microseconds: 30 s past the end of the last entry, and at least one minute. */
+function defaultDuration(timeline: readonly TimelineEntry[]): number {
+  return Math.max(MIN_DURATION_US, ...timeline.map((entry) => endOf(entry) + AFTER_LAST_ENTRY_US));
+}
+
+/** The timeline and duration of a scenario. */
+export type ScenarioSchedule = Pick<Scenario, 'timeline' | 'durationUs'>;
+
+function readSchedule(root: YamlNode, names: ScenarioNames): ScenarioSchedule {
+  const timeline = readTimeline(child(root, 'timeline'), names);
+  return { timeline, durationUs: readDurationUs(child(root, 'duration')) ?? defaultDuration(timeline) };
+}
+
+function readSections(root: YamlNode, name: string, deployment: Deployment, problems: Problems): Scenario {
+  const clients = readClientNames(child(root, 'clients'), { deployment, problems });
+  const names: ScenarioNames = { deployment, clients, problems };
+  const dataset = child(root, 'dataset');
+  return {
+    name,
+    about: childText(root, 'about') ?? '',
+    deployment,
+    ...(childText(root, 'failoverTest') === 'true' ? { failoverTest: true as const } : {}),
+    network: readNetwork(child(root, 'network'), names),
+    dataset: {
+      keys: Number(childText(dataset, 'keys') ?? 0),
+      valueBytes: Number(childText(dataset, 'valueBytes') ?? DEFAULT_VALUE_BYTES),
+    },
+    settleUs: parseDurationRange(childText(root, 'settle') ?? '') ?? DEFAULT_SETTLE_US,
+    clients: readClients(child(root, 'clients'), names),
+    ...readSchedule(root, names),
+    expect: readExpectations(child(root, 'expect'), names),
+  };
+}
+
+/**
+ * Validates the top-level sections and returns the valid ones. Null if `topology` or `deployment` is invalid,
+ * because all others refer to it.
+ */
+function validSections(root: YamlMapping, problems: Problems): YamlMapping | null {
+  validateYaml(outlineSchema(), root, problems);
+  const failing =
+    outlineSchema()
+      .safeParse(toPlain(root))
+      .error?.issues.map(({ path }) => path[0]) ?? [];
+  if (failing.includes('topology') || failing.includes('deployment')) return null;
+  return { ...root, entries: new Map([...root.entries].filter(([key]) => !failing.includes(key))) };
+}
+
+function mappingOf(root: YamlNode, problems: Problems): YamlMapping {
+  if (root.kind === 'mapping') return root;
+  addError(problems, root.at, 'the file is no scenario', {
+    found: root.kind === 'scalar' ? root.text : 'a list',
+    expected: 'a mapping with deployment or topology',
+  });
+  throw toInputError(problems);
+}
+
+function readScenario(document: YamlNode, file: string, problems: Problems): Scenario {
+  const root = mappingOf(document, problems);
+  const name = childText(root, 'name') ?? stem(file);
+  const valid = validSections(root, problems);
+  const deployment = valid === null ? null : readDeployment(valid, name, problems);
+  // Without a deployment every target would be unknown, so report only the errors found so far.
+  if (deployment === null) throw toInputError(problems);
+  const scenario = readSections(valid!, name, deployment, problems);
+  throwIfErrors(problems);
+  return scenario;
+}
+
+/** Parses a scenario from text. `file` is its path, used in messages and to resolve relative paths. */
+export function parseScenario(text: string, file: string): Scenario {
+  const problems: Problems = [];
+  const root = readYaml(text, file, problems);
+  throwIfErrors(problems);
+  return readScenario(root!, file, problems);
+}
+
+/**
+ * Loads a scenario file.
+ * @throws {@link InputError} with all problems found.
+ */
+export function loadScenario(path: string): Scenario {
+  return parseScenario(readSource(path), path);
+}
+
+/**
+ * Loads only the timeline and duration of a scenario file, resolving targets against another deployment's
+ * `names`.
+ * @throws {@link InputError} if the file is not a scenario.
+ */
+export function loadSchedule(path: string, names: ScenarioNames): ScenarioSchedule {
+  const problems: Problems = [];
+  const root = readYaml(readSource(path), path, problems);
+  throwIfErrors(problems);
+  const mapping = mappingOf(root!, problems);
+  return readSchedule(validSections(mapping, names.problems) ?? mapping, names);
+}
+
+/** The result of loading a path that may be a scenario or a deployment. */
+export type ScenarioOrDeployment =
+  | { readonly kind: 'scenario'; readonly scenario: Scenario }
+  | { readonly kind: 'deployment'; readonly deployment: Deployment };
+
+/** Whether a document has keys other than `name`, none of which belongs to a scenario or a deployment. */
+function isUnrelatedDocument(root: YamlNode): boolean {
+  const keys = entriesOf(root).flatMap(([key]) => (key === 'name' ? [] : key));
+  return keys.length > 0 && !isDeployment(root) && !keys.some((key) => key in outlineSchema().shape);
+}
+
+/** Loads a folder, compose file or Helm values file as a deployment, and any other file as a scenario. */
+export function loadScenarioOrDeployment(path: string, options: LoadOptions = {}): ScenarioOrDeployment {
+  if (pathKind(path) === 'folder') return { kind: 'deployment', deployment: loadDeployment(path, options) };
+  rejectWrongPath(path);
+  const text = readSource(path);
+  const problems: Problems = [];
+  const root = readYaml(text, path, problems);
+  throwIfErrors(problems);
+  if (isUnrelatedDocument(root!)) rejectUnrelatedFile(path);
+  if (isDeployment(root!) && child(root!, 'topology') === undefined) {
+    return { kind: 'deployment', deployment: loadDeployment(path, options) };
+  }
+  return { kind: 'scenario', scenario: readScenario(root!, path, problems) };
+}

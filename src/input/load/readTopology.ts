@@ -1,0 +1,97 @@
+/** Reads the inline `topology:` of a scenario file into a {@link Deployment}. */
+import { defaultRedisConfig } from '../../../models/redis/config.ts';
+import { checkStructure } from '../../domain/deployment/checkStructure.ts';
+import { type ConfLine, expandIncludes, type FileView, parseLine } from '../../domain/deployment/confFile.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { checkFixedAddresses } from '../../domain/deployment/fixedAddresses.ts';
+import { readHostGroups, reportDuplicateName } from '../../domain/deployment/hostGroups.ts';
+import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
+import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
+import { hasErrors, type Problems, uniqueDiagnostics } from '../../util/parsing/problems.ts';
+import { child, entriesOf, type YamlEntry, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { reportLoadTimeFindings } from '../lint/loadTimeRules.ts';
+import { type ContainerSettings, readContainers } from './topologyContainers.ts';
+import { readWiring } from './topologyWiring.ts';
+
+/** Inline configuration lines have no file system, so every `include` fails to find its file. */
+const NO_FILES: FileView = {
+  open: () => ({ error: 'No such file or directory', hint: 'a scenario has no files: write the lines out' }),
+  expand: () => [],
+};
+
+function confLines(node: YamlNode, problems: Problems): readonly ConfLine[] {
+  const lines: ConfLine[] = [];
+  for (const item of node.kind === 'list' ? node.items : []) {
+    if (item.kind === 'list') lines.push(...confLines(item, problems));
+    if (item.kind !== 'scalar') continue;
+    const line = parseLine(item.text, { ...item.at, column: item.textColumn }, problems);
+    if (line !== null) lines.push(line);
+  }
+  return expandIncludes(lines, NO_FILES, problems);
+}
+
+/** Reads a Redis node. Protected mode defaults to off, as in the official container image. */
+function readRedis(
+  name: string,
+  entry: YamlEntry,
+  container: ContainerSettings,
+  problems: Problems,
+): RedisDraft {
+  const config = defaultRedisConfig();
+  config.protectedMode = false;
+  const places = applyRedisLines(config, confLines(entry.value, problems), problems, container.server);
+  return { node: { kind: 'redis', name, config, ...container, at: entry.keyAt }, places };
+}
+
+function readSentinel(
+  name: string,
+  entry: YamlEntry,
+  container: ContainerSettings,
+  problems: Problems,
+): SentinelDraft {
+  const lines = confLines(entry.value, problems);
+  const { config, places } = readSentinelLines(lines, problems, container.server);
+  return { node: { kind: 'sentinel', name, config, ...container, at: entry.keyAt }, places };
+}
+
+/**
+ * Reads and validates the topology. An explicitly empty `sentinels` declares a deployment without Sentinels.
+ */
+export function readTopology(node: YamlNode, name: string, problems: Problems): Deployment {
+  const entries = { redis: entriesOf(child(node, 'redis')), sentinels: entriesOf(child(node, 'sentinels')) };
+  const names = [...entries.redis, ...entries.sentinels].map(([host]) => host);
+  const containers = child(node, 'containers');
+  const containerOf = readContainers(containers, names, problems);
+  const redis = entries.redis.map(([host, entry]) => readRedis(host, entry, containerOf(host), problems));
+  const beforeSentinels = problems.length;
+  const sentinels = entries.sentinels.map(([host, entry]) => {
+    if (redis.some((each) => each.node.name === host)) reportDuplicateName(entry, host, problems);
+    return readSentinel(host, entry, containerOf(host), problems);
+  });
+  const sentinelsRead = !hasErrors(problems.slice(beforeSentinels));
+  const network = readWiring(child(node, 'wiring'), names, problems);
+  const unchecked: DeploymentDraft = {
+    file: node.at.file,
+    redis,
+    sentinels,
+    ...network,
+    problems,
+  };
+  const boxes = readHostGroups(child(node, 'boxes'), names, problems);
+  const draft = checkStructure(unchecked, sentinelsRead, child(node, 'sentinels') === undefined);
+  if (!hasErrors(problems)) {
+    checkFixedAddresses(draft);
+    reportLoadTimeFindings(draft, boxes, null);
+  }
+  return {
+    name,
+    redis: draft.redis.map((each) => each.node),
+    sentinels: sentinels.map((each) => each.node),
+    boxes,
+    ...network,
+    containers: containers !== undefined,
+    ...(child(node, 'keepsNames') === undefined ? {} : { keepsNames: true }),
+    notes: uniqueDiagnostics(problems).filter((problem) => problem.severity !== 'error'),
+  };
+}

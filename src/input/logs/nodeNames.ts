@@ -1,0 +1,168 @@
+/** Assigns node names to the logs, addresses and Sentinel ids of an import. */
+import { type Address, addressKey, parseAddress } from './address.ts';
+import type { Identities } from './identifySources.ts';
+import { type LogSource, sourceKeys, sourceLabel } from './logSources.ts';
+import type { MentionedNodes } from './mentionedNodes.ts';
+
+/** Names given by the user: maps an address, host, Sentinel id, file or container to a node name. */
+export type UserNames = ReadonlyMap<string, string>;
+
+export interface LogNodeNames {
+  readonly sourceName: (source: LogSource) => string;
+  readonly dataName: (address: Address) => string;
+  readonly sentinelName: (id: string) => string;
+  /** The user's keys that match nothing in the logs. */
+  readonly unused: () => readonly string[];
+  /** The keys that can be named, for typo suggestions. */
+  readonly validKeys: readonly string[];
+  /** The name of each log. */
+  readonly logs: readonly string[];
+}
+
+interface Context {
+  readonly sources: readonly LogSource[];
+  readonly mentioned: MentionedNodes;
+  readonly identities: Identities;
+  readonly userNames: UserNames;
+  readonly used: Set<string>;
+}
+
+export function assignNodeNames(
+  sources: readonly LogSource[],
+  mentioned: MentionedNodes,
+  identities: Identities,
+  userNames: UserNames,
+): LogNodeNames {
+  const context: Context = { sources, mentioned, identities, userNames, used: new Set() };
+  const sourceNames = nameSources(context);
+  const byKey = new Map<string, string>();
+  for (const source of sources) {
+    for (const key of identities.keys.get(source) ?? []) byKey.set(key, sourceNames.get(source)!);
+  }
+  for (const [key, address] of mentioned.data) {
+    if (!byKey.has(key))
+      byKey.set(key, userNameFor(context, dataKeys(address)) ?? defaultDataName(context, address));
+  }
+  for (const [id, addresses] of mentioned.sentinels) {
+    if (byKey.has(id)) continue;
+    byKey.set(
+      id,
+      userNameFor(context, sentinelKeys(context, id, addresses)) ??
+        defaultSentinelName(context, id, addresses),
+    );
+  }
+  return {
+    sourceName: (source) => sourceNames.get(source)!,
+    dataName: (address) => byKey.get(addressKey(address)) ?? unmentionedNodeName(context, address),
+    sentinelName: (id) => byKey.get(id) ?? id,
+    unused: () => [...userNames.keys()].filter((key) => !context.used.has(key)),
+    validKeys: validKeysOf(context),
+    logs: sources.map((source) => sourceKeys(source).at(-1)!),
+  };
+}
+
+/** The user's name for the first of the keys that has one, or null. Marks all matching keys as used. */
+function userNameFor(context: Context, keys: readonly string[]): string | null {
+  let name: string | null = null;
+  for (const key of keys) {
+    const found = context.userNames.get(key);
+    if (found === undefined) continue;
+    context.used.add(key);
+    name ??= found;
+  }
+  return name;
+}
+
+function nameSources(context: Context): Map<LogSource, string> {
+  const names = new Map<LogSource, string>();
+  const labels = uniqueLabels(context.sources);
+  for (const source of context.sources) {
+    const keys = (context.identities.keys.get(source) ?? []).flatMap((key) =>
+      memberKeys(context, source, key),
+    );
+    names.set(source, userNameFor(context, [...sourceKeys(source), ...keys]) ?? labels.get(source)!);
+  }
+  return names;
+}
+
+function memberKeys(context: Context, source: LogSource, key: string): string[] {
+  if (source.kind === 'sentinel') {
+    return sentinelKeys(context, key, context.mentioned.sentinels.get(key) ?? []);
+  }
+  return dataKeys(parseAddress(key)!);
+}
+
+/**
+ * Derives unique node names from log names. Duplicates use their folder name, a Sentinel that shares a name
+ * with a server gets `-sentinel`, and the rest are numbered.
+ */
+function uniqueLabels(sources: readonly LogSource[]): Map<LogSource, string> {
+  const labels = new Map(sources.map((source) => [source, sourceLabel(source)]));
+  const isDuplicate = (label: string, kind?: LogSource['kind']) =>
+    sources.filter((each) => labels.get(each) === label && (kind === undefined || each.kind === kind))
+      .length > 1;
+  const folders = sources.filter((source) => isDuplicate(labels.get(source)!, source.kind));
+  for (const source of folders) labels.set(source, folderLabel(source));
+  const mixed = sources.filter((source) => source.kind === 'sentinel' && isDuplicate(labels.get(source)!));
+  for (const source of mixed) labels.set(source, `${labels.get(source)}-sentinel`);
+  const seen = new Map<string, number>();
+  for (const [source, label] of labels) {
+    const word = label.replace(/\s+/g, '-');
+    const times = (seen.get(word) ?? 0) + 1;
+    seen.set(word, times);
+    labels.set(source, times === 1 ? word : `${word}-${times}`);
+  }
+  return labels;
+}
+
+/** The log's folder name (`host-a/sentinel.log` → `host-a`), or its usual label if the path has no folder. */
+function folderLabel(source: LogSource): string {
+  const folder = source.file.split(/[\\/]/).at(-2) ?? '';
+  return folder === '' || folder === '.' ? sourceLabel(source) : folder;
+}
+
+/** The keys that name a data node. A bare host refers to a Sentinel only if it has no data node. */
+function dataKeys(address: Address): string[] {
+  return [addressKey(address), address.host];
+}
+
+function sentinelKeys(context: Context, id: string, addresses: readonly Address[]): string[] {
+  const hosts = addresses
+    .filter(({ host }) => dataNodesOn(context, host).length === 0)
+    .map(({ host }) => host);
+  return [id, ...addresses.map(addressKey), ...hosts];
+}
+
+function dataNodesOn({ mentioned }: Context, host: string): Address[] {
+  return [...mentioned.data.values()].filter((each) => each.host === host);
+}
+
+/** A data node's default name: the host if that is unique, otherwise `host:port`. */
+function defaultDataName(context: Context, address: Address): string {
+  return dataNodesOn(context, address.host).length > 1 ? addressKey(address) : address.host;
+}
+
+function defaultSentinelName(context: Context, id: string, addresses: readonly Address[]): string {
+  const address = addresses.at(-1);
+  if (address === undefined) return `sentinel-${id.slice(0, 8)}`;
+  const neighbours = [...context.mentioned.sentinels].filter(
+    ([other, known]) => other !== id && known.some(({ host }) => host === address.host),
+  );
+  const isOnlyNodeOnHost = neighbours.length === 0 && dataNodesOn(context, address.host).length === 0;
+  return isOnlyNodeOnHost ? address.host : addressKey(address);
+}
+
+/** The name for an address that no Sentinel mentions: the user's name for it, otherwise its host. */
+function unmentionedNodeName(context: Context, address: Address): string {
+  return userNameFor(context, dataKeys(address)) ?? address.host;
+}
+
+function validKeysOf({ sources, mentioned }: Context): string[] {
+  const addresses = [...mentioned.sentinels.values()].flat();
+  return [
+    ...mentioned.data.keys(),
+    ...addresses.map(addressKey),
+    ...mentioned.sentinels.keys(),
+    ...sources.flatMap((source) => sourceKeys(source).slice(0, 1)),
+  ];
+}

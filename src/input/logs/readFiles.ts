@@ -1,0 +1,94 @@
+/** Reads the input files of `import`: the logs and the `--names` file. */
+import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
+import { InputError } from '../../util/parsing/diagnostic.ts';
+import {
+  addError,
+  fileStart,
+  type Problems,
+  throwIfErrors,
+  toInputError,
+} from '../../util/parsing/problems.ts';
+import { readBytes, readText } from '../../util/parsing/readFiles.ts';
+import { readYaml } from '../../util/parsing/yamlTree.ts';
+import type { LogFile } from './logSources.ts';
+
+const MAX_LOG_BYTES = 256 * 1_048_576;
+
+/**
+ * Reads all logs.
+ * @throws InputError that lists every log that cannot be read.
+ */
+export function readLogFiles(paths: readonly string[]): LogFile[] {
+  const problems: Problems = [];
+  const files: LogFile[] = [];
+  for (const path of new Set(paths)) {
+    const opened = readBytes(path, MAX_LOG_BYTES);
+    if ('error' in opened) addError(problems, fileStart(path), opened.error, { hint: opened.hint });
+    else if (isGzip(opened.bytes)) {
+      addError(problems, fileStart(path), 'the log is compressed', {
+        expected: 'plain text',
+        hint: `gunzip ${path} first`,
+      });
+    } else files.push({ path, text: decode(opened.bytes) });
+  }
+  throwIfErrors(problems);
+  return files;
+}
+
+function isGzip(bytes: Uint8Array): boolean {
+  return bytes[0] === 0x1f && bytes[1] === 0x8b;
+}
+
+/** Decodes a log leniently: a power failure can leave NUL bytes and truncated characters. */
+function decode(bytes: Uint8Array): string {
+  return new TextDecoder('utf-8').decode(bytes).replaceAll('\0', '');
+}
+
+/** One entry of the names file, with its source position. */
+export interface NameEntry {
+  readonly key: string;
+  readonly name: string;
+  readonly at: Position;
+}
+
+/** Reads the names file: a YAML mapping from addresses, hosts, ids, files or containers to node names. */
+export function readNamesFile(path: string): NameEntry[] {
+  const problems: Problems = [];
+  const opened = readText(path);
+  if ('error' in opened) {
+    addError(problems, fileStart(path), opened.error, { hint: opened.hint });
+    throw toInputError(problems);
+  }
+  const tree = readYaml(opened.text, path, problems);
+  throwIfErrors(problems);
+  if (tree?.kind !== 'mapping') {
+    throw new InputError([notAMappingError(fileStart(path), opened.text.split('\n')[0] ?? '')]);
+  }
+  const entries: NameEntry[] = [];
+  for (const [key, { keyAt, value }] of tree.entries) {
+    if (value.kind !== 'scalar' || !isNodeName(value.text)) {
+      addError(problems, value.at, `${key} needs the name of a node`, {
+        found: value.kind === 'scalar' ? value.text : `a ${value.kind}`,
+        expected: 'a word of letters, digits, . _ and -',
+      });
+    } else entries.push({ key, name: value.text, at: keyAt });
+  }
+  throwIfErrors(problems);
+  return entries;
+}
+
+function notAMappingError(at: Position, found: string): Diagnostic {
+  return {
+    severity: 'error',
+    at,
+    message: 'a file of names is a mapping',
+    found,
+    expected: '10.0.0.2:6379: redis-1',
+    hint: 'one line for each node: address, host, id or log file, then its name',
+  };
+}
+
+/** Whether a name can be used in event messages: it must be a single word. */
+export function isNodeName(text: string): boolean {
+  return /^[\w.-]+$/.test(text);
+}

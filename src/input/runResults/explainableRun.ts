@@ -1,0 +1,202 @@
+/**
+ * Normalizes run results from simulations, recordings and imported logs into the one format that `explain`
+ * reads.
+ */
+import * as z from 'zod';
+import { failoversOf } from '../../domain/runResult/failovers.ts';
+import { refusalFields, refusalsByKind, spanSchema } from '../../domain/runResult/refusals.ts';
+import type {
+  FinalView,
+  LostWrites,
+  RunAction,
+  RunClient,
+  RunDocument,
+} from '../../domain/runResult/runDocument.ts';
+
+/** The Sentinel settings of a recording. A field is null if the recording does not state it. */
+export interface RecordedSettings {
+  readonly quorum: number | null;
+  readonly downAfterMs: number | null;
+  readonly failoverTimeoutMs: number | null;
+}
+
+export type ExplainableRun = Omit<RunDocument, 'seed'> & {
+  readonly seed: number | null;
+  readonly settings: RecordedSettings;
+  /** The description of what was run, in the format of the program that wrote the file. */
+  readonly played?: unknown;
+};
+
+const argSchema = z.union([z.string(), z.number()]);
+
+const eventSchema = z.object({
+  t: z.number(),
+  node: z.string(),
+  event: z.string(),
+  level: z.string().default(''),
+  message: z.string().default(''),
+});
+
+const actionSchema = z.object({
+  t: z.number(),
+  do: z.string(),
+  args: z.array(z.union([argSchema, z.array(z.string())])).default([]),
+  reply: z.unknown().optional(),
+});
+
+const lostSchema = z.object({
+  count: z.number(),
+  first: z.number().nullish(),
+  last: z.number().nullish(),
+  firstT: z.number().nullish(),
+  lastT: z.number().nullish(),
+  reasons: z.record(z.string(), z.number()).default({}),
+});
+
+const clientSchema = z.object({
+  name: z.string().optional(),
+  acked: z.number().default(0),
+  gaps: z.array(spanSchema).default([]),
+  ...refusalFields,
+  lost: lostSchema.nullish(),
+});
+
+const finalSchema = z.object({
+  node: z.string().optional(),
+  name: z.string().optional(),
+  /** True, or the reason why the node did not answer. */
+  down: z.union([z.boolean(), z.string()]).optional(),
+  role: z.string().optional(),
+  master: z.string().nullish(),
+  masterHost: z.string().nullish(),
+  link: z.string().nullish(),
+  offset: z.coerce.number().optional(),
+  keys: z.coerce.number().optional(),
+  configEpoch: z.coerce.number().optional(),
+  flags: z.union([z.string(), z.array(z.string())]).optional(),
+  replicas: z.coerce.number().optional(),
+  sentinels: z.coerce.number().optional(),
+  slaves: z.coerce.number().optional(),
+  others: z.coerce.number().optional(),
+});
+
+const topologySchema = z.object({
+  quorum: z.number().optional(),
+  downAfter: z.number().optional(),
+  failoverTimeout: z.number().optional(),
+});
+
+/** A lenient schema for run results of any origin. Only `schema` and `events` are required. */
+export const runDocumentSchema = z.object({
+  schema: z.literal('sentinelsim/run/1'),
+  scenario: z.string().default(''),
+  about: z.string().default(''),
+  seed: z.number().nullish(),
+  source: z.string().default(''),
+  durationMs: z.number().optional(),
+  startUp: z.array(eventSchema).default([]),
+  events: z.array(eventSchema),
+  actions: z.array(actionSchema).default([]),
+  clients: z.array(clientSchema).default([]),
+  final: z.array(finalSchema).default([]),
+  topology: topologySchema.optional(),
+  played: z.unknown().optional(),
+});
+
+type RawRun = z.infer<typeof runDocumentSchema>;
+
+/** Normalizes the field names of the different recorders and recomputes the failovers from the events. */
+export function explainableRun(raw: RawRun): ExplainableRun {
+  const events = [...raw.events].sort((a, b) => a.t - b.t);
+  const final = raw.final.flatMap(finalOf);
+  const sentinels = final.flatMap((view) => ('configEpoch' in view ? [view.node] : []));
+  const { topology } = raw;
+  return {
+    schema: 'sentinelsim/run/1',
+    scenario: raw.scenario,
+    about: raw.about,
+    // Only a simulation has a seed; ignore a seed from any other source.
+    seed: raw.source.startsWith('sentinelsim') ? (raw.seed ?? null) : null,
+    source: raw.source,
+    durationMs: raw.durationMs ?? Math.max(0, ...events.map(({ t }) => t)),
+    startUp: raw.startUp,
+    events,
+    actions: raw.actions.filter((action) => action.do !== 'end').map(actionOf),
+    failovers: failoversOf(events, sentinels),
+    clients: raw.clients.map(clientOf),
+    final,
+    expectations: [],
+    unmodelled: [],
+    settings: {
+      quorum: topology?.quorum ?? null,
+      downAfterMs: topology?.downAfter ?? null,
+      failoverTimeoutMs: topology?.failoverTimeout ?? null,
+    },
+    ...(raw.played === undefined ? {} : { played: raw.played }),
+  };
+}
+
+function actionOf(action: RawRun['actions'][number]): RunAction {
+  const actionName = action.do === 'cmd' ? 'command' : action.do;
+  const isSigterm = actionName === 'kill' && action.args[1] === 'SIGTERM';
+  return {
+    t: action.t,
+    do: isSigterm ? 'stop' : actionName,
+    args: isSigterm ? action.args.slice(0, 1) : action.args,
+    ...(typeof action.reply === 'string' ? { reply: action.reply } : {}),
+  };
+}
+
+function clientOf(client: RawRun['clients'][number], index: number): RunClient {
+  const refusals = [...refusalsByKind(client)];
+  return {
+    name: client.name ?? `client${index}`,
+    acked: client.acked,
+    refused: Object.fromEntries(refusals.map(([kind, { count }]) => [kind, count])),
+    refusedAt: Object.fromEntries(refusals.flatMap(([kind, { at }]) => (at === null ? [] : [[kind, at]]))),
+    gaps: client.gaps,
+    lost: client.lost == null ? null : lostOf(client.lost),
+  };
+}
+
+function lostOf(lost: z.infer<typeof lostSchema>): LostWrites {
+  return {
+    count: lost.count,
+    first: lost.first ?? lost.firstT ?? null,
+    last: lost.last ?? lost.lastT ?? null,
+    reasons: lost.reasons,
+  };
+}
+
+function finalOf(view: RawRun['final'][number]): FinalView[] {
+  const node = view.node ?? view.name ?? '';
+  const replicas = view.replicas ?? view.slaves ?? 0;
+  const master = view.master ?? view.masterHost ?? null;
+  const { flags = '', link, role, configEpoch, offset = 0, keys = 0 } = view;
+  if (view.down !== undefined && view.down !== false) return [{ node, down: true }];
+  if (configEpoch !== undefined) {
+    return [
+      {
+        node,
+        name: view.node === undefined ? '' : (view.name ?? ''),
+        master,
+        configEpoch,
+        flags: typeof flags === 'string' ? flags.split(',') : flags,
+        replicas,
+        sentinels: view.sentinels ?? view.others ?? 0,
+      },
+    ];
+  }
+  if (role === undefined) return [];
+  return [
+    {
+      node,
+      role: role === 'master' ? 'master' : 'replica',
+      master,
+      link: link === 'up' || link === 'down' ? link : null,
+      offset,
+      keys,
+      replicas,
+    },
+  ];
+}

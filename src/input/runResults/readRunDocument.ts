@@ -1,0 +1,48 @@
+/** Reads one run result from a file. */
+import { addError, fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
+import { type ExplainableRun, explainableRun, runDocumentSchema } from './explainableRun.ts';
+import { type JsonRecord, readJsonRecords } from './jsonRecords.ts';
+import { validateRecords } from './schemaErrors.ts';
+
+const SCENARIO_HINT = 'a scenario is a YAML file: give it the ending .yaml';
+const SEEDS_SHOWN_MAX = 10;
+
+/**
+ * Reads the run with the given seed, or the first run if `seed` is null.
+ * @returns the run, and in `of` the number of runs in the file.
+ * @throws InputError if the file or the run is invalid.
+ */
+export function readRunDocument(file: string, seed: number | null): { run: ExplainableRun; of: number } {
+  const problems: Problems = [];
+  const records = readJsonRecords(file, problems);
+  throwIfErrors(problems);
+  const chosen = seed === null ? records[0] : records.find(({ value }) => seedOf(value) === seed);
+  if (chosen === undefined) addNoSuchSeed(file, seed, records, problems);
+  const [parsed] = validateRecords(
+    chosen === undefined ? [] : [chosen],
+    runDocumentSchema,
+    SCENARIO_HINT,
+    problems,
+  );
+  throwIfErrors(problems);
+  return { run: explainableRun(parsed!.document), of: records.length };
+}
+
+function addNoSuchSeed(
+  file: string,
+  seed: number | null,
+  records: readonly JsonRecord[],
+  problems: Problems,
+): void {
+  const seeds = records.map(({ value }) => seedOf(value)).filter((each) => each !== undefined);
+  const more = seeds.length > SEEDS_SHOWN_MAX ? ' …' : '';
+  addError(problems, fileStart(file), `no run with seed ${seed} in this file`, {
+    found: seeds.length === 0 ? 'no seeds' : `seeds ${seeds.slice(0, SEEDS_SHOWN_MAX).join(', ')}${more}`,
+    expected: 'one of these, or no --seed',
+  });
+}
+
+function seedOf(value: unknown): number | undefined {
+  const seed = (value as { readonly seed?: unknown } | null)?.seed;
+  return typeof seed === 'number' ? seed : undefined;
+}

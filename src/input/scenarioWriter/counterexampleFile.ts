@@ -1,0 +1,191 @@
+/** Writes a counterexample as a scenario file that `run` reproduces exactly. */
+
+import { dirname, relative, resolve, sep } from 'node:path';
+import { type Document, parseDocument, YAMLSeq } from 'yaml';
+import { type LoadOptions, loadOptionsToScenarioKeys } from '../../domain/deployment/loadOptions.ts';
+import { busyValue } from '../../domain/scenario/clientLibrary.ts';
+import { taskValue } from '../../domain/scenario/clientTasks.ts';
+import { DEFAULT_CLIENT, DEFAULT_SETTLE_US } from '../../domain/scenario/defaults.ts';
+import { conditionsValue } from '../../domain/scenario/networkConditions.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { ClientPlan, NetworkPlan } from '../../domain/scenario/scenario.ts';
+import { targetValue } from '../../domain/scenario/targets.ts';
+import { entryValue } from '../../domain/scenario/timelineSyntax.ts';
+import { durationText } from '../../util/text/durations.ts';
+import { topologyValue, withoutUnusedAliases } from './writeTopology.ts';
+
+/**
+ * The source of a counterexample's cluster. The generated file refers to a deployment by path, but copies a
+ * scenario.
+ */
+export type CounterexampleOrigin =
+  | { readonly kind: 'deployment'; readonly path: string; readonly reading?: LoadOptions }
+  | { readonly kind: 'scenario'; readonly path: string; readonly source: string }
+  /** A randomly generated cluster, whose whole topology is written to the file. */
+  | { readonly kind: 'arbitrary' };
+
+export interface CounterexampleMetadata {
+  readonly name: string;
+  readonly about: string;
+  /** Entries of `expect`, in YAML. */
+  readonly expect: readonly string[];
+  /** Comment lines for the top of the file, such as the command that replays it. */
+  readonly head: readonly string[];
+}
+
+/** Converts text to a form usable in file names, such as `no-lost-write` or `failover-within-10s`. */
+export function slug(text: string): string {
+  const word = text.toLowerCase().replace(/[^a-z0-9]+/g, '-');
+  return word.replace(/^-|-$/g, '').slice(0, 60);
+}
+
+/** Formats a path for `deployment:`, relative to the scenario's folder. */
+function relativePath(folder: string, path: string): string {
+  const posixPath = relative(resolve(folder), resolve(path)).split(sep).join('/');
+  if (posixPath === '') return '.';
+  return posixPath.startsWith('.') ? posixPath : `./${posixPath}`;
+}
+
+/** A client as plain data, omitting keys that have their default value. */
+function clientValue(client: ClientPlan): Record<string, unknown> {
+  const unlessDefault = <T>(defaultValue: T, value: T) => (value === defaultValue ? undefined : value);
+  const duration = (us: number | null | undefined) =>
+    us === null || us === undefined ? undefined : durationText(us);
+  const timeout =
+    client.timeoutUs === null ? 'none' : duration(unlessDefault(DEFAULT_CLIENT.timeoutUs, client.timeoutUs));
+  const fields = {
+    name: client.name,
+    like: client.library?.like,
+    options: client.library?.options,
+    busy: busyValue(client),
+    at: client.at,
+    discover: client.discover,
+    master: client.master,
+    connect: client.connect,
+    rediscover: unlessDefault(DEFAULT_CLIENT.rediscover, client.rediscover),
+    write: duration(client.writeUs),
+    ...taskValue(client),
+    connections: client.connections,
+    reads: duration(client.readsUs),
+    timeout,
+    subscribe: unlessDefault(DEFAULT_CLIENT.subscribe, client.subscribe),
+    user: client.user,
+    password: client.password,
+    from: duration(unlessDefault(DEFAULT_CLIENT.fromUs, client.fromUs)),
+  };
+  const given = Object.entries(fields).filter(([, value]) => value !== null && value !== undefined);
+  return Object.fromEntries(given);
+}
+
+function networkValue({ overrides, ...everywhere }: NetworkPlan): Record<string, unknown> {
+  const pairs = overrides.map(({ between, ...conditions }) => ({
+    between: between.map(targetValue),
+    ...conditionsValue(conditions),
+  }));
+  return { ...conditionsValue(everywhere), ...(pairs.length === 0 ? {} : { overrides: pairs }) };
+}
+
+/** Builds a YAML list with one flow-style item per line. */
+function flowItemList(document: Document, items: readonly unknown[]): YAMLSeq {
+  const list = new YAMLSeq();
+  list.flow = items.length === 0;
+  list.items = items.map((item) => document.createNode(item, { flow: true }));
+  return list;
+}
+
+/**
+ * The scenario's source, with the relative schema path in its `yaml-language-server` comment rebased to
+ * `folder`.
+ */
+function rebaseSchemaPath(
+  folder: string,
+  { path, source }: CounterexampleOrigin & { kind: 'scenario' },
+): string {
+  return source.replace(
+    /^(# yaml-language-server: \$schema=)(\.\S+)$/m,
+    (_line, head: string, schema: string) => head + relativePath(folder, resolve(dirname(path), schema)),
+  );
+}
+
+/** The value of `deployment:`: the path alone, or a mapping with the path and the load options. */
+function deploymentValue(folder: string, path: string, options: LoadOptions = {}): unknown {
+  const optionFields = loadOptionsToScenarioKeys(options, (file) => relativePath(folder, file));
+  const deploymentPath = relativePath(folder, path);
+  return Object.keys(optionFields).length === 0 ? deploymentPath : { path: deploymentPath, ...optionFields };
+}
+
+/** Rebases the paths under `deployment:` from the folder `from` to `folder`. */
+function rebaseDeployment(document: Document, from: string, folder: string): void {
+  const rebase = (path: unknown) => relativePath(folder, resolve(from, String(path)));
+  const isPath = typeof document.get('deployment') === 'string';
+  const keyPath = isPath ? ['deployment'] : ['deployment', 'path'];
+  if (document.hasIn(keyPath)) document.setIn(keyPath, rebase(document.getIn(keyPath)));
+  const files = document.getIn(['deployment', 'file']);
+  if (files instanceof YAMLSeq) document.setIn(['deployment', 'file'], files.toJSON().map(rebase));
+}
+
+function setTopology(document: Document, scenario: PreparedRun['scenario']): void {
+  const { containers, ...topology } = topologyValue(withoutUnusedAliases(scenario));
+  document.set('topology', document.createNode(topology, { anchorPrefix: 'lines' }));
+  if (containers !== undefined)
+    document.setIn(['topology', 'containers'], flowItemList(document, containers));
+}
+
+/** The document to start from: the original scenario file, or a new document. */
+function baseDocument(
+  scenario: PreparedRun['scenario'],
+  origin: CounterexampleOrigin,
+  folder: string,
+): Document {
+  const source = origin.kind === 'scenario' ? rebaseSchemaPath(folder, origin) : '{}';
+  const document: Document = parseDocument(source);
+  if (origin.kind === 'scenario') {
+    rebaseDeployment(document, dirname(origin.path), folder);
+    return document;
+  }
+  document.contents = document.createNode({}) as Document['contents'];
+  document.set('name', '');
+  document.set('about', '');
+  if (origin.kind === 'deployment')
+    document.set('deployment', document.createNode(deploymentValue(folder, origin.path, origin.reading)));
+  else setTopology(document, scenario);
+  const network = networkValue(scenario.network);
+  if (Object.keys(network).length > 0) document.set('network', document.createNode(network, { flow: true }));
+  if (scenario.dataset.keys > 0)
+    document.set('dataset', document.createNode(scenario.dataset, { flow: true }));
+  if (scenario.failoverTest) document.set('failoverTest', true);
+  document.set('clients', flowItemList(document, scenario.clients.map(clientValue)));
+  return document;
+}
+
+/**
+ * Formats the counterexample as a scenario file to be saved in `folder`.
+ * @param scenario the scenario that violated the property.
+ */
+export function counterexampleText(
+  scenario: PreparedRun['scenario'],
+  origin: CounterexampleOrigin,
+  folder: string,
+  { name, about, expect, head }: CounterexampleMetadata,
+): string {
+  const document = baseDocument(scenario, origin, folder);
+  const { min, max } = scenario.settleUs;
+  document.set('name', name);
+  if (about === '') document.delete('about');
+  else document.set('about', about);
+  if (min === DEFAULT_SETTLE_US.min && max === DEFAULT_SETTLE_US.max) document.delete('settle');
+  else document.set('settle', `${durationText(min)}..${durationText(max)}`);
+  document.set('duration', durationText(scenario.durationUs));
+  document.set('timeline', flowItemList(document, scenario.timeline.map(entryValue)));
+  document.delete('expect');
+  if (expect.length > 0) {
+    document.set(
+      'expect',
+      flowItemList(
+        document,
+        expect.map((yaml) => parseDocument(yaml).toJS()),
+      ),
+    );
+  }
+  return `${head.map((line) => `# ${line}\n`).join('')}${document.toString({ lineWidth: 0 })}`;
+}

@@ -1,0 +1,58 @@
+/** Converts a deployment to the `topology:` section of a scenario file. */
+import { isIP } from 'node:net';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { formatRedisConf, formatSentinelConf } from '../../domain/deployment/formatConf.ts';
+import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { stringifyWithMaps } from '../../util/text/jsonWithMaps.ts';
+import { containersValue } from '../load/topologyContainers.ts';
+import { wiringValue } from '../load/topologyWiring.ts';
+
+/**
+ * Returns a function that maps equal line lists to the same array, so that YAML writes them once, with an
+ * anchor.
+ */
+function createInterner(): (lines: readonly string[]) => readonly string[] {
+  const known = new Map<string, readonly string[]>();
+  return (lines) => {
+    const key = lines.join('\n');
+    if (!known.has(key)) known.set(key, lines);
+    return known.get(key)!;
+  };
+}
+
+export interface TopologyValue {
+  readonly redis: Readonly<Record<string, readonly string[]>>;
+  readonly sentinels: Readonly<Record<string, readonly string[]>>;
+  readonly containers?: readonly unknown[];
+  readonly keepsNames?: true;
+  readonly boxes?: Readonly<Record<string, readonly string[]>>;
+  readonly wiring?: Readonly<Record<string, unknown>>;
+}
+
+export function topologyValue(deployment: Deployment): TopologyValue {
+  const { redis, sentinels, boxes } = deployment;
+  const intern = createInterner();
+  const wiring = wiringValue(deployment);
+  const containers = containersValue(deployment);
+  const keepsNames = !deployment.containers || deployment.keepsNames === true;
+  return {
+    redis: Object.fromEntries(redis.map((node) => [node.name, intern(formatRedisConf(node))])),
+    sentinels: Object.fromEntries(sentinels.map((node) => [node.name, intern(formatSentinelConf(node))])),
+    ...(containers === undefined ? {} : { containers }),
+    ...(containers !== undefined && keepsNames ? { keepsNames } : {}),
+    ...(boxes.size === 0 ? {} : { boxes: Object.fromEntries(boxes) }),
+    ...(wiring === undefined ? {} : { wiring }),
+  };
+}
+
+/** The scenario's deployment without unreferenced hostname aliases; each container has several. */
+export function withoutUnusedAliases({ deployment, clients, timeline }: Scenario): Deployment {
+  const { redis, sentinels, aliases } = deployment;
+  const nodes = new Set([...redis, ...sentinels].map(({ name }) => name));
+  const configs = [...redis, ...sentinels].map(({ config }) => config);
+  const tokens = new Set(stringifyWithMaps([configs, clients, timeline]).match(/[\w.-]+/g));
+  const needed = [...aliases].filter(
+    ([alias, node]) => nodes.has(node) && (isIP(alias) !== 0 || tokens.has(alias)),
+  );
+  return { ...deployment, aliases: new Map(needed) };
+}

@@ -1,0 +1,30 @@
+/** Checks whether a simulated cluster is healthy. */
+import { sentinelViews } from '../../../models/sentinel/index.ts';
+import type { Cluster } from './cluster.ts';
+import { namesOutOfSync } from './clusterStartup.ts';
+import { masterReportedBy, runningRedis, runningSentinels, singleMaster } from './nodeRoles.ts';
+
+/** True if any running Sentinel has this flag on one of its masters. */
+export function hasMasterFlag(cluster: Cluster, flag: string): boolean {
+  return runningSentinels(cluster).some(({ state }) =>
+    sentinelViews(state).some(({ flags }) => flags.includes(flag)),
+  );
+}
+
+/**
+ * True if all nodes run and are in sync, no failover is in progress, and the group of `server` has exactly
+ * one master, which all Sentinels report.
+ */
+export function isHealthy(cluster: Cluster, server: string): boolean {
+  const { redis, sentinels } = cluster.scenario.deployment;
+  const master = singleMaster(cluster, server);
+  const running = runningSentinels(cluster);
+  return (
+    master !== null &&
+    runningRedis(cluster).length === redis.length &&
+    running.length === sentinels.length &&
+    running.every((sentinel) => masterReportedBy(cluster, sentinel) === master) &&
+    namesOutOfSync(cluster).length === 0 &&
+    !hasMasterFlag(cluster, 'failover_in_progress')
+  );
+}

@@ -1,0 +1,126 @@
+/**
+ * Records the events of a world, and replaces addresses and run ids in them with node names, as in recordings
+ * of real clusters.
+ */
+
+import { EVENTS, isLogged } from '../../../models/events.ts';
+import type { RunEvent } from '../../domain/runResult/runDocument.ts';
+import { activeStateEvents } from '../../domain/runResult/stateSpans.ts';
+import type { SimulationEvent, World } from '../../engine/world.ts';
+import { toMs } from '../../util/time.ts';
+
+export class Recorder {
+  readonly announcements: SimulationEvent[] = [];
+
+  constructor(world: World) {
+    const listen = (simulationEvent: SimulationEvent) => {
+      if (isLogged(simulationEvent.event)) this.announcements.push(simulationEvent);
+    };
+    world.bus.on('announce', listen);
+  }
+}
+
+/** Maps the addresses and ids in event messages to node names. */
+export interface NodeNaming {
+  /** Address or 40-character id → node name. */
+  readonly names: ReadonlyMap<string, string>;
+  /** Resolves a host and port as seen from node `from`. Set if an address alone does not identify a node. */
+  readonly nodeAt?: (host: string, port: number, from: string) => string | undefined;
+  /**
+   * Cache of converted messages, shared by the runs of one scenario. Messages with an id are not cached,
+   * since ids differ between runs.
+   */
+  readonly cache?: Map<string, string>;
+}
+
+const ID = /[0-9a-f]{40}/;
+const MAX_CACHE_SIZE = 5000;
+
+/**
+ * Converts simulation events to the events of a run result, with times relative to `zeroUs`. The start-up
+ * events are converted lazily, because few callers read them.
+ */
+export function toRunEvents(
+  simulationEvents: readonly SimulationEvent[],
+  naming: NodeNaming,
+  zeroUs: number,
+): { readonly startUp: () => readonly RunEvent[]; readonly events: readonly RunEvent[] } {
+  const { nodeAt, cache = new Map<string, string>() } = naming;
+  if (cache.size > MAX_CACHE_SIZE) cache.clear();
+  const withNodeNames = (message: string, node: string) => {
+    const key = nodeAt === undefined ? message : `${node} ${message}`;
+    const cached = cache.get(key);
+    if (cached !== undefined) return cached;
+    const text = replaceAddresses(message, naming, node);
+    if (!ID.test(message)) cache.set(key, text);
+    return text;
+  };
+  const textOf = ({ event, message, node }: SimulationEvent) => {
+    if (event === 'next-failover-delay') return String(toMs(Number(message) - zeroUs));
+    const text = withNodeNames(message, node);
+    return MASTER_ADDRESS_EVENTS.has(event) ? text.replace(/:\d+$/, '') : text;
+  };
+  const toEvent = (simulationEvent: SimulationEvent): RunEvent => {
+    const { atUs, node, event } = simulationEvent;
+    return {
+      t: toMs(atUs - zeroUs),
+      node,
+      event,
+      level: EVENTS[event].level,
+      message: textOf(simulationEvent),
+    };
+  };
+  const first = simulationEvents.findIndex(({ atUs }) => atUs >= zeroUs);
+  const before = first < 0 ? simulationEvents : simulationEvents.slice(0, first);
+  const later = first < 0 ? [] : simulationEvents.slice(first);
+  const active = new Set(activeStateEvents(before));
+  return {
+    startUp: () => before.filter((simulationEvent) => !active.has(simulationEvent)).map(toEvent),
+    events: [...active, ...later].map(toEvent),
+  };
+}
+
+/** Events in which a replica names its master. Run results show that node without its port. */
+const MASTER_ADDRESS_EVENTS: ReadonlySet<string> = new Set([
+  'role-changed',
+  'replica-connecting',
+  'replica-reconnecting',
+]);
+
+/** Replaces each word, and the host of each `host:port`, that is an address or id with its node name. */
+function replaceAddresses(message: string, naming: NodeNaming, from: string): string {
+  if (message === '') return message;
+  const words = message.split(' ');
+  return words
+    .map((word, index) => resolveWord(word, naming) ?? resolveEndpoint(words, index, naming, from))
+    .join(' ');
+}
+
+function resolveWord(word: string, { names }: NodeNaming): string | undefined {
+  const whole = names.get(word);
+  if (whole !== undefined) return whole;
+  const colon = word.lastIndexOf(':');
+  const host = colon <= 0 ? undefined : names.get(word.slice(0, colon));
+  return host === undefined ? undefined : `${host}${word.slice(colon)}`;
+}
+
+/**
+ * Resolves a word as a host through `nodeAt`. The port follows a colon, or is the next word, or follows the
+ * word `port`.
+ */
+function resolveEndpoint(
+  words: readonly string[],
+  index: number,
+  { nodeAt }: NodeNaming,
+  from: string,
+): string {
+  const word = words[index]!;
+  if (nodeAt === undefined) return word;
+  const colon = word.lastIndexOf(':');
+  if (colon > 0) {
+    const node = nodeAt(word.slice(0, colon), Number(word.slice(colon + 1)), from);
+    return node === undefined ? word : `${node}${word.slice(colon)}`;
+  }
+  const port = Number(words[index + 1] === 'port' ? words[index + 2] : words[index + 1]);
+  return Number.isNaN(port) ? word : (nodeAt(word, port, from) ?? word);
+}

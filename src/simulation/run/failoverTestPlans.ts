@@ -1,0 +1,69 @@
+/** Derives the schedule of the built-in failover test from the deployment's own settings. */
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { configuredMastersOf, type MasterGroup, masterGroupsOf, replicationRootsOf } from './masterGroups.ts';
+
+/** The minimum time that a master stays down. */
+const MIN_DOWN_MS = 30_000;
+/** Time allowed after down-after for the election and promotion, including slow ones. */
+const FAILOVER_ALLOWANCE_MS = 15_000;
+const MAX_DOWN_MS = 3_600_000;
+/** A failover counts as on time if it completes within down-after plus this margin. */
+const ON_TIME_MARGIN_MS = 5000;
+/**
+ * Time simulated after the restart. An old master is demoted after ten seconds and may then need a full
+ * resync.
+ */
+const RECOVERY_MS = 30_000;
+
+/** The test schedule for one master, in ms after time zero. */
+export interface FailoverTestPlan {
+  readonly group: MasterGroup;
+  readonly client: string;
+  readonly crashAt: number;
+  readonly backAt: number;
+  readonly endAt: number;
+  /** The failover counts as on time if it completes within this time after the crash. */
+  readonly withinMs: number;
+}
+
+/** Returns how long the master stays down: long enough to be replaced. */
+function downDurationMs({ downAfterMs }: MasterGroup): number {
+  return Math.min(MAX_DOWN_MS, Math.max(MIN_DOWN_MS, downAfterMs + FAILOVER_ALLOWANCE_MS));
+}
+
+/** Returns one group per master, named after that master, for a deployment without Sentinels. */
+function unmonitoredGroups(deployment: Deployment): MasterGroup[] {
+  const roots = replicationRootsOf(deployment);
+  return configuredMastersOf(deployment).map((master) => ({
+    name: master,
+    master,
+    servers: [...roots.keys()].filter((server) => roots.get(server) === master),
+    sentinels: [],
+    downAfterMs: 0,
+  }));
+}
+
+/**
+ * Returns consecutive test schedules in the order of the `sentinel monitor` lines. A group monitored under
+ * two names is tested once.
+ */
+export function failoverTestPlansOf(deployment: Deployment): FailoverTestPlan[] {
+  const all = deployment.sentinels.length === 0 ? unmonitoredGroups(deployment) : masterGroupsOf(deployment);
+  const groups = all.filter(
+    ({ servers }, index) => all.findIndex((each) => each.servers[0] === servers[0]) === index,
+  );
+  let crashAt = 0;
+  return groups.map((group, index) => {
+    const backAt = crashAt + downDurationMs(group);
+    const plan = {
+      group,
+      client: index === 0 ? 'app' : `app-${group.name}`,
+      crashAt,
+      backAt,
+      endAt: backAt + RECOVERY_MS,
+      withinMs: group.downAfterMs + ON_TIME_MARGIN_MS,
+    };
+    crashAt = plan.endAt;
+    return plan;
+  });
+}

@@ -1,0 +1,143 @@
+/** The machines of a scenario, their addresses and the routes between them. */
+import { isLoopback, isNumeric, LOOPBACK } from '../../../models/network/address.ts';
+import { HOST_NETWORK } from '../../../models/network/membership.ts';
+import { below, bitsOf } from '../../../models/random.ts';
+import {
+  fixedAddressOf,
+  isFlatNetwork,
+  isOnSharedMachine,
+  machineOf,
+  networksOf,
+} from '../../domain/deployment/addressResolution.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
+import type { Routes } from '../../engine/routes.ts';
+import type { WorldPlan } from '../../engine/worldPlan.ts';
+import { memoize } from '../../util/memoize.ts';
+
+export interface MachineLayout extends Pick<WorldPlan, 'machines' | 'aliases' | 'routes'> {
+  /** Node or client name → the index of its machine. */
+  readonly machineOf: ReadonlyMap<string, number>;
+}
+
+type Machines = WorldPlan['machines'];
+
+/** The number of addresses used in 10.77.0.0/16, which leaves out the first and last ones of each /24. */
+const ADDRESS_COUNT = 256 * 250;
+
+/**
+ * Derives a free address from the name, so that adding a machine leaves the other addresses unchanged. The
+ * order of Sentinel's hash tables depends on those addresses.
+ */
+function freeAddress(name: string, taken: Set<string>): string {
+  for (let slot = below(bitsOf(0, name), ADDRESS_COUNT); ; slot = (slot + 1) % ADDRESS_COUNT) {
+    const address = `10.77.${Math.floor(slot / 250)}.${(slot % 250) + 2}`;
+    if (taken.has(address)) continue;
+    taken.add(address);
+    return address;
+  }
+}
+
+/**
+ * Returns the node whose machine a client shares, or null. If the Sentinels report 127.0.0.1 as the master,
+ * the client must run on their machine.
+ */
+function colocatedNodeOf({ at }: ClientPlan, { sentinels, wiring }: Deployment): string | null {
+  const [sentinel] = sentinels;
+  if (at !== null || sentinel === undefined || !isOnSharedMachine(sentinel.name, wiring)) return at;
+  return isLoopback(sentinel.config.masters[0]?.host ?? '') ? sentinel.name : null;
+}
+
+/** Returns the distinct hosts of the published endpoints, such as `192.168.1.5:6379`. */
+function publishedHostsOf({ published }: Deployment['wiring']): string[] {
+  return [...new Set([...published.keys()].map((endpoint) => endpoint.slice(0, endpoint.lastIndexOf(':'))))];
+}
+
+/** Maps each node and client to the name of its machine. */
+function machineNamesOf({ deployment, clients }: Scenario): Map<string, string> {
+  const { redis, sentinels, wiring } = deployment;
+  const machineNames = new Map([...redis, ...sentinels].map(({ name }) => [name, machineOf(name, wiring)]));
+  for (const client of clients) {
+    const colocatedNode = colocatedNodeOf(client, deployment);
+    machineNames.set(client.name, colocatedNode === null ? client.name : machineNames.get(colocatedNode)!);
+  }
+  return machineNames;
+}
+
+function aliasesOf({ aliases, wiring }: Deployment, machines: Machines): Map<string, string> {
+  const addressByAlias = new Map<string, string>();
+  for (const [alias, node] of aliases) {
+    const name = machineOf(node, wiring);
+    const machine = machines.find((candidate) => candidate.name === name);
+    const isResolvable = isNumeric(alias) || name !== HOST_NETWORK;
+    if (machine !== undefined && isResolvable) addressByAlias.set(alias, machine.address);
+  }
+  return addressByAlias;
+}
+
+function routesOf({ wiring, redis, sentinels }: Deployment, machines: Machines): Routes {
+  const numberOf = new Map(machines.map(({ name }, index) => [name, index]));
+  const host = numberOf.get(HOST_NETWORK) ?? -1;
+  const published = new Map<string, { machine: number; port: number }>();
+  for (const [endpoint, name] of wiring.published) {
+    const node = [...redis, ...sentinels].find((each) => each.name === name);
+    if (node === undefined) continue;
+    const forwardTarget = { machine: numberOf.get(machineOf(name, wiring))!, port: node.config.port };
+    const colon = endpoint.lastIndexOf(':');
+    const [at, port] = [endpoint.slice(0, colon), endpoint.slice(colon)];
+    published.set(`${LOOPBACK}${port}`, forwardTarget);
+    if (!isLoopback(at))
+      published.set(`${isNumeric(at) ? at : machines[host]!.address}${port}`, forwardTarget);
+  }
+  const networks = machines.map(({ name }) => networksOf(name, wiring));
+  return { host, published, gateway: wiring.gateway, networks };
+}
+
+/** Returns the hostname under which a client reaches a node. */
+export function hostFor(
+  client: string,
+  node: string,
+  { machines, machineOf: numberOf }: MachineLayout,
+): string {
+  const machine = numberOf.get(node)!;
+  const { name } = machines[machine]!;
+  return name !== node && machine === numberOf.get(client) ? LOOPBACK : name;
+}
+
+/** Returns the address under which one node reaches another. */
+export function addressFor(
+  from: string,
+  node: string,
+  { machines, machineOf: numberOf }: MachineLayout,
+): string {
+  const machine = numberOf.get(node)!;
+  return machine === numberOf.get(from) ? LOOPBACK : machines[machine]!.address;
+}
+
+export const machineLayoutOf = memoize((scenario: Scenario): MachineLayout => {
+  const { deployment } = scenario;
+  const { wiring, addresses } = deployment;
+  const machineNames = machineNamesOf(scenario);
+  const hosts = publishedHostsOf(wiring);
+  const names = new Set(machineNames.values());
+  if (hosts.length > 0) names.add(HOST_NETWORK);
+  const taken = new Set(addresses.values());
+  const hostAddress = hosts.find((host) => isNumeric(host) && !isLoopback(host));
+  const machines = [...names].map((name) => {
+    const fixed = fixedAddressOf(name, deployment) ?? (name === HOST_NETWORK ? hostAddress : undefined);
+    return { name, address: fixed ?? freeAddress(name, taken) };
+  });
+  const numberOf = new Map(machines.map(({ name }, index) => [name, index]));
+  const aliases = aliasesOf(deployment, machines);
+  const layout = {
+    machines,
+    machineOf: new Map([...machineNames].map(([name, machine]) => [name, numberOf.get(machine)!])),
+    aliases,
+  };
+  if (isFlatNetwork(wiring)) return layout;
+  const host = machines.find(({ name }) => name === HOST_NETWORK);
+  if (host !== undefined) {
+    for (const name of [...hosts, wiring.gateway]) if (!isLoopback(name)) aliases.set(name, host.address);
+  }
+  return { ...layout, routes: routesOf(deployment, machines) };
+});

@@ -1,0 +1,135 @@
+/** Derives the replication topology of a deployment: which servers and Sentinels belong to which master. */
+/** A master, its replicas and the Sentinels that monitor it. */
+
+import { type HostPort, resolveNode } from '../../domain/deployment/addressResolution.ts';
+import type { Deployment, RedisNode } from '../../domain/deployment/deployment.ts';
+import { memoize } from '../../util/memoize.ts';
+
+export interface MasterGroup {
+  /** The master name in the Sentinels' configuration. */
+  readonly name: string;
+  /** The server that is the initial master. */
+  readonly master: string;
+  /** All servers of the group, in deployment order. */
+  readonly servers: readonly string[];
+  readonly sentinels: readonly string[];
+  /** The largest down-after-milliseconds among the group's Sentinels. */
+  readonly downAfterMs: number;
+}
+
+/** Returns the server that a host and port in the configuration of node `from` lead to. */
+function serverAt(deployment: Deployment, endpoint: HostPort, from: string): string | undefined {
+  const { redis, sentinels } = deployment;
+  const name = resolveNode(endpoint, from, [...redis, ...sentinels], deployment);
+  return redis.find((node) => node.name === name)?.name;
+}
+
+/**
+ * Maps each server in a `known-replica` line to that line's master. The Sentinel soon makes the server a
+ * replica of that master.
+ */
+function mastersByKnownReplica(deployment: Deployment): ReadonlyMap<string | undefined, string | undefined> {
+  return new Map(
+    deployment.sentinels.flatMap(({ name: from, config }) =>
+      config.masters.flatMap((master) =>
+        master.knownReplicas.map((known) => [
+          serverAt(deployment, known, from),
+          serverAt(deployment, master, from),
+        ]),
+      ),
+    ),
+  );
+}
+
+/** Maps each server to the server at the top of its replication chain. */
+export const replicationRootsOf = memoize((deployment: Deployment): ReadonlyMap<string, string> => {
+  const known = mastersByKnownReplica(deployment);
+  const upstream = new Map(
+    deployment.redis.map(({ name, config }) => [
+      name,
+      config.replicaof === null ? known.get(name) : serverAt(deployment, config.replicaof, name),
+    ]),
+  );
+  return new Map(
+    [...upstream.keys()].map((name) => {
+      let root = name;
+      for (let steps = 0; steps < upstream.size; steps++) root = upstream.get(root) ?? root;
+      return [name, root];
+    }),
+  );
+});
+
+/** Returns the servers that have no `replicaof` and that no Sentinel knows as a replica. */
+export function configuredMastersOf(deployment: Deployment): readonly string[] {
+  const roots = replicationRootsOf(deployment);
+  return deployment.redis
+    .filter(({ name, config }) => config.replicaof === null && roots.get(name) === name)
+    .map(({ name }) => name);
+}
+
+/** Returns the replicas whose `replicaof` leads to no server. */
+export function orphanedReplicasOf(deployment: Deployment): readonly RedisNode[] {
+  const roots = replicationRootsOf(deployment);
+  return deployment.redis.filter(({ name, config }) => config.replicaof !== null && roots.get(name) === name);
+}
+
+/**
+ * Returns the groups in the order of the `sentinel monitor` lines. Unmonitored servers belong to no group.
+ */
+export const masterGroupsOf = memoize((deployment: Deployment): readonly MasterGroup[] => {
+  const { redis, sentinels } = deployment;
+  const roots = replicationRootsOf(deployment);
+  // If the monitored address leads to no server, assume that the first master was intended.
+  const fallbackMaster = redis.find(({ config }) => config.replicaof === null) ?? redis[0]!;
+  const groups: MasterGroup[] = [];
+  const lines = sentinels.flatMap(({ name: from, config }) =>
+    config.masters.map((master) => ({ ...master, from })),
+  );
+  for (const { name, from, ...endpoint } of lines) {
+    if (groups.some((group) => group.name === name)) continue;
+    const master = serverAt(deployment, endpoint, from) ?? fallbackMaster.name;
+    const root = roots.get(master);
+    const records = sentinels.flatMap(({ config }) => config.masters.filter((each) => each.name === name));
+    groups.push({
+      name,
+      master,
+      servers: [...roots.keys()].filter((server) => roots.get(server) === root),
+      sentinels: sentinels
+        .filter(({ config }) => config.masters.some((each) => each.name === name))
+        .map((node) => node.name),
+      downAfterMs: Math.max(...records.map(({ downAfterMs }) => downAfterMs)),
+    });
+  }
+  return groups;
+});
+
+/**
+ * Returns the master names that different Sentinels use for unrelated masters, so that a client may be sent
+ * to any of them.
+ */
+const ambiguousNames = memoize((deployment: Deployment): ReadonlySet<string> => {
+  const roots = replicationRootsOf(deployment);
+  const rootByName = new Map<string, string>();
+  const ambiguous = new Set<string>();
+  for (const { name: from, config } of deployment.sentinels) {
+    for (const master of config.masters) {
+      const root = roots.get(serverAt(deployment, master, from) ?? '');
+      if (root === undefined) continue;
+      if ((rootByName.get(master.name) ?? root) !== root) ambiguous.add(master.name);
+      rootByName.set(master.name, root);
+    }
+  }
+  return ambiguous;
+});
+
+export function isAmbiguousMasterName(deployment: Deployment, masterName?: string): boolean {
+  const name = masterName ?? masterGroupsOf(deployment)[0]?.name;
+  return name !== undefined && ambiguousNames(deployment).has(name);
+}
+
+/** Returns the initial master of the group with this master name, or of the first group. */
+export function firstMaster(deployment: Deployment, masterName?: string): string {
+  const groups = masterGroupsOf(deployment);
+  const group = groups.find(({ name }) => name === (masterName ?? name));
+  return group?.master ?? configuredMastersOf(deployment)[0] ?? deployment.redis[0]!.name;
+}

@@ -1,0 +1,54 @@
+/** Returns every node's own view of the cluster at the current instant. */
+
+import type { RedisState } from '../../../models/redis/index.ts';
+import { type RedisView, redisView } from '../../../models/redis/index.ts';
+import { type SentinelState, sentinelViews } from '../../../models/sentinel/index.ts';
+import type { FinalView } from '../../domain/runResult/runDocument.ts';
+import { nodeAt } from './addressResolution.ts';
+import type { Cluster } from './cluster.ts';
+import { processOf } from './nodeRoles.ts';
+
+export function finalViews(cluster: Cluster): FinalView[] {
+  const { redis, sentinels } = cluster.scenario.deployment;
+  return [...redis, ...sentinels].flatMap(({ name }) => nodeViewsOf(cluster, name));
+}
+
+/** Returns the views of one node. A Sentinel has one for each monitored master. */
+export function nodeViewsOf(cluster: Cluster, name: string): FinalView[] {
+  const isServer = cluster.scenario.deployment.redis.some((node) => node.name === name);
+  return isServer ? [serverViewOf(cluster, name)] : sentinelViewsOf(cluster, name);
+}
+
+function serverViewOf(cluster: Cluster, name: string): FinalView {
+  const process = processOf(cluster, name);
+  if (process.status !== 'running') return { node: name, down: true };
+  const view = redisView(process.state as RedisState);
+  return {
+    node: name,
+    role: view.role,
+    master: masterOf(cluster, name, view),
+    link: view.link,
+    offset: view.offset,
+    keys: view.keys,
+    replicas: view.replicas,
+  };
+}
+
+function masterOf(cluster: Cluster, name: string, { masterHost, masterPort }: RedisView): string | null {
+  if (masterHost === null) return null;
+  return nodeAt(cluster, { host: masterHost, port: masterPort! }, name) ?? masterHost;
+}
+
+function sentinelViewsOf(cluster: Cluster, name: string): FinalView[] {
+  const process = processOf(cluster, name);
+  if (process.status !== 'running') return [{ node: name, down: true }];
+  return sentinelViews(process.state as SentinelState).map((view) => ({
+    node: name,
+    name: view.name,
+    master: nodeAt(cluster, { host: view.address.ip, port: view.address.port }, name) ?? view.address.host,
+    configEpoch: view.configEpoch,
+    flags: view.flags,
+    replicas: view.replicas,
+    sentinels: view.sentinels,
+  }));
+}

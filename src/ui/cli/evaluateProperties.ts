@@ -1,0 +1,23 @@
+import { catalogue } from '../../../properties/catalogue.ts';
+import { checkRun } from '../../../properties/checkRun.ts';
+import type { PropertyEvaluator, SearchPlan } from '../../analysis/search/searchPlan.ts';
+import { createSearchTaskHandler } from '../../analysis/search/searchTasks.ts';
+
+/**
+ * Evaluates the named protocol properties on one run. Passed to the search, which may not import
+ * `properties/` itself.
+ */
+export const evaluateProperties: PropertyEvaluator = (prepared, seed, names) => {
+  const properties = names.map((name) => catalogue.find((property) => property.name === name)!);
+  const checked = checkRun(prepared, seed, properties);
+  return {
+    verdicts: checked.judgements.map(({ verdict }) => verdict),
+    simulatedMs: checked.simulatedMs,
+    get document() {
+      return checked.document;
+    },
+  };
+};
+
+/** Creates the worker task of `sentinelsim test`, with the protocol properties available. */
+export const createSearchTask = (plan: SearchPlan) => createSearchTaskHandler(plan, evaluateProperties);

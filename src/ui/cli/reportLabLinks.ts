@@ -1,0 +1,40 @@
+/**
+ * Builds the links from an HTML study report to the lab, which is either hosted elsewhere or embedded in the
+ * report.
+ */
+import { readFileSync } from 'node:fs';
+import type { Answer } from '../../analysis/study/answer.ts';
+import type { Markup } from '../../util/html/markup.ts';
+import { inputScriptsOf } from '../lab/inputScripts.ts';
+import { encodeShareLink } from '../lab/shareLink.ts';
+import { embedLab, runLink } from '../report/embeddedLab.ts';
+import { worstRunInputs } from './openInLab.ts';
+
+interface LabLinks {
+  /** Maps a run's scenario file to the URL that opens it in the lab. */
+  readonly links: ReadonlyMap<string, string>;
+  readonly lab: Markup | null;
+}
+
+/** Links to the lab hosted at `labUrl`. Each link encodes its whole run. */
+export async function hostedLabLinks(answer: Answer, labUrl: string): Promise<LabLinks> {
+  const links = new Map<string, string>();
+  for (const [file, input] of worstRunInputs(answer))
+    links.set(file, labUrl + (await encodeShareLink(input)));
+  return { links, lab: null };
+}
+
+/** The lab files to embed: the page and the scripts that it may load on demand. Lessons are left out. */
+const EMBEDDED_FILES = ['index.html', 'libraries.js', 'typed.js', 'rules.js', 'files.js'];
+
+/** Embeds the lab in the report and links to it. `labFolder` holds the built lab. */
+export function embeddedLabLinks(answer: Answer, labFolder: URL): LabLinks {
+  const inputs = worstRunInputs(answer);
+  if (inputs.size === 0) return { links: new Map(), lab: null };
+  const files = EMBEDDED_FILES.map((name) => [name, readFileSync(new URL(name, labFolder), 'utf8')] as const);
+  const links = new Map([...inputs.keys()].map((file, index) => [file, runLink(index + 1)]));
+  return {
+    links,
+    lab: embedLab(new Map([...files, ['lessons.js', ''], ...inputScriptsOf([...inputs.values()])])),
+  };
+}

@@ -1,0 +1,36 @@
+/**
+ * Implements `check --save`: writes the simulations behind the findings as scenario files for `run`,
+ * `explain` and `lab`.
+ */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Scenario } from '../../domain/scenario/scenario.ts';
+import type { Finding } from '../../input/lint/runRules.ts';
+import { counterexampleText } from '../../input/scenarioWriter/counterexampleFile.ts';
+import { shellQuote } from '../../util/text/shellCommand.ts';
+import { withoutSecrets } from '../lab/withoutSecrets.ts';
+
+/**
+ * Writes each scenario once, named after the first rule that uses it. Returns the commands that reproduce the
+ * runs.
+ */
+export function saveFindingScenarios(findings: readonly Finding[], folder: string): readonly string[] {
+  mkdirSync(folder, { recursive: true });
+  const seen = new Set<Scenario>();
+  const countByRule = new Map<string, number>();
+  return findings.flatMap(({ rule, played }) => {
+    if (played === undefined || seen.has(played.scenario)) return [];
+    seen.add(played.scenario);
+    const number = (countByRule.get(rule.id) ?? 0) + 1;
+    countByRule.set(rule.id, number);
+    const name = number === 1 ? rule.id : `${rule.id}-${number}`;
+    const file = join(folder, `${name}.yaml`);
+    const command = `sentinelsim run ${shellQuote(file)} --seed ${played.seed}`;
+    const texts = { name, about: played.text, expect: [], head: [command] };
+    writeFileSync(
+      file,
+      counterexampleText(withoutSecrets(played.scenario), { kind: 'arbitrary' }, folder, texts),
+    );
+    return [command];
+  });
+}

@@ -1,0 +1,53 @@
+/**
+ * Creates the job executor of a study: local cores or a remote queue, reusing results that are already
+ * stored.
+ */
+import { existsSync, mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import type { JobExecutor } from '../../analysis/study/jobs.ts';
+import { createLocalExecutor } from '../../analysis/study/localExecutor.ts';
+import { createQueueExecutor } from '../../analysis/study/queue/queueExecutor.ts';
+import { type CachedResults, readResults, withResultCache } from '../../analysis/study/resultCache.ts';
+import { countRuns, findMissingJobs, fixedJobsOf } from '../../analysis/study/shards.ts';
+import type { Study } from '../../analysis/study/study.ts';
+import { pluralize } from '../../util/text/format.ts';
+import type { ExploreRequest } from './arguments/exploreArguments.ts';
+import { createWarnOnce, type Output } from './printing.ts';
+import { UsageError } from './usageError.ts';
+
+/**
+ * Reads shard result files, and warns about runs of this study that none of them contains.
+ * @throws UsageError if no result belongs to this study.
+ */
+function readShardResults(study: Study, files: readonly string[], output: Output): CachedResults {
+  const results = readResults(files);
+  const jobs = fixedJobsOf(study);
+  const missing = findMissingJobs(results, jobs);
+  if (missing.length === jobs.length)
+    throw new UsageError(
+      'error: --from: no result in these files is of this study\n' +
+        'All parts need the same options, the same files and the same version of sentinelsim.',
+    );
+  if (missing.length > 0)
+    createWarnOnce(output)(`${pluralize(countRuns(missing), 'run')} are in none of these files: played here`);
+  return results;
+}
+
+/** Opens the executor. Results are stored in the file `name` in the `--out` folder. */
+export async function openExecutor(
+  study: Study,
+  { out, workers, on, from }: ExploreRequest,
+  name: string,
+  worker: URL,
+  output: Output,
+  stop: AbortSignal,
+): Promise<JobExecutor> {
+  const shardResults = from === undefined ? new Map() : readShardResults(study, from, output);
+  // Not recursive, because a recursive mkdir under /proc never returns.
+  if (!existsSync(out)) mkdirSync(out);
+  const executor =
+    on === undefined
+      ? createLocalExecutor(worker, workers ?? null)
+      : await createQueueExecutor(on, study.build, createWarnOnce(output), stop);
+  return withResultCache(executor, join(out, name), shardResults);
+}

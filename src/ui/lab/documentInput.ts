@@ -1,0 +1,45 @@
+/**
+ * Loads a run result as a lab input. The run is simulated again if it embeds its scenario, and otherwise
+ * shown as recorded.
+ */
+import type { ExplainableRun } from '../../input/runResults/explainableRun.ts';
+import { readRunDocument } from '../../input/runResults/readRunDocument.ts';
+import { createLabInput } from './createLabInput.ts';
+import { embeddedScenarioOf } from './embeddedScenario.ts';
+import type { LabInput, RecordedInput } from './labInput.ts';
+import { withoutSecrets } from './withoutSecrets.ts';
+
+/** Decides by file extension, since scenarios are YAML and deployments are YAML or folders. */
+export function isRunDocument(path: string): boolean {
+  return /\.(json|jsonl|ndjson)$/i.test(path);
+}
+
+/**
+ * `seed` selects a run in a file with several; null selects the first.
+ * @throws InputError if the file cannot be read or is not a valid run result.
+ */
+export function loadDocumentInput(file: string, seed: number | null): LabInput {
+  const { run } = readRunDocument(file, seed);
+  const prepared = embeddedScenarioOf(run);
+  return prepared === null ? recordedInputOf(run) : createLabInput(prepared, run.seed ?? 1);
+}
+
+const RECORDED_RUN_INTRO =
+  'This run happened elsewhere, and is shown as it was written down. Not known are the messages between the nodes, what a node believed between two of its lines, and what would have happened otherwise: nothing here can be changed.';
+
+export function recordedInputOf(recording: ExplainableRun): RecordedInput {
+  const { scenario, source, clients } = recording;
+  const sourceNote = source === '' ? '' : ` Written by ${source}.`;
+  const clientsNote = clients.length > 0 ? '' : ' Nothing is known of clients.';
+  return {
+    title: scenario === '' ? 'What was written down' : scenario,
+    ask: `${RECORDED_RUN_INTRO}${clientsNote}${sourceNote}`,
+    prediction: null,
+    prepared: null,
+    told: withoutSecrets(recording),
+    seed: recording.seed ?? 0,
+    view: null,
+    at: null,
+    changes: [],
+  };
+}

@@ -1,0 +1,29 @@
+/**
+ * Embeds the scenario and its deployment, without passwords, under the key `played` of a run result, so that
+ * the run can be repeated.
+ */
+
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { ExplainableRun } from '../../input/runResults/explainableRun.ts';
+import { parseWithMaps, stringifyWithMaps } from '../../util/text/jsonWithMaps.ts';
+import { VERSION } from '../../util/version.ts';
+import { withoutSecrets } from './withoutSecrets.ts';
+
+export function embeddedScenarioJson(prepared: PreparedRun): string {
+  return stringifyWithMaps(withoutSecrets(prepared));
+}
+
+/** Serializes the run result as JSON. `scenarioJson` comes from {@link embeddedScenarioJson}. */
+export function runResultJson(document: RunDocument, scenarioJson: string): string {
+  return `${JSON.stringify(document).slice(0, -1)},"played":${scenarioJson}}`;
+}
+
+/**
+ * Returns the embedded scenario. Null if there is none, or if another version wrote it, whose format may
+ * differ.
+ */
+export function embeddedScenarioOf({ source, played }: ExplainableRun): PreparedRun | null {
+  if (played === undefined || source !== `sentinelsim ${VERSION}`) return null;
+  return parseWithMaps<PreparedRun>(JSON.stringify(played));
+}

@@ -1,0 +1,54 @@
+/**
+ * Entry point of `files.js`, which the page loads on demand to read dropped files and to export scenarios.
+ * The page calls it through the global `sentinelsimFiles`, so the exports must match `FileSupport`.
+ */
+
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { prepare } from '../../input/load/prepare.ts';
+import { counterexampleText } from '../../input/scenarioWriter/counterexampleFile.ts';
+import { createLabInput } from './createLabInput.ts';
+import { isRunDocument, loadDocumentInput } from './documentInput.ts';
+import type { LabInput } from './labInput.ts';
+import { mount } from './shims/fs.ts';
+
+export interface FileSupport {
+  scenarioText(run: PreparedRun, seed: number): string;
+  /** Loads a lab input from file contents keyed by path. Returns an error message if that fails. */
+  read(files: ReadonlyMap<string, Uint8Array>): LabInput | string;
+}
+
+/** Matches the placeholders that `withoutSecrets` puts in place of passwords. */
+const SECRET_PLACEHOLDER = /\bsecret-\d+\b/;
+
+/**
+ * Formats the run as a self-contained scenario file: nodes with their configuration lines, faults and
+ * clients.
+ */
+export function scenarioText({ scenario, isDeployment }: PreparedRun, seed: number): string {
+  const { name, about } = scenario;
+  const saved = isDeployment ? { ...scenario, failoverTest: true as const } : scenario;
+  const command = `sentinelsim run ${name}.yaml --seed ${seed}`;
+  const text = (head: readonly string[]) =>
+    counterexampleText(saved, { kind: 'arbitrary' }, '.', { name, about, expect: [], head });
+  const plain = text([command]);
+  return SECRET_PLACEHOLDER.test(plain)
+    ? text([command, 'secret-1 and the like stand for your passwords.'])
+    : plain;
+}
+
+/** Chooses the path to load: the only file, else the common top folder, else the root. */
+function targetPathOf(paths: readonly string[]): string {
+  if (paths.length === 1) return paths[0]!;
+  const [top = ''] = paths[0]!.split('/');
+  return paths.every((path) => path.startsWith(`${top}/`)) ? top : '.';
+}
+
+export function read(files: ReadonlyMap<string, Uint8Array>): LabInput | string {
+  mount(files);
+  try {
+    const target = targetPathOf([...files.keys()]);
+    return isRunDocument(target) ? loadDocumentInput(target, null) : createLabInput(prepare(target), 1);
+  } catch (error) {
+    return error instanceof Error ? error.message : String(error);
+  }
+}

@@ -1,0 +1,36 @@
+/**
+ * Wraps lab inputs in scripts, because a page opened from `file://` can load scripts but cannot fetch data.
+ */
+import { stringifyWithMaps } from '../../util/text/jsonWithMaps.ts';
+import type { InputListEntry, InputListKind, LabInput } from './labInput.ts';
+
+/** Returns a script that passes one input to the page. */
+export function inputScript(input: LabInput): string {
+  return `sentinelsimLab.exhibit(${JSON.stringify(stringifyWithMaps(input))});\n`;
+}
+
+/** Returns a script that passes the list of lessons or runs to the page. */
+export function inputListScript(entries: readonly InputListEntry[], kind: InputListKind): string {
+  return `sentinelsimLab.list(${JSON.stringify(entries)}, ${JSON.stringify(kind)});\n`;
+}
+
+/** Script texts by path. Each takes precedence over the built lab's file of that name. */
+export type ScriptOverrides = ReadonlyMap<string, string>;
+
+/**
+ * Returns the scripts for the inputs. The first input opens at once; if there are several, they replace the
+ * list of lessons.
+ */
+export function inputScriptsOf(inputs: readonly LabInput[]): ScriptOverrides {
+  const [first] = inputs;
+  if (first === undefined) return new Map();
+  const start = ['start.js', inputScript(first)] as const;
+  if (inputs.length === 1) return new Map([start]);
+  const files = inputs.map((input, index) => ({ input, file: `runs/${index + 1}.js` }));
+  const list = files.map(({ input: { title }, file }): InputListEntry => ({ title, file }));
+  return new Map([
+    start,
+    ['lessons.js', inputListScript(list, 'Run')],
+    ...files.map(({ input, file }) => [file, inputScript(input)] as const),
+  ]);
+}

@@ -1,0 +1,55 @@
+/**
+ * The input of the lab page: a run, the text that introduces it, and the initial view. Serialized into share
+ * links.
+ */
+
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { ExplainableRun } from '../../input/runResults/explainableRun.ts';
+import type { ScenarioChange } from './scenarioChanges.ts';
+
+/** A multiple-choice question that the user answers before watching the run. */
+export interface Prediction {
+  readonly choices: readonly { readonly text: string; readonly isTrue: boolean }[];
+  /** Explanation shown after the user has chosen. It applies only to the unchanged run. */
+  readonly answer: string;
+}
+
+interface LabInputBase {
+  readonly title: string;
+  /** Introductory text. A placeholder such as `{down-after}` becomes a button that changes that parameter. */
+  readonly ask: string;
+  readonly prediction: Prediction | null;
+  readonly seed: number;
+  /**
+   * Initial timeline range, in ms after time zero. Null shows the first failover, or the whole run if there
+   * is none.
+   */
+  readonly view: readonly [number, number] | null;
+  /**
+   * Initial playback position, in ms after time zero. Null starts just before the first failover or fault.
+   */
+  readonly at: number | null;
+  readonly changes: readonly ScenarioChange[];
+}
+
+/** A scenario that the page simulates. */
+export interface SimulatedInput extends LabInputBase {
+  readonly prepared: PreparedRun;
+}
+
+/** A run recorded elsewhere, held in `told`. It cannot be simulated again or changed. */
+export interface RecordedInput extends LabInputBase {
+  readonly prepared: null;
+  readonly told: ExplainableRun;
+}
+
+export type LabInput = SimulatedInput | RecordedInput;
+
+/** An entry in the page's list of lessons or runs. `file` is the script that holds the input. */
+export interface InputListEntry {
+  readonly title: string;
+  readonly file: string;
+}
+
+/** Whether the page's list holds lessons or runs. */
+export type InputListKind = 'Lesson' | 'Run';

@@ -1,0 +1,263 @@
+/** View models for the cluster diagram: the labels and the shape of each node at a given time. */
+
+import type { ClientSnapshot, SentinelSnapshot, ServerSnapshot } from '../../analysis/trace/nodeSnapshots.ts';
+import type { Trace, Track } from '../../analysis/trace/recordTrace.ts';
+import { formatList, formatRoughTime } from '../../util/text/format.ts';
+import { labelToPredicate } from './plainLanguage.ts';
+
+export type Tone = 'plain' | 'good' | 'bad';
+
+export interface NodeViewModel {
+  readonly head: string;
+  readonly detail: string;
+  /** A short label for the compact layout. */
+  readonly brief: string;
+  readonly tone: Tone;
+}
+
+export interface ServerViewModel extends NodeViewModel {
+  readonly shape: 'dead' | 'replica' | 'takes writes' | 'refuses';
+}
+
+export interface SentinelViewModel extends NodeViewModel {
+  readonly isUp: boolean;
+  /** The node that the Sentinel reports as master. */
+  readonly host: string;
+  readonly isLeading: boolean;
+  /** Time without a valid reply as a fraction of `down-after-milliseconds`, from 0 to 1. */
+  readonly silence: number;
+}
+
+export function trackEntryAt<Snapshot>(
+  track: Track<Snapshot>,
+  t: number,
+): { readonly t: number; readonly snapshot: Snapshot } {
+  let low = 0;
+  let high = track.length - 1;
+  while (low < high) {
+    const middle = (low + high + 1) >> 1;
+    if (track[middle]!.t <= t) low = middle;
+    else high = middle - 1;
+  }
+  return track[low]!;
+}
+
+/** Chooses the master to display: the one whose state most recently changed on any Sentinel. */
+export function focusedMasterAt({ sentinels }: Trace, t: number): string {
+  let focused = '';
+  let latest = Number.NEGATIVE_INFINITY;
+  for (const histories of Object.values(sentinels)) {
+    for (const [master, { track }] of Object.entries(histories)) {
+      const since = track.length < 2 ? Number.NEGATIVE_INFINITY : trackEntryAt(track, t).t;
+      if (focused !== '' && since <= latest) continue;
+      focused = master;
+      latest = since;
+    }
+  }
+  return focused;
+}
+
+/** Whether the server is acknowledging writes at time `t` that will later be lost. */
+function isLosingWrites(trace: Trace, server: string, t: number): boolean {
+  return trace.document.clients.some(({ name, lost }) => {
+    if (lost === null || lost.first === null || t < lost.first || t > lost.last!) return false;
+    return trackEntryAt(trace.clients[name]!, t).snapshot.server === server;
+  });
+}
+
+export function serverViewModel(trace: Trace, name: string, t: number): ServerViewModel {
+  const { snapshot } = trackEntryAt(trace.servers[name]!, t);
+  const { status, role, master } = snapshot;
+  if (status === 'down')
+    return {
+      shape: 'dead',
+      head: 'dead',
+      detail: downSinceText(trace.servers[name]!, t),
+      brief: 'dead',
+      tone: 'bad',
+    };
+  if (status === 'booting')
+    return { shape: 'dead', head: 'starts', detail: '', brief: 'starts', tone: 'plain' };
+  const pausedText = status === 'stopped' ? 'hangs' : '';
+  if (role === 'master') return masterViewModel(trace, name, t, snapshot, pausedText);
+  const detail = pausedText || replicationText(snapshot);
+  return {
+    shape: 'replica',
+    head: 'replica',
+    detail,
+    brief: snapshot.link === 'up' ? 'replica' : `no ${master === null ? 'master' : 'link'}`,
+    tone: pausedText === '' ? 'plain' : 'bad',
+  };
+}
+
+/** Returns "since <time>", or an empty string if the server has been down since the trace began. */
+function downSinceText(track: Track<ServerSnapshot>, t: number): string {
+  const lastUpIndex = track.findLastIndex((each) => each.t <= t && each.snapshot.status !== 'down');
+  return lastUpIndex < 0 ? '' : `since ${formatRoughTime(track[lastUpIndex + 1]!.t)}`;
+}
+
+function replicationText({ master, link, isMasterReachable }: ServerSnapshot): string {
+  if (master === null) return '';
+  if (link !== 'up') return `no link to ${master}`;
+  return isMasterReachable ? `copies ${master}` : `waits for ${master}`;
+}
+
+const REFUSALS: Readonly<Record<NonNullable<ServerSnapshot['refuses']>, string>> = {
+  NOREPLICAS: 'refuses writes: no replica',
+  LOADING: 'loads its data',
+  MISCONF: 'refuses writes: its disk',
+  OOM: 'refuses writes: maxmemory',
+  READONLY: 'refuses writes',
+};
+
+function masterViewModel(
+  trace: Trace,
+  name: string,
+  t: number,
+  snapshot: ServerSnapshot,
+  pausedText: string,
+): ServerViewModel {
+  if (pausedText !== '')
+    return { shape: 'refuses', head: 'master', detail: pausedText, brief: pausedText, tone: 'bad' };
+  if (snapshot.refuses !== null)
+    return {
+      shape: 'refuses',
+      head: 'master',
+      detail: REFUSALS[snapshot.refuses],
+      brief: 'refuses',
+      tone: 'good',
+    };
+  if (isLosingWrites(trace, name, t))
+    return {
+      shape: 'takes writes',
+      head: 'master',
+      detail: 'its writes get lost',
+      brief: 'loses writes',
+      tone: 'bad',
+    };
+  const isUsed = Object.values(trace.clients).some((track) => {
+    const { server, isolation, everyMs, failure } = trackEntryAt(track, t).snapshot;
+    return server === name && isolation === snapshot.isolation && everyMs !== null && failure === null;
+  });
+  const detail = isUsed ? 'takes writes' : 'ready to take writes';
+  const tone = snapshot.isolation === 0 ? 'good' : 'bad';
+  return { shape: 'takes writes', head: 'master', detail, brief: 'master', tone };
+}
+
+/** Shorter gaps between replies are just the normal PING interval. */
+const MIN_SHOWN_SILENCE_MS = 900;
+
+export function silenceMsAt({ sentinels }: Trace, name: string, master: string, t: number): number {
+  const silences = sentinels[name]?.[master]?.silences ?? [];
+  const span = silences.find(([from, to]) => from <= t && t < to);
+  return span === undefined ? 0 : t - span[0];
+}
+
+export function sentinelViewModel(trace: Trace, name: string, master: string, t: number): SentinelViewModel {
+  const track = trace.sentinels[name]?.[master]?.track;
+  const snapshot = track === undefined || track.length === 0 ? null : trackEntryAt(track, t).snapshot;
+  if (snapshot === null)
+    return {
+      isUp: false,
+      host: '',
+      isLeading: false,
+      silence: 0,
+      head: name,
+      detail: 'dead',
+      brief: 'dead',
+      tone: 'bad',
+    };
+  const silentMs = silenceMsAt(trace, name, master, t);
+  const isLeading = snapshot.state !== 'none' && snapshot.state !== 'wait_start';
+  const labels = sentinelLabels(snapshot, silentMs);
+  return {
+    isUp: true,
+    host: snapshot.host,
+    isLeading,
+    silence: snapshot.sdown ? 1 : Math.min(1, silentMs < 150 ? 0 : silentMs / snapshot.downAfterMs),
+    head: isLeading ? `${name} leads the failover` : name,
+    ...labels,
+  };
+}
+
+const FAILOVER_STATE_LABELS: Readonly<Partial<Record<SentinelSnapshot['state'], readonly [string, string]>>> =
+  {
+    wait_start: ['asks for votes', 'wants votes'],
+    select_slave: ['looks for a replica', 'leads'],
+    send_slaveof_noone: ['promotes a replica', 'leads'],
+    wait_promotion: ['waits for its INFO', 'leads'],
+  };
+
+function sentinelLabels(
+  snapshot: SentinelSnapshot,
+  silentMs: number,
+): Pick<NodeViewModel, 'detail' | 'brief' | 'tone'> {
+  const { host, status, tilt, state, vote, sdown, odown, agree, known, answersWithErrors } = snapshot;
+  const labels = (detail: string, brief: string, tone: Tone = 'plain') => ({ detail, brief, tone });
+  if (status === 'stopped') return labels('hangs', 'hangs', 'bad');
+  if (tilt) return labels('TILT: only watches', 'TILT', 'bad');
+  const stateLabels = FAILOVER_STATE_LABELS[state];
+  if (stateLabels !== undefined) return labels(stateLabels[0], stateLabels[1]);
+  if (state !== 'none') return labels(`names ${host}`, 'leads');
+  if (sdown && vote !== null)
+    return labels(`voted for ${vote.candidate}, epoch ${vote.epoch}`, `votes ${vote.candidate}`);
+  if (odown) return labels(`ODOWN: ${agree} of ${known} agree`, 'ODOWN', 'bad');
+  if (sdown) return labels(`SDOWN: holds ${host} for down`, 'SDOWN', 'bad');
+  if (silentMs > MIN_SHOWN_SILENCE_MS && answersWithErrors)
+    return labels(
+      `only errors from ${host} for ${formatRoughTime(silentMs)}`,
+      `errors ${formatRoughTime(silentMs)}`,
+    );
+  if (silentMs > MIN_SHOWN_SILENCE_MS)
+    return labels(
+      `nothing from ${host} for ${formatRoughTime(silentMs)}`,
+      `silent ${formatRoughTime(silentMs)}`,
+    );
+  return labels(`names ${host}`, `names ${host}`);
+}
+
+/** Returns a client's view model, based on the outcome of its latest attempts. */
+export function clientViewModel(trace: Trace, name: string, t: number): NodeViewModel {
+  const { server, everyMs, failure } = trackEntryAt<ClientSnapshot>(trace.clients[name]!, t).snapshot;
+  const gaps = trace.document.clients.find((each) => each.name === name)?.gaps ?? [];
+  const labels = (detail: string, brief: string, tone: Tone) => ({ head: name, detail, brief, tone });
+  // A gap counts only once the next write is due.
+  const isMissed = everyMs !== null && gaps.some(([from, to]) => from + everyMs <= t && t < to);
+  if (everyMs === null ? failure === null : !isMissed) {
+    if (server === null) return labels('', '', 'plain');
+    return labels(`${everyMs === null ? 'talks' : 'writes'} to ${server}`, `to ${server}`, 'plain');
+  }
+  if (failure === null) return labels('no write gets through', 'no write', 'bad');
+  if (failure === 'NOMASTER') return labels('finds no master: every write fails', 'finds no master', 'bad');
+  return labels(failure === 'TIMEOUT' ? 'gets no answer' : `is refused: ${failure}`, failure, 'bad');
+}
+
+const isHealthy = ({ status, role, link, isMasterReachable, refuses, isolation }: ServerSnapshot) =>
+  status === 'running' &&
+  isolation === 0 &&
+  (role === 'master' ? refuses === null : link === 'up' && isMasterReachable);
+
+/**
+ * Returns one sentence for each unhealthy server, and for each Sentinel that is unhealthy or gets no reply
+ * from a master.
+ */
+export function describeUnhealthyNodes(trace: Trace, t: number): string[] {
+  const servers = Object.entries(trace.servers).flatMap(([name, track]) => {
+    if (isHealthy(trackEntryAt(track, t).snapshot)) return [];
+    const { head, detail } = serverViewModel(trace, name, t);
+    const text = head === 'dead' ? [head, detail].filter(Boolean).join(', ') : detail || head;
+    return [[name, labelToPredicate(text)] as const];
+  });
+  const sentinels = Object.entries(trace.sentinels).flatMap(([name, histories]) =>
+    Object.keys(histories).flatMap((master) => {
+      const { isUp, silence, tone, detail } = sentinelViewModel(trace, name, master, t);
+      return isUp && silence === 0 && tone !== 'bad' ? [] : [[name, labelToPredicate(detail)] as const];
+    }),
+  );
+  const all = [...servers, ...sentinels];
+  const dead = [...new Set(all.flatMap(([name, text]) => (text === 'is dead' ? [name] : [])))];
+  const sentences = all.map(([name, text]) =>
+    text === 'is dead' && dead.length > 1 ? `${formatList(dead)} are dead` : `${name} ${text}`,
+  );
+  return [...new Set(sentences)];
+}

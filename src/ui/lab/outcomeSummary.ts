@@ -1,0 +1,74 @@
+/**
+ * Summarizes outcomes for the status line: how a changed run differs from the original, and what caused the
+ * write downtime.
+ */
+
+import { type MetricName, RUN_METRICS, type RunMetrics } from '../../domain/metrics/runMetrics.ts';
+import { gapsOfAll } from '../../domain/metrics/writeOutage.ts';
+import { formatMs, formatNumber, pluralize } from '../../util/text/format.ts';
+import type { RunView } from './runView.ts';
+
+export interface OutcomeChange {
+  /** Describes the changed run. Empty if clients would notice no difference. */
+  readonly now: string;
+  /** The corresponding value in the original run. */
+  readonly before: string;
+}
+
+/**
+ * Metrics in order of priority, each with formatters for the new and the old value. The first that differs is
+ * reported.
+ */
+const COMPARED_METRICS: readonly (readonly [
+  MetricName,
+  (value: number) => string,
+  (value: number) => string,
+])[] = [
+  ['lost', (value) => `${pluralize(value, 'acknowledged write')} lost`, formatNumber],
+  ['downtime', (value) => `No write for ${formatMs(value)}`, formatMs],
+  ['twoMasters', (value) => `Two masters for ${formatMs(value)}`, formatMs],
+  ['failovers', (value) => pluralize(value, 'failover'), formatNumber],
+];
+/** Durations that differ by no more than this count as equal. */
+const TOLERANCE_MS = 50;
+
+export function compareOutcomes(before: RunMetrics, after: RunMetrics): OutcomeChange {
+  for (const [name, describe, formatValue] of COMPARED_METRICS) {
+    const [old, value] = [before[name], after[name]];
+    if (old === null || value === null) continue;
+    const tolerance = RUN_METRICS[name].unit === 'ms' ? TOLERANCE_MS : 0;
+    if (Math.abs(old - value) > tolerance) return { now: describe(value), before: formatValue(old) };
+  }
+  return { now: '', before: '' };
+}
+
+export interface DetectionOutage {
+  /** The longest write outage of any client. */
+  readonly ms: number;
+  /** Time from the fault until the first Sentinel marked the master as down. */
+  readonly silentMs: number;
+  readonly master: string;
+}
+
+/**
+ * Returns the longest write outage if failure detection took at least half of it. Null otherwise, or if
+ * writes never resumed.
+ */
+export function detectionOutageOf({ figures, phases, trace }: RunView): DetectionOutage | null {
+  const { clients, events, failovers, durationMs } = trace.document;
+  const detect = phases?.phases.find(({ name }) => name === 'detect');
+  const failover = failovers.find(({ promotedAt }) => promotedAt !== null);
+  if (phases === null || detect === undefined || failover === undefined) return null;
+  const gaps = gapsOfAll(clients);
+  const [from, to] = gaps.find((gap) => Math.abs(gap[1] - gap[0] - figures.downtime!) < 1) ?? [0, 0];
+  const sdownAt = phases.startAt + detect.ms;
+  const coversDetection = from <= phases.startAt && to >= sdownAt && to < durationMs - 1;
+  // A Sentinel may have marked the master as down earlier and then cleared the flag.
+  const isFirst = !events.some(
+    ({ t, event, message }) =>
+      event === '+sdown' && message.startsWith('master ') && t > phases.startAt && t < sdownAt - 1,
+  );
+  const silentMs = detect.ms;
+  if (!coversDetection || !isFirst || silentMs < (to - from) / 2) return null;
+  return { ms: to - from, silentMs, master: failover.from };
+}

@@ -1,0 +1,366 @@
+/** The SVG diagram of the cluster at the current playback time. */
+import { signal, useComputed } from '@preact/signals';
+import type { JSX } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
+import {
+  clientViewModel,
+  focusedMasterAt,
+  type NodeViewModel,
+  sentinelViewModel,
+  serverViewModel,
+  type Tone,
+  trackEntryAt,
+} from '../nodeViewModels.ts';
+import {
+  FULL_SCREEN_SCALE_RANGE,
+  type Layout,
+  layoutOf,
+  NORMAL_SCALE_RANGE,
+  type NodePosition,
+  type Point,
+  routeBetween,
+  svgPathOf,
+} from './diagramLayout.ts';
+import { MessageCanvas } from './MessageCanvas.tsx';
+import { openNodeMenu } from './nodeMenu.tsx';
+import { now } from './playback.ts';
+import { shortenNames } from './shortNames.ts';
+import { shownRun, shownView } from './store.ts';
+import { isPresentationMode } from './theme.ts';
+
+const containerSize = signal<Point>([880, 390]);
+
+export function ClusterDiagram(): JSX.Element {
+  const container = useRef<HTMLElement>(null);
+  useEffect(() => {
+    const measure = () => {
+      containerSize.value = [container.current!.clientWidth, container.current!.clientHeight];
+    };
+    const observer = new ResizeObserver(measure);
+    observer.observe(container.current!);
+    measure();
+    return () => observer.disconnect();
+  }, []);
+  const layout = useComputed(() =>
+    shownRun.value === null
+      ? null
+      : layoutOf(
+          shownRun.value.scenario,
+          containerSize.value,
+          isPresentationMode.value ? FULL_SCREEN_SCALE_RANGE : NORMAL_SCALE_RANGE,
+        ),
+  );
+  const currentLayout = layout.value;
+  return (
+    <main class="stage" ref={container} aria-label="The cluster">
+      {currentLayout !== null && shownView.value !== null && (
+        <>
+          <MessageCanvas layout={currentLayout} />
+          {/* biome-ignore lint/a11y/noSvgWithoutTitle: a title would show as a tooltip over the whole SVG */}
+          <svg viewBox={`0 0 ${currentLayout.width} ${currentLayout.height}`}>
+            <ReplicationLinks layout={currentLayout} />
+            <IsolationOutlines layout={currentLayout} />
+            {[...currentLayout.places.values()].map((place) => (
+              <Node key={place.name} place={place} layout={currentLayout} />
+            ))}
+          </svg>
+        </>
+      )}
+    </main>
+  );
+}
+
+const TONE_COLOURS: Readonly<Record<Tone, string>> = {
+  plain: 'var(--muted)',
+  good: 'var(--muted)',
+  bad: 'var(--bad)',
+};
+
+/** Draws a line from each master to every replica that currently receives its replication stream. */
+function ReplicationLinks({ layout }: { readonly layout: Layout }): JSX.Element {
+  const { servers } = shownView.value!.trace;
+  const links = Object.entries(servers).flatMap(([name, track]) => {
+    const { snapshot } = trackEntryAt(track, now.value);
+    const { master } = snapshot;
+    if (master === null || servers[master] === undefined) return [];
+    if (snapshot.status !== 'running' || snapshot.link !== 'up' || !snapshot.isMasterReachable) return [];
+    return [svgPathOf(routeBetween(layout.places.get(master)!, layout.places.get(name)!, layout))];
+  });
+  return (
+    <g class="links">
+      {links.map((path) => (
+        <path key={path} d={path} />
+      ))}
+    </g>
+  );
+}
+
+/** Groups the currently isolated nodes by the x coordinate of their column. */
+function isolatedByColumn(layout: Layout): Map<number, NodePosition[]> {
+  const { trace } = shownView.value!;
+  const columns = new Map<number, NodePosition[]>();
+  for (const place of layout.places.values()) {
+    const track = trace.servers[place.name] ?? trace.clients[place.name] ?? firstMonitorTrack(place.name);
+    const snapshot =
+      track === undefined
+        ? null
+        : trackEntryAt<{ readonly isolation: number } | null>(track, now.value).snapshot;
+    if (snapshot === null || snapshot.isolation === 0) continue;
+    columns.set(place.x, [...(columns.get(place.x) ?? []), place]);
+  }
+  return columns;
+}
+
+const marginOf = ({ isCompact }: Layout) => (isCompact ? 12 : 16);
+const widestOf = (places: readonly NodePosition[], layout: Layout) =>
+  Math.max(...places.map(({ radius }) => radius)) + marginOf(layout);
+
+function IsolationOutlines({ layout }: { readonly layout: Layout }): JSX.Element {
+  const margin = marginOf(layout);
+  return (
+    <g class="fences">
+      {[...isolatedByColumn(layout).values()].map((places) => {
+        const widest = widestOf(places, layout);
+        const top =
+          Math.min(...places.map(({ y, radius, kind }) => y - (kind === 'client' ? 16 : radius))) - margin;
+        const labelHeight = layout.isCompact ? 30 : 0;
+        const bottom =
+          Math.max(...places.map(({ y, radius, kind }) => y + (kind === 'client' ? 16 : radius))) +
+          margin +
+          labelHeight;
+        const { x } = places[0]!;
+        return (
+          <rect
+            key={x}
+            x={x - widest}
+            y={top}
+            width={2 * widest}
+            height={bottom - top}
+            rx={Math.min(30, widest)}
+          />
+        );
+      })}
+    </g>
+  );
+}
+
+function firstMonitorTrack(name: string) {
+  return Object.values(shownView.value!.trace.sentinels[name] ?? {})[0]?.track;
+}
+
+interface NodeProps {
+  readonly place: NodePosition;
+  readonly layout: Layout;
+}
+
+function Node({ place, layout }: NodeProps): JSX.Element {
+  const { name, kind, x, y, radius } = place;
+  const { trace } = shownView.value!;
+  const master = focusedMasterAt(trace, now.value);
+  const shape =
+    kind === 'sentinel' ? (
+      <SentinelShape place={place} layout={layout} master={master} />
+    ) : kind === 'server' ? (
+      <ServerShape place={place} />
+    ) : (
+      <ClientShape place={place} />
+    );
+  const viewModel =
+    kind === 'sentinel'
+      ? sentinelViewModel(trace, name, master, now.value)
+      : kind === 'server'
+        ? serverViewModel(trace, name, now.value)
+        : clientViewModel(trace, name, now.value);
+  const [head, detail, brief] = [viewModel.head, viewModel.detail, viewModel.brief].map(
+    shortenNames.value,
+  ) as [string, string, string];
+  const shortened = { ...viewModel, head, detail, brief };
+  const openMenu = (event: Event) => openNodeMenu(place, event.currentTarget as Element);
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== 'Enter' && event.key !== ' ') return;
+    event.preventDefault();
+    event.stopPropagation();
+    openMenu(event);
+  };
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: SVG cannot contain a button element
+    <g
+      class="node"
+      transform={`translate(${x} ${y})`}
+      tabindex={0}
+      role="button"
+      aria-label={[...new Set([shortenNames.value(name), head, detail])].filter(Boolean).join(', ')}
+      data-node={name}
+      onClick={openMenu}
+      onKeyDown={onKeyDown}
+    >
+      <circle class="focus" r={kind === 'client' ? 0 : radius + 8} />
+      {shape}
+      <NodeLabels place={place} viewModel={shortened} layout={layout} />
+    </g>
+  );
+}
+
+/** Approximate width of one character, in SVG units. */
+const CHAR_WIDTH = 7.3;
+
+/** Whether a name is short enough to be drawn inside the node's shape. */
+export const fitsInShape = (name: string) => name.length <= 3;
+
+function NodeLabels({
+  place,
+  viewModel,
+  layout,
+}: NodeProps & { readonly viewModel: NodeViewModel }): JSX.Element {
+  const { kind, radius } = place;
+  const name = shortenNames.value(place.name);
+  const { head, detail, brief, tone } = viewModel;
+  const isNamed = kind === 'client' || (kind === 'server' && fitsInShape(name));
+  if (layout.isCompact) {
+    const below = kind === 'client' ? 32 : radius + 18;
+    // In the compact layout a label must fit the column width.
+    const isFitting = (text: string) => text.length * layout.fontSize * 0.56 < layout.columnWidth - 6;
+    // If a name such as `redis-12` does not fit, its last part is enough to identify the node.
+    const shown = isFitting(name) || layout.columnWidth > 60 ? name : name.slice(name.lastIndexOf('-') + 1);
+    return (
+      <g class="words tight" text-anchor="middle" font-size={layout.fontSize}>
+        {!isNamed && <text y={below}>{shown}</text>}
+        <text
+          class="second"
+          y={below + (isNamed ? 0 : layout.fontSize + 3)}
+          style={{ fill: TONE_COLOURS[tone] }}
+        >
+          {isFitting(brief) ? brief : ''}
+        </text>
+      </g>
+    );
+  }
+  const isolated = isolatedByColumn(layout).get(place.x);
+  const isIsolated = isolated?.includes(place) ?? false;
+  const labelX = isIsolated ? widestOf(isolated!, layout) + 12 : radius + (kind === 'client' ? 14 : 18);
+  // Labels in the last column may extend to the edge of the diagram.
+  const next =
+    place.x + layout.columnWidth + radius > layout.width
+      ? layout.width
+      : place.x + layout.columnWidth - radius;
+  const availableWidth = next - place.x - labelX;
+  const textOrShorter = (text: string, shorter: string) =>
+    text.length * CHAR_WIDTH > availableWidth - 10 ? shorter : text;
+  if (kind === 'client')
+    return (
+      <text class="words second" x={labelX} y={5} style={{ fill: TONE_COLOURS[tone] }}>
+        {textOrShorter(detail, brief)}
+      </text>
+    );
+  const isServer = kind === 'server';
+  const first = isServer && !isNamed ? name : head;
+  const fullText = [head, detail].filter(Boolean).join(head === 'dead' ? ' ' : ', ');
+  const second =
+    isServer && !isNamed
+      ? textOrShorter(fullText, textOrShorter(detail, brief))
+      : textOrShorter(detail, brief);
+  return (
+    <g class="words">
+      <text x={labelX} y={-4} style={{ fill: head === 'dead' && isNamed ? 'var(--bad)' : '' }}>
+        {textOrShorter(first, name)}
+      </text>
+      <text class="second" x={labelX} y={16} style={{ fill: TONE_COLOURS[tone] }}>
+        {second}
+      </text>
+    </g>
+  );
+}
+
+function ServerShape({ place: { name, radius } }: { readonly place: NodePosition }): JSX.Element {
+  const { shape, tone } = serverViewModel(shownView.value!.trace, name, now.value);
+  const hue = tone === 'bad' ? 'bad' : 'good';
+  const isMaster = shape === 'takes writes' || shape === 'refuses';
+  return (
+    <>
+      <circle
+        r={radius}
+        fill={shape === 'takes writes' ? `var(--${hue})` : 'var(--bg)'}
+        stroke={shape === 'dead' ? 'var(--muted)' : isMaster ? `var(--${hue})` : 'var(--ink)'}
+        stroke-width={isMaster ? 4 : 2}
+        stroke-dasharray={shape === 'dead' ? '3 5' : 'none'}
+      />
+      {fitsInShape(name) && (
+        <text
+          class="name"
+          y={6}
+          style={{
+            fill: shape === 'takes writes' ? `var(--on-${hue})` : shape === 'dead' ? 'var(--muted)' : '',
+          }}
+        >
+          {name}
+        </text>
+      )}
+    </>
+  );
+}
+
+/** Draws a Sentinel as an eye that looks at the node it reports as master. The ring fills while no reply arrives. */
+function SentinelShape({ place, layout, master }: NodeProps & { readonly master: string }): JSX.Element {
+  const { name, radius, x, y } = place;
+  const { isUp, isLeading, silence, host } = sentinelViewModel(
+    shownView.value!.trace,
+    name,
+    master,
+    now.value,
+  );
+  const target = layout.places.get(host);
+  const distance = target === undefined ? 1 : Math.hypot(target.x - x, target.y - y);
+  const pupilShift = target === undefined ? 0 : (radius - (layout.isCompact ? 11 : 13)) / distance;
+  return (
+    <>
+      <circle
+        r={radius}
+        fill="var(--bg)"
+        stroke={isUp ? 'var(--line)' : 'var(--muted)'}
+        stroke-width={isUp ? 5 : 2}
+        stroke-dasharray={isUp ? 'none' : '3 5'}
+      />
+      {isLeading && <circle r={radius + 7} fill="none" stroke="var(--ink)" stroke-width={2} />}
+      {silence > 0 && (
+        <circle
+          r={radius}
+          fill="none"
+          stroke="var(--bad)"
+          stroke-width={5}
+          transform="rotate(-90)"
+          pathLength={100}
+          stroke-dasharray={silence >= 1 ? 'none' : `${silence * 100} 100`}
+        />
+      )}
+      {isUp && (
+        <circle
+          r={layout.isCompact ? 6 : 7}
+          fill="var(--ink)"
+          cx={target === undefined ? 0 : (target.x - x) * pupilShift}
+          cy={target === undefined ? 0 : (target.y - y) * pupilShift}
+        />
+      )}
+    </>
+  );
+}
+
+function ClientShape({ place: { name, radius } }: { readonly place: NodePosition }): JSX.Element {
+  const { tone } = clientViewModel(shownView.value!.trace, name, now.value);
+  return (
+    <>
+      <rect
+        x={-radius}
+        y={-15}
+        width={2 * radius}
+        height={30}
+        rx={6}
+        fill="var(--bg)"
+        stroke={tone === 'bad' ? 'var(--bad)' : 'var(--ink)'}
+        stroke-width={2}
+      />
+      <text class="name" y={5}>
+        {name}
+      </text>
+    </>
+  );
+}

@@ -1,0 +1,208 @@
+/**
+ * The page header: title, introduction with editable parameters, quiz, and the effect of the user's changes.
+ */
+import type { JSX } from 'preact';
+import { formatMs } from '../../../util/text/format.ts';
+import type { Prediction } from '../labInput.ts';
+import { detectionOutageOf } from '../outcomeSummary.ts';
+import { isParameterName, PARAMETERS, type ParameterName } from '../parameters.ts';
+import { describeChange } from '../scenarioChanges.ts';
+import { openExportMenu, openInputList, openParameterMenu } from './menus.tsx';
+import { setPlaying } from './playback.ts';
+import { shortenNames } from './shortNames.ts';
+import {
+  changes,
+  errorMessage,
+  inputList,
+  inputListKind,
+  isRecorded,
+  labInput,
+  notice,
+  originalView,
+  outcomeChange,
+  prepared,
+  quizChoice,
+  seed,
+  showsOriginal,
+  undo,
+} from './store.ts';
+
+export function Header(): JSX.Element {
+  const input = labInput.value;
+  const listIndex = inputList.value.findIndex(({ title }) => title === input?.title);
+  return (
+    <header>
+      <div class="crumb">
+        {inputList.value.length > 0 && (
+          <button
+            type="button"
+            id="list"
+            aria-haspopup="dialog"
+            onClick={(event) => openInputList(event.currentTarget)}
+          >
+            {listIndex < 0
+              ? `${inputListKind.value}s`
+              : `${inputListKind.value} ${listIndex + 1} of ${inputList.value.length}`}{' '}
+            <span aria-hidden="true">▾</span>
+          </button>
+        )}
+        {input !== null && (
+          <button
+            type="button"
+            id="keep"
+            aria-haspopup="dialog"
+            onClick={(event) => openExportMenu(event.currentTarget)}
+          >
+            {isRecorded.value ? 'This run' : `Seed ${seed.value}`} <span aria-hidden="true">▾</span>
+          </button>
+        )}
+      </div>
+      <h1 tabIndex={-1}>{shortenNames.value(input?.title ?? 'sentinelsim lab')}</h1>
+      {input !== null && (
+        <p class="ask">
+          <TextWithParameters text={shortenNames.value(input.ask)} />
+        </p>
+      )}
+      {input?.prediction != null && <Quiz prediction={input.prediction} />}
+      <StatusLine />
+    </header>
+  );
+}
+
+/** Renders text with a button for each `{parameter}` placeholder. */
+function TextWithParameters({ text }: { readonly text: string }): JSX.Element {
+  const pieces = text.split(/\{([\w-]+)\}/);
+  return (
+    <>
+      {pieces.map((piece, index) =>
+        index % 2 === 0 || !isParameterName(piece) ? piece : <ParameterButton key={piece} name={piece} />,
+      )}
+    </>
+  );
+}
+
+function ParameterButton({ name }: { readonly name: ParameterName }): JSX.Element | null {
+  const { label, read, text } = PARAMETERS[name];
+  const value = read(prepared.value!.scenario);
+  if (value === null) return null;
+  const isChanged = changes.value.some((each) => each.kind === 'value' && each.dial === name);
+  return (
+    <button
+      type="button"
+      class="dial"
+      data-dial={name}
+      data-changed={isChanged ? '' : undefined}
+      aria-label={`${label}: ${text(value)}. Change it`}
+      onClick={(event) => openParameterMenu(name, event.currentTarget)}
+    >
+      {text(value)}
+    </button>
+  );
+}
+
+/**
+ * The lesson's quiz. Choosing starts playback; the answer replaces the buttons and takes focus, so screen
+ * readers announce it.
+ */
+function Quiz({ prediction: { choices, answer } }: { readonly prediction: Prediction }): JSX.Element {
+  const chosen = quizChoice.value;
+  // The explanation applies only to the lesson's original seed and settings.
+  const isUnchanged = changes.value.length === 0 && seed.value === labInput.value!.seed;
+  if (chosen !== null)
+    return (
+      <p class="guess" tabIndex={-1} ref={(answer) => answer?.focus()}>
+        <b>
+          {choices[chosen]!.isTrue
+            ? 'Right.'
+            : `The answer: ${choices.find(({ isTrue }) => isTrue)?.text ?? ''}.`}
+        </b>{' '}
+        {isUnchanged && <TextWithParameters text={answer} />}
+      </p>
+    );
+  return (
+    <fieldset class="guess" aria-label="What do you expect?">
+      {choices.map(({ text }, index) => (
+        <button
+          type="button"
+          key={text}
+          onClick={() => {
+            quizChoice.value = index;
+            setPlaying(true);
+          }}
+        >
+          {text}
+        </button>
+      ))}
+    </fieldset>
+  );
+}
+
+const HINT =
+  'Change a marked value, or click a node: the past changes, and you see what would have happened.';
+
+/**
+ * The status line, which compares the changed run with the original. Its text is a live region; its buttons
+ * are not.
+ */
+function StatusLine(): JSX.Element {
+  const isCompared = errorMessage.value === '' && outcomeChange.value !== null;
+  // A multi-line error is shown in place of the diagram instead.
+  const isShort = !errorMessage.value.includes('\n');
+  return (
+    <div class="verdict">
+      <span
+        aria-live="polite"
+        aria-atomic="true"
+        class={isShort && errorMessage.value !== '' ? 'trouble' : undefined}
+      >
+        {isShort && (errorMessage.value || (isCompared ? <Comparison /> : <Hint />))}
+      </span>
+      {isCompared && (
+        <>
+          <button
+            type="button"
+            id="swap"
+            onClick={() => {
+              showsOriginal.value = !showsOriginal.value;
+            }}
+          >
+            {showsOriginal.value ? 'Show the change' : 'Show the original'}
+          </button>
+          <button type="button" id="undo" onClick={() => void undo()}>
+            Undo
+          </button>
+        </>
+      )}
+    </div>
+  );
+}
+
+/** Shows the write downtime, unless that would give away the quiz answer, and a usage hint or notice. */
+function Hint(): JSX.Element {
+  const isQuizOpen = labInput.value?.prediction != null && quizChoice.value === null;
+  const outage = isQuizOpen || originalView.value === null ? null : detectionOutageOf(originalView.value);
+  return (
+    <>
+      {outage !== null && (
+        <>
+          <b>No write for {formatMs(outage.ms)}</b>: it takes {formatMs(outage.silentMs)} until a Sentinel
+          gives up on {shortenNames.value(outage.master)}.{' '}
+        </>
+      )}
+      <span class="muted wide">{notice.value || (isRecorded.value ? '' : HINT)}</span>
+    </>
+  );
+}
+
+function Comparison(): JSX.Element {
+  const { now, before } = outcomeChange.value!;
+  return (
+    <>
+      <span class="muted wide">
+        {shortenNames.value(changes.value.map((each) => describeChange(each)).join(', '))}:{' '}
+      </span>
+      <b>{now === '' ? 'Clients notice no difference' : now}</b>
+      {now !== '' && <span class="muted"> instead of {before}</span>}
+    </>
+  );
+}

@@ -1,0 +1,204 @@
+/** The narration panel: the current step with its reason, the next step, and the list of all steps. */
+import { computed } from '@preact/signals';
+import type { JSX } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
+import { formatMs, formatRoughTime, formatTime } from '../../../util/text/format.ts';
+import type { Sentence } from '../narration.ts';
+import { describeUnhealthyNodes } from '../nodeViewModels.ts';
+import { showNextInput } from './menus.tsx';
+import {
+  currentStepIndex,
+  goToStep,
+  isPlaying,
+  narrationSteps,
+  now,
+  prefersReducedMotion,
+} from './playback.ts';
+import { RuleButton } from './RuleButton.tsx';
+import { shortenNames } from './shortNames.ts';
+import {
+  inputList,
+  inputListKind,
+  isAnalysisPending,
+  isRecorded,
+  shownView,
+  showsOriginal,
+} from './store.ts';
+
+const NOW_THRESHOLD_MS = 60;
+const HEALTHY_TEXT =
+  'Every master takes writes, every replica copies its master, and every Sentinel hears from every master.';
+
+/** Descriptions of the unhealthy nodes, shown before the first step. */
+const problems = computed(() =>
+  shownView.value === null ? [] : describeUnhealthyNodes(shownView.value.trace, now.value),
+);
+const healthHeadline = computed(() => (problems.value.length === 0 ? 'All is well' : 'Not all is well'));
+const isPhone = () => innerWidth <= 800;
+/** Capitalizes a leading plain word, but not a node name such as `redis-1` or `r1`. */
+const capitalize = (text: string) =>
+  /^[a-z]+(?![\w-])/.test(text) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
+const toSentence = (text: string) => (text === '' ? '' : `${capitalize(text)}.`);
+/** Formats a time in seconds without a unit, short enough for the step list. */
+export const formatSeconds = (t: number) =>
+  Math.abs(t) < 9995 ? (t / 1000).toFixed(2) : (t / 1000).toFixed(1);
+
+export function Narration(): JSX.Element {
+  return (
+    <>
+      <LiveRegion />
+      <CurrentStep />
+      <StepList />
+    </>
+  );
+}
+
+/** Announces the current step to screen readers. The reasons are omitted during playback. */
+function LiveRegion(): JSX.Element {
+  const step = narrationSteps.value[currentStepIndex.value];
+  const texts = step?.sentences.map(({ text, because }) =>
+    [text, isPlaying.value ? '' : toSentence(because)].filter(Boolean).join('. '),
+  );
+  return (
+    <p class="spoken" role="status" aria-atomic="true">
+      {showsOriginal.value && 'Originally: '}
+      {step === undefined ? healthHeadline : `${formatTime(step.t)}: ${texts!.join('; ')}`}
+    </p>
+  );
+}
+
+function CurrentStep(): JSX.Element {
+  const index = currentStepIndex.value;
+  const step = narrationSteps.value[index];
+  const next = narrationSteps.value[index + 1];
+  const since =
+    step === undefined
+      ? 'Before the first event'
+      : now.value - step.t < NOW_THRESHOLD_MS
+        ? 'Now'
+        : `Since ${formatSeconds(step.t)} s`;
+  return (
+    <section class="now">
+      <div class="clock">{since}</div>
+      {step === undefined && isRecorded.value ? (
+        <h2>Nothing is told of this time</h2>
+      ) : step === undefined ? (
+        <>
+          <h2>{healthHeadline}</h2>
+          <p>
+            {problems.value.length === 0 ? HEALTHY_TEXT : `${shortenNames.value(problems.value.join('; '))}.`}
+          </p>
+        </>
+      ) : (
+        <div>
+          <SentenceView sentence={step.sentences[0]} isFirst />
+          {step.sentences.slice(1).map((sentence) => (
+            <SentenceView key={sentence.text} sentence={sentence} />
+          ))}
+        </div>
+      )}
+      {next !== undefined ? (
+        <p class="next">
+          Next, in {formatMs(next.t - now.value)}: {next.sentences[0].text}
+        </p>
+      ) : (
+        !isAnalysisPending.value && <ClosingRemarks />
+      )}
+    </section>
+  );
+}
+
+/** Repeats the current headline on phones, where the narration is below the diagram and out of view. */
+export function Headline(): JSX.Element {
+  return (
+    <p class="headline" aria-hidden="true">
+      {narrationSteps.value[currentStepIndex.value]?.sentences[0].text ?? healthHeadline}
+    </p>
+  );
+}
+
+function SentenceView({
+  sentence,
+  isFirst = false,
+}: {
+  readonly sentence: Sentence;
+  readonly isFirst?: boolean;
+}): JSX.Element {
+  const { text, because, rule } = sentence;
+  const reason = (
+    <>
+      {toSentence(because)}
+      {rule !== null && ' '}
+      {rule !== null && <RuleButton id={rule} />}
+    </>
+  );
+  if (!isFirst)
+    return (
+      <p>
+        <b>{text}</b>
+        {because !== '' && '. '}
+        {reason}
+      </p>
+    );
+  return (
+    <>
+      <h2>{/^(the|no|an?) /.test(text) ? capitalize(text) : text}</h2>
+      {(because !== '' || rule !== null) && <p>{reason}</p>}
+    </>
+  );
+}
+
+/** Shown after the last step: remarks on the outcome and on the settings that would change it. */
+function ClosingRemarks(): JSX.Element {
+  const { remarks, trace } = shownView.value!;
+  return (
+    <div class="next">
+      <p>
+        Nothing more {isRecorded.value ? 'is told' : 'happens'} until{' '}
+        {formatRoughTime(trace.document.durationMs)}.
+      </p>
+      {remarks.map((remark) => (
+        <p key={remark}>{capitalize(shortenNames.value(remark))}.</p>
+      ))}
+      {inputList.value.length > 0 && (
+        <button type="button" onClick={showNextInput}>
+          Next {inputListKind.value.toLowerCase()}
+        </button>
+      )}
+    </div>
+  );
+}
+
+function StepList(): JSX.Element {
+  const list = useRef<HTMLOListElement>(null);
+  const index = currentStepIndex.value;
+  useEffect(() => {
+    const line = list.current?.children[index];
+    if (line instanceof HTMLElement && !isPhone())
+      list.current!.scrollTo({
+        top: Math.max(0, line.offsetTop - 52),
+        behavior: prefersReducedMotion() ? 'auto' : 'smooth',
+      });
+  }, [index]);
+  return (
+    <ol class="beats" ref={list} aria-label="The story, step by step">
+      {narrationSteps.value.map(({ t, sentences: [{ text }] }, stepIndex) => (
+        <li key={t}>
+          <button
+            type="button"
+            aria-current={stepIndex === index ? 'step' : undefined}
+            onClick={() => {
+              goToStep(stepIndex);
+              // On a phone the diagram is above the list, so scroll it into view.
+              if (isPhone()) document.querySelector('.stage, .records')?.scrollIntoView();
+            }}
+            title={text}
+          >
+            <span>{formatSeconds(t)}</span>
+            <span>{text}</span>
+          </button>
+        </li>
+      ))}
+    </ol>
+  );
+}

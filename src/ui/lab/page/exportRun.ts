@@ -1,0 +1,60 @@
+/** Exports the current run as a share link, a scenario file or a run result. */
+import { stringifyWithMaps } from '../../../util/text/jsonWithMaps.ts';
+import { runResultJson } from '../embeddedScenario.ts';
+import type { FileSupport } from '../filesBundle.ts';
+import type { LabInput } from '../labInput.ts';
+import { encodeShareLink } from '../shareLink.ts';
+import { loadScript } from './loadScript.ts';
+import { now } from './playback.ts';
+import { changes, labInput, notice, prepared, seed, shownRun, shownView } from './store.ts';
+
+export async function copyShareLink(): Promise<void> {
+  const input: LabInput = { ...labInput.value!, seed: seed.value, changes: changes.value, at: now.value };
+  history.replaceState(null, '', await encodeShareLink(input));
+  await navigator.clipboard?.writeText(location.href).then(
+    () => {
+      notice.value = 'The link is copied.';
+    },
+    () => {
+      notice.value = 'The link stands in the address bar.';
+    },
+  );
+}
+
+/** Loaded on demand, because the code that reads and writes files is as large as the page itself. */
+let fileSupport: Promise<FileSupport> | null = null;
+
+export function loadFileSupport(): Promise<FileSupport> {
+  fileSupport ??= loadScript('files.js').then(
+    () => (globalThis as unknown as { sentinelsimFiles: FileSupport }).sentinelsimFiles,
+  );
+  return fileSupport;
+}
+
+function download(text: string, type: string, name: string): void {
+  const link = document.createElement('a');
+  link.href = URL.createObjectURL(new Blob([text], { type }));
+  link.download = name;
+  link.click();
+  URL.revokeObjectURL(link.href);
+}
+
+/** Returns the scenario file, including the user's changes. */
+export async function scenarioFile(): Promise<{ readonly name: string; readonly text: string }> {
+  const { scenarioText } = await loadFileSupport();
+  const run = prepared.value!;
+  return { name: `${run.scenario.name}.yaml`, text: scenarioText(run, seed.value) };
+}
+
+export async function downloadScenario(): Promise<void> {
+  const { name, text } = await scenarioFile();
+  download(text, 'text/yaml', name);
+}
+
+/** Downloads the run result, as `sentinelsim run --json` prints it. */
+export function downloadRunResult(): void {
+  const { document: run } = shownView.value!.trace;
+  const simulated = shownRun.value;
+  const text = simulated === null ? JSON.stringify(run) : runResultJson(run, stringifyWithMaps(simulated));
+  download(`${text}\n`, 'application/json', `${run.scenario}.json`);
+}

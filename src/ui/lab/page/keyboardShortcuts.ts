@@ -1,0 +1,69 @@
+/** The lab's keyboard shortcuts. */
+
+import { openInputList, openShortcutHelp } from './menus.tsx';
+import { closePopover, currentPopover } from './Popover.tsx';
+import {
+  changeSpeed,
+  isPlaying,
+  isStretched,
+  nudge,
+  seek,
+  setPlaying,
+  stepBy,
+  visibleRange,
+  zoom,
+} from './playback.ts';
+import { changedView, changeSeed, changes, endAt, seed, showsOriginal, startAt, undo } from './store.ts';
+import { isDark, isPresentationMode, setPresentationMode } from './theme.ts';
+
+const elementById = (id: string) => document.getElementById(id) ?? document.body;
+
+const SHORTCUTS: Readonly<Record<string, () => void>> = {
+  ' ': () => setPlaying(!isPlaying.value),
+  ArrowRight: () => stepBy(1),
+  ArrowLeft: () => stepBy(-1),
+  '.': () => nudge(0.1),
+  ',': () => nudge(-0.1),
+  '[': () => changeSpeed(-1),
+  ']': () => changeSpeed(1),
+  '+': () => zoom(0.6),
+  '=': () => zoom(0.6),
+  '-': () => zoom(1.7),
+  '0': () => {
+    visibleRange.value = [startAt.value, endAt.value];
+  },
+  t: () => {
+    isStretched.value = !isStretched.value;
+  },
+  o: () => {
+    if (changedView.value !== null) showsOriginal.value = !showsOriginal.value;
+  },
+  u: () => {
+    if (changes.value.length > 0) void undo();
+  },
+  n: () => void changeSeed(seed.value + 1),
+  l: () => openInputList(elementById('list')),
+  d: () => {
+    isDark.value = !isDark.value;
+  },
+  f: () => setPresentationMode(!isPresentationMode.value),
+  '?': () => openShortcutHelp(elementById('keys')),
+  Home: () => seek(startAt.value),
+  End: () => seek(endAt.value),
+};
+
+export function listenForShortcuts(): void {
+  addEventListener('keydown', (event) => {
+    if (event.key === 'Escape') closePopover();
+    if (currentPopover.value !== null || event.ctrlKey || event.metaKey || event.altKey) return;
+    // Space activates a button that was focused by keyboard. After a mouse click it toggles playback instead.
+    if (event.key === ' ' && event.target instanceof HTMLButtonElement) {
+      if (event.target.matches(':focus-visible')) return;
+      event.target.blur();
+    }
+    const handler = SHORTCUTS[event.key.length === 1 ? event.key.toLowerCase() : event.key];
+    if (handler === undefined) return;
+    event.preventDefault();
+    handler();
+  });
+}

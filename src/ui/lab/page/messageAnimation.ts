@@ -1,0 +1,208 @@
+/**
+ * Animates messages in flight. A frame depends only on time and speed, so seeking backwards plays messages in
+ * reverse. Every message stays on screen long enough to follow, at any speed. REPLICAOF, votes and new-master
+ * hellos arrive at their real time, so that no node appears to change before its message arrives. To be
+ * visible they leave early, but never before the narration step that caused them.
+ */
+
+import { MESSAGE_KINDS, type MessageKind } from '../../../analysis/trace/messageKinds.ts';
+import { type MessageTable, NO_RECIPIENT } from '../../../analysis/trace/messageTable.ts';
+import type { RunClient } from '../../../domain/runResult/runDocument.ts';
+import { type Layout, pointOn, type Route, routeBetween } from './diagramLayout.ts';
+import { fromScreen, narrationSteps, playbackRate, toScreen } from './playback.ts';
+import { startAt } from './store.ts';
+
+type Hue = 'muted' | 'ink' | 'good' | 'bad';
+
+export interface Dot {
+  readonly x: number;
+  readonly y: number;
+  readonly radius: number;
+  readonly hue: Hue;
+  readonly isHollow: boolean;
+  readonly opacity: number;
+  readonly text: string;
+}
+
+export interface MessageFrame {
+  readonly dots: readonly Dot[];
+  /** The routes that carry a message, each with the opacity of its line. */
+  readonly routes: ReadonlyMap<Route, number>;
+}
+
+const TRAVEL_SEC = 0.9;
+const LABELLED_TRAVEL_SEC = 1.6;
+/**
+ * At most one message per kind, sender and recipient is drawn in this interval of screen time; more would
+ * blur.
+ */
+const MIN_INTERVAL_SEC = 0.3;
+
+const DOT_STYLES: Readonly<Record<MessageKind, { readonly radius: number; readonly hue: Hue }>> = {
+  ping: { radius: 2.8, hue: 'muted' },
+  info: { radius: 2.8, hue: 'muted' },
+  hello: { radius: 2.4, hue: 'muted' },
+  question: { radius: 4, hue: 'ink' },
+  vote: { radius: 4, hue: 'ink' },
+  order: { radius: 5, hue: 'good' },
+  write: { radius: 3.6, hue: 'good' },
+  read: { radius: 3.2, hue: 'muted' },
+  lookup: { radius: 2.8, hue: 'bad' },
+  data: { radius: 3, hue: 'good' },
+  ack: { radius: 2, hue: 'muted' },
+  other: { radius: 2.2, hue: 'muted' },
+};
+
+function firstRowFrom(sentAt: Float64Array, t: number): number {
+  let low = 0;
+  let high = sentAt.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (sentAt[middle]! < t) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** Returns the time of the last narration step before `t`. A message sent at `t` must not appear earlier. */
+function previousStepTime(t: number): number {
+  return narrationSteps.value.findLast((step) => step.t < t - 0.5)?.t ?? startAt.value;
+}
+
+/**
+ * Unless they have a label, messages of these kinds are hidden at playback rates above `BACKGROUND_MAX_RATE`.
+ */
+const BACKGROUND_KINDS: ReadonlySet<MessageKind> = new Set(['hello', 'ack', 'other']);
+const BACKGROUND_MAX_RATE = 0.1;
+
+function previousSimilarRows({ from, to, kind }: MessageTable): Int32Array {
+  const last = new Map<number, number>();
+  return Int32Array.from(from, (sender, row) => {
+    const key = (sender * 256 + to[row]!) * 256 + kind[row]!;
+    const before = last.get(key) ?? -1;
+    last.set(key, row);
+    return before;
+  });
+}
+
+export class MessageAnimator {
+  readonly #table: MessageTable;
+  readonly #clients: readonly RunClient[];
+  readonly #layout: Layout;
+  readonly #routes = new Map<number, Route | null>();
+  /** For each row, the previous row with the same kind, sender and recipient; -1 if there is none. */
+  readonly #previousRows: Int32Array;
+
+  constructor(table: MessageTable, clients: readonly RunClient[], layout: Layout) {
+    this.#table = table;
+    this.#clients = clients;
+    this.#layout = layout;
+    this.#previousRows = previousSimilarRows(table);
+  }
+
+  #isBackground(row: number): boolean {
+    return (
+      playbackRate.value > BACKGROUND_MAX_RATE && BACKGROUND_KINDS.has(MESSAGE_KINDS[this.#table.kind[row]!]!)
+    );
+  }
+
+  /**
+   * Whether to skip a message that follows a similar one too closely. Depends only on time and speed, so
+   * frames agree.
+   */
+  #isCrowded(row: number): boolean {
+    const before = this.#previousRows[row]!;
+    if (before < 0) return false;
+    const { sentAt } = this.#table;
+    const slot = (each: number) => Math.floor(toScreen(sentAt[each]!) / MIN_INTERVAL_SEC);
+    return slot(row) === slot(before);
+  }
+
+  #route(from: number, to: number): Route | null {
+    const key = from * 256 + to;
+    let route = this.#routes.get(key);
+    if (route === undefined) {
+      const { names } = this.#table;
+      const [a, b] = [names[from], names[to]].map((name) => this.#layout.places.get(name ?? ''));
+      route = a === undefined || b === undefined || a === b ? null : routeBetween(a, b, this.#layout);
+      this.#routes.set(key, route);
+    }
+    return route;
+  }
+
+  frameAt(now: number): MessageFrame {
+    const { sentAt, notes } = this.#table;
+    const at = toScreen(now);
+    const first = firstRowFrom(sentAt, fromScreen(at - LABELLED_TRAVEL_SEC - 0.1));
+    const last = firstRowFrom(sentAt, fromScreen(at + LABELLED_TRAVEL_SEC / 2 + 0.05));
+    const dots: Dot[] = [];
+    const routes = new Map<Route, number>();
+    for (let row = first; row < last; row++) {
+      const isLabelled = notes.has(row);
+      if (!isLabelled && (this.#isCrowded(row) || this.#isBackground(row))) continue;
+      const found = this.#dot(row, at, isLabelled);
+      if (found === null) continue;
+      dots.push(found.dot);
+      routes.set(found.way, Math.max(routes.get(found.way) ?? 0, isLabelled ? 0.5 : 0.16));
+    }
+    return { dots, routes };
+  }
+
+  #dot(row: number, at: number, isLabelled: boolean): { readonly dot: Dot; readonly way: Route } | null {
+    const { sentAt, arrivedAfter, answeredAfter, from, to, kind, notes } = this.#table;
+    if (to[row] === NO_RECIPIENT) return null;
+    const route = this.#route(from[row]!, to[row]!);
+    if (route === null) return null;
+    const sent = sentAt[row]!;
+    const messageKind = MESSAGE_KINDS[kind[row]!]!;
+    const isAnswered = answeredAfter[row]! >= 0;
+    const isLost = arrivedAfter[row]! < 0;
+    const realSec = toScreen(sent + Math.max(0, answeredAfter[row]!, arrivedAfter[row]!)) - toScreen(sent);
+    const note = notes.get(row);
+    const changesState = isLabelled && messageKind !== 'question';
+    const minSec = isLabelled ? LABELLED_TRAVEL_SEC : TRAVEL_SEC;
+    const totalSec = Math.max(isAnswered ? minSec : minSec / 2, realSec);
+    const outboundSec = isAnswered ? totalSec / 2 : totalSec;
+    // A message that changes state must arrive at its real time, so its outbound trip is shown before that
+    // time.
+    const leadSec = changesState
+      ? Math.min(outboundSec, toScreen(sent) - toScreen(previousStepTime(sent)))
+      : 0;
+    const startSec = toScreen(sent) - leadSec;
+    const progress =
+      at < startSec
+        ? -1
+        : at - startSec < (leadSec || outboundSec)
+          ? (at - startSec) / (leadSec || outboundSec)
+          : 1 + (at - startSec - (leadSec || outboundSec)) / outboundSec;
+    if (progress < 0 || progress > (isAnswered ? 2 : 1)) return null;
+    const isReturning = progress > 1;
+    if (isLost && isReturning) return null;
+    const fraction = isReturning ? 2 - progress : progress;
+    const [x, y] = pointOn(route, isLost ? fraction * 0.82 : fraction);
+    const { radius, hue } = DOT_STYLES[messageKind];
+    const isLostWrite = messageKind === 'write' && this.#isLostWrite(from[row]!, sent);
+    const isLabelHidden =
+      fraction < 0.16 ||
+      (isLost && fraction > 0.8) ||
+      (messageKind === 'question' && playbackRate.value > 0.6);
+    return {
+      way: route,
+      dot: {
+        x,
+        y,
+        radius: radius * (this.#layout.isCompact ? 0.85 : 1),
+        hue: isLostWrite ? 'bad' : hue,
+        isHollow: isReturning,
+        opacity: isLost ? 1 - fraction : 1,
+        text: note === undefined || isLabelHidden ? '' : isReturning ? note.answer : note.text,
+      },
+    };
+  }
+
+  /** Whether a write sent at `t` falls in the period of the client's acknowledged but lost writes. */
+  #isLostWrite(client: number, t: number): boolean {
+    const lost = this.#clients.find(({ name }) => name === this.#table.names[client])?.lost;
+    return lost != null && lost.first !== null && t >= lost.first - 1 && t <= lost.last!;
+  }
+}

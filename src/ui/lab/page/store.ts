@@ -1,0 +1,139 @@
+/** The lab's state: the current input, the user's changes, and the resulting runs. */
+import { batch, computed, signal } from '@preact/signals';
+import { TRACE_LEAD_MS, type Trace } from '../../../analysis/trace/recordTrace.ts';
+import type { InputListEntry, InputListKind, LabInput } from '../labInput.ts';
+import { compareOutcomes } from '../outcomeSummary.ts';
+import { analysisWithoutNarration, type RunView } from '../runView.ts';
+import { applyChanges, type ScenarioChange, withChange } from '../scenarioChanges.ts';
+import type { WorkerClient } from './workerClient.ts';
+
+/** The lessons or runs that the user can choose from. */
+export const inputList = signal<readonly InputListEntry[]>([]);
+export const inputListKind = signal<InputListKind>('Lesson');
+export const labInput = signal<LabInput | null>(null);
+export const seed = signal(1);
+export const changes = signal<readonly ScenarioChange[]>([]);
+/**
+ * The run without and with the user's changes. Null until simulated; the latter is also null if nothing is
+ * changed.
+ */
+export const originalView = signal<RunView | null>(null);
+export const changedView = signal<RunView | null>(null);
+export const showsOriginal = signal(false);
+/** Index of the quiz answer that the user chose. Null before a choice. */
+export const quizChoice = signal<number | null>(null);
+export const errorMessage = signal('');
+/** A short message for the user, cleared by the next change. */
+export const notice = signal('');
+
+/** The run on display. Null until the first run is ready. */
+export const shownView = computed(
+  () => (showsOriginal.value ? null : changedView.value) ?? originalView.value,
+);
+export const prepared = computed(() => {
+  const base = labInput.value?.prepared ?? null;
+  return base === null ? null : applyChanges(base, changes.value);
+});
+/** Whether the input is a recorded run, which cannot be simulated. */
+export const isRecorded = computed(() => labInput.value?.prepared === null);
+/** The scenario of the run on display. */
+export const shownRun = computed(() =>
+  shownView.value === originalView.value ? (labInput.value?.prepared ?? null) : prepared.value,
+);
+export const outcomeChange = computed(() =>
+  originalView.value === null || changedView.value === null
+    ? null
+    : compareOutcomes(originalView.value.figures, changedView.value.figures),
+);
+export const startAt = computed(() => {
+  const events = isRecorded.value ? (shownView.value?.trace.document.events ?? []) : [];
+  return Math.min(-TRACE_LEAD_MS + 1, events[0]?.t ?? 0);
+});
+export const endAt = computed(() => shownView.value?.trace.document.durationMs ?? 0);
+
+let workerClient: WorkerClient;
+
+export function setWorkerClient(client: WorkerClient): void {
+  workerClient = client;
+}
+
+/** Id of the latest request; stale results are discarded. */
+let latestRequestId = 0;
+/** True until the first run's analysis has arrived; its trace may already be on display. */
+export const isAnalysisPending = signal(true);
+
+/**
+ * Simulates the input without and with the changes, then updates the state. Calls `onShown` once, when the
+ * run first appears. Returns false if it failed or a later request superseded it.
+ */
+async function simulateAndShow(
+  next: LabInput,
+  nextSeed: number,
+  nextChanges: readonly ScenarioChange[],
+  onShown: () => void = () => {},
+): Promise<boolean> {
+  const requestId = ++latestRequestId;
+  const isNew = next !== labInput.value || nextSeed !== seed.value || isAnalysisPending.value;
+  let isShown = false;
+  try {
+    // Show the very first trace without waiting for its analysis.
+    const showEarly = (trace: Trace) => {
+      if (originalView.value !== null || requestId !== latestRequestId || nextChanges.length > 0) return;
+      isShown = true;
+      batch(() => {
+        labInput.value = next;
+        seed.value = nextSeed;
+        originalView.value = { trace, ...analysisWithoutNarration(trace.document) };
+        onShown();
+      });
+    };
+    const { prepared: run } = next;
+    const nextOriginal = !isNew
+      ? originalView.value
+      : run === null
+        ? await workerClient.analyzeRecording(next.told)
+        : await workerClient.simulate(run, nextSeed, showEarly);
+    const nextChanged =
+      run === null || nextChanges.length === 0
+        ? null
+        : await workerClient.simulate(applyChanges(run, nextChanges), nextSeed);
+    if (requestId !== latestRequestId) return false;
+    batch(() => {
+      isAnalysisPending.value = false;
+      if (next !== labInput.value) quizChoice.value = null;
+      labInput.value = next;
+      seed.value = nextSeed;
+      changes.value = nextChanges;
+      originalView.value = nextOriginal;
+      changedView.value = nextChanged;
+      showsOriginal.value = false;
+      errorMessage.value = '';
+      notice.value = '';
+      if (!isShown) onShown();
+    });
+    return true;
+  } catch (error) {
+    if (requestId === latestRequestId)
+      errorMessage.value = error instanceof Error ? error.message : String(error);
+    return false;
+  }
+}
+
+export function openInput(next: LabInput, onShown: () => void): Promise<boolean> {
+  return simulateAndShow(next, next.seed, next.changes, onShown);
+}
+
+export async function addChange(next: ScenarioChange): Promise<boolean> {
+  const input = labInput.value!;
+  if (input.prepared === null) return false;
+  return simulateAndShow(input, seed.value, withChange(changes.value, next, input.prepared));
+}
+
+export function undo(): Promise<boolean> {
+  return simulateAndShow(labInput.value!, seed.value, changes.value.slice(0, -1));
+}
+
+export async function changeSeed(next: number): Promise<boolean> {
+  if (isRecorded.value) return false;
+  return simulateAndShow(labInput.value!, Math.max(0, next), changes.value);
+}

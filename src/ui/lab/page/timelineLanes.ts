@@ -1,0 +1,188 @@
+/**
+ * Builds the timeline's data from a trace: action markers, and lanes for masters, Sentinel states, writes and
+ * failover phases.
+ */
+
+import type { ServerSnapshot } from '../../../analysis/trace/nodeSnapshots.ts';
+import type { MonitorHistory, Trace } from '../../../analysis/trace/recordTrace.ts';
+import { RUN_METRICS } from '../../../domain/metrics/runMetrics.ts';
+import { meaningOf } from '../../../domain/runResult/actions/classifyActions.ts';
+import type { RunAction, RunClient } from '../../../domain/runResult/runDocument.ts';
+import { formatList, formatMs, pluralize } from '../../../util/text/format.ts';
+import type { RunView } from '../runView.ts';
+
+export interface Span {
+  readonly from: number;
+  readonly to: number;
+  readonly look:
+    | 'good'
+    | 'good hatched'
+    | 'good soft'
+    | 'bad'
+    | 'bad hatched'
+    /** A triangle that grows from zero height. */
+    | 'wedge'
+    /** A line with a tick at each end. */
+    | 'gap'
+    | 'gone'
+    | 'grey'
+    | 'grey gap'
+    | 'phase';
+  readonly text: string;
+}
+
+export interface Lane {
+  readonly label: string;
+  readonly kind: 'master' | 'opinion' | 'writes' | 'phases';
+  readonly spans: readonly Span[];
+}
+
+export interface ActionMarker {
+  readonly t: number;
+  readonly text: string;
+}
+
+export function actionMarkersOf({ actions }: Pick<Trace['document'], 'actions'>): ActionMarker[] {
+  return actions.map((action) => ({ t: action.t, text: markerText(action) }));
+}
+
+function markerText(action: RunAction): string {
+  const args = action.args.flat().map(String);
+  if (action.do === 'command') return args.join(' ');
+  const [happens] = (meaningOf(action)?.description ?? action.do).split(/[:,]/);
+  return `${formatList(args.filter((word) => !/^\d/.test(word)))} ${happens}`;
+}
+
+/** Converts a track to intervals. Each lasts until the next entry, and the last one until `end`. */
+function toIntervals<Snapshot>(
+  track: readonly { readonly t: number; readonly snapshot: Snapshot }[],
+  end: number,
+) {
+  return track.map(({ t, snapshot }, index) => ({ from: t, to: track[index + 1]?.t ?? end, snapshot }));
+}
+
+function mergeAdjacent(spans: readonly Span[]): Span[] {
+  const result: Span[] = [];
+  for (const each of spans) {
+    const last = result.at(-1);
+    if (last !== undefined && last.to === each.from && last.look === each.look && last.text === each.text)
+      result[result.length - 1] = { ...last, to: each.to };
+    else result.push(each);
+  }
+  return result;
+}
+
+function masterLanes({ servers, document }: Trace): Lane[] {
+  const isMaster = ({ status, role }: ServerSnapshot) =>
+    status !== 'down' && status !== 'booting' && role === 'master';
+  const all = Object.entries(servers).flatMap(([name, track]) => {
+    const spans = toIntervals(track, document.durationMs).flatMap(({ from, to, snapshot }): Span[] => {
+      if (!isMaster(snapshot)) return [];
+      if (snapshot.refuses !== null || snapshot.status === 'stopped')
+        return [
+          {
+            from,
+            to,
+            look: 'good hatched',
+            text: `${name} ${snapshot.status === 'stopped' ? 'hangs' : 'refuses writes'}`,
+          },
+        ];
+      return [{ from, to, look: snapshot.isolation === 0 ? 'good' : 'bad', text: name }];
+    });
+    return spans.length === 0 ? [] : [mergeAdjacent(spans)];
+  });
+  all.sort((a, b) => a[0]!.from - b[0]!.from);
+  // Masters that do not overlap in time share a lane.
+  const lanes: Span[][] = [];
+  for (const spans of all) {
+    const free = lanes.find((lane) => !lane.some((a) => spans.some((b) => a.from < b.to && b.from < a.to)));
+    if (free === undefined) lanes.push([...spans]);
+    else free.push(...spans);
+  }
+  return lanes.map((spans, index) => ({ label: index === 0 ? 'Master' : '', kind: 'master', spans }));
+}
+
+function sentinelSpans({ track, silences }: MonitorHistory, end: number): Span[] {
+  const states = toIntervals(track, end);
+  const downSpans = states.flatMap(({ from, to, snapshot }): Span[] => {
+    if (snapshot === null) return [{ from, to, look: 'gone', text: '' }];
+    if (!snapshot.sdown) return [];
+    return [{ from, to, look: snapshot.odown ? 'bad' : 'bad hatched', text: '' }];
+  });
+  const wedges = silences.flatMap(([from, to]): Span[] => {
+    const sdownAt =
+      states.find(({ from: at, snapshot }) => snapshot?.sdown && at >= from && at <= to)?.from ?? to;
+    return [{ from, to: sdownAt, look: 'wedge', text: '' }];
+  });
+  return [...wedges, ...mergeAdjacent(downSpans)];
+}
+
+function sentinelLanes({ sentinels, document }: Trace, master: string): Lane[] {
+  return Object.entries(sentinels).map(([name, histories], index) => ({
+    label: index === 0 ? `Opinion of ${name}` : name,
+    kind: 'opinion',
+    spans: histories[master] === undefined ? [] : sentinelSpans(histories[master], document.durationMs),
+  }));
+}
+
+function writeSpans({ gaps, lost }: RunClient, startAt: number, end: number): Span[] {
+  const spans: Span[] = [];
+  let from = startAt;
+  for (const [gapFrom, gapTo] of gaps) {
+    if (gapFrom > from) spans.push({ from, to: gapFrom, look: 'good soft', text: '' });
+    const isOpen = gapTo >= end - 1;
+    spans.push({
+      from: Math.max(startAt, gapFrom),
+      to: gapTo,
+      look: 'gap',
+      text: isOpen ? 'no write to the end' : `no write for ${formatMs(gapTo - gapFrom)}`,
+    });
+    from = gapTo;
+  }
+  if (from < end) spans.push({ from, to: end, look: 'good soft', text: '' });
+  if (lost === null || lost.count === 0) return spans;
+  const text = `${pluralize(lost.count, 'write')} acknowledged, then lost`;
+  return [
+    ...spans,
+    { from: lost.first!, to: Math.max(lost.last!, lost.first! + 1), look: 'bad hatched', text },
+  ];
+}
+
+function phaseSpans({ phases }: RunView): Span[] {
+  if (phases === null) return [];
+  let at = phases.startAt;
+  return phases.phases.map(({ name, ms }) => {
+    const from = at;
+    at += ms;
+    return { from, to: at, look: 'phase', text: `${RUN_METRICS[name].label} ${formatMs(ms)}` };
+  });
+}
+
+/** Returns one lane of writes per client. `lookOf` chooses the style of each span. */
+export function writesLanes(
+  { clients, durationMs }: Pick<Trace['document'], 'clients' | 'durationMs'>,
+  startAt: number,
+  label: string,
+  lookOf: (span: Span) => Span['look'],
+): Lane[] {
+  return clients.map((client) => ({
+    label: clients.length > 1 ? `${label}: ${client.name}` : label,
+    kind: 'writes',
+    spans: writeSpans(client, startAt, durationMs).map((each) => ({ ...each, look: lookOf(each) })),
+  }));
+}
+
+export function lanesOf(runView: RunView, original: RunView | null, master: string, startAt: number): Lane[] {
+  const { trace } = runView;
+  const originalDocument = original?.trace.document ?? { clients: [], durationMs: 0 };
+  const phases = phaseSpans(runView);
+  return [
+    ...masterLanes(trace),
+    ...sentinelLanes(trace, master),
+    ...writesLanes(trace.document, startAt, 'Writes', ({ look }) => look),
+    ...writesLanes(originalDocument, startAt, 'Originally', ({ look }) =>
+      look === 'gap' ? 'grey gap' : 'grey',
+    ),
+    ...(phases.length === 0 ? [] : [{ label: 'Time goes to', kind: 'phases', spans: phases } as const]),
+  ];
+}

@@ -1,0 +1,149 @@
+/**
+ * The scenario parameters that a user can change in the lab. Each applies to all nodes that have the setting.
+ */
+import type { Deployment, RedisNode } from '../../domain/deployment/deployment.ts';
+import { changeCount } from '../../domain/deployment/nodeChanges.ts';
+import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { formatExactMs, pluralize } from '../../util/text/format.ts';
+
+interface Parameter {
+  readonly label: string;
+  /** Values to offer. Empty for node counts, which offer the current count and a few more. */
+  readonly choices: readonly number[];
+  text(value: number): string;
+  /** Returns the current value. Null if the parameter does not apply to the scenario. */
+  read(scenario: Scenario): number | null;
+  write(scenario: Scenario, value: number): Scenario;
+}
+
+const formatPlain = (value: number) => String(value);
+
+function nodeCountParameter(name: 'replicas' | 'sentinels'): Pick<Parameter, 'write'> {
+  return {
+    write: (scenario, value) => {
+      const result = changeCount(scenario.deployment, name, value);
+      if ('refusal' in result)
+        throw new Error(`${result.refusal.message}; expected: ${result.refusal.expected}`);
+      return { ...scenario, deployment: result.deployment };
+    },
+  };
+}
+
+/** A parameter that is set for every master on every Sentinel. */
+function monitorParameter(
+  label: string,
+  key: 'downAfterMs' | 'failoverTimeoutMs' | 'quorum' | 'parallelSyncs',
+): Pick<Parameter, 'label' | 'read' | 'write'> {
+  return {
+    label,
+    read: ({ deployment }) => deployment.sentinels[0]?.config.masters[0]?.[key] ?? null,
+    write: ({ deployment, ...rest }, value) => {
+      const sentinels = deployment.sentinels.map(({ config, ...node }) => {
+        const masters = config.masters.map((master) => ({ ...master, [key]: value }));
+        return { ...node, config: { ...config, masters } };
+      });
+      return { ...rest, deployment: { ...deployment, sentinels } };
+    },
+  };
+}
+
+/** A parameter that is set on every Redis server. */
+function serverParameter(
+  label: string,
+  key: 'minReplicasToWrite' | 'minReplicasMaxLagSec',
+): Pick<Parameter, 'label' | 'read' | 'write'> {
+  return {
+    label,
+    read: ({ deployment: { redis } }) => (redis.find(isMaster) ?? redis[0])?.config[key] ?? null,
+    write: ({ deployment, ...rest }, value) => {
+      const redis = deployment.redis.map((node) => ({ ...node, config: { ...node.config, [key]: value } }));
+      return { ...rest, deployment: { ...deployment, redis } };
+    },
+  };
+}
+
+/** Nodes can only be added if all are on one flat network and addressed by hostname. */
+const isFlatNetwork = ({ wiring, addresses }: Deployment) =>
+  addresses.size === 0 && wiring.shared.size === 0 && wiring.networks.size === 0;
+
+const isMaster = ({ config }: RedisNode) => config.replicaof === null;
+const hasOneMaster = ({ redis }: Deployment) => redis.filter(isMaster).length === 1;
+
+const DEFAULT_LATENCY_US = 50;
+
+export const PARAMETERS = {
+  'down-after': {
+    choices: [500, 1000, 2000, 3000, 5000, 10_000, 30_000],
+    text: formatExactMs,
+    ...monitorParameter('down-after-milliseconds', 'downAfterMs'),
+  },
+  quorum: { choices: [1, 2, 3, 4, 5], text: formatPlain, ...monitorParameter('quorum', 'quorum') },
+  'failover-timeout': {
+    choices: [1000, 5000, 10_000, 20_000, 60_000, 180_000],
+    text: formatExactMs,
+    ...monitorParameter('failover-timeout', 'failoverTimeoutMs'),
+  },
+  'parallel-syncs': {
+    choices: [1, 2, 4],
+    text: formatPlain,
+    ...monitorParameter('parallel-syncs', 'parallelSyncs'),
+  },
+  'min-replicas': {
+    choices: [0, 1, 2],
+    text: formatPlain,
+    ...serverParameter('min-replicas-to-write', 'minReplicasToWrite'),
+  },
+  'max-lag': {
+    choices: [2, 3, 5, 10, 20],
+    text: (value) => `${value} s`,
+    ...serverParameter('min-replicas-max-lag', 'minReplicasMaxLagSec'),
+  },
+  replicas: {
+    label: 'replicas',
+    choices: [],
+    text: (value) => pluralize(value, 'replica'),
+    read: ({ deployment }) => {
+      const replicas = deployment.redis.filter((node) => !isMaster(node)).length;
+      return replicas > 0 && isFlatNetwork(deployment) && hasOneMaster(deployment) ? replicas : null;
+    },
+    ...nodeCountParameter('replicas'),
+  },
+  sentinels: {
+    label: 'Sentinels',
+    choices: [],
+    text: (value) => pluralize(value, 'Sentinel'),
+    read: ({ deployment }) => (isFlatNetwork(deployment) ? deployment.sentinels.length : null),
+    ...nodeCountParameter('sentinels'),
+  },
+  latency: {
+    label: 'latency of the network, one way',
+    choices: [50, 500, 5000, 20_000, 100_000],
+    text: (value) => (value < 1000 ? `${value} µs` : formatExactMs(value / 1000)),
+    read: ({ network }) => network.latencyUs ?? DEFAULT_LATENCY_US,
+    write: (scenario, value) => ({ ...scenario, network: { ...scenario.network, latencyUs: value } }),
+  },
+} as const satisfies Record<string, Parameter>;
+
+export type ParameterName = keyof typeof PARAMETERS;
+
+export function isParameterName(name: string): name is ParameterName {
+  return Object.hasOwn(PARAMETERS, name);
+}
+
+/**
+ * Maximum number of nodes to add. Lower counts are not offered, because the timeline may refer to the removed
+ * nodes.
+ */
+const MAX_EXTRA_NODES = 3;
+
+/** Returns the values to offer: the standard choices and the scenario's own value. */
+export function parameterChoices(name: ParameterName, scenario: Scenario): number[] {
+  const parameter: Parameter = PARAMETERS[name];
+  const current = parameter.read(scenario);
+  if (current === null) return [];
+  if (parameter.choices.length === 0)
+    return Array.from({ length: MAX_EXTRA_NODES + 1 }, (_, extra) => current + extra);
+  const max = name === 'quorum' ? scenario.deployment.sentinels.length : Number.POSITIVE_INFINITY;
+  const standard = parameter.choices.filter((value) => value <= max);
+  return [...new Set([...standard, current])].sort((a, b) => a - b);
+}

@@ -1,0 +1,120 @@
+/**
+ * Replaces the passwords in Redis commands and redis-cli arguments, as they appear in a scenario's timeline.
+ */
+import { type CommandNames, commandOf as knownCommand } from '../../../models/renaming.ts';
+import { parseCli } from '../../domain/redis-cli/cliOptions.ts';
+import { quoteRedisString, splitRedisArgs } from '../../util/text/redisCliQuoting.ts';
+
+/** Maps a password to its replacement. */
+export type Redact = (text: string) => string;
+type Args = readonly string[];
+
+/** Whether a directive or option of this name holds a password. */
+export const isSecretName = (name: string) => /pass|auth$/i.test(name);
+
+/** Matches the ACL rules that hold a secret, such as `>password` and `#digest`. */
+const SECRET_ACL_RULE = /^([><#!])(.+)$/s;
+
+export function redactAclRule(rule: string, redact: Redact): string {
+  const [, sign = '', secret] = SECRET_ACL_RULE.exec(rule) ?? [];
+  return secret === undefined ? rule : sign + redact(secret);
+}
+
+const redactAt = (words: Args, indexes: readonly number[], redact: Redact) =>
+  words.map((word, index) => (indexes.includes(index) ? redact(word) : word));
+
+/** Redacts the secret values in name-value pairs that begin at index `start`. */
+function redactPairs(start: number, words: Args, redact: Redact): string[] {
+  return words.map((word, index) =>
+    index > start && (index - start) % 2 === 1 && isSecretName(words[index - 1]!) ? redact(word) : word,
+  );
+}
+
+/**
+ * Redacts passwords in options such as `AUTH user password`. `options` maps an option to the password's
+ * offset from it.
+ */
+function redactAfterOption(words: Args, options: Readonly<Record<string, number>>, redact: Redact): string[] {
+  const indexes = words.flatMap((word, index) => {
+    const offset = options[word.toUpperCase()];
+    return offset === undefined ? [] : [index + offset];
+  });
+  return redactAt(words, indexes, redact);
+}
+
+/** Redactors by command name. Each receives the arguments after the name. */
+const REDACTORS: Readonly<Record<string, (args: Args, redact: Redact) => readonly string[]>> = {
+  AUTH: (args, redact) => redactAt(args, [args.length - 1], redact),
+  HELLO: (args, redact) => redactAfterOption(args, { AUTH: 2 }, redact),
+  MIGRATE: (args, redact) => redactAfterOption(args, { AUTH: 1, AUTH2: 2 }, redact),
+  CONFIG: (args, redact) => (/^set$/i.test(args[0] ?? '') ? redactPairs(1, args, redact) : args),
+  SENTINEL(args, redact) {
+    if (/^set$/i.test(args[0] ?? '')) return redactPairs(2, args, redact);
+    return /^config$/i.test(args[0] ?? '') ? redactPairs(2, args, redact) : args;
+  },
+  ACL: (args, redact) =>
+    /^setuser$/i.test(args[0] ?? '') ? args.map((rule) => redactAclRule(rule, redact)) : args,
+};
+
+/**
+ * Returns the key in `REDACTORS` for a command, or '' if there is none. An unknown name may come from a
+ * `rename-command` in another configuration, so the command is then guessed from its arguments.
+ */
+function identifyCommand(name: string, args: Args, names: CommandNames): string {
+  const command = knownCommand(names, name) ?? name.toUpperCase();
+  if (Object.hasOwn(REDACTORS, command)) return command;
+  if (knownCommand(names, name) !== null) return '';
+  if (/^setuser$/i.test(args[0] ?? '')) return 'ACL';
+  if (/^set$/i.test(args[0] ?? '')) return 'CONFIG';
+  return args.length === 1 || args.length === 2 ? 'AUTH' : '';
+}
+
+/**
+ * Redacts one command. `names` holds the command names of the deployment's servers, after any
+ * `rename-command`.
+ */
+export function redactCommand([name, ...args]: Args, redact: Redact, names: CommandNames): string[] {
+  if (name === undefined) return [];
+  const command = identifyCommand(name, args, names);
+  return [name, ...(command === '' ? args : REDACTORS[command]!(args, redact))];
+}
+
+/** Matches the password in `redis://user:password@host`. */
+const PASSWORD_IN_URL = /^(rediss?:\/\/(?:[^:@/]*:)?)([^@/]+)(?=@)/;
+
+/** Redacts the arguments of redis-cli: its options, then the command. */
+export function redactCliArgs(words: Args, redact: Redact, names: CommandNames): string[] {
+  const parsed = parseCli(words, undefined);
+  const options = words.slice(0, words.length - ('words' in parsed ? parsed.words.length : 0));
+  const redactedOptions = options.map((word, index) => {
+    const before = options[index - 1] ?? '';
+    if (before === '-u')
+      return word.replace(
+        PASSWORD_IN_URL,
+        (_, start: string, secret: string) => start + redact(decodeURIComponent(secret)),
+      );
+    return /^(-a|--pass)$/.test(before) ? redact(word) : word;
+  });
+  return [...redactedOptions, ...redactCommand(words.slice(options.length), redact, names)];
+}
+
+/**
+ * Redacts one line of redis-cli input: an optional repeat count, then a command. A line without a password is
+ * returned unchanged.
+ */
+function redactLine(line: string, redact: Redact, names: CommandNames): string {
+  const words = splitRedisArgs(line) ?? [];
+  const start = /^\d+$/.test(words[0] ?? '') ? 1 : 0;
+  const redacted = redactCommand(words.slice(start), redact, names);
+  if (words.slice(start).every((word, index) => word === redacted[index])) return line;
+  return [...words.slice(0, start), ...redacted.map(quoteRedisString)].join(' ');
+}
+
+export const redactCliInput = (input: string, redact: Redact, names: CommandNames) =>
+  input
+    .split('\n')
+    .map((line) => redactLine(line, redact, names))
+    .join('\n');
+
+/** Redacts a reply made of name-value pairs, such as that of CONFIG GET. */
+export const redactReply = (reply: Args, redact: Redact) => redactPairs(0, reply, redact);

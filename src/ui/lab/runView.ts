@@ -1,0 +1,70 @@
+/** Everything that the page shows of one run: its trace and its analysis. Both are computed in the worker. */
+
+import { explainDocument, explainRun } from '../../analysis/explain/explain.ts';
+import { buildMessageTable } from '../../analysis/trace/messageTable.ts';
+import { TRACE_LEAD_MS, type Trace } from '../../analysis/trace/recordTrace.ts';
+import { type FailoverPhases, phasesOf } from '../../domain/metrics/failoverPhases.ts';
+import { type RunMetrics, runMetricsOf } from '../../domain/metrics/runMetrics.ts';
+import { mayBeFault } from '../../domain/runResult/actions/classifyActions.ts';
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { ExplainableRun } from '../../input/runResults/explainableRun.ts';
+import { type NarrationStep, narrationOf, remarksOf } from './narration.ts';
+
+export interface RunAnalysis {
+  readonly narration: readonly NarrationStep[];
+  readonly remarks: readonly string[];
+  readonly figures: RunMetrics;
+  /** Phases of the first failover that promoted a replica. Null if there is none. */
+  readonly phases: FailoverPhases | null;
+}
+
+export interface RunView extends RunAnalysis {
+  readonly trace: Trace;
+}
+
+export function analyzeRun(prepared: PreparedRun, seed: number, document: RunDocument): RunAnalysis {
+  const explanation = explainRun(prepared, seed);
+  return {
+    ...analysisWithoutNarration(document),
+    narration: narrationOf(explanation, -TRACE_LEAD_MS),
+    remarks: remarksOf(explanation),
+  };
+}
+
+/** Builds the view of a recorded run. Its trace has no snapshots and no messages. */
+export function recordedRunView(recording: ExplainableRun): RunView {
+  const { settings: _, played: __, ...run } = recording;
+  const document: RunDocument = { ...run, seed: run.seed ?? 0 };
+  const messages = buildMessageTable([], [], 0, () => '');
+  const explanation = explainDocument(recording);
+  return {
+    trace: { document, servers: {}, sentinels: {}, clients: {}, messages },
+    ...analysisWithoutNarration(document),
+    narration: narrationOf(explanation, Number.NEGATIVE_INFINITY),
+    remarks: remarksOf(explanation),
+  };
+}
+
+const LEAD_IN_MS = 500;
+
+/**
+ * Returns the default playback position: just before the cause of the first failover, or else before the
+ * first fault.
+ */
+export function initialTimeOf({ phases, trace }: RunView): number {
+  const { actions } = trace.document;
+  const firstAt = phases?.startAt ?? actions.find(mayBeFault)?.t ?? 0;
+  return firstAt - LEAD_IN_MS;
+}
+
+/** Returns the part of the analysis that needs no explanation of the run: metrics and failover phases. */
+export function analysisWithoutNarration(document: RunDocument): RunAnalysis {
+  const failover = document.failovers.find(({ promotedAt }) => promotedAt !== null);
+  return {
+    narration: [],
+    remarks: [],
+    figures: runMetricsOf(document),
+    phases: failover === undefined ? null : phasesOf(failover, document.events, document.actions),
+  };
+}

@@ -1,0 +1,114 @@
+/** Machine-readable output formats of `sentinelsim check`: JSON, SARIF, GitHub annotations and JUnit. */
+
+import { relative } from 'node:path';
+import { LINT_RULES } from '../../../analysis/check/allRules.ts';
+import type { SimulatedCost } from '../../../input/lint/findingFault.ts';
+import type { Finding } from '../../../input/lint/runRules.ts';
+import { formatGitHubAnnotation } from '../../../util/text/escapes.ts';
+import { VERSION } from '../../../util/version.ts';
+import { type JunitCase, junitXml } from '../junit.ts';
+
+/** Returns a finding's message, followed by its simulated cost if there is one. */
+function messageOf({ message, played }: Finding): string {
+  return played === undefined ? message : `${message} In a run with seed ${played.seed}, ${played.text}.`;
+}
+
+/** Returns the cost without its scenario. JSON.stringify omits the undefined fields. */
+function costJson({
+  seed,
+  text,
+  withoutWritesMs,
+  lostWrites,
+}: SimulatedCost): Omit<SimulatedCost, 'scenario'> {
+  return { seed, text, withoutWritesMs: withoutWritesMs!, lostWrites: lostWrites! };
+}
+
+/** Formats findings as JSON, with file paths relative to the deployment's folder. */
+export function checkJson(target: string, folder: string, findings: readonly Finding[]): string {
+  // The "file" may be a command-line option such as `--set`.
+  const displayPath = (file: string) => (file.startsWith('--') ? file : relative(folder, file) || file);
+  return JSON.stringify({
+    schema: 'sentinelsim/check/1',
+    target,
+    findings: findings.map((finding) => {
+      const { rule, severity, at, mend, played } = finding;
+      return {
+        rule: rule.id,
+        severity,
+        file: displayPath(at.file),
+        line: at.line,
+        column: at.column,
+        message: messageOf(finding),
+        mend,
+        ...(played === undefined ? {} : { played: costJson(played) }),
+      };
+    }),
+  });
+}
+
+export function checkSarif(findings: readonly Finding[]): string {
+  const rules = LINT_RULES.filter((rule) => findings.some((finding) => finding.rule === rule));
+  return JSON.stringify({
+    $schema: 'https://json.schemastore.org/sarif-2.1.0.json',
+    version: '2.1.0',
+    runs: [
+      {
+        tool: {
+          driver: {
+            name: 'sentinelsim',
+            version: VERSION,
+            rules: rules.map(({ id, when, costs, fix, severity }) => ({
+              id,
+              shortDescription: { text: when },
+              fullDescription: { text: costs },
+              help: { text: fix },
+              defaultConfiguration: { level: severity },
+            })),
+          },
+        },
+        results: findings.map((finding) => ({
+          ruleId: finding.rule.id,
+          ruleIndex: rules.indexOf(finding.rule),
+          level: finding.severity,
+          message: { text: `${messageOf(finding)} To mend it: ${finding.mend}` },
+          locations: [
+            {
+              physicalLocation: {
+                artifactLocation: { uri: encodeURI(relative('', finding.at.file)) },
+                region: { startLine: finding.at.line, startColumn: finding.at.column },
+              },
+            },
+          ],
+        })),
+      },
+    ],
+  });
+}
+
+const LEVELS = { error: 'error', warning: 'warning', note: 'notice' } as const;
+
+/** Formats each finding as a GitHub Actions workflow command. */
+export function checkAnnotations(findings: readonly Finding[]): string[] {
+  return findings.map((finding) => {
+    const { rule, severity, at, mend } = finding;
+    return formatGitHubAnnotation(
+      LEVELS[severity],
+      { file: relative('', at.file), line: at.line, col: at.column, title: rule.id },
+      `${messageOf(finding)}\nTo mend it: ${mend}`,
+    );
+  });
+}
+
+/** Formats one JUnit test case per rule. Rules with only notes pass. */
+export function checkJunit(target: string, findings: readonly Finding[]): string {
+  const cases = LINT_RULES.map(({ id }): JunitCase => {
+    const failures = findings.filter(({ rule, severity }) => rule.id === id && severity !== 'note');
+    if (failures.length === 0) return { name: id, status: 'passed' };
+    const lines = failures.map(
+      (finding) =>
+        `${relative('', finding.at.file)}:${finding.at.line}:${finding.at.column}: ${messageOf(finding)}`,
+    );
+    return { name: id, status: 'failed', message: failures[0]!.message, details: lines.join('\n') };
+  });
+  return junitXml('sentinelsim check', target, cases);
+}

@@ -1,0 +1,141 @@
+/** Timeline formatters for failover attempts, votes, replica selection and promotion. */
+import { majority } from '../../../../../models/sentinel/quorum.ts';
+import {
+  attemptOf,
+  countMonitoringSentinels,
+  type EventContext,
+  eventsOf,
+  findEventNear,
+  findMonitoredMaster,
+  findRedisNode,
+  shortLabel,
+  votesFor,
+} from '../../../../analysis/explain/eventContext.ts';
+import { parseInstance, parseVote } from '../../../../domain/runResult/eventPayloads.ts';
+import type { RunEvent } from '../../../../domain/runResult/runDocument.ts';
+import { formatMs, pluralize } from '../../../../util/text/format.ts';
+import type { EventFormatter } from './eventFormatter.ts';
+import { formatQuorum } from './eventFormatter.ts';
+import type { FormattedEvent } from './timelineRows.ts';
+
+export function formatTryFailover(context: EventContext, event: RunEvent): FormattedEvent {
+  const { master } = parseInstance(event.message);
+  const attempt = attemptOf(context, event.node, master, event.t);
+  const odown = findEventNear(context, '+odown', event.node, event.t, 5);
+  const forMaster =
+    context.nodeLabels.redis.length > 0 && countFailoverMasters(context) > 1 ? ` for ${master}` : '';
+  const forced = attempt !== undefined && attempt.odownAt === null;
+  const requestText = `asks for votes${forMaster}`;
+  return {
+    cell: forced ? 'FORCED' : odown === undefined ? 'TRIES' : 'ODOWN',
+    tone: 'bad',
+    key: `try:${event.node}:${master}`,
+    windowMs: 20,
+    text: forced
+      ? `on demand${forMaster}: needs no votes`
+      : odown === undefined
+        ? requestText
+        : `${formatQuorum(odown.message)}: ${requestText}`,
+    rule: forced ? 'S-FORCE-1' : 'S-START-3',
+    rank: 3,
+  };
+}
+
+function countFailoverMasters(context: EventContext): number {
+  return new Set(context.document.failovers.map((failover) => failover.master)).size;
+}
+
+export function formatVote(context: EventContext, event: RunEvent): FormattedEvent | null {
+  const { candidate, epoch } = parseVote(event.message);
+  const forced = context.document.failovers.some(
+    (failover) => failover.leader === candidate && failover.epoch === epoch && failover.odownAt === null,
+  );
+  if (forced) return null;
+  const votes = votesFor(context, candidate, epoch);
+  const attempt = context.document.failovers.find(
+    (failover) => failover.leader === candidate && failover.epoch === epoch,
+  );
+  const needed = votesNeeded(context, attempt?.master);
+  return {
+    cell: `vote ${shortLabel(context, candidate)}`.slice(0, 7),
+    tone: 'warn',
+    key: `vote:${candidate}:${epoch}`,
+    windowMs: 1500,
+    text: `epoch ${epoch}: ${pluralize(votes, 'vote')}, needs ${needed}`,
+    rule: 'S-ELECT-2',
+  };
+}
+
+/**
+ * Votes needed to become leader: a majority of the master's Sentinels, and at least the quorum (S-ELECT-2).
+ */
+function votesNeeded(
+  context: EventContext,
+  master = context.deployment?.sentinels[0]?.config.masters[0]?.name ?? '',
+): number {
+  const quorum = findMonitoredMaster(context, master)?.quorum ?? 0;
+  return Math.max(
+    majority(countMonitoringSentinels(context, master) || context.nodeLabels.sentinels.length),
+    quorum,
+  );
+}
+
+export function formatElected(context: EventContext, event: RunEvent): FormattedEvent | null {
+  const attempt = attemptOf(context, event.node, parseInstance(event.message).master, event.t);
+  if (attempt !== undefined && attempt.odownAt === null) return null;
+  return {
+    cell: 'LEADER',
+    tone: 'good',
+    key: `elected:${event.t}:${event.node}`,
+    text: 'counted at its next tick',
+    rule: 'S-FSM-2',
+  };
+}
+
+export function abortFormatter(cell: string, text: string, rule: string): EventFormatter {
+  return (context, event) => {
+    const attempt = attemptOf(context, event.node, parseInstance(event.message).master, event.t);
+    const votes = attempt === undefined ? 0 : votesFor(context, event.node, attempt.epoch);
+    const votesText = rule === 'S-FSM-3' ? `: ${votes} of ${votesNeeded(context, attempt?.master)}` : '';
+    return {
+      cell,
+      tone: 'bad',
+      key: `abort:${event.node}:${event.t}`,
+      text: text + votesText,
+      rule,
+    };
+  };
+}
+
+export function formatSelectedReplica(context: EventContext, event: RunEvent): FormattedEvent {
+  const { host } = parseInstance(event.message);
+  return {
+    cell: 'chooses',
+    key: `selected:${event.t}:${event.node}`,
+    text: choiceReason(context, host),
+    rule: 'S-SELECT-3',
+  };
+}
+
+function choiceReason(context: EventContext, chosen: string): string {
+  const replicas = context.nodeLabels.redis.filter((node) => !context.nodeLabels.masters.has(node));
+  const priorities = replicas.map((node) => findRedisNode(context, node)?.config.replicaPriority);
+  if (priorities.includes(undefined)) return 'by priority, data, run id';
+  const own = findRedisNode(context, chosen)?.config.replicaPriority;
+  if (own !== undefined && priorities.some((other) => other !== own)) return `replica-priority ${own}`;
+  return 'most data, else lowest run id';
+}
+
+export function formatPromotedReplica(context: EventContext, event: RunEvent): FormattedEvent {
+  const { host } = parseInstance(event.message);
+  const change = eventsOf(context, 'role-changed').findLast(
+    (other) => other.node === host && other.message === 'master' && other.t <= event.t,
+  );
+  const delayText = change === undefined ? '' : ` ${formatMs(event.t - change.t)} later`;
+  return {
+    cell: 'sees it',
+    key: `promoted:${event.t}:${event.node}`,
+    text: `INFO tells of it${delayText}`,
+    rule: 'S-ROLE-4',
+  };
+}

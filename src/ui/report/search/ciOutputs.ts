@@ -1,0 +1,102 @@
+/** The machine-readable outputs of `sentinelsim test`: JSON, JUnit XML and GitHub annotations. */
+
+import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
+import type { Finding, SearchSummary } from '../../../analysis/search/search.ts';
+import { entryValue } from '../../../domain/scenario/timelineSyntax.ts';
+import { formatGitHubAnnotation } from '../../../util/text/escapes.ts';
+import { shellQuote } from '../../../util/text/shellCommand.ts';
+import { type JunitCase, junitXml } from '../junit.ts';
+import { percentileText } from './measuredValues.ts';
+
+function findSaved(saved: readonly SavedCounterexample[], finding: Finding): SavedCounterexample | undefined {
+  return saved.find((each) => each.finding === finding);
+}
+
+/** The command that reproduces the violation, on one line. */
+function commandText({ replayArgs }: SavedCounterexample): string {
+  return replayArgs.map(shellQuote).join(' ');
+}
+
+function tightestJson({ tally, check }: Finding) {
+  if (tally.tightest === null) return null;
+  const { index, boundMs, observedMs } = tally.tightest;
+  return { index, boundMs, observedMs, formula: check.property?.formula ?? null };
+}
+
+function findingJson(finding: Finding, saved: SavedCounterexample | undefined) {
+  const { check, verdict, tally, atPercentile, median, worst } = finding;
+  const counterexample = saved?.counterexample;
+  return {
+    name: check.name,
+    kind: check.property !== null ? 'property' : check.requirement !== null ? 'requirement' : 'question',
+    statement: check.statement,
+    expectedToHold: check.property?.holds ?? true,
+    verdict,
+    witnesses: tally.witnesses,
+    violations: tally.violations,
+    tightest: tightestJson(finding),
+    median,
+    worst,
+    percentile: atPercentile === null ? null : { percent: check.requirement!.percentile, ...atPercentile },
+    counterexample:
+      counterexample === undefined
+        ? null
+        : {
+            file: saved!.file,
+            seed: counterexample.seed,
+            violation: counterexample.violation,
+            shrinks: counterexample.shrinks,
+            timeline: counterexample.prepared.scenario.timeline.map(entryValue),
+            replay: commandText(saved!),
+          },
+  };
+}
+
+/** One JSON document, without machine-dependent values such as timings. */
+export function searchJson(
+  search: SearchSummary,
+  saved: readonly SavedCounterexample[],
+  target: string,
+  seed: number,
+): string {
+  const laws = search.findings.map((finding) => findingJson(finding, findSaved(saved, finding)));
+  return JSON.stringify({ schema: 'sentinelsim/test/1', target, seed, runs: search.runs, laws });
+}
+
+/** One line that explains why a check failed. */
+function failureMessage(finding: Finding): string {
+  return finding.atPercentile === null ? (finding.counterexample!.violation ?? '') : percentileText(finding);
+}
+
+function testCase(finding: Finding, saved: SavedCounterexample | undefined): JunitCase {
+  const { name } = finding.check;
+  if (finding.verdict === 'held') return { name, status: 'passed' };
+  if (finding.verdict === 'not tested')
+    return { name, status: 'skipped', message: 'no run put it to the test' };
+  const details = saved === undefined ? '' : commandText(saved);
+  return { name, status: 'failed', message: failureMessage(finding), details };
+}
+
+/** A JUnit report with one test case per check. */
+export function searchJunit(
+  search: SearchSummary,
+  saved: readonly SavedCounterexample[],
+  target: string,
+): string {
+  const cases = search.findings.map((finding) => testCase(finding, findSaved(saved, finding)));
+  return junitXml('sentinelsim test', target, cases);
+}
+
+/** One `::error` line for GitHub Actions per failed check. */
+export function searchAnnotations(search: SearchSummary, saved: readonly SavedCounterexample[]): string[] {
+  return search.findings
+    .filter(({ verdict }) => verdict === 'falsified')
+    .map((finding) => {
+      const counterexample = findSaved(saved, finding);
+      const file = counterexample?.file ?? null;
+      const location = file === null ? {} : { file, line: 1 };
+      const replay = counterexample === undefined ? '' : `\nagain: ${commandText(counterexample)}`;
+      const title = `sentinelsim test: ${finding.check.name}`;
+      return formatGitHubAnnotation('error', { ...location, title }, `${failureMessage(finding)}${replay}`);
+    });
+}

@@ -1,0 +1,32 @@
+/** The full description of one protocol property, shown when the user asks for it by name. */
+
+import { PRECONDITIONS } from '../../../../properties/preconditions.ts';
+import type { Property } from '../../../../properties/property.ts';
+import { PAGE_WIDTH, withLabelColumn, wrap } from '../../../util/text/wrap.ts';
+
+const LABEL_WIDTH = 22;
+
+/** A few lines of plain text: the property's statement, precondition, time limit, assumptions and rules. */
+export function describeProperty(property: Property): string {
+  const { name, statement, arena, assumptions, parameters, formula, witness, rules, counterexample } =
+    property;
+  const rows: readonly (readonly [string, string | undefined])[] = [
+    [
+      'verdict',
+      counterexample === undefined
+        ? 'holds'
+        : 'does not hold: people expect it, and a real Sentinel breaks it',
+    ],
+    ['judged', `${arena}: ${PRECONDITIONS[arena]}`],
+    ['limit', formula],
+    ['depends on', parameters.join(', ')],
+    ['put to the test when', witness],
+    ['takes for granted', assumptions.join('; ')],
+    ['rules', rules.join(', ')],
+  ];
+  const filledRows = rows.filter(([, text]) => text !== undefined && text !== '');
+  const lines = filledRows.flatMap(([label, text]) =>
+    withLabelColumn(label, wrap(text!, PAGE_WIDTH - LABEL_WIDTH), LABEL_WIDTH),
+  );
+  return [name, '', ...wrap(statement, PAGE_WIDTH), '', ...lines, ''].join('\n');
+}

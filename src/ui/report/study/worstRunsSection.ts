@@ -1,0 +1,56 @@
+/** The section of a study page that lists the worst run of each variant, with replay commands. */
+import type { Answer, VariantAnswer, WorstRun } from '../../../analysis/study/answer.ts';
+import { html, type Markup, prose } from '../../../util/html/markup.ts';
+import { renderSection } from '../../../util/html/reportPage.ts';
+import { formatList } from '../../../util/text/format.ts';
+import { shellQuote } from '../../../util/text/shellCommand.ts';
+import { commonName } from './chartLabels.ts';
+
+interface WorstRunGroup {
+  readonly variants: VariantAnswer[];
+  readonly runs: WorstRun[];
+}
+
+const MAX_LISTED_NAMES = 4;
+
+/** Groups the variants whose worst runs have the same description and cost. */
+function groupByWorstRun(variants: readonly VariantAnswer[]): WorstRunGroup[] {
+  const groups = new Map<string, WorstRunGroup>();
+  for (const variant of variants) {
+    const { worst } = variant;
+    if (worst === null) continue;
+    const text = `${worst.happened}: ${worst.cost}`;
+    const group = groups.get(text) ?? { variants: [], runs: [] };
+    groups.set(text, group);
+    group.variants.push(variant);
+    group.runs.push(worst);
+  }
+  return [...groups.values()];
+}
+
+/** The replay command, and a link or command that opens the run in the lab. */
+function replayMarkup({ file, seed, command }: WorstRun, links: ReadonlyMap<string, string>): Markup | null {
+  if (file === null) return null;
+  const link = links.get(file);
+  const lab = ['sentinelsim', 'lab', file, '--seed', String(seed)].map(shellQuote).join(' ');
+  return html`<code>${command}</code>${link === undefined ? html`<code>${lab}</code>` : html`<a href="${link}">See it happen</a>`}`;
+}
+
+export function worstRunsSection({ variants }: Answer, links: ReadonlyMap<string, string>): Markup | null {
+  const groups = groupByWorstRun(variants);
+  if (groups.length === 0) return null;
+  return renderSection(
+    {
+      title: variants.length === 1 ? 'The worst run' : 'The worst run of each',
+      about:
+        links.size > 0
+          ? 'Each command plays it again.'
+          : 'Each command plays it again: run tells what happened, lab shows it in the browser.',
+    },
+    html`<ul class="list">${groups.map(({ variants: affected, runs }) => {
+      const { happened, cost } = runs[0]!;
+      return html`
+<li><b>${prose(affected.length > MAX_LISTED_NAMES ? commonName(affected) : formatList(affected.map(({ name }) => name)))}</b><div>${prose(`${happened}: ${cost}.`)}${runs.map((run) => replayMarkup(run, links))}</div></li>`;
+    })}</ul>`,
+  );
+}

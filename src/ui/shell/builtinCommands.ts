@@ -1,0 +1,95 @@
+/** The built-in commands of `sentinelsim shell`, such as `wait`, `when`, `back` and `why`. */
+
+import { explainRun } from '../../analysis/explain/explain.ts';
+import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
+import { parseDuration } from '../../util/text/durations.ts';
+import { formatExactMs, formatTime } from '../../util/text/format.ts';
+import { eventNames } from '../report/explain/eventGlossary.ts';
+import { explanationText } from '../report/explain/explanationText.ts';
+import type { BuiltinCommand, Session } from './session.ts';
+
+/** Simulated time after which `when` stops waiting for its event. */
+const MAX_WAIT_MS = 600_000;
+
+function parseDurationUs(text: string | undefined): number | null {
+  return text === undefined ? null : parseDuration(/^\d+$/.test(text) ? `${text}s` : text);
+}
+
+function wait(session: Session, [text]: readonly string[]): string {
+  const us = parseDurationUs(text);
+  if (us === null) return `wait ${text ?? ''}: a duration is expected, such as wait 10s\n`;
+  session.advance(us);
+  return '';
+}
+
+function findEventName(text: string): string | undefined {
+  const names = eventNames();
+  return [text, `+${text}`, `-${text}`].find((name) => names.includes(name));
+}
+
+function when(session: Session, [text = '', node]: readonly string[]): string {
+  const event = findEventName(text);
+  if (event === undefined) {
+    const hint = typoSuggestion(text, eventNames());
+    return `when ${text}: an event is expected, such as when +switch-master${hint === '' ? '' : `; ${hint}`}\n`;
+  }
+  const { runtime } = session.host;
+  const { announcements } = runtime.simulation.recorder;
+  let checkedCount = announcements.length;
+  let isFound = false;
+  const hasOccurred = () => {
+    isFound ||= announcements
+      .slice(checkedCount)
+      .some((each) => each.event === event && (node === undefined || each.node === node));
+    checkedCount = announcements.length;
+    return isFound;
+  };
+  if (runtime.advanceUntil(hasOccurred, MAX_WAIT_MS)) return '';
+  return `no ${event} in ${formatExactMs(MAX_WAIT_MS)}\n`;
+}
+
+async function back(session: Session, [text]: readonly string[]): Promise<string> {
+  const us = parseDurationUs(text);
+  if (us === null) return `back ${text ?? ''}: a duration is expected, such as back 5s\n`;
+  if (session.options.drill !== undefined) return 'There is no way back in a drill.\n';
+  const interruptedLine = await session.rewind(Math.max(0, session.nowUs - us));
+  const at = formatTime(session.nowUs / 1000);
+  return interruptedLine === null ? `back at ${at}\n` : `back at ${at}, before: ${interruptedLine}\n`;
+}
+
+function why(session: Session): string {
+  const { seed, paint } = session.options;
+  const { prepared, nowUs } = session.host.runtime.simulation;
+  const scenario = { ...prepared.scenario, durationUs: nowUs };
+  const { findings, ...about } = explainRun({ ...prepared, scenario }, seed);
+  const text = explanationText({ ...about, findings }, paint);
+  // Drop the first paragraph, which describes a run that the user already knows.
+  return `${text.slice(text.indexOf('\n\n') + 2)}\n`;
+}
+
+function help(): string {
+  const rows = Object.values(BUILTIN_COMMANDS).map(({ usage, about }) => `  ${usage.padEnd(24)}${about}\n`);
+  return `${rows.join('')}Anything else is typed at the host: docker, docker compose, redis-cli, and a shell.\n`;
+}
+
+export const BUILTIN_COMMANDS: Readonly<Record<string, BuiltinCommand>> = {
+  wait: { usage: 'wait 10s', about: 'lets time pass', run: wait },
+  when: { usage: 'when +switch-master', about: 'lets time pass until that happens', run: when },
+  back: { usage: 'back 5s', about: 'goes back in time, and forgets what was typed since', run: back },
+  why: { usage: 'why', about: 'why it failed over, or did not; what refused or lost writes', run: why },
+  save: {
+    usage: 'save night.yaml',
+    about: 'writes what was done as a scenario for sentinelsim run',
+    run: ({ options, host }, [file]) =>
+      file === undefined ? 'save: a file is expected, such as save night.yaml\n' : options.save(host, file),
+  },
+  help: { usage: 'help', about: 'this list', run: help },
+  exit: {
+    usage: 'exit',
+    about: 'ends the shell (as Ctrl-D does)',
+    run: (session) => {
+      session.hasExited = true;
+      return '';
+    },
+  },
+};

@@ -1,0 +1,110 @@
+/**
+ * Reports new cluster events in `sentinelsim shell`: one sentence per event, merged across the nodes that
+ * logged it.
+ */
+import type { EventName } from '../../../models/events.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import type { RunEvent } from '../../domain/runResult/runDocument.ts';
+import { toRunEvents } from '../../simulation/run/eventRecorder.ts';
+import { nodeNamingOf } from '../../simulation/run/lazyDocument.ts';
+import type { Simulation } from '../../simulation/run/simulation.ts';
+import { formatList, formatTime } from '../../util/text/format.ts';
+import type { Paint } from '../../util/text/terminalColours.ts';
+import { PAGE_WIDTH, wrap } from '../../util/text/wrap.ts';
+
+interface MergedEvent extends RunEvent {
+  readonly nodes: string[];
+}
+
+/**
+ * Builds an event's sentence. `who`: the nodes that logged the event; `s`: the verb ending, `s` or empty;
+ * `what`: the instance that the event is about, or its message.
+ */
+type SentenceTemplate = (who: string, s: string, what: string) => string;
+
+/** Sentences for the events that matter to users of the cluster. Other events appear only in the logs. */
+const SENTENCES: Readonly<Partial<Record<EventName, SentenceTemplate>>> = {
+  '+sdown': (who, s, what) => `${who} hold${s} ${what} for down`,
+  '-sdown': (who, s, what) => `${who} see${s} ${what} again`,
+  '+odown': (_who, _s, what) => `enough Sentinels hold ${what} for down`,
+  '+tilt': (who, s) => `${who} only watch${s && 'es'} for 30 s: the clock jumped, or the process froze`,
+  '+elected-leader': (who, s) => `${who} lead${s} the failover`,
+  '-failover-abort-not-elected': (who, s) => `${who} got too few votes, and end${s} the attempt`,
+  '-failover-abort-no-good-slave': (who, s) => `${who} find${s} no replica fit to be promoted`,
+  '+switch-master': (who, s, what) => `${who} name${s} ${what} as the master from now on`,
+  '+convert-to-slave': (who, s, what) => `${who} tell${s} ${what} to follow the real master`,
+  'role-changed': (who, s, what) =>
+    what === 'master' ? `${who} become${s} a master` : `${who} follow${s} ${what.replace('replica ', '')}`,
+  'replica-link-lost': (who) => `${who} lost the link to the master`,
+  'replica-auth-failed': (who) => `the master refuses the password of ${who}`,
+  'partial-resync': (who, s) => `${who} go${s && 'es'} on where the stream stopped`,
+  'full-resync-done': (who) => `${who} received the whole data set`,
+  'writes-refused': (who, s) => `${who} refuse${s} writes (-NOREPLICAS)`,
+  'writes-accepted': (who, s) => `${who} accept${s} writes again`,
+  'disk-error': (who, _s, what) => `${who}: ${what}`,
+  'fatal-config': (who, s, what) => `${who} refuse${s} the configuration: ${what}`,
+  ready: (who, s) => `${who} accept${s} connections`,
+  exited: (who) => `${who} ended`,
+};
+
+const TIME_WIDTH = 11;
+const INDENT = TIME_WIDTH + 2;
+
+/**
+ * Returns the instance name of a Sentinel event, the new master of `+switch-master`, or else the whole
+ * message.
+ */
+function subjectOf({ event, message }: RunEvent): string {
+  const words = message.split(' ');
+  if (event === '+switch-master') return words[3] ?? '';
+  if (!/^[+-]/.test(event)) return message;
+  // Sentinel names a replica by its address, which is empty if the hostname does not resolve.
+  return (words[0] === 'sentinel' ? words[1] : words[2]) || 'a replica whose name is gone';
+}
+
+/** Formats the nodes that logged an event, as a list or as `all Sentinels`. */
+function formatNodes(nodes: readonly string[], { sentinels }: Deployment): string {
+  const areAll = nodes.length > 1 && sentinels.length === nodes.length;
+  return areAll && sentinels.every(({ name }) => nodes.includes(name)) ? 'all Sentinels' : formatList(nodes);
+}
+
+function eventLines(item: MergedEvent, deployment: Deployment, paint: Paint): string[] {
+  const sentence = SENTENCES[item.event as EventName]!;
+  const who = formatNodes(item.nodes, deployment);
+  const text = sentence(who, item.nodes.length === 1 ? 's' : '', subjectOf(item));
+  return wrap(`${text} (${item.event})`, PAGE_WIDTH - INDENT).map((line, index) =>
+    index === 0
+      ? `${paint.dim(formatTime(item.t).padStart(TIME_WIDTH))}  ${line}`
+      : `${' '.repeat(INDENT)}${line}`,
+  );
+}
+
+/** Formats the events that occurred since the previous read. */
+export class EventFeed {
+  readonly #simulation: Simulation;
+  #readCount = 0;
+
+  constructor(simulation: Simulation) {
+    this.#simulation = simulation;
+    this.skip();
+  }
+
+  /** Marks all events so far as read. */
+  skip(): void {
+    this.#readCount = this.#simulation.recorder.announcements.length;
+  }
+
+  readNew(paint: Paint): string[] {
+    const { recorder, cluster, zeroUs } = this.#simulation;
+    const fresh = recorder.announcements.slice(this.#readCount).filter(({ event }) => event in SENTENCES);
+    this.skip();
+    const items = new Map<string, MergedEvent>();
+    for (const event of toRunEvents(fresh, nodeNamingOf(cluster), zeroUs).events) {
+      const key = `${event.event} ${subjectOf(event)}`;
+      const existing = items.get(key);
+      if (existing === undefined) items.set(key, { ...event, nodes: [event.node] });
+      else if (!existing.nodes.includes(event.node)) existing.nodes.push(event.node);
+    }
+    return [...items.values()].flatMap((item) => eventLines(item, cluster.scenario.deployment, paint));
+  }
+}

@@ -1,0 +1,89 @@
+/**
+ * Checks that every sentence that explain can print is produced by some scenario, so that no text goes
+ * untested.
+ */
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { explainDocument, explainRun, whyNoFailover } from '../../../src/analysis/explain/explain.ts';
+import type { Explanation } from '../../../src/analysis/explain/explanation.ts';
+import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { explainableRun, runDocumentSchema } from '../../../src/input/runResults/explainableRun.ts';
+import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { explanationText } from '../../../src/ui/report/explain/explanationText.ts';
+import { createPaint } from '../../../src/util/text/terminalColours.ts';
+import { RECORDED_CLUSTERS, readRecordings } from '../../conformance/recordings.ts';
+import { OBSTACLE_SCENARIOS, PERMANENT_BLOCKER_CASES, scenario, WAIT_SCENARIOS } from './explainScenarios.ts';
+import { textFragmentsOf } from './textFragments.ts';
+
+const SOURCE_FOLDER = 'src/analysis/explain';
+
+/**
+ * Returns all text of an explanation on one line: its JSON, its formatted output and the summary that `run`
+ * prints.
+ */
+function textOf(explanation: Explanation): string {
+  const text = explanationText(explanation, createPaint(false));
+  return [
+    JSON.stringify(explanation),
+    ...whyNoFailover(explanation).map((each) => each.text),
+    text.replaceAll(/\s+/g, ' '),
+  ].join(' ');
+}
+
+const SETTINGS = { quorum: null, downAfterMs: null, failoverTimeoutMs: null };
+
+/** Kinds of refusal that would otherwise each need a dedicated client or library. */
+const REFUSED = {
+  NOREPLICA: 1,
+  NOAUTH: 1,
+  WRONGPASS: 1,
+  NOPERM: 1,
+  UNREACHABLE: 1,
+  MASTERDOWN: 1,
+  READONLY: 1,
+  OOM: 1,
+  OTHER: 1,
+};
+
+/**
+ * Explains a run from its run result alone: with the configuration, like a recording, and without, like
+ * imported logs.
+ */
+function* fromDocuments(prepared: PreparedRun): Generator<Explanation> {
+  const run = { ...simulate(prepared, 1).document, settings: SETTINGS };
+  const clients = run.clients.map((client) => ({ ...client, refused: REFUSED, refusedAt: {} }));
+  yield explainDocument(run, prepared.scenario.deployment);
+  yield explainDocument({ ...run, clients, actions: [] });
+}
+
+function* explanations(): Generator<Explanation> {
+  for (const [setting] of Object.values(PERMANENT_BLOCKER_CASES))
+    yield explainRun(scenario([{ at: '0s', kill: '@master' }], setting), 1);
+  for (const obstacle of Object.values(OBSTACLE_SCENARIOS)) {
+    yield explainRun(obstacle(), 1);
+    yield* fromDocuments(obstacle());
+  }
+  for (const waitScenario of Object.values(WAIT_SCENARIOS)) yield explainRun(waitScenario(), 1);
+  yield explainRun(prepare('test/deployments/sentinels-that-share-a-file'), 1);
+  for (const folder of ['examples/scenarios', 'examples/surprises']) {
+    for (const file of readdirSync(folder)) yield explainRun(prepare(join(folder, file)), 1);
+  }
+  for (const name of RECORDED_CLUSTERS) {
+    const [recording] = readRecordings(name);
+    yield explainDocument(explainableRun(runDocumentSchema.parse(recording)));
+  }
+}
+
+it('every sentence in src/analysis/explain appears in the output for some scenario or recording', () => {
+  const uncovered = new Set(
+    readdirSync(SOURCE_FOLDER).flatMap((file) => textFragmentsOf(join(SOURCE_FOLDER, file))),
+  );
+  for (const explanation of explanations()) {
+    if (uncovered.size === 0) break;
+    const text = textOf(explanation);
+    for (const fragment of uncovered) if (text.includes(fragment)) uncovered.delete(fragment);
+  }
+  expect([...uncovered]).toEqual([]);
+});

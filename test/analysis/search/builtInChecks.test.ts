@@ -1,0 +1,82 @@
+/** Tests the built-in checks of `sentinelsim test` on deployments of many shapes, especially weak ones. */
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { type SearchOptions, search } from '../../../src/analysis/search/search.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { parseArguments } from '../../../src/ui/cli/arguments/parseArguments.ts';
+import type { TestRequest } from '../../../src/ui/cli/arguments/testArguments.ts';
+import { evaluateProperties } from '../../../src/ui/cli/evaluateProperties.ts';
+import { buildSearchPlan } from '../../../src/ui/cli/testPlan.ts';
+import { deploymentReportText } from '../../../src/ui/report/search/deploymentReport.ts';
+import { createPaint } from '../../../src/util/text/terminalColours.ts';
+import { type DeploymentShape, writeDeployment } from '../../support/composeDeployment.ts';
+import { temporaryFolder } from '../../support/temporaryFolder.ts';
+
+const folder = temporaryFolder();
+let deploymentCount = 0;
+
+/** Runs every single fault once, with the long duration. */
+async function runChecks(shape: DeploymentShape) {
+  const path = writeDeployment(join(folder, `d${++deploymentCount}`), shape);
+  const plan = buildSearchPlan(parseArguments(['test', path]) as TestRequest, prepare(path));
+  const nodes = shape.sentinels + (shape.masters ?? 1) * (1 + shape.replicas);
+  const options: SearchOptions = {
+    runs: 5 * nodes + (shape.masters ?? 1),
+    timeMs: null,
+    processes: 1,
+    worker: new URL('file:///nowhere'),
+    evaluateProperties,
+    progress: () => {},
+  };
+  const summary = await search(plan, options, new AbortController().signal);
+  const findingOf = (name: string) => summary.findings.find(({ check }) => check.name === name)!;
+  return { findingOf, text: deploymentReportText(summary, [], plan, createPaint(false)) };
+}
+
+const verdictsOf = async (shape: DeploymentShape) => {
+  const { findingOf } = await runChecks(shape);
+  return ['takes-over', 'writes-go-on', 'comes-back'].map((name) => findingOf(name).verdict);
+};
+
+describe('built-in checks under single faults', () => {
+  it('1 master, 2 replicas, 3 sentinels: survives all faults, and an isolated master loses writes', async () => {
+    const { findingOf, text } = await runChecks({ replicas: 2, sentinels: 3 });
+    expect(text).toMatch(
+      /^d1 {3}It survives every fault that was tried: writes wait for \d+\.?\d* s at most, up to \d+/,
+    );
+    expect(findingOf('takes-over').worst!.value).toBeGreaterThan(5000);
+    expect(findingOf('lost-writes').counterexample!.prepared.scenario.timeline).toMatchObject([
+      { verb: { do: 'isolate', target: ['a1'] } },
+    ]);
+    for (const line of text.split('\n')) expect(line.length).toBeLessThanOrEqual(100);
+  });
+
+  it('1 master, 1 replica, 1 sentinel with quorum 2: the missing failover is reported first', async () => {
+    const { text } = await runChecks({ replicas: 1, sentinels: 1 });
+    expect(text).toMatch(/^d2 {3}Nobody takes over when a1 crashes: no write is taken for /);
+    expect(text).toMatch(/✗ another takes over/);
+  });
+
+  it('1 master without replicas, 3 sentinels: no failover happens', async () => {
+    expect(await verdictsOf({ replicas: 0, sentinels: 3 })).toEqual(['falsified', 'falsified', 'held']);
+  });
+
+  it('1 master, 1 replica, min-replicas-to-write 1: the failover succeeds, but the new master refuses writes', async () => {
+    const { findingOf, text } = await runChecks({
+      replicas: 1,
+      sentinels: 3,
+      lines: ['min-replicas-to-write 1'],
+    });
+    expect(findingOf('takes-over').verdict).toBe('held');
+    expect(findingOf('writes-go-on').verdict).toBe('falsified');
+    expect(text).toContain('Writes stop when a1 crashes: too few replicas are left (NOREPLICAS)');
+  });
+
+  it('2 masters with 1 replica each, 3 sentinels: faults of both masters are checked', async () => {
+    const { findingOf } = await runChecks({ masters: 2, replicas: 1, sentinels: 3 });
+    const witnessCount = (name: string) => findingOf(name).tally.witnesses;
+    expect(witnessCount('takes-over')).toBeGreaterThanOrEqual(10);
+    expect(findingOf('takes-over').verdict).toBe('held');
+    expect(findingOf('lost-writes').worst!.value).toBeGreaterThan(100);
+  });
+});

@@ -1,0 +1,50 @@
+/** Compares the recordings of a scenario with simulations of the same scenario. */
+import { readdirSync } from 'node:fs';
+import { comparedDocumentSchema, RunNormalizer } from '../../src/analysis/compare/comparedDocument.ts';
+import { type ComparedMeasure, compareRuns } from '../../src/analysis/compare/compareRuns.ts';
+import type { ObservedRun } from '../../src/analysis/compare/observedRun.ts';
+import { simulate } from '../../src/simulation/run/simulate.ts';
+import { failoverSequences, type SentinelRole } from './failoverOrder.ts';
+import { readRecordings, scenarioOf } from './recordings.ts';
+
+export const SCENARIOS = readdirSync(new URL('./fixtures/', import.meta.url))
+  .map((file) => file.replace('.json', ''))
+  .sort();
+
+type Sequences = Record<SentinelRole, string[][]>;
+
+export interface ScenarioComparison {
+  readonly name: string;
+  readonly recordings: number;
+  readonly measures: readonly ComparedMeasure[];
+  /** The failover event sequences of each run. */
+  readonly recordedSequences: readonly Sequences[];
+  readonly simulatedSequences: readonly Sequences[];
+}
+
+/** Simulates a scenario with seeds 1 to `seeds` and compares the runs with its recordings. */
+export function compareScenario(name: string, seeds: number): ScenarioComparison {
+  const recordings = readRecordings(name);
+  const scenario = scenarioOf(name);
+  const observer = new RunNormalizer(scenario);
+  const prepared = { scenario, isDeployment: false, path: name };
+  const observe = (document: unknown) => observer.normalize(comparedDocumentSchema.parse(document));
+  const recorded = recordings.map(observe);
+  const hasOnlyClients = recorded.every(({ events, finalFacts }) => events.length + finalFacts.length === 0);
+  const asRecorded = (run: ObservedRun) => (hasOnlyClients ? { ...run, events: [], finalFacts: [] } : run);
+  const simulated = Array.from({ length: seeds }, (_, index) =>
+    asRecorded(observe(simulate(prepared, index + 1).document)),
+  );
+  return {
+    name,
+    recordings: recordings.length,
+    measures: compareRuns(recorded, simulated),
+    recordedSequences: recorded.map(({ events }) => failoverSequences(events)),
+    simulatedSequences: simulated.map(({ events }) => failoverSequences(events)),
+  };
+}
+
+/** Returns the recorded sequences of a role across all scenarios. */
+export function recordedSequences(role: SentinelRole): string[][] {
+  return SCENARIOS.flatMap(readRecordings).flatMap(({ events }) => failoverSequences(events)[role]);
+}

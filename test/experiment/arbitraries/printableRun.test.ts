@@ -1,0 +1,37 @@
+/** Tests the output that a fast-check user sees when a property fails. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { clusterOf, propertiesOf, runOf } from '../../../properties/index.ts';
+import { parseScenario } from '../../../src/input/load/loadScenario.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { InputError } from '../../../src/util/parsing/diagnostic.ts';
+
+const SOURCES = [
+  ['1 master, 2 replicas, 3 sentinels by their path', runOf('examples/redis-ha')],
+  ['a cluster that was drawn', clusterOf({ masters: { min: 1, max: 2 } })],
+] as const;
+
+test.each(SOURCES)('%s: a failing run is printed as a scenario that replays it', (_topology, runs) => {
+  const details = fc.check(
+    fc.property(runs, ({ prepared }) => prepared.scenario.timeline.length < 2),
+    { seed: 3, numRuns: 100 },
+  );
+  const [run] = details.counterexample!;
+  const text = fc.stringify(run);
+  expect(text).toContain(`sentinelsim run counterexample.yaml --seed ${run.seed}`);
+  const scenario = parseScenario(text, 'counterexample.yaml');
+  const { events } = simulate({ scenario, isDeployment: false, path: '' }, run.seed).document;
+  expect(events.length).toBeGreaterThan(0);
+  expect(events).toEqual(simulate(run.prepared, run.seed).document.events);
+});
+
+test('a deployment passed without its files is printed with a note to add the path', () => {
+  const { deployment } = prepare('examples/redis-ha').scenario;
+  const [run] = fc.sample(runOf(deployment), { numRuns: 1, seed: 1 });
+  expect(fc.stringify(run)).toContain('with the path of the deployment');
+});
+
+test('a missing path throws an InputError before any run', () => {
+  expect(() => propertiesOf('examples/no-such-folder')).toThrow(InputError);
+});

@@ -1,0 +1,541 @@
+/**
+ * Shows that every checker can fail: each property must catch a mutation of the event stream or of the
+ * model's state.
+ */
+import { describe, expect, test } from 'vitest';
+import { drawUint32 } from '../../models/random.ts';
+import type { RedisState } from '../../models/redis/index.ts';
+import type { SentinelState } from '../../models/sentinel/index.ts';
+import { catalogue } from '../../properties/catalogue.ts';
+import { CheckerSet } from '../../properties/checkRun.ts';
+import type { CheckContext, Verdict } from '../../properties/property.ts';
+import type { RunDocument } from '../../src/domain/runResult/runDocument.ts';
+import type { SimulationEvent } from '../../src/engine/world.ts';
+import { prepare } from '../../src/input/load/prepare.ts';
+import { processOf } from '../../src/simulation/run/nodeRoles.ts';
+import { Simulation } from '../../src/simulation/run/simulation.ts';
+
+type Forward = (simEvent: SimulationEvent) => void;
+
+interface Mutant {
+  readonly change: string;
+  /** Intercepts each event, and decides what the checker receives. */
+  readonly intercept?: (simEvent: SimulationEvent, context: CheckContext, forward: Forward) => void;
+  /** Changes the result or the state after the run, before the checker gives its verdict. */
+  readonly after?: (run: RunDocument, context: CheckContext) => RunDocument;
+  readonly seeds?: number;
+  readonly durationMs?: number;
+  /** Defaults to `dead-master` for properties with the `calm` precondition, otherwise `isolated-master`. */
+  readonly scenario?: keyof typeof SCENARIOS;
+}
+
+const stateOf = <State>({ cluster }: CheckContext, { process }: SimulationEvent) =>
+  cluster.world.state.processes[process]!.state as State;
+
+/** Intercepts one kind of event with `handle`, and forwards all others unchanged. */
+function on(
+  event: string,
+  handle: (simEvent: SimulationEvent, context: CheckContext, forward: Forward) => void,
+) {
+  return (simEvent: SimulationEvent, context: CheckContext, forward: Forward) => {
+    if (simEvent.event === event) handle(simEvent, context, forward);
+    else forward(simEvent);
+  };
+}
+
+const duplicate = (event: string) =>
+  on(event, (simEvent, _context, forward) => {
+    forward(simEvent);
+    forward(simEvent);
+  });
+
+const drop =
+  (...events: string[]) =>
+  (simEvent: SimulationEvent, _context: CheckContext, forward: Forward) => {
+    if (!events.includes(simEvent.event)) forward(simEvent);
+  };
+
+const DELAY_US = 100_000_000;
+const delay = (event: string) =>
+  on(event, (simEvent, _context, forward) => forward({ ...simEvent, atUs: simEvent.atUs + DELAY_US }));
+
+/** The state of the Sentinel that emitted the event, and its record of the master. */
+function recordOf(context: CheckContext, simEvent: SimulationEvent) {
+  const state = stateOf<SentinelState>(context, simEvent);
+  return { state, master: state.instances[state.masterIds[0]!]! };
+}
+
+/** Overrides fields of all the Sentinel's instance records while the checker handles one event. */
+function withInstances(event: string, change: Partial<SentinelState['instances'][number] & object>) {
+  return on(event, (simEvent, context, forward) => {
+    const state = stateOf<SentinelState>(context, simEvent);
+    const instances = state.instances.filter((instance) => instance !== null);
+    const before = instances.map((instance) => ({ ...instance }));
+    for (const instance of instances) Object.assign(instance, change);
+    forward(simEvent);
+    instances.forEach((instance, index) => {
+      Object.assign(instance, before[index]);
+    });
+  });
+}
+
+const selectOtherReplica = on('+selected-slave', (simEvent, context, forward) => {
+  const state = stateOf<SentinelState>(context, simEvent);
+  const fields = simEvent.message.split(' ');
+  const names = state.instances.flatMap((each) =>
+    each !== null && (each.flags & 2) !== 0 ? [each.name] : [],
+  );
+  const other = names.find((name) => name !== fields[1])!;
+  forward({ ...simEvent, message: [fields[0], other, ...fields.slice(2)].join(' ') });
+});
+
+/** Changes the keys of a server after the run. */
+function changeKeysOf(
+  node: string,
+  change: (map: Map<string, unknown>) => void,
+): NonNullable<Mutant['after']> {
+  return (run, { cluster }) => {
+    const { keyspace } = processOf(cluster, node).state as RedisState;
+    keyspace.map = new Map(keyspace.map);
+    change(keyspace.map);
+    return run;
+  };
+}
+
+/** Changes a replica's replication state when its full resync completes. */
+function changeAfterResync(
+  change: (state: RedisState) => Partial<RedisState>,
+): NonNullable<Mutant['intercept']> {
+  return on('full-resync-done', (simEvent, context, forward) => {
+    const state = stateOf<RedisState>(context, simEvent);
+    Object.assign(state, change(state));
+    forward(simEvent);
+  });
+}
+
+/** Changes a server's state right after it starts. */
+function changeAfterStart(change: (state: RedisState) => void): NonNullable<Mutant['intercept']> {
+  return on('ready', (simEvent, context, forward) => {
+    context.lookAt(simEvent.atUs, () => change(stateOf<RedisState>(context, simEvent)));
+    forward(simEvent);
+  });
+}
+
+const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
+  'sdown-within': [
+    { change: 'S_DOWN before down-after', intercept: withInstances('+sdown', { downAfterMs: 60_000 }) },
+    { change: 'S_DOWN seconds late', intercept: delay('+sdown') },
+  ],
+  'dead-are-down': [
+    {
+      change: 'a dead replica whose silence is not measured',
+      intercept: on('+odown', (simEvent, context, forward) => {
+        const { cluster } = context;
+        cluster.world.kill(cluster.processByName.get('r2')!);
+        for (const link of stateOf<SentinelState>(context, simEvent).links) {
+          if (link !== null) link.actPingUs = Number.MAX_SAFE_INTEGER;
+        }
+        forward(simEvent);
+      }),
+    },
+  ],
+  'odown-needs-quorum': [
+    { change: 'one report too few', intercept: withInstances('+odown', { quorum: 4 }) },
+    { change: 'stale reports counted', intercept: withInstances('+odown', { lastMasterDownReplyUs: 1 }) },
+    { change: 'O_DOWN without its own S_DOWN', intercept: withInstances('+odown', { flags: 32 }) },
+  ],
+  'odown-within': [
+    {
+      change: 'no O_DOWN although a quorum has lost the master',
+      intercept: on('+sdown', (simEvent, context, forward) => {
+        const { master } = recordOf(context, simEvent);
+        const { quorum } = master;
+        if (quorum < 9) {
+          master.quorum = 9;
+          context.lookAt(context.zeroUs + 9_999_999, () => {
+            master.quorum = quorum;
+          });
+        }
+        forward(simEvent);
+      }),
+    },
+  ],
+  'no-action-in-tilt': [
+    {
+      change: 'TILT ignored',
+      intercept: on('+sdown', (simEvent, _context, forward) => {
+        forward({ ...simEvent, event: '+tilt', message: '#tilt mode entered' });
+        forward(simEvent);
+      }),
+    },
+  ],
+  'tilt-for-a-reason': [
+    {
+      change: 'TILT without a cause',
+      intercept: on('+sdown', (simEvent, _context, forward) => {
+        forward({ ...simEvent, event: '+tilt', message: '#tilt mode entered' });
+      }),
+    },
+    {
+      change: 'a clock set back unnoticed',
+      intercept: on('+sdown', ({ process }, { cluster }, forward) => {
+        cluster.world.state.machines[cluster.world.state.processes[process]!.machine]!.clockOffsetUs -= 5e6;
+        forward({ process, event: '+sdown', atUs: 0, node: '', message: '' });
+      }),
+    },
+  ],
+  'tilt-lasts': [
+    {
+      change: 'TILT ends early',
+      intercept: on('+odown', (simEvent, _context, forward) => {
+        forward({ ...simEvent, event: '+tilt', message: '#tilt mode entered' });
+        forward({ ...simEvent, event: '-tilt', message: '#tilt mode exited' });
+      }),
+    },
+    {
+      change: 'TILT never ends',
+      intercept: on('+sdown', (simEvent, _context, forward) => {
+        forward({ ...simEvent, event: '+tilt', message: '#tilt mode entered' });
+      }),
+    },
+  ],
+  'no-failover-without-odown': [{ change: 'a failover without O_DOWN', intercept: drop('+odown') }],
+  'retry-delay': [
+    { change: 'a second attempt at once', intercept: duplicate('+try-failover') },
+    {
+      change: 'an attempt after a vote for another',
+      intercept: on('+vote-for-leader', (simEvent, context, forward) => {
+        forward(simEvent);
+        const { state, master } = recordOf(context, simEvent);
+        if (master.leader === state.myId) return;
+        const { hostname, port } = master.address;
+        const message = `master ${master.name} ${hostname} ${port}`;
+        forward({ ...simEvent, event: '+try-failover', message });
+      }),
+    },
+  ],
+  'one-vote-an-epoch': [{ change: 'two votes in one epoch', intercept: duplicate('+vote-for-leader') }],
+  'one-leader-an-epoch': [{ change: 'two leaders in one epoch', intercept: duplicate('+elected-leader') }],
+  'election-needs-majority': [
+    { change: 'a leader without votes', intercept: drop('+vote-for-leader') },
+    { change: 'quorum not reached', intercept: withInstances('+elected-leader', { quorum: 4 }) },
+  ],
+  'epochs-grow': [
+    { change: 'the same new epoch twice', intercept: duplicate('+new-epoch') },
+    {
+      change: 'the configuration epoch forgotten',
+      intercept: on('+slave-reconf-done', (simEvent, context) => {
+        const state = stateOf<SentinelState>(context, simEvent);
+        forgetConfigEpochs(state);
+      }),
+    },
+  ],
+  'restart-remembers': [
+    {
+      change: 'the last vote forgotten',
+      durationMs: 40_000,
+      intercept: on('+vote-for-leader', (simEvent, { cluster, lookAt }, forward) => {
+        forward({ ...simEvent, message: simEvent.message.replace(/ .*/, ' 99') });
+        const soon = (us: number) => simEvent.atUs + us;
+        lookAt(soon(1_000_000), () => cluster.world.kill(simEvent.process));
+        lookAt(soon(2_000_000), () => cluster.world.start(simEvent.process));
+      }),
+    },
+  ],
+  'election-within': [{ change: 'elected after the time-out', intercept: delay('+elected-leader') }],
+  'lone-candidate-elected': [
+    { change: 'not elected', intercept: drop('+elected-leader') },
+    { change: 'elected late', intercept: delay('+elected-leader') },
+  ],
+  'one-step-a-tick': [
+    {
+      change: 'a replica selected in the same tick as the election',
+      intercept: on('+elected-leader', (simEvent, _context, forward) => {
+        forward(simEvent);
+        forward({ ...simEvent, event: '+selected-slave', atUs: simEvent.atUs + 20_000 });
+      }),
+    },
+  ],
+  'best-replica': [
+    { change: 'a worse replica selected', intercept: selectOtherReplica },
+    {
+      change: 'a replica with priority 0 selected',
+      intercept: withInstances('+selected-slave', { slavePriority: 0 }),
+    },
+    {
+      change: 'a replica with stale INFO selected',
+      intercept: withInstances('+selected-slave', { infoRefreshUs: 1 }),
+    },
+  ],
+  'promotion-within': [
+    { change: 'promoted after the time-out', intercept: delay('+promoted-slave') },
+    { change: 'neither promoted nor aborted', intercept: drop('+promoted-slave', '+switch-master') },
+  ],
+  'promoted-soon': [{ change: 'never seen as a master', intercept: drop('+promoted-slave') }],
+  'one-promotion-a-config-epoch': [
+    {
+      change: 'two replicas promoted in one epoch',
+      intercept: on('+promoted-slave', (simEvent, _context, forward) => {
+        forward(simEvent);
+        forward({
+          ...simEvent,
+          message: simEvent.message.replace(/^slave \S+ \S+/, 'slave x 10.9.9.9'),
+        });
+      }),
+    },
+  ],
+  'parallel-syncs': [
+    {
+      change: 'one reconfiguration too many',
+      intercept: withInstances('+slave-reconf-sent', { parallelSyncs: 0 }),
+    },
+  ],
+  'switch-within': [{ change: 'switched after the time-out', intercept: delay('+switch-master') }],
+  'switch-followed': [
+    {
+      change: 'peers do not reach the epoch of the leader',
+      intercept: on('+promoted-slave', (simEvent, context, forward) => {
+        const { master } = recordOf(context, simEvent);
+        const { failoverEpoch } = master;
+        master.failoverEpoch = failoverEpoch + 1;
+        forward(simEvent);
+        master.failoverEpoch = failoverEpoch;
+      }),
+    },
+  ],
+  'acknowledged-with-good-replicas': [
+    {
+      change: 'writes accepted with too few good replicas',
+      intercept: on('writes-accepted', (simEvent, context, forward) => {
+        const { config } = stateOf<RedisState>(context, simEvent);
+        const { minReplicasToWrite } = config;
+        config.minReplicasToWrite = 3;
+        forward(simEvent);
+        config.minReplicasToWrite = minReplicasToWrite;
+      }),
+    },
+    {
+      change: 'a write accepted while writes are refused',
+      intercept: on('writes-accepted', (simEvent, context, forward) => {
+        const { keyspace } = stateOf<RedisState>(context, simEvent);
+        keyspace.map = new Map([...keyspace.map, ['forged', '']]);
+        forward(simEvent);
+      }),
+    },
+  ],
+  'fenced-in-time': [
+    {
+      change: 'the master keeps accepting writes',
+      intercept: on('writes-refused', (simEvent, context) => {
+        stateOf<RedisState>(context, simEvent).fenced = false;
+      }),
+    },
+  ],
+  'refused-for-a-reason': [
+    {
+      change: 'writes refused with enough good replicas',
+      intercept: on('writes-refused', (simEvent, context, forward) => {
+        const { config } = stateOf<RedisState>(context, simEvent);
+        const { minReplicasToWrite } = config;
+        config.minReplicasToWrite = 0;
+        forward(simEvent);
+        config.minReplicasToWrite = minReplicasToWrite;
+      }),
+    },
+    {
+      change: 'clients get -NOREPLICAS although no server refuses writes',
+      intercept: drop('writes-refused'),
+    },
+  ],
+  'same-data-at-the-same-offset': [
+    {
+      change: 'a replica that lacks a key',
+      after: changeKeysOf('r3', (map) => map.delete(map.keys().next().value!)),
+    },
+    {
+      change: 'a replica with another value',
+      after: changeKeysOf('r3', (map) => map.set(map.keys().next().value!, 'forged')),
+    },
+  ],
+  'in-step-with-its-master': [
+    {
+      change: 'a replica that lacks a byte',
+      intercept: changeAfterResync(({ offset }) => ({ offset: offset - 1 })),
+    },
+    {
+      change: 'a replica ahead of its master',
+      intercept: changeAfterResync(({ offset }) => ({ offset: offset + 1_000_000 })),
+    },
+    { change: 'a different replication id', intercept: changeAfterResync(() => ({ replId: 'another' })) },
+  ],
+  'full-sync-for-a-reason': [
+    {
+      change: 'a full resync of an up-to-date replica',
+      intercept: on('full-resync-started', (simEvent, context, forward) => {
+        const replica = stateOf<RedisState>(context, simEvent);
+        const { replId, offset } = processOf(context.cluster, 'r2').state as RedisState;
+        const before = { replId: replica.replId, offset: replica.offset };
+        Object.assign(replica, { replId, offset });
+        forward(simEvent);
+        Object.assign(replica, before);
+      }),
+    },
+  ],
+  'restart-keeps-the-role': [
+    {
+      change: 'a restart as the replica of another master',
+      intercept: changeAfterStart(({ config }) => {
+        config.replicaof = { host: 'elsewhere', port: 6379 };
+      }),
+    },
+  ],
+  'restart-keeps-the-data': [
+    {
+      change: 'a key is gone',
+      intercept: changeAfterStart(({ keyspace }) => {
+        keyspace.map = new Map([...keyspace.map].slice(1));
+      }),
+    },
+  ],
+  'full-disk-takes-no-writes': [
+    {
+      change: 'a write while the disk is full',
+      scenario: 'full-disk',
+      intercept: on('disk-error', (simEvent, context, forward) => {
+        const { keyspace } = stateOf<RedisState>(context, simEvent);
+        context.lookAt(simEvent.atUs + 2_500_000, () => {
+          keyspace.map = new Map([...keyspace.map, ['forged', '']]);
+        });
+        forward(simEvent);
+      }),
+    },
+  ],
+  'shutdown-waits': [
+    {
+      change: 'a replica that has not acknowledged everything',
+      scenario: 'full-disk',
+      intercept: on('exited', (simEvent, context, forward) => {
+        stateOf<RedisState>(context, simEvent).offset++;
+        forward(simEvent);
+      }),
+    },
+    {
+      change: 'a write while the shutdown waits for replicas',
+      scenario: 'full-disk',
+      intercept: on('exited', (simEvent, context, forward) => {
+        const { keyspace } = stateOf<RedisState>(context, simEvent);
+        forward({ ...simEvent, event: 'shutdown-waits' });
+        keyspace.map = new Map([...keyspace.map, ['forged', '']]);
+        forward(simEvent);
+      }),
+    },
+  ],
+  'losses-are-classified': [
+    {
+      change: 'lost writes without a cause',
+      after: (run) => ({ ...run, events: [], actions: [], final: [] }),
+    },
+  ],
+  convergence: [
+    {
+      change: 'a second master',
+      after: (run, { cluster }) => {
+        (processOf(cluster, 'r3').state as RedisState).config.replicaof = null;
+        return run;
+      },
+    },
+    {
+      change: 'a Sentinel that reports the wrong master',
+      after: (run, { cluster }) => {
+        const state = processOf(cluster, 's1').state as SentinelState;
+        const master = state.instances[state.masterIds[0]!]!;
+        master.address = { ...master.address, ip: cluster.world.state.machines[0]!.address };
+        return run;
+      },
+    },
+  ],
+  'same-seed-same-run': [
+    {
+      change: 'a checker that kills a process',
+      seeds: 800,
+      durationMs: 12_000,
+      intercept: on('+sdown', (_simEvent, { cluster }) => {
+        cluster.world.kill(cluster.processByName.get('s3')!);
+      }),
+    },
+    {
+      change: 'a checker that consumes a random number',
+      seeds: 800,
+      durationMs: 12_000,
+      intercept: on('+sdown', (_simEvent, { cluster }) => {
+        const { state } = cluster.world.state.processes[0]!;
+        if (state !== null) drawUint32((state as RedisState).idRandom);
+      }),
+    },
+  ],
+  'nothing-before-its-cause': [
+    {
+      change: 'a checker that kills a process',
+      seeds: 1600,
+      durationMs: 12_000,
+      intercept: on('+sdown', (_simEvent, { cluster }) => {
+        cluster.world.kill(cluster.processByName.get('s3')!);
+      }),
+    },
+  ],
+  'forks-start-the-same': [
+    {
+      change: 'a run that diverges from its fork',
+      seeds: 1600,
+      durationMs: 12_000,
+      intercept: on('+sdown', (_simEvent, { cluster }) => {
+        for (const name of ['s1', 's2', 's3']) cluster.world.kill(cluster.processByName.get(name)!);
+      }),
+    },
+  ],
+};
+
+function forgetConfigEpochs(state: SentinelState): void {
+  for (const id of state.masterIds) state.instances[id]!.configEpoch = -1;
+}
+
+const SCENARIOS = {
+  'dead-master': prepare('test/properties/mutationScenarios/dead-master.yaml'),
+  'isolated-master': prepare('test/properties/mutationScenarios/isolated-master.yaml'),
+  'full-disk': prepare('test/properties/mutationScenarios/full-disk.yaml'),
+};
+
+function evaluateMutant(
+  name: string,
+  { intercept, after = (run) => run, durationMs, scenario }: Mutant,
+  seed: number,
+): Verdict {
+  const property = catalogue.find((each) => each.name === name)!;
+  const base = SCENARIOS[scenario ?? (property.arena === 'calm' ? 'dead-master' : 'isolated-master')];
+  const durationUs = durationMs === undefined ? base.scenario.durationUs : durationMs * 1000;
+  const prepared = { ...base, scenario: { ...base.scenario, durationUs } };
+  const simulation = new Simulation(prepared, seed);
+  const checkerSet = new CheckerSet(simulation, [property], intercept);
+  simulation.runTo();
+  return checkerSet.evaluate(after(simulation.document(), checkerSet.context))[0]!.verdict;
+}
+
+const holdingNames = catalogue.filter(({ holds }) => holds).map(({ name }) => name);
+
+test('every property that holds has a mutant', () => {
+  expect(Object.keys(MUTANTS).sort()).toEqual([...holdingNames].sort());
+});
+
+describe.each(Object.keys(MUTANTS))('1 master, 2 replicas, 3 sentinels: %s', (name) => {
+  test('holds in the unmodified run', () => {
+    for (const { scenario } of MUTANTS[name]!) {
+      const unchanged = scenario === undefined ? { change: 'none' } : { change: 'none', scenario };
+      expect(evaluateMutant(name, unchanged, 1).violation).toBeNull();
+    }
+  });
+
+  test.each(MUTANTS[name]!)('catches: $change', (mutant) => {
+    const seeds = Array.from({ length: mutant.seeds ?? 1 }, (_, index) => index + 1);
+    expect(seeds.some((seed) => evaluateMutant(name, mutant, seed).violation !== null)).toBe(true);
+  });
+});

@@ -1,0 +1,27 @@
+/** Checks the property catalogue on the example deployment under random faults. */
+import { expect, test } from 'vitest';
+import { runOf } from '../../src/experiment/arbitraries/clusters.ts';
+import { prepare } from '../../src/input/load/prepare.ts';
+import { countWitnesses } from './countWitnesses.ts';
+
+const { deployment } = prepare('examples/redis-ha').scenario;
+/** Not exercised here: it needs a long quiet period, and servers with writable config files. */
+const NOT_EXERCISED = 'convergence';
+const MIN_WITNESSES = 3;
+const RARELY_EXERCISED: ReadonlySet<string> = new Set([
+  // Needs the master's disk to stay full for a long time.
+  'full-disk-takes-no-writes',
+  // After a failover, a containerized Sentinel cannot restart while the old master's hostname does not
+  // resolve.
+  'restart-remembers',
+]);
+
+test('1 master, 2 replicas, 3 sentinels: the properties hold under random faults, and the runs exercise them', () => {
+  const counts = countWitnesses(runOf(deployment, { durationMs: 34_000 }), 1200);
+  for (const [name, count] of counts) {
+    if (name !== NOT_EXERCISED)
+      expect(count, `witnesses of ${name}`).toBeGreaterThanOrEqual(
+        RARELY_EXERCISED.has(name) ? 1 : MIN_WITNESSES,
+      );
+  }
+});

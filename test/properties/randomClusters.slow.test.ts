@@ -1,0 +1,24 @@
+/** Checks the property catalogue on random clusters under random faults. */
+import { expect, test } from 'vitest';
+import { clusterOf } from '../../src/experiment/arbitraries/clusters.ts';
+import { phasedClusterOf } from '../../src/experiment/arbitraries/phases.ts';
+import { countWitnesses } from './countWitnesses.ts';
+
+/** Properties that are exercised by dedicated runs, or on the example deployment. */
+const EXERCISED_ELSEWHERE = ['convergence', 'full-disk-takes-no-writes', 'shutdown-waits'];
+
+test('1 to 3 masters, 0 to 6 replicas, 1 to 9 sentinels: the properties hold under random faults', () => {
+  const counts = countWitnesses(clusterOf(), 450);
+  for (const [name, count] of counts) {
+    if (!EXERCISED_ELSEWHERE.includes(name)) expect(count, `witnesses of ${name}`).toBeGreaterThanOrEqual(2);
+  }
+});
+
+test('1 or 2 masters, 0 to 3 replicas: after faults, repair and a quiet period, the properties hold, including convergence (S-HELLO-10, S-ROLE-5)', () => {
+  const runs = phasedClusterOf({
+    masters: { min: 1, max: 2 },
+    replicas: { min: 0, max: 3 },
+    sentinels: { min: 1, max: 5 },
+  });
+  expect(countWitnesses(runs, 200).get('convergence')).toBeGreaterThan(80);
+});

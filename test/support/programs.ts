@@ -1,0 +1,27 @@
+/** External programs that some tests need. A missing one skips those tests, except in CI, where it fails them. */
+import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+
+const CHROMIUM_PATHS = [
+  process.env.CHROMIUM ?? '',
+  '/usr/bin/chromium',
+  '/usr/bin/chromium-browser',
+  '/usr/bin/google-chrome',
+];
+
+function requiredInCi(name: string, isInstalled: boolean): boolean {
+  if (!isInstalled && process.env.CI) throw new Error(`${name} is not installed, and CI does not skip tests`);
+  return isInstalled;
+}
+
+/** @param version text that `program --version` must print */
+export function hasProgram(program: string, version = ''): boolean {
+  const { status, stdout } = spawnSync(program, ['--version'], { encoding: 'utf8' });
+  return requiredInCi(`${program} ${version}`.trim(), status === 0 && stdout.includes(version));
+}
+
+/** Null if Chromium is not installed. */
+export function findChromium(): string | null {
+  const path = CHROMIUM_PATHS.find((each) => existsSync(each)) ?? null;
+  return requiredInCi('Chromium', path !== null) ? path : null;
+}

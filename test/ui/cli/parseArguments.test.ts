@@ -1,0 +1,81 @@
+import { describe, expect, it } from 'vitest';
+import { parseArguments } from '../../../src/ui/cli/arguments/parseArguments.ts';
+import { speedText, wantsColour } from '../../../src/ui/cli/printing.ts';
+
+const run = {
+  command: 'run',
+  target: 'x.yaml',
+  seed: 1,
+  runs: 1,
+  color: true,
+};
+
+describe('argument parsing', () => {
+  it('applies the defaults of run', () => {
+    expect(parseArguments(['run', 'x.yaml'])).toEqual(run);
+  });
+
+  it('parses every option of run', () => {
+    const args = 'run x.yaml --seed 7 --runs 20 --json --out y.jsonl --quiet --no-color'.split(' ');
+    const expected = { ...run, seed: 7, runs: 20, json: true, out: 'y.jsonl', quiet: true, color: false };
+    expect(parseArguments(args)).toEqual(expected);
+  });
+
+  it('merges comma-separated and repeated --hosts values', () => {
+    const args = 'run conf --hosts a=10.0.0.1,b=10.0.0.2 --hosts c=db3'.split(' ');
+    const hosts = new Map([
+      ['a', '10.0.0.1'],
+      ['b', '10.0.0.2'],
+      ['c', 'db3'],
+    ]);
+    expect(parseArguments(args)).toEqual({ ...run, target: 'conf', hosts });
+  });
+
+  it.each([[[]], [['--help']], [['run', '--help']]])('returns the help for %j', (args) => {
+    const request = parseArguments(args);
+    expect(request).toMatchObject({ command: 'text', text: expect.stringContaining('Examples:') });
+  });
+
+  it('returns the version for --version', () => {
+    expect(parseArguments(['--version'])).toMatchObject({ text: expect.stringMatching(/^\d+\.\d+\.\d+\n$/) });
+  });
+
+  it.each([
+    ['run', /missing required argument 'target'/],
+    ['run x --seed -1', /Expected a whole number from 0 to 9007199254740991/],
+    ['run x --seed 1e3', /Expected a whole number/],
+    ['run x --seed 9007199254740992', /Expected a whole number/],
+    ['run x --seed 9007199254740991 --runs 2', /leaves no room/],
+    ['run x --hosts 10.0.0.1', /Expected a=10.0.0.1,b=10.0.0.2/],
+    ['run x --runs 0', /Expected a whole number from 1 to 1000000/],
+    ['run x --sed 3', /Did you mean one of --seed/],
+    ['run x --require y', /no option --require here: it is one of test and explore/],
+    ['rum x', /Did you mean run\?/],
+    ['run x y', /too many arguments/],
+  ])('rejects %s', (line, message) => {
+    expect(() => parseArguments(line.split(' '))).toThrow(message);
+  });
+});
+
+const stream = (isTTY: boolean) => ({ isTTY, write: () => true, once: () => {} });
+
+it.each([
+  [true, true, {}, true],
+  [false, true, {}, false],
+  [true, false, {}, false],
+  [true, true, { NO_COLOR: '1' }, false],
+  [true, true, { TERM: 'dumb' }, false],
+  [false, true, { FORCE_COLOR: '1' }, true],
+  [false, false, { FORCE_COLOR: '1' }, false],
+])(
+  'colour output: terminal %s, allowed %s, environment %j → %s',
+  (isTTY, isAllowed, environment, expected) => {
+    expect(wantsColour(stream(isTTY), isAllowed, environment)).toBe(expected);
+  },
+);
+
+it('speedText rounds the speed-up to two significant digits', () => {
+  expect(speedText(60_000, 2.13, ' (median of 9)')).toBe(
+    '60 s simulated in 2.1 ms (median of 9), 28,000 × real time',
+  );
+});

@@ -1,0 +1,332 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { gzipSync } from 'node:zlib';
+import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { buildLab } from '../../../scripts/lab/build.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { createLabInput } from '../../../src/ui/lab/createLabInput.ts';
+import { embeddedScenarioJson, runResultJson } from '../../../src/ui/lab/embeddedScenario.ts';
+import { inputScriptsOf } from '../../../src/ui/lab/inputScripts.ts';
+import { embedLab, runLink } from '../../../src/ui/report/embeddedLab.ts';
+import { html } from '../../../src/util/html/markup.ts';
+import { renderReportPage as reportPage } from '../../../src/util/html/reportPage.ts';
+import { findChromium } from '../../support/programs.ts';
+import { removeTemporaryFolders, temporaryFolder } from '../../support/temporaryFolder.ts';
+
+const chromiumPath = findChromium();
+
+/** No test depends on wall-clock time; this timeout only ends a hung setup. */
+const SETUP_TIMEOUT_MS = 300_000;
+
+describe.skipIf(chromiumPath === null)('the lab in Chromium, opened from file://', () => {
+  let browser: Browser;
+  let address: string;
+  let folder: string;
+  const errors: string[] = [];
+
+  beforeAll(async () => {
+    folder = temporaryFolder();
+    await buildLab(folder);
+    address = pathToFileURL(join(folder, 'index.html')).href;
+    browser = await chromium.launch({ executablePath: chromiumPath!, args: ['--no-sandbox'] });
+  }, SETUP_TIMEOUT_MS);
+  afterAll(async () => {
+    await browser?.close();
+    removeTemporaryFolders();
+    expect(errors).toEqual([]);
+  });
+
+  /** Opens the lab with reduced motion, so that steps jump and no test waits for an animation. */
+  async function open(hash = '', options: BrowserContextOptions = {}): Promise<Page> {
+    const context = await browser.newContext({ reducedMotion: 'reduce', acceptDownloads: true, ...options });
+    const page = await context.newPage();
+    page.setDefaultTimeout(120_000);
+    page.on('pageerror', (error) => errors.push(error.message));
+    await page.goto(address + hash);
+    await page.waitForSelector('.beats li');
+    return page;
+  }
+
+  const waitForTitle = (page: Page, title: string) =>
+    page.waitForFunction(`document.querySelector('h1').textContent === ${JSON.stringify(title)}`);
+
+  async function openLesson(number: number): Promise<Page> {
+    const page = await open();
+    await page.click('#list');
+    const item = page.locator('.pop button').nth(number - 1);
+    const title = (await item.textContent())!.replace(/^\d+/, '');
+    await item.click();
+    await waitForTitle(page, title);
+    return page;
+  }
+
+  async function download(page: Page, label: string): Promise<string> {
+    await page.click('#keep');
+    const [file] = await Promise.all([
+      page.waitForEvent('download'),
+      page.click(`.pop button:has-text("${label}")`),
+    ]);
+    return readFileSync(await file.path(), 'utf8');
+  }
+
+  async function chooseFile(page: Page, path: string): Promise<void> {
+    await page.click('#keep');
+    const [chooser] = await Promise.all([
+      page.waitForEvent('filechooser'),
+      page.click('.pop button:has-text("Open your own files")'),
+    ]);
+    await chooser.setFiles(path);
+  }
+
+  const pickMenuItem = async (page: Page, opener: string, label: string) => {
+    await page.click(opener);
+    await page.click(`.pop button:has-text("${label}")`);
+  };
+  const textOf = (page: Page, selector: string) => page.textContent(selector).then((text) => text ?? '');
+  const secondsShown = async (page: Page) =>
+    Number.parseFloat((await textOf(page, '.time')).replace('−', '-'));
+
+  test('the initial load is below 150 kB gzipped', () => {
+    const sizes = ['index.html', 'start.js'].map((name) => gzipSync(readFileSync(join(folder, name))).length);
+    expect(sizes[0]! + sizes[1]!).toBeLessThan(150_000);
+  });
+
+  test('client libraries and operator commands load on demand and behave as on the command line', async () => {
+    const scenarioFile = join(temporaryFolder(), 'typed.yaml');
+    writeFileSync(
+      scenarioFile,
+      `name: typed
+topology:
+  redis: { r1: [], r2: [replicaof r1 6379] }
+  sentinels: { s1: ["sentinel resolve-hostnames yes", "sentinel monitor m r1 6379 1"] }
+duration: 10s
+clients: [{ name: web, discover: sentinel, write: 100ms, like: ioredis }]
+timeline:
+  - { at: 1s, command: [r1, HSET, h, a, b] }
+  - { at: 2s, command: [r2, HGETALL, h] }
+  - { at: 3s, command: [s1, SENTINEL, SET, m, quorum, "1"] }
+`,
+    );
+    const page = await open();
+    await chooseFile(page, scenarioFile);
+    await waitForTitle(page, 'typed');
+    const downloaded = JSON.parse(await download(page, 'Download what happened'));
+    const { actions, clients } = simulate(prepare(scenarioFile), 1).document;
+    expect(downloaded).toMatchObject({ actions, clients });
+    expect(downloaded.actions[1].reply).toEqual(['a', 'b']);
+  });
+
+  test('a run in the page is byte-identical to the same run on the command line', async () => {
+    const page = await open();
+    const downloaded = await download(page, 'Download what happened');
+    const prepared = prepare('examples/redis-ha');
+    expect(downloaded).toBe(
+      `${runResultJson(simulate(prepared, 1).document, embeddedScenarioJson(prepared))}\n`,
+    );
+  });
+
+  test('buttons, scrubbing and keys move through the narration in both directions', async () => {
+    const page = await open();
+    expect(await secondsShown(page)).toBe(-0.5);
+    await page.click('[aria-label="Next event"]');
+    expect(await textOf(page, '.now h2')).toContain('master killed');
+    await page.keyboard.press('ArrowRight');
+    const later = await secondsShown(page);
+    await page.keyboard.press('ArrowLeft');
+    expect(await secondsShown(page)).toBeLessThan(later);
+    await page.click('.beats button:has-text("becomes a master")');
+    expect(await textOf(page, '[data-node=redis-replica-1]')).toContain('ready to take writes');
+    const lanes = (await page.locator('.lanes').boundingBox())!;
+    await page.mouse.click(lanes.x + lanes.width / 2, lanes.y + 40);
+    const middle = await secondsShown(page);
+    await page.keyboard.press('.');
+    expect(await secondsShown(page)).toBeGreaterThan(middle);
+    await page.keyboard.press('Home');
+    expect(await secondsShown(page)).toBeCloseTo(-2, 1);
+  });
+
+  test('playback runs at the selected speed until it is paused', async () => {
+    const page = await open('', { reducedMotion: 'no-preference' });
+    await page.click('.choice button:has-text("10×")');
+    await page.click('[aria-label=Play]');
+    await page.waitForFunction("Number.parseFloat(document.querySelector('.time').textContent) > 3");
+    await page.click('[aria-label=Pause]');
+    const stopped = await secondsShown(page);
+    expect(await page.locator('[aria-label=Play]').count()).toBe(1);
+    expect(await secondsShown(page)).toBe(stopped);
+  });
+
+  test('a smaller down-after is compared with the original, and can be toggled and undone', async () => {
+    const page = await openLesson(1);
+    await pickMenuItem(page, '[data-dial=down-after]', '1 s');
+    await page.waitForSelector('#undo');
+    expect(await textOf(page, '.verdict')).toMatch(/No write for 2\.\d\d s instead of 6\.\d\d s/);
+    expect(await textOf(page, '.lanes')).toContain('Originally');
+    await page.keyboard.press('o');
+    expect(await textOf(page, '#swap')).toBe('Show the change');
+    expect(await textOf(page, '.lanes')).not.toContain('Originally');
+    await page.keyboard.press('u');
+    await page.waitForSelector('#undo', { state: 'detached' });
+    expect(await textOf(page, '[data-dial=down-after]')).toBe('5 s');
+  });
+
+  test('killing the leader at the current time reruns the simulation and exports as a runnable scenario', async () => {
+    const page = await openLesson(1);
+    await page.click('.beats button:has-text("is elected")');
+    await pickMenuItem(page, '[data-node=s1] circle >> nth=1', 'Kill it');
+    await page.waitForSelector('#undo');
+    expect(await textOf(page, '.lanes')).toContain('s1 killed');
+    const text = await download(page, 'Download it as a scenario');
+    const downloaded = await download(page, 'Download what happened');
+    const file = join(temporaryFolder(), 'changed.yaml');
+    writeFileSync(file, text);
+    expect(text).toMatch(/\{ at: 5\.?\d+m?s, kill: s1 \}|kill: \[? ?s1/);
+    const { events, failovers } = simulate(prepare(file), 1).document;
+    expect(JSON.parse(downloaded)).toMatchObject({ events, failovers });
+  });
+
+  test('restarting a replica adds a kill and a start to the scenario', async () => {
+    const page = await openLesson(1);
+    await page.keyboard.press('Home');
+    await pickMenuItem(page, '[data-node=r3] circle >> nth=1', 'Restart it');
+    await page.waitForSelector('#undo');
+    await pickMenuItem(page, '#keep', 'Read it as a scenario');
+    await page.waitForSelector('.pop pre');
+    expect(await textOf(page, '.pop pre')).toMatch(/kill: r3 \}\n.*start: r3 \}/);
+  });
+
+  test('a share link restores the run, its changes and the playback position', async () => {
+    const page = await openLesson(1);
+    await pickMenuItem(page, '[data-dial=quorum]', '3');
+    await page.waitForSelector('#undo');
+    await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('ArrowRight');
+    const shown = await secondsShown(page);
+    await pickMenuItem(page, '#keep', 'Copy a link to it');
+    await page.waitForFunction("location.hash.startsWith('#run=')");
+    const copy = await open(new URL(page.url()).hash);
+    expect(await textOf(copy, 'h1')).toBe(await textOf(page, 'h1'));
+    expect(await textOf(copy, '[data-dial=quorum]')).toBe('3');
+    expect(await secondsShown(copy)).toBeCloseTo(shown, 2);
+  });
+
+  test('a single-file report opens its runs in the embedded lab, and Back returns to the report', async () => {
+    const inputs = ['master-kill', 'partition'].map((name) =>
+      createLabInput(prepare(`examples/scenarios/${name}.yaml`), 1),
+    );
+    const files = ['index.html', 'files.js'].map(
+      (name) => [name, readFileSync(join(folder, name), 'utf8')] as const,
+    );
+    const report = join(temporaryFolder(), 'report.html');
+    const link = html`<a href="${runLink(2)}">See it happen</a>`;
+    const lab = embedLab(new Map([...files, ...inputScriptsOf(inputs)]));
+    const texts = { about: '', question: 'Which?', answer: [], condition: null, foot: null };
+    writeFileSync(report, reportPage({ ...texts, sections: [link], lab }));
+    const page = await browser.newPage();
+    page.on('pageerror', (error) => errors.push(error.message));
+    await page.goto(pathToFileURL(report).href);
+    await page.click('text=See it happen');
+    await page.waitForSelector('.beats li');
+    expect(await textOf(page, 'h1')).toBe('partition');
+    expect(await textOf(page, '#list')).toContain('Run 2 of 2');
+    await page.goBack();
+    await page.waitForSelector('text=See it happen');
+  });
+
+  test('a lesson shows the correct answer after the user chooses one', async () => {
+    const page = await openLesson(2);
+    await page.click('.guess button:has-text("Yes")');
+    expect(await textOf(page, '.guess')).toMatch(
+      /^The answer: No, it needs a majority too\. .*majority of all/,
+    );
+  });
+
+  test('slowing a link and removing a node can be exported and undone like other changes', async () => {
+    const page = await openLesson(1);
+    await page.click('[data-node=s3] circle >> nth=1');
+    await page.click('.pop button:has-text("Cut or slow one link")');
+    await page.click('.pop button:has-text("To r1")');
+    await page.click('.pop button:has-text("Slow it down to 2 s")');
+    await page.waitForSelector('#undo');
+    expect(await download(page, 'Download it as a scenario')).toMatch(
+      /network: \{ latency: 2s, between: \[ s3, r1 \] \}/,
+    );
+    await pickMenuItem(page, '[data-node=r3] circle >> nth=1', 'Take it away');
+    await page.waitForSelector('[data-node=r3]', { state: 'detached' });
+    expect(await textOf(page, '.verdict')).toContain('without r3');
+    expect(await download(page, 'Download it as a scenario')).not.toContain('r3:');
+    await page.keyboard.press('u');
+    await page.waitForSelector('[data-node=r3]');
+  });
+
+  test('full-screen mode enlarges the page without horizontal overflow', async () => {
+    const page = await open('', { viewport: { width: 1600, height: 900 } });
+    const height = async () => (await page.locator('h1').boundingBox())!.height;
+    const before = await height();
+    await page.keyboard.press('f');
+    await page.waitForSelector('[data-size=large] .node');
+    expect(await height()).toBeGreaterThan(before);
+    expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(1600);
+    await page.keyboard.press('f');
+    await page.waitForSelector('[data-size=usual] .node');
+  });
+
+  test('chosen files are read in the browser, and errors are reported as on the command line', async () => {
+    const page = await open();
+    const broken = join(temporaryFolder(), 'broken.yaml');
+    writeFileSync(broken, 'topology: { redis: { r1: [] }, sentinels: { s1: [] } }\ntimline: []\n');
+    await chooseFile(page, broken);
+    await page.waitForSelector('.trouble');
+    expect(await textOf(page, '.trouble')).toMatch(/^broken\.yaml:2:1: error: [\s\S]+timeline/);
+    await chooseFile(page, 'examples/surprises/ring-of-replicas.yaml');
+    await waitForTitle(page, 'ring-of-replicas');
+    expect(await page.locator('.trouble').count()).toBe(0);
+    await chooseFile(page, 'test/conformance/fixtures/master-kill.json');
+    await waitForTitle(page, 'master-kill');
+    expect(await textOf(page, '.ask')).toContain('Not known are the messages');
+    expect(await page.locator('.node, .dial').count()).toBe(0);
+    await page.click('.beats button:has-text("is elected")');
+    expect(await textOf(page, '[data-node=s2]')).toContain('+failover-state-select-slave');
+    expect(await textOf(page, '.lanes')).toContain('no write for 6.20 s');
+  });
+
+  test('a truncated link shows an error, and a dropped file is loaded', async () => {
+    const page = await open('#run=abc');
+    await page.waitForSelector('.trouble');
+    expect(await textOf(page, '.trouble')).toContain('the link holds no run');
+    const text = JSON.stringify(readFileSync('examples/surprises/ring-of-replicas.yaml', 'utf8'));
+    await page.evaluate(`{
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([${text}], 'ring.yaml'));
+      dispatchEvent(new DragEvent('drop', { dataTransfer, cancelable: true }));
+    }`);
+    await waitForTitle(page, 'ring-of-replicas');
+  });
+
+  test('the keyboard can focus a node, open its menu and return to the node', async () => {
+    const page = await open();
+    const focused = () => page.evaluate<string | null>("document.activeElement.getAttribute('data-node')");
+    for (let presses = 0; presses < 40 && (await focused()) === null; presses++)
+      await page.keyboard.press('Tab');
+    const node = await focused();
+    expect(await page.getAttribute(`[data-node=${node}]`, 'aria-label')).toMatch(
+      /names redis-master|names master/,
+    );
+    await page.keyboard.press('Enter');
+    expect(await textOf(page, '.pop')).toContain('Kill it');
+    await page.keyboard.press('Escape');
+    expect(await focused()).toBe(node);
+  });
+
+  test.each([390, 800, 1920])('nothing overflows at a width of %d pixels', async (width) => {
+    const page = await open('', { viewport: { width, height: 844 } });
+    expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(width);
+    const right = await page.evaluate(
+      "Math.max(...[...document.querySelectorAll('.node text, .lanes text')].map((text) => text.getBoundingClientRect().right))",
+    );
+    expect(right).toBeLessThanOrEqual(width + 1);
+  });
+});

@@ -1,0 +1,65 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { explainRun } from '../../../src/analysis/explain/explain.ts';
+import { recordTrace } from '../../../src/analysis/trace/recordTrace.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { narrationOf } from '../../../src/ui/lab/narration.ts';
+import { describeUnhealthyNodes } from '../../../src/ui/lab/nodeViewModels.ts';
+import { headlineOf, labelToPredicate } from '../../../src/ui/lab/plainLanguage.ts';
+
+test.each([
+  ['NOMASTER, 62 writes', 'finds no master for 62 writes'],
+  ['NOREPLICAS, 1 write', 'is refused (NOREPLICAS) for 1 write'],
+  ['TIMEOUT, 12 in the whole run', 'gets no answer, 12 in the whole run'],
+  ['holds r1 for down (SDOWN)', 'thinks that r1 is down'],
+  ['the quorum is reached (ODOWN): 1 says so, 1 needed', 'has the quorum: 1 says so, 1 needed'],
+  ['cut off, silently: r3 and s2 | r2', 'cut off, silently: r3 and s2 from r2'],
+  ['killed (SIGKILL): connections are reset', 'killed (SIGKILL)'],
+  ['chooses r2', 'chooses r2'],
+])('rewords "%s" as "%s"', (what, headline) => {
+  expect(headlineOf(what).text).toBe(headline);
+});
+
+test('the narration keeps every number and Redis term of the explanation', () => {
+  const folder = 'examples/surprises';
+  for (const file of readdirSync(folder)) {
+    const explanation = explainRun(prepare(join(folder, file)), 1);
+    const narrationText = narrationOf(explanation, Number.NEGATIVE_INFINITY)
+      .flatMap(({ sentences }) => sentences)
+      .map(({ text, because }) => `${text} ${because}`)
+      .join('\n');
+    const steps = explanation.findings.flatMap(({ steps: findingSteps }) =>
+      findingSteps.filter(({ at }) => at !== null),
+    );
+    for (const { what, because } of steps)
+      for (const [figure] of `${what} ${because}`.matchAll(/\d[\d.,]*\d|\b[A-Z]{4,}\b/g))
+        expect(narrationText).toContain(figure);
+  }
+});
+
+test('unhealthy nodes are described in full sentences', () => {
+  expect(
+    describeUnhealthyNodes(recordTrace(prepare('examples/scenarios/master-kill.yaml'), 1), -500),
+  ).toEqual([]);
+  expect(describeUnhealthyNodes(recordTrace(prepare('examples/scenarios/master-kill.yaml'), 1), 100)).toEqual(
+    ['r1 is dead, since 0.0 s', 'r2 has no link to r1', 'r3 has no link to r1'],
+  );
+  expect(describeUnhealthyNodes(recordTrace(prepare('examples/surprises/quorum-1.yaml'), 1), -1000)).toEqual([
+    's2 and s3 are dead',
+  ]);
+  const paused = recordTrace(prepare('examples/surprises/hung-replica-is-promoted.yaml'), 1);
+  expect(describeUnhealthyNodes(paused, -1000)).toEqual(['r3 hangs']);
+});
+
+test.each([
+  ['ready to take writes', 'is ready to take writes'],
+  ['replica', 'has no master'],
+  ['its writes get lost', 'takes writes that get lost'],
+  ['nothing from r1 for 2.0 s', 'hears nothing from r1 for 2.0 s'],
+  ['SDOWN: holds r1 for down', 'holds r1 for down (SDOWN)'],
+  ['ODOWN: 2 of 3 agree', 'has the quorum (ODOWN): 2 of 3 agree'],
+  ['waits for r1', 'waits for r1'],
+])('the label "%s" becomes "%s" after a node name', (label, sentence) => {
+  expect(labelToPredicate(label)).toBe(sentence);
+});
