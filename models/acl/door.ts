@@ -1,4 +1,4 @@
-/** Who may connect at all, whatever they would log in as (M-50, S-CONF-4). */
+/** Who may connect at all, whatever they would log in as (S-CONF-4). */
 import { errorReply } from '../commands.ts';
 import { isLoopback } from '../network/address.ts';
 import type { ConnectionId, Host } from '../process.ts';

@@ -6,7 +6,7 @@ import { cloneRedisConfig } from './config.ts';
 import { log } from './log.ts';
 import type { RedisState } from './state.ts';
 
-/** Role and CONFIG SET changes survive a restart (R-ROLE-6, M-05). */
+/** Role and CONFIG SET changes survive a restart (R-ROLE-6). */
 export function configRewrite(state: RedisState, host: Host): Reply {
   if (state.configFile === 'none') return errorReply('ERR The server is running without a config file');
   const problem = rewriteProblem(state, host);

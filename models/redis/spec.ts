@@ -3,7 +3,7 @@ import type { Snapshot, StreamCommand } from '../commands.ts';
 import type { Machine } from '../machine.ts';
 import type { RedisConfig } from './config.ts';
 
-/** How the server's own configuration file can be rewritten (M-05). */
+/** How the server's own configuration file can be rewritten (R-ROLE-6). */
 export type ConfigFile = 'writable' | 'not-replaceable' | 'read-only' | 'none';
 
 /**

@@ -25,7 +25,7 @@ describe('1 master, a client from another machine', () => {
     [['bind 127.0.0.1 10.0.0.1'], 'PONG, open'],
     [['bind * -::*'], 'PONG, open'],
     [['protected-mode yes', 'bind 127.0.0.1'], 'nothing, closed'],
-  ])('%j: %s (M-50)', (lines, outcome) => {
+  ])('%j: %s', (lines, outcome) => {
     expect(greeted(lines)).toBe(outcome);
   });
 

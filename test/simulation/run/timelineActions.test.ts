@@ -63,7 +63,7 @@ describe('processes', () => {
   });
 
   test.each([['protected-mode yes'], ['bind 127.0.0.1 -::1']])(
-    '%s: remote connections are refused, but a command at the node is served (M-50)',
+    '%s: remote connections are refused, but a command at the node is served',
     (line) => {
       const run = simulateTimeline({
         redis: [line],
