@@ -81,7 +81,8 @@ const LIBRARIES: Readonly<Record<string, Connect>> = {
 };
 
 /**
- * Maps the libraries' error messages to the models' error kinds. An empty kind means the Redis error prefix.
+ * Maps the libraries' error messages to the client models' error kinds. If the kind is empty, the first word
+ * of the Redis error is used, such as `READONLY`.
  */
 const ERROR_KINDS: readonly (readonly [RegExp, string])[] = [
   [/ECONNREFUSED/, 'REFUSED'],

@@ -49,8 +49,8 @@ interface Session {
 }
 
 /**
- * Records one run. `slot` distinguishes it from parallel runs. All its processes, namespaces and files are
- * removed when it ends, even after an error.
+ * Records one run. `slot` keeps its namespaces or loopback addresses apart from those of parallel runs. All
+ * its processes, namespaces and files are removed when it ends, even after an error.
  * @throws the abort reason, or an Error that describes the failed system operation.
  */
 export async function recordRun(context: RecordingContext, seed: number, slot: number): Promise<RunDocument> {
@@ -161,8 +161,8 @@ async function observeClients(
 }
 
 /**
- * Returns the client's acknowledged writes that survived: the keys that the master has or, for jobs, those
- * still queued or already consumed.
+ * Returns the client's acknowledged writes that survived: the keys that the master has or, for a client that
+ * pushes jobs to a list, the jobs still queued or already consumed.
  */
 async function findSurvivingWrites(
   servers: ServerProcesses,

@@ -1,6 +1,6 @@
 /**
- * The plan of a recorded cluster. It is derived from the simulator's own plan, so that recording and
- * simulation have the same nodes, addresses and clients.
+ * The machines, addresses and clients to set up for a recording on real processes. They are taken from the
+ * simulated cluster, so that recording and simulation have the same ones.
  */
 import type { ApplicationSpec } from '../../models/client/libraries/application.ts';
 import type { ClientSpec } from '../../models/client/state.ts';

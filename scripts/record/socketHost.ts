@@ -39,7 +39,10 @@ const FAILURES: Readonly<Record<string, ConnectFailure>> = {
   ENETUNREACH: 'unreachable',
 };
 const TIMER_LATENESS_MS = 1;
-/** The model adds its own random timer delay, so up to this much real timer delay is hidden from it. */
+/**
+ * The client model adds a random delay to its own timers. So that lateness does not count twice, up to this
+ * much lateness of a real timer is hidden from the model.
+ */
 const ABSORBED_LATENESS_US = 1000;
 const IPV4_ADDRESS = /^\d+(\.\d+){3}$/;
 
@@ -194,8 +197,8 @@ export class SocketHost<Spec, State> implements Host {
     this.#cancelWake();
     this.#cancelWake = () => {};
     if (this.#stopped || this.#wakeAtUs === Number.POSITIVE_INFINITY) return;
-    // Node.js timers fire about 1 ms late, more than the model's 0.55 ms per write, so the last millisecond
-    // is polled with setImmediate.
+    // Node.js timers fire about 1 ms late, more than the client model's own timer delay (on average up to
+    // 0.55 ms). So the last millisecond is polled with setImmediate.
     const remainingMs = Math.floor((this.#wakeAtUs - nowUs()) / 1000) - TIMER_LATENESS_MS;
     if (remainingMs >= 1) {
       const timer = setTimeout(() => this.#onTimer(), remainingMs);

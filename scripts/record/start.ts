@@ -25,8 +25,8 @@ export async function startDataNodes(
 }
 
 /**
- * Starts the Sentinels and waits until each answers or has exited. A busy machine takes seconds to start
- * them, and their ten-second periods count from that moment.
+ * Starts the Sentinels and waits until each answers or has exited. On a busy machine they take seconds to
+ * start, which would otherwise shift their ten-second periodic tasks against the timeline.
  */
 export async function startSentinels(
   plan: RecordingPlan,

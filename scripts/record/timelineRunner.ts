@@ -141,8 +141,8 @@ export class TimelineRunner {
   }
 
   /**
-   * Applies a signal or start to each node. It takes effect during the call, so the time before the call is
-   * recorded.
+   * Signals or starts each node by calling `act`. The action takes effect before `act` returns, so it is
+   * recorded with the time before the calls.
    */
   #applyToEach(action: Action['do'], names: readonly string[], act: (name: string) => void): void {
     const atUs = nowUs();

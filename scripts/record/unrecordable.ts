@@ -25,7 +25,9 @@ const UNRECORDABLE_REASONS: Readonly<Record<string, string>> = {
 
 const RECORDABLE_ACTIONS = ['kill', 'stop', 'start', 'pause', 'resume', ...NEEDS_NAMESPACES, 'command'];
 
-/** Latencies up to this are accepted as the machine's native latency. */
+/**
+ * A scenario may ask for a network latency up to this; the recording machine's own latency stands in for it.
+ */
 const MAX_NATIVE_LATENCY_US = 200;
 
 /**

@@ -19,7 +19,10 @@ export interface AlertRun {
   readonly prepared: PreparedRun;
   /** Index of the client whose downtime is measured. */
   readonly application: number;
-  /** Whether this is the healthy baseline. Its first run is followed by an extrapolated idle week. */
+  /**
+   * Whether this is the run without a fault. For its first seed, the rules are also evaluated over an
+   * extrapolated week without writes.
+   */
   readonly isHealthy: boolean;
 }
 
@@ -30,8 +33,8 @@ export interface AlertJob {
   readonly groups: readonly RuleGroup[];
   readonly seed: number;
   /**
-   * Number of random evaluation phases to try on each run, since alert times depend on when rules are
-   * evaluated.
+   * How often the rules are evaluated over each run, each time with a different phase (the offset of the
+   * evaluation times), since alert times depend on the phase.
    */
   readonly phaseCount: number;
 }

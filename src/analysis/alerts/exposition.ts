@@ -66,8 +66,8 @@ function seriesText({ [NAME_LABEL]: name = '', ...labels }: Labels): string {
 }
 
 /**
- * Yields the exposition text in chunks. `faults[i]` is the fault of `runs[i]`; the list is empty for a
- * scenario.
+ * Yields the Prometheus text format in chunks. `faults[i]` is the fault of `runs[i]`; `faults` is empty if
+ * the user gave a scenario, which has its own timeline.
  */
 export function* metricsText(
   runs: readonly AlertRun[],

@@ -24,7 +24,7 @@ import { SECOND_US } from '../../util/time.ts';
 export interface AlertFault {
   /** Unique name, as used by `--except`. */
   readonly name: string;
-  /** The name without the master suffix, so equal for all masters. */
+  /** `name` without the master's name at its end, so the same fault has the same kind for every master. */
   readonly kind: string;
   /** Description for the report, e.g. "r1 crashes". */
   readonly text: string;
@@ -49,7 +49,7 @@ interface FaultTargets {
 
 type FaultPlan = Pick<AlertFault, 'text' | 'timeline'>;
 
-/** Returns the Sentinels to crash so that the rest has no majority. */
+/** Returns the Sentinels to crash so that those left are not a majority. */
 function sentinelsToCrash({ group: { sentinels } }: FaultTargets): readonly string[] {
   return sentinels.slice(Math.floor(sentinels.length / 2));
 }

@@ -52,8 +52,8 @@ function scheduleGroups(
   const startMs = Math.ceil((sinceUs - zeroUs) / 1000);
   return groups.map((group, index) => {
     const intervalMs = group.everyMs ?? everyMs;
-    // In Prometheus the offset between two groups depends only on their names, so it is the same for all
-    // seeds.
+    // The seed shifts the evaluation times of all rule groups together. The offset between two groups stays
+    // fixed, because in Prometheus it depends only on their names.
     const phase = lowDiscrepancy(seed, 0.569840291) + index * GROUP_PHASE_STEP;
     return new GroupEvaluator(group, intervalMs, startMs + Math.floor((phase % 1) * intervalMs));
   });

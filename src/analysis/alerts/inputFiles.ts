@@ -78,8 +78,8 @@ export function loadAlertInputs(paths: readonly string[], problems: Problems): A
     .map((path) => classifyFile(path, problems))
     .flatMap((each) => (each.kind === 'rules' ? each.book : []));
   const others = classified.flatMap((each) => (each.kind === 'other' ? each : []));
-  // Only one file can be the deployment, so another is probably a malformed rule or config file: report the
-  // YAML errors.
+  // Only one file can be the deployment. If several files are unclassified, one is probably a malformed rule
+  // file or prometheus.yml, so report their YAML errors.
   if (others.length > 1) problems.push(...others.flatMap(({ parseProblems }) => parseProblems));
   const ruleSet = mergeSupportedRules([...explicitRules, ...configuredRules], problems);
   throwIfErrors(problems);

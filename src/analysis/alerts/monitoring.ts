@@ -55,7 +55,11 @@ function exportersOf({ targets }: PrometheusSetup): Exporter[] {
   });
 }
 
-/** Returns a placeholder client for each exporter. All run on the same machine. */
+/**
+ * Returns a placeholder client for each exporter, so that the simulation gives it a process, a machine and
+ * its node's credentials. `createExporterInstaller` later swaps in the exporter's behaviour. All run on one
+ * machine.
+ */
 function placeholderClients(
   { scenario }: PreparedRun,
   exporters: readonly Exporter[],
@@ -111,9 +115,9 @@ export function lowDiscrepancy(seed: number, step: number): number {
 }
 
 /**
- * Returns the delay of a target's first scrape. Prometheus derives scrape offsets from the names of the
- * target and of the server, so they never change within one installation: an arrangement that is rare overall
- * is permanent for the user who has it. The seeds therefore cover both clustered and widely spread offsets.
+ * Returns the delay of a target's first scrape. A real Prometheus derives it from its own name and the
+ * target's, so an installation with unlucky offsets has them at every scrape. The seeds therefore cover both
+ * targets scraped almost together and targets spread over the whole interval.
  */
 function phaseUs(seed: number, target: string, everyMs: number): number {
   const everyUs = everyMs * 1000;
@@ -176,7 +180,7 @@ function syntheticScrapes(target: ScrapeTarget, index: number, seed: number, sin
   return scrapes;
 }
 
-/** Simulates a run prepared by {@link monitored} to its end and collects the scrapes. */
+/** Simulates a run prepared by {@link withExporters} to its end and collects the scrapes. */
 export function simulateMonitoredRun(
   prepared: PreparedRun,
   setup: PrometheusSetup,

@@ -20,8 +20,8 @@ export interface ChangedFile {
 }
 
 /**
- * Converts an edit to a line change. Null if the line has changed since it was read, or if the directive is
- * embedded in other text and the edit changes more than its value.
+ * Converts an edit to a line change. If the line is not exactly the expected directive, only the directive's
+ * value can be replaced, and only in a YAML file. Null if the edit cannot be applied.
  */
 function changeOf(edit: Edit, fileLines: readonly string[]): LineChange | null {
   const { at, original, lines } = edit;

@@ -13,8 +13,8 @@ import { simulateCost } from './simulateCost.ts';
 const SEVERITIES: readonly Severity[] = ['error', 'warning', 'note'];
 
 /**
- * Validates the `x-sentinelsim` section. Otherwise a misspelled id under `allow` would suppress nothing, and
- * a `promise` that is not a duration would count as met.
+ * Validates the compose file's `x-sentinelsim` section. Otherwise a misspelled rule id under `allow` would
+ * suppress nothing, and a `promise` (the downtime limit) that is not a duration would count as met.
  */
 function validateExtension(context: LintContext): void {
   const problems: Problems = [];
@@ -41,7 +41,8 @@ function withCost(finding: Finding, context: LintContext): Finding {
 }
 
 /**
- * Returns the findings with their simulated cost. Only findings for which `isReported` holds are simulated.
+ * Returns the findings with their simulated cost: downtime or lost writes. Only findings for which
+ * `isReported` holds are simulated.
  */
 export function checkDeployment(
   context: LintContext,

@@ -22,7 +22,8 @@ function contextForRejectedFile(error: unknown, path: string): LintContext {
   if (!(error instanceof InputError)) throw error;
   const { diagnostics } = error;
   const [first] = diagnostics;
-  // With plain config files, an error without a rule id may only mean that the nodes could not be identified.
+  // Outside YAML files, an error without a lint rule id is no finding: it may only mean that sentinelsim
+  // could not tell which nodes the config files describe.
   const isNotAFinding = ({ message, at, rule }: Diagnostic) =>
     (rule === undefined && !/\.ya?ml$/.test(at.file)) ||
     pathKind(at.file) !== 'file' ||

@@ -1,4 +1,7 @@
-/** Measures what a finding costs by simulating its outage with the deployment's own settings. */
+/**
+ * Measures what a finding costs, in downtime or lost writes, by simulating its outage with the deployment's
+ * own settings.
+ */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
@@ -23,10 +26,14 @@ import {
 
 const SEED = 1;
 
-/** Simulation budget per check, to keep the command fast. The most severe findings are simulated first. */
+/**
+ * Maximum number of runs per `sentinelsim check`, to keep the command fast. The most severe findings are
+ * simulated first.
+ */
 const MAX_RUNS = 4;
 /**
- * Event budget for all runs together. In a fresh process an event takes ten times as long as after warm-up.
+ * Maximum number of simulation events in all runs together. It is low because a newly started Node.js process
+ * simulates ten times slower than a warmed-up one.
  */
 const MAX_EVENTS = 12_000;
 
@@ -92,7 +99,8 @@ class CostSimulator {
     const { schedule, cost: readCost, involvesFailover, modifyDeployment } = OUTAGES[fault.outage];
     const isAboutFailover =
       involvesFailover && (faultContext.nodes.includes(master) || faultContext.nextMaster !== master);
-    // An earlier finding already causes this outage, so this one adds no cost.
+    // The run for an earlier finding showed that this master takes no writes or never fails over, so this
+    // finding adds no cost.
     if (this.#unwritableMasters.has(master) || (isAboutFailover && this.#mastersWithoutFailover.has(master)))
       return null;
     const exists = (name: string) =>
@@ -117,7 +125,8 @@ class CostSimulator {
       faultContext.nodes.length === 1
     )
       this.#mastersWithoutFailover.add(master);
-    // Zero downtime means that the application writes to another master.
+    // A run without downtime is not reported: it means that the application writes to another master than the
+    // affected one.
     return cost.withoutWritesMs === 0 ? null : { ...cost, seed: SEED, scenario };
   }
 

@@ -10,8 +10,8 @@ import { findNodesFailingToStart } from '../../input/lint/startupFailures.ts';
 import type { MasterGroup } from '../../simulation/run/masterGroups.ts';
 
 /**
- * Marks a node's config file as not replaceable if a restart loses its rewrites, e.g. because a start script
- * regenerates the file.
+ * Marks a node's config file as `not-replaceable`, so that the simulated node cannot rewrite it, if a real
+ * restart would lose the rewrites, e.g. because a start script regenerates the file.
  */
 function withLostRewrites<Draft extends RedisDraft | SentinelDraft>(
   context: LintContext,

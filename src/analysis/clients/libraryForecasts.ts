@@ -2,7 +2,6 @@
  * Forecasts how each client library behaves during a deployment's failovers, and finds options that shorten
  * long outages.
  */
-/** The simulated outcome of each fault for one application and its client library. */
 
 import { clientFixesOf, isStickyLibrary } from '../../domain/clients/optionFixes.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -20,6 +19,7 @@ import {
 import { isDownUntilRestart } from '../../simulation/run/failoverTestVerdicts.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
 
+/** The simulated outcome of each fault for one application and its client library. */
 export interface Forecast extends Application {
   readonly outcomes: Readonly<Record<ClientFaultName, ClientOutcome>>;
   /** True if the client finds the new master promptly under every fault. */
@@ -31,7 +31,8 @@ export interface Forecast extends Application {
 /** A client that writes to the new master within this time after the failover needs no fix. */
 const PROMPT_RECOVERY_MS = 10_000;
 /**
- * Extra time to simulate per fault: longer than a master that was paused for 40 s needs to become a replica.
+ * Time to simulate per fault beyond the limit for a prompt recovery. It is long enough for a master that is
+ * paused for 40 s to resume and become a replica.
  */
 const TIMEOUT_MS = 45_000;
 
@@ -71,8 +72,9 @@ export function forecastsOf(
 type Outcomes = Forecast['outcomes'];
 
 /**
- * Simulates each application as configured, and with candidate fixes if it recovers slowly. One batch usually
- * suffices, because it includes the recommended fix for the libraries that are known to need one.
+ * Simulates each application as configured and, if it recovers slowly, with candidate fixes to its options.
+ * The first batch of runs already includes the first fix for libraries known to need one, so a second batch
+ * is rarely needed.
  */
 function forecastsFor(
   trial: ClientExperimentSetup,

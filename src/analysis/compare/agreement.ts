@@ -4,7 +4,7 @@ import { fisherExact, ksExact, ksStatistic } from './exactTests.ts';
 
 /** Significance level of the Fisher and Kolmogorov-Smirnov tests. */
 const SIGNIFICANCE_LEVEL = 0.01;
-/** Maximum share of simulated runs that may have a measure that no recording has. */
+/** If a measure occurs in no recording, it may occur in at most this share of the simulated runs. */
 const MAX_UNRECORDED_SHARE = 0.1;
 const RELATIVE_SHIFT_TOLERANCE = 0.05;
 
@@ -12,7 +12,8 @@ const RELATIVE_SHIFT_TOLERANCE = 0.05;
 export type Unit = 'ms' | 'count' | 'lost';
 
 /**
- * Shift of the simulated values that is always allowed, per unit. 0 means that values are compared unshifted.
+ * By unit: how far the simulated values may always be shifted to fit the recorded ones. Large values may be
+ * shifted further (`RELATIVE_SHIFT_TOLERANCE`). 0 allows no shift at all.
  */
 const MIN_SHIFT_TOLERANCE: Record<Unit, number> = { ms: 100, lost: 3, count: 0 };
 

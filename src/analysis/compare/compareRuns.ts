@@ -24,8 +24,8 @@ export function agreeingShare(measures: readonly ComparedMeasure[]): number {
 }
 
 /**
- * Measure parts that are times. They are skipped if no recording has them: only the occurrence is compared
- * then.
+ * The measures that are the time of a first or last occurrence. If no recording has such a time, it is
+ * skipped and only the count is compared.
  */
 const TIME_PARTS: ReadonlySet<string> = new Set(['first', 'last']);
 

@@ -141,7 +141,10 @@ function stepsOf(client: string, first: ClientWait, others: readonly ClientWait[
   return [begin, step(last.until, client, what)];
 }
 
-/** Simulates each candidate fix and returns the first that shortens the gap to less than half. */
+/**
+ * Reruns the simulation with each candidate change to the client's options, and returns the first that
+ * shortens the gap to less than half.
+ */
 function fixesFor({ run }: Evidence, client: RunClient, [from, to]: Gap): string[] {
   const plan = run!.plans.find(({ name }) => name === client.name)!;
   for (const fix of clientFixesOf(plan)) {

@@ -1,11 +1,11 @@
 /** The context that is needed to describe an event of a run, and queries on that context. */
-/** Everything that an event formatter can look up besides the event itself. */
 import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import { parseInstance, parseVote } from '../../domain/runResult/eventPayloads.ts';
 import type { RunAction, RunDocument, RunEvent, RunFailover } from '../../domain/runResult/runDocument.ts';
 import { type NodeLabels, nodeLabelsOf } from './nodeLabels.ts';
 
+/** Everything that an event formatter can look up besides the event itself. */
 export interface EventContext {
   readonly document: RunDocument;
   readonly deployment: Deployment | undefined;
@@ -24,7 +24,7 @@ export function createEventContext(document: RunDocument, deployment: Deployment
   return { document, deployment, nodeLabels: nodeLabelsOf(document, deployment), byEvent };
 }
 
-/** Returns the short label of a node in the timeline. */
+/** Returns a node's short label for the event timeline of a report, such as `s1` or `r2`. */
 export function shortLabel(context: EventContext, node: string): string {
   return context.nodeLabels.shortNames.get(node) ?? node;
 }

@@ -1,8 +1,4 @@
 /** The data that an explanation is based on, and queries on that data. */
-/**
- * The run to explain: its run result and, if it was simulated here, the internal state observed during the
- * run.
- */
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { parseInstance, parseQuorum, parseSwitch } from '../../domain/runResult/eventPayloads.ts';
 import type { RunAction, RunEvent } from '../../domain/runResult/runDocument.ts';
@@ -12,6 +8,10 @@ import { createEventContext, type EventContext, findMonitoredMaster } from './ev
 import type { MasterView } from './masterView.ts';
 import { type ObservedRun, observeRun, type SentinelObservation } from './observeRun.ts';
 
+/**
+ * The run to explain: its run result and, if it was simulated here, the internal state observed during the
+ * run.
+ */
 export interface Evidence {
   readonly context: EventContext;
   readonly document: ExplainableRun;

@@ -53,7 +53,8 @@ const UNKNOWN_FROM_LOG =
   'the log shows neither the tests of the selection nor the times of INFO and PING: why this replica, and why just then, cannot be known from it';
 
 /**
- * Sentinel detects an immediately visible fault at most this long after down-after has passed (S-SDOWN-2).
+ * If a fault silences the master at once, Sentinel marks it as down within down-after-milliseconds plus this
+ * time (S-SDOWN-2).
  */
 const DETECTION_SLACK_MS = 1500;
 

@@ -1,5 +1,4 @@
 /** Determines why no failover happened. This is the only place that decides the reason. */
-/** The reason why no failover happened: the first of Sentinel's conditions that was not met. */
 import { majority } from '../../../models/sentinel/quorum.ts';
 import { findFinalReplicationCycle } from '../../domain/metrics/replicationCycle.ts';
 import { findSentinelDisagreement } from '../../domain/metrics/sentinelDisagreement.ts';
@@ -29,12 +28,16 @@ import { FIXED_ADDRESSES_ADVICE } from './permanentBlockerTexts.ts';
 import { eligibilityFixes } from './replicaSelectionReasons.ts';
 import { MAX_NORMAL_SILENCE_MS, type UndetectedGroup, undetectedGroups } from './undetectedFault.ts';
 
+/** The reason why no failover happened: the first of Sentinel's conditions that was not met. */
 export interface Obstacle {
   /** A short form of the reason, which ends the title of the finding. */
   readonly summary: string;
   readonly steps: readonly Step[];
   readonly toChange: readonly string[];
-  /** Null or absent if a failover might succeed in another run. */
+  /**
+   * The configuration problem that prevents every failover. Null or absent if a failover might succeed in
+   * another run.
+   */
   readonly permanentBlocker?: PermanentBlocker | null;
 }
 
@@ -99,7 +102,8 @@ export function isAttemptInProgress(evidence: Evidence, attempt: RunFailover): b
 }
 
 function attemptsFailed({ evidence, attempts: all }: IncidentContext): Obstacle | null {
-  // A completed attempt here promoted the master itself. It did not fail and explains nothing.
+  // The master was not replaced, so a completed attempt can only have promoted the master itself, which
+  // Sentinel also listed as a replica. Such an attempt did not fail, so it is left out.
   const attempts = all.filter(({ outcome }) => outcome !== 'completed');
   if (attempts.length === 0) return null;
   const inProgress = attempts.filter((attempt) => isAttemptInProgress(evidence, attempt));
@@ -122,8 +126,8 @@ function attemptsFailed({ evidence, attempts: all }: IncidentContext): Obstacle 
 }
 
 /**
- * Returns the permanent blocker of the last attempt, or else of the last one that reached replica selection,
- * since a single lost election can be chance.
+ * Returns the configuration problem that made the last attempt fail. If there is none, checks the last
+ * attempt that won its election, since a lost election can be chance and hide the problem.
  */
 function permanentBlockerOf(evidence: Evidence, ended: readonly RunFailover[]): PermanentBlocker | null {
   const last = ended.at(-1);

@@ -1,5 +1,4 @@
 /** Finds the incidents of a master: periods in which it was unavailable or marked as down. */
-/** A period in which a master was unavailable, or marked as down (SDOWN) by at least one Sentinel. */
 
 import { isRepair, meaningOf } from '../../domain/runResult/actions/classifyActions.ts';
 import type { RunAction } from '../../domain/runResult/runDocument.ts';
@@ -8,6 +7,7 @@ import { formatList } from '../../util/text/format.ts';
 import { actionsOn } from './downDetectionSteps.ts';
 import { type Evidence, masterNodeAt } from './evidence.ts';
 
+/** A period in which a master was unavailable, or marked as down (SDOWN) by at least one Sentinel. */
 export interface Incident {
   readonly master: string;
   readonly host: string;

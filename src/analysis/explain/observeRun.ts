@@ -67,7 +67,7 @@ export interface ObservedRun extends ResultWithClients {
   readonly waits: ReadonlyMap<string, readonly (readonly ClientWait[])[]>;
   readonly plans: readonly ClientPlan[];
   /**
-   * Reruns the simulation with this plan in endpoint of the client of the same name, and returns that client's
+   * Reruns the simulation with `client` in place of the client of the same name, and returns that client's
    * result.
    */
   rerunWithClient(client: ClientPlan): RunClient;
@@ -138,7 +138,8 @@ const OBSERVED_EVENTS: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Extra time after which nothing changes by itself: TILT has ended and every delayed Sentinel has retried.
+ * Time added to down-after plus twice failover-timeout when a run is extended. By then TILT has ended and
+ * every delayed Sentinel has retried.
  */
 const SETTLE_MS = 45_000;
 

@@ -1,8 +1,4 @@
 /** Detects configuration problems that prevent every failover of a master. */
-/**
- * A problem that prevents every failover with any seed, so that only a configuration change helps.
- * `obstacleOf` decides which check applies.
- */
 import { listensLocally } from '../../../models/acl/door.ts';
 import { isNumeric } from '../../../models/network/address.ts';
 import { commandNames, commandOf } from '../../../models/renaming.ts';
@@ -21,6 +17,10 @@ import type { Incident } from './incidents.ts';
 import { knowsNoPeersOrReplicas, type MasterView } from './masterView.ts';
 import { MAX_NORMAL_SILENCE_MS } from './undetectedFault.ts';
 
+/**
+ * A problem that prevents every failover with any seed, so that only a configuration change helps.
+ * `obstacleOf` decides which check applies.
+ */
 export type PermanentBlocker =
   /** Fewer Sentinels monitor the master than its quorum requires. */
   | 'few-sentinels'
@@ -190,8 +190,8 @@ function findReplicaBlocker(
     if (replicas.every(({ slavePriority }) => slavePriority === 0)) return 'priority-0';
     if (announceWrongAddresses(evidence, group)) return 'replicas-elsewhere';
     const { gateway } = evidence.context.deployment!.wiring;
-    // A replica's port may be one that the host publishes for the master, so the replica appears under the
-    // master's name.
+    // A replica seen at the gateway address may have a port that the Docker host publishes for the master.
+    // Its address then resolves to the master's name.
     if (replicas.every(({ name }) => name === gateway || name === group.master))
       return 'replicas-behind-host';
     return serversOf(evidence, group).every(

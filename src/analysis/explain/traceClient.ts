@@ -65,7 +65,10 @@ export class WaitTracker {
     this.#task = task;
   }
 
-  /** Runs the client's handler for one stimulus, and records the wait if the stimulus ended a long one. */
+  /**
+   * Runs the client's handler for one stimulus (a message, a connection event or a timer), and records the
+   * wait if the stimulus ended a long one.
+   */
   trackStimulus<Result>(stimulus: ClientStimulus, host: Host, handler: () => Result): Result {
     const awaited = this.#awaited();
     // The wait continues while the same connection is still awaited, whatever else the client does.

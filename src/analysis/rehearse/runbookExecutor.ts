@@ -12,7 +12,10 @@ import type { ScriptResult } from '../../experiment/host/shell/shell.ts';
 import { listNames } from '../../input/docker/containerFiles.ts';
 import type { CommandLine, Runbook, Step } from './parser/runbook.ts';
 
-/** Simulated time that a reader takes between two steps, in seconds. */
+/**
+ * Simulated time between two steps, in seconds. It stands for the time that a person following the runbook
+ * takes.
+ */
 const STEP_PAUSE_S = 10;
 
 /** Removes colour codes and carriage returns. */
@@ -35,7 +38,9 @@ export interface StepRun {
   readonly exitCode: number;
   readonly stderr: string;
   readonly unsimulated: readonly string[];
-  /** The cluster before the step, right after it, and after the reader's pause before the next step. */
+  /**
+   * The cluster before the step, right after it, and after the pause before the next step (`STEP_PAUSE_S`).
+   */
   readonly before: ClusterSnapshot;
   readonly after: ClusterSnapshot;
   readonly afterPause: ClusterSnapshot;
@@ -109,7 +114,10 @@ export class RunbookExecutor {
     return switchEvent === undefined ? null : (switchEvent.atUs - zeroUs) / 1000;
   }
 
-  /** Links the target of each `cd`, such as `/srv/redis`, to the project folder, unless the path exists. */
+  /**
+   * Makes each folder that the text enters with `cd`, such as `/srv/redis`, a link to the project folder on
+   * the simulated host, unless the path exists.
+   */
   #linkFolders(text: string): void {
     const { files, folder } = this.host;
     for (const [, path = ''] of text.matchAll(/(?:^|[;&]\s*)cd\s+"?([\w./~-]+)"?/g)) {
@@ -167,7 +175,7 @@ export class RunbookExecutor {
     return { ...line, text };
   }
 
-  /** Runs one step of a Markdown runbook, then lets the reader's pause pass. */
+  /** Runs one step of a Markdown runbook, then simulates the pause before the next step. */
   async run(step: Step): Promise<StepRun> {
     const start = this.#beginStep();
     const { execution, lineResults } = await this.#runLines(
@@ -228,7 +236,8 @@ export class RunbookExecutor {
   }
 
   /**
-   * Lets the reader's pause pass. If the step removed all containers, starts them again for the next step.
+   * Simulates the pause between two steps. If the step removed all containers, as `docker compose down` does,
+   * starts them again, so that later steps find a running cluster.
    */
   #pauseBetweenSteps(): 'as-it-was' | 'started-again' {
     const { runtime } = this.host;

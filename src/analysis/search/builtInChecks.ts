@@ -15,8 +15,8 @@ interface RunFacts {
   /** When the last fault ends, in ms after time zero. The end of the run if a fault is permanent. */
   readonly overAt: number;
   /**
-   * Intervals without an acknowledged write, longest first. Only clients on their own machine count, if there
-   * are any.
+   * The clients' gaps, longest first. Clients that share a machine with a node are left out, unless there are
+   * no others.
    */
   readonly gaps: readonly (readonly [number, number])[];
 }
@@ -52,8 +52,8 @@ function collectFacts(run: RunDocument, scenario: Scenario): RunFacts {
 }
 
 /**
- * The write outage that outlasts the faults and began too early for a failover to be still in progress. Null
- * if there is none.
+ * The write outage that is still going on when the faults end, and by then has lasted more than twice
+ * down-after, which is enough for a failover. Null if there is none.
  */
 function findLastingOutage({ gaps, overAt: endMs, scenario }: RunFacts) {
   const waitMs = 2 * maxMasterSetting(scenario.deployment, 'downAfterMs');

@@ -16,7 +16,10 @@ const FAULT_WINDOW_MS = 30_000;
 /** Maximum duration of a run that is extended to wait for convergence. */
 const MAX_DURATION_MS = 600_000;
 
-/** Every eighth run ends its faults early and then waits until the cluster must have converged. */
+/**
+ * True for every eighth run. Such a run repairs all its faults and lasts long enough to check that the
+ * cluster converges afterwards.
+ */
 function isConvergenceRun(index: number): boolean {
   return index % CONVERGENCE_RUN_INTERVAL === CONVERGENCE_RUN_INTERVAL - 1;
 }
@@ -43,7 +46,10 @@ function withConvergenceTime(run: ArbitraryRun): ArbitraryRun {
   return { ...run, prepared: { ...run.prepared, scenario: { ...scenario, durationUs } } };
 }
 
-/** Adds faults to the scenario's timeline. For a plain deployment they replace the built-in failover test. */
+/**
+ * Adds faults to the scenario's timeline. If the user gave a deployment instead of a scenario, the faults
+ * replace its default timeline, the built-in failover test.
+ */
 function withFaults(
   { base, kinds }: RandomFaultSpace,
   seed: number,
@@ -86,8 +92,8 @@ export function runArbitraryOf(plan: SearchPlan, index: number): fc.Arbitrary<Ar
 }
 
 /**
- * The same run with more time for a second failover attempt and for recovery. Null unless the search uses
- * single faults.
+ * Run `index` with more time for a second failover attempt and for recovery, to repeat a run that failed a
+ * built-in check. Null unless the search tries one fault per run.
  */
 export function extendedRunOf({ space, seed }: SearchPlan, index: number): ArbitraryRun | null {
   return space.kind === 'single' ? singleFaultRun(space.base, index, seed + index, true) : null;

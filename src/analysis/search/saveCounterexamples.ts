@@ -56,8 +56,8 @@ function replayArgsOf(file: string, finding: Finding, seed: number): readonly st
 }
 
 /**
- * The replay command for the tested scenario itself. It uses `test` where needed, because the scenario's
- * `expect` may not include the failed check.
+ * The replay command for when the user's own scenario is the counterexample. For a property or a requirement
+ * it is `sentinelsim test`, because `run` checks only the scenario's `expect` entries.
  */
 function targetReplayArgsOf(
   { path, reading = {} }: PreparedRun,
@@ -127,7 +127,7 @@ export function saveCounterexamples(
       expect: expectationOf(finding),
       head: [replayArgs.map(shellQuote).join(' ')],
     });
-    // No `recursive` option: a recursive mkdir never returns under /proc.
+    // No `recursive` option: in Node.js a recursive mkdir hangs if the user names a folder under /proc.
     if (!existsSync(folder)) mkdirSync(folder);
     writeFileSync(file, text);
     const saved: SavedCounterexample = {

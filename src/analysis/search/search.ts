@@ -99,8 +99,8 @@ function checkResultOf(check: Check, tallies: Tallies, checkIndex: number): Chec
 }
 
 /**
- * Searches until all runs are done, time is up or `stop` is aborted. The findings depend only on the plan and
- * the number of runs.
+ * Searches until all runs are done, time is up or `stop` is aborted. The findings depend only on `plan` and
+ * the number of finished runs, not on the number of processes.
  */
 export async function search(
   plan: SearchPlan,

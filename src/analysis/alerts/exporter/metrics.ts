@@ -135,7 +135,8 @@ function emitMaster({ master, answers }: MasterReplies, emit: EmitSample): void 
 /**
  * Emits all metrics of one scrape.
  * @param wanted metric names without `redis_`; other metrics may be omitted
- * @param ageSec returns the seconds to add to an uptime, so that servers that never failed look long-running
+ * @param ageSec returns the seconds to add to an uptime, so that a server that has not restarted in the short
+ * simulation appears to have run for weeks
  */
 export function emitMetrics(
   { info, masters, others, outcome }: Scrape,

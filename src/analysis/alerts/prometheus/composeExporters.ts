@@ -1,4 +1,7 @@
-/** Finds the single-node Redis exporters of a Compose project and the address that each one queries. */
+/**
+ * Finds the Redis exporters of a Compose project that are started with a fixed Redis address (`--redis.addr`
+ * or `REDIS_ADDR`).
+ */
 
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { readProject } from '../../../input/compose/readProject.ts';

@@ -4,7 +4,10 @@ export const sum = (values: readonly number[]): number => values.reduce((total, 
 
 export const average = (values: readonly number[]): number => sum(values) / values.length;
 
-/** Population variance, computed incrementally (Welford), so that a single infinite value has variance 0. */
+/**
+ * Population variance, computed incrementally (Welford). As a result, a list of one value has variance 0 even
+ * if that value is infinite.
+ */
 export function variance([first, ...rest]: readonly number[]): number {
   let mean = first!;
   let squares = 0;

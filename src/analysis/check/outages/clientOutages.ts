@@ -21,8 +21,8 @@ import {
 } from './outage.ts';
 
 /**
- * Simulated time for a client library with default options. By then it has either recovered or will take
- * minutes.
+ * How long to simulate a client library that has its default options. A library that has not recovered by
+ * then needs minutes.
  */
 const LIBRARY_TIMEOUT_MS = 120_000;
 const REPLICA_WRITES_MS = 10_000;

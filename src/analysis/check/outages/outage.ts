@@ -47,8 +47,8 @@ export interface FaultSchedule {
 
 export interface Outage {
   /**
-   * Set if the outage involves a failover. It is skipped if another finding has shown that no failover
-   * happens anyway.
+   * Set if the outage involves a failover. Such an outage is not simulated if the run for another finding has
+   * shown that this master never fails over.
    */
   readonly involvesFailover?: true;
   /** Changes the deployment to the state that the outage assumes. */

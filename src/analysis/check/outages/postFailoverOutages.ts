@@ -27,7 +27,10 @@ const FAILOVER_DONE_MS = 20_000;
 const MIN_DOWNTIME_MS = 2000;
 const LATER_MS = 10_000;
 
-/** Starts a planned failover, unless the initial master is meant to stay master. */
+/**
+ * Returns a planned failover (`SENTINEL FAILOVER`) at time zero, or nothing if `nextMaster` is the initial
+ * master.
+ */
 const failoverIfNeeded = ({ name, master, nextMaster, sentinels }: FaultContext): TimelineEntry[] =>
   nextMaster === master ? [] : beginAtMs(faults.plannedFailover(sentinels.slice(0, 1), name), 0);
 
@@ -133,8 +136,9 @@ export const POST_FAILOVER_OUTAGES = {
     },
   },
   'shared-folder': {
-    // Only the other server's last save survives in the folder. This is modelled as the master saving once at
-    // that instant and never again.
+    // Two servers share a data folder and overwrite each other's RDB file. The other server saves last, as it
+    // goes down, and the master later loads that file. This is modelled as the master saving once at that
+    // instant and never again.
     modifyDeployment: (deployment, { nextMaster }) =>
       withServerConfig(deployment, [nextMaster], { appendonly: false, save: [] }),
     schedule: (context) => ({

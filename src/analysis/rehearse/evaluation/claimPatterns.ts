@@ -26,7 +26,7 @@ export const REPLICA_WORD = anyOf(
   'copy of the new \\w+',
 );
 
-/** Words before a role that say that a node has the role or is about to get it. */
+/** Words such as `is` or `becomes` that link a node to a role in a sentence. */
 const LINKING_WORD = anyOf(
   'is',
   'are',

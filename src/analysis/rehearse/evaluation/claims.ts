@@ -94,7 +94,8 @@ function checkMasterIdentity({ text, lineResults, context }: ClaimInput): ClaimV
   const reported = findReportedMasters(lineResults, context.nodeAt);
   const last = reported.at(-1);
   if (last === undefined) return null;
-  // If the last querying line asks several Sentinels, every reply must match the claim.
+  // The claim is checked against the step's last line that asks for the master. If that line asks several
+  // Sentinels, every reply must match.
   const lastQueryLine = lineResults.findLast(({ records }) => records.includes(last.record))!;
   const answers = reported.filter(({ record }) => lastQueryLine.records.includes(record));
   let verdict: ClaimVerdict = null;
@@ -235,7 +236,10 @@ function checkQuotedOutput({ text, lineResults, run }: ClaimInput): ClaimVerdict
   );
 }
 
-/** Checks claims that `down` or `rm` deletes all data, such as `so that the next group finds it empty`. */
+/**
+ * Checks claims that `docker compose down` or `rm` deletes all data. They are false if the data is in named
+ * volumes that outlive the containers.
+ */
 function checkDataRemoved({ text, lineResults, context }: ClaimInput): ClaimVerdict {
   const down = lineResults
     .flatMap(({ records }) => records)
@@ -287,8 +291,8 @@ export function checkSentence(
 }
 
 /**
- * Checks a line that a script printed. Only a claim that a failover happened counts, because such a line may
- * also name the former master.
+ * Checks a line that a script printed, but only for a claim that a failover happened. Node names in it are
+ * not checked, because the line may also name the former master.
  */
 export function checkPrintedClaim(
   text: string,

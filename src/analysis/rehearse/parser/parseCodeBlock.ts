@@ -17,7 +17,10 @@ const ROOT_PROMPT = /^\s*\[?[\w.-]+@[\w.-]+(?:[:\s][^$#%>]*)?\]?\s*#\s+(?=\S)/;
 /** Matches a redis-cli prompt such as `127.0.0.1:26379> `. */
 const REDIS_PROMPT = /^\s*(?:[\w.-]+:\d+(?:\[\d+\])?|redis|valkey|not connected)>\s*/;
 
-/** Matches a placeholder that the reader must fill in, such as `<host>` or `YOUR_PASSWORD`. */
+/**
+ * Matches a placeholder that the person following the runbook must fill in, such as `<host>` or
+ * `YOUR_PASSWORD`.
+ */
 const PLACEHOLDER =
   /<(?!<)[a-zA-Z][\w .:/|-]*[\w]>|\$\{?\bYOUR_|\bYOUR[-_][A-Z]|\byour[-_](?:password|host|ip|server|domain)\b|\{\{\s*[a-z_]+\s*\}\}(?!')|\b[xX]{3}\.[xX]{3}|\[(?:your|the)[ -][a-z -]+\]|\[(?:service|container|node|host|pod)(?:[ _-](?:name|id))?\]/;
 
@@ -157,8 +160,9 @@ function foldSessions(
 }
 
 /**
- * Chooses the pseudo-command that opens a session for a bare Redis command. A Sentinel is chosen if the
- * prompt's port starts with 26 or, without a port, for a `SENTINEL` command; otherwise the master.
+ * Chooses where to send a Redis command that the runbook shows without a redis-cli call, and returns the
+ * simulated shell's command for opening redis-cli there. A Sentinel is chosen if the prompt's port starts
+ * with 26 or, without a port, for a `SENTINEL` command; otherwise the master.
  */
 export function sessionOpenerFor(prompt: string, command: string): string {
   const port = /:(\d+)(?:\[\d+\])?>/.exec(prompt)?.[1];

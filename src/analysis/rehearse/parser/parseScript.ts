@@ -32,8 +32,8 @@ interface Section {
   readonly lines: CommandLine[];
   readonly sentences: Sentence[];
   /**
-   * Whether the section has a real command. A later message is that command's result or starts the next
-   * section.
+   * Whether the section has a command other than a printed message. A message printed after that command
+   * either reports its result or starts the next section.
    */
   hasCommand: boolean;
 }
@@ -48,8 +48,8 @@ function isRealCommand(text: string): boolean {
 }
 
 /**
- * Finds the functions whose bodies count as steps: those called exactly once that are called at the top level
- * or start by printing a message.
+ * Finds the functions whose bodies count as steps. Such a function is called exactly once, and either that
+ * call is at the top level or the body starts by printing a message.
  */
 function findStepFunctions(source: string): ReadonlySet<string> {
   const definitions = source.matchAll(/^(?:function\s+)?([\w-]+)\s*(?:\(\)\s*)?\{[^\S\n]*\n(.*)$/gm);
