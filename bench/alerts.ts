@@ -15,7 +15,9 @@ tuneV8ForManyRuns();
 
 const RULES = 40;
 const RUNS = Number(process.argv[2] ?? 20);
-/** Fault duration, as used for alert rules with a `for` of one minute. */
+/**
+ * How long each simulated fault lasts: the duration that `sentinelsim alerts` uses for rules with `for: 1m`.
+ */
 const FAULT_SEC = 240;
 
 const { groups } = loadAlertInputs(

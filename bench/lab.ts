@@ -33,7 +33,10 @@ const quantile = (values: readonly number[], fraction: number) =>
 
 const launch = () => chromium.launch({ executablePath: chromiumPath!, args: ['--no-sandbox'] });
 
-/** Init script that records when the first frame containing a node has been rendered. */
+/**
+ * Script injected before the page loads. It records when the first frame that shows a Redis or Sentinel node
+ * has been rendered.
+ */
 const FIRST_RENDER_SCRIPT = `
   new MutationObserver((_, observer) => {
     if (document.querySelector('.node') === null) return;

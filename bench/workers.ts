@@ -20,8 +20,8 @@ const VARY = ['down-after-milliseconds=1s,2s,3s,5s,10s,20s', 'failover-timeout=1
 const TIME_SLICE_MS = 500;
 
 /**
- * Counts the runs actually executed. This can differ from the number requested: a study runs whole rounds,
- * and at least one.
+ * Counts the runs actually executed. This can differ from the number requested, because `explore` executes
+ * runs in batches and always completes the first batch.
  */
 function countRuns(out: string): number {
   const lines = readFileSync(join(out, 'results.jsonl'), 'utf8').trim().split('\n');
@@ -29,8 +29,8 @@ function countRuns(out: string): number {
 }
 
 /**
- * Starts `explore` paused; each call of `turn` resumes it for one time slice. `--shard 1/1` executes all
- * runs, whatever the results.
+ * Starts `explore` paused; each call of `turn` resumes it for one time slice. `--shard 1/1` keeps it from
+ * stopping early once the results are conclusive.
  */
 function startPausedStudy(runs: number, workers: number) {
   const out = mkdtempSync(join(tmpdir(), 'sentinelsim-'));

@@ -133,8 +133,8 @@ export function checkRun(prepared: PreparedRun, seed: number, properties: readon
 }
 
 /**
- * Like {@link checkRun}, but returns only the verdicts and run counters, with no run result. Used by
- * searches.
+ * Like {@link checkRun}, but returns only the verdicts and run counters, with no run result. Used when
+ * searching many runs for a counterexample.
  */
 export function evaluateRun(
   prepared: PreparedRun,

@@ -86,7 +86,7 @@ function runningProcesses<State>({ world }: Cluster, from: number, until: number
   const result: { readonly process: Process; readonly state: State }[] = [];
   for (let index = from; index < until; index++) {
     const process = world.state.processes[index]!;
-    // A process that emits `ready` during boot has no state yet.
+    // A running process has no state until its start-up has finished, and it can emit `ready` before that.
     if (process.status === 'running' && process.state !== null)
       result.push({ process, state: process.state as State });
   }
@@ -99,7 +99,7 @@ export function runningServers(cluster: Cluster) {
 }
 
 /**
- * Calls `visit` for every running Redis server. Allocates no list, because probes call it every simulated
+ * Calls `visit` for every running Redis server. Allocates no list, because checkers call it every simulated
  * second.
  */
 export function forEachServer(

@@ -115,8 +115,8 @@ function describeStalledClients(context: CheckContext): string[] {
 }
 
 /**
- * True if Sentinels report different masters for the same configuration epoch. None of them then gives way
- * (S-HELLO-10).
+ * True if Sentinels report different masters for the same configuration epoch. This does not resolve itself,
+ * because a Sentinel adopts another's master only from a greater epoch (S-HELLO-10).
  */
 function hasSplitEpoch({ cluster }: CheckContext): boolean {
   const ipByEpoch = new Map<string, string>();
@@ -131,8 +131,9 @@ function hasSplitEpoch({ cluster }: CheckContext): boolean {
 }
 
 /**
- * `allowSplit` tolerates two masters in one configuration epoch after several elections, because a second
- * failover may have overtaken the first on its leader.
+ * Checks the final state of a run whose faults were all repaired. With `allowSplit`, it tolerates Sentinels
+ * that report different masters for one configuration epoch, provided there were several elections:
+ * overlapping failovers can cause that.
  */
 function convergenceChecker(context: CheckContext, allowSplit: boolean): Checker {
   const initialConditions = networkConditionsText(context);

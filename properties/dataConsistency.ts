@@ -6,8 +6,8 @@ import { forEachServer } from './clusterQueries.ts';
 import { type CheckContext, Findings, type Property } from './property.ts';
 
 /**
- * Key counts are compared at every second probe. Comparing all data is expensive, so that happens only at one
- * random instant and at the end.
+ * Key counts are compared every two simulated seconds (one probe per second). Comparing all data is
+ * expensive, so that happens only at one random instant and at the end.
  */
 const PROBES_PER_SIZE_CHECK = 2;
 
@@ -22,7 +22,7 @@ function sizeDifference(one: Keyspace, other: Keyspace): string | null {
 /** Describes a difference in size, or a key that is missing or has a different value. */
 function dataDifference(one: Keyspace, other: Keyspace): string | null {
   const sizeMismatch = sizeDifference(one, other);
-  // A snapshot shares its map with the data set until the next write.
+  // If both share one map, as a snapshot and its data set do until the next write, the values cannot differ.
   if (sizeMismatch !== null || one.map === other.map) return sizeMismatch;
   for (const [key, value] of one.map) if (other.map.get(key) !== value) return `another value of ${key}`;
   return null;

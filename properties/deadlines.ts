@@ -19,7 +19,10 @@ export interface Deadline {
   readonly metBy: readonly EventName[];
   /** Events that cancel the deadline. */
   readonly cancelledBy: readonly EventName[];
-  /** Time limit in microseconds, excluding the tick tolerance. Null if no limit applies. */
+  /**
+   * Time limit in microseconds, excluding the allowance for waiting for Sentinel's next timer tick. Null if
+   * no limit applies.
+   */
   limitUs(emitter: EmittingSentinel, context: CheckContext, begins: SimulationEvent): number | null;
   /**
    * If set, the deadline is also cancelled by any timeline action, or when another deadline of this kind
@@ -78,7 +81,8 @@ export function deadlineChecker(context: CheckContext, deadlines: readonly Deadl
       const { event, process, node, atUs } = simEvent;
       const incarnationId = incarnationIdOf(cluster, simEvent);
       if (event === '+vote-for-leader') {
-        // S-VOTE-4: voting for another Sentinel moves the failover start time.
+        // S-VOTE-4: a Sentinel that votes for another resets its own failover start time, so cancel its
+        // pending deadlines.
         if (!isOwnVote(cluster, simEvent)) cancelByPrefix(`${incarnationId} `);
         return;
       }

@@ -49,7 +49,10 @@ const RIVAL_WINDOW_US = 1_000_000;
 function candidateChecker({ cluster, lookAt }: CheckContext): Checker {
   const findings = new Findings();
   let lastAttemptUs = Number.NEGATIVE_INFINITY;
-  /** The latest failover attempt, as long as it has no rival and is undisturbed. */
+  /**
+   * The latest failover attempt, while its election is being timed. Null if it has ended, or if a rival
+   * attempt or a timeline action interfered.
+   */
   let attempt: {
     process: number;
     epoch: number;
@@ -152,7 +155,8 @@ export const switchFollowed: Property = {
     return {
       announced(simEvent) {
         const { process, atUs, node } = simEvent;
-        // Earlier than the event's timestamp if the process first waits for a disk write (S-TIMER-3).
+        // The current time. The event's own timestamp is later if the process first waits for a disk write
+        // (S-TIMER-3).
         const emittedUs = cluster.world.nowUs;
         const emitter = emittingSentinelOf(cluster, simEvent);
         if (emitter === null) return;

@@ -98,8 +98,8 @@ export const onePromotionAConfigEpoch: Property = {
     const findings = new Findings();
     const promotedByEpoch = new Map<string, string>();
     /**
-     * Failover attempts, keyed by incarnation, master and epoch, that won their election in a later epoch
-     * than they started in.
+     * Failover attempts that won their election in a later epoch than they started in. Their promotions are
+     * not checked. Keyed by Sentinel incarnation, master and epoch.
      */
     const overtakenAttempts = new Set<string>();
     return {
@@ -127,8 +127,8 @@ export const onePromotionAConfigEpoch: Property = {
 };
 
 /**
- * Events that TILT suppresses: those from the acting half of a tick, and reactions to roles reported in INFO
- * (S-TILT-4, S-ROLE-2).
+ * Events that a Sentinel must not emit in TILT, where it keeps monitoring but does not act: down-state
+ * changes, failover steps and reactions to roles reported in INFO (S-TILT-4, S-ROLE-2).
  */
 const SUPPRESSED_IN_TILT: readonly EventName[] = [
   '+sdown',

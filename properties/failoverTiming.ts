@@ -110,7 +110,8 @@ export const promotedSoon = deadlineProperty(
       isCancelledByActivity: true,
       limitUs: (emitter, { cluster }, { process }) => {
         const { state, master } = emitter;
-        // A second leader would make the replica replicate from the one it chose itself.
+        // No limit applies while several Sentinels are failing over: another leader may point this leader's
+        // chosen replica at a different one.
         const isFailingOver = ({ state: each }: { state: SentinelState }) =>
           ((masterByName(each, master.name)?.flags ?? 0) & FAILOVER_IN_PROGRESS) !== 0;
         if (runningSentinels(cluster).filter(isFailingOver).length > 1) return null;
@@ -139,8 +140,8 @@ export const switchWithin = deadlineProperty(
     {
       startedBy: '+promoted-slave',
       metBy: ['+switch-master'],
-      // S-RECONF-8: the failover stalls while the promoted replica is down, and any `+sdown` may refer to
-      // that replica.
+      // S-RECONF-8: the failover stalls while the promoted replica is down. Any `+sdown` may refer to that
+      // replica, so it cancels the deadline.
       cancelledBy: ['+sdown', '+config-update-from'],
       limitUs: (emitter) => {
         const { state, master } = emitter;
@@ -211,7 +212,10 @@ export const retryDelay: Property = {
   begin: retryChecker,
 };
 
-/** The shortest tick interval: 1000 / 19, in whole milliseconds (S-TIMER-2). */
+/**
+ * The shortest tick interval: 1000 ms divided by Sentinel's highest `hz`, 19, rounded down to whole
+ * milliseconds (S-TIMER-2).
+ */
 const MIN_TICK_US = 52_000;
 
 /** Failover steps. Each comes at least one tick after the previous one. */

@@ -52,7 +52,10 @@ export const sdownWithin: Property = {
   },
 };
 
-/** True for a master that reports the replica role or is rebooting: conditions 2 and 3 of S-SDOWN-5. */
+/**
+ * True for a master that counts as SDOWN even if it answers, because it reports the replica role or is
+ * rebooting (conditions 2 and 3 of S-SDOWN-5).
+ */
 function isDownByRole({ flags, roleReported }: Instance): boolean {
   return (flags & MASTER) !== 0 && (roleReported !== MASTER || (flags & MASTER_REBOOT) !== 0);
 }
@@ -152,7 +155,8 @@ export const odownWithin: Property = {
         findings.violate(`${master.name} is not down beyond doubt for ${sentinel.process.name}`);
     };
     return {
-      // Only a witness: a missing +odown means no failover, which a later probe detects.
+      // A +odown only shows that the property was exercised. If it is missing, no failover happens, so the
+      // once-a-second check below still finds the master down.
       announced: () => findings.witness(),
       probed() {
         const all = runningSentinels(cluster);

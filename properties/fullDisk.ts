@@ -23,8 +23,8 @@ function diskChecker({ cluster }: CheckContext): Checker {
   const findings = new Findings();
   const { machines } = cluster.world.state;
   /**
-   * Key count, at the previous probe, of each master with a persistence error. Keyed by the config object, so
-   * CONFIG SET, which replaces that object, resets the entry.
+   * Key count, at the previous once-a-second check, of each master with a persistence error. Keyed by the
+   * config object, so CONFIG SET, which replaces that object, resets the entry.
    */
   let previousKeyCounts = new Map<RedisState['config'], number>();
   return {
@@ -49,7 +49,7 @@ function diskChecker({ cluster }: CheckContext): Checker {
       }
       previousKeyCounts = keyCounts;
     },
-    // A timeline action may free disk space between two probes.
+    // A timeline action may free disk space between two checks, so forget the previous key counts.
     acted() {
       previousKeyCounts.clear();
     },

@@ -43,7 +43,7 @@ function shutdownChecker({ cluster }: CheckContext): Checker {
   return {
     announced(simEvent) {
       const { event, process, message } = simEvent;
-      // Sentinels emit shutdown events too.
+      // Skip Sentinels, which emit shutdown events too.
       if (process >= redis.length) return;
       const pending = pendingShutdowns.get(process);
       const wallUs = eventWallUs(cluster, simEvent);
@@ -62,7 +62,7 @@ function shutdownChecker({ cluster }: CheckContext): Checker {
     probed() {
       for (const [process, pending] of pendingShutdowns) {
         const state = processes[process]!.state as RedisState | null;
-        // SHUTDOWN ABORT emits no event.
+        // SHUTDOWN ABORT emits no event, so detect it from the server's state.
         if (state?.shutdown.phase === 'none') pendingShutdowns.delete(process);
         else checkNoNewWrites(process, pending);
       }

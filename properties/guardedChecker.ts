@@ -3,8 +3,8 @@ import { preconditionEndUs } from './preconditions.ts';
 import { type CheckContext, type Checker, NOOP_CHECKER, type Property } from './property.ts';
 
 /**
- * Creates the property's checker. It receives no events, probes or callbacks once the precondition stops
- * holding.
+ * Creates the property's checker, wrapped so that it receives no events, periodic checks or callbacks once
+ * the precondition stops holding.
  */
 export function createGuardedChecker(property: Property, context: CheckContext): Checker {
   const { cluster, zeroUs, lookAt } = context;

@@ -1,6 +1,6 @@
 /**
- * Properties of lost writes: whether acknowledged writes are lost, and whether each loss has a known class
- * and lies in that class's time window.
+ * Properties of lost writes: whether acknowledged writes are lost, and whether each loss has a known cause
+ * (its class, such as `isolated-master`) and falls in the period that this cause can explain.
  */
 import { TIMEOUT_LATENESS_US } from '../models/client/calibration.ts';
 import type { ClientState } from '../models/client/state.ts';
@@ -49,8 +49,8 @@ function findLosses(context: CheckContext, run: RunDocument, isUnbroken: boolean
     return state === null ? [] : [state as ClientState];
   });
   const acknowledged = clients.reduce((sum, { ackedSequences }) => sum + ackedSequences.length, 0);
-  // Every write has its own key, so with an unbroken replication history the key count shows that none is
-  // lost.
+  // Shortcut: every write has its own key, so if no server restarted, resynced or changed role, enough keys
+  // prove that no write is lost.
   if (isUnbroken && masterState.keyspace.map.size >= acknowledged)
     return clients.map((client) => ({ client, lost: [] }));
   const history = lossContextOf(cluster, zeroUs, run, master);
@@ -61,8 +61,8 @@ function findLosses(context: CheckContext, run: RunDocument, isUnbroken: boolean
 }
 
 /**
- * Events after which a server's replication history may have been replaced. A role change also counts as such
- * a break.
+ * "History breaks": events after which a server's data may have been replaced. A role change also counts as a
+ * break.
  */
 const HISTORY_BREAKS: readonly EventName[] = ['ready', 'loading', 'full-resync-done', 'partial-resync'];
 const HISTORY_BREAK_SET: ReadonlySet<string> = new Set(HISTORY_BREAKS);
@@ -100,7 +100,8 @@ function isDownOrLoading(server: string, { final, events }: RunDocument): boolea
 }
 
 /**
- * Checks that a lost write has a known class, and that the history break that ends its window has occurred.
+ * Checks that a lost write has a known cause, and that the server that acknowledged it was afterwards
+ * restarted, resynced or demoted, or is still down or loading.
  */
 function checkLossClass(
   { by, t, reason }: LostWrite,
@@ -115,7 +116,8 @@ function checkLossClass(
     findings.violate(`${by} at ${formatTime(t)}: ${reason}, yet it kept its history`);
   }
   if (reason !== 'unexplained' || isUnavailable) return;
-  // The cause is determined when the acknowledgement arrives, and by then the server's role may have changed.
+  // Tolerate an unexplained loss if its acknowledgement may have been in flight during a break: the cause is
+  // derived from the server's role when the acknowledgement arrives, which may have changed by then.
   const wasInFlightAtBreak = breaks.some((at) => at >= t - graceMs && at <= t);
   if (!wasInFlightAtBreak) findings.violate(`${by} at ${t} ms: a loss without a cause`);
 }

@@ -61,7 +61,10 @@ export function preconditionEndUs(precondition: Precondition, scenario: Scenario
   }
 }
 
-/** True if the `unattended` precondition holds for the whole run. */
+/**
+ * True if the `unattended` precondition holds for the whole run: no operator command, full disk or DNS
+ * failure, and every Sentinel can write its config file.
+ */
 export function isUnattended(scenario: Scenario): boolean {
   return preconditionEndUs('unattended', scenario) === Number.POSITIVE_INFINITY;
 }

@@ -37,7 +37,7 @@ export interface CheckContext {
 export interface Checker {
   /** Called for each event listed in `Property.hears`, before the event has any further effect. */
   announced(simEvent: SimulationEvent): void;
-  /** Called once per simulated second from time zero, to check state that no event reports. */
+  /** The probe: called once per simulated second from time zero, to check state that no event reports. */
   probed?(nowUs: number): void;
   /** Called right after each timeline action. */
   acted?(nowUs: number): void;

@@ -27,8 +27,9 @@ export const parallelSyncs: Property = {
         const emitter = emittingSentinelOf(cluster, simEvent);
         if (emitter === null) return;
         const { state, master } = emitter;
-        // S-TIMER-8: only one master is switched per tick. Until then, the flags still show the final
-        // REPLICAOF to all remaining replicas (S-RECONF-6).
+        // Skip a finished failover. It ends by sending REPLICAOF to all remaining replicas at once
+        // (S-RECONF-6), and their flags stay set until the master switch, which may wait because only one
+        // master is switched per tick (S-TIMER-8).
         if (master.failoverState === UPDATE_CONFIG) return;
         findings.witness();
         const inProgress = instancesOf(state, master.replicaIds).filter(

@@ -32,7 +32,8 @@ export function createRestartDetector(
       lastStates[process] = after;
       if (before !== null) onRestart({ process, node, before, after });
     };
-    // A server with nothing to load emits `ready` during boot, before it has a state.
+    // A server with nothing to load emits `ready` before it has a state, so wait until its start-up has
+    // finished.
     if (processes[process]!.state === null) lookAt(atUs, detectRestart);
     else detectRestart();
   };

@@ -16,8 +16,8 @@ function isSameRole(one: ReplicaOf, other: ReplicaOf): boolean {
 }
 
 /**
- * Targets whose config file may not match their role, because an operator sent REPLICAOF or the disk was
- * full.
+ * The servers, as the timeline names them, whose config file may not match their role, because an operator
+ * sent REPLICAOF or the disk was full.
  */
 function targetsWithUnsavedRole({ timeline }: Scenario) {
   return timeline.flatMap(({ verb }) => {
@@ -74,7 +74,10 @@ const sizeOf = ({ map, populatedKeys }: Keyspace): DataSize => ({ keys: map.size
 /** Minimum age of a write at a power loss for it to be certainly fsynced (R-AOF-3). */
 const FSYNC_DELAY_SEC = 2;
 
-/** Tracks a lower bound on the data in a server's RDB and AOF files. */
+/**
+ * Tracks a lower bound on the data in a server's RDB and AOF files, by sampling the server once per simulated
+ * second (a probe).
+ */
 class PersistedData {
   /** Size of the last RDB file. */
   #rdbSize: DataSize = EMPTY;
@@ -97,7 +100,8 @@ class PersistedData {
       this.#idleSize = size;
       this.#hasPosition = hasReplicationPosition(state);
     }
-    // Data that the disk refused is written later, so the earlier sizes guarantee nothing.
+    // After a failed AOF write the data reaches the disk only later, so the earlier samples no longer show
+    // what is on disk.
     if (!state.persistence.aofWriteOk) this.#recentSizes = [];
     else if (this.#recentSizes.unshift(size) > FSYNC_DELAY_SEC + 1) this.#recentSizes.pop();
   }

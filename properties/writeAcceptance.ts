@@ -112,8 +112,8 @@ export const fencedInTime: Property = {
     };
     return {
       announced({ event, process, atUs }) {
-        // When an up-to-date replica disconnects, an older ACK becomes the deciding one and the count is
-        // refreshed at once (R-MINREP-2). Skip that refusal.
+        // Do not check the timing of a refusal caused by a replica disconnecting: Redis then recounts at once
+        // (R-MINREP-2), and the remaining replicas' ACKs may be much older than the limit.
         if (event === 'master-lost-replica') replicaLostUs[process] = atUs;
         else if (replicaLostUs[process] !== atUs)
           checkAckAge(process, processes[process]!.state as RedisState, atUs);

@@ -3,9 +3,14 @@ import { chmodSync, copyFileSync, existsSync, rmSync, symlinkSync } from 'node:f
 import { build } from 'esbuild';
 import { buildLab } from './lab/build.ts';
 
-/** Optional peers, for studies on several machines. */
+/**
+ * Optional peer dependencies, needed only to spread a study over several machines. Left out of the bundle.
+ */
 const PEERS = ['bullmq', 'ioredis'];
-/** Native compression modules of just-bash, which no simulated script needs. */
+/**
+ * Native compression modules of just-bash, the interpreter for containers' shell scripts. No simulated script
+ * needs them, so they are left out of the bundle.
+ */
 const UNUSED = ['@mongodb-js/zstd', 'node-liblzma'];
 
 // Chunk names contain a hash of their content, so old chunks would pile up.
@@ -30,7 +35,8 @@ await build({
   legalComments: 'linked',
   external: [...PEERS, ...UNUSED],
   banner: {
-    // CommonJS dependencies load Node's own modules with `require`.
+    // Define `require` in the ES module bundle, because CommonJS dependencies use it to load Node's built-in
+    // modules.
     js: "import { createRequire as createBundleRequire } from 'node:module';\nconst require = createBundleRequire(import.meta.url);",
   },
 });

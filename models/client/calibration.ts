@@ -10,9 +10,8 @@ import type { Range } from '../random.ts';
 // --- Timers -----------------------------------------------------------------------------------------------------
 
 /**
- * The range from which each client's maximum timer delay is drawn.
- *
- * Fitted to recorded clients with a 20 ms write interval, which wrote every 20.15 to 20.55 ms.
+ * Each client draws from this range the maximum delay with which its timers fire. Fitted to recorded clients
+ * with a 20 ms write interval, which wrote every 20.15 to 20.55 ms.
  */
 export const TIMER_LATENESS_US: Range = { min: 300, max: 1100 };
 
@@ -27,15 +26,13 @@ export const TIMEOUT_LATENESS_US = 4000;
 // --- CPU contention ---------------------------------------------------------------------------------------------
 
 /**
- * The CPU load ranges of two recording machines. An application without `busy` draws its load from one of
- * them, each with probability 1/2.
- *
- * The first was measured beside two running clusters: computations took 1.4 times as long, and 1 % of sleeps
- * ended at least 13 ms late.
- *
- * The second was fitted to recordings of `clients-crash`, `clients-freeze` and `clients-unreachable`, which
- * the conformance tests also compare with. In 16 of them, redis-py with `socket_timeout=5` needed 34 to 52 ms
- * beyond its two timeouts, against 21 ms on an idle machine; the range spans the load fitted to each one.
+ * The CPU load ranges of two machines on which recordings were made. If the scenario does not set an
+ * application's CPU load (`busy`), the load is drawn from one of the ranges, each with probability 1/2. The
+ * first was measured beside two running clusters: computations took 1.4 times as long, and 1 % of sleeps
+ * ended at least 13 ms late. The second was fitted to recordings of `clients-crash`, `clients-freeze` and
+ * `clients-unreachable`, which the conformance tests also compare with. In 16 of them, redis-py with
+ * `socket_timeout=5` needed 34 to 52 ms beyond its two timeouts, against 21 ms on an idle machine; the range
+ * spans the load fitted to each one.
  */
 export const BUSY_SHARES = [
   { least: 0, most: 0.6 },
@@ -92,9 +89,8 @@ export const IOREDIS_CONNECTION_READY_CPU_US = 3800;
 // --- node-redis -------------------------------------------------------------------------------------------------
 
 /**
- * CPU time to create an inner client object.
- *
- * Measured on an idle machine according to docs/fidelity.md; the sample is unknown.
+ * CPU time to create one of the client objects that node-redis uses internally, one per connection. Measured
+ * on an idle machine according to docs/fidelity.md; the sample is unknown.
  */
 export const NODE_REDIS_CLIENT_CREATION_CPU_US = 1500;
 
@@ -108,9 +104,8 @@ export const NODE_REDIS_CLASS_CREATION_CPU_US: Range = { min: 24_000, max: 66_00
 
 /**
  * The work of Node.js's helper threads (compilation, garbage collection), as a fraction of the main thread's
- * CPU time. Applies only if the scenario sets `busy`.
- *
- * Measured on node-redis; the sample is unknown. Added to match recordings made beside busy loops.
+ * CPU time. Applies only if the scenario sets the CPU load (`busy`). Measured on node-redis; the sample is
+ * unknown. Added to match recordings made while other processes kept the CPU busy.
  */
 export const NODE_REDIS_HELPER_THREAD_SHARE = 0.6;
 

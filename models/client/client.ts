@@ -1,8 +1,9 @@
 /**
  * The generic client model (no specific library). It sends one write at a time, every `writeUs`. After
- * -READONLY, a closed connection, a timeout or a failed discovery it drops its connection and discovers the
- * master again before the next write; after -NOREPLICAS and other errors it keeps the connection. A direct
- * client has one fixed node and never looks for another (R-CLI-4).
+ * -READONLY, a closed connection, a timeout or a failed discovery it drops its connection and asks the
+ * Sentinels for the master again before the next write; after -NOREPLICAS and other errors it keeps the
+ * connection. A direct client does not use Sentinel: it has one fixed node and never looks for another
+ * (R-CLI-4).
  */
 import type { Message, Reply } from '../commands.ts';
 import type { Behaviour, ConnectionId, Host } from '../process.ts';
@@ -127,8 +128,8 @@ function forgetConnection(state: ClientState): void {
 }
 
 /**
- * Schedules the next wake-up. During a write, the client sleeps until the next write slot rather than the
- * reply deadline, because the reply almost always arrives before that slot.
+ * Schedules the next wake-up. During a write, the client first sleeps until the next write is due, because
+ * the reply almost always arrives by then. Only after that does it sleep until the reply deadline.
  */
 function scheduleWake(state: ClientState, host: Host): void {
   let dueUs = state.nextWriteUs;

@@ -1,6 +1,6 @@
 /**
- * An operator at a node's command line, who sends commands over the loopback interface or runs redis-cli, and
- * records the replies.
+ * Simulates a human operator at a node's command line, who sends commands over the loopback interface or runs
+ * redis-cli, and records the replies.
  */
 import type { Reply, Request } from '../commands.ts';
 import { LOOPBACK } from '../network/address.ts';
@@ -38,7 +38,8 @@ export interface OperatorJob {
 }
 
 /**
- * The operator's record of jobs. It is stored as the process's disk, so it survives a restart of the machine.
+ * All command batches of an operator, with their replies. Stored on the process's simulated disk, so that it
+ * survives a restart of the machine.
  */
 export type OperatorJobLog = OperatorJob[];
 

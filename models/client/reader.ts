@@ -1,8 +1,8 @@
 /**
  * The reads of the generic client. They run alongside the writes on a separate connection: one GET at a time,
- * of the last acknowledged key. A discovering client reads from a replica ({@link ReplicaSearch}) and looks
- * for another after a closed connection, a timeout or -LOADING; after any other error, including -MASTERDOWN,
- * it keeps its replica. A direct client reads from its fixed node.
+ * of the last acknowledged key. A client that uses Sentinel reads from a replica ({@link ReplicaSearch}) and
+ * looks for another after a closed connection, a timeout or -LOADING; after any other error, including
+ * -MASTERDOWN, it keeps its replica. A client configured with a fixed node reads from that node.
  */
 import type { Reply } from '../commands.ts';
 import type { ConnectionId, Host } from '../process.ts';

@@ -21,9 +21,15 @@ export interface SentinelAddress {
 export interface ClientSpec {
   readonly name: string;
   readonly masterName: string;
-  /** The Sentinels, in the order in which they are asked. Empty for a direct client. */
+  /**
+   * The Sentinels, in the order in which they are asked. Empty for a client that uses a fixed node
+   * (`direct`).
+   */
   readonly sentinels: readonly SentinelAddress[];
-  /** The fixed node of a direct client. Null for a client that discovers the master. */
+  /**
+   * The fixed node of a client that does not use Sentinel. Null for a client that asks the Sentinels for the
+   * master.
+   */
   readonly direct: { readonly host: string; readonly port: number } | null;
   readonly rediscover: 'on-error' | 'always';
   /** The command that the client sends every `writeUs`. */
@@ -116,7 +122,7 @@ export interface WriteRecord {
   /** The value of {@link connectedTo} at each acknowledgement. */
   readonly ackedBy: string[];
   readonly refused: Refusals[];
-  /** The reads, jobs or messages received. Null if the client only writes. */
+  /** The values received through GET, BLPOP or SUBSCRIBE. Null if the client only writes. */
   readonly received: Received | null;
 }
 

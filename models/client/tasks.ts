@@ -68,7 +68,10 @@ export function receivedKindOf({ command }: Task): ReceivedKind | null {
 export interface Received {
   readonly wanted: ReceivedKind;
   readonly atUs: number[];
-  /** The payloads of jobs and messages, each of which names the sending client and its sequence number. */
+  /**
+   * The payloads received through BLPOP or SUBSCRIBE, each of which names the sending client and its sequence
+   * number.
+   */
   readonly texts: string[];
 }
 

@@ -29,7 +29,10 @@ function tableText(): string {
   ].join('\n');
 }
 
-/** Table rows for the rules that have no simulated evidence, grouped by reason. */
+/**
+ * Table rows for the lint rules whose effect is not demonstrated by a simulation, grouped by the reason why
+ * not.
+ */
 function notSimulatedRows(): string {
   return Object.entries(NOT_SIMULATED_REASONS)
     .map(([reason, text]) => {

@@ -17,9 +17,12 @@ interface Snippet {
   readonly language: string;
   /** Returns code that creates a client, in the style of the library's README. */
   code(options: Options): string;
-  /** A warning about behaviour that the table does not show. */
+  /** A warning about library behaviour that the page's table of outages does not show. */
   readonly caution?: string;
-  /** The drawback of each option, by dotted path. Options without a further drawback are left out. */
+  /**
+   * The drawback of setting each option, keyed by the option's dotted path. An option without an entry gets
+   * no note on the page.
+   */
   readonly costs: Readonly<Record<string, string>>;
 }
 

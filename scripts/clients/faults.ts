@@ -24,7 +24,7 @@ const PAUSE_SEC = 40;
 const UNREACHABLE_SEC = 60;
 /**
  * The outage of a client without timeouts when packets are silently dropped for 60 s, both recorded and
- * simulated.
+ * simulated. It outlasts the fault because TCP retransmits at ever longer intervals.
  */
 const BLACKHOLE_OUTAGE_SEC = 107;
 const RESTART_SEC = 10;

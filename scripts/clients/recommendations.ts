@@ -4,8 +4,8 @@ import { CLUSTER, FAULT_NAMES } from './faults.ts';
 import type { FaultResults } from './measure.ts';
 
 /**
- * A later, more aggressive set of options is preferred only if it saves more than this much downtime over all
- * faults.
+ * Each library's option sets are listed from least to most aggressive. A later set is preferred only if it
+ * saves more than this much downtime, summed over all faults.
  */
 const MIN_SAVING_MS = 1000;
 

@@ -16,7 +16,7 @@ export function recordedOutcome(fault: FaultName, configuration: Configuration):
   return outcomes.length === 0 ? null : medianOutcome(outcomes);
 }
 
-/** Returns the configuration's outcome in each run of a recording. One recorded run lacks a client. */
+/** Returns the configuration's outcome in each run of a recording. Runs that lack its client are skipped. */
 function outcomesIn(recording: string, { library, options }: Configuration): Outcome[] {
   const recorded = scenarioOf(recording).clients.find(
     (client) => client.library?.like === library && isDeepStrictEqual(client.library.options, options),

@@ -35,8 +35,8 @@ const INTEGRATION_TESTS = [
 const SLOW_TESTS = ['test/ui/report', 'test/analysis/explain', 'test/conformance'];
 
 /**
- * Test paths for each stage: tests that name the rule or mirror the mutated file, all tests of its folder,
- * integration tests, slow tests.
+ * Test paths for each of four stages: the tests that name the mutant's rule or are named after the mutated
+ * file; all tests of that file's folder; integration tests; slow tests.
  */
 function stagesFor({ file, rule }: Mutant): string[][] {
   const folder = `test/models/${file.split('/')[1]}`;

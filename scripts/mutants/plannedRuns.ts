@@ -11,7 +11,7 @@ import { prepare } from '../../src/input/load/prepare.ts';
 
 const SEED = 20_261_124;
 
-/** An arbitrary of runs, and how many runs to sample from it. */
+/** A fast-check arbitrary that generates runs, and how many runs to sample from it. */
 interface RunKind {
   readonly runs: fc.Arbitrary<ArbitraryRun>;
   readonly count: number;
@@ -83,8 +83,8 @@ function runKinds(): RunKind[] {
 }
 
 /**
- * Settle time before the first fault: enough for all nodes to discover each other, and half of what arbitrary
- * runs use.
+ * Settle time before the first fault: enough for all nodes to discover each other, and half of the default
+ * for generated runs.
  */
 const SETTLE_US = { min: 8_000_000, max: 12_000_000 };
 

@@ -10,7 +10,10 @@ import type { ArbitraryRun } from '../../properties/index.ts';
 import { THROWS } from './outcome.ts';
 import { plannedRuns } from './plannedRuns.ts';
 
-/** Excluded properties: they check the engine by simulating again, not the models. */
+/**
+ * Properties that are not checked here, because they test the determinism of the engine rather than the
+ * models.
+ */
 const ENGINE_PROPERTIES = ['same-seed-same-run', 'nothing-before-its-cause', 'forks-start-the-same'];
 /** Number of further runs after the first violation, to find other properties that catch the mutant. */
 const RUNS_AFTER_FIRST_VIOLATION = 25;

@@ -1,4 +1,7 @@
-/** The tests, with the fault that the variable MUTANT names in its model. */
+/**
+ * Vitest configuration that runs the tests with one mutant applied. The environment variable MUTANT holds the
+ * mutant's id.
+ */
 import { defineConfig, type Plugin } from 'vitest/config';
 import { MUTANTS } from './allMutants.ts';
 import { ROOT, readMutatedFile } from './applyMutant.ts';
@@ -6,7 +9,7 @@ import { ROOT, readMutatedFile } from './applyMutant.ts';
 const mutant = MUTANTS.find(({ id }) => id === process.env.MUTANT);
 if (mutant === undefined) throw new Error(`no mutant is called ${process.env.MUTANT}`);
 
-const fault: Plugin = {
+const mutantPlugin: Plugin = {
   name: 'fault',
   enforce: 'pre',
   load: (path) => (path.split('?')[0] === `${ROOT}${mutant.file}` ? readMutatedFile(mutant) : null),
@@ -14,7 +17,7 @@ const fault: Plugin = {
 
 export default defineConfig({
   root: ROOT,
-  plugins: [fault],
+  plugins: [mutantPlugin],
   test: {
     include: ['test/**/*.test.ts'],
     setupFiles: ['test/support/setup.ts'],

@@ -13,7 +13,10 @@ export interface ConsoleBlock {
   readonly printed: string;
 }
 
-/** Matches machine-dependent lines: speed figures, and the last line of a run report, which ends with one. */
+/**
+ * Matches output lines that depend on the machine's speed: those with speed figures, including the last line
+ * of a run report.
+ */
 const MACHINE_DEPENDENT_LINES = /^(speed {6}|again {5}|.* simulated in ).*\n?/gm;
 
 /** Runs the command in a temporary folder that contains only the examples, because it may write files. */

@@ -7,7 +7,10 @@ export interface RecordRequest {
   /** The output file, with one JSON run result per line. Null for standard output. */
   readonly out: string | null;
   readonly runs: number;
-  /** The seed of the first run. It determines the settling time and the clients' phase. */
+  /**
+   * The seed of the first run. It determines the settling time and when, within its interval, each client
+   * writes.
+   */
   readonly seed: number;
   /** The number of clusters that run at the same time. */
   readonly parallel: number;

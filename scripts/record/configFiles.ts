@@ -74,7 +74,8 @@ export function redisConfLines(
   const { replicaof } = config;
   return [
     ...locationLines(config.port, location),
-    // The timeline may use DEBUG SLEEP, and the data set is created with DEBUG POPULATE.
+    // DEBUG must be enabled: the timeline may use DEBUG SLEEP, and the data set is created with DEBUG
+    // POPULATE.
     'enable-debug-command yes',
     ...changedLines(config),
     ...(replicaof === null ? [] : [`replicaof ${resolve(replicaof.host)} ${replicaof.port}`]),

@@ -10,8 +10,9 @@ import { parseCtime, timestampMs } from '../../src/util/text/calendar.ts';
 export type LoggedEvent = Omit<SimulationEvent, 'process'>;
 
 /**
- * Events to skip: `exited` is observed on the process itself, `loaded` is in no recording
- * (docs/recording.md), and `replica-reconnecting` is below the simulation's default log level.
+ * Events that are not taken from the log. The recorder sees `exited` on the process itself. `loaded` is left
+ * out because Redis logs it only at start-up. `replica-reconnecting` is below the simulation's default log
+ * level.
  */
 const SKIPPED_EVENTS: ReadonlySet<string> = new Set(['exited', 'loaded', 'replica-reconnecting']);
 

@@ -108,8 +108,8 @@ class NamespaceNetwork implements Network {
 
   /**
    * Blocks or unblocks all paths within 2 ms. The machine with the most paths changes last, so that it still
-   * answers the requests it has received: a write that arrives while its reply is dropped would wait for
-   * another retransmission.
+   * answers the requests it has received. Otherwise a write could reach it while the reply is dropped, and
+   * the client would wait for one more TCP retransmission.
    */
   async block(paths: readonly Path[], blocked: boolean): Promise<void> {
     const lines = new Map<string, string[]>();

@@ -251,9 +251,10 @@ function drawCpuLoad(rng: RandomStream, machines: readonly CpuLoadRange[]): numb
 }
 
 /**
- * True if the scenario sets `busy`. Such load is modelled as CPU-bound processes competing with a container
- * or service: all threads of the application share one time slice, and it queues for the core before each
- * write. The recordings behind {@link BUSY_SHARES} show neither effect.
+ * True if the scenario sets the CPU load (`busy`). Such load is modelled as CPU-bound processes competing
+ * with a container or service, which has two extra effects: all threads of the application share one time
+ * slice, and the application waits for the core before each write. The default load has neither effect,
+ * because the recordings behind {@link BUSY_SHARES} show neither.
  */
 function hasExplicitLoad({ spec }: Application): boolean {
   return spec.busy !== null;
@@ -319,7 +320,8 @@ export function closeLink(host: Host, link: Link | null): void {
 }
 
 /**
- * Sends the connection handshake: AUTH if needed, and one command that stands for HELLO and CLIENT SETINFO.
+ * Sends the connection handshake: AUTH if needed, then CLIENT SETNAME, which the model sends in place of the
+ * real libraries' HELLO and CLIENT SETINFO.
  */
 export function sendHandshake(
   host: Host,

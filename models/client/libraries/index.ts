@@ -51,7 +51,8 @@ export interface KnownLibrary {
  */
 export function findLibrary(like: string): KnownLibrary | null {
   const [name, wanted] = like.split('@');
-  // Use the registry's own key string rather than an equal copy: it is looked up on every write.
+  // Take the name from the registry rather than from the input, for speed: it is used as a property key on
+  // every write.
   const library = Object.keys(LIBRARIES).find((each) => each === name);
   if (library === undefined) return null;
   const { versions } = LIBRARIES[library]!;
@@ -74,12 +75,12 @@ export const LIBRARY_NAMES: readonly string[] = Object.entries(LIBRARIES).flatMa
 const libraryOf = ({ spec }: Application): AnyLibrary => LIBRARIES[spec.library]!;
 
 /**
- * Returns the next wake-up time. During a write, the next write slot still counts until it has passed,
- * because the reply almost always arrives before that slot.
+ * Returns the next wake-up time: the earliest library timer or the time of the next write. If that time has
+ * passed while a write is still in progress, only the timers count.
  */
 function nextWakeUs({ isWriting, nextWriteUs, timers }: Application, nowUs: number): number {
   let dueUs = isWriting && nextWriteUs <= nowUs ? NEVER : nextWriteUs;
-  // An index loop, because `for...of` would box each number.
+  // An index loop, because with `for...of` V8 would allocate each number on the heap.
   for (let timer = 0; timer < timers.length; timer++) if (timers[timer]! < dueUs) dueUs = timers[timer]!;
   return smallInteger(dueUs);
 }

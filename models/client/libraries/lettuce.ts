@@ -67,7 +67,7 @@ const TIMER = {
 interface LettuceState {
   readonly options: OptionsOf<typeof OPTIONS>;
   readonly sentinels: readonly SentinelAddress[];
-  /** The origin of the ticks of Lettuce's timer. */
+  /** The time from which the 100 ms ticks of Lettuce's timer are counted. */
   startedUs: number;
   /** The index of the queried Sentinel, and whether it has accepted the connection. */
   sentinelIndex: number;
@@ -75,7 +75,7 @@ interface LettuceState {
   sentinel: Link | null;
   /** Connections subscribed to Sentinel events (`MasterReplica` only). */
   listeners: Link[];
-  /** The newly reported master, while the old one is still being checked. */
+  /** The newly reported master, while the client is still trying to reach the old one before it switches. */
   newMaster: Endpoint | null;
   oldMasterCheck: Link | null;
   masterAddress: Endpoint | null;
@@ -176,8 +176,9 @@ const isNewMaster = ({ options, masterAddress }: LettuceState, reported: Endpoin
 // --- Switching to a new master (MasterReplica) ------------------------------------------------------------------
 
 /**
- * Before the switch, every replica that is not flagged as down must answer or fail to connect. A paused old
- * master does neither, which delays the switch until a timeout.
+ * Handles the replica list. Before switching masters, Lettuce contacts every replica that is not flagged as
+ * down, and waits until each answers or fails to connect. A paused old master in that list does neither,
+ * which delays the switch until a timeout.
  */
 function onReplicas(client: Client, host: Host, reply: Reply): void {
   const { state } = client;

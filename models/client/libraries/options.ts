@@ -46,7 +46,7 @@ export const integerInRange = (min: number, max: number, option: Option<number>)
     Number.isInteger(input) && Number(input) >= min && Number(input) <= max ? option.read(input) : null,
 });
 
-/** A count for which the library uses the special value `none` to mean zero. */
+/** A count option for which the library writes zero as a special number, given as `none` (such as -1). */
 export const countOrNone = (fallback: number, none: number): Option<number> => ({
   fallback,
   expected: `a number, or ${none} for none`,
@@ -115,7 +115,7 @@ export function oneOf<Word extends string>(known: readonly [Word, ...Word[]]): O
   };
 }
 
-/** An option that is accepted with any value and ignored, because it does not affect an outage. */
+/** An option that the model accepts with any value and ignores, because it does not affect an outage. */
 export const ignoredOption: Option<null> = {
   fallback: null,
   expected: 'anything',

@@ -142,8 +142,8 @@ export function onCallConnectionFailed(
 }
 
 /**
- * go-redis first retries a failed handshake on the dead connection, so those backoffs are added before the
- * command is retried.
+ * Handles a failed handshake. Real go-redis first retries the handshake `MaxRetries` times on the dead
+ * connection. The model only adds the backoffs of those retries to the delay before the command is retried.
  */
 function onHandshakeFailed(client: Client, host: Host, call: Call, reason: ClientErrorKind): void {
   onCallFailed(client, host, call, { reason, isFinal: reason === 'TIMEOUT' });

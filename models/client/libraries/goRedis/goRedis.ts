@@ -1,9 +1,9 @@
 /**
  * The model of go-redis 9's `NewFailoverClient`. It has one connection pool for the master and one for each
  * Sentinel, and all work alike: a command takes a connection or dials for one, and both dials and commands
- * are retried. Each dial to the master first asks a Sentinel for the address. It asks the Sentinel that
- * answered last, whose +switch-master also closes the connections to the old master; if that fails, it asks
- * all Sentinels at once.
+ * are retried. Each dial to the master first asks the current Sentinel (the one that answered last) for the
+ * address; if that fails, it asks all Sentinels at once. A +switch-master from the current Sentinel closes
+ * the connections to the old master.
  */
 import type { Reply } from '../../../commands.ts';
 import type { ConnectionId, Host } from '../../../process.ts';
@@ -68,8 +68,8 @@ function wake(client: Client, host: Host): void {
 }
 
 /**
- * Handles the deadlines at `dueUs`. Sentinel dials that expire together with a lookup count as failed before
- * the dial to the master fails.
+ * Handles the deadlines at `dueUs`. If a dial and a master lookup expire at the same instant, a random draw
+ * decides which is handled first ({@link GO_REDIS_DIAL_TIMEOUT_FIRST_PERCENT}).
  */
 function handleDeadlines(client: Client, host: Host, dueUs: number): void {
   const { state, rng } = client;

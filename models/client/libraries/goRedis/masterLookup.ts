@@ -1,7 +1,7 @@
 /**
- * The master lookup of go-redis. Each dial to the master asks the current Sentinel. If that fails, the
- * lookups take turns to ask it once more and then to ask all Sentinels at once. The first Sentinel to answer
- * becomes the current one.
+ * The master lookup of go-redis. Each dial to the master starts a lookup, which asks the current Sentinel. If
+ * that fails, the lookup waits for a lock, asks that Sentinel once more, and then asks all Sentinels at once.
+ * The first Sentinel to answer becomes the current one.
  */
 import type { Host } from '../../../process.ts';
 import { drawUint32 } from '../../../random.ts';

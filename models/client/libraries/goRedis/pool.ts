@@ -195,7 +195,10 @@ export function onDialConnected(client: Client, host: Host, dial: Dial): void {
   client.state.deferredSteps.push({ kind: 'use', call });
 }
 
-/** Finds another command that is waiting for a connection, for a dial whose own command has ended. */
+/**
+ * Finds a command that is waiting for a new connection. It gets the connection of a dial that outlived the
+ * command that started it.
+ */
 function findCallAwaitingDial({ state }: Client, pool: Pool): Call | null {
   return (
     state.calls.find((call) => call.pool === pool && call.step === 'dial' && call.pooled === null) ?? null

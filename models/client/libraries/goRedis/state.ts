@@ -25,8 +25,8 @@ export interface Pool {
   /** Idle connections, the most recently used last. */
   readonly idle: PooledConnection[];
   /**
-   * Failed dials since the pool was created or a probe succeeded. Once this reaches `PoolSize`, commands fail
-   * immediately.
+   * Failed dials since the pool was created or a background test dial (`probe`) succeeded. Once this reaches
+   * `PoolSize`, commands fail immediately.
    */
   failedDials: number;
   lastFailure: Failure;
@@ -75,7 +75,8 @@ export interface Failure {
   /** If true, the command is not retried. */
   readonly isFinal: boolean;
   /**
-   * If true, go-redis takes the error for the expiry of the dial to the master and asks no other Sentinel.
+   * If true, go-redis treats this error as if the dial to the master had timed out, and asks no other
+   * Sentinel.
    */
   readonly endsLookup?: boolean;
 }

@@ -77,21 +77,24 @@ function becomeReady(client: Client, host: Host): void {
   for (const sequence of state.offline.splice(0)) transmit(client, host, sequence);
 }
 
-/** Moves the Sentinel that reported the master to the front of the list. */
+/** Rotates the Sentinel list so that the Sentinel that reported the master comes first. */
 function preferCurrentSentinel(state: IoredisState): void {
   if (state.cursor > 1) state.sentinels.unshift(...state.sentinels.splice(state.cursor - 1));
   state.cursor = 0;
 }
 
-/** After a role mismatch, version 5 intends to continue with the next Sentinel but skips one. */
+/**
+ * Reproduces a quirk of ioredis 5: if the reported server has the wrong role, the library skips the next
+ * Sentinel and continues with the one after it.
+ */
 function skipAfterRoleMismatch(state: IoredisState): void {
   state.cursor = Math.min(state.cursor + 2, state.sentinels.length);
   preferCurrentSentinel(state);
 }
 
 /**
- * Half-closes the connection. The server closes its side after reading all input; the reply to a PING stands
- * for that.
+ * Half-closes the connection. A real server then closes its side after reading all input. The model imitates
+ * this by sending a PING and treating the reply as the server's close.
  */
 export function endStream(client: Client, host: Host): void {
   const { state } = client;

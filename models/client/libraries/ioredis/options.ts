@@ -34,8 +34,8 @@ export const OPTIONS = {
   replyMapping: ignoredOption,
   stringNumbers: ignoredOption,
   /**
-   * Ignored: Sentinel closes the connections of a master that it demotes, so a client does not get READONLY
-   * for long.
+   * The model ignores this option: Sentinel closes the connections of a master that it demotes, so a client
+   * does not get READONLY for long.
    */
   reconnectOnError: ignoredOption,
 };

@@ -160,8 +160,8 @@ function onRediscoveryFailed(client: Client, host: Host): void {
 // --- Sentinel events --------------------------------------------------------------------------------------------
 
 /**
- * The subscribed event patterns. They miss `+switch-master`, because the library's pattern lacks the plus
- * sign.
+ * The event patterns that real node-redis subscribes to. Its pattern `switch-master` lacks the plus sign and
+ * never matches `+switch-master`; the model reproduces this.
  */
 const PATTERNS = ['switch-master', '[-+]sdown', '+slave', '+sentinel', '[-+]odown', '+slave-reconf-done'];
 
@@ -224,8 +224,8 @@ function matchMasters(client: Client, host: Host, master: Endpoint): Peer[] {
 }
 
 /**
- * Adjusts the replica pool. Right after a failover the old master counts as a usable replica, so all
- * commands, including writes, wait for the connection to it.
+ * Adjusts the replica pool to the reported replicas. Right after a failover that list includes the old
+ * master, so all commands, including writes, wait while the rediscovery connects to it.
  */
 function matchReplicas(client: Client, host: Host, usable: readonly Endpoint[]): Peer[] {
   const { state } = client;

@@ -106,8 +106,8 @@ function schedulePing(client: Client, host: Host, peer: Peer): void {
 }
 
 /**
- * Returns true if the received reply belongs to a PING, and then schedules the next PING. A rediscovery
- * connection is closed before its PING is answered.
+ * Returns true if the received reply belongs to a PING, and then schedules the next PING. Always false for a
+ * rediscovery's connection to a Sentinel, which is closed before its PING is answered.
  */
 export function consumePong(client: Client, host: Host, peer: Peer): boolean {
   if (peer.sent[0] !== PING || peer.purpose === 'survey') return false;

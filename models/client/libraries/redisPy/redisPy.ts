@@ -217,7 +217,10 @@ function onConnectFailed(client: Client, host: Host, reason: ClientErrorKind): v
   else onLookupFailed(client, host, reason);
 }
 
-/** Handles a failed master lookup. During a command retry, it counts as a failure of that retry. */
+/**
+ * Handles a failed master lookup by retrying it. Once those retries are used up, the error is raised or, if
+ * the command was already being retried, counted as another failure of the command.
+ */
 function onLookupFailed(client: Client, host: Host, reason: ClientErrorKind): void {
   const { state } = client;
   if (++state.lookupFailures <= state.retry.retries) backOff(client, host, state.lookupFailures, null);
