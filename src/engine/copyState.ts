@@ -2,14 +2,18 @@
 
 /**
  * Copies objects, arrays, Maps, Sets and primitives, preserving shared and cyclic references. Unlike
- * `structuredClone`, it creates objects with the same V8 hidden classes as the original literals. Code that
- * has run on clones with other hidden classes stays about 25 % slower for all later runs.
+ * `structuredClone`, it creates objects with the same V8 hidden classes as the original literals. That
+ * matters because once the simulator has run on objects with other hidden classes, it stays about 25 %
+ * slower.
  */
 export function copyState<State>(state: State): State {
   return copyOf(state, new Map()) as State;
 }
 
-/** Limits the shape cache, because records keyed by names each have their own shape. */
+/**
+ * Limits the size of the `shapes` cache, because every object that is used as a dictionary of names adds an
+ * entry.
+ */
 const MAX_SHAPES = 1000;
 
 type Copies = Map<object, object>;

@@ -1,6 +1,7 @@
 /**
- * Decides when a busy process with `writesWhenPolled` writes its output. Each turn of its event loop reads
- * each connection and writes to it, then runs the timers, and replies to clients last.
+ * Decides when a busy process writes its buffered output to its sockets, if its model sets `writesWhenPolled`
+ * (Sentinel does). As in the real event loop, a turn reads each connection and sends the requests pending on
+ * it, then runs the timers, and sends replies to clients last.
  */
 import type { End } from '../../models/network/connection.ts';
 import type { ConnectionId } from '../../models/process.ts';
@@ -20,7 +21,8 @@ const isOutgoing: IsDue = (end) => end.connection.ends[0] === end;
 const isIncoming: IsDue = (end) => end.connection.ends[0] !== end;
 const isOutgoingJustRead: IsDue = (end, justRead) => end.id === justRead && end.connection.ends[0] === end;
 
-// Callers run for every message, so they must not allocate while no output is pending.
+// Sends the pending output that `isDue` selects. The functions below run for every message, so they skip this
+// call, which allocates, when nothing is pending.
 function write(
   world: WorldAccess,
   { unwritten }: Process,

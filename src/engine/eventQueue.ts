@@ -16,7 +16,10 @@ export interface QueuedEvent {
   kind: EventKind;
   /** The index of a process or an action, depending on `kind`. */
   subject: number;
-  /** Identifies stale events: a process incarnation or a timer number. */
+  /**
+   * The process incarnation or timer number when the event was queued. If that number has changed since, the
+   * event is stale and is ignored.
+   */
   token: number;
   /** The connection end that the event concerns, or null. */
   end: End | null;
@@ -54,8 +57,8 @@ export function createQueue(): EventQueue {
 }
 
 /**
- * True if a pending event precedes a new one with the same time. Timers are ordered by process, because
- * skipping idle ticks changes the order in which timers are queued.
+ * True if a pending event precedes a new one with the same time. Timers are ordered by process rather than by
+ * arrival, so that a run is the same whether or not the models skip their idle ticks.
  */
 function goesFirst(waiting: QueuedEvent, eventClass: EventClass, subject: number): boolean {
   if (waiting.eventClass !== eventClass) return waiting.eventClass < eventClass;

@@ -1,4 +1,7 @@
-/** The plan of a `sentinelsim test` search, as plain data that can be sent to worker processes. */
+/**
+ * What a `sentinelsim test` search simulates and checks. The plan is plain data, so that it can be sent to
+ * worker processes.
+ */
 
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -11,7 +14,7 @@ import { BUILT_IN_CHECKS } from './builtInChecks.ts';
 export interface RandomFaultSpace {
   readonly kind: 'around';
   readonly base: PreparedRun;
-  /** If empty, only the scenario's own timeline runs. */
+  /** The kinds of fault to add. If empty, only the scenario's own timeline runs. */
   readonly kinds: readonly FaultKind[];
   readonly maxFaults: number;
 }
@@ -39,7 +42,10 @@ export interface SearchPlan {
   readonly requirements: readonly Requirement[];
 }
 
-/** Simulates a run and returns one verdict per named property. `document` is built on first access. */
+/**
+ * Simulates a run and returns one verdict per named property. The run result (`document`) is built on first
+ * access.
+ */
 export type PropertyEvaluator = (
   prepared: PreparedRun,
   seed: number,
@@ -51,8 +57,8 @@ export type PropertyEvaluator = (
 };
 
 /**
- * Anything that a search checks: a protocol property, a user requirement or, if both are null, a built-in
- * check.
+ * Anything that a search checks: a protocol property, a user requirement, or one of the {@link
+ * BUILT_IN_CHECKS} (then `property` and `requirement` are both null).
  */
 export interface Check {
   readonly name: string;

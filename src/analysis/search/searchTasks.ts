@@ -12,8 +12,8 @@ import { simplifyTimeline } from './simplifyTimeline.ts';
 import type { RunOutcome } from './tally.ts';
 
 /**
- * `play` simulates run `index`. `shrink` looks for a smaller run that also violates check `checkIndex` or, if
- * `minValue` is set, reaches that value.
+ * `play` simulates run `index`. `shrink` looks for a smaller run that also violates check `checkIndex`. If
+ * `minValue` is set, the smaller run must instead measure at least that value for the check.
  */
 export type SearchTask =
   | { readonly do: 'play'; readonly index: number }
@@ -30,7 +30,10 @@ export interface Counterexample {
   /** The index of the run that was shrunk. */
   readonly index: number;
   readonly seed: number;
-  /** Null if the run violates nothing and only has the worst value. */
+  /**
+   * Describes the violation. Null if the run violates nothing and was picked for having the worst measured
+   * value.
+   */
   readonly violation: string | null;
   /** Number of successful shrinking steps. Null if shrinking was skipped. */
   readonly shrinks: number | null;
@@ -64,8 +67,8 @@ interface RunEvaluation {
 }
 
 /**
- * Evaluates run `index`. If a built-in check fails, the run is repeated with more time, and that result
- * counts.
+ * Evaluates run `index`. If a built-in check fails in a search of single faults, the run is repeated with
+ * time for a second failover attempt and for recovery, and only that result counts.
  */
 function evaluateRunAt(
   plan: SearchPlan,

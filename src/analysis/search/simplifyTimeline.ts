@@ -5,8 +5,8 @@ import type { Action, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { SECOND_US } from '../../util/time.ts';
 
 /**
- * The whole seconds below and above a time, lower first. `upFirst` reverses the order, so that a repair does
- * not move to the start of its fault. Empty if the time is already whole.
+ * Rounds a time down and up to whole seconds; empty if it is already whole. `upFirst` tries the later time
+ * first, so that a repair is not moved back to the start of the fault that it ends.
  */
 function wholeSecondsNear(us: number, upFirst = false): number[] {
   if (us % SECOND_US === 0) return [];

@@ -25,7 +25,10 @@ interface ClosestToLimit {
   readonly index: number;
   readonly boundMs: number;
   readonly observedMs: number;
-  /** The distance to the limit, as an absolute value because some limits are lower bounds. */
+  /**
+   * The distance between the observed time and the limit, as an absolute value because some limits are lower
+   * bounds.
+   */
   readonly roomMs: number;
 }
 

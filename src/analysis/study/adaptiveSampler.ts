@@ -10,17 +10,28 @@ import { createJob, type FaultCase, serializeFaultCase } from './runJob.ts';
 import type { Sample } from './sample.ts';
 import { type Candidate, runCountOf, SIGNIFICANCE_LEVEL, StudyStatistics } from './statistics.ts';
 
-/** The significance level is divided among this many interim analyses. */
+/**
+ * The variants are compared after each batch of runs (an interim analysis). Repeated tests raise the chance
+ * of a false result, so the significance level is divided by this number.
+ */
 const INTERIM_ANALYSES = 20;
-/** Rounds per fault case before the first interim analysis. */
+/**
+ * Rounds per fault case before the first interim analysis. A round has one run per range of fault durations.
+ */
 const INITIAL_ROUNDS = 3;
-/** Faults with at least this yearly rate dominate most figures, so they start with more rounds. */
+/** Faults with at least this yearly rate dominate most yearly totals, so they start with more rounds. */
 const FREQUENT_PER_YEAR = 5;
 const FREQUENT_ROUNDS = 12;
-/** Rounds for faults that affect all variants equally. */
+/**
+ * Rounds for faults that affect all variants equally. Few are needed, because these faults do not count in
+ * the ranking.
+ */
 const EXCLUDED_FAULT_ROUNDS = 2;
 const INITIAL_CRASH_ROUNDS = 16;
-/** An upper bound for the 99th percentile needs 368 values, which is 184 rounds of two runs. */
+/**
+ * An upper confidence bound for the 99th percentile needs 368 master crashes, which is 184 rounds of two
+ * runs.
+ */
 const CRASH_ROUNDS_FOR_P99 = 184;
 /** Runs per job: about 100 ms of work. */
 const RUNS_PER_JOB = 16;
@@ -129,8 +140,8 @@ export class AdaptiveSampler extends StudyStatistics {
   }
 
   /**
-   * Adds the results of the planned jobs, looked up by job key. If a result is missing, later results of the
-   * same sample are ignored.
+   * Adds the results of the planned jobs, looked up by job key. A sample must stay in run order, so after a
+   * missing result its later results are ignored.
    */
   addResults(planned: readonly PlannedJob[], results: ReadonlyMap<string, JobResult>): void {
     const incomplete = new Set<Sample>();
@@ -165,9 +176,9 @@ export class AdaptiveSampler extends StudyStatistics {
   }
 
   /**
-   * The number of further rounds per fault case: 70 % by contribution to the uncertainty, and 30 % by fault
-   * rate, to find effects that were not observed yet. While a requirement is undecided, half of the runs go
-   * to the permanent master crash first.
+   * The number of further rounds per fault case. While a requirement is undecided, half of the runs go to the
+   * permanent master crash. Of the rest, 70 % are shared by each case's contribution to the uncertainty, and
+   * 30 % by fault rate, to find effects that were not observed yet.
    */
   #allocateRounds(
     best: Candidate,

@@ -1,6 +1,7 @@
 /**
- * The result of a study as plain JSON data. Every report (text, HTML, Markdown, CSV) is built from this data
- * alone. Times are in ms. The interim results of a running study have the same shape.
+ * The result of a study, which compares variants of a deployment under a year of faults. Every report (text,
+ * HTML, Markdown, CSV) is built from this plain JSON data alone. Times are in ms. The interim results of a
+ * running study have the same shape.
  */
 import type { YearFigure } from '../../experiment/runner/outcome.ts';
 
@@ -54,7 +55,7 @@ export interface Outages {
   readonly p99: Estimate;
 }
 
-/** `open`: undecided, because the runs so far leave the limit inside the confidence interval. */
+/** `open` means undecided: the runs so far cannot tell whether the variant stays within the limit. */
 export type RequirementVerdict = 'met' | 'missed' | 'open';
 
 export interface JudgedRequirement {
@@ -65,7 +66,9 @@ export interface JudgedRequirement {
   readonly observed: Estimate | null;
 }
 
-/** The most costly run of a variant, with the data needed to replay it. */
+/**
+ * The run of a variant with the highest cost in downtime and lost writes, with the data needed to replay it.
+ */
 export interface WorstRun {
   /** Path of the scenario file. Null if no file was written. */
   readonly file: string | null;
@@ -97,7 +100,9 @@ export interface VariantAnswer {
    */
   readonly year: YearFigures;
   /**
-   * The cost that variants are ranked by, in ms a year: write downtime plus lost writes converted to time.
+   * The cost that variants are ranked by, in ms a year: write downtime, plus one write interval per lost
+   * write, plus a day whenever all data is lost. Time without a readable replica is added if clients read
+   * from replicas.
    */
   readonly price: Estimate;
   /**
@@ -114,7 +119,7 @@ export interface VariantAnswer {
   readonly worst: WorstRun | null;
   /** Number of runs after which the cluster needed manual recovery. */
   readonly stuck: number;
-  /** Total data losses per year. */
+  /** How many times a year the cluster loses all of its data. */
   readonly emptied: Estimate;
 }
 
@@ -127,11 +132,13 @@ export interface StudyFault {
   readonly perYear: number;
   /** The unit of the rate: `server`, `master`, `machine`, `pair of machines` or `cluster`. */
   readonly per: string;
-  /** Occurrences per year in the whole current deployment. */
+  /**
+   * Occurrences per year in the current deployment, summed over all of its servers, machines or other units.
+   */
   readonly inAll: number;
   /** Description of the duration, e.g. `median 3 min, 1 in 20 over 9.5 min`. */
   readonly length: string;
-  /** The source of the rate and the duration. */
+  /** Where the rate and the duration come from, such as a published paper. */
   readonly source: string;
   /**
    * How the numbers were obtained: `measured`, `derived` from a measurement, `assumed`, or `yours` (set by
@@ -168,7 +175,10 @@ export interface Answer {
   readonly sentences: readonly string[];
   /** Name of the recommended variant. Null if no variant meets the requirements. */
   readonly recommended: string | null;
-  /** Name of the baseline for differences: the recommended variant, or the first of several deployments. */
+  /**
+   * Name of the variant that differences are measured against. If the study compares several deployments, it
+   * is the first one. Otherwise it is the recommended variant or, failing that, the current or the first one.
+   */
   readonly reference: string;
   /**
    * The requirement that rules out a cheaper variant than the recommended one. Null if the yearly cost alone
@@ -176,8 +186,8 @@ export interface Answer {
    */
   readonly decides: string | null;
   /**
-   * Sensitivity: a sentence naming the fault rate that would change the recommendation. Null if no rate does
-   * within a factor of ten.
+   * A sentence naming the fault whose rate would change the recommendation if it were different. Null if no
+   * rate does so when made up to ten times higher or lower.
    */
   readonly turns: string | null;
   /**

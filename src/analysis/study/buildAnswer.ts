@@ -1,4 +1,4 @@
-/** Builds the {@link Answer} of a study from its statistics. */
+/** Builds the result of a study ({@link Answer}) from its statistics. */
 import { quantile } from '../../domain/metrics/quantile.ts';
 import { describeDistribution } from '../../experiment/faults/durationDistributions.ts';
 import type { YearlyFault } from '../../experiment/faults/yearlyRates.ts';
@@ -23,7 +23,10 @@ import { YEAR_FIGURES } from './sample.ts';
 import { type Candidate, runCountOf, type StudyStatistics } from './statistics.ts';
 import { summarizeStudy } from './summary.ts';
 
-/** Only four figures fit on a page: `withoutReplicas` replaces `twoMasters` if clients read from replicas. */
+/**
+ * The yearly figures that reports can show. Only four fit on a page, so `withoutReplicas` is shown instead of
+ * `twoMasters` if clients read from replicas.
+ */
 export const FIGURE_DESCRIPTIONS: readonly YearFigureDescription[] = [
   {
     name: 'withoutWrites',

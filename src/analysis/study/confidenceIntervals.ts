@@ -51,10 +51,10 @@ export function studentQuantile(upperTail: number, degreesOfFreedom: number): nu
 const sum = (values: readonly number[]) => values.reduce((total, each) => total + each, 0);
 
 /**
- * The lower and upper error margin of the mean of a non-negative quantity. Small samples miss most rare
- * events, whose variance grows with their mean, so the upper bound is that of a score test. Where frequent
- * values mask a skewed tail, as short pauses do with long ones, the sample skewness raises the bound further
- * (expansion of Hall 1992).
+ * The lower and upper error margin of the mean of a non-negative quantity. A small sample tends to miss rare
+ * events and so underestimates both mean and variance; the upper bound is therefore that of a score test. If
+ * the sample is skewed (many short pauses, a few long ones), the bound is raised further by the expansion of
+ * Hall 1992.
  */
 function errorMargins({ mean, variance, count, skew }: Moments, alpha: number): readonly [number, number] {
   if (variance === 0) return [0, 0];
@@ -97,9 +97,9 @@ export function estimateDifference(parts: readonly Rounds[], alpha = 0.05): Esti
 }
 
 /**
- * Upper bound on the probability of an event that was never observed in `rounds` rounds. Assumes that longer
- * faults do more harm: an event that occurs in one duration stratum also occurs in all longer ones. `weights`
- * are the weights of the strata, shortest first.
+ * Upper bound on the probability of an event that was never observed in `rounds` rounds. Fault durations are
+ * split into ranges (strata), whose probabilities are `weights`, shortest first. Assumes that longer faults
+ * do more harm: an event that occurs in one stratum also occurs in all longer ones.
  */
 export function unobservedEventBound(weights: readonly number[], rounds: number, alpha = 0.05): number {
   const bounds = weights.map((_, first) => {

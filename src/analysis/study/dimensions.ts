@@ -16,7 +16,7 @@ import { parseDuration } from '../../util/text/durations.ts';
 import { formatExactMs, pluralize } from '../../util/text/format.ts';
 import type { StudySetting } from './answer.ts';
 
-/** A setting to try, with its source positions for error messages. */
+/** One value to try for a setting, with its source positions for error messages. */
 export interface RequestedSetting {
   readonly name: string;
   readonly value: string;

@@ -12,7 +12,10 @@ export interface RequirementResult {
 }
 
 const ALPHA = 0.05;
-/** A requirement on every single run counts as met after this many runs without a violation. */
+/**
+ * A requirement without a percentile limits every master crash. It counts as met after this many runs without
+ * a violation.
+ */
 const MIN_PASSING_RUNS = 100;
 
 /** The yearly figure that each kind of requirement limits. */
@@ -27,7 +30,10 @@ function compareToLimit({ low, high }: Estimate, limit: number): RequirementVerd
   return low > limit ? 'missed' : 'open';
 }
 
-/** The measured value for each master crash. A failover that never happened counts as `Number.MAX_VALUE`. */
+/**
+ * The value that the requirement limits, for each simulated master crash. A failover that never happened
+ * takes `Number.MAX_VALUE` ms.
+ */
 function valuesOf({ expectation }: StudyRequirement, sample: Sample): readonly number[] {
   if (expectation.kind === 'downtime') return sample.downtimes;
   if (expectation.kind === 'lostWrites') return sample.lostWrites;

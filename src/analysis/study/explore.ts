@@ -1,4 +1,6 @@
-/** Runs a study. */
+/**
+ * Runs a study: simulates the variants of a deployment under a year of faults, in batches, and ranks them.
+ */
 import { distFile } from '../../util/distFile.ts';
 import { AdaptiveSampler } from './adaptiveSampler.ts';
 import type { Answer } from './answer.ts';

@@ -1,6 +1,6 @@
 /**
- * The fault cases of a study: each fault once on the master and once on the other nodes, plus a permanent
- * master crash.
+ * Splits each fault of a study into two cases, one that hits the master and one that hits the other nodes,
+ * and adds a case for a permanent master crash.
  */
 
 import { possibleTargetsOf, type TargetGroup } from '../../experiment/faults/injections.ts';
@@ -9,8 +9,8 @@ import type { FaultCase } from './runJob.ts';
 import type { Variant } from './study.ts';
 
 /**
- * The master crashes and does not come back. Most requirements limit the resulting write downtime. This case
- * has no yearly rate of its own, because other faults include it.
+ * The master crashes and does not come back. Requirements that are not yearly are checked against this case.
+ * It has no yearly rate, because the other faults already include master crashes.
  */
 export const PERMANENT_CRASH: FaultCase = {
   name: 'death',

@@ -8,7 +8,7 @@ import type { Outcome } from '../../experiment/runner/outcome.ts';
 export interface Job {
   /** Hex hash of the other fields and the simulator version. Jobs with equal keys have equal results. */
   readonly key: string;
-  /** The cluster and its client, serialized with `plainText`. Identical for all jobs of a variant. */
+  /** The cluster and its client, serialized with `serializeCluster`. Identical for all jobs of a variant. */
   readonly cluster: string;
   /** The serialized fault. Identical for all jobs of a fault. */
   readonly fault: string;

@@ -49,10 +49,7 @@ function libraryOf({ scenario }: PreparedRun, requested: Application | null): Ap
   return requested ?? selectApplications([], scenario.deployment).find(({ isOwn }) => isOwn) ?? null;
 }
 
-/**
- * The base scenario of all variants: no faults, and one writing client. Without Sentinels the client later
- * connects directly to the master.
- */
+/** The base scenario of all variants: no faults, and one writing client. */
 function baseOf(prepared: PreparedRun, requested: Application | null): VariantBase {
   const { scenario } = prepared;
   const library = libraryOf(prepared, requested)?.library;

@@ -5,12 +5,12 @@ import type { Outcome, YearFigure } from '../../experiment/runner/outcome.ts';
 import type { FaultCase } from './runJob.ts';
 
 /**
- * `emptied`: total data losses. `price`: the ranking cost in ms, which is write downtime plus lost writes
- * converted to time.
+ * `emptied` counts the events in which all data is lost. `price` is the cost that variants are ranked by, in
+ * ms: downtime plus lost data converted to time.
  */
 export type Metric = YearFigure | 'emptied' | 'price';
 
-/** A total data loss costs as much as one day of write downtime. */
+/** Losing all data costs as much as one day of write downtime. */
 const DATA_LOSS_COST_MS = 86_400_000;
 
 export const YEAR_FIGURES: readonly YearFigure[] = [
@@ -39,8 +39,9 @@ export interface ClientLoad {
 }
 
 /**
- * Runs are grouped in rounds. A round has one run per duration stratum, weighted so that it represents one
- * occurrence of the fault.
+ * The outcomes of runs, grouped in rounds. The fault's possible durations are split into ranges (strata), and
+ * a round has one run from each. Weighted by the strata's probabilities, a round represents one occurrence of
+ * the fault.
  */
 export class Sample {
   readonly rounds: Readonly<Record<Metric, number[]>> = {
@@ -87,8 +88,8 @@ export class Sample {
 
   /**
    * Extra variance of the mean for effects that a few rounds may have missed, such as a pause that barely
-   * outlasts down-after-milliseconds. It is estimated from the neighboring duration strata: each stratum
-   * counts an extra half round with the mean of each neighbor.
+   * outlasts down-after-milliseconds. Such effects hide where neighboring duration strata differ, so each
+   * stratum is treated as if it had also seen each neighbor's mean, with the weight of half a round.
    */
   unobservedVariance(metric: Metric): number {
     const count = this.rounds.price.length;

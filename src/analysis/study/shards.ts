@@ -13,7 +13,7 @@ export interface Shard {
   readonly of: number;
 }
 
-/** All jobs of the study with a fixed plan, that is, without adaptive sampling. */
+/** All jobs of the study, planned up front without adaptive sampling. */
 export function fixedJobsOf(study: Study): readonly Job[] {
   return new AdaptiveSampler({ ...study, isFixed: true }).next().map(({ job }) => job);
 }

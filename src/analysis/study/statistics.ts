@@ -27,8 +27,8 @@ export const SIGNIFICANCE_LEVEL = 0.05;
 const NEGLIGIBLE_FRACTION = 0.03;
 const NEGLIGIBLE_MS = 1000;
 /**
- * The assumed cost of one occurrence of an unobserved event: an old master stays writable for 10 s (S-ROLE-5)
- * and takes up to 100 writes.
+ * The assumed cost of one event that no run has shown, used for the upper bound of a figure that measured 0.
+ * It is modelled on an old master that stays writable for 10 s (S-ROLE-5) and takes up to 100 writes.
  */
 const UNOBSERVED_EVENT_COST: Readonly<Record<Metric, number>> = {
   withoutWrites: 10_000,
@@ -192,8 +192,9 @@ export class StudyStatistics {
   }
 
   /**
-   * The recommended variant: the cheapest that misses no requirement, or the current configuration if it is
-   * equivalent. Null if all variants miss a requirement, or some fault has no run yet.
+   * The recommended variant: the cheapest that meets all requirements or, failing that, the cheapest that is
+   * not known to miss one. The current configuration wins if it costs at most negligibly more. Null if all
+   * variants miss a requirement, or some fault has no run yet.
    */
   get best(): Candidate | null {
     if (!this.hasRunAllFaults) return null;

@@ -48,7 +48,10 @@ export interface Study {
    */
   readonly build: string;
   readonly seed: number;
-  /** The run limit per variant, rounded to whole rounds. The first batch always runs in full. */
+  /**
+   * The run limit per variant, rounded to whole rounds (one run per range of fault durations). The first
+   * batch of runs may exceed it.
+   */
   readonly runs: number;
   /** Disables adaptive sampling, so that machines can share the runs without communicating. */
   readonly isFixed?: boolean;

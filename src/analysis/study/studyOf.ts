@@ -17,7 +17,9 @@ export interface StudyOptions {
   readonly faults?: readonly YearlyFault[];
   /** The client library, e.g. `ioredis` or `ioredis { socketTimeout: 2000 }`. */
   readonly client?: string;
-  /** The run limit per variant, rounded to whole rounds. The first batch always runs in full. */
+  /**
+   * The approximate run limit per variant. The first batch of runs, which covers every fault, may exceed it.
+   */
   readonly runs?: number;
   readonly seed?: number;
   /** No new batch of runs starts after this time. */

@@ -7,7 +7,7 @@ import type { Dimension } from './dimensions.ts';
 interface Suggestion {
   readonly name: string;
   readonly values: readonly string[];
-  /** The reason for the suggestion, as a clause. */
+  /** Why the setting is worth varying, as a clause for the report. */
   readonly because: string;
 }
 

@@ -90,8 +90,8 @@ interface Shortfall {
 }
 
 /**
- * Describes by how much a variant misses its requirements. A failover that never happened misses
- * "altogether".
+ * Describes by how much a variant misses its requirements. If a required failover never happened, the text
+ * says "altogether" instead of a factor.
  */
 function shortfallOf(stats: StudyStatistics, candidate: Candidate): Shortfall {
   const missed = stats.requirementResults(candidate).flatMap(({ verdict, observed }, index) => {

@@ -78,7 +78,7 @@ export function saveWorstRun(
     folder,
     { name, about: `the worst run of ${variant.name}: ${description.happened}`, expect: [], head: [command] },
   );
-  // No `recursive` option: a recursive mkdir never returns under /proc.
+  // No `recursive` option: Node's recursive mkdir hangs if the user names a folder under /proc.
   if (!existsSync(folder)) mkdirSync(folder);
   writeFileSync(file, text);
   return { file, command, ...description };

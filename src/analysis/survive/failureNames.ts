@@ -1,6 +1,6 @@
 /**
- * Names failures for reports: by role if all failures of that role behave the same, otherwise by component
- * name.
+ * Names failures for reports: by role ("a replica") if all failures of that role have the same outcome,
+ * otherwise by the name of the node, machine or link.
  */
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import type { Component, Failure, FailureMode, Topology } from './failures.ts';
@@ -52,8 +52,9 @@ const isMachineFailure = ({ parts }: Failure) =>
   parts.every(({ kind }) => kind === 'machine' || kind === 'site');
 
 /**
- * True if `other` is a smaller failure contained in `failure`, which then needs no name of its own. Failures
- * of whole machines are usually named anyway, because users look for them.
+ * True if `other` is a smaller failure contained in `failure`, so that the report can omit `failure`. A
+ * failure of whole machines is still listed, because users look for it, unless it is a pair and `other` is a
+ * single failure.
  */
 function isCoveredBy(failure: Failure, other: Failure): boolean {
   if (isMachineFailure(failure) && (failure.parts.length === 1 || other.parts.length > 1)) return false;
@@ -116,7 +117,7 @@ export function nameFailures(
   });
 }
 
-/** Longer lists of component names are replaced by a count. */
+/** If a role would need more component names than this, the report gives a count instead. */
 const MAX_NAMES = 1;
 
 function componentNames(members: readonly Failure[]): string[] {

@@ -1,6 +1,6 @@
 /**
- * Simulates failures and caches the outcomes. Clusters that differ only in the placement of one node share
- * most runs.
+ * Simulates failures and caches the outcomes, so that a candidate change that only moves a node to another
+ * machine can reuse most runs.
  */
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import type { Workers } from '../../experiment/pool/workers.ts';
@@ -27,12 +27,12 @@ interface RunLimits {
   readonly isHasty: boolean;
 }
 
-/** Maps a serialized injection to its outcomes, in seed order. */
+/** Maps a fault injection, as JSON, to the outcomes of its runs in seed order. */
 type OutcomeCache = Map<string, readonly Outcome[]>;
 
 /**
- * The reason to report for a failure. If a live master was replaced, the Sentinel next to it still directs
- * clients to the old master.
+ * The reason to report for stopped or discarded writes. If a master was replaced while it was still running,
+ * the reason says that the application keeps finding that old master.
  */
 function outageReasonOf(
   { stopped, inVain, replaced }: SurvivalSummary,

@@ -48,8 +48,8 @@ export function survivalScenarioOf({ deployment }: Topology, base: Scenario): Sc
 }
 
 /**
- * Omits host groups, so that equal runs serialize equally. An injection names every affected node, so
- * placement does not change a run.
+ * Serializes the scenario without its host groups, so that clusters that differ only in node placement share
+ * cached runs. This is safe because a fault names each affected node, never a group.
  */
 export function serializeScenario(scenario: Scenario): string {
   return serializeCluster({ ...scenario, deployment: { ...scenario.deployment, boxes: new Map() } });

@@ -19,7 +19,7 @@ export type FailureMode = 'crash' | 'silence';
 
 export interface Component {
   readonly kind: ComponentKind;
-  /** The component's own name, as opposed to its role. */
+  /** The component's own name (`redis-2`), as opposed to its role ("a replica"). */
   readonly name: string;
   /** The affected nodes: one group, or the two ends of a link. */
   readonly ends: readonly Machine[];
@@ -70,7 +70,10 @@ export function topologiesOf(deployment: Deployment): Topology[] {
   return groups.map((group) => buildTopology(onlyGroup(deployment, group)));
 }
 
-/** If the deployment does not assign nodes to machines, each machine gets one server and one Sentinel. */
+/**
+ * Sorts the host groups into machines and sites. If the deployment defines none, each machine gets one server
+ * and one Sentinel.
+ */
 function buildTopology(deployment: Deployment): Topology {
   const boxes = [...deployment.boxes].filter(([, nodes]) => nodes.length > 0);
   const isSite = (nodes: readonly string[]) => boxes.some(([, others]) => isProperSuperset(nodes, others));
@@ -154,8 +157,8 @@ const FAULT_KIND_BY_COMPONENT = {
 export const FAILURE_DURATION_MS = 86_400_000;
 
 /**
- * All components fail at once and come back at once. Nodes are listed in deployment order, regardless of
- * their machine.
+ * The fault to inject: all components fail at once and come back at once. Nodes are listed in deployment
+ * order, so that the fault's cache key does not depend on which machine they are on.
  */
 export function failureInjectionOf({ parts, form }: Failure, deployment: Deployment): FaultInjection {
   const { redis, sentinels } = deployment;

@@ -14,12 +14,15 @@ export interface FailureResult {
 }
 
 export interface SurvivalRow {
-  /** Names of the failures, simplest first. Failures that only extend a listed one are omitted. */
+  /** Names of the failures, simplest first. A failure that contains a listed one is omitted. */
   readonly what: readonly string[];
   readonly isSurvived: boolean;
   readonly isMasterLost: boolean;
   readonly why: string | null;
-  /** Totals over the row's failures, excluding double failures that contain a fatal single failure. */
+  /**
+   * Totals over the row's failures. A double failure is left out if one of its two parts is not survived even
+   * alone.
+   */
   readonly summary: SurvivalSummary;
   readonly failures: readonly Failure[];
 }
@@ -91,7 +94,8 @@ function bySeverity(one: SurvivalRow, other: SurvivalRow): number {
 export function groupIntoRows(results: readonly FailureResult[], topology: Topology): SurvivalRow[] {
   const groups = new Map<string, FailureResult[]>();
   const fatal = results.filter(({ failure, summary }) => failure.parts.length === 1 && !isSurvived(summary));
-  // A double failure that contains a fatal single failure goes into the row of that single failure.
+  // If one part of a double failure is not survived even alone, the double failure goes into the row of that
+  // part.
   const fatalPartOf = ({ failure: { parts, form } }: FailureResult) =>
     fatal.find(({ failure }) => failure.form === form && parts.includes(failure.parts[0]!));
   for (const each of results) {

@@ -39,7 +39,10 @@ export function rangeOf(values: readonly number[]): Range | null {
 
 const haveWritesStopped = ({ withoutWrites }: Outcome) => withoutWrites > FAILURE_DURATION_MS / 2;
 
-/** Half of the client's writes during a failure. Losing more indicates split brain. */
+/**
+ * Half of the writes that the client sends during a failure. A run that loses more, but not all data, counts
+ * as split brain.
+ */
 const SPLIT_BRAIN_LOST_WRITES = FAILURE_DURATION_MS / WRITE_INTERVAL_MS / 2;
 
 const isSplitBrain = ({ lost, isEmptied }: Outcome) => lost > SPLIT_BRAIN_LOST_WRITES && !isEmptied;

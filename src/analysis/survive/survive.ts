@@ -50,8 +50,8 @@ export interface Survival extends Scores {
   /** The cheapest single change that lets the cluster survive more failures. Null if no candidate does. */
   readonly change: SuggestedChange | null;
   /**
-   * True if a server uses RDB without AOF, so that it restarts with its last snapshot. Runs are too short to
-   * reach a save point.
+   * True if a server uses RDB without AOF. Runs are too short to reach a save point, so a restart can lose
+   * all data in the simulation, where a real server would keep its last snapshot.
    */
   readonly hasRdbOnlyServer: boolean;
 }
@@ -116,8 +116,8 @@ async function findBestChange(
 const isWithoutLinks = ({ parts }: Failure) => parts.every(({ kind }) => kind !== 'link');
 
 /**
- * Runs per failure for a candidate change. Few are needed, because improvements show early. If this many show
- * no fatal failure, the full number is used.
+ * Runs per failure when evaluating a candidate change. Few are needed, because improvements show early. If
+ * the unchanged cluster survives every failure in this many runs, the full number of runs is used instead.
  */
 const RUNS_PER_CHANGE = 5;
 const MAX_CANDIDATES = 24;
@@ -132,7 +132,8 @@ function findNoFailoverReason(failure: Failure, base: Scenario, seed: number): N
 }
 
 /**
- * Describes a permanent blocker that prevents failover for every seed, with its fix. Null if there is none.
+ * Describes a flaw in the configuration that prevents failover for every seed, with its fix. Null if there is
+ * none.
  */
 function describePermanentBlocker(
   results: readonly FailureResult[],
@@ -155,7 +156,10 @@ function describeAuthLockout(deployment: Deployment): string | null {
     : null;
 }
 
-/** Adds a reason to a row that has none, from the `masterauth` settings or by explaining one run. */
+/**
+ * Fills in a row's missing reason for its outage: a wrong `masterauth`, or why one of its runs had no
+ * failover.
+ */
 function withReason(row: SurvivalRow, base: Scenario, seed: number): SurvivalRow {
   const { why, summary, failures, isMasterLost } = row;
   if (why === null && summary.stuck > 0 && isMasterLost)

@@ -1,6 +1,6 @@
 /**
- * Stores the messages of a run in typed-array columns, so that thousands of them pass cheaply from a worker
- * to the page.
+ * Stores the messages of a run in typed-array columns, so that thousands of them pass cheaply from a web
+ * worker to the browser UI.
  */
 import type { Hello } from '../../../models/commands.ts';
 import { toMs } from '../../util/time.ts';
@@ -70,8 +70,8 @@ export function buildMessageTable(
 }
 
 /**
- * Returns a function that labels a hello only if it is the first to give its recipient a newer config epoch
- * of a master.
+ * Returns a function that labels a Sentinel hello message "new master" if it is the first to bring its
+ * recipient a newer config epoch for that master.
  */
 function createHelloLabeler(): (to: number, hello: Hello) => MessageNote | null {
   const knownEpochs = new Map<string, number>();

@@ -1,6 +1,6 @@
 /**
- * Snapshots of servers, Sentinels and clients: the state at one instant that the lab needs to draw a node, as
- * plain data.
+ * Snapshots of servers, Sentinels and clients: the state at one instant that the browser UI (`sentinelsim
+ * lab`) needs to draw a node, as plain data.
  */
 import type { WriteRecord } from '../../../models/client/state.ts';
 import { receivedKindOf } from '../../../models/client/tasks.ts';

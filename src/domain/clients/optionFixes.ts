@@ -70,11 +70,13 @@ export function isStickyLibrary(library: LibraryPlan): boolean {
 }
 
 /**
- * Fixes that replace {@link OPTION_FIXES} for clients that read, block or subscribe, by library and command.
+ * Fixes to try instead of {@link OPTION_FIXES} for clients that read, block or subscribe, by library and
+ * command.
  */
 const FIXES_BY_COMMAND: Readonly<Record<string, Partial<Record<TaskCommand, readonly Options[]>>>> = {
   ioredis: { GET: [{ connectTimeout: 1000 }] },
-  // A timeout shorter than the normal idle wait of a worker or subscriber would only cause needless errors.
+  // 10 s, because a timeout shorter than the normal idle wait of a worker or subscriber would cause needless
+  // errors.
   'redis-py': {
     BLPOP: [{ sentinel: { socket_timeout: 10 } }],
     SUBSCRIBE: [{ sentinel: { socket_timeout: 10 } }],
@@ -98,8 +100,8 @@ export function clientFixesOf(client: ClientPlan): { readonly text: string; read
 }
 
 /**
- * Returns the fixes for the built-in client. Its reply timeout starts after BLPOP's own timeout, so a BLPOP
- * that blocks forever also needs a timeout.
+ * Returns the fixes for the simulator's built-in client. Its reply timeout starts only after BLPOP's own
+ * timeout has passed, so the fix for `BLPOP key 0` sets both timeouts.
  */
 function builtInClientFixes(client: ClientPlan): { readonly text: string; readonly client: ClientPlan }[] {
   const { task, timeoutUs } = client;

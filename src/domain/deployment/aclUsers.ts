@@ -63,7 +63,8 @@ function addUser(
 }
 
 /**
- * A declaration in redis.conf. Redis's syntax errors quote the word two positions before the offending one.
+ * A declaration in redis.conf. For a syntax error Redis quotes the word two positions before the offending
+ * one, and this reproduces that.
  */
 function configDeclaration(line: ConfLine): UserDeclaration {
   const words = line.words.map(({ text }) => text);
@@ -140,8 +141,8 @@ export interface ServerKind {
 }
 
 /**
- * Whether an ACL rule's command exists; null if that does not depend on the version or mode. Only a Sentinel
- * has SENTINEL, and it has few other commands (R-NAME-1).
+ * Whether the command in an ACL rule exists on this server. Null if the version tables do not list it. Only a
+ * Sentinel has the SENTINEL command, and it lacks most others (R-NAME-1).
  */
 function hasCommand({ version, isSentinel }: ServerKind, word: string): boolean | null {
   const command = word.split('|')[0]!.toUpperCase();

@@ -60,8 +60,8 @@ function withoutClusters<Draft extends DeploymentDraft>(draft: Draft): Draft {
 }
 
 /**
- * The name of a replica's master, or null. An unreachable master is a warning, since the replica still runs,
- * or an error if there is no master at all.
+ * Returns the name of a replica's master. If `replicaof` leads to no server, returns null and reports a
+ * warning, since the replica still runs, or an error if the deployment has no master at all.
  */
 function resolveMaster(draft: DeploymentDraft, { node, places }: RedisDraft): string | null {
   const { replicaof } = node.config;
@@ -138,8 +138,8 @@ function needsDnsLookup({ host }: MonitoredMaster): boolean {
 }
 
 /**
- * The name of the server that a Sentinel monitors; reports a problem and returns null if there is none.
- * `noneStarts`: no Sentinel can start.
+ * Returns the name of the server that a Sentinel monitors. If there is none, returns null and reports a
+ * warning, or an error if `noneStarts` says that no Sentinel at all can start.
  */
 function resolveMonitoredNode(
   draft: DeploymentDraft,

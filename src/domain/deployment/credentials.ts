@@ -29,7 +29,7 @@ function countAdminCommands({ permissions }: User): number {
 
 function credentialsOf({ name, isOpen, passwords, digests }: User): Credentials {
   const user = name === DEFAULT_USER ? null : name;
-  // A `nopass` user accepts any password, so the user name serves as one.
+  // A `nopass` user accepts any password, so send the user name as the password.
   if (isOpen) return { user, password: user };
   const [password = passwordOfDigest(digests[0]!)] = passwords;
   return { user, password };

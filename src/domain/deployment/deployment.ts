@@ -70,8 +70,8 @@ export interface PinnedApplication {
 export interface Wiring {
   /**
    * Maps a machine to the nodes that share its address and loopback device, each on its own port: several
-   * nodes in one container, or on the host network. The machine's name is a hostname; the names of its nodes
-   * are not. An alias or address of any of these nodes refers to the machine.
+   * nodes in one container, or on the host network. The machine's name resolves as a hostname, but the names
+   * of its nodes do not. An alias or address of any of these nodes refers to the machine.
    */
   readonly shared: ReadonlyMap<string, readonly string[]>;
   /** Maps a published port (the host's `address:port` or `name:port`) to the node behind it. */
@@ -81,8 +81,8 @@ export interface Wiring {
    */
   readonly gateway: string;
   /**
-   * Maps a node to its networks (for `host`, see `HOST_NETWORK`). Nodes without a common network cannot
-   * connect. An unlisted node is on all networks.
+   * Maps a node to its Docker networks; `HOST_NETWORK` stands for the host's own. Nodes without a common
+   * network cannot connect. An unlisted node is on all networks.
    */
   readonly networks: ReadonlyMap<string, readonly string[]>;
 }

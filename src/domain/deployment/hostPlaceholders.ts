@@ -1,9 +1,11 @@
+/** Detects addresses in configuration files that are still a template's placeholder. */
+
 /**
  * Matches an address placeholder that was never filled in: `192.168.1.XXX`, `<master-ip>`, `${MASTER_HOST}`.
  */
 const PLACEHOLDER = /[<>${}]|^\d+\.\d+\.|^x+(?:\.x+){3}$/i;
 
-/** Whether a host is a placeholder. Call only for hosts that are not IP addresses, since those match too. */
+/** Whether a host is a placeholder. Rule out IP addresses first, because the pattern matches them too. */
 export function isPlaceholder(host: string): boolean {
   return PLACEHOLDER.test(host);
 }

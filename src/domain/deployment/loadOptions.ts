@@ -20,8 +20,8 @@ export interface LoadOptions {
   /** Overrides of the settings in the files. */
   readonly change?: readonly Change[];
   /**
-   * Loads the deployment as if startup errors with one obvious fix were fixed. For callers that have reported
-   * these errors and continue.
+   * Loads the deployment as if startup errors with one obvious fix, such as a missing `resolve-hostnames
+   * yes`, were fixed. For callers that have already reported these errors and go on.
    */
   readonly asIfMended?: true;
   /** Accepts a deployment without Sentinels. */

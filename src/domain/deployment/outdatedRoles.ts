@@ -1,8 +1,8 @@
 /**
  * Handles Sentinel files that were rewritten after a failover while the servers still start with their
- * original roles. The Sentinels then monitor a replica as the master, and clients find no master until the
- * Sentinels fail over. After that the deployment behaves as if the files named the original master, so it is
- * simulated that way.
+ * original roles. Real Sentinels would then monitor a replica, and clients would find no master until the
+ * Sentinels fail over to the original one. The simulator warns about this and starts from that end state, as
+ * if the files named the original master.
  */
 import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
 import { addWarning } from '../../util/parsing/problems.ts';

@@ -100,7 +100,7 @@ function applyLine(
     config.unmodelled[name] = args.join(' ');
     return args.length > 0 ? null : BAD_DIRECTIVE;
   }
-  // Before 7.0, `save` with a single non-empty argument was ignored.
+  // Redis before 7.0 ignores `save` with a single non-empty argument.
   if (name === 'save' && args.length === 1 && args[0] !== '' && !isVersionAtLeast(version, '7.0'))
     return null;
   const error =
@@ -119,7 +119,9 @@ function applyLine(
 const NO_MODULE_ERROR =
   'Module Configuration detected without loadmodule directive or no ApplyConfig call: aborting';
 
-/** Whether the server defers an unknown directive for a module to claim. */
+/**
+ * Whether the server keeps an unknown directive for a module to claim later, instead of rejecting it at once.
+ */
 function isForModule({ words }: ConfLine, version: ServerVersion | undefined): boolean {
   const name = words[0]!.text.toLowerCase();
   const isKnown =

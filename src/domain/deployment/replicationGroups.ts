@@ -25,8 +25,8 @@ function rootOf(node: string, masterByReplica: MasterByReplica): string | null {
 }
 
 /**
- * The groups that no Sentinel monitors, each with its master first. If no group is monitored, all but the
- * largest.
+ * The groups to leave out of the simulation because no Sentinel monitors them, each with its master first. If
+ * no group is monitored, the largest is kept, so that the deployment still has servers.
  */
 export function unmonitoredGroups(
   { redis }: DeploymentDraft,

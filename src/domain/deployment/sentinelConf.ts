@@ -196,8 +196,9 @@ function supportedLines(
 }
 
 /**
- * Drops the `known-slave` marker of known replicas. It matters only from 5.0 to before 7.2, where a rewrite
- * keeps those lines (S-CONF-5, S-LATER-6).
+ * Forgets which replicas were listed as `known-slave` rather than `known-replica`. The spelling matters only
+ * from 5.0 to before 7.2, where a config rewrite duplicates such lines and breaks the next start (S-CONF-5,
+ * S-LATER-6).
  */
 function dropAliasMarkers(draft: DraftSentinel): void {
   draft.masters = draft.masters.map((master) => ({

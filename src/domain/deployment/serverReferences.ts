@@ -66,7 +66,10 @@ function lacksCommonNetwork(draft: DeploymentDraft, { from, endpoint }: ServerRe
   return findNodeName(joined, endpoint, from) !== null;
 }
 
-/** The address assumed for the Docker host, if `named` is a different IP address. Otherwise undefined. */
+/**
+ * The IP address that the simulator assumes for the Docker host, to suggest in place of `named`. Undefined
+ * unless `named` is a different IP address.
+ */
 function findOtherHostAddress({ wiring }: DeploymentDraft, named: string): string | undefined {
   const hosts = [...wiring.published.keys()].map((hostPort) => hostPort.slice(0, hostPort.lastIndexOf(':')));
   return isNumeric(named) && !hosts.includes(named) ? hosts.find(isNumeric) : undefined;

@@ -56,7 +56,8 @@ export function usesPrimaryNames(server: ServerVersion | undefined): boolean {
 }
 
 /**
- * Whether the server defers an unknown directive to modules: names with a dot since 7.0, any name in Redis 8.
+ * Whether the server keeps an unknown directive for a module to claim: names with a dot since 7.0, any name
+ * in Redis 8.
  */
 export function defersToModules(server: ServerVersion | undefined, directive: string): boolean {
   return directive.includes('.')

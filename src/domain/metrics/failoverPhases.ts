@@ -64,8 +64,8 @@ export function phasesOf(
 }
 
 /**
- * Returns the time of the last possible fault on the old master up to the time `before`, or null if there is
- * none.
+ * Returns the time of the last action on the old master that may have been a fault, up to the time `before`.
+ * Null if there is none.
  */
 export function lastFaultAt(
   failover: Pick<RunFailover, 'from'>,

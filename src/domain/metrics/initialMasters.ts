@@ -1,6 +1,6 @@
 /**
- * Returns the masters at the start of a run: those that Sentinel events mention first, or else the masters at
- * the end.
+ * Returns the masters at the start of a run: for each master name, the first node that a Sentinel event gives
+ * for it. If no event names a master, the masters at the end are used.
  */
 import { parseInstance } from '../runResult/eventPayloads.ts';
 import type { RunDocument } from '../runResult/runDocument.ts';

@@ -89,7 +89,7 @@ export function promotionsOf({ failovers }: Pick<RunDocument, 'failovers'>): Run
   return failovers.filter(({ promotedAt }) => promotedAt !== null);
 }
 
-/** Returns the total number of lost writes. Null if they could not be counted for any client. */
+/** Returns the number of lost writes, summed over the clients. Null if no client has a count. */
 export function lostWritesOf(clients: readonly RunClient[]): number | null {
   const counts = clients.flatMap(({ lost }) => (lost === null ? [] : [lost.count]));
   return counts.length === 0 ? null : sumOf(counts);

@@ -55,7 +55,7 @@ export function splitBrainMs(run: Pick<RunDocument, 'events' | 'actions' | 'fina
   return total;
 }
 
-/** Counts the servers that accept writes, minus one for each master name that has any. */
+/** Counts the surplus masters: for each master name, the servers that accept writes beyond the first. */
 function countExtraMasters(
   blockers: ReadonlyMap<string, ReadonlySet<WriteBlocker>>,
   masterNameOf: ReadonlyMap<string, string>,
@@ -100,7 +100,10 @@ function changesOf({ events, actions }: Pick<RunDocument, 'events' | 'actions'>)
     if (what !== undefined) changes.push({ t, node, what });
     if (event !== 'ready') continue;
     const later = events.slice(index + 1).filter((other) => other.node === node);
-    changes.push({ t, node, what: roleAfterStart(later) }, { t, node, what: fenceAfterStart(later) });
+    changes.push(
+      { t, node, what: roleAfterStart(later) },
+      { t, node, what: minReplicasBlockerAfterStart(later) },
+    );
   }
   return changes.sort((a, b) => a.t - b.t);
 }
@@ -121,10 +124,11 @@ function roleAfterStart(later: readonly RunEvent[]): 'replica' | '-replica' {
 }
 
 /**
- * Infers whether min-replicas-to-write blocks a restarted server. It starts with no good replicas, but logs
- * that it refuses writes only when it first counts them (R-MINREP-1).
+ * Infers whether min-replicas-to-write blocks a restarted server. Such a server refuses writes from its
+ * start, but logs that only when it first counts its replicas, so this looks ahead to that event
+ * (R-MINREP-1).
  */
-function fenceAfterStart(later: readonly RunEvent[]): 'refusing' | '-refusing' {
+function minReplicasBlockerAfterStart(later: readonly RunEvent[]): 'refusing' | '-refusing' {
   const first = later.find(({ event }) => event === 'writes-refused' || event === 'writes-accepted');
   return first?.event === 'writes-refused' ? 'refusing' : '-refusing';
 }

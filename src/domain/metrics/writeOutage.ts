@@ -6,7 +6,7 @@ import type { RunClient } from '../runResult/runDocument.ts';
 
 export type Gap = readonly [fromMs: number, toMs: number];
 
-/** A part of a long fault that was not simulated: `durationMs` were skipped at `atMs`. */
+/** A part of a long fault that the simulation skipped instead of running: `durationMs` at time `atMs`. */
 export interface Skip {
   readonly atMs: number;
   readonly durationMs: number;
@@ -61,7 +61,7 @@ export const longestOutageMs = {
     return longestMs;
   },
 
-  /** The whole gap, plus the time that was skipped inside the gap. */
+  /** The whole gap, plus any part of a long fault that the simulation skipped inside it. */
   extrapolated(gaps: readonly Gap[], skips: readonly Skip[]): number {
     const skippedMs = ([from, to]: Gap): number =>
       skips.reduce((sum, { atMs, durationMs }) => (atMs > from && atMs <= to ? sum + durationMs : sum), 0);

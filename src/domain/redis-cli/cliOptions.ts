@@ -76,7 +76,7 @@ const VALUE_OPTIONS: Readonly<Record<string, (options: CliOptions, value: string
     options.mode = 'rdb';
     options.file = value;
   },
-  // Accepted but ignored: these options have no visible effect in the simulation.
+  // The simulator accepts these options and ignores them, because they would have no visible effect.
   '--count': () => {},
   '-d': () => {},
   '-D': () => {},

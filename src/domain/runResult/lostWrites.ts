@@ -108,8 +108,8 @@ function lastPromoted(t: number, events: readonly RunEvent[]): string | null {
 }
 
 /**
- * True if at `t` the node was partitioned from the final master. If the node is the final master itself, it
- * must have been partitioned from all other servers.
+ * True if at `t` the node was partitioned from the server that is master at the end of the run. If it is that
+ * server itself, true if it was partitioned from all other servers.
  */
 function isPartitioned(node: string, t: number, { actions, servers, master }: LossContext): boolean {
   const survivors = servers.filter((name) => name !== node && (master === node || name === master));

@@ -39,8 +39,8 @@ export function gapsOf(
 const ITEM_KIND_BY_COMMAND = { RPUSH: 'job', PUBLISH: 'message' } as const;
 
 /**
- * Returns the gap threshold for received items. They arrive at the sender's pace, so only four times the
- * median interval counts as a gap.
+ * Returns how long a wait for the next item must last to count as a gap. Items arrive at the sender's pace,
+ * so this is four times their median interval, and at least `MIN_GAP_US`.
  */
 function receiveGapThresholdUs(atUs: readonly number[]): number {
   const spans = atUs.slice(1).map((each, index) => each - atUs[index]!);
@@ -129,8 +129,8 @@ function receivedOf(
 const IN_FLIGHT_US = 100_000;
 
 /**
- * Counts the messages that were published on a subscriber's channel after its first message and never
- * arrived.
+ * Counts the messages that a subscriber missed: published on its channel after the first one it received, and
+ * never delivered.
  */
 function countMissedMessages(
   { task, received }: WriteRecord,

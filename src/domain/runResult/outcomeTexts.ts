@@ -2,8 +2,8 @@
 import { lookUp } from '../../../models/lookUp.ts';
 
 /**
- * The possible outcomes of a failover attempt. `ended` follows "the attempt of s1: "; `brief` labels a count
- * of runs.
+ * The possible outcomes of a failover attempt. `ended` completes the sentence "the attempt of s1: …", and
+ * `brief` is the short form for tables that count runs.
  */
 export const FAILOVER_OUTCOMES = {
   completed: { ended: 'completed', brief: 'completed' },
@@ -69,7 +69,10 @@ const LOSS_REASONS = {
 
 export type LossReason = keyof typeof LOSS_REASONS;
 
-/** Returns the texts for a loss reason. Unknown reasons from other recorders get those of `unexplained`. */
+/**
+ * Returns the texts for a loss reason. An unknown reason, as in a recording of real Redis, gets those of
+ * `unexplained`.
+ */
 export function lossTextsOf(reason: string): LossReasonText {
   return lookUp(LOSS_REASONS, reason) ?? LOSS_REASONS.unexplained;
 }

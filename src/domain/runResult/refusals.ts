@@ -1,4 +1,7 @@
-/** Normalizes the refused writes in run results, which different recorders name differently. */
+/**
+ * Normalizes the refused writes in run results, because the simulator and the scripts that record real Redis
+ * name them differently.
+ */
 
 import * as z from 'zod';
 import { lookUp } from '../../../models/lookUp.ts';
@@ -10,8 +13,8 @@ const counts = z.record(z.string(), z.number());
 const spans = z.record(z.string(), spanSchema);
 
 /**
- * The refusal fields of a client. Recorders that also count socket errors use `errors` and `errorSpanMs`
- * instead of `refused` and `refusedAt`.
+ * The refusal fields of a client. Recordings of real Redis that also count socket errors use `errors` and
+ * `errorSpanMs` instead of `refused` and `refusedAt`.
  */
 export const refusalFields = {
   refused: counts.optional(),

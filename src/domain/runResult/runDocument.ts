@@ -65,8 +65,7 @@ export interface RunReceived {
   /** Periods without an item that are longer than both 300 ms and four times the median interval. */
   readonly gaps: readonly (readonly [number, number])[];
   /**
-   * The number of messages that the run's clients published after the first received one and that never
-   * arrived.
+   * The number of published messages that this subscriber never got, counted from the first one it received.
    */
   readonly missed: number;
   /** The number of duplicate jobs, which a worker had received before. */
@@ -78,7 +77,10 @@ export interface RunConnections {
   readonly count: number;
   /** The number of connections that have had no reply for over 300 ms at the end of the run. */
   readonly hanging: number;
-  /** The latest end of a gap on any connection, ignoring gaps that are still open. Null if there is none. */
+  /**
+   * When the last connection to recover got replies again. Connections that still hang are ignored. Null if
+   * no gap ended.
+   */
   readonly wellAt: number | null;
 }
 
@@ -89,7 +91,10 @@ export interface RunClient {
   readonly refusedAt: Readonly<Record<string, readonly [number, number]>>;
   /** Periods of over 300 ms without an acknowledged write. */
   readonly gaps: readonly (readonly [number, number])[];
-  /** Null unless there is exactly one live master at the end to compare with. */
+  /**
+   * The acknowledged writes that the final master lacks. Null unless there is exactly one live master at the
+   * end.
+   */
   readonly lost: LostWrites | null;
   /** Set if the client's writes are jobs or messages instead of keys. */
   readonly sends?: 'job' | 'message';
@@ -134,7 +139,10 @@ export interface RunDocument {
   readonly seed: number;
   readonly source: string;
   readonly durationMs: number;
-  /** Events before time zero, except those whose state is still active then. */
+  /**
+   * Events before time zero, except those that begin a state (such as SDOWN) that is still active then. Those
+   * are in `events`.
+   */
   readonly startUp: readonly RunEvent[];
   /**
    * Events from time zero on, preceded by the earlier events whose state (such as SDOWN) is still active
@@ -151,8 +159,8 @@ export interface RunDocument {
 }
 
 /**
- * Returns all events from the first server start on, in order. For a run without actions, the start-up is all
- * there is to report.
+ * Returns all events in order, including those before time zero. Reports use this for a run without actions,
+ * in which only the start-up has events to show.
  */
 export function eventsWithStartUp<Event extends Pick<RunEvent, 't'>>({
   startUp,

@@ -23,7 +23,8 @@ const LIFECYCLE_EVENTS: ReadonlySet<string> = new Set(['ready', 'exited', 'simul
 const RESET_EVENTS = ['+monitor', '-monitor', '+reset-master', '+switch-master'];
 
 /**
- * Event → the start event of the one state that it begins or ends. Null if the event may end several states.
+ * Maps an event to the state that it begins or ends, named by that state's start event: `-sdown` → `+sdown`.
+ * Null if the event may end several states.
  */
 const STATE_CHANGES: ReadonlyMap<string, string | null> = new Map([
   ...[...LIFECYCLE_EVENTS, ...RESET_EVENTS].map((event) => [event, null] as const),

@@ -6,8 +6,9 @@ import type { ActionName } from './actionSyntax.ts';
 
 interface ActionTexts {
   /**
-   * For an action with several meanings: the last recorded argument, ignoring a trailing duration, that
-   * selects this meaning.
+   * For an action with several meanings, the argument that selects this one: `disk` is a fault with `full`
+   * and a repair with `writable`. It is compared with the last recorded argument, ignoring a trailing
+   * duration.
    */
   readonly when?: string;
   /** Describes what happens to the target nodes. */

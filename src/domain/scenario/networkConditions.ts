@@ -20,7 +20,7 @@ export interface NetworkPlan extends LinkConditions {
   readonly overrides: readonly NetworkOverride[];
 }
 
-/** Parses a duration that has passed schema validation, in microseconds. Null if the node is absent. */
+/** Parses a duration that has passed schema validation, in microseconds. Null if the YAML value is absent. */
 export function readDurationUs(node: YamlNode | undefined): number | null {
   return node?.kind === 'scalar' ? parseDuration(node.text) : null;
 }

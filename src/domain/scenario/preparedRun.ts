@@ -5,12 +5,12 @@ import type { Scenario } from './scenario.ts';
 export interface PreparedRun {
   readonly scenario: Scenario;
   /**
-   * True if the input was a deployment without a scenario. The built-in failover test then runs and is
-   * checked step by step.
+   * True if the input was a deployment without a scenario. The built-in failover test, which crashes and
+   * restarts the master, then runs and is checked step by step.
    */
   readonly isDeployment: boolean;
   readonly path: string;
-  /** The load options that were given with the path. */
+  /** The options with which the deployment was loaded, such as `--set` and `--change`. */
   readonly reading?: LoadOptions;
 }
 

@@ -47,8 +47,8 @@ export interface ClientPlan {
   /** The client library to model. Default: the simulator's built-in client. */
   readonly library?: LibraryPlan;
   /**
-   * The share of time in which the application's CPU core is busy with other work. Default: as measured on
-   * the recording machine.
+   * The share of time in which the application's CPU core is busy with other work, which slows its client
+   * library. By default the seed picks a light or a heavy load.
    */
   readonly busy?: CpuLoadRange;
 }
@@ -81,8 +81,8 @@ interface TimeBounds {
 }
 
 /**
- * Matches an event by its name, its node and a prefix of its message. The node may be `@leader` or `@voters`
- * of the first failover.
+ * Matches an event by its name, its node and a prefix of its message. The node may be `@leader`, the Sentinel
+ * that led the first failover, or `@voters`, the other Sentinels.
  */
 export interface EventMatcher {
   readonly event: string;

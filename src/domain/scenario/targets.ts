@@ -5,7 +5,10 @@ import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 
-/** Names of nodes, host groups or clients, and roles. Roles are resolved when the action is applied. */
+/**
+ * Names of nodes, host groups or clients, and roles such as `@master`. Roles are resolved when the action is
+ * applied.
+ */
 export type Target = readonly string[];
 export type Role = '@master' | '@replicas' | '@sentinels' | '@leader';
 
@@ -26,8 +29,8 @@ function nodeNames({ deployment }: ScenarioNames): readonly string[] {
 }
 
 /**
- * Returns the valid names for a scope: `processes` excludes clients, `nodes` excludes roles, and `machines`
- * allows both.
+ * Returns the valid names for a scope. Nodes and host groups are always valid; `processes` adds roles,
+ * `nodes` adds clients, and `machines` adds both.
  */
 function validNames(names: ScenarioNames, scope: TargetScope): readonly string[] {
   const fixed = [...nodeNames(names), ...names.deployment.boxes.keys()];

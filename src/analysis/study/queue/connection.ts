@@ -1,6 +1,7 @@
 /**
  * The queue connection shared by the coordinator of a study and its workers. Each simulator build has its own
- * BullMQ queue, because results differ between builds. Peers find each other through `CLIENT LIST`.
+ * BullMQ queue, because results differ between builds. The coordinator and the workers (peers) find each
+ * other through `CLIENT LIST`.
  */
 import type * as BullMq from 'bullmq';
 import { VERSION } from '../../../util/version.ts';
@@ -27,7 +28,10 @@ export interface QueueConnection {
   readonly name: string;
   /** Counts the connected peers that have this role and the same build. */
   countPeers(role: QueueRole): Promise<number>;
-  /** Closes the main connection and stops all others from reconnecting to an unreachable Redis. */
+  /**
+   * Closes the main connection, and stops this process's other connections from reconnecting to an
+   * unreachable Redis.
+   */
   close(): void;
 }
 

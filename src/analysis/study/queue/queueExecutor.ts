@@ -17,12 +17,15 @@ import {
 
 /** Maximum number of jobs in the queue: enough for a hundred cores, and about 10 MB of Redis memory. */
 const MAX_QUEUED_JOBS = 1000;
-/** After this time without a result, the executor checks that the queue still has the pending jobs. */
+/**
+ * After this time without a result, the executor checks that the queue still has the pending jobs (the idle
+ * check).
+ */
 const IDLE_CHECK_MS = 5000;
 /** Time limit for cleanup, because Redis may be unreachable at shutdown. */
 const SHUTDOWN_TIMEOUT_MS = 2000;
 
-/** BullMQ rejects integer ids, and a hash could consist of digits only. */
+/** Prefixes the job key, because BullMQ rejects integer ids and a hex key could consist of digits only. */
 const idOf = ({ key }: Job) => `job-${key}`;
 
 class QueueExecutor implements JobExecutor {
@@ -41,9 +44,9 @@ class QueueExecutor implements JobExecutor {
       defaultJobOptions,
       streams: { events: { maxLen: 2 * MAX_QUEUED_JOBS } },
     });
-    // Read from the first event, because jobs may finish before the listener is attached.
+    // Read the queue's event stream from its start, because jobs may finish before the listener is attached.
     this.#events = new bullmq.QueueEvents(name, { connection, lastEventId: '0' });
-    // The main connection already logs errors, and the idle check adds lost jobs again.
+    // Ignore these errors: the main connection already logs them, and the idle check adds lost jobs again.
     this.#queue.on('error', () => {});
     this.#events.on('error', () => {});
   }

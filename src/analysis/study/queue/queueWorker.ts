@@ -1,4 +1,4 @@
-/** A queue worker: runs the jobs of studies with the same build until it is stopped. */
+/** A queue worker: runs study jobs from the queue of its own simulator build until it is stopped. */
 import { ProcessPool } from '../../../experiment/pool/processPool.ts';
 import type { Job, JobResult } from '../jobs.ts';
 import type { QueueAddress } from './address.ts';
@@ -7,7 +7,10 @@ import { connectToQueue, type JobReply, waitAtMost } from './connection.ts';
 /** If a worker does not renew its lock within this time, another worker takes over its jobs. */
 const LOCK_MS = 10_000;
 const STALLED_CHECK_MS = 5000;
-/** Set high, so that no job fails just because workers keep leaving. */
+/**
+ * How often a job may lose its worker before BullMQ fails it. Set high, so that no job fails just because
+ * workers keep leaving.
+ */
 const MAX_STALLED_COUNT = 1000;
 /** Time to finish the running jobs on shutdown. Other workers take over the rest. */
 const SHUTDOWN_TIMEOUT_MS = 8000;

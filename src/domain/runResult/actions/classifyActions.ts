@@ -14,7 +14,10 @@ export function toRecordedAction(action: Action): RecordedAction {
   return { do: action.do, args: recordedArgsOf(action, [[]]) };
 }
 
-/** Returns the meaning of a recorded action. Undefined for an action that only other recorders produce. */
+/**
+ * Returns the meaning of a recorded action. Undefined for an action that the simulator lacks, as in a
+ * recording of real Redis.
+ */
 export function meaningOf({ do: name, args }: RecordedAction): ActionMeaning | undefined {
   const meanings = lookUp<ActionDescription<never>>(ACTION_DESCRIPTIONS, name)?.meanings;
   const lastArg = isDuration(args.at(-1)) ? args.at(-2) : args.at(-1);
