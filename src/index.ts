@@ -1,4 +1,7 @@
-/** sentinelsim as a library: read a deployment or scenario, simulate it from a seed, look at the document. */
+/**
+ * sentinelsim as a library: read a deployment or scenario, simulate it from a seed, and inspect the run
+ * result.
+ */
 export type { Deployment, RedisNode, SentinelNode } from './domain/deployment/deployment.ts';
 export type * from './domain/runResult/runDocument.ts';
 export type {

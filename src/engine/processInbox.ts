@@ -1,11 +1,14 @@
-/** The queue of stimuli that wait while a process is stopped or busy. */
+/**
+ * A process's inbox: the stimuli (messages, connection events and signals) that wait while it is stopped or
+ * busy.
+ */
 import type { ConnectionId } from '../../models/process.ts';
 import { messagesInOneRead } from './readLimit.ts';
 import type { Process, Stimulus } from './worldState.ts';
 
 /**
- * The time from the input that wakes a process until the process polls all its input, as measured on the
- * recording machine.
+ * The time from the input that wakes a process until the process polls all its input, as measured on real
+ * Redis.
  */
 export const WAKEUP_LATENCY_US = 200;
 

@@ -1,7 +1,10 @@
 /** Models how many messages one socket read returns. Redis and Sentinel both read 16 KiB at a time. */
 import type { Message } from '../../models/commands.ts';
 
-/** A replica's INFO reply has 5.1 kB. All other replies that arrive in bulk are negligibly small. */
+/**
+ * A replica's INFO reply has 5.1 kB, so three fit into one read. Only INFO replies count, because the other
+ * replies that pile up are negligibly small.
+ */
 const INFO_REPLIES_PER_READ = 3;
 
 /** True if one read returns all of these messages. */

@@ -1,6 +1,6 @@
 /**
- * Routing between machines that are not on one flat network: separate networks, and ports that a host
- * publishes.
+ * Routing between machines that are not on one flat network: separate container networks, and ports that the
+ * Docker host publishes.
  */
 import { LOOPBACK } from '../../models/network/address.ts';
 import { canMeet, knowsNames, type Membership } from '../../models/network/membership.ts';
@@ -22,7 +22,7 @@ export interface Route {
 }
 
 export interface Routes {
-  /** The index of the host's machine. -1 if no node runs on the host and no port is published. */
+  /** The machine index of the Docker host. -1 if no node runs on the host and no port is published. */
   readonly host: number;
   /** Published `address:port` on the host → the machine and port that it forwards to. */
   readonly published: ReadonlyMap<string, Pick<Route, 'machine' | 'port'>>;

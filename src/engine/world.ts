@@ -1,6 +1,7 @@
 /**
- * The discrete-event core: it turns due events into stimuli for processes, and the processes' effects into
- * new events. A run is a pure function of the plan and the calls made on the world.
+ * The discrete-event core: it turns due events into stimuli (inputs such as messages and signals) for
+ * processes, and the processes' effects into new events. A run is a pure function of the `WorldPlan` and the
+ * calls made on the world.
  */
 import mitt, { type Emitter } from 'mitt';
 import type { EventName } from '../../models/events.ts';
@@ -67,8 +68,9 @@ export class World {
   /** The logs of all processes. Null if logs are not collected. */
   logs: LogEntry[] | null = null;
   /**
-   * Callback that applies a scheduled action. Assign an already named function: V8 allocates a function
-   * literal that is assigned directly to a property in old space, where it would keep its whole world alive.
+   * Callback that applies a scheduled action. Do not assign a function literal directly: V8 would allocate it
+   * in the old generation, where it keeps the whole world alive until a full garbage collection. Assign a
+   * named function instead.
    */
   onAction: (action: number) => void = () => {};
   private readonly loops: EventLoops;
@@ -104,7 +106,7 @@ export class World {
     return copyState(this.state);
   }
 
-  /** Replaces the state with a snapshot from a world with the same plan. */
+  /** Replaces the state with a snapshot from a world with the same `WorldPlan`. */
   restore(snapshot: WorldState): void {
     this.state = copyState(snapshot);
   }
@@ -160,7 +162,7 @@ export class World {
     return true;
   }
 
-  /** Emits a process's event on the bus. Called by the process's host. */
+  /** Emits a process's event on the bus. Called by the `Host` object that the process uses. */
   announce(process: number, atUs: number, event: EventName, message: string): void {
     if (this.bus.all.size === 0) return;
     this.bus.emit('announce', { atUs, process, node: this.state.processes[process]!.name, event, message });
@@ -203,8 +205,8 @@ export class World {
   }
 
   /**
-   * Runs `act` as one stimulus of a process, for an operator or a test. Does nothing unless the process is
-   * running.
+   * Runs `act` inside a process as if it handled one input, for an operator's command or a test. Does nothing
+   * unless the process is running.
    */
   interact<State>(process: number, act: (state: State, host: Host) => void): void {
     this.loops.interact(process, act);

@@ -1,6 +1,6 @@
 /**
- * The `Host` implementation that a process uses during one stimulus: clocks, connections and effects in the
- * simulated world.
+ * Implements `Host`, the interface through which a process uses clocks and connections while it handles one
+ * stimulus (a message, connection event, signal or timer).
  */
 import type { Message } from '../../models/commands.ts';
 import type { EventName } from '../../models/events.ts';
@@ -54,7 +54,7 @@ export class WorldHost implements Host {
     this.world = world;
   }
 
-  /** Binds the host to a process at the start of a stimulus. */
+  /** Binds this object to the process that is about to handle a stimulus. */
   enter(process: number, target: Process, machine: MachineState, nowUs: number): void {
     this.current = process;
     this.target = target;

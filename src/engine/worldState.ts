@@ -35,7 +35,10 @@ export interface Process {
   turn: number;
   /** True if the process ran its timers last and will poll its input next. */
   hasRunTimers: boolean;
-  /** Output that was sent but not yet written to the socket, in order. Only used with `writesWhenPolled`. */
+  /**
+   * Output that the model has produced but its event loop has not yet written to the socket, in order. Only
+   * used for models that set `writesWhenPolled` (see `deferredWrites.ts`).
+   */
   readonly unwritten: PendingWrite[];
   /** When input last woke the idle process. */
   wokenUs: number;

@@ -34,7 +34,7 @@ export function onKeepAlive(world: WorldState, end: End, listener: TransportList
   } else {
     end.probes++;
     waitUs = intervalUs;
-    // Like any packet, a probe triggers address resolution (ARP).
+    // Like any packet, a keep-alive probe to or from an isolated machine triggers address resolution (ARP).
     const { neighbour } = end.path!;
     if (neighbour !== null) startCycle(neighbour, world.nowUs);
   }

@@ -22,8 +22,8 @@ export function loseAcknowledgements(world: WorldState, from: number, to: number
 }
 
 /**
- * True if the last segment of this end arrived and its ACK is still delayed. A kernel does not delay ACKs
- * before its process has sent anything, or if its process is slow to answer.
+ * True if the last segment of this end arrived and the peer still delays its ACK. The peer's kernel does not
+ * delay ACKs before its process has sent anything, or if that process is slow to answer.
  */
 function isUnacknowledged(world: WorldState, { lastArrivalUs, peer }: End): boolean {
   if (peer.lastArrivalUs === 0 || peer.answeredAfterUs > DELAYED_ACK_MAX_US) return false;
@@ -32,8 +32,8 @@ function isUnacknowledged(world: WorldState, { lastArrivalUs, peer }: End): bool
 }
 
 /**
- * After a machine rejoins, lets segments and SYNs that waited for address resolution (ARP) continue at the
- * next probe.
+ * After an isolated machine rejoins, lets the segments and SYNs that waited for address resolution continue
+ * at the next ARP probe.
  */
 export function resumeProbing(world: WorldState): void {
   for (const connection of world.connections) {

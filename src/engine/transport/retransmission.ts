@@ -36,7 +36,8 @@ export function transmitUnreliable(
     if (waiting !== null || isPathOpen(world, peer)) return;
   }
   if (waiting !== null) {
-    // Before the first timeout the segment is still sent, which triggers address resolution (ARP).
+    // Until the first retransmission timeout, the kernel still tries to send new segments, which triggers
+    // address resolution (ARP).
     if (waiting.attempts === 0 && path.neighbour !== null) startCycle(path.neighbour, atUs);
     waiting.segments.push(segment);
     return;
@@ -62,9 +63,9 @@ function beginRetransmission(end: End, segments: Segment[], ackAfterUs: number):
 }
 
 /**
- * Estimates the ACK delay of this end's last segment: the time until the peer next sent, or zero if segments
- * are rare (quick ACK). If the peer sends nothing, as in a replication stream, it acknowledges every second
- * segment.
+ * Estimates how long the peer delayed the ACK of this end's last segment. Zero if segments are rare (TCP
+ * quick ACK). Otherwise the ACK left with the peer's next data or, if the peer sends none, as in a
+ * replication stream, on the arrival of the following segment.
  */
 function ackDelayUs({ lastArrivalUs, peer }: End, atUs: number): number {
   const sinceLastUs = Math.max(0, atUs - lastArrivalUs);
@@ -88,9 +89,9 @@ export function awaitAcknowledgement(world: WorldState, sender: End): void {
 }
 
 /**
- * Schedules the next retransmission with exponential backoff (R-NET-2). Towards an isolated machine the
- * segment waits for address resolution (ARP), and each failed resolution cycle undoes one doubling. So with a
- * timeout shorter than a cycle the cycles run back to back, and a longer timeout stays constant.
+ * Schedules the next retransmission with exponential backoff (R-NET-2). Towards an isolated machine, the
+ * segment first waits for a cycle of ARP probes, and each failed cycle undoes one doubling of the timeout, so
+ * the timeout stops growing. If it is shorter than a cycle, the cycles run back to back.
  */
 function scheduleRetransmission(world: WorldState, end: End, atUs: number, path: Path): void {
   const retransmission = end.retransmission!;

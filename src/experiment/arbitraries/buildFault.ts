@@ -13,7 +13,9 @@ const NODE_ROLES: readonly Role[] = ['@master', '@leader', '@replicas', '@sentin
 /** One in this many targets is a role instead of a node name. */
 const ROLE_TARGET_INTERVAL = 4;
 
-/** Picks a node, or sometimes a role that is resolved when the action is applied. */
+/**
+ * Picks a node, or sometimes a role such as `@master`, which is resolved to nodes when the action is applied.
+ */
 function pickNodeOrRole({ nodes }: FaultTargets, draft: FaultDraft): Target {
   const isRole = draft.node % ROLE_TARGET_INTERVAL === ROLE_TARGET_INTERVAL - 1;
   return [
@@ -24,8 +26,8 @@ function pickNodeOrRole({ nodes }: FaultTargets, draft: FaultDraft): Target {
 }
 
 /**
- * Takes the target down, and restarts it unless the draft says it stays down. A role may resolve differently
- * later, so all nodes are started in that case.
+ * Takes the target down, and restarts it unless `draft.staysDown` is set. If the target is a role such as
+ * `@master`, all nodes are started, because the role may have moved to another node by then.
  */
 function downAndRestart(
   actionName: 'kill' | 'stop' | 'power-off',
@@ -59,8 +61,8 @@ function restoreFromBackup(name: string, draft: FaultDraft): TimelineEntry[] {
 }
 
 /**
- * The duration of a failing DNS lookup: zero, long enough for Sentinels to lose elections, or long enough to
- * keep them in TILT permanently.
+ * The time for which a failing DNS lookup blocks its caller: 0, 400, 800 or 1,200 ms. The range covers delays
+ * that make Sentinels lose elections, and delays that keep them in TILT mode permanently.
  */
 function lookupUs(extra: number): number {
   return (extra % 4) * 400 * US_PER_MS;

@@ -39,8 +39,8 @@ function toPreparedRun(parts: GeneratedParts, durationMs: number): PreparedRun {
 }
 
 /**
- * The other values are generated independently of the deployment, so they stay unchanged while the deployment
- * shrinks.
+ * Generates a run. The seed, network, clients and faults are generated independently of the deployment, so
+ * they stay unchanged while the deployment shrinks.
  */
 function runArbitrary(
   deployments: fc.Arbitrary<Deployment>,

@@ -20,12 +20,15 @@ export interface FaultDraft {
   readonly staysDown: boolean;
 }
 
-/** The fault drafts of one run, with the run's weights for the fault kinds. */
+/** A fault plan: the random choices from which the fault timeline of one run is built. */
 export interface FaultPlan {
   readonly drafts: readonly FaultDraft[];
   /** Swarm testing: each run has its own weight per fault kind, and a weight of 0 excludes the kind. */
   readonly weights: readonly number[];
-  /** The run uses only fault kinds that keep this precondition true. */
+  /**
+   * Restricts the fault kinds of the run, so that it exercises the properties that are checked only under
+   * this precondition (see `KINDS_BY_PRECONDITION`).
+   */
   readonly precondition: GeneratedPrecondition;
 }
 
@@ -35,7 +38,8 @@ const MAX_PICK = 9999;
 const FAVORED_KIND: FaultKind = 'kill-master';
 
 function faultDraftArbitrary(untilMs: number): fc.Arbitrary<FaultDraft> {
-  // After each successful shrink, fast-check retries the earlier fields, so the hardest to shrink come last.
+  // After each successful shrink, fast-check retries the earlier fields, so the fields that are hardest to
+  // shrink come last.
   return fc.record({
     staysDown: fc.boolean(),
     other: fc.nat(999),
@@ -47,7 +51,10 @@ function faultDraftArbitrary(untilMs: number): fc.Arbitrary<FaultDraft> {
   });
 }
 
-/** Plans with up to `maxFaults` faults that begin in `0 .. untilMs`, chosen from `kindCount` kinds. */
+/**
+ * Generates the random choices for one run's faults: up to `maxFaults` faults that begin in `0 .. untilMs`,
+ * and a weight for each of `kindCount` fault kinds.
+ */
 export function faultPlanArbitrary(
   kindCount: number,
   untilMs: number,
@@ -57,7 +64,8 @@ export function faultPlanArbitrary(
   const weights = fc.noShrink(
     fc.array(fc.constantFrom(0, 1, 2, 8), { minLength: kindCount, maxLength: kindCount }),
   );
-  // If the caller selects specific kinds, no precondition may exclude any of them.
+  // A precondition excludes fault kinds. So if the caller has selected specific kinds, use only `always`,
+  // which excludes none.
   const preconditions: GeneratedPrecondition[] =
     kindCount === FAULT_KINDS.length ? ['always', 'always', 'unattended', 'calm'] : ['always'];
   const precondition = fc.noShrink(fc.constantFrom(...preconditions));
@@ -68,7 +76,10 @@ export function faultPlanArbitrary(
   });
 }
 
-/** Selects the fault kind of a draft. A smaller `pick` never gives a later kind. */
+/**
+ * Selects the fault kind of a draft by weight. A smaller `pick` never gives a later entry of `kinds`, so
+ * shrinking leads to simpler kinds.
+ */
 export function faultKindOf(
   { pick }: FaultDraft,
   weights: readonly number[],

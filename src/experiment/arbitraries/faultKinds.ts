@@ -44,7 +44,8 @@ const KINDS = [
 ] as const;
 
 /**
- * Actions that are fault kinds by themselves. `command` and `redis-cli` are not, because they need arguments.
+ * Timeline actions that also serve as fault kinds: all but `command` and `redis-cli`, which need a command
+ * line.
  */
 type ActionKind = Exclude<ActionName, CommandAction>;
 type CommandAction = 'command' | 'redis-cli';
@@ -79,8 +80,9 @@ const TRANSIENT_KINDS: readonly FaultKind[] = [
 export type GeneratedPrecondition = 'always' | 'unattended' | 'calm';
 
 /**
- * The fault kinds that keep each precondition true. Many properties are checked only without operator
- * commands, or only with crashes and restarts (`properties/preconditions.ts`).
+ * The fault kinds that a run may use under each precondition. Many properties are checked only in runs
+ * without operator commands, full disks or DNS failures (`unattended`), or with nothing but crashes and
+ * restarts (`calm`). See `properties/preconditions.ts`.
  */
 export const KINDS_BY_PRECONDITION: Readonly<Record<GeneratedPrecondition, readonly FaultKind[]>> = {
   always: FAULT_KINDS,

@@ -38,15 +38,18 @@ function kindsOf({ kinds = FAULT_KINDS }: FaultConstraints): readonly FaultKind[
   return kinds;
 }
 
-/** Fault plans that {@link buildFaultTimeline} can turn into a timeline for any deployment. */
+/**
+ * Generates the random choices for a run's faults. {@link buildFaultTimeline} turns them into a timeline for
+ * any deployment.
+ */
 export function faultPlans(constraints: FaultConstraints): fc.Arbitrary<FaultPlan> {
   const { untilMs = DEFAULT_UNTIL_MS, maxFaults = DEFAULT_MAX_FAULTS } = constraints;
   return faultPlanArbitrary(kindsOf(constraints).length, untilMs, maxFaults);
 }
 
 /**
- * Builds the timeline of a plan deterministically. Sentinel commands are not used if the deployment has no
- * Sentinels.
+ * Builds a timeline deterministically from the random choices in a `FaultPlan`. Sentinel commands are not
+ * used if the deployment has no Sentinels.
  */
 export function buildFaultTimeline(
   deployment: Deployment,

@@ -1,5 +1,6 @@
 /**
- * The healing phase between the chaos and quiet phases of a random run, which undoes all remaining faults.
+ * The healing phase of a random run: it undoes all remaining faults, so that the cluster can then recover
+ * undisturbed.
  */
 
 import { endsProcess, toRecordedAction } from '../../domain/runResult/actions/classifyActions.ts';
@@ -8,7 +9,8 @@ import type { Action, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { entryAt, US_PER_MS } from './faultTargets.ts';
 
 /**
- * A refused graceful stop ends only with the grace period, which can be after the node's scheduled restart.
+ * Delay before stopped nodes are started again. A server that refuses SIGTERM runs until it is killed after
+ * the grace period, so an earlier start could have no effect.
  */
 const GRACE_MS = 11_000;
 /** Maximum duration of the healing phase after the last fault. */
@@ -46,8 +48,8 @@ export function healingEntries(timeline: readonly TimelineEntry[], atMs: number)
     ...(down.length === 0
       ? []
       : [entryAt(lateStops.length > 0 ? healMs + GRACE_MS : healMs, { do: 'start', target: down })]),
-    // A network change that began during another one restores that one's conditions when it ends, so reset
-    // the network.
+    // If network change B begins during change A and outlasts it, the end of B restores A's conditions for
+    // good. So reset the network.
     ...(networkChanges < 2
       ? []
       : [entryAt(healMs, { do: 'network', conditions: DEFAULT_CONDITIONS, between: null, forUs: null })]),

@@ -12,7 +12,7 @@ export interface Workload {
   readonly timeoutMs: number;
   readonly subscribe: boolean;
   readonly rediscover: ClientPlan['rediscover'];
-  /** The client asks only the last Sentinel. */
+  /** If true, the client asks only the last Sentinel for the master's address, instead of any of them. */
   readonly narrow: boolean;
   /** Adds a second client on the first server's machine that connects only to that server. */
   readonly pinned: boolean;
@@ -29,7 +29,10 @@ export const workloadArbitrary: fc.Arbitrary<Workload> = fc.record({
   keys: fc.constantFrom(0, 0, 1000, 100_000),
 });
 
-/** One client that uses Sentinel discovery, and optionally one that is pinned to the first server. */
+/**
+ * One client that finds the master through Sentinel, and optionally one that always connects to the first
+ * server.
+ */
 export function buildClients(deployment: Deployment, load: Workload): ClientPlan[] {
   const first = deployment.redis[0]!;
   const last = deployment.sentinels.at(-1)?.name;

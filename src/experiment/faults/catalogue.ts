@@ -1,6 +1,6 @@
 /**
- * The fault catalogue: for each kind of fault, the timeline actions that begin and end it. Analyses choose
- * faults, targets and durations from here, and keep their own ids and wording.
+ * The fault catalogue: for each kind of fault, the timeline actions that begin and end it. Each analysis
+ * builds its faults from these, but names and describes them itself.
  */
 import type { Action, Target } from '../../domain/scenario/scenario.ts';
 
@@ -28,7 +28,10 @@ export function shutdown(target: Target): Fault {
   return { begin: [{ do: 'stop', target }], end: [start(target)] };
 }
 
-/** The hosts of `target` lose power: peers get no reset, and unsynced data is lost. `nodes` start afterwards. */
+/**
+ * The machines of `target` lose power: peers get no reset, and unsynced data is lost. Ending the fault starts
+ * `nodes`.
+ */
 export function powerOff(target: Target, nodes: Target = target): Fault {
   return { begin: [{ do: 'power-off', target }], end: [start(nodes)] };
 }
@@ -48,7 +51,7 @@ export function partition(groups: Link): Fault {
   return { begin: [{ do: 'cut', groups, forUs: null }], end: [{ do: 'heal', groups }] };
 }
 
-/** `between`: null for all links. */
+/** Packet loss on the links between two groups of nodes, or on all links if `between` is null. */
 export function packetLoss(between: Link | null, lossPerMillion: number): Fault {
   const setLoss = (loss: number): Action => ({
     do: 'network',
@@ -93,7 +96,10 @@ export function fillMemory(target: Target, bytes: number): Fault {
   return commands(target, ['DEBUG', 'POPULATE', String(keys), 'key', String(FILLER_VALUE_BYTES)]);
 }
 
-/** Also drops the replication link, because an established link does not authenticate again. */
+/**
+ * Gives a replica a wrong `masterauth`. Also drops the replication link, because an established link does not
+ * authenticate again.
+ */
 export function wrongMasterauth(replica: Target): Fault {
   return commands(replica, ['CONFIG', 'SET', 'masterauth', 'changeme'], ['CLIENT', 'KILL', 'TYPE', 'master']);
 }

@@ -75,8 +75,8 @@ export function describeDistribution(distribution: DurationDistribution): string
 }
 
 /**
- * Durations are sampled by strata, because rare long faults matter more than the many short ones. The stratum
- * boundaries are upper-tail probabilities, from 1 down to 0.
+ * Durations are sampled from ranges (strata) in turn, so that the rare long faults, which matter most, get
+ * enough runs. Each boundary is the probability of a longer duration, from 1 down to 0.
  */
 const STRATUM_EDGES: Readonly<Record<DurationDistribution['kind'], readonly number[]>> = {
   lognormal: [1, 0.5, 0.15, 0.03, 0],

@@ -1,4 +1,7 @@
-/** Maps each fault kind of a study to its targets, and to the actions that begin and end it. */
+/**
+ * Maps each fault kind of a study (the `explore` command) to its targets, and to the actions that begin and
+ * end it.
+ */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { ACTION_DESCRIPTIONS } from '../../domain/runResult/actions/actionDescriptions.ts';
@@ -29,8 +32,8 @@ export interface FaultInjection extends Fault {
   /** The fault is never undone, and the run ends as soon as a new master accepts writes. */
   readonly isFinal?: true;
   /**
-   * Further actions, timed from the start of the injection. An injection with a timeline is never
-   * fast-forwarded.
+   * Further actions, timed from the start of the injection. An injection that has them is always simulated in
+   * full, never extrapolated.
    */
   readonly timeline?: readonly TimelineEntry[];
 }
@@ -110,8 +113,8 @@ function rollingUpgrade(
 }
 
 /**
- * The actions that undo whatever a drill's timeline left in effect. All nodes are started, because a command
- * may have shut one down.
+ * The actions that undo whatever a drill (a fault given as a scenario's timeline) left in effect. All target
+ * nodes are started, because a command may have shut one down.
  */
 function repairActions(target: Target, timeline: readonly TimelineEntry[]): Action[] {
   const neededRepairs = new Set(

@@ -14,7 +14,10 @@ export function endAt(fault: Fault, atUs: number): TimelineEntry[] {
   return entriesAt(atUs, fault.end);
 }
 
-/** The fault lasts `forUs`. Actions that take a duration get one, so a saved scenario reads `for: 40s`. */
+/**
+ * The entries for a fault that lasts `forUs`. If its actions accept a duration, they get one instead of a
+ * separate ending action, so that a saved scenario reads `for: 40s`.
+ */
 export function during(fault: Fault, atUs: number, forUs: number): TimelineEntry[] {
   if (!fault.begin.every((action) => 'forUs' in action)) {
     return [...beginAt(fault, atUs), ...endAt(fault, atUs + forUs)];

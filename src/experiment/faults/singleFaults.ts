@@ -41,7 +41,10 @@ function machinesOf({ redis, sentinels, boxes, wiring }: Deployment): readonly T
   ];
 }
 
-/** `round` counts how often the fault has come up before; planned failovers rotate through the Sentinels by it. */
+/**
+ * Lists every single fault of a deployment. `round` counts the earlier passes through this list, and selects
+ * the Sentinel that receives `SENTINEL FAILOVER`.
+ */
 function faultsOf(deployment: Deployment, round = 0): readonly Fault[] {
   const { redis, sentinels, boxes } = deployment;
   const nodes = [...redis, ...sentinels].map(({ name }): Target => [name]);
@@ -67,8 +70,8 @@ export function countSingleFaultRuns(deployment: Deployment): number {
 }
 
 /**
- * Two clients per master: one on its own machine, and one on the master's machine, which is isolated together
- * with the master.
+ * Two clients per master: one on a separate machine, and one on the master's machine, so that it is isolated
+ * together with the master.
  */
 function clientsForAllMasters({ deployment, clients }: Scenario): ClientPlan[] {
   const app = clients[0]!;
@@ -86,7 +89,7 @@ function clientsForAllMasters({ deployment, clients }: Scenario): ClientPlan[] {
   });
 }
 
-/** Gives a plain deployment clients for all of its masters. A scenario keeps its own clients. */
+/** Adds clients for all masters if the input was only a deployment. A scenario file keeps its own clients. */
 export function withClientsForAllMasters(base: PreparedRun): PreparedRun {
   const { scenario, isDeployment } = base;
   return isDeployment

@@ -6,7 +6,7 @@ import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { SECOND_MS } from '../../util/time.ts';
 import type { DurationDistribution } from './durationDistributions.ts';
 
-/** The fault kinds of a study. `injections.ts` maps them to actions. */
+/** The fault kinds of a study (the `explore` command). `injections.ts` maps them to actions. */
 export const STUDY_FAULT_KINDS = [
   'crash',
   'death',
@@ -34,9 +34,12 @@ export interface YearlyFault {
   readonly length: DurationDistribution;
   readonly source: string;
   readonly basis: 'measured' | 'derived' | 'assumed' | 'yours';
-  /** Set if the fault affects all variants equally. It is then reported separately from the comparison. */
+  /**
+   * Set if the fault affects all compared configurations equally. It is then reported separately from the
+   * comparison.
+   */
   readonly isApart?: true;
-  /** The timeline of a drill. */
+  /** The actions of a `drill` fault, taken from its scenario file. */
   readonly timeline?: readonly TimelineEntry[];
 }
 

@@ -57,7 +57,10 @@ function configPathOf({ service, image }: RunningContainer): string {
 /** Factories for the host's commands, a container's commands and the health check runner. */
 export interface CommandFactories {
   host(host: DockerHost): Readonly<Record<string, ShellCommand>>;
-  /** Returns the commands of a container, or with null those of a one-off container on `network`. */
+  /**
+   * Returns the commands available in `container`. If it is null, returns those of a one-off container
+   * (`docker run`) on `network`.
+   */
   inside(
     host: DockerHost,
     container: RunningContainer | null,
@@ -78,7 +81,10 @@ export class DockerHost {
   readonly health: HealthMonitor;
   readonly containerShells: ContainerShells;
   readonly #profiles = new Set<string>();
-  /** Iterations of `while true` loops so far; a rehearsal resets the count for each line. */
+  /**
+   * Iterations of `while true` loops so far, counted so that such loops can be ended. `rehearse` resets the
+   * count for each runbook line.
+   */
   loopIterations = 0;
 
   /** `reload` loads the deployment again, to pick up edited files. */
@@ -184,8 +190,8 @@ export class DockerHost {
   }
 
   /**
-   * Wraps a command so that each call is recorded, unless the call already recorded a nested or unsimulated
-   * command.
+   * Wraps a command so that each call is added to the command history. A call is left out if a command that
+   * it ran was already recorded, or was noted as not simulated.
    */
   withRecording(name: string, command: ShellCommand): ShellCommand {
     return async (call) => {

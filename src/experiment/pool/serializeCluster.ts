@@ -32,7 +32,10 @@ export function serializeCluster(scenario: Scenario): string {
   });
 }
 
-/** Size of the cache of parsed texts. It can be small because the jobs of a variant arrive consecutively. */
+/**
+ * Size of the cache of parsed texts. It can be small because the jobs for one configuration arrive
+ * consecutively.
+ */
 const MAX_CACHE_ENTRIES = 64;
 const cache = new Map<string, unknown>();
 

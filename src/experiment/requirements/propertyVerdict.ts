@@ -3,7 +3,10 @@ export interface PropertyVerdict {
   /** Description of the violation. Null if the property holds or was not exercised. */
   readonly violation: string | null;
   readonly witnessed: boolean;
-  /** A time limit and the observed time that came closest to it, in ms. */
+  /**
+   * For a timing property: its limit, and the observed time that came closest to the limit or exceeded it the
+   * most, in ms.
+   */
   readonly observed?: {
     readonly bound: number;
     readonly tightest: number;

@@ -39,8 +39,8 @@ export function readRequirements(
 }
 
 /**
- * For a plain deployment, a downtime limit without a client applies to the first client, which no fault hits
- * directly.
+ * If the input is only a deployment, a downtime limit that names no client applies to the first default
+ * client. That client has its own machine, so no fault hits it directly.
  */
 function withDefaultClient(text: string, { isDeployment, scenario }: PreparedRun): string {
   const lacksClient = isDeployment && /^(p\S+ +)?downtime +\S+ +\S+$/.test(text.trim());
@@ -96,7 +96,7 @@ function readRequirement(text: string, context: RequirementContext, problems: Pr
 }
 
 /**
- * The upper limit of a requirement, in the unit of {@link measureClients}: ms or a count. Null if there is no upper
+ * The upper limit of a requirement, in the unit of {@link measure}: ms or a count. Null if there is no upper
  * limit.
  */
 export function limitOf(expectation: Expectation): number | null {

@@ -56,8 +56,8 @@ export interface ClientExperimentSetup {
   readonly servers: readonly string[];
   readonly seed: number;
   /**
-   * The time after the fault by which clients can find the new master and write to it. A longer wait has
-   * another cause.
+   * The time after the fault by which the cluster lets clients find the new master and write to it. A client
+   * that recovers within this time counts as prompt.
    */
   readonly promptMs: number;
 }
@@ -117,7 +117,8 @@ export function hasRecoveredPromptly({ end, waitMs, isMisled }: ClientOutcome, p
 }
 
 /**
- * Records and stops each client once it writes again or cannot recover. The run ends with the last client.
+ * Records each client's outcome and stops the client once it writes again or cannot recover. The run ends
+ * when no client is left.
  */
 function observeClients(
   experiment: Experiment,

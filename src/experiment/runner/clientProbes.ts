@@ -1,4 +1,4 @@
-/** Questions about a client in a running simulation. */
+/** Inspects a client in a running simulation: whether it is writing, has lost writes or is blocked. */
 import { type WriteRecord, writeKey } from '../../../models/client/state.ts';
 import { hasKey, type RedisState } from '../../../models/redis/index.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
@@ -8,7 +8,10 @@ export function hasRecentAck({ world }: Cluster, { ackedAtUs }: WriteRecord, wit
   return (ackedAtUs.at(-1) ?? 0) > world.nowUs - withinUs;
 }
 
-/** When each write was acknowledged that `master` does not have, in the world's time. */
+/**
+ * The acknowledgement times of the client's writes that `master` does not have, on the world's clock (not
+ * relative to time zero).
+ */
 export function lostWriteTimesUs(
   { name, ackedAtUs, ackedSequences }: WriteRecord,
   master: RedisState,
@@ -17,8 +20,8 @@ export function lostWriteTimesUs(
 }
 
 /**
- * The client has no timeout running, and TCP is retransmitting its request. Only the kernel's timeout or the
- * peer's return ends the wait. `isDead` narrows which machines count.
+ * True if TCP is retransmitting the client's request and the client has no timeout running, so that only the
+ * kernel's timeout or the peer's return ends the wait. Only peers on machines that satisfy `isDead` count.
  */
 export function isBlockedOnDeadPeer(
   cluster: Cluster,

@@ -1,6 +1,7 @@
 /**
- * Measures the cost of a fault, from its start until the cluster is healthy again. A long fault is simulated
- * only until the cluster reaches a steady state, and the cost of the last window is extrapolated to the rest.
+ * Measures the cost of a fault (downtime, lost writes and so on), from its start until the cluster is healthy
+ * again. A long fault is simulated only until the cluster reaches a steady state; the cost of the last
+ * simulated seconds is then extrapolated to the rest.
  */
 
 import type { WriteRecord } from '../../../models/client/state.ts';
@@ -86,7 +87,10 @@ export function replayTimelineOf(
   return measurement.timeline;
 }
 
-/** Memoized, so that all runs of a variant share one prepared run and the data derived from it. */
+/**
+ * Prepares a scenario with a duration of one day, so that the measurement decides when the run ends.
+ * Memoized, so that all runs of one scenario share the prepared data.
+ */
 const prepareOpenEnded = memoize((scenario: Scenario) =>
   prepareScenario({ ...scenario, durationUs: DAY_US }),
 );
@@ -220,8 +224,8 @@ class FaultMeasurement {
   }
 
   /**
-   * True while an old master may still await demotion. Extrapolating now would assume that it takes writes
-   * until the fault ends.
+   * True while an old master may still await demotion to a replica. Extrapolating now would wrongly assume
+   * that it accepts writes until the fault ends.
    */
   #awaitsDemotion(): boolean {
     const { nowUs } = this.#simulation.cluster.world;
@@ -263,7 +267,8 @@ class FaultMeasurement {
     const extrapolate = (cost: CostFunction) => this.#skipped.totalCost(nowUs / 1000, cost);
     const withoutWrites = manualRecoveryMs + extrapolate((from, to) => totalOutageMs.within(gaps, from, to));
     const withoutReplicas = extrapolate((from, to) => totalOutageMs.within(this.#readOutages, from, to));
-    // Writes acknowledged just before the fault also count as lost by it.
+    // Lost writes that were acknowledged just before the fault are counted at time zero, so that they add to
+    // the fault's cost.
     const lostAtMs = this.#lostAtUs().map((us) => Math.max(0, us - zeroUs) / 1000);
     const lost = extrapolate((from, to) => lostAtMs.filter((t) => t >= from && t < to).length);
     const longest = longestOutageMs.extrapolated(gaps, this.#skipped.skips);
@@ -295,7 +300,7 @@ class FaultMeasurement {
     return runningRedis(cluster).find((node) => node.name === name)?.state;
   }
 
-  /** True if less than half of the initial data set is left. */
+  /** True if less than half of the initial keys are left, which is taken as a loss of the whole data set. */
   #hasLostAllData(): boolean {
     const { keys } = this.#simulation.cluster.scenario.dataset;
     const master = this.#finalMaster;

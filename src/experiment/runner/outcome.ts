@@ -1,7 +1,9 @@
+/** The figures that measure what a fault costs. */
+
 /**
- * The cost figures of a study: write downtime, false failovers (`needless`), lost writes, split-brain time
- * (`twoMasters`) and time without a readable replica. All but the last are named as in
- * `src/domain/metrics/runMetrics.ts`.
+ * The figures that a study (the `explore` command) adds up per year: write downtime, false failovers
+ * (`needless`), lost writes, split-brain time (`twoMasters`) and time without a readable replica. All but the
+ * last are named as in `src/domain/metrics/runMetrics.ts`.
  */
 export type YearFigure = 'withoutWrites' | 'needless' | 'lost' | 'twoMasters' | 'withoutReplicas';
 

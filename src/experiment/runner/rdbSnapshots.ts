@@ -1,6 +1,6 @@
 /**
- * The servers with save points and no append-only file. They restart with the contents of their last RDB
- * snapshot.
+ * Finds the servers that persist only through RDB snapshots (save points, no append-only file), and how often
+ * they save. Such a server restarts with the contents of its last snapshot.
  */
 import type { RedisConfig } from '../../../models/redis/config.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';

@@ -1,6 +1,6 @@
 /**
- * Tracks the fast-forwarded parts of a run, and extrapolates their cost from the window simulated just before
- * each.
+ * Tracks the parts of a run that are skipped instead of simulated. The cost of each (such as downtime or lost
+ * writes) is extrapolated from a window simulated just before it.
  */
 import type { Skip } from '../../domain/metrics/writeOutage.ts';
 

@@ -1,4 +1,4 @@
-/** Warns of unpinned images that will no longer start after the next pull. */
+/** Warns of Sentinels that use the unpinned Bitnami image and will no longer start after the next pull. */
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
 import { formatList } from '../../util/text/format.ts';
 import { isYes } from '../docker/bitnami/environment.ts';

@@ -1,6 +1,6 @@
 /**
- * Addresses assigned by Docker vary between machines. If configurations hard-code some, container addresses
- * are adjusted to match what the author intended.
+ * The addresses that Docker assigns vary between machines. If Redis or Sentinel configurations hard-code such
+ * addresses, the simulated containers get the ones that the author evidently had.
  */
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
@@ -21,8 +21,9 @@ const FALLBACK_POOL_ADDRESS =
   /^(192\.168\.(?:16|32|48|64|80|96|112|128|144|160|176|192|208|224|240))\.(\d+)$/;
 
 /**
- * Prefixes of the 192.168.x hosts if they look assigned by Docker: at least three, all with the lowest host
- * numbers. LAN machines use this range too, but rarely with that pattern.
+ * The /24 prefixes of the 192.168.x.y addresses in `hosts`, if they look assigned by Docker: there are at
+ * least three, and all lie at the start of a subnet, where Docker numbers containers from .2 up. LAN machines
+ * use 192.168 too, but rarely with that pattern.
  */
 function fallbackPoolPrefixes(hosts: ReadonlySet<string>, containers: number): readonly string[] {
   const matches = [...hosts].flatMap((host) => {
@@ -77,7 +78,8 @@ function intendedSubnetMapping(
     ...each,
     address: each.address.replace(defaultPrefix, intended),
   });
-  // Docker allows static addresses only on a user-configured subnet, so the external network must have one.
+  // No warning is needed: Docker allows static addresses only on a user-configured subnet, so the external
+  // network must have a fixed one.
   const hasStaticAddress = placed.some(
     ({ instance }) => instance.addresses.get(network.name)?.isFixed === true,
   );

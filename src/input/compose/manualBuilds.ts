@@ -1,5 +1,6 @@
 /**
- * Finds out how images are built outside the compose file, from the project's scripts, Makefile or README.
+ * Finds the Dockerfile and context of images that a compose file uses without a `build:` section, from the
+ * build commands in the project's scripts, Makefile or README, or from folder names.
  */
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileStart } from '../../util/parsing/problems.ts';
@@ -17,7 +18,7 @@ import { readProject } from './readProject.ts';
 
 const DEPTH_MAX = 3;
 
-/** `docker build` options that take a separate value argument and are ignored. */
+/** `docker build` options that this parser skips, together with the value that follows them. */
 const IGNORED_VALUE_OPTION =
   /^--(?:platform|network|progress|label|cache-from|cache-to|output|builder|add-host|secret|ssh)$/;
 

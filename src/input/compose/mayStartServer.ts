@@ -53,7 +53,8 @@ export function mayStartServer(original: Container, service: ComposeService, { f
   const container: Container = { ...original, files: { ...original.files, image } };
   const step = resolveInvocation(container, container.call);
   if (step.do === 'serve') return true;
-  // A RUN step may create the script or install the program.
+  // A RUN step of the Dockerfile may create the script or install the program, so a command that seems to be
+  // missing may still start a server.
   const mayComeFromBuild =
     original.build.length > 0 && (flavour !== 'other' || SERVER_MENTION.test(original.installed));
   if (step.do === 'fail') {

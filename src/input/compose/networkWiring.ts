@@ -46,7 +46,8 @@ function publishedEndpoints(hosts: readonly string[], placed: readonly PlacedNod
       for (const host of candidates.filter(isPublishedOn)) claim(`${host}:${each.published}`, node);
     }
   };
-  // With several machines, a node is on the one whose address it announces, so those claims go first.
+  // If the nodes are spread over several Docker hosts, each is assumed to run on the host whose address it
+  // announces. So nodes claim their ports on that address first.
   for (const each of placed)
     claimPorts(
       each,
@@ -112,8 +113,8 @@ function isHardCoded(address: string, files: readonly string[]): boolean {
 }
 
 /**
- * Maps nodes to their static or referenced addresses. Warns of hard-coded addresses that depend on start
- * order.
+ * Maps each node to its container's address, if that is static or a configuration refers to it. Warns of
+ * hard-coded addresses that depend on start order.
  */
 function addressesOf(
   placed: readonly PlacedNode[],
@@ -150,8 +151,8 @@ function addressesOf(
 }
 
 /**
- * Whether an undotted hostname contains a service name or is part of one. It then counts as a typo, not as a
- * name of the Docker host.
+ * Whether an unknown hostname without dots contains a service name or is part of one. It then counts as a
+ * typo; other unknown names may be taken for the Docker host.
  */
 function isMistypedService(host: string, serviceNames: ReadonlySet<string>): boolean {
   return (

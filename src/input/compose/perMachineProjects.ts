@@ -71,7 +71,8 @@ function haveCommonMaster(machines: readonly MachineProject[]): boolean {
 export function formOneCluster(machines: readonly MachineProject[]): boolean {
   const isHostNetworked = ({ nodes: { origins } }: MachineProject) =>
     [...origins.values()].every(({ instance }) => instance.sharesWith === HOST_NETWORK);
-  // If no port is used twice, all nodes may run on a single machine.
+  // With host networking, a port used twice shows that there are several machines. Otherwise all nodes might
+  // run on one, and this layout is not assumed.
   const ports = machines.flatMap((machine) => nodesOf(machine).map(({ node }) => node.config.port));
   const fitOneMachine = new Set(ports).size === ports.length;
   return (
@@ -94,8 +95,9 @@ function withName(draft: Draft, name: string): Draft {
 const ENDPOINT = /\b(\d{1,3}(?:\.\d{1,3}){3}):(\d+)\b/g;
 
 /**
- * Infers server addresses from the Sentinel list in an application's environment. Assumes that each Sentinel
- * shares a machine with a server and that the list is in folder order.
+ * Infers each machine's server address from the list of Sentinel addresses in an application's environment.
+ * Assumes that each Sentinel shares a machine with a server, and that the list has the same order as the
+ * machine folders.
  */
 function mentionsFromEnvironment(machines: readonly MachineProject[]): readonly HostReference[] {
   const withSentinels = machines.filter(({ nodes }) => nodes.sentinels.length > 0);

@@ -70,7 +70,7 @@ function reportContainerAddress(
 
 /**
  * Checks the published ports of a service. Call it only for services that run a Redis server or Sentinel,
- * whose absence affects every failover.
+ * because only their failure to start affects failovers.
  */
 export function reportPortConflicts(
   service: ComposeService,

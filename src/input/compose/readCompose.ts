@@ -181,8 +181,8 @@ export function readSplitProject(folder: string, options: LoadOptions): ComposeD
 }
 
 /**
- * Reads a compose deployment. With `isThorough`, reading continues after errors and containers are started
- * several times, to find as many problems as possible.
+ * Reads a compose deployment. With `isThorough`, reading continues after errors, and each container's startup
+ * is emulated several times to find variables without effect and configuration that a restart loses.
  */
 export function readCompose(path: string, options: LoadOptions, isThorough = false): ComposeDeployment {
   const first = emulateStartup(parseProject(path, options, { isTolerant: isThorough }), isThorough);

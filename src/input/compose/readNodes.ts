@@ -86,8 +86,9 @@ const SETTING_NAME =
   /REDIS|VALKEY|SENTINEL|MASTER|PRIMARY|SLAVE|REPLICA|QUORUM|DOWN_?AFTER|FAILOVER|PASSW|MAX_?MEMORY|AOF|APPENDONLY/i;
 
 /**
- * Selects the variables to test for having no effect. Skips `REDISCLI_AUTH`, which redis-cli reads in health
- * checks, and variables that the image's own scripts read, because not all of them are emulated.
+ * Selects the environment variables to test for an effect, which is done by emulating the container's startup
+ * again. Skips variables whose effect that test could miss: `REDISCLI_AUTH`, which redis-cli reads in health
+ * checks, and those of Bitnami's scripts, which are only partly emulated.
  */
 function withVariableTrials(container: Container, { service }: ServiceInstance, image: Image): Container {
   const tried = [...service.environment.keys()].filter(
@@ -332,7 +333,8 @@ export function readNodes(
   return {
     ...draft,
     redis: redis.filter(({ node }) => !ignored.some(({ nodes }) => nodes.includes(node.name))),
-    // Use the intended addresses, because lint rules compare them with those in the files.
+    // Use the addresses as adjusted in `intendedAddresses.ts`, because lint rules compare them with those in
+    // the user's files.
     origins: new Map(
       intended.map(({ node, instance }) => [node, { ...origins.get(node)!, instance } satisfies NodeOrigin]),
     ),

@@ -2,8 +2,9 @@
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 
 /**
- * `withPeers` also includes `known-sentinel` hosts. Those need not be valid, because Sentinels announce their
- * current address in hello messages.
+ * Returns the hosts that the configurations refer to. Those of `known-sentinel` lines are included only with
+ * `withPeers`: they may be stale without harm, because Sentinels announce their current address in hello
+ * messages.
  */
 export function referencedHosts(
   redis: readonly RedisDraft[],

@@ -6,14 +6,14 @@ const PRIVATE_ADDRESS = /^(?:10|192\.168|172\.(?:1[6-9]|2\d|3[01]))\./;
 /** Matches the gateway of a default Docker network, through which containers reach the host. */
 const GATEWAY = /^172\.(?:1[7-9]|2\d|3[01])\.\d+\.1$/;
 
-/** Matches 172.0.0.x, a typo for 127.0.0.x. These are public addresses of a US provider. */
+/** Matches 172.0.0.x, a typo for 127.0.0.x. That range is public, so it leads to a remote machine. */
 const MISTYPED = /^172\.0\.0\.\d+$/;
 
 /**
- * Returns the addresses assumed to be on other machines, including mistyped ones. A private address that no
- * container has is normally treated as the Docker host. The host usually has just one, so if Sentinels
- * monitor such an address, a different one in `replicaof` is remote, unless a node announces it or a port is
- * published on it.
+ * Returns the addresses assumed to be on other machines, including mistyped loopback addresses. A private
+ * address that no container has is normally taken for the Docker host. But the host usually has only one
+ * address. So if Sentinels monitor such an address and a `replicaof` names another, the latter counts as
+ * remote, unless a node announces it or a port is published on it.
  */
 export function findRemoteAddresses(
   redis: readonly RedisDraft[],

@@ -34,7 +34,8 @@ export function applyReplicaofCommands(
     const last = commands.findLast((command) => isTarget(placement, command, node.name));
     if (last === undefined) return draft;
     const config = { ...node.config, replicaof: last.master };
-    // A restart reruns only the container's own script, so a command from another container is sent once.
+    // A restart reruns only the container's own script, so a command from another container is not repeated
+    // when the server restarts.
     const told = last.from === placement.instance ? 'at-each-start' : 'once';
     return { ...draft, node: { ...node, config, told } };
   });

@@ -19,7 +19,10 @@ function shortNameOf(name: string): string {
     .toLowerCase();
 }
 
-/** Matches client examples, which are often named after the server they use. */
+/**
+ * Matches the names of client applications such as `spring-redis-sentinel`, which would otherwise be taken
+ * for servers.
+ */
 const CLIENT_NAME = /spring|client|laravel|django|app$/;
 
 /** Matches the Maven and Gradle tag for unreleased versions, which indicates a Java application. */

@@ -113,8 +113,8 @@ function sentinelOf({ lines, ...rest }: NodeInput, problems: Problems): UnnamedN
 }
 
 /**
- * The effective mount kind: a server version that rewrites its file in place can write to a file that cannot
- * be replaced.
+ * Whether this server version can rewrite a mounted config file. A single-file mount cannot be replaced by a
+ * rename, but it is writable for versions that rewrite the file in place.
  */
 function effectiveMount(mount: FileMount, server: ServerVersion | null): FileMount {
   const isInPlace = server !== null && !rewritesByRename(server);
@@ -122,8 +122,8 @@ function effectiveMount(mount: FileMount, server: ServerVersion | null): FileMou
 }
 
 /**
- * Whether the configuration file appears to be part of a third-party image: the path is neither known nor
- * mounted.
+ * Whether the configuration file appears to be built into a third-party image, whose contents are unknown:
+ * the path is neither among the container's known files nor mounted.
  */
 function isInImage({ image, server }: ServerSource, { configPath }: ServerCommandLine): boolean {
   if (image.flavour !== 'other' || image.steps.length > 0 || configPath === null) return false;

@@ -9,7 +9,10 @@ import { date, ping, sleep, tar } from './unixTools.ts';
 
 const CLIS = ['redis-cli', 'valkey-cli'];
 const SERVERS = /^(?:redis|valkey)-(?:server|sentinel)$/;
-/** Returns the commands of a container, or with null those of a one-off container on `network`. */
+/**
+ * Returns the commands available in `container`. If it is null, returns those of a one-off container (`docker
+ * run`) on `network`.
+ */
 export function containerCommands(
   host: DockerHost,
   container: RunningContainer | null,

@@ -37,7 +37,10 @@ interface HostContext {
   readonly fs: IFileSystem;
   /** Collects the commands that were called but are not simulated. */
   readonly unsimulated: string[];
-  /** Returns the commands available in a container, or with null in a one-off container on `network`. */
+  /**
+   * Returns the commands available in `container`. If it is null, returns those of a one-off container
+   * (`docker run`) on `network`.
+   */
   commandsIn(container: RunningContainer | null, network: string): Readonly<Record<string, ShellCommand>>;
 }
 

@@ -31,8 +31,8 @@ const UNSIMULATED_PROGRAMS =
 const MAX_LOOP_ITERATIONS = 20;
 
 /**
- * Creates a command such as `sudo` that runs its arguments, after skipping its options and `skipped`
- * operands.
+ * Creates a command such as `sudo` that runs its arguments as a command, after dropping its own options and
+ * the first `skipped` operands.
  */
 const wrapperCommand =
   (valueOptions: string, skipped = 0): ShellCommand =>
@@ -42,8 +42,8 @@ const wrapperCommand =
   };
 
 /**
- * Creates a pseudo-command such as `at-the-master`, which runs redis-cli for runbook lines that name no
- * server.
+ * Creates an internal command such as `at-the-master`, which runs redis-cli on the node that `nodeOf` picks.
+ * It is used for Redis commands in a runbook that do not say which server they go to.
  */
 const cliAtNode =
   (host: DockerHost, nodeOf: () => string | null): ShellCommand =>
@@ -137,7 +137,8 @@ export function hostCommands(host: DockerHost): Readonly<Record<string, ShellCom
     make: async (call) => {
       const result = await make(call);
       if (result === null) return placeholderByName.get('make')!(call);
-      // Record only a failure of make itself: the commands of its recipes are recorded separately.
+      // Add only a failure of make itself to the command history: the commands of its recipes are recorded
+      // separately.
       if (result.stderr.startsWith('make: ***'))
         host.record('make', call.args, null, result, call.isCondition);
       return result;

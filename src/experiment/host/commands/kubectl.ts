@@ -155,7 +155,8 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     const pod = findPod(host, name);
     if (pod === undefined) return podNotFound(name);
     const nodes = pod.nodes.filter((node) => node.endsWith('-sentinel') === (containerName === 'sentinel'));
-    // In kubectl, `-n` is the namespace, not a number of lines.
+    // Drop `-n`: in kubectl it is the namespace, but the code shared with `docker logs` would read it as a
+    // number of lines.
     const values = new Map([...options.values].filter(([option]) => option !== 'n'));
     return printLogs([{ ...pod, nodes }], { ...options, values }, host, false);
   },

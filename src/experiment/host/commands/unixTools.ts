@@ -15,7 +15,10 @@ import {
 } from '../shell/command.ts';
 
 const SECONDS_PER_UNIT: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3600, d: 86_400 };
-/** `sleep` does not advance simulated time past this limit, in seconds, so that a rehearsal always ends. */
+/**
+ * `sleep` does not advance simulated time past this limit, in seconds, so that a simulated script always
+ * ends.
+ */
 const MAX_SIMULATED_S = 3 * 3600;
 
 export function parseSleepSeconds(time: string): number {

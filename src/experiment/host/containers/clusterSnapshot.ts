@@ -1,4 +1,4 @@
-/** A snapshot of the cluster state that a runbook can make claims about. */
+/** A snapshot of the cluster's state, against which the statements in a runbook are checked. */
 import { type RedisState, redisView } from '../../../../models/redis/index.ts';
 import { currentMaster, processOf } from '../../../simulation/run/nodeRoles.ts';
 import type { DockerRuntime } from './dockerRuntime.ts';

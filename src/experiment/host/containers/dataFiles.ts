@@ -136,7 +136,8 @@ export class DataFiles {
     const text = this.#textAt(posix.join(folder.path, folder.rdbName));
     if (text === (this.#rdbTokenByNode.get(node) ?? null)) return;
     const file = this.#rdbByToken.get(text ?? '') ?? null;
-    // The file is a real RDB file from the project, whose data cannot be simulated.
+    // The content is not a known token, e.g. a real RDB file from the user's project. Its data cannot be
+    // simulated, so leave the disk unchanged.
     if (text !== null && file === null) return;
     disk.rdb = file;
     if (text === null) this.#rdbTokenByNode.delete(node);

@@ -15,8 +15,8 @@ import { initialRestartState, scheduleRestart } from './restartPolicy.ts';
 import type { RunningContainer } from './runningContainer.ts';
 
 /**
- * Interval for polling container states. Real Docker sees an exit at once, but also needs a moment to
- * restart.
+ * Interval for polling container states. Real Docker sees an exit at once, but the polling delay is tolerable
+ * because Docker also needs a moment to restart a container.
  */
 const POLL_INTERVAL_US = 250_000;
 /** Time step when waiting for a condition. */

@@ -11,8 +11,8 @@ import { withFileOverrides } from '../../../util/parsing/readFiles.ts';
 import type { DockerRuntime } from './dockerRuntime.ts';
 
 /**
- * Applies the settings that differ between `before` and `after` to `saved`, keeping the node's own rewrites
- * of others.
+ * Applies the user's edit, the difference between `before` and `after`, to the node's `saved` configuration.
+ * Other settings keep any values that the node itself has rewritten.
  */
 function applyChanges<Config extends object>(saved: Config, before: Config, after: Config): Config {
   const changed = Object.entries(after).filter(
@@ -42,7 +42,7 @@ export class EditedFiles {
   #lastEditsJson = '';
   #deployment: Deployment;
 
-  /** `reload` loads the deployment again. */
+  /** `reload` reads the deployment again from the edited files. */
   constructor(runtime: DockerRuntime, files: ContainerFiles, reload: () => Deployment) {
     this.#runtime = runtime;
     this.#files = files;

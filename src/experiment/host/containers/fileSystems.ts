@@ -56,7 +56,7 @@ export function hostPathOf({ service, id }: RunningContainer, path: string, name
 /** Exposes one folder or file of a file system as the root of a new file system. */
 export function subFileSystem(parent: IFileSystem, root: string): IFileSystem {
   const parentPath = (path: string) => (path === '/' ? root : posix.join(root, path));
-  // Prefix the identity, because a file in the container may have the same path.
+  // Prefix the file's identity, so that a host file is not taken for a container file with the same path.
   const withHostIdentity = (stat: FsStat): FsStat => ({ ...stat, identity: `host:${stat.identity}` });
   return {
     ...parent,

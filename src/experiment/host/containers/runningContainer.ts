@@ -34,7 +34,10 @@ export interface RunningContainer {
   readonly memoryBytes: number;
   /** Names of the Redis servers and Sentinels in the container. */
   readonly nodes: readonly string[];
-  /** Decides whether a container without Redis nodes is running. */
+  /**
+   * The status of a container without Redis nodes. For other containers, the nodes' processes determine
+   * whether it is running.
+   */
   status: 'running' | 'exited';
   /** Set by `docker compose down` and `docker rm`. */
   isRemoved: boolean;

@@ -39,7 +39,10 @@ const isNode = (value: unknown): value is Node => typeof value === 'object' && v
 
 const literal = (value: string) => ({ type: 'Word', parts: [{ type: 'Literal', value }] });
 
-/** Shell built-ins. They get no context variables, because an assignment before a built-in would persist. */
+/**
+ * Shell built-ins. Their calls are not prefixed with the variables that carry the `CallContext`, because an
+ * assignment before a built-in would persist after the call.
+ */
 const BUILT_IN =
   /^(?:cd|export|local|readonly|declare|typeset|read|set|unset|eval|exit|return|shift|trap|source|\.|:|true|false|test|\[|break|continue|wait|alias|mapfile|getopts|let|shopt|exec|umask|type|command|echo|printf)$/;
 

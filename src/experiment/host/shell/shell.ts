@@ -78,7 +78,10 @@ const withoutMarkers = (text: string): string => text.replace(MARKERS, '');
 export class Shell {
   readonly #options: ShellOptions;
   readonly #bash: Bash;
-  /** The input being run, until the instrumenting plugin takes it. */
+  /**
+   * The top-level input about to run. The instrumenting plugin reads and clears it, so that nested scripts
+   * get no line markers.
+   */
   #source: ScriptSource | null = null;
   #env: Record<string, string>;
   #cwd: string;
@@ -186,7 +189,7 @@ export class Shell {
   }
 
   /**
-   * Runs a script. An exception in the interpreter becomes a failed result instead of ending the rehearsal.
+   * Runs a script. An exception in the interpreter becomes a failed result instead of aborting the caller.
    */
   async #run(text: string, options: Parameters<Bash['exec']>[1]): ReturnType<Bash['exec']> {
     try {

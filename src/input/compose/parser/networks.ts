@@ -64,7 +64,7 @@ export function readAttachments(service: YamlMapping, context: ServiceContext): 
       addError(problems, mode.at, 'network_mode and networks exclude each other', { found: textOf(mode) });
     }
     const name = textOf(mode);
-    // Any other mode is the Docker name of a network.
+    // A `network_mode` that is not one of Docker's built-in modes is the name of a network.
     return BUILT_IN_MODE.test(name) ? [] : [{ network: name, aliases: [], address: null }];
   }
   if (entries.length === 0) return [{ network: DEFAULT_NETWORK, aliases: [], address: null }];

@@ -50,7 +50,10 @@ const isAddress = matches((text) => /^[\d.]+$|:/.test(text), 'address', 'one in 
 const CONDITIONS = ['service_started', 'service_healthy', 'service_completed_successfully'];
 const isCondition = matches((text) => CONDITIONS.includes(text), 'condition', CONDITIONS.join(', '));
 
-/** Null entries pass: they come from the short list syntax, which has no conditions. */
+/**
+ * Checks that a `depends_on` entry has a `condition`. Null entries pass: they come from the short list
+ * syntax, which has no conditions.
+ */
 const hasCondition: Check = (node) =>
   isNull(node) || child(node, 'condition') !== undefined
     ? null

@@ -10,7 +10,10 @@ export interface ServiceContext {
   readonly model: YamlMapping;
   readonly folder: string;
   readonly variables: Variables;
-  /** Number of ports that the project's services may still publish. */
+  /**
+   * How many more published ports may be read before the project exceeds this parser's size limit
+   * (`PORTS_MAX`).
+   */
   readonly budget: { ports: number };
   /** Problems that make Compose reject the whole project. */
   readonly problems: Problems;

@@ -68,8 +68,8 @@ function minMachinesFor(service: YamlNode): number {
 }
 
 /**
- * Estimates the number of swarm machines. A machine has one value per property, so services that require
- * different values need different machines.
+ * Estimates the number of swarm machines from placement constraints. A machine has one value per property
+ * (such as `node.hostname`), so services that require different values need different machines.
  */
 export function estimateSwarmSize(model: YamlMapping): number {
   const needed = new Map<string, Map<string, number>>();
