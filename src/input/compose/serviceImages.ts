@@ -85,7 +85,7 @@ export function reportUnknownImages(
 ): readonly string[] {
   const needed = services.filter((service) => isNeeded(service, isComplete));
   const ignored = services.filter((service) => !needed.includes(service) && isServerName(service.image));
-  // Skip services without an image: they are already reported.
+  // Skip services that name no image: that error is reported elsewhere.
   for (const image of new Set(needed.flatMap((service) => service.image || []))) {
     const [first, ...others] = needed.filter((service) => service.image === image);
     const product = findCompatibleServer(image);

@@ -16,7 +16,10 @@ export interface ServiceInstance {
   readonly addresses: ReadonlyMap<string, ContainerAddress>;
   /** The container whose network stack this one shares, or `host`. Null if it has its own. */
   readonly sharesWith: string | null;
-  /** The machine's folder name. Set only if each machine has its own compose file. */
+  /**
+   * The machine that runs the container, named after its folder. Set only if the deployment has one folder
+   * with a compose file per machine.
+   */
   readonly machine?: string;
 }
 

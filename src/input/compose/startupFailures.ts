@@ -218,8 +218,8 @@ function mayHaveProgram({ flavour, steps }: Image, { mounts }: ComposeService, p
 }
 
 /**
- * Reports a failed container start. Returns false if the container is irrelevant: a job, a client or another
- * kind of server.
+ * Reports that a container started no Redis server or Sentinel. Returns false if it was not meant to, because
+ * it is a one-off job, a client or another kind of server.
  */
 export function reportStartupFailure(
   { service }: ServiceInstance,

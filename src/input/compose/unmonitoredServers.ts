@@ -40,8 +40,9 @@ function monitoredNodes(draft: DeploymentDraft): ReadonlySet<string> {
 }
 
 /**
- * Whether the server's master is still known despite this diagnostic. True for non-errors and for rejected
- * directives other than `replicaof`.
+ * Whether the server's master can still be read from its configuration, which is needed to tell that it is
+ * unmonitored. True unless the diagnostic is an error; a rejected directive other than `replicaof` is also
+ * harmless.
  */
 function leavesMasterKnown({ severity, rule, found }: Diagnostic): boolean {
   return severity !== 'error' || (rule === 'bad-directive' && !/^(?:replicaof|slaveof)\b/i.test(found));

@@ -40,8 +40,8 @@ function librariesIn(folder: string): string[] {
 }
 
 /**
- * The services that run neither a Redis server nor a Sentinel, even if their images share a build folder with
- * one that does.
+ * The services that run neither a Redis server nor a Sentinel. Sharing a build folder with such a node does
+ * not exclude a service.
  */
 export function applicationServices(
   services: readonly ComposeService[],

@@ -72,8 +72,8 @@ function mergeMatching(
 }
 
 /**
- * The machines whose server a reference may point to. A reference to a master prefers masters and excludes
- * replicas of that same address.
+ * The machines that have a server on the referenced port. For a reference to a master, servers configured as
+ * masters are preferred, and a server that itself replicates from that address is excluded.
  */
 function serversFor(
   machines: readonly ConfMachine[],
@@ -144,7 +144,7 @@ function placeReferencedHost(state: PlacementState, reference: HostReference): v
   const { host, port, isMaster } = reference;
   const all = serversFor(state.machines, reference);
   const free = all.filter((machine) => machine.host === null);
-  // Indistinguishable replicas are interchangeable, so take the first.
+  // If several replicas fit, nothing in the files tells them apart, so take the first.
   if (free.length === 1 || (free.length > 0 && !isMaster)) {
     free[0]!.host = host;
     return;

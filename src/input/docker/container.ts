@@ -60,7 +60,7 @@ export interface Container {
   /** The text of all RUN steps of the image, which is searched for installed packages. */
   readonly installed: string;
   readonly files: ContainerFiles;
-  /** The remaining build steps of the image, which need a shell. */
+  /** The image's build steps that are still to run, starting with the first one that needs a shell. */
   readonly build: readonly BuildStep[];
   readonly call: Invocation;
   /**
@@ -105,11 +105,14 @@ export interface StartResult {
   readonly findsMaster?: boolean;
   /** Why no server started; null if one did. */
   readonly failure: StartFailure | null;
-  /** Set if the container was started again for trials. */
+  /** Set if the container was started again to test its restart and its variables (see `trialVariables`). */
   readonly trialResults?: TrialResults;
 }
 
-/** The findings from starting a container again. */
+/**
+ * What further starts of a container showed: whether config rewrites survive a restart, and which variables
+ * are unused.
+ */
 export interface TrialResults {
   /** For each server, whether its rewritten configuration file takes effect after a restart. */
   readonly keepsFile: readonly boolean[];

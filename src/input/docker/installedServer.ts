@@ -28,7 +28,10 @@ const DISTRIBUTION_VERSIONS: readonly (readonly [RegExp, readonly number[]])[] =
 /** Matches package repositories other than the distribution's default ones. */
 const OTHER_REPOSITORY = /packages\.redis\.io|\bremi\b|backports/;
 
-/** Whether the build commands install a package. `manager` and `name` are regular expression sources. */
+/**
+ * Whether the build commands install a package. `manager` and `name` are regular expressions, as strings, for
+ * the package manager's command and the package's name.
+ */
 export function installsPackage(commands: string, manager: string, name: string): boolean {
   const pattern = `\\b(?:${manager})\\s[^;&|\\n]*\\b(?:install|add)\\s(?:[^;&|\\n]*\\s)?(?:${name})(?![\\w-])`;
   return new RegExp(pattern).test(commands.replace(/\\\r?\n/g, ' '));

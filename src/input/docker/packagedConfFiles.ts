@@ -65,7 +65,10 @@ const DEBIAN_REDIS_LINES = REDIS_LINES.map(
 );
 
 interface PackagedFile {
-  /** `manager` and `package` are regular expression sources. */
+  /**
+   * `manager` and `package` are regular expressions, as strings, for the package manager's command and the
+   * package's name.
+   */
   readonly manager: string;
   readonly package: string;
   readonly path: string;

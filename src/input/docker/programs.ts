@@ -78,7 +78,7 @@ const env: Program = (call) => {
 
 /**
  * The official images' entry point. It prepends `redis-server` if the first argument is an option or a .conf
- * file; Valkey images have that name too.
+ * file. Valkey images also have a program named `redis-server`.
  */
 const officialEntryPoint: Program = (call) => {
   const words = call.words.slice(1);
@@ -166,7 +166,9 @@ const su: Program = (call) => {
   return invoke(call, ['sh', '-c', call.words[index + 1] ?? '']);
 };
 
-/** The placeholder program for the scripts of Bitnami's images. */
+/**
+ * The emulator's own program `bitnami`, which the scripts of an emulated Bitnami image call to do their work.
+ */
 const bitnamiScript: Program = (call, container) => {
   const result = runBitnamiScript(call, container);
   return 'why' in result ? { do: 'fail', failure: result } : { do: 'call', call: result };
@@ -301,7 +303,8 @@ export function resolveInvocation(
     }
     const nextStep = shortcutExec(step);
     if (nextStep.do !== 'call') return nextStep;
-    // Image entry points are shell scripts too.
+    // An entry point such as `docker-entrypoint.sh` is emulated without a file, but is a shell script in the
+    // real image.
     isCalledByShell = file !== null || name.endsWith('.sh');
     call = nextStep.call;
   }

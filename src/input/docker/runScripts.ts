@@ -13,11 +13,14 @@ import type { ScriptWorkerInput, ScriptWorkerMessage } from './shell/thread.ts';
 const MAX_CPU_MS = 4_000;
 const POLL_INTERVAL_MS = 500;
 /**
- * A worker that is idle for this many polls but answers pings is blocked permanently. One that does not
- * answer may only be starved of CPU.
+ * Polls after which an idle worker counts as stuck. Only polls in which it answers a ping count: that shows
+ * that it gets CPU time and has no work left that can proceed, rather than being starved by a busy machine.
  */
 const MAX_IDLE_POLLS = 4;
-/** A worker that is idle and answers no ping for this many polls has died from lack of memory. */
+/**
+ * Polls after which a worker that uses no CPU and answers no ping is assumed to have died from lack of
+ * memory.
+ */
 const MAX_SILENT_POLLS = 30;
 const IDLE_THRESHOLD_MS = 5;
 const MAX_MEMORY_MB = 256;
@@ -76,7 +79,8 @@ export function runScripts(
     transferList: [port2],
     resourceLimits: { maxOldGenerationSizeMb: MAX_MEMORY_MB },
   });
-  // Running out of memory ends only the worker; the polling loop then stops at its limit.
+  // Ignore the error of a worker that runs out of memory: the watchdog notices its silence and ends the loop
+  // below.
   thread.on('error', () => {});
   const watchdog = new Watchdog();
   const all = [...starts];

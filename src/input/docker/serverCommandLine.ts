@@ -24,8 +24,8 @@ export function isSentinelCommand(words: readonly string[]): boolean {
 const VALUELESS_OPTIONS = ['sentinel', 'save'];
 
 /**
- * Converts each option (`--port 6379`, also as one argument) to a line. From Redis 7.0, an option without a
- * value takes the next option as its value.
+ * Converts each option, given as `--port 6379` or `"--port 6379"`, to a configuration line. Like Redis 7.0
+ * and later, takes the word after an option's name as its value even if that word starts with `--`.
  */
 function optionLines(
   words: readonly string[],

@@ -1,6 +1,6 @@
 /**
- * Gives a containerized server's view of its files, with hints for missing ones, and determines whether it
- * can rewrite its configuration.
+ * File access for a server in a container: reads its configuration files, with hints for missing ones, and
+ * determines whether it can rewrite them.
  */
 import { basename, dirname, join, posix, relative, resolve, sep } from 'node:path';
 import type { FileView } from '../../domain/deployment/confFile.ts';

@@ -7,7 +7,10 @@ import type { Container, StartedServer, StartResult, TrialResults } from './cont
 import { FileError, writeFile } from './containerFiles.ts';
 import { startedConfigOf } from './startedConfig.ts';
 
-/** A master address that no real configuration uses (TEST-NET-1). */
+/**
+ * A marker that shows whether a rewritten file survives a restart. No real configuration uses this address
+ * (TEST-NET-1).
+ */
 const MARKER_REPLICAOF = 'replicaof 192.0.2.1 1';
 const MARKER_COMMENT = '# written by the server';
 const REPLICAOF_LINES = /^\s*(?:replicaof|slaveof)\s.*$/gim;
@@ -28,7 +31,7 @@ function restartedContainer(container: Container, { servers }: StartResult): Con
     try {
       if (path !== null) writeFile(files, path, rewrittenConfig(server));
     } catch (error) {
-      // The real server could not have written the file either.
+      // Ignore a failed write: the real server could not have rewritten the file either.
       if (!(error instanceof FileError)) throw error;
     }
   }
@@ -83,20 +86,24 @@ function withChangedVariables(
   };
 }
 
-/** Yields the containers to start and receives their results, or null if a result cannot be determined. */
+/**
+ * Runs the extra starts as a generator: it yields each container to start, and the caller passes back the
+ * start result, or null if that is unknown.
+ */
 export function* startupTrials(
   container: Container,
   first: StartResult,
 ): Generator<Container, TrialResults, StartResult | null> {
   const restart = yield restartedContainer(container, first);
-  // A missing file allows no conclusion.
+  // If the configuration file is missing or empty, the restart shows nothing, so no lost rewrite is reported.
   const hasConfig = (server: StartedServer) =>
     startedConfigOf(server).text !== '' || startedConfigOf(server).path === null;
   const keepsFile = first.servers.map(
     (server, index) => restart === null || !hasConfig(server) || survivesRestart(restart.servers[index]),
   );
   const fingerprint = fingerprintOf(first);
-  // Skip variables whose value appears in the outcome: that value is in effect, wherever it comes from.
+  // A variable whose value appears in the servers' command lines, their configuration or the script's queries
+  // counts as used, even if the value came from elsewhere.
   const names = (container.trialVariables ?? []).filter(
     (name) => !containsValue(fingerprint, container.call.environment.get(name)!),
   );

@@ -42,8 +42,9 @@ export const KUBERNETES_DIFFERENCES = [
 ];
 
 /**
- * Chart values that are not simulated. Each row has the value's path, the condition that triggers a note, the
- * simulated behaviour, and an optional lint rule id.
+ * Chart values that are not simulated, and get a note if the user has them. Each row has the value's path,
+ * whether the note is due when the value is set or when it is false, the note's text, and an optional lint
+ * rule id.
  */
 export const UNSUPPORTED_VALUES: readonly (readonly [
   path: string,

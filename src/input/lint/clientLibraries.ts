@@ -24,7 +24,7 @@ function optionNames(options: object): readonly string[] {
   );
 }
 
-/** Whether an application's code mentions any of the recommended options. */
+/** Whether an application's code mentions any of the library options that `OPTION_FIXES` recommends. */
 function setsRecommendedOption(folder: string, library: string): boolean {
   const names = OPTION_FIXES[library]!.flatMap(optionNames);
   return listSourceFiles(folder).some((file) => {
@@ -34,7 +34,8 @@ function setsRecommendedOption(folder: string, library: string): boolean {
 }
 
 /**
- * Whether an application is given a server's address. It then ignores failovers, whatever options it sets.
+ * Whether an application is configured with a Redis server's address. It is then assumed not to follow
+ * failovers, whatever options it sets.
  */
 function isPinned(context: LintContext, service: string): boolean {
   const servers = context.draft.redis.map(nameOf);

@@ -144,8 +144,9 @@ export function findClientEndpoints(context: LintContext): readonly ClientEndpoi
         ? []
         : endpointsIn({ name: 'HOST', text: hardcoded.host, at: hardcoded.at, isCommand: false });
     }
-    // The variables may be unused: if a config file lists Sentinels, the application uses those. Servers in a
-    // config file are ignored, as they may serve another purpose.
+    // Add the Sentinel addresses from the application's config files, since it may use those rather than its
+    // environment variables. Redis server addresses in those files are ignored: they may serve another
+    // purpose.
     const fromFiles = readApplicationSettings(service).flatMap((setting) =>
       endpointsIn({ ...setting, isCommand: false }),
     );
@@ -176,7 +177,10 @@ function disablesSentinel({ environment }: ComposeService): boolean {
   );
 }
 
-/** Returns the applications that connect only to an initial master. */
+/**
+ * Returns the applications that connect directly to the server that starts as master, instead of finding the
+ * master through Sentinel.
+ */
 export function pinnedApplications(context: LintContext): readonly PinnedApplication[] {
   const masters = new Set(context.groups.map(({ master }) => nameOf(master)));
   return findPinnedEndpoints(context).flatMap(({ service, nodes, address, at }) => {
@@ -197,7 +201,8 @@ export function findPinnedEndpoints(context: LintContext): readonly ClientEndpoi
     const usesSentinel =
       serviceEndpoints.some(({ nodes }) => nodes.some((name) => !servers.has(name))) &&
       !disablesSentinel(service);
-    // An application that is given several servers at once looks for the master among them, as proxies do.
+    // An application that is given several servers in one setting is assumed to look for the master among
+    // them, as proxies do.
     const isOneOfSeveral = ({ at }: ClientEndpoint) =>
       new Set(serviceEndpoints.filter((each) => each.at === at).flatMap(({ nodes }) => nodes)).size > 1;
     const pinned = serviceEndpoints.find(

@@ -56,8 +56,8 @@ export interface UnwritableFolder {
 }
 
 /**
- * Checks whether a server may write to a folder. Null if it may, or if this is unknown. Folders that Docker
- * creates are writable only by root, unless the entrypoint changes their owner, which it does on every start.
+ * Checks whether a server may write to a folder. Null if it may, or if this is unknown. A folder that Docker
+ * creates belongs to root, so the server can write there only if the entrypoint changes its owner at startup.
  */
 export function findUnwritableFolder(origin: NodeOrigin, folder: string): UnwritableFolder | null {
   const { server, image } = origin;

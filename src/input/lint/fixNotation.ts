@@ -30,7 +30,7 @@ function editedAssignment(edit: Edit): string | null {
   return ASSIGNMENT.exec(change?.after.trim() ?? '')?.[1] ?? null;
 }
 
-/** Returns the origin of a node whose Compose service contains the position. */
+/** Returns the container details of a node whose Compose service definition contains the position. */
 function originAt({ compose }: LintContext, { file, line }: Position): NodeOrigin | undefined {
   const above = [...(compose?.origins.values() ?? [])].filter(
     ({ instance: { service } }) => service.at.file === file && service.at.line <= line,

@@ -1,6 +1,6 @@
 /**
- * Helpers for lint rules: convert load diagnostics to hits, deduplicate hits, and locate text in the
- * deployment's files.
+ * Helpers for the violations (hits) that lint rules report: create them from load diagnostics, deduplicate
+ * them, and locate text in the deployment's files.
  */
 import { dirname, relative } from 'node:path';
 import type { Position } from '../../util/parsing/diagnostic.ts';
@@ -9,7 +9,10 @@ import type { FindingFault } from './findingFault.ts';
 import type { LintContext } from './lintContext.ts';
 import type { Hit, SimulatedHit } from './rule.ts';
 
-/** Only messages that start with one of these words are capitalized; names keep their case. */
+/**
+ * A message is capitalized only if it starts with one of these words. Any other first word may be a name,
+ * which must keep its case.
+ */
 const STARTS_WITH_COMMON_WORD = /^(?:the|this|there|no|nothing|as|a) /;
 
 function toSentence(text: string): string {

@@ -1,4 +1,7 @@
-/** Lint rules that affect a simulation, reported when a deployment loads. */
+/**
+ * The lint rules whose findings matter for a simulation. They run whenever a deployment is loaded, not only
+ * in `check`.
+ */
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { addError, addWarning } from '../../util/parsing/problems.ts';
@@ -44,8 +47,8 @@ const LOAD_TIME_RULES: readonly LintRule[] = [
 ];
 
 /**
- * Rules whose errors a run cannot show: the Sentinels would exit, or connections would fail over TLS, which
- * is not simulated.
+ * Rules whose errors prevent a simulation, because a run would not reproduce the problem: real Sentinels
+ * would exit at startup, or a TLS mismatch would break connections, and TLS is not simulated.
  */
 const FATAL_RULES: readonly LintRule[] = [sentinelConfigNotWritable, tlsOneSided];
 

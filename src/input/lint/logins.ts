@@ -230,8 +230,8 @@ const REPLICA_COMMANDS: readonly RequiredCommand[] = [
 const NO_DISCOVERY = 'do not find each other there, and replace nobody';
 const NO_PROMOTION = 'never promote anybody';
 /**
- * The commands that a Sentinel needs, most important first. Those from MULTI on form one transaction, which
- * runs only if all are allowed.
+ * The commands that a Sentinel needs, most important first. Sentinel sends MULTI and the commands after it as
+ * one transaction, which runs only if all are allowed.
  */
 const SENTINEL_COMMANDS: readonly RequiredCommand[] = [
   { request: { kind: 'PING' }, rule: '+ping', consequence: 'see a healthy server as down' },

@@ -176,8 +176,8 @@ export function findChainedReplicas(
 }
 
 /**
- * Returns the node that answers at the apparent address of a replica that connects through the host: the node
- * that publishes the replica's port there.
+ * Returns the node that publishes this replica's port on the Docker host. A replica that connects through the
+ * host appears at the gateway address, so Sentinels that look for it reach that node.
  */
 function nodeAtGatewayPort({ wiring }: DeploymentDraft, { node }: RedisDraft): string | undefined {
   return wiring.published.get(`${wiring.gateway}:${node.config.port}`);

@@ -11,7 +11,8 @@ const NON_FATAL_RULES = ['no-sentinel', 'master-not-found', 'replica-unusable'];
 
 function configuresNode({ node, places }: RedisDraft | SentinelDraft, at: Position): boolean {
   const lines = [node.at, ...[...places.values()].map((line) => line.at)];
-  // One YAML file may define all nodes, so the line must match; a config file belongs to one node.
+  // A config file belongs to one node, so any of its lines counts. A YAML file may define all nodes, so there
+  // the line must match.
   const isConfigFile = !/\.ya?ml$/.test(at.file);
   return lines.some(({ file, line }) => file === at.file && (isConfigFile || line === at.line));
 }

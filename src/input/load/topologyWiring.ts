@@ -48,7 +48,8 @@ export function wiringValue({
   addresses,
 }: NetworkSettings): Record<string, unknown> | undefined {
   const { shared, published, gateway, networks } = wiring;
-  // A node without any network is written as the only member of a network named after it.
+  // The section lists nodes by network, so a node without any network is written as the only member of a
+  // network named after it.
   const attached = new Map([...networks].map(([node, names]) => [node, names.length === 0 ? [node] : names]));
   const maps = { machines: shared, published, networks: invert(attached), aliases, addresses };
   const given = Object.entries(maps).filter(([, map]) => map.size > 0);

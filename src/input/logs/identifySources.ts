@@ -15,8 +15,8 @@ export interface Identities {
 }
 
 /**
- * Identifies each log. `userNames` are the names given by the user: a log with the same name as an address
- * belongs to that address.
+ * Identifies each log. `userNames` holds the node names given by the user; if a log and an address have the
+ * same node name, the log belongs to that address.
  */
 export function identifySources(
   sources: readonly LogSource[],
@@ -63,7 +63,10 @@ function idsFromOwnVote(source: LogSource): string[] {
   return [];
 }
 
-/** Pairs the remaining logs and keys wherever neither side has another possible match. */
+/**
+ * Pairs unidentified logs with unassigned keys (Sentinel ids or server addresses) wherever neither side has
+ * another possible match.
+ */
 function matchByElimination(
   sources: readonly LogSource[],
   keys: readonly string[],

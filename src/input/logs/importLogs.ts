@@ -179,7 +179,10 @@ function toRunEvent(entry: TimelineEntry, names: LogNodeNames): RunEvent {
   return { t: atMs, node: names.sourceName(source), event, level, message };
 }
 
-/** The end of a failover delay on the common clock. The log gives it in local time, in whole seconds. */
+/**
+ * The time until which a Sentinel postpones its next failover attempt, converted to the clock of the merged
+ * logs. The log gives it in local time, in whole seconds.
+ */
 function failoverDelayEnd({ message, atMs, localMs }: TimelineEntry): string {
   const untilMs = parseCtime(message);
   return untilMs === null ? '' : String(untilMs + (atMs - localMs));

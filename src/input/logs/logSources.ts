@@ -34,8 +34,8 @@ export interface LogSource {
   /** The number of recognised lines. */
   recognised: number;
   /**
-   * A Sentinel's distinct ids, from `Sentinel ID is`. `ownAddresses` are a server's distinct addresses, from
-   * `laddr`.
+   * A Sentinel's distinct ids, from its `Sentinel ID is` lines. `ownAddresses` are a server's distinct
+   * addresses, from the `laddr=` field of logged clients.
    */
   readonly ownIds: string[];
   readonly ownAddresses: string[];

@@ -13,7 +13,9 @@ export interface LogNodeNames {
   readonly sentinelName: (id: string) => string;
   /** The user's keys that match nothing in the logs. */
   readonly unused: () => readonly string[];
-  /** The keys that can be named, for typo suggestions. */
+  /**
+   * The addresses, hosts, ids, files and containers to which the user can give a name, for typo suggestions.
+   */
   readonly validKeys: readonly string[];
   /** The name of each log. */
   readonly logs: readonly string[];
@@ -121,7 +123,10 @@ function folderLabel(source: LogSource): string {
   return folder === '' || folder === '.' ? sourceLabel(source) : folder;
 }
 
-/** The keys that name a data node. A bare host refers to a Sentinel only if it has no data node. */
+/**
+ * The keys under which the user can name a Redis server: `host:port` or the bare host. A bare host names a
+ * Sentinel only if no server runs on it.
+ */
 function dataKeys(address: Address): string[] {
   return [addressKey(address), address.host];
 }

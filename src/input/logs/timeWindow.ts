@@ -102,8 +102,8 @@ function failoverSpanOf(
 }
 
 /**
- * The events in the window, preceded by earlier events whose state still holds when it begins, at their
- * original times.
+ * The events in the window, preceded by the earlier events that set a state which still holds when it begins.
+ * Those keep their original times.
  */
 export function eventsInWindow(events: readonly RunEvent[], { fromMs, toMs }: TimeWindow): RunEvent[] {
   const before = events.filter(({ t }) => t < fromMs);

@@ -13,7 +13,10 @@ import type {
   RunDocument,
 } from '../../domain/runResult/runDocument.ts';
 
-/** The Sentinel settings of a recording. A field is null if the recording does not state it. */
+/**
+ * The Sentinel settings of a run recorded from real Redis. A field is null if the recording does not state
+ * it.
+ */
 export interface RecordedSettings {
   readonly quorum: number | null;
   readonly downAfterMs: number | null;

@@ -15,8 +15,8 @@ import { durationText } from '../../util/text/durations.ts';
 import { topologyValue, withoutUnusedAliases } from './writeTopology.ts';
 
 /**
- * The source of a counterexample's cluster. The generated file refers to a deployment by path, but copies a
- * scenario.
+ * Where a counterexample's cluster came from. The generated file refers to a deployment by its path; if the
+ * origin is a scenario, the file starts as a copy of it.
  */
 export type CounterexampleOrigin =
   | { readonly kind: 'deployment'; readonly path: string; readonly reading?: LoadOptions }

@@ -45,7 +45,10 @@ export function topologyValue(deployment: Deployment): TopologyValue {
   };
 }
 
-/** The scenario's deployment without unreferenced hostname aliases; each container has several. */
+/**
+ * The scenario's deployment without the hostname aliases that no configuration, client or action uses. Docker
+ * gives each container several.
+ */
 export function withoutUnusedAliases({ deployment, clients, timeline }: Scenario): Deployment {
   const { redis, sentinels, aliases } = deployment;
   const nodes = new Set([...redis, ...sentinels].map(({ name }) => name));

@@ -3,8 +3,8 @@ import { bitsOf, type Range, within } from '../../../models/random.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 
 /**
- * redis-cli must start, connect and authenticate first. In the recordings, commands arrive 0.3 to 3 ms after
- * they are issued.
+ * The time that redis-cli needs to start, connect and authenticate. In recordings of real Redis, commands
+ * arrive about 0.3 to 3 ms after they are issued.
  */
 const COMMAND_DELAY_US: Range = { min: 300, max: 2_700 };
 

@@ -72,7 +72,10 @@ function replicateFromCurrentMaster(cluster: Cluster, name: string): void {
   disk.config = { ...(disk.config ?? node.config), replicaof };
 }
 
-/** Starts the nodes and their operators, since a power loss ends the operator's process too. */
+/**
+ * Starts the nodes, and also their operators (the helper processes that send timeline commands from each
+ * node's machine), which a power loss ends too.
+ */
 export function start(cluster: Cluster, names: NodeNames): void {
   const { world, operators } = cluster;
   for (const name of names) replicateFromCurrentMaster(cluster, name);
@@ -232,9 +235,9 @@ function callFrom(cluster: Cluster, at: string, cliRequest: CliRequest): CliCall
 }
 
 /**
- * Returns the node on whose machine to run a redis-cli call from the host. Without published ports the host
- * has no simulated machine. It can then reach containers only by IP address, which is equivalent to running
- * the call on their machine.
+ * For a redis-cli call made on the Docker host, returns the node on whose machine to run it instead. Without
+ * published ports the host has no simulated machine; it can then reach a container only by IP address, which
+ * is equivalent to calling from that container's machine.
  */
 function nodeForHostCall(
   { world, scenario, nameByAddress }: Cluster,

@@ -12,8 +12,8 @@ import type { Cluster } from './cluster.ts';
 /** The result of applying an action. */
 export interface ActionResult {
   /**
-   * For an action that can end by itself: `act` ends it, and `as` is the equivalent explicit action to
-   * record.
+   * Set for an action that can have a duration, such as a partition. `act` ends it, and `as` is the
+   * equivalent explicit action to record.
    */
   readonly end?: { readonly as: Action; act(): void };
   /** Returns a node's reply to a command. Null if none arrived in time. */

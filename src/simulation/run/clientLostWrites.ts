@@ -37,12 +37,15 @@ export function findClientLostWrites(
   return lost.sort((a, b) => a.t - b.t);
 }
 
-/** A job pushed this close to the end of the run may still be in flight. */
+/**
+ * A queue job (an RPUSH) acknowledged this close to the end of the run may still be on its way to a consumer,
+ * so it does not count as lost.
+ */
 const IN_FLIGHT_US = 100_000;
 
 /**
- * Returns a predicate for writes that survived. A key must be on the master. A job may be in the queue or
- * received by a worker. Published messages are not stored, so they never count as lost.
+ * Returns a predicate for writes that survived. A key must be on the master. A queue job (an RPUSH) must be
+ * in the queue or have reached a consumer. Published messages are not stored, so they never count as lost.
  */
 function createSurvivalCheck(
   cluster: Cluster,
@@ -68,8 +71,9 @@ function createSurvivalCheck(
 }
 
 /**
- * Reclassifies a lost job that was handed to an unreachable worker. Replication keeps the order, so if a
- * later job from the same node survived, this job was replicated too and must have been popped.
+ * Reclassifies a lost queue job if it was popped for a consumer that never received it. Replication keeps the
+ * order, so if a later job acknowledged by the same server survived, this job was replicated too and must
+ * have been popped.
  */
 function classifyLostJob(
   lost: LostWrite,

@@ -147,9 +147,9 @@ function clientSpec(
 }
 
 /**
- * Returns the host under which a client knows a Sentinel. Libraries get an IP address, as the Sentinels
- * report it, unless the run needs hostnames (containers or DNS faults). ioredis and node-redis would
- * otherwise ask the same Sentinel twice, by name and by address.
+ * Returns the host under which a client knows a Sentinel. A client library gets the IP address, which is also
+ * what other Sentinels report; given a hostname, ioredis and node-redis would ask the same Sentinel twice, by
+ * name and by address. Runs with containers or DNS faults use hostnames anyway.
  */
 function sentinelHostFor(plan: ClientPlan, node: string, scenario: Scenario, layout: MachineLayout): string {
   const { deployment, timeline } = scenario;
@@ -250,8 +250,9 @@ export function createCluster(scenario: Scenario, seed: number, mode: Simulation
 }
 
 /**
- * Adds an operator process on each node's machine, so that timeline commands also reach a partitioned node.
- * If the host has a machine, it gets an operator too, for redis-cli.
+ * Adds an operator, a helper process that sends timeline commands, on each node's machine, so that commands
+ * also reach a partitioned node. If the Docker host has a simulated machine, it gets an operator too, for
+ * redis-cli.
  */
 function addOperators(
   programs: Program[],

@@ -69,7 +69,7 @@ function exitFailure(status: number, message: string): StartFailure {
   return { why: 'ended', status, message };
 }
 
-/** Writes the configuration file. Null on success. */
+/** Writes the configuration file. Returns the failure, or null on success. */
 function setUp(setup: SetupContext): StartFailure | null {
   try {
     const message = setup.app.isSentinel ? setUpSentinel(setup) : setUpServer(setup);

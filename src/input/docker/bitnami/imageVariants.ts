@@ -48,7 +48,9 @@ export function findBitnamiApp(name: string): BitnamiApp | undefined {
   return APPS.find((app) => app.name === name);
 }
 
-/** Whether `version` is `major.minor` or later. Missing parts count as the latest. */
+/**
+ * Whether `version` is `major.minor` or later. A missing part counts as the latest, as in the image tag `7`.
+ */
 export function isImageAtLeast(version: readonly number[], major: number, minor: number): boolean {
   const [ownMajor = Number.POSITIVE_INFINITY, ownMinor = Number.POSITIVE_INFINITY] = version;
   return ownMajor > major || (ownMajor === major && ownMinor >= minor);
@@ -93,7 +95,10 @@ function foldersOf({ name }: BitnamiApp): readonly string[] {
   return [...scripts, home, `${home}/etc`, '/bitnami', `/bitnami/${name}`, `/bitnami/${name}/conf`];
 }
 
-/** The files of an image. Its scripts delegate to the placeholder program `bitnami`, which emulates them. */
+/**
+ * The files of an image. Each script only calls `bitnami`, a program that exists only in the emulator and
+ * does the script's work (see `runBitnamiScript`).
+ */
 export function imageFilesOf(app: BitnamiApp): readonly (readonly [path: string, entry: FileEntry])[] {
   const file = (text: string): FileEntry => ({ kind: 'file', text, executable: true, origin: null });
   const folder = `/opt/bitnami/scripts/${app.name}`;

@@ -96,7 +96,10 @@ export function tlsErrors(setup: SetupContext, tls: TlsSettings | null): readonl
   ];
 }
 
-/** The configuration lines for TLS. If both ports have the default value, the port is TLS-only. */
+/**
+ * The configuration lines for TLS. If the TLS port and the plaintext port are both left at the default, TLS
+ * takes that port and plaintext is disabled.
+ */
 export function tlsLines(
   { get }: SetupContext,
   tls: TlsSettings | null,

@@ -1,15 +1,22 @@
 /**
- * A shell plugin for background jobs. The in-memory shell runs `server &` to completion before it continues,
- * so marker commands are inserted around each job to tell a server whether the script waits for it.
+ * A plugin for background jobs in the in-memory shell (just-bash), which runs `job &` to completion before it
+ * continues. The plugin inserts marker commands around each job, so that an emulated server returns at once
+ * in the background and blocks the script only in the foreground.
  */
 import type { Bash } from 'just-bash/browser';
 import { type AstNode, isAstNode, type Plugin, type Script } from './shellAst.ts';
 
 export const BACKGROUND_BEGIN = 'background-begins';
 export const BACKGROUND_END = 'background-ends';
-/** Replaces the built-in `wait`, which would have no jobs to wait for. */
+/**
+ * Replaces the built-in `wait`, which would return at once because the jobs have already ended. This one
+ * blocks if the script has started a server.
+ */
 export const WAIT_FOR_SERVERS = 'wait-for-servers';
-/** A command that decides whether a background loop continues; an endless loop would block the script. */
+/**
+ * A command inserted into each background loop to end it after a limited number of iterations. Jobs run to
+ * completion, so an endless loop would block the script.
+ */
 export const BACKGROUND_LOOP_GUARD = 'background-goes-on';
 
 /** The name of a simple command if it is a literal; otherwise null. */

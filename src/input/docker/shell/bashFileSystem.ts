@@ -1,4 +1,4 @@
-/** Adapts a container's files to the file system interface of the in-memory shell. */
+/** Adapts a container's files to the file system interface of the in-memory shell (just-bash). */
 import { posix } from 'node:path';
 import type { FsStat, IFileSystem } from 'just-bash/browser';
 import {
@@ -45,7 +45,7 @@ function statOf(files: ContainerFiles, path: string, keepLast: boolean): FsStat 
     mode: isFile && !entry.executable ? 0o644 : 0o755,
     size: isFile ? (readText(files, path)?.length ?? 1) : 0,
     mtime: EPOCH,
-    // Without an identity, `cp` refuses to overwrite a file.
+    // The shell's `cp` refuses to overwrite a file that has no `identity`, so the real path serves as one.
     identity: realPath(files, path, keepLast),
   };
 }
@@ -124,7 +124,8 @@ export function createBashFileSystem(
   const stat = (path: string, keepLast: boolean) =>
     isKnown(path) ? PROGRAM_STAT : statOf(files, path, keepLast);
   return {
-    // A command invoked by another path is forwarded to its path in /usr/bin.
+    // A shell command called by another path, such as `/bin/cat`, reads as a stub script that calls it in
+    // /usr/bin.
     readFile: async (path) =>
       isKnown(path) ? stubScript(posix.basename(path), true) : readTextOrStub(files, path, hasProgram),
     readFileBuffer: async (path) => new TextEncoder().encode(readFile(files, path).text),
@@ -154,7 +155,7 @@ export function createBashFileSystem(
       removePath(files, from);
     },
     resolvePath: (base, path) => posix.resolve(base, path),
-    // The shell expands globs folder by folder instead.
+    // No list of all paths is needed: the shell then expands globs by reading one folder at a time.
     getAllPaths: () => [],
     chmod: async (path, mode) => setExecutable(files, path, (mode & 0o111) !== 0),
     symlink: async (to, path) => makeLink(files, to, path),

@@ -39,8 +39,8 @@ function afterFailover(
 }
 
 /**
- * A replica's master, a master itself, or a Sentinel's first monitored master. Null if that master is not
- * running.
+ * The master that a node points to: for a replica its master, for a master itself, for a Sentinel the first
+ * one it monitors. Null if that master is not running.
  */
 function masterFor(server: RunningServer, scheduler: StartupScheduler): RunningServer | null {
   if (server.kind === 'redis') return masterOf(server, scheduler);
@@ -49,8 +49,8 @@ function masterFor(server: RunningServer, scheduler: StartupScheduler): RunningS
 }
 
 /**
- * Reruns the start script against a pretended failover and checks that it picks the new master. `run` starts
- * a container.
+ * Makes the other servers answer as if a failover had happened, reruns the start script, and checks that it
+ * picks the new master. `run` starts a container.
  */
 export async function findsNewMaster(
   state: ContainerState,

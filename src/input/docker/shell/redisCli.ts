@@ -11,14 +11,14 @@ import type { RunningServer } from './runningServer.ts';
 import { replyOf } from './serverReplies.ts';
 import type { ContainerState, StartupScheduler } from './startupScheduler.ts';
 
-/** The script that makes a connection, and its execution state. */
+/** The start script that opens a connection: its container and its execution state. */
 export interface ScriptClient {
   readonly container: Container;
   readonly scheduler: StartupScheduler;
   readonly state: ContainerState;
   /**
-   * Whether the caller is a background job. The in-memory shell runs such a job first, so the server that it
-   * targets may start later.
+   * Whether the caller is a background job. The in-memory shell runs such a job before the rest of the
+   * script, so the server that it connects to may not have started yet.
    */
   readonly isInBackground: boolean;
   /** Ends a script that would retry forever. */

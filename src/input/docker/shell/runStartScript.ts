@@ -1,4 +1,6 @@
-/** Runs a container's start script in an in-memory shell and records the servers that it starts. */
+/**
+ * Runs a container's start script in an in-memory shell (just-bash) and records the servers that it starts.
+ */
 import {
   Bash,
   type CommandContext,
@@ -40,8 +42,8 @@ const LIMITS = { maxCommandCount: 10_000, maxLoopIterations: 500, maxCallDepth: 
 const LIMIT_EXCEEDED = /too many|increase executionLimits|maximum .* exceeded|limit exceeded/i;
 
 /**
- * Iteration limit for loops that only repeat themselves: background watchdog loops, and wait loops after all
- * containers have started.
+ * Iteration limit for loops that may never end: loops in background jobs, and loops that still sleep after
+ * all containers have started.
  */
 const MAX_LOOP_ROUNDS = 50;
 
@@ -241,7 +243,10 @@ function hitExecutionLimit({ exitCode, stderr }: ExecResult): boolean {
   );
 }
 
-/** Matches the in-memory shell's message for commands that only its Node build has. */
+/**
+ * Matches the message that just-bash's browser build, which is used here, prints for a command that only its
+ * Node build has.
+ */
 const UNAVAILABLE_COMMAND = /command not available in browser environments.*/g;
 
 function lastOutput({ stderr, stdout }: ExecResult): string {
@@ -255,7 +260,8 @@ function lastOutput({ stderr, stdout }: ExecResult): string {
 }
 
 /**
- * The unknown program that made a script exit. Ignores programs that are known to be missing from the image.
+ * The program whose absence made a script exit, if the real image might have it. Emulated tools such as `nc`
+ * do not count: they are left out only if the image is known to lack them.
  */
 function unknownProgramOf({ exitCode, stderr }: ExecResult): { readonly unknown?: string } {
   const [, name] =
@@ -280,7 +286,7 @@ export async function runStartScript(
     for (const server of start.servers) scheduler.addServer(state, server);
     return start;
   }
-  // The script itself may install packages.
+  // Search the script for installed packages too, since it may install some itself.
   const container: Container = { ...built, installed: `${built.installed}\n${step.text}` };
   const { folder, environment } = container.call;
   let signalBlocked = () => {};

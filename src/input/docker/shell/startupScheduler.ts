@@ -114,8 +114,8 @@ export class StartupScheduler {
   }
 
   /**
-   * Takes the next task and advances the clock. If there is none, tells a container that waits to restart
-   * that nothing will change.
+   * Takes the next task and advances the clock. With no task left, no further server can start, so one
+   * pending `waitForNewServer` is resolved to false.
    */
   #next(): (() => void) | null {
     if (this.#tasks.length === 0) {

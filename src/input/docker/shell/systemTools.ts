@@ -61,7 +61,8 @@ const xargs: Tool = (args, context) =>
   );
 
 /**
- * Searches by owner find nothing. Image entry points use them to look for files that their user does not own.
+ * `find -user` and `find -group` return nothing, because emulated files have no owners. Image entry points
+ * use them to look for files that their user does not own.
  */
 const find: Tool = (args, context) =>
   args.some((word) => /^-(?:user|group|uid|gid)$/.test(word)) ? output() : context.origCommand!([...args]);

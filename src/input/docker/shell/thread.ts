@@ -14,11 +14,11 @@ export interface ScriptWorkerInput {
   readonly starts: readonly (StartResult | null)[];
   readonly port: MessagePort;
   /**
-   * Shared counters: index 0 counts posted results, index 1 counts the pings that the worker has answered
-   * while idle.
+   * Counters shared with the main thread: index 0 counts posted results, index 1 counts the main thread's
+   * liveness pings that the worker has answered.
    */
   readonly counters: Int32Array;
-  /** Overrides of file contents, by path. */
+  /** The main thread's in-memory file contents, by path, which take precedence over the files on disk. */
   readonly texts: ReadonlyMap<string, string>;
 }
 

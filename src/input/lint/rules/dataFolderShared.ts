@@ -24,7 +24,8 @@ export const dataFolderShared: SimulatedRule = {
       files.some((other, at) => at !== index && other.key === key),
     );
     if (shared.length === 0) return [];
-    // Only AOF setups are simulated: an RDB snapshot predates the crash anyway, whichever server saved it.
+    // The fault is simulated only with AOF. An RDB snapshot lacks the latest writes anyway, whichever server
+    // saved it.
     const { server } = shared.find((file) => file.server.node.config.replicaof === null) ?? shared[0]!;
     const others = shared.map((file) => nameOf(file.server)).filter((name) => name !== nameOf(server));
     const fault: FindingFault | null = server.node.config.appendonly

@@ -40,8 +40,8 @@ function findWriteFailure({ compose }: LintContext, server: RedisDraft): readonl
   const log = server.places.get('logfile')?.words[1]?.text ?? '';
   const logFolder =
     log === '' ? null : findUnwritableFolder(origin, posix.dirname(posix.resolve(folder, log)));
-  // A log in a root-owned volume fails on every machine, so it is reported as an error in the directive
-  // instead.
+  // A log file in a root-owned volume fails whatever the host's permissions are. Loading already reports that
+  // as an error in the `logfile` directive.
   if (logFolder?.mount.isRootOwned) return [];
   if (logFolder !== null) return [{ server, use: 'log', ...logFolder }];
   const data = findUnwritableFolder(origin, folder);

@@ -33,7 +33,8 @@ export const hostnameNotResolved: SimulatedRule = {
   find: (context) => {
     const rejecting = context.monitorSets.flatMap(({ monitors }) => monitors).filter(rejectsHostname);
     const [first] = rejecting;
-    // No master hostname is rejected, but hostnames of replicas or other Sentinels may have been.
+    // No Sentinel rejects its master's hostname. Report only what loading found: rejected hostnames of
+    // replicas or other Sentinels.
     if (first === undefined) {
       const loadHits = oncePerLine(hitsFromDiagnostics(context, 'hostname-not-resolved'));
       return loadHits.map((hit) => ({

@@ -24,8 +24,7 @@ export const nameVanishes: SimulatedRule = {
           const hasMajorityWithout = monitors.length - others.length - 1 >= majority(monitors.length);
           if (firstByHostname === undefined || hasMajorityWithout) return [];
           const { host } = firstByHostname.master;
-          // Only container names and aliases vanish; other hostnames still resolve while the container is
-          // stopped.
+          // Docker's DNS drops only a stopped container's name and aliases; other hostnames still resolve.
           if (host !== nameOf(master) && !draft.aliases.has(host)) return [];
           const message = `Docker forgets the name ${host} while ${host === nameOf(master) ? 'that container' : nameOf(master)} is stopped: where looking it up then takes long, nobody takes over.`;
           return [{ at: firstByHostname.at, message, fault: { outage: 'name-gone', group } }];

@@ -11,7 +11,7 @@ export const noReplica: SimulatedRule = {
   find: (context) =>
     context.groups
       .filter(() => !context.draft.redis.some((server) => hasTruncatedLine(context, server)))
-      // A server that replicates from an unknown master is itself a replica.
+      // Skip a group whose top server has `replicaof`: it is a replica of a master outside the known nodes.
       .filter(({ master }) => master.node.config.replicaof === null)
       .filter(({ replicas }) => replicas.length === 0 && areAllNodesKnown(context, 'redis'))
       .map((group) => ({

@@ -27,7 +27,8 @@ export const oneMachine: SimulatedRule = {
       groups: [group],
     } = context;
     if (compose === null || boxes.size > 0) return [];
-    // A Docker Swarm has several machines.
+    // The rule does not apply with a compose file per machine, or with Docker Swarm, which may use several
+    // machines.
     const isElsewhere = ({ machine, service }: ServiceInstance) =>
       machine !== undefined || isForSwarm(service.yaml);
     if ([...compose.origins.values()].some(({ instance }) => isElsewhere(instance))) return [];

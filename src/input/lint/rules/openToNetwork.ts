@@ -19,8 +19,8 @@ export const openToNetwork: SimulatedRule = {
       (each) =>
         (exposureOf(compose, each) === 'everybody' || (compose === null && isProtectedModeOff(each))) &&
         needsNoAuth(each.node.config) &&
-        // A truncated server line may have set a password. A truncated Sentinel line is usually the master's
-        // password, not its own.
+        // Skip a server with a config line that an empty variable cut short: that line may have been meant to
+        // set a password. On a Sentinel such a line usually holds the master's password, not its own.
         (each.node.kind === 'sentinel' || !hasTruncatedLine(context, each)) &&
         !isProtected(each.node.config, each.node.config),
     );

@@ -25,8 +25,8 @@ export const rolesNotKept: SimulatedRule = {
     context.groups.flatMap((group) => {
       const { master, replicas } = group;
       if (replicas.length === 0) return [];
-      // A replica without `replicaof` in its config restarts as a master, which is correct once it has been
-      // promoted.
+      // Skip replicas without `replicaof` in their config: they restart as masters, which is the right role
+      // after a promotion.
       const configuredReplicas = replicas.filter(({ node }) => node.config.replicaof !== null);
       const lossy = [...configuredReplicas, master]
         .filter((server) => !context.draft.unread?.includes(nameOf(server)))

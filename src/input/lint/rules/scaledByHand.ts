@@ -2,7 +2,10 @@ import { spellCount } from '../../../util/text/format.ts';
 import { type LintContext, type MonitorSet, nameOf } from '../lintContext.ts';
 import type { Hit, StaticRule } from '../rule.ts';
 
-/** Checks whether the quorum is still reached without the `--scale` options found in a README or script. */
+/**
+ * Reports Sentinels that reach their quorum only if started with the `--scale` options found in a README or
+ * script.
+ */
 function hitOf({ compose }: LintContext, { monitors }: MonitorSet): Hit | null {
   const services = new Set(
     monitors.flatMap(({ sentinel }) => compose?.origins.get(nameOf(sentinel))?.instance.service ?? []),

@@ -14,7 +14,8 @@ export const singleSentinel: SimulatedRule = {
     const failed = failedServices(context, 'sentinel');
     const [only] = failed;
     if (only !== undefined) {
-      // If `no-sentinel` is already reported, do not add that the failed Sentinel would be the only one.
+      // A Sentinel service that fails to start can still be the only one. Do not report that if `no-sentinel`
+      // is already reported.
       const isMissing = hitsFromDiagnostics(context, 'no-sentinel').length > 0;
       const isAlone =
         !isMissing && context.monitorSets.length === 0 && failed.length === 1 && only.count === 1;

@@ -14,7 +14,7 @@ export const slowDetection: SimulatedRule = {
   fix: 'sentinel down-after-milliseconds <master> 5000',
   source: 'sentinelCheckSubjectivelyDown; S-SDOWN-2',
   find: (context) => {
-    // A rejected down-after-milliseconds line may have been meant to set another value.
+    // If a down-after-milliseconds line is invalid, the intended timeout is unknown, so report nothing.
     if (hitsFromDiagnostics(context, 'bad-directive').some(({ at }) => /down-after/.test(readLineAt(at))))
       return [];
     return context.monitorSets.flatMap(({ name, monitors }) => {
