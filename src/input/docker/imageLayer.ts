@@ -110,8 +110,8 @@ export function copiedLayer(image: ReadonlyMap<string, FileEntry>, steps: readon
 }
 
 /**
- * Matches build commands that can be skipped, because they do not change the emulated files. This includes
- * `chmod`: the emulator treats every copied script as executable.
+ * Matches build commands that can be skipped, because they cannot affect an emulated server. This includes
+ * `chmod`: the emulator runs a copied start script whatever its mode.
  */
 const IRRELEVANT_COMMAND =
   /^(apt-get|apt|apk|yum|dnf|microdnf|install_packages|chmod|chown|chgrp|rm -rf \/var|set -|true|:|pip|groupadd|useradd|adduser|addgroup|usermod|echo [^>]*$)/;
