@@ -1,4 +1,7 @@
-/** Studies as a library: `sentinelsim/study`. */
+/**
+ * The library entry point `sentinelsim/study`. A study compares variants of a configuration by their yearly
+ * downtime and lost writes, as `sentinelsim explore` does.
+ */
 
 export type * from './analysis/study/answer.ts';
 export type {

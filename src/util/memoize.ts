@@ -1,3 +1,5 @@
+/** Helpers that cache computed values. */
+
 /** Computes a value on first use and returns the same value afterwards. */
 export function lazy<Value>(compute: () => Value): () => Value {
   let cached: { readonly value: Value } | null = null;

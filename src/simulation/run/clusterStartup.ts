@@ -57,7 +57,7 @@ export function namesOutOfSync(cluster: Cluster): string[] {
   return cluster.scenario.deployment.redis.map(({ name }) => name).filter((name) => !inSync.has(name));
 }
 
-/** Starts the Sentinels and the operator processes. */
+/** Starts the Sentinels, and the operator processes that send the timeline's commands. */
 export function startSentinels({ world, scenario, processByName, operators }: Cluster): void {
   for (const { name } of scenario.deployment.sentinels) world.start(processByName.get(name)!);
   for (const operator of operators.values()) world.start(operator);

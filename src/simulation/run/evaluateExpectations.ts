@@ -81,13 +81,14 @@ function evaluateRefused(expectation: Expectation & { kind: 'refused' }, run: Ev
     const at = lookUp(refusedAt, expectation.refusal);
     return at === undefined ? [] : [at[1] - at[0]];
   });
-  // Without any refusal, the expectation passes only if it has an upper bound and no lower bound.
+  // The expectation limits how long clients got this error. If they never got it, it passes only if it has an
+  // upper bound and no lower bound.
   if (spans.length === 0)
     return { held: expectation.atMostUs !== null && expectation.atLeastUs === null, observed: 'never' };
   return evaluateDuration(Math.max(...spans), expectation);
 }
 
-/** Returns the events that match an event reference, in order. */
+/** Returns, in order, the events with this name and, if given, this node and message prefix. */
 function occurrences({ event, node, message }: EventMatcher, run: EvaluatedRun): RunEvent[] {
   return run.events.filter(
     (candidate) =>

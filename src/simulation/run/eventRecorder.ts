@@ -1,6 +1,6 @@
 /**
- * Records the events of a world, and replaces addresses and run ids in them with node names, as in recordings
- * of real clusters.
+ * Records the events of a simulation, and replaces the addresses and run ids in their messages with node
+ * names, as in recordings of real clusters.
  */
 
 import { EVENTS, isLogged } from '../../../models/events.ts';

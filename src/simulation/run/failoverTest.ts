@@ -51,7 +51,7 @@ export function failoverTestScenario(deployment: Deployment): Scenario {
   };
 }
 
-/** Returns the client name for a pinned service whose own name is already used by the test's client. */
+/** Returns the name for one of the `pinnedClients` if another client already has the name of its service. */
 export function pinnedClientName(service: string): string {
   return `${service}-alone`;
 }

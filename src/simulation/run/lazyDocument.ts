@@ -127,8 +127,8 @@ export class LazyDocument implements RunDocument {
 const messageCacheOf = memoize((_: Scenario) => new Map<string, string>());
 
 /**
- * True if a Sentinel monitors a master under an alias. With announce-hostnames, that alias appears in its
- * messages.
+ * True if a Sentinel monitors a master by a hostname other than its node name. With announce-hostnames, that
+ * alias appears in the Sentinel's messages.
  */
 function monitorsByAlias({ aliases, sentinels }: Deployment): boolean {
   return sentinels.some(({ config }) => config.masters.some(({ host }) => aliases.has(host)));

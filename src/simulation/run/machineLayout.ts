@@ -26,8 +26,8 @@ type Machines = WorldPlan['machines'];
 const ADDRESS_COUNT = 256 * 250;
 
 /**
- * Derives a free address from the name, so that adding a machine leaves the other addresses unchanged. The
- * order of Sentinel's hash tables depends on those addresses.
+ * Derives a free address from the name, so that adding a machine leaves the other addresses unchanged.
+ * Addresses affect a run, because they decide the order in which Sentinel iterates its hash tables.
  */
 function freeAddress(name: string, taken: Set<string>): string {
   for (let slot = below(bitsOf(0, name), ADDRESS_COUNT); ; slot = (slot + 1) % ADDRESS_COUNT) {

@@ -192,7 +192,8 @@ export class MasterFailoverTest {
     const demoted = oldMasterEvents.find(
       ({ event, message, t }) => event === 'role-changed' && message !== 'master' && t > (ready?.t ?? 0),
     );
-    // Count from the restart action, as the rest of the run report does.
+    // How long the old master acted as a master again. Counted from the restart action, as elsewhere in the
+    // run report.
     const ms = ready === undefined || demoted === undefined ? 0 : demoted.t - backAt;
     const asMaster = ms > 500 ? `after ${formatMs(ms)} as a master` : '';
     return { text: 'the old master returns as a replica', verdict: role === 'replica', detail: asMaster };

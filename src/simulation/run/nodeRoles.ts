@@ -92,7 +92,7 @@ export function masterForClient(cluster: Cluster, { connect, master }: ClientPla
   return singleMaster(cluster, connect ?? firstMaster(deployment, master));
 }
 
-/** Resolves the roles and host groups in a target to names of nodes and clients. */
+/** Resolves the roles (such as `@master`) and boxes in an action's target to names of nodes and clients. */
 export function resolveTarget(context: SimulationContext, target: Target): string[] {
   const names = new Set<string>();
   for (const word of target) for (const name of resolveWord(context, word)) names.add(name);

@@ -55,7 +55,10 @@ export class Timeline {
     return this.#started.get(entry)?.result;
   }
 
-  /** Schedules all pending entries again, because a command's delay can depend on the commands before it. */
+  /**
+   * Schedules all pending entries again. A command takes effect after a random delay, and later entries must
+   * not overtake it, so a new entry can move the others.
+   */
   #schedule(): void {
     this.#generation++;
     const delays = actionDelaysOf(this.#entries, this.#context.seed);

@@ -1,12 +1,13 @@
+/**
+ * Connects the protocol properties in `properties/` to the search of `sentinelsim test`, whose layer may not
+ * import them.
+ */
 import { catalogue } from '../../../properties/catalogue.ts';
 import { checkRun } from '../../../properties/checkRun.ts';
 import type { PropertyEvaluator, SearchPlan } from '../../analysis/search/searchPlan.ts';
 import { createSearchTaskHandler } from '../../analysis/search/searchTasks.ts';
 
-/**
- * Evaluates the named protocol properties on one run. Passed to the search, which may not import
- * `properties/` itself.
- */
+/** Evaluates the named protocol properties on one run. */
 export const evaluateProperties: PropertyEvaluator = (prepared, seed, names) => {
   const properties = names.map((name) => catalogue.find((property) => property.name === name)!);
   const checked = checkRun(prepared, seed, properties);

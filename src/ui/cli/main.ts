@@ -29,7 +29,7 @@ async function dispatch(args: readonly string[]): Promise<number> {
     return 0;
   }
   if (!needsFewRuns(request)) tuneV8ForManyRuns();
-  // Subcommands are imported on demand, because loading their code takes longer than running it once.
+  // Subcommands are imported on demand, because loading the code takes longer than simulating one run.
   if (request.command === 'import') {
     const { importCommand } = await import('./commands/importCommand.ts');
     return importCommand(request, createOutput(false));

@@ -31,7 +31,7 @@ const hasPassed = ({ finding }: SavedCounterexample) => finding.verdict !== 'fal
 
 /** Returns lab inputs for the runs that the report identifies only by seed. */
 function seedInputs(findings: readonly Finding[], plan: SearchPlan): LabInput[] {
-  // The report on a deployment's built-in checks refers to saved files instead.
+  // The report on a deployment's built-in checks names saved scenario files, not seeds.
   if (plan.questions.length > 0) return [];
   const propertyByRun = new Map(
     findings.flatMap((finding) => reportedRunIndexes(finding).map((run) => [run, finding.check])),

@@ -46,8 +46,8 @@ export function printDiagnostics(output: Output, diagnostics: readonly Diagnosti
 }
 
 /**
- * Prints a deployment's diagnostics to stderr. Those that `check` covers are summarized in one line by rule
- * id.
+ * Prints a deployment's diagnostics to stderr. Those that `sentinelsim check` also reports are reduced to one
+ * line of rule ids.
  */
 export function printConfigWarnings(output: Output, notes: readonly Diagnostic[], target: string): void {
   const isPrintedInFull = ({ rule }: Diagnostic) => rule === undefined || rule === SUBSTITUTE_FILE_RULE;

@@ -1,3 +1,4 @@
+/** Runs a task once per seed, spread over worker processes. */
 import { Workers } from '../../experiment/pool/workers.ts';
 import { type Output, startProgress } from './printing.ts';
 

@@ -1,4 +1,7 @@
-/** Builds the search plan of `sentinelsim test` from its options. */
+/**
+ * Builds the search plan of `sentinelsim test` from its options: which faults to inject, what to check, and
+ * how many runs to try.
+ */
 
 import { catalogue } from '../../../properties/catalogue.ts';
 import type { Property as CataloguedProperty } from '../../../properties/property.ts';
@@ -23,8 +26,8 @@ const FAULT_GROUPS: Readonly<Record<string, readonly FaultKind[]>> = {
 const NO_FAULTS = 'none';
 
 /**
- * Protocol properties must hold under operator commands too; a deployment is tested only against accidental
- * faults.
+ * By default, protocol properties are checked under all faults, including operator commands; a deployment is
+ * tested only against accidental faults.
  */
 function defaultFaultKinds(request: TestRequest): readonly FaultKind[] {
   if (checksProperties(request)) return FAULT_KINDS;

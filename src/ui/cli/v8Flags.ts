@@ -22,7 +22,10 @@ function setCommonFlags(inlinedBytes: number): void {
   setFlagsFromString(`--max-inlined-bytecode-size=${inlinedBytes}`);
 }
 
-/** Tunes V8 for many runs. Scavenges are too small to benefit from parallel threads. */
+/**
+ * Tunes V8 for many runs. Its young-generation collections (scavenges) are too small to benefit from parallel
+ * threads.
+ */
 export function tuneV8ForManyRuns(): void {
   setCommonFlags(MAX_INLINED_BYTES.usual);
   setFlagsFromString('--no-parallel-scavenge');

@@ -25,7 +25,7 @@ function replyTo(task: never, perform: (task: never) => unknown): WorkerReply {
 }
 
 tuneV8ForManyRuns();
-// These signals are meant for the parent, which may still need results while it shuts down.
+// Ignore these signals: they are meant for the parent, which may still need results while it shuts down.
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => {});
 const messages = on(process, 'message', { close: ['disconnect'] });
 const [{ name, data }] = (await messages.next()).value as [WorkerSetup<keyof typeof jobs, never>];

@@ -9,7 +9,10 @@ import { embeddedScenarioOf } from './embeddedScenario.ts';
 import type { LabInput, RecordedInput } from './labInput.ts';
 import { withoutSecrets } from './withoutSecrets.ts';
 
-/** Decides by file extension, since scenarios are YAML and deployments are YAML or folders. */
+/**
+ * Whether the path is a run result. The JSON extension is enough, since scenarios are YAML and deployments
+ * are YAML or folders.
+ */
 export function isRunDocument(path: string): boolean {
   return /\.(json|jsonl|ndjson)$/i.test(path);
 }

@@ -1,6 +1,6 @@
 /**
- * The input of the lab page: a run, the text that introduces it, and the initial view. Serialized into share
- * links.
+ * The input of the lab, the browser page that animates a run: the run, the text that introduces it, and the
+ * initial view. Serialized into share links.
  */
 
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';

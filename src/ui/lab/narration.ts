@@ -18,7 +18,10 @@ export interface NarrationStep {
 
 const SAME_INSTANT_MS = 0.5;
 
-/** Most step texts continue the node's name; those that are full sentences follow it after a colon. */
+/**
+ * Joins a node's name and a step's text. Most texts are predicates and follow the name directly; a full
+ * sentence follows a colon.
+ */
 function sentenceOf({ node, what, because, rule }: Step): Sentence {
   const { text, more = '', term = '' } = headlineOf(what);
   const isFullSentence = /^(the|its|no|a|an|[A-Z]{3,})\b/.test(text);

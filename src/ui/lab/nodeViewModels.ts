@@ -42,7 +42,10 @@ export function trackEntryAt<Snapshot>(
   return track[low]!;
 }
 
-/** Chooses the master to display: the one whose state most recently changed on any Sentinel. */
+/**
+ * Chooses which monitored master to display if there are several: the one whose state most recently changed
+ * on any Sentinel.
+ */
 export function focusedMasterAt({ sentinels }: Trace, t: number): string {
   let focused = '';
   let latest = Number.NEGATIVE_INFINITY;
@@ -221,7 +224,7 @@ export function clientViewModel(trace: Trace, name: string, t: number): NodeView
   const { server, everyMs, failure } = trackEntryAt<ClientSnapshot>(trace.clients[name]!, t).snapshot;
   const gaps = trace.document.clients.find((each) => each.name === name)?.gaps ?? [];
   const labels = (detail: string, brief: string, tone: Tone) => ({ head: name, detail, brief, tone });
-  // A gap counts only once the next write is due.
+  // A gap starts at the last acknowledged write, so show it as an outage only once the next write is due.
   const isMissed = everyMs !== null && gaps.some(([from, to]) => from + everyMs <= t && t < to);
   if (everyMs === null ? failure === null : !isMissed) {
     if (server === null) return labels('', '', 'plain');

@@ -63,7 +63,8 @@ export function detectionOutageOf({ figures, phases, trace }: RunView): Detectio
   const [from, to] = gaps.find((gap) => Math.abs(gap[1] - gap[0] - figures.downtime!) < 1) ?? [0, 0];
   const sdownAt = phases.startAt + detect.ms;
   const coversDetection = from <= phases.startAt && to >= sdownAt && to < durationMs - 1;
-  // A Sentinel may have marked the master as down earlier and then cleared the flag.
+  // Rule out an earlier SDOWN that was cleared again: the detection time would then not be the time to the
+  // first SDOWN.
   const isFirst = !events.some(
     ({ t, event, message }) =>
       event === '+sdown' && message.startsWith('master ') && t > phases.startAt && t < sdownAt - 1,

@@ -131,8 +131,8 @@ export function isParameterName(name: string): name is ParameterName {
 }
 
 /**
- * Maximum number of nodes to add. Lower counts are not offered, because the timeline may refer to the removed
- * nodes.
+ * Maximum number of nodes to add. Counts below the scenario's own are not offered, because its timeline may
+ * refer to the nodes that would be removed.
  */
 const MAX_EXTRA_NODES = 3;
 

@@ -13,8 +13,8 @@ export interface Headline {
 }
 
 /**
- * Phrases for client-side errors, to be followed by "for 62 writes". Errors from a server are shown by their
- * code instead.
+ * Phrases for client-side errors; the caller appends a count such as "for 62 writes". Errors from a server
+ * are shown by their code instead.
  */
 const CLIENT_ERROR_PHRASES: Readonly<Record<string, string>> = {
   NOMASTER: 'finds no master',
@@ -80,7 +80,10 @@ const REASON_REWRITES: Readonly<Record<string, string>> = {
 
 export const plainReason = (because: string) => REASON_REWRITES[because] ?? because;
 
-/** Rewrites for those node labels that would not form a sentence after the node's name. */
+/**
+ * Rewrites that let a node's label in the diagram follow its name in a sentence, such as `no link` → `has no
+ * link`.
+ */
 const LABEL_REWRITES: readonly (readonly [RegExp, string])[] = [
   [/^(?=dead|ready)/, 'is '],
   [/^(?=no link)/, 'has '],

@@ -1,4 +1,7 @@
-/** Everything that the page shows of one run: its trace and its analysis. Both are computed in the worker. */
+/**
+ * Everything that the page shows of one run: its trace (every message and node state over time) and its
+ * analysis. Both are computed in the Web Worker.
+ */
 
 import { explainDocument, explainRun } from '../../analysis/explain/explain.ts';
 import { buildMessageTable } from '../../analysis/trace/messageTable.ts';

@@ -14,8 +14,8 @@ export type ScenarioChange =
   | { readonly kind: 'without'; readonly node: string };
 
 /**
- * Adds a change. A new parameter value replaces an earlier one, and the scenario's original value just
- * removes it.
+ * Adds a change. A new value for a parameter replaces the earlier change to it; setting the scenario's
+ * original value only removes that change.
  */
 export function withChange(
   changes: readonly ScenarioChange[],

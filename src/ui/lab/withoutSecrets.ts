@@ -14,7 +14,7 @@ import {
   redactReply,
 } from './redactCommands.ts';
 
-/** Every string nested under such a key is a secret. */
+/** Whether every string nested under this object key is a secret. */
 const isSecretKey = (key: string) => isSecretName(key) || key === 'digests';
 /** The key that holds the ACL rules of a user. */
 const ACL_RULES_KEY = 'rules';
@@ -32,7 +32,7 @@ function collectCommandNames(value: unknown, names: CommandNames): CommandNames 
   if (typeof value !== 'object' || value === null) return names;
   const lines = 'renamedCommands' in value ? value.renamedCommands : null;
   if (Array.isArray(lines) && lines.every(isStringArray)) {
-    // A command that one server disables may still exist on another.
+    // Skip disabled commands (null), because they may still exist on another server.
     for (const [name, command] of commandNames(lines as unknown as readonly Renaming[]))
       if (command !== null) names.set(name, command);
   }

@@ -63,7 +63,7 @@ function why(session: Session): string {
   const scenario = { ...prepared.scenario, durationUs: nowUs };
   const { findings, ...about } = explainRun({ ...prepared, scenario }, seed);
   const text = explanationText({ ...about, findings }, paint);
-  // Drop the first paragraph, which describes a run that the user already knows.
+  // Drop the header paragraph (scenario, seed and duration), which the user of the shell already knows.
   return `${text.slice(text.indexOf('\n\n') + 2)}\n`;
 }
 

@@ -32,7 +32,7 @@ interface Nodes {
 
 const sentinelMajority = ({ sentinels }: Nodes) => sentinels.slice(0, Math.floor(sentinels.length / 2) + 1);
 
-/** The typical cases of a troubleshooting guide. */
+/** The faults that a drill can inject: typical cases from a troubleshooting guide. */
 const DRILL_CASES: readonly DrillCase[] = [
   {
     description: ({ master }) => `${master}, the master, was killed`,

@@ -10,7 +10,9 @@ import type { Paint } from '../../util/text/terminalColours.ts';
 import { EventFeed } from './eventFeed.ts';
 import { hintFor } from './hints.ts';
 
-/** A command that the session handles itself instead of passing it to the host's shell. */
+/**
+ * A command that the session handles itself instead of passing it to the shell of the simulated Docker host.
+ */
 export interface BuiltinCommand {
   readonly usage: string;
   readonly about: string;
@@ -18,7 +20,9 @@ export interface BuiltinCommand {
 }
 
 export interface SessionOptions {
-  /** Creates the host at time zero. Must be deterministic, because rewinding calls it again. */
+  /**
+   * Creates the simulated Docker host at time zero. Must be deterministic, because rewinding calls it again.
+   */
   open(): DockerHost;
   readonly seed: number;
   readonly paint: Paint;

@@ -16,8 +16,8 @@ export interface DiagnosticDetails {
 export const UNSUPPORTED_RULE = 'unknown';
 
 /**
- * Rule id for the warning that a substitute was read for a missing file. Other errors may stem from the
- * substitute.
+ * Rule id for the warning that a substitute was read for a missing file, such as `.env.example` for `.env`.
+ * Other errors may stem from the substitute.
  */
 export const SUBSTITUTE_FILE_RULE = 'stand-in';
 

@@ -125,7 +125,7 @@ function decode(file: string, bytes: Uint8Array, encoding = 'utf-8'): FileReadRe
     const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
     if (!text.includes('\0')) return { file, text };
   } catch {
-    // Invalid encoding gives the same error as a NUL byte.
+    // Invalid UTF-8 falls through to the error below, which a file with a NUL byte also gets.
   }
   return { error: 'the file is no text: it has bytes that are not UTF-8', hint: 'name a text file' };
 }

@@ -1,6 +1,6 @@
 /**
- * Parses and formats calendar times, as in logs and options. Values are Unix epoch ms; a local time is
- * treated as UTC.
+ * Parses and formats calendar times, as in logs and options. Values are Unix epoch ms; a time without a zone
+ * is treated as UTC.
  */
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];

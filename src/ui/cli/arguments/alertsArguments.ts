@@ -10,7 +10,7 @@ export interface AlertsRequest extends LoadOptions {
   readonly files: readonly string[];
   readonly seed: number;
   readonly runs: number;
-  /** Names of faults that need no alert. */
+  /** Names of faults for which it is acceptable that no alert fires. */
   readonly except?: readonly string[];
   /** Output file for the time series of the first run of each fault. */
   readonly metrics?: string;

@@ -12,9 +12,9 @@ export interface CompareRequest {
   readonly seed: number;
   readonly runs: number;
   readonly json?: true;
-  /** Also list the measures that agree. */
+  /** Also list the measures on which real and simulated runs agree. */
   readonly all?: true;
-  /** Minimum percentage of measures that must agree. */
+  /** Minimum percentage of measures on which real and simulated runs must agree. */
   readonly least: number;
   /** False when `--no-color` was given. */
   readonly color: boolean;

@@ -25,14 +25,14 @@ export interface ExploreRequest extends LoadOptions, ClientOption {
   readonly faults?: string;
   /** Maximum number of runs per variant. */
   readonly runs: number;
-  /** Time limit in ms. */
+  /** Time limit in ms, after which no new round of runs starts. */
   readonly for?: number;
   readonly seed: number;
   readonly workers?: number;
   /** Address of a job queue whose remote workers run the study. */
   readonly on?: QueueAddress;
   readonly shard?: Shard;
-  /** Result files of shards to merge. */
+  /** Result files to merge, each written by one `--shard` invocation. */
   readonly from?: readonly string[];
   readonly json?: true;
   readonly csv?: true;

@@ -1,4 +1,6 @@
-/** The argument specification of `sentinelsim lab`. */
+/**
+ * The argument specification of `sentinelsim lab`, which opens the lab: a browser page that animates a run.
+ */
 import { type Command, InvalidArgumentError } from 'commander';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import { parseTimeMs } from '../../lab/parseTime.ts';

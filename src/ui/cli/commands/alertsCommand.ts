@@ -35,7 +35,10 @@ import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from './runCommand.ts';
 /** Base duration of each fault. The longest `for` clause of the rules is added to it. */
 const BASE_FAULT_SEC = 180;
 
-/** How many times the rules are evaluated over each run of a scenario, each time with different timing. */
+/**
+ * How many times the alert rules are evaluated over each run of a scenario, each time at a different random
+ * phase, because alert times depend on when Prometheus evaluates.
+ */
 const EVALUATIONS_PER_RUN = 4;
 
 function singleTarget(others: readonly string[]): string {

@@ -41,7 +41,8 @@ function lint(request: CheckRequest, output: Output): LintedProject {
   );
   if (unknown.length > 0 && context.groups.length === 0) throw new InputError(unknown);
   printDiagnostics(output, unknown);
-  // Text output lists notes by name only, except on GitHub, where annotations need their details.
+  // Text output lists findings of severity `note` by rule id only, except on GitHub, where annotations need
+  // their details.
   const areNotesCollapsed = request.format === 'text' && request.notes !== true && !isOnGitHub();
   return {
     context,

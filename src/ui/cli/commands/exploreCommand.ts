@@ -1,4 +1,7 @@
-/** `sentinelsim explore`: runs a study and prints its result. */
+/**
+ * `sentinelsim explore`: runs a study, which compares variants of a configuration by their yearly downtime
+ * and lost writes, and prints its result.
+ */
 import { closeSync, writeSync } from 'node:fs';
 import type { Answer } from '../../../analysis/study/answer.ts';
 import { parseDimension } from '../../../analysis/study/dimensions.ts';

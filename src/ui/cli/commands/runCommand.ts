@@ -114,7 +114,8 @@ function runOnce(request: RunRequest, prepared: PreparedRun, output: Output, fil
     const noFailover = isReplaced ? [] : noFailoverReasons(prepared, request.seed);
     const slowNames = () => (isReplaced ? slowDnsWarning(deployment) : null);
     const applications = () => forecastsOf(prepared, result, selectApplications(requested, deployment));
-    // For plain write-only clients the recorded errors already explain every wait.
+    // Clients that only write and model no client library need no analysis of their waits: their recorded
+    // errors explain each one.
     const isPlain = prepared.scenario.clients.every(({ library, task }) => !library && !task);
     const waits = isPlain ? new Map() : waitSummaries(evidenceOfRun(prepared, request.seed));
     const context = { deployment, tests, replay, speed, noFailover, waits, slowNames, applications };

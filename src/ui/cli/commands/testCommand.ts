@@ -121,8 +121,8 @@ function aboutText({ seed }: TestRequest, { space }: SearchPlan, { runs }: Searc
 }
 
 /**
- * Lists the properties that real Sentinel does not satisfy, which `--laws` skips. Empty unless `--laws` is
- * used without `--property`.
+ * Lists the properties that `--laws` skips because real Sentinel does not satisfy them. Empty unless `--laws`
+ * is used without `--property`.
  */
 function skippedProperties(request: TestRequest, { properties }: SearchPlan): string[] {
   if (request.property.length > 0 || properties.length === 0) return [];

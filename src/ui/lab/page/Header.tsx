@@ -141,12 +141,12 @@ const HINT =
   'Change a marked value, or click a node: the past changes, and you see what would have happened.';
 
 /**
- * The status line, which compares the changed run with the original. Its text is a live region; its buttons
- * are not.
+ * The status line, which compares the changed run with the original. Screen readers announce changes to its
+ * text, but not to its buttons.
  */
 function StatusLine(): JSX.Element {
   const isCompared = errorMessage.value === '' && outcomeChange.value !== null;
-  // A multi-line error is shown in place of the diagram instead.
+  // Only a one-line error is shown here. `ErrorPanel` shows a longer one in place of the diagram.
   const isShort = !errorMessage.value.includes('\n');
   return (
     <div class="verdict">

@@ -53,7 +53,10 @@ export function Narration(): JSX.Element {
   );
 }
 
-/** Announces the current step to screen readers. The reasons are omitted during playback. */
+/**
+ * Announces the current step to screen readers. The reason for the step is included only while playback is
+ * paused.
+ */
 function LiveRegion(): JSX.Element {
   const step = narrationSteps.value[currentStepIndex.value];
   const texts = step?.sentences.map(({ text, because }) =>

@@ -71,7 +71,8 @@ export function layoutOf({ deployment, clients }: Scenario, pixels: Point, scale
   add(sentinels, 'sentinel', rows[0]!, sentinelRadius);
   add(servers, 'server', rows[1]!, serverRadius);
   const taken = new Set<number>();
-  // Client boxes are wider than columns this narrow, so they are spread evenly instead.
+  // If the columns are narrower than a client's box, spread the clients evenly instead of aligning them with
+  // columns.
   const isCrowded = columnWidth < MIN_CLIENT_COLUMN;
   const sortedClients = [...clients].sort((a, b) => Number(b.at !== null) - Number(a.at !== null));
   for (const [index, { name, at }] of sortedClients.entries()) {

@@ -1,8 +1,8 @@
 /**
  * Animates messages in flight. A frame depends only on time and speed, so seeking backwards plays messages in
  * reverse. Every message stays on screen long enough to follow, at any speed. REPLICAOF, votes and new-master
- * hellos arrive at their real time, so that no node appears to change before its message arrives. To be
- * visible they leave early, but never before the narration step that caused them.
+ * hellos arrive at their simulated time, so that no node appears to change before its message arrives. To be
+ * visible they are drawn leaving early, but never before the narration step that caused them.
  */
 
 import { MESSAGE_KINDS, type MessageKind } from '../../../analysis/trace/messageKinds.ts';
@@ -90,7 +90,10 @@ export class MessageAnimator {
   readonly #clients: readonly RunClient[];
   readonly #layout: Layout;
   readonly #routes = new Map<number, Route | null>();
-  /** For each row, the previous row with the same kind, sender and recipient; -1 if there is none. */
+  /**
+   * For each message (a row of the table), the row of the previous one with the same kind, sender and
+   * recipient; -1 if there is none.
+   */
   readonly #previousRows: Int32Array;
 
   constructor(table: MessageTable, clients: readonly RunClient[], layout: Layout) {
@@ -108,7 +111,7 @@ export class MessageAnimator {
 
   /**
    * Whether to skip a message that follows a similar one too closely. Depends only on time and speed, so
-   * frames agree.
+   * every frame skips the same messages.
    */
   #isCrowded(row: number): boolean {
     const before = this.#previousRows[row]!;
@@ -163,8 +166,8 @@ export class MessageAnimator {
     const minSec = isLabelled ? LABELLED_TRAVEL_SEC : TRAVEL_SEC;
     const totalSec = Math.max(isAnswered ? minSec : minSec / 2, realSec);
     const outboundSec = isAnswered ? totalSec / 2 : totalSec;
-    // A message that changes state must arrive at its real time, so its outbound trip is shown before that
-    // time.
+    // A message that changes a node's state must arrive when that change is shown, so it is drawn leaving
+    // early.
     const leadSec = changesState
       ? Math.min(outboundSec, toScreen(sent) - toScreen(previousStepTime(sent)))
       : 0;

@@ -28,8 +28,8 @@ interface TimeMapping {
 }
 
 /**
- * The mapping for automatic speed: consecutive steps are 1.5 to about 5 s apart on screen, however close they
- * are in the run.
+ * The mapping for automatic speed: consecutive narration steps are 1.5 to about 5 s apart on screen, however
+ * close they are in the run.
  */
 const autoMapping = computed((): TimeMapping => {
   const runMs = [
@@ -58,8 +58,8 @@ function interpolate(from: readonly number[], to: readonly number[], value: numb
 }
 
 /**
- * Converts run time to screen time at automatic speed, whatever speed is selected. Also used for the
- * stretched axis.
+ * Converts run time to screen time at automatic speed, whatever speed is selected. The timeline's "Stretched"
+ * mode also uses this as its axis.
  */
 export const toAutoScreen = (t: number) => interpolate(autoMapping.value.runMs, autoMapping.value.seconds, t);
 export const fromAutoScreen = (s: number) =>
@@ -88,7 +88,10 @@ export const currentStepIndex = computed(() =>
   narrationSteps.value.findLastIndex(({ t }) => t <= now.value + 0.02),
 );
 
-/** Run time at which playback stops after a step; infinite during normal playback. */
+/**
+ * Run time at which playback pauses when the user plays a single narration step; infinite during normal
+ * playback.
+ */
 let stopAt = Number.POSITIVE_INFINITY;
 let targetStepIndex = -1;
 let lastFrameAt = 0;

@@ -37,7 +37,10 @@ function downSpan({ from, until, began }: DownSpan, end: number, text: string): 
   return { from, to: until ?? end, look: isOdown ? 'bad' : 'bad hatched', text: isOdown ? '' : text };
 }
 
-/** Shows when each Sentinel marks a master as down. Other instances appear only in the narration. */
+/**
+ * Shows when each Sentinel marks a master as down. Replicas and Sentinels that are marked as down appear only
+ * in the narration.
+ */
 function masterDownLanes({ events, durationMs }: RunDocument): Lane[] {
   const downPeriods = downSpans(events).filter(({ type }) => type === 'master');
   const sentinels = [...new Set(downPeriods.map(({ sentinel }) => sentinel))].sort();

@@ -20,9 +20,9 @@ export interface Span {
     | 'good soft'
     | 'bad'
     | 'bad hatched'
-    /** A triangle that grows from zero height. */
+    /** A triangle that grows while a master does not reply, until the Sentinel marks it as down. */
     | 'wedge'
-    /** A line with a tick at each end. */
+    /** A line with a tick at each end, for a span without acknowledged writes. */
     | 'gap'
     | 'gone'
     | 'grey'
@@ -53,7 +53,10 @@ function markerText(action: RunAction): string {
   return `${formatList(args.filter((word) => !/^\d/.test(word)))} ${happens}`;
 }
 
-/** Converts a track to intervals. Each lasts until the next entry, and the last one until `end`. */
+/**
+ * Converts a track (a list of timed snapshots) to intervals. Each lasts until the next snapshot, and the last
+ * one until `end`.
+ */
 function toIntervals<Snapshot>(
   track: readonly { readonly t: number; readonly snapshot: Snapshot }[],
   end: number,

@@ -1,4 +1,7 @@
-/** Formats the `alerts` report for a deployment as one screen. Faults that may raise no alert come first. */
+/**
+ * Formats the `alerts` report for a deployment as one screen. Faults that raised no alert in some runs come
+ * first.
+ */
 
 import type { PrometheusSetup } from '../../../analysis/alerts/prometheusSetup.ts';
 import type { RuleSet } from '../../../analysis/alerts/rules/rule.ts';

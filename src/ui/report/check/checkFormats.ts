@@ -8,12 +8,18 @@ import { formatGitHubAnnotation } from '../../../util/text/escapes.ts';
 import { VERSION } from '../../../util/version.ts';
 import { type JunitCase, junitXml } from '../junit.ts';
 
-/** Returns a finding's message, followed by its simulated cost if there is one. */
+/**
+ * Returns a finding's message, followed by its cost (the downtime or lost writes in a simulated run) if it
+ * has one.
+ */
 function messageOf({ message, played }: Finding): string {
   return played === undefined ? message : `${message} In a run with seed ${played.seed}, ${played.text}.`;
 }
 
-/** Returns the cost without its scenario. JSON.stringify omits the undefined fields. */
+/**
+ * Returns a finding's simulated downtime and lost writes, without the scenario. JSON.stringify omits the
+ * undefined fields.
+ */
 function costJson({
   seed,
   text,

@@ -1,6 +1,6 @@
 /**
- * Formats the result of `compare` as text: a table of the measures that differ, then a summary of those that
- * agree.
+ * Formats the result of `compare` as text: a table of the measures on which real and simulated runs differ,
+ * then a summary of those that agree.
  */
 
 import type { Sample, Unit } from '../../../analysis/compare/agreement.ts';
@@ -119,7 +119,10 @@ const KINDS: readonly (readonly [string, RegExp])[] = [
   ['events', /^/],
 ];
 
-/** Lists the subjects whose measures all agree, in one paragraph per kind. */
+/**
+ * Lists the clients, final node states and events whose measures all agree, in one paragraph for each of
+ * these kinds.
+ */
 function agreedLines(measures: readonly ComparedMeasure[]): string[] {
   const kinds = new Map<string, string[]>(KINDS.map(([kind]) => [kind, []]));
   for (const [subject, subjectMeasures] of groupBySubject(measures)) {

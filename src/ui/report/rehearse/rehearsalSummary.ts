@@ -1,4 +1,7 @@
-/** Parts shared by the rehearsal report formats: headline, failed steps by severity, and status symbols. */
+/**
+ * Parts shared by the report formats of a rehearsal (a runbook run against a simulated cluster): headline,
+ * failed steps by severity, and status symbols.
+ */
 import { basename } from 'node:path';
 import { FINDING_KINDS } from '../../../analysis/rehearse/evaluation/errorFindings.ts';
 import type { RehearsalReport, StepReport } from '../../../analysis/rehearse/rehearse.ts';
@@ -30,7 +33,7 @@ function countText(report: RehearsalReport): string {
   return `${failed} of ${pluralize(executed, 'step')} ${failed === 1 ? 'does' : 'do'} not do what the document says.`;
 }
 
-/** Returns the caveat that applies to the whole report. */
+/** Returns the reminder that nothing real was run, with a warning if the deployment has no Sentinels. */
 export function caveatText({ hasSentinels }: RehearsalReport): string {
   return hasSentinels
     ? 'Nothing real was run.'

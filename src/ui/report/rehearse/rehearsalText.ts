@@ -1,6 +1,6 @@
 /**
- * Formats a rehearsal report for the terminal: failed steps first, then all steps, the checklist and false
- * claims.
+ * Formats a rehearsal report for the terminal: failed steps first, then all steps, the runbook's checklist,
+ * and its claims that proved false.
  */
 
 import type { CheckedStatement } from '../../../analysis/rehearse/checklist/answerChecklist.ts';

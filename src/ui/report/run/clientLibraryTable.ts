@@ -33,8 +33,8 @@ function fixText({ fix }: Forecast): string {
 }
 
 /**
- * True for a library that the deployment is not known to use, needs no fix and loses no writes. Such
- * libraries share one line.
+ * True for a library that the deployment is not known to use, that recovers promptly and that loses no
+ * writes. Such libraries share one line of the table.
  */
 function isCollapsible({ isOwn, recoversPromptly, outcomes }: Forecast): boolean {
   return !isOwn && recoversPromptly && Object.values(outcomes).every(({ lost }) => lost === 0);

@@ -66,7 +66,7 @@ function writerPieces(client: RunClient): string[] {
   return [`${pluralize(acked, sends)} acknowledged`, ...gapPieces(gaps), ...lost];
 }
 
-/** For a read-only client in a recording that has no data about its reads. */
+/** Describes a read-only client when the run result, such as a recording, has no data about its reads. */
 function readerPieces({ refused }: RunClient): string[] {
   return ['reads only', ...(Object.keys(refused).length === 0 ? ['none refused'] : [])];
 }

@@ -100,8 +100,8 @@ function lossText(run: RunDocument, { client, missing }: MasterVerdict): string[
 }
 
 /**
- * Lint rules whose warnings qualify the headline, because the simulation assumes that the setup works as its
- * owner intended.
+ * Lint rules for problems that the simulation leaves out, assuming the setup works as its owner intended.
+ * Their warnings are added to the headline.
  */
 const CAVEAT_RULES = [
   'does-not-start',
@@ -115,8 +115,8 @@ const CAVEAT_RULES = [
 ];
 
 /**
- * Caveats that must hold for real behaviour to match the run, such as which address Docker assigns, or who
- * owns the files.
+ * Returns the warnings about why the real deployment may not behave like the run, such as which address
+ * Docker assigns, or who owns the files.
  */
 export function caveatsText(deployment: Deployment | undefined, tests: readonly MasterVerdict[]): string[] {
   const isReplaced = tests.some(({ heir }) => heir !== null);
@@ -124,7 +124,8 @@ export function caveatsText(deployment: Deployment | undefined, tests: readonly 
     if (!CAVEAT_RULES.includes(rule ?? '') || severity !== 'warning') return [];
     const text = `${message.replace(/ \([\w-]+\)$/, '')} (${at.file}:${at.line}).`;
     if (isReplaced) return [`But ${text.replace(/^(?:A|All|On) /, (word) => word.toLowerCase())}`];
-    // Irrelevant here: the failover would also fail with the right address, or with all Sentinels running.
+    // No failover happened even with the intended address and all Sentinels running, so the warnings about
+    // those two add nothing.
     return rule === 'address-not-fixed' || rule === 'scaled-by-hand' ? [] : [text];
   });
 }

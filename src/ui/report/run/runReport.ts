@@ -34,8 +34,8 @@ export interface ReportContext {
   /** By client name: what the client was waiting for during each of its outages. */
   readonly waits?: ReadonlyMap<string, readonly string[]>;
   /**
-   * Predicts what applications see with each client library. Called only after the paragraphs above it have
-   * been produced.
+   * Predicts what applications see with each client library. Slow, so it is called only after the report's
+   * earlier paragraphs have been produced.
    */
   readonly applications?: () => Forecasts | null;
   /**

@@ -41,7 +41,9 @@ export function summarizeRun(document: RunDocument, tests: readonly MasterVerdic
   };
 }
 
-/** Texts of the failed expectations and test steps. An undecided step does not count as failed. */
+/**
+ * Texts of the failed expectations and test steps. A step that had nothing to check does not count as failed.
+ */
 export function failedChecksOf(document: RunDocument, tests: readonly MasterVerdict[]): string[] {
   return [
     ...document.expectations

@@ -18,8 +18,8 @@ const LABEL_WIDTH = 12;
 const TIME_WIDTH = 11;
 const KIND_WIDTH = 9;
 /**
- * Only this many final steps of a causal chain are shown, because they name the blocker. `explain` shows the
- * rest.
+ * Only this many final steps of a causal chain are shown, because they name what blocked the failover or the
+ * writes. `explain` shows the rest.
  */
 const MAX_STEPS = 4;
 const SIMULATOR_BUG_NOTICE =

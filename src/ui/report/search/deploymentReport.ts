@@ -22,7 +22,8 @@ interface CheckDisplay {
   /** Formats the measured value. Null for a pass/fail check. */
   readonly show: ((value: number) => string) | null;
   /**
-   * The label to show instead when the value is zero, as it should be. Null if a non-zero value is normal.
+   * The label to show if the value is zero, for checks where zero is the goal, such as lost writes. Null for
+   * other checks.
    */
   readonly none: string | null;
 }
@@ -138,7 +139,7 @@ function methodText({ runs }: SearchSummary, { space, seed }: SearchPlan): strin
   return `${faults}${writes}; ${pluralize(runs, 'run')}, ${seeds}`;
 }
 
-/** The whole report. Its last line is a command. */
+/** The whole report. Its last line is a command that the user can run next. */
 export function deploymentReportText(
   search: SearchSummary,
   saved: readonly SavedCounterexample[],

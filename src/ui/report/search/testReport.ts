@@ -82,12 +82,16 @@ export interface ReportContext {
   /** The command line that continues where this search ended. */
   readonly next: readonly string[];
   /**
-   * Properties that were not requested, and that users often expect although a real Sentinel violates them.
+   * Properties that `--laws` skipped because real Sentinel violates them, although users often expect them to
+   * hold.
    */
   readonly unasked: readonly string[];
 }
 
-/** Reports runs per second and core, based on the wall-clock time without shrinking. */
+/**
+ * Reports runs per second per core, based on wall-clock time. Time spent shrinking counterexamples is shown
+ * separately.
+ */
 export function speedText(search: SearchSummary): string {
   const { runs, runsMs, shrinkingMs, simulatedMs, processes, findings } = search;
   const runsPerSecond = runs / (runsMs / 1000) / processes;

@@ -22,7 +22,10 @@ interface FaultRow {
   readonly share: FaultShare;
 }
 
-/** The variant whose figures are shown: the recommended one, or else the reference. */
+/**
+ * The variant whose figures are shown: the recommended one or, if none is recommended, the baseline that the
+ * others are compared with.
+ */
 export function featuredVariantOf({ variants, reference }: Answer): VariantAnswer {
   return (
     variants.find(({ isRecommended }) => isRecommended) ?? variants.find(({ name }) => name === reference)!
@@ -41,7 +44,7 @@ function rateMarkup({ inAll, per, perYear }: StudyFault): Markup {
   return html`${formatYearlyCount(inAll)}${each}`;
 }
 
-/** Shows the median duration, with the rare long duration below it. */
+/** Shows how long a fault lasts: the median, with the duration of its rare long cases below. */
 function durationMarkup(length: string): Markup {
   const [median = '', ...rare] = length.split(', ');
   return html`${prose(median)}${rare.length === 0 ? null : html`<small>${prose(rare.join(', '))}</small>`}`;

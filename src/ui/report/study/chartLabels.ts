@@ -44,7 +44,10 @@ export function groupByPosition<Item>(
 
 const LARGE_LABEL_LIMIT = 16;
 
-/** Places a label, falling back to "recommended" for the recommended variant. Null if no label fits. */
+/**
+ * Places a label. If the recommended variant's name does not fit, tries the word "recommended" instead. Null
+ * if no label fits.
+ */
 export function labelMarkup(
   placeLabel: LabelPlacer,
   variants: readonly VariantAnswer[],

@@ -27,7 +27,9 @@ export interface ChartMetric {
   /** Describes what the error bar of a point shows. */
   readonly errorBarLabel: string;
   of(variant: VariantAnswer, reference: VariantAnswer): ValueRange | null;
-  /** -1 if significantly lower than the reference, 1 if significantly higher, otherwise 0. */
+  /**
+   * -1 if significantly lower than the reference (baseline) variant, 1 if significantly higher, otherwise 0.
+   */
   compare(variant: VariantAnswer, reference: VariantAnswer): number;
   text(value: number): string;
 }
@@ -40,8 +42,8 @@ function significantSign({ low, high }: Estimate): number {
 }
 
 /**
- * A yearly metric. Error bars use the paired difference from the reference, which is more precise than each
- * value alone.
+ * A yearly metric. Error bars show the uncertainty of the run-by-run difference from the reference variant,
+ * which is smaller than that of each value alone.
  */
 function yearlyMetric(
   limits: YearFigure,

@@ -14,7 +14,8 @@ import { dataTable, variantNameMarkup } from './dataTable.ts';
 import { estimateText } from './text.ts';
 
 /**
- * The row heading of a variant. "As it is now" is omitted for compared deployments, which are all unchanged.
+ * The row heading of a variant. The note "as it is now" marks the unchanged configuration; it is omitted when
+ * several deployments are compared, since all of them are unchanged.
  */
 function rowHeading({ name, isRecommended, isCurrent, settings }: VariantAnswer): HtmlContent {
   const showsCurrent = isCurrent && settings.length > 0;
@@ -85,7 +86,10 @@ interface OptionalColumn {
   cell(variant: VariantAnswer): HtmlContent;
 }
 
-/** Columns that are shown only if their event occurred in some variant. */
+/**
+ * Columns for rare outcomes, such as the loss of all data. Each is shown only if its outcome occurred in some
+ * variant.
+ */
 const OPTIONAL_COLUMNS: readonly OptionalColumn[] = [
   {
     head: 'all data gone',

@@ -20,7 +20,8 @@ const END_TEXTS: Readonly<Record<Answer['end'], string>> = {
 const MAX_LISTED_FAULTS = 4;
 
 /**
- * The caveat below the recommendation: the most costly faults that the result assumes, and its sensitivity.
+ * The caveat below the recommendation: the yearly rates assumed for the most costly faults, and what would
+ * change the recommendation.
  */
 function caveatMarkup(answer: Answer): Markup {
   const { faults, turns, decides } = answer;

@@ -123,8 +123,8 @@ const featuredVariantOf = ({ variants }: Answer) =>
 const MAX_LISTED_FAULTS = 4;
 
 /**
- * Lists the most costly faults of the recommended (or first) variant, with their shares of the write
- * downtime.
+ * Lists the faults that cause the most write downtime, with their shares of it. Uses the recommended variant
+ * or, if there is none, the baseline.
  */
 function mainFaultsText(answer: Answer): string[] {
   const costs = featuredVariantOf(answer)

@@ -19,8 +19,8 @@ export interface VariantStyles {
 }
 
 /**
- * The main rejected alternative: the current configuration, or else the cheapest variant that misses a
- * requirement.
+ * The main rejected alternative: the current configuration if it is not the recommended one, otherwise the
+ * variant with the least downtime and loss that misses a requirement.
  */
 function rejectedOf({ variants, recommended }: Answer): VariantAnswer | undefined {
   if (recommended === null) return undefined;

@@ -82,8 +82,8 @@ export function scoresText({ one, two }: Scores): string {
 }
 
 /**
- * Describes the benefit of a change. It counts fatal failures rather than survived ones, because adding
- * machines adds possible failures.
+ * Describes the benefit of a suggested change to the deployment. It compares the numbers of fatal failures,
+ * not of survived ones, because added machines also add failures to survive.
  */
 function changeText(before: Scores, after: Scores): string {
   const fatalCount = ({ survived, all }: Score) => all - survived;

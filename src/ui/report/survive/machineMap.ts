@@ -22,7 +22,10 @@ const CHAR_WIDTH = 7.4;
 const PADDING = 14;
 const GLYPH_WIDTH = 22;
 
-/** Returns true if the failure of exactly these components is survived, both as a crash and as silence. */
+/**
+ * Returns true if the cluster survives the loss of exactly these components, whether they crash or just stop
+ * responding.
+ */
 type SurvivalLookup = (kind: ComponentKind, ...ends: readonly Nodes[]) => boolean;
 
 function createSurvivalLookup({ lines }: Survival): SurvivalLookup {

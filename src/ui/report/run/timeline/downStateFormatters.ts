@@ -42,7 +42,7 @@ function downReason(context: EventContext, host: string, at: number): readonly [
 
 function formatNonMasterSdown(context: EventContext, type: string, host: string): FormattedEvent {
   const kind = type === 'slave' ? 'a replica' : 'a peer';
-  // S-HOST-2: an instance whose hostname did not resolve has no address.
+  // An instance whose hostname did not resolve has no address (S-HOST-2 in docs/rules.md).
   const subject = host === '' ? `${kind} whose name is gone` : `${shortLabel(context, host)}, ${kind},`;
   return {
     cell: `${shortLabel(context, host)} down`.trim().slice(0, 7),

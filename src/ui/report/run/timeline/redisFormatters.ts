@@ -60,8 +60,8 @@ function wasFixedBySentinel(context: EventContext, event: RunEvent): boolean {
 }
 
 /**
- * Row key for a reconfigured replica. It shares the row in which the other Sentinels switch, which happens at
- * the same time.
+ * Row key for a replica that a failover points to the new master. It shares the row in which the other
+ * Sentinels switch to that master, which happens at the same time.
  */
 function reconfigurationKey(context: EventContext, event: RunEvent): string {
   const command = eventsOf(context, '+slave-reconf-sent').find((sent) => Math.abs(sent.t - event.t) <= 100);

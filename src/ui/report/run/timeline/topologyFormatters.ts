@@ -77,8 +77,8 @@ export function formatReboot(context: EventContext, event: RunEvent): FormattedE
 }
 
 /**
- * True if this event repeats for the same peer. Sentinels that announce the same address replace each other
- * with every hello message.
+ * True if a Sentinel logs this event repeatedly for one peer. That happens when several Sentinels announce
+ * the same address: each hello replaces the peer known at that address.
  */
 function isRepeatedReplacement(context: EventContext, { event, node }: RunEvent): boolean {
   const occurrences = eventsOf(context, event).filter((other) => other.node === node);
