@@ -3,11 +3,7 @@
  * downtime and lost writes, as `sentinelsim explore` does.
  */
 
-export type * from './analysis/study/answer.ts';
-export type {
-  /** @deprecated Use `YearFigureDescription`. */
-  YearFigureDescription as YearFigureWords,
-} from './analysis/study/answer.ts';
+export { type StudyOptions, studyOf } from './analysis/study/defineStudy.ts';
 export type {
   /** @deprecated Use `ExploreOptions`. */
   ExploreOptions as Exploring,
@@ -31,7 +27,11 @@ export {
   runJob as playJob,
 } from './analysis/study/runJob.ts';
 export type { Study, StudyRequirement as RequiredOfStudy, Variant } from './analysis/study/study.ts';
-export { type StudyOptions, studyOf } from './analysis/study/studyOf.ts';
+export type * from './analysis/study/studyResult.ts';
+export type {
+  /** @deprecated Use `YearFigureDescription`. */
+  YearFigureDescription as YearFigureWords,
+} from './analysis/study/studyResult.ts';
 export type {
   DurationDistribution,
   /** @deprecated Use `DurationDistribution`. */

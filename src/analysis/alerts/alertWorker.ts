@@ -10,7 +10,7 @@ import { writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import { evaluateRules, type FiredAlert, metricsUsedBy } from './firings.ts';
 import { findIdleWeekAlerts, type IdleAlert } from './idleWeek.ts';
-import { type MonitoredRun, simulateMonitoredRun } from './monitoring.ts';
+import { type MonitoredRun, simulateMonitoredRun } from './monitoredRun.ts';
 import type { PrometheusSetup } from './prometheusSetup.ts';
 import type { RuleGroup } from './rules/rule.ts';
 

@@ -6,7 +6,7 @@
 import type { AlertRun } from './alertWorker.ts';
 import { EXPORTED_METRICS } from './exporter/queries.ts';
 import type { AlertFault } from './faults.ts';
-import { simulateMonitoredRun } from './monitoring.ts';
+import { simulateMonitoredRun } from './monitoredRun.ts';
 import type { PrometheusSetup } from './prometheusSetup.ts';
 import { type Labels, NAME_LABEL } from './promql/labels.ts';
 import { appendSample, SeriesStore } from './promql/seriesStore.ts';

@@ -2,7 +2,7 @@
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { AlertRun } from './alertWorker.ts';
 import { type AlertFault, HEALTHY_BASELINE, withFault } from './faults.ts';
-import { withExporters } from './monitoring.ts';
+import { withExporters } from './monitoredRun.ts';
 import type { PrometheusSetup } from './prometheusSetup.ts';
 
 /** Returns one run per fault. `forSec` is how long each fault stays unrepaired. */

@@ -1,7 +1,7 @@
 /** Evaluates rules on the scrapes of one run and records which alerts fire, when, and for which node. */
 import { EXPORTED_METRICS } from './exporter/queries.ts';
 import { extrapolateBackward } from './extrapolation.ts';
-import { lowDiscrepancy, type MonitoredRun } from './monitoring.ts';
+import { lowDiscrepancy, type MonitoredRun } from './monitoredRun.ts';
 import { selectorsOf } from './promql/expression.ts';
 import { SeriesStore } from './promql/seriesStore.ts';
 import { type Firing, GroupEvaluator } from './rules/groupEvaluator.ts';

@@ -3,7 +3,7 @@
  * that has disappeared.
  */
 import { emitMetrics } from './exporter/metrics.ts';
-import type { MonitoredRun, TargetScrape } from './monitoring.ts';
+import type { MonitoredRun, TargetScrape } from './monitoredRun.ts';
 import { applyRelabelings } from './prometheus/relabel.ts';
 import type { ScrapeTarget } from './prometheusSetup.ts';
 import { type Labels, NAME_LABEL } from './promql/labels.ts';

@@ -1,7 +1,7 @@
 /** Confidence intervals for yearly figures, estimated from small samples that are weighted by fault rates. */
 
 import { normalQuantile } from '../../experiment/faults/durationDistributions.ts';
-import type { Estimate } from './answer.ts';
+import type { Estimate } from './studyResult.ts';
 
 /**
  * Independent measurements of one quantity, one per sampling round, already weighted by the yearly fault

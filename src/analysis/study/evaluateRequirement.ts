@@ -2,9 +2,9 @@
 import { quantile, quantileBounds } from '../../domain/metrics/quantile.ts';
 import { limitOf } from '../../experiment/requirements/requirements.ts';
 import type { YearFigure } from '../../experiment/runner/outcome.ts';
-import type { Estimate, RequirementVerdict } from './answer.ts';
 import type { Metric, Sample } from './sample.ts';
 import type { StudyRequirement } from './study.ts';
+import type { Estimate, RequirementVerdict } from './studyResult.ts';
 
 export interface RequirementResult {
   readonly verdict: RequirementVerdict;

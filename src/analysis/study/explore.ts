@@ -3,11 +3,11 @@
  */
 import { distFile } from '../../util/distFile.ts';
 import { AdaptiveSampler } from './adaptiveSampler.ts';
-import type { Answer } from './answer.ts';
-import { buildAnswer } from './buildAnswer.ts';
+import { buildStudyResult } from './buildStudyResult.ts';
 import type { JobExecutor, JobResult } from './jobs.ts';
 import { createLocalExecutor } from './localExecutor.ts';
 import type { Study } from './study.ts';
+import type { Answer } from './studyResult.ts';
 import { saveWorstRun } from './worstRun.ts';
 
 export interface ExploreOptions {
@@ -41,10 +41,13 @@ export async function* explore(study: Study, options: ExploreOptions = {}): Asyn
       }
       sampler.addResults(planned, results);
       if (stop.aborted || performance.now() >= deadline) break;
-      yield buildAnswer(sampler, { end: 'underway', worstRunOf: () => null });
+      yield buildStudyResult(sampler, { end: 'underway', worstRunOf: () => null });
     }
     const end = sampler.isConclusive ? 'firm' : stop.aborted ? 'stopped' : 'budget';
-    yield buildAnswer(sampler, { end, worstRunOf: (candidate) => saveWorstRun(sampler, candidate, folder) });
+    yield buildStudyResult(sampler, {
+      end,
+      worstRunOf: (candidate) => saveWorstRun(sampler, candidate, folder),
+    });
   } finally {
     if (options.player === undefined) await executor.close();
   }

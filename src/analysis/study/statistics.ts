@@ -5,7 +5,6 @@
 
 import { stratumWeights } from '../../experiment/faults/durationDistributions.ts';
 import { serializeCluster } from '../../experiment/pool/serializeCluster.ts';
-import type { Estimate } from './answer.ts';
 import {
   estimateDifference,
   estimateSum,
@@ -18,6 +17,7 @@ import { faultCasesOf, hasTargets, PERMANENT_CRASH, yearlyRate } from './faultCa
 import type { FaultCase } from './runJob.ts';
 import { type Metric, Sample } from './sample.ts';
 import type { Study, Variant } from './study.ts';
+import type { Estimate } from './studyResult.ts';
 
 /** The significance level of a study. */
 export const SIGNIFICANCE_LEVEL = 0.05;

@@ -5,7 +5,7 @@ import type { Scenario } from '../../domain/scenario/scenario.ts';
 import type { YearlyFault } from '../../experiment/faults/yearlyRates.ts';
 import type { Requirement } from '../../experiment/requirements/requirements.ts';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
-import type { StudySetting } from './answer.ts';
+import type { StudySetting } from './studyResult.ts';
 
 export interface Variant {
   readonly name: string;

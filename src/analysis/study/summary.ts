@@ -6,9 +6,9 @@ import { limitOf } from '../../experiment/requirements/requirements.ts';
 import type { YearFigure } from '../../experiment/runner/outcome.ts';
 import { formatList } from '../../util/text/format.ts';
 import { formatYearlyCount, formatYearlyDuration } from '../../util/text/formatEstimates.ts';
-import type { Answer, Estimate, StudySetting } from './answer.ts';
 import type { Candidate, StudyStatistics } from './statistics.ts';
 import type { Variant } from './study.ts';
+import type { Answer, Estimate, StudySetting } from './studyResult.ts';
 
 type Summary = Pick<Answer, 'sentences' | 'decides' | 'turns'>;
 

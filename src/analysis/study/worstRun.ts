@@ -8,10 +8,10 @@ import { counterexampleText, slug } from '../../input/scenarioWriter/counterexam
 import { formatList, pluralize } from '../../util/text/format.ts';
 import { formatYearlyDuration } from '../../util/text/formatEstimates.ts';
 import { shellQuote } from '../../util/text/shellCommand.ts';
-import type { WorstRun } from './answer.ts';
 import type { FaultCase } from './runJob.ts';
 import { sampleRun } from './runJob.ts';
 import type { Candidate, StudyStatistics } from './statistics.ts';
+import type { WorstRun } from './studyResult.ts';
 
 interface WorstCase {
   readonly faultCase: FaultCase;

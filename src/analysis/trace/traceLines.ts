@@ -4,7 +4,7 @@
  */
 import type { Message } from '../../../models/commands.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { nodeNamingOf } from '../../simulation/run/lazyDocument.ts';
+import { nodeNamingOf } from '../../simulation/run/lazyRunResult.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
 import { formatMs, formatTime } from '../../util/text/format.ts';
 import { toMs } from '../../util/time.ts';

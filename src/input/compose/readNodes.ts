@@ -18,6 +18,7 @@ import { reportUnavailableBindAddress } from './bindAddressCheck.ts';
 import { warnOfUnpinnedImages } from './bitnamiLatestWarning.ts';
 import type { ComposeProject, ComposeService } from './composeProject.ts';
 import { containerOf } from './containerSpec.ts';
+import { findStackNames } from './externalImageBuilds.ts';
 import {
   redisWithExtraHosts,
   sentinelWithExtraHosts,
@@ -26,7 +27,6 @@ import {
 } from './extraHosts.ts';
 import { noteGlobalMode } from './globalModeNote.ts';
 import { withIntendedAddresses } from './intendedAddresses.ts';
-import { findStackNames } from './manualBuilds.ts';
 import { mayStartServer } from './mayStartServer.ts';
 import { reportMissingProgram } from './missingProgram.ts';
 import { type PlacedNode, wiringOf } from './networkWiring.ts';

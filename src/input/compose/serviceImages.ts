@@ -10,7 +10,7 @@ import { readBuild } from '../docker/dockerfile.ts';
 import type { Image } from '../docker/image.ts';
 import { imageFromName } from '../docker/knownImages.ts';
 import type { ComposeProject, ComposeService } from './composeProject.ts';
-import { manualBuildFinder } from './manualBuilds.ts';
+import { manualBuildFinder } from './externalImageBuilds.ts';
 import { findCompatibleServer, isServerName, isToolName, looksLikeServer } from './serverHeuristics.ts';
 import { serviceArgs } from './serviceArgs.ts';
 import { reportUnsupportedServer } from './unsupportedServer.ts';

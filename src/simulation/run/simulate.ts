@@ -4,7 +4,7 @@ import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { SimulationMode } from './cluster.ts';
 import type { MasterVerdict } from './failoverTestVerdicts.ts';
-import type { LazyDocument } from './lazyDocument.ts';
+import type { LazyDocument } from './lazyRunResult.ts';
 import { Simulation } from './simulation.ts';
 
 export interface RunResult {

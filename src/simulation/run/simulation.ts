@@ -15,7 +15,7 @@ import { type Cluster, clientProcessNames, createCluster, type SimulationMode } 
 import { namesOutOfSync, startDataNodes, startSentinels } from './clusterStartup.ts';
 import { Recorder } from './eventRecorder.ts';
 import { FailoverTest } from './failoverTest.ts';
-import { LazyDocument } from './lazyDocument.ts';
+import { LazyDocument } from './lazyRunResult.ts';
 import { nodeViewsOf } from './nodeViews.ts';
 import { clientStartUs, type SimulationContext } from './simulationContext.ts';
 import { Timeline } from './timeline.ts';

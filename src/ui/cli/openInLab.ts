@@ -1,11 +1,11 @@
 /** Implements `--lab` for `run`, `test` and `explore`: opens the reported runs in the lab. */
 
-import { findRelevantCauses } from '../../analysis/search/causes.ts';
+import { findRelevantCauses } from '../../analysis/search/counterexampleCauses.ts';
 import { generateRun } from '../../analysis/search/generateRuns.ts';
 import type { SavedCounterexample } from '../../analysis/search/saveCounterexamples.ts';
 import type { Finding } from '../../analysis/search/search.ts';
 import type { SearchPlan } from '../../analysis/search/searchPlan.ts';
-import type { Answer } from '../../analysis/study/answer.ts';
+import type { Answer } from '../../analysis/study/studyResult.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import { createLabInput } from '../lab/createLabInput.ts';

@@ -3,7 +3,7 @@
  * report.
  */
 import { readFileSync } from 'node:fs';
-import type { Answer } from '../../analysis/study/answer.ts';
+import type { Answer } from '../../analysis/study/studyResult.ts';
 import type { Markup } from '../../util/html/markup.ts';
 import { inputScriptsOf } from '../lab/inputScripts.ts';
 import { encodeShareLink } from '../lab/shareLink.ts';

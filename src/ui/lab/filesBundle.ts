@@ -7,8 +7,8 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import { counterexampleText } from '../../input/scenarioWriter/counterexampleFile.ts';
 import { createLabInput } from './createLabInput.ts';
-import { isRunDocument, loadDocumentInput } from './documentInput.ts';
 import type { LabInput } from './labInput.ts';
+import { isRunDocument, loadDocumentInput } from './runResultInput.ts';
 import { mount } from './shims/fs.ts';
 
 export interface FileSupport {

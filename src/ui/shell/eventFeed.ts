@@ -6,7 +6,7 @@ import type { EventName } from '../../../models/events.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { RunEvent } from '../../domain/runResult/runDocument.ts';
 import { toRunEvents } from '../../simulation/run/eventRecorder.ts';
-import { nodeNamingOf } from '../../simulation/run/lazyDocument.ts';
+import { nodeNamingOf } from '../../simulation/run/lazyRunResult.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import { formatList, formatTime } from '../../util/text/format.ts';
 import type { Paint } from '../../util/text/terminalColours.ts';

@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import type { Answer } from '../../../src/analysis/study/answer.ts';
+import type { Answer } from '../../../src/analysis/study/studyResult.ts';
 import type { ExploreRequest } from '../../../src/ui/cli/arguments/exploreArguments.ts';
 import { parseArguments } from '../../../src/ui/cli/arguments/parseArguments.ts';
 import { exploreCommand } from '../../../src/ui/cli/commands/exploreCommand.ts';

@@ -13,7 +13,7 @@ import { metricsText } from '../../../analysis/alerts/exposition.ts';
 import { buildFaultRuns } from '../../../analysis/alerts/faultRuns.ts';
 import { type AlertFault, listAlertFaults } from '../../../analysis/alerts/faults.ts';
 import { loadAlertInputs } from '../../../analysis/alerts/inputFiles.ts';
-import { ALERT_TAIL_MS, withExporters } from '../../../analysis/alerts/monitoring.ts';
+import { ALERT_TAIL_MS, withExporters } from '../../../analysis/alerts/monitoredRun.ts';
 import { resolvePrometheusSetup } from '../../../analysis/alerts/prometheus/targets.ts';
 import { defaultPrometheusSetup, type PrometheusSetup } from '../../../analysis/alerts/prometheusSetup.ts';
 import type { RuleSet } from '../../../analysis/alerts/rules/rule.ts';

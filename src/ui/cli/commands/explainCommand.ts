@@ -10,7 +10,7 @@ import { readRunDocument } from '../../../input/runResults/readRunDocument.ts';
 import { typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH } from '../../../util/text/wrap.ts';
-import { isRunDocument } from '../../lab/documentInput.ts';
+import { isRunDocument } from '../../lab/runResultInput.ts';
 import { eventDescription, eventNames, glossaryText } from '../../report/explain/eventGlossary.ts';
 import { explanationText } from '../../report/explain/explanationText.ts';
 import type { ExplainRequest } from '../arguments/explainArguments.ts';

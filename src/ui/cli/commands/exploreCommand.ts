@@ -3,12 +3,12 @@
  * and lost writes, and prints its result.
  */
 import { closeSync, writeSync } from 'node:fs';
-import type { Answer } from '../../../analysis/study/answer.ts';
 import { parseDimension } from '../../../analysis/study/dimensions.ts';
 import { explore } from '../../../analysis/study/explore.ts';
 import { planStudy } from '../../../analysis/study/planStudy.ts';
 import type { Study } from '../../../analysis/study/study.ts';
 import { readFaultFile, readStudyFile, type StudyRequest } from '../../../analysis/study/studyFile.ts';
+import type { Answer } from '../../../analysis/study/studyResult.ts';
 import { loadOptionsToArgs } from '../../../domain/deployment/loadOptions.ts';
 import { PRESETS } from '../../../experiment/faults/yearlyRates.ts';
 import { parseApplication } from '../../../experiment/runner/applications.ts';

@@ -2,9 +2,9 @@
 
 import { prepare } from '../../../input/load/prepare.ts';
 import { createLabInput } from '../../lab/createLabInput.ts';
-import { isRunDocument, loadDocumentInput } from '../../lab/documentInput.ts';
 import type { LabInput } from '../../lab/labInput.ts';
 import { loadLesson } from '../../lab/lesson.ts';
+import { isRunDocument, loadDocumentInput } from '../../lab/runResultInput.ts';
 import type { LabRequest } from '../arguments/labArguments.ts';
 import { type Output, printDiagnostics } from '../printing.ts';
 import { serveLab } from '../serveLab.ts';

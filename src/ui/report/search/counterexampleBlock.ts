@@ -1,7 +1,7 @@
 /** Formats one counterexample: its faults, their effects and causes, and the commands that reproduce it. */
 
 import type { Finding as Cause } from '../../../analysis/explain/explanation.ts';
-import { explainCounterexample } from '../../../analysis/search/causes.ts';
+import { explainCounterexample } from '../../../analysis/search/counterexampleCauses.ts';
 import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
 import type { Finding } from '../../../analysis/search/search.ts';
 import { phasesOf } from '../../../domain/metrics/failoverPhases.ts';

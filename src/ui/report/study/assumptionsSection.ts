@@ -1,7 +1,7 @@
 /**
  * The assumptions section of a study page: the yearly faults with their sources, and all other assumptions.
  */
-import type { Answer, FaultShare, StudyFault, VariantAnswer } from '../../../analysis/study/answer.ts';
+import type { Answer, FaultShare, StudyFault, VariantAnswer } from '../../../analysis/study/studyResult.ts';
 import { html, type Markup, prose } from '../../../util/html/markup.ts';
 import { renderSection } from '../../../util/html/reportPage.ts';
 import { type Row, renderTable } from '../../../util/html/table.ts';

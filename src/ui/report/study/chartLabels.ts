@@ -1,5 +1,5 @@
 /** Places the labels of variants in charts. Variants at the same position share one label. */
-import type { VariantAnswer } from '../../../analysis/study/answer.ts';
+import type { VariantAnswer } from '../../../analysis/study/studyResult.ts';
 import type { Markup } from '../../../util/html/markup.ts';
 import { type LabelPlacer, type LabelPosition, svgText } from '../../../util/html/plot.ts';
 import { pluralize } from '../../../util/text/format.ts';

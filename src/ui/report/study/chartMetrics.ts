@@ -1,6 +1,11 @@
 /** The metrics that the trade-off chart can plot, with their labels and significance tests. */
 
-import type { Answer, Estimate, StudyRequirement, VariantAnswer } from '../../../analysis/study/answer.ts';
+import type {
+  Answer,
+  Estimate,
+  StudyRequirement,
+  VariantAnswer,
+} from '../../../analysis/study/studyResult.ts';
 import { quantile } from '../../../domain/metrics/quantile.ts';
 import type { YearFigure } from '../../../experiment/runner/outcome.ts';
 import type { Unit } from '../../../util/html/axis.ts';

@@ -4,7 +4,7 @@ import type {
   Estimate,
   VariantAnswer,
   YearFigureDescription,
-} from '../../../analysis/study/answer.ts';
+} from '../../../analysis/study/studyResult.ts';
 import { type HtmlContent, html, type Markup, prose } from '../../../util/html/markup.ts';
 import { renderSection } from '../../../util/html/reportPage.ts';
 import { type Cell, renderTable } from '../../../util/html/table.ts';

@@ -1,5 +1,5 @@
 /** Formats the result of a study as CSV, with one line per variant and figure. Times are in ms per year. */
-import type { Answer } from '../../../analysis/study/answer.ts';
+import type { Answer } from '../../../analysis/study/studyResult.ts';
 
 function csvField(value: string | number | null): string {
   const text = value === null ? '' : String(value);

@@ -1,5 +1,5 @@
 /** A collapsible table with the data of a chart, for screen readers and for exact values. */
-import type { VariantAnswer } from '../../../analysis/study/answer.ts';
+import type { VariantAnswer } from '../../../analysis/study/studyResult.ts';
 import { html, type Markup, prose } from '../../../util/html/markup.ts';
 import { renderTable } from '../../../util/html/table.ts';
 

@@ -1,5 +1,5 @@
 /** Formats the result of a study as Markdown, for a pull request comment. */
-import type { Answer } from '../../../analysis/study/answer.ts';
+import type { Answer } from '../../../analysis/study/studyResult.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import { formatYearlyValue } from '../../../util/text/formatEstimates.ts';
 import { estimateText } from './text.ts';

@@ -5,7 +5,7 @@ import type {
   Outages,
   StudyRequirement,
   VariantAnswer,
-} from '../../../analysis/study/answer.ts';
+} from '../../../analysis/study/studyResult.ts';
 import { type Axis, axisOf } from '../../../util/html/axis.ts';
 import { html, type Markup } from '../../../util/html/markup.ts';
 import {

@@ -1,5 +1,5 @@
 /** The shaded region of the trade-off chart in which the requirements are met. */
-import type { StudyRequirement } from '../../../analysis/study/answer.ts';
+import type { StudyRequirement } from '../../../analysis/study/studyResult.ts';
 import type { Axis } from '../../../util/html/axis.ts';
 import { html, type Markup } from '../../../util/html/markup.ts';
 import { type ChartFrame, type LabelPosition, roundPixels } from '../../../util/html/plot.ts';

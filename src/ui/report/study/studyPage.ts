@@ -1,5 +1,5 @@
 /** Renders the result of a study as one HTML page. */
-import type { Answer } from '../../../analysis/study/answer.ts';
+import type { Answer } from '../../../analysis/study/studyResult.ts';
 import { html, type Markup, prose } from '../../../util/html/markup.ts';
 import { renderReportPage } from '../../../util/html/reportPage.ts';
 import { formatList, pluralize } from '../../../util/text/format.ts';

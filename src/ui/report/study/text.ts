@@ -7,7 +7,7 @@ import type {
   Estimate,
   VariantAnswer,
   YearFigureDescription,
-} from '../../../analysis/study/answer.ts';
+} from '../../../analysis/study/studyResult.ts';
 import { formatList, formatMs, pluralize } from '../../../util/text/format.ts';
 import {
   formatWithMargin,

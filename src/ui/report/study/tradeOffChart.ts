@@ -1,5 +1,5 @@
 /** The trade-off chart: a scatter plot of all variants over two metrics that conflict. */
-import type { Answer, VariantAnswer } from '../../../analysis/study/answer.ts';
+import type { Answer, VariantAnswer } from '../../../analysis/study/studyResult.ts';
 import { type Axis, axisOf } from '../../../util/html/axis.ts';
 import { html, type Markup } from '../../../util/html/markup.ts';
 import {

@@ -2,7 +2,7 @@
  * Chart styles of variants: `good` for the recommended one, `bad` for the main rejected alternative, `name`
  * for all others.
  */
-import type { Answer, VariantAnswer } from '../../../analysis/study/answer.ts';
+import type { Answer, VariantAnswer } from '../../../analysis/study/studyResult.ts';
 
 export type VariantStyle = 'good' | 'bad' | 'name';
 

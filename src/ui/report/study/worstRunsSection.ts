@@ -1,5 +1,5 @@
 /** The section of a study page that lists the worst run of each variant, with replay commands. */
-import type { Answer, VariantAnswer, WorstRun } from '../../../analysis/study/answer.ts';
+import type { Answer, VariantAnswer, WorstRun } from '../../../analysis/study/studyResult.ts';
 import { html, type Markup, prose } from '../../../util/html/markup.ts';
 import { renderSection } from '../../../util/html/reportPage.ts';
 import { formatList } from '../../../util/text/format.ts';

@@ -1,13 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
 import { afterEach, describe, expect, test } from 'vitest';
-import type { Answer } from '../../../../src/analysis/study/answer.ts';
 import { explore } from '../../../../src/analysis/study/explore.ts';
 import type { JobExecutor } from '../../../../src/analysis/study/jobs.ts';
 import { createLocalExecutor } from '../../../../src/analysis/study/localExecutor.ts';
 import { parseQueueAddress } from '../../../../src/analysis/study/queue/address.ts';
 import { createQueueExecutor } from '../../../../src/analysis/study/queue/queueExecutor.ts';
 import type { Study } from '../../../../src/analysis/study/study.ts';
+import type { Answer } from '../../../../src/analysis/study/studyResult.ts';
 import { PRESETS } from '../../../../src/experiment/faults/yearlyRates.ts';
 import { exampleStudy } from '../exampleStudy.ts';
 import { build, ignoreLog, startWorker, stop, WORKER } from './builtWorker.ts';

@@ -1,6 +1,12 @@
 /** Study results for tests: any number of variants, with figures derived from their index. */
-import type { Answer, Estimate, VariantAnswer, YearFigures } from '../../../../src/analysis/study/answer.ts';
-import { FIGURE_DESCRIPTIONS } from '../../../../src/analysis/study/buildAnswer.ts';
+
+import { FIGURE_DESCRIPTIONS } from '../../../../src/analysis/study/buildStudyResult.ts';
+import type {
+  Answer,
+  Estimate,
+  VariantAnswer,
+  YearFigures,
+} from '../../../../src/analysis/study/studyResult.ts';
 import type { YearFigure } from '../../../../src/experiment/runner/outcome.ts';
 
 const estimateAround = (value: number): Estimate => ({ value, low: 0.9 * value, high: 1.1 * value });

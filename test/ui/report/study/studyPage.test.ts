@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Answer } from '../../../../src/analysis/study/answer.ts';
+import type { Answer } from '../../../../src/analysis/study/studyResult.ts';
 import { studyPage } from '../../../../src/ui/report/study/studyPage.ts';
 import { estimateText } from '../../../../src/ui/report/study/text.ts';
 import { answerWith, variantAt } from './answerFixtures.ts';

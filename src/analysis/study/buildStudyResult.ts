@@ -5,6 +5,10 @@ import type { YearlyFault } from '../../experiment/faults/yearlyRates.ts';
 import { limitOf } from '../../experiment/requirements/requirements.ts';
 import type { YearFigure } from '../../experiment/runner/outcome.ts';
 import { VERSION } from '../../util/version.ts';
+import { FIGURE_BY_REQUIREMENT, quantileEstimate } from './evaluateRequirement.ts';
+import { yearlyRate } from './faultCases.ts';
+import { YEAR_FIGURES } from './sample.ts';
+import { type Candidate, runCountOf, type StudyStatistics } from './statistics.ts';
 import type {
   Answer,
   Estimate,
@@ -16,11 +20,7 @@ import type {
   WorstRun,
   YearFigureDescription,
   YearFigures,
-} from './answer.ts';
-import { FIGURE_BY_REQUIREMENT, quantileEstimate } from './evaluateRequirement.ts';
-import { yearlyRate } from './faultCases.ts';
-import { YEAR_FIGURES } from './sample.ts';
-import { type Candidate, runCountOf, type StudyStatistics } from './statistics.ts';
+} from './studyResult.ts';
 import { summarizeStudy } from './summary.ts';
 
 /**
@@ -129,7 +129,7 @@ export interface AnswerContext {
   worstRunOf(candidate: Candidate): WorstRun | null;
 }
 
-export function buildAnswer(stats: StudyStatistics, { end, worstRunOf }: AnswerContext): Answer {
+export function buildStudyResult(stats: StudyStatistics, { end, worstRunOf }: AnswerContext): Answer {
   const { study, candidates } = stats;
   const { best } = stats;
   const reference =
