@@ -4,7 +4,7 @@
  * checkers. Writes JSON to stdout.
  */
 import fc from 'fast-check';
-import { catalogue, judgeRun, runOf } from '../properties/index.ts';
+import { catalogue, evaluateRun, runOf } from '../properties/index.ts';
 import { median } from '../src/domain/metrics/quantile.ts';
 import { prepare } from '../src/input/load/prepare.ts';
 import { Simulation } from '../src/simulation/run/simulation.ts';
@@ -41,7 +41,7 @@ function timeBatch(execute: (run: (typeof runs)[number]) => void): number {
 const checkedMs: number[] = [];
 const uncheckedMs: number[] = [];
 for (let batch = 0; batch < WARM_UP_BATCHES + BATCHES; batch++) {
-  const withCheckersMs = timeBatch(({ prepared, seed }) => judgeRun(prepared, seed, properties));
+  const withCheckersMs = timeBatch(({ prepared, seed }) => evaluateRun(prepared, seed, properties));
   const withoutCheckersMs = timeBatch(simulateUnchecked);
   if (batch < WARM_UP_BATCHES) continue;
   checkedMs.push(withCheckersMs);

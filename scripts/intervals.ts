@@ -3,11 +3,18 @@
  * stall,upgrade` runs 200 small studies of the example deployment, each with its own seed, and counts how
  * many intervals contain the mean of all studies. If no fault kinds are given, all are used.
  */
-import { type Answer, explore, onCores, PRESETS, studyOf, type YearFigure } from '../src/study.ts';
+import {
+  type Answer,
+  createLocalExecutor,
+  explore,
+  PRESETS,
+  studyOf,
+  type YearFigure,
+} from '../src/study.ts';
 
 const [studies = '200', names = ''] = process.argv.slice(2);
 const faults = PRESETS['cloud-vm']!.filter(({ name }) => names === '' || names.split(',').includes(name));
-const player = onCores(new URL('../dist/worker.js', import.meta.url));
+const player = createLocalExecutor(new URL('../dist/worker.js', import.meta.url));
 
 async function runStudy(seed: number): Promise<Answer> {
   const options = { faults, seed, runs: 200, vary: { 'down-after-milliseconds': [5000] } };

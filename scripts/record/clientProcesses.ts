@@ -33,7 +33,7 @@ const nodeCommand = (file: string, ...args: readonly string[]): Command => [
  * listed here run on Node.js.
  */
 const APPLICATIONS: Readonly<Record<string, (folder: string) => Command>> = {
-  'redis-py': () => ['python3', [pathOf('redisPy.py')]],
+  'redis-py': () => ['python3', [pathOf('programs/redisPy.py')]],
   'go-redis': (folder) => [buildGoRedis(join(folder, 'goRedis')), []],
 };
 
@@ -41,7 +41,7 @@ const APPLICATIONS: Readonly<Record<string, (folder: string) => Command>> = {
  * Builds the go-redis application. This happens before the cluster starts, because the first build is slow.
  */
 function buildGoRedis(program: string): string {
-  const { error, status, stderr } = spawnSync('go', ['build', '-o', program, pathOf('goRedis.go')]);
+  const { error, status, stderr } = spawnSync('go', ['build', '-o', program, pathOf('programs/goRedis.go')]);
   if (status === 0) return program;
   throw new UsageError(
     [
@@ -54,9 +54,9 @@ function buildGoRedis(program: string): string {
 
 /** Returns the command for the generic client model or for an application with a real library. */
 function commandFor({ spec }: PlannedClient, folder: string): Command {
-  if (!('library' in spec)) return nodeCommand('../recordClient.ts');
+  if (!('library' in spec)) return nodeCommand('programs/builtInClient.ts');
   if (spec.library === 'go-redis' && spec.task.command !== 'SET') throw unsupportedTaskError(spec);
-  return APPLICATIONS[spec.library]?.(folder) ?? nodeCommand('../recordApplication.ts', spec.library);
+  return APPLICATIONS[spec.library]?.(folder) ?? nodeCommand('programs/nodeLibraryClient.ts', spec.library);
 }
 
 function unsupportedTaskError({ name, task }: ApplicationSpec): UsageError {

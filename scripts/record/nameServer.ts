@@ -29,7 +29,7 @@ export class NameServer {
     this.#addresses = plan.namesToAddresses(network);
     this.#resolvConf = join(folder, 'resolv.conf');
     writeFileSync(this.#resolvConf, RESOLV_CONF);
-    const program = fileURLToPath(new URL('../recordNameServer.ts', import.meta.url));
+    const program = fileURLToPath(new URL('./programs/dnsServer.ts', import.meta.url));
     const args = [...process.execArgv, program, NAME_SERVER.address];
     const [file, fullArgs] = network.command(NAME_SERVER.name, process.execPath, args);
     this.#server = spawn(file, fullArgs, { stdio: ['pipe', 'pipe', 'inherit'], detached: true });

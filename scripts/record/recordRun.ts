@@ -19,13 +19,13 @@ import { openLoopback } from './loopbackNetwork.ts';
 import { NAME_SERVER, NameServer } from './nameServer.ts';
 import { openNamespaces } from './namespaceNetwork.ts';
 import type { Network } from './network.ts';
-import { buildRecordedDocument, type ObservedClient } from './recordedDocument.ts';
 import { planRecording, type RecordingPlan } from './recordingPlan.ts';
 import type { RedisBinaries } from './redisBinaries.ts';
 import { ServerProcesses } from './serverProcesses.ts';
 import { startDataNodes, startSentinels } from './start.ts';
 import { TargetResolver } from './targetResolver.ts';
 import { TimelineRunner } from './timelineRunner.ts';
+import { buildRecordedDocument, type ObservedClient } from './toRunResult.ts';
 
 /** The settings that all runs of a recording share. */
 export interface RecordingContext {

@@ -11,7 +11,7 @@ import type {
   Host,
   Signal,
 } from '../../models/process.ts';
-import { writeAfterRead, writeReplies, writeRequests } from './deferredWrites.ts';
+import { writeAfterRead, writeReplies, writeRequests } from './deferredSocketWrites.ts';
 import { enqueue } from './eventQueue.ts';
 import { mapPacked } from './mapPacked.ts';
 import { closeAllConnections, terminateProcess } from './processExit.ts';

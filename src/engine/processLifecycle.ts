@@ -10,8 +10,8 @@ import type { Program } from './worldPlan.ts';
 import type { Process } from './worldState.ts';
 
 /**
- * The CPU cores of the machine on which real Redis was measured. There, six servers that start together
- * listen after 40 to 80 ms, and a single one after 14 to 22 ms.
+ * Processes that start together compete for CPU cores, so they take longer to boot. On the two cores where
+ * real Redis was measured, six servers listen after 40 to 80 ms, and a single one after 14 to 22 ms.
  */
 const CORES = 2;
 
@@ -116,7 +116,7 @@ export class ProcessLifecycle {
     return hasServer;
   }
 
-  /** Draws a random value that stays the same until the process is started again. */
+  /** Draws a random duration for one `concern` of a process. It stays the same until the process restarts. */
   private draw({ name, incarnation }: Process, concern: string, range: Range): number {
     return within(bitsOf(this.world.state.seed, `${name}/${incarnation}/${concern}`), range);
   }

@@ -7,8 +7,8 @@ import type { Labels } from './promql/labels.ts';
 
 export interface ScrapeTarget {
   /**
-   * The node whose exporter is scraped. Null for any other target; such a target always answers, or never if
-   * `isDown` is set.
+   * The node whose exporter is scraped. Null for a target that is not simulated: its scrapes all succeed,
+   * unless `isDown` makes them all fail.
    */
   readonly node: string | null;
   readonly isDown?: true;

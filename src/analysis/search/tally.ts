@@ -26,8 +26,8 @@ interface ClosestToLimit {
   readonly boundMs: number;
   readonly observedMs: number;
   /**
-   * The distance between the observed time and the limit, as an absolute value because some limits are lower
-   * bounds.
+   * The margin between the duration that a timing property measured and its limit. It is an absolute value,
+   * because some limits are lower bounds.
    */
   readonly roomMs: number;
 }
@@ -53,7 +53,7 @@ export interface CheckTally {
 
 export interface RankedValue {
   readonly value: number;
-  /** The index of the run with this value. */
+  /** The index of the run in which `value` was measured. */
   readonly index: number;
   readonly of: number;
 }

@@ -149,7 +149,7 @@ function clientSpec(
 /**
  * Returns the host under which a client knows a Sentinel. A client library gets the IP address, which is also
  * what other Sentinels report; given a hostname, ioredis and node-redis would ask the same Sentinel twice, by
- * name and by address. Runs with containers or DNS faults use hostnames anyway.
+ * name and by address. With containers or DNS faults the library gets the hostname, despite that.
  */
 function sentinelHostFor(plan: ClientPlan, node: string, scenario: Scenario, layout: MachineLayout): string {
   const { deployment, timeline } = scenario;

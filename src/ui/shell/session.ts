@@ -8,7 +8,7 @@ import type { DockerHost } from '../../experiment/host/dockerHost.ts';
 import { formatTime } from '../../util/text/format.ts';
 import type { Paint } from '../../util/text/terminalColours.ts';
 import { EventFeed } from './eventFeed.ts';
-import { hintFor } from './hints.ts';
+import { hintFor } from './unknownNameHints.ts';
 
 /**
  * A command that the session handles itself instead of passing it to the shell of the simulated Docker host.

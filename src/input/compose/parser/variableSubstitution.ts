@@ -41,7 +41,7 @@ const LENGTH_MAX = 1_048_576;
 const NAME = /\$([A-Za-z_][A-Za-z0-9_]*)/y;
 const EXPRESSION = /^([A-Za-z_][A-Za-z0-9_]*)(?:(:?[-?+])(.*))?$/;
 
-/** The index of the brace that closes the one before `start`, or -1 if there is none. */
+/** The index of the `}` that matches the `{` just before `start`, or -1 if there is none. */
 function closingBrace(text: string, start: number): number {
   let depth = 1;
   for (let i = start; i < text.length; i++) {

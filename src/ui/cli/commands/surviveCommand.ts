@@ -28,12 +28,12 @@ export async function surviveCommand(
 ): Promise<number> {
   const prepared = prepare(request.target, request);
   const { scenario } = prepared;
-  const grounds = topologiesOf(scenario.deployment);
+  const topologies = topologiesOf(scenario.deployment);
   const problems: Problems = [];
   const { name } = scenario.deployment;
-  for (const ground of grounds)
+  for (const topology of topologies)
     reportUnwritable(
-      { name, scenario: survivalScenarioOf(ground, scenario) },
+      { name, scenario: survivalScenarioOf(topology, scenario) },
       fileStart(request.target),
       problems,
     );
@@ -44,7 +44,7 @@ export async function surviveCommand(
   const workers = new Workers(createSurviveTaskHandler(), { name: 'survive', data: null }, worker);
   const bar = startProgress(
     output,
-    runs * grounds.reduce((sum, ground) => sum + enumerateFailures(ground).length, 0),
+    runs * topologies.reduce((sum, topology) => sum + enumerateFailures(topology).length, 0),
   );
   let done = 0;
   const progress = (finishedRuns: number) => {

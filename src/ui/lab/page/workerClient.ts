@@ -17,13 +17,13 @@ type WorkerRequest =
   | { readonly script: string };
 
 /**
- * The worker replies with the trace (`film`) and then the analysis (`story`), with an error, or with a
+ * The worker replies with the trace and then the analysis, with an error, or with a
  * `script` that it needs first.
  */
 type WorkerResponse = { readonly number: number } & (
   | { readonly script: string }
-  | { readonly film: Trace }
-  | { readonly story: RunAnalysis }
+  | { readonly trace: Trace }
+  | { readonly analysis: RunAnalysis }
   | { readonly error: string }
 );
 
@@ -39,15 +39,15 @@ export function serveWorkerRequests(): void {
     const { number } = data;
     try {
       if ('told' in data) {
-        const { trace, ...story } = recordedRunView(data.told);
-        postMessage({ number, film: trace });
-        postMessage({ number, story });
+        const { trace, ...analysis } = recordedRunView(data.told);
+        postMessage({ number, trace });
+        postMessage({ number, analysis });
         return;
       }
       const { prepared, seed } = data;
       const trace = recordTrace(prepared, seed);
-      postMessage({ number, film: trace });
-      postMessage({ number, story: analyzeRun(prepared, seed, trace.document) });
+      postMessage({ number, trace });
+      postMessage({ number, analysis: analyzeRun(prepared, seed, trace.document) });
     } catch (error) {
       if (error instanceof MissingScriptError) postMessage({ number, script: error.script });
       else postMessage({ number, error: error instanceof Error ? error.message : String(error) });
@@ -82,14 +82,14 @@ export class WorkerClient {
       void this.#supplyScript(response.script, pending);
       return;
     }
-    if ('film' in response) {
-      pending.trace = response.film;
-      pending.onTrace(response.film);
+    if ('trace' in response) {
+      pending.trace = response.trace;
+      pending.onTrace(response.trace);
       return;
     }
     this.#pending.delete(response.number);
     if ('error' in response) pending.reject(new Error(response.error));
-    else pending.resolve({ trace: pending.trace!, ...response.story });
+    else pending.resolve({ trace: pending.trace!, ...response.analysis });
   }
 
   /** Simulates a run. `onTrace` receives the trace early, before the analysis is ready. */

@@ -1,17 +1,17 @@
 /**
  * A recorded application that uses a real Node.js client library: ioredis or node-redis, as installed in the
- * recorder's working directory. It talks to the recorder with the same protocol as `recordClient.ts`.
+ * recorder's working directory. It talks to the recorder with the same protocol as `builtInClient.ts`.
  */
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { runInThisContext } from 'node:vm';
-import type { ApplicationSpec } from '../models/client/libraries/application.ts';
-import { type WriteRecord, writeKey } from '../models/client/state.ts';
-import { createReceived, receivedKindOf, type TaskCommand } from '../models/client/tasks.ts';
-import type { ClientStart } from './record/clientProcesses.ts';
-import { nowUs, waitUntil } from './record/clock.ts';
+import type { ApplicationSpec } from '../../../models/client/libraries/application.ts';
+import { type WriteRecord, writeKey } from '../../../models/client/state.ts';
+import { createReceived, receivedKindOf, type TaskCommand } from '../../../models/client/tasks.ts';
+import type { ClientStart } from '../clientProcesses.ts';
+import { nowUs, waitUntil } from '../clock.ts';
 
 /** Runs the application's command once with this key. Returns the received value, if any. */
 type Call = (key: string) => Promise<string | null>;
@@ -81,8 +81,8 @@ const LIBRARIES: Readonly<Record<string, Connect>> = {
 };
 
 /**
- * Maps the libraries' error messages to the client models' error kinds. If the kind is empty, the first word
- * of the Redis error is used, such as `READONLY`.
+ * Maps the libraries' error messages to the client models' error kinds. The last row has no fixed kind: a Redis
+ * error is named by its first word, such as `READONLY`.
  */
 const ERROR_KINDS: readonly (readonly [RegExp, string])[] = [
   [/ECONNREFUSED/, 'REFUSED'],

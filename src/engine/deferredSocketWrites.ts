@@ -21,8 +21,8 @@ const isOutgoing: IsDue = (end) => end.connection.ends[0] === end;
 const isIncoming: IsDue = (end) => end.connection.ends[0] !== end;
 const isOutgoingJustRead: IsDue = (end, justRead) => end.id === justRead && end.connection.ends[0] === end;
 
-// Sends the pending output that `isDue` selects. The functions below run for every message, so they skip this
-// call, which allocates, when nothing is pending.
+// Sends the pending output that `isDue` selects. This allocates, so callers on the per-message path check first
+// that something is pending.
 function write(
   world: WorldAccess,
   { unwritten }: Process,

@@ -1,5 +1,5 @@
 // A recorded application that writes through go-redis, in the version required by the go.mod in the recorder's
-// working directory. It talks to the recorder with the same protocol as recordClient.ts.
+// working directory. It talks to the recorder with the same protocol as builtInClient.ts.
 package main
 
 import (

@@ -4,8 +4,8 @@ import { SET } from '../../../models/client/tasks.ts';
 import type { Reply } from '../../../models/commands.ts';
 import { redisView, sentinelViews, singleMasterOf } from '../../../scripts/record/finalViews.ts';
 import { readLog } from '../../../scripts/record/logEvents.ts';
-import { buildRecordedDocument, type Observations } from '../../../scripts/record/recordedDocument.ts';
 import { planRecording } from '../../../scripts/record/recordingPlan.ts';
+import { buildRecordedDocument, type Observations } from '../../../scripts/record/toRunResult.ts';
 import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 import { createCluster } from '../../../src/simulation/run/cluster.ts';
 

@@ -6,8 +6,8 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
-import { buildDnsResponse, queriedHostname } from './record/dnsMessages.ts';
-import type { DnsUpdate } from './record/nameServer.ts';
+import { buildDnsResponse, queriedHostname } from '../dnsMessages.ts';
+import type { DnsUpdate } from '../nameServer.ts';
 
 const names = new Map<string, string | number>();
 const socket = createSocket('udp4');

@@ -4,11 +4,11 @@
  * state as JSON. It also exits if standard input closes.
  */
 import { createInterface } from 'node:readline';
-import { clientBehaviour } from '../models/client/client.ts';
-import type { ClientSpec, ClientState } from '../models/client/state.ts';
-import type { ClientStart } from './record/clientProcesses.ts';
-import { waitUntil } from './record/clock.ts';
-import { SocketHost } from './record/socketHost.ts';
+import { clientBehaviour } from '../../../models/client/client.ts';
+import type { ClientSpec, ClientState } from '../../../models/client/state.ts';
+import type { ClientStart } from '../clientProcesses.ts';
+import { waitUntil } from '../clock.ts';
+import { SocketHost } from '../socketHost.ts';
 
 const lines = createInterface({ input: process.stdin })[Symbol.asyncIterator]();
 const first = await lines.next();

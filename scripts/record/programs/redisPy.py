@@ -1,4 +1,4 @@
-"""A recorded application that uses redis-py. It talks to the recorder with the same protocol as recordClient.ts."""
+"""A recorded application that uses redis-py. It talks to the recorder with the same protocol as builtInClient.ts."""
 
 import json
 import os
