@@ -49,8 +49,8 @@ function findLosses(context: CheckContext, run: RunDocument, isUnbroken: boolean
     return state === null ? [] : [state as ClientState];
   });
   const acknowledged = clients.reduce((sum, { ackedSequences }) => sum + ackedSequences.length, 0);
-  // Shortcut: every write has its own key, so if no server restarted, resynced or changed role, enough keys
-  // prove that no write is lost.
+  // Shortcut: every write has its own key, so if no server restarted, resynced or changed role, a master
+  // with at least as many keys as acknowledged writes has lost none.
   if (isUnbroken && masterState.keyspace.map.size >= acknowledged)
     return clients.map((client) => ({ client, lost: [] }));
   const history = lossContextOf(cluster, zeroUs, run, master);

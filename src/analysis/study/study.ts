@@ -34,28 +34,28 @@ export interface Study {
   readonly faults: readonly YearlyFault[];
   readonly requirements: readonly StudyRequirement[];
   /**
-   * True if a varied setting affects reads from replicas. Time without a readable replica then counts as a
-   * cost.
+   * True if a varied setting affects reads from replicas. Time without a readable replica then counts as
+   * downtime when the variants are ranked.
    */
   readonly isRead: boolean;
   readonly application: { readonly name: string; readonly writesPerSecond: number };
   readonly assumptions: readonly string[];
   /** Diagnostics from loading the deployments. */
   readonly notes: readonly Diagnostic[];
-  /**
-   * Identifies the simulator build. It is part of every job key, so another build does not reuse cached
-   * results.
-   */
+  /** Identifies the simulator build. It is part of the cache key, so builds do not share cached results. */
   readonly build: string;
   readonly seed: number;
   /**
-   * The run limit per variant, rounded to whole rounds (one run per range of fault durations). The first
-   * batch of runs may exceed it.
+   * The run limit per variant. It is approximate: runs are planned in whole rounds (one run per range of
+   * fault durations), and every fault gets its initial rounds even if they exceed the limit.
    */
   readonly runs: number;
-  /** Disables adaptive sampling, so that machines can share the runs without communicating. */
+  /**
+   * Plans all runs up front instead of choosing them from earlier results, so that several computers can
+   * split the study without communicating.
+   */
   readonly isFixed?: boolean;
-  /** No new batch of runs starts after this time. Null: no limit. */
+  /** The study's wall-clock budget. Runs that are already planned still finish. Null means no limit. */
   readonly timeMs: number | null;
   readonly command: string;
 }

@@ -32,13 +32,13 @@ export interface FaultInjection extends Fault {
   /** The fault is never undone, and the run ends as soon as a new master accepts writes. */
   readonly isFinal?: true;
   /**
-   * Further actions, timed from the start of the injection. An injection that has them is always simulated in
-   * full, never extrapolated.
+   * Further actions, timed from the start of the injection. With them, the fault is simulated for its whole
+   * duration; `measureFault` may otherwise skip the steady part of a long fault and extrapolate its effect.
    */
   readonly timeline?: readonly TimelineEntry[];
 }
 
-/** The fields of a yearly fault that determine its injections. `mishap` is the fault kind. */
+/** What a study's fault does, without how often or how long. `mishap` is the fault kind. */
 type FaultDefinition = Pick<YearlyFault, 'mishap' | 'timeline'>;
 
 /**
@@ -64,7 +64,7 @@ const TARGETS_BY_SCOPE: Readonly<Record<RateScope, (deployment: Deployment) => r
   cluster: (deployment) => [machinesOf(deployment)],
 };
 
-/** All possible targets of a fault within one group. They are equally likely. */
+/** The equally likely targets of a fault that include the master, or that do not, depending on `group`. */
 export function possibleTargetsOf(
   { per }: Pick<YearlyFault, 'per'>,
   group: TargetGroup,

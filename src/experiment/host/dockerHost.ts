@@ -190,8 +190,8 @@ export class DockerHost {
   }
 
   /**
-   * Wraps a command so that each call is added to the command history. A call is left out if a command that
-   * it ran was already recorded, or was noted as not simulated.
+   * Wraps a command so that each call is added to the command history. If a nested command (redis-cli under
+   * `docker exec`, say) was recorded or listed in `unsimulated`, the outer call is left out as a duplicate.
    */
   withRecording(name: string, command: ShellCommand): ShellCommand {
     return async (call) => {

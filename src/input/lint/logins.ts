@@ -101,7 +101,7 @@ function explainLoginFailure(
 const REPLICA_DIRECTIVES: CredentialDirectives = { user: 'masteruser', password: 'masterauth' };
 const SENTINEL_DIRECTIVES: CredentialDirectives = { user: 'auth-user', password: 'auth-pass' };
 
-/** Reports replicas that cannot log in to a server, as one hit at the first replica. */
+/** Reports all replicas that cannot log in to `server` in one finding, at the first one's `masterauth`. */
 function replicaLoginHits(
   [first, ...others]: readonly RedisDraft[],
   server: RedisDraft,

@@ -68,7 +68,10 @@ function renameSwitch(message: string, names: LogNodeNames): string {
   return [master, before, fromPort, after, toPort].join(' ');
 }
 
-/** Rewrites `master <name> <host> <port> ip <host> port <port> for <id>`. */
+/**
+ * Puts node names into a `+sentinel-address-switch` message, which has the form
+ * `master <name> <host> <port> ip <host> port <port> for <id>`.
+ */
 function renameAddressSwitch(message: string, names: LogNodeNames): string {
   const instance = parseInstance(message);
   if (instance.type === '') return renameWords(message, names);

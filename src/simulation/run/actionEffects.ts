@@ -160,8 +160,8 @@ export function setDisk(cluster: Cluster, names: NodeNames, writable: boolean): 
 }
 
 /**
- * Makes lookups of the machines' hostnames and aliases fail after `failsAfterUs`. Null makes them resolve
- * again.
+ * Makes lookups of the machines' hostnames and aliases fail from now on. Each lookup takes `failsAfterUs` to
+ * fail. Null makes the names resolve again.
  */
 export function setDnsFailure(cluster: Cluster, names: NodeNames, failsAfterUs: number | null): void {
   const { plan, state } = cluster.world;

@@ -1,6 +1,6 @@
 /**
- * Parses the URL of the job queue: `redis://host`, or `sentinel://host1,host2/mymaster` for a Redis behind
- * Sentinels.
+ * Parses the URL of the Redis queue that distributes a study's runs to workers: `redis://host`, or
+ * `sentinel://host1,host2/mymaster` for a Redis behind Sentinels.
  */
 interface Host {
   readonly host: string;

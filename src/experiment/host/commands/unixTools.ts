@@ -47,7 +47,7 @@ export const date =
   (host: DockerHost): ShellCommand =>
   ({ args, runBuiltin }) => {
     const nowMs = hostClockMs(host, host.runtime.nowMs);
-    // The shell's built-in `date` does not support `%N` (fractions of a second).
+    // Expand `%N` (fractions of a second) here, because the `date` of just-bash, the shell library, lacks it.
     const expandedArgs = args.map((arg) =>
       arg
         .replace(/%3N/g, String(Math.floor(nowMs % 1000)).padStart(3, '0'))

@@ -10,8 +10,8 @@ import { integerParser, MAX_SEED } from './integerOptions.ts';
 export interface LabRequest extends LoadOptions {
   readonly command: 'lab';
   /**
-   * A scenario, a deployment, a lesson or a run result. If absent, the lab opens the built-in example and the
-   * lessons.
+   * The path of a scenario, a deployment, a run result or a lesson (a Markdown file with a question about a
+   * scenario). If absent, the lab opens the built-in example and lessons.
    */
   readonly target?: string;
   readonly seed?: number;
