@@ -26,7 +26,11 @@ export {
   /** @deprecated Use `runJob`. */
   runJob as playJob,
 } from './analysis/study/runJob.ts';
-export type { Study, StudyRequirement as RequiredOfStudy, Variant } from './analysis/study/study.ts';
+export type {
+  Study,
+  StudyRequirement as RequiredOfStudy,
+  Variant,
+} from './analysis/study/studyDefinition.ts';
 export type * from './analysis/study/studyResult.ts';
 export type {
   /** @deprecated Use `YearFigureDescription`. */

@@ -5,7 +5,7 @@ import { parseApplication } from '../../experiment/runner/applications.ts';
 import { type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { parseDimension } from './dimensions.ts';
 import { planStudy } from './planStudy.ts';
-import type { Study } from './study.ts';
+import type { Study } from './studyDefinition.ts';
 import { readStudyFile } from './studyFile.ts';
 
 export interface StudyOptions {
@@ -22,7 +22,7 @@ export interface StudyOptions {
    */
   readonly runs?: number;
   readonly seed?: number;
-  /** No new batch of runs starts after this time. */
+  /** The wall-clock budget. Runs that are already planned still finish. */
   readonly timeMs?: number;
 }
 

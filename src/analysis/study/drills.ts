@@ -2,12 +2,12 @@
  * Drills: faults of a study that are defined by a scenario file. The file's timeline runs on every variant.
  */
 
-import { APP_CLIENT_NAME } from '../../experiment/faults/injections.ts';
+import { APP_CLIENT_NAME } from '../../experiment/faults/studyInjections.ts';
 import type { YearlyFault } from '../../experiment/faults/yearlyRates.ts';
 import { loadSchedule } from '../../input/load/loadScenario.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
-import type { Variant } from './study.ts';
+import type { Variant } from './studyDefinition.ts';
 
 /** A fault defined by a scenario file. The timeline is loaded later, once the variants are known. */
 export interface Drill extends Pick<YearlyFault, 'name' | 'about' | 'perYear' | 'source' | 'basis'> {

@@ -3,7 +3,7 @@ import { quantile, quantileBounds } from '../../domain/metrics/quantile.ts';
 import { limitOf } from '../../experiment/requirements/requirements.ts';
 import type { YearFigure } from '../../experiment/runner/outcome.ts';
 import type { Metric, Sample } from './sample.ts';
-import type { StudyRequirement } from './study.ts';
+import type { StudyRequirement } from './studyDefinition.ts';
 import type { Estimate, RequirementVerdict } from './studyResult.ts';
 
 export interface RequirementResult {

@@ -6,7 +6,7 @@ import { AdaptiveSampler } from './adaptiveSampler.ts';
 import { buildStudyResult } from './buildStudyResult.ts';
 import type { JobExecutor, JobResult } from './jobs.ts';
 import { createLocalExecutor } from './localExecutor.ts';
-import type { Study } from './study.ts';
+import type { Study } from './studyDefinition.ts';
 import type { Answer } from './studyResult.ts';
 import { saveWorstRun } from './worstRun.ts';
 

@@ -3,10 +3,10 @@
  * and adds a case for a permanent master crash.
  */
 
-import { possibleTargetsOf, type TargetGroup } from '../../experiment/faults/injections.ts';
+import { possibleTargetsOf, type TargetGroup } from '../../experiment/faults/studyInjections.ts';
 import type { YearlyFault } from '../../experiment/faults/yearlyRates.ts';
 import type { FaultCase } from './runJob.ts';
-import type { Variant } from './study.ts';
+import type { Variant } from './studyDefinition.ts';
 
 /**
  * The master crashes and does not come back. Requirements that are not yearly are checked against this case.

@@ -10,7 +10,7 @@ import {
   injectionsOf,
   possibleTargetsOf,
   type TargetGroup,
-} from '../../experiment/faults/injections.ts';
+} from '../../experiment/faults/studyInjections.ts';
 import type { YearlyFault } from '../../experiment/faults/yearlyRates.ts';
 import { deserializeCached } from '../../experiment/pool/serializeCluster.ts';
 import { measureFault } from '../../experiment/runner/measureFault.ts';

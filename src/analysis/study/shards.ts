@@ -5,7 +5,7 @@
 import { AdaptiveSampler } from './adaptiveSampler.ts';
 import type { Job, JobExecutor } from './jobs.ts';
 import type { CachedResults } from './resultCache.ts';
-import type { Study } from './study.ts';
+import type { Study } from './studyDefinition.ts';
 
 /** Shard number `part` (from 1) of `of` shards. */
 export interface Shard {

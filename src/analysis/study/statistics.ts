@@ -16,7 +16,7 @@ import { evaluateStudyRequirement, type RequirementResult } from './evaluateRequ
 import { faultCasesOf, hasTargets, PERMANENT_CRASH, yearlyRate } from './faultCases.ts';
 import type { FaultCase } from './runJob.ts';
 import { type Metric, Sample } from './sample.ts';
-import type { Study, Variant } from './study.ts';
+import type { Study, Variant } from './studyDefinition.ts';
 import type { Estimate } from './studyResult.ts';
 
 /** The significance level of a study. */

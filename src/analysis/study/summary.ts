@@ -7,7 +7,7 @@ import type { YearFigure } from '../../experiment/runner/outcome.ts';
 import { formatList } from '../../util/text/format.ts';
 import { formatYearlyCount, formatYearlyDuration } from '../../util/text/formatEstimates.ts';
 import type { Candidate, StudyStatistics } from './statistics.ts';
-import type { Variant } from './study.ts';
+import type { Variant } from './studyDefinition.ts';
 import type { Answer, Estimate, StudySetting } from './studyResult.ts';
 
 type Summary = Pick<Answer, 'sentences' | 'decides' | 'turns'>;

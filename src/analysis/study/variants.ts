@@ -8,7 +8,7 @@ import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { type Dimension, type RequestedSetting, settingNames, settingOf, withSetting } from './dimensions.ts';
-import type { Variant } from './study.ts';
+import type { Variant } from './studyDefinition.ts';
 import type { StudySetting } from './studyResult.ts';
 
 export function combinations(dimensions: readonly Dimension[]): RequestedSetting[][] {

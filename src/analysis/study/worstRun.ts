@@ -1,7 +1,7 @@
 /** Finds the most costly run of a variant, and saves it as a scenario file with a replay command. */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describeInjection } from '../../experiment/faults/injections.ts';
+import { describeInjection } from '../../experiment/faults/studyInjections.ts';
 import { replayTimelineOf } from '../../experiment/runner/measureFault.ts';
 import type { Outcome } from '../../experiment/runner/outcome.ts';
 import { counterexampleText, slug } from '../../input/scenarioWriter/counterexampleFile.ts';

@@ -5,7 +5,7 @@
 
 import { withData } from '../../domain/scenario/dataset.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import { APP_CLIENT_NAME, type FaultInjection } from '../../experiment/faults/injections.ts';
+import { APP_CLIENT_NAME, type FaultInjection } from '../../experiment/faults/studyInjections.ts';
 import { deserializeCached, serializeCluster } from '../../experiment/pool/serializeCluster.ts';
 import { measureFault } from '../../experiment/runner/measureFault.ts';
 import type { Outcome } from '../../experiment/runner/outcome.ts';

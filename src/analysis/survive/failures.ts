@@ -5,8 +5,8 @@
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { withOnlyNodes } from '../../domain/deployment/nodeChanges.ts';
-import { type FaultInjection, injectionsOf } from '../../experiment/faults/injections.ts';
 import { assignMachines, type Machine, machinesOf } from '../../experiment/faults/machines.ts';
+import { type FaultInjection, injectionsOf } from '../../experiment/faults/studyInjections.ts';
 import { type MasterGroup, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 
 export type ComponentKind = 'process' | 'machine' | 'link' | 'site';

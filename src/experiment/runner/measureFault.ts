@@ -26,7 +26,7 @@ import { currentMaster, processOf, runningRedis, singleMaster } from '../../simu
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import { memoize } from '../../util/memoize.ts';
 import { SECOND_US } from '../../util/time.ts';
-import { APP_CLIENT_NAME, type FaultInjection } from '../faults/injections.ts';
+import { APP_CLIENT_NAME, type FaultInjection } from '../faults/studyInjections.ts';
 import { hasRecentAck, isBlockedOnDeadPeer, lostWriteTimesUs } from './clientProbes.ts';
 import { Experiment } from './experiment.ts';
 import type { Outcome } from './outcome.ts';

@@ -18,6 +18,7 @@ import { reportUnavailableBindAddress } from './bindAddressCheck.ts';
 import { warnOfUnpinnedImages } from './bitnamiLatestWarning.ts';
 import type { ComposeProject, ComposeService } from './composeProject.ts';
 import { containerOf } from './containerSpec.ts';
+import { noteScale } from './documentedScale.ts';
 import { findStackNames } from './externalImageBuilds.ts';
 import {
   redisWithExtraHosts,
@@ -35,7 +36,6 @@ import { withProgramAsConfigError } from './programAsConfigFile.ts';
 import { referencedHosts } from './referencedHosts.ts';
 import { findRemoteAddresses } from './remoteAddresses.ts';
 import { applyReplicaofCommands, type SentReplicaof } from './replicaofCommands.ts';
-import { noteScale } from './scaleHints.ts';
 import type { CommandOverrides } from './sentinelsimExtension.ts';
 import { looksLikeServer } from './serverHeuristics.ts';
 import { nodeOf, type UnnamedNode } from './serverToNode.ts';

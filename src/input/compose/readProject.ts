@@ -3,6 +3,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { addError, hasErrors, type Problems, uniqueDiagnostics } from '../../util/parsing/problems.ts';
 import { child, entriesOf, itemsOf, type YamlMapping } from '../../util/parsing/yamlTree.ts';
 import type { ComposeNetwork, ComposeProject, ComposeService } from './composeProject.ts';
+import { findScaleHints, withScale } from './documentedScale.ts';
 import { validateComposeSchema } from './parser/composeSchema.ts';
 import { checkCycles } from './parser/dependencyCycles.ts';
 import { findProjectFiles, type ProjectFiles } from './parser/findFiles.ts';
@@ -16,7 +17,6 @@ import { dockerNames, mergeSiblingProjects, normalizeProjectName } from './parse
 import { checkSubnet } from './parser/subnets.ts';
 import { replaceVariables, type Variables } from './parser/variableSubstitution.ts';
 import { textOf } from './parser/yamlNodes.ts';
-import { findScaleHints, withScale } from './scaleHints.ts';
 
 export interface ProjectOptions {
   /** Profiles to activate; overrides COMPOSE_PROFILES. */

@@ -9,7 +9,7 @@ import { createLocalExecutor } from '../../analysis/study/localExecutor.ts';
 import { createQueueExecutor } from '../../analysis/study/queue/queueExecutor.ts';
 import { type CachedResults, readResults, withResultCache } from '../../analysis/study/resultCache.ts';
 import { countRuns, findMissingJobs, fixedJobsOf } from '../../analysis/study/shards.ts';
-import type { Study } from '../../analysis/study/study.ts';
+import type { Study } from '../../analysis/study/studyDefinition.ts';
 import { pluralize } from '../../util/text/format.ts';
 import type { ExploreRequest } from './arguments/exploreArguments.ts';
 import { createWarnOnce, type Output } from './printing.ts';

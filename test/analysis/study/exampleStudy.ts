@@ -1,7 +1,7 @@
 /** Builds studies of the example deployment, as the command line would. */
 import { parseDimension } from '../../../src/analysis/study/dimensions.ts';
 import { planStudy } from '../../../src/analysis/study/planStudy.ts';
-import type { Study } from '../../../src/analysis/study/study.ts';
+import type { Study } from '../../../src/analysis/study/studyDefinition.ts';
 import type { StudyRequest } from '../../../src/analysis/study/studyFile.ts';
 
 export const EXAMPLE = 'examples/redis-ha';

@@ -5,7 +5,7 @@ import { explore } from '../../../src/analysis/study/explore.ts';
 import type { JobExecutor } from '../../../src/analysis/study/jobs.ts';
 import { withResultCache } from '../../../src/analysis/study/resultCache.ts';
 import { runJob } from '../../../src/analysis/study/runJob.ts';
-import type { Study } from '../../../src/analysis/study/study.ts';
+import type { Study } from '../../../src/analysis/study/studyDefinition.ts';
 import type { Answer } from '../../../src/analysis/study/studyResult.ts';
 import { PRESETS } from '../../../src/experiment/faults/yearlyRates.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';

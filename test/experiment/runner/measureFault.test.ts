@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { TimelineEntry } from '../../../src/domain/scenario/scenario.ts';
-import { injectionsOf, possibleTargetsOf } from '../../../src/experiment/faults/injections.ts';
+import { injectionsOf, possibleTargetsOf } from '../../../src/experiment/faults/studyInjections.ts';
 import { measureFault, replayTimelineOf } from '../../../src/experiment/runner/measureFault.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { exampleStudy } from '../../analysis/study/exampleStudy.ts';

@@ -6,7 +6,7 @@ import { closeSync, writeSync } from 'node:fs';
 import { parseDimension } from '../../../analysis/study/dimensions.ts';
 import { explore } from '../../../analysis/study/explore.ts';
 import { planStudy } from '../../../analysis/study/planStudy.ts';
-import type { Study } from '../../../analysis/study/study.ts';
+import type { Study } from '../../../analysis/study/studyDefinition.ts';
 import { readFaultFile, readStudyFile, type StudyRequest } from '../../../analysis/study/studyFile.ts';
 import type { Answer } from '../../../analysis/study/studyResult.ts';
 import { loadOptionsToArgs } from '../../../domain/deployment/loadOptions.ts';

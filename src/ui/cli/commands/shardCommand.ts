@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import { countRuns, fixedJobsOf, jobsOfShard, runShard, type Shard } from '../../../analysis/study/shards.ts';
-import type { Study } from '../../../analysis/study/study.ts';
+import type { Study } from '../../../analysis/study/studyDefinition.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import type { ExploreRequest } from '../arguments/exploreArguments.ts';
 import { type Output, printText, startProgress } from '../printing.ts';

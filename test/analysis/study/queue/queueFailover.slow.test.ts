@@ -6,7 +6,7 @@ import type { JobExecutor } from '../../../../src/analysis/study/jobs.ts';
 import { createLocalExecutor } from '../../../../src/analysis/study/localExecutor.ts';
 import { parseQueueAddress } from '../../../../src/analysis/study/queue/address.ts';
 import { createQueueExecutor } from '../../../../src/analysis/study/queue/queueExecutor.ts';
-import type { Study } from '../../../../src/analysis/study/study.ts';
+import type { Study } from '../../../../src/analysis/study/studyDefinition.ts';
 import type { Answer } from '../../../../src/analysis/study/studyResult.ts';
 import { PRESETS } from '../../../../src/experiment/faults/yearlyRates.ts';
 import { exampleStudy } from '../exampleStudy.ts';
