@@ -37,7 +37,7 @@ export interface Process {
   hasRunTimers: boolean;
   /**
    * Output that the model has produced but its event loop has not yet written to the socket, in order. Only
-   * used for models that set `writesWhenPolled` (see `deferredWrites.ts`).
+   * used for models that set `writesWhenPolled` (see `deferredSocketWrites.ts`).
    */
   readonly unwritten: PendingWrite[];
   /** When input last woke the idle process. */

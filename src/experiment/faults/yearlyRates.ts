@@ -6,7 +6,7 @@ import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { SECOND_MS } from '../../util/time.ts';
 import type { DurationDistribution } from './durationDistributions.ts';
 
-/** The fault kinds of a study (the `explore` command). `injections.ts` maps them to actions. */
+/** The fault kinds of a study (the `explore` command). `studyInjections.ts` maps them to actions. */
 export const STUDY_FAULT_KINDS = [
   'crash',
   'death',
