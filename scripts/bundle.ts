@@ -32,7 +32,7 @@ await build({
   entryPoints: {
     cli: 'src/ui/cli/start.ts',
     worker: 'src/ui/cli/worker.ts',
-    shell: 'src/input/docker/shell/thread.ts',
+    shell: 'src/containers/shell/thread.ts',
     rehearse: 'src/analysis/rehearse/thread.ts',
   },
   outdir: 'dist',

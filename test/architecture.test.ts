@@ -13,6 +13,7 @@ const LAYERS = [
   'src/experiment',
   'src/input',
   'src/simulation',
+  'src/containers',
   'src/domain',
   'src/engine',
   'src/util',

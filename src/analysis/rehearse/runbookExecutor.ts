@@ -1,6 +1,7 @@
 /** Runs the steps of a runbook on a simulated Docker host and records what each line did. */
 import { posix } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
+import { listNames } from '../../containers/containerFiles.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { type ClusterSnapshot, clusterSnapshotOf } from '../../experiment/host/containers/clusterSnapshot.ts';
 import type { RdbRestore } from '../../experiment/host/containers/dataFiles.ts';
@@ -9,7 +10,6 @@ import { linkToProjectFolder } from '../../experiment/host/containers/fileSystem
 import type { CommandRecord, DockerHost } from '../../experiment/host/dockerHost.ts';
 import { openHost } from '../../experiment/host/openHost.ts';
 import type { ScriptResult } from '../../experiment/host/shell/shell.ts';
-import { listNames } from '../../input/docker/containerFiles.ts';
 import type { CommandLine, Runbook, Step } from './parser/runbook.ts';
 
 /**

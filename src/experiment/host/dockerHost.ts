@@ -1,9 +1,9 @@
 /** The simulated Docker host for `rehearse` and `shell`: its files, containers, shell and command history. */
 import { posix } from 'node:path';
+import type { ContainerFiles } from '../../containers/containerFiles.ts';
+import { createBashFileSystem } from '../../containers/shell/bashFileSystem.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { ComposeService } from '../../input/compose/composeProject.ts';
-import type { ContainerFiles } from '../../input/docker/containerFiles.ts';
-import { createBashFileSystem } from '../../input/docker/shell/bashFileSystem.ts';
 import { runRedisCli } from '../../simulation/console/redisCli.ts';
 import { currentMaster, masterReportedBy, runningSentinels } from '../../simulation/run/nodeRoles.ts';
 import { ContainerShells } from './commands/containerShells.ts';

@@ -1,8 +1,9 @@
 /** Warns of Sentinels that use the unpinned Bitnami image and will no longer start after the next pull. */
+
+import { isYes } from '../../containers/bitnami/environment.ts';
+import type { Image } from '../../containers/image.ts';
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
 import { formatList } from '../../util/text/format.ts';
-import { isYes } from '../docker/bitnami/environment.ts';
-import type { Image } from '../docker/image.ts';
 import type { ServiceInstance } from './serviceInstances.ts';
 
 /** Matches the unpinned images that still receive updates on Docker Hub. */

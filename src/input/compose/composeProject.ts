@@ -3,10 +3,10 @@
  * container counts resolved.
  */
 
+import type { BuildConfig } from '../../containers/buildConfig.ts';
+import type { Mount } from '../../containers/containerFiles.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import type { YamlMapping, YamlNode } from '../../util/parsing/yamlTree.ts';
-import type { BuildConfig } from '../docker/buildConfig.ts';
-import type { Mount } from '../docker/containerFiles.ts';
 
 /** The arguments of `command:` or `entrypoint:`. */
 export interface CommandArgs {

@@ -5,10 +5,7 @@
 
 import { posix } from 'node:path';
 import { lookUp } from '../../../models/lookUp.ts';
-import type { ConfLine } from '../../domain/deployment/confFile.ts';
-import { addError, type Problems } from '../../util/parsing/problems.ts';
-import { isExecutable } from '../../util/parsing/readFiles.ts';
-import type { StartedServer } from '../docker/container.ts';
+import type { StartedServer } from '../../containers/container.ts';
 import {
   checkWrite,
   entryOf,
@@ -16,8 +13,11 @@ import {
   type FileErrorCode,
   mountOf,
   realPath,
-} from '../docker/containerFiles.ts';
-import { type Image, runStepsText } from '../docker/image.ts';
+} from '../../containers/containerFiles.ts';
+import { type Image, runStepsText } from '../../containers/image.ts';
+import type { ConfLine } from '../../domain/deployment/confFile.ts';
+import { addError, type Problems } from '../../util/parsing/problems.ts';
+import { isExecutable } from '../../util/parsing/readFiles.ts';
 
 /** Error texts as printed by the C library's `strerror`. */
 const ERROR_TEXTS: Readonly<Partial<Record<FileErrorCode, string>>> = {

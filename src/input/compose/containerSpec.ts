@@ -2,11 +2,12 @@
  * Builds the `Container` description (files, command, environment, network) from which the startup of a
  * compose service is emulated.
  */
+
+import type { Container, ContainerPlacement, ServiceDependency } from '../../containers/container.ts';
+import type { FileEntry, Layer, Mount } from '../../containers/containerFiles.ts';
+import { type Image, runStepsText } from '../../containers/image.ts';
+import { buildImage } from '../../containers/imageLayer.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
-import type { Container, ContainerPlacement, ServiceDependency } from '../docker/container.ts';
-import type { FileEntry, Layer, Mount } from '../docker/containerFiles.ts';
-import { type Image, runStepsText } from '../docker/image.ts';
-import { buildImage } from '../docker/imageLayer.ts';
 import type { ComposeService } from './composeProject.ts';
 import { HOST_GATEWAY } from './extraHosts.ts';
 import { dependenciesWithCondition } from './parser/healthCheck.ts';

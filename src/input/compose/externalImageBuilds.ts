@@ -3,9 +3,9 @@
  * build commands in the project's scripts, Makefile or README, or from folder names.
  */
 import { basename, dirname, join, resolve } from 'node:path';
+import type { BuildConfig } from '../../containers/buildConfig.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { listFolder, pathKind, readText } from '../../util/parsing/readFiles.ts';
-import type { BuildConfig } from '../docker/buildConfig.ts';
 import { splitCommandLine } from './parser/commandLine.ts';
 import { resolveComposePath } from './parser/paths.ts';
 import {

@@ -2,8 +2,9 @@
  * Reports a command that names a server binary missing from the image, which makes the container exit
  * immediately.
  */
+
+import type { Image } from '../../containers/image.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
-import type { Image } from '../docker/image.ts';
 import type { ComposeService } from './composeProject.ts';
 
 /**

@@ -3,10 +3,10 @@
  * its configuration file.
  */
 import { basename } from 'node:path';
+import type { StartedServer } from '../../containers/container.ts';
+import { parseServerCommandLine } from '../../containers/serverCommandLine.ts';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { addError, fileStart } from '../../util/parsing/problems.ts';
-import type { StartedServer } from '../docker/container.ts';
-import { parseServerCommandLine } from '../docker/serverCommandLine.ts';
 import type { ComposeService } from './composeProject.ts';
 import { serviceArgs } from './serviceArgs.ts';
 

@@ -3,17 +3,17 @@
  * that run in them.
  */
 
+import { isBitnamiVariable } from '../../containers/bitnami/bitnamiImage.ts';
+import { bitnamiVariableFor } from '../../containers/bitnami/directiveVariables.ts';
+import type { Container, StartedServer, StartResult } from '../../containers/container.ts';
+import type { Image } from '../../containers/image.ts';
+import { parseServerCommandLine } from '../../containers/serverCommandLine.ts';
+import type { DiagnosticContext } from '../../containers/serverFiles.ts';
+import { startContainers } from '../../containers/start.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { hasErrors, type Problems } from '../../util/parsing/problems.ts';
 import { child, entriesOf } from '../../util/parsing/yamlTree.ts';
-import { isBitnamiVariable } from '../docker/bitnami/bitnamiImage.ts';
-import { bitnamiVariableFor } from '../docker/bitnami/directiveVariables.ts';
-import type { Container, StartedServer, StartResult } from '../docker/container.ts';
-import type { Image } from '../docker/image.ts';
-import { parseServerCommandLine } from '../docker/serverCommandLine.ts';
-import type { DiagnosticContext } from '../docker/serverFiles.ts';
-import { startContainers } from '../docker/start.ts';
 import { reportUnavailableBindAddress } from './bindAddressCheck.ts';
 import { warnOfUnpinnedImages } from './bitnamiLatestWarning.ts';
 import type { ComposeProject, ComposeService } from './composeProject.ts';

@@ -2,8 +2,9 @@
  * Applies the REPLICAOF commands that scripts send to running servers, such as `redis-cli -h r2 replicaof r1
  * 6379`.
  */
+
+import type { ReplicaofCommand } from '../../containers/container.ts';
 import type { RedisDraft } from '../../domain/deployment/deploymentDraft.ts';
-import type { ReplicaofCommand } from '../docker/container.ts';
 import type { PlacedNode } from './networkWiring.ts';
 import type { ServiceInstance } from './serviceInstances.ts';
 

@@ -4,6 +4,11 @@
  */
 import { posix } from 'node:path';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
+import type { StartedServer } from '../../containers/container.ts';
+import { entryOf, mountOf } from '../../containers/containerFiles.ts';
+import type { Image } from '../../containers/image.ts';
+import { parseServerCommandLine, type ServerCommandLine } from '../../containers/serverCommandLine.ts';
+import { configMountKind, type DiagnosticContext, serverFileView } from '../../containers/serverFiles.ts';
 import type { ConfLine } from '../../domain/deployment/confFile.ts';
 import { expandIncludes, readConfLines } from '../../domain/deployment/confFile.ts';
 import type { FileMount } from '../../domain/deployment/deployment.ts';
@@ -14,11 +19,6 @@ import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
 import { serverHas } from '../../domain/deployment/versions.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addError, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
-import type { StartedServer } from '../docker/container.ts';
-import { entryOf, mountOf } from '../docker/containerFiles.ts';
-import type { Image } from '../docker/image.ts';
-import { parseServerCommandLine, type ServerCommandLine } from '../docker/serverCommandLine.ts';
-import { configMountKind, type DiagnosticContext, serverFileView } from '../docker/serverFiles.ts';
 import type { ComposeService } from './composeProject.ts';
 import { reportUnusablePaths } from './configPathChecks.ts';
 import { findCompatibleServer } from './serverHeuristics.ts';

@@ -3,12 +3,12 @@
  * images.
  */
 import { REDIS_PORT, SENTINEL_PORT } from '../../../models/network/ports.ts';
+import type { BuildConfig } from '../../containers/buildConfig.ts';
+import { readBuild } from '../../containers/dockerfile.ts';
+import type { Image } from '../../containers/image.ts';
+import { imageFromName } from '../../containers/knownImages.ts';
 import { addError, addNote, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { formatList } from '../../util/text/format.ts';
-import type { BuildConfig } from '../docker/buildConfig.ts';
-import { readBuild } from '../docker/dockerfile.ts';
-import type { Image } from '../docker/image.ts';
-import { imageFromName } from '../docker/knownImages.ts';
 import type { ComposeProject, ComposeService } from './composeProject.ts';
 import { manualBuildFinder } from './externalImageBuilds.ts';
 import { findCompatibleServer, isServerName, isToolName, looksLikeServer } from './serverHeuristics.ts';

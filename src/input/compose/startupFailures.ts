@@ -1,13 +1,13 @@
 /** Diagnostics that explain why a container fails to start its Redis server or Sentinel. */
 import { basename, dirname, relative } from 'node:path';
+import type { AwaitedServer, StartFailure } from '../../containers/container.ts';
+import { findDockerfile, MISSING_CONTEXT_HINT } from '../../containers/dockerfile.ts';
+import type { Image } from '../../containers/image.ts';
+import { LINE_ENDINGS_HINT } from '../../containers/serverFiles.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import { addError, addWarning, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { listFolder, pathKind } from '../../util/parsing/readFiles.ts';
 import { pluralize } from '../../util/text/format.ts';
-import type { AwaitedServer, StartFailure } from '../docker/container.ts';
-import { findDockerfile, MISSING_CONTEXT_HINT } from '../docker/dockerfile.ts';
-import type { Image } from '../docker/image.ts';
-import { LINE_ENDINGS_HINT } from '../docker/serverFiles.ts';
 import type { ComposeService } from './composeProject.ts';
 import { isRemote } from './parser/paths.ts';
 import { looksLikeServer } from './serverHeuristics.ts';

@@ -3,6 +3,7 @@
 import { basename, dirname, join } from 'node:path';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
 import { canonicalDirective } from '../../../models/redis/directives.ts';
+import { segmentPattern } from '../../containers/serverFiles.ts';
 import { type FileView, readConfLines } from '../../domain/deployment/confFile.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Hosts } from '../../domain/deployment/loadOptions.ts';
@@ -13,7 +14,6 @@ import { LIMITS } from '../../util/limits.ts';
 import { decodeText } from '../../util/parsing/decodeText.ts';
 import { fileStart, type Problems } from '../../util/parsing/problems.ts';
 import { listFolder, pathKind, readTextBytes, readVerbatim } from '../../util/parsing/readFiles.ts';
-import { segmentPattern } from '../docker/serverFiles.ts';
 import { readSnapshot } from '../snapshot/snapshotFile.ts';
 import { draftFromNodes } from './draftFromNodes.ts';
 

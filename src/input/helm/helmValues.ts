@@ -4,6 +4,8 @@
  */
 import { dirname, join } from 'node:path';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
+import { LineOrigins } from '../../containers/lineOrigins.ts';
+import { parseServerCommandLine } from '../../containers/serverCommandLine.ts';
 import { type ConfLine, parseLine, parseLines } from '../../domain/deployment/confFile.ts';
 import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
@@ -21,8 +23,6 @@ import {
 } from '../../util/parsing/problems.ts';
 import { readText } from '../../util/parsing/readFiles.ts';
 import { child, itemsOf, readYaml, type YamlNode } from '../../util/parsing/yamlTree.ts';
-import { LineOrigins } from '../docker/lineOrigins.ts';
-import { parseServerCommandLine } from '../docker/serverCommandLine.ts';
 import {
   CHART,
   type ChartValueName,

@@ -3,10 +3,10 @@
  * image.
  */
 import { basename, extname, join } from 'node:path';
+import { readBuild } from '../../containers/dockerfile.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { listFolder, pathKind, readText } from '../../util/parsing/readFiles.ts';
 import type { ComposeService } from '../compose/composeProject.ts';
-import { readBuild } from '../docker/dockerfile.ts';
 
 const CONFIG_EXTENSIONS = [
   '.cfg',

@@ -3,13 +3,13 @@
  * applications are given.
  */
 import { REDIS_PORT } from '../../../models/network/ports.ts';
+import { imageFromName } from '../../containers/knownImages.ts';
 import type { PinnedApplication } from '../../domain/deployment/deployment.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { child, entriesOf } from '../../util/parsing/yamlTree.ts';
 import type { ComposeService } from '../compose/composeProject.ts';
 import { isToolName } from '../compose/serverHeuristics.ts';
 import { applicationServices } from '../compose/usedLibraries.ts';
-import { imageFromName } from '../docker/knownImages.ts';
 import { findHardcodedHost, ignoresVariable } from './applicationCode.ts';
 import { readApplicationSettings } from './applicationSettings.ts';
 import { type ComposeContext, type LintContext, nameOf, serversOf } from './lintContext.ts';

@@ -3,13 +3,13 @@
  * restart.
  */
 import { posix } from 'node:path';
+import { hostPath, mountOf, realPath } from '../../containers/containerFiles.ts';
+import { parseServerCommandLine, type ServerCommandLine } from '../../containers/serverCommandLine.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { isSpread } from '../compose/parser/swarm.ts';
 import type { NodeOrigin } from '../compose/readNodes.ts';
-import { hostPath, mountOf, realPath } from '../docker/containerFiles.ts';
-import { parseServerCommandLine, type ServerCommandLine } from '../docker/serverCommandLine.ts';
 import { isWritableByServer } from './fileOwnership.ts';
 import { directivePosition, type LintContext } from './lintContext.ts';
 

@@ -1,11 +1,11 @@
 /** Finds where Redis servers store their data, and whether that storage outlives the container. */
 import { join, posix } from 'node:path';
+import { mountOf } from '../../containers/containerFiles.ts';
 import { machineOf } from '../../domain/deployment/addressResolution.ts';
 import type { RedisDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { isSpread, placementKey } from '../compose/parser/swarm.ts';
 import type { NodeOrigin } from '../compose/readNodes.ts';
-import { mountOf } from '../docker/containerFiles.ts';
 import { directivePosition, type LintContext } from './lintContext.ts';
 
 export interface DataFolder {

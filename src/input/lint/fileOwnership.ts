@@ -1,12 +1,12 @@
 /** Determines whether a server's user may write to a file or folder of its container. */
 import { posix } from 'node:path';
+import { hostPath, listNames, type Mount, mountOf } from '../../containers/containerFiles.ts';
+import { parseServerCommandLine } from '../../containers/serverCommandLine.ts';
 import { isVersionAtLeast } from '../../domain/deployment/versions.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { isWorldWritable, pathKind, readText } from '../../util/parsing/readFiles.ts';
 import type { NodeOrigin } from '../compose/readNodes.ts';
 import { serviceArgs } from '../compose/serviceArgs.ts';
-import { hostPath, listNames, type Mount, mountOf } from '../docker/containerFiles.ts';
-import { parseServerCommandLine } from '../docker/serverCommandLine.ts';
 
 function isInside(path: string, folder: string): boolean {
   return path === folder || path.startsWith(`${folder.replace(/\/$/, '')}/`);

@@ -3,11 +3,11 @@
  * Helm value.
  */
 
+import { bitnamiVariableFor } from '../../containers/bitnami/directiveVariables.ts';
 import type { RedisDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { readText } from '../../util/parsing/readFiles.ts';
 import type { NodeOrigin } from '../compose/readNodes.ts';
-import { bitnamiVariableFor } from '../docker/bitnami/directiveVariables.ts';
 import { sentinelOptionEdits } from './edits.ts';
 import { type LintContext, type MonitorSet, nameOf } from './lintContext.ts';
 import type { Edit, Hit } from './rule.ts';

@@ -1,6 +1,7 @@
 /** Finds environment variables and config files that are passed to a node but never read. */
 import { basename } from 'node:path';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
+import { isSentinelCommand } from '../../containers/serverCommandLine.ts';
 import { readConfLines } from '../../domain/deployment/confFile.ts';
 import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
@@ -10,7 +11,6 @@ import { child, entriesOf } from '../../util/parsing/yamlTree.ts';
 import { formatList } from '../../util/text/format.ts';
 import { findProgramUsedAsConfig } from '../compose/programAsConfigFile.ts';
 import type { NodeOrigin } from '../compose/readNodes.ts';
-import { isSentinelCommand } from '../docker/serverCommandLine.ts';
 import { configPathOf } from './configPersistence.ts';
 import { findRedisCliHealthCheck } from './healthChecks.ts';
 import { oncePerLine } from './hits.ts';

@@ -9,12 +9,12 @@ import { parseMarkdownRunbook } from '../../../src/analysis/rehearse/parser/pars
 import { parseScriptRunbook } from '../../../src/analysis/rehearse/parser/parseScript.ts';
 import { readResults } from '../../../src/analysis/study/readResults.ts';
 import { readStudyFile } from '../../../src/analysis/study/studyFile.ts';
+import { readBuild } from '../../../src/containers/dockerfile.ts';
 import { type FileView, readConfLines } from '../../../src/domain/deployment/confFile.ts';
 import { applyRedisLines } from '../../../src/domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../../src/domain/deployment/sentinelConf.ts';
 import { readRequirements } from '../../../src/experiment/requirements/requirements.ts';
 import { readDotEnv } from '../../../src/input/compose/parser/dotEnv.ts';
-import { readBuild } from '../../../src/input/docker/dockerfile.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { loadScenario, parseScenario } from '../../../src/input/load/loadScenario.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';

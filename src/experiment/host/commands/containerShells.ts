@@ -1,7 +1,7 @@
 /** Runs commands in container shells, for `docker exec`, `docker run` and `docker compose run`. */
 import { posix } from 'node:path';
 import type { IFileSystem } from 'just-bash/browser';
-import { type ContainerFiles, makeFolder, writeFile } from '../../../input/docker/containerFiles.ts';
+import { type ContainerFiles, makeFolder, writeFile } from '../../../containers/containerFiles.ts';
 import { scriptCommand } from '../../../util/text/shellCommand.ts';
 import type { DockerRuntime } from '../containers/dockerRuntime.ts';
 import {

@@ -1,6 +1,6 @@
 /** Lists and removes the Docker volumes of the simulated host. */
 import { posix } from 'node:path';
-import { entryOf, listNames, removePath } from '../../../input/docker/containerFiles.ts';
+import { entryOf, listNames, removePath } from '../../../containers/containerFiles.ts';
 import { VOLUMES_FOLDER } from '../containers/fileSystems.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import { type CommandResult, errorResult, successResult } from '../shell/command.ts';

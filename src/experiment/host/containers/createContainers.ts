@@ -1,5 +1,6 @@
 /** Creates the containers of a deployment, with their Docker names and the Redis nodes in each. */
 
+import { healthCheckOf } from '../../../containers/healthCheck.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import type { ComposeProject } from '../../../input/compose/composeProject.ts';
 import { readHealthCheck } from '../../../input/compose/parser/healthCheck.ts';
@@ -7,7 +8,6 @@ import { memoryLimit } from '../../../input/compose/parser/memoryLimit.ts';
 import { readProject } from '../../../input/compose/readProject.ts';
 import { buildsOf, imageOf } from '../../../input/compose/serviceImages.ts';
 import { createInstances, type ServiceInstance } from '../../../input/compose/serviceInstances.ts';
-import { healthCheckOf } from '../../../input/docker/healthCheck.ts';
 import { podsOf } from './pods.ts';
 import { initialRestartState } from './restartPolicy.ts';
 import { INITIAL_START_MS, type RunningContainer } from './runningContainer.ts';

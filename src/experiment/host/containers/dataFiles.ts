@@ -12,7 +12,7 @@ import {
   readFile,
   removePath,
   writeFile,
-} from '../../../input/docker/containerFiles.ts';
+} from '../../../containers/containerFiles.ts';
 import { processOf } from '../../../simulation/run/nodeRoles.ts';
 import type { DockerRuntime } from './dockerRuntime.ts';
 

@@ -3,8 +3,8 @@
  */
 import { posix } from 'node:path';
 import { type FsStat, type IFileSystem, MountableFs } from 'just-bash/browser';
-import { type ContainerFiles, entryOf, makeFolder, makeLink } from '../../../input/docker/containerFiles.ts';
-import { createBashFileSystem } from '../../../input/docker/shell/bashFileSystem.ts';
+import { type ContainerFiles, entryOf, makeFolder, makeLink } from '../../../containers/containerFiles.ts';
+import { createBashFileSystem } from '../../../containers/shell/bashFileSystem.ts';
 import type { RunningContainer } from './runningContainer.ts';
 
 /** Host folders for Docker volumes and for the writable layers of containers. */

@@ -3,8 +3,8 @@
  * a fork of the world taken when the check was due, and only once the health status is requested.
  */
 
+import type { HealthCheck } from '../../../containers/healthCheck.ts';
 import type { World } from '../../../engine/world.ts';
-import type { HealthCheck } from '../../../input/docker/healthCheck.ts';
 import type { DockerRuntime } from './dockerRuntime.ts';
 import type { RunningContainer } from './runningContainer.ts';
 

@@ -1,9 +1,9 @@
 /** Represents the pods of a Helm chart as containers, each with its own data volume. */
 
+import { imageFromName } from '../../../containers/knownImages.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import type { ComposeService } from '../../../input/compose/composeProject.ts';
 import { mapping } from '../../../input/compose/parser/yamlNodes.ts';
-import { imageFromName } from '../../../input/docker/knownImages.ts';
 import { fileStart } from '../../../util/parsing/problems.ts';
 import { initialRestartState } from './restartPolicy.ts';
 import { INITIAL_START_MS, type RunningContainer } from './runningContainer.ts';

@@ -1,9 +1,9 @@
 /** The run-time state of a container on the simulated Docker host. */
 
+import type { HealthCheck } from '../../../containers/healthCheck.ts';
+import type { Image } from '../../../containers/image.ts';
 import type { ComposeService } from '../../../input/compose/composeProject.ts';
 import type { ServiceInstance } from '../../../input/compose/serviceInstances.ts';
-import type { HealthCheck } from '../../../input/docker/healthCheck.ts';
-import type { Image } from '../../../input/docker/image.ts';
 
 /** Start time of the initial containers: they have been up for two minutes at time zero. */
 export const INITIAL_START_MS = -120_000;

@@ -1,8 +1,8 @@
 /** Reads the `build:` section of a service. */
 import { isAbsolute, join } from 'node:path';
+import type { BuildConfig } from '../../../containers/buildConfig.ts';
 import { addError } from '../../../util/parsing/problems.ts';
 import { child, type YamlMapping } from '../../../util/parsing/yamlTree.ts';
-import type { BuildConfig } from '../../docker/buildConfig.ts';
 import { readPairs } from './environment.ts';
 import { isRemote } from './paths.ts';
 import type { ServiceContext } from './serviceContext.ts';

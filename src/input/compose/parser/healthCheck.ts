@@ -1,7 +1,8 @@
 /** Reads the `healthcheck:` section of a service and the `depends_on` conditions. */
+
+import { type HealthCheckSettings, healthCheckCommand } from '../../../containers/healthCheck.ts';
 import { parseGoDurationMs } from '../../../util/parsing/goDuration.ts';
 import { child, entriesOf, itemsOf, type YamlMapping } from '../../../util/parsing/yamlTree.ts';
-import { type HealthCheckSettings, healthCheckCommand } from '../../docker/healthCheck.ts';
 import { isTrue, textOf } from './yamlNodes.ts';
 
 const DURATIONS = {

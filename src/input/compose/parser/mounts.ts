@@ -1,5 +1,6 @@
 /** Reads the mounts of a service: volumes, tmpfs, configs and secrets. */
 import { posix } from 'node:path';
+import type { Mount } from '../../../containers/containerFiles.ts';
 import { addError, addWarning } from '../../../util/parsing/problems.ts';
 import { pathKind } from '../../../util/parsing/readFiles.ts';
 import {
@@ -9,7 +10,6 @@ import {
   type YamlMapping,
   type YamlNode,
 } from '../../../util/parsing/yamlTree.ts';
-import type { Mount } from '../../docker/containerFiles.ts';
 import { setVariableHint } from './dotEnv.ts';
 import type { ServiceContext } from './serviceContext.ts';
 import { isTrue, textOf, textOrNull } from './yamlNodes.ts';

@@ -1,9 +1,9 @@
 import { posix } from 'node:path';
+import { entryOf } from '../../../containers/containerFiles.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { formatList } from '../../../util/text/format.ts';
 import { canExecute } from '../../compose/configPathChecks.ts';
 import type { NodeOrigin } from '../../compose/readNodes.ts';
-import { entryOf } from '../../docker/containerFiles.ts';
 import type { SimulatedHit, SimulatedRule } from '../rule.ts';
 import { faultForMissingNodes } from '../startupFailures.ts';
 

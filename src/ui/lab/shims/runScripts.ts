@@ -2,7 +2,7 @@
  * Browser shim: the page cannot run container start scripts, so this throws an error that names the
  * containers that need one.
  */
-import type { Container, StartResult } from '../../../input/docker/container.ts';
+import type { Container, StartResult } from '../../../containers/container.ts';
 import { formatList } from '../../../util/text/format.ts';
 
 export function runScripts(

@@ -1,0 +1,49 @@
+/**
+ * Traces the lines of a configuration that a container generated back to their source: a script, a template
+ * or the command.
+ */
+import type { Position } from '../util/parsing/diagnostic.ts';
+import { readText } from '../util/parsing/readFiles.ts';
+
+/** Searches candidate source files for a generated line. */
+export class LineOrigins {
+  readonly #lines: readonly { readonly text: string; readonly file: string; readonly line: number }[];
+  readonly #fallback: Position;
+
+  /** `files` are local paths, the most likely first. `fallback` is the position used if nothing matches. */
+  constructor(files: readonly string[], fallback: Position) {
+    this.#fallback = fallback;
+    this.#lines = files.flatMap((file) => {
+      const opened = readText(file);
+      if ('error' in opened) return [];
+      return opened.text.split('\n').map((text, index) => ({ text, file, line: index + 1 }));
+    });
+  }
+
+  /**
+   * The position of the exact line or, since variables may have been substituted, of the most similar line
+   * with the same first two words.
+   */
+  placeOf(line: string): Position {
+    const text = line.trim();
+    const words = text.split(/\s+/);
+    const start = words.slice(0, 2).join(' ');
+    const countSharedWords = (candidate: string) =>
+      words.filter((word) => candidate.split(/[\s'"\\]+/).includes(word)).length;
+    // A single word must match a whole word: `port` does not match `ports:`.
+    const matches = ({ text: candidate }: { readonly text: string }, part: string) =>
+      candidate.includes(part) && (words.length > 1 || countSharedWords(candidate) > 0);
+    for (const part of start.includes(' ') ? [text, start] : [text]) {
+      const all = this.#lines.filter((candidate) => matches(candidate, part));
+      // Prefer lines that are not comments. Use a comment only if nothing else matches, since a script may
+      // have uncommented it.
+      const lines = all.filter(({ text: candidate }) => !/^\s*#/.test(candidate));
+      const candidates = lines.length > 0 ? lines : all;
+      const maxShared = Math.max(...candidates.map((candidate) => countSharedWords(candidate.text)));
+      const found = candidates.find((candidate) => countSharedWords(candidate.text) === maxShared);
+      if (found !== undefined)
+        return { file: found.file, line: found.line, column: found.text.indexOf(part) + 1 };
+    }
+    return this.#fallback;
+  }
+}
