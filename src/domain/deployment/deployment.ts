@@ -6,6 +6,8 @@ import type { RedisConfig } from '../../../models/redis/config.ts';
 import type { Told } from '../../../models/redis/spec.ts';
 import type { SentinelConfig } from '../../../models/sentinel/config.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
+import type { ContainerSetup } from './containerSetup.ts';
+import type { Kubernetes } from './kubernetes.ts';
 import type { ServerVersion } from './serverVersion.ts';
 
 /** Whether and how a process can rewrite its own configuration file. */
@@ -125,6 +127,9 @@ export interface Deployment {
    * (`publishNotReadyAddresses`).
    */
   readonly keepsNames?: true;
+  /** Set if container commands run during the simulation. The nodes show the result of their first start. */
+  readonly containerSetup?: ContainerSetup;
+  readonly kubernetes?: Kubernetes;
   /** How the topology differs from one flat network with one node per machine. */
   readonly wiring: Wiring;
   /** Client libraries detected in the project. Omitted if there are none. */

@@ -1,0 +1,76 @@
+/**
+ * The interface between a simulation and the in-memory shell. A command is a pure function from the answers
+ * that it has received to its next request. So the state of a running script is plain data, and can be
+ * snapshotted with the world.
+ */
+
+import type { Reply } from '../../models/commands.ts';
+import type { ContainerDefinition } from '../domain/deployment/containerSetup.ts';
+import type { FileEntry } from './containerFiles.ts';
+
+/** A command to run in a container: its main command, a hook or a probe. `POD_ADDRESS` is already replaced. */
+export interface ScriptStart {
+  readonly container: ContainerDefinition;
+  readonly words: readonly string[];
+  /** True for the main command, which is PID 1. */
+  readonly isMain: boolean;
+}
+
+/** What a script waits for, with the kind of answer in the comment. */
+export type ScriptRequest =
+  /** `done`. May be infinite. */
+  | { readonly do: 'sleep'; readonly durationUs: number }
+  /** `time` */
+  | { readonly do: 'now' }
+  /** `names`: the addresses of a hostname, the hostnames of an address, or the container's own address or full name. */
+  | { readonly do: 'resolve' | 'reverse'; readonly name: string }
+  | { readonly do: 'own-address' | 'own-name' }
+  /** `replies`. Connects, sends the commands (none for a port check) one by one, and closes. */
+  | {
+      readonly do: 'query';
+      readonly host: string;
+      readonly port: number;
+      readonly commands: readonly (readonly string[])[];
+      readonly connectTimeoutUs: number | null;
+      readonly timeoutUs: number | null;
+    }
+  /** `entry`, `names` and `done`. For volumes that can change, and the container's own writable layer. */
+  | { readonly do: 'read' | 'list'; readonly path: string }
+  | { readonly do: 'write'; readonly path: string; readonly entry: FileEntry }
+  /** `exited` when the server ends; `done` at once if it runs in the background. */
+  | {
+      readonly do: 'serve';
+      readonly words: readonly string[];
+      readonly folder: string;
+      readonly input: string;
+      readonly isRoot: boolean;
+      /** `main` if it replaces PID 1 and so receives its signals. */
+      readonly as: 'main' | 'child' | 'background';
+    }
+  /** The last step. */
+  | { readonly do: 'exit'; readonly status: number; readonly output: string }
+  /** The last step: the script needs something that is not simulated. */
+  | { readonly do: 'unsimulated'; readonly reason: string };
+
+export type ScriptAnswer =
+  | { readonly kind: 'done' }
+  | { readonly kind: 'time'; readonly wallUs: number }
+  | { readonly kind: 'names'; readonly names: readonly string[] }
+  | {
+      readonly kind: 'replies';
+      readonly replies: readonly Reply[];
+      readonly failure: 'unresolvable' | 'refused' | 'unreachable' | 'closed' | 'timed-out' | null;
+    }
+  | { readonly kind: 'entry'; readonly entry: FileEntry | null }
+  | { readonly kind: 'exited'; readonly status: number }
+  /** Answers a request with `trapsTerm` early, when SIGTERM arrives. */
+  | { readonly kind: 'terminated' };
+
+export interface ScriptStep {
+  readonly request: ScriptRequest;
+  /** True if SIGTERM interrupts this request to run a trap. Otherwise a script that is PID 1 ignores it. */
+  readonly trapsTerm: boolean;
+}
+
+/** Returns the step that follows the answers. Synchronous and deterministic. */
+export type NextScriptStep = (start: ScriptStart, answers: readonly ScriptAnswer[]) => ScriptStep;

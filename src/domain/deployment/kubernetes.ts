@@ -1,0 +1,104 @@
+/** The Kubernetes objects of a deployment, as JSON. Their containers are in `Deployment.containerSetup`. */
+import type { Range } from '../../../models/random.ts';
+import type { Position } from '../../util/parsing/diagnostic.ts';
+
+/** What a probe or hook does. `unsimulated` (HTTP, gRPC) succeeds while the container runs. */
+export type Handler =
+  | { readonly kind: 'exec'; readonly command: readonly string[] }
+  | { readonly kind: 'tcp'; readonly port: number }
+  | { readonly kind: 'sleep'; readonly durationMs: number }
+  | { readonly kind: 'unsimulated' };
+
+export interface Probe {
+  readonly handler: Handler;
+  readonly initialDelayMs: number;
+  readonly periodMs: number;
+  readonly timeoutMs: number;
+  readonly failureThreshold: number;
+  readonly successThreshold: number;
+  readonly at: Position;
+}
+
+export interface Hook {
+  readonly handler: Handler;
+  readonly at: Position;
+}
+
+export interface PodContainer {
+  /** The name of its `ContainerDefinition`. */
+  readonly container: string;
+  readonly startupProbe?: Probe;
+  readonly livenessProbe?: Probe;
+  readonly readinessProbe?: Probe;
+  readonly postStart?: Hook;
+  readonly preStop?: Hook;
+}
+
+export interface Pod {
+  /** Also the name of its machine. A pod of a Deployment keeps its generated name when it is replaced. */
+  readonly name: string;
+  /** The host group of its Kubernetes node. */
+  readonly host: string;
+  /** Container names, in order. */
+  readonly initContainers: readonly string[];
+  readonly containers: readonly PodContainer[];
+}
+
+export interface Workload {
+  readonly kind: 'StatefulSet' | 'Deployment';
+  readonly name: string;
+  readonly namespace: string;
+  /** The headless Service that gives the pods hostnames. */
+  readonly subdomain: string | null;
+  readonly podManagement: 'OrderedReady' | 'Parallel';
+  readonly updateStrategy: 'RollingUpdate' | 'OnDelete' | 'Recreate';
+  readonly minReadyMs: number;
+  readonly terminationGraceMs: number;
+  /** Whether its pods avoid each other's Kubernetes nodes, by anti-affinity or topology spread. */
+  readonly antiAffinity: 'required' | 'preferred' | 'none';
+  /** By ordinal. */
+  readonly pods: readonly Pod[];
+  readonly at: Position;
+}
+
+export interface Service {
+  readonly name: string;
+  readonly namespace: string;
+  /** Null for a headless Service. */
+  readonly clusterIp: string | null;
+  readonly publishNotReadyAddresses: boolean;
+  readonly ports: readonly { readonly port: number; readonly targetPort: number }[];
+  /** The pods that its selector matches. */
+  readonly pods: readonly string[];
+  readonly at: Position;
+}
+
+export interface DisruptionBudget {
+  readonly name: string;
+  readonly pods: readonly string[];
+  /** The number of its pods that an eviction must leave ready. */
+  readonly minAvailable: number;
+  readonly at: Position;
+}
+
+/** Times that no manifest states. Each run draws them from these ranges. */
+export interface KubernetesTiming {
+  /** From the creation of a pod to the start of its first container. */
+  readonly podStartMs: Range;
+  /** How long DNS answers are cached, failed lookups included. */
+  readonly dnsCacheMs: Range;
+}
+
+/** CoreDNS caches for 5 s by default, and for 30 s as kubeadm configures it. The start time is an assumption. */
+export const DEFAULT_KUBERNETES_TIMING: KubernetesTiming = {
+  podStartMs: { min: 2_000, max: 20_000 },
+  dnsCacheMs: { min: 5_000, max: 30_000 },
+};
+
+export interface Kubernetes {
+  readonly clusterDomain: string;
+  readonly workloads: readonly Workload[];
+  readonly services: readonly Service[];
+  readonly budgets: readonly DisruptionBudget[];
+  readonly timing: KubernetesTiming;
+}
