@@ -39,6 +39,7 @@ export type EventKind =
   | 'boot'
   | 'teardown'
   | 'late-kill'
+  | 'controller'
   | 'unblock'
   | 'wake';
 

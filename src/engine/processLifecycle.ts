@@ -1,6 +1,7 @@
 /** Starts, pauses, resumes and kills processes. */
 
 import { bitsOf, type Range, within } from '../../models/random.ts';
+import { KILLED_STATUS } from './controller.ts';
 import type { EventLoops } from './eventLoops.ts';
 import { enqueue } from './eventQueue.ts';
 import { closeAllConnections, terminateProcess } from './processExit.ts';
@@ -67,6 +68,7 @@ export class ProcessLifecycle {
     terminateProcess(target, state.nowUs);
     const teardownUs = this.draw(target, 'teardown', this.programs[process]!.killTeardownUs);
     enqueue(state.queue, state.nowUs + teardownUs, 1, 'teardown', process, target.incarnation, null, null);
+    this.world.processEnded(process, KILLED_STATUS);
   }
 
   onTeardown(process: number, incarnation: number): void {
@@ -79,7 +81,10 @@ export class ProcessLifecycle {
     const target = this.processAt(process);
     const program = this.programs[process]!;
     const { nowUs } = this.world.state;
-    if (target.status !== 'down') terminateProcess(target, nowUs);
+    if (target.status !== 'down') {
+      terminateProcess(target, nowUs);
+      this.world.processEnded(process, null);
+    }
     program.behaviour.powerLoss(program.spec, target.disk, nowUs, target.stoppedAtUs);
   }
 

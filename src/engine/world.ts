@@ -19,6 +19,7 @@ import {
 import type { End, Segment } from '../../models/network/connection.ts';
 import type { ConnectFailure, ConnectionId, Host, KeepAlive, Signal } from '../../models/process.ts';
 import type { ScriptEngine } from '../../models/scriptEngine.ts';
+import type { Controller, ControllerTimer } from './controller.ts';
 import { copyState } from './copyState.ts';
 import { EventLoops } from './eventLoops.ts';
 import { dequeue, type EventKind, enqueue, peek, type QueuedEvent } from './eventQueue.ts';
@@ -83,6 +84,8 @@ export class World {
   onProgress: (() => void) | null = null;
   private readonly loops: EventLoops;
   private readonly lifecycle: ProcessLifecycle;
+  private readonly controllers = new Map<string, Controller>();
+  private readonly controllerFactories = new Map<string, (world: World) => Controller>();
   private readonly machineByAddress: ReadonlyMap<string, number>;
 
   constructor(plan: WorldPlan, state: WorldState = createWorldState(plan)) {
@@ -121,7 +124,9 @@ export class World {
 
   /** Returns an independent copy of the world at this instant. Observers are not copied. */
   fork(): World {
-    return new World(this.plan, this.snapshot());
+    const copy = new World(this.plan, this.snapshot());
+    for (const [name, create] of this.controllerFactories) copy.addController(name, create);
+    return copy;
   }
 
   /** Returns the index of the machine with this address, or {@link NO_ROUTE}. */
@@ -178,6 +183,36 @@ export class World {
   announce(process: number, atUs: number, event: EventName, message: string): void {
     if (this.bus.all.size === 0) return;
     this.bus.emit('announce', { atUs, process, node: this.state.processes[process]!.name, event, message });
+  }
+
+  // --- Controllers
+
+  /** Adds a controller. `create` is called again for each fork, so it must not change the world. */
+  addController(name: string, create: (world: World) => Controller): void {
+    this.controllerFactories.set(name, create);
+    this.controllers.set(name, create(this));
+  }
+
+  controller<Kind>(name: string): Kind {
+    return this.controllers.get(name) as Kind;
+  }
+
+  /** Returns a controller's state, which is created at first use. Do not keep it: `restore` replaces it. */
+  controllerState<State>(name: string, create: () => State): State {
+    const { controllers } = this.state;
+    if (!controllers.has(name)) controllers.set(name, create());
+    return controllers.get(name) as State;
+  }
+
+  /** Passes `timer`, which is plain data, to a controller at this time. Timers of one instant keep their order. */
+  setTimer(controller: string, atUs: number, timer: unknown): void {
+    const payload: ControllerTimer = { controller, timer };
+    enqueue(this.state.queue, atUs, 1, 'controller', 0, 0, null, payload);
+  }
+
+  /** Tells the controllers that a process has ended. Called by the engine. */
+  processEnded(process: number, status: number | null): void {
+    for (const controller of this.controllers.values()) controller.onProcessEnd?.(process, status);
   }
 
   // --- Timeline actions
@@ -298,13 +333,18 @@ export class World {
     if (++this.handled % PROGRESS_EVENTS === 0) this.onProgress?.();
     if (kind === 'deliver') this.deliver(end!, payload as Segment);
     else if (kind === 'wake') loops.onWake(subject, atUs);
-    else if (end === null) this.handleProcess(kind, subject, token);
+    else if (end === null) this.handleProcess(kind, subject, token, payload);
     else this.handleConnection(kind, end, token, payload);
   }
 
-  private handleProcess(kind: EventKind, subject: number, token: number): void {
+  private handleProcess(kind: EventKind, subject: number, token: number, payload: unknown): void {
     const { state, loops } = this;
     switch (kind) {
+      case 'controller': {
+        const { controller, timer } = payload as ControllerTimer;
+        this.controllers.get(controller)?.onTimer(timer);
+        return;
+      }
       case 'action':
         this.onAction(subject);
         return;

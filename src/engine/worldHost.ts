@@ -40,6 +40,7 @@ export interface WorldAccess {
   /** Returns the time that a lookup of this hostname takes to fail, or null if it resolves. */
   failingLookupUs(hostName: string, address: string): number | null;
   announce(process: number, atUs: number, event: EventName, message: string): void;
+  processEnded(process: number, status: number | null): void;
 }
 
 export class WorldHost implements Host {

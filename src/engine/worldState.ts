@@ -87,6 +87,8 @@ export interface WorldState {
   readonly names: Map<string, string>;
   /** Hostnames that do not resolve → the time that a lookup takes to fail, in microseconds. */
   readonly lostNames: Map<string, number>;
+  /** Controller name → its state. */
+  readonly controllers: Map<string, unknown>;
 }
 
 /**
@@ -142,5 +144,6 @@ export function createWorldState(plan: WorldPlan): WorldState {
     ),
     names,
     lostNames: new Map(),
+    controllers: new Map(),
   };
 }
