@@ -34,6 +34,14 @@ export interface VolumeMount {
   readonly at: Position;
 }
 
+/** How a container's first start ran one of its nodes. */
+export interface FirstCall {
+  readonly node: string;
+  readonly words: readonly string[];
+  readonly folder: string;
+  readonly input: string;
+}
+
 export interface ContainerDefinition {
   /** Unique in the deployment: the name of a Compose container, or `pod/container`. */
   readonly name: string;
@@ -54,6 +62,8 @@ export interface ContainerDefinition {
   readonly mounts: readonly VolumeMount[];
   /** The servers, Sentinels and proxies that the command starts. */
   readonly nodes: readonly string[];
+  /** What the first start left: the files outside volumes, by absolute path, and the call of each node. */
+  readonly firstStart?: { readonly written: StoredFiles; readonly calls: readonly FirstCall[] };
   readonly at: Position;
 }
 
