@@ -1,0 +1,71 @@
+/** Chooses the Compose profiles under which a project has a master, a replica and Sentinels. */
+import { imageFromName } from '../../containers/knownImages.ts';
+import { addNote, fileStart, hasErrors } from '../../util/parsing/problems.ts';
+import { hasMonitoredReplica, isComplete, monitorsAnyServer } from './completeness.ts';
+import type { ComposeService } from './composeProject.ts';
+import type { ComposeDeployment } from './readCompose.ts';
+import { looksLikeServer } from './serverHeuristics.ts';
+
+/** Each set of profiles costs one emulated start, and the number of pairs grows quadratically. */
+const COMBINED_PROFILES_MAX = 5;
+
+function mayRunServer(service: ComposeService): boolean {
+  return service.build !== null || looksLikeServer(service) || imageFromName(service.image).server !== null;
+}
+
+function profilesOf(services: readonly ComposeService[]): readonly string[] {
+  return [...new Set(services.flatMap(({ profiles }) => profiles))];
+}
+
+/** The sets of profiles to try, smallest first: each profile, each pair, and all that have a server. */
+function profileSets({ project: { inactive } }: ComposeDeployment): readonly (readonly string[])[] {
+  const withServers = profilesOf(inactive.filter(mayRunServer));
+  const combined = withServers.slice(0, COMBINED_PROFILES_MAX);
+  return [
+    ...profilesOf(inactive).map((profile) => [profile]),
+    ...combined.flatMap((one, index) => combined.slice(index + 1).map((other) => [one, other])),
+    ...(withServers.length > 2 ? [withServers] : []),
+  ];
+}
+
+const WHOLE = 3;
+
+function wholenessOf(deployment: ComposeDeployment): number {
+  if (!isComplete(deployment)) return 0;
+  if (!monitorsAnyServer(deployment)) return 1;
+  return hasMonitoredReplica(deployment) ? WHOLE : 2;
+}
+
+/**
+ * Returns the project under the smallest set of profiles that makes it as whole as it can be. If no set gives
+ * both servers and Sentinels, returns the first one whose errors may explain that. Null if no set improves on
+ * `first`.
+ * @param read returns null if Compose rejects the project with these profiles.
+ */
+export function withBestProfiles(
+  first: ComposeDeployment,
+  read: (profiles: readonly string[]) => ComposeDeployment | null,
+): ComposeDeployment | null {
+  let best = { deployment: first, profiles: [] as readonly string[], wholeness: wholenessOf(first) };
+  // COMPOSE_PROFILES is the user's own choice, and errors may be the reason why a replica is missing.
+  const isSettled = profilesOf(first.project.services).length > 0 || hasErrors(first.nodes.problems);
+  if (best.wholeness > 0 && (isSettled || !first.project.inactive.some(mayRunServer))) return null;
+  let failing: ComposeDeployment | null = null;
+  for (const profiles of profileSets(first)) {
+    if (best.wholeness === WHOLE) break;
+    const deployment = read(profiles);
+    if (deployment === null) continue;
+    const wholeness = wholenessOf(deployment);
+    const isFailing = hasErrors(deployment.nodes.problems);
+    // Profiles that exclude each other fail together, for example on a port that both publish.
+    const isClash = isFailing && profiles.length > 1 && best.wholeness > 0;
+    if (wholeness > best.wholeness && !isClash) best = { deployment, profiles, wholeness };
+    if (isFailing && profiles.length === 1 && !hasErrors(first.nodes.problems)) failing ??= deployment;
+  }
+  const { deployment, profiles, wholeness } = best;
+  if (deployment === first) return wholeness === 0 ? failing : null;
+  const flags = profiles.map((profile) => `--profile ${profile}`).join(' ');
+  const text = `the simulation assumes docker compose ${flags} up`;
+  addNote(deployment.nodes.problems, fileStart(deployment.project.file), text);
+  return deployment;
+}
