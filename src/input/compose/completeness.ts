@@ -1,7 +1,7 @@
 /** Tests which parts of a Sentinel deployment a Compose project has. */
 import { findRedisDraft, type RedisDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { ComposeService } from './composeProject.ts';
-import type { ComposeDeployment } from './readCompose.ts';
+import type { ComposeDeployment } from './readNodes.ts';
 import { serviceArgs } from './serviceArgs.ts';
 
 export function isComplete({ nodes: { redis, sentinels } }: ComposeDeployment): boolean {

@@ -9,17 +9,10 @@ import type { Hosts } from '../../domain/deployment/loadOptions.ts';
 import { readText } from '../../util/parsing/readFiles.ts';
 import { draftFromNodes, type UnplacedNode } from '../conf/draftFromNodes.ts';
 import type { HostReference } from '../conf/nodePlacement.ts';
-import type { ComposeProject } from './composeProject.ts';
 import { listSubfolders } from './nearbyComposeFiles.ts';
 import { findDefaultComposeFile } from './parser/findFiles.ts';
-import type { ComposeNodes, NodeOrigin } from './readNodes.ts';
+import type { ComposeDeployment, NodeOrigin } from './readNodes.ts';
 import { HOST_NETWORK } from './serviceInstances.ts';
-
-/** The compose project and nodes of one machine. */
-export interface MachineProject {
-  readonly project: ComposeProject;
-  readonly nodes: ComposeNodes;
-}
 
 type Draft = RedisDraft | SentinelDraft;
 
@@ -43,14 +36,14 @@ export function findMachineFiles(folder: string): readonly string[] {
   return onHost.length > 1 && onHost.length <= MACHINES_MAX ? onHost : [];
 }
 
-function nodesOf({ nodes: { redis, sentinels } }: MachineProject): readonly Draft[] {
+function nodesOf({ nodes: { redis, sentinels } }: ComposeDeployment): readonly Draft[] {
   return [...redis, ...sentinels];
 }
 
 /**
  * The masters (`host:port`) that the machine's nodes monitor or replicate from, except loopback addresses.
  */
-function mastersNamedBy(machine: MachineProject): readonly string[] {
+function mastersNamedBy(machine: ComposeDeployment): readonly string[] {
   const endpoints = nodesOf(machine).flatMap(({ node }) =>
     node.kind === 'sentinel' ? node.config.masters : (node.config.replicaof ?? []),
   );
@@ -58,7 +51,7 @@ function mastersNamedBy(machine: MachineProject): readonly string[] {
 }
 
 /** Whether all machines refer to a common master. One machine, the master's own, may refer to none. */
-function haveCommonMaster(machines: readonly MachineProject[]): boolean {
+function haveCommonMaster(machines: readonly ComposeDeployment[]): boolean {
   const mastersByMachine = machines.map(mastersNamedBy);
   const nonEmpty = mastersByMachine.filter((masters) => masters.length > 0);
   const [first = []] = nonEmpty;
@@ -68,8 +61,8 @@ function haveCommonMaster(machines: readonly MachineProject[]): boolean {
   );
 }
 
-export function formOneCluster(machines: readonly MachineProject[]): boolean {
-  const isHostNetworked = ({ nodes: { origins } }: MachineProject) =>
+export function formOneCluster(machines: readonly ComposeDeployment[]): boolean {
+  const isHostNetworked = ({ nodes: { origins } }: ComposeDeployment) =>
     [...origins.values()].every(({ instance }) => instance.sharesWith === HOST_NETWORK);
   // With host networking, a port used twice shows that there are several machines. Otherwise all nodes might
   // run on one, and this layout is not assumed.
@@ -81,7 +74,9 @@ export function formOneCluster(machines: readonly MachineProject[]): boolean {
 }
 
 /** Returns a naming function that prefixes the folder name to node names used on several machines. */
-function uniqueNamer(machines: readonly MachineProject[]): (machine: MachineProject, name: string) => string {
+function uniqueNamer(
+  machines: readonly ComposeDeployment[],
+): (machine: ComposeDeployment, name: string) => string {
   const all = machines.flatMap((machine) => nodesOf(machine).map(({ node }) => node.name));
   const isShared = (name: string) => all.indexOf(name) !== all.lastIndexOf(name);
   return ({ project }, name) => (isShared(name) ? `${basename(project.folder)}-${name}` : name);
@@ -99,7 +94,7 @@ const ENDPOINT = /\b(\d{1,3}(?:\.\d{1,3}){3}):(\d+)\b/g;
  * Assumes that each Sentinel shares a machine with a server, and that the list has the same order as the
  * machine folders.
  */
-function mentionsFromEnvironment(machines: readonly MachineProject[]): readonly HostReference[] {
+function mentionsFromEnvironment(machines: readonly ComposeDeployment[]): readonly HostReference[] {
   const withSentinels = machines.filter(({ nodes }) => nodes.sentinels.length > 0);
   const [server] = withSentinels[0]?.nodes.redis ?? [];
   if (server === undefined || withSentinels.some(({ nodes }) => nodes.redis.length === 0)) return [];
@@ -122,9 +117,9 @@ function mentionsFromEnvironment(machines: readonly MachineProject[]): readonly 
 /** Merges all machines into one deployment. `root` is the parent of the machine folders. */
 export function mergeMachines(
   root: string,
-  machines: readonly MachineProject[],
+  machines: readonly ComposeDeployment[],
   hosts: Hosts,
-): MachineProject {
+): ComposeDeployment {
   const problems = machines.flatMap(({ nodes }) => nodes.problems);
   const nameOn = uniqueNamer(machines);
   const mentions = mentionsFromEnvironment(machines);
@@ -142,7 +137,7 @@ export function mergeMachines(
       { ...origin, instance: { ...origin.instance, machine } },
     ]);
   });
-  const [{ project }] = machines as [MachineProject];
+  const [{ project }] = machines as [ComposeDeployment];
   return {
     project: {
       ...project,

@@ -1,9 +1,9 @@
 /** Chooses the Compose profiles under which a project has a master, a replica and Sentinels. */
 import { imageFromName } from '../../containers/knownImages.ts';
-import { addNote, fileStart, hasErrors } from '../../util/parsing/problems.ts';
+import { addNote, CHOICE_RULE, fileStart, hasErrors } from '../../util/parsing/problems.ts';
 import { hasMonitoredReplica, isComplete, monitorsAnyServer } from './completeness.ts';
 import type { ComposeService } from './composeProject.ts';
-import type { ComposeDeployment } from './readCompose.ts';
+import type { ComposeDeployment } from './readNodes.ts';
 import { looksLikeServer } from './serverHeuristics.ts';
 
 /** Each set of profiles costs one emulated start, and the number of pairs grows quadratically. */
@@ -66,6 +66,6 @@ export function withBestProfiles(
   if (deployment === first) return wholeness === 0 ? failing : null;
   const flags = profiles.map((profile) => `--profile ${profile}`).join(' ');
   const text = `the simulation assumes docker compose ${flags} up`;
-  addNote(deployment.nodes.problems, fileStart(deployment.project.file), text);
+  addNote(deployment.nodes.problems, fileStart(deployment.project.file), text, { rule: CHOICE_RULE });
   return deployment;
 }

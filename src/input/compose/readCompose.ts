@@ -3,11 +3,9 @@
  */
 
 import { dirname, relative, resolve } from 'node:path';
-import type { HostPort } from '../../domain/deployment/addressResolution.ts';
 import { hasUnfixableErrors } from '../../domain/deployment/assumedFixes.ts';
-import { findRedisDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
-import { InputError } from '../../util/parsing/diagnostic.ts';
+import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import {
   addNote,
   addWarning,
@@ -17,19 +15,16 @@ import {
   toInputError,
 } from '../../util/parsing/problems.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
+import { isComplete, monitorsAnyServer } from './completeness.ts';
 import type { ComposeProject } from './composeProject.ts';
 import { findNearbyComposeFiles, listSubfolders } from './nearbyComposeFiles.ts';
 import { findDefaultComposeFile, listRedisComposeFiles } from './parser/findFiles.ts';
 import { findMachineFiles, formOneCluster, mergeMachines, usesHostNetwork } from './perMachineProjects.ts';
+import { withBestProfiles } from './profileChoice.ts';
 import { assertProjectSize } from './projectSize.ts';
-import { type ComposeNodes, readNodes } from './readNodes.ts';
+import { type ComposeDeployment, readNodes } from './readNodes.ts';
 import { type ProjectOptions, readProject } from './readProject.ts';
 import { type CommandOverrides, readCommandOverrides, withSettings } from './sentinelsimExtension.ts';
-
-export interface ComposeDeployment {
-  readonly project: ComposeProject;
-  readonly nodes: ComposeNodes;
-}
 
 /** A parsed project whose containers have not been emulated yet. */
 interface ParsedProject {
@@ -60,43 +55,21 @@ function emulateStartup(
   return { project, nodes: readNodes(project, overrides, problems, isThorough) };
 }
 
-function isComplete({ nodes: { redis, sentinels } }: ComposeDeployment): boolean {
-  return redis.length > 0 && sentinels.length > 0;
+/** Whether two projects attach to a network of the same Docker name. */
+function shareNetwork(one: ComposeProject, other: ComposeProject): boolean {
+  const namesOf = ({ networks, networkNames }: ComposeProject) =>
+    [...networks.keys()].map((key) => networkNames.get(key) ?? key);
+  return namesOf(one).some((name) => namesOf(other).includes(name));
 }
 
 /**
- * Tries each inactive profile and returns the first result with both Redis servers and Sentinels. Failing
- * that, returns the first result whose errors may explain what is missing, or null.
+ * Whether a nearby file is a deployment of its own. It is still related to a project that has only
+ * applications and joins its network.
  */
-function withProfile(path: string, options: LoadOptions, first: ComposeDeployment): ComposeDeployment | null {
-  const profiles = new Set(first.project.inactive.flatMap((service) => service.profiles));
-  let fallback: ComposeDeployment | null = null;
-  for (const profile of profiles) {
-    const other = emulateStartup(parseProject(path, options, { profiles: [profile] }));
-    if (!isComplete(other)) {
-      if (!hasErrors(first.nodes.problems) && hasErrors(other.nodes.problems)) fallback ??= other;
-      continue;
-    }
-    const { file } = other.project;
-    addNote(
-      other.nodes.problems,
-      fileStart(file),
-      `the simulation assumes docker compose --profile ${profile} up`,
-    );
-    return other;
-  }
-  return fallback;
-}
-
-/** Whether a Sentinel monitors one of the deployment's servers. Redis Cluster nodes do not count. */
-function monitorsAnyServer({ nodes }: ComposeDeployment): boolean {
-  const isMonitorable = (master: HostPort, from: string) => {
-    const server = findRedisDraft(nodes, master, from)?.node;
-    return server !== undefined && server.config.unmodelled['cluster-enabled'] !== 'yes';
-  };
-  return nodes.sentinels.some(({ node }) =>
-    node.config.masters.some((master) => isMonitorable(master, node.name)),
-  );
+function isUnrelated(file: string, first: ComposeDeployment): boolean {
+  const alone = unlessInputError(() => emulateStartup(parseProject(file, {}, {})));
+  if (alone === null || !monitorsAnyServer(alone)) return false;
+  return first.nodes.origins.size > 0 || !shareNetwork(first.project, alone.project);
 }
 
 /**
@@ -110,26 +83,18 @@ function withNearbyFile(
 ): ComposeDeployment | null {
   const { file, folder } = first.project;
   for (const nearbyFile of findNearbyComposeFiles(file)) {
-    const both = tryRead(() => emulateStartup(parseProject(path, options, { siblingFiles: [nearbyFile] })));
+    const both = unlessInputError(() =>
+      emulateStartup(parseProject(path, options, { siblingFiles: [nearbyFile] })),
+    );
     // Accept Sentinels that only fail because hostname resolution is off: they are still the intended ones.
     if (both === null || !isComplete(both) || hasUnfixableErrors(both.nodes.problems)) continue;
-    if (!monitorsAnyServer(both)) continue;
+    if (!monitorsAnyServer(both) || isUnrelated(nearbyFile, first)) continue;
     const missing = first.nodes.redis.length === 0 ? 'no Redis node' : 'no Sentinel';
     const text = `this file has ${missing}, so it is read together with ${relative(folder, nearbyFile)}`;
     addWarning(both.nodes.problems, fileStart(file), text);
     return both;
   }
   return null;
-}
-
-/** Calls `read`; returns null if it throws an InputError. */
-function tryRead(read: () => ComposeDeployment): ComposeDeployment | null {
-  try {
-    return read();
-  } catch (error) {
-    if (error instanceof InputError) return null;
-    throw error;
-  }
 }
 
 /** Reads a folder that has no compose file but one subfolder per machine. Null if the layout is different. */
@@ -140,7 +105,7 @@ export function readMachineFolders(
 ): ComposeDeployment | null {
   const read = (file: string) => emulateStartup(parseProject(file, options, {}), isThorough);
   const files = findMachineFiles(folder);
-  const machines = files.flatMap((file) => tryRead(() => read(file)) ?? []);
+  const machines = files.flatMap((file) => unlessInputError(() => read(file)) ?? []);
   if (!formOneCluster(machines.filter(({ nodes }) => nodes.origins.size > 0))) return null;
   // Read again if a file was rejected, so that its error is thrown and no machine is silently dropped.
   const all = machines.length === files.length ? machines : files.map(read);
@@ -183,7 +148,8 @@ export function findSubfolderProjects(folder: string): readonly string[] {
  */
 export function readSplitProject(folder: string, options: LoadOptions): ComposeDeployment | null {
   const [file] = findSubfolderProjects(folder);
-  const first = file === undefined ? null : tryRead(() => emulateStartup(parseProject(file, options, {})));
+  const first =
+    file === undefined ? null : unlessInputError(() => emulateStartup(parseProject(file, options, {})));
   return first === null || isComplete(first) ? null : withNearbyFile(file!, options, first);
 }
 
@@ -192,11 +158,12 @@ export function readSplitProject(folder: string, options: LoadOptions): ComposeD
  * is emulated several times to find variables without effect and configuration that a restart loses.
  */
 export function readCompose(path: string, options: LoadOptions, isThorough = false): ComposeDeployment {
-  const first = emulateStartup(parseProject(path, options, { isTolerant: isThorough }), isThorough);
-  if (isComplete(first)) return first;
+  const read = (profiles: readonly string[]) =>
+    emulateStartup(parseProject(path, options, { profiles, isTolerant: isThorough }), isThorough);
+  const first = read([]);
+  const withProfiles = withBestProfiles(first, (profiles) => unlessInputError(() => read(profiles)));
+  if (withProfiles !== null) return withProfiles;
   // If there are errors, the missing nodes probably failed to start, so do not look in other files.
-  const hasOwnErrors = hasErrors(first.nodes.problems);
-  return (
-    withProfile(path, options, first) ?? (hasOwnErrors ? null : withNearbyFile(path, options, first)) ?? first
-  );
+  if (isComplete(first) || hasErrors(first.nodes.problems)) return first;
+  return withNearbyFile(path, options, first) ?? first;
 }

@@ -67,6 +67,11 @@ export interface ComposeNodes extends DeploymentDraft {
   readonly failed: readonly string[];
 }
 
+export interface ComposeDeployment {
+  readonly project: ComposeProject;
+  readonly nodes: ComposeNodes;
+}
+
 interface Candidate {
   readonly instance: ServiceInstance;
   readonly image: Image;

@@ -72,6 +72,11 @@ export function isHelmValues(root: YamlNode): boolean {
   return chartIn(root) !== null;
 }
 
+export function enablesSentinel(root: YamlNode): boolean {
+  const chart = chartIn(root);
+  return chart !== null && textAt(chart.values, 'sentinel.enabled') === 'true';
+}
+
 function valueAt(node: YamlNode, path: string): YamlNode | undefined {
   return path.split('.').reduce<YamlNode | undefined>(child, node);
 }

@@ -17,9 +17,9 @@ import {
   unmonitoredGroups,
 } from '../../domain/deployment/replicationGroups.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
+import { looksLikeSentinel } from '../compose/completeness.ts';
 import type { ComposeProject, ComposeService } from '../compose/composeProject.ts';
 import type { NodeOrigin } from '../compose/readNodes.ts';
-import { serviceArgs } from '../compose/serviceArgs.ts';
 import { unsetHint } from '../compose/startupFailures.ts';
 
 /** One Sentinel together with one master that it monitors. */
@@ -72,10 +72,9 @@ export function failedServices(
   { compose }: LintContext,
   kind: 'redis' | 'sentinel',
 ): readonly ComposeService[] {
-  const isSentinel = (service: ComposeService) =>
-    /sentinel/i.test([service.name, service.image, ...serviceArgs(service)].join(' '));
   return (compose?.project.services ?? []).filter(
-    (service) => compose!.failed.includes(service.name) && isSentinel(service) === (kind === 'sentinel'),
+    (service) =>
+      compose!.failed.includes(service.name) && looksLikeSentinel(service) === (kind === 'sentinel'),
   );
 }
 

@@ -1,12 +1,15 @@
 /** Decides which deployment a folder stands for: its own, or else the only one with Sentinels below it. */
+
 import { basename, resolve } from 'node:path';
 import { checkStructure } from '../../domain/deployment/checkStructure.ts';
+import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
 import { InputError } from '../../util/parsing/diagnostic.ts';
 import {
   addError,
   addNote,
   addWarning,
+  CHOICE_RULE,
   fileStart,
   hasErrors,
   type Problems,
@@ -16,13 +19,20 @@ import { formatList, formatNumber } from '../../util/text/format.ts';
 import { definesSentinels } from '../compose/completeness.ts';
 import { findNearbyComposeFiles } from '../compose/nearbyComposeFiles.ts';
 import { findDefaultComposeFile } from '../compose/parser/findFiles.ts';
+import type { ComposeDeployment } from '../compose/readNodes.ts';
 import { findDeployments } from './findDeployments.ts';
 import type { FoundDeployment } from './foundDeployment.ts';
-import type { DeploymentSource } from './loadDeployment.ts';
 
 const LISTED_MAX = 24;
 
-type Read = (path: string, options: LoadOptions) => DeploymentSource;
+/** What the choice needs to know of a deployment that was read. */
+interface ReadFiles {
+  readonly draft: DeploymentDraft;
+  readonly containers: boolean;
+  readonly compose?: ComposeDeployment;
+}
+
+type Read<Source> = (path: string, options: LoadOptions) => Source;
 
 function argumentsOf({ path, overrides }: FoundDeployment): string {
   return [path, ...loadOptionsToArgs({ file: overrides })].join(' ');
@@ -50,45 +60,42 @@ function unrenderedError(chart: string): InputError {
   return toInputError(problems);
 }
 
-function isLoadable({ draft }: DeploymentSource): boolean {
+function isLoadable({ draft }: ReadFiles): boolean {
   const problems = [...draft.problems];
   checkStructure({ ...draft, problems }, true, false);
   return !hasErrors(problems);
 }
 
 /** Loose config files may belong to a Compose project elsewhere, so they count only if they fit together. */
-function hasOwnSentinels(source: DeploymentSource): boolean {
+function hasOwnSentinels(source: ReadFiles): boolean {
   if (source.compose !== undefined) return definesSentinels(source.compose);
   return source.draft.sentinels.length > 0 && (source.containers || isLoadable(source));
 }
 
 /** A folder keeps its own servers, unless the Sentinels are in a variant right beside its Compose file. */
-function keepsOwnServers(own: DeploymentSource, deployments: readonly FoundDeployment[]): boolean {
+function keepsOwnServers(own: ReadFiles, deployments: readonly FoundDeployment[]): boolean {
   if (own.draft.redis.length === 0 || !isLoadable(own)) return false;
   const nearby = own.compose === undefined ? [] : findNearbyComposeFiles(own.compose.project.file);
   return !nearby.some((file) => deployments.some(({ parts }) => parts.includes(resolve(file))));
 }
 
-function readFound(
+function readFound<Source extends ReadFiles>(
   found: FoundDeployment,
   folder: string,
   options: LoadOptions,
-  read: Read,
-): DeploymentSource {
+  read: Read<Source>,
+): Source {
   const { path, overrides } = found;
   const source = read(path, { ...options, file: overrides });
   const notes: Problems = [];
   const subject = overrides.length === 0 ? 'this' : `this file with ${formatList([...overrides])}`;
-  addNote(
-    notes,
-    fileStart(path),
-    `${subject} is used, as the only deployment with Sentinels in ${basename(resolve(folder))}`,
-  );
+  const text = `${subject} is used, as the only deployment with Sentinels in ${basename(resolve(folder))}`;
+  addNote(notes, fileStart(path), text, { rule: CHOICE_RULE });
   source.draft.problems.unshift(...notes);
-  return { ...source, found: { path, overrides, note: notes[0]! } };
+  return { ...source, found };
 }
 
-function readOrError(read: () => DeploymentSource): DeploymentSource | InputError {
+function readOrError<Source>(read: () => Source): Source | InputError {
   try {
     return read();
   } catch (error) {
@@ -102,7 +109,11 @@ function readOrError(read: () => DeploymentSource): DeploymentSource | InputErro
  * files are searched.
  * @throws InputError if there are several deployments, with a note for each.
  */
-export function readFolder(folder: string, options: LoadOptions, read: Read): DeploymentSource {
+export function readFolder<Source extends ReadFiles>(
+  folder: string,
+  options: LoadOptions,
+  read: Read<Source>,
+): Source {
   const own = readOrError(() => read(folder, options));
   const isRejected = own instanceof InputError;
   if (!isRejected && hasOwnSentinels(own)) return own;
@@ -118,7 +129,7 @@ export function readFolder(folder: string, options: LoadOptions, read: Read): De
   }
   if (!isRejected && keepsOwnServers(own, deployments)) {
     const text = `this has no Sentinel. To simulate a failover, pass ${deployments.slice(0, 3).map(argumentsOf).join(' or ')}`;
-    addWarning(own.draft.problems, fileStart(own.draft.file), text);
+    addWarning(own.draft.problems, fileStart(own.draft.file), text, { rule: CHOICE_RULE });
     return own;
   }
   if (deployments.length > 1) throw severalError(folder, deployments);

@@ -1,4 +1,5 @@
 /** Finds the Compose projects with Sentinels in a repository, whatever their files are called. */
+
 import { basename, dirname, resolve } from 'node:path';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { hasErrors } from '../../util/parsing/problems.ts';
@@ -6,7 +7,8 @@ import { child, entriesOf, readYaml, toPlain, type YamlNode } from '../../util/p
 import { definesSentinels, monitorsAnyServer } from '../compose/completeness.ts';
 import { isVersion1Format } from '../compose/parser/composeSchema.ts';
 import { DEFAULT_NAMES } from '../compose/parser/findFiles.ts';
-import { type ComposeDeployment, readCompose, readMachineFolders } from '../compose/readCompose.ts';
+import { readCompose, readMachineFolders } from '../compose/readCompose.ts';
+import type { ComposeDeployment } from '../compose/readNodes.ts';
 import { isServerName } from '../compose/serverHeuristics.ts';
 import { describeNodes, type FoundDeployment } from './foundDeployment.ts';
 import type { RepositoryFolder, YamlFile } from './repositoryFiles.ts';

@@ -34,13 +34,13 @@ import { formatList } from '../../util/text/format.ts';
 import { isVersion1Format } from '../compose/parser/composeSchema.ts';
 import { hasComposeFile } from '../compose/parser/findFiles.ts';
 import {
-  type ComposeDeployment,
   findSubfolderProjects,
   readCompose,
   readMachineFolders,
   readSplitProject,
   readWithSiblingMachines,
 } from '../compose/readCompose.ts';
+import type { ComposeDeployment } from '../compose/readNodes.ts';
 import { applicationServices, usedLibraries } from '../compose/usedLibraries.ts';
 import { readConfFolder } from '../conf/confFolder.ts';
 import { isHelmValues, readHelmValues } from '../helm/helmValues.ts';
@@ -48,6 +48,8 @@ import { pinnedApplications } from '../lint/composeServices.ts';
 import { sharedSentinelIds } from '../lint/configPersistence.ts';
 import { type ComposeContext, createLintContext } from '../lint/lintContext.ts';
 import { reportLoadTimeFindings } from '../lint/loadTimeRules.ts';
+import { readFolder } from './chooseDeployment.ts';
+import type { FoundDeployment } from './foundDeployment.ts';
 import { rememberDeployment } from './rememberDeployment.ts';
 import { rejectWrongPath } from './wrongFile.ts';
 
@@ -61,6 +63,8 @@ export interface DeploymentSource {
   readonly boxes?: YamlNode | undefined;
   readonly libraries?: readonly UsedLibrary[];
   readonly compose?: ComposeDeployment;
+  /** Set if a search of the given folder chose the deployment. */
+  readonly found?: FoundDeployment;
 }
 
 /** Whether a YAML file describes a deployment rather than a scenario. */
@@ -162,7 +166,9 @@ export function readDeploymentSource(
   isThorough = false,
 ): DeploymentSource {
   rejectWrongPath(path);
-  const source = readAnyFormat(path, options, isThorough);
+  const read = (target: string, reading: LoadOptions) => readAnyFormat(target, reading, isThorough);
+  const isSearched = pathKind(path) === 'folder' && (options.file ?? []).length === 0;
+  const source = isSearched ? readFolder(path, options, read) : read(path, options);
   rememberDeployment(source.name, source.draft);
   return { ...source, draft: draftWithServer(withOriginalMasters(source.draft), options.change) };
 }
@@ -202,7 +208,28 @@ export function composeDetailsOf({ project, nodes: { origins, failed } }: Compos
  * @throws InputError with every problem that prevents simulation.
  */
 export function loadDeployment(path: string, options: LoadOptions = {}): Deployment {
+  return deploymentFrom(readDeploymentSource(path, options), options);
+}
+
+/** A deployment, with the path and options that load it without a search. */
+export interface LocatedDeployment {
+  readonly deployment: Deployment;
+  readonly path: string;
+  readonly options: LoadOptions;
+}
+
+/** Like {@link loadDeployment}, for callers that read the files again or save their path. */
+export function locateDeployment(path: string, options: LoadOptions): LocatedDeployment {
   const source = readDeploymentSource(path, options);
+  const { path: foundPath = path, overrides = [] } = source.found ?? {};
+  return {
+    deployment: deploymentFrom(source, options),
+    path: foundPath,
+    options: overrides.length === 0 ? options : { ...options, file: overrides },
+  };
+}
+
+function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deployment {
   const { name, draft: unchecked, containers, keepsNames, boxes, libraries = [], compose } = source;
   const { problems } = unchecked;
   const { asIfMended = false, sentinelsOptional = false } = options;

@@ -46,7 +46,7 @@ import {
 import { parseDurationRange } from '../../util/text/durations.ts';
 import { rememberPasswords } from '../../util/text/knownPasswords.ts';
 import { withDefaultCredentials } from './defaultCredentials.ts';
-import { isDeployment, loadDeployment } from './loadDeployment.ts';
+import { isDeployment, type LocatedDeployment, loadDeployment, locateDeployment } from './loadDeployment.ts';
 import { readTopology } from './readTopology.ts';
 import { rejectUnrelatedFile, rejectWrongPath } from './wrongFile.ts';
 
@@ -248,7 +248,7 @@ export function loadSchedule(path: string, names: ScenarioNames): ScenarioSchedu
 /** The result of loading a path that may be a scenario or a deployment. */
 export type ScenarioOrDeployment =
   | { readonly kind: 'scenario'; readonly scenario: Scenario }
-  | { readonly kind: 'deployment'; readonly deployment: Deployment };
+  | ({ readonly kind: 'deployment' } & LocatedDeployment);
 
 /** Whether a document has keys other than `name`, none of which belongs to a scenario or a deployment. */
 function isUnrelatedDocument(root: YamlNode): boolean {
@@ -258,7 +258,7 @@ function isUnrelatedDocument(root: YamlNode): boolean {
 
 /** Loads a folder, compose file or Helm values file as a deployment, and any other file as a scenario. */
 export function loadScenarioOrDeployment(path: string, options: LoadOptions = {}): ScenarioOrDeployment {
-  if (pathKind(path) === 'folder') return { kind: 'deployment', deployment: loadDeployment(path, options) };
+  if (pathKind(path) === 'folder') return { kind: 'deployment', ...locateDeployment(path, options) };
   rejectWrongPath(path);
   const text = requireText(path);
   const problems: Problems = [];
@@ -267,7 +267,7 @@ export function loadScenarioOrDeployment(path: string, options: LoadOptions = {}
   const isCompose = hasErrors(problems) && /^services *:/m.test(text);
   if (!isCompose) throwIfErrors(problems);
   if (isCompose || (isDeployment(root!) && child(root!, 'topology') === undefined)) {
-    return { kind: 'deployment', deployment: loadDeployment(path, options) };
+    return { kind: 'deployment', ...locateDeployment(path, options) };
   }
   if (isUnrelatedDocument(root!)) rejectUnrelatedFile(path);
   return { kind: 'scenario', scenario: readScenario(root!, path, problems) };

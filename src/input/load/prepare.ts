@@ -35,5 +35,5 @@ export function prepare(path: string, options: LoadOptions = {}): PreparedRun {
     };
   const test = failoverTestScenario(loaded.deployment);
   const scenario = { ...test, clients: [...test.clients, ...pinnedClients(test)] };
-  return { scenario, isDeployment: true, path, reading: options };
+  return { scenario, isDeployment: true, path: loaded.path, reading: loaded.options };
 }

@@ -33,7 +33,7 @@ function yamlFilesIn(folder: string, names: readonly string[]): readonly YamlFil
 
 function realPathOf(path: string): string {
   try {
-    return realpathSync(path);
+    return realpathSync.native(path);
   } catch {
     return path;
   }

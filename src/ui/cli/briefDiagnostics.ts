@@ -1,5 +1,7 @@
 /** Diagnostics shortened to fit a default screen. */
+
 import { type Diagnostic, formatDiagnostic } from '../../util/parsing/diagnostic.ts';
+import { CHOICE_RULE } from '../../util/parsing/problems.ts';
 import { capitalizeWord, formatNumber } from '../../util/text/format.ts';
 import { PAGE_WIDTH, wrap } from '../../util/text/wrap.ts';
 import { clampLines } from '../report/screen.ts';
@@ -18,8 +20,8 @@ function linesOf(diagnostic: Diagnostic, withHint: boolean): string[] {
 }
 
 /**
- * The first diagnostics that fit `maxLines`, warnings before notes, and then a line that counts the rest. A
- * first diagnostic that does not fit is shortened.
+ * The first diagnostics that fit `maxLines`, and then a line that counts the rest. The choice of the deployment
+ * comes first, then warnings, then notes. A first diagnostic that does not fit is shortened.
  */
 export function briefDiagnosticLines(
   diagnostics: readonly Diagnostic[],
@@ -27,8 +29,9 @@ export function briefDiagnosticLines(
   { withHints = false } = {},
 ): string[] {
   const lines: string[] = [];
-  const isNote = ({ severity }: Diagnostic) => Number(severity === 'note');
-  const ranked = [...diagnostics].sort((a, b) => isNote(a) - isNote(b));
+  const rankOf = ({ severity, rule }: Diagnostic) =>
+    rule === CHOICE_RULE ? -1 : Number(severity === 'note');
+  const ranked = [...diagnostics].sort((a, b) => rankOf(a) - rankOf(b));
   for (const [index, diagnostic] of ranked.entries()) {
     const own = linesOf(diagnostic, withHints);
     if (index > 0 && lines.length + own.length > maxLines)

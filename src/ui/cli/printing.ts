@@ -5,7 +5,7 @@
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { formatDiagnostic } from '../../util/parsing/diagnostic.ts';
-import { SUBSTITUTE_FILE_RULE } from '../../util/parsing/problems.ts';
+import { isAboutReading } from '../../util/parsing/problems.ts';
 import { escapeControls, escapeLine, escapeTerminal } from '../../util/text/escapes.ts';
 import { formatMs, formatNumber } from '../../util/text/format.ts';
 import { maskJson, maskKnownPasswords } from '../../util/text/knownPasswords.ts';
@@ -127,12 +127,11 @@ export function printConfigWarnings(
   isVerbose = false,
   options: LoadOptions = {},
 ): readonly string[] {
-  const hasOwnLine = ({ rule }: Diagnostic) => rule === undefined || rule === SUBSTITUTE_FILE_RULE;
-  const rules = [...new Set(notes.flatMap((note) => (hasOwnLine(note) ? [] : note.rule!)))];
+  const rules = [...new Set(notes.flatMap((note) => (isAboutReading(note) ? [] : note.rule!)))];
   const ruleLines =
     rules.length === 0 ? [] : [configWarningsLine(rules, suggestedCommand('check', { ...options, target }))];
   return [
-    ...printBriefDiagnostics(output, notes.filter(hasOwnLine), isVerbose),
+    ...printBriefDiagnostics(output, notes.filter(isAboutReading), isVerbose),
     ...printWarnings(output, ruleLines),
   ];
 }

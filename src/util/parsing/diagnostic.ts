@@ -54,6 +54,16 @@ export function isInputError(error: unknown): error is InputError {
   return error instanceof Error && error.name === 'InputError' && 'diagnostics' in error;
 }
 
+/** Calls `read`. Null if it throws an InputError. */
+export function unlessInputError<Result>(read: () => Result): Result | null {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof InputError) return null;
+    throw error;
+  }
+}
+
 /** Formats `file:line:column: severity: message`, followed by lines for found, expected and the hint. */
 export function formatDiagnostic(diagnostic: Diagnostic): string {
   const { at, severity, message, found, expected, hint } = diagnostic;

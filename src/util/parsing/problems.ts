@@ -32,6 +32,14 @@ export const SUBSTITUTE_FILE_RULE = 'stand-in';
  */
 export const LOOKALIKE_RULE = 'invisible-character';
 
+/** Rule id for the diagnostics that say which deployment of a folder is used, and which are not. */
+export const CHOICE_RULE = 'chosen-deployment';
+
+/** Whether a diagnostic is about how the input was read, rather than a finding of a lint rule. */
+export function isAboutReading({ rule }: Diagnostic): boolean {
+  return rule === undefined || rule === SUBSTITUTE_FILE_RULE || rule === CHOICE_RULE;
+}
+
 const CAUSE_PREFIX = '. The text has ';
 const MAX_FOUND_LENGTH = 120;
 
@@ -150,7 +158,7 @@ export function toInputError(problems: Problems): InputError {
   const all = uniqueDiagnostics(problems);
   const errors = all.filter(({ severity }) => severity === 'error').slice(0, MAX_ERRORS);
   const causes = [
-    ...all.filter(({ rule }) => rule === SUBSTITUTE_FILE_RULE),
+    ...all.filter(({ rule }) => rule === SUBSTITUTE_FILE_RULE || rule === CHOICE_RULE),
     ...lookalikeWarnings(all).slice(0, MAX_ERRORS),
   ];
   return new InputError([...errors, ...causes]);

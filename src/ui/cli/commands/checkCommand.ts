@@ -20,7 +20,7 @@ import type { LintResult } from '../../../input/lint/runRules.ts';
 import { assertWritableFolder } from '../../../util/files/folders.ts';
 import { replaceFiles } from '../../../util/files/writeFiles.ts';
 import { type Diagnostic, InputError } from '../../../util/parsing/diagnostic.ts';
-import { hasErrors, UNSUPPORTED_RULE } from '../../../util/parsing/problems.ts';
+import { CHOICE_RULE, hasErrors, UNSUPPORTED_RULE } from '../../../util/parsing/problems.ts';
 import { pathKind } from '../../../util/parsing/readFiles.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
@@ -46,6 +46,10 @@ interface LintedProject {
 const isDefaultScreen = ({ format, notes, verbose }: CheckRequest) => format === 'text' && !notes && !verbose;
 const isOnGitHub = () => process.env.GITHUB_ACTIONS === 'true';
 
+function choicesOf({ problems }: LintContext): readonly Diagnostic[] {
+  return problems.filter(({ rule }) => rule === CHOICE_RULE);
+}
+
 /**
  * Lints the target. Input that sentinelsim cannot interpret is printed as a diagnostic and is not a finding.
  */
@@ -59,7 +63,7 @@ function lint(request: CheckRequest, output: Output): LintedProject {
   );
   if (unknown.length > 0 && context.groups.length === 0 && single === null) throw new InputError(unknown);
   // The default screen has a fixed height, so it summarizes these diagnostics itself.
-  if (!isDefaultScreen(request)) printDiagnostics(output, unknown);
+  if (!isDefaultScreen(request)) printDiagnostics(output, [...choicesOf(context), ...unknown]);
   // It also lists findings of severity `note` by rule id only, but annotations on GitHub need their details.
   const areNotesCollapsed = isDefaultScreen(request) && !isOnGitHub();
   return {
@@ -112,6 +116,7 @@ function print(project: LintedProject, request: CheckRequest, output: Output): v
       fixable: change.length > 0 ? [] : findings.filter((finding) => applyFixes([finding]).length > 0),
       isFixing: request.fix === true,
       unsupported,
+      choices: isDefaultScreen(request) ? choicesOf(context) : [],
       assumptions: scope ? null : checkAssumptions(context, findings),
       changes: change,
       targetArgs,

@@ -30,6 +30,8 @@ export interface CheckReport extends LintResult {
   readonly isFixing: boolean;
   /** Input that sentinelsim cannot interpret, and therefore did not check. */
   readonly unsupported: readonly Diagnostic[];
+  /** Which deployment of the folder, or which profiles, were checked. */
+  readonly choices?: readonly Diagnostic[];
   /** Null if the deployment cannot be simulated. */
   readonly assumptions: Assumptions | null;
   readonly changes: readonly Change[];
@@ -50,7 +52,7 @@ function severityCounts(findings: readonly Finding[]): string[] {
 }
 
 function headerLines(
-  { name, hasPassed, findings, allowed, unsupported }: CheckReport,
+  { name, hasPassed, findings, allowed, unsupported, choices = [] }: CheckReport,
   paint: Paint,
 ): string[] {
   const counts = formatList(severityCounts(findings));
@@ -66,6 +68,7 @@ function headerLines(
     ...wrap(text, PAGE_WIDTH - 'PASS  '.length).map(
       (line, index) => `${index === 0 ? verdict : '    '}  ${line}`,
     ),
+    ...choices.flatMap(({ at, message }) => wrap(`${at.file}: ${message}.`, PAGE_WIDTH)),
     ...wrap(truncate(skipped, 2 * PAGE_WIDTH) + others, PAGE_WIDTH),
   ];
 }

@@ -3,7 +3,7 @@ import type { NoFailover } from '../../../analysis/explain/explanation.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
 import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
-import { SUBSTITUTE_FILE_RULE } from '../../../util/parsing/problems.ts';
+import { isAboutReading } from '../../../util/parsing/problems.ts';
 import { capitalizeWord } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
@@ -25,8 +25,8 @@ const CAUTION_RULES = [
 ];
 
 /** True for a diagnostic that says how the input was read: what was substituted, assumed or not simulated. */
-export function isLoadNote({ rule, severity }: Diagnostic): boolean {
-  return rule === undefined || rule === SUBSTITUTE_FILE_RULE || severity === 'note';
+export function isLoadNote(diagnostic: Diagnostic): boolean {
+  return isAboutReading(diagnostic) || diagnostic.severity === 'note';
 }
 
 function sentenceOf({ message, at, rule }: Diagnostic): string {
