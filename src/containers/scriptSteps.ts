@@ -47,7 +47,18 @@ export type ScriptRequest =
       /** `main` if it replaces PID 1 and so receives its signals. */
       readonly as: 'main' | 'child' | 'background';
     }
-  /** The last step. */
+  /**
+   * `exited`, with `server`, for the next background server that has ended and was not reported yet; `done`
+   * after the time-out.
+   */
+  | { readonly do: 'wait-server'; readonly timeoutUs: number | null }
+  /** `done`. The target is one server of this script, all servers of the container, or its PID 1. */
+  | {
+      readonly do: 'signal-server';
+      readonly signal: 'TERM' | 'KILL';
+      readonly server: number | 'all' | 'main';
+    }
+  /** The last step. `output` is the end of what the script printed. */
   | { readonly do: 'exit'; readonly status: number; readonly output: string }
   /** The last step: the script needs something that is not simulated. */
   | { readonly do: 'unsimulated'; readonly reason: string };
@@ -62,14 +73,22 @@ export type ScriptAnswer =
       readonly failure: 'unresolvable' | 'refused' | 'unreachable' | 'closed' | 'timed-out' | null;
     }
   | { readonly kind: 'entry'; readonly entry: FileEntry | null }
-  | { readonly kind: 'exited'; readonly status: number }
+  /** `server` is the number of `serve` requests that the script had made before this server's. */
+  | { readonly kind: 'exited'; readonly status: number; readonly server?: number }
   /** Answers a request with `trapsTerm` early, when SIGTERM arrives. */
   | { readonly kind: 'terminated' };
 
 export interface ScriptStep {
   readonly request: ScriptRequest;
-  /** True if SIGTERM interrupts this request to run a trap. Otherwise a script that is PID 1 ignores it. */
+  /** True if SIGTERM interrupts this request, which is then a `sleep` or `wait-server`. */
   readonly trapsTerm: boolean;
+  /**
+   * True if SIGTERM is kept, and answers the next request with `trapsTerm`: a shell runs a trap only after its
+   * foreground command. With neither flag, a script that is PID 1 ignores the signal.
+   */
+  readonly defersTerm?: boolean;
+  /** What the script has printed since the previous step. */
+  readonly output?: string;
 }
 
 /** Returns the step that follows the answers. Synchronous and deterministic. */
