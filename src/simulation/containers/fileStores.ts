@@ -1,0 +1,138 @@
+/** The files of volumes and of containers' writable layers during a run. Each of them is a store. */
+import { posix } from 'node:path';
+import type { ContainerFiles, FileEntry } from '../../containers/containerFiles.ts';
+import { imageLayerOf, layerOf } from '../../containers/storedFiles.ts';
+import type { ContainerDefinition } from '../../domain/deployment/containerSetup.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { memoize } from '../../util/memoize.ts';
+import type { FileLocation, RuntimeState } from './runtimeState.ts';
+
+type Store = ReadonlyMap<string, FileEntry>;
+
+const FOLDER: FileEntry = { kind: 'folder', isNew: false };
+const EMPTY: Store = new Map();
+
+export const volumeStore = (volume: string) => `volume ${volume}`;
+export const layerStore = (container: string) => `layer ${container}`;
+
+const join = (folder: string, path: string) =>
+  folder === '' || path === '' ? folder + path : `${folder}/${path}`;
+
+/** The rest of `path` after `folder`. Null if it lies elsewhere. */
+export function pathWithin(folder: string, path: string): string | null {
+  if (folder === '') return path;
+  if (path === folder) return '';
+  return path.startsWith(`${folder}/`) ? path.slice(folder.length + 1) : null;
+}
+
+const withoutSlashes = (path: string) => path.replace(/^\/+|\/+$/g, '');
+
+/** Finds the store that holds an absolute path of a container. */
+export function locate({ name, mounts }: ContainerDefinition, absolutePath: string): FileLocation {
+  const path = withoutSlashes(absolutePath);
+  let [location, depth] = [{ store: layerStore(name), path }, -1];
+  for (const { volume, target, subPath } of mounts) {
+    const folder = withoutSlashes(target);
+    const rest = pathWithin(folder, path);
+    if (rest === null || folder.length < depth) continue;
+    [location, depth] = [
+      { store: volumeStore(volume), path: join(withoutSlashes(subPath), rest) },
+      folder.length,
+    ];
+  }
+  return location;
+}
+
+/** The stores as the first start left them. */
+const firstStoresOf = memoize(({ containerSetup }: Deployment): ReadonlyMap<string, Store> => {
+  const { volumes, containers } = containerSetup!;
+  const stored = [
+    ...volumes.map(({ name, files }) => [volumeStore(name), files] as const),
+    ...containers.map(({ name, firstStart }) => [layerStore(name), firstStart?.written ?? {}] as const),
+  ];
+  return new Map(
+    stored.map(([name, files]) => [
+      name,
+      new Map([...layerOf(files)].map(([path, entry]) => [withoutSlashes(path), entry])),
+    ]),
+  );
+});
+
+export class FileStores {
+  readonly #first: ReadonlyMap<string, Store>;
+  readonly #changed: RuntimeState['stores'];
+
+  /** Without `changed`, the stores are those after the first start. */
+  constructor(deployment: Deployment, changed: RuntimeState['stores'] = new Map()) {
+    this.#first = firstStoresOf(deployment);
+    this.#changed = changed;
+  }
+
+  #store(name: string): Store {
+    return this.#changed.get(name) ?? this.#first.get(name) ?? EMPTY;
+  }
+
+  /** Null if the store has nothing there; a layer then shows the image's entry. */
+  read({ store, path }: FileLocation): FileEntry | null {
+    return path === '' ? (this.#store(store).get('') ?? FOLDER) : (this.#store(store).get(path) ?? null);
+  }
+
+  list({ store, path }: FileLocation): string[] {
+    const inside = [...this.#store(store).keys()].map((each) => pathWithin(path, each)?.split('/')[0]);
+    return [...new Set(inside.flatMap((name) => name || []))];
+  }
+
+  write({ store, path }: FileLocation, entry: FileEntry): void {
+    const entries = this.#changed.get(store) ?? new Map(this.#store(store));
+    this.#changed.set(store, entries);
+    if (entry.kind === 'gone') {
+      for (const each of entries.keys()) if (pathWithin(path, each) !== null) entries.delete(each);
+    }
+    entries.set(path, entry);
+  }
+
+  clear(store: string): void {
+    this.#changed.set(store, new Map());
+  }
+
+  /** The entries of a container's layer and volumes, by absolute path. */
+  entriesOf(container: ContainerDefinition): Map<string, FileEntry> {
+    const entries = new Map<string, FileEntry>();
+    const sources = [
+      { store: layerStore(container.name), target: '/', subPath: '' },
+      ...container.mounts.map((mount) => ({ ...mount, store: volumeStore(mount.volume) })),
+    ];
+    for (const { store, target, subPath } of sources) {
+      for (let folder = posix.resolve('/', target); folder !== '/'; folder = posix.dirname(folder)) {
+        if (!entries.has(folder)) entries.set(folder, FOLDER);
+      }
+      for (const [path, entry] of this.#store(store)) {
+        const rest = pathWithin(withoutSlashes(subPath), path);
+        const absolutePath = rest === null ? null : posix.resolve('/', target, rest);
+        if (absolutePath !== null && locate(container, absolutePath).store === store)
+          entries.set(absolutePath, entry);
+      }
+    }
+    return entries;
+  }
+
+  /** A copy of all that a process in the container sees. */
+  filesOf(container: ContainerDefinition): ContainerFiles {
+    return {
+      image: visibleImageOf(container),
+      mounts: [],
+      written: this.entriesOf(container),
+      read: new Set(),
+    };
+  }
+}
+
+/** The image's files that no mount hides. */
+const visibleImageOf = memoize(
+  (container: ContainerDefinition): Store =>
+    new Map(
+      [...imageLayerOf(container)].filter(
+        ([path]) => locate(container, path).store === layerStore(container.name),
+      ),
+    ),
+);

@@ -1,0 +1,130 @@
+/** The state of the container runtime, as plain data inside the world's state. */
+import type { FileEntry } from '../../containers/containerFiles.ts';
+import type { ScriptAnswer, ScriptRequest } from '../../containers/scriptSteps.ts';
+import type { World } from '../../engine/world.ts';
+import { RUNTIME } from './containerRuntime.ts';
+
+/** A command that runs in a container. */
+export interface Script {
+  readonly id: number;
+  readonly container: string;
+  readonly words: readonly string[];
+  /** The machine's address when the command began. */
+  readonly address: string;
+  readonly isMain: boolean;
+  readonly answers: ScriptAnswer[];
+  /** What the script waits for. Null before its first step. */
+  request: ScriptRequest | null;
+  trapsTerm: boolean;
+  /** SIGTERM arrived while the script could not run a trap. */
+  isTermPending: boolean;
+  /** The node that its last `serve` request started. */
+  served: string | null;
+  /** The paths that it has written. */
+  readonly written: Set<string>;
+  queriesSinceSleep: number;
+  hasQueried: boolean;
+}
+
+export interface ContainerState {
+  isRunning: boolean;
+  /** Counts starts, so that timers of an earlier one can be ignored. */
+  starts: number;
+  /** The id of the main script. Null if the container runs without one: PID 1 is then its node, or is not simulated. */
+  main: number | null;
+  /** True while the container has run since the first start, and its main script is not known. */
+  isAdopted: boolean;
+  /** The nodes that run in it. */
+  servers: string[];
+  hasServed: boolean;
+  /** True once it was told to stop, so that Docker does not restart it. */
+  isStopping: boolean;
+  /** Failed starts in a row, for Docker's back-off. */
+  failedStarts: number;
+  startedUs: number;
+  /** The length of `World.logs` at its last start, and at the one before. */
+  logStart: number;
+  previousLogStart: number | null;
+}
+
+/** A path within a volume or a container's writable layer. */
+export interface FileLocation {
+  readonly store: string;
+  /** Relative, and empty for the store's root. */
+  readonly path: string;
+}
+
+/** Where a node keeps its files. */
+export interface NodeFiles {
+  /** The path of its configuration file in the container. */
+  readonly configPath: string | null;
+  readonly rdb: FileLocation | null;
+  readonly aof: FileLocation | null;
+  /** The saved configuration that the file's text reflects. The model replaces that object at each rewrite. */
+  synced: object | null;
+}
+
+export interface RuntimeState {
+  lastId: number;
+  readonly scripts: Map<number, Script>;
+  readonly containers: Map<string, ContainerState>;
+  /** The stores that have changed since the first start: name → path → entry. */
+  readonly stores: Map<string, Map<string, FileEntry>>;
+  readonly nodes: Map<string, NodeFiles>;
+  /** Id → node, for the ids that Sentinels had before a restart. */
+  readonly formerIds: Map<string, string>;
+  readonly assumptions: Set<string>;
+}
+
+/** The runtime's timers. `step` is the number of answers that the script had when the timer was set. */
+export type RuntimeTimer =
+  | {
+      readonly kind: 'resume';
+      readonly script: number;
+      readonly step: number;
+      readonly answer: ScriptAnswer | null;
+    }
+  | { readonly kind: 'connect'; readonly script: number; readonly step: number; readonly address: string }
+  | { readonly kind: 'time-out'; readonly script: number }
+  | { readonly kind: 'node-ended'; readonly node: string; readonly starts: number; readonly status: number }
+  | { readonly kind: 'terminate' | 'kill' | 'restart'; readonly container: string; readonly starts: number };
+
+const createState = (): RuntimeState => ({
+  lastId: 0,
+  scripts: new Map(),
+  containers: new Map(),
+  stores: new Map(),
+  nodes: new Map(),
+  formerIds: new Map(),
+  assumptions: new Set(),
+});
+
+export function runtimeStateOf(world: World): RuntimeState {
+  return world.controllerState(RUNTIME, createState);
+}
+
+export function containerStateOf(world: World, name: string): ContainerState {
+  const { containers } = runtimeStateOf(world);
+  let state = containers.get(name);
+  if (state === undefined) {
+    state = {
+      isRunning: false,
+      starts: 0,
+      main: null,
+      isAdopted: false,
+      servers: [],
+      hasServed: false,
+      isStopping: false,
+      failedStarts: 0,
+      startedUs: 0,
+      logStart: 0,
+      previousLogStart: null,
+    };
+    containers.set(name, state);
+  }
+  return state;
+}
+
+export function setRuntimeTimer(world: World, afterUs: number, timer: RuntimeTimer): void {
+  world.setTimer(RUNTIME, world.nowUs + afterUs, timer);
+}

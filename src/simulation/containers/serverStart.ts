@@ -1,0 +1,110 @@
+/** Starts a node with the configuration that its command line and files give now. */
+import type { RedisSpec } from '../../../models/redis/index.ts';
+import type { SentinelConfig } from '../../../models/sentinel/config.ts';
+import type { SentinelSpec } from '../../../models/sentinel/index.ts';
+import { applyChanges, applySentinelChanges } from '../../domain/deployment/configChanges.ts';
+import { resolvesHostnamesOnce } from '../../domain/deployment/versions.ts';
+import type { World } from '../../engine/world.ts';
+import type { ContainerIndex, PlacedContainer, PlacedNode } from './containerIndex.ts';
+import { firstConfigOf, type LiveFiles } from './liveFiles.ts';
+import { readStartConfig, type ServerCall, type StartConfig } from './startConfig.ts';
+
+export type ServerStart =
+  | { readonly kind: 'started'; readonly node: PlacedNode; readonly isDaemon: boolean }
+  /** The process exits with status 1. */
+  | { readonly kind: 'refused' }
+  | { readonly kind: 'unsimulated'; readonly reason: string };
+
+export interface StartContext {
+  readonly world: World;
+  readonly index: ContainerIndex;
+  readonly files: LiveFiles;
+}
+
+const UNRESOLVED = "Can't resolve master instance hostname.";
+
+/** Before 6.2, Sentinel replaces each hostname with its address as it starts. Null if one does not resolve. */
+function withAddresses(
+  world: World,
+  machine: number,
+  config: SentinelConfig,
+  read: SentinelConfig,
+): SentinelConfig | null {
+  const masters = config.masters.map((master) => {
+    const { host } = read.masters.find(({ name }) => name === master.name) ?? master;
+    return { ...master, host: world.lookUp(machine, host).addresses[0] ?? '' };
+  });
+  return masters.some(({ host }) => host === '') ? null : { ...config, masters };
+}
+
+/**
+ * The node's planned configuration, changed as its files have changed since the first start. That keeps what
+ * `--change` or a fix has set without editing the files.
+ */
+function configFor(
+  world: World,
+  node: PlacedNode,
+  first: StartConfig,
+  now: StartConfig,
+): StartConfig['config'] | null {
+  const { spec, machine } = world.plan.programs[node.process]!;
+  if (first.kind === 'sentinel' && now.kind === 'sentinel') {
+    const config = applySentinelChanges((spec as SentinelSpec).config, first.config, now.config);
+    return resolvesHostnamesOnce(node.server!.server)
+      ? withAddresses(world, machine, config, now.config)
+      : config;
+  }
+  const [planned, before, after] = [spec, first, now].map((each) => (each as RedisSpec).config);
+  const config = applyChanges(planned!, before!, after!);
+  // The planned role may come from a REPLICAOF command, which its script has to send again.
+  return 'told' in node.server! ? { ...config, replicaof: after!.replicaof } : config;
+}
+
+function refuse(world: World, { process }: PlacedNode, reason: string): ServerStart {
+  const wallUs = world.nowUs + world.state.machines[world.plan.programs[process]!.machine]!.clockOffsetUs;
+  world.logs?.push({ wallUs, process, line: `*** FATAL CONFIG FILE ERROR ***\n${reason}` });
+  world.announce(process, world.nowUs, 'fatal-config', reason);
+  world.announce(process, world.nowUs, 'exited', '1');
+  return { kind: 'refused' };
+}
+
+function startNode(
+  { world, index, files }: StartContext,
+  { definition, nodes }: PlacedContainer,
+  call: ServerCall,
+): ServerStart {
+  const now = readStartConfig(call, files.snapshotOf(definition), nodes[0]!.server?.server);
+  const ofKind = nodes.filter(({ server }) => server?.kind === now.kind);
+  const onPort = ofKind.find(({ process }) => world.plan.programs[process]!.port === now.config.port);
+  const node = onPort ?? (ofKind.length === 1 ? ofKind[0] : undefined);
+  const first = node === undefined ? null : firstConfigOf(index.deployment, node);
+  // Errors that the first start had too are being simulated as fixed.
+  const refusal = now.refusals.find((each) => !first?.refusals.includes(each));
+  if (node !== undefined && refusal !== undefined) return refuse(world, node, refusal);
+  if (node === undefined || first?.config.port !== now.config.port) {
+    return {
+      kind: 'unsimulated',
+      reason: `it starts a server on port ${now.config.port}, unlike the first start`,
+    };
+  }
+  // The port is taken.
+  if (world.state.processes[node.process]!.status !== 'down') return { kind: 'refused' };
+  const config = configFor(world, node, first, now);
+  if (config === null) return refuse(world, node, UNRESOLVED);
+  files.prepareStart(node, now, config);
+  world.start(node.process);
+  return { kind: 'started', node, isDaemon: now.isDaemon };
+}
+
+export function startServer(
+  context: StartContext,
+  container: PlacedContainer,
+  call: ServerCall,
+): ServerStart {
+  const [first] = container.nodes;
+  if (first === undefined)
+    return { kind: 'unsimulated', reason: 'it starts a server, unlike the first start' };
+  if (first.server !== null) return startNode(context, container, call);
+  context.world.start(first.process);
+  return { kind: 'started', node: first, isDaemon: false };
+}

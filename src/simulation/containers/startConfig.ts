@@ -1,0 +1,110 @@
+/** Reads the configuration that a server's command line and a container's files give. */
+import { posix } from 'node:path';
+import { defaultRedisConfig, type RedisConfig } from '../../../models/redis/config.ts';
+import type { SentinelConfig } from '../../../models/sentinel/config.ts';
+import {
+  type ContainerFiles,
+  FileError,
+  listNames,
+  readFile,
+  realPath,
+} from '../../containers/containerFiles.ts';
+import { parseServerCommandLine } from '../../containers/serverCommandLine.ts';
+import { segmentPattern } from '../../containers/serverFiles.ts';
+import { expandIncludes, type FileView, readConfLines } from '../../domain/deployment/confFile.ts';
+import type { FirstCall } from '../../domain/deployment/containerSetup.ts';
+import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
+import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
+import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
+import { isVersionAtLeast } from '../../domain/deployment/versions.ts';
+import { fileStart, type Problems } from '../../util/parsing/problems.ts';
+
+export type ServerCall = Omit<FirstCall, 'node'>;
+
+export type StartConfig = {
+  /** Absolute paths in the container. A Sentinel has no data files. */
+  readonly configPath: string | null;
+  readonly rdbPath: string | null;
+  readonly aofPath: string | null;
+  readonly isDaemon: boolean;
+  /** The reasons why the process would exit at once, in its own words. */
+  readonly refusals: readonly string[];
+} & (
+  | { readonly kind: 'redis'; readonly config: RedisConfig }
+  | { readonly kind: 'sentinel'; readonly config: SentinelConfig }
+);
+
+function orElse<Value>(read: () => Value, fallback: Value): Value {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof FileError) return fallback;
+    throw error;
+  }
+}
+
+function fileViewOf(files: ContainerFiles, { folder, input }: ServerCall): FileView {
+  return {
+    open(path) {
+      const text =
+        path === '-' ? input : orElse(() => readFile(files, posix.resolve(folder, path)).text, null);
+      return text === null ? { error: 'No such file or directory', hint: '' } : { file: path, text };
+    },
+    expand(pattern) {
+      const full = posix.resolve(folder, pattern);
+      const matches = segmentPattern(posix.basename(full));
+      return orElse(() => listNames(files, posix.dirname(full)), [])
+        .filter((name) => matches.test(name) && !name.startsWith('.'))
+        .map((name) => posix.join(posix.dirname(full), name));
+    },
+  };
+}
+
+function refusalsOf(problems: Problems): string[] {
+  const errors = problems.filter(({ severity }) => severity === 'error');
+  return errors.map(({ message }) => /'(.*)'$/.exec(message)?.[1] ?? message);
+}
+
+export function readStartConfig(
+  call: ServerCall,
+  files: ContainerFiles,
+  version: ServerVersion | undefined,
+): StartConfig {
+  const problems: Problems = [];
+  const at = fileStart('');
+  const { kind, configPath: path, options } = parseServerCommandLine(call.words, at, version);
+  const view = fileViewOf(files, call);
+  const lines = [
+    ...(path === null ? [] : readConfLines(path, at, view, problems)),
+    ...expandIncludes(options, view, problems),
+  ];
+  const absolute = (...parts: string[]) => {
+    const given = posix.resolve(call.folder, ...parts);
+    return orElse(() => realPath(files, given), given);
+  };
+  const daemonize = lines.findLast(({ words }) => words[0]!.text.toLowerCase() === 'daemonize');
+  const common = {
+    configPath: path === null || path === '-' ? null : absolute(path),
+    isDaemon: daemonize?.words[1]?.text.toLowerCase() === 'yes',
+  };
+  if (kind === 'sentinel') {
+    const { config } = readSentinelLines(lines, problems, version);
+    return { ...common, kind, config, rdbPath: null, aofPath: null, refusals: refusalsOf(problems) };
+  }
+  const config = defaultRedisConfig();
+  applyRedisLines(config, lines, problems, version);
+  const {
+    dir = '',
+    dbfilename = 'dump.rdb',
+    appenddirname = 'appendonlydir',
+    appendfilename = 'appendonly.aof',
+  } = config.unmodelled;
+  return {
+    ...common,
+    kind,
+    config,
+    rdbPath: absolute(dir, dbfilename),
+    aofPath: absolute(dir, isVersionAtLeast(version, '7.0') ? appenddirname : appendfilename),
+    refusals: refusalsOf(problems),
+  };
+}
