@@ -1,8 +1,10 @@
 /** Types for emulating a container's startup: the container, its command, and the result. */
 
+import type { VolumeMount } from '../domain/deployment/containerSetup.ts';
 import type { ServerVersion } from '../domain/deployment/serverVersion.ts';
-import type { ContainerFiles } from './containerFiles.ts';
+import type { ContainerFiles, Layer } from './containerFiles.ts';
 import type { BuildStep } from './image.ts';
+import type { PodNetwork } from './podNetwork.ts';
 
 /** A program invocation: the program's name and arguments, and the process state that it inherits. */
 export interface Invocation {
@@ -44,8 +46,23 @@ export interface ContainerPlacement {
   readonly isRestarted: boolean;
 }
 
+/** What the first start needs to know of a container in a Kubernetes pod. */
+export interface PodPlacement {
+  readonly isInit: boolean;
+  readonly hasReadinessProbe: boolean;
+  readonly namespace: string;
+  readonly network: PodNetwork;
+  /** The entries of the pod's /etc/hosts. */
+  readonly ownHosts: ReadonlyMap<string, readonly string[]>;
+  /** The same map as `Container.hosts`. It changes as pods become ready. */
+  readonly hosts: Map<string, readonly string[]>;
+  /** The mounts of volumes that containers can write to. */
+  readonly mounts: readonly VolumeMount[];
+}
+
 export interface Container {
   readonly placement: ContainerPlacement;
+  readonly pod?: PodPlacement;
   /** The container's hostname; Docker's short container id if none is configured. */
   readonly hostname: string;
   readonly address: string;
@@ -107,6 +124,8 @@ export interface StartResult {
   readonly failure: StartFailure | null;
   /** Set if the container was started again to test its restart and its variables (see `trialVariables`). */
   readonly trialResults?: TrialResults;
+  /** For a container of a pod: the writable volumes after all pods have started. */
+  readonly volumes?: ReadonlyMap<string, Layer>;
 }
 
 /**
@@ -130,6 +149,8 @@ export interface AwaitedServer {
     | 'unknown'
     /** The container runs, but nothing listens on that port. */
     | 'no-server'
+    /** The address is that of a Kubernetes Service without a ready pod on that port. */
+    | 'no-endpoint'
     /** The container has exited, or its server does not start. */
     | 'ended'
     /** The container has not started yet, because it depends on other services. */

@@ -65,7 +65,7 @@ function nonBitnamiImage(image: string): Image {
     name: image,
     ...defaults,
     server: product === null ? null : { product, version: parseTagVersion(tag) },
-    isAlpine: tag.includes('alpine') || name === 'alpine',
+    isAlpine: tag.includes('alpine') || /(?:^|\/)(?:alpine|busybox)$/.test(name),
     environment: new Map(),
     steps: [],
   };

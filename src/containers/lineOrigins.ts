@@ -5,19 +5,30 @@
 import type { Position } from '../util/parsing/diagnostic.ts';
 import { readText } from '../util/parsing/readFiles.ts';
 
-/** Searches candidate source files for a generated line. */
+/** A line of a script, template or command. */
+export interface SourceLine {
+  readonly text: string;
+  readonly file: string;
+  readonly line: number;
+  /** Set if the file does not have the text as it is, but encoded in a value that starts at this column. */
+  readonly column?: number;
+}
+
+export function sourceLinesOf(file: string): readonly SourceLine[] {
+  const opened = readText(file);
+  if ('error' in opened) return [];
+  return opened.text.split('\n').map((text, index) => ({ text, file, line: index + 1 }));
+}
+
+/** Searches candidate source lines for a generated line. */
 export class LineOrigins {
-  readonly #lines: readonly { readonly text: string; readonly file: string; readonly line: number }[];
+  readonly #lines: readonly SourceLine[];
   readonly #fallback: Position;
 
-  /** `files` are local paths, the most likely first. `fallback` is the position used if nothing matches. */
-  constructor(files: readonly string[], fallback: Position) {
+  /** The most likely `lines` come first. `fallback` is the position used if nothing matches. */
+  constructor(lines: readonly SourceLine[], fallback: Position) {
     this.#fallback = fallback;
-    this.#lines = files.flatMap((file) => {
-      const opened = readText(file);
-      if ('error' in opened) return [];
-      return opened.text.split('\n').map((text, index) => ({ text, file, line: index + 1 }));
-    });
+    this.#lines = lines;
   }
 
   /**
@@ -42,7 +53,7 @@ export class LineOrigins {
       const maxShared = Math.max(...candidates.map((candidate) => countSharedWords(candidate.text)));
       const found = candidates.find((candidate) => countSharedWords(candidate.text) === maxShared);
       if (found !== undefined)
-        return { file: found.file, line: found.line, column: found.text.indexOf(part) + 1 };
+        return { file: found.file, line: found.line, column: found.column ?? found.text.indexOf(part) + 1 };
     }
     return this.#fallback;
   }

@@ -9,7 +9,7 @@ import type { Position } from '../util/parsing/diagnostic.ts';
 import { type FileReadResult, listFolder, pathKind } from '../util/parsing/readFiles.ts';
 import type { StartedServer } from './container.ts';
 import { type ContainerFiles, FileError, listNames, mountOf, readFile, realPath } from './containerFiles.ts';
-import { LineOrigins } from './lineOrigins.ts';
+import { LineOrigins, sourceLinesOf } from './lineOrigins.ts';
 
 /** The Compose context that diagnostics need in addition to the container. */
 export interface DiagnosticContext {
@@ -147,8 +147,10 @@ export function serverFileView(
   const absolute = (path: string) => posix.resolve(folder, path);
   let lineOrigins: LineOrigins | null = null;
   const positionOf = (line: string) => {
-    lineOrigins ??= new LineOrigins([...files.read, context.file], context.commandAt);
-    return context.variableAt(line) ?? lineOrigins.placeOf(line);
+    const known = context.variableAt(line);
+    if (known !== undefined) return known;
+    lineOrigins ??= new LineOrigins([...files.read, context.file].flatMap(sourceLinesOf), context.commandAt);
+    return lineOrigins.placeOf(line);
   };
   return {
     open: (path) => {

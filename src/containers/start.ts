@@ -7,7 +7,8 @@ import { startupTrials } from './startupTrials.ts';
 
 /** Starts a container without a shell. Null if it needs one. */
 function startWithoutShell(container: Container): StartResult | null {
-  if (container.build.length > 0) return null;
+  // The scripts of a pod's other containers may write its files.
+  if (container.build.length > 0 || (container.pod?.mounts.length ?? 0) > 0) return null;
   const step = resolveInvocation(container, container.call);
   if (step.do === 'fail') return failedStart(step.failure);
   return step.do === 'script' ? null : startAsMainProcess(startedServerOf(step.call, container.files));

@@ -12,6 +12,7 @@ import type {
   StartFailure,
   StartResult,
 } from '../container.ts';
+import { hasCompleted, PodStartup } from './podStartup.ts';
 import { type RunningServer, runningServerOf } from './runningServer.ts';
 
 /** Delay in seconds before a dependent or restarted container starts. */
@@ -56,6 +57,7 @@ const LOOPBACK = /^(?:|localhost|127\.0\.0\.\d+|0\.0\.0\.0|::1)$/;
 
 export class StartupScheduler {
   readonly states: readonly ContainerState[];
+  readonly pods: PodStartup<ContainerState>;
   #tasks: Task[] = [];
   /** Callbacks of exited containers that restart once another server has started. */
   #restartWaiters: ((hasChanged: boolean) => void)[] = [];
@@ -74,6 +76,7 @@ export class StartupScheduler {
       queryCounts: new Map(),
       hasUsedCli: false,
     }));
+    this.pods = new PodStartup(this.states);
   }
 
   /**
@@ -93,6 +96,7 @@ export class StartupScheduler {
         if (needs.every((need) => this.#isMet(need)))
           schedule(state, needs.length === 0 ? 0 : DEPENDENT_START_DELAY_S);
       }
+      this.pods.update();
       const next = this.#next();
       const [waiting] = pending;
       if (next !== null) await this.#runUntilYield(next);
@@ -105,6 +109,7 @@ export class StartupScheduler {
 
   async #start(state: ContainerState, start: (state: ContainerState) => Promise<StartResult>): Promise<void> {
     state.phase = 'running';
+    this.pods.update();
     const { servers, failure } = await start(state);
     state.phase = 'settled';
     state.failure = failure;
@@ -139,10 +144,10 @@ export class StartupScheduler {
   #isMet({ service, until }: ServiceDependency): boolean {
     return this.states
       .filter(({ container }) => container.placement.service === service)
-      .every(({ phase, failure, servers }) => {
+      .every(({ container, phase, failure, servers }) => {
         if (until === 'started') return phase !== 'created';
         if (failure?.why === 'other-program') return true;
-        return until === 'healthy' ? servers.length > 0 : failure?.why === 'ended' && failure.status === 0;
+        return until === 'healthy' ? servers.length > 0 : hasCompleted({ container, failure });
       });
   }
 
@@ -213,12 +218,15 @@ export class StartupScheduler {
     return this.states.flatMap(({ servers }) => servers);
   }
 
+  #targetInCluster(from: Container, host: string, port: number): [readonly ContainerState[], number] | null {
+    const address = LOOPBACK.test(host) ? from.address : (from.hosts.get(host)?.[0] ?? host);
+    return this.pods.targetOf(from, address, port);
+  }
+
   /** Resolves a host and port to the target containers and the port inside them. */
-  #resolveTarget(
-    { placement, hosts, hostname }: Container,
-    name: string,
-    port: number,
-  ): [readonly ContainerState[], number] {
+  #resolveTarget(from: Container, name: string, port: number): [readonly ContainerState[], number] {
+    if (from.pod !== undefined) return this.#targetInCluster(from, name, port) ?? [[], port];
+    const { placement, hosts, hostname } = from;
     const host = placement.extraHosts.get(name) ?? name;
     const isOwn = LOOPBACK.test(host) || host === hostname;
     const targetAddresses = hosts.get(host) ?? [host];
@@ -257,6 +265,10 @@ export class StartupScheduler {
 
   #explainUnreachable(from: Container, host: string, port: number): AwaitedServer | null {
     const [[other]] = this.#resolveTarget(from, host, port);
+    if (other === undefined && from.pod !== undefined) {
+      const why = this.#targetInCluster(from, host, port) === null ? 'unknown' : 'no-endpoint';
+      return { host, port, container: null, why, detail: '' };
+    }
     if (other === undefined) {
       const isKnown = from.hosts.has(host) || from.placement.extraHosts.has(host);
       const isExternal = isKnown || /^(?!tasks\.).*\./.test(host);

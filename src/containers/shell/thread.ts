@@ -4,6 +4,7 @@ import { setFileOverrides } from '../../util/parsing/readFiles.ts';
 import { type Container, failedStart, type StartResult } from '../container.ts';
 import { startupTrials } from '../startupTrials.ts';
 import { findsNewMaster } from './masterDiscovery.ts';
+import { hasCompleted } from './podStartup.ts';
 import { runStartScript } from './runStartScript.ts';
 import { type ContainerState, StartupScheduler } from './startupScheduler.ts';
 
@@ -49,8 +50,25 @@ const run = (container: Container, state: ContainerState) =>
 /** Maximum restarts of a container that exits because a dependency was not ready. */
 const MAX_RESTARTS = 10;
 
+/** The kubelet restarts a container at once, and then whatever it failed on. */
+async function startInPod(state: ContainerState): Promise<StartResult> {
+  const { container } = state;
+  let start = await run(container, state);
+  for (let restarts = 0; restarts < MAX_RESTARTS; restarts++) {
+    const { failure, servers } = start;
+    // A server whose configuration is invalid exits at once.
+    const hasFailed = failure === null ? state.servers.length < servers.length : failure.why === 'ended';
+    if (!hasFailed || (container.pod!.isInit && hasCompleted({ container, failure }))) break;
+    if (restarts > 0 && !(await scheduler.waitForNewServer())) break;
+    scheduler.pods.discardLayer(container);
+    start = await run(container, state);
+  }
+  return start;
+}
+
 async function startWithRestarts(state: ContainerState): Promise<StartResult> {
   const { container } = state;
+  if (container.pod !== undefined) return startInPod(state);
   let start = await run(container, state);
   for (let restarts = 0; restarts < MAX_RESTARTS; restarts++) {
     const { failure } = start;
@@ -77,6 +95,11 @@ await scheduler.startAll(async (state) => {
   return start;
 });
 for (const [state, first] of scripted) {
+  // What a pod does at a restart is simulated, so it needs no trials.
+  if (state.container.pod !== undefined) {
+    post({ index: scheduler.states.indexOf(state), start: { ...first, volumes: scheduler.pods.volumes } });
+    continue;
+  }
   const start = (await findsNewMaster(state, scheduler, run)) ? { ...first, findsMaster: true } : first;
   if (start !== first) post({ index: scheduler.states.indexOf(state), start });
   if (state.container.trialVariables === undefined || start.servers.length === 0) continue;

@@ -22,6 +22,8 @@ export interface Volume {
   readonly kind: 'emptyDir' | 'persistent' | 'config';
   /** The files after the first start, by relative path. Data files belong to the server model instead. */
   readonly files: StoredFiles;
+  /** The folders that the first start created, by relative path. They may be empty. */
+  readonly folders?: readonly string[];
   readonly at: Position;
 }
 
@@ -50,7 +52,7 @@ export interface ContainerDefinition {
   readonly hostname: string;
   /** The image name; for a build, the base image. */
   readonly image: string;
-  /** The files that a build added to the image, by absolute path. */
+  /** The files that a build or the kubelet added to the image, by absolute path. */
   readonly files: StoredFiles;
   /** The text of the build's RUN steps, in which installed packages are looked up. */
   readonly installed: string;

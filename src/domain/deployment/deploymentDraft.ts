@@ -6,7 +6,7 @@
 import type { Problems } from '../../util/parsing/problems.ts';
 import type { Snapshot } from '../liveState/snapshot.ts';
 import { type HostPort, resolveNode } from './addressResolution.ts';
-import type { RedisNode, SentinelNode, Wiring } from './deployment.ts';
+import type { Deployment, RedisNode, SentinelNode, Wiring } from './deployment.ts';
 import type { DirectiveLines } from './redisConf.ts';
 import type { SentinelDirectiveLines } from './sentinelConf.ts';
 
@@ -22,7 +22,7 @@ export interface SentinelDraft {
   readonly places: SentinelDirectiveLines;
 }
 
-export interface DeploymentDraft {
+export interface DeploymentDraft extends Pick<Deployment, 'containerSetup' | 'kubernetes'> {
   readonly file: string;
   readonly redis: readonly RedisDraft[];
   readonly sentinels: readonly SentinelDraft[];

@@ -10,7 +10,7 @@ import { findExecutable, resolveInvocation } from '../../containers/programs.ts'
 import type { ComposeService } from './composeProject.ts';
 import { looksLikeServer } from './serverHeuristics.ts';
 
-const SERVER_MENTION =
+export const SERVER_MENTION =
   /\b(?:redis|valkey|keydb)-(?:server|sentinel)(?![\w-])|redis[\w-]*\.conf|sentinel[\w-]*\.conf|-cli\b.*\b(?:replicaof|slaveof)\b/i;
 
 /** Maximum number of files searched per container. */
@@ -26,7 +26,7 @@ function readTextOrEmpty({ files }: Container, path: string): string {
 }
 
 /** Yields the given texts, then the contents of the container files they mention, transitively. */
-function* referencedTexts(
+export function* referencedTexts(
   container: Container,
   call: Invocation,
   initialTexts: readonly string[],

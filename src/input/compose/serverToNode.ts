@@ -26,7 +26,7 @@ import { reportUnsupportedServer } from './unsupportedServer.ts';
 
 /** A started server with its service, image and source positions. */
 export interface ServerSource {
-  readonly service: ComposeService;
+  readonly service: Pick<ComposeService, 'name' | 'image' | 'at' | 'stopGraceMs'>;
   readonly image: Image;
   readonly server: StartedServer;
   readonly positions: DiagnosticContext;

@@ -99,10 +99,12 @@ const FIXES: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Describes why the server that a script waits for is unreachable or gives an unexpected reply. */
-function describeObstacle({ container, why, detail }: AwaitedServer, name: string): string {
+export function describeObstacle({ container, why, detail }: AwaitedServer, name: string): string {
   switch (why) {
     case 'unknown':
       return 'but no container of this project has that name';
+    case 'no-endpoint':
+      return 'but that Service leads to no ready pod on that port';
     case 'no-server':
       return `but ${container} listens only on ${detail}`;
     case 'ended':

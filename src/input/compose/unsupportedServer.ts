@@ -3,7 +3,7 @@ import { addError, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/pr
 import type { ComposeService } from './composeProject.ts';
 
 export function reportUnsupportedServer(
-  { name, image, at }: ComposeService,
+  { name, image, at }: Pick<ComposeService, 'name' | 'image' | 'at'>,
   product: string,
   problems: Problems,
 ): void {

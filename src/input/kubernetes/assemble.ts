@@ -1,0 +1,184 @@
+/** Builds the deployment from the started pods: its nodes, names and addresses, containers and Kubernetes objects. */
+
+import type { Layer } from '../../containers/containerFiles.ts';
+import { hostsIn, type PodNetwork } from '../../containers/podNetwork.ts';
+import type { ContainerSetup, Volume } from '../../domain/deployment/containerSetup.ts';
+import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
+import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { DEFAULT_KUBERNETES_TIMING, type Workload } from '../../domain/deployment/kubernetes.ts';
+import { type Problems, uniqueDiagnostics } from '../../util/parsing/problems.ts';
+import type { YamlNode } from '../../util/parsing/yamlTree.ts';
+import { countAt, field, listAt, matchesSelector, textAt } from './fields.ts';
+import { isOrdered, type StartedPod, terminationGraceMs } from './firstStart.ts';
+import type { Manifests } from './objects.ts';
+import { type PlannedPod, subdomainOf } from './pods.ts';
+import { readBudgets } from './services.ts';
+
+const namesOf = ({ nodes }: StartedPod) => nodes.map(({ draft }) => draft.node.name);
+
+function antiAffinityOf({ spec, labels }: PlannedPod): Workload['antiAffinity'] {
+  const selectsItself = (term: YamlNode | undefined) => matchesSelector(field(term, 'labelSelector'), labels);
+  const rules = field(spec, 'affinity', 'podAntiAffinity');
+  const spread = listAt(spec, 'topologySpreadConstraints').filter(selectsItself);
+  const isStrict = (each: YamlNode) =>
+    textAt(each, 'whenUnsatisfiable') !== 'ScheduleAnyway' && textAt(each, 'maxSkew') === '1';
+  // Two pods cannot use the same port of one node either.
+  const usesHostPort = listAt(spec, 'containers').some((container) =>
+    listAt(container, 'ports').some(
+      (port) => field(port, 'hostPort') !== undefined || textAt(spec, 'hostNetwork') === 'true',
+    ),
+  );
+  if (
+    usesHostPort ||
+    listAt(rules, 'requiredDuringSchedulingIgnoredDuringExecution').some(selectsItself) ||
+    spread.some(isStrict)
+  )
+    return 'required';
+  const preferred = listAt(rules, 'preferredDuringSchedulingIgnoredDuringExecution');
+  return spread.length > 0 || preferred.some((each) => selectsItself(field(each, 'podAffinityTerm')))
+    ? 'preferred'
+    : 'none';
+}
+
+function workloadOf(pods: readonly StartedPod[], problems: Problems): Workload {
+  const { pod: first } = pods[0]!;
+  const { kind, name, namespace, root, at } = first.workload;
+  const strategy = textAt(root, 'spec', kind === 'StatefulSet' ? 'updateStrategy' : 'strategy', 'type');
+  return {
+    kind: kind === 'StatefulSet' ? kind : 'Deployment',
+    name,
+    namespace,
+    subdomain: subdomainOf(first.workload),
+    podManagement: isOrdered(first.workload) ? 'OrderedReady' : 'Parallel',
+    updateStrategy: strategy === 'OnDelete' || strategy === 'Recreate' ? strategy : 'RollingUpdate',
+    minReadyMs: 1000 * countAt(field(root, 'spec'), 'minReadySeconds', 0, problems),
+    terminationGraceMs: terminationGraceMs(first, problems),
+    antiAffinity: antiAffinityOf(first),
+    pods: pods.map(({ pod, containers }) => ({
+      name: pod.name,
+      host: pod.host,
+      initContainers: containers.filter(({ isInit }) => isInit).map(({ definition }) => definition.name),
+      containers: containers
+        .filter(({ isInit }) => !isInit)
+        .map(({ definition, checks }) => ({ container: definition.name, ...checks })),
+    })),
+    at,
+  };
+}
+
+function withContents(volume: Volume, contents: Layer | undefined): Volume {
+  if (contents === undefined) return volume;
+  const entries = [...contents].map(([path, entry]) => [path.slice(1), entry] as const);
+  const files = entries.flatMap(([path, entry]) =>
+    entry.kind === 'file' ? [[path, { text: entry.text, executable: entry.executable }] as const] : [],
+  );
+  const folders = entries.flatMap(([path, { kind }]) => (kind === 'folder' ? path : []));
+  return { ...volume, files: Object.fromEntries(files), ...(folders.length === 0 ? {} : { folders }) };
+}
+
+function containerSetupOf(pods: readonly StartedPod[]): ContainerSetup {
+  const volumes = pods.flatMap(({ containers, volumes: contents }) =>
+    containers.flatMap((container) =>
+      container.volumes.map(
+        ({ volume }) => [volume.name, withContents(volume, contents.get(volume.name))] as const,
+      ),
+    ),
+  );
+  return {
+    containers: pods.flatMap(({ containers, nodes }) =>
+      containers.map((container) => ({
+        ...container.definition,
+        nodes: nodes.filter((node) => node.container === container).map(({ draft }) => draft.node.name),
+      })),
+    ),
+    volumes: [...new Map(volumes).values()],
+  };
+}
+
+/** The names and addresses of the first start. A Service stands for the first of its pods. */
+function addressingOf(
+  all: readonly StartedPod[],
+  network: PodNetwork,
+): Pick<DeploymentDraft, 'aliases' | 'addresses' | 'wiring'> {
+  const pods = all.filter(({ nodes }) => nodes.length > 0);
+  const podAt = new Map(pods.map(({ pod }) => [pod.address, pod.name]));
+  const aliases = new Map<string, string>();
+  const published = new Map<string, string>();
+  const hosts = [...new Set(pods.map(({ pod }) => pod.workload.namespace))].flatMap((namespace) => [
+    ...hostsIn(namespace, network, () => 'ready'),
+  ]);
+  for (const { clusterIp, pods: selected, ports } of network.services) {
+    const first = pods.find(({ pod }) => selected.includes(pod.name));
+    if (clusterIp === null || first === undefined) continue;
+    podAt.set(clusterIp, first.pod.name);
+    aliases.set(clusterIp, first.pod.name);
+    const names = [
+      clusterIp,
+      ...hosts.filter(([, addresses]) => addresses[0] === clusterIp).map(([name]) => name),
+    ];
+    for (const { port, targetPort } of ports) {
+      const node = first.nodes.find(({ draft }) => draft.node.config.port === targetPort)?.draft.node.name;
+      if (port !== targetPort && node !== undefined)
+        for (const name of names) published.set(`${name}:${port}`, node);
+    }
+  }
+  const nodes = new Set(pods.flatMap(namesOf));
+  for (const [name, addresses] of hosts) {
+    const pod = podAt.get(addresses[0]!);
+    if (pod !== undefined && !nodes.has(name) && !aliases.has(name)) aliases.set(name, pod);
+  }
+  return {
+    aliases,
+    addresses: new Map(
+      pods.flatMap((each) => namesOf(each).map((name) => [name, each.pod.address] as const)),
+    ),
+    wiring: {
+      ...FLAT_NETWORK,
+      published,
+      shared: new Map(
+        pods.filter(({ nodes }) => nodes.length > 1).map((each) => [each.pod.name, namesOf(each)]),
+      ),
+    },
+  };
+}
+
+export function assembleDraft(
+  file: string,
+  pods: readonly StartedPod[],
+  network: PodNetwork,
+  manifests: Manifests,
+  earlier: Problems,
+): DeploymentDraft {
+  const problems = [...earlier, ...pods.flatMap((pod) => pod.problems)];
+  const drafts = pods.flatMap(({ nodes }) => nodes.map(({ draft }) => draft));
+  const names = new Set(pods.map(({ pod }) => pod.name));
+  const kubernetes = {
+    clusterDomain: network.clusterDomain,
+    workloads: [...new Set(pods.map(({ pod }) => pod.workload))].map((workload) =>
+      workloadOf(
+        pods.filter(({ pod }) => pod.workload === workload),
+        problems,
+      ),
+    ),
+    services: network.services.map((service) => ({
+      ...service,
+      pods: service.pods.filter((pod) => names.has(pod)),
+    })),
+    budgets: readBudgets(
+      manifests,
+      pods.map(({ pod }) => pod),
+      problems,
+    ),
+    timing: DEFAULT_KUBERNETES_TIMING,
+  };
+  return {
+    file,
+    redis: drafts.filter((draft): draft is RedisDraft => draft.node.kind === 'redis'),
+    sentinels: drafts.filter((draft): draft is SentinelDraft => draft.node.kind === 'sentinel'),
+    ...addressingOf(pods, network),
+    containerSetup: containerSetupOf(pods),
+    kubernetes,
+    // The pods of a workload mostly have the same problems.
+    problems: [...uniqueDiagnostics(problems)],
+  };
+}

@@ -1,0 +1,94 @@
+/** The values of ConfigMaps and Secrets. */
+import { addError, addNote, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
+import { entriesOf, type YamlScalar } from '../../util/parsing/yamlTree.ts';
+import { rememberPasswords, rememberPasswordsIn } from '../../util/text/knownPasswords.ts';
+import { type Field, field, isTrueAt, textAt } from './fields.ts';
+import { findObject, type KubernetesObject, type Manifests } from './objects.ts';
+
+export type DataKind = 'ConfigMap' | 'Secret';
+/** Key → value, with the decoded text. */
+export type ConfigData = ReadonlyMap<string, YamlScalar>;
+
+/** What the parts of a pod's definition are read with. */
+export interface ReadContext {
+  readonly manifests: Manifests;
+  readonly namespace: string;
+  readonly problems: Problems;
+}
+
+/** The value of every key of a Secret that the manifests do not define. */
+const MISSING_SECRET_VALUE = 'value-of-a-missing-secret';
+
+function decodeBase64(value: YamlScalar, key: string, problems: Problems): YamlScalar {
+  try {
+    const bytes = Uint8Array.from(atob(value.text), (letter) => letter.charCodeAt(0));
+    return { ...value, text: new TextDecoder().decode(bytes) };
+  } catch {
+    addError(problems, value.at, `Kubernetes rejects the value of ${key}, because it is not base64`, {
+      expected: 'base64 under data',
+      hint: 'move the entry to stringData, which takes plain text',
+    });
+    return value;
+  }
+}
+
+function dataOf({ kind, root }: KubernetesObject, problems: Problems): ConfigData {
+  const [encoded, plain] = kind === 'Secret' ? ['data', 'stringData'] : ['binaryData', 'data'];
+  const entries = (section: string) =>
+    entriesOf(field(root, section)).flatMap(([key, { value }]) =>
+      value.kind === 'scalar' ? [[key, value] as const] : [],
+    );
+  if (kind === 'Secret') rememberPasswords(entries(encoded).map(([, { text }]) => text));
+  const data = new Map([
+    ...entries(encoded).map(([key, value]) => [key, decodeBase64(value, key, problems)] as const),
+    ...entries(plain),
+  ]);
+  for (const [key, { text }] of kind === 'Secret' ? data : []) {
+    // A Secret may also hold a whole configuration file, or the names and ports that go with a password.
+    if (/\.(?:conf|acl|sh|cfg)$/.test(key) || text.trim().includes('\n')) rememberPasswordsIn(text);
+    else if (!/(?:user(?:name)?|host|port|name|quorum)$/i.test(key)) rememberPasswords([text.trim()]);
+  }
+  return data;
+}
+
+/** `reference` has the object's name under `nameKey`. `keys` are those that the pod is known to need. */
+export function referencedData(
+  kind: DataKind,
+  reference: Field,
+  keys: readonly string[],
+  { manifests, namespace, problems }: ReadContext,
+  nameKey = 'name',
+): ConfigData {
+  const name = textAt(reference, nameKey) ?? '';
+  const object = findObject(manifests, kind, namespace, name);
+  const isOptional = isTrueAt(reference, 'optional');
+  const at = (field(reference, nameKey) ?? reference)!.at;
+  if (object !== undefined) {
+    const data = dataOf(object, problems);
+    for (const key of keys.filter((each) => !data.has(each) && !isOptional)) {
+      addError(problems, at, `the pod does not start, because the ${kind} ${name} has no key ${key}`, {
+        found: key,
+        expected: [...data.keys()].join(', '),
+      });
+    }
+    return data;
+  }
+  if (isOptional) return new Map();
+  if (kind === 'ConfigMap') {
+    const elsewhere = manifests.objects.find((each) => each.kind === kind && each.name === name);
+    const where = elsewhere === undefined ? 'these manifests' : `the namespace ${namespace}`;
+    addError(problems, at, `the ConfigMap ${name} is not in ${where}`, {
+      found: name,
+      hint:
+        elsewhere === undefined
+          ? `pass the folder with all manifests, or add the output of kubectl get configmap ${name} -o yaml`
+          : `move it from the namespace ${elsewhere.namespace}`,
+      rule: UNSUPPORTED_RULE,
+    });
+    return new Map();
+  }
+  const consequence = keys.length > 0 ? 'a placeholder is used as its value' : 'it is assumed to be empty';
+  addNote(problems, at, `the Secret ${name} is not in these manifests, so ${consequence}`);
+  const text = MISSING_SECRET_VALUE;
+  return new Map(keys.map((key) => [key, { kind: 'scalar', at, value: text, text, textColumn: at.column }]));
+}

@@ -1,0 +1,133 @@
+/** Parses manifests into Kubernetes objects, and decides the namespace of those that name none. */
+import type { Position } from '../../util/parsing/diagnostic.ts';
+import { addWarning, type Problems } from '../../util/parsing/problems.ts';
+import { readGoYaml, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { field, listAt, scalarsBelow, textAt } from './fields.ts';
+import type { ManifestFile } from './manifestFiles.ts';
+
+export interface KubernetesObject {
+  readonly kind: string;
+  readonly name: string;
+  readonly namespace: string;
+  readonly root: YamlNode;
+  /** The position of its name. */
+  readonly at: Position;
+}
+
+export interface Manifests {
+  readonly objects: readonly KubernetesObject[];
+  readonly clusterDomain: string;
+  /** The lines of each file. */
+  readonly lines: ReadonlyMap<string, readonly string[]>;
+}
+
+/** Kinds that are large or numerous, and never concern Redis. */
+const SKIPPED_KIND =
+  /^kind: *["']?(?:CustomResourceDefinition|(?:Cluster)?Role(?:Binding)?|\w+WebhookConfiguration|PrometheusRule)["']? *$/m;
+
+/** Replaces the documents that need no parsing by empty lines, so that positions stay the same. */
+function withoutSkippedDocuments(text: string): string {
+  return text
+    .split(/(?=^---(?: .*)?$)/m)
+    .map((document) => (SKIPPED_KIND.test(document) ? document.replace(/[^\n]+/g, '') : document))
+    .join('');
+}
+
+function documentsOf({ file, text }: ManifestFile, problems: Problems): readonly YamlNode[] {
+  const found: Problems = [];
+  const documents = readGoYaml(withoutSkippedDocuments(text), file, found);
+  // Charts often repeat a label, and the last entry counts.
+  problems.push(...found.filter(({ message }) => !message.startsWith('invalid YAML: duplicate key')));
+  const flatten = (root: YamlNode): readonly YamlNode[] =>
+    textAt(root, 'kind')?.endsWith('List') ? listAt(root, 'items').flatMap(flatten) : [root];
+  return documents.flatMap(flatten).filter((root) => textAt(root, 'kind') !== undefined);
+}
+
+function mostFrequent(values: readonly string[]): string | undefined {
+  const counts = new Map<string, number>();
+  for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
+  return [...counts].sort((a, b) => b[1] - a[1])[0]?.[0];
+}
+
+const SERVICE_NAME = /(?<![\w-])([a-z\d-]+)\.([a-z\d-]+)\.svc\b(?:\.([a-z\d-]+(?:\.[a-z\d-]+)+))?/g;
+
+/**
+ * The namespace of objects without one is chosen by `kubectl -n`. The full names in the files show which one
+ * their author uses.
+ */
+function inferNames(roots: readonly YamlNode[]): { namespace: string; clusterDomain: string } {
+  const services = roots.filter((root) => textAt(root, 'kind') === 'Service');
+  const named = (root: YamlNode) => textAt(root, 'metadata', 'name') ?? '';
+  const namespaceOf = (root: YamlNode) => textAt(root, 'metadata', 'namespace');
+  const references = roots
+    .flatMap((root) => [...scalarsBelow(field(root, 'spec')), ...scalarsBelow(field(root, 'data'))])
+    .flatMap(({ text }) =>
+      text.includes('.svc') ? [...text.replace(/^\s*#.*/gm, '').matchAll(SERVICE_NAME)] : [],
+    )
+    .filter(([, service]) => services.some((root) => named(root) === service));
+  const unplaced = references.filter(([, service]) =>
+    services.every((root) => named(root) !== service || namespaceOf(root) === undefined),
+  );
+  const namespace =
+    mostFrequent(unplaced.map((match) => match[2]!)) ??
+    mostFrequent(roots.flatMap((root) => namespaceOf(root) ?? [])) ??
+    roots.filter((root) => textAt(root, 'kind') === 'Namespace').map(named)[0];
+  const clusterDomain = mostFrequent(references.flatMap((match) => match[3] ?? []));
+  return { namespace: namespace ?? 'default', clusterDomain: clusterDomain ?? 'cluster.local' };
+}
+
+/** As with `kubectl apply`, a later object replaces an earlier one of the same name. */
+function withoutReplaced(
+  objects: readonly KubernetesObject[],
+  problems: Problems,
+): readonly KubernetesObject[] {
+  const byName = new Map<string, KubernetesObject>();
+  for (const object of objects) {
+    const { kind, namespace, name, at } = object;
+    const key = `${kind}/${namespace}/${name}`;
+    const earlier = byName.get(key);
+    if (earlier !== undefined && /^(?:StatefulSet|Deployment|Service|ConfigMap|Secret)$/.test(kind)) {
+      addWarning(
+        problems,
+        at,
+        `this ${kind} ${name} replaces the one at ${earlier.at.file}:${earlier.at.line}`,
+        {
+          hint: 'pass only the files that you apply together',
+        },
+      );
+    }
+    byName.set(key, object);
+  }
+  return [...byName.values()];
+}
+
+/** `namespace` is that of the objects that name none. */
+export function parseManifests(
+  files: readonly ManifestFile[],
+  namespace: string | undefined,
+  problems: Problems,
+): Manifests {
+  const roots = files.flatMap((file) => documentsOf(file, problems));
+  const inferred = inferNames(roots);
+  const objects = roots.map((root) => ({
+    kind: textAt(root, 'kind')!,
+    name: textAt(root, 'metadata', 'name') ?? '',
+    namespace: textAt(root, 'metadata', 'namespace') || (namespace ?? inferred.namespace),
+    root,
+    at: (field(root, 'metadata', 'name') ?? root).at,
+  }));
+  return {
+    objects: withoutReplaced(objects, problems),
+    clusterDomain: inferred.clusterDomain,
+    lines: new Map(files.map(({ file, text }) => [file, text.split('\n')])),
+  };
+}
+
+export function findObject(
+  { objects }: Manifests,
+  kind: string,
+  namespace: string,
+  name: string,
+): KubernetesObject | undefined {
+  return objects.find((each) => each.kind === kind && each.namespace === namespace && each.name === name);
+}

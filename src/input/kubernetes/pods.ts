@@ -1,0 +1,74 @@
+/** The pods that StatefulSets and Deployments create: their names, labels, addresses and Kubernetes nodes. */
+import type { PodAddress } from '../../containers/podNetwork.ts';
+import { assertAtMost } from '../../domain/deployment/deploymentLimits.ts';
+import { LIMITS } from '../../util/limits.ts';
+import type { Problems } from '../../util/parsing/problems.ts';
+import { countAt, type Field, field, type Labels, labelsAt, textAt } from './fields.ts';
+import type { KubernetesObject } from './objects.ts';
+
+export interface PlannedPod extends PodAddress {
+  readonly name: string;
+  readonly workload: KubernetesObject;
+  /** Its position among the workload's pods. */
+  readonly index: number;
+  readonly hostname: string;
+  readonly labels: Labels;
+  /** The name of its Kubernetes node. */
+  readonly host: string;
+  readonly spec: Field;
+}
+
+export function podSpecOf({ root }: KubernetesObject): Field {
+  return field(root, 'spec', 'template', 'spec');
+}
+
+export function subdomainOf(workload: KubernetesObject): string | null {
+  const isSet = workload.kind === 'StatefulSet';
+  return (
+    (isSet ? textAt(workload.root, 'spec', 'serviceName') : textAt(podSpecOf(workload), 'subdomain')) || null
+  );
+}
+
+/** `a`, `b` … `z`, `aa`: predictable, unlike a generated name, and no number that a script could take for an ordinal. */
+function letters(index: number): string {
+  return (index < 26 ? '' : letters(Math.floor(index / 26) - 1)) + String.fromCharCode(97 + (index % 26));
+}
+
+/** The nth address of a /16 network, without those that end in 0, 1 or 255. */
+export function addressIn(network: string, index: number): string {
+  return `${network}.${Math.floor(index / 240)}.${10 + (index % 240)}`;
+}
+
+function podsOf(workload: KubernetesObject, problems: Problems): readonly Omit<PlannedPod, 'address'>[] {
+  const spec = field(workload.root, 'spec');
+  const replicas = countAt(spec, 'replicas', 1, problems);
+  assertAtMost(replicas, LIMITS.containers, 'pods in one workload', () => field(spec, 'replicas')!.at);
+  const start = countAt(field(spec, 'ordinals'), 'start', 0, problems);
+  const isSet = workload.kind === 'StatefulSet';
+  const subdomain = subdomainOf(workload);
+  return Array.from({ length: replicas }, (_, index) => {
+    const name = `${workload.name}-${isSet ? start + index : letters(index)}`;
+    const hostname = isSet ? name : textAt(podSpecOf(workload), 'hostname');
+    const labels = new Map(labelsAt(spec, 'template', 'metadata', 'labels'));
+    if (isSet) {
+      labels.set('statefulset.kubernetes.io/pod-name', name);
+      labels.set('apps.kubernetes.io/pod-index', String(start + index));
+    }
+    return {
+      name,
+      workload,
+      index,
+      hostname: hostname ?? name,
+      label: hostname === undefined || subdomain === null ? null : `${hostname}.${subdomain}`,
+      labels,
+      host: `node-${letters(index)}`,
+      spec: podSpecOf(workload),
+    };
+  });
+}
+
+export function planPods(workloads: readonly KubernetesObject[], problems: Problems): readonly PlannedPod[] {
+  const pods = workloads.flatMap((workload) => podsOf(workload, problems));
+  assertAtMost(pods.length, LIMITS.nodes, 'pods', () => pods[LIMITS.nodes]!.workload.at);
+  return pods.map((pod, index) => ({ ...pod, address: addressIn('10.244', index) }));
+}
