@@ -4,7 +4,7 @@
  */
 import { dirname, join } from 'node:path';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
-import { LineOrigins } from '../../containers/lineOrigins.ts';
+import { LineOrigins, sourceLinesOf } from '../../containers/lineOrigins.ts';
 import { parseServerCommandLine } from '../../containers/serverCommandLine.ts';
 import { type ConfLine, parseLine, parseLines } from '../../domain/deployment/confFile.ts';
 import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
@@ -123,7 +123,7 @@ function generatedLine(context: ChartContext, text: string, path = ''): readonly
 function userLines(context: ChartContext, name: ChartValueName): readonly ConfLine[] {
   const { problems, file } = context;
   const at = positionOf(context, name);
-  const origins = new LineOrigins([file], at);
+  const origins = new LineOrigins(sourceLinesOf(file), at);
   const lines = parseLines(get(context.chart, name), file, problems, (line) => origins.placeOf(line));
   return lines.filter((line) => {
     if (!line.text.includes('{{')) return true;
