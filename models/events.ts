@@ -158,6 +158,13 @@ export const EVENT_TOPICS = {
     'disk-error': logLine('warning', 'a save failed, so writes and PING may get -MISCONF'),
     'saved-rdb': logLine('notice', 'a snapshot was written'),
   },
+  HAProxy: {
+    'proxy-server-down': logLine(
+      'notice',
+      'HAProxy sends no new connections to a server that failed its check',
+    ),
+    'proxy-server-up': logLine('notice', 'HAProxy sends new connections to a server that passed its check'),
+  },
   'Process lifecycle': {
     ready: logLine('notice', 'the process accepts connections'),
     loading: logLine('notice', 'the server is loading its data and replies with -LOADING'),

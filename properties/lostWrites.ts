@@ -151,7 +151,7 @@ function checkLossWindow(
   const segments = new Map<string, HistorySegment>();
   client.ackedAtUs.forEach((ackedUs, index) => {
     const t = toMs(ackedUs - context.zeroUs);
-    const by = resolveNode(client.ackedBy[index]!, client.name) ?? '';
+    const by = resolveNode(client.ackedBy[index]!, client.name, ackedUs) ?? '';
     let segment = segments.get(by);
     if (segment === undefined) {
       segment = { breaks: historyBreakTimes(by, run), passedBreaks: 0, firstLostMs: null };

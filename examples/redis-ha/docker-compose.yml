@@ -57,6 +57,25 @@ services:
       - ./redis/sentinel-3:/usr/local/etc/redis
     depends_on: [redis-master, redis-replica-1, redis-replica-2]
 
+  ai-service:
+    build: ./ai-service
+    container_name: odoo19_ai_service
+    environment:
+      REDIS_SENTINEL_ENABLED: "true"
+      REDIS_SENTINEL_HOSTS: redis-sentinel-1:26379,redis-sentinel-2:26379,redis-sentinel-3:26379
+      REDIS_SENTINEL_MASTER_NAME: mymaster
+      REDIS_PASSWORD: odoo19_redis_pass
+      REDIS_DB: "1"
+      # Used only if REDIS_SENTINEL_ENABLED is not true.
+      REDIS_HOST: redis-master
+      REDIS_PORT: "6379"
+    depends_on: [redis-sentinel-1, redis-sentinel-2, redis-sentinel-3]
+
+x-sentinelsim:
+  clientOptions:
+    # As in ai-service/app.py.
+    ai-service: { sentinel: { socket_timeout: 0.5 }, master_for: { socket_timeout: 5 } }
+
 volumes:
   redis_master_data:
     name: odoo19_redis_master_data

@@ -42,6 +42,8 @@ const nodeShims: Plugin = {
 const LAZY_MODULES: Readonly<Record<string, string>> = {
   'models/client/libraries/index.ts': 'libraries',
   'src/domain/clients/profiles.ts': 'libraries',
+  'src/domain/haproxy/formatConfig.ts': 'libraries',
+  'src/simulation/run/proxies.ts': 'libraries',
   'models/redis/configCommands.ts': 'operatorCommands',
   'models/redis/copyOnWrite.ts': 'operatorCommands',
   'models/redis/failover.ts': 'operatorCommands',

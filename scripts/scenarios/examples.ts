@@ -51,6 +51,10 @@ export const EXTENSION_KEYS: Readonly<Record<ExtensionKey, readonly [type: strin
     'Services, each with the command that replaces its entrypoint and command. `off` marks a service that is not Redis.',
   ],
   boxes: ['mapping', '[Hosts and sites](deployments.md#hosts), each with the nodes that fail together.'],
+  clientOptions: [
+    'mapping',
+    'Services, each with the [options](clients.md) that it passes to its client library.',
+  ],
   promise: [
     'duration',
     'The write downtime that you accept after a master crash. `check` warns if it is exceeded.',

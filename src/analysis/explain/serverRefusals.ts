@@ -38,7 +38,7 @@ export function serverRefusals({ cluster, zeroUs }: Simulation, restart: () => S
   return received.flatMap(({ client, kind, atUs }) => {
     simulation.runTo(atUs - 1);
     const { connectedTo } = processOf(simulation.cluster, client).state as WriteRecord;
-    const node = createEndpointResolver(cluster)(connectedTo, client);
+    const node = createEndpointResolver(simulation.cluster)(connectedTo, client);
     const server =
       node === undefined ? null : (processOf(simulation.cluster, node).state as RedisState | null);
     const refusal = server === null ? null : whyWritesRefused(server);

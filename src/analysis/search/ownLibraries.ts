@@ -12,7 +12,7 @@ import type { SearchPlan } from './searchPlan.ts';
 
 export interface OwnLibraryResult {
   readonly application: Application;
-  /** The first check that fails with the library's default options. Null if all pass. */
+  /** The first check that fails with the library. Null if all pass. */
   readonly failure: Finding | null;
 }
 

@@ -1,4 +1,5 @@
 /** What a study assumes besides its fault rates: as data for the footer, and as sentences. */
+import { maskPasswordsIn } from '../../domain/clients/maskPasswords.ts';
 import { assumptionsOf } from '../../experiment/assumptions.ts';
 import { DEFAULT_PRESET, PRESETS } from '../../experiment/faults/yearlyRates.ts';
 import { MANUAL_RECOVERY_MS } from '../../experiment/runner/measureFault.ts';
@@ -52,7 +53,7 @@ export function setupOf(
       faults === null
         ? DEFAULT_PRESET
         : (Object.keys(PRESETS).find((name) => PRESETS[name] === faults) ?? null),
-    unusedLibrary: (isGeneric && ownApplicationOf(bases[0]!.scenario)?.text) || null,
+    unusedLibrary: (isGeneric && maskPasswordsIn(ownApplicationOf(bases[0]!.scenario)?.text ?? '')) || null,
   };
 }
 

@@ -50,13 +50,18 @@ function likeOf(library: string, version: string | null): string {
   return `${library}@${model.isExact ? model.version : version}`;
 }
 
-/** Returns a library as a project uses it: with the options that its framework sets, and no others. */
-export function planOfUsed({ library, version, framework }: Omit<UsedLibrary, 'service'>): LibraryPlan {
+/** Returns a library as a project uses it: with the options that its framework sets and those that it declares. */
+export function planOfUsed({
+  library,
+  version,
+  framework,
+  options = {},
+}: Omit<UsedLibrary, 'service'>): LibraryPlan {
   const choice = {
     like: likeOf(library, version ?? null),
     ...(framework === undefined ? {} : { framework }),
   };
-  return { ...choice, options: frameworkOf(choice)?.defaults ?? {} };
+  return { ...choice, options: mergeOptions(frameworkOf(choice)?.defaults ?? {}, options) };
 }
 
 /** Resolves `redis-py`, `redis-py@7.4`, `celery` or `celery@5.5`. Null if nothing of that name is modelled. */
@@ -88,8 +93,9 @@ export function libraryLabel(choice: LibraryChoice): string {
 }
 
 /** The value of `--client` that selects a library that the project uses. */
-export function clientArgumentOf({ like, framework }: LibraryChoice): string {
-  return framework ?? like;
+export function clientArgumentOf(library: LibraryPlan): string {
+  const name = library.framework ?? library.like;
+  return hasDefaultOptions(library) ? name : `${name} ${JSON.stringify(library.options)}`;
 }
 
 const isGroup = (value: unknown): value is Options =>

@@ -2,12 +2,14 @@
  * The deployment model: machines, the nodes that run on them, and their configuration. The loaders in
  * src/input build it.
  */
+
 import type { RedisConfig } from '../../../models/redis/config.ts';
 import type { Told } from '../../../models/redis/spec.ts';
 import type { SentinelConfig } from '../../../models/sentinel/config.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import type { ContainerSetup } from './containerSetup.ts';
 import type { Kubernetes } from './kubernetes.ts';
+import type { ProxyFrontend } from './proxy.ts';
 import type { ServerVersion } from './serverVersion.ts';
 
 /** Whether and how a process can rewrite its own configuration file. */
@@ -104,6 +106,8 @@ export interface UsedLibrary {
   readonly version?: string;
   /** The framework that creates the client, such as `spring-boot`. */
   readonly framework?: string;
+  /** The options that `x-sentinelsim.clientOptions` declares. */
+  readonly options?: Readonly<Record<string, unknown>>;
   readonly service: string;
 }
 
@@ -130,6 +134,7 @@ export interface Deployment {
   /** Set if container commands run during the simulation. The nodes show the result of their first start. */
   readonly containerSetup?: ContainerSetup;
   readonly kubernetes?: Kubernetes;
+  readonly proxies?: readonly ProxyFrontend[];
   /** How the topology differs from one flat network with one node per machine. */
   readonly wiring: Wiring;
   /** Client libraries detected in the project. Omitted if there are none. */

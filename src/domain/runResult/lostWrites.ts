@@ -14,7 +14,7 @@ export interface LossContext {
   readonly actions: readonly RunAction[];
   readonly zeroUs: number;
   /** Returns the name of the node at an `address:port` that the client recorded. */
-  nodeAtEndpoint(endpoint: string, client: string): string | undefined;
+  nodeAtEndpoint(endpoint: string, client: string, atUs: number): string | undefined;
   /** True if a server evicted the key to stay below its `maxmemory`. */
   isEvicted(key: string): boolean;
   readonly servers: readonly string[];
@@ -43,7 +43,7 @@ export function findLostWrites(
     const key = writeKey(name, ackedSequences[i]!);
     if (isKept(key)) continue;
     const t = toMs(ackedAtUs[i]! - context.zeroUs);
-    const by = context.nodeAtEndpoint(ackedBy[i]!, name) ?? '';
+    const by = context.nodeAtEndpoint(ackedBy[i]!, name, ackedAtUs[i]!) ?? '';
     lost.push({ t, by, reason: context.isEvicted(key) ? 'evicted' : lossReason(t, by, context) });
   }
   return lost;

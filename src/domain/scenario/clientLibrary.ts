@@ -25,7 +25,7 @@ function textOf(node: YamlNode): string {
   return node.kind === 'scalar' ? node.text : JSON.stringify(toPlain(node));
 }
 
-function checkOptions(node: YamlNode, table: OptionTable, problems: Problems): void {
+export function checkOptions(node: YamlNode, table: OptionTable, problems: Problems): void {
   if (node.kind !== 'mapping') {
     const expected = Object.keys(table).join(', ');
     addError(problems, node.at, 'this option takes a mapping of nested options', {

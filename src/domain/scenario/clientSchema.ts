@@ -31,7 +31,7 @@ const connectionFields = () => ({
   ),
   connect: optionalKey(
     z.string({ error: 'expected a node name' }).min(1),
-    'Connect to this Redis node instead of using `discover`. Generic client only.',
+    'Connect to this Redis node or HAProxy instead of using `discover`. Generic client only.',
   ),
   rediscover: optionalKey(
     z.enum(['on-error', 'always']),

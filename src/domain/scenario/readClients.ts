@@ -3,6 +3,7 @@
 import { addError } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { child, childText, entriesOf, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { proxyInstancesOf, proxyNamed } from '../deployment/proxy.ts';
 import { readLibrary } from './clientLibrary.ts';
 import { readTask } from './clientTasks.ts';
 import { DEFAULT_CLIENT } from './defaults.ts';
@@ -79,7 +80,9 @@ function readClient(node: YamlNode, names: ScenarioNames): ClientPlan {
     name: childText(node, 'name')!,
     at: nodeOrNull(child(node, 'at'), names, 'any'),
     discover: readDiscover(node, names, connect !== undefined),
-    connect: nodeOrNull(connect, names, 'redis'),
+    connect:
+      proxyNamed(names.deployment, childText(node, 'connect') ?? null)?.name ??
+      nodeOrNull(connect, names, 'redis'),
     rediscover: childText(node, 'rediscover') === 'always' ? 'always' : 'on-error',
     writeUs: readDurationUs(child(node, 'write')),
     readsUs: readDurationUs(child(node, 'reads')),
@@ -104,6 +107,7 @@ export function readClientNames(
     ...names.deployment.redis.map(({ name }) => name),
     ...names.deployment.sentinels.map(({ name }) => name),
     ...names.deployment.boxes.keys(),
+    ...proxyInstancesOf(names.deployment).map(({ name }) => name),
   ]);
   return itemsOf(node).map((client) => {
     const name = child(client, 'name')!;

@@ -4,6 +4,7 @@ import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import type { Deployment } from '../deployment/deployment.ts';
+import { proxyInstancesOf } from '../deployment/proxy.ts';
 
 /**
  * Names of nodes, host groups or clients, and roles such as `@master`. Roles are resolved when the action is
@@ -25,7 +26,9 @@ export interface ScenarioNames {
 }
 
 function nodeNames({ deployment }: ScenarioNames): readonly string[] {
-  return [...deployment.redis, ...deployment.sentinels].map(({ name }) => name);
+  return [...deployment.redis, ...deployment.sentinels, ...proxyInstancesOf(deployment)].map(
+    ({ name }) => name,
+  );
 }
 
 /**

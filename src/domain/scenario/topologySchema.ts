@@ -79,6 +79,19 @@ const containerSchema = () =>
     ),
   });
 
+const proxySchema = () =>
+  z.strictObject({
+    config: z.array(z.string()).describe('The lines of haproxy.cfg, with one frontend.'),
+    instances: optionalKey(
+      z.record(nameSchema, nameSchema),
+      'Its processes, each with its machine or pod. Default: one, named like the proxy.',
+    ),
+    address: optionalKey(
+      z.string().min(1),
+      'The host and port that clients use. Default: those of the first process.',
+    ),
+  });
+
 export const topologySchema = lazy(() =>
   z.strictObject({
     server: optionalKey(
@@ -101,6 +114,10 @@ export const topologySchema = lazy(() =>
     containers: optionalKey(
       z.array(containerSchema()),
       'Run all nodes as containers. The hostname of a stopped container does not resolve.',
+    ),
+    proxies: optionalKey(
+      z.record(nameSchema, proxySchema()),
+      'HAProxy frontends by name. A client uses one with `connect`.',
     ),
     keepsNames: optionalKey(
       z.literal(true),

@@ -13,7 +13,8 @@ import {
 } from '../../domain/clients/optionFixes.ts';
 import type { LibraryPlan } from '../../domain/scenario/scenario.ts';
 import { readText } from '../../util/parsing/readFiles.ts';
-import { applicationServices, usedLibraries } from '../compose/usedLibraries.ts';
+import { librariesWithOptions } from '../compose/clientOptions.ts';
+import { applicationServices } from '../compose/usedLibraries.ts';
 import { listSourceFiles } from './applicationCode.ts';
 import { findClientEndpoints } from './composeServices.ts';
 import type { FindingFault } from './findingFault.ts';
@@ -55,12 +56,14 @@ function isPinned(context: LintContext, service: string): boolean {
 export function findClientsWithDefaults(context: LintContext): readonly SimulatedHit[] {
   if (context.compose === null) return [];
   const { project, origins } = context.compose;
-  return usedLibraries(applicationServices(project.services, origins)).flatMap(
+  // Loading has already reported the problems of the declared options.
+  return librariesWithOptions(project, applicationServices(project.services, origins), []).flatMap(
     ({ service: name, ...used }): readonly SimulatedHit[] => {
       const library = planOfUsed(used);
       const service = project.services.find((each) => each.name === name)!;
       if (
         !adviceFor(library).isSticky ||
+        used.options !== undefined ||
         isPinned(context, name) ||
         setsRecommendedOption(service.build!.context, library)
       )

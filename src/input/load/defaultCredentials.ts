@@ -1,7 +1,9 @@
 /** The credentials of a scenario's client that is given none. */
+
 import { needsNoAuth } from '../../../models/acl/access.ts';
 import { assumedCredentials } from '../../domain/deployment/credentials.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { serverBehind } from '../../domain/deployment/proxy.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
 
@@ -17,7 +19,7 @@ export function withDefaultCredentials(
     return needsLogin ? { ...client, sentinelLogin: { user: null, password: null } } : client;
   }
   if (client.user !== null || client.password !== null || deployment.redis.length === 0) return client;
-  const name = client.connect ?? firstMaster(deployment, client.master);
+  const name = serverBehind(deployment, client.connect) ?? firstMaster(deployment, client.master);
   const server = deployment.redis.find((each) => each.name === name);
   return server === undefined ? client : { ...client, ...assumedCredentials(server.config) };
 }

@@ -15,6 +15,7 @@ import { readHostGroups } from '../../domain/deployment/hostGroups.ts';
 import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
 import { withoutNode } from '../../domain/deployment/nodeChanges.ts';
 import { withOriginalMasters } from '../../domain/deployment/outdatedRoles.ts';
+import type { ProxyFrontend } from '../../domain/deployment/proxy.ts';
 import { draftWithServer, serverFirst } from '../../domain/deployment/serverChange.ts';
 import { addVersionNotes } from '../../domain/deployment/versionNote.ts';
 import {
@@ -31,6 +32,8 @@ import { listFolder, pathKind, readText } from '../../util/parsing/readFiles.ts'
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { child, readYaml, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { formatList } from '../../util/text/format.ts';
+import { librariesWithOptions } from '../compose/clientOptions.ts';
+import { composeProxies } from '../compose/haproxyServices.ts';
 import { isVersion1Format } from '../compose/parser/composeSchema.ts';
 import { hasComposeFile } from '../compose/parser/findFiles.ts';
 import {
@@ -41,7 +44,7 @@ import {
   readWithSiblingMachines,
 } from '../compose/readCompose.ts';
 import type { ComposeDeployment } from '../compose/readNodes.ts';
-import { applicationServices, usedLibraries } from '../compose/usedLibraries.ts';
+import { applicationServices } from '../compose/usedLibraries.ts';
 import { readConfFolder } from '../conf/confFolder.ts';
 import { isHelmValues, readHelmValues } from '../helm/helmValues.ts';
 import { pinnedApplications } from '../lint/composeServices.ts';
@@ -62,6 +65,8 @@ export interface DeploymentSource {
   /** The `boxes` (host groups) entry of `x-sentinelsim`. */
   readonly boxes?: YamlNode | undefined;
   readonly libraries?: readonly UsedLibrary[];
+  /** Called with the validated nodes. */
+  readonly readProxies?: (draft: DeploymentDraft) => readonly ProxyFrontend[];
   readonly compose?: ComposeDeployment;
   /** Set if a search of the given folder chose the deployment. */
   readonly found?: FoundDeployment;
@@ -124,8 +129,10 @@ function readPlainFolder(folder: string, { hosts = new Map() }: LoadOptions): De
 function composeSource(compose: ComposeDeployment, containers: boolean): DeploymentSource {
   const { project, nodes: draft } = compose;
   const boxes = child(project.extension ?? undefined, 'boxes');
-  const libraries = usedLibraries(applicationServices(project.services, draft.origins));
-  return { name: project.name, draft, containers, boxes, libraries, compose };
+  const applications = applicationServices(project.services, draft.origins);
+  const libraries = librariesWithOptions(project, applications, draft.problems);
+  const readProxies = (checked: DeploymentDraft) => composeProxies(project, applications, checked);
+  return { name: project.name, draft, containers, boxes, libraries, readProxies, compose };
 }
 
 function singleProjectSource(compose: ComposeDeployment, options: LoadOptions): DeploymentSource {
@@ -269,6 +276,7 @@ function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deploym
     compose === undefined ? null : composeDetailsOf(compose),
   );
   const pinned = compose === undefined ? [] : pinnedApplications(context);
+  const proxies = source.readProxies?.(draft) ?? [];
   const ids = sharedSentinelIds(context);
   const deployment: Deployment = {
     name,
@@ -285,6 +293,7 @@ function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deploym
     wiring,
     ...(libraries.length === 0 ? {} : { libraries }),
     ...(pinned.length === 0 ? {} : { pinned }),
+    ...(proxies.length === 0 ? {} : { proxies }),
     notes: uniqueDiagnostics(problems),
   };
   // Remove nodes that do not start from the networks as well.

@@ -3,7 +3,7 @@
 import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import { failoverTestScenario, pinnedClients } from '../../simulation/run/failoverTest.ts';
+import { failoverTestScenario, pinnedClients, proxyClients } from '../../simulation/run/failoverTest.ts';
 import { addWarning, fileStart, type Problems } from '../../util/parsing/problems.ts';
 import { formatList } from '../../util/text/format.ts';
 import { loadScenarioOrDeployment } from './loadScenario.ts';
@@ -34,6 +34,6 @@ export function prepare(path: string, options: LoadOptions = {}): PreparedRun {
       reading: options,
     };
   const test = failoverTestScenario(loaded.deployment);
-  const scenario = { ...test, clients: [...test.clients, ...pinnedClients(test)] };
+  const scenario = { ...test, clients: [...test.clients, ...pinnedClients(test), ...proxyClients(test)] };
   return { scenario, isDeployment: true, path: loaded.path, reading: loaded.options };
 }

@@ -15,6 +15,7 @@ import { child, entriesOf, type YamlEntry, type YamlNode } from '../../util/pars
 import { reportLoadTimeFindings } from '../lint/loadTimeRules.ts';
 import { rememberDeployment } from './rememberDeployment.ts';
 import { type ContainerSettings, readContainers } from './topologyContainers.ts';
+import { readTopologyProxies } from './topologyProxies.ts';
 import { readWiring } from './topologyWiring.ts';
 
 /** Inline configuration lines have no file system, so every `include` fails to find its file. */
@@ -100,6 +101,7 @@ export function readTopology(node: YamlNode, name: string, problems: Problems): 
     ...network,
     containers: containers !== undefined,
     ...(child(node, 'keepsNames') === undefined ? {} : { keepsNames: true }),
+    ...readTopologyProxies(child(node, 'proxies'), draft),
     notes: uniqueDiagnostics(problems).filter((problem) => problem.severity !== 'error'),
   };
 }

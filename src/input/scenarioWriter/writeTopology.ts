@@ -1,7 +1,9 @@
 /** Converts a deployment to the `topology:` section of a scenario file. */
+
 import { isIP } from 'node:net';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { formatRedisConf, formatSentinelConf } from '../../domain/deployment/formatConf.ts';
+import { proxiesValue } from '../../domain/haproxy/formatConfig.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { stringifyWithMaps } from '../../util/text/jsonWithMaps.ts';
 import { containersValue, serverValue } from '../load/topologyContainers.ts';
@@ -27,6 +29,7 @@ export interface TopologyValue {
   readonly containers?: readonly unknown[];
   readonly keepsNames?: true;
   readonly boxes?: Readonly<Record<string, readonly string[]>>;
+  readonly proxies?: Readonly<Record<string, unknown>>;
   readonly wiring?: Readonly<Record<string, unknown>>;
 }
 
@@ -45,6 +48,7 @@ export function topologyValue(deployment: Deployment): TopologyValue {
     ...(containers !== undefined && keepsNames ? { keepsNames } : {}),
     ...(boxes.size === 0 ? {} : { boxes: Object.fromEntries(boxes) }),
     ...(wiring === undefined ? {} : { wiring }),
+    ...(deployment.proxies === undefined ? {} : { proxies: proxiesValue(deployment.proxies) }),
   };
 }
 
@@ -56,7 +60,9 @@ export function withoutUnusedAliases({ deployment, clients, timeline }: Scenario
   const { redis, sentinels, aliases } = deployment;
   const nodes = new Set([...redis, ...sentinels].map(({ name }) => name));
   const configs = [...redis, ...sentinels].map(({ config }) => config);
-  const tokens = new Set(stringifyWithMaps([configs, clients, timeline]).match(/[\w.-]+/g));
+  const tokens = new Set(
+    stringifyWithMaps([configs, clients, timeline, deployment.proxies]).match(/[\w.-]+/g),
+  );
   const needed = [...aliases].filter(
     ([alias, node]) => nodes.has(node) && (isIP(alias) !== 0 || tokens.has(alias)),
   );

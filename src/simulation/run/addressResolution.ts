@@ -1,6 +1,8 @@
 /** Resolves an address and port to a node, from the point of view of another node or client. */
-import { leadsBack } from '../../../models/network/address.ts';
+import type { Forwarding } from '../../../models/haproxy/state.ts';
+import { LOOPBACK, leadsBack } from '../../../models/network/address.ts';
 import type { HostPort } from '../../domain/deployment/addressResolution.ts';
+import { proxyNamed } from '../../domain/deployment/proxy.ts';
 import type { Cluster } from './cluster.ts';
 
 /**
@@ -19,12 +21,33 @@ export function nodeAt(cluster: Cluster, { host, port }: HostPort, from: string)
   return (only ?? servers.find((program) => program.port === route.port))?.name;
 }
 
-/** Returns a cached {@link resolveNode} for the `address:port` strings that clients record. */
+/** The `address:port` to which a proxy forwarded a client's connection at that time. Undefined without a proxy. */
+function forwardedEndpoint(cluster: Cluster, client: string, atUs: number): string | undefined {
+  const { world, scenario, processByName } = cluster;
+  const { deployment, clients } = scenario;
+  if (deployment.proxies === undefined) return undefined;
+  const plan = clients.find(({ name }) => name === client || client.startsWith(`${name}/`));
+  const processOf = (name: string) => world.state.processes[processByName.get(name)!]!;
+  const { address } = world.state.machines[processOf(client).machine]!;
+  return proxyNamed(deployment, plan?.connect ?? null)
+    ?.instances.flatMap(({ name }) => processOf(name).disk as Forwarding[])
+    .filter(
+      (each) => each.atUs <= atUs && [address, LOOPBACK, deployment.wiring.gateway].includes(each.client),
+    )
+    .sort((a, b) => a.atUs - b.atUs)
+    .at(-1)?.server;
+}
+
+/**
+ * Returns a cached {@link nodeAt} for the `address:port` strings that clients record. Behind a proxy, the node
+ * depends on the time; the default is now.
+ */
 export function createEndpointResolver(
   cluster: Cluster,
-): (endpoint: string, client: string) => string | undefined {
+): (endpoint: string, client: string, atUs?: number) => string | undefined {
   const cache = new Map<string, string | undefined>();
-  return (endpoint, client) => {
+  return (recorded, client, atUs = Number.POSITIVE_INFINITY) => {
+    const endpoint = forwardedEndpoint(cluster, client, atUs) ?? recorded;
     const key = cluster.world.plan.routes === undefined ? endpoint : `${client} ${endpoint}`;
     if (!cache.has(key)) {
       const colon = endpoint.lastIndexOf(':');

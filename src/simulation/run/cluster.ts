@@ -14,6 +14,7 @@ import { type RedisSpec, redisBehaviour } from '../../../models/redis/index.ts';
 import { type SentinelSpec, sentinelBehaviour } from '../../../models/sentinel/index.ts';
 import { operatorCredentials } from '../../domain/deployment/credentials.ts';
 import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
+import { proxyNamed } from '../../domain/deployment/proxy.ts';
 import { serverTraitsOf, traitsOf } from '../../domain/deployment/versions.ts';
 import { textAsBytes } from '../../domain/resp/byteStrings.ts';
 import {
@@ -28,6 +29,7 @@ import { World } from '../../engine/world.ts';
 import type { Program } from '../../engine/worldPlan.ts';
 import { memoize } from '../../util/memoize.ts';
 import { hostFor, type MachineLayout, machineLayoutOf } from './machineLayout.ts';
+import { proxyPrograms } from './proxies.ts';
 import { sentinelConfig } from './sentinelConfig.ts';
 
 /** Options for how a run is simulated. They must not affect the results. */
@@ -142,7 +144,7 @@ function clientSpec(
     })),
     direct:
       direct === undefined
-        ? null
+        ? (proxyNamed(scenario.deployment, plan.connect)?.endpoint ?? null)
         : { host: hostFor(plan.name, direct.name, layout), port: direct.config.port },
     rediscover: plan.rediscover,
     writeUs,
@@ -219,7 +221,7 @@ function randomPhaseUs(periodUs: number, concern: string, seed: number): number 
 export function createCluster(scenario: Scenario, seed: number, mode: SimulationMode): Cluster {
   const layout = machineLayoutOf(scenario);
   const { machineOf, machines, aliases, routes } = layout;
-  const { redis, sentinels } = scenario.deployment;
+  const { redis, sentinels, proxies } = scenario.deployment;
   const programs: Program[] = [
     ...redis.map((node) => redisProgram(node, machineOf.get(node.name)!, scenario, mode)),
     ...sentinels.map((node) => sentinelProgram(node, machineOf.get(node.name)!, scenario, mode)),
@@ -233,6 +235,7 @@ export function createCluster(scenario: Scenario, seed: number, mode: Simulation
     }
   }
   const operators = addOperators(programs, scenario, layout);
+  if (proxies !== undefined) programs.push(...proxyPrograms(proxies, machineOf));
   programs.push(...(mode.extraPrograms?.(machines.length) ?? []));
   const world = new World({
     seed,

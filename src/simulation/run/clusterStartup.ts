@@ -1,6 +1,8 @@
 /** Starts a cluster as an operator would: first the data nodes, then the Sentinels. */
+
 import { bitsOf, type Range, within } from '../../../models/random.ts';
 import { redisView } from '../../../models/redis/index.ts';
+import { proxyInstancesOf } from '../../domain/deployment/proxy.ts';
 import type { Cluster } from './cluster.ts';
 import { runningRedis } from './nodeRoles.ts';
 
@@ -57,8 +59,9 @@ export function namesOutOfSync(cluster: Cluster): string[] {
   return cluster.scenario.deployment.redis.map(({ name }) => name).filter((name) => !inSync.has(name));
 }
 
-/** Starts the Sentinels, and the operator processes that send the timeline's commands. */
+/** Starts the Sentinels, the proxies, and the operator processes that send the timeline's commands. */
 export function startSentinels({ world, scenario, processByName, operators }: Cluster): void {
   for (const { name } of scenario.deployment.sentinels) world.start(processByName.get(name)!);
+  for (const { name } of proxyInstancesOf(scenario.deployment)) world.start(processByName.get(name)!);
   for (const operator of operators.values()) world.start(operator);
 }

@@ -1,6 +1,8 @@
 /** The built-in failover test of a deployment: each master in turn crashes and is started again. */
+
 import { assumedCredentials } from '../../domain/deployment/credentials.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { followsMaster } from '../../domain/deployment/proxy.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { DEFAULT_CLIENT, DEFAULT_SETTLE_US } from '../../domain/scenario/defaults.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
@@ -75,6 +77,22 @@ export function pinnedClients({ clients, deployment }: Scenario): ClientPlan[] {
       ...assumedCredentials(server.config),
     };
   });
+}
+
+export function proxyClientName(proxy: string): string {
+  return `via-${proxy}`;
+}
+
+/** Returns a client for each HAProxy frontend that is meant for writes. */
+export function proxyClients({ deployment: { proxies = [], redis } }: Scenario): ClientPlan[] {
+  return proxies.filter(followsMaster).map((proxy) => ({
+    ...DEFAULT_CLIENT,
+    name: proxyClientName(proxy.name),
+    discover: null,
+    connect: proxy.name,
+    writeUs: WRITE_US,
+    ...assumedCredentials(redis.find(({ name }) => name === proxy.server)!.config),
+  }));
 }
 
 /** Observes a simulation of the built-in failover test and evaluates its steps. */

@@ -1,4 +1,5 @@
 /** The machines of a scenario, their addresses and the routes between them. */
+
 import { isLoopback, isNumeric, LOOPBACK } from '../../../models/network/address.ts';
 import { HOST_NETWORK } from '../../../models/network/membership.ts';
 import { below, bitsOf } from '../../../models/random.ts';
@@ -10,6 +11,7 @@ import {
   networksOf,
 } from '../../domain/deployment/addressResolution.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { proxyInstancesOf } from '../../domain/deployment/proxy.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import type { Routes } from '../../engine/routes.ts';
 import type { WorldPlan } from '../../engine/worldPlan.ts';
@@ -61,6 +63,7 @@ function machineNamesOf({ deployment, clients }: Scenario): Map<string, string> 
     const colocatedNode = colocatedNodeOf(client, deployment);
     machineNames.set(client.name, colocatedNode === null ? client.name : machineNames.get(colocatedNode)!);
   }
+  for (const { name, machine } of proxyInstancesOf(deployment)) machineNames.set(name, machine);
   return machineNames;
 }
 

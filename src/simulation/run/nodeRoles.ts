@@ -1,6 +1,8 @@
 /** Queries the current roles of a cluster's nodes, and resolves timeline targets such as `@master`. */
+
 import { type RedisState, redisView } from '../../../models/redis/index.ts';
 import { type SentinelState, sentinelViews } from '../../../models/sentinel/index.ts';
+import { serverBehind } from '../../domain/deployment/proxy.ts';
 import type { ClientPlan, Target } from '../../domain/scenario/scenario.ts';
 import type { Process } from '../../engine/worldState.ts';
 import { nodeAt } from './addressResolution.ts';
@@ -89,7 +91,7 @@ export function rootsByServer({ scenario }: Cluster): ReadonlyMap<string, string
 export function masterForClient(cluster: Cluster, { connect, master }: ClientPlan): string | null {
   const { deployment } = cluster.scenario;
   if (connect === null && isAmbiguousMasterName(deployment, master)) return null;
-  return singleMaster(cluster, connect ?? firstMaster(deployment, master));
+  return singleMaster(cluster, serverBehind(deployment, connect) ?? firstMaster(deployment, master));
 }
 
 /** Resolves the roles (such as `@master`) and boxes in an action's target to names of nodes and clients. */

@@ -12,7 +12,7 @@ function forecastsFor(path: string, ...applicationSpecs: readonly string[]) {
   const prepared = prepare(path);
   const applications = selectApplications(
     applicationSpecs.map((text) => parseApplication(text, { used: [] })),
-    prepared.scenario.deployment,
+    { ...prepared.scenario.deployment, libraries: [] },
   );
   return forecastsOf(prepared, simulate(prepared, 1), applications);
 }

@@ -32,14 +32,14 @@ function writeScenario(name: string, replicas: number, sentinels: number, rest: 
 }
 
 describe('examples/redis-ha', () => {
-  test('the default screen names no library, and has the lint warnings only once', async () => {
+  test('the default screen names only the project’s library, and has the lint warnings only once', async () => {
     const outcome = await outcomeOf('examples/redis-ha');
     expectOneScreen(outcome);
     expect(outcome.out).toMatch(
       /^PASS {2}Failover in 6\.2 s: redis-master crashed and redis-replica-1 was promoted\.\n/,
     );
     expect(outcome.out).not.toContain('ioredis');
-    expect(outcome.out).toContain('--client NAME');
+    expect(outcome.out).toContain('redis-py 5.2 (ai-service)');
     expect(oneLine(outcome.out)).toMatch(/min-replicas-to-write is missing .* Trade-off: /);
     expect(outcome.err).toBe('');
   });

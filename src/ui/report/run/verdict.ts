@@ -1,4 +1,5 @@
 /** The first paragraph of a run report: PASS or FAIL, what happened, and what qualifies that result. */
+
 import type { NoFailover } from '../../../analysis/explain/explanation.ts';
 import { failoverTimeMs, promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
@@ -8,6 +9,7 @@ import type { Paint } from '../../../util/text/terminalColours.ts';
 import { clampLines, VERDICT_WIDTH, verdictLines } from '../screen.ts';
 import { costTexts } from './keyFigures.ts';
 import { fixText, hasFailed, type Outcome, pinnedApplicationTexts, testOutcomeOf } from './masterOutcome.ts';
+import { proxyTexts } from './proxyOutcome.ts';
 import type { ReportContext } from './reportContext.ts';
 import { hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
 import { cautionsOf } from './warnings.ts';
@@ -72,6 +74,7 @@ export function runVerdictSection(
     ...libraryNotes,
     ...cautionsOf(deployment, tests),
     ...pinnedApplicationTexts(document, tests, deployment?.pinned ?? []),
+    ...proxyTexts(document, tests, deployment?.proxies ?? []),
   ];
   const isPassed = hasChecks ? failedChecksOf(document, tests).length === 0 : null;
   return verdictSection(verdictLines(isPassed, headline.join(' '), paint), details, isVerbose);

@@ -4,8 +4,10 @@ import type { OwnLibraryResult } from '../../../analysis/search/ownLibraries.ts'
 import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
 import type { Finding, SearchSummary } from '../../../analysis/search/search.ts';
 import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
-import { libraryLabel } from '../../../domain/clients/libraryChoice.ts';
+import { hasDefaultOptions, libraryLabel } from '../../../domain/clients/libraryChoice.ts';
+import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
 import { capitalize, formatNumber, pluralize } from '../../../util/text/format.ts';
+import { shellQuote } from '../../../util/text/shellCommand.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 import { labelledText, verdictLines } from '../screen.ts';
@@ -110,10 +112,11 @@ function thresholdNotes({ findings }: SearchSummary): string[] {
 }
 
 function ownLibraryText({ application: { library, text }, failure }: OwnLibraryResult): string {
-  const subject = `Your project uses ${libraryLabel(library)}. With its default options`;
+  const isDefault = hasDefaultOptions(library);
+  const subject = `Your project uses ${libraryLabel(library)}. With ${isDefault ? 'its default' : 'your'} options`;
   return failure === null
     ? `${subject} this test passes too.`
-    : `${subject} this test FAILS: ${failureText(failure)}. See --client ${text}.`;
+    : `${subject} this test FAILS: ${failureText(failure)}. See --client ${shellQuote(maskPasswordsIn(text))}.`;
 }
 
 function faultsText({ space }: SearchPlan, isComplete: boolean): string {

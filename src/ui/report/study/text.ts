@@ -1,7 +1,9 @@
 /** Formats the result of a study for a terminal: the verdict, a table of the variants, and the footer. */
+
 import { changesText } from '../../../analysis/study/changeTexts.ts';
 import type { Answer, VariantAnswer } from '../../../analysis/study/studyResult.ts';
 import { capitalize, formatList, pluralize } from '../../../util/text/format.ts';
+import { shellQuote } from '../../../util/text/shellCommand.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 import { footerLines } from '../footer.ts';
@@ -86,7 +88,7 @@ function nextSteps(answer: Answer, isVerbose: boolean): string[] {
   return [
     ...(isVerbose ? [] : ['--verbose (margins, sensitivity, worst runs)']),
     '--html report.html',
-    ...(unusedLibrary === null ? [] : [`--client ${unusedLibrary} (your library)`]),
+    ...(unusedLibrary === null ? [] : [`--client ${shellQuote(unusedLibrary)} (your library)`]),
     ...(isVerbose || !worst?.command || replay.length > PAGE_WIDTH - 10 ? [] : [replay]),
   ];
 }

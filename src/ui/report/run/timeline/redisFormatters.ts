@@ -17,7 +17,7 @@ import { pluralize } from '../../../../util/text/format.ts';
 import { isLinkLossExplained, isStartShown } from './actionFormatters.ts';
 import type { EventFormatter } from './eventFormatter.ts';
 import { fixedText, textWithMessage } from './fixedTextFormatters.ts';
-import type { FormattedEvent } from './timelineRows.ts';
+import type { FormattedEvent, Tone } from './timelineRows.ts';
 
 function formatRoleChange(context: EventContext, event: RunEvent): FormattedEvent | null {
   if (event.message === 'master') {
@@ -147,7 +147,18 @@ function formatWritesRefused(context: EventContext, event: RunEvent): FormattedE
   };
 }
 
+function proxyFormatter(tone: Tone, state: string): EventFormatter {
+  return (context, { event, node, message }) => ({
+    cell: '',
+    tone,
+    key: `${event}:${node}:${message}`,
+    text: `HAProxy ${node} marks ${shortLabel(context, message.replace(/:\d+$/, ''))} as ${state}`,
+  });
+}
+
 export const REDIS_FORMATTERS: Partial<Record<EventName, EventFormatter>> = {
+  'proxy-server-down': proxyFormatter('warn', 'down'),
+  'proxy-server-up': proxyFormatter('good', 'up'),
   'role-changed': formatRoleChange,
   ready: formatReady,
   'replica-link-lost': formatLinkLost,

@@ -1,0 +1,103 @@
+/** Splits haproxy.cfg into words and sections. */
+import type { Position } from '../../util/parsing/diagnostic.ts';
+
+export interface CfgLine {
+  readonly words: readonly string[];
+  readonly at: Position;
+}
+
+export interface Section {
+  readonly kind: string;
+  readonly name: string;
+  readonly at: Position;
+  /** The lines of its `defaults` section. */
+  readonly inherited: readonly CfgLine[];
+  readonly lines: CfgLine[];
+}
+
+/** A line that HAProxy may well accept, but whose effect is not simulated. */
+export class UnsimulatedLine extends Error {
+  readonly at: Position;
+  constructor(at: Position, what: string) {
+    super(what);
+    this.at = at;
+  }
+}
+
+type Variables = Readonly<Record<string, string>>;
+
+const SECTION_KINDS =
+  /^(global|defaults|frontend|backend|listen|resolvers|userlist|peers|mailers|cache|program|ring|http-errors|log-forward|crt-store)$/;
+const WORD = /(?:\\.|"(?:\\.|[^"\\])*"|'[^']*'|[^\s"'#\\])+|#.*/g;
+const PART = /"((?:\\.|[^"\\])*)"|'([^']*)'|((?:\\.|[^"'\\])+)/g;
+const ESCAPES: Readonly<Record<string, string>> = { r: '\r', n: '\n', t: '\t' };
+
+function decodeEscapes(text: string): string {
+  return text.replace(/\\(?:x([0-9a-fA-F]{2})|([rnt \\#"'$]))/g, (_, hex?: string, letter = '') =>
+    hex === undefined ? (ESCAPES[letter] ?? letter) : String.fromCharCode(Number.parseInt(hex, 16)),
+  );
+}
+
+/** Variables are expanded only between double quotes. */
+function decodeQuoted(text: string, variables: Variables): string {
+  return text.replace(
+    /\\x..|\\.|\$(?:(\w+)|\{(\w+)(?:-([^}]*))?\})/g,
+    (whole, bare?: string, braced?: string, fallback = '') => {
+      const name = bare ?? braced;
+      if (name === undefined) return decodeEscapes(whole);
+      return Object.hasOwn(variables, name) ? variables[name]! : fallback;
+    },
+  );
+}
+
+export function splitCfgLine(line: string, variables: Variables): string[] {
+  const words = (line.match(WORD) ?? []).filter((word) => !word.startsWith('#'));
+  return words.map((word) =>
+    word.replace(PART, (_, quoted?: string, literal?: string, plain = '') =>
+      quoted === undefined ? (literal ?? decodeEscapes(plain)) : decodeQuoted(quoted, variables),
+    ),
+  );
+}
+
+export function sectionsOf(lines: readonly CfgLine[]): Section[] {
+  const sections: Section[] = [];
+  for (const line of lines) {
+    const [kind, name = ''] = line.words;
+    if (kind === undefined) continue;
+    if (!SECTION_KINDS.test(kind)) {
+      sections.at(-1)?.lines.push(line);
+      continue;
+    }
+    const from = line.words.includes('from') ? line.words.at(-1) : undefined;
+    const defaults =
+      kind === 'defaults' && from === undefined
+        ? undefined
+        : sections.findLast((each) => each.kind === 'defaults' && (from ?? each.name) === each.name);
+    const inherited = defaults === undefined ? [] : [...defaults.inherited, ...defaults.lines];
+    sections.push({ kind, name, at: line.at, inherited, lines: [] });
+  }
+  return sections;
+}
+
+/** The lines that begin with these words, without them. Those of `defaults` come first. */
+export function linesOf({ inherited, lines }: Section, ...keywords: readonly string[]): CfgLine[] {
+  return [...inherited, ...lines]
+    .filter(({ words }) => keywords.every((keyword, index) => words[index] === keyword))
+    .map(({ words, at }) => ({ words: words.slice(keywords.length), at }));
+}
+
+const UNITS_US: Readonly<Record<string, number>> = { us: 1, ms: 1e3, s: 1e6, m: 6e7, h: 36e8, d: 864e8 };
+
+/** A time without a unit is in milliseconds. */
+export function parseTimeUs(text: string | undefined, at: Position): number {
+  const [, amount, unit = 'ms'] = /^(\d{1,10})(us|ms|s|m|h|d)?$/.exec(text ?? '') ?? [];
+  if (amount === undefined) throw new UnsimulatedLine(at, 'a time that cannot be read');
+  // HAProxy keeps times in whole milliseconds.
+  return Math.ceil((Number(amount) * UNITS_US[unit]!) / 1000) * 1000;
+}
+
+/** Null if the time-out is not set, or 0. */
+export function timeoutUs(section: Section, name: string): number | null {
+  const line = linesOf(section, 'timeout', name).at(-1);
+  return (line && parseTimeUs(line.words[0], line.at)) || null;
+}

@@ -1,0 +1,99 @@
+import { appendFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { counterexampleText } from '../../../src/input/scenarioWriter/counterexampleFile.ts';
+import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { runCli } from '../../support/cli.ts';
+import { writeDeployment } from '../../support/composeDeployment.ts';
+import { temporaryFolder } from '../../support/temporaryFolder.ts';
+
+const PASSWORD = 'tr0mb0ne-77';
+const CONFIG = String.raw`
+defaults
+  mode tcp
+  timeout connect 4s # a comment
+  timeout client 1m
+listen stats
+  bind :9000
+  mode http
+frontend writes
+  bind *:6380
+  default_backend master
+backend master
+  option tcp-check
+  tcp-check send "AUTH $SECRET"\r\n
+  tcp-check expect string +OK
+  tcp-check send info\ replication\r\n
+  tcp-check expect string role:master
+  default-server check inter 500 on-marked-down shutdown-sessions
+  server one a1:6379
+  server two a2:6379 fall 1
+`;
+
+function project(config = CONFIG) {
+  const lines = [`requirepass ${PASSWORD}`, `masterauth ${PASSWORD}`];
+  const folder = writeDeployment(temporaryFolder(), { replicas: 1, sentinels: 3, lines });
+  for (const name of ['s1', 's2', 's3'])
+    appendFileSync(join(folder, name, 'node.conf'), `sentinel auth-pass group-a ${PASSWORD}\n`);
+  writeFileSync(join(folder, 'haproxy.cfg'), config);
+  appendFileSync(
+    join(folder, 'docker-compose.yml'),
+    `  lb:\n    image: haproxy:2.8\n    environment: { SECRET: ${PASSWORD} }\n    volumes: ["./haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg:ro"]\n`,
+  );
+  return folder;
+}
+
+test('only the frontend that leads to Redis is read, with its defaults and variables', () => {
+  const [proxy, ...others] = prepare(project()).scenario.deployment.proxies;
+  expect(others).toEqual([]);
+  expect(proxy).toMatchObject({
+    name: 'lb',
+    endpoint: { host: 'lb', port: 6380 },
+    config: { idleTimeoutUs: 60e6 },
+  });
+  const [backend] = proxy.config.backends;
+  expect(backend.check[0].words).toEqual(['AUTH', PASSWORD]);
+  expect(backend.connectTimeoutUs).toBe(4e6);
+  expect(backend.servers.map(({ interUs, fall }) => [interUs, fall])).toEqual([
+    [5e5, 3],
+    [5e5, 1],
+  ]);
+});
+
+test('run reports the downtime of a client behind HAProxy', async () => {
+  const { out } = await runCli(['run', project()]);
+  expect(out).toMatch(/Through HAProxy \(lb\): \d\.\d s of write downtime, \d+ lost writes?\./);
+});
+
+test('a check with the wrong password lets no write through', async () => {
+  const { out } = await runCli(['run', project(CONFIG.replace('$SECRET', 'other'))]);
+  expect(out).toContain('Through HAProxy (lb) no write succeeds');
+});
+
+test.each([
+  ['default_backend master', 'use_backend master if { src 10.0.0.0/8 }', 11, 'use_backend with a condition'],
+  ['a2:6379', 'elsewhere.example:6379', 20, 'not a Redis node of this deployment'],
+  ['inter 500', 'inter soon', 19, 'a time that cannot be read'],
+])('a frontend that cannot be simulated is left out with a warning: %s', (from, to, line, reason) => {
+  const { proxies, notes } = prepare(project(CONFIG.replace(from, to))).scenario.deployment;
+  expect(proxies).toBeUndefined();
+  const warning = notes.find(({ message }) => message.startsWith('could not simulate HAProxy'));
+  expect(warning.message).toContain(reason);
+  expect(warning.at.line).toBe(line);
+});
+
+test('a saved scenario has the proxy but not its password, and runs the same', () => {
+  const prepared = prepare(project());
+  const folder = temporaryFolder();
+  const text = counterexampleText(prepared.scenario, { kind: 'arbitrary' }, folder, {
+    name: 'saved',
+    about: '',
+    expect: [],
+    head: [],
+  });
+  writeFileSync(join(folder, 'saved.yaml'), text);
+  expect(text).not.toContain(PASSWORD);
+  const clientsOf = (each) => simulate({ ...each, isDeployment: false }, 3).document.clients;
+  expect(clientsOf(prepare(join(folder, 'saved.yaml')))).toEqual(clientsOf(prepared));
+});
