@@ -2,7 +2,7 @@
 
 import { checkStructure } from '../../domain/deployment/checkStructure.ts';
 import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
-import { readHostGroups } from '../../domain/deployment/hostGroups.ts';
+import { kubernetesHosts, readHostGroups } from '../../domain/deployment/hostGroups.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { createLintContext, type LintContext } from '../../input/lint/lintContext.ts';
 import {
@@ -66,7 +66,10 @@ function contextFromFiles({ draft: rawDraft, boxes, compose }: DeploymentSource)
   const draft = checkStructure(rawDraft, areSentinelsRead, true);
   const names = [...redis, ...sentinels].map(({ node }) => node.name);
   const hostGroupProblems: Problems = [];
-  const hostGroups = readHostGroups(boxes, names, hostGroupProblems);
+  const hostGroups = new Map([
+    ...kubernetesHosts(draft, names),
+    ...readHostGroups(boxes, names, hostGroupProblems),
+  ]);
   problems.push(...hostGroupProblems);
   return createLintContext(draft, hostGroups, compose === undefined ? null : composeDetailsOf(compose));
 }

@@ -42,3 +42,17 @@ export function readHostGroups(
   }
   return groups;
 }
+
+/** Each Kubernetes node is a host group, with those of `names` that run in its pods. */
+export function kubernetesHosts(
+  { kubernetes, containerSetup }: Pick<Deployment, 'kubernetes' | 'containerSetup'>,
+  names: readonly string[],
+): Deployment['boxes'] {
+  const groups = new Map<string, readonly string[]>();
+  for (const { name, host } of kubernetes?.workloads.flatMap(({ pods }) => pods) ?? []) {
+    const containers = containerSetup?.containers.filter(({ machine }) => machine === name) ?? [];
+    const nodes = containers.flatMap((container) => container.nodes).filter((node) => names.includes(node));
+    if (nodes.length > 0) groups.set(host, [...(groups.get(host) ?? []), ...nodes]);
+  }
+  return groups;
+}

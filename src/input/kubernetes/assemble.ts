@@ -2,6 +2,7 @@
 
 import type { Layer } from '../../containers/containerFiles.ts';
 import { hostsIn, type PodNetwork } from '../../containers/podNetwork.ts';
+import { firstStartOf, storedFilesOf } from '../../containers/storedFiles.ts';
 import type { ContainerSetup, Volume } from '../../domain/deployment/containerSetup.ts';
 import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
@@ -69,11 +70,8 @@ function workloadOf(pods: readonly StartedPod[], problems: Problems): Workload {
 function withContents(volume: Volume, contents: Layer | undefined): Volume {
   if (contents === undefined) return volume;
   const entries = [...contents].map(([path, entry]) => [path.slice(1), entry] as const);
-  const files = entries.flatMap(([path, entry]) =>
-    entry.kind === 'file' ? [[path, { text: entry.text, executable: entry.executable }] as const] : [],
-  );
   const folders = entries.flatMap(([path, { kind }]) => (kind === 'folder' ? path : []));
-  return { ...volume, files: Object.fromEntries(files), ...(folders.length === 0 ? {} : { folders }) };
+  return { ...volume, files: storedFilesOf(entries), ...(folders.length === 0 ? {} : { folders }) };
 }
 
 function containerSetupOf(pods: readonly StartedPod[]): ContainerSetup {
@@ -86,10 +84,13 @@ function containerSetupOf(pods: readonly StartedPod[]): ContainerSetup {
   );
   return {
     containers: pods.flatMap(({ containers, nodes }) =>
-      containers.map((container) => ({
-        ...container.definition,
-        nodes: nodes.filter((node) => node.container === container).map(({ draft }) => draft.node.name),
-      })),
+      containers.map((container) => {
+        const { definition } = container;
+        const own = nodes.filter((node) => node.container === container);
+        const servers = new Map(own.map(({ draft, server }) => [draft.node.name, server]));
+        const targets = definition.mounts.map(({ target }) => target);
+        return { ...definition, nodes: [...servers.keys()], ...firstStartOf(servers, targets) };
+      }),
     ),
     volumes: [...new Map(volumes).values()],
   };

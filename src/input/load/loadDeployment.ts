@@ -11,13 +11,14 @@ import type { ConfLine } from '../../domain/deployment/confFile.ts';
 import type { Deployment, DirectivePositions, UsedLibrary } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { checkFixedAddresses } from '../../domain/deployment/fixedAddresses.ts';
-import { readHostGroups } from '../../domain/deployment/hostGroups.ts';
+import { kubernetesHosts, readHostGroups } from '../../domain/deployment/hostGroups.ts';
 import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
 import { withoutNode } from '../../domain/deployment/nodeChanges.ts';
 import { withOriginalMasters } from '../../domain/deployment/outdatedRoles.ts';
 import type { ProxyFrontend } from '../../domain/deployment/proxy.ts';
 import { draftWithServer, serverFirst } from '../../domain/deployment/serverChange.ts';
 import { addVersionNotes } from '../../domain/deployment/versionNote.ts';
+import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import {
   addError,
   addWarning,
@@ -47,6 +48,8 @@ import type { ComposeDeployment } from '../compose/readNodes.ts';
 import { applicationServices } from '../compose/usedLibraries.ts';
 import { readConfFolder } from '../conf/confFolder.ts';
 import { isHelmValues, readHelmValues } from '../helm/helmValues.ts';
+import { findManifests } from '../kubernetes/manifestFiles.ts';
+import { readManifests } from '../kubernetes/readManifests.ts';
 import { pinnedApplications } from '../lint/composeServices.ts';
 import { sharedSentinelIds } from '../lint/configPersistence.ts';
 import { type ComposeContext, createLintContext } from '../lint/lintContext.ts';
@@ -147,7 +150,19 @@ function singleProjectSource(compose: ComposeDeployment, options: LoadOptions): 
   return composeSource(compose, true);
 }
 
+/** A folder stands for its manifests only if its other files are no deployment with Sentinels. */
 function readAnyFormat(path: string, options: LoadOptions, isThorough: boolean): DeploymentSource {
+  const isFolder = pathKind(path) === 'folder';
+  const manifests = isFolder && hasComposeFile(path) ? [] : findManifests(path);
+  const readOther = () => readOtherFormat(path, options, isThorough);
+  if (manifests.length === 0) return readOther();
+  const other = isFolder ? unlessInputError(readOther) : null;
+  if (other !== null && other.draft.sentinels.length > 0 && !hasErrors(other.draft.problems)) return other;
+  const draft = readManifests(path, manifests, options);
+  return { name: draft.kubernetes?.workloads[0]?.name ?? basename(resolve(path)), draft, containers: true };
+}
+
+function readOtherFormat(path: string, options: LoadOptions, isThorough: boolean): DeploymentSource {
   const isFolder = pathKind(path) === 'folder';
   if (isFolder && !hasComposeFile(path)) {
     const machines = readMachineFolders(path, options, isThorough);
@@ -262,7 +277,7 @@ function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deploym
     });
   const { redis, sentinels, aliases, addresses, wiring } = draft;
   const names = [...redis, ...sentinels].map(({ node }) => node.name);
-  const hostGroups = readHostGroups(boxes, names, problems);
+  const hostGroups = new Map([...kubernetesHosts(draft, names), ...readHostGroups(boxes, names, problems)]);
   if (!hasErrors(problems)) {
     checkFixedAddresses(draft);
     addVersionNotes(draft);
@@ -291,6 +306,8 @@ function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deploym
     containers,
     ...(keepsNames === undefined ? {} : { keepsNames }),
     wiring,
+    ...(draft.kubernetes && { kubernetes: draft.kubernetes }),
+    ...(draft.containerSetup && { containerSetup: draft.containerSetup }),
     ...(libraries.length === 0 ? {} : { libraries }),
     ...(pinned.length === 0 ? {} : { pinned }),
     ...(proxies.length === 0 ? {} : { proxies }),

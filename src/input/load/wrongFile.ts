@@ -7,6 +7,7 @@ import { addError, fileStart, type Problems, toInputError } from '../../util/par
 import { listFolder, pathKind, readText } from '../../util/parsing/readFiles.ts';
 import { readYaml } from '../../util/parsing/yamlTree.ts';
 import { findDefaultComposeFile } from '../compose/parser/findFiles.ts';
+import { isManifestText } from '../kubernetes/manifestFiles.ts';
 
 const EXPECTED = 'a Compose file, a folder with a Compose file or config files, or a scenario file';
 const FOLDERS_MAX = 200;
@@ -58,7 +59,8 @@ export function rejectWrongPath(path: string): void {
     if (opened.isRefused === true) return;
     reject(path, opened.error, opened.hint || (kind === 'missing' ? missingPathHint(path) : ''));
   }
-  if (YAML_EXTENSION.test(extname(path)) || /^services\s*:/m.test(opened.text)) return;
+  if (YAML_EXTENSION.test(extname(path)) || /^services\s*:/m.test(opened.text) || isManifestText(opened.text))
+    return;
   const problems: Problems = [];
   if (readYaml(opened.text, path, problems)?.kind !== 'mapping' || problems.length > 0)
     rejectUnrelatedFile(path);

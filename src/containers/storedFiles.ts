@@ -1,0 +1,25 @@
+/** Converts what the first start of a container left into the JSON from which a simulation restarts it. */
+import type { ContainerDefinition, StoredFiles } from '../domain/deployment/containerSetup.ts';
+import type { StartedServer } from './container.ts';
+import type { FileEntry } from './containerFiles.ts';
+
+export function storedFilesOf(entries: Iterable<readonly [string, FileEntry]>): StoredFiles {
+  return Object.fromEntries(
+    [...entries].flatMap(([path, entry]) =>
+      entry.kind === 'file' ? [[path, { text: entry.text, executable: entry.executable }]] : [],
+    ),
+  );
+}
+
+/** `servers` maps each node of the container to its server. `targets` are the mount points of its volumes. */
+export function firstStartOf(
+  servers: ReadonlyMap<string, StartedServer>,
+  targets: readonly string[],
+): Pick<ContainerDefinition, 'firstStart'> {
+  const last = [...servers.values()].at(-1);
+  if (last === undefined) return {};
+  const isInVolume = (path: string) => targets.some((target) => `${path}/`.startsWith(`${target}/`));
+  const written = storedFilesOf([...last.files.written].filter(([path]) => !isInVolume(path)));
+  const calls = [...servers].map(([node, { words, folder, input }]) => ({ node, words, folder, input }));
+  return { firstStart: { written, calls } };
+}
