@@ -11,6 +11,10 @@ export function storedFilesOf(entries: Iterable<readonly [string, FileEntry]>): 
   );
 }
 
+export function storedFoldersOf(entries: Iterable<readonly [string, FileEntry]>): string[] {
+  return [...entries].flatMap(([path, { kind }]) => (kind === 'folder' ? [path] : []));
+}
+
 /** `servers` maps each node of the container to its server. `targets` are the mount points of its volumes. */
 export function firstStartOf(
   servers: ReadonlyMap<string, StartedServer>,
@@ -19,7 +23,7 @@ export function firstStartOf(
   const last = [...servers.values()].at(-1);
   if (last === undefined) return {};
   const isInVolume = (path: string) => targets.some((target) => `${path}/`.startsWith(`${target}/`));
-  const written = storedFilesOf([...last.files.written].filter(([path]) => !isInVolume(path)));
+  const entries = [...last.files.written].filter(([path]) => !isInVolume(path));
   const calls = [...servers].map(([node, { words, folder, input }]) => ({ node, words, folder, input }));
-  return { firstStart: { written, calls } };
+  return { firstStart: { written: storedFilesOf(entries), folders: storedFoldersOf(entries), calls } };
 }

@@ -110,11 +110,13 @@ export class ProcessLifecycle {
     this.loops.drain(process, target);
   }
 
-  /** True if the machine has processes that listen on a port and all of them are down. */
+  /** True if the machine has servers or containers, and all of them are down. */
   areAllServersDown(machine: number): boolean {
     let hasServer = false;
-    for (const each of this.world.state.processes) {
-      if (each.machine !== machine || each.port === 0) continue;
+    const { processes } = this.world.state;
+    for (let process = 0; process < processes.length; process++) {
+      const each = processes[process]!;
+      if (each.machine !== machine || (each.port === 0 && !this.programs[process]!.isContainer)) continue;
       if (each.status !== 'down') return false;
       hasServer = true;
     }

@@ -41,6 +41,7 @@ export interface WorldAccess {
   failingLookupUs(hostName: string, address: string): number | null;
   announce(process: number, atUs: number, event: EventName, message: string): void;
   processEnded(process: number, status: number | null): void;
+  setTimer(controller: string, atUs: number, timer: unknown): void;
 }
 
 export class WorldHost implements Host {
@@ -192,6 +193,11 @@ export class WorldHost implements Host {
     const { logs } = this.world;
     if (logs !== null) logs.push({ wallUs: this.wallUs, process: this.current, event, message });
     this.world.announce(this.current, this.nowUs, event, message);
+  }
+
+  /** Passes plain data to a controller, as soon as this stimulus is over. */
+  notify(controller: string, timer: unknown): void {
+    this.world.setTimer(controller, this.nowUs, timer);
   }
 
   get isLogRead(): boolean {

@@ -14,6 +14,8 @@ export interface Program {
   readonly spec: unknown;
   readonly bootUs: Range;
   readonly killTeardownUs: Range;
+  /** Set for a process without a port that runs as long as its container, whose hostname then resolves. */
+  readonly isContainer?: true;
 }
 
 export interface WorldPlan {

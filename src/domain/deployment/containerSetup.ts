@@ -54,6 +54,8 @@ export interface ContainerDefinition {
   readonly image: string;
   /** The files that a build or the kubelet added to the image, by absolute path. */
   readonly files: StoredFiles;
+  /** The folders that it added. */
+  readonly folders?: readonly string[];
   /** The text of the build's RUN steps, in which installed packages are looked up. */
   readonly installed: string;
   /** The entry point and its arguments, with `$(NAME)` expanded. */
@@ -64,8 +66,14 @@ export interface ContainerDefinition {
   readonly mounts: readonly VolumeMount[];
   /** The servers, Sentinels and proxies that the command starts. */
   readonly nodes: readonly string[];
-  /** What the first start left: the files outside volumes, by absolute path, and the call of each node. */
-  readonly firstStart?: { readonly written: StoredFiles; readonly calls: readonly FirstCall[] };
+  /** Set for a Compose container with a restart policy. */
+  readonly isRestarted?: true;
+  /** What the first start left: the files and folders outside volumes, by absolute path, and the call of each node. */
+  readonly firstStart?: {
+    readonly written: StoredFiles;
+    readonly folders?: readonly string[];
+    readonly calls: readonly FirstCall[];
+  };
   readonly at: Position;
 }
 

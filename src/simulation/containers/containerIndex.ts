@@ -14,6 +14,7 @@ export interface PlacedContainer {
   readonly nodes: readonly PlacedNode[];
   /** False if its main command is taken as running without being simulated, as an exporter is. */
   readonly runsCommand: boolean;
+  readonly isInit: boolean;
 }
 
 export interface PlacedNode {
@@ -28,9 +29,11 @@ export interface ContainerIndex {
   readonly deployment: Deployment;
   readonly containers: ReadonlyMap<string, PlacedContainer>;
   readonly nodes: readonly PlacedNode[];
+  /** The process of an agent or node → the name of its container. */
+  readonly containerByProcess: ReadonlyMap<number, string>;
 }
 
-export const volumesOf = memoize(
+const volumesOf = memoize(
   ({ containerSetup }: Deployment): ReadonlyMap<string, Volume> =>
     new Map(containerSetup!.volumes.map((volume) => [volume.name, volume])),
 );
@@ -47,13 +50,13 @@ function talksToRedis({ command, files, mounts }: ContainerDefinition, deploymen
   return CLIENT_PROGRAM.test(text) || named.some(([, file]) => CLIENT_PROGRAM.test(file.text));
 }
 
-/** The init containers, and the sidecars that talk to Redis. */
-const helpersOf = memoize((deployment: Deployment): ReadonlySet<string> => {
+/** The containers without nodes whose commands run: `true` for an init container, `false` for a sidecar. */
+const helpersOf = memoize((deployment: Deployment): ReadonlyMap<string, boolean> => {
   const pods = deployment.kubernetes?.workloads.flatMap((workload) => workload.pods) ?? [];
   const sidecars = deployment.containerSetup!.containers.filter((each) => talksToRedis(each, deployment));
-  return new Set([
-    ...pods.flatMap(({ initContainers }) => initContainers),
-    ...sidecars.map(({ name }) => name),
+  return new Map([
+    ...sidecars.map(({ name }) => [name, false] as const),
+    ...pods.flatMap(({ initContainers }) => initContainers.map((name) => [name, true] as const)),
   ]);
 });
 
@@ -79,7 +82,18 @@ export function indexContainers(deployment: Deployment, { programs }: WorldPlan)
       agent,
       nodes,
       runsCommand,
+      isInit: helpersOf(deployment).get(definition.name) === true,
     });
   }
-  return { deployment, containers, nodes: [...containers.values()].flatMap(({ nodes }) => nodes) };
+  const containerByProcess = new Map(
+    [...containers].flatMap(([name, { agent, nodes }]) =>
+      [agent, ...nodes.map(({ process }) => process)].map((process) => [process, name] as const),
+    ),
+  );
+  return {
+    deployment,
+    containers,
+    nodes: [...containers.values()].flatMap(({ nodes }) => nodes),
+    containerByProcess,
+  };
 }

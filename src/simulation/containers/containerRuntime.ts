@@ -9,6 +9,9 @@ export const RUNTIME = 'runtime';
 /** The controller that receives each `ContainerNotice` as a timer, if the world has it. */
 export const KUBELET = 'kubelet';
 
+/** The name of the process that sends the queries of a container's scripts, and logs their output. */
+export const agentNameOf = (container: string) => `scripts@${container}`;
+
 export type ContainerNotice =
   /** The container's main command has ended, for any reason. Sent once for each start. */
   | { readonly kind: 'container-exited'; readonly container: string; readonly status: number }
@@ -42,8 +45,17 @@ export interface ContainerRuntime {
   kill(container: string): void;
   /** Empties a volume, including the data files of servers. */
   clearVolume(volume: string): void;
+  /** Starts a Compose container as `docker start` does, or restarts it if it has outlived its node. */
+  startNode(container: string): void;
+  /** Sends SIGTERM, and SIGKILL after the grace period. */
+  stop(container: string, graceUs: number): void;
+  /** What was assumed for scripts that could not be simulated. */
+  assumptions(): readonly string[];
+  /** Id → node, for the ids that Sentinels had before a restart. */
+  formerSentinelIds(): ReadonlyMap<string, string>;
 }
 
+/** Only a world whose deployment has a `containerSetup` has a runtime. */
 export function runtimeOf(world: World): ContainerRuntime {
   return world.controller<ContainerRuntime>(RUNTIME);
 }

@@ -1,7 +1,7 @@
 /** The files of volumes and of containers' writable layers during a run. Each of them is a store. */
 import { posix } from 'node:path';
 import type { ContainerFiles, FileEntry } from '../../containers/containerFiles.ts';
-import { imageLayerOf, layerOf } from '../../containers/storedFiles.ts';
+import { imageLayerOf, layerOf } from '../../containers/definitionFiles.ts';
 import type { ContainerDefinition } from '../../domain/deployment/containerSetup.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { memoize } from '../../util/memoize.ts';
@@ -47,13 +47,16 @@ export function locate({ name, mounts }: ContainerDefinition, absolutePath: stri
 const firstStoresOf = memoize(({ containerSetup }: Deployment): ReadonlyMap<string, Store> => {
   const { volumes, containers } = containerSetup!;
   const stored = [
-    ...volumes.map(({ name, files }) => [volumeStore(name), files] as const),
-    ...containers.map(({ name, firstStart }) => [layerStore(name), firstStart?.written ?? {}] as const),
+    ...volumes.map(({ name, files, folders }) => [volumeStore(name), layerOf(files, folders)] as const),
+    ...containers.map(
+      ({ name, firstStart }) =>
+        [layerStore(name), layerOf(firstStart?.written ?? {}, firstStart?.folders)] as const,
+    ),
   ];
   return new Map(
     stored.map(([name, files]) => [
       name,
-      new Map([...layerOf(files)].map(([path, entry]) => [withoutSlashes(path), entry])),
+      new Map([...files].map(([path, entry]) => [withoutSlashes(path), entry])),
     ]),
   );
 });

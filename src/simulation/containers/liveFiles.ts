@@ -6,7 +6,7 @@ import { posix } from 'node:path';
 import type { RedisDisk } from '../../../models/redis/index.ts';
 import type { SentinelDisk } from '../../../models/sentinel/index.ts';
 import type { ContainerFiles, FileEntry } from '../../containers/containerFiles.ts';
-import { imageLayerOf } from '../../containers/storedFiles.ts';
+import { imageLayerOf } from '../../containers/definitionFiles.ts';
 import type { ContainerDefinition } from '../../domain/deployment/containerSetup.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { World } from '../../engine/world.ts';
@@ -144,6 +144,19 @@ export class LiveFiles {
     this.#sync((file) => file.store === store);
     this.#removeDataIn({ store, path: '' });
     this.#stores.clear(store);
+  }
+
+  /** Puts back the files of the first start that are missing, or that are among the half-written `paths`. */
+  restoreFirst(
+    container: ContainerDefinition,
+    paths: ReadonlySet<string>,
+    adapt: (text: string) => string,
+  ): void {
+    for (const [path, entry] of new FileStores(this.#index.deployment).entriesOf(container)) {
+      const isThere = (this.read(container, path)?.kind ?? 'gone') !== 'gone';
+      if (isThere && !(entry.kind === 'file' && paths.has(path))) continue;
+      this.write(container, path, entry.kind === 'file' ? { ...entry, text: adapt(entry.text) } : entry);
+    }
   }
 
   /** A copy of all that a process in the container sees now, except data files. */

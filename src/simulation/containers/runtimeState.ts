@@ -1,8 +1,15 @@
 /** The state of the container runtime, as plain data inside the world's state. */
 import type { FileEntry } from '../../containers/containerFiles.ts';
-import type { ScriptAnswer, ScriptRequest } from '../../containers/scriptSteps.ts';
+import type { ScriptAnswer, ScriptStep } from '../../containers/scriptSteps.ts';
 import type { World } from '../../engine/world.ts';
 import { RUNTIME } from './containerRuntime.ts';
+
+export interface ScriptServer {
+  /** Null once it has ended. */
+  node: string | null;
+  /** The exit status that the script has not been told yet. */
+  status: number | null;
+}
 
 /** A command that runs in a container. */
 export interface Script {
@@ -14,16 +21,16 @@ export interface Script {
   readonly isMain: boolean;
   readonly answers: ScriptAnswer[];
   /** What the script waits for. Null before its first step. */
-  request: ScriptRequest | null;
-  trapsTerm: boolean;
-  /** SIGTERM arrived while the script could not run a trap. */
+  step: ScriptStep | null;
+  /** SIGTERM has arrived, and the script has not run its trap yet. */
   isTermPending: boolean;
-  /** The node that its last `serve` request started. */
-  served: string | null;
+  /** One for each of its `serve` requests. */
+  readonly servers: ScriptServer[];
   /** The paths that it has written. */
   readonly written: Set<string>;
   queriesSinceSleep: number;
-  hasQueried: boolean;
+  /** True for a sidecar that has run since the first start, until a random part of its period has been skipped. */
+  needsPhase: boolean;
 }
 
 export interface ContainerState {
@@ -34,8 +41,7 @@ export interface ContainerState {
   main: number | null;
   /** True while the container has run since the first start, and its main script is not known. */
   isAdopted: boolean;
-  /** The nodes that run in it. */
-  servers: string[];
+  /** True once a node has been started in it. */
   hasServed: boolean;
   /** True once it was told to stop, so that Docker does not restart it. */
   isStopping: boolean;
@@ -84,9 +90,21 @@ export type RuntimeTimer =
       readonly step: number;
       readonly answer: ScriptAnswer | null;
     }
-  | { readonly kind: 'connect'; readonly script: number; readonly step: number; readonly address: string }
+  | {
+      readonly kind: 'connect';
+      readonly script: number;
+      readonly step: number;
+      readonly address: string;
+      readonly spentUs: number;
+    }
   | { readonly kind: 'time-out'; readonly script: number }
-  | { readonly kind: 'node-ended'; readonly node: string; readonly starts: number; readonly status: number }
+  | {
+      readonly kind: 'node-ended';
+      readonly container: string;
+      readonly node: string;
+      readonly starts: number;
+      readonly status: number;
+    }
   | { readonly kind: 'terminate' | 'kill' | 'restart'; readonly container: string; readonly starts: number };
 
 const createState = (): RuntimeState => ({
@@ -112,7 +130,6 @@ export function containerStateOf(world: World, name: string): ContainerState {
       starts: 0,
       main: null,
       isAdopted: false,
-      servers: [],
       hasServed: false,
       isStopping: false,
       failedStarts: 0,

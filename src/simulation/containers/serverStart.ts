@@ -7,6 +7,7 @@ import { resolvesHostnamesOnce } from '../../domain/deployment/versions.ts';
 import type { World } from '../../engine/world.ts';
 import type { ContainerIndex, PlacedContainer, PlacedNode } from './containerIndex.ts';
 import { firstConfigOf, type LiveFiles } from './liveFiles.ts';
+import type { Script } from './runtimeState.ts';
 import { readStartConfig, type ServerCall, type StartConfig } from './startConfig.ts';
 
 export type ServerStart =
@@ -105,6 +106,33 @@ export function startServer(
   if (first === undefined)
     return { kind: 'unsimulated', reason: 'it starts a server, unlike the first start' };
   if (first.server !== null) return startNode(context, container, call);
-  context.world.start(first.process);
+  // HAProxy has a process for each frontend.
+  for (const { process } of container.nodes) context.world.start(process);
   return { kind: 'started', node: first, isDaemon: false };
+}
+
+/**
+ * Stands in for a start script that cannot be simulated: puts the files of the first start back, and starts the
+ * nodes as it did. Returns false if one of them refuses to start.
+ */
+export function repeatFirstStart(
+  context: StartContext,
+  container: PlacedContainer,
+  { written, address }: Script,
+): boolean {
+  const { world, files } = context;
+  const { definition, machine, nodes } = container;
+  const firstAddress = world.plan.machines[machine]!.address;
+  const adapt = (text: string) =>
+    text.replace(/\d+(?:\.\d+){3}/g, (each) => (each === firstAddress ? address : each));
+  files.restoreFirst(definition, written, adapt);
+  return nodes.every(({ name, process }) => {
+    const call = definition.firstStart?.calls.find(({ node }) => node === name);
+    const start =
+      call &&
+      startServer(context, container, { ...call, words: call.words.map(adapt), input: adapt(call.input) });
+    if (start?.kind === 'refused') return false;
+    world.start(process);
+    return true;
+  });
 }

@@ -3,37 +3,13 @@ import type { RedisSpec } from '../../../../models/redis/index.ts';
 import type { SentinelConfig } from '../../../../models/sentinel/config.ts';
 import type { SentinelSpec } from '../../../../models/sentinel/index.ts';
 import type { ContainerFiles } from '../../../containers/containerFiles.ts';
+import { applyChanges, applySentinelChanges } from '../../../domain/deployment/configChanges.ts';
 import type { Deployment, RedisNode, SentinelNode } from '../../../domain/deployment/deployment.ts';
 import type { Program } from '../../../engine/worldPlan.ts';
 import { processOf } from '../../../simulation/run/nodeRoles.ts';
 import { InputError } from '../../../util/parsing/diagnostic.ts';
 import { withFileOverrides } from '../../../util/parsing/readFiles.ts';
 import type { DockerRuntime } from './dockerRuntime.ts';
-
-/**
- * Applies the user's edit, the difference between `before` and `after`, to the node's `saved` configuration.
- * Other settings keep any values that the node itself has rewritten.
- */
-function applyChanges<Config extends object>(saved: Config, before: Config, after: Config): Config {
-  const changed = Object.entries(after).filter(
-    ([key, value]) => JSON.stringify(value) !== JSON.stringify(before[key as keyof Config]),
-  );
-  return { ...saved, ...Object.fromEntries(changed) };
-}
-
-function applySentinelChanges(
-  saved: SentinelConfig,
-  before: SentinelConfig,
-  after: SentinelConfig,
-): SentinelConfig {
-  const masters = saved.masters.map((master) => {
-    const [old, now] = [before, after].map((config) =>
-      config.masters.find(({ name }) => name === master.name),
-    );
-    return old === undefined || now === undefined ? master : applyChanges(master, old, now);
-  });
-  return { ...applyChanges(saved, before, after), masters };
-}
 
 export class EditedFiles {
   readonly #runtime: DockerRuntime;

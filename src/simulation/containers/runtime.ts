@@ -1,0 +1,358 @@
+/** The container runtime: starts and ends containers, and runs commands in them. */
+import { below, bitsOf } from '../../../models/random.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { type Controller, KILLED_STATUS } from '../../engine/controller.ts';
+import type { World } from '../../engine/world.ts';
+import { findMainScript } from './adoptedScript.ts';
+import { type ContainerIndex, indexContainers, type PlacedContainer } from './containerIndex.ts';
+import { type ContainerNotice, type ContainerRuntime, KUBELET } from './containerRuntime.ts';
+import { layerStore, volumeStore } from './fileStores.ts';
+import { LiveFiles } from './liveFiles.ts';
+import {
+  type ContainerState,
+  containerStateOf,
+  type RuntimeTimer,
+  runtimeStateOf,
+  type Script,
+  setRuntimeTimer,
+} from './runtimeState.ts';
+import { PROGRAM_START_US, type ScriptOwner, ScriptRunner } from './scriptRunner.ts';
+import { repeatFirstStart, type StartContext } from './serverStart.ts';
+
+/** A sidecar that has run since the first start begins within this time, which spreads the phase of a short loop. */
+const SIDECAR_START_US = 10_000_000;
+/** A server installs its signal handler as it starts, so SIGTERM waits for that. */
+const BOOT_POLL_US = 20_000;
+/** Docker's delay before it restarts a container doubles between these limits. */
+const RESTART_DELAY_US = { min: 100_000, max: 60_000_000 };
+/** A container that ends sooner has failed to start. */
+const STARTED_AFTER_US = 10_000_000;
+
+export class Runtime implements Controller, ContainerRuntime, ScriptOwner {
+  readonly #world: World;
+  readonly #index: ContainerIndex;
+  readonly #context: StartContext;
+  readonly #runner: ScriptRunner;
+
+  constructor(world: World, deployment: Deployment) {
+    this.#world = world;
+    this.#index = indexContainers(deployment, world.plan);
+    this.#context = { world, index: this.#index, files: new LiveFiles(world, this.#index) };
+    this.#runner = new ScriptRunner(this.#context, this);
+  }
+
+  #stateOf(container: string): ContainerState {
+    return containerStateOf(this.#world, container);
+  }
+
+  #mainOf(container: string): Script | undefined {
+    return runtimeStateOf(this.#world).scripts.get(this.#stateOf(container).main ?? 0);
+  }
+
+  #notify(notice: ContainerNotice): void {
+    this.#world.setTimer(KUBELET, this.#world.nowUs, notice);
+  }
+
+  #setTimer(afterUs: number, kind: 'terminate' | 'kill' | 'restart', container: string): void {
+    setRuntimeTimer(this.#world, afterUs, { kind, container, starts: this.#stateOf(container).starts });
+  }
+
+  isRunning(container: string): boolean {
+    return this.#stateOf(container).isRunning;
+  }
+
+  assumptions(): readonly string[] {
+    return [...runtimeStateOf(this.#world).assumptions];
+  }
+
+  formerSentinelIds(): ReadonlyMap<string, string> {
+    return runtimeStateOf(this.#world).formerIds;
+  }
+
+  clearVolume(volume: string): void {
+    this.#context.files.clear(volumeStore(volume));
+  }
+
+  // --- Starting
+
+  /** Returns the container, unless it runs already or is not in the world. */
+  #markRunning(name: string, isAdopted: boolean): PlacedContainer | undefined {
+    const state = this.#stateOf(name);
+    if (state.isRunning) return undefined;
+    const container = this.#index.containers.get(name);
+    state.isRunning = true;
+    state.isStopping = false;
+    state.isAdopted = state.hasServed = isAdopted && (container?.nodes.length ?? 0) > 0;
+    state.previousLogStart = state.starts++ === 0 ? null : state.logStart;
+    state.logStart = isAdopted ? 0 : (this.#world.logs?.length ?? 0);
+    state.startedUs = this.#world.nowUs;
+    if (container !== undefined) this.#world.start(container.agent);
+    return container;
+  }
+
+  #runMain({ definition: { name, command } }: PlacedContainer, afterUs: number): Script {
+    const script = this.#runner.create(name, command, true);
+    this.#stateOf(name).main = script.id;
+    this.#runner.resumeIn(afterUs, script, null);
+    return script;
+  }
+
+  adopt(name: string): void {
+    const container = this.#markRunning(name, true);
+    if (!container?.runsCommand || container.nodes.length > 0) return;
+    const delayUs = below(bitsOf(this.#world.state.seed, `${name}/start`), SIDECAR_START_US);
+    this.#runMain(container, PROGRAM_START_US + delayUs).needsPhase = true;
+  }
+
+  start(name: string): void {
+    const container = this.#markRunning(name, false);
+    if (container === undefined) return;
+    // The kubelet creates a new container at each restart, whereas Docker starts the old one again.
+    if (this.#index.deployment.kubernetes !== undefined) this.#context.files.clear(layerStore(name));
+    if (container.runsCommand) this.#runMain(container, PROGRAM_START_US);
+  }
+
+  startNode(name: string): void {
+    const { nodes } = this.#index.containers.get(name)!;
+    const isDown = nodes.every(({ process }) => this.#world.state.processes[process]!.status === 'down');
+    if (isDown && this.#stateOf(name).hasServed) this.kill(name);
+    this.start(name);
+  }
+
+  // --- Commands
+
+  exec(container: string, words: readonly string[], timeoutUs: number | null): number {
+    const script = this.#beginExec(container, words, timeoutUs);
+    if (typeof script === 'number') return script;
+    this.#runner.resumeIn(PROGRAM_START_US, script, null);
+    return script.id;
+  }
+
+  probeTcp(container: string, port: number, timeoutUs: number): number {
+    const script = this.#beginExec(container, [], timeoutUs);
+    if (typeof script === 'number') return script;
+    const request = {
+      do: 'query',
+      host: script.address,
+      port,
+      commands: [],
+      connectTimeoutUs: null,
+      timeoutUs: null,
+    } as const;
+    script.step = { request, trapsTerm: false };
+    this.#runner.answer(script);
+    return script.id;
+  }
+
+  /** Returns only the id if the result is known at once. */
+  #beginExec(container: string, words: readonly string[], timeoutUs: number | null): Script | number {
+    const isRunning = this.isRunning(container);
+    if (!isRunning || !this.#index.containers.has(container)) {
+      const id = ++runtimeStateOf(this.#world).lastId;
+      this.#notify({
+        kind: 'exec-ended',
+        container,
+        id,
+        status: isRunning ? 0 : KILLED_STATUS,
+        isTimedOut: false,
+        output: '',
+      });
+      return id;
+    }
+    const script = this.#runner.create(container, words, false);
+    if (timeoutUs !== null) setRuntimeTimer(this.#world, timeoutUs, { kind: 'time-out', script: script.id });
+    return script;
+  }
+
+  #endExec(script: Script, status: number, output = '', isTimedOut = false): void {
+    this.#runner.cancel(script);
+    this.#notify({
+      kind: 'exec-ended',
+      container: script.container,
+      id: script.id,
+      status,
+      isTimedOut,
+      output,
+    });
+  }
+
+  onExit(script: Script, status: number, output: string): void {
+    if (!script.isMain) {
+      this.#endExec(script, status, output);
+      return;
+    }
+    const [node] = this.#index.containers.get(script.container)!.nodes;
+    if (node !== undefined && script.servers.length === 0) {
+      this.#world.announce(node.process, this.#world.nowUs, 'exited', String(status));
+    }
+    this.#end(script.container, status);
+  }
+
+  /** What the simulation lacks is not the user's fault, so the command is taken to succeed. */
+  onUnsimulated(script: Script, reason: string): void {
+    const container = this.#index.containers.get(script.container)!;
+    const { name } = container.definition;
+    const assume = (subject: string, assumption: string) =>
+      runtimeStateOf(this.#world).assumptions.add(
+        `${subject} of ${name} is not simulated (${reason}); ${assumption}`,
+      );
+    if (!script.isMain) {
+      assume('a probe or hook', 'it is assumed to succeed');
+      this.#endExec(script, 0);
+      return;
+    }
+    this.#runner.cancel(script);
+    const state = this.#stateOf(name);
+    state.main = null;
+    if (state.hasServed || (container.nodes.length === 0 && !container.isInit)) {
+      assume('the script', 'it is assumed to keep running without an effect');
+      return;
+    }
+    assume('the start script', 'it is assumed to do what it did at the first start');
+    state.hasServed = container.nodes.length > 0;
+    if (!repeatFirstStart(this.#context, container, script)) this.#end(name, 1);
+    else if (container.isInit) this.#end(name, 0);
+  }
+
+  // --- Ending
+
+  /** Returns the main script, which is first recovered if the container has run since the first start. */
+  #knownMainOf(name: string): Script | undefined {
+    const state = this.#stateOf(name);
+    if (!state.isAdopted) return this.#mainOf(name);
+    state.isAdopted = false;
+    const found = findMainScript(this.#world, name, (copy) => new Runtime(copy, this.#index.deployment));
+    if (found === null) return undefined;
+    const runtime = runtimeStateOf(this.#world);
+    const script = { ...found, id: ++runtime.lastId };
+    runtime.scripts.set(script.id, script);
+    state.main = script.id;
+    // Sets the timer of a sleep or wait.
+    if (script.step!.request.do !== 'serve') this.#runner.answer(script);
+    return script;
+  }
+
+  terminate(name: string): void {
+    if (!this.isRunning(name)) return;
+    this.#stateOf(name).isStopping = true;
+    const nodes = this.#index.containers.get(name)?.nodes ?? [];
+    const script = this.#knownMainOf(name);
+    const { request, trapsTerm = false, defersTerm = false } = script?.step ?? {};
+    if (script === undefined && nodes.length === 0) this.#end(name, 0);
+    else if (script === undefined || (request?.do === 'serve' && request.as === 'main')) {
+      const { processes } = this.#world.state;
+      if (nodes.some(({ process }) => processes[process]!.status === 'booting'))
+        this.#setTimer(BOOT_POLL_US, 'terminate', name);
+      else
+        for (const { process } of nodes)
+          if (processes[process]!.status !== 'down') this.#world.signal(process, 'TERM');
+    } else if (request === undefined) {
+      // A sidecar that waits for its phase has really been running, with its traps set.
+      script.isTermPending = true;
+      this.#runner.resumeIn(0, script, null);
+    } else if (trapsTerm) this.#runner.resumeIn(0, script, { kind: 'terminated' });
+    else if (defersTerm) script.isTermPending = true;
+  }
+
+  stop(name: string, graceUs: number): void {
+    this.#stateOf(name).isStopping = true;
+    this.#setTimer(graceUs, 'kill', name);
+    this.terminate(name);
+  }
+
+  kill(name: string): void {
+    this.#stateOf(name).isStopping = true;
+    this.#end(name, KILLED_STATUS);
+  }
+
+  #end(name: string, status: number): void {
+    const container = this.#index.containers.get(name);
+    if (!this.#markEnded(name, status) || container === undefined) return;
+    for (const { process } of container.nodes) this.#world.kill(process);
+    this.#world.kill(container.agent);
+    const state = this.#stateOf(name);
+    const hasStarted =
+      state.starts === 1 || (state.hasServed && this.#world.nowUs - state.startedUs >= STARTED_AFTER_US);
+    state.failedStarts = hasStarted || status === 0 ? 0 : state.failedStarts + 1;
+    // Only a failed start is retried: when a node that ran comes back is up to the timeline.
+    if (container.definition.isRestarted && state.failedStarts > 0 && !state.isStopping) {
+      this.#setTimer(
+        Math.min(RESTART_DELAY_US.min * 2 ** (state.failedStarts - 1), RESTART_DELAY_US.max),
+        'restart',
+        name,
+      );
+    }
+  }
+
+  /** Returns false if the container was not running. */
+  #markEnded(container: string, status: number): boolean {
+    const state = this.#stateOf(container);
+    if (!state.isRunning) return false;
+    state.isRunning = state.isAdopted = false;
+    state.main = null;
+    const { scripts } = runtimeStateOf(this.#world);
+    for (const { id, isMain } of [...scripts.values()].filter((script) => script.container === container)) {
+      scripts.delete(id);
+      if (!isMain)
+        this.#notify({
+          kind: 'exec-ended',
+          container,
+          id,
+          status: KILLED_STATUS,
+          isTimedOut: false,
+          output: '',
+        });
+    }
+    this.#notify({ kind: 'container-exited', container, status });
+    return true;
+  }
+
+  onProcessEnd(process: number, status: number | null): void {
+    const name = this.#index.containerByProcess.get(process);
+    if (name === undefined || !this.isRunning(name)) return;
+    const node = this.#index.containers.get(name)!.nodes.find((each) => each.process === process);
+    if (status === null || node === undefined) this.#markEnded(name, KILLED_STATUS);
+    else
+      setRuntimeTimer(this.#world, 0, {
+        kind: 'node-ended',
+        container: name,
+        node: node.name,
+        starts: this.#stateOf(name).starts,
+        status,
+      });
+  }
+
+  // --- Timers
+
+  onTimer(data: unknown): void {
+    const timer = data as RuntimeTimer;
+    if ('script' in timer) {
+      const script = runtimeStateOf(this.#world).scripts.get(timer.script);
+      if (script !== undefined) this.#onScriptTimer(script, timer);
+      return;
+    }
+    const { container } = timer;
+    const state = this.#stateOf(container);
+    if (timer.starts !== state.starts) return;
+    if (timer.kind === 'restart') {
+      const { machine } = this.#index.containers.get(container)!;
+      if (!state.isStopping && !this.#world.network.off[machine]) this.start(container);
+    } else if (timer.kind !== 'node-ended') this[timer.kind](container);
+    else if (state.isRunning) {
+      const script = this.#knownMainOf(container);
+      if (script === undefined) this.#end(container, timer.status);
+      else this.#runner.onNodeEnded(script, timer.node, timer.status);
+    }
+  }
+
+  #onScriptTimer(script: Script, timer: Extract<RuntimeTimer, { script: number }>): void {
+    if (timer.kind === 'time-out') this.#endExec(script, KILLED_STATUS, '', true);
+    else if (timer.step !== script.answers.length) return;
+    else if (timer.kind === 'connect') this.#runner.connect(script, timer.address, timer.spentUs);
+    else if (timer.answer === null && script.step !== null) return;
+    // A TCP probe has no command.
+    else if (script.words.length === 0 && timer.answer?.kind === 'replies')
+      this.#endExec(script, timer.answer.failure === null ? 0 : 1);
+    else this.#runner.resume(script, timer.answer);
+  }
+}
