@@ -73,13 +73,13 @@ describe('connections', () => {
   test('an old connection stays with the demoted master, which refuses every write', () => {
     const { app } = run({ settings: 'inter 1s' });
     expect(refusals(app)).toEqual(['READONLY']);
-    expect(app.gaps.at(-1).to ?? 30_000).toBeGreaterThan(29_000);
+    expect(app.gaps.at(-1)[1]).toBeGreaterThan(29_000);
   });
 
   test('on-marked-down shutdown-sessions moves the client to the new master', () => {
     const { app, markedAt } = run({ settings: 'inter 1s on-marked-down shutdown-sessions' });
-    expect(app.gaps.at(-1).to - markedAt('down', 'r1')).toBeGreaterThan(0);
-    expect(app.gaps.at(-1).to - markedAt('down', 'r1')).toBeLessThan(300);
+    expect(app.gaps.at(-1)[1] - markedAt('down', 'r1')).toBeGreaterThan(0);
+    expect(app.gaps.at(-1)[1] - markedAt('down', 'r1')).toBeLessThan(300);
   });
 
   test('new connections alternate between two masters', () => {
@@ -117,7 +117,7 @@ describe('connections', () => {
       { at: '10s', start: 'proxy' },
     ];
     const { app } = run({ settings: 'inter 1s on-marked-down shutdown-sessions', timeline });
-    expect(app.gaps[0].to).toBeGreaterThan(10_000);
-    expect(app.gaps.at(-1).to).toBeLessThan(13_000);
+    expect(app.gaps[0][1]).toBeGreaterThan(10_000);
+    expect(app.gaps.at(-1)[1]).toBeLessThan(13_000);
   });
 });
