@@ -176,6 +176,28 @@ export const EVENT_TOPICS = {
     'simulated-crash': logLine('warning', 'SENTINEL SIMULATE-FAILURE crashes this Sentinel'),
     exited: logLine('notice', 'the process exited'),
   },
+  'Kubernetes pods': {
+    'pod-terminating': logLine('warning', 'the pod begins to terminate: its hooks run, then it gets SIGTERM'),
+    'pod-evicted': logLine('warning', 'a drain evicts the pod, which begins to terminate'),
+    'eviction-blocked': logLine('warning', 'a disruption budget forbids the eviction of the pod for now'),
+    'pod-removed': logLine('notice', 'the pod is gone, and nothing answers at its address'),
+    'pod-waiting': logLine('warning', 'the pod cannot be replaced yet'),
+    'pod-created': logLine('notice', 'a new pod with this name was created'),
+    'pod-started': logLine('notice', 'the pod has a new address, and its first container starts'),
+    'pod-ready': logLine('notice', 'all containers of the pod are ready'),
+    'pod-unready': logLine('warning', 'the pod is no longer ready'),
+    'probe-failed': logLine(
+      'warning',
+      'a liveness or startup probe has failed, so the kubelet stops the container',
+    ),
+    'hook-failed': logLine('warning', 'a postStart or preStop hook has failed or run out of time'),
+    'container-killed': logLine('warning', 'the grace period is over, so the container gets SIGKILL'),
+    'container-back-off': logLine(
+      'warning',
+      'a container has ended again, so the kubelet delays its restart',
+    ),
+    'container-restarted': logLine('notice', 'the kubelet starts a container again in the same pod'),
+  },
   'Sentinel scripts, connections and state': {
     '-script-error': sentinel('warning', 'a script failed'),
     '-script-timeout': sentinel('warning', 'a script timed out'),
@@ -190,6 +212,12 @@ export const EVENT_TOPICS = {
 type Topics = typeof EVENT_TOPICS;
 
 export type EventName = { [Topic in keyof Topics]: keyof Topics[Topic] }[keyof Topics];
+
+export type PodEventName = keyof Topics['Kubernetes pods'];
+
+export function isPodEvent(event: string): event is PodEventName {
+  return Object.hasOwn(EVENT_TOPICS['Kubernetes pods'], event);
+}
 
 export const EVENTS = Object.assign({}, ...Object.values(EVENT_TOPICS)) as Readonly<
   Record<EventName, EventDefinition>

@@ -30,7 +30,7 @@ export interface End {
   /** The other end; set once, when both are made. */
   peer: End;
   /** The way from this end to the other; null towards an address without a route. */
-  readonly path: Path | null;
+  path: Path | null;
   /** The process that uses it; -1: none yet. */
   process: number;
   /** Negative: none is reached. */

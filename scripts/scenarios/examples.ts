@@ -23,6 +23,10 @@ export const ACTION_EXAMPLES: Readonly<Record<ActionName, string>> = {
   'power-off': '{ at: 0s, power-off: r1 }',
   disk: '{ at: 0s, disk: { node: r1, full: true }, for: 20s }',
   names: '{ at: 0s, names: { unresolvable: r1, after: 1s } }',
+  'crash-container': '{ at: 0s, crash-container: "@master" }',
+  'delete-pod': '{ at: 0s, delete-pod: "@master" }',
+  drain: '{ at: 0s, drain: "@master" }',
+  rollout: '{ at: 0s, rollout: "@master" }',
 };
 
 export const EXPECTATION_EXAMPLES: Readonly<Record<ExpectationName, string>> = {

@@ -83,6 +83,7 @@ const KEY_TABLES = [
   'topology.containers',
   'topology.wiring',
   'network',
+  'kubernetes',
   'dataset',
   'clients',
 ];

@@ -6,7 +6,7 @@
 
 import mitt, { type Emitter } from 'mitt';
 import type { EventName } from '../../models/events.ts';
-import { leadsBack } from '../../models/network/address.ts';
+import { isLoopback, isNumeric, leadsBack } from '../../models/network/address.ts';
 import {
   changeCut,
   isOpen,
@@ -23,8 +23,10 @@ import type { Controller, ControllerTimer } from './controller.ts';
 import { copyState } from './copyState.ts';
 import { EventLoops } from './eventLoops.ts';
 import { dequeue, type EventKind, enqueue, peek, type QueuedEvent } from './eventQueue.ts';
+import { CONTAINER_LOOKUP_FAILURE_US, type Lookup } from './pods/clusterDns.ts';
+import { PodNetwork } from './pods/podNetwork.ts';
 import { ProcessLifecycle } from './processLifecycle.ts';
-import { NO_ROUTE, type Route, resolveRoute } from './routes.ts';
+import { canResolveName, NO_ROUTE, type Route, resolveRoute } from './routes.ts';
 import type { TrafficObserver } from './trafficObserver.ts';
 import { dropEndSilently, halfCloseEnd, onDeliver } from './transport/dataTransfer.ts';
 import { onConnected, onConnectFailed, onSynArrives, onSynRetry } from './transport/handshake.ts';
@@ -51,12 +53,6 @@ export interface SimulationEvent {
   readonly message: string;
 }
 
-/**
- * The time that a lookup of a stopped container takes to fail. The container network's own DNS server answers
- * at once.
- */
-const CONTAINER_LOOKUP_FAILURE_US = 5000;
-
 const PROGRESS_EVENTS = 8192;
 
 export class World {
@@ -82,6 +78,8 @@ export class World {
   onAction: (action: number) => void = () => {};
   /** Called after every few thousand events. It must not change the world, but may throw to end the run. */
   onProgress: (() => void) | null = null;
+  /** Null unless the machines are Kubernetes pods. */
+  readonly podNetwork: PodNetwork | null;
   private readonly loops: EventLoops;
   private readonly lifecycle: ProcessLifecycle;
   private readonly controllers = new Map<string, Controller>();
@@ -91,6 +89,7 @@ export class World {
   constructor(plan: WorldPlan, state: WorldState = createWorldState(plan)) {
     this.plan = plan;
     this.state = state;
+    this.podNetwork = plan.podNetwork === undefined ? null : new PodNetwork(plan.podNetwork);
     this.loops = new EventLoops(this, plan.programs);
     this.lifecycle = new ProcessLifecycle(this, plan.programs, this.loops);
     const machines = new Map(plan.machines.map(({ address }, index) => [address, index]));
@@ -130,7 +129,7 @@ export class World {
   }
 
   /** Returns the index of the machine with this address, or {@link NO_ROUTE}. */
-  machineAt(address: string): number {
+  private machineAt(address: string): number {
     return this.machineByAddress.get(address) ?? NO_ROUTE;
   }
 
@@ -138,17 +137,46 @@ export class World {
    * Returns the route from a machine to an address and port, whether or not packets currently get through.
    */
   wayTo(address: string, port: number, from: number): Route {
+    if (this.podNetwork !== null) return this.podNetwork.wayTo(this.state, address, port, from);
     const isLocal = leadsBack(address);
     const machine = isLocal ? from : this.machineAt(address);
     const flat = { machine, port, isLoopback: isLocal, gateway: null };
     return this.plan.routes === undefined ? flat : resolveRoute(this.plan.routes, from, address, flat);
   }
 
+  /** Resolves a hostname on a machine, without blocking any process. An address resolves to itself. */
+  lookUp(from: number, hostName: string): Lookup {
+    if (isNumeric(hostName)) return { addresses: [hostName], durationUs: 0 };
+    if (this.podNetwork !== null) return this.podNetwork.dns.lookUp(this.state, from, hostName);
+    const { routes } = this.plan;
+    const address = this.state.names.get(hostName);
+    if (
+      address === undefined ||
+      (routes !== undefined && !canResolveName(routes, from, this.machineAt(address)))
+    )
+      return { addresses: [], durationUs: 0 };
+    const failureUs = this.failingLookupUs(hostName, address);
+    return { addresses: failureUs === null ? [address] : [], durationUs: failureUs ?? 0 };
+  }
+
+  /** Returns the hostnames of an address, as a reverse lookup on a machine does. */
+  namesOf(from: number, address: string): readonly string[] {
+    if (isLoopback(address)) return ['localhost'];
+    if (this.podNetwork !== null) return this.podNetwork.dns.reverseLookUp(this.state, from, address);
+    const name = this.state.machines[this.machineAt(address)]?.name;
+    return name !== undefined && this.lookUp(from, name).addresses.length > 0 ? [name] : [];
+  }
+
+  /** Returns the result of `hostname -f` on a machine. */
+  fullNameOf(machine: number): string {
+    return this.plan.podNetwork?.resolvers[machine]?.fullName ?? this.state.machines[machine]!.name;
+  }
+
   /**
    * Returns the time that a lookup of this hostname takes to fail, or null if it resolves. A DNS fault from
    * the timeline takes precedence.
    */
-  failingLookupUs(hostName: string, address: string): number | null {
+  private failingLookupUs(hostName: string, address: string): number | null {
     const failureUs = this.state.lostNames.get(hostName);
     if (failureUs !== undefined) return failureUs;
     const machine = this.machineAt(address);

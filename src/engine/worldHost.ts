@@ -10,7 +10,8 @@ import type { End } from '../../models/network/connection.ts';
 import type { ConnectionId, Host, KeepAlive } from '../../models/process.ts';
 import { createStream, type RandomStream } from '../../models/random.ts';
 import type { ScriptEngine } from '../../models/scriptEngine.ts';
-import { applyNetworkIsolation, canResolveName, type Route } from './routes.ts';
+import type { Lookup } from './pods/clusterDns.ts';
+import { applyNetworkIsolation, type Route } from './routes.ts';
 import type { TrafficObserver } from './trafficObserver.ts';
 import { closeEnd, transmit } from './transport/dataTransfer.ts';
 import { openConnection } from './transport/handshake.ts';
@@ -33,12 +34,9 @@ export interface WorldAccess {
   readonly traffic: TrafficObserver | null;
   readonly logs: LogEntry[] | null;
   readonly scriptEngine: ScriptEngine | undefined;
-  /** Returns the index of the machine with this address. Negative if there is none. */
-  machineAt(address: string): number;
   /** Returns the route from a machine to an address and port. */
   wayTo(address: string, port: number, from: number): Route;
-  /** Returns the time that a lookup of this hostname takes to fail, or null if it resolves. */
-  failingLookupUs(hostName: string, address: string): number | null;
+  lookUp(from: number, hostName: string): Lookup;
   announce(process: number, atUs: number, event: EventName, message: string): void;
   processEnded(process: number, status: number | null): void;
   setTimer(controller: string, atUs: number, timer: unknown): void;
@@ -124,21 +122,10 @@ export class WorldHost implements Host {
   }
 
   resolve(hostName: string): string | null {
-    const address = this.world.state.names.get(hostName);
-    if (address === undefined || !this.canResolve(address)) return isNumeric(hostName) ? hostName : null;
-    if (address === hostName) return address;
-    const lookupUs = this.world.failingLookupUs(hostName, address);
-    if (lookupUs === null || isNumeric(hostName)) return address;
-    this.nowUs += lookupUs;
-    return null;
-  }
-
-  /** True if the hostname of the machine with this address resolves on the current machine. */
-  private canResolve(address: string): boolean {
-    const { routes } = this.world.plan;
-    return (
-      routes === undefined || canResolveName(routes, this.target!.machine, this.world.machineAt(address))
-    );
+    if (isNumeric(hostName)) return hostName;
+    const { addresses, durationUs } = this.world.lookUp(this.target!.machine, hostName);
+    this.nowUs += durationUs;
+    return addresses[0] ?? null;
   }
 
   connect(address: string, port: number, keepAlive: KeepAlive | null = null): ConnectionId {

@@ -1,6 +1,7 @@
 /** The static description of a simulated world: its machines, programs and network. */
 import type { Behaviour } from '../../models/process.ts';
 import type { Range } from '../../models/random.ts';
+import type { PodNetworkPlan } from './pods/podNetworkPlan.ts';
 import type { Routes } from './routes.ts';
 
 /** The definition of a process: its behaviour, its machine and its start-up parameters. */
@@ -25,6 +26,8 @@ export interface WorldPlan {
   readonly aliases: ReadonlyMap<string, string>;
   /** Absent if all machines are on one flat network. */
   readonly routes?: Routes | undefined;
+  /** Set if machines are Kubernetes pods. It takes the place of `aliases` and `routes` for names and routing. */
+  readonly podNetwork?: PodNetworkPlan | undefined;
   /** True if machines are containers, whose hostnames resolve only while they run. */
   readonly containers: boolean;
   readonly programs: readonly Program[];

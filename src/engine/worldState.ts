@@ -7,6 +7,7 @@ import type { CloseReason, ConnectFailure, ConnectionId, Signal } from '../../mo
 import { below, bitsOf } from '../../models/random.ts';
 import { createQueue, type EventQueue } from './eventQueue.ts';
 import { mapPacked } from './mapPacked.ts';
+import { createPodNetworkState, type PodNetworkState } from './pods/podNetworkPlan.ts';
 import type { WorldPlan } from './worldPlan.ts';
 
 /**
@@ -68,7 +69,8 @@ export type Stimulus =
 
 export interface MachineState {
   readonly name: string;
-  readonly address: string;
+  /** Changes when a pod is replaced. */
+  address: string;
   /** Wall clock minus monotonic clock, in microseconds. */
   clockOffsetUs: number;
   diskWritable: boolean;
@@ -87,6 +89,7 @@ export interface WorldState {
   readonly names: Map<string, string>;
   /** Hostnames that do not resolve → the time that a lookup takes to fail, in microseconds. */
   readonly lostNames: Map<string, number>;
+  readonly podNetwork: PodNetworkState | null;
   /** Controller name → its state. */
   readonly controllers: Map<string, unknown>;
 }
@@ -144,6 +147,7 @@ export function createWorldState(plan: WorldPlan): WorldState {
     ),
     names,
     lostNames: new Map(),
+    podNetwork: plan.podNetwork === undefined ? null : createPodNetworkState(plan.machines),
     controllers: new Map(),
   };
 }

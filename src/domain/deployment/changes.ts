@@ -7,6 +7,7 @@ import { parseGoDurationMs } from '../../util/parsing/goDuration.ts';
 import { rememberPasswordsIn } from '../../util/text/knownPasswords.ts';
 import { splitWords } from './confFile.ts';
 import type { Deployment, RedisNode, SentinelNode } from './deployment.ts';
+import { TIMING_NAMES, withTiming } from './kubernetesTiming.ts';
 import { type ChangeResult, COUNT_NAMES, changeCount, refuseChange } from './nodeChanges.ts';
 import { atoi, type DraftSentinel, MASTER_DIRECTIVES, setForMaster } from './sentinelMasters.ts';
 import { refuseUnknownDirective, SERVER, withServer } from './serverChange.ts';
@@ -78,7 +79,13 @@ function withDirective(deployment: Deployment, { name, value }: Change): ChangeR
 /**
  * Names to suggest for a mistyped override. Directives of redis.conf can be changed too, but are not listed.
  */
-export const CHANGEABLE_NAMES: readonly string[] = [...COUNT_NAMES, SERVER, 'quorum', ...MASTER_DIRECTIVES];
+export const CHANGEABLE_NAMES: readonly string[] = [
+  ...COUNT_NAMES,
+  SERVER,
+  'quorum',
+  ...MASTER_DIRECTIVES,
+  ...TIMING_NAMES,
+];
 
 export function isChangeable(name: string): boolean {
   return CHANGEABLE_NAMES.includes(name) || canonicalDirective(name) !== null;
@@ -101,6 +108,8 @@ export function applyChange(deployment: Deployment, requested: Change): ChangeRe
       /^\d+$/.test(normalized.value) ? Number(normalized.value) : Number.NaN,
     );
   if (normalized.name === SERVER) return withServer(deployment, normalized.value);
+  if (TIMING_NAMES.includes(normalized.name))
+    return withTiming(deployment, normalized.name, normalized.value);
   if (normalized.name === 'quorum') return withQuorum(deployment, normalized.value);
   return MASTER_DIRECTIVES.includes(normalized.name)
     ? withMasterDirective(deployment, normalized)

@@ -1,9 +1,9 @@
 /** What each timeline action does, as shown in editors and in docs/scenarios.md. */
 
 export const ACTION_SUMMARIES = {
-  kill: 'Crash the process (SIGKILL).',
-  stop: 'Shut the process down (SIGTERM, then SIGKILL after `stopGrace`).',
-  start: 'Start the process again. This also powers its host on.',
+  kill: 'Crash the process (SIGKILL). A pod dies as a whole, without hooks, and is replaced only at `start`.',
+  stop: 'Shut the process down (SIGTERM, then SIGKILL after `stopGrace`). A pod terminates gracefully, and is replaced only at `start`.',
+  start: 'Start the process again. This also powers its host on, and ends a `drain`.',
   pause: 'Pause the process (SIGSTOP). Connections stay open, but it does not reply.',
   resume: 'Resume a paused process (SIGCONT).',
   isolate: 'Take the network link of the targets down.',
@@ -19,7 +19,13 @@ export const ACTION_SUMMARIES = {
   restore:
     'Copy an earlier RDB file over dump.rdb. `backup` counts back from the newest file, which is 0 and the default.',
   'power-off':
-    'Take the host down (power loss). Connections are not closed, and unsynced AOF data can be lost.',
+    'Take the host down (power loss). Connections are not closed, and unsynced AOF data can be lost. For a pod, its Kubernetes node is lost.',
   disk: 'Make the disk full, or writable again.',
   names: 'Make hostnames stop resolving, or resolve again. `after` is how long each lookup takes to fail.',
+  'crash-container':
+    'Pods only. Kill the container of a node (SIGKILL). The kubelet restarts it in the same pod.',
+  'delete-pod': 'Pods only. Delete the pod gracefully, with its hooks. It is replaced at once.',
+  drain:
+    'Pods only. Cordon the Kubernetes node of the target and evict its pods, as far as disruption budgets allow.',
+  rollout: 'Pods only. Replace all pods of the target’s StatefulSet or Deployment by its update strategy.',
 } as const;

@@ -55,6 +55,10 @@ interface ActionParameters {
   disk: { readonly target: Target; readonly full: boolean; readonly forUs: number | null };
   /** `afterUs` is the time that each lookup takes to fail. Null makes the hostnames resolve again. */
   names: { readonly target: Target; readonly afterUs: number | null; readonly forUs: number | null };
+  'crash-container': { readonly target: Target };
+  'delete-pod': { readonly target: Target };
+  drain: { readonly target: Target };
+  rollout: { readonly target: Target };
 }
 
 export type ActionName = keyof ActionParameters;
@@ -245,9 +249,21 @@ const SYNTAX: { readonly [Name in ActionName]: ActionSyntax<ActionParameters[Nam
         ? { resolvable: nodes }
         : { unresolvable: nodes, ...(afterUs === 0 ? {} : { after: durationText(afterUs) }) },
   },
+  'crash-container': onTarget('processes'),
+  'delete-pod': onTarget('processes'),
+  drain: onTarget('processes'),
+  rollout: onTarget('processes'),
 };
 
 export const ACTION_NAMES = Object.keys(SYNTAX) as readonly ActionName[];
+
+/** The actions that need a deployment with Kubernetes pods. */
+export const POD_ACTION_NAMES = ['crash-container', 'delete-pod', 'drain', 'rollout'] as const;
+export type PodActionName = (typeof POD_ACTION_NAMES)[number];
+
+export function isPodAction(name: string): name is PodActionName {
+  return POD_ACTION_NAMES.includes(name as PodActionName);
+}
 
 export function isActionName(text: string): text is ActionName {
   return Object.hasOwn(SYNTAX, text);

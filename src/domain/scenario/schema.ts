@@ -3,9 +3,11 @@
  * of the tables in docs/scenarios.md.
  */
 import * as z from 'zod';
+import type { Range } from '../../../models/random.ts';
 import { lazy } from '../../util/memoize.ts';
 import { durationText } from '../../util/text/durations.ts';
 import { formatExactMs } from '../../util/text/format.ts';
+import { DEFAULT_KUBERNETES_TIMING } from '../deployment/kubernetes.ts';
 import { actionSchemas } from './actionSyntax.ts';
 import { clientSchema } from './clientSchema.ts';
 import {
@@ -56,7 +58,7 @@ export const deploymentSchema = lazy(() =>
     hosts: optionalKey(stringMap(), 'The addresses of config files or host folders, as with `--hosts`.'),
     change: optionalKey(
       z.record(z.string(), z.union([z.string().min(1), z.number(), z.boolean()])),
-      'Settings to override, as with `--change`: any directive, `quorum`, `server`, or the number of `replicas`, `sentinels` or `hosts`.',
+      'Settings to override, as with `--change`: any directive, `quorum`, `server`, `pod-start`, `dns-cache`, or the number of `replicas`, `sentinels` or `hosts`.',
     ),
   }),
 );
@@ -65,6 +67,22 @@ const datasetSchema = () =>
   z.strictObject({
     keys: countSchema.describe('The number of keys.'),
     valueBytes: optionalKey(countSchema, 'The size of each value, in bytes.', DEFAULT_VALUE_BYTES),
+  });
+
+const rangeText = ({ min, max }: Range) => `${durationText(min * 1000)}..${durationText(max * 1000)}`;
+
+const kubernetesSchema = () =>
+  z.strictObject({
+    podStart: optionalKey(
+      durationRangeSchema,
+      'The time from the creation of a pod to the start of its first container. The seed picks a value for each pod.',
+      rangeText(DEFAULT_KUBERNETES_TIMING.podStartMs),
+    ),
+    dnsCache: optionalKey(
+      durationRangeSchema,
+      'How long DNS answers are cached, including failed lookups. The seed picks one value for the run.',
+      rangeText(DEFAULT_KUBERNETES_TIMING.dnsCacheMs),
+    ),
   });
 
 const commonFields = lazy(() => ({
@@ -81,6 +99,7 @@ const commonFields = lazy(() => ({
     false,
   ),
   network: optionalKey(networkSchema(), 'Latency, jitter and packet loss.'),
+  kubernetes: optionalKey(kubernetesSchema(), 'Times that no Kubernetes manifest states. Only for pods.'),
   dataset: optionalKey(datasetSchema(), 'The initial data. Default: no keys.'),
   settle: optionalKey(
     durationRangeSchema,

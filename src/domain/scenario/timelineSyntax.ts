@@ -11,6 +11,8 @@ import {
   actionSchemas,
   actionValue,
   isActionName,
+  isPodAction,
+  type PodActionName,
   readAction,
 } from './actionSyntax.ts';
 import { readDurationUs } from './networkConditions.ts';
@@ -48,11 +50,24 @@ function actionNameOf(entry: YamlNode, names: ScenarioNames): ActionName | null 
   return null;
 }
 
-const ENDED_BY_START: readonly ActionName[] = ['kill', 'stop', 'power-off'];
+const ENDED_BY_START: readonly ActionName[] = ['kill', 'stop', 'power-off', 'drain'];
+
+const WITHOUT_PODS: Readonly<Record<PodActionName, string>> = {
+  'crash-container': 'kill, then start',
+  'delete-pod': 'stop, then start',
+  drain: 'stop, then start, for the nodes of a host',
+  rollout: 'stop, then start, for one node after the other',
+};
 
 function readEntry(entry: YamlNode, names: ScenarioNames): TimelineEntry | null {
   const actionName = actionNameOf(entry, names);
   if (actionName === null) return null;
+  if (isPodAction(actionName) && names.deployment.kubernetes === undefined) {
+    addError(names.problems, entry.at, `${actionName} needs Kubernetes pods, and this deployment has none`, {
+      hint: `use ${WITHOUT_PODS[actionName]}; or give Kubernetes manifests as the deployment`,
+    });
+    return null;
+  }
   const duration = entry.kind === 'mapping' ? entry.entries.get('for') : undefined;
   if (duration !== undefined && ENDED_BY_START.includes(actionName)) {
     addError(names.problems, duration.keyAt, `${actionName} does not accept for`, {

@@ -19,7 +19,7 @@ export interface TransportListener {
 
 /** True if the network path from this end to its peer is open. */
 export function isPathOpen(world: WorldState, end: End): boolean {
-  return isOpen(world.network, end.machine, end.peer.machine);
+  return end.path!.cuts === 0 && isOpen(world.network, end.machine, end.peer.machine);
 }
 
 export function scheduleTransportEvent(

@@ -1,5 +1,5 @@
 /** TCP connection setup: SYNs, their retransmission, and success or failure. */
-import { arrivalUs, isLost, isOpen, meet, pathOf, waitsInVain } from '../../../models/network/conditions.ts';
+import { arrivalUs, isLost, meet, pathOf, waitsInVain } from '../../../models/network/conditions.ts';
 import { type Connection, createConnection, type End } from '../../../models/network/connection.ts';
 import { kernelTimerUs } from '../../../models/network/kernelTimer.ts';
 import { cycleEndUs, startCycle } from '../../../models/network/neighbour.ts';
@@ -57,7 +57,7 @@ function sendSyn(world: WorldState, connection: Connection, atUs: number): void 
     failConnect(world, connection, connection.unreachableAtUs, 'unreachable');
     return;
   }
-  if (!isOpen(world.network, from.machine, to.machine) || isLost(path, atUs)) {
+  if (!isPathOpen(world, from) || isLost(path, atUs)) {
     retrySyn(world, connection, atUs);
     return;
   }

@@ -65,3 +65,17 @@ function resumeConnecting(world: WorldState, connection: Connection): void {
   const atUs = Math.max(world.nowUs, path.resolvedAtUs);
   scheduleTransportEvent(world, atUs, 'syn-retry', connection.ends[0], connection.synToken, null);
 }
+
+/**
+ * Drops all further packets of the connections that a machine has left behind at its former address. Each gets
+ * paths of its own that stay cut, because the paths between the machines serve the new address.
+ */
+export function silenceConnections(world: WorldState, machine: number): void {
+  for (const connection of world.connections) {
+    if (connection === null || connection.ends[1].machine < 0) continue;
+    const isLeftBehind = ({ machine: at, peer, open, process }: End) =>
+      at === machine && peer.machine !== machine && (!open || process < 0);
+    if (!connection.ends.some(isLeftBehind)) continue;
+    for (const end of connection.ends) end.path = { ...end.path!, cuts: 1, clear: false, neighbour: null };
+  }
+}

@@ -1,5 +1,10 @@
 /** The kinds of random faults. */
-import { ACTION_NAMES, type ActionName } from '../../domain/scenario/actionSyntax.ts';
+import {
+  ACTION_NAMES,
+  type ActionName,
+  isPodAction,
+  type PodActionName,
+} from '../../domain/scenario/actionSyntax.ts';
 
 /** Faults that only an operator's command causes. */
 export const OPERATOR_KINDS = [
@@ -45,14 +50,15 @@ const KINDS = [
 
 /**
  * Timeline actions that also serve as fault kinds: all but `command` and `redis-cli`, which need a command
- * line.
+ * line, and those that need pods.
  */
-type ActionKind = Exclude<ActionName, CommandAction>;
+type ActionKind = Exclude<ActionName, CommandAction | PodActionName>;
 type CommandAction = 'command' | 'redis-cli';
 const COMMAND_ACTIONS: readonly ActionName[] = ['command', 'redis-cli'] satisfies CommandAction[];
 export type FaultKind = (typeof KINDS)[number] | ActionKind;
 
-const isActionKind = (name: ActionName): name is ActionKind => !COMMAND_ACTIONS.includes(name);
+const isActionKind = (name: ActionName): name is ActionKind =>
+  !COMMAND_ACTIONS.includes(name) && !isPodAction(name);
 
 /**
  * All fault kinds, simplest first, because shrinking moves towards the first. Actions missing from `KINDS`

@@ -36,6 +36,26 @@ export function powerOff(target: Target, nodes: Target = target): Fault {
   return { begin: [{ do: 'power-off', target }], end: [start(nodes)] };
 }
 
+/** Pods only. SIGKILL for the containers of `target`, which the kubelet restarts. */
+export function containerCrash(target: Target): Fault {
+  return { begin: [{ do: 'crash-container', target }], end: [] };
+}
+
+/** Pods only. A graceful termination, and a replacement at once. For a late one, see `crash` and `shutdown`. */
+export function podDeletion(target: Target): Fault {
+  return { begin: [{ do: 'delete-pod', target }], end: [] };
+}
+
+/** Pods only. Evicts the pods on the Kubernetes node of `target`. Ending the fault uncordons that node. */
+export function drain(target: Target): Fault {
+  return { begin: [{ do: 'drain', target }], end: [start(target)] };
+}
+
+/** Pods only. Replaces the pods of the workload of `target`. */
+export function rollingUpdate(target: Target): Fault {
+  return { begin: [{ do: 'rollout', target }], end: [] };
+}
+
 /** SIGSTOP: connections stay open, and nothing is answered. */
 export function pause(target: Target): Fault {
   return { begin: [{ do: 'pause', target, forUs: null }], end: [{ do: 'resume', target }] };

@@ -5,6 +5,7 @@
 
 import { basename, dirname } from 'node:path';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { withKubernetesTiming } from '../../domain/deployment/kubernetesTiming.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import {
   AFTER_LAST_ENTRY_US,
@@ -203,7 +204,8 @@ function readScenario(document: YamlNode, file: string, problems: Problems): Sce
   const root = mappingOf(document, problems);
   const name = childText(root, 'name') ?? stem(file);
   const valid = validSections(root, problems);
-  const deployment = valid === null ? null : readDeployment(valid, name, problems);
+  const loaded = valid === null ? null : readDeployment(valid, name, problems);
+  const deployment = loaded && withKubernetesTiming(loaded, child(valid!, 'kubernetes'), problems);
   // Without a deployment every target would be unknown, so report only the errors found so far.
   if (deployment === null) throw toInputError(problems);
   const known = problems.length;

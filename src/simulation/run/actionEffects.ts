@@ -170,7 +170,7 @@ export function setDisk(cluster: Cluster, names: NodeNames, writable: boolean): 
  */
 export function setDnsFailure(cluster: Cluster, names: NodeNames, failsAfterUs: number | null): void {
   const { plan, state } = cluster.world;
-  for (const { name, address } of machinesOf(cluster, names).map((machine) => state.machines[machine]!)) {
+  for (const { name, address } of machinesOf(cluster, names).map((machine) => plan.machines[machine]!)) {
     const aliases = [...plan.aliases].filter(
       ([alias, aliasAddress]) => aliasAddress === address && !isNumeric(alias),
     );
@@ -256,9 +256,9 @@ function nodeForHostCall(
  * Replaces the hostname in `FAILOVER TO` with its address, because Redis compares it with its replicas'
  * addresses without resolving it (R-FO-1).
  */
-function withAddress(request: Request, { plan }: World): Request {
+function withAddress(request: Request, { plan, state }: World): Request {
   if (request.kind !== 'FAILOVER' || request.to === null) return request;
   const { host, port } = request.to;
-  const address = plan.machines.find(({ name }) => name === host)?.address ?? plan.aliases.get(host);
+  const address = state.machines.find(({ name }) => name === host)?.address ?? plan.aliases.get(host);
   return address === undefined ? request : { ...request, to: { host: address, port } };
 }

@@ -14,7 +14,13 @@ export function nodeAt(cluster: Cluster, { host, port }: HostPort, from: string)
   const address = world.state.names.get(host) ?? host;
   if (world.plan.routes === undefined) return nameByAddress.get(address);
   const { programs } = world.plan;
-  const route = world.wayTo(address, port, programs[cluster.processByName.get(from)!]!.machine);
+  const { machine } = programs[cluster.processByName.get(from)!]!;
+  // A former address of a pod leads nowhere, but still stands for that pod's node.
+  const route =
+    world.podNetwork === null
+      ? world.wayTo(address, port, machine)
+      : world.podNetwork.ownerOf(world.state, host, port, machine);
+  if (route === undefined) return undefined;
   const servers = programs.filter((program) => program.machine === route.machine && program.port > 0);
   // If the machine has only one node, any port identifies that node.
   const [only] = servers.length === 1 && !leadsBack(address) ? servers : [];

@@ -8,6 +8,7 @@ import type { RespJson } from '../../domain/runResult/runDocument.ts';
 import type { Action, ActionName, ActionOf } from '../../domain/scenario/actionSyntax.ts';
 import * as effects from './actionEffects.ts';
 import type { Cluster } from './cluster.ts';
+import { applyPodAction } from './podActions.ts';
 
 /** The result of applying an action. */
 export interface ActionResult {
@@ -33,6 +34,9 @@ function cutEffect(bothWays: boolean): Effect<ActionOf<'cut' | 'cut-one-way'>> {
     return { end: { as: { do: 'heal', groups: action.groups }, act: heal } };
   };
 }
+
+/** The effect on a node that runs in no pod. For those that do, see `applyPodAction`. */
+const needsPod = () => {};
 
 const EFFECTS: { readonly [Name in ActionName]: Effect<ActionOf<Name>> } = {
   kill: (cluster, [names = []]) =>
@@ -74,6 +78,10 @@ const EFFECTS: { readonly [Name in ActionName]: Effect<ActionOf<Name>> } = {
     const afterUs = action.afterUs === null ? 0 : null;
     return { end: { as: { ...action, afterUs }, act: () => effects.setDnsFailure(cluster, names, afterUs) } };
   },
+  'crash-container': needsPod,
+  'delete-pod': needsPod,
+  drain: needsPod,
+  rollout: needsPod,
 };
 
 /** Expands the targets of a machine-level action to all nodes that share those machines. */
@@ -83,5 +91,6 @@ export function affectedNodes(action: Action, groups: TargetGroups, { wiring }: 
 }
 
 export function applyAction(cluster: Cluster, groups: TargetGroups, action: Action): ActionResult {
-  return (EFFECTS[action.do] as Effect<Action>)(cluster, groups, action) ?? {};
+  const rest = applyPodAction(cluster, groups, action);
+  return (EFFECTS[action.do] as Effect<Action>)(cluster, rest, action) ?? {};
 }

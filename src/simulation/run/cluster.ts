@@ -14,6 +14,7 @@ import { type RedisSpec, redisBehaviour } from '../../../models/redis/index.ts';
 import { type SentinelSpec, sentinelBehaviour } from '../../../models/sentinel/index.ts';
 import { operatorCredentials } from '../../domain/deployment/credentials.ts';
 import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
+import { inClusterEndpoint } from '../../domain/deployment/pods.ts';
 import { proxyNamed } from '../../domain/deployment/proxy.ts';
 import { serverTraitsOf, traitsOf } from '../../domain/deployment/versions.ts';
 import { textAsBytes } from '../../domain/resp/byteStrings.ts';
@@ -28,6 +29,8 @@ import { assertSupportedTask } from '../../domain/scenario/supportedTasks.ts';
 import { World } from '../../engine/world.ts';
 import type { Program } from '../../engine/worldPlan.ts';
 import { memoize } from '../../util/memoize.ts';
+import { addKubelet } from '../kubernetes/kubelet.ts';
+import { podNetworkPlanOf } from '../kubernetes/kubernetesPlan.ts';
 import { hostFor, type MachineLayout, machineLayoutOf } from './machineLayout.ts';
 import { proxyPrograms } from './proxies.ts';
 import { sentinelConfig } from './sentinelConfig.ts';
@@ -140,12 +143,16 @@ function clientSpec(
     sentinels: sentinelsOf(plan, scenario.deployment).map((node) => ({
       host: sentinelHostFor(plan, node.name, scenario, layout),
       port: node.config.port,
+      ...inClusterEndpoint(scenario.deployment, node),
       ...sentinelCredentialsOf(plan, node),
     })),
     direct:
       direct === undefined
         ? (proxyNamed(scenario.deployment, plan.connect)?.endpoint ?? null)
-        : { host: hostFor(plan.name, direct.name, layout), port: direct.config.port },
+        : (inClusterEndpoint(scenario.deployment, direct) ?? {
+            host: hostFor(plan.name, direct.name, layout),
+            port: direct.config.port,
+          }),
     rediscover: plan.rediscover,
     writeUs,
     timeoutUs: plan.timeoutUs,
@@ -242,6 +249,7 @@ export function createCluster(scenario: Scenario, seed: number, mode: Simulation
     machines,
     aliases,
     routes,
+    podNetwork: podNetworkPlanOf(scenario.deployment, machines, seed),
     containers: scenario.deployment.containers && scenario.deployment.keepsNames !== true,
     programs,
     network: {
@@ -259,6 +267,7 @@ export function createCluster(scenario: Scenario, seed: number, mode: Simulation
     operators,
     nameByAddress: new Map(machines.map((machine) => [machine.address, machine.name])),
   };
+  if (scenario.deployment.kubernetes !== undefined) addKubelet(world, scenario.deployment, cluster);
   applyOverrides(cluster);
   return cluster;
 }

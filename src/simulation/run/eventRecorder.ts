@@ -3,7 +3,7 @@
  * names, as in recordings of real clusters.
  */
 
-import { EVENTS, isLogged } from '../../../models/events.ts';
+import { EVENTS, isLogged, isPodEvent } from '../../../models/events.ts';
 import type { RunEvent } from '../../domain/runResult/runDocument.ts';
 import { activeStateEvents } from '../../domain/runResult/stateSpans.ts';
 import type { SimulationEvent, World } from '../../engine/world.ts';
@@ -67,6 +67,7 @@ export function toRunEvents(
   };
   const textOf = ({ event, message, node }: SimulationEvent) => {
     if (event === 'next-failover-delay') return String(toMs(Number(message) - zeroUs));
+    if (isPodEvent(event)) return message;
     const text = withNodeNames(message, node);
     return MASTER_ADDRESS_EVENTS.has(event) ? text.replace(/:\d+$/, '') : text;
   };

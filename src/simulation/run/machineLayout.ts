@@ -10,7 +10,7 @@ import {
   machineOf,
   networksOf,
 } from '../../domain/deployment/addressResolution.ts';
-import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { type Deployment, FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
 import { proxyInstancesOf } from '../../domain/deployment/proxy.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import type { Routes } from '../../engine/routes.ts';
@@ -121,7 +121,8 @@ export const machineLayoutOf = memoize((scenario: Scenario): MachineLayout => {
   const { deployment } = scenario;
   const { wiring, addresses } = deployment;
   const machineNames = machineNamesOf(scenario);
-  const hosts = publishedHostsOf(wiring);
+  const hasPods = deployment.kubernetes !== undefined;
+  const hosts = hasPods ? [] : publishedHostsOf(wiring);
   const names = new Set(machineNames.values());
   if (hosts.length > 0) names.add(HOST_NETWORK);
   const taken = new Set(addresses.values());
@@ -137,6 +138,7 @@ export const machineLayoutOf = memoize((scenario: Scenario): MachineLayout => {
     machineOf: new Map([...machineNames].map(([name, machine]) => [name, numberOf.get(machine)!])),
     aliases,
   };
+  if (hasPods) return { ...layout, routes: routesOf({ ...deployment, wiring: FLAT_NETWORK }, machines) };
   if (isFlatNetwork(wiring)) return layout;
   const host = machines.find(({ name }) => name === HOST_NETWORK);
   if (host !== undefined) {

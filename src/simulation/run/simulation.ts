@@ -12,6 +12,7 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Action, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import type { WorldEvents } from '../../engine/world.ts';
 import { assertHeapHasRoom } from '../../util/heapGuard.ts';
+import { kubeletOf } from '../kubernetes/kubelet.ts';
 import type { ActionResult } from './applyAction.ts';
 import { type Cluster, clientProcessNames, createCluster, type SimulationMode } from './cluster.ts';
 import { namesOutOfSync, startDataNodes, startSentinels } from './clusterStartup.ts';
@@ -53,6 +54,7 @@ export class Simulation implements SimulationContext {
     const outOfSync = startDataNodes(this.cluster);
     this.sentinelsStartUs = world.nowUs;
     startSentinels(this.cluster);
+    kubeletOf(world)?.adoptPods();
     this.zeroUs = world.nowUs + within(bitsOf(seed, 'settle'), scenario.settleUs);
     if (outOfSync.length > 0) this.at(0, () => this.#reportOutOfSync(outOfSync));
     this.timeline = new Timeline(this);

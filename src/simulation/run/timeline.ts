@@ -12,6 +12,7 @@ import { toMs } from '../../util/time.ts';
 import { actionDelaysOf } from './actionDelays.ts';
 import { type ActionResult, affectedNodes, applyAction } from './applyAction.ts';
 import { resolveTarget } from './nodeRoles.ts';
+import { nodesOfPodAction } from './podActions.ts';
 import type { SimulationContext } from './simulationContext.ts';
 
 interface AppliedAction {
@@ -146,6 +147,8 @@ function toRunActions({
 
 /** Returns the nodes that an action affects now, with roles such as `@master` resolved. */
 export function resolveGroups(context: SimulationContext, action: Action): TargetGroups {
+  const inPods = nodesOfPodAction(context.cluster, action, (target) => resolveTarget(context, target));
+  if (inPods !== null) return [inPods];
   const targets = targetsOf(action).map((target) => resolveTarget(context, target));
   return affectedNodes(action, targets, context.cluster.scenario.deployment);
 }

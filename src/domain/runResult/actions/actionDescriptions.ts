@@ -3,7 +3,7 @@ import { durationText } from '../../../util/text/durations.ts';
 import { formatList } from '../../../util/text/format.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import type { ActionMeaning } from '../../scenario/actionMeaning.ts';
-import type { Action, ActionName, ActionOf } from '../../scenario/actionSyntax.ts';
+import type { Action, ActionName, ActionOf, PodActionName } from '../../scenario/actionSyntax.ts';
 import type { LinkConditions } from '../../scenario/networkConditions.ts';
 import type { RunAction } from '../runDocument.ts';
 
@@ -32,6 +32,17 @@ function cutDescription<V extends ActionOf<'cut' | 'cut-one-way'>>(
     affectsMachines: true,
     instruction,
     meanings: [{ effect: 'fault', endedBy: 'heal', meanwhile: 'was partitioned', ...meaning }],
+  };
+}
+
+/** A fault that Kubernetes repairs by itself. */
+function podFault<V extends ActionOf<PodActionName>>(
+  instruction: string,
+  meaning: Omit<ActionMeaning, 'effect' | 'endedBy' | 'meanwhile'> & { readonly meanwhile: string },
+): ActionDescription<V> {
+  return {
+    instruction: ({ target }) => `${instruction} ${formatList(target)}`,
+    meanings: [{ effect: 'fault', endedBy: null, ...meaning }],
   };
 }
 
@@ -203,6 +214,31 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
       { when: 'resolvable', effect: 'repair', description: 'its hostname resolves again', brief: 'DNS' },
     ],
   },
+  'crash-container': podFault('kill the container of', {
+    description: 'its container crashes (SIGKILL)',
+    plainText: 'has a container crash',
+    meanwhile: 'was down',
+    brief: 'crash',
+    life: 'ends',
+  }),
+  'delete-pod': podFault('delete the pod of', {
+    description: 'its pod is deleted',
+    plainText: 'is deleted',
+    meanwhile: 'was deleted',
+    brief: 'delete',
+  }),
+  drain: podFault('drain the Kubernetes node of', {
+    description: 'its Kubernetes node is drained',
+    plainText: 'is drained',
+    meanwhile: 'was drained',
+    brief: 'drain',
+  }),
+  rollout: podFault('start a rolling update of', {
+    description: 'a rolling update begins',
+    plainText: 'gets a rolling update',
+    meanwhile: 'got a rolling update',
+    brief: 'rollout',
+  }),
 };
 
 function conditionsText({ latencyUs, jitterUs, lossPerMillion }: LinkConditions): string {

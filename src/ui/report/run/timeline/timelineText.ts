@@ -10,6 +10,7 @@ import { formatTime } from '../../../../util/text/format.ts';
 import type { Paint } from '../../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap, wrapItems } from '../../../../util/text/wrap.ts';
 import { appendActionItems } from './actionFormatters.ts';
+import { POD_FORMATTERS } from './podFormatters.ts';
 import { REDIS_FORMATTERS } from './redisFormatters.ts';
 import { SENTINEL_FORMATTERS } from './sentinelFormatters.ts';
 import {
@@ -42,7 +43,10 @@ export function timelineRows(context: EventContext): TimelineRow[] {
 }
 
 function appendEventItems(context: EventContext, event: RunEvent, items: TimelineItem[]): void {
-  const formatter = lookUp(SENTINEL_FORMATTERS, event.event) ?? lookUp(REDIS_FORMATTERS, event.event);
+  const formatter =
+    lookUp(SENTINEL_FORMATTERS, event.event) ??
+    lookUp(REDIS_FORMATTERS, event.event) ??
+    lookUp(POD_FORMATTERS, event.event);
   const formatted = formatter?.(context, event) ?? null;
   if (formatted === null) return;
   const eventItem = createTimelineItem({ at: event.t, node: event.node, ...formatted });

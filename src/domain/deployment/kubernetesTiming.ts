@@ -1,0 +1,47 @@
+/** Sets the times that no Kubernetes manifest states, from an override or from a scenario file. */
+import { addError, type Problems } from '../../util/parsing/problems.ts';
+import { entriesOf, toPlain, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { parseDurationRange } from '../../util/text/durations.ts';
+import type { Deployment } from './deployment.ts';
+import { type ChangeResult, refuseChange } from './nodeChanges.ts';
+
+const TIMINGS = [
+  { name: 'pod-start', scenarioKey: 'podStart', field: 'podStartMs' },
+  { name: 'dns-cache', scenarioKey: 'dnsCache', field: 'dnsCacheMs' },
+] as const;
+
+/** The names for `--change` and `--vary`. */
+export const TIMING_NAMES: readonly string[] = TIMINGS.map(({ name }) => name);
+
+/** `name` is one of {@link TIMING_NAMES}, and `value` a duration or a range. */
+export function withTiming(deployment: Deployment, name: string, value: string): ChangeResult {
+  const { kubernetes } = deployment;
+  if (kubernetes === undefined)
+    return refuseChange('the deployment has no Kubernetes pods', 'Kubernetes manifests as the deployment');
+  const rangeUs = parseDurationRange(value === '0' ? '0s' : value);
+  if (rangeUs === null || rangeUs.min < 0)
+    return refuseChange('the value is not a duration', 'a duration such as 5s, or a range such as 2s..20s');
+  const { field } = TIMINGS.find((each) => each.name === name)!;
+  const rangeMs = { min: Math.round(rangeUs.min / 1000), max: Math.round(rangeUs.max / 1000) };
+  const timing = { ...kubernetes.timing, [field]: rangeMs };
+  return { deployment: { ...deployment, kubernetes: { ...kubernetes, timing } } };
+}
+
+/** Applies the `kubernetes:` section of a scenario, which has passed schema validation. */
+export function withKubernetesTiming(
+  deployment: Deployment,
+  section: YamlNode | undefined,
+  problems: Problems,
+): Deployment {
+  let changed = deployment;
+  for (const [key, { keyAt, value }] of entriesOf(section)) {
+    const { name } = TIMINGS.find(({ scenarioKey }) => scenarioKey === key)!;
+    const result = withTiming(changed, name, String(toPlain(value)));
+    if ('deployment' in result) changed = result.deployment;
+    else {
+      const { message, expected } = result.refusal;
+      addError(problems, keyAt, `cannot set ${key}: ${message}`, { expected, hint: `remove ${key}` });
+    }
+  }
+  return changed;
+}

@@ -1,0 +1,76 @@
+/** Finds the pods of a deployment, their nodes, and the names under which applications reach them. */
+import { memoize } from '../../util/memoize.ts';
+import { fixedAddressOf, type HostPort, machineOf } from './addressResolution.ts';
+import type { Deployment, RedisNode, SentinelNode } from './deployment.ts';
+import type { Kubernetes, Pod, Service, Workload } from './kubernetes.ts';
+
+export interface PlacedPod {
+  readonly pod: Pod;
+  readonly workload: Workload;
+  /** The nodes that run in the pod, servers first. */
+  readonly nodes: readonly string[];
+  /** The Kubernetes node at the start of a run. It follows the host groups, which `hosts` can change. */
+  readonly host: string;
+}
+
+/** Pod name → pod, in the order of workloads and ordinals. Pods that run no simulated node are left out. */
+export const podsOf = memoize((deployment: Deployment): ReadonlyMap<string, PlacedPod> => {
+  const { kubernetes, redis, sentinels, boxes, wiring } = deployment;
+  const names = [...redis, ...sentinels].map(({ name }) => name);
+  const pods = new Map<string, PlacedPod>();
+  for (const workload of kubernetes?.workloads ?? []) {
+    for (const pod of workload.pods) {
+      const nodes = names.filter((name) => machineOf(name, wiring) === pod.name);
+      if (nodes.length === 0) continue;
+      const group = [...boxes].find(([, members]) => members.includes(nodes[0]!))?.[0];
+      const host = boxes.get(pod.host)?.includes(nodes[0]!) ? pod.host : (group ?? pod.host);
+      pods.set(pod.name, { pod, workload, nodes, host });
+    }
+  }
+  return pods;
+});
+
+export function podOfNode(deployment: Deployment, node: string): PlacedPod | undefined {
+  return podsOf(deployment).get(machineOf(node, deployment.wiring));
+}
+
+export function serviceFullName(
+  { name, namespace }: Pick<Service, 'name' | 'namespace'>,
+  { clusterDomain }: Kubernetes,
+): string {
+  return `${name}.${namespace}.svc.${clusterDomain}`;
+}
+
+/** The result of `hostname -f` in a pod. */
+export function podFullName({ pod, workload }: PlacedPod, kubernetes: Kubernetes): string {
+  const { subdomain, namespace } = workload;
+  return subdomain === null
+    ? pod.name
+    : `${pod.name}.${serviceFullName({ name: subdomain, namespace }, kubernetes)}`;
+}
+
+/**
+ * Returns where an application in the cluster reaches a node: at a Service of its pod alone, at the pod's name,
+ * or at a Service that it shares with other pods. Without a Service, only the pod's first
+ * address is left. Undefined if the node runs in no pod.
+ */
+export function inClusterEndpoint(
+  deployment: Deployment,
+  { name, config: { port } }: RedisNode | SentinelNode,
+): HostPort | undefined {
+  const { kubernetes } = deployment;
+  const placed = kubernetes && podOfNode(deployment, name);
+  if (kubernetes === undefined || placed === undefined) return undefined;
+  const services = kubernetes.services.filter(({ pods }) => pods.includes(placed.pod.name));
+  const endpoints = services.flatMap((service) => {
+    const outer =
+      service.clusterIp === null ? port : service.ports.find((each) => each.targetPort === port)?.port;
+    return outer === undefined ? [] : [{ service, host: serviceFullName(service, kubernetes), port: outer }];
+  });
+  const withIp = endpoints.filter(({ service }) => service.clusterIp !== null);
+  const hasName = services.some((service) => service.name === placed.workload.subdomain);
+  const chosen =
+    withIp.find(({ service }) => service.pods.length === 1) ??
+    (hasName ? { host: podFullName(placed, kubernetes), port } : (withIp[0] ?? endpoints[0]));
+  return { host: chosen?.host ?? fixedAddressOf(placed.pod.name, deployment)!, port: chosen?.port ?? port };
+}

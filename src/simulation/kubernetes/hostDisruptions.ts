@@ -1,0 +1,89 @@
+/** What happens to the pods of a Kubernetes node, here called a host, that is lost or drained. */
+import { releaseAddress } from '../../engine/pods/podNetwork.ts';
+import { discardContainer } from './containerLifecycle.ts';
+import type { KubernetesContext } from './kubernetesContext.ts';
+import type { PodPlan } from './kubernetesPlan.ts';
+import { killPod, setUnready, terminatePod } from './podLifecycle.ts';
+import { isPlaced, startLater } from './workloadControllers.ts';
+
+/** `node-monitor-grace-period`: until then, Services and DNS still lead to the pods of a lost host. */
+const NOT_READY_AFTER_US = 50_000_000;
+/** The default toleration of an unreachable host adds five minutes. */
+const DELETED_AFTER_US = NOT_READY_AFTER_US + 300_000_000;
+/** How often `kubectl drain` repeats an eviction that a budget forbids. */
+const EVICTION_RETRY_US = 5_000_000;
+
+export function podsOnHost(context: KubernetesContext, host: string): PodPlan[] {
+  return [...context.plan.pods.values()].filter(
+    (pod) => context.pod(pod).host === host && isPlaced(context.pod(pod).phase),
+  );
+}
+
+export function loseHost(context: KubernetesContext, host: string): void {
+  const state = context.state.hosts.get(host)!;
+  if (state.lostUs !== null) return;
+  state.lostUs = context.nowUs;
+  context.syncAt(context.nowUs + NOT_READY_AFTER_US);
+  context.syncAt(context.nowUs + DELETED_AFTER_US);
+  for (const pod of podsOnHost(context, host)) {
+    context.world.powerOff(pod.machine);
+    for (const container of pod.containers) discardContainer(context, container);
+  }
+}
+
+/**
+ * Uncordons a host, and powers it on. Its pods then start again with new addresses, run their init containers
+ * and find their `emptyDir` volumes as they were.
+ */
+export function restoreHost(context: KubernetesContext, host: string): void {
+  const state = context.state.hosts.get(host)!;
+  const wasLost = state.lostUs !== null;
+  state.isCordoned = false;
+  state.lostUs = null;
+  for (const pod of podsOnHost(context, host)) {
+    context.pod(pod).evictAtUs = null;
+    if (!wasLost || context.pod(pod).deletedUs !== null) continue;
+    setUnready(context, pod, `its node ${host} has restarted`);
+    releaseAddress(context.world.state, pod.machine);
+    startLater(context, pod, context.nowUs);
+  }
+}
+
+export function drainHost(context: KubernetesContext, host: string): void {
+  context.state.hosts.get(host)!.isCordoned = true;
+  for (const pod of podsOnHost(context, host)) {
+    if (context.pod(pod).deletedUs === null) context.pod(pod).evictAtUs = context.nowUs;
+  }
+}
+
+/** Takes the steps that a drain or the loss of the pod's host calls for by now. */
+export function syncDisruptions(context: KubernetesContext, pod: PodPlan): void {
+  const state = context.pod(pod);
+  if (state.evictAtUs !== null && state.evictAtUs <= context.nowUs) evict(context, pod);
+  const { lostUs } = context.hostOf(pod);
+  if (lostUs === null || !isPlaced(state.phase) || state.removeAtUs !== null) return;
+  const lostForUs = context.nowUs - lostUs;
+  if (lostForUs >= NOT_READY_AFTER_US) setUnready(context, pod, `its node ${state.host} is lost`);
+  if (lostForUs >= DELETED_AFTER_US) terminatePod(context, pod, 'pod-terminating', 'node lost');
+  if (state.deletedUs === null) return;
+  // A Deployment replaces a pod without waiting for its end, which no kubelet can confirm.
+  if (pod.workload.kind === 'Deployment') killPod(context, pod);
+  else context.announceWait(pod, 'pod-waiting', `it stays Terminating until its node ${state.host} returns`);
+}
+
+function evict(context: KubernetesContext, pod: PodPlan): void {
+  const state = context.pod(pod);
+  // A pod that is not ready may go as long as the budget is met.
+  const isReady = (name: string) => (context.state.pods.get(name)?.readySinceUs ?? null) !== null;
+  const budget = context.plan.budgets.find(
+    ({ pods, minAvailable }) =>
+      pods.includes(pod.name) &&
+      pods.filter((name) => name !== pod.name && isReady(name)).length < minAvailable,
+  );
+  if (budget === undefined || state.phase !== 'started') {
+    terminatePod(context, pod, 'pod-evicted', state.host);
+    return;
+  }
+  context.announceWait(pod, 'eviction-blocked', budget.name);
+  state.evictAtUs = context.syncAt(context.nowUs + EVICTION_RETRY_US);
+}

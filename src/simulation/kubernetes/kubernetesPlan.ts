@@ -1,0 +1,158 @@
+/** Connects the Kubernetes objects of a deployment with the machines and processes of a world. */
+import { bitsOf, within } from '../../../models/random.ts';
+import type { ContainerDefinition } from '../../domain/deployment/containerSetup.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import type { Kubernetes, PodContainer, Probe, Workload } from '../../domain/deployment/kubernetes.ts';
+import { type PlacedPod, podFullName, podsOf, serviceFullName } from '../../domain/deployment/pods.ts';
+import type { PodNetworkPlan } from '../../engine/pods/podNetworkPlan.ts';
+import type { WorldPlan } from '../../engine/worldPlan.ts';
+
+export const PROBE_KINDS = ['startupProbe', 'livenessProbe', 'readinessProbe'] as const;
+export type ProbeKind = (typeof PROBE_KINDS)[number];
+
+export interface ContainerPlan extends PodContainer {
+  readonly pod: string;
+  /** The name within its pod. */
+  readonly label: string;
+  readonly isInit: boolean;
+  readonly nodes: readonly string[];
+  /** The process on which its events are announced. */
+  readonly process: number;
+}
+
+export interface PodPlan {
+  readonly name: string;
+  readonly workload: Workload;
+  readonly firstHost: string;
+  readonly machine: number;
+  readonly nodes: readonly string[];
+  /** The process on which its events are announced: its server, or else its first node. */
+  readonly process: number;
+  /** The processes that send timeline commands from the pod. They end if its host loses power. */
+  readonly operators: readonly number[];
+  /** In the order in which they start, init containers first. */
+  readonly containers: readonly ContainerPlan[];
+  readonly emptyDirs: readonly string[];
+  readonly hasClaim: boolean;
+}
+
+export interface KubernetesPlan extends Pick<Kubernetes, 'budgets' | 'timing'> {
+  readonly pods: ReadonlyMap<string, PodPlan>;
+  /** The pods of each workload, by ordinal. */
+  readonly workloads: ReadonlyMap<Workload, readonly PodPlan[]>;
+  readonly containers: ReadonlyMap<string, ContainerPlan>;
+}
+
+/** Node name → process index, and the same for the nodes' operators. */
+export interface NodeProcesses {
+  readonly processByName: ReadonlyMap<string, number>;
+  readonly operators: ReadonlyMap<string, number>;
+}
+
+/** A machine that is no pod belongs to an application, which runs in the namespace of the first workload. */
+export function podNetworkPlanOf(
+  deployment: Deployment,
+  machines: WorldPlan['machines'],
+  seed: number,
+): PodNetworkPlan | undefined {
+  const { kubernetes } = deployment;
+  if (kubernetes === undefined) return undefined;
+  const { clusterDomain, workloads, timing } = kubernetes;
+  const indexOf = new Map(machines.map(({ name }, index) => [name, index]));
+  return {
+    services: kubernetes.services.map((service) => ({
+      fullName: serviceFullName(service, kubernetes),
+      clusterIp: service.clusterIp,
+      publishNotReadyAddresses: service.publishNotReadyAddresses,
+      ports: service.ports,
+      machines: service.pods.flatMap((pod) => indexOf.get(pod) ?? []),
+    })),
+    resolvers: machines.map(({ name }) => {
+      const placed = podsOf(deployment).get(name);
+      const namespace = (placed?.workload ?? workloads[0])?.namespace ?? 'default';
+      return {
+        fullName: placed === undefined ? name : podFullName(placed, kubernetes),
+        searchDomains: [`${namespace}.svc.${clusterDomain}`, `svc.${clusterDomain}`, clusterDomain],
+      };
+    }),
+    dnsCacheUs: within(bitsOf(seed, 'dns-cache'), timing.dnsCacheMs) * 1000,
+  };
+}
+
+export function kubernetesPlanOf(
+  deployment: Deployment,
+  world: WorldPlan,
+  processes: NodeProcesses,
+): KubernetesPlan {
+  const { budgets, timing, workloads } = deployment.kubernetes!;
+  const pods = [...podsOf(deployment).values()].map((pod) => podPlanOf(pod, deployment, world, processes));
+  return {
+    budgets,
+    timing,
+    pods: new Map(pods.map((pod) => [pod.name, pod])),
+    workloads: new Map(workloads.map((each) => [each, pods.filter(({ workload }) => workload === each)])),
+    containers: new Map(pods.flatMap(({ containers }) => containers.map((each) => [each.container, each]))),
+  };
+}
+
+function podPlanOf(
+  { pod, workload, nodes, host }: PlacedPod,
+  { containerSetup, redis, sentinels }: Deployment,
+  { programs }: WorldPlan,
+  { processByName, operators }: NodeProcesses,
+): PodPlan {
+  const process = processByName.get(nodes[0]!)!;
+  const { machine } = programs[process]!;
+  const definitions = containerSetup!.containers.filter((each) => each.machine === pod.name);
+  const planOf = (container: PodContainer, isInit: boolean): ContainerPlan => {
+    const definition = definitions.find(({ name }) => name === container.container)!;
+    const own = definition.nodes.filter((name) => nodes.includes(name));
+    const runsRedis = [...redis, ...sentinels].some(({ name }) => own.includes(name));
+    const isSimulatedPort = (port: number) =>
+      runsRedis || programs.some((each) => each.machine === machine && each.port === port);
+    return {
+      ...withSimulatedProbes(container, isSimulatedPort),
+      pod: pod.name,
+      label: definition.name.slice(definition.name.indexOf('/') + 1),
+      isInit,
+      nodes: own,
+      process: processByName.get(own[0] ?? '') ?? process,
+    };
+  };
+  const volumes = containerSetup!.volumes.filter(({ name }) =>
+    definitions.some((each) => mounts(each, name)),
+  );
+  return {
+    name: pod.name,
+    workload,
+    firstHost: host,
+    machine,
+    nodes,
+    process,
+    operators: nodes.flatMap((name) => operators.get(name) ?? []),
+    containers: [
+      ...pod.initContainers.map((container) => planOf({ container }, true)),
+      ...pod.containers.map((container) => planOf(container, false)),
+    ],
+    emptyDirs: volumes.filter(({ kind }) => kind === 'emptyDir').map(({ name }) => name),
+    hasClaim: volumes.some(({ kind }) => kind === 'persistent'),
+  };
+}
+
+function mounts(container: ContainerDefinition, volume: string): boolean {
+  return container.mounts.some((mount) => mount.volume === volume);
+}
+
+/** Nothing listens on the port of a program that is not simulated, such as an exporter, so its probe must pass. */
+function withSimulatedProbes(
+  container: PodContainer,
+  isSimulatedPort: (port: number) => boolean,
+): PodContainer {
+  const probes: Partial<Record<ProbeKind, Probe>> = {};
+  for (const kind of PROBE_KINDS) {
+    const probe = container[kind];
+    if (probe?.handler.kind === 'tcp' && !isSimulatedPort(probe.handler.port))
+      probes[kind] = { ...probe, handler: { kind: 'unsimulated' } };
+  }
+  return { ...container, ...probes };
+}
