@@ -7,6 +7,7 @@ import type { Problems } from '../../util/parsing/problems.ts';
 import type { Snapshot } from '../liveState/snapshot.ts';
 import { type HostPort, resolveNode } from './addressResolution.ts';
 import type { Deployment, RedisNode, SentinelNode, Wiring } from './deployment.ts';
+import type { ProxyFrontend } from './proxy.ts';
 import type { DirectiveLines } from './redisConf.ts';
 import type { SentinelDirectiveLines } from './sentinelConf.ts';
 
@@ -33,6 +34,7 @@ export interface DeploymentDraft extends Pick<Deployment, 'containerSetup' | 'ku
   readonly unread?: readonly string[];
   /** Only set if the files were made from a running cluster. */
   readonly snapshot?: Snapshot;
+  readonly proxies?: readonly ProxyFrontend[];
   readonly problems: Problems;
 }
 

@@ -77,7 +77,7 @@ export function splitAddress(address: string): { readonly host: string; readonly
 function readServer(line: CfgLine, section: Section, frontendPort: number): ServerConfig {
   const { at } = line;
   const [name = '', address = '', ...own] = line.words;
-  const earlier = linesOf(section, 'default-server').filter((each) => each.at.line < at.line);
+  const earlier = linesOf(section, 'default-server').filter((each) => each.index < line.index);
   const words = [...earlier.flatMap((each) => each.words), ...own];
   const setting = (keyword: string) =>
     words.includes(keyword) ? (words[words.lastIndexOf(keyword) + 1] ?? '') : undefined;

@@ -3,6 +3,8 @@ import type { Position } from '../../util/parsing/diagnostic.ts';
 
 export interface CfgLine {
   readonly words: readonly string[];
+  /** Counts the lines of the configuration. In a generated file, they all have the same position. */
+  readonly index: number;
   readonly at: Position;
 }
 
@@ -83,7 +85,7 @@ export function sectionsOf(lines: readonly CfgLine[]): Section[] {
 export function linesOf({ inherited, lines }: Section, ...keywords: readonly string[]): CfgLine[] {
   return [...inherited, ...lines]
     .filter(({ words }) => keywords.every((keyword, index) => words[index] === keyword))
-    .map(({ words, at }) => ({ words: words.slice(keywords.length), at }));
+    .map((line) => ({ ...line, words: line.words.slice(keywords.length) }));
 }
 
 const UNITS_US: Readonly<Record<string, number>> = { us: 1, ms: 1e3, s: 1e6, m: 6e7, h: 36e8, d: 864e8 };

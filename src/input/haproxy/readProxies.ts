@@ -56,7 +56,11 @@ export function readProxies(service: HaproxyService, draft: DeploymentDraft): Pr
   }
   const lines = file.text
     .split('\n')
-    .map((text, index) => ({ words: splitCfgLine(text, environment), at: file.positionOf(index + 1) }));
+    .map((text, index) => ({
+      words: splitCfgLine(text, environment),
+      index,
+      at: file.positionOf(index + 1),
+    }));
   const frontends = readFrontends(
     lines,
     (endpoint) => findNode(draft, endpoint, first.machine),

@@ -15,7 +15,6 @@ import { kubernetesHosts, readHostGroups } from '../../domain/deployment/hostGro
 import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
 import { withoutNode } from '../../domain/deployment/nodeChanges.ts';
 import { withOriginalMasters } from '../../domain/deployment/outdatedRoles.ts';
-import type { ProxyFrontend } from '../../domain/deployment/proxy.ts';
 import { draftWithServer, serverFirst } from '../../domain/deployment/serverChange.ts';
 import { addVersionNotes } from '../../domain/deployment/versionNote.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
@@ -48,6 +47,7 @@ import type { ComposeDeployment } from '../compose/readNodes.ts';
 import { applicationServices } from '../compose/usedLibraries.ts';
 import { readConfFolder } from '../conf/confFolder.ts';
 import { isHelmValues, readHelmValues } from '../helm/helmValues.ts';
+import { withHaproxyWorkloads } from '../kubernetes/haproxyWorkloads.ts';
 import { findManifests } from '../kubernetes/manifestFiles.ts';
 import { readManifests } from '../kubernetes/readManifests.ts';
 import { pinnedApplications } from '../lint/composeServices.ts';
@@ -68,8 +68,8 @@ export interface DeploymentSource {
   /** The `boxes` (host groups) entry of `x-sentinelsim`. */
   readonly boxes?: YamlNode | undefined;
   readonly libraries?: readonly UsedLibrary[];
-  /** Called with the validated nodes. */
-  readonly readProxies?: (draft: DeploymentDraft) => readonly ProxyFrontend[];
+  /** Called once the nodes are known to be valid. */
+  readonly withProxies?: (draft: DeploymentDraft) => DeploymentDraft;
   readonly compose?: ComposeDeployment;
   /** Set if a search of the given folder chose the deployment. */
   readonly found?: FoundDeployment;
@@ -134,8 +134,11 @@ function composeSource(compose: ComposeDeployment, containers: boolean): Deploym
   const boxes = child(project.extension ?? undefined, 'boxes');
   const applications = applicationServices(project.services, draft.origins);
   const libraries = librariesWithOptions(project, applications, draft.problems);
-  const readProxies = (checked: DeploymentDraft) => composeProxies(project, applications, checked);
-  return { name: project.name, draft, containers, boxes, libraries, readProxies, compose };
+  const withProxies = (valid: DeploymentDraft) => ({
+    ...valid,
+    proxies: composeProxies(project, applications, valid),
+  });
+  return { name: project.name, draft, containers, boxes, libraries, withProxies, compose };
 }
 
 function singleProjectSource(compose: ComposeDeployment, options: LoadOptions): DeploymentSource {
@@ -159,7 +162,12 @@ function readAnyFormat(path: string, options: LoadOptions, isThorough: boolean):
   const other = isFolder ? unlessInputError(readOther) : null;
   if (other !== null && other.draft.sentinels.length > 0 && !hasErrors(other.draft.problems)) return other;
   const draft = readManifests(path, manifests, options);
-  return { name: draft.kubernetes?.workloads[0]?.name ?? basename(resolve(path)), draft, containers: true };
+  return {
+    name: draft.kubernetes?.workloads[0]?.name ?? basename(resolve(path)),
+    draft,
+    containers: true,
+    withProxies: withHaproxyWorkloads,
+  };
 }
 
 function readOtherFormat(path: string, options: LoadOptions, isThorough: boolean): DeploymentSource {
@@ -291,7 +299,7 @@ function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deploym
     compose === undefined ? null : composeDetailsOf(compose),
   );
   const pinned = compose === undefined ? [] : pinnedApplications(context);
-  const proxies = source.readProxies?.(draft) ?? [];
+  const { proxies = [], containerSetup } = source.withProxies?.(draft) ?? draft;
   const ids = sharedSentinelIds(context);
   const deployment: Deployment = {
     name,
@@ -307,7 +315,7 @@ function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deploym
     ...(keepsNames === undefined ? {} : { keepsNames }),
     wiring,
     ...(draft.kubernetes && { kubernetes: draft.kubernetes }),
-    ...(draft.containerSetup && { containerSetup: draft.containerSetup }),
+    ...(containerSetup && { containerSetup }),
     ...(libraries.length === 0 ? {} : { libraries }),
     ...(pinned.length === 0 ? {} : { pinned }),
     ...(proxies.length === 0 ? {} : { proxies }),

@@ -24,8 +24,8 @@ export function readTopologyProxies(
     const taken = [...draft.redis, ...draft.sentinels].map((each) => each.node.name);
     for (const each of new Set([name, ...instances.map((instance) => instance.name)]))
       if (taken.includes(each)) reportDuplicateName(entry, each, draft.problems);
-    const lines = itemsOf(child(value, 'config')).flatMap((item) =>
-      item.kind === 'scalar' ? [{ words: splitCfgLine(item.text, {}), at: item.at }] : [],
+    const lines = itemsOf(child(value, 'config')).flatMap((item, index) =>
+      item.kind === 'scalar' ? [{ words: splitCfgLine(item.text, {}), index, at: item.at }] : [],
     );
     const { machine } = instances[0]!;
     const frontends = readFrontends(lines, (endpoint) => findNode(draft, endpoint, machine), draft.problems);

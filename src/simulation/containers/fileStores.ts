@@ -44,29 +44,31 @@ export function locate({ name, mounts }: ContainerDefinition, absolutePath: stri
 }
 
 /** The stores as the first start left them. */
-const firstStoresOf = memoize(({ containerSetup }: Deployment): ReadonlyMap<string, Store> => {
-  const { volumes, containers } = containerSetup!;
-  const stored = [
-    ...volumes.map(({ name, files, folders }) => [volumeStore(name), layerOf(files, folders)] as const),
-    ...containers.map(
-      ({ name, firstStart }) =>
-        [layerStore(name), layerOf(firstStart?.written ?? {}, firstStart?.folders)] as const,
-    ),
-  ];
-  return new Map(
-    stored.map(([name, files]) => [
-      name,
-      new Map([...files].map(([path, entry]) => [withoutSlashes(path), entry])),
-    ]),
-  );
-});
+const firstStoresOf = memoize(
+  ({ containerSetup }: Pick<Deployment, 'containerSetup'>): ReadonlyMap<string, Store> => {
+    const { volumes, containers } = containerSetup!;
+    const stored = [
+      ...volumes.map(({ name, files, folders }) => [volumeStore(name), layerOf(files, folders)] as const),
+      ...containers.map(
+        ({ name, firstStart }) =>
+          [layerStore(name), layerOf(firstStart?.written ?? {}, firstStart?.folders)] as const,
+      ),
+    ];
+    return new Map(
+      stored.map(([name, files]) => [
+        name,
+        new Map([...files].map(([path, entry]) => [withoutSlashes(path), entry])),
+      ]),
+    );
+  },
+);
 
 export class FileStores {
   readonly #first: ReadonlyMap<string, Store>;
   readonly #changed: RuntimeState['stores'];
 
   /** Without `changed`, the stores are those after the first start. */
-  constructor(deployment: Deployment, changed: RuntimeState['stores'] = new Map()) {
+  constructor(deployment: Pick<Deployment, 'containerSetup'>, changed: RuntimeState['stores'] = new Map()) {
     this.#first = firstStoresOf(deployment);
     this.#changed = changed;
   }
