@@ -16,6 +16,7 @@ import { type Incident, incidentsOf } from './incidents.ts';
 import { lostWritesFindings } from './lostWritesFinding.ts';
 import { noFailoverFinding } from './noFailoverFinding.ts';
 import { noSentinelFindings } from './noSentinelFinding.ts';
+import { podFindings } from './podFindings.ts';
 import { predictFailover } from './predictions.ts';
 import { refusedWritesFindings } from './refusedWritesFinding.ts';
 import { sentinelLoginFinding } from './sentinelLoginFinding.ts';
@@ -56,6 +57,7 @@ function explanationOf(evidence: Evidence): Explanation {
   const findings = [
     ...monitoredMasterNames(evidence).flatMap((master) => masterFindings(evidence, master)),
     ...noSentinelFindings(evidence),
+    ...podFindings(evidence),
     ...clients.flatMap(
       (client) =>
         sentinelLoginFinding(evidence, client) ?? [

@@ -56,6 +56,8 @@ export type FindingKind =
   | 'attempt'
   /** The master was unavailable or marked as down, and no replica was promoted. */
   | 'no-failover'
+  /** What Kubernetes did with a pod: restarts, hooks, its replacement. */
+  | 'pod'
   | 'refused-writes'
   | 'lost-writes'
   /** A client was blocked for a long time, waiting for a reply, a connection or a message. */

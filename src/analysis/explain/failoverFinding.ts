@@ -11,6 +11,7 @@ import { downAfterOf, type Evidence } from './evidence.ts';
 import { type Finding, type Step, sortSteps, step, withImportance } from './explanation.ts';
 import { deniedRightsOf } from './handoverSteps.ts';
 import { oldMasterSteps } from './oldMasterSteps.ts';
+import { podSteps } from './podSteps.ts';
 import { noGoodReplicaSteps, promotionSteps, selectionSteps, switchSteps } from './promotionSteps.ts';
 import { DOWN_AFTER_TRADE_OFF } from './tradeOffs.ts';
 
@@ -24,7 +25,13 @@ export function failoverFinding(evidence: Evidence, failover: RunFailover, until
   const { startAt, phases, switchAt: first } = phasesOf(failover, events, actions);
   const startAction = actions.find(({ t, args }) => t === startAt && args.flat().includes(from));
   const isCommand = odownAt === null || startAction?.do === 'command';
-  const start = isCommand ? 'a manual command' : startAction === undefined ? 'the first SDOWN' : 'the fault';
+  const isScripted =
+    evidence.context.deployment?.kubernetes !== undefined &&
+    !actions.some(
+      ({ do: verb, t }) => verb === 'command' && t <= failover.tryAt && t > failover.tryAt - 1000,
+    );
+  const command = isScripted && odownAt === null ? 'a script requested it' : 'a manual command';
+  const start = isCommand ? command : startAction === undefined ? 'the first SDOWN' : 'the fault';
   const fault = actionsOn(evidence, from, -Infinity, startAt).findLast(isFault);
   const masterActions =
     odownAt === null ? [] : actionsOn(evidence, from, fault?.t ?? startAt, promotedAt ?? until);
@@ -41,6 +48,7 @@ export function failoverFinding(evidence: Evidence, failover: RunFailover, until
         'high',
         masterActions.map((action) => actionStep(action, from)),
       ),
+      ...podSteps(evidence, from, startAt, promotedAt ?? until),
       ...otherNodeSteps(evidence, from, startAt, promotedAt ?? until),
       ...downSteps(evidence, failover),
       ...attemptSteps(evidence, failover),

@@ -3,6 +3,7 @@
 import { isRepair, meaningOf } from '../../domain/runResult/actions/classifyActions.ts';
 import type { RunAction } from '../../domain/runResult/runDocument.ts';
 import { type DownSpan, downSpans } from '../../domain/runResult/stateSpans.ts';
+import { isPodAction } from '../../domain/scenario/actionSyntax.ts';
 import { formatList } from '../../util/text/format.ts';
 import { actionsOn } from './downDetectionSteps.ts';
 import { type Evidence, masterNodeAt } from './evidence.ts';
@@ -94,12 +95,25 @@ function faultOutages(evidence: Evidence, master: string): Outage[] {
     if (action.do === 'command') return sleepOutages(action, host);
     const meaning = meaningOf(action);
     if (meaning?.effect !== 'fault') return [];
+    if (isPodAction(action.do)) return containerCrashOutages(evidence, action, host);
     const end = actionsOn(evidence, host, action.t, evidence.document.durationMs).find(
       (other) => isRepair(other) && other.do === meaning.endedBy,
     );
-    const until = meaning.endedBy === null ? action.t : (end?.t ?? null);
+    const repairedAt = meaning.endedBy === null ? action.t : (end?.t ?? null);
+    // On pods, `start` only allows a new pod to be created.
+    const until = action.pods === undefined ? repairedAt : nextReadyAt(evidence, host, action.t);
     return [createOutage(host, action.t, until, faultDescription(action, host, meaning.meanwhile))];
   });
+}
+
+/** After any other action on pods, the outage begins when the server exits. */
+function containerCrashOutages(evidence: Evidence, action: RunAction, host: string): Outage[] {
+  if (action.do !== 'crash-container') return [];
+  return [createOutage(host, action.t, nextReadyAt(evidence, host, action.t), 'was down')];
+}
+
+function nextReadyAt({ context }: Evidence, node: string, from: number): number | null {
+  return context.byEvent.get('ready')?.find((event) => event.node === node && event.t >= from)?.t ?? null;
 }
 
 function createOutage(host: string, from: number, until: number | null, description: string): Outage {

@@ -10,6 +10,7 @@ import { obstacleOf } from './failoverObstacle.ts';
 import type { Incident } from './incidents.ts';
 import { isCausedByConfiguration } from './permanentBlockers.ts';
 import { causeOfBlocker, describePermanentBlocker } from './permanentBlockerTexts.ts';
+import { podSteps } from './podSteps.ts';
 import { predictFailover } from './predictions.ts';
 
 /**
@@ -34,6 +35,7 @@ export function noFailoverFinding(
       'high',
       incident.actions.map((action) => actionStep(action, host)),
     ),
+    ...podSteps(evidence, host, from, end),
     ...otherNodeSteps(evidence, host, from, end),
     ...withImportance('high', loadingSteps(evidence, incident)),
     ...detectionSteps(evidence, [...sdowns.map(({ began }) => began), ...odownEvents(evidence, incident)]),

@@ -1,5 +1,6 @@
 /** The metrics of a run: the label and unit of each, and how it is computed from a run result. */
 
+import { isPodEvent } from '../../../models/events.ts';
 import { meaningOf } from '../runResult/actions/classifyActions.ts';
 import type { RunAction, RunClient, RunDocument, RunFailover } from '../runResult/runDocument.ts';
 import { lastFaultAt, type PhaseName, phasesOf } from './failoverPhases.ts';
@@ -92,8 +93,10 @@ export function runMetricsOf(run: RunDocument): RunMetrics {
 }
 
 /** Returns the number of false failovers: those that replaced a master that was healthy or only paused. */
-export function countFalseFailovers(run: Pick<RunDocument, 'failovers' | 'actions'>): number {
-  return promotionsOf(run).filter((failover) => isFalseFailover(failover, run.actions)).length;
+export function countFalseFailovers(run: Pick<RunDocument, 'failovers' | 'actions' | 'events'>): number {
+  return promotionsOf(run).filter(
+    (failover) => isFalseFailover(failover, run.actions) && !wasRestartedByKubelet(failover, run),
+  ).length;
 }
 
 /** Returns the attempts that promoted a replica. */
@@ -141,4 +144,18 @@ function isFalseFailover({ from, odownAt, tryAt }: RunFailover, actions: readonl
     else if (effect === 'fault' && endedBy !== 'resume') pendingRepair = endedBy ?? pendingRepair;
   }
   return odownAt !== null && pendingRepair === undefined;
+}
+
+/** True if Kubernetes ended or restarted the old master after its last fault, which no repair action shows. */
+function wasRestartedByKubelet(failover: RunFailover, run: Pick<RunDocument, 'actions' | 'events'>): boolean {
+  const { from, tryAt } = failover;
+  const faultAt = lastFaultAt(failover, run.actions, tryAt) ?? Number.NEGATIVE_INFINITY;
+  const own = run.events.filter(({ node, t }) => node === from && t >= faultAt && t <= tryAt);
+  return (
+    own.some(({ event }) => event === 'pod-started') ||
+    (own.some(({ event }) => event === 'exited') && run.events.some(({ event }) => isPodEvent(event))) ||
+    run.actions.some(
+      (action) => action.t === faultAt && action.pods !== undefined && action.do === 'power-off',
+    )
+  );
 }

@@ -3,8 +3,10 @@
  * one of them are lost.
  */
 
+import { isPodEvent } from '../../../models/events.ts';
 import { meaningOf } from '../runResult/actions/classifyActions.ts';
 import { parseInstance } from '../runResult/eventPayloads.ts';
+import { eventsOfIncarnation, startsAsReplica } from '../runResult/incarnations.ts';
 import type { RunDocument, RunEvent } from '../runResult/runDocument.ts';
 import { initialMastersOf } from './initialMasters.ts';
 
@@ -30,7 +32,8 @@ interface BlockerChange {
 
 /** Returns the split-brain time in ms, summed over all master names. */
 export function splitBrainMs(run: Pick<RunDocument, 'events' | 'actions' | 'final' | 'durationMs'>): number {
-  if (!run.events.some(isPromotion)) return 0;
+  // A pod can also become a second master by starting as one.
+  if (!run.events.some((each) => isPromotion(each) || isPodEvent(each.event))) return 0;
   const masterNameOf = masterNamesByServer(run.events);
   const masters = initialMastersOf(run);
   const blockers = new Map(
@@ -94,14 +97,14 @@ function changesOf({ events, actions }: Pick<RunDocument, 'events' | 'actions'>)
     const what = ends ? 'ended' : '-ended';
     for (const node of action.args.flat()) changes.push({ t: action.t, node: String(node), what });
   }
-  for (const [index, each] of events.entries()) {
+  for (const each of events) {
     const { t, node, event } = each;
     const what = event === 'role-changed' ? roleChangeOf(each) : BLOCKER_CHANGES.get(event);
     if (what !== undefined) changes.push({ t, node, what });
     if (event !== 'ready') continue;
-    const later = events.slice(index + 1).filter((other) => other.node === node);
+    const later = eventsOfIncarnation(events, each);
     changes.push(
-      { t, node, what: roleAfterStart(later) },
+      { t, node, what: startsAsReplica(later) ? 'replica' : '-replica' },
       { t, node, what: minReplicasBlockerAfterStart(later) },
     );
   }
@@ -110,17 +113,6 @@ function changesOf({ events, actions }: Pick<RunDocument, 'events' | 'actions'>)
 
 function roleChangeOf(event: RunEvent): 'replica' | '-replica' {
   return isPromotion(event) ? '-replica' : 'replica';
-}
-
-/**
- * Infers a restarted server's role, which comes from its configuration file. It is a replica if it connects
- * to a master before any role change, or if its first role change is a promotion.
- */
-function roleAfterStart(later: readonly RunEvent[]): 'replica' | '-replica' {
-  const change = later.find(({ event }) => event === 'role-changed');
-  const connecting = later.find(({ event }) => event === 'replica-connecting');
-  if (connecting !== undefined && connecting.t < (change?.t ?? Infinity)) return 'replica';
-  return change !== undefined && isPromotion(change) ? 'replica' : '-replica';
 }
 
 /**

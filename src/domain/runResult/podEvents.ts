@@ -16,15 +16,15 @@ const TEXTS: Readonly<Record<PodEventName, (message: string) => string>> = {
   'eviction-blocked': (budget) => `the disruption budget ${budget} blocks the eviction`,
   'pod-removed': (address) => `the pod is gone${address === '' ? '' : `; nothing answers at ${address}`}`,
   'pod-waiting': (reason) => `the pod waits: ${reason}`,
-  'pod-created': () => 'a new pod is created',
+  'pod-created': () => 'the controller creates a new pod',
   'pod-started': (address) => `the pod starts with the new address ${address}`,
   'pod-ready': () => 'the pod is ready',
   'pod-unready': (reason) => `the pod is not ready: ${reason}`,
   'probe-failed': ofContainer((name, result) => `the kubelet stops container ${name}: its ${result}`),
   'hook-failed': ofContainer((name, result) => `the hook of container ${name} fails: ${result}`),
-  'container-killed': (name) => `container ${name} gets SIGKILL after the grace period`,
-  'container-back-off': ofContainer((name, reason) => `container ${name} is in back-off: ${reason}`),
-  'container-restarted': ofContainer((name, reason) => `container ${name} restarts because ${reason}`),
+  'container-killed': (name) => `the container ${name} gets SIGKILL after the grace period`,
+  'container-back-off': ofContainer((name, reason) => `the container ${name} is in back-off: ${reason}`),
+  'container-restarted': ofContainer((name, reason) => `the container ${name} restarts because ${reason}`),
 };
 
 /** Returns a clause such as `the pod is ready`. The event must be a pod event. */

@@ -25,6 +25,8 @@ export interface RunAction {
    */
   readonly args: readonly (string | number | readonly string[])[];
   readonly reply?: RespJson;
+  /** The Kubernetes pods that the action affected as a whole. */
+  readonly pods?: readonly string[];
 }
 
 export interface RunFailover {

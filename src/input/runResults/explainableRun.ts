@@ -43,6 +43,7 @@ const eventSchema = z.object({
 });
 
 const actionSchema = z.object({
+  pods: z.array(z.string()).optional(),
   t: z.number(),
   do: z.string(),
   args: z.array(z.union([argSchema, z.array(z.string())])).default([]),
@@ -196,6 +197,7 @@ function actionOf(action: RawRun['actions'][number]): RunAction {
     do: isSigterm ? 'stop' : actionName,
     args: isSigterm ? action.args.slice(0, 1) : action.args,
     ...(typeof action.reply === 'string' ? { reply: action.reply } : {}),
+    ...(action.pods === undefined ? {} : { pods: action.pods }),
   };
 }
 

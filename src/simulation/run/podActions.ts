@@ -1,4 +1,5 @@
 /** Applies timeline actions to Kubernetes pods. */
+import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { podOfNode } from '../../domain/deployment/pods.ts';
 import type { TargetGroups } from '../../domain/runResult/actions/actionDescriptions.ts';
 import type { Action, ActionName } from '../../domain/scenario/actionSyntax.ts';
@@ -54,4 +55,11 @@ export function nodesOfPodAction(
     .filter((host) => isForHosts || (action.do === 'start' && kubelet.isLost(host)));
   const inPods = named.flatMap((node) => podOfNode(scenario.deployment, node)?.nodes ?? node);
   return [...new Set([...inPods, ...hosts.flatMap((host) => kubelet.nodesOn(host))])];
+}
+
+/** Returns the pods that an action on these nodes affects as a whole. */
+export function affectedPods(deployment: Deployment, action: Action, [nodes = []]: TargetGroups): string[] {
+  const isForPods = POD_EFFECTS[action.do] !== undefined && action.do !== 'crash-container';
+  if (deployment.kubernetes === undefined || !isForPods) return [];
+  return [...new Set(nodes.flatMap((node) => podOfNode(deployment, node)?.pod.name ?? []))];
 }

@@ -1,5 +1,6 @@
 /** Applies the actions of a scenario's timeline to the cluster and records them. */
 
+import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { recordedArgsOf, type TargetGroups } from '../../domain/runResult/actions/actionDescriptions.ts';
 import type { RunAction } from '../../domain/runResult/runDocument.ts';
 import {
@@ -12,7 +13,7 @@ import { toMs } from '../../util/time.ts';
 import { actionDelaysOf } from './actionDelays.ts';
 import { type ActionResult, affectedNodes, applyAction } from './applyAction.ts';
 import { resolveTarget } from './nodeRoles.ts';
-import { nodesOfPodAction } from './podActions.ts';
+import { affectedPods, nodesOfPodAction } from './podActions.ts';
 import type { SimulationContext } from './simulationContext.ts';
 
 interface AppliedAction {
@@ -108,10 +109,10 @@ export class Timeline {
 
   /** Returns the actions applied so far, for the run result, except the first `skipped`. */
   actions(skipped = 0): RunAction[] {
-    const { zeroUs } = this.#context;
+    const { zeroUs, cluster } = this.#context;
     return this.#applied
       .slice(skipped)
-      .flatMap(toRunActions)
+      .flatMap((applied) => toRunActions(applied, cluster.scenario.deployment))
       .sort((one, other) => one.atUs - other.atUs)
       .map(({ atUs, ...act }) => ({ t: toMs(atUs - zeroUs), ...act }));
   }
@@ -121,12 +122,10 @@ export class Timeline {
  * Converts an applied action to entries of the run result. A redis-cli call is recorded as the commands that
  * it sent.
  */
-function toRunActions({
-  atUs,
-  verb,
-  groups,
-  result,
-}: AppliedAction): (Omit<RunAction, 't'> & { readonly atUs: number })[] {
+function toRunActions(
+  { atUs, verb, groups, result }: AppliedAction,
+  deployment: Deployment,
+): (Omit<RunAction, 't'> & { readonly atUs: number })[] {
   if (result.sent !== undefined) {
     return result.sent().map(({ node, words, reply, ...sent }) => ({
       atUs: sent.atUs,
@@ -136,7 +135,12 @@ function toRunActions({
     }));
   }
   const { reply } = result;
-  if (reply === undefined) return [{ atUs, do: verb.do, args: recordedArgsOf(verb, groups) }];
+  if (reply === undefined) {
+    const pods = affectedPods(deployment, verb, groups);
+    return [
+      { atUs, do: verb.do, args: recordedArgsOf(verb, groups), ...(pods.length === 0 ? {} : { pods }) },
+    ];
+  }
   return groups[0]!.map((name) => ({
     atUs,
     do: verb.do,

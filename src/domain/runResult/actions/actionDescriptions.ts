@@ -18,6 +18,8 @@ export interface ActionDescription<V extends Action> {
   /** Formats the action as an instruction, such as `kill r1 (SIGKILL)`. */
   instruction(action: V): string;
   readonly meanings: readonly [ActionMeaning, ...ActionMeaning[]];
+  /** Replaces the texts of the meaning if the action affected pods. A graceful end takes time there, as does a start. */
+  readonly onPods?: Pick<ActionMeaning, 'description' | 'life'>;
 }
 
 const between = ([left, right]: TargetGroups, link: string) =>
@@ -49,6 +51,7 @@ function podFault<V extends ActionOf<PodActionName>>(
 export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescription<ActionOf<Name>> } = {
   kill: {
     instruction: ({ target }) => `kill ${formatList(target)} (SIGKILL)`,
+    onPods: { description: 'its pod is killed (SIGKILL, no hooks)', life: 'ends' },
     meanings: [
       {
         effect: 'fault',
@@ -63,6 +66,7 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   },
   stop: {
     instruction: ({ target }) => `stop ${formatList(target)} (SIGTERM)`,
+    onPods: { description: 'its pod is deleted, and is not replaced yet' },
     meanings: [
       {
         effect: 'fault',
@@ -77,6 +81,7 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   },
   start: {
     instruction: ({ target }) => `start ${formatList(target)}`,
+    onPods: { description: 'its pod may start again' },
     meanings: [{ effect: 'repair', description: 'restarts', brief: 'starts', life: 'begins' }],
   },
   pause: {
@@ -163,6 +168,7 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   'power-off': {
     affectsMachines: true,
     instruction: ({ target }) => `power off ${formatList(target)}`,
+    onPods: { description: 'its Kubernetes node loses power', life: 'ends' },
     meanings: [
       {
         effect: 'fault',
@@ -234,7 +240,7 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
     brief: 'drain',
   }),
   rollout: podFault('start a rolling update of', {
-    description: 'a rolling update begins',
+    description: 'its workload gets a rolling update',
     plainText: 'gets a rolling update',
     meanwhile: 'got a rolling update',
     brief: 'rollout',

@@ -7,7 +7,7 @@ import type { Action } from '../../scenario/actionSyntax.ts';
 import type { RunAction } from '../runDocument.ts';
 import { ACTION_DESCRIPTIONS, type ActionDescription, recordedArgsOf } from './actionDescriptions.ts';
 
-type RecordedAction = Pick<RunAction, 'do' | 'args'>;
+type RecordedAction = Pick<RunAction, 'do' | 'args' | 'pods'>;
 
 /** Converts a timeline action to its form in a run result, without targets. */
 export function toRecordedAction(action: Action): RecordedAction {
@@ -18,10 +18,13 @@ export function toRecordedAction(action: Action): RecordedAction {
  * Returns the meaning of a recorded action. Undefined for an action that the simulator lacks, as in a
  * recording of real Redis.
  */
-export function meaningOf({ do: name, args }: RecordedAction): ActionMeaning | undefined {
-  const meanings = lookUp<ActionDescription<never>>(ACTION_DESCRIPTIONS, name)?.meanings;
+export function meaningOf({ do: name, args, pods }: RecordedAction): ActionMeaning | undefined {
+  const { meanings, onPods } = lookUp<ActionDescription<never>>(ACTION_DESCRIPTIONS, name) ?? {};
   const lastArg = isDuration(args.at(-1)) ? args.at(-2) : args.at(-1);
-  return meanings?.find(({ when }) => when === undefined || when === lastArg);
+  const meaning = meanings?.find(({ when }) => when === undefined || when === lastArg);
+  if (meaning === undefined || pods === undefined || onPods === undefined) return meaning;
+  const { life: _, ...common } = meaning;
+  return { ...common, ...onPods };
 }
 
 function isDuration(arg: RecordedAction['args'][number] | undefined): arg is string {

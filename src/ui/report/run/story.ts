@@ -23,15 +23,10 @@ import {
   formatRoughTime,
   pluralize,
 } from '../../../util/text/format.ts';
+import { podEvents, type StoryEvent } from './podStory.ts';
 import { hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
 import { commandText, restartText } from './timeline/actionFormatters.ts';
 import { votesNeeded } from './timeline/electionFormatters.ts';
-
-interface StoryEvent {
-  readonly at: number;
-  readonly text: string;
-  readonly rank: number;
-}
 
 const MAX_NAMES = 3;
 /** Events that follow a restart within this time belong to the restart. */
@@ -50,6 +45,7 @@ export function storySection(context: EventContext): Section {
     ...promotionEvents(context),
     ...demotionEvents(context),
     ...obstacleEvents(context),
+    ...podEvents(context),
   ].sort((a, b) => a.at - b.at);
   const timeWidth = Math.max(6, ...events.map(({ at }) => formatRoughTime(at).length));
   let highRanks = 0;
@@ -75,7 +71,8 @@ function actionTexts(context: EventContext, action: RunAction): string[] {
   const description = describeAction(action);
   const nodes = action.args.filter((arg): arg is string => typeof arg === 'string' && isNode(context, arg));
   if (nodes.length === 0) return [capitalize(description)];
-  if (description.startsWith('its ')) return [`${namesText(nodes)}: ${description.slice('its '.length)}`];
+  if (description.startsWith('its '))
+    return [`${namesText(action.pods ?? nodes)}: ${description.slice('its '.length)}`];
   const textOf = (node: string) =>
     (action.do === 'start' ? restartText(context, node, action.t) : null) ?? description;
   return [...new Set(nodes.map(textOf))].map((text) => {

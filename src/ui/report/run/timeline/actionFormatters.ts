@@ -60,6 +60,7 @@ export function appendActionItems(context: EventContext, action: RunAction, item
 
 /** Describes the restart of a master that was replaced meanwhile. Null for any other restart. */
 export function restartText(context: EventContext, node: string, at: number): string | null {
+  if (context.deployment?.kubernetes !== undefined) return null;
   const lastChange = context.document.failovers.findLast(
     ({ from, to, promotedAt }) => (from === node || to === node) && promotedAt !== null && promotedAt <= at,
   );
@@ -122,6 +123,7 @@ export function isStartShown(context: EventContext, node: string, at: number): b
   return context.document.actions.some(
     (action) =>
       action.do === 'start' &&
+      action.pods === undefined &&
       action.args.flat().includes(node) &&
       at - action.t >= -1 &&
       at - action.t < 3000,

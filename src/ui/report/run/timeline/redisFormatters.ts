@@ -3,6 +3,7 @@
  */
 import type { EventName } from '../../../../../models/events.ts';
 import {
+  actionMentions,
   attemptOf,
   type EventContext,
   eventsOf,
@@ -86,6 +87,18 @@ function formatReady(context: EventContext, event: RunEvent): FormattedEvent | n
     text: 'accepts connections',
     life: 'begins',
   };
+}
+
+const formatExit = textWithMessage('exits', 'bad', 'the process exits', 100, 'ends');
+
+/** True if an `exited` event only confirms an action that the timeline already shows. */
+function isKillShown(context: EventContext, { node, t }: RunEvent): boolean {
+  return context.document.actions.some(
+    (action) =>
+      (action.do === 'kill' || action.do === 'crash-container') &&
+      action.t === t &&
+      actionMentions(action, node),
+  );
 }
 
 function formatLinkLost(context: EventContext, event: RunEvent): FormattedEvent | null {
@@ -174,7 +187,7 @@ export const REDIS_FORMATTERS: Partial<Record<EventName, EventFormatter>> = {
   'writes-refused': formatWritesRefused,
   'writes-accepted': textWithMessage('accepts', 'good', 'accepts writes again'),
   'fatal-config': textWithMessage('refuses', 'bad', 'rejects its configuration', 600_000, 'ends'),
-  exited: textWithMessage('exits', 'bad', 'the process exits', 100, 'ends'),
+  exited: (context, event) => (isKillShown(context, event) ? null : formatExit(context, event)),
   loading: textWithMessage('loading', 'warn', 'loads its data and replies -LOADING'),
   loaded: textWithMessage('loaded', 'good', 'has loaded its data'),
   'replica-auth-failed': textWithMessage('no auth', 'bad', 'the master rejects its password', 600_000),
