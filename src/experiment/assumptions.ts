@@ -2,6 +2,7 @@
 
 import { hasDefaultOptions, libraryLabel } from '../domain/clients/libraryChoice.ts';
 import type { Deployment } from '../domain/deployment/deployment.ts';
+import type { KubernetesTiming } from '../domain/deployment/kubernetes.ts';
 import type { ServerVersion } from '../domain/deployment/serverVersion.ts';
 import { assumedPasswordsOf } from '../domain/scenario/clientCredentials.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
@@ -28,6 +29,8 @@ export interface Assumptions {
   readonly clients: readonly AssumedClient[];
   /** Null if the timeline of a scenario names the nodes of each fault, so that placement plays no part. */
   readonly hosts: { readonly count: number; readonly isAssumed: boolean } | null;
+  /** The distinct pod start and DNS cache times. Absent without Kubernetes pods. */
+  readonly podTimings?: readonly KubernetesTiming[];
 }
 
 function distinct<Item>(items: readonly Item[]): Item[] {
@@ -46,6 +49,11 @@ function assumedClient(client: ClientPlan, deployment: Deployment): AssumedClien
   };
 }
 
+export function podTimingsOf(deployments: readonly Deployment[]): Pick<Assumptions, 'podTimings'> {
+  const podTimings = distinct(deployments.flatMap(({ kubernetes }) => kubernetes?.timing ?? []));
+  return podTimings.length === 0 ? {} : { podTimings };
+}
+
 /** The assumptions of an analysis that chooses its own faults. Pass the scenario with the clients that it uses. */
 export function assumptionsOf({ deployment, clients }: Scenario): Assumptions {
   const { machines, isAssumed } = placementOf(deployment);
@@ -53,11 +61,15 @@ export function assumptionsOf({ deployment, clients }: Scenario): Assumptions {
     servers: distinct([...deployment.redis, ...deployment.sentinels].flatMap(({ server }) => server ?? [])),
     clients: distinct(clients.map((client) => assumedClient(client, deployment))),
     hosts: { count: machines.length, isAssumed },
+    ...podTimingsOf([deployment]),
   };
 }
 
 /** The assumptions of the built-in failover test of a deployment, or of a scenario that runs as written. */
 export function assumptionsOfRun({ scenario, isDeployment }: PreparedRun): Assumptions {
   const assumptions = assumptionsOf(scenario);
-  return isDeployment || !assumptions.hosts?.isAssumed ? assumptions : { ...assumptions, hosts: null };
+  const hasPods = assumptions.podTimings !== undefined;
+  return isDeployment || hasPods || !assumptions.hosts?.isAssumed
+    ? assumptions
+    : { ...assumptions, hosts: null };
 }

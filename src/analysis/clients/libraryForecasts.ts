@@ -48,6 +48,8 @@ export interface Forecasts {
   readonly master: string;
   /** True if the deployment has other masters too. */
   readonly isOneOfSeveral: boolean;
+  /** Set if the faults hit the master's pod and its Kubernetes node. */
+  readonly isPod?: true;
   readonly writesPerSecond: number;
   /** The seed of the single run behind each outcome. */
   readonly seed: number;
@@ -80,6 +82,7 @@ export function forecastsOf(
   return {
     master,
     isOneOfSeveral: tests.length > 1,
+    ...(test.isPod ? { isPod: test.isPod } : {}),
     writesPerSecond: Math.round(1_000_000 / baseClient.writeUs!),
     seed: trial.seed,
     forecasts: forecastsFor(trial, baseClient, applications),

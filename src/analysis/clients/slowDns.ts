@@ -33,10 +33,13 @@ const STEP_US = 1_000_000;
  * their hostnames, the Sentinels resolve no hostnames, or no tried duration prevents the failover.
  */
 export function slowDnsWarning(deployment: Deployment): string | null {
-  const { containers, keepsNames = false } = deployment;
-  if (!containers || keepsNames || !resolvesHostnames(deployment)) return null;
+  const { containers, keepsNames = false, kubernetes } = deployment;
+  if ((kubernetes === undefined && (!containers || keepsNames)) || !resolvesHostnames(deployment))
+    return null;
   const lookupMs = minBlockingLookupMs(deployment);
   if (lookupMs === null) return null;
+  if (kubernetes !== undefined)
+    return `The name of a pod that is gone does not resolve. If a failed lookup takes ${formatExactMs(lookupMs)}, no failover happens (in ${CRASH_TIMES_US.length} extra runs). Fix: Give each pod a Service, and announce its cluster IP instead of a hostname.`;
   return `Docker DNS drops a stopped container’s hostname. If a failed lookup takes ${formatExactMs(lookupMs)}, no failover happens (in ${CRASH_TIMES_US.length} extra runs). Fix: Use fixed IP addresses (ipv4_address) instead of hostnames.`;
 }
 

@@ -1,12 +1,16 @@
 /** The built-in checks of `sentinelsim test`. Each one is evaluated on a single run result. */
-import { maxMasterSetting } from '../../domain/deployment/deployment.ts';
+
+import { type Deployment, maxMasterSetting } from '../../domain/deployment/deployment.ts';
+import { hasLostEarlierWrites, STORED_AFTER_MS } from '../../domain/metrics/earlierWrites.ts';
 import { lostWritesOf } from '../../domain/metrics/runMetrics.ts';
 import { splitBrainMs } from '../../domain/metrics/splitBrain.ts';
-import type { FinalView, RunDocument } from '../../domain/runResult/runDocument.ts';
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import { isEndedByStart } from '../../domain/scenario/actionSyntax.ts';
 import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import type { PropertyVerdict } from '../../experiment/requirements/propertyVerdict.ts';
+import { describeUnhealthyState } from '../../experiment/runner/finalState.ts';
 import { configuredMastersOf } from '../../simulation/run/masterGroups.ts';
-import { formatList, formatMs, pluralize } from '../../util/text/format.ts';
+import { formatMs } from '../../util/text/format.ts';
 
 /** A run result with its scenario and the values that the checks share. */
 interface RunFacts {
@@ -27,6 +31,7 @@ export interface BuiltInCheck {
   readonly statement: string;
   /** True for a pass/fail check, false for a check that only measures a value. */
   readonly canFail: boolean;
+  readonly needsPods?: true;
   evaluate(facts: RunFacts): PropertyVerdict;
 }
 
@@ -35,8 +40,7 @@ const NOT_APPLICABLE: PropertyVerdict = { violation: null, witnessed: false };
 function faultsEndMs({ timeline, durationUs }: Scenario): number {
   const restarted = new Set(timeline.flatMap(({ verb }) => (verb.do === 'start' ? verb.target : [])));
   const endOf = ({ atUs, verb }: TimelineEntry) => {
-    const isDown = verb.do === 'kill' || verb.do === 'stop' || verb.do === 'power-off';
-    if (isDown && restarted.size === 0) return durationUs;
+    if (isEndedByStart(verb.do) && restarted.size === 0) return durationUs;
     return atUs + ('forUs' in verb ? (verb.forUs ?? durationUs) : 0);
   };
   return Math.min(durationUs, Math.max(0, ...timeline.map(endOf))) / 1000;
@@ -104,33 +108,6 @@ function measureLostWrites({ run }: RunFacts): PropertyVerdict {
   return value === null ? NOT_APPLICABLE : { violation: null, witnessed: true, value };
 }
 
-type ServerView = Extract<FinalView, { readonly link: unknown }>;
-
-/**
- * Describes how the final state differs from a healthy one: one master per group, all replicas in sync, all
- * Sentinels in agreement. Null if the state is healthy.
- */
-function describeUnhealthyState({ run, scenario }: RunFacts): string | null {
-  const servers = run.final.filter((view): view is ServerView => 'link' in view);
-  const masters = servers.filter(({ role }) => role === 'master').map(({ node }) => node);
-  const { sentinels } = scenario.deployment;
-  if (masters.length !== configuredMastersOf(scenario.deployment).length)
-    return masters.length === 0
-      ? 'there is no master'
-      : `there ${masters.length === 1 ? 'is' : 'are'} ${pluralize(masters.length, 'master')} (${formatList(masters)})`;
-  const outOfSync = servers
-    .filter(({ role, link }) => role === 'replica' && link !== 'up')
-    .map(({ node }) => node);
-  if (outOfSync.length > 0)
-    return `${formatList(outOfSync)} ${outOfSync.length === 1 ? 'is' : 'are'} not in sync with a master`;
-  const disagreeing = run.final.flatMap((view) =>
-    'configEpoch' in view && !masters.includes(view.master ?? '') ? [view.node] : [],
-  );
-  return disagreeing.length === 0 || sentinels.length === 0
-    ? null
-    : `${formatList(disagreeing)} ${disagreeing.length === 1 ? 'reports' : 'report'} the wrong master`;
-}
-
 const RECOVERY_EVENTS: ReadonlySet<string> = new Set([
   'role-changed',
   'full-resync-done',
@@ -141,18 +118,37 @@ const RECOVERY_EVENTS: ReadonlySet<string> = new Set([
 function checkRecovery(facts: RunFacts): PropertyVerdict {
   const { run, overAt: endMs } = facts;
   if (endMs >= run.durationMs) return NOT_APPLICABLE;
-  const problem = describeUnhealthyState(facts);
+  const problem = describeUnhealthyState(run, facts.scenario.deployment);
   if (problem !== null) {
     return {
       violation: `the cluster does not recover: ${formatMs(run.durationMs - endMs)} after the fault ended, ${problem}`,
       witnessed: true,
     };
   }
+  // Most of the time that a rolling update takes is no recovery.
+  if (run.actions.some((action) => action.do === 'rollout')) return { violation: null, witnessed: true };
   const last = run.events.findLast(({ t, event }) => t > endMs && RECOVERY_EVENTS.has(event));
   return { violation: null, witnessed: true, ...(last === undefined ? {} : { value: last.t - endMs }) };
 }
 
+function checkDataKept({ run, scenario: { timeline, clients } }: RunFacts): PropertyVerdict {
+  const faultAtMs = (timeline[0]?.atUs ?? Number.NEGATIVE_INFINITY) / 1000;
+  const hasEarlyWrites = clients.some(({ fromUs }) => fromUs / 1000 < faultAtMs - STORED_AFTER_MS);
+  if (!hasEarlyWrites || lostWritesOf(run.clients) === null) return NOT_APPLICABLE;
+  const violation = hasLostEarlierWrites(run.clients, faultAtMs)
+    ? 'data is lost: the final master lacks keys that were written well before the fault'
+    : null;
+  return { violation, witnessed: true };
+}
+
 export const BUILT_IN_CHECKS: readonly BuiltInCheck[] = [
+  {
+    name: 'keeps-data',
+    statement: 'data from before the fault is kept',
+    canFail: true,
+    needsPods: true,
+    evaluate: checkDataKept,
+  },
   {
     name: 'takes-over',
     statement: 'a failed master is replaced',
@@ -184,6 +180,11 @@ export const BUILT_IN_CHECKS: readonly BuiltInCheck[] = [
     evaluate: ({ run }) => ({ violation: null, witnessed: true, value: splitBrainMs(run) }),
   },
 ];
+
+/** The checks for a deployment. Only pods restart by themselves, so only there is a loss of data a failure. */
+export function builtInChecksFor({ kubernetes }: Deployment): BuiltInCheck[] {
+  return BUILT_IN_CHECKS.filter(({ needsPods }) => !needsPods || kubernetes !== undefined);
+}
 
 /** Evaluates the named checks on one run. Verdicts are in the order of {@link BUILT_IN_CHECKS}. */
 export function evaluateBuiltInChecks(

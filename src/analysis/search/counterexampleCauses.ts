@@ -21,7 +21,7 @@ function isRelevant({ requirement, name }: Check, { kind }: Cause): boolean {
       return kind === 'lost-writes';
     default:
       if (name === 'writes-go-on') return DOWNTIME_CAUSES.includes(kind);
-      return name === 'no-lost-write'
+      return name === 'no-lost-write' || name === 'keeps-data'
         ? kind === 'lost-writes'
         : kind === 'no-failover' || kind === 'lost-writes';
   }

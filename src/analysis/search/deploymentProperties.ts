@@ -5,7 +5,7 @@ import { singleFaultRun, withClientsForAllMasters } from '../../experiment/fault
 import { collectRequirements, evaluateRequirement } from '../../experiment/requirements/requirements.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import { simulate } from '../../simulation/run/simulate.ts';
-import { BUILT_IN_CHECKS, evaluateBuiltInChecks } from './builtInChecks.ts';
+import { builtInChecksFor, evaluateBuiltInChecks } from './builtInChecks.ts';
 
 export interface DeploymentProperty {
   readonly name: string;
@@ -36,14 +36,16 @@ export function deploymentPropertiesOf(path: string, limits: readonly string[]):
     }),
   });
   return [
-    ...BUILT_IN_CHECKS.filter(({ canFail }) => canFail).map(({ name, statement }) =>
-      propertyOf(
-        name,
-        statement,
-        ({ prepared, seed }) =>
-          evaluateBuiltInChecks(simulate(prepared, seed).document, prepared.scenario, [name])[0]!.violation,
+    ...builtInChecksFor(base.scenario.deployment)
+      .filter(({ canFail }) => canFail)
+      .map(({ name, statement }) =>
+        propertyOf(
+          name,
+          statement,
+          ({ prepared, seed }) =>
+            evaluateBuiltInChecks(simulate(prepared, seed).document, prepared.scenario, [name])[0]!.violation,
+        ),
       ),
-    ),
     ...collectRequirements(base, limits).map((limit) =>
       propertyOf(limit.text, 'required', ({ prepared, seed }) => {
         const scenario = { ...prepared.scenario, expect: [limit.expectation] };

@@ -1,6 +1,7 @@
 /**
  * Generates the runs of a search from its seed and the run index, so that every process gets the same runs.
  */
+
 import fc from 'fast-check';
 import { maxMasterSetting } from '../../domain/deployment/deployment.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -8,6 +9,7 @@ import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { clusterOf } from '../../experiment/arbitraries/clusters.ts';
 import { faultsAround } from '../../experiment/arbitraries/faultTimelines.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
+import { podRepairMs } from '../../experiment/faults/podFaults.ts';
 import { singleFaultRun } from '../../experiment/faults/singleFaults.ts';
 import type { RandomFaultSpace, SearchPlan } from './searchPlan.ts';
 
@@ -41,7 +43,8 @@ function endOf({ atUs, verb }: TimelineEntry): number {
 function withConvergenceTime(run: ArbitraryRun): ArbitraryRun {
   const { scenario } = run.prepared;
   const lastMs = Math.max(0, ...scenario.timeline.map(endOf)) / 1000;
-  const durationMs = Math.min(MAX_DURATION_MS, lastMs + convergenceMs(scenario));
+  const repairMs = podRepairMs({ begin: scenario.timeline.map(({ verb }) => verb) }, scenario.deployment);
+  const durationMs = repairMs + Math.min(MAX_DURATION_MS, lastMs + convergenceMs(scenario));
   const durationUs = Math.max(scenario.durationUs, durationMs * 1000);
   return { ...run, prepared: { ...run.prepared, scenario: { ...scenario, durationUs } } };
 }

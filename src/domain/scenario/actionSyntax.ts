@@ -265,6 +265,10 @@ export function isPodAction(name: string): name is PodActionName {
   return POD_ACTION_NAMES.includes(name as PodActionName);
 }
 
+export function isEndedByStart(name: string): boolean {
+  return ['kill', 'stop', 'power-off', 'drain'].includes(name);
+}
+
 export function isActionName(text: string): text is ActionName {
   return Object.hasOwn(SYNTAX, text);
 }

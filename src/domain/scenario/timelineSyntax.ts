@@ -11,6 +11,7 @@ import {
   actionSchemas,
   actionValue,
   isActionName,
+  isEndedByStart,
   isPodAction,
   type PodActionName,
   readAction,
@@ -50,8 +51,6 @@ function actionNameOf(entry: YamlNode, names: ScenarioNames): ActionName | null 
   return null;
 }
 
-const ENDED_BY_START: readonly ActionName[] = ['kill', 'stop', 'power-off', 'drain'];
-
 const WITHOUT_PODS: Readonly<Record<PodActionName, string>> = {
   'crash-container': 'kill, then start',
   'delete-pod': 'stop, then start',
@@ -69,7 +68,7 @@ function readEntry(entry: YamlNode, names: ScenarioNames): TimelineEntry | null 
     return null;
   }
   const duration = entry.kind === 'mapping' ? entry.entries.get('for') : undefined;
-  if (duration !== undefined && ENDED_BY_START.includes(actionName)) {
+  if (duration !== undefined && isEndedByStart(actionName)) {
     addError(names.problems, duration.keyAt, `${actionName} does not accept for`, {
       hint: 'remove for, and start the node with an entry of its own, such as { at: 30s, start: r1 }',
     });

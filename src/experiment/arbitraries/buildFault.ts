@@ -1,9 +1,11 @@
 /** Turns the random numbers of a fault draft into timeline entries. */
+
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { createSimpleAction, isActionName } from '../../domain/scenario/actionSyntax.ts';
 import type { Action, LinkConditions, Role, Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import { SECOND_MS } from '../../util/time.ts';
+import { machineWith } from '../faults/machines.ts';
 import { buildCommandFault } from './commandFaults.ts';
 import type { FaultDraft } from './faultDrafts.ts';
 import type { FaultKind } from './faultKinds.ts';
@@ -30,12 +32,14 @@ function pickNodeOrRole({ nodes }: FaultTargets, draft: FaultDraft): Target {
  * `@master`, all nodes are started, because the role may have moved to another node by then.
  */
 function downAndRestart(
-  actionName: 'kill' | 'stop' | 'power-off',
+  actionName: 'kill' | 'stop' | 'power-off' | 'drain',
   target: Target,
   draft: FaultDraft,
-  { nodes, boxes }: FaultTargets,
+  { nodes, boxes, hasPods }: FaultTargets,
 ): TimelineEntry[] {
-  const restarted = target.flatMap((name) => (name.startsWith('@') ? nodes : (boxes.get(name) ?? [name])));
+  // The pods of a Kubernetes node change during a run, so it is started by its own name.
+  const membersOf = (name: string) => (hasPods ? undefined : boxes.get(name)) ?? [name];
+  const restarted = target.flatMap((name) => (name.startsWith('@') ? nodes : membersOf(name)));
   const down = entryAt(draft.atMs, { do: actionName, target });
   return draft.staysDown
     ? [down]
@@ -85,6 +89,7 @@ export function buildFault(kind: FaultKind, draft: FaultDraft, deployment: Deplo
     case 'stop':
       return downAndRestart(kind, node, draft, targets);
     case 'power-off':
+    case 'drain':
       return downAndRestart(kind, groups[0], draft, targets);
     case 'heal':
       return singleEntry({ do: kind, groups: draft.extra % 2 === 0 ? null : groups });
@@ -92,8 +97,13 @@ export function buildFault(kind: FaultKind, draft: FaultDraft, deployment: Deplo
       return singleEntry({ do: kind, conditions: conditionsOf(draft.extra), between: null, forUs });
     case 'link':
       return singleEntry({ do: 'network', conditions: conditionsOf(draft.extra), between: groups, forUs });
-    case 'clock':
-      return singleEntry({ do: kind, target: node, byUs: (draft.extra - 400) * 10 * US_PER_MS });
+    case 'clock': {
+      // Pods share the clock of their Kubernetes node.
+      const target = targets.hasPods
+        ? machineWith(deployment, pickWrapping(targets.nodes, draft.node))
+        : node;
+      return singleEntry({ do: kind, target, byUs: (draft.extra - 400) * 10 * US_PER_MS });
+    }
     case 'disk':
       return singleEntry({ do: kind, target: [pickWrapping(targets.nodes, draft.node)], full: true, forUs });
     case 'names':

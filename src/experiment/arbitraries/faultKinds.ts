@@ -1,8 +1,10 @@
 /** The kinds of random faults. */
+import type { Deployment } from '../../domain/deployment/deployment.ts';
 import {
   ACTION_NAMES,
   type ActionName,
   isPodAction,
+  POD_ACTION_NAMES,
   type PodActionName,
 } from '../../domain/scenario/actionSyntax.ts';
 
@@ -55,18 +57,27 @@ const KINDS = [
 type ActionKind = Exclude<ActionName, CommandAction | PodActionName>;
 type CommandAction = 'command' | 'redis-cli';
 const COMMAND_ACTIONS: readonly ActionName[] = ['command', 'redis-cli'] satisfies CommandAction[];
-export type FaultKind = (typeof KINDS)[number] | ActionKind;
+export type FaultKind = (typeof KINDS)[number] | ActionKind | PodActionName;
 
 const isActionKind = (name: ActionName): name is ActionKind =>
   !COMMAND_ACTIONS.includes(name) && !isPodAction(name);
 
 /**
- * All fault kinds, simplest first, because shrinking moves towards the first. Actions missing from `KINDS`
+ * All fault kinds without pods, simplest first, because shrinking moves towards the first. Actions missing from `KINDS`
  * come last.
  */
 export const FAULT_KINDS: readonly FaultKind[] = [
   ...new Set<FaultKind>([...KINDS, ...ACTION_NAMES.filter(isActionKind)]),
 ];
+
+export const POD_KINDS: readonly FaultKind[] = POD_ACTION_NAMES;
+
+/** The fault kinds that can happen to a deployment. A pod has no time in which an RDB file could be restored. */
+export function faultKindsFor({ kubernetes }: Deployment): readonly FaultKind[] {
+  return kubernetes === undefined
+    ? FAULT_KINDS
+    : [...POD_KINDS, ...FAULT_KINDS.filter((kind) => kind !== 'restore')];
+}
 
 const CRASH_KINDS: readonly FaultKind[] = ['kill-master', 'kill', 'power-off', 'start'];
 const TRANSIENT_KINDS: readonly FaultKind[] = [
@@ -91,7 +102,7 @@ export type GeneratedPrecondition = 'always' | 'unattended' | 'calm';
  * restarts (`calm`). See `properties/preconditions.ts`.
  */
 export const KINDS_BY_PRECONDITION: Readonly<Record<GeneratedPrecondition, readonly FaultKind[]>> = {
-  always: FAULT_KINDS,
+  always: [...FAULT_KINDS, ...POD_KINDS],
   unattended: [...CRASH_KINDS, ...TRANSIENT_KINDS],
   calm: CRASH_KINDS,
 };

@@ -12,14 +12,22 @@ export interface FaultTargets {
   readonly boxes: Deployment['boxes'];
   /** Every node and every host group. */
   readonly nodesAndGroups: readonly Target[];
+  readonly hasPods: boolean;
 }
 
-export function faultTargetsOf({ redis, sentinels, boxes }: Deployment): FaultTargets {
+export function faultTargetsOf({ redis, sentinels, boxes, kubernetes }: Deployment): FaultTargets {
   const servers = redis.map(({ name }) => name);
   const sentinelNames = sentinels.map(({ name }) => name);
   const nodes = [...servers, ...sentinelNames];
   const nodesAndGroups = [...nodes, ...boxes.keys()].map((name) => [name]);
-  return { servers, sentinels: sentinelNames, nodes, boxes, nodesAndGroups };
+  return {
+    servers,
+    sentinels: sentinelNames,
+    nodes,
+    boxes,
+    nodesAndGroups,
+    hasPods: kubernetes !== undefined,
+  };
 }
 
 export function entryAt(atMs: number, verb: Action): TimelineEntry {

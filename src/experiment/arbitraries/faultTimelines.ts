@@ -10,7 +10,7 @@ import {
   faultPlanArbitrary,
   MAX_FAULT_MS,
 } from './faultDrafts.ts';
-import { FAULT_KINDS, type FaultKind, KINDS_BY_PRECONDITION } from './faultKinds.ts';
+import { FAULT_KINDS, type FaultKind, faultKindsFor, KINDS_BY_PRECONDITION } from './faultKinds.ts';
 import { healingEntries } from './healing.ts';
 
 export { FAULT_KINDS, type FaultKind } from './faultKinds.ts';
@@ -63,8 +63,10 @@ export function buildFaultTimeline(
   constraints: FaultConstraints,
 ): TimelineEntry[] {
   const { untilMs = DEFAULT_UNTIL_MS, heals = false } = constraints;
+  const possible = faultKindsFor(deployment);
   const kinds = kindsOf(constraints).filter(
     (kind) =>
+      possible.includes(kind) &&
       KINDS_BY_PRECONDITION[precondition].includes(kind) &&
       (deployment.sentinels.length > 0 || !SENTINEL_KINDS.has(kind)),
   );
@@ -89,5 +91,6 @@ export function faultsAround(
   deployment: Deployment,
   constraints: FaultConstraints = {},
 ): fc.Arbitrary<TimelineEntry[]> {
-  return faultPlans(constraints).map((plan) => buildFaultTimeline(deployment, plan, constraints));
+  const all = { ...constraints, kinds: constraints.kinds ?? faultKindsFor(deployment) };
+  return faultPlans(all).map((plan) => buildFaultTimeline(deployment, plan, all));
 }

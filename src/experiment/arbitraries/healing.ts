@@ -3,7 +3,7 @@
  * undisturbed.
  */
 
-import { endsProcess, toRecordedAction } from '../../domain/runResult/actions/classifyActions.ts';
+import { isEndedByStart } from '../../domain/scenario/actionSyntax.ts';
 import { DEFAULT_CONDITIONS } from '../../domain/scenario/defaults.ts';
 import type { Action, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { entryAt, US_PER_MS } from './faultTargets.ts';
@@ -20,7 +20,7 @@ export const HEALING_MS = 40_000;
 function targetsLeftDown({ verb }: TimelineEntry): readonly string[] {
   const isCommand = verb.do === 'command';
   const isFatalCommand = isCommand && (verb.words[0] === 'SHUTDOWN' || verb.words[1] === 'SIMULATE-FAILURE');
-  return 'target' in verb && (isFatalCommand || endsProcess(toRecordedAction(verb))) ? verb.target : [];
+  return 'target' in verb && (isFatalCommand || isEndedByStart(verb.do)) ? verb.target : [];
 }
 
 function mayStopLate({ do: actionName }: Action): boolean {

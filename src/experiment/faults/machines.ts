@@ -22,7 +22,7 @@ function isProperSuperset(nodes: Machine, others: Machine): boolean {
  * Decides where the nodes run, for all commands. Nodes outside any host group share a machine if they share a
  * container; the rest are paired, one server and one Sentinel each.
  */
-export function placementOf({ redis, sentinels, boxes, wiring }: Deployment): Placement {
+export function placementOf({ redis, sentinels, boxes, wiring, kubernetes }: Deployment): Placement {
   const hostGroups = [...boxes.values()].filter((nodes) => nodes.length > 0);
   const isSite = (nodes: Machine) => hostGroups.some((others) => isProperSuperset(nodes, others));
   const declared = hostGroups.filter((nodes) => !isSite(nodes));
@@ -43,7 +43,8 @@ export function placementOf({ redis, sentinels, boxes, wiring }: Deployment): Pl
   return {
     machines: [...declared, ...shared.values(), ...pairs],
     sites: hostGroups.filter(isSite),
-    isAssumed: pairs.length > 0,
+    // No manifest says which Kubernetes node the scheduler picks.
+    isAssumed: pairs.length > 0 || kubernetes !== undefined,
   };
 }
 
@@ -55,7 +56,11 @@ export function machineWith(deployment: Deployment, node: string): Machine {
 /** Replaces the host groups of a deployment with its machines. */
 export function assignMachines(deployment: Deployment): Deployment {
   const { machines } = placementOf(deployment);
-  return { ...deployment, boxes: new Map(machines.map((nodes, index) => [`machine-${index + 1}`, nodes])) };
+  // Pod events name the Kubernetes node, and a saved run must replay with the same names.
+  const podHosts = deployment.kubernetes === undefined ? [] : [...deployment.boxes];
+  const nameOf = (nodes: Machine, index: number) =>
+    podHosts.find(([, members]) => members === nodes)?.[0] ?? `machine-${index + 1}`;
+  return { ...deployment, boxes: new Map(machines.map((nodes, index) => [nameOf(nodes, index), nodes])) };
 }
 
 /** The machines of a deployment returned by {@link assignMachines}, the master's machine first. */

@@ -5,13 +5,27 @@
 
 import { assumedCredentials } from '../../domain/deployment/credentials.ts';
 import { type Deployment, maxMasterSetting } from '../../domain/deployment/deployment.ts';
+import { isPodAction } from '../../domain/scenario/actionSyntax.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario, Target } from '../../domain/scenario/scenario.ts';
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import { SECOND_US } from '../../util/time.ts';
 import type { ArbitraryRun } from '../arbitraries/printableRun.ts';
-import { crash, type Fault, isolate, pause, plannedFailover, powerOff, shutdown } from './catalogue.ts';
+import {
+  containerCrash,
+  crash,
+  drain,
+  type Fault,
+  isolate,
+  pause,
+  plannedFailover,
+  podDeletion,
+  powerOff,
+  rollingUpdate,
+  shutdown,
+} from './catalogue.ts';
 import { placementOf } from './machines.ts';
+import { nodesByPod, podRepairMs, rolloutTargetsOf } from './podFaults.ts';
 import { during } from './schedule.ts';
 
 /** Time beyond down-after-milliseconds for an election, and for all replicas to switch to the new master. */
@@ -42,13 +56,31 @@ function faultsOf(deployment: Deployment, round = 0): readonly Fault[] {
   const machines = machinesOf(deployment);
   const masters = sentinels[0]?.config.masters ?? [];
   const nodesOn = (machine: Target): Target => machine.flatMap((name) => boxes.get(name) ?? [name]);
+  const failovers = masters.map(({ name }) =>
+    plannedFailover([sentinels[round % sentinels.length]!.name], name),
+  );
+  if (deployment.kubernetes !== undefined) {
+    const pods = nodesByPod(deployment).map(([node]): Target => [node!]);
+    const hosts = machines.filter((machine) => nodesOn(machine).length > 0);
+    return [
+      ...nodes.map(containerCrash),
+      ...pods.map(podDeletion),
+      ...pods.map(crash),
+      ...hosts.map((host) => powerOff(host)),
+      ...hosts.map(drain),
+      ...rolloutTargetsOf(deployment).map(rollingUpdate),
+      ...nodes.map(pause),
+      ...hosts.map(isolate),
+      ...failovers,
+    ];
+  }
   return [
     ...nodes.map(crash),
     ...machines.map((machine) => powerOff(machine, nodesOn(machine))),
     ...nodes.map(pause),
     ...machines.map(isolate),
     ...nodes.map(shutdown),
-    ...masters.map(({ name }) => plannedFailover([sentinels[round % sentinels.length]!.name], name)),
+    ...failovers,
   ];
 }
 
@@ -109,8 +141,16 @@ export function singleFaultRun(
   const step = 1 + ((round >> 1) % SHORT_STEPS);
   const shortSec = Math.max(1, Math.round((2 * downAfterSec * step) / SHORT_STEPS));
   const forSec = round % 2 === 0 ? longSec : shortSec;
-  const entries = during(faultsOf(deployment, round)[index % faultCount]!, 0, forSec * SECOND_US);
-  const durationUs = (forSec + (isExtended ? EXTENDED_RECOVERY_SEC : RECOVERY_SEC)) * SECOND_US;
+  const fault = faultsOf(deployment, round)[index % faultCount]!;
+  const entries = during(fault, 0, forSec * SECOND_US);
+  // What Kubernetes repairs by itself has no duration, but may need a failover.
+  const faultSec =
+    fault.begin.every((action) => isPodAction(action.do)) && fault.end.length === 0
+      ? downAfterSec + retrySec
+      : forSec;
+  const recoverySec =
+    Math.ceil(podRepairMs(fault, deployment) / 1000) + (isExtended ? EXTENDED_RECOVERY_SEC : RECOVERY_SEC);
+  const durationUs = (faultSec + recoverySec) * SECOND_US;
   const faulty: Scenario = { ...scenario, timeline: entries, durationUs };
   return { prepared: { path, isDeployment: false, scenario: faulty }, seed };
 }

@@ -23,9 +23,11 @@ import {
 } from './clientProbes.ts';
 import { Experiment } from './experiment.ts';
 
-interface ClientFault {
+export interface ClientFault {
   /** The column heading in the client table. */
   readonly title: string;
+  /** The same for a master in a pod, if the fault has another name there. */
+  readonly podTitle?: string;
   readonly fault: (master: Target) => Fault;
   /** The fault hits every node on the master's host. */
   readonly hitsHost?: true;
@@ -34,9 +36,9 @@ interface ClientFault {
 }
 
 export const CLIENT_FAULTS = {
-  crash: { title: 'Crash', fault: crash, forUs: null },
+  crash: { title: 'Crash', podTitle: 'Pod killed', fault: crash, forUs: null },
   hang: { title: 'Paused 40 s', fault: pause, forUs: 40_000_000 },
-  gone: { title: 'Host down', fault: powerOff, hitsHost: true, forUs: null },
+  gone: { title: 'Host down', podTitle: 'Node lost', fault: powerOff, hitsHost: true, forUs: null },
 } as const satisfies Readonly<Record<string, ClientFault>>;
 
 export type ClientFaultName = keyof typeof CLIENT_FAULTS;

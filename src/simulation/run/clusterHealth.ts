@@ -1,5 +1,7 @@
 /** Checks whether a simulated cluster is healthy. */
+
 import { sentinelViews } from '../../../models/sentinel/index.ts';
+import { kubeletOf } from '../kubernetes/kubelet.ts';
 import type { Cluster } from './cluster.ts';
 import { namesOutOfSync } from './clusterStartup.ts';
 import { masterReportedBy, runningRedis, runningSentinels, singleMaster } from './nodeRoles.ts';
@@ -25,6 +27,17 @@ export function isHealthy(cluster: Cluster, server: string): boolean {
     running.length === sentinels.length &&
     running.every((sentinel) => masterReportedBy(cluster, sentinel) === master) &&
     namesOutOfSync(cluster).length === 0 &&
-    !hasMasterFlag(cluster, 'failover_in_progress')
+    !hasMasterFlag(cluster, 'failover_in_progress') &&
+    arePodsSettled(cluster)
+  );
+}
+
+/** False while a pod is about to be replaced, or a Sentinel knows the master at a former address of its pod. */
+function arePodsSettled(cluster: Cluster): boolean {
+  const pods = kubeletOf(cluster.world)?.podStatuses();
+  if (pods === undefined) return true;
+  return (
+    pods.every(({ status, isOutdated }) => status !== 'Terminating' && !isOutdated) &&
+    !hasMasterFlag(cluster, 's_down')
   );
 }

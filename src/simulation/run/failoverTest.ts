@@ -3,6 +3,7 @@
 import { assumedCredentials } from '../../domain/deployment/credentials.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { followsMaster } from '../../domain/deployment/proxy.ts';
+import { EARLY_WRITES_FROM_US } from '../../domain/metrics/earlierWrites.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { DEFAULT_CLIENT, DEFAULT_SETTLE_US } from '../../domain/scenario/defaults.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
@@ -18,7 +19,11 @@ const WRITE_US = 100_000;
  * Returns the test's client for one master. It discovers the master through the Sentinels and has the
  * credentials that the server requires.
  */
-function testClient({ redis }: Deployment, { group, client }: FailoverTestPlan, index: number): ClientPlan {
+function testClient(
+  { redis, kubernetes }: Deployment,
+  { group, client }: FailoverTestPlan,
+  index: number,
+): ClientPlan {
   const server = redis.find(({ name }) => name === group.master)!;
   return {
     ...DEFAULT_CLIENT,
@@ -27,6 +32,7 @@ function testClient({ redis }: Deployment, { group, client }: FailoverTestPlan, 
     // Without Sentinels the client connects directly.
     ...(group.sentinels.length === 0 ? { discover: null, connect: group.master } : {}),
     writeUs: WRITE_US,
+    ...(kubernetes === undefined ? {} : { fromUs: EARLY_WRITES_FROM_US }),
     ...assumedCredentials(server.config),
   };
 }
@@ -36,9 +42,13 @@ export function failoverTestScenario(deployment: Deployment): Scenario {
   const plans = failoverTestPlansOf(deployment);
   const subject = plans.length > 1 ? 'each master in turn' : 'the master';
   const downtimes = [...new Set(plans.map(({ crashAt, backAt }) => formatExactMs(backAt - crashAt)))];
+  const fault =
+    deployment.kubernetes === undefined
+      ? `${subject} crashes and restarts`
+      : `the pod of ${subject} is killed and replaced`;
   return {
     name: deployment.name,
-    about: `built-in failover test: ${subject} crashes and restarts ${downtimes.join(' or ')} later`,
+    about: `built-in failover test: ${fault} ${downtimes.join(' or ')} later`,
     deployment,
     network: { overrides: [] },
     dataset: { keys: 0, valueBytes: 0 },

@@ -1,5 +1,7 @@
 /** Derives the schedule of the built-in failover test from the deployment's own settings. */
+
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { replacementMs } from '../../domain/deployment/podTimes.ts';
 import { configuredMastersOf, type MasterGroup, masterGroupsOf, replicationRootsOf } from './masterGroups.ts';
 
 /** The minimum time that a master stays down. */
@@ -14,6 +16,8 @@ const ON_TIME_MARGIN_MS = 5000;
  * resync.
  */
 const RECOVERY_MS = 30_000;
+/** Time for a new pod's init containers and start scripts, including their retries. */
+const START_SCRIPTS_MS = 60_000;
 
 /** The test schedule for one master, in ms after time zero. */
 export interface FailoverTestPlan {
@@ -27,7 +31,9 @@ export interface FailoverTestPlan {
 }
 
 /** Returns how long the master stays down: long enough to be replaced. */
-function downDurationMs({ downAfterMs }: MasterGroup): number {
+function downDurationMs({ downAfterMs }: MasterGroup, hasPods: boolean): number {
+  // A new pod needs time to start, which is left to a slow election.
+  if (hasPods && downAfterMs + ON_TIME_MARGIN_MS <= MIN_DOWN_MS) return MIN_DOWN_MS;
   return Math.min(MAX_DOWN_MS, Math.max(MIN_DOWN_MS, downAfterMs + FAILOVER_ALLOWANCE_MS));
 }
 
@@ -52,15 +58,17 @@ export function failoverTestPlansOf(deployment: Deployment): FailoverTestPlan[] 
   const groups = all.filter(
     ({ servers }, index) => all.findIndex((each) => each.servers[0] === servers[0]) === index,
   );
+  const { kubernetes } = deployment;
+  const podStartMs = kubernetes === undefined ? 0 : replacementMs(kubernetes) + START_SCRIPTS_MS;
   let crashAt = 0;
   return groups.map((group, index) => {
-    const backAt = crashAt + downDurationMs(group);
+    const backAt = crashAt + downDurationMs(group, kubernetes !== undefined);
     const plan = {
       group,
       client: index === 0 ? 'app' : `app-${group.name}`,
       crashAt,
       backAt,
-      endAt: backAt + RECOVERY_MS,
+      endAt: backAt + podStartMs + RECOVERY_MS,
       withinMs: group.downAfterMs + ON_TIME_MARGIN_MS,
     };
     crashAt = plan.endAt;

@@ -15,6 +15,8 @@ export interface MasterVerdict {
   readonly name: string;
   /** The server that crashes. */
   readonly master: string;
+  /** Set if the master's whole pod is killed. `backAt` is then the time at which the new pod is created. */
+  readonly isPod?: true;
   /** True if Sentinels monitor the master. Otherwise no failover is possible. */
   readonly isWatched: boolean;
   /** The master and all its replicas. */

@@ -66,7 +66,9 @@ export class MasterFailoverTest {
         verdict: this.#ackedKeys === KEYS.length,
         detail: `${this.#ackedKeys} of ${KEYS.length} keys acknowledged`,
       },
-      { text: `${master} crashes`, verdict: true, detail: 'SIGKILL' },
+      this.#isPod
+        ? { text: `pod ${master} is killed`, verdict: true, detail: 'SIGKILL, no hooks' }
+        : { text: `${master} crashes`, verdict: true, detail: 'SIGKILL' },
       ...this.#failoverSteps(promotion, tookMs),
       endState?.data ?? null,
       endState === null ? null : this.#returnStep(run, promotion, endState.role),
@@ -80,6 +82,7 @@ export class MasterFailoverTest {
     return {
       name,
       master,
+      ...(this.#isPod ? { isPod: true as const } : {}),
       isWatched: isMonitored,
       servers,
       client,
@@ -108,6 +111,10 @@ export class MasterFailoverTest {
 
   get #isMonitored(): boolean {
     return this.#plan.group.sentinels.length > 0;
+  }
+
+  get #isPod(): boolean {
+    return this.#cluster.scenario.deployment.kubernetes !== undefined;
   }
 
   get #operator(): number {
@@ -186,7 +193,7 @@ export class MasterFailoverTest {
   ): StepVerdict {
     if (promotion === undefined)
       return {
-        text: 'the old master restarts',
+        text: this.#isPod ? 'the new pod starts' : 'the old master restarts',
         verdict: role !== null,
         detail: role === 'master' ? 'still the master' : '',
       };
@@ -197,10 +204,15 @@ export class MasterFailoverTest {
       ({ event, message, t }) => event === 'role-changed' && message !== 'master' && t > (ready?.t ?? 0),
     );
     // How long the old master acted as a master again. Counted from the restart action, as elsewhere in the
-    // run report.
-    const ms = ready === undefined || demoted === undefined ? 0 : demoted.t - backAt;
+    // run report. A new pod starts its server much later.
+    const ms =
+      ready === undefined || demoted === undefined ? 0 : demoted.t - (this.#isPod ? ready.t : backAt);
     const asMaster = ms > 500 ? `after ${formatMs(ms)} as a master` : '';
-    return { text: 'the old master rejoins as a replica', verdict: role === 'replica', detail: asMaster };
+    return {
+      text: `the ${this.#isPod ? 'new pod joins' : 'old master rejoins'} as a replica`,
+      verdict: role === 'replica',
+      detail: this.#isPod && role === null ? 'its server is not running' : asMaster,
+    };
   }
 
   #finalStep(): StepVerdict {

@@ -6,6 +6,7 @@ import { waitSummaries } from '../../analysis/explain/clientWaitFinding.ts';
 import { evidenceOfRun } from '../../analysis/explain/evidence.ts';
 import { explainRun, whyNoFailover } from '../../analysis/explain/explain.ts';
 import type { NoFailover } from '../../analysis/explain/explanation.ts';
+import type { EverydayFault } from '../../analysis/pods/everydayFaults.ts';
 import { hasDefaultOptions } from '../../domain/clients/libraryChoice.ts';
 import { formOf } from '../../domain/clients/optionFixes.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
@@ -16,6 +17,7 @@ import { assumptionsOfRun } from '../../experiment/assumptions.ts';
 import { type Application, selectApplications } from '../../experiment/runner/applications.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
 import type { Footer } from '../report/footer.ts';
+import { everydayAssumptions } from '../report/run/everydayFaultTexts.ts';
 import type { ReportContext } from '../report/run/reportContext.ts';
 import type { RunRequest } from './arguments/runArguments.ts';
 import { suggestedCommand } from './suggestedCommand.ts';
@@ -29,6 +31,7 @@ export function analyseRun(
   prepared: PreparedRun,
   result: RunResult,
   requested: readonly Application[],
+  everydayFaults: readonly EverydayFault[],
 ): Omit<ReportContext, 'replay' | 'speed'> {
   const { deployment, clients } = prepared.scenario;
   const isReplaced = hasFailover(result);
@@ -52,6 +55,7 @@ export function analyseRun(
   return {
     deployment,
     tests: result.tests,
+    everydayFaults,
     noFailover: isReplaced ? [] : noFailoverReasons(prepared, request.seed),
     waits: needsWaits ? waitSummaries(evidenceOfRun(prepared, request.seed)) : new Map(),
     applications: () => forecastsOf(prepared, result, shown),
@@ -62,7 +66,7 @@ export function analyseRun(
         libraryWarning(),
         isReplaced ? slowDnsWarning(deployment) : null,
       ].filter((text) => text !== null),
-    footer: footerOf(request, prepared, canCompareLibraries ? own : []),
+    footer: footerOf(request, prepared, canCompareLibraries ? own : [], everydayFaults),
   };
 }
 
@@ -89,7 +93,12 @@ function otherLibraries(own: readonly Application[], deployment: Deployment): Ap
   );
 }
 
-function footerOf(request: RunRequest, prepared: PreparedRun, libraries: readonly Application[]): Footer {
+function footerOf(
+  request: RunRequest,
+  prepared: PreparedRun,
+  libraries: readonly Application[],
+  everydayFaults: readonly EverydayFault[],
+): Footer {
   const { scenario, isDeployment } = prepared;
   const libraryClients =
     libraries.length > MAX_ASSUMED_LIBRARIES
@@ -102,7 +111,7 @@ function footerOf(request: RunRequest, prepared: PreparedRun, libraries: readonl
   const seed = request.seed === 1 ? [] : ['--seed', String(request.seed)];
   return {
     assumptions: assumptionsOfRun({ ...prepared, scenario: { ...scenario, clients } }),
-    alsoAssumes: [`seed ${request.seed}`],
+    alsoAssumes: [`seed ${request.seed}`, ...everydayAssumptions(everydayFaults)],
     next: [
       ...(request.verbose ? [] : ['--verbose']),
       ...(hasSentinels ? [command('explain', ...seed)] : []),

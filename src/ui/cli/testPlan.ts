@@ -5,10 +5,15 @@
 
 import { catalogue } from '../../../properties/catalogue.ts';
 import type { Property as CataloguedProperty } from '../../../properties/property.ts';
-import { BUILT_IN_CHECKS } from '../../analysis/search/builtInChecks.ts';
+import { builtInChecksFor } from '../../analysis/search/builtInChecks.ts';
 import type { PropertyInfo, SearchPlan } from '../../analysis/search/searchPlan.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { FAULT_KINDS, type FaultKind, OPERATOR_KINDS } from '../../experiment/arbitraries/faultKinds.ts';
+import {
+  type FaultKind,
+  faultKindsFor,
+  OPERATOR_KINDS,
+  POD_KINDS,
+} from '../../experiment/arbitraries/faultKinds.ts';
 import { withClientsForAllMasters } from '../../experiment/faults/singleFaults.ts';
 import { collectRequirements } from '../../experiment/requirements/requirements.ts';
 import { withClientLibraries } from '../../experiment/runner/applications.ts';
@@ -19,7 +24,7 @@ import { DEFAULT_MAX_FAULTS, type TestRequest } from './arguments/testArguments.
 import { UsageError } from './usageError.ts';
 
 const FAULT_GROUPS: Readonly<Record<string, readonly FaultKind[]>> = {
-  crash: ['kill-master', 'kill', 'power-off'],
+  crash: ['kill-master', 'kill', 'power-off', 'crash-container'],
   partition: ['isolate', 'cut', 'cut-one-way'],
   operator: OPERATOR_KINDS,
 };
@@ -29,9 +34,9 @@ const NO_FAULTS = 'none';
  * By default, protocol properties are checked under all faults, including operator commands; a deployment is
  * tested only against accidental faults.
  */
-function defaultFaultKinds(request: TestRequest): readonly FaultKind[] {
-  if (checksProperties(request)) return FAULT_KINDS;
-  return FAULT_KINDS.filter((kind) => !FAULT_GROUPS.operator!.includes(kind));
+function defaultFaultKinds(request: TestRequest, possible: readonly FaultKind[]): readonly FaultKind[] {
+  if (checksProperties(request)) return possible;
+  return possible.filter((kind) => !FAULT_GROUPS.operator!.includes(kind));
 }
 
 /** Whether the request checks protocol properties instead of the deployment. */
@@ -39,19 +44,26 @@ export function checksProperties({ laws, property }: TestRequest): boolean {
   return laws === true || property.length > 0;
 }
 
-function faultKindsOf(request: TestRequest): readonly FaultKind[] {
+function faultKindsOf(request: TestRequest, possible: readonly FaultKind[]): readonly FaultKind[] {
   const { faults } = request;
-  if (faults === undefined) return defaultFaultKinds(request);
+  if (faults === undefined) return defaultFaultKinds(request, possible);
   if (faults.trim() === NO_FAULTS) return [];
   const words = faults.split(',').map((word) => word.trim());
-  return [...new Set(words.flatMap(parseFaultName))];
+  return [...new Set(words.flatMap((word) => parseFaultName(word, possible)))];
 }
 
-function parseFaultName(word: string): readonly FaultKind[] {
-  if (Object.hasOwn(FAULT_GROUPS, word)) return FAULT_GROUPS[word]!;
-  const kind = FAULT_KINDS.find((name) => name === word);
+function parseFaultName(word: string, possible: readonly FaultKind[]): readonly FaultKind[] {
+  if (Object.hasOwn(FAULT_GROUPS, word)) return FAULT_GROUPS[word]!.filter((kind) => possible.includes(kind));
+  const kind = possible.find((name) => name === word);
   if (kind !== undefined) return [kind];
-  const known = [...Object.keys(FAULT_GROUPS), ...FAULT_KINDS];
+  const known = [...Object.keys(FAULT_GROUPS), ...possible];
+  if (POD_KINDS.some((name) => name === word))
+    throw invalidOptionError(
+      '--faults',
+      `${word} needs Kubernetes pods, and this deployment has none`,
+      [...known, NO_FAULTS],
+      '',
+    );
   const found =
     word === NO_FAULTS
       ? 'none cannot be combined with other faults'
@@ -111,7 +123,12 @@ function searchSpaceOf(request: TestRequest, base: PreparedRun): SearchPlan['spa
     return hasTimeline ? { kind: 'around', base, kinds: [], maxFaults: 0 } : { kind: 'single', base };
   }
   const faultLimit = maxFaults ?? (hasProperties ? DEFAULT_MAX_FAULTS : 1);
-  return { kind: 'around', base, kinds: faultKindsOf(request), maxFaults: faultLimit };
+  return {
+    kind: 'around',
+    base,
+    kinds: faultKindsOf(request, faultKindsFor(base.scenario.deployment)),
+    maxFaults: faultLimit,
+  };
 }
 
 /**
@@ -125,7 +142,9 @@ export function buildSearchPlan(request: TestRequest, prepared: PreparedRun): Se
   return {
     space: searchSpaceOf(request, base),
     seed: request.seed,
-    questions: checksProperties(request) ? [] : BUILT_IN_CHECKS.map(({ name }) => name),
+    questions: checksProperties(request)
+      ? []
+      : builtInChecksFor(base.scenario.deployment).map(({ name }) => name),
     properties: requested.length === 0 && request.laws ? propertiesThatHold() : requested,
     requirements:
       checksProperties(request) && request.require.length === 0

@@ -1,5 +1,6 @@
 /** The two rows that end every report: what was assumed, and what to run next. */
 
+import type { Range } from '../../../models/random.ts';
 import { formatVersion, SIMULATED_VERSION } from '../../domain/deployment/serverVersion.ts';
 import { seriesOf } from '../../domain/deployment/versions.ts';
 import type { AssumedClient, Assumptions } from '../../experiment/assumptions.ts';
@@ -48,6 +49,26 @@ function passwordItems(clients: readonly AssumedClient[]): string[] {
   return [`clients have the deployment's ${what}`];
 }
 
+function rangesText(ranges: readonly Range[]): string {
+  const texts = ranges.map(({ min, max }) =>
+    min === max ? `${min / 1000} s` : `${min / 1000} to ${max / 1000} s`,
+  );
+  return [...new Set(texts)].join(' or ');
+}
+
+/** Each begins with the name by which `--change` and `--vary` set it. */
+function podTimingItems({ podTimings }: Assumptions): string[] {
+  if (podTimings === undefined) return [];
+  return [
+    `pod-start ${rangesText(podTimings.map(({ podStartMs }) => podStartMs))}`,
+    `dns-cache ${rangesText(podTimings.map(({ dnsCacheMs }) => dnsCacheMs))}`,
+  ];
+}
+
+export function hostNoun({ podTimings }: Assumptions): string {
+  return podTimings === undefined ? 'host' : 'Kubernetes node';
+}
+
 /** The assumptions as short phrases, for terminal, Markdown and HTML reports. */
 export function assumptionItems(assumptions: Assumptions): string[] {
   const { clients, hosts } = assumptions;
@@ -57,7 +78,11 @@ export function assumptionItems(assumptions: Assumptions): string[] {
     ...passwordItems(clients),
     ...(hosts === null
       ? []
-      : [pluralize(hosts.count, 'host') + (hosts.isAssumed ? ' (assumed)' : ' (from your files)')]),
+      : [
+          pluralize(hosts.count, hostNoun(assumptions)) +
+            (hosts.isAssumed ? ' (assumed)' : ' (from your files)'),
+        ]),
+    ...podTimingItems(assumptions),
   ];
 }
 

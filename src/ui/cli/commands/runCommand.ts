@@ -1,6 +1,7 @@
 /** `sentinelsim run`: simulates one or more seeds and prints the results. */
 
 import { explainRun, whyNoFailover } from '../../../analysis/explain/explain.ts';
+import { type EverydayFault, simulateEverydayFaults } from '../../../analysis/pods/everydayFaults.ts';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { assertFitsInLab, assertWithinLimits } from '../../../domain/scenario/scenarioLimits.ts';
@@ -11,6 +12,7 @@ import { type FileWriter, openFileWriter } from '../../../util/files/fileWriter.
 import { assertWritableFile } from '../../../util/files/writeFiles.ts';
 import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
 import { embeddedScenarioJson, runResultJson } from '../../lab/embeddedScenario.ts';
+import { everydayFailures } from '../../report/run/everydayFaultTexts.ts';
 import { testOutcomeOf } from '../../report/run/masterOutcome.ts';
 import { reportParagraphs } from '../../report/run/runReport.ts';
 import { runScreenText } from '../../report/run/runScreen.ts';
@@ -114,11 +116,15 @@ function runOnce(
   const text = file !== null || request.json ? runResultJson(document, embeddedScenarioJson(prepared)) : '';
   file?.write(`${text}\n`);
   file?.commit();
-  const failures = failedChecksOf(document, tests);
+  const everydayFaults = simulateEverydayFaults(prepared, request.seed);
+  const podFailures = everydayFailures(everydayFaults);
+  const failures = [...failedChecksOf(document, tests).map(({ text }) => text), ...podFailures];
   const replay = replayCommand(request, request.seed);
-  if (request.json) printText(output, text);
-  else if (!request.quiet) {
-    const context = { ...analyseRun(request, prepared, result, requested), replay, speed };
+  if (request.json) {
+    printText(output, text);
+    printPodFailures(podFailures, output);
+  } else if (!request.quiet) {
+    const context = { ...analyseRun(request, prepared, result, requested, everydayFaults), replay, speed };
     if (request.verbose) {
       let separator = '';
       for (const paragraph of reportParagraphs(document, context, output)) {
@@ -127,9 +133,14 @@ function runOnce(
       }
     } else printText(output, runScreenText(document, context, output, reportLineLimit(prepared)));
   } else if (failures.length > 0) {
-    printText(output, [...failures.map((failure) => `✗ ${failure.text}`), replay].join('\n'));
+    printText(output, [...failures.map((failure) => `✗ ${failure}`), replay].join('\n'));
   }
   return failures.length > 0 ? EXIT_FAILED : EXIT_OK;
+}
+
+/** These failures come from further runs, so no run result shows why the exit status is 1. */
+function printPodFailures(failures: readonly string[], output: Output): void {
+  for (const failure of failures) printToStderr(output, `✗ ${failure}`);
 }
 
 function briefLoadNoteLines(notes: readonly Diagnostic[]): string[] {
@@ -215,15 +226,19 @@ async function runMany(
   // After an interruption the file has the runs that finished, each on a complete line.
   if (runs.length > 0) file?.commit();
   const speed = speedText(simulatedMs, performance.now() - startedAt, '');
+  const everydayFaults = interrupted.aborted ? [] : simulateEverydayFaults(prepared, request.seed);
+  const podFailures = everydayFailures(everydayFaults);
   if (request.json) await printChunk(output, ']}\n');
-  else printSummary(request, prepared, output, runs, speed, interrupted.aborted);
+  else printSummary(request, prepared, output, { runs, everydayFaults }, speed, interrupted.aborted);
+  if (request.json || request.quiet) printPodFailures(podFailures, output);
   if (interrupted.aborted) {
     printToStderr(output, `interrupted after ${runs.length} of ${request.runs} runs`);
     return { status: EXIT_INTERRUPTED, notableSeeds: new Map() };
   }
   // Runs that were skipped because nobody reads them might have failed.
   const statusWithoutFailure = runs.length < request.runs ? EXIT_CLOSED_PIPE : EXIT_OK;
-  const status = runs.some((run) => run.failed.length > 0) ? EXIT_FAILED : statusWithoutFailure;
+  const hasFailed = podFailures.length > 0 || runs.some((run) => run.failed.length > 0);
+  const status = hasFailed ? EXIT_FAILED : statusWithoutFailure;
   return { status, notableSeeds: notableSeeds(runs) };
 }
 
@@ -231,7 +246,7 @@ function printSummary(
   request: RunRequest,
   prepared: PreparedRun,
   output: Output,
-  runs: readonly RunSummary[],
+  { runs, everydayFaults }: { runs: readonly RunSummary[]; everydayFaults: readonly EverydayFault[] },
   speed: string,
   isInterrupted: boolean,
 ): void {
@@ -244,6 +259,7 @@ function printSummary(
   const context = {
     ...seedIndependentTexts(request, prepared, failedRuns.length > 0),
     scenario: prepared.scenario.name,
+    everydayFaults,
     isInterrupted,
     replay: (seed: number) => replayCommand(request, seed),
     speed,

@@ -4,6 +4,7 @@ import type { Forecast, Forecasts } from '../../../analysis/clients/libraryForec
 import {
   CLIENT_FAULT_NAMES,
   CLIENT_FAULTS,
+  type ClientFault,
   type ClientOutcome,
 } from '../../../experiment/runner/clientOutcomes.ts';
 import { formatDowntime, formatNumber } from '../../../util/text/format.ts';
@@ -43,11 +44,12 @@ export function slowLibraryTexts({ forecasts }: Forecasts): string[] {
 }
 
 export function clientLibrarySection(
-  { master, isOneOfSeveral, forecasts, writesPerSecond, seed }: Forecasts,
+  { master, isPod, isOneOfSeveral, forecasts, writesPerSecond, seed }: Forecasts,
   paint: Paint,
   isVerbose: boolean,
 ): Section {
-  const titles = ['Client', ...CLIENT_FAULT_NAMES.map((fault) => CLIENT_FAULTS[fault].title)];
+  const titleOf = ({ title, podTitle = title }: ClientFault) => (isPod ? podTitle : title);
+  const titles = ['Client', ...CLIENT_FAULT_NAMES.map((fault) => titleOf(CLIENT_FAULTS[fault]))];
   const rows = forecasts.map(({ name, outcomes }) => [
     name.length > MAX_NAME_WIDTH ? '' : name,
     ...CLIENT_FAULT_NAMES.map((fault) => outcomeText(outcomes[fault])),

@@ -1,10 +1,12 @@
 /** The key figures of a run: write downtime, lost writes, split brain and the failover test. */
+import type { EverydayFault } from '../../../analysis/pods/everydayFaults.ts';
 import { splitBrainMs } from '../../../domain/metrics/splitBrain.ts';
 import { type Gap, longestGap } from '../../../domain/metrics/writeOutage.ts';
 import type { RunClient, RunDocument } from '../../../domain/runResult/runDocument.ts';
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
 import { formatDowntime, formatNumber, pluralize } from '../../../util/text/format.ts';
 import { writesNothing } from './clientResults.ts';
+import { everydayFigures } from './everydayFaultTexts.ts';
 import { hangingLines } from './screenLayout.ts';
 
 const LABEL_WIDTH = 17;
@@ -19,6 +21,7 @@ export function keyFigureLines(
   document: RunDocument,
   tests: readonly MasterVerdict[],
   hasLibraries: boolean,
+  everydayFaults: readonly EverydayFault[] = [],
 ): string[] {
   const writers = document.clients.filter((client) => !writesNothing(client));
   const downtime = downtimeText(writers, document) + (hasLibraries ? ' with the generic client' : '');
@@ -31,7 +34,12 @@ export function keyFigureLines(
     ...receiversFigure(document),
     ...splitBrain,
     ...testFigure(tests),
+    ...everydayFigures(everydayFaults),
   ];
+  return figureLines(figures);
+}
+
+export function figureLines(figures: readonly Figure[]): string[] {
   return figures.flatMap(([label, text]) => hangingLines(`  ${label.padEnd(LABEL_WIDTH)}`, text));
 }
 

@@ -18,6 +18,10 @@ export function hasFailed({ steps }: MasterVerdict): boolean {
   return steps.some(({ verdict }) => verdict === false);
 }
 
+function crashedText({ master, isPod }: MasterVerdict): string {
+  return isPod ? `pod ${master} was killed` : `${master} crashed`;
+}
+
 export function fixText({ at, mend }: PermanentProblem): string {
   return `Fix (${at.file}:${at.line}): ${mend}`;
 }
@@ -38,7 +42,7 @@ export function testOutcomeOf(
   const failover = `Failover in ${formatDowntime(tookMs)}`;
   const summary =
     failed === 0
-      ? `${failover}: ${master} crashed and ${heir} was promoted.`
+      ? `${failover}: ${crashedText(test)} and ${heir} was promoted.`
       : `${failover} from ${master} to ${heir}, but ${failed} of ${steps.length} test steps failed.`;
   const problems = [...writesText(run, test), ...rejoinText(run, test), ...lossText(run, test)];
   return { text: [summary, ...problems].join(' '), details: [] };
@@ -46,7 +50,7 @@ export function testOutcomeOf(
 
 function noFailoverOutcome(test: MasterVerdict, noFailover: readonly NoFailover[]): Outcome {
   const { name, master, crashAt, backAt } = test;
-  const impossible = `No failover is possible when ${master} crashes`;
+  const impossible = `No failover is possible when ${test.isPod ? `pod ${master} is killed` : `${master} crashes`}`;
   if (!test.isWatched) {
     const hasReplica = test.servers.length > 1;
     return {
@@ -62,7 +66,7 @@ function noFailoverOutcome(test: MasterVerdict, noFailover: readonly NoFailover[
   if (blocker) return { text: `${impossible}: ${blocker.why}.`, details: [fixText(blocker)] };
   const because = reasons.length === 0 ? '' : `: ${reasons.at(-1)!.because}`;
   return {
-    text: `No failover within ${formatExactMs(backAt - crashAt)} after ${master} crashed${because}.`,
+    text: `No failover within ${formatExactMs(backAt - crashAt)} after ${crashedText(test)}${because}.`,
     details: [],
   };
 }

@@ -1,6 +1,8 @@
 /** What the reports of a run need besides its run result. */
+
 import type { Forecasts } from '../../../analysis/clients/libraryForecasts.ts';
 import type { NoFailover } from '../../../analysis/explain/explanation.ts';
+import type { EverydayFault } from '../../../analysis/pods/everydayFaults.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
 import type { Footer } from '../footer.ts';
@@ -9,6 +11,8 @@ export interface ReportContext {
   readonly deployment?: Deployment;
   /** Result of the built-in failover test for each master. Empty if it did not run. */
   readonly tests: readonly MasterVerdict[];
+  /** A container crash and a deletion of each master. Empty without pods. */
+  readonly everydayFaults?: readonly EverydayFault[];
   /** The command that reproduces the run. */
   readonly replay: string;
   /** Such as `60 s simulated in 2.1 ms, 28,000 × real time`. Empty to omit it. */

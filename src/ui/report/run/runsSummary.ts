@@ -1,6 +1,7 @@
 /** Summarizes many runs of one scenario: distributions, outcomes and the worst seeds. */
 
 import { lookUp } from '../../../../models/lookUp.ts';
+import type { EverydayFault } from '../../../analysis/pods/everydayFaults.ts';
 import { quantile } from '../../../domain/metrics/quantile.ts';
 import {
   type MetricName,
@@ -24,6 +25,13 @@ import { PAGE_WIDTH, withLabelColumn, wrap, wrapItems } from '../../../util/text
 import { footerLines } from '../footer.ts';
 import { verdictLines } from '../screen.ts';
 import { lossReasonText } from './clientResults.ts';
+import {
+  everydayAssumptions,
+  everydayCautions,
+  everydayFailureText,
+  everydayFigures,
+} from './everydayFaultTexts.ts';
+import { figureLines } from './keyFigures.ts';
 import type { ReportOptions } from './reportContext.ts';
 import { fitSections, fixedSection, hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
 import { failedChecksOf, verdictSection } from './verdict.ts';
@@ -58,6 +66,8 @@ export interface SummaryContext {
   /** True if the runs have anything to pass or fail: expectations, or the failover test. */
   readonly hasChecks: boolean;
   readonly isInterrupted: boolean;
+  /** A container crash and a deletion of each master. Empty without pods. */
+  readonly everydayFaults?: readonly EverydayFault[];
   /** Paragraphs below the verdict, such as why a master can never fail over. */
   readonly details: readonly string[];
   readonly warnings: readonly string[];
@@ -92,14 +102,20 @@ export function runsSummaryText(
     return `Interrupted before the first run of ${escapeLine(context.scenario)} finished.`;
   const seeds = runs.length === 1 ? `seed ${first.seed}` : `seeds ${first.seed} to ${runs.at(-1)!.seed}`;
   const worst = worstRunOf(runs);
+  const { everydayFaults = [] } = context;
   const footer = {
     assumptions: context.assumptions,
-    alsoAssumes: [seeds],
+    alsoAssumes: [seeds, ...everydayAssumptions(everydayFaults)],
     next: [`${worst.figures.downtime ? 'worst run: ' : ''}${context.replay(worst.seed)}`],
   };
   const sections = [
-    verdictSection(headlineLines(runs, context, paint), context.details, isVerbose),
+    verdictSection(
+      headlineLines(runs, context, paint),
+      [...context.details, ...everydayCautions(everydayFaults)],
+      isVerbose,
+    ),
     fixedSection(distributionLines(runs, paint)),
+    fixedSection(figureLines(everydayFigures(everydayFaults))),
     talliesSection(runs, isVerbose),
     failuresSection(runs, context, paint),
     warningsSection('Warnings', context.warnings, paint),
@@ -120,6 +136,9 @@ function headlineLines(runs: readonly RunSummary[], context: SummaryContext, pai
   const text = downtimeMs
     ? `${result} The longest write downtime was ${formatDowntime(downtimeMs)}.`
     : result;
+  const podFailure = everydayFailureText(context.everydayFaults ?? []);
+  if (podFailure !== null)
+    return verdictLines(false, `${capitalize(podFailure)} With a killed pod, ${text}`, paint);
   return context.isInterrupted
     ? wrap(`Interrupted: ${text}`, PAGE_WIDTH)
     : verdictLines(context.hasChecks ? failed === 0 : null, text, paint);

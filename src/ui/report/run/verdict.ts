@@ -4,9 +4,10 @@ import type { NoFailover } from '../../../analysis/explain/explanation.ts';
 import { failoverTimeMs, promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
-import { formatDowntime, pluralize } from '../../../util/text/format.ts';
+import { capitalize, formatDowntime, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { clampLines, VERDICT_WIDTH, verdictLines } from '../screen.ts';
+import { everydayCautions, everydayFailureText } from './everydayFaultTexts.ts';
 import { costTexts } from './keyFigures.ts';
 import { fixText, hasFailed, type Outcome, pinnedApplicationTexts, testOutcomeOf } from './masterOutcome.ts';
 import { proxyTexts } from './proxyOutcome.ts';
@@ -59,24 +60,30 @@ export function verdictSection(
 
 export function runVerdictSection(
   document: RunDocument,
-  { tests, noFailover, deployment }: ReportContext,
+  { tests, noFailover, deployment, everydayFaults = [] }: ReportContext,
   paint: Paint,
   isVerbose: boolean,
   libraryNotes: readonly string[] = [],
 ): Section {
   const outcome = outcomeOf(document, tests, noFailover);
   const hasChecks = tests.length + document.expectations.length > 0;
+  const podFailure = everydayFailureText(everydayFaults);
   const headline = hasChecks
-    ? [...expectationsText(document, tests), outcome.text]
+    ? [
+        ...expectationsText(document, tests),
+        ...(podFailure === null ? [] : [capitalize(podFailure)]),
+        outcome.text,
+      ]
     : [outcome.text, ...costTexts(document)];
   const details = [
     ...outcome.details,
+    ...everydayCautions(everydayFaults),
     ...libraryNotes,
     ...cautionsOf(deployment, tests),
     ...pinnedApplicationTexts(document, tests, deployment?.pinned ?? []),
     ...proxyTexts(document, tests, deployment?.proxies ?? []),
   ];
-  const isPassed = hasChecks ? failedChecksOf(document, tests).length === 0 : null;
+  const isPassed = hasChecks ? failedChecksOf(document, tests).length === 0 && podFailure === null : null;
   return verdictSection(verdictLines(isPassed, headline.join(' '), paint), details, isVerbose);
 }
 

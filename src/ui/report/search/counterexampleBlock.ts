@@ -12,7 +12,7 @@ import { capitalizeWord, formatNumber, formatTime, pluralize } from '../../../ut
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap } from '../../../util/text/wrap.ts';
-import { countFaults } from './faultSummary.ts';
+import { countFaults, podEntryText } from './faultSummary.ts';
 import { percentileText } from './measuredValues.ts';
 
 const LABEL_WIDTH = 9;
@@ -33,10 +33,11 @@ interface TimelineLine {
 }
 
 function faultLines({ counterexample }: SavedCounterexample): TimelineLine[] {
-  return counterexample.prepared.scenario.timeline.map((entry) => ({
+  const { scenario } = counterexample.prepared;
+  return scenario.timeline.map((entry) => ({
     at: entry.atUs / 1000,
     kind: isRepair(toRecordedAction(entry.verb)) ? 'repair' : 'fault',
-    text: timelineEntryText(entry),
+    text: podEntryText(entry, scenario) ?? timelineEntryText(entry),
   }));
 }
 

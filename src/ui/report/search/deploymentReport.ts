@@ -25,6 +25,7 @@ interface CheckDisplay {
 }
 
 const CHECK_DISPLAYS: Readonly<Record<string, CheckDisplay>> = {
+  'keeps-data': { label: 'Earlier data is kept', show: null, warnsAboveZero: false },
   'takes-over': { label: 'Write downtime', show: durationCell, warnsAboveZero: false },
   'writes-go-on': { label: 'Writes resume before repair', show: null, warnsAboveZero: false },
   'comes-back': { label: 'Time from repair to in sync', show: durationCell, warnsAboveZero: false },
@@ -122,7 +123,10 @@ function ownLibraryText({ application: { library, text }, failure }: OwnLibraryR
 function faultsText({ space }: SearchPlan, isComplete: boolean): string {
   if (space.kind === 'around' && space.kinds.length === 0) return 'None added: the scenario runs as written.';
   if (space.kind === 'around') return `Random, up to ${space.maxFaults} in a run.`;
-  const faults = 'crash, pause or shutdown of a node; host down or partitioned; SENTINEL FAILOVER';
+  const faults =
+    space.kind === 'single' && space.base.scenario.deployment.kubernetes !== undefined
+      ? 'container crash or pause; pod deleted or replaced late; node lost, drained or partitioned; rolling update; SENTINEL FAILOVER'
+      : 'crash, pause or shutdown of a node; host down or partitioned; SENTINEL FAILOVER';
   return `One temporary fault in each run: ${faults}.${isComplete ? '' : ' Too few runs to try them all.'}`;
 }
 

@@ -1,16 +1,45 @@
 /** Describes the faults of a run in a few words, for the table and the verdict of `sentinelsim test`. */
+
 import { isRepair, toRecordedAction } from '../../../domain/runResult/actions/classifyActions.ts';
+import {
+  partitionedHostText,
+  podActionText,
+  podRepairText,
+} from '../../../domain/runResult/actions/podActionText.ts';
 import { plainFaultText } from '../../../domain/runResult/actions/timelineEntryText.ts';
+import { isEndedByStart } from '../../../domain/scenario/actionSyntax.ts';
 import { actionDurationUs, type Scenario, type TimelineEntry } from '../../../domain/scenario/scenario.ts';
 import { placementOf } from '../../../experiment/faults/machines.ts';
 import { formatExactMs, pluralize } from '../../../util/text/format.ts';
 
 const HOST_STATES: Readonly<Record<string, string>> = { 'power-off': 'is down', isolate: 'is partitioned' };
 
+/** Null unless pods give the entry another meaning. */
+export function podEntryText(entry: TimelineEntry, { deployment, timeline }: Scenario): string | null {
+  const { verb } = entry;
+  if (deployment.kubernetes === undefined || !('target' in verb)) return null;
+  if (verb.do !== 'start') return podActionText(verb.do, verb.target, deployment);
+  const fault = timeline
+    .slice(0, timeline.indexOf(entry))
+    .findLast(
+      (each) =>
+        'target' in each.verb &&
+        isEndedByStart(each.verb.do) &&
+        each.verb.target.join() === verb.target.join(),
+    );
+  return fault === undefined ? null : podRepairText(fault.verb.do, verb.target, deployment);
+}
+
 /** Names a fault that hits all nodes of a host by that host. */
 function entryText(entry: TimelineEntry, { deployment }: Scenario): string {
   const { verb } = entry;
   if (verb.do === 'command') return `${plainFaultText(entry)} is sent`;
+  const onPods = 'target' in verb ? podActionText(verb.do, verb.target, deployment) : null;
+  if (onPods !== null) return onPods;
+  if (verb.do === 'isolate' && deployment.kubernetes !== undefined && deployment.boxes.has(verb.target[0]!)) {
+    const text = partitionedHostText(verb.target, deployment);
+    return verb.forUs === null ? text : `${text} for ${formatExactMs(verb.forUs / 1000)}`;
+  }
   const state = HOST_STATES[verb.do];
   if (state === undefined || !('target' in verb)) return plainFaultText(entry);
   const isHost = placementOf(deployment).machines.some((nodes) => nodes.join() === verb.target.join());
@@ -32,5 +61,7 @@ export function faultSummary(scenario: Scenario): string {
   const text = entryText(first, scenario);
   if (second?.verb.do !== 'start') return text;
   const duration = formatExactMs((second.atUs - first.atUs) / 1000);
+  if (scenario.deployment.kubernetes !== undefined && (first.verb.do === 'kill' || first.verb.do === 'stop'))
+    return `${text} and replaced after ${duration}`;
   return first.verb.do === 'kill' ? `${text}, with a restart after ${duration}` : `${text} for ${duration}`;
 }

@@ -1,7 +1,7 @@
 /** The assumptions and next steps that end every report of a study. */
 import type { Answer } from '../../../analysis/study/studyResult.ts';
 import { formatNumber } from '../../../util/text/format.ts';
-import { assumptionItems } from '../footer.ts';
+import { assumptionItems, hostNoun } from '../footer.ts';
 
 function rangeText(values: readonly number[]): string {
   const [first, last] = [values[0]!, values.at(-1)!].map(formatNumber);
@@ -12,7 +12,7 @@ function rangeText(values: readonly number[]): string {
 export function studyAssumptions({ setup, seed }: Answer): string[] {
   const { hosts, hostCounts, dataMegabytes, faultPreset } = setup;
   return [
-    ...(hosts === null ? [`${rangeText(hostCounts)} hosts`] : []),
+    ...(hosts === null ? [`${rangeText(hostCounts)} ${hostNoun(setup)}s`] : []),
     `${rangeText(dataMegabytes)} MB of data`,
     `${faultPreset ?? 'custom'} fault rates`,
     `seed ${seed}`,

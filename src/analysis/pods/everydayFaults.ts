@@ -1,0 +1,99 @@
+/**
+ * Simulates the two faults that a master's pod meets most often: a container crash and a deletion. Both are usually
+ * over before a failover, so the built-in failover test says nothing about them.
+ */
+import { maxMasterSetting } from '../../domain/deployment/deployment.ts';
+import { hasLostEarlierWrites } from '../../domain/metrics/earlierWrites.ts';
+import { failoverTimeMs, lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
+import { splitBrainMs } from '../../domain/metrics/splitBrain.ts';
+import { downtimeMs } from '../../domain/metrics/writeOutage.ts';
+import { type PreparedRun, prepareScenario } from '../../domain/scenario/preparedRun.ts';
+import type { Scenario, Target } from '../../domain/scenario/scenario.ts';
+import { containerCrash, type Fault, podDeletion } from '../../experiment/faults/catalogue.ts';
+import { podRepairMs } from '../../experiment/faults/podFaults.ts';
+import { beginAt } from '../../experiment/faults/schedule.ts';
+import { hasRecentAck } from '../../experiment/runner/clientProbes.ts';
+import { Experiment } from '../../experiment/runner/experiment.ts';
+import { describeUnhealthyState } from '../../experiment/runner/finalState.ts';
+import { writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
+import { isHealthy } from '../../simulation/run/clusterHealth.ts';
+import { failoverTestPlansOf } from '../../simulation/run/failoverTestPlans.ts';
+import { SECOND_US } from '../../util/time.ts';
+
+export interface EverydayRun {
+  readonly seed: number;
+  /** Null if no replica was promoted. */
+  readonly failoverMs: number | null;
+  readonly downtimeMs: number;
+  /** Null if the run does not end with one master. */
+  readonly lostWrites: number | null;
+  readonly splitBrainMs: number;
+  /** True if writes from well before the fault are lost. */
+  readonly hasLostData: boolean;
+  readonly isWriting: boolean;
+  /** What is still wrong at the end. Null if the cluster has recovered. */
+  readonly problem: string | null;
+  readonly durationMs: number;
+}
+
+export interface EverydayFault {
+  /** The name of the timeline action. */
+  readonly kind: 'crash-container' | 'delete-pod';
+  readonly master: string;
+  readonly runs: readonly EverydayRun[];
+}
+
+const FAULTS: readonly (readonly [EverydayFault['kind'], (target: Target) => Fault])[] = [
+  ['crash-container', containerCrash],
+  ['delete-pod', podDeletion],
+];
+
+/** The new pod races with down-after, so one run would hide the other outcome. */
+const RUNS = 5;
+/** Time for a start script to retry, and for the returning server to be demoted and to resync. */
+const RECOVERY_MS = 180_000;
+
+function simulateFault(scenario: Scenario, master: string, seed: number): EverydayRun {
+  const experiment = new Experiment(prepareScenario(scenario), seed);
+  const { cluster } = experiment.simulation;
+  const isWriting = () =>
+    writeRecordsOf(cluster, scenario.clients[0]!).some((record) => hasRecentAck(cluster, record, SECOND_US));
+  const stopWhen = () => isWriting() && isHealthy(cluster, master);
+  const run = experiment.runUntil({ fromUs: SECOND_US, stepUs: SECOND_US, stopWhen }).document();
+  const [promotion] = promotionsOf(run);
+  return {
+    seed,
+    failoverMs: promotion === undefined ? null : failoverTimeMs(promotion, run),
+    downtimeMs: downtimeMs(run.clients),
+    lostWrites: lostWritesOf(run.clients),
+    splitBrainMs: splitBrainMs(run),
+    hasLostData: hasLostEarlierWrites(run.clients, 0),
+    isWriting: isWriting(),
+    problem: describeUnhealthyState(run, scenario.deployment),
+    durationMs: run.durationMs,
+  };
+}
+
+/** Both faults for each master, with consecutive seeds. Empty unless the input is a deployment of pods. */
+export function simulateEverydayFaults(
+  { scenario, isDeployment }: PreparedRun,
+  seed: number,
+): EverydayFault[] {
+  const { deployment, clients } = scenario;
+  if (!isDeployment || deployment.kubernetes === undefined) return [];
+  const retryMs =
+    maxMasterSetting(deployment, 'downAfterMs') + 2 * maxMasterSetting(deployment, 'failoverTimeoutMs');
+  return failoverTestPlansOf(deployment).flatMap(({ group: { master }, client }) =>
+    FAULTS.map(([kind, faultOn]) => {
+      const fault = faultOn([master]);
+      const faulty = {
+        ...scenario,
+        clients: clients.filter(({ name }) => name === client),
+        timeline: beginAt(fault, 0),
+        durationUs: 1000 * (podRepairMs(fault, deployment) + retryMs + RECOVERY_MS),
+      };
+      const runs = Array.from({ length: RUNS }, (_, index) => simulateFault(faulty, master, seed + index));
+      return { kind, master, runs };
+    }),
+  );
+}

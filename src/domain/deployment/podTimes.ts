@@ -1,0 +1,41 @@
+/** Upper bounds for how long Kubernetes takes over a pod, so that an analysis knows how long to simulate. */
+import type { Kubernetes, Probe, Workload } from './kubernetes.ts';
+
+/** A hook that uses up the grace period gets this much more. */
+const EXTRA_GRACE_MS = 2000;
+/** An allowance for init containers, the first resync and the first readiness probe. */
+const READY_MS = 30_000;
+
+/** From the creation of a pod until its name leads to its new address everywhere. */
+export function replacementMs({ timing }: Kubernetes): number {
+  return timing.podStartMs.max + timing.dnsCacheMs.max;
+}
+
+export function terminationMs({ workloads }: Kubernetes): number {
+  return Math.max(0, ...workloads.map(({ terminationGraceMs }) => terminationGraceMs)) + EXTRA_GRACE_MS;
+}
+
+/** Until a rolling update has replaced all pods of the largest workload, unless a new pod stays unready. */
+export function rolloutMs(kubernetes: Kubernetes): number {
+  const { podStartMs, dnsCacheMs } = kubernetes.timing;
+  const eachMs = terminationMs(kubernetes) + podStartMs.max + READY_MS;
+  const totalsMs = kubernetes.workloads.map(({ pods, minReadyMs }) => pods.length * (eachMs + minReadyMs));
+  return Math.max(0, ...totalsMs) + dnsCacheMs.max;
+}
+
+function probesOf({ pods }: Workload): Probe[] {
+  return pods
+    .flatMap(({ containers }) => containers)
+    .flatMap(({ livenessProbe, readinessProbe }) => [livenessProbe ?? [], readinessProbe ?? []].flat());
+}
+
+/** Until every liveness and readiness probe has given up on a container that does not answer. */
+export function probeFailureMs({ workloads }: Kubernetes): number {
+  const timesMs = workloads
+    .flatMap(probesOf)
+    .map(
+      ({ failureThreshold, periodMs, timeoutMs }) =>
+        failureThreshold * Math.max(periodMs, timeoutMs) + timeoutMs,
+    );
+  return Math.max(0, ...timesMs);
+}

@@ -1,0 +1,42 @@
+/** Selects the faults that can happen to a deployment on Kubernetes. */
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import type { Kubernetes } from '../../domain/deployment/kubernetes.ts';
+import { podOfNode, podsOf } from '../../domain/deployment/pods.ts';
+import { replacementMs, rolloutMs, terminationMs } from '../../domain/deployment/podTimes.ts';
+import type { Action, Target } from '../../domain/scenario/scenario.ts';
+import type { Fault } from './catalogue.ts';
+
+const isServerOrSentinel = ({ redis, sentinels }: Deployment, name: string) =>
+  [...redis, ...sentinels].some((node) => node.name === name);
+
+/** The servers and Sentinels of each pod that has any, servers first. */
+export function nodesByPod(deployment: Deployment): Target[] {
+  return [...podsOf(deployment).values()]
+    .map(({ nodes }) => nodes.filter((name) => isServerOrSentinel(deployment, name)))
+    .filter((nodes) => nodes.length > 0);
+}
+
+/** One node of each workload that Kubernetes can update. With `OnDelete`, an update replaces no pod. */
+export function rolloutTargetsOf(deployment: Deployment): Target[] {
+  const firstNodes = nodesByPod(deployment).map(([node]) => node!);
+  return (deployment.kubernetes?.workloads ?? [])
+    .filter(({ updateStrategy }) => updateStrategy !== 'OnDelete')
+    .flatMap(
+      (workload) => firstNodes.find((node) => podOfNode(deployment, node)!.workload === workload) ?? [],
+    )
+    .map((node) => [node]);
+}
+
+function repairMs({ do: name }: Action, kubernetes: Kubernetes): number {
+  if (name === 'rollout') return rolloutMs(kubernetes);
+  if (name === 'delete-pod' || name === 'drain' || name === 'stop')
+    return terminationMs(kubernetes) + replacementMs(kubernetes);
+  return name === 'kill' || name === 'power-off'
+    ? replacementMs(kubernetes)
+    : kubernetes.timing.dnsCacheMs.max;
+}
+
+/** How long after the end of a fault Kubernetes may still be replacing pods. 0 without pods. */
+export function podRepairMs({ begin }: Pick<Fault, 'begin'>, { kubernetes }: Deployment): number {
+  return kubernetes === undefined ? 0 : Math.max(0, ...begin.map((action) => repairMs(action, kubernetes)));
+}
