@@ -1,7 +1,9 @@
 /** What a client needs to connect to a simulated cluster. */
+
 import { LOOPBACK } from '../../models/network/address.ts';
 import { applicationCredentials, sentinelClientCredentials } from '../domain/deployment/credentials.ts';
 import type { RedisNode, SentinelNode } from '../domain/deployment/deployment.ts';
+import { inClusterEndpoint } from '../domain/deployment/pods.ts';
 import type { ExternalHost } from '../simulation/external/externalHost.ts';
 import type { Cluster } from '../simulation/run/cluster.ts';
 import { firstMaster, masterGroupsOf } from '../simulation/run/masterGroups.ts';
@@ -51,7 +53,9 @@ export function masterSettings(cluster: Cluster, from: ExternalHost): MasterSett
     const sentinel = sentinels[0] && sentinelClientCredentials(sentinels[0].config);
     return {
       masterName: group.name,
-      sentinels: sentinels.map((node) => endpointOf(cluster, node, from)),
+      sentinels: sentinels.map(
+        (node) => inClusterEndpoint(deployment, node) ?? endpointOf(cluster, node, from),
+      ),
       username: server.user ?? undefined,
       password: server.password ?? undefined,
       sentinelUsername: sentinel?.user ?? undefined,

@@ -3,11 +3,12 @@ import { memoize } from '../../util/memoize.ts';
 import { fixedAddressOf, type HostPort, machineOf } from './addressResolution.ts';
 import type { Deployment, RedisNode, SentinelNode } from './deployment.ts';
 import type { Kubernetes, Pod, Service, Workload } from './kubernetes.ts';
+import { proxyInstancesOf } from './proxy.ts';
 
 export interface PlacedPod {
   readonly pod: Pod;
   readonly workload: Workload;
-  /** The nodes that run in the pod, servers first. */
+  /** The nodes that run in the pod, in this order: servers, Sentinels, proxies. */
   readonly nodes: readonly string[];
   /** The Kubernetes node at the start of a run. It follows the host groups, which `hosts` can change. */
   readonly host: string;
@@ -20,7 +21,11 @@ export const podsOf = memoize((deployment: Deployment): ReadonlyMap<string, Plac
   const pods = new Map<string, PlacedPod>();
   for (const workload of kubernetes?.workloads ?? []) {
     for (const pod of workload.pods) {
-      const nodes = names.filter((name) => machineOf(name, wiring) === pod.name);
+      const proxies = proxyInstancesOf(deployment).filter(({ machine }) => machine === pod.name);
+      const nodes = [
+        ...names.filter((name) => machineOf(name, wiring) === pod.name),
+        ...proxies.map(({ name }) => name),
+      ];
       if (nodes.length === 0) continue;
       const group = [...boxes].find(([, members]) => members.includes(nodes[0]!))?.[0];
       const host = boxes.get(pod.host)?.includes(nodes[0]!) ? pod.host : (group ?? pod.host);
@@ -31,7 +36,7 @@ export const podsOf = memoize((deployment: Deployment): ReadonlyMap<string, Plac
 });
 
 export function podOfNode(deployment: Deployment, node: string): PlacedPod | undefined {
-  return podsOf(deployment).get(machineOf(node, deployment.wiring));
+  return [...podsOf(deployment).values()].find(({ nodes }) => nodes.includes(node));
 }
 
 export function serviceFullName(
@@ -51,12 +56,12 @@ export function podFullName({ pod, workload }: PlacedPod, kubernetes: Kubernetes
 
 /**
  * Returns where an application in the cluster reaches a node: at a Service of its pod alone, at the pod's name,
- * or at a Service that it shares with other pods. Without a Service, only the pod's first
+ * or, for a Sentinel, at a Service of several pods. Without a Service, only the pod's first
  * address is left. Undefined if the node runs in no pod.
  */
 export function inClusterEndpoint(
   deployment: Deployment,
-  { name, config: { port } }: RedisNode | SentinelNode,
+  { kind, name, config: { port } }: RedisNode | SentinelNode,
 ): HostPort | undefined {
   const { kubernetes } = deployment;
   const placed = kubernetes && podOfNode(deployment, name);
@@ -69,8 +74,9 @@ export function inClusterEndpoint(
   });
   const withIp = endpoints.filter(({ service }) => service.clusterIp !== null);
   const hasName = services.some((service) => service.name === placed.workload.subdomain);
+  const shared = kind === 'sentinel' ? (withIp[0] ?? endpoints[0]) : undefined;
   const chosen =
     withIp.find(({ service }) => service.pods.length === 1) ??
-    (hasName ? { host: podFullName(placed, kubernetes), port } : (withIp[0] ?? endpoints[0]));
+    (hasName ? { host: podFullName(placed, kubernetes), port } : shared);
   return { host: chosen?.host ?? fixedAddressOf(placed.pod.name, deployment)!, port: chosen?.port ?? port };
 }

@@ -1,8 +1,10 @@
 /** A simulation that code outside it connects to. It has no end, and is at time zero once it is created. */
+
 import { DEFAULT_CLIENT } from '../../domain/scenario/defaults.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import type { Program } from '../../engine/worldPlan.ts';
+import { destinationOf } from '../run/addressResolution.ts';
 import type { SimulationMode } from '../run/cluster.ts';
 import { machineLayoutOf } from '../run/machineLayout.ts';
 import { Simulation } from '../run/simulation.ts';
@@ -85,7 +87,7 @@ export class ExternalSimulation {
   /** The node that listens at a hostname or address and a port, as seen from `from`. Null if none does. */
   nodeAt(from: ExternalHost, hostName: string, port: number): string | null {
     const { world } = this.simulation.cluster;
-    const route = world.wayTo(world.state.names.get(hostName) ?? hostName, port, from.machine);
+    const route = destinationOf(world, { host: hostName, port }, from.machine);
     const listens = (program: Program) => program.machine === route.machine && program.port === route.port;
     return port > 0 ? (world.plan.programs.find(listens)?.name ?? null) : null;
   }

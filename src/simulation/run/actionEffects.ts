@@ -22,9 +22,8 @@ import type { TargetGroups } from '../../domain/runResult/actions/actionDescript
 import { replyJson } from '../../domain/runResult/replyJson.ts';
 import type { RespJson } from '../../domain/runResult/runDocument.ts';
 import type { World } from '../../engine/world.ts';
-import { nodeAt } from './addressResolution.ts';
+import { addressFor, nodeAt } from './addressResolution.ts';
 import type { Cluster } from './cluster.ts';
-import { addressFor, machineLayoutOf } from './machineLayout.ts';
 import { masterGroupsOf } from './masterGroups.ts';
 import { currentMaster, processOf } from './nodeRoles.ts';
 
@@ -67,9 +66,7 @@ function replicateFromCurrentMaster(cluster: Cluster, name: string): void {
   const disk = processOf(cluster, name).disk as RedisDisk;
   const { port } = deployment.redis.find((each) => each.name === master)?.config ?? node.config;
   const replicaof =
-    master === null || master === name
-      ? null
-      : { host: addressFor(name, master, machineLayoutOf(cluster.scenario)), port };
+    master === null || master === name ? null : { host: addressFor(name, master, cluster), port };
   disk.config = { ...(disk.config ?? node.config), replicaof };
 }
 

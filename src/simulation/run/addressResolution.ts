@@ -3,6 +3,8 @@ import type { Forwarding } from '../../../models/haproxy/state.ts';
 import { LOOPBACK, leadsBack } from '../../../models/network/address.ts';
 import type { HostPort } from '../../domain/deployment/addressResolution.ts';
 import { proxyNamed } from '../../domain/deployment/proxy.ts';
+import { NO_ROUTE, type Route } from '../../engine/routes.ts';
+import type { World } from '../../engine/world.ts';
 import type { Cluster } from './cluster.ts';
 
 /**
@@ -14,13 +16,7 @@ export function nodeAt(cluster: Cluster, { host, port }: HostPort, from: string)
   const address = world.state.names.get(host) ?? host;
   if (world.plan.routes === undefined) return nameByAddress.get(address);
   const { programs } = world.plan;
-  const { machine } = programs[cluster.processByName.get(from)!]!;
-  // A former address of a pod leads nowhere, but still stands for that pod's node.
-  const route =
-    world.podNetwork === null
-      ? world.wayTo(address, port, machine)
-      : world.podNetwork.ownerOf(world.state, host, port, machine);
-  if (route === undefined) return undefined;
+  const route = destinationOf(world, { host, port }, programs[cluster.processByName.get(from)!]!.machine);
   const servers = programs.filter((program) => program.machine === route.machine && program.port > 0);
   // If the machine has only one node, any port identifies that node.
   const [only] = servers.length === 1 && !leadsBack(address) ? servers : [];
@@ -62,4 +58,23 @@ export function createEndpointResolver(
     }
     return cache.get(key);
   };
+}
+
+/**
+ * Returns the machine and port that an endpoint stands for on the machine `from`. A former address of a pod
+ * leads nowhere, but still stands for that pod.
+ */
+export function destinationOf(
+  world: World,
+  { host, port }: HostPort,
+  from: number,
+): Pick<Route, 'machine' | 'port'> {
+  if (world.podNetwork === null) return world.wayTo(world.state.names.get(host) ?? host, port, from);
+  return world.podNetwork.ownerOf(world.state, host, port, from) ?? { machine: NO_ROUTE, port };
+}
+
+/** Returns the address under which one node reaches another now. */
+export function addressFor(from: string, node: string, { world, processByName }: Cluster): string {
+  const [own, other] = [from, node].map((name) => world.plan.programs[processByName.get(name)!]!.machine);
+  return own === other ? LOOPBACK : world.state.machines[other!]!.address;
 }

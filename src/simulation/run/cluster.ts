@@ -7,11 +7,13 @@ import { type OperatorSpec, operatorBehaviour } from '../../../models/client/ope
 import type { ClientSpec } from '../../../models/client/state.ts';
 import { CONSUMER_RETRY_US, receivedKindOf, SET, type Task } from '../../../models/client/tasks.ts';
 import { DEFAULT_MACHINE, type Machine } from '../../../models/machine.ts';
+import { LOOPBACK } from '../../../models/network/address.ts';
 import { setConditions } from '../../../models/network/conditions.ts';
 import { HOST_NETWORK } from '../../../models/network/membership.ts';
 import { below, bitsOf } from '../../../models/random.ts';
 import { type RedisSpec, redisBehaviour } from '../../../models/redis/index.ts';
 import { type SentinelSpec, sentinelBehaviour } from '../../../models/sentinel/index.ts';
+import type { HostPort } from '../../domain/deployment/addressResolution.ts';
 import { operatorCredentials } from '../../domain/deployment/credentials.ts';
 import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import { inClusterEndpoint } from '../../domain/deployment/pods.ts';
@@ -143,13 +145,13 @@ function clientSpec(
     sentinels: sentinelsOf(plan, scenario.deployment).map((node) => ({
       host: sentinelHostFor(plan, node.name, scenario, layout),
       port: node.config.port,
-      ...inClusterEndpoint(scenario.deployment, node),
+      ...podEndpointFor(plan, node, scenario, layout),
       ...sentinelCredentialsOf(plan, node),
     })),
     direct:
       direct === undefined
         ? (proxyNamed(scenario.deployment, plan.connect)?.endpoint ?? null)
-        : (inClusterEndpoint(scenario.deployment, direct) ?? {
+        : (podEndpointFor(plan, direct, scenario, layout) ?? {
             host: hostFor(plan.name, direct.name, layout),
             port: direct.config.port,
           }),
@@ -164,6 +166,18 @@ function clientSpec(
         ? null
         : { everyUs: plan.readsUs, firstUs: randomPhaseUs(plan.readsUs, `${name}/first-read`, seed) },
   };
+}
+
+/** Undefined unless the node runs in a pod. A client in the same pod is a sidecar, and uses localhost. */
+function podEndpointFor(
+  plan: ClientPlan,
+  node: RedisNode | SentinelNode,
+  { deployment }: Scenario,
+  { machineOf }: MachineLayout,
+): HostPort | undefined {
+  const endpoint = inClusterEndpoint(deployment, node);
+  const isSidecar = endpoint !== undefined && machineOf.get(plan.name) === machineOf.get(node.name);
+  return isSidecar ? { host: LOOPBACK, port: node.config.port } : endpoint;
 }
 
 /**

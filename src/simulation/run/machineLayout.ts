@@ -107,16 +107,6 @@ export function hostFor(
   return name !== node && machine === numberOf.get(client) ? LOOPBACK : name;
 }
 
-/** Returns the address under which one node reaches another. */
-export function addressFor(
-  from: string,
-  node: string,
-  { machines, machineOf: numberOf }: MachineLayout,
-): string {
-  const machine = numberOf.get(node)!;
-  return machine === numberOf.get(from) ? LOOPBACK : machines[machine]!.address;
-}
-
 export const machineLayoutOf = memoize((scenario: Scenario): MachineLayout => {
   const { deployment } = scenario;
   const { wiring, addresses } = deployment;

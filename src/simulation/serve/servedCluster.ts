@@ -10,7 +10,7 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { listenOnLoopback } from '../../util/loopback.ts';
 import { toMs } from '../../util/time.ts';
 import { ExternalSimulation } from '../external/externalSimulation.ts';
-import { addressFor, machineLayoutOf } from '../run/machineLayout.ts';
+import { addressFor, destinationOf } from '../run/addressResolution.ts';
 import { currentMaster, processOf, runningRedis } from '../run/nodeRoles.ts';
 import type { Simulation } from '../run/simulation.ts';
 import { resolveGroups } from '../run/timeline.ts';
@@ -163,8 +163,7 @@ export class ServedCluster {
   }
 
   #addressOf(node: Node, from: string): HostPort {
-    const layout = machineLayoutOf(this.simulation.cluster.scenario);
-    return { host: addressFor(from, node.name, layout), port: node.config.port };
+    return { host: addressFor(from, node.name, this.simulation.cluster), port: node.config.port };
   }
 
   #viewFrom(viewer: Node): AddressView {
@@ -176,11 +175,7 @@ export class ServedCluster {
       ownPort: this.#ports.get(viewer)!.port,
       deadPort: this.#deadPort.port,
       servedPort(host, port) {
-        const route = cluster.world.wayTo(
-          cluster.world.state.names.get(host) ?? host,
-          port,
-          machineOf(viewer),
-        );
+        const route = destinationOf(cluster.world, { host, port }, machineOf(viewer));
         return ports.find(
           ([node]) => node.config.port === route.port && machineOf(node) === route.machine,
         )?.[1].port;
