@@ -14,6 +14,8 @@ export interface Invocation {
   readonly isRoot: boolean;
   /** The folder whose files the entry point has chowned to the user `redis`, which runs the program. */
   readonly owned?: string;
+  /** The user to whom a wrapper such as `gosu` has switched. */
+  readonly user?: string;
   /** The program's standard input. */
   readonly input: string;
 }

@@ -41,6 +41,8 @@ export interface ContainerFiles {
   readonly written: Layer;
   /** Paths of the local files that the container has read. */
   readonly read: Set<string>;
+  /** In a running simulation: the names that it holds in a folder. `written` then loads entries on demand. */
+  readonly storedNames?: (folder: string) => readonly string[];
 }
 
 /** POSIX error codes. */
@@ -53,6 +55,7 @@ export type FileErrorCode =
   | 'EBUSY'
   | 'ELOOP'
   | 'ENOTEMPTY'
+  | 'ECONNREFUSED'
   | 'EFBIG';
 
 const ERROR_TEXTS: Readonly<Record<FileErrorCode, string>> = {
@@ -64,6 +67,7 @@ const ERROR_TEXTS: Readonly<Record<FileErrorCode, string>> = {
   EBUSY: 'device or resource busy',
   ELOOP: 'too many levels of symbolic links',
   ENOTEMPTY: 'directory not empty',
+  ECONNREFUSED: 'connection refused',
   EFBIG: 'file too large',
 };
 
@@ -72,10 +76,12 @@ type Unreadable = Extract<FileReadResult, { error: string }>;
 
 export class FileError extends Error {
   readonly code: FileErrorCode;
+  readonly path: string;
   readonly unreadable: Unreadable | null;
   constructor(code: FileErrorCode, path: string, unreadable: Unreadable | null = null) {
     super(`${code}: ${ERROR_TEXTS[code]}, '${path}'`);
     this.code = code;
+    this.path = path;
     this.unreadable = unreadable;
   }
 }
@@ -95,7 +101,7 @@ function parentsOf(path: string): string[] {
   return parents;
 }
 
-function isInside(path: string, folder: string): boolean {
+export function isInside(path: string, folder: string): boolean {
   return folder === '/' || path === folder || path.startsWith(`${folder}/`);
 }
 
@@ -219,7 +225,7 @@ export function listNames(files: ContainerFiles, path: string): readonly string[
   const entry = entryAt(files, folder);
   if (entry === null) throw new FileError('ENOENT', path);
   if (entry.kind !== 'folder') throw new FileError('ENOTDIR', path);
-  const names = new Set<string>();
+  const names = new Set(files.storedNames?.(folder));
   const add = (known: string) => {
     if (known !== folder && isInside(known, folder)) {
       names.add(known.slice(folder === '/' ? 1 : folder.length + 1).split('/')[0]!);
@@ -244,7 +250,7 @@ function checkFolder(files: ContainerFiles, path: string): void {
 }
 
 /** Matches paths of kernel file systems; writes to them are discarded. */
-const KERNEL_PATH = /^\/(?:dev|proc|sys)\//;
+export const KERNEL_PATH = /^\/(?:dev|proc|sys)\//;
 
 /** Throws a {@link FileError} if no file can be written at the path. */
 export function checkWrite(files: ContainerFiles, path: string): void {

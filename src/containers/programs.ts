@@ -4,6 +4,7 @@
  */
 
 import { posix } from 'node:path';
+import { scriptCommand } from '../util/text/shellCommand.ts';
 import { runBitnamiScript } from './bitnami/bitnamiImage.ts';
 import type { Container, Invocation, StartFailure } from './container.ts';
 import { entryOf, FileError, readFile } from './containerFiles.ts';
@@ -19,9 +20,12 @@ export type InvocationStep =
       readonly shell: string;
       readonly text: string;
       readonly name: string;
+      /** Set for the text of `sh -c`. */
+      readonly isInline?: true;
       readonly call: Invocation;
     }
-  | { readonly do: 'fail'; readonly failure: StartFailure }
+  /** `call` is the invocation of a program that is not emulated. */
+  | { readonly do: 'fail'; readonly failure: StartFailure; readonly call?: Invocation }
   | { readonly do: 'call'; readonly call: Invocation };
 
 type Program = (call: Invocation, container: Container) => InvocationStep;
@@ -43,8 +47,8 @@ function exitStep(status: number, message: string): FailedStep {
   return { do: 'fail', failure: { why: 'ended', status, message } };
 }
 
-function otherProgramStep(program: string): FailedStep {
-  return { do: 'fail', failure: { why: 'other-program', program } };
+function otherProgramStep(program: string, call: Invocation): FailedStep {
+  return { do: 'fail', failure: { why: 'other-program', program }, call };
 }
 
 /**
@@ -104,28 +108,45 @@ const stackServer: Program = (call, container) => {
 const serve: Program = (call) => ({ do: 'serve', call });
 
 /** Whether a shell reads its script from standard input: with `-s`, or without a file argument. */
-export function readsScriptFromStdin(args: readonly string[]): boolean {
+function readsScriptFromStdin(args: readonly string[]): boolean {
   const options = args.slice(0, args.findIndex((word) => !/^[-+]./.test(word)) >>> 0);
   const letters = options.filter((word) => /^-[a-z]+$/.test(word)).join('');
   return !letters.includes('c') && (letters.includes('s') || options.length === args.length);
 }
 
+/** Joins `-o pipefail` among a shell's leading options into one word. */
+function withJoinedOptions(args: readonly string[]): readonly string[] {
+  const [first = '', second, ...rest] = args;
+  if (!/^[-+]./.test(first)) return args;
+  return /^-[a-z]*o$/.test(first) && second !== undefined
+    ? [`${first} ${second}`, ...withJoinedOptions(rest)]
+    : [first, ...withJoinedOptions(args.slice(1))];
+}
+
+/** The `set` commands that have the effect of a shell's option, such as `-ec` or `-uo pipefail`. */
+function setCommandsOf(option: string): string[] {
+  const [, letters = '', name] = /^-([a-z]+)(?: (\w+))?$/.exec(option) ?? [];
+  const flags = letters.replace(/[^aeuxf]/g, '');
+  return [...(flags === '' ? [] : [`set -${flags}\n`]), ...(name === undefined ? [] : [`set -o ${name}\n`])];
+}
+
 /** Runs `sh -c text name args`, `sh file args`, or a script from standard input. */
 const shell: Program = (call, container) => {
-  const [name, ...rest] = call.words as [string, ...string[]];
+  const [name, ...words] = call.words as [string, ...string[]];
+  const rest = withJoinedOptions(words);
   const firstOperand = rest.findIndex((word) => !word.startsWith('-') && !word.startsWith('+'));
   const options = firstOperand === -1 ? rest : rest.slice(0, firstOperand);
   const [first, ...args] = firstOperand === -1 ? [] : rest.slice(firstOperand);
-  const setCommands = options.filter((word) => /^-[euxf]+$/.test(word)).map((word) => `set ${word}\n`);
+  const setCommands = options.flatMap(setCommandsOf);
   const shellName = baseName(name);
-  if (options.some((word) => /^-[a-z]*c$/.test(word))) {
-    const flags = options.flatMap((word) => (/^-[euxf]+c$/.test(word) ? [`set ${word.slice(0, -1)}\n`] : []));
-    const text = [...flags, ...setCommands, first ?? ''].join('');
+  if (options.some((word) => /^-[a-z]*c/.test(word))) {
+    const text = [...setCommands, first ?? ''].join('');
     return {
       do: 'script',
       shell: shellName,
       text,
       name: args[0] ?? name,
+      isInline: true,
       call: { ...call, words: args.slice(1) },
     };
   }
@@ -160,7 +181,23 @@ const shell: Program = (call, container) => {
   }
 };
 
-const USER_SWITCH = wrapper([], 1);
+/** `gosu redis program` */
+const switchUser: Program = (call, container) => {
+  const [user = ''] = (call.words[1] ?? '').split(':');
+  return wrapper([], 1)(/^(?:root|0)$/.test(user) ? call : { ...call, user }, container);
+};
+
+/** A server is taken to outlive its time limit. Any other program gets the shell's `timeout`. */
+const timeout: Program = (call, container) =>
+  call.words.some((word) => SERVERS.includes(baseName(word)))
+    ? wrapper(['-k', '-s'], 1)(call, container)
+    : {
+        do: 'script',
+        shell: 'sh',
+        text: scriptCommand(['timeout', ...call.words.slice(1)]),
+        name: 'timeout',
+        call: { ...call, words: [] },
+      };
 
 /** `su redis -c "redis-server ..."`, `su -s /bin/sh -c ... redis` */
 const su: Program = (call) => {
@@ -191,9 +228,9 @@ const PROGRAMS: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['supervisord', supervisor],
   ['env', env],
   ['exec', wrapper(['-a'])],
-  ['gosu', USER_SWITCH],
-  ['su-exec', USER_SWITCH],
-  ['chroot', USER_SWITCH],
+  ['gosu', switchUser],
+  ['su-exec', switchUser],
+  ['chroot', wrapper([], 1)],
   ['su', su],
   ['runuser', su],
   ['sudo', wrapper(['-u', '-g'])],
@@ -204,7 +241,7 @@ const PROGRAMS: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['stdbuf', wrapper(['-o', '-e', '-i'])],
   ['setsid', wrapper([])],
   ['time', wrapper([])],
-  ['timeout', wrapper(['-k', '-s'], 1)],
+  ['timeout', timeout],
   ['numactl', wrapper([])],
   ['taskset', wrapper([], 1)],
   ['tini', wrapper(['-p', '-e'])],
@@ -256,7 +293,7 @@ function scriptStep(
 ): InvocationStep {
   const [name, ...args] = call.words as [string, ...string[]];
   const script = readScript(container, path);
-  if (script === null) return otherProgramStep(name);
+  if (script === null) return otherProgramStep(name, call);
   const { text, executable } = script;
   if (!executable) return exitStep(126, `exec: "${name}": permission denied`);
   const interpreter = /^#!\s*(?:\/usr\/bin\/env\s+(?:-S\s+)?)?(\S+)(?:[ \t]+(\S+))?/.exec(text);
@@ -268,7 +305,7 @@ function scriptStep(
     );
   }
   const shellName = baseName(interpreter?.[1] ?? 'sh');
-  if (!SHELLS.includes(shellName)) return otherProgramStep(shellName);
+  if (!SHELLS.includes(shellName)) return otherProgramStep(shellName, call);
   if (/^#!.*\r/.test(text))
     return exitStep(
       255,
@@ -306,7 +343,7 @@ export function resolveInvocation(
     const step: InvocationStep =
       file !== null
         ? scriptStep(container, call, file, isCalledByShell)
-        : (program?.(call, container) ?? otherProgramStep(name));
+        : (program?.(call, container) ?? otherProgramStep(name, call));
     if (
       step.do === 'script' &&
       container.isAlpine &&

@@ -17,6 +17,7 @@ import {
 import { isKnownVariable } from './knownVariables.ts';
 import { setUpSentinel } from './sentinelSetup.ts';
 import { setUpServer } from './serverSetup.ts';
+import { shellLibrariesOf } from './shellLibraries.ts';
 
 const IMAGE_NAME = /(?:^|\/)bitnami[a-z]*\/((?:redis|valkey)(?:-sentinel)?)(?::([^@]*))?(?:@.*)?$/;
 
@@ -56,7 +57,7 @@ export function isBitnamiVariable({ environment }: Image, variable: string): boo
 /** The files that a Bitnami image ships with. */
 export function bitnamiFiles({ name }: Image): readonly (readonly [path: string, entry: FileEntry])[] {
   const app = findBitnamiApp(IMAGE_NAME.exec(name)?.[1] ?? '');
-  return app === undefined ? [] : imageFilesOf(app);
+  return app === undefined ? [] : [...imageFilesOf(app), ...shellLibrariesOf(app)];
 }
 
 function setupContextOf(app: BitnamiApp, call: Invocation, { files, address }: Container): SetupContext {

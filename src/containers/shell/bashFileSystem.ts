@@ -64,7 +64,7 @@ function copy(files: ContainerFiles, from: string, to: string): void {
   for (const name of listNames(files, from)) copy(files, posix.join(from, name), posix.join(to, name));
 }
 
-const PROGRAM_STAT: FsStat = {
+export const PROGRAM_STAT: FsStat = {
   isFile: true,
   isDirectory: false,
   isSymbolicLink: false,
@@ -75,7 +75,7 @@ const PROGRAM_STAT: FsStat = {
 
 /** The folder in which the in-memory shell looks for its own commands. */
 const SHELL_BIN = '/usr/bin';
-const BIN_FOLDERS = [
+export const BIN_FOLDERS = [
   SHELL_BIN,
   '/usr/local/bin',
   '/usr/sbin',
@@ -83,13 +83,16 @@ const BIN_FOLDERS = [
   '/sbin',
   '/opt/bitnami/redis/bin',
   '/opt/bitnami/valkey/bin',
+  '/opt/bitnami/redis-sentinel/bin',
+  '/opt/bitnami/valkey-sentinel/bin',
 ];
 
 /** Puts the shell's command folder at the front of PATH, before the container's folders. */
 export function withShellPath(environment: ReadonlyMap<string, string>): Record<string, string> {
+  const path = environment.get('PATH') ?? DEFAULT_PATH;
   return {
     ...Object.fromEntries(environment),
-    PATH: `${SHELL_BIN}:${environment.get('PATH') ?? DEFAULT_PATH}`,
+    PATH: path.startsWith(`${SHELL_BIN}:`) ? path : `${SHELL_BIN}:${path}`,
   };
 }
 
@@ -118,62 +121,68 @@ function readTextOrStub(files: ContainerFiles, path: string, hasProgram: (name: 
   return isProgram ? stubScript(name, hasProgram(name)) : readFile(files, path).text;
 }
 
-/** Creates the shell's file system. `hasProgram` recognises the shell's commands, which have no files. */
+/** Creates the shell's file system. `hasProgram` recognises the shell's commands, which have no files. `withFiles` runs each operation. */
 export function createBashFileSystem(
   files: ContainerFiles,
   hasProgram: (name: string) => boolean,
+  withFiles: <Result>(use: () => Result) => Promise<Result> = async (use) => use(),
 ): IFileSystem {
+  const operation =
+    <Args extends unknown[], Result>(run: (...args: Args) => Result) =>
+    (...args: Args) =>
+      withFiles(() => run(...args));
   const isKnown = (path: string) => isProgram(files, path) && hasProgram(posix.basename(path));
   const stat = (path: string, keepLast: boolean) =>
     isKnown(path) ? PROGRAM_STAT : statOf(files, path, keepLast);
   return {
     // A shell command called by another path, such as `/bin/cat`, reads as a stub script that calls it in
     // /usr/bin.
-    readFile: async (path) =>
+    readFile: operation((path) =>
       isKnown(path) ? stubScript(posix.basename(path), true) : readTextOrStub(files, path, hasProgram),
-    readFileBuffer: async (path) => encodeVerbatim(readFile(files, path).text),
-    writeFile: async (path, content) => writeFile(files, path, textOf(content)),
-    appendFile: async (path, content) => {
+    ),
+    readFileBuffer: operation((path) => encodeVerbatim(readFile(files, path).text)),
+    writeFile: operation((path, content) => writeFile(files, path, textOf(content))),
+    appendFile: operation((path, content) => {
       const before = entryOf(files, path)?.kind === 'file' ? readFile(files, path).text : '';
       writeFile(files, path, before + textOf(content));
-    },
-    exists: async (path) => entryOf(files, path) !== null || isKnown(path),
-    stat: async (path) => stat(path, false),
-    lstat: async (path) => stat(path, true),
-    mkdir: async (path, options) => makeFolder(files, path, options?.recursive),
-    readdir: async (path) => [...listNames(files, path)],
-    rm: async (path, options) => {
+    }),
+    exists: operation((path) => entryOf(files, path) !== null || isKnown(path)),
+    stat: operation((path) => stat(path, false)),
+    lstat: operation((path) => stat(path, true)),
+    mkdir: operation((path, options) => makeFolder(files, path, options?.recursive)),
+    readdir: operation((path) => [...listNames(files, path)]),
+    rm: operation((path, options) => {
       const entry = entryOf(files, path, true);
       if (entry === null && options?.force) return;
       if (entry?.kind === 'folder' && !options?.recursive && listNames(files, path).length > 0) {
         throw new FileError('ENOTEMPTY', path);
       }
       removePath(files, path);
-    },
-    cp: async (from, to) => copy(files, from, to),
-    mv: async (from, to) => {
+    }),
+    cp: operation((from, to) => copy(files, from, to)),
+    mv: operation((from, to) => {
       checkReplaceable(files, from);
       if (entryOf(files, to) !== null) checkReplaceable(files, to);
       copy(files, from, to);
       removePath(files, from);
-    },
+    }),
     resolvePath: (base, path) => posix.resolve(base, path),
     // No list of all paths is needed: the shell then expands globs by reading one folder at a time.
     getAllPaths: () => [],
-    chmod: async (path, mode) => setExecutable(files, path, (mode & 0o111) !== 0),
-    symlink: async (to, path) => makeLink(files, to, path),
-    link: async (from, to) => copy(files, from, to),
-    readlink: async (path) => {
+    chmod: operation((path, mode) => setExecutable(files, path, (mode & 0o111) !== 0)),
+    symlink: operation((to, path) => makeLink(files, to, path)),
+    link: operation((from, to) => copy(files, from, to)),
+    readlink: operation((path) => {
       const entry = entryOf(files, path, true);
       if (entry?.kind !== 'link') throw new FileError('ENOENT', path);
       return entry.to;
-    },
-    realpath: async (path) => {
+    }),
+    realpath: operation((path) => {
       if (entryOf(files, path) === null) throw new FileError('ENOENT', path);
       return realPath(files, path);
-    },
-    utimes: async (path) => {
+    }),
+    utimes: operation((path) => {
       if (entryOf(files, path) === null) writeFile(files, path, '');
-    },
+    }),
   };
 }

@@ -6,10 +6,10 @@ import type { Container } from '../container.ts';
 import type { ContainerFiles, Layer } from '../containerFiles.ts';
 import { applyCopyStep } from '../imageLayer.ts';
 import { createBashFileSystem, withShellPath } from './bashFileSystem.ts';
-import { envsubst, execResult } from './commands.ts';
 import { DOWNLOADERS, emulateDownload } from './downloads.ts';
-import { globNegationPlugin } from './globNegation.ts';
-import { checkWriteTargets, WRITE_CHECK_COMMAND, writeCheckPlugin } from './redirections.ts';
+import { execResult } from './execResult.ts';
+import { adaptForBuild } from './shellSemantics.ts';
+import { envsubst } from './systemTools.ts';
 
 /** The first word of each command in a script, found heuristically without parsing. */
 function commandNamesIn(script: string): readonly string[] {
@@ -34,7 +34,6 @@ export async function finishBuild(container: Container): Promise<Layer> {
     'eval',
     'shopt',
     'envsubst',
-    WRITE_CHECK_COMMAND,
   ]);
   for (const step of build) {
     if (step.do === 'copy') applyCopyStep(files, step);
@@ -54,15 +53,11 @@ export async function finishBuild(container: Container): Promise<Layer> {
               return execResult();
             }),
           ),
-          defineCommand('envsubst', async (words, context) => envsubst(words, context, container)),
-          defineCommand(WRITE_CHECK_COMMAND, async (paths, context) =>
-            checkWriteTargets(files, paths, context),
-          ),
+          defineCommand('envsubst', async (words, context) => envsubst(words, context)),
         ],
         defenseInDepth: false,
       });
-      for (const plugin of [globNegationPlugin, writeCheckPlugin(bash)]) bash.registerTransformPlugin(plugin);
-      await bash.exec(step.script, { rawScript: true });
+      await Object.assign(bash, { adapt: adaptForBuild }).exec(step.script, { rawScript: true });
     }
   }
   return new Map([...image, ...files.written]);

@@ -1,26 +1,12 @@
 /** Standard Debian and BusyBox tools that the in-memory shell lacks or whose options it does not support. */
 import type { CommandContext, ExecResult } from 'just-bash/browser';
 import { scriptCommand, scriptQuote } from '../../util/text/shellCommand.ts';
-import type { Container } from '../container.ts';
-
-type Tool = (
-  args: readonly string[],
-  context: CommandContext,
-  container: Container,
-) => ExecResult | Promise<ExecResult>;
-
-/** Whether a container has a command, judged from its base image and installed packages. */
-type IsAvailable = (container: Container) => boolean;
-
-function output(stdout = '', exitCode = 0): ExecResult {
-  return { stdout, stderr: '', exitCode };
-}
-
-const always: IsAvailable = () => true;
-const inBusybox =
-  (packages: RegExp): IsAvailable =>
-  ({ isAlpine, installed }) =>
-    isAlpine || packages.test(installed);
+import { checkReplaceable } from '../containerFiles.ts';
+import { execResult } from './execResult.ts';
+import { openssl } from './opensslTool.ts';
+import { textOfInput } from './processTools.ts';
+import { inBusyboxOr, type Tool, type ToolEntry } from './scriptHost.ts';
+import { SERVER_PID } from './signals.ts';
 
 function isOption(word: string): boolean {
   return /^-[A-Za-z]/.test(word);
@@ -65,7 +51,9 @@ const xargs: Tool = (args, context) =>
  * use them to look for files that their user does not own.
  */
 const find: Tool = (args, context) =>
-  args.some((word) => /^-(?:user|group|uid|gid)$/.test(word)) ? output() : context.origCommand!([...args]);
+  args.some((word) => /^-(?:user|group|uid|gid)$/.test(word))
+    ? execResult()
+    : context.origCommand!([...args]);
 
 const mktemp: Tool = async (args, { cwd, exec, fs }) => {
   const template = args.find((word) => !word.startsWith('-')) ?? '/tmp/tmp.XXXXXX';
@@ -74,50 +62,94 @@ const mktemp: Tool = async (args, { cwd, exec, fs }) => {
     const path = fs.resolvePath(cwd, template.replace(/X+$/, String(number).padStart(6, '0')));
     if (await fs.exists(path)) continue;
     await exec!(`${isFolder ? 'mkdir' : 'touch'} ${scriptQuote(path)}`, { cwd });
-    return output(`${path}\n`);
+    return execResult(`${path}\n`);
   }
 };
 
-const ip: Tool = (args, _, { address }) =>
-  output(
-    args.some((word) => /^r/.test(word))
-      ? `default via ${address.replace(/\d+$/, '1')} dev eth0\n`
-      : `2: eth0@if3: <BROADCAST,MULTICAST,UP,LOWER_UP,M-DOWN> mtu 1500 qdisc noqueue state UP\n    inet ${address}/16 brd 172.18.255.255 scope global eth0\n`,
+/**
+ * Substitutes variables like gettext's envsubst: only `$NAME` and `${NAME}`, and only those listed in the
+ * argument if there is one.
+ */
+export const envsubst = ([format]: readonly string[], context: CommandContext): ExecResult => {
+  const wanted =
+    format === undefined ? null : [...format.matchAll(/\$\{?(\w+)\}?/g)].map((match) => match[1]);
+  const text = textOfInput(context.stdin).replace(
+    /\$(?:\{(\w+)\}|([A-Za-z_]\w*))/g,
+    (whole, braced, bare) => {
+      const name = braced ?? bare;
+      return wanted === null || wanted.includes(name) ? (context.exportedEnv?.[name] ?? '') : whole;
+    },
   );
+  return execResult(text);
+};
 
-const ifconfig: Tool = (_, __, { isAlpine, address }) =>
-  output(
-    `eth0      Link encap:Ethernet\n          ${isAlpine ? `inet addr:${address}  Bcast:` : `inet ${address}  broadcast `}172.18.255.255\n`,
-  );
+/** `sed -i` writes a new file and renames it, so it fails on a single-file mount. */
+const sed: Tool = async (args, context, { host }) => {
+  const { container } = host;
+  const inPlace = args.some((word) => /^-[a-zA-Z]*i|^--in-place/.test(word));
+  for (const word of inPlace ? args : []) {
+    const path = context.fs.resolvePath(context.cwd, word);
+    if (!container.files.mounts.some(({ target }) => target === path)) continue;
+    try {
+      await host.withFiles(() => checkReplaceable(container.files, path));
+    } catch {
+      return container.isAlpine
+        ? execResult('', 1, `sed: can't move '${word}XXXXXX' to '${word}': Resource busy\n`)
+        : execResult('', 4, `sed: cannot rename ${word}: Device or resource busy\n`);
+    }
+  }
+  return context.origCommand!([...args]);
+};
+
+const id: Tool = ([option], _, { call }) => {
+  const [name, number] = call.isRoot && call.user === undefined ? ['root', 0] : [call.user ?? 'redis', 999];
+  const both = `${number}(${name})`;
+  if (option === undefined) return execResult(`uid=${both} gid=${both} groups=${both}\n`);
+  return execResult(`${option.includes('n') ? name : number}\n`);
+};
 
 /** Always lists a Redis server, because scripts use `ps` to check that one is running. */
-const ps: Tool = (_, __, { call }) =>
-  output(
-    `PID   USER     TIME  COMMAND\n    1 root      0:00 ${call.words.join(' ')}\n    7 redis     0:00 redis-server *:6379\n`,
+const ps: Tool = (_, __, { host }) =>
+  execResult(
+    `PID   USER     TIME  COMMAND\n    1 root      0:00 ${host.container.call.words.join(' ')}\n    ${SERVER_PID} redis     0:00 redis-server *:6379\n`,
   );
 
-const noop: Tool = () => output();
+const serverPid: Tool = () => execResult(`${SERVER_PID}\n`);
+const noop: Tool = () => execResult();
+const WITHOUT_EFFECT = [
+  'chown',
+  'chgrp',
+  'umask',
+  'ulimit',
+  'sysctl',
+  'sync',
+  'logger',
+  'setcap',
+  'df',
+  'jobs',
+  'disown',
+];
 
-export const TOOLS: readonly (readonly [string, Tool, IsAvailable])[] = [
-  ['cp', cp, always],
-  ['mkdir', mkdir, always],
-  ['install', install, always],
-  ['xargs', xargs, always],
-  ['find', find, always],
-  ['mktemp', mktemp, always],
-  ['realpath', (args, { cwd, exec }) => exec!(scriptCommand(['readlink', '-f', ...args]), { cwd }), always],
-  ['nproc', () => output('1\n'), always],
-  ['df', noop, always],
-  ['kill', noop, always],
-  ['jobs', noop, always],
+export const SYSTEM_TOOLS: readonly ToolEntry[] = [
+  ['cp', cp],
+  ['mkdir', mkdir],
+  ['install', install],
+  ['xargs', xargs],
+  ['find', find],
+  ['mktemp', mktemp],
+  ['sed', sed],
+  ['id', id],
+  ['openssl', openssl],
+  ['realpath', (args, { cwd, exec }) => exec!(scriptCommand(['readlink', '-f', ...args]), { cwd })],
+  ['nproc', () => execResult('1\n')],
+  ['uname', () => execResult('Linux\n')],
+  ...WITHOUT_EFFECT.map((name): ToolEntry => [name, noop]),
+  ['envsubst', envsubst, ({ installed }) => /gettext/.test(installed)],
   ['apt-get', noop, ({ isAlpine }) => !isAlpine],
   ['apt', noop, ({ isAlpine }) => !isAlpine],
   ['apk', noop, ({ isAlpine }) => isAlpine],
-  ['ps', ps, inBusybox(/procps|busybox/)],
-  ['pidof', () => output('7\n'), inBusybox(/procps|busybox|sysvinit/)],
-  ['pgrep', () => output('7\n'), inBusybox(/procps|busybox/)],
-  ['killall', noop, inBusybox(/psmisc|busybox/)],
-  ['free', noop, inBusybox(/procps|busybox/)],
-  ['ip', ip, inBusybox(/iproute/)],
-  ['ifconfig', ifconfig, inBusybox(/net-tools/)],
+  ['ps', ps, inBusyboxOr(/procps|busybox/)],
+  ['pidof', serverPid],
+  ['pgrep', serverPid, inBusyboxOr(/procps|busybox/)],
+  ['free', noop, inBusyboxOr(/procps|busybox/)],
 ];

@@ -1,0 +1,74 @@
+/**
+ * The entry point of dist/liveShell.cjs: runs a command of a container step by step. The bundle has no native
+ * promises, so a step is computed synchronously.
+ */
+
+import type { ExecResult } from 'just-bash/browser';
+import { resolveInvocation } from '../programs.ts';
+import type { ScriptAnswer, ScriptRequest, ScriptStart, ScriptStep } from '../scriptSteps.ts';
+import { isolation, runPromises } from './isolatedGlobals.ts';
+import { LiveHost } from './liveHost.ts';
+import { MASK } from './maskedReplies.ts';
+import { MaskTracker } from './maskTracker.ts';
+import type { RunningScript } from './stepCache.ts';
+
+const MAX_OUTPUT_LENGTH = 2000;
+
+function shownOutput(text: string): string {
+  return text.replaceAll(MASK, '…').slice(-MAX_OUTPUT_LENGTH);
+}
+
+class LiveScript implements RunningScript {
+  readonly #host: LiveHost;
+  readonly #tracker = new MaskTracker();
+  #draws = 0;
+  #end: ScriptRequest | null = null;
+
+  constructor(start: ScriptStart) {
+    this.#host = new LiveHost(start, (interpreter) => this.#tracker.watch(interpreter));
+    for (const letter of start.container.name) this.#draws = (this.#draws * 31 + letter.charCodeAt(0)) | 0;
+    this.#run().then(
+      ({ exitCode, stdout, stderr }) => {
+        this.#end = { do: 'exit', status: exitCode, output: shownOutput(stdout + stderr) };
+      },
+      (error) => {
+        this.#end = { do: 'unsimulated', reason: `the shell cannot run it (${String(error)})` };
+      },
+    );
+  }
+
+  async #run(): Promise<ExecResult> {
+    const host = this.#host;
+    const { call } = host.container;
+    const step = await host.withFiles(() => resolveInvocation(host.container, call));
+    // A script may install packages itself.
+    if (step.do === 'script')
+      host.container = { ...host.container, installed: `${host.container.installed}\n${step.text}` };
+    return host.launcher.runStep(step, call);
+  }
+
+  next(answer: ScriptAnswer | null, isMasked: boolean): ScriptStep | null {
+    const host = this.#host;
+    isolation.elapsedUs = () => host.elapsedUs;
+    isolation.random = () => {
+      this.#draws = (Math.imul(this.#draws, 1_664_525) + 1_013_904_223) | 0;
+      return (this.#draws >>> 0) / 2 ** 32;
+    };
+    this.#tracker.isActive ||= isMasked;
+    if (answer !== null) host.answer(answer);
+    let step: ScriptStep | null = null;
+    while (step === null) {
+      runPromises();
+      step = this.#end === null ? host.pendingStep() : { request: this.#end, trapsTerm: false };
+    }
+    if (this.#tracker.isActive && (this.#tracker.isInspected || JSON.stringify(step).includes(MASK)))
+      return null;
+    const output = shownOutput(host.output);
+    host.output = '';
+    return output === '' ? step : { ...step, output };
+  }
+}
+
+export function startScript(start: ScriptStart): RunningScript {
+  return new LiveScript(start);
+}

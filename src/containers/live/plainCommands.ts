@@ -1,0 +1,40 @@
+/** Runs the commands that need no shell, so that a deployment with only those does not load it. */
+import { imageFromName } from '../knownImages.ts';
+import type { ScriptRequest, ScriptStart, ScriptStep } from '../scriptSteps.ts';
+import { parseCliCall } from '../shell/cliCall.ts';
+import { parseDurationUs } from '../shell/durations.ts';
+import { MASK } from './maskedReplies.ts';
+import type { RunningScript } from './stepCache.ts';
+
+const stepOf = (request: ScriptRequest): ScriptStep => ({ request, trapsTerm: false });
+
+/** The words of a command, also if it is given as `sh -c 'redis-cli ping'`. */
+function plainWordsOf({ words }: ScriptStart): readonly string[] {
+  const [shell = '', option, text = ''] = words;
+  const isPlain = words.length === 3 && /^(?:\/bin\/)?sh$/.test(shell) && option === '-c';
+  return isPlain && /^[\w .:-]+$/.test(text.trim()) ? text.trim().split(/ +/) : words;
+}
+
+/** Null if the command needs the shell. */
+export function plainScriptOf(start: ScriptStart): RunningScript | null {
+  const [name = '', ...args] = plainWordsOf(start);
+  const durationUs = name === 'sleep' && args.length === 1 ? parseDurationUs(args[0]!) : Number.NaN;
+  if (!Number.isNaN(durationUs)) {
+    return {
+      next: (answer) =>
+        stepOf(answer === null ? { do: 'sleep', durationUs } : { do: 'exit', status: 0, output: '' }),
+    };
+  }
+  if (name !== 'redis-cli' && name !== 'valkey-cli') return null;
+  const { environment, image } = start.container;
+  const call = parseCliCall(args, environment, imageFromName(image).server, () => '');
+  if (!('query' in call)) return null;
+  return {
+    next: (answer) => {
+      if (answer?.kind !== 'replies') return stepOf({ do: 'query', ...call.query });
+      const { exitCode, stdout, stderr } = call.resultOf(answer);
+      const output = (stdout + stderr).replaceAll(MASK, '…');
+      return { ...stepOf({ do: 'exit', status: exitCode, output }), output };
+    },
+  };
+}

@@ -1,0 +1,4 @@
+declare module 'promise-polyfill' {
+  const polyfill: PromiseConstructor;
+  export default polyfill;
+}

@@ -1,0 +1,107 @@
+/**
+ * What a container's shell needs from its surroundings. The first start (`runStartScript`) and a running
+ * simulation (`LiveHost`) each implement it.
+ */
+import type { CommandContext, ExecResult } from 'just-bash/browser';
+import type { Container, Invocation } from '../container.ts';
+import type { InvocationStep } from '../programs.ts';
+import type { ScriptAnswer, ScriptRequest } from '../scriptSteps.ts';
+import type { Dialect } from './dialects.ts';
+import type { Interpreter, ShellState, Statement } from './interpreter.ts';
+
+export type Query = Omit<Extract<ScriptRequest, { do: 'query' }>, 'do'>;
+export type QueryOutcome = Omit<Extract<ScriptAnswer, { kind: 'replies' }>, 'kind'>;
+
+export interface ProcessOptions {
+  readonly dialect?: Dialect;
+  readonly isMain?: boolean;
+  readonly isJob?: boolean;
+  readonly timeoutUs?: number;
+}
+
+/** A process of a container: one in-memory shell that runs a script, a command or a background job. */
+export interface ShellProcess {
+  readonly host: ScriptHost;
+  readonly call: Invocation;
+  readonly parent: ShellProcess | null;
+  readonly dialect: Dialect;
+  /** Whether this is the container's PID 1. */
+  readonly isMain: boolean;
+  readonly isInBackground: boolean;
+  /** When the nearest `timeout` command ends this process, in the host's elapsed time. */
+  readonly deadlineUs: number;
+  readonly remainingUs: number;
+  /** Maps a signal name, or `EXIT`, to its command. */
+  readonly traps: Map<string, string>;
+  /** The process that this one waits for, or by which `exec` has replaced it. */
+  readonly child: ShellProcess | null;
+  /** True while the running command replaces this process. */
+  isReplaced: boolean;
+  /** The number of enclosing pipes, redirections and substitutions, which keep output from the log. */
+  captures: number;
+  killedBy: string | null;
+  /** The signal that has ended this process or one that waits for it. Null while it may go on. */
+  readonly fatalSignal: string | null;
+  /** Whether the shell has a command of this name, which needs no file. */
+  hasCommand(name: string): boolean;
+  /** Runs a program from this shell, and waits for it. */
+  runProgram(call: Invocation): Promise<ExecResult>;
+  /** Runs the server, script or tool to which `call` has resolved. */
+  runStep(step: Exclude<InvocationStep, { do: 'call' }>, call: Invocation): Promise<ExecResult>;
+  /** Runs one command in a new process. */
+  runWords(call: Invocation, options: ProcessOptions): Promise<ExecResult>;
+  /** Fails as a shell does, unless the real image may have the program. */
+  missingProgram(program: string): Promise<ExecResult>;
+  /** Starts a statement as a background job with a copy of the shell's state. Returns its process id. */
+  startJob(statement: Statement, state: ShellState): Promise<number>;
+}
+
+export interface ScriptHost {
+  readonly container: Container;
+  /** The time since the script started, against which `timeout` counts. */
+  readonly elapsedUs: number;
+  /** Runs a function that uses the container's files. It may be run more than once. */
+  withFiles<Result>(use: () => Result): Promise<Result>;
+  /** Returns early if the process is killed. */
+  sleep(process: ShellProcess, durationUs: number): Promise<void>;
+  unixTimeUs(): Promise<number>;
+  addressesOf(name: string): Promise<readonly string[]>;
+  namesOf(address: string): Promise<readonly string[]>;
+  ownAddress(): Promise<string>;
+  ownFullName(): Promise<string>;
+  query(process: ShellProcess, query: Query): Promise<QueryOutcome>;
+  /** Runs a server until it ends. `isMain` is true if it replaces PID 1. */
+  serve(process: ShellProcess, call: Invocation, isMain: boolean): Promise<ExecResult>;
+  /** Starts `run`, which executes the background job `job`. Returns the job's process id. */
+  startJob(job: ShellProcess, run: () => Promise<ExecResult>): Promise<number>;
+  /** The `wait` command. */
+  wait(process: ShellProcess, args: readonly string[]): Promise<ExecResult>;
+  /** Sends a signal, named without `SIG`, to a process or to all servers. False if there is no such process. */
+  signal(process: ShellProcess, signal: string, target: number | 'servers'): Promise<boolean>;
+  /** Whether a SIGTERM has arrived for which PID 1 has not yet run its trap. */
+  takeTerm(): Promise<boolean>;
+  /** Called at each round of a `while` or `until` loop. True ends the loop. */
+  endsLoop(process: ShellProcess): boolean;
+  /** Called with what the container would write to its log. */
+  log(text: string): void;
+  /** The script needs something that is not simulated. If this returns, the script goes on without it. */
+  unsimulated(reason: string): Promise<void>;
+  /** Called for each interpreter before it runs. */
+  watch?(interpreter: Interpreter): void;
+}
+
+export type Tool = (
+  args: readonly string[],
+  context: CommandContext,
+  process: ShellProcess,
+) => ExecResult | Promise<ExecResult>;
+
+/** Whether a container has a command, judged from its base image and installed packages. */
+export type IsAvailable = (container: Container) => boolean;
+
+export type ToolEntry = readonly [name: string, tool: Tool, isAvailable?: IsAvailable];
+
+export const inBusyboxOr =
+  (packages: RegExp): IsAvailable =>
+  ({ isAlpine, installed }) =>
+    isAlpine || packages.test(installed);

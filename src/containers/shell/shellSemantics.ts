@@ -1,0 +1,265 @@
+/**
+ * Gives just-bash's interpreter what it lacks of a real shell: `exec`, traps, background jobs, scripts as
+ * processes of their own, the exceptions to `set -e`, and redirections that fail without ending the script.
+ */
+import type { ExecResult } from 'just-bash/browser';
+import { FileError, mountOf } from '../containerFiles.ts';
+import { baseName } from '../programs.ts';
+import { dashEchoArguments, dashFailureOf, fatalErrorOf, isDetachedInDash, notFound } from './dialects.ts';
+import { execResult } from './execResult.ts';
+import {
+  type Command,
+  type Interpreter,
+  type Pipeline,
+  type Script,
+  type Statement,
+  walk,
+} from './interpreter.ts';
+import { textOfInput } from './processTools.ts';
+import type { ShellProcess } from './scriptHost.ts';
+import { setTrap, statusOfSignal } from './signals.ts';
+
+/** Pipelines whose status is tested, by `&&`, `||` or `!`. `set -e` does not apply inside them. */
+const testedPipelines = new WeakSet<Pipeline>();
+/** The first statements of `while` and `until` loops. */
+const loopStarts = new WeakSet<Statement>();
+const preparedScripts = new WeakSet<Script>();
+
+function prepare(script: Script): void {
+  if (preparedScripts.has(script)) return;
+  walk(script, (node) => {
+    if (node.type === 'Script') preparedScripts.add(node as unknown as Script);
+    // The library takes the `!` of `[!a-z]` literally.
+    if (node.type === 'Glob') node.pattern = String(node.pattern).replaceAll('[!', '[^');
+    const [first] = node.type === 'While' || node.type === 'Until' ? (node.body as Statement[]) : [];
+    if (first !== undefined) loopStarts.add(first);
+    const pipelines = node.type === 'Statement' ? (node.pipelines as Pipeline[]) : [];
+    for (const each of pipelines) if (each.negated || each !== pipelines.at(-1)) testedPipelines.add(each);
+    return true;
+  });
+}
+
+/** The command by which `sh -c` replaces itself: the last one, if it is simple. */
+function lastCommandOf({ statements }: Script): Command | null {
+  const statement = statements.at(-1);
+  const pipeline = statement?.background === false ? statement.pipelines.at(-1) : undefined;
+  const [command, piped] = pipeline?.negated === false ? pipeline.commands : [];
+  return command?.type === 'SimpleCommand' && command.redirections.length === 0 && !piped ? command : null;
+}
+
+/** A real shell's messages for a redirection that fails. */
+const WRITE_ERRORS: Readonly<Partial<Record<FileError['code'], string>>> = {
+  ENOENT: 'Directory nonexistent',
+  EROFS: 'Read-only file system',
+  EISDIR: 'Is a directory',
+  ECONNREFUSED: 'Connection refused',
+};
+
+function failedRedirection(error: unknown): ExecResult {
+  if (!(error instanceof FileError)) throw error;
+  return execResult('', 1, `cannot create ${error.path}: ${WRITE_ERRORS[error.code] ?? error.message}\n`);
+}
+
+/** Adapts the interpreter of an image's build step, which starts no processes. */
+export function adaptForBuild(interpreter: Interpreter): Pick<Interpreter, 'executeScript'> {
+  const executeCommand = interpreter.executeCommand.bind(interpreter);
+  interpreter.executeCommand = (...args) => executeCommand(...args).catch(failedRedirection);
+  return {
+    executeScript: (script) => {
+      prepare(script);
+      return interpreter.executeScript(script);
+    },
+  };
+}
+
+/** The library reports `exit` and its limits as exceptions, with the output so far. */
+function isLibraryError(error: unknown, name: string): error is Error & ExecResult {
+  return error instanceof Error && error.name === name;
+}
+
+/** Counts the pipelines that have written to the log, so that an enclosing one does not repeat their output. */
+let loggedPipelines = 0;
+
+/**
+ * Returns the function that runs the interpreter's script. `own` is null unless this is the process's own
+ * interpreter, which runs its traps.
+ */
+export function adaptInterpreter(
+  interpreter: Interpreter,
+  process: ShellProcess,
+  own: { readonly execsLast: boolean } | null,
+): Interpreter['executeScript'] {
+  const { host, dialect, traps } = process;
+  const { ctx } = interpreter;
+  const { state } = ctx;
+  const executeScript = interpreter.executeScript.bind(interpreter);
+  const executeStatement = interpreter.executeStatement.bind(interpreter);
+  const executePipeline = interpreter.executePipeline.bind(interpreter);
+  const executeCommand = interpreter.executeCommand.bind(interpreter);
+  const runCommand = interpreter.runCommand.bind(interpreter);
+  let pipes = 0;
+  let substitutions = 0;
+  let lastCommand: Command | null = null;
+  let isAtLastCommand = false;
+  let isInTrap = false;
+  const isInSubshell = () => own === null || pipes > 0 || state.bashPid !== state.virtualPid;
+
+  const exitWith = ({ stdout, stderr, exitCode }: ExecResult) =>
+    runCommand('exit', [String(exitCode)], [], '').catch((error: Error) => {
+      throw Object.assign(error, { stdout, stderr });
+    });
+
+  async function runTrap(command: string, status: number): Promise<ExecResult> {
+    state.lastExitCode = status;
+    state.env.set('?', String(status));
+    isInTrap = true;
+    return runCommand('eval', [command], [], '').finally(() => {
+      isInTrap = false;
+    });
+  }
+
+  /** The library restores only the variables after a pipe or a substitution. */
+  async function inSubshell(run: () => Promise<ExecResult>): Promise<ExecResult> {
+    const { options, exportedVars, cwd } = state;
+    Object.assign(state, { options: { ...options }, exportedVars: new Set(exportedVars) });
+    return run().finally(() => Object.assign(state, { options, exportedVars, cwd }));
+  }
+
+  ctx.executeScript = async (script) => {
+    prepare(script);
+    if ((ctx.substitutionDepth ?? 0) <= substitutions) return executeScript(script);
+    substitutions++;
+    process.captures++;
+    return inSubshell(() => {
+      if (dialect === 'bash') state.options.errexit = false;
+      return executeScript(script);
+    }).finally(() => {
+      substitutions--;
+      process.captures--;
+    });
+  };
+
+  interpreter.executeStatement = async (statement) => {
+    const signal = process.fatalSignal;
+    if (signal !== null) return exitWith(execResult('', statusOfSignal(signal)));
+    if (loopStarts.has(statement) && host.endsLoop(process)) return runCommand('break', [], [], '');
+    if (!statement.background) return executeStatement(statement);
+    state.lastBackgroundPid = await process.startJob(statement, state);
+    return execResult();
+  };
+
+  interpreter.executePipeline = async (pipeline) => {
+    const isPipe = pipeline.commands.length > 1;
+    const captures = Number(isPipe || pipeline.commands[0]!.redirections.length > 0);
+    const { inCondition } = state;
+    const loggedBefore = loggedPipelines;
+    const log = ({ stdout, stderr }: ExecResult) => {
+      if (process.captures > 0 || loggedPipelines > loggedBefore) return;
+      loggedPipelines++;
+      host.log(stdout + stderr);
+    };
+    state.inCondition ||= testedPipelines.has(pipeline);
+    pipes += Number(isPipe);
+    process.captures += captures;
+    const result = await (isPipe ? inSubshell(() => executePipeline(pipeline)) : executePipeline(pipeline))
+      .finally(() => {
+        state.inCondition = inCondition;
+        pipes -= Number(isPipe);
+        process.captures -= captures;
+      })
+      .catch(async (error) => {
+        if (isLibraryError(error, 'ExitError')) log(error);
+        if (isLibraryError(error, 'ExecutionLimitError'))
+          await host.unsimulated('it exceeds a limit of the shell');
+        throw error;
+      });
+    log(result);
+    const trap = process.isMain && !isInTrap && !isInSubshell() ? traps.get('TERM') : undefined;
+    if (trap && (await host.takeTerm())) await runTrap(trap, result.exitCode);
+    return result;
+  };
+
+  interpreter.executeCommand = async (command, ...rest) => {
+    const fatalError = fatalErrorOf(command, dialect);
+    if (fatalError !== null) return exitWith(execResult('', 2, `sh: ${fatalError}\n`));
+    if (dialect === 'dash' && command.type === 'ConditionalCommand') return notFound('[[');
+    if (!isInSubshell()) isAtLastCommand = command === lastCommand;
+    const result = await executeCommand(command, ...rest).catch(failedRedirection);
+    return dialect === 'dash' && isDetachedInDash(command) ? { ...result, exitCode: 0 } : result;
+  };
+
+  interpreter.executeUserScript = (path, args, stdin) =>
+    process.runProgram({
+      ...process.call,
+      words: [path, ...args],
+      environment: new Map(Object.entries(interpreter.buildExportedEnv())),
+      folder: state.cwd,
+      input: textOfInput(stdin || state.groupStdin),
+    });
+
+  /** Replaces the shell, or the subshell, by a program. */
+  async function exec([name, ...args]: readonly string[], stdin: string): Promise<ExecResult> {
+    if (name === '-a') return exec(args.slice(1), stdin);
+    if (name === undefined) return execResult();
+    if (!isInSubshell()) {
+      process.isReplaced = true;
+      traps.clear();
+    }
+    return exitWith(await interpreter.runCommand(name, args, [], stdin, true));
+  }
+
+  /** A file that is missing outside the mounts may be part of the real image. */
+  async function checkMissing(name: string, args: readonly string[], { stderr }: ExecResult): Promise<void> {
+    const path = name === '.' || name === 'source' ? args[0]! : name;
+    if (stderr !== `bash: ${path}: No such file or directory\n` || !path.startsWith('/')) return;
+    const { files, placement } = host.container;
+    const mayExist = placement.version === null || /^\/(?:opt\/bitnami|usr|s?bin)\//.test(path);
+    if (mayExist && mountOf(files, path) === undefined) await process.missingProgram(path);
+  }
+
+  interpreter.runCommand = async (name, args, quoted, stdin, ...rest) => {
+    const [skipsFunctions] = rest;
+    if (!skipsFunctions && state.functions.has(name)) return runCommand(name, args, quoted, stdin, ...rest);
+    const failure = dialect === 'dash' ? dashFailureOf(name, args) : null;
+    if (failure !== null) return failure;
+    if (name === 'exec') return exec(args, stdin);
+    if (name === 'trap') return setTrap(isInSubshell() ? new Map() : traps, args, dialect);
+    if (name === 'wait') return host.wait(process, args);
+    if (name === 'echo' && dialect === 'dash')
+      return runCommand(name, dashEchoArguments(args), [], stdin, true);
+    if (isAtLastCommand && !isInSubshell() && traps.size === 0 && !/^(?:eval|source|\.)$/.test(name)) {
+      process.isReplaced = true;
+    }
+    const result = await runCommand(name, args, quoted, stdin, ...rest);
+    if (result.exitCode === 0) return result;
+    if (result.stderr.startsWith(`bash: ${name}: command not `))
+      return process.missingProgram(baseName(name));
+    await checkMissing(name, args, result);
+    return result;
+  };
+
+  host.watch?.(interpreter);
+  ctx.executeStatement = interpreter.executeStatement;
+  ctx.executeCommand = interpreter.executeCommand;
+
+  return async (script) => {
+    prepare(script);
+    if (own === null) return executeScript(script);
+    lastCommand = own.execsLast ? lastCommandOf(script) : null;
+    const untilExit = (run: Promise<ExecResult>, onExit = () => {}) =>
+      run.catch((error) => {
+        if (!isLibraryError(error, 'ExitError')) throw error;
+        onExit();
+        return execResult(error.stdout, error.exitCode, error.stderr);
+      });
+    const result = await untilExit(executeScript(script));
+    const trap = traps.get('EXIT');
+    if (!trap || process.fatalSignal !== null) return result;
+    let exitsItself = false;
+    const last = await untilExit(runTrap(trap, result.exitCode), () => {
+      exitsItself = true;
+    });
+    const status = exitsItself ? last.exitCode : result.exitCode;
+    return execResult(result.stdout + last.stdout, status, result.stderr + last.stderr);
+  };
+}
