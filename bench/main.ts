@@ -1,108 +1,98 @@
-/**
- * Main benchmark. Times one minute of the example deployment with one failover, and reports its ratio to a
- * bare event queue that handles the same number of events in the same process. Also times the full failover
- * test, and the cold start of `sentinelsim run`. Writes JSON to stdout, or to the file given as the first
- * argument.
- */
-import { writeFileSync } from 'node:fs';
-import { createQueue, dequeue, enqueue } from '../src/engine/eventQueue.ts';
-import { prepare } from '../src/input/load/prepare.ts';
-import { simulate } from '../src/simulation/run/simulate.ts';
-import { tuneV8ForManyRuns } from '../src/ui/cli/v8Flags.ts';
-import { measureColdStart } from './coldStart.ts';
+/** `npm run bench`: measures this checkout and an earlier commit in turns, and prints a table of ratios. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { availableParallelism, cpus, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Command } from 'commander';
+import { integerParser } from '../src/ui/cli/arguments/integerOptions.ts';
+import { BenchError, buildCheckout, buildCommit } from './comparison/builds.ts';
+import { realRunMs } from './comparison/measure.ts';
+import { growthOf, ONE_MINUTE, WARM_RUN, type Workload, workloadsOf } from './comparison/workloads.ts';
 
-tuneV8ForManyRuns();
-
-const REPEATS = 200;
-const WARM_UP_RUNS = 1500;
-const MEMORY_RUNS = 10_000;
-const PENDING_EVENTS = 10;
-
-interface Timing {
-  readonly medianMs: number;
-  readonly p10Ms: number;
-  readonly p90Ms: number;
+interface Options {
+  readonly against: string;
+  readonly rounds: number;
+  readonly quick?: true;
 }
 
-function time(run: (repeat: number) => void): Timing {
-  for (let i = 0; i < WARM_UP_RUNS; i++) run(i);
-  const durations: number[] = [];
-  for (let i = 0; i < REPEATS; i++) {
-    const start = performance.now();
-    run(i);
-    durations.push(performance.now() - start);
-  }
-  durations.sort((a, b) => a - b);
-  const at = (share: number) => Number(durations[Math.floor(share * (REPEATS - 1))]!.toFixed(3));
-  return { medianMs: at(0.5), p10Ms: at(0.1), p90Ms: at(0.9) };
+type Figures = Record<string, number>;
+
+/** Returns the figures of each build. The builds take turns at going first, because a machine's speed drifts. */
+function measureRound(workloads: readonly Workload[], builds: readonly string[], round: number): Figures[] {
+  const sides = builds.map((build) => ({ build, figures: {} as Figures }));
+  for (const workload of workloads)
+    for (const { build, figures } of round % 2 === 0 ? sides : sides.toReversed())
+      Object.assign(figures, workload(build));
+  return sides.map(({ figures }) => ({ ...figures, ...growthOf(figures) }));
 }
 
-/** Baseline with only enqueueing and dequeueing: each event schedules its successor. */
-function runBareQueue(events: number): number {
-  const queue = createQueue();
-  for (let i = 0; i < PENDING_EVENTS; i++) enqueue(queue, i * 37, 1, 'deliver', i, 0, null, null);
-  let sum = 0;
-  for (let i = 0; i < events; i++) {
-    const event = dequeue(queue);
-    sum += event.subject;
-    enqueue(
-      queue,
-      event.atUs + 1000 + ((event.subject * 7919 + i) % 997),
-      1,
-      'deliver',
-      event.subject,
-      0,
-      null,
-      null,
-    );
-  }
-  return sum;
+function median(values: readonly number[]): number {
+  const sorted = values.toSorted((a, b) => a - b);
+  return (sorted[(sorted.length - 1) >> 1]! + sorted[sorted.length >> 1]!) / 2;
 }
 
-const prepared = prepare('bench/sixty-seconds.yaml');
-const sample = simulate(prepared, 1);
-const run = time((repeat) => simulate(prepared, 1 + (repeat % 50)));
-const queue = time(() => runBareQueue(sample.handledEvents));
-const failoverTest = prepare('examples/redis-ha');
-const testSample = simulate(failoverTest, 1);
-const test = time((repeat) => simulate(failoverTest, 1 + (repeat % 50)));
+const threeDigits = (value: number) => String(Number(value.toPrecision(3)));
 
-function heapMb(): number {
-  globalThis.gc?.();
-  return process.memoryUsage().heapUsed / 2 ** 20;
+function tableOf(rounds: readonly (readonly Figures[])[], against: string | null): string[] {
+  const head = ['', 'this checkout', ...(against === null ? [] : [against, 'ratio', 'range'])];
+  const rows = Object.keys(rounds[0]![0]!).map((title) => {
+    const figureOf = (side: number) => threeDigits(median(rounds.map((sides) => sides[side]![title]!)));
+    if (against === null) return [title, figureOf(0)];
+    const ratios = rounds.map(([own, other]) => other![title]! / own![title]!);
+    const range = [Math.min(...ratios), Math.max(...ratios)].map((ratio) => ratio.toFixed(2)).join(' to ');
+    return [title, figureOf(0), figureOf(1), median(ratios).toFixed(2), range];
+  });
+  return [head, ...rows].map(
+    ([title, ...cells]) => title!.padEnd(34) + cells.map((cell) => cell.padStart(15)).join(''),
+  );
 }
 
-const memoryRuns = process.argv.includes('--memory') ? MEMORY_RUNS : 0;
-const before = heapMb();
-for (let i = 0; i < memoryRuns; i++) simulate(prepared, i);
-const after = heapMb();
+function realProcessesLine(inputs: string, simulatedMs: number): string {
+  const realMs = realRunMs(join(inputs, ONE_MINUTE));
+  if (realMs === null)
+    return 'Not run on real processes: redis-server and redis-sentinel must be on the PATH.';
+  return `The failover of "one warm run" takes ${threeDigits(realMs / 1000)} s on real processes, ${threeDigits(realMs / simulatedMs)} times as long.`;
+}
 
-const nsPerEvent = (timing: Timing, events: number) => Math.round((timing.medianMs * 1e6) / events);
+function bench(
+  jsonFile: string | undefined,
+  { against, rounds: roundCount, quick }: Options,
+  scratch: string,
+): void {
+  const others = quick ? [] : [buildCommit(against)];
+  const builds = [buildCheckout(), ...others];
+  // The examples of the earlier commit are the ones that both builds can read.
+  const inputs = builds.at(-1)!;
+  const workloads = workloadsOf(inputs, scratch, quick === true);
+  const rounds = Array.from({ length: quick ? 1 : roundCount }, (_, round) => {
+    if (!quick) process.stderr.write(`Round ${round + 1} of ${roundCount}\n`);
+    return measureRound(workloads, builds, round);
+  });
+  const machine = `${availableParallelism()} × ${cpus()[0]?.model}, Node ${process.version}`;
+  const method = quick
+    ? 'Processor time of one short round, in processes that are not fully warm.'
+    : `Processor time, median of ${roundCount}. A ratio above 1 means that this checkout needs less.`;
+  process.stdout.write(`${[machine, method, '', ...tableOf(rounds, quick ? null : against)].join('\n')}\n`);
+  if (jsonFile !== undefined)
+    writeFileSync(jsonFile, `${JSON.stringify({ machine, builds, rounds }, null, 2)}\n`);
+  if (quick) return;
+  process.stdout.write(`\n${realProcessesLine(inputs, median(rounds.map(([own]) => own![WARM_RUN]!)))}\n`);
+}
 
-const result = {
-  benchmark: 'the example deployment: 60 s of cluster time in all, one failover, a write every 100 ms',
-  node: process.version,
-  repeats: REPEATS,
-  simulatedSeconds: sample.simulatedMs / 1000,
-  events: sample.handledEvents,
-  run,
-  timesRealTime: Math.round(sample.simulatedMs / run.medianMs),
-  nanosecondsAnEvent: nsPerEvent(run, sample.handledEvents),
-  bareQueue: queue,
-  ratioToBareQueue: Number((run.medianMs / queue.medianMs).toFixed(2)),
-  failoverTest: {
-    simulatedSeconds: testSample.simulatedMs / 1000,
-    events: testSample.handledEvents,
-    run: test,
-    timesRealTime: Math.round(testSample.simulatedMs / test.medianMs),
-    nanosecondsAnEvent: nsPerEvent(test, testSample.handledEvents),
-  },
-  coldStart: measureColdStart('examples/redis-ha'),
-  ...(memoryRuns > 0
-    ? { memory: { runs: memoryRuns, heapBeforeMb: Math.round(before), heapAfterMb: Math.round(after) } }
-    : {}),
-};
-const text = `${JSON.stringify(result, null, 2)}\n`;
-const target = process.argv.slice(2).find((argument) => !argument.startsWith('--'));
-if (target === undefined) process.stdout.write(text);
-else writeFileSync(target, text);
+new Command('npm run bench --')
+  .argument('[file]', 'also write the figures of every round to this file, as JSON')
+  .option('--against <commit>', 'the commit to compare with; it is built once, in ~/.cache', 'd069b8ea')
+  .option('--rounds <n>', 'measurements of each figure', integerParser(1, 100), 3)
+  .option('--quick', 'small workloads, without another commit or real processes')
+  .action((file: string | undefined, options: Options) => {
+    const scratch = mkdtempSync(join(tmpdir(), 'sentinelsim-bench-'));
+    try {
+      bench(file, options, scratch);
+    } catch (error) {
+      if (!(error instanceof BenchError)) throw error;
+      process.stderr.write(`error: ${error.message}\n`);
+      process.exitCode = 2;
+    } finally {
+      rmSync(scratch, { recursive: true });
+    }
+  })
+  .parse();

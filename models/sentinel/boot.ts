@@ -64,6 +64,7 @@ function blankState(
     tiltStartUs: 0,
     previousTimeUs: wallNow(host),
     masterIds: [],
+    mastersByName: new Map(),
     instances: [],
     links: [],
     outgoing: createTable(),

@@ -97,6 +97,8 @@ export function instanceDue(state: SentinelState, instance: Instance): number {
   const flags = instance.flags;
   if ((flags & MASTER) !== 0 && (flags & (S_DOWN | O_DOWN | FAILOVER_IN_PROGRESS)) !== 0) return 0;
   const link = linkOf(state, instance);
+  // Any other entry can change a shared link, and with it this one's due time.
+  if (link.refcount > 1) return 0;
   let due = Number.POSITIVE_INFINITY;
   if (!link.disconnected) due = periodicDue(state, instance, link);
   else if (instance.address.port !== 0) due = link.lastReconnUs + state.periods.pingMs * 1000;
@@ -106,7 +108,6 @@ export function instanceDue(state: SentinelState, instance: Instance): number {
 
 /** Brings one instance's due time up to date. */
 export function refreshDue(state: SentinelState, instance: Instance): void {
-  if (linkOf(state, instance).refcount > 1) state.dueStale = true;
   const dueUs = instanceDue(state, instance);
   if (dueUs <= state.earliestDueUs) state.earliestDueUs = dueUs;
   // The next one may be any other.
@@ -122,7 +123,7 @@ function refreshTable(state: SentinelState, ids: readonly number[]): void {
   }
 }
 
-function refreshAll(state: SentinelState): void {
+export function refreshAll(state: SentinelState): void {
   const ids = state.masterIds;
   refreshTable(state, ids);
   for (let i = 0; i < ids.length; i++) {
@@ -174,8 +175,16 @@ export function ticksAreLiteral(state: SentinelState): boolean {
 /** Ends every stimulus: asks for the tick at which something is due. */
 export function settle(state: SentinelState, host: Host): void {
   if (state.exited || !(state.dueStale || state.dueTouched)) return;
-  if (state.dueStale) refreshAll(state);
   state.dueTouched = false;
-  const dueUs = ticksAreLiteral(state) ? 0 : earliestDue(state) - state.clockOffsetUs;
-  requestTick(state.ticks, host, dueUs);
+  requestTick(state.ticks, host, nextDueUs(state));
+}
+
+/**
+ * With several masters every tick is asked for. Most have something to do, and looking for the first that does
+ * would scan all masters after each message.
+ */
+function nextDueUs(state: SentinelState): number {
+  if (state.masterIds.length > 1 || ticksAreLiteral(state)) return 0;
+  if (state.dueStale) refreshAll(state);
+  return earliestDue(state) - state.clockOffsetUs;
 }

@@ -113,6 +113,7 @@ export function createInstance(state: SentinelState, host: Host, given: NewInsta
   const instance = blankInstance(state, given, address, wallNow(host));
   state.instances.push(instance);
   insert(state, table, instance);
+  if (given.master === null) state.mastersByName.set(name, instance);
   state.dueStale = true;
   return instance;
 }
@@ -134,6 +135,7 @@ export function removeInstance(state: SentinelState, host: Host, instance: Insta
     isMaster ? null : state.instances[instance.masterId]!,
   );
   table.splice(table.indexOf(instance.id), 1);
+  if (isMaster) state.mastersByName.delete(instance.name);
   release(state, host, instance);
 }
 

@@ -15,11 +15,14 @@ import { currentMasterAddress, promotedMaster } from './masterAddress.ts';
 import type { Instance, SentinelState } from './state.ts';
 
 /** `known-slave` lines of the file stay beside the lines that a rewrite adds for the same replicas (S-CONF-5). */
-function aliasLines(state: SentinelState, master: Instance): KnownReplica[] {
-  const file = state.disk.saved ?? state.spec.config;
-  const present = file.masters.find(({ name }) => name === master.name);
-  return (present?.knownReplicas ?? []).filter(({ isAlias }) => isAlias === true);
+function aliasLinesByMaster(state: SentinelState): ReadonlyMap<string, readonly KnownReplica[]> {
+  const lines = new Map<string, readonly KnownReplica[]>();
+  for (const { name, knownReplicas: known } of (state.disk.saved ?? state.spec.config).masters)
+    if (known.some(isAliasLine)) lines.set(name, known.filter(isAliasLine));
+  return lines;
 }
+
+const isAliasLine = ({ isAlias }: KnownReplica) => isAlias === true;
 
 /** A promoted replica's line carries the old master's address (S-PERSIST-4). */
 function knownReplicas(state: SentinelState, master: Instance): KnownReplica[] {
@@ -46,7 +49,11 @@ function written(value: number, defaultInForce: number, builtIn: number): number
 }
 
 /** The current master address, so a restarted leader knows whom it promoted (S-PERSIST-7). */
-function savedMaster(state: SentinelState, master: Instance): MonitoredMaster {
+function savedMaster(
+  state: SentinelState,
+  master: Instance,
+  aliasLines: readonly KnownReplica[] = [],
+): MonitoredMaster {
   const address = currentMasterAddress(state, master);
   const { defaultDownAfterMs, defaultFailoverTimeoutMs } = state.periods;
   return {
@@ -69,13 +76,15 @@ function savedMaster(state: SentinelState, master: Instance): MonitoredMaster {
     renamedCommands: { ...master.renamedCommands },
     configEpoch: master.configEpoch,
     leaderEpoch: master.leaderEpoch,
-    knownReplicas: [...aliasLines(state, master), ...knownReplicas(state, master)],
+    knownReplicas: [...aliasLines, ...knownReplicas(state, master)],
     knownSentinels: knownSentinels(state, master),
   };
 }
 
 /** What a flush writes (S-PERSIST-4). */
 export function savedConfig(state: SentinelState): SentinelConfig {
+  const aliasLines = aliasLinesByMaster(state);
+  const masters = state.masterIds.map((id) => state.instances[id]!);
   return {
     port: state.port,
     requirepass: state.requirepass,
@@ -91,7 +100,7 @@ export function savedConfig(state: SentinelState): SentinelConfig {
     denyScriptsReconfig: state.denyScriptsReconfig,
     sentinelUser: state.sentinelUser,
     sentinelPass: state.sentinelPass,
-    masters: state.masterIds.map((id) => savedMaster(state, state.instances[id]!)),
+    masters: masters.map((master) => savedMaster(state, master, aliasLines.get(master.name))),
   };
 }
 

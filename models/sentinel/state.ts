@@ -194,6 +194,7 @@ export interface SentinelState {
   previousTimeUs: number;
   /** Master records in table order. */
   masterIds: number[];
+  readonly mastersByName: Map<string, Instance>;
   /** By id; null once released. */
   readonly instances: (Instance | null)[];
   readonly links: (Link | null)[];
@@ -235,10 +236,5 @@ export function masterOf(state: SentinelState, instance: Instance): Instance {
 
 /** The master record of this name (case sensitive), or null. */
 export function masterByName(state: SentinelState, name: string): Instance | null {
-  const ids = state.masterIds;
-  for (let i = 0; i < ids.length; i++) {
-    const master = state.instances[ids[i]!]!;
-    if (master.name === name) return master;
-  }
-  return null;
+  return state.mastersByName.get(name) ?? null;
 }

@@ -3,7 +3,7 @@ import type { Host } from '../process.ts';
 import { announce } from './announcing.ts';
 import { askOtherSentinels } from './asking.ts';
 import { wallNow } from './clock.ts';
-import { refreshDue, ticksAreLiteral } from './due.ts';
+import { refreshAll, refreshDue, ticksAreLiteral } from './due.ts';
 import { stepFailover } from './failover.ts';
 import { MASTER, UPDATE_CONFIG } from './flags.ts';
 import { reconnectInstance } from './links.ts';
@@ -74,7 +74,7 @@ export function runTick(state: SentinelState, host: Host): void {
   state.tickForced = false;
   checkTilt(state, host);
   handleMasters(state, host, literal);
-  if (literal) state.dueStale = true;
+  if (literal || state.dueStale) refreshAll(state);
   state.dueTouched = true;
   finishTick(state.ticks, host.nowUs);
 }

@@ -1,7 +1,6 @@
 /**
- * The event queue: a sorted array with the next event last. A typical cluster has about ten pending events,
- * and most new ones are due before nearly all of them. Insertion therefore takes a few cache-friendly steps,
- * which beats the unpredictable branches of a heap.
+ * The event queue. Most events are packets, which arrive in the order in which they were sent: they wait in a
+ * list, at a constant cost. All others wait in a binary heap.
  */
 import type { End } from '../../models/network/connection.ts';
 import { smallInteger } from '../../models/smallInteger.ts';
@@ -13,6 +12,8 @@ import { smallInteger } from '../../models/smallInteger.ts';
 export interface QueuedEvent {
   atUs: number;
   eventClass: EventClass;
+  /** The number of events that were added before this one. */
+  sequence: number;
   kind: EventKind;
   /** The index of a process or an action, depending on `kind`. */
   subject: number;
@@ -24,6 +25,8 @@ export interface QueuedEvent {
   /** The connection end that the event concerns, or null. */
   end: End | null;
   payload: unknown;
+  /** The following event, if this one is in a list. */
+  next: QueuedEvent | null;
 }
 
 export type EventKind =
@@ -48,27 +51,30 @@ export type EventClass = 0 | 1 | 2;
 
 /** The complete state of the queue. */
 export interface EventQueue {
-  /** The first `size` entries are pending, with the next event last. The rest are kept for reuse. */
-  readonly events: QueuedEvent[];
+  readonly heap: QueuedEvent[];
+  /** The ends of the sorted list of deliveries. */
+  first: QueuedEvent | null;
+  last: QueuedEvent | null;
+  /** A list of handled events, for reuse. */
+  spare: QueuedEvent | null;
   size: number;
+  /** The number of events added so far. */
+  added: number;
 }
 
 export function createQueue(): EventQueue {
-  return { events: [], size: 0 };
+  return { heap: [], first: null, last: null, spare: null, size: 0, added: 0 };
 }
 
-/**
- * True if a pending event precedes a new one with the same time. Timers are ordered by process rather than by
- * arrival, so that a run is the same whether or not the models skip their idle ticks.
- */
-function goesFirst(waiting: QueuedEvent, eventClass: EventClass, subject: number): boolean {
-  if (waiting.eventClass !== eventClass) return waiting.eventClass < eventClass;
-  return eventClass !== 2 || waiting.subject <= subject;
+function precedes(one: QueuedEvent, other: QueuedEvent): boolean {
+  if (one.atUs !== other.atUs) return one.atUs < other.atUs;
+  if (one.eventClass !== other.eventClass) return one.eventClass < other.eventClass;
+  // Timers go by process, so that a run is the same whether or not the models skip their idle ticks.
+  if (one.eventClass === 2 && one.subject !== other.subject) return one.subject < other.subject;
+  return one.sequence < other.sequence;
 }
 
-/**
- * Adds an event after all pending ones with the same time and class. Timers are ordered by process instead.
- */
+/** Adds an event after all pending ones with the same time and class. Timers are ordered by process first. */
 export function enqueue(
   queue: EventQueue,
   dueUs: number,
@@ -79,35 +85,35 @@ export function enqueue(
   end: End | null,
   payload: unknown,
 ): void {
-  const { events } = queue;
   const atUs = smallInteger(dueUs);
-  let index = queue.size++;
-  let event: QueuedEvent;
-  if (index < events.length) {
-    event = events[index]!;
+  const sequence = queue.added++;
+  let event = queue.spare;
+  if (event === null) event = { atUs, eventClass, sequence, kind, subject, token, end, payload, next: null };
+  else {
+    queue.spare = event.next;
     event.atUs = atUs;
     event.eventClass = eventClass;
+    event.sequence = sequence;
     event.kind = kind;
     event.subject = subject;
     event.token = token;
     event.end = end;
     event.payload = payload;
-  } else {
-    event = { atUs, eventClass, kind, subject, token, end, payload };
-    events.push(event);
+    event.next = null;
   }
-  while (index > 0) {
-    const sooner = events[index - 1]!;
-    if (sooner.atUs > atUs || (sooner.atUs === atUs && !goesFirst(sooner, eventClass, subject))) break;
-    events[index] = sooner;
-    index--;
+  queue.size++;
+  const { last } = queue;
+  if (kind !== 'deliver' || (last !== null && precedes(event, last))) pushToHeap(queue.heap, event);
+  else {
+    if (last === null) queue.first = event;
+    else last.next = event;
+    queue.last = event;
   }
-  events[index] = event;
 }
 
 /** Returns the next event. The queue must not be empty. */
-export function peek(queue: EventQueue): QueuedEvent {
-  return queue.events[queue.size - 1]!;
+export function peek({ heap, first }: EventQueue): QueuedEvent {
+  return first !== null && (heap.length === 0 || precedes(first, heap[0]!)) ? first : heap[0]!;
 }
 
 /**
@@ -115,5 +121,46 @@ export function peek(queue: EventQueue): QueuedEvent {
  * empty.
  */
 export function dequeue(queue: EventQueue): QueuedEvent {
-  return queue.events[--queue.size]!;
+  const event = peek(queue);
+  if (event !== queue.first) popFromHeap(queue.heap);
+  else {
+    queue.first = event.next;
+    if (event.next === null) queue.last = null;
+  }
+  queue.size--;
+  event.next = queue.spare;
+  queue.spare = event;
+  return event;
+}
+
+/** Returns the pending events, in no particular order. */
+export function pendingEvents({ heap, first }: EventQueue): QueuedEvent[] {
+  const events = [...heap];
+  for (let event = first; event !== null; event = event.next) events.push(event);
+  return events;
+}
+
+function pushToHeap(heap: QueuedEvent[], event: QueuedEvent): void {
+  let index = heap.length;
+  heap.push(event);
+  while (index > 0) {
+    const parent = (index - 1) >> 1;
+    if (!precedes(event, heap[parent]!)) break;
+    heap[index] = heap[parent]!;
+    index = parent;
+  }
+  heap[index] = event;
+}
+
+function popFromHeap(heap: QueuedEvent[]): void {
+  const moved = heap.pop()!;
+  if (heap.length === 0) return;
+  let index = 0;
+  for (let child = 1; child < heap.length; child = 2 * index + 1) {
+    if (child + 1 < heap.length && precedes(heap[child + 1]!, heap[child]!)) child++;
+    if (!precedes(heap[child]!, moved)) break;
+    heap[index] = heap[child]!;
+    index = child;
+  }
+  heap[index] = moved;
 }

@@ -26,6 +26,7 @@ import { dequeue, type EventKind, enqueue, peek, type QueuedEvent } from './even
 import { CONTAINER_LOOKUP_FAILURE_US, type Lookup } from './pods/clusterDns.ts';
 import { PodNetwork } from './pods/podNetwork.ts';
 import { ProcessLifecycle } from './processLifecycle.ts';
+import { rememberState } from './rememberState.ts';
 import { canResolveName, NO_ROUTE, type Route, resolveRoute } from './routes.ts';
 import type { TrafficObserver } from './trafficObserver.ts';
 import { dropEndSilently, halfCloseEnd, onDeliver } from './transport/dataTransfer.ts';
@@ -119,6 +120,17 @@ export class World {
   /** Replaces the state with a snapshot from a world with the same `WorldPlan`. */
   restore(snapshot: WorldState): void {
     this.state = copyState(snapshot);
+  }
+
+  /** Returns a function that takes the world back to this instant. It changes the state's objects in place. */
+  checkpoint(): () => void {
+    const { state, handled } = this;
+    const restoreState = rememberState(state);
+    return () => {
+      restoreState();
+      this.state = state;
+      this.handled = handled;
+    };
   }
 
   /** Returns an independent copy of the world at this instant. Observers are not copied. */

@@ -10,7 +10,7 @@ import { writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import { evaluateRules, type FiredAlert, metricsUsedBy } from './firings.ts';
 import { findIdleWeekAlerts, type IdleAlert } from './idleWeek.ts';
-import { type MonitoredRun, simulateMonitoredRun } from './monitoredRun.ts';
+import { createFaultMonitor, type MonitoredRun, simulateMonitoredRun } from './monitoredRun.ts';
 import type { PrometheusSetup } from './prometheusSetup.ts';
 import type { RuleGroup } from './rules/rule.ts';
 
@@ -27,7 +27,7 @@ export interface AlertRun {
 }
 
 export interface AlertJob {
-  /** Simulated in round-robin order. */
+  /** One scenario, or faults of one cluster that start at time zero or later. Simulated in round-robin order. */
   readonly runs: readonly AlertRun[];
   readonly installation: PrometheusSetup;
   readonly groups: readonly RuleGroup[];
@@ -97,10 +97,19 @@ export function createRunSimulator(
   { runs, installation, seed }: Pick<AlertJob, 'runs' | 'installation' | 'seed'>,
   wanted: ReadonlySet<string>,
 ): (task: number) => SimulatedAlertRun {
+  const monitor =
+    runs.length === 1
+      ? (prepared: PreparedRun, runSeed: number) =>
+          simulateMonitoredRun(prepared, installation, wanted, runSeed)
+      : createFaultMonitor(
+          runs.map(({ prepared }) => prepared),
+          installation,
+          wanted,
+        );
   return (task) => {
     const round = Math.floor(task / runs.length);
     const run = runs[task % runs.length]!;
-    const monitoring = simulateMonitoredRun(run.prepared, installation, wanted, seed + round);
+    const monitoring = monitor(run.prepared, seed + round);
     return { monitoring, run, seed: seed + round, isFirst: round === 0 };
   };
 }

@@ -12,6 +12,8 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
 import type { Program } from '../../engine/worldPlan.ts';
 import { Experiment } from '../../experiment/runner/experiment.ts';
+import { shareStartUps } from '../../experiment/runner/sharedStartUps.ts';
+import type { SimulationMode } from '../../simulation/run/cluster.ts';
 import { processOf } from '../../simulation/run/nodeRoles.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import {
@@ -188,14 +190,41 @@ export function simulateMonitoredRun(
   wanted: ReadonlySet<string>,
   seed: number,
 ): MonitoredRun {
+  return collectScrapes(new Experiment(prepared, seed, modeOf(setup, wanted, seed)).run(), setup, wanted);
+}
+
+/**
+ * {@link simulateMonitoredRun} for runs that differ only in their duration and their timeline from time zero
+ * on. Consecutive calls with one seed share their start-up, so a result is valid until the next call.
+ */
+export function createFaultMonitor(
+  runs: readonly PreparedRun[],
+  setup: PrometheusSetup,
+  wanted: ReadonlySet<string>,
+): (prepared: PreparedRun, seed: number) => MonitoredRun {
+  const longest = runs.reduce((a, b) => (b.scenario.durationUs > a.scenario.durationUs ? b : a));
+  const startUps = shareStartUps(longest, 1, (seed) => modeOf(setup, wanted, seed));
+  return ({ scenario }, seed) => {
+    const { simulation } = startUps(seed);
+    for (const entry of scenario.timeline) simulation.add(entry);
+    simulation.runTo(scenario.durationUs);
+    return collectScrapes(simulation, setup, wanted);
+  };
+}
+
+function modeOf(setup: PrometheusSetup, wanted: ReadonlySet<string>, seed: number): SimulationMode {
+  return { literalTicks: false, overhear: createExporterInstaller(seed, exportersOf(setup), wanted) };
+}
+
+function collectScrapes(
+  simulation: Simulation,
+  setup: PrometheusSetup,
+  wanted: ReadonlySet<string>,
+): MonitoredRun {
   const exporters = exportersOf(setup);
-  const simulation = new Experiment(prepared, seed, {
-    literalTicks: false,
-    overhear: createExporterInstaller(seed, exporters, wanted),
-  }).run();
-  const { cluster, zeroUs, endUs } = simulation;
+  const { cluster, seed, zeroUs, nowUs: endUs } = simulation;
   const [first] = exporters;
-  const { fromUs } = prepared.scenario.clients.find(({ name }) => name === first!.name)!;
+  const { fromUs } = cluster.scenario.clients.find(({ name }) => name === first!.name)!;
   const sinceUs = zeroUs + fromUs;
   const nodeScrapes = exporters.flatMap(({ name, target }) => {
     const { scrapes } = processOf(cluster, name).state as ExporterState;

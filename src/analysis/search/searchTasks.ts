@@ -4,7 +4,9 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
 import type { PropertyVerdict } from '../../experiment/requirements/propertyVerdict.ts';
-import { evaluateRequirement } from '../../experiment/requirements/requirements.ts';
+import { evaluateRequirement, limitOf } from '../../experiment/requirements/requirements.ts';
+import { Experiment } from '../../experiment/runner/experiment.ts';
+import type { Simulation } from '../../simulation/run/simulation.ts';
 import { evaluateBuiltInChecks } from './builtInChecks.ts';
 import { extendedRunOf, fastCheckParameters, generateRun, runArbitraryOf } from './generateRuns.ts';
 import type { PropertyEvaluator, SearchPlan } from './searchPlan.ts';
@@ -51,14 +53,35 @@ function evaluateRun(
 ): RunEvaluation {
   const { questions, properties, requirements } = plan;
   const scenario = { ...prepared.scenario, expect: requirements.map(({ expectation }) => expectation) };
+  const evaluate = (run: ReturnType<PropertyEvaluator>): RunEvaluation => ({
+    verdicts: [
+      ...(questions.length === 0 ? [] : evaluateBuiltInChecks(run.document, scenario, questions)),
+      ...run.verdicts,
+      ...requirements.map((requirement, index) => evaluateRequirement(requirement, run.document, index)),
+    ],
+    simulatedMs: run.simulatedMs,
+  });
   const names = properties.map(({ name }) => name);
-  const run = evaluateProperties({ ...prepared, scenario }, seed, names);
-  const verdicts = [
-    ...(questions.length === 0 ? [] : evaluateBuiltInChecks(run.document, scenario, questions)),
-    ...run.verdicts,
-    ...requirements.map((requirement, index) => evaluateRequirement(requirement, run.document, index)),
-  ];
-  return { verdicts, simulatedMs: run.simulatedMs };
+  if (!mayStopEarly(plan)) return evaluate(evaluateProperties({ ...prepared, scenario }, seed, names));
+  const experiment = new Experiment({ ...prepared, scenario }, seed);
+  const evaluateSoFar = ({ said, cluster }: Simulation) =>
+    evaluate({ document: said, verdicts: [], simulatedMs: cluster.world.nowUs / 1000 });
+  const early = evaluateSoFar(experiment.runUntilSteady());
+  // The text of a violation can depend on the length of the run, and must match the replay.
+  const isViolated = early.verdicts.some(({ violation }) => violation !== null);
+  return isViolated ? evaluateSoFar(experiment.run()) : early;
+}
+
+/**
+ * True if a run has a single fault, and is only judged by figures that stay as they are once the cluster has
+ * recovered. Properties, and requirements on events or keys, need the whole run.
+ */
+function mayStopEarly({ space, properties, requirements }: SearchPlan): boolean {
+  return (
+    space.kind === 'single' &&
+    properties.length === 0 &&
+    requirements.every(({ expectation }) => limitOf(expectation) !== null)
+  );
 }
 
 interface RunEvaluation {

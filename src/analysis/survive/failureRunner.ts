@@ -5,6 +5,7 @@
 import type { LibraryPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import type { Workers } from '../../experiment/pool/workers.ts';
 import type { Outcome } from '../../experiment/runner/outcome.ts';
+import { MAX_SHARED_SEEDS } from '../../experiment/runner/sharedStartUps.ts';
 import { type Failure, failureInjectionOf, type Topology } from './failures.ts';
 import { type FailureTask, serializeScenario, survivalScenarioOf } from './failureTask.ts';
 import type { FailureResult } from './survivalRows.ts';
@@ -29,8 +30,8 @@ interface RunLimits {
   readonly isHasty: boolean;
 }
 
-/** Ctrl-C is noticed only between tasks, so a task must be short. */
-const MAX_RUNS_PER_TASK = 100;
+/** A task is short, because Ctrl-C is noticed only between tasks, and the next one reuses its start-ups. */
+const MAX_RUNS_PER_TASK = MAX_SHARED_SEEDS;
 
 /** Maps a fault injection, as JSON, to the outcomes of its runs in seed order. */
 type OutcomeCache = Map<string, readonly Outcome[]>;

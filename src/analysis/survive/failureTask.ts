@@ -7,7 +7,7 @@ import { withData } from '../../domain/scenario/dataset.ts';
 import type { LibraryPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { APP_CLIENT_NAME, type FaultInjection } from '../../experiment/faults/studyInjections.ts';
 import { deserializeCached, serializeCluster } from '../../experiment/pool/serializeCluster.ts';
-import { measureFault } from '../../experiment/runner/measureFault.ts';
+import { createFaultMeasurer, type MeasureFault } from '../../experiment/runner/measureFault.ts';
 import type { Outcome } from '../../experiment/runner/outcome.ts';
 import { failoverTestScenario } from '../../simulation/run/failoverTest.ts';
 import type { Topology } from './failures.ts';
@@ -64,12 +64,15 @@ export function serializeScenario(scenario: Scenario): string {
 }
 
 /** Creates the task handler of a `survive` worker process (`src/ui/cli/worker.ts`). */
-export const createSurviveTaskHandler =
-  () =>
-  ({ cluster, injection, seed, runs, stopsEarly }: FailureTask): Outcome[] => {
-    const scenario = deserializeCached<Scenario>(cluster);
+export function createSurviveTaskHandler(): (task: FailureTask) => Outcome[] {
+  // The tasks of one cluster arrive together, so only the start-ups of the latest are kept.
+  let latest: { readonly cluster: string; readonly measure: MeasureFault } | null = null;
+  return ({ cluster, injection, seed, runs, stopsEarly }) => {
+    if (latest?.cluster !== cluster)
+      latest = { cluster, measure: createFaultMeasurer(deserializeCached<Scenario>(cluster)) };
     const outcomes: Outcome[] = [];
     while (outcomes.length < runs && !(stopsEarly && outcomes.some((each) => !isRunSurvived(each))))
-      outcomes.push(measureFault(scenario, [injection], seed + outcomes.length));
+      outcomes.push(latest.measure([injection], seed + outcomes.length));
     return outcomes;
   };
+}

@@ -1,11 +1,13 @@
 /** The experiment runner: every analysis injects faults and advances its simulations through this class. */
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import type { Action } from '../../domain/scenario/scenario.ts';
+import { type Action, actionDurationUs } from '../../domain/scenario/scenario.ts';
 import { applyAction } from '../../simulation/run/applyAction.ts';
 import type { SimulationMode } from '../../simulation/run/cluster.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
 import { resolveGroups } from '../../simulation/run/timeline.ts';
+import { SECOND_US } from '../../util/time.ts';
 import type { Fault } from '../faults/catalogue.ts';
+import { isSteady } from './steadyState.ts';
 
 /** Ends a run as soon as its outcome is known. Times are in µs after time zero. */
 export interface EarlyStop {
@@ -42,6 +44,15 @@ export class Experiment {
     return simulation;
   }
 
+  /** Runs to the end of the scenario, or until the cluster has recovered for good from its last action. */
+  runUntilSteady(): Simulation {
+    const { simulation } = this;
+    const stopWhen = () => isSteady(simulation);
+    const endsUs = simulation.timeline.entries.map(({ atUs, verb }) => atUs + (actionDurationUs(verb) ?? 0));
+    const fromUs = Math.max(0, ...endsUs) + SECOND_US;
+    return this.runUntil({ fromUs, stepUs: SECOND_US, stopWhen });
+  }
+
   /** Applies actions in the next microsecond. They join the timeline, so the run can be saved and replayed. */
   inject(actions: readonly Action[]): void {
     const atUs = this.simulation.nowUs + 1;
@@ -49,19 +60,10 @@ export class Experiment {
     this.simulation.runTo(atUs);
   }
 
-  /**
-   * Takes a snapshot just before time zero, so that many faults share one start-up. The returned function
-   * goes back to it. The timeline and the recorded events do not go back: use {@link injectUnrecorded}, and
-   * measure on the cluster instead of the run result.
-   */
+  /** Runs to just before time zero. The returned function goes back there, so that many faults share one start-up. */
   checkpoint(): () => void {
-    const { simulation } = this;
-    const { world } = simulation.cluster;
-    simulation.runTo(-1);
-    const snapshot = world.snapshot();
-    return () => {
-      if (simulation.nowUs >= 0) world.restore(snapshot);
-    };
+    this.simulation.runTo(-1);
+    return this.simulation.checkpoint();
   }
 
   /** Schedules a fault without adding it to the timeline. `forUs`: null if it never ends. */

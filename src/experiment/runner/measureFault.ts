@@ -40,6 +40,7 @@ import { Experiment } from './experiment.ts';
 import type { Outcome } from './outcome.ts';
 import { rdbOnlyServers, snapshotIntervalMs } from './rdbSnapshots.ts';
 import { isReplicaReadable } from './replicaReads.ts';
+import { shareStartUps } from './sharedStartUps.ts';
 import { type CostFunction, SkippedTime } from './skippedTime.ts';
 
 /**
@@ -81,7 +82,15 @@ export function measureFault(
   seed: number,
   options: MeasureOptions = {},
 ): Outcome {
-  return new FaultMeasurement(scenario, seed, options).outcome(injections);
+  return new FaultMeasurement(new Experiment(prepareOpenEnded(scenario), seed), options).outcome(injections);
+}
+
+export type MeasureFault = (injections: readonly FaultInjection[], seed: number) => Outcome;
+
+/** {@link measureFault} for many faults of a scenario without a timeline. Runs with one seed share their start-up. */
+export function createFaultMeasurer(scenario: Scenario): MeasureFault {
+  const startUps = shareStartUps(prepareOpenEnded(scenario));
+  return (injections, seed) => new FaultMeasurement(startUps(seed)).outcome(injections);
 }
 
 /** The timeline that replays the run of {@link measureFault} with the same arguments. */
@@ -90,7 +99,7 @@ export function replayTimelineOf(
   injections: readonly FaultInjection[],
   seed: number,
 ): Pick<Scenario, 'timeline' | 'durationUs'> {
-  const measurement = new FaultMeasurement(scenario, seed);
+  const measurement = new FaultMeasurement(new Experiment(prepareOpenEnded(scenario), seed));
   measurement.outcome(injections);
   return measurement.timeline;
 }
@@ -116,11 +125,11 @@ class FaultMeasurement {
   /** When the client was last seen writing to both the old and the new master. */
   #leavingAtUs = Number.NEGATIVE_INFINITY;
 
-  constructor(scenario: Scenario, seed: number, options: MeasureOptions = {}) {
+  constructor(experiment: Experiment, options: MeasureOptions = {}) {
     this.#options = options;
-    const { deployment } = scenario;
-    this.#experiment = new Experiment(prepareOpenEnded(scenario), seed);
-    this.#simulation = this.#experiment.simulation;
+    this.#experiment = experiment;
+    this.#simulation = experiment.simulation;
+    const { deployment } = this.#simulation.cluster.scenario;
     this.#master = firstMaster(deployment);
     const lagSec = Math.max(
       ...deployment.redis.map(({ config }) =>

@@ -123,6 +123,23 @@ export class Simulation implements SimulationContext {
     this.cluster.world.scheduleAction(this.zeroUs + atUs, this.#callbacks.length - 1);
   }
 
+  /**
+   * Returns a function that takes the simulation back to this instant, with its timeline and recorded events.
+   * Subscribers of the bus and the built-in failover test keep what they have seen.
+   */
+  checkpoint(): () => void {
+    const rewindWorld = this.cluster.world.checkpoint();
+    const rewindTimeline = this.timeline.checkpoint();
+    const { announcements } = this.recorder;
+    const [eventCount, callbackCount] = [announcements.length, this.#callbacks.length];
+    return () => {
+      rewindWorld();
+      rewindTimeline();
+      announcements.length = eventCount;
+      this.#callbacks.length = callbackCount;
+    };
+  }
+
   /** Returns a node's current view of the cluster. A Sentinel has one view per master. */
   look(node: string): readonly FinalView[] {
     return nodeViewsOf(this.cluster, node);

@@ -9,6 +9,7 @@ import {
   type Target,
   type TimelineEntry,
 } from '../../domain/scenario/scenario.ts';
+import { rememberState } from '../../engine/rememberState.ts';
 import { toMs } from '../../util/time.ts';
 import { actionDelaysOf } from './actionDelays.ts';
 import { type ActionResult, affectedNodes, applyAction } from './applyAction.ts';
@@ -50,6 +51,17 @@ export class Timeline {
     const next = this.#entries.findIndex(({ atUs }) => atUs > entry.atUs);
     this.#entries = this.#entries.toSpliced(next < 0 ? this.#entries.length : next, 0, entry);
     this.#schedule();
+  }
+
+  /** Returns a function that forgets the entries that are added or applied from now on. */
+  checkpoint(): () => void {
+    const [entries, generation] = [this.#entries, this.#generation];
+    const restoreProgress = rememberState([this.#started, this.#ended, this.#applied]);
+    return () => {
+      this.#entries = entries;
+      this.#generation = generation;
+      restoreProgress();
+    };
   }
 
   /** Returns the result of an entry's action. Undefined if the action has not been applied yet. */

@@ -1,0 +1,35 @@
+/** Simulates the start-up of a cluster once for each seed, however many faults follow it. */
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { SimulationMode } from '../../simulation/run/cluster.ts';
+import { Experiment } from './experiment.ts';
+
+/** The number of seeds whose start-ups stay in memory, unless the caller needs fewer. */
+export const MAX_SHARED_SEEDS = 20;
+
+/** Returns the experiment of a seed, just before time zero. It is valid until the next call. */
+export type StartUps = (seed: number) => Experiment;
+
+/**
+ * @param prepared Its timeline is left out. A run to which it is added again equals a run from scratch, except
+ * that DNS faults must be in the timeline from the start for client libraries to use hostnames.
+ */
+export function shareStartUps(
+  prepared: PreparedRun,
+  maxSeeds = MAX_SHARED_SEEDS,
+  modeOf?: (seed: number) => SimulationMode,
+): StartUps {
+  const { failoverTest: _, ...scenario } = prepared.scenario;
+  const withoutFaults = { ...prepared, isDeployment: false, scenario: { ...scenario, timeline: [] } };
+  const started = new Map<number, { readonly experiment: Experiment; readonly rewind: () => void }>();
+  return (seed) => {
+    const known = started.get(seed);
+    if (known !== undefined) {
+      known.rewind();
+      return known.experiment;
+    }
+    if (started.size >= maxSeeds) started.delete(started.keys().next().value!);
+    const experiment = new Experiment(withoutFaults, seed, modeOf?.(seed));
+    started.set(seed, { experiment, rewind: experiment.checkpoint() });
+    return experiment;
+  };
+}

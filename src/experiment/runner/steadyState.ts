@@ -1,0 +1,143 @@
+/**
+ * Decides that a cluster has recovered for good: whatever remains of the run would bring no failover, resync,
+ * write downtime or lost write. Where that is in doubt, the answer is no and the run goes on.
+ */
+import { writeKey } from '../../../models/client/state.ts';
+import { hasKey, type RedisState, redisView } from '../../../models/redis/index.ts';
+import { memoryBytes } from '../../../models/redis/keyspace.ts';
+import { MASTER, SENTINEL, SLAVE } from '../../../models/sentinel/flags.ts';
+import { type Instance, linkOf, masterOf, type SentinelState } from '../../../models/sentinel/state.ts';
+import { gapsOf } from '../../domain/runResult/measureClient.ts';
+import type { ClientPlan } from '../../domain/scenario/scenario.ts';
+import { type EventKind, pendingEvents } from '../../engine/eventQueue.ts';
+import type { WorldState } from '../../engine/worldState.ts';
+import { writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
+import {
+  masterForClient,
+  processOf,
+  runningRedis,
+  runningSentinels,
+} from '../../simulation/run/nodeRoles.ts';
+import type { Simulation } from '../../simulation/run/simulation.ts';
+import { SECOND_US } from '../../util/time.ts';
+import { isLeavingOldMaster } from './clientProbes.ts';
+
+/** Every client must have written without a gap for this long. */
+const WRITING_US = 2 * SECOND_US;
+/** With more latency or shorter timeouts, a healthy node can miss a deadline now and then. */
+const MAX_LATENCY_US = 20_000;
+const MIN_DOWN_AFTER_MS = 1000;
+const MIN_REPLICATION_SLACK_SEC = 3;
+/** The fork of a larger server takes long enough to delay writes noticeably. */
+const MAX_MEMORY_BYTES = 2 ** 32;
+/** More than a client's key takes. */
+const BYTES_PER_WRITE = 1000;
+
+/** Any other event is an action, a retry or the timer of a container, and may change the cluster. */
+const ROUTINE_EVENTS: ReadonlySet<EventKind> = new Set(['wake', 'deliver', 'unblock', 'keep-alive']);
+
+export function isSteady(simulation: Simulation): boolean {
+  const { cluster } = simulation;
+  const { deployment, clients } = cluster.scenario;
+  // Back-off, probes, DNS caches and health checks act long after a fault.
+  if (deployment.kubernetes !== undefined || (deployment.proxies ?? []).length > 0) return false;
+  const { state } = cluster.world;
+  if (!hasOnlyRoutineEvents(state)) return false;
+  const [servers, sentinels] = [runningRedis(cluster), runningSentinels(cluster)];
+  if (servers.length + sentinels.length < deployment.redis.length + deployment.sentinels.length) return false;
+  const serverByRunId = new Map(servers.map((server) => [server.state.runId, server.state]));
+  const growthBytes = BYTES_PER_WRITE * remainingWritesOf(simulation);
+  return (
+    servers.every((server) => isServerSteady(server.state, growthBytes)) &&
+    sentinels.every((sentinel) => isSentinelSteady(sentinel.state, serverByRunId, state.names)) &&
+    clients.every((client) => isClientSteady(simulation, client)) &&
+    isNetworkSteady(state)
+  );
+}
+
+function hasOnlyRoutineEvents({ queue }: WorldState): boolean {
+  return pendingEvents(queue).every(({ kind }) => ROUTINE_EVENTS.has(kind));
+}
+
+/** False while data may still arrive from the time of the fault, or a process has yet to notice a dead connection. */
+function isNetworkSteady({ network, connections }: WorldState): boolean {
+  return (
+    network.paths.every((path) => path.clear && path.jitterUs === 0 && path.latencyUs <= MAX_LATENCY_US) &&
+    connections.every((connection) => {
+      if (connection === null) return true;
+      const [caller, callee] = connection.ends;
+      return (
+        caller.retransmission === null && callee.retransmission === null && (callee.open || !caller.open)
+      );
+    })
+  );
+}
+
+function remainingWritesOf({ cluster, nowUs, endUs }: Simulation): number {
+  return cluster.scenario.clients.reduce(
+    (sum, { writeUs, connections = 1 }) =>
+      sum + (writeUs === null ? 0 : (connections * (endUs - nowUs)) / writeUs),
+    0,
+  );
+}
+
+function isServerSteady(server: RedisState, growthBytes: number): boolean {
+  const { config } = server;
+  const { link, loading } = redisView(server);
+  const limitBytes = Math.min(config.maxmemoryBytes || MAX_MEMORY_BYTES, MAX_MEMORY_BYTES);
+  return (
+    link !== 'down' &&
+    !loading &&
+    server.failover.phase === 'none' &&
+    server.shutdown.phase === 'none' &&
+    memoryBytes(server.keyspace) + growthBytes < limitBytes &&
+    config.replTimeoutSec >= config.replPingReplicaPeriodSec + MIN_REPLICATION_SLACK_SEC &&
+    (config.minReplicasToWrite === 0 || config.minReplicasMaxLagSec >= MIN_REPLICATION_SLACK_SEC)
+  );
+}
+
+/** True if the Sentinel suspects no node, knows each server as it is now, and has nothing to correct. */
+function isSentinelSteady(
+  sentinel: SentinelState,
+  serverByRunId: ReadonlyMap<string, RedisState>,
+  names: WorldState['names'],
+): boolean {
+  const isMasterOf = (replica: Instance, host: string, port: number): boolean => {
+    const { address } = masterOf(sentinel, replica);
+    return (
+      port === address.port && (sentinel.resolveHostnames ? (names.get(host) ?? host) : host) === address.ip
+    );
+  };
+  return sentinel.instances.every((instance) => {
+    if (instance === null) return true;
+    const { disconnected, actPingUs } = linkOf(sentinel, instance);
+    if (disconnected || actPingUs !== 0 || instance.downAfterMs < MIN_DOWN_AFTER_MS) return false;
+    if (instance.flags === SENTINEL) return true;
+    const server = serverByRunId.get(instance.runId);
+    if (server === undefined || instance.flags !== instance.roleReported) return false;
+    const { replicaof } = server.config;
+    if (replicaof === null)
+      return instance.flags === MASTER && instance.replicaIds.length >= server.replicas.length;
+    return instance.flags === SLAVE && isMasterOf(instance, replicaof.host, replicaof.port);
+  });
+}
+
+/** True if the client has gone down with its host, or its writes reach the master at a steady pace. */
+function isClientSteady({ cluster, zeroUs }: Simulation, client: ClientPlan): boolean {
+  if (client.writeUs === null || client.busy !== undefined) return false;
+  const master = masterForClient(cluster, client);
+  if (master === null) return false;
+  const server = processOf(cluster, master).state as RedisState;
+  // The server may close an idle connection of a pool, which the library notices only when it uses it.
+  if (client.library !== undefined && server.config.timeoutSec > 0) return false;
+  const { nowUs } = cluster.world;
+  return writeRecordsOf(cluster, client).every(({ name, ackedAtUs, ackedSequences }) => {
+    const since = ackedAtUs.findLastIndex((atUs) => atUs <= nowUs - WRITING_US);
+    return (
+      since >= 0 &&
+      gapsOf(ackedAtUs.slice(since), zeroUs, zeroUs, nowUs).length === 0 &&
+      ackedSequences.slice(since).every((sequence) => hasKey(server, writeKey(name, sequence))) &&
+      !isLeavingOldMaster(cluster, name)
+    );
+  });
+}
