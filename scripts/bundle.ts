@@ -12,7 +12,7 @@ import {
 import { build } from 'esbuild';
 import { buildCommonJsTesting } from './bundle/commonJsTesting.ts';
 import { bundleLua } from './bundle/lua.ts';
-import { interpreterHook, liveShellExpression, writeLiveShell } from './bundle/shell.ts';
+import { liveShellExpression, shellPatches } from './bundle/shell.ts';
 import { buildLab } from './lab/build.ts';
 import { parseRuleCatalogue } from './rules/catalogue.ts';
 
@@ -46,7 +46,7 @@ await build({
   target: 'node20',
   format: 'esm',
   legalComments: 'linked',
-  plugins: [interpreterHook],
+  plugins: [shellPatches],
   external: [...PEERS, ...UNUSED],
   banner: {
     // Define `require` in the ES module bundle, because CommonJS dependencies use it to load Node's built-in
@@ -56,8 +56,7 @@ await build({
 });
 copyFileSync('node_modules/just-bash/LICENSE', 'dist/shell.js.LICENSE.txt');
 
-const liveShell = await liveShellExpression();
-writeLiveShell('dist/liveShell.cjs', liveShell);
+writeFileSync('dist/liveShell.cjs', `module.exports = ${await liveShellExpression()};\n`);
 
 await buildCommonJsTesting();
 

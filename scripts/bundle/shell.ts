@@ -1,28 +1,37 @@
 /** Builds the in-memory shell of containers. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { type BuildOptions, build, type Plugin } from 'esbuild';
+import { lazy } from '../../src/util/memoize.ts';
 
-const INTERPRETER_CALL = /await (new \w+\(\w+,\w+\))\.executeScript\(/g;
+const PATCHES: readonly (readonly [RegExp, string])[] = [
+  // Passes each new interpreter to the shell's `adapt` method (src/containers/shell/interpreter.ts).
+  [/await (new \w+\(\w+,\w+\))\.executeScript\(/g, 'await (this.adapt?.($1)??$1).executeScript('],
+  // sed unescapes `\\` in a replacement twice, which breaks the usual way to escape a password: `s/[\/&]/\\&/g`.
+  [/(this\.advance\(\)\):\w\+=)"\\\\"(\):\w===`)/g, '$1"\\\\\\\\"$2'],
+];
 
-/** Makes just-bash pass each new interpreter to the shell's `adapt` method (src/containers/shell/interpreter.ts). */
-export const interpreterHook: Plugin = {
-  name: 'interpreter-hook',
+/** Patches the pinned version of just-bash. */
+export const shellPatches: Plugin = {
+  name: 'shell-patches',
   setup({ onLoad }) {
     onLoad({ filter: /just-bash.dist.bundle.browser\.js$/ }, ({ path }) => {
-      const source = readFileSync(path, 'utf8');
-      if (source.match(INTERPRETER_CALL)?.length !== 1)
-        throw new Error('just-bash has changed: update interpreterHook');
-      return { contents: source.replace(INTERPRETER_CALL, 'await (this.adapt?.($1)??$1).executeScript(') };
+      let contents = readFileSync(path, 'utf8');
+      for (const [pattern, replacement] of PATCHES) {
+        if (contents.match(pattern)?.length !== 1)
+          throw new Error(`just-bash has changed: update ${pattern}`);
+        contents = contents.replace(pattern, replacement);
+      }
+      return { contents };
     });
   },
 };
 
-/** The live shell reads no local files and has no compression or HTML commands. */
+/** The bundle reads no files but those dropped on the lab, and has no compression or HTML commands. */
 const withoutNode: Plugin = {
   name: 'without-node',
   setup({ onResolve, onLoad }) {
-    onResolve({ filter: /^node:(?:path|fs)$/ }, ({ path }) => ({
+    onResolve({ filter: /^node:(?:path|fs|net|os)$/ }, ({ path }) => ({
       path: resolve(`src/ui/lab/shims/${path.slice('node:'.length)}.ts`),
     }));
     onResolve({ filter: /^(?:node:zlib|turndown)$/ }, ({ path }) => ({ path, namespace: 'empty' }));
@@ -32,7 +41,7 @@ const withoutNode: Plugin = {
 
 /** The live shell as a script that needs neither Node nor a browser. Its value is in `liveShell`. */
 const LIVE_SHELL: BuildOptions = {
-  entryPoints: ['src/containers/live/liveScript.ts'],
+  entryPoints: ['src/containers/live/shellBundle.ts'],
   bundle: true,
   minify: true,
   write: false,
@@ -44,16 +53,12 @@ const LIVE_SHELL: BuildOptions = {
   // Generators on promises of our own can be run to their end synchronously.
   supported: { 'async-await': false, 'async-generator': false, 'for-await': false },
   inject: ['src/containers/live/isolatedGlobals.ts'],
-  plugins: [interpreterHook, withoutNode],
+  plugins: [shellPatches, withoutNode],
 };
 
-/** Returns an expression whose value is the module src/containers/live/liveScript.ts. */
-export async function liveShellExpression(): Promise<string> {
+/** Returns an expression whose value is the module src/containers/live/shellBundle.ts. */
+export const liveShellExpression = lazy(async () => {
   const { outputFiles } = await build(LIVE_SHELL);
   const prologue = '"use strict";let Promise;const replacePromise=(own)=>{Promise=own};';
   return `(function(){${prologue}\n${outputFiles![0]!.text}\nreturn liveShell})()`;
-}
-
-export function writeLiveShell(file: string, expression: string): void {
-  writeFileSync(file, `module.exports = ${expression};\n`);
-}
+});

@@ -1,7 +1,4 @@
-/**
- * The entry point of dist/liveShell.cjs: runs a command of a container step by step. The bundle has no native
- * promises, so a step is computed synchronously.
- */
+/** Runs a command of a container step by step. Works only inside the bundle of `shellBundle.ts`. */
 
 import type { ExecResult } from 'just-bash/browser';
 import { resolveInvocation } from '../programs.ts';
@@ -18,7 +15,7 @@ function shownOutput(text: string): string {
   return text.replaceAll(MASK, '…').slice(-MAX_OUTPUT_LENGTH);
 }
 
-class LiveScript implements RunningScript {
+export class LiveScript implements RunningScript {
   readonly #host: LiveHost;
   readonly #tracker = new MaskTracker();
   #draws = 0;
@@ -67,8 +64,4 @@ class LiveScript implements RunningScript {
     host.output = '';
     return output === '' ? step : { ...step, output };
   }
-}
-
-export function startScript(start: ScriptStart): RunningScript {
-  return new LiveScript(start);
 }

@@ -19,6 +19,8 @@ export interface ShellState {
   integerVars?: Set<string>;
   /** True where a failure does not end a script under `set -e`. */
   inCondition: boolean;
+  /** True after a list such as `a && b` has failed before its last command. */
+  errexitSafe?: boolean;
   lastExitCode: number;
   lastBackgroundPid: number;
   /** Differs from `virtualPid` in a subshell. */

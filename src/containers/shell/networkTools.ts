@@ -36,11 +36,27 @@ const nslookup: Tool = async (args, _, { host }) => {
     : execResult(`Server:\t\t127.0.0.11\nAddress:\t127.0.0.11#53\n\nNon-authoritative answer:\n${found}\n`);
 };
 
+/** The name that `getent hosts` prints. In a pod, the search domains complete a short name. */
+async function canonicalName(
+  key: string,
+  [address]: readonly string[],
+  host: ScriptHost,
+): Promise<string | undefined> {
+  if (address === undefined) return undefined;
+  if (isAddress(key)) return address === '127.0.0.1' ? 'localhost' : (await host.namesOf(key))[0];
+  const [, namespace, domain] = /\.([^.]+)\.svc\.(.+)$/.exec(await host.ownFullName()) ?? [];
+  if (domain === undefined || key === 'localhost' || key.includes('.svc.')) return key;
+  if (key === host.container.hostname) return host.ownFullName();
+  const inNamespace = key.replace(/\.svc$/, '');
+  return `${inNamespace.endsWith(`.${namespace}`) || inNamespace !== key ? inNamespace : `${key}.${namespace}`}.svc.${domain}`;
+}
+
 const getent: Tool = async ([database, ...names], _, { host }) => {
   if (database !== 'hosts' && database !== 'ahosts' && database !== 'ahostsv4') return execResult('', 2);
   const key = firstOperand(names);
-  const [name] = database === 'hosts' && isAddress(key) ? await host.namesOf(key) : [key];
-  const addresses = name === undefined ? [] : await addressesOf(key, host);
+  const addresses = await addressesOf(key, host);
+  const name = database === 'hosts' ? await canonicalName(key, addresses, host) : key;
+  if (name === undefined) return execResult('', 2);
   const kind = database === 'hosts' ? '' : 'STREAM ';
   const found = addresses.map((address) => `${address.padEnd(15)} ${kind}${name}`);
   return execResult(lines(found), found.length === 0 ? 2 : 0);

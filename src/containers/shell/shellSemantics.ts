@@ -60,6 +60,16 @@ function failedRedirection(error: unknown): ExecResult {
   return execResult('', 1, `cannot create ${error.path}: ${WRITE_ERRORS[error.code] ?? error.message}\n`);
 }
 
+/** The library takes an empty word for 0 in `[ "$port" -eq 0 ]`. */
+function emptyNumberFailureOf(name: string, args: readonly string[]): ExecResult | null {
+  const isNumeric = (word = '') => /^-(?:eq|ne|[lg][te])$/.test(word);
+  const isEmpty = (word: string, index: number) =>
+    word === '' && (isNumeric(args[index - 1]) || isNumeric(args[index + 1]));
+  return (name === '[' || name === 'test') && args.some(isEmpty)
+    ? execResult('', 2, `${name}: : integer expression expected\n`)
+    : null;
+}
+
 /** Adapts the interpreter of an image's build step, which starts no processes. */
 export function adaptForBuild(interpreter: Interpreter): Pick<Interpreter, 'executeScript'> {
   const executeCommand = interpreter.executeCommand.bind(interpreter);
@@ -185,6 +195,8 @@ export function adaptInterpreter(
     if (dialect === 'dash' && command.type === 'ConditionalCommand') return notFound('[[');
     if (!isInSubshell()) isAtLastCommand = command === lastCommand;
     const result = await executeCommand(command, ...rest).catch(failedRedirection);
+    // The library would excuse the failure of a function that ends in `a && b`.
+    if (command.type === 'SimpleCommand' || command.type === 'Subshell') state.errexitSafe = false;
     return dialect === 'dash' && isDetachedInDash(command) ? { ...result, exitCode: 0 } : result;
   };
 
@@ -220,8 +232,11 @@ export function adaptInterpreter(
   interpreter.runCommand = async (name, args, quoted, stdin, ...rest) => {
     const [skipsFunctions] = rest;
     if (!skipsFunctions && state.functions.has(name)) return runCommand(name, args, quoted, stdin, ...rest);
-    const failure = dialect === 'dash' ? dashFailureOf(name, args) : null;
+    const failure =
+      (dialect === 'dash' ? dashFailureOf(name, args) : null) ?? emptyNumberFailureOf(name, args);
     if (failure !== null) return failure;
+    if (/^(?:\/usr)?\/bin\/test$/.test(name))
+      return interpreter.runCommand('test', args, quoted, stdin, true);
     if (name === 'exec') return exec(args, stdin);
     if (name === 'trap') return setTrap(isInSubshell() ? new Map() : traps, args, dialect);
     if (name === 'wait') return host.wait(process, args);

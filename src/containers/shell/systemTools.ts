@@ -43,7 +43,7 @@ const install: Tool = (args, { cwd, exec }) => {
 
 const xargs: Tool = (args, context) =>
   context.origCommand!(
-    args.flatMap((word) => /^(-[nLP])(\d+)$/.exec(word)?.slice(1) ?? (word === '-r' ? [] : [word])),
+    args.flatMap((word) => /^(-[nLP](?=\d+$)|-I)(.+)$/.exec(word)?.slice(1) ?? (word === '-r' ? [] : [word])),
   );
 
 /**

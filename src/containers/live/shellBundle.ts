@@ -1,0 +1,28 @@
+/**
+ * The entry point of the synchronous shell (scripts/bundle/shell.ts). The bundle has no native promises, so a
+ * script can be run to its next request without returning to the event loop.
+ */
+import { type Container, failedStart, type StartResult } from '../container.ts';
+import type { ScriptStart } from '../scriptSteps.ts';
+import { startScripts } from '../shell/startScripts.ts';
+import { isolation, runPromises } from './isolatedGlobals.ts';
+import { LiveScript } from './liveScript.ts';
+import type { RunningScript } from './stepCache.ts';
+
+export function startScript(start: ScriptStart): RunningScript {
+  return new LiveScript(start);
+}
+
+/** The same as `runScripts`, for the lab, which has no worker thread to wait for. */
+export function runScriptsAtOnce(
+  containers: readonly Container[],
+  starts: readonly (StartResult | null)[],
+): readonly StartResult[] {
+  Object.assign(isolation, { elapsedUs: () => 0, random: () => 0.5 });
+  const all = [...starts];
+  void startScripts(containers, starts, (index, start) => {
+    all[index] = start;
+  });
+  runPromises();
+  return all.map((start) => start ?? failedStart({ why: 'endless' }));
+}
