@@ -4,22 +4,31 @@
  */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { podOfNode } from '../../domain/deployment/pods.ts';
+import { isPodAction } from '../../domain/scenario/actionSyntax.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import {
+  containerCrash,
   crash,
   diskFull,
+  drain,
   fillMemory,
   isolate,
   partition,
   pause,
   plannedFailover,
+  podDeletion,
+  powerOff,
+  rollingUpdate,
   shutdown,
   slowCommand,
 } from '../../experiment/faults/catalogue.ts';
 import { machineWith } from '../../experiment/faults/machines.ts';
+import { podRepairMs, rolloutTargetsOf } from '../../experiment/faults/podFaults.ts';
 import { beginAt, during } from '../../experiment/faults/schedule.ts';
 import { type MasterGroup, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
+import { pluralize } from '../../util/text/format.ts';
 import { SECOND_US } from '../../util/time.ts';
 
 export interface AlertFault {
@@ -34,9 +43,12 @@ export interface AlertFault {
   readonly group: number;
   /** Set if nothing is broken, so that any alert is a false alarm. */
   readonly isHarmless?: true;
+  /** Set if Kubernetes may repair the fault, so that its alert is right to resolve. */
+  readonly mayEndEarly?: true;
 }
 
 interface FaultTargets {
+  readonly deployment: Deployment;
   readonly group: MasterGroup;
   readonly master: string;
   /** All nodes on the master's host. */
@@ -112,6 +124,36 @@ const FAULTS: Readonly<Record<string, (targets: FaultTargets) => FaultPlan | nul
       : { text: 'all replicas crash', timeline: beginAt(crash(replicas), 0) },
 };
 
+function killedPodsText(nodes: readonly string[], { deployment }: FaultTargets): string {
+  const pods = new Set(nodes.map((node) => podOfNode(deployment, node)?.pod));
+  return `${pluralize(pods.size, 'pod')} with a Sentinel ${pods.size === 1 ? 'is' : 'are'} gone`;
+}
+
+/** The kubelet restarts a crashed container, so a server stays down only if its pod is not replaced. */
+const POD_FAULTS: typeof FAULTS = {
+  ...FAULTS,
+  crash: ({ master }) => ({
+    text: "master's container crashes",
+    timeline: beginAt(containerCrash([master]), 0),
+  }),
+  unreachable: (targets) => ({ ...FAULTS.unreachable!(targets)!, text: "master's node is partitioned" }),
+  quorum: (targets) => ({
+    ...FAULTS.quorum!(targets)!,
+    text: killedPodsText(sentinelsToCrash(targets), targets),
+  }),
+  replica: (targets) => withText(FAULTS.replica!(targets), "one replica's pod is gone"),
+  refused: (targets) => withText(FAULTS.refused!(targets), "all replicas' pods are gone"),
+  pod: ({ master }) => ({ text: "master's pod is gone", timeline: beginAt(crash([master]), 0) }),
+  node: ({ master }) => ({ text: "master's node is lost", timeline: beginAt(powerOff([master]), 0) }),
+};
+
+/** The kubelet restarts a crashed container, and one that fails its liveness probe. */
+const ENDED_BY_KUBELET = ['crash', 'hang', 'lag'];
+
+function withText(plan: FaultPlan | null, text: string): FaultPlan | null {
+  return plan && { ...plan, text };
+}
+
 /** The nodes that a fault hits. For a partition, those on the master's side. */
 export function affectedNodesOf({ timeline }: AlertFault): string[] {
   const nodes = timeline.flatMap(({ verb }) => {
@@ -148,7 +190,7 @@ function targetsOf(deployment: Deployment, group: MasterGroup, forUs: number): F
   const config = deployment.redis.find((node) => node.name === master)?.config;
   const replicas = servers.filter((server) => server !== master);
   return {
-    ...{ group, master, replicas, forUs },
+    ...{ deployment, group, master, replicas, forUs },
     masterHost: machineWith(deployment, master),
     others: [...replicas, ...sentinels],
     maxmemoryBytes: config?.maxmemoryBytes ?? 0,
@@ -156,15 +198,34 @@ function targetsOf(deployment: Deployment, group: MasterGroup, forUs: number): F
   };
 }
 
-function faultsOfGroup(targets: FaultTargets): Omit<AlertFault, 'group' | 'kind'>[] {
-  const faults = Object.entries(FAULTS).flatMap(([name, buildPlan]) => {
+type GroupFault = Omit<AlertFault, 'group' | 'kind'>;
+
+const DRAIN_US = 60 * SECOND_US;
+
+function routineOperations(targets: FaultTargets): GroupFault[] {
+  const { deployment, master } = targets;
+  if (deployment.kubernetes === undefined)
+    return [{ name: 'restart', text: 'a rolling restart', timeline: rollingRestart(targets) }];
+  const updated = rolloutTargetsOf(deployment).flat();
+  const rollout = { name: 'rollout', text: 'a rolling update', timeline: beginAt(rollingUpdate(updated), 0) };
+  return [
+    { name: 'delete', text: "the deletion of the master's pod", timeline: beginAt(podDeletion([master]), 0) },
+    { name: 'drain', text: "a drain of the master's node", timeline: during(drain([master]), 0, DRAIN_US) },
+    ...(updated.length === 0 ? [] : [rollout]),
+  ];
+}
+
+function faultsOfGroup(targets: FaultTargets): GroupFault[] {
+  const hasPods = targets.deployment.kubernetes !== undefined;
+  const faults = Object.entries(hasPods ? POD_FAULTS : FAULTS).flatMap(([name, buildPlan]) => {
     const plan = buildPlan(targets);
-    return plan === null ? [] : { name, ...plan };
+    const mayEnd = hasPods && ENDED_BY_KUBELET.includes(name);
+    return plan === null ? [] : { name, ...plan, ...(mayEnd ? { mayEndEarly: true as const } : {}) };
   });
   return [
     ...faults,
     { name: 'planned', text: 'a planned failover', isHarmless: true, timeline: failoverAt(targets.group, 0) },
-    { name: 'restart', text: 'a rolling restart', isHarmless: true, timeline: rollingRestart(targets) },
+    ...routineOperations(targets).map((each) => ({ ...each, isHarmless: true as const })),
   ];
 }
 
@@ -193,6 +254,8 @@ export function listAlertFaults(deployment: Deployment, forUs: number): AlertFau
 export function withFault(prepared: PreparedRun, { timeline }: AlertFault, forSec: number): PreparedRun {
   const { scenario } = prepared;
   const lastUs = Math.max(0, ...timeline.map(({ atUs }) => atUs));
-  const durationUs = Math.max(forSec * SECOND_US, lastUs + 2 * RESTART_INTERVAL_US);
+  const begin = timeline.map(({ verb }) => verb).filter((verb) => isPodAction(verb.do));
+  const repairUs = 1000 * podRepairMs({ begin }, scenario.deployment);
+  const durationUs = Math.max(forSec * SECOND_US, lastUs + repairUs + 2 * RESTART_INTERVAL_US);
   return { ...prepared, isDeployment: false, scenario: { ...scenario, timeline, durationUs } };
 }

@@ -24,6 +24,8 @@ import {
 } from './exporter/exporter.ts';
 import { queriesFor } from './exporter/queries.ts';
 import type { PrometheusSetup, ScrapeTarget } from './prometheusSetup.ts';
+import { asSidecarScrapes } from './sidecarExporters.ts';
+import type { TargetScrape } from './targetScrape.ts';
 
 /** Minimum time that Prometheus has been running before time zero. */
 const LEAD_MS = 90_000;
@@ -149,11 +151,6 @@ function createExporterInstaller(seed: number, exporters: readonly Exporter[], w
   };
 }
 
-export interface TargetScrape {
-  readonly target: ScrapeTarget;
-  readonly scrape: Scrape;
-}
-
 export interface MonitoredRun {
   /** Sorted by end time. */
   readonly scrapes: readonly TargetScrape[];
@@ -228,7 +225,11 @@ function collectScrapes(
   const sinceUs = zeroUs + fromUs;
   const nodeScrapes = exporters.flatMap(({ name, target }) => {
     const { scrapes } = processOf(cluster, name).state as ExporterState;
-    return scrapes.map((scrape) => ({ target, scrape }));
+    return asSidecarScrapes(
+      scrapes.map((scrape) => ({ target, scrape })),
+      target.node,
+      simulation,
+    );
   });
   const otherScrapes = setup.targets.flatMap((target, index) =>
     target.node === null ? syntheticScrapes(target, index, seed, sinceUs, zeroUs + endUs) : [],

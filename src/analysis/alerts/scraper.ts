@@ -5,11 +5,12 @@
 import { metricsMissingOn } from './exporter/infoFields.ts';
 import { emitMetrics } from './exporter/metrics.ts';
 import { missingForMetric } from './exporter/settings.ts';
-import type { MonitoredRun, TargetScrape } from './monitoredRun.ts';
+import type { MonitoredRun } from './monitoredRun.ts';
 import { applyRelabelings } from './prometheus/relabel.ts';
 import type { ScrapeTarget } from './prometheusSetup.ts';
 import { type Labels, NAME_LABEL } from './promql/labels.ts';
 import { appendSample, type Series, type SeriesStore } from './promql/seriesStore.ts';
+import type { TargetScrape } from './targetScrape.ts';
 
 /** Added to the uptime of servers that never restarted, so that they appear to have run for weeks. */
 const EXTRA_UPTIME_SEC = 2_000_000;
@@ -59,7 +60,7 @@ export class Scraper {
     }
   }
 
-  #storeScrape({ target, scrape }: TargetScrape, laterMs: number): void {
+  #storeScrape({ target, scrape, isGone }: TargetScrape, laterMs: number): void {
     const { zeroUs, sinceUs, zeroUnixMs } = this.#monitoring;
     const atMs = Math.round((scrape.startedUs - zeroUs) / 1000) + laterMs;
     const state = this.#stateOf(target);
@@ -84,7 +85,7 @@ export class Scraper {
       emitMetrics(scrape, target.exporter, state.metrics, (atMs + zeroUnixMs) / 1000, ageSec, append);
     }
     for (const series of before) if (!state.last.has(series)) appendSample(series, null, atMs);
-    appendSample(state.up, isTimedOut ? 0 : 1, atMs);
+    appendSample(state.up, isGone ? null : isTimedOut ? 0 : 1, atMs);
   }
 
   #stateOf(target: ScrapeTarget): TargetState {

@@ -101,7 +101,7 @@ const STILL_FIRING_MARGIN_MS = 60_000;
 
 function resolvesEarly(alert: string, harmful: FaultResults): boolean {
   // A slow command ends by itself, so its alert is right to resolve.
-  const lasting = harmful.filter(([{ kind }]) => kind !== 'slow');
+  const lasting = harmful.filter(([{ kind, mayEndEarly }]) => kind !== 'slow' && !mayEndEarly);
   const timesBeforeEndMs = lasting.flatMap(([, runs]) =>
     runs.flatMap(({ fired, endMs }) =>
       fired.filter((each) => each.alert === alert).map(({ lastMs }) => endMs - lastMs),

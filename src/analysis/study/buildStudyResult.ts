@@ -1,6 +1,8 @@
 /** Builds the result of a study ({@link Answer}) from its statistics. */
+
 import { quantile } from '../../domain/metrics/quantile.ts';
 import { describeDistribution } from '../../experiment/faults/durationDistributions.ts';
+import { NO_DURATION } from '../../experiment/faults/podRates.ts';
 import type { YearlyFault } from '../../experiment/faults/yearlyRates.ts';
 import { limitOf } from '../../experiment/requirements/requirements.ts';
 import type { YearFigure } from '../../experiment/runner/outcome.ts';
@@ -118,7 +120,7 @@ function describeFault(stats: StudyStatistics, fault: YearlyFault): StudyFault {
     perYear,
     per: SCOPE_LABELS[per],
     inAll,
-    length: describeDistribution(length),
+    length: length === NO_DURATION ? 'until Kubernetes repairs it' : describeDistribution(length),
     source,
     basis,
     isApart,

@@ -3,7 +3,6 @@
 import { libraryLabel } from '../../domain/clients/libraryChoice.ts';
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import { DEFAULT_PRESET, PRESETS, type YearlyFault } from '../../experiment/faults/yearlyRates.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import { configuredMastersOf } from '../../simulation/run/masterGroups.ts';
 import { Simulation } from '../../simulation/run/simulation.ts';
@@ -17,8 +16,8 @@ import {
 } from '../../util/parsing/problems.ts';
 import { formatList, pluralize } from '../../util/text/format.ts';
 import { settingOf, standardName } from './dimensions.ts';
-import { loadDrill } from './drills.ts';
 import { planVariants } from './planVariants.ts';
+import { faultsOf } from './selectFaults.ts';
 import { variedSettingsOf } from './settingValues.ts';
 import { assumptionTexts, caveatTexts, setupOf } from './studyAssumptions.ts';
 import type { Study, Variant } from './studyDefinition.ts';
@@ -101,12 +100,6 @@ export function reportUnwritable(
     expected: 'a deployment that accepts writes',
     hint: found.includes('NOREPLICAS') ? 'set min-replicas-to-write to 0 for it' : '',
   });
-}
-
-function faultsOf({ faults }: StudyRequest, variants: readonly Variant[], problems: Problems): YearlyFault[] {
-  return (faults ?? PRESETS[DEFAULT_PRESET]!).map((fault) =>
-    'scenario' in fault ? loadDrill(fault, variants, problems) : fault,
-  );
 }
 
 /**

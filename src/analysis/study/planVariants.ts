@@ -1,4 +1,5 @@
 /** Lists the variants of a study: the grid, the named variants, and the current configuration. */
+import { TIMING_NAMES } from '../../domain/deployment/kubernetesTiming.ts';
 import { withData } from '../../domain/scenario/dataset.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
@@ -85,14 +86,14 @@ function gridOf(base: VariantBase, label: string | null, { dimensions }: StudyRe
 }
 
 /**
- * The data size, the latency and the client are conditions that no configuration file states. The current
+ * The data size, the latency, the times of pods and the client are conditions that no configuration file states. The current
  * configuration takes the first value given for each, so that it is compared under the same conditions.
  */
 function conditionsOf({ scenario }: VariantBase, { dimensions }: StudyRequest): RequestedSetting[] {
   const hasLibrary = scenario.clients[0]!.library !== undefined;
   return dimensions.flatMap(([first, ...others]) => {
     const isClient = first!.name === CLIENT && (!hasLibrary || others.length === 0);
-    return isClient || first!.name === DATA || first!.name === LATENCY ? [first!] : [];
+    return isClient || [DATA, LATENCY, ...TIMING_NAMES].includes(first!.name) ? [first!] : [];
   });
 }
 

@@ -2,10 +2,12 @@
  * Reads the faults of a study file or of `--faults`: a preset, overridden rates and durations, and custom
  * faults.
  */
+
 import { dirname } from 'node:path';
 import * as z from 'zod';
 import { durationRangeSchema, durationSchema } from '../../domain/scenario/valueSchemas.ts';
 import type { DurationDistribution } from '../../experiment/faults/durationDistributions.ts';
+import { DEFAULT_POD_PRESET, podPresetOf } from '../../experiment/faults/podRates.ts';
 import {
   DEFAULT_PRESET,
   PRESETS,
@@ -152,17 +154,23 @@ function reportUnknownFault(
 }
 
 /** The faults of a preset with the file's overrides and additions. Faults with a rate of 0 are dropped. */
-export function readFaults(node: YamlNode, problems: Problems): readonly (YearlyFault | Drill)[] {
-  const input = validateYaml(faultsSchema(), node, problems);
-  if (input === null) return [];
-  if (typeof input === 'string') return PRESETS[input]!;
+function overriddenFaults(
+  node: YamlNode,
+  input: Readonly<Record<string, unknown>>,
+  hasPods: boolean,
+  problems: Problems,
+): StudyFaults {
   const preset = child(node, 'preset');
-  const presetFaults = PRESETS[preset === undefined ? DEFAULT_PRESET : String(toPlain(preset))] ?? [];
+  const defaultName = hasPods ? DEFAULT_POD_PRESET : DEFAULT_PRESET;
+  const plain = PRESETS[preset === undefined ? defaultName : String(toPlain(preset))] ?? [];
+  const presetFaults = hasPods ? podPresetOf(plain) : plain;
   const faults = new Map<string, YearlyFault | Drill>(presetFaults.map((fault) => [fault.name, fault]));
   for (const [name, { keyAt, value: valueNode }] of entriesOf(node)) {
     if (name === 'preset') continue;
     const value = input[name] as FaultOverride | CustomFaultInput | DrillInput;
-    const presetFault = presetFaults.find((fault) => fault.name === name || fault.label === name);
+    const presetFault = presetFaults.find(
+      (fault, index) => fault.name === name || fault.label === name || plain[index]?.label === name,
+    );
     if (typeof value === 'object' && 'scenario' in value)
       faults.set(name, toDrill(name, value, valueNode, problems));
     else if (typeof value === 'object' && 'does' in value) faults.set(name, toCustomFault(name, value));
@@ -174,4 +182,25 @@ export function readFaults(node: YamlNode, problems: Problems): readonly (Yearly
   return remaining.map((fault) =>
     'label' in fault && faults.has(fault.label) ? { ...fault, label: fault.name } : fault,
   );
+}
+
+type StudyFaults = readonly (YearlyFault | Drill)[];
+
+export interface RequestedFaults {
+  readonly faults: StudyFaults;
+  /** What a file with overrides means if all deployments are pods, which have further faults. */
+  readonly podFaults?: StudyFaults;
+}
+
+/** The deployments are loaded later, so a file with overrides is read both for pods and without them. */
+export function readFaults(node: YamlNode, problems: Problems): RequestedFaults {
+  const input = validateYaml(faultsSchema(), node, problems);
+  if (input === null) return { faults: [] };
+  if (typeof input === 'string') return { faults: PRESETS[input]! };
+  const [withoutPods, withPods]: [Problems, Problems] = [[], []];
+  const faults = overriddenFaults(node, input, false, withoutPods);
+  const podFaults = overriddenFaults(node, input, true, withPods);
+  const namesPodFault = withPods.length < withoutPods.length;
+  problems.push(...(namesPodFault ? withPods : withoutPods));
+  return { faults: namesPodFault ? podFaults : faults, podFaults };
 }

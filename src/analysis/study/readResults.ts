@@ -11,6 +11,7 @@ import type { JobResult } from './jobs.ts';
 /** Maps a job key to the JSON line of its result. */
 export type CachedResults = ReadonlyMap<string, string>;
 
+const isTrueOrAbsent = (value: unknown) => value === true || value === undefined;
 const EXPECTED = 'a result file of sentinelsim explore';
 
 const isAmount = (value: unknown) => Number.isFinite(value) && (value as number) >= 0;
@@ -26,6 +27,8 @@ const OUTCOME_FIELDS: Readonly<Record<keyof Outcome, (value: unknown) => boolean
   failover: (value) => value === null || Number.isFinite(value),
   isStuck: isFlag,
   isEmptied: isFlag,
+  isRolledBack: isTrueOrAbsent,
+  isUnwritable: isTrueOrAbsent,
 };
 
 interface Damage {

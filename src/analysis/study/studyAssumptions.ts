@@ -1,7 +1,6 @@
 /** What a study assumes besides its fault rates: as data for the footer, and as sentences. */
 import { maskPasswordsIn } from '../../domain/clients/maskPasswords.ts';
-import { assumptionsOf } from '../../experiment/assumptions.ts';
-import { DEFAULT_PRESET, PRESETS } from '../../experiment/faults/yearlyRates.ts';
+import { assumptionsOf, podTimingsOf } from '../../experiment/assumptions.ts';
 import { MANUAL_RECOVERY_MS } from '../../experiment/runner/measureFault.ts';
 import { rdbOnlyServers, snapshotIntervalMs } from '../../experiment/runner/rdbSnapshots.ts';
 import { configuredMastersOf } from '../../simulation/run/masterGroups.ts';
@@ -9,6 +8,7 @@ import { formatExactMs, formatList, formatNumber } from '../../util/text/format.
 import { formatYearlyDuration } from '../../util/text/formatEstimates.ts';
 import { HOSTS, standardName } from './dimensions.ts';
 import { ownApplicationOf } from './planVariants.ts';
+import { presetNameOf } from './selectFaults.ts';
 import { dataBytesOf, valuesOf, valueText, variedSettingsOf } from './settingValues.ts';
 import type { Variant } from './studyDefinition.ts';
 import type { StudyRequest } from './studyFile.ts';
@@ -23,7 +23,7 @@ const setsHosts = ({ settings }: Variant) => settings.some(({ name }) => standar
 export function setupOf(
   bases: readonly VariantBase[],
   variants: readonly Variant[],
-  { faults }: StudyRequest,
+  request: StudyRequest,
 ): StudySetup {
   const scenarios = variants.map(({ scenario }) => scenario);
   const first = scenarios[0]!;
@@ -49,10 +49,8 @@ export function setupOf(
     hosts: hostCounts.length === 1 ? { count: hostCounts[0]!, isAssumed } : null,
     hostCounts,
     dataMegabytes: distinctAscending(variants.map(megabytesOf)),
-    faultPreset:
-      faults === null
-        ? DEFAULT_PRESET
-        : (Object.keys(PRESETS).find((name) => PRESETS[name] === faults) ?? null),
+    ...podTimingsOf(scenarios.map(({ deployment }) => deployment)),
+    faultPreset: presetNameOf(request, variants),
     unusedLibrary: (isGeneric && maskPasswordsIn(ownApplicationOf(bases[0]!.scenario)?.text ?? '')) || null,
   };
 }
@@ -80,13 +78,21 @@ function rdbAgeText(variants: readonly Variant[]): string[] {
 const PLACEMENT_TEXT =
   'Where your files name no hosts, one Redis server and one Sentinel share a host. To change that, add x-sentinelsim: { boxes: { a: [redis-master, redis-sentinel-1] } } to the Compose file.';
 
+const POD_TEXTS = [
+  'The pods of one workload run on different Kubernetes nodes, and no spare node exists. To change that, use --vary hosts=N.',
+  'No manifest states how long a new pod takes to start, or how long DNS answers are cached. To set them, use --vary pod-start=TIME and --vary dns-cache=TIME.',
+];
+
+const hasPods = ({ scenario }: VariantBase) => scenario.deployment.kubernetes !== undefined;
+
 export function assumptionTexts(
   bases: readonly VariantBase[],
   variants: readonly Variant[],
   readsFromReplicas: boolean,
 ): string[] {
   return [
-    ...(bases.some(isPlacementAssumed) ? [PLACEMENT_TEXT] : []),
+    ...(bases.some((base) => !hasPods(base) && isPlacementAssumed(base)) ? [PLACEMENT_TEXT] : []),
+    ...(bases.some(hasPods) ? POD_TEXTS : []),
     dataSizeText(variants),
     `Variants that qualify are ranked by combined cost: ${readsFromReplicas ? 'write and read' : 'write'} downtime, plus one write interval per lost write, plus one day per total data loss.`,
     `If writes do not resume after a fault, manual recovery takes ${formatExactMs(MANUAL_RECOVERY_MS)}.`,
@@ -117,6 +123,9 @@ export function caveatTexts(variants: readonly Variant[]): string[] {
   );
   return [
     ...mixedSettingsText(variants),
+    ...(new Set(variants.map(({ scenario }) => scenario.deployment.kubernetes === undefined)).size > 1
+      ? ['Pod deletions, late replacements and drains are left out, because not all deployments are pods.']
+      : []),
     ...(hasSeveralMasters ? ['Only the first master is measured.'] : []),
   ];
 }

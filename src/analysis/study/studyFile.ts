@@ -25,7 +25,7 @@ import {
 } from '../../util/parsing/yamlTree.ts';
 import type { Dimension, RequestedSetting } from './dimensions.ts';
 import type { Drill } from './drills.ts';
-import { faultsSchema, readFaults } from './readFaults.ts';
+import { faultsSchema, type RequestedFaults, readFaults } from './readFaults.ts';
 
 const deployment = lazy(() =>
   z.union([z.string().min(1), deploymentSchema()], { error: 'expected the path of a deployment' }),
@@ -78,6 +78,8 @@ export interface StudyRequest {
   readonly dimensions: readonly Dimension[];
   readonly namedVariants: readonly NamedVariant[];
   readonly faults: readonly (YearlyFault | Drill)[] | null;
+  /** Replaces `faults` if all deployments are pods. */
+  readonly podFaults?: RequestedFaults['podFaults'];
   readonly require: readonly string[];
   /** The client library, as for `--client`. Null for the generic client. */
   readonly application: { readonly text: string; readonly isStored: boolean } | null;
@@ -148,7 +150,7 @@ export function readStudyFile(path: string): StudyRequest | null {
     namedVariants: entriesOf(child(root, 'variants')).map(([key, { value }]) =>
       readNamedVariant(key, value, path, problems),
     ),
-    faults: faults === undefined ? null : readFaults(faults, problems),
+    ...(faults === undefined ? { faults: null } : readFaults(faults, problems)),
     require: itemsOf(child(root, 'require')).map((item) => String(toPlain(item))),
     application: client === undefined ? null : { text: client, isStored: true },
   };
@@ -157,7 +159,7 @@ export function readStudyFile(path: string): StudyRequest | null {
 }
 
 /** Reads the file given to `--faults`. */
-export function readFaultFile(path: string): readonly (YearlyFault | Drill)[] {
+export function readFaultFile(path: string): RequestedFaults {
   const problems: Problems = [];
   const faults = readFaults(loadYaml(path, 'a preset, or a file with fault rates'), problems);
   throwIfErrors(problems);

@@ -32,8 +32,8 @@ function suggestDownAfter(deployment: Deployment): Suggestion[] {
   ];
 }
 
-function suggestSentinels({ sentinels: { length } }: Deployment): Suggestion[] {
-  if (length === 0 || length >= 3) return [];
+function suggestSentinels({ sentinels: { length }, kubernetes }: Deployment): Suggestion[] {
+  if (kubernetes !== undefined || length === 0 || length >= 3) return [];
   const because = 'with fewer than 3 Sentinels, losing one prevents a failover';
   return [{ name: 'sentinels', values: [String(length), '3'], because }];
 }
@@ -48,6 +48,13 @@ function suggestMinReplicas({ redis }: Deployment): Suggestion[] {
   return [{ name: 'min-replicas-to-write', values: ['0', '1'], because }];
 }
 
+function suggestAppendOnly({ redis, kubernetes }: Deployment): Suggestion[] {
+  if (kubernetes === undefined || redis.every(({ config }) => config.appendonly)) return [];
+  const because =
+    'the kubelet restarts a crashed master before a failover, and the replicas copy whatever it loads';
+  return [{ name: 'appendonly', values: ['no', 'yes'], because }];
+}
+
 /** Suggests at most two settings, because every combination of values is simulated. */
 export function suggestDimensions(deployment: Deployment): {
   readonly dimensions: readonly Dimension[];
@@ -55,6 +62,7 @@ export function suggestDimensions(deployment: Deployment): {
 } {
   const suggestions = [
     ...suggestDownAfter(deployment),
+    ...suggestAppendOnly(deployment),
     ...suggestSentinels(deployment),
     ...suggestMinReplicas(deployment),
   ].slice(0, 2);

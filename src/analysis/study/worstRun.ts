@@ -71,7 +71,7 @@ export function saveWorstRun(
   const description = {
     seed: sampled.seed,
     fault: faultCase.name,
-    happened: describeInjection(faultCase, sampled.target, sampled.forMs),
+    happened: describeInjection(faultCase, sampled.target, sampled.forMs, variant.scenario.deployment),
     cost: costText(outcome, stats.study.isRead),
     figures: { withoutWrites, needless, lost, twoMasters, withoutReplicas },
   };

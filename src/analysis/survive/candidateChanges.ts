@@ -32,6 +32,13 @@ function masterauthChanges(topology: Topology): CandidateChange[] {
   });
 }
 
+/** The kubelet restarts a crashed master before a failover, and the replicas copy whatever it loads. */
+function persistenceChanges(topology: Topology): CandidateChange[] {
+  const { redis, kubernetes } = topology.deployment;
+  if (kubernetes === undefined || redis.every(({ config }) => config.appendonly)) return [];
+  return tryChange(topology, 'Set appendonly yes on all servers', { name: 'appendonly', value: 'yes' });
+}
+
 /**
  * Fixes for `masterauth`, and for a quorum or `min-replicas-to-write` that does not fit the number of nodes.
  */
@@ -54,6 +61,7 @@ function settingChanges(topology: Topology): CandidateChange[] {
     );
   return [
     ...masterauthChanges(topology),
+    ...persistenceChanges(topology),
     ...(otherQuorum === undefined ? [] : set('quorum', otherQuorum, quorum)),
     ...(minReplicas > maxMinReplicas ? set('min-replicas-to-write', minReplicas, maxMinReplicas) : []),
   ];
@@ -119,9 +127,9 @@ function nodeAdditions(topology: Topology): CandidateChange[] {
   ];
 }
 
-/** Generators of candidate changes, cheapest first: edit a setting, move a node, add a node. */
-export const CHANGE_GENERATORS: readonly ((topology: Topology) => readonly CandidateChange[])[] = [
-  settingChanges,
-  nodeMoves,
-  nodeAdditions,
-];
+/** Generators of candidate changes, cheapest first: edit a setting, move a node, add a node. The nodes of pods are fixed by their manifests. */
+export function changeGeneratorsFor({
+  deployment,
+}: Topology): readonly ((topology: Topology) => readonly CandidateChange[])[] {
+  return deployment.kubernetes === undefined ? [settingChanges, nodeMoves, nodeAdditions] : [settingChanges];
+}

@@ -2,8 +2,10 @@
  * Names failures for reports: by role ("a replica") if all failures of that role have the same outcome,
  * otherwise by the name of the node, machine or link.
  */
+
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import type { Component, Failure, FailureMode, Topology } from './failures.ts';
+import { namePodFailures } from './podFailureNames.ts';
 
 interface RoleName {
   readonly one: string;
@@ -62,7 +64,7 @@ function isCoveredBy(failure: Failure, other: Failure): boolean {
   );
 }
 
-const MODE_TEXTS: Readonly<Record<FailureMode, Readonly<Record<'process' | 'host', string>>>> = {
+const MODE_TEXTS: Readonly<Partial<Record<FailureMode, Readonly<Record<'process' | 'host', string>>>>> = {
   crash: { process: 'crashed', host: 'down' },
   silence: { process: 'paused', host: 'partitioned' },
 };
@@ -71,7 +73,7 @@ const MODE_TEXTS: Readonly<Record<FailureMode, Readonly<Record<'process' | 'host
 function withMode(name: string, { parts }: Failure, form: FailureMode): string {
   // A link has only one failure mode.
   const modes = parts.flatMap(({ kind }) =>
-    kind === 'link' ? [] : MODE_TEXTS[form][kind === 'process' ? kind : 'host'],
+    kind === 'link' ? [] : MODE_TEXTS[form]![kind === 'process' ? kind : 'host'],
   );
   return modes.length === 0 ? name : `${name} (${[...new Set(modes)].join(' and ')})`;
 }
@@ -87,6 +89,7 @@ export function nameFailures(
   all: readonly Failure[],
   topology: Topology,
 ): string[] {
+  if (topology.deployment.kubernetes !== undefined) return namePodFailures(failures, all, topology);
   const byRole = new Map<string, Failure[]>();
   const minimal = failures.filter((failure) => !failures.some((other) => isCoveredBy(failure, other)));
   const weight = (failure: Failure) =>

@@ -57,9 +57,11 @@ export function survivalScenarioOf(
 
 /**
  * Serializes the scenario without its host groups, so that clusters that differ only in node placement share
- * cached runs. This is safe because a fault names each affected node, never a group.
+ * cached runs. This is safe because a fault names each affected node, never a group. The scheduler of
+ * pods does need the groups.
  */
 export function serializeScenario(scenario: Scenario): string {
+  if (scenario.deployment.kubernetes !== undefined) return serializeCluster(scenario);
   return serializeCluster({ ...scenario, deployment: { ...scenario.deployment, boxes: new Map() } });
 }
 

@@ -5,17 +5,22 @@
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { withOnlyNodes } from '../../domain/deployment/nodeChanges.ts';
+import { podOfNode } from '../../domain/deployment/pods.ts';
+import { rollingUpdate } from '../../experiment/faults/catalogue.ts';
 import { assignMachines, type Machine, machinesOf, placementOf } from '../../experiment/faults/machines.ts';
+import { nodesByPod, rolloutTargetsOf } from '../../experiment/faults/podFaults.ts';
 import { type FaultInjection, injectionsOf } from '../../experiment/faults/studyInjections.ts';
+import type { StudyFaultKind } from '../../experiment/faults/yearlyRates.ts';
 import { type MasterGroup, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 
-export type ComponentKind = 'process' | 'machine' | 'link' | 'site';
+/** On Kubernetes a `process` is a container, and a `machine` a Kubernetes node. */
+export type ComponentKind = 'process' | 'machine' | 'link' | 'site' | 'pod' | 'workload';
 
 /**
  * `crash`: the component is down. `silence`: the component is paused or drops all packets. Links fail only by
- * `silence`.
+ * `silence`. The other modes are the routine operations of Kubernetes, which are tried only alone.
  */
-export type FailureMode = 'crash' | 'silence';
+export type FailureMode = 'crash' | 'silence' | 'deletion' | 'drain' | 'rollout';
 
 export interface Component {
   readonly kind: ComponentKind;
@@ -86,8 +91,25 @@ function pairsOf<Item>(items: readonly Item[]): (readonly [Item, Item])[] {
   );
 }
 
-export function machineName({ hostGroupNames }: Topology, nodes: Machine): string {
+export function machineName({ hostGroupNames, deployment }: Topology, nodes: Machine): string {
+  const pod = podOfNode(deployment, nodes[0]!)?.pod.name;
+  if (pod !== undefined) return `${pod}’s node`;
   return hostGroupNames.get(nodeSetKey(nodes)) ?? `${nodes[0]}’s host`;
+}
+
+function podComponentsOf(deployment: Deployment): Component[] {
+  const placed = ([node]: Machine) => podOfNode(deployment, node!)!;
+  const pods = nodesByPod(deployment);
+  return [
+    ...pods.map(
+      (nodes): Component => ({ kind: 'pod', name: `pod ${placed(nodes).pod.name}`, ends: [nodes] }),
+    ),
+    ...rolloutTargetsOf(deployment).map((target): Component => {
+      const { workload } = placed(target);
+      const nodes = pods.filter((each) => placed(each).workload === workload).flat();
+      return { kind: 'workload', name: `${workload.kind} ${workload.name}`, ends: [nodes] };
+    }),
+  ];
 }
 
 function componentsOf(topology: Topology): Component[] {
@@ -102,6 +124,7 @@ function componentsOf(topology: Topology): Component[] {
   });
   return [
     ...[...redis, ...sentinels].map(({ name }): Component => ({ kind: 'process', name, ends: [[name]] })),
+    ...podComponentsOf(deployment),
     ...machines.map(componentOfKind('machine')),
     ...pairsOf(machines).map(
       (ends): Component => ({
@@ -122,28 +145,31 @@ function isImpliedBy(one: Component, other: Component): boolean {
   return other.kind !== 'link' && one.ends.some((nodes) => nodes.every((name) => failedNodes.includes(name)));
 }
 
-const FAILURE_MODES: readonly FailureMode[] = ['crash', 'silence'];
+/** How each kind of component can fail, and the fault of a study that does it. */
+const FAULT_KINDS: Readonly<Record<ComponentKind, Partial<Record<FailureMode, StudyFaultKind>>>> = {
+  process: { crash: 'crash', silence: 'pause' },
+  machine: { crash: 'power-off', silence: 'isolate', drain: 'drain' },
+  site: { crash: 'power-off', silence: 'isolate' },
+  link: { crash: 'cut', silence: 'cut' },
+  pod: { crash: 'kill-pod', deletion: 'delete-pod' },
+  workload: { rollout: 'upgrade' },
+};
+
+const COMBINED_MODES: readonly FailureMode[] = ['crash', 'silence'];
+const FAILURE_MODES: readonly FailureMode[] = [...COMBINED_MODES, 'deletion', 'drain', 'rollout'];
 
 /** All single failures, followed by all double failures. */
 export function enumerateFailures(topology: Topology): Failure[] {
   const parts = componentsOf(topology);
   const pairs = pairsOf(parts).filter(([one, other]) => !isImpliedBy(one, other) && !isImpliedBy(other, one));
+  const hasPods = topology.deployment.kubernetes !== undefined;
   return [...parts.map((part) => [part]), ...pairs].flatMap((failed) =>
-    FAILURE_MODES.filter((form) => form === 'silence' || failed.some(({ kind }) => kind !== 'link')).map(
-      (form) => ({
-        parts: failed,
-        form,
-      }),
-    ),
+    (hasPods && failed.length === 1 ? FAILURE_MODES : COMBINED_MODES)
+      .filter((form) => failed.every(({ kind }) => form in FAULT_KINDS[kind]))
+      .filter((form) => form === 'silence' || failed.some(({ kind }) => kind !== 'link'))
+      .map((form) => ({ parts: failed, form })),
   );
 }
-
-const FAULT_KIND_BY_COMPONENT = {
-  process: { crash: 'crash', silence: 'pause' },
-  machine: { crash: 'power-off', silence: 'isolate' },
-  site: { crash: 'power-off', silence: 'isolate' },
-  link: { crash: 'cut', silence: 'cut' },
-} as const;
 
 /**
  * One day: long enough to distinguish an outage that lasts for the whole failure from one that a failover
@@ -162,16 +188,12 @@ export function failureInjectionOf({ parts, form }: Failure, deployment: Deploym
   const indexOfFirst = ([first = '']: Machine) => names.indexOf(first);
   const injections = parts.flatMap(({ kind, ends }) => {
     const target = ends.map(inDeploymentOrder).sort((one, other) => indexOfFirst(one) - indexOfFirst(other));
-    return injectionsOf(
-      { mishap: FAULT_KIND_BY_COMPONENT[kind][form] },
-      target,
-      FAILURE_DURATION_MS,
-      deployment,
-    );
+    if (kind === 'workload') return { ...rollingUpdate(target[0]!.slice(0, 1)), forMs: 0 };
+    return injectionsOf({ mishap: FAULT_KINDS[kind][form]! }, target, FAILURE_DURATION_MS, deployment);
   });
   return {
     begin: injections.flatMap(({ begin }) => begin),
     end: injections.flatMap(({ end }) => end),
-    forMs: FAILURE_DURATION_MS,
+    forMs: Math.max(...injections.map(({ forMs }) => forMs)),
   };
 }

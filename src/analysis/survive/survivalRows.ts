@@ -3,7 +3,13 @@
 import { maxOf, minOf } from '../../util/extremes.ts';
 import { nameFailures } from './failureNames.ts';
 import type { Failure, Topology } from './failures.ts';
-import { isSurvived, longDowntimeMs, type Range, type SurvivalSummary } from './survivalSummary.ts';
+import {
+  isSurvived,
+  longDowntimeMs,
+  type Range,
+  rolledBackField,
+  type SurvivalSummary,
+} from './survivalSummary.ts';
 
 /** A failure with the summary of its runs. */
 export interface FailureResult {
@@ -34,8 +40,10 @@ const MANY_WRITES = 50;
 const frequencyOf = (runs: number, all: number) => (runs === 0 ? 'none' : runs === all ? 'all' : 'some');
 
 function behaviorKey({ summary, isMasterLost, why }: FailureResult): string {
-  const { runs, replaced, stopped, stuck, emptied, inVain, lostWrites } = summary;
-  const shares = [replaced, stopped, stuck, emptied, inVain].map((each) => frequencyOf(each, runs));
+  const { runs, replaced, stopped, stuck, emptied, rolledBack = 0, inVain, lostWrites } = summary;
+  const shares = [replaced, stopped, stuck, emptied, rolledBack, inVain].map((each) =>
+    frequencyOf(each, runs),
+  );
   const losesManyWrites = isSurvived(summary) && lostWrites[1] >= MANY_WRITES;
   return [...shares, losesManyWrites, longDowntimeMs(summary) !== null, isMasterLost, why].join('/');
 }
@@ -47,14 +55,15 @@ function mergeRanges(ranges: readonly (Range | null)[]): Range | null {
 }
 
 function sumSummaries(summaries: readonly SurvivalSummary[]): SurvivalSummary {
-  const sum = (figure: 'runs' | 'replaced' | 'stopped' | 'stuck' | 'emptied' | 'inVain') =>
-    summaries.reduce((all, summary) => all + summary[figure], 0);
+  const sum = (figure: 'runs' | 'replaced' | 'stopped' | 'stuck' | 'emptied' | 'rolledBack' | 'inVain') =>
+    summaries.reduce((all, summary) => all + (summary[figure] ?? 0), 0);
   return {
     runs: sum('runs'),
     replaced: sum('replaced'),
     stopped: sum('stopped'),
     stuck: sum('stuck'),
     emptied: sum('emptied'),
+    ...rolledBackField(sum('rolledBack')),
     inVain: sum('inVain'),
     failoverMs: mergeRanges(summaries.map(({ failoverMs }) => failoverMs)),
     withoutWritesMs: mergeRanges(summaries.map(({ withoutWritesMs }) => withoutWritesMs)),
@@ -72,11 +81,11 @@ function severityKey({
   isMasterLost,
   isSurvived: isRowSurvived,
 }: SurvivalRow): readonly number[] {
-  const { runs, emptied, inVain, stuck, stopped, replaced } = summary;
+  const { runs, emptied, rolledBack = 0, inVain, stuck, stopped, replaced } = summary;
   const minComponents = Math.min(...failures.map(({ parts }) => parts.length));
   const involvesLinks = failures.every(({ parts }) => parts.some(({ kind }) => kind === 'link'));
-  const shares = [emptied, stuck, inVain, stopped, replaced].map((each) => each / runs);
-  const failedShare = Math.min(1, (emptied + stuck + inVain + stopped) / runs);
+  const shares = [emptied, rolledBack, stuck, inVain, stopped, replaced].map((each) => each / runs);
+  const failedShare = Math.min(1, (emptied + rolledBack + stuck + inVain + stopped) / runs);
   return [
     isRowSurvived ? -3 : -minComponents,
     involvesLinks && !isRowSurvived ? 0 : 1,

@@ -20,6 +20,8 @@ export interface SurvivalSummary {
   readonly stuck: number;
   /** Number of runs in which all data was lost. */
   readonly emptied: number;
+  /** Pods only. Number of further runs that lost writes from well before the failure. Absent if there are none. */
+  readonly rolledBack?: number;
   /**
    * Number of runs with split brain: the client kept writing to a master whose data was discarded once the
    * failure ended.
@@ -39,7 +41,10 @@ export function rangeOf(values: readonly number[]): Range | null {
   return values.length === 0 ? null : [minOf(values), maxOf(values)];
 }
 
-const haveWritesStopped = ({ withoutWrites }: Outcome) => withoutWrites > FAILURE_DURATION_MS / 2;
+const haveWritesStopped = ({ withoutWrites, isUnwritable }: Outcome) =>
+  withoutWrites > FAILURE_DURATION_MS / 2 || isUnwritable === true;
+
+export const rolledBackField = (rolledBack: number) => (rolledBack === 0 ? {} : { rolledBack });
 
 /**
  * Half of the writes that the client sends during a failure. A run that loses more, but not all data, counts
@@ -51,7 +56,13 @@ const isSplitBrain = ({ lost, isEmptied }: Outcome) => lost > SPLIT_BRAIN_LOST_W
 
 /** True if writes continue or resume, most of them are kept, and no manual recovery is needed. */
 export function isRunSurvived(outcome: Outcome): boolean {
-  return !(haveWritesStopped(outcome) || outcome.isStuck || outcome.isEmptied || isSplitBrain(outcome));
+  return !(
+    haveWritesStopped(outcome) ||
+    outcome.isStuck ||
+    outcome.isEmptied ||
+    outcome.isRolledBack ||
+    isSplitBrain(outcome)
+  );
 }
 
 /**
@@ -69,6 +80,7 @@ export function summarizeOutcomes(outcomes: readonly Outcome[], canFailOver: boo
     stopped: outcomes.length - resumed.length,
     stuck: outcomes.filter((each) => each.isStuck).length,
     emptied: outcomes.filter((each) => each.isEmptied).length,
+    ...rolledBackField(outcomes.filter((each) => each.isRolledBack && !each.isEmptied).length),
     inVain: outcomes.filter(isSplitBrain).length,
     failoverMs: rangeOf(failovers),
     withoutWritesMs: rangeOf(resumed.map(({ withoutWrites }) => withoutWrites)),
@@ -77,8 +89,8 @@ export function summarizeOutcomes(outcomes: readonly Outcome[], canFailOver: boo
 }
 
 /** True if {@link isRunSurvived} holds for every run. */
-export function isSurvived({ stopped, stuck, emptied, inVain }: SurvivalSummary): boolean {
-  return stopped + stuck + emptied + inVain === 0;
+export function isSurvived({ stopped, stuck, emptied, rolledBack = 0, inVain }: SurvivalSummary): boolean {
+  return stopped + stuck + emptied + rolledBack + inVain === 0;
 }
 
 /** Longer than a failover with usual settings takes. A client without timeouts waits 15 min for a dead host. */

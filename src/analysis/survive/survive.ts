@@ -12,7 +12,7 @@ import { loginAsReplica } from '../../input/lint/logins.ts';
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import { explainRun, whyNoFailover } from '../explain/explain.ts';
 import type { NoFailover } from '../explain/explanation.ts';
-import { type CandidateChange, CHANGE_GENERATORS } from './candidateChanges.ts';
+import { type CandidateChange, changeGeneratorsFor } from './candidateChanges.ts';
 import { FailureRunner, type SurviveOptions } from './failureRunner.ts';
 import {
   enumerateFailures,
@@ -22,6 +22,7 @@ import {
   topologiesOf,
 } from './failures.ts';
 import { survivalScenarioOf } from './failureTask.ts';
+import { explainPodFailure } from './podReasons.ts';
 import { type FailureResult, groupIntoRows, type SurvivalRow } from './survivalRows.ts';
 import { isRunSurvived, isSurvived } from './survivalSummary.ts';
 
@@ -104,7 +105,7 @@ async function findBestChange(
   const screen = (candidateTopology: Topology) =>
     evaluate(candidateTopology, enumerateFailures(candidateTopology).filter(isWithoutLinks), 1);
   const before = await screen(topology);
-  for (const changesOf of CHANGE_GENERATORS) {
+  for (const changesOf of changeGeneratorsFor(topology)) {
     const promising: { readonly candidate: CandidateChange; readonly scores: Scores }[] = [];
     for (const candidate of changesOf(topology).slice(0, MAX_CANDIDATES)) {
       const scores = await screen(candidate.topology);
@@ -151,7 +152,10 @@ function describePermanentBlocker(
   base: Scenario,
   seed: number,
 ): string | null {
-  const crash = results.find(({ failure, isMasterLost }) => isMasterLost && failure.parts.length === 1);
+  const kind = base.deployment.kubernetes === undefined ? 'process' : 'pod';
+  const crash = results.find(
+    ({ failure: { parts }, isMasterLost }) => isMasterLost && parts.length === 1 && parts[0]!.kind === kind,
+  );
   if (crash === undefined || crash.summary.stopped < crash.summary.runs) return null;
   const blocker = findNoFailoverReason(crash.failure, base, seed)?.lasting ?? null;
   return blocker && `${blocker.why} (${blocker.at.file}:${blocker.at.line}). ${blocker.mend}`;
@@ -179,8 +183,10 @@ function isCausedByLibrary(failure: Failure, base: Scenario, seed: number): bool
  * Fills in a row's missing reason for its outage: a wrong `masterauth`, or why one of its runs had no
  * failover.
  */
-function withReason(row: SurvivalRow, base: Scenario, seed: number): SurvivalRow {
+function withReason(row: SurvivalRow, base: Scenario, seed: number, runs: number): SurvivalRow {
   const { why, summary, failures, isMasterLost } = row;
+  const podReason = why === null && !row.isSurvived ? explainPodFailure(row, base, seed, runs) : null;
+  if (podReason !== null) return { ...row, why: podReason };
   if (why === null && summary.stuck > 0 && isMasterLost)
     return { ...row, why: describeAuthLockout(base.deployment) };
   if (why !== null || summary.stopped === 0) return row;
@@ -221,7 +227,7 @@ async function survivalOf(
     runs,
     seed,
     ...scores,
-    lines: groupIntoRows(withBlocker, topology).map((row) => withReason(row, base, seed)),
+    lines: groupIntoRows(withBlocker, topology).map((row) => withReason(row, base, seed, runs)),
     change: await findBestChange(topology, runner, options),
     hasRdbOnlyServer: deployment.redis.some(({ config }) => !config.appendonly && config.save.length > 0),
   };

@@ -2,11 +2,13 @@
  * Works out which nodes survive a failure and whether they are enough, from the configuration alone and
  * without simulating.
  */
+
 import { votesNeeded } from '../../../models/sentinel/quorum.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { podOfNode } from '../../domain/deployment/pods.ts';
 import { firstMaster, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { formatList, pluralize } from '../../util/text/format.ts';
-import type { Failure } from './failures.ts';
+import type { Component, Failure, FailureMode } from './failures.ts';
 
 export interface Survivors {
   readonly isMasterLost: boolean;
@@ -16,10 +18,22 @@ export interface Survivors {
   readonly why: string | null;
 }
 
-export function analyzeSurvivors({ parts }: Failure, deployment: Deployment): Survivors {
+/** True if Kubernetes brings the component back while the failure lasts, or may do so. */
+function comesBack({ kind, ends }: Component, form: FailureMode, deployment: Deployment): boolean {
+  const placed = podOfNode(deployment, ends[0]![0]!);
+  if (placed === undefined) return false;
+  if (form !== 'crash' && form !== 'silence') return true;
+  if (kind !== 'process') return false;
+  return form === 'crash' || placed.pod.containers.some(({ livenessProbe }) => livenessProbe !== undefined);
+}
+
+export function analyzeSurvivors({ parts, form }: Failure, deployment: Deployment): Survivors {
   const [group] = masterGroupsOf(deployment);
   const master = firstMaster(deployment);
-  const failedNodes = new Set(parts.flatMap(({ kind, ends }) => (kind === 'link' ? [] : ends.flat())));
+  const hit = parts.filter(({ kind }) => kind !== 'link');
+  const failedNodes = new Set(
+    hit.flatMap((part) => (comesBack(part, form, deployment) ? [] : part.ends.flat())),
+  );
   const failedLinks = parts.filter(({ kind }) => kind === 'link').map(({ ends }) => ends);
   const canReach = (one: string, other: string) =>
     !failedLinks.some(
@@ -58,5 +72,6 @@ export function analyzeSurvivors({ parts }: Failure, deployment: Deployment): Su
       ? `Too few replicas are connected for min-replicas-to-write ${formatList([...new Set(replicaCounts.map(({ asked }) => String(asked)))])}.`
       : null;
   };
-  return { isMasterLost, canFailOver, why: why() };
+  const isMasterHit = hit.some(({ ends }) => ends.flat().includes(master));
+  return { isMasterLost: isMasterHit, canFailOver, why: why() };
 }

@@ -1,7 +1,7 @@
 /** Sets the times that no Kubernetes manifest states, from an override or from a scenario file. */
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { entriesOf, toPlain, type YamlNode } from '../../util/parsing/yamlTree.ts';
-import { parseDurationRange } from '../../util/text/durations.ts';
+import { durationText, parseDurationRange } from '../../util/text/durations.ts';
 import type { Deployment } from './deployment.ts';
 import { type ChangeResult, refuseChange } from './nodeChanges.ts';
 
@@ -25,6 +25,13 @@ export function withTiming(deployment: Deployment, name: string, value: string):
   const rangeMs = { min: Math.round(rangeUs.min / 1000), max: Math.round(rangeUs.max / 1000) };
   const timing = { ...kubernetes.timing, [field]: rangeMs };
   return { deployment: { ...deployment, kubernetes: { ...kubernetes, timing } } };
+}
+
+/** The value of one of {@link TIMING_NAMES}, as it would be written. Empty without pods. */
+export function timingValuesOf({ kubernetes }: Deployment, name: string): string[] {
+  if (kubernetes === undefined) return [];
+  const { min, max } = kubernetes.timing[TIMINGS.find((each) => each.name === name)!.field];
+  return [[...new Set([min, max])].map((ms) => durationText(1000 * ms)).join('..')];
 }
 
 /** Applies the `kubernetes:` section of a scenario, which has passed schema validation. */

@@ -1,9 +1,12 @@
 /** Selects the faults that can happen to a deployment on Kubernetes. */
+
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { Kubernetes } from '../../domain/deployment/kubernetes.ts';
 import { podOfNode, podsOf } from '../../domain/deployment/pods.ts';
-import { replacementMs, rolloutMs, terminationMs } from '../../domain/deployment/podTimes.ts';
+import { probeFailureMs, replacementMs, rolloutMs, terminationMs } from '../../domain/deployment/podTimes.ts';
+import { isPodAction } from '../../domain/scenario/actionSyntax.ts';
 import type { Action, Target } from '../../domain/scenario/scenario.ts';
+import { DELETED_AFTER_US } from '../../simulation/kubernetes/hostDisruptions.ts';
 import type { Fault } from './catalogue.ts';
 
 const isServerOrSentinel = ({ redis, sentinels }: Deployment, name: string) =>
@@ -34,6 +37,26 @@ function repairMs({ do: name }: Action, kubernetes: Kubernetes): number {
   return name === 'kill' || name === 'power-off'
     ? replacementMs(kubernetes)
     : kubernetes.timing.dnsCacheMs.max;
+}
+
+function reactionMs(action: Action, kubernetes: Kubernetes): number {
+  const { dnsCacheMs } = kubernetes.timing;
+  if (action.do === 'kill') return dnsCacheMs.max;
+  if (action.do === 'power-off') return DELETED_AFTER_US / 1000;
+  if (isPodAction(action.do) || action.do === 'stop') return repairMs(action, kubernetes);
+  // A paused process ignores SIGTERM, so a failed liveness probe ends it only after the grace period.
+  const probesMs = probeFailureMs(kubernetes);
+  return probesMs === 0 ? 0 : probesMs + (action.do === 'pause' ? terminationMs(kubernetes) : dnsCacheMs.max);
+}
+
+/** How long after the start of a lasting fault Kubernetes may still react to it. 0 without pods. */
+export function podReactionMs({ begin }: Pick<Fault, 'begin'>, { kubernetes }: Deployment): number {
+  return kubernetes === undefined ? 0 : Math.max(0, ...begin.map((action) => reactionMs(action, kubernetes)));
+}
+
+/** True for a fault that has no duration, because Kubernetes repairs it. */
+export function isRepairedByKubernetes({ begin, end }: Fault): boolean {
+  return end.length === 0 && begin.length > 0 && begin.every((action) => isPodAction(action.do));
 }
 
 /** How long after the end of a fault Kubernetes may still be replacing pods. 0 without pods. */

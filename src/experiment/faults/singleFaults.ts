@@ -5,7 +5,6 @@
 
 import { assumedCredentials } from '../../domain/deployment/credentials.ts';
 import { type Deployment, maxMasterSetting } from '../../domain/deployment/deployment.ts';
-import { isPodAction } from '../../domain/scenario/actionSyntax.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario, Target } from '../../domain/scenario/scenario.ts';
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
@@ -25,7 +24,7 @@ import {
   shutdown,
 } from './catalogue.ts';
 import { placementOf } from './machines.ts';
-import { nodesByPod, podRepairMs, rolloutTargetsOf } from './podFaults.ts';
+import { isRepairedByKubernetes, nodesByPod, podRepairMs, rolloutTargetsOf } from './podFaults.ts';
 import { during } from './schedule.ts';
 
 /** Time beyond down-after-milliseconds for an election, and for all replicas to switch to the new master. */
@@ -144,10 +143,7 @@ export function singleFaultRun(
   const fault = faultsOf(deployment, round)[index % faultCount]!;
   const entries = during(fault, 0, forSec * SECOND_US);
   // What Kubernetes repairs by itself has no duration, but may need a failover.
-  const faultSec =
-    fault.begin.every((action) => isPodAction(action.do)) && fault.end.length === 0
-      ? downAfterSec + retrySec
-      : forSec;
+  const faultSec = isRepairedByKubernetes(fault) ? downAfterSec + retrySec : forSec;
   const recoverySec =
     Math.ceil(podRepairMs(fault, deployment) / 1000) + (isExtended ? EXTENDED_RECOVERY_SEC : RECOVERY_SEC);
   const durationUs = (faultSec + recoverySec) * SECOND_US;

@@ -9,18 +9,23 @@ import type { Action, Target, TimelineEntry } from '../../domain/scenario/scenar
 import { firstMaster, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { formatYearlyDuration } from '../../util/text/formatEstimates.ts';
 import {
+  containerCrash,
   crash,
   diskFull,
+  drain,
   type Fault,
   isolate,
   packetLoss,
   partition,
   pause,
   plannedFailover,
+  podDeletion,
   powerOff,
+  rollingUpdate,
   shutdown,
 } from './catalogue.ts';
 import { type Machine, machinesOf } from './machines.ts';
+import { rolloutTargetsOf } from './podFaults.ts';
 import type { RateScope, StudyFaultKind, YearlyFault } from './yearlyRates.ts';
 
 /**
@@ -88,6 +93,11 @@ function onAllNodes(fault: (target: Target) => Fault): InjectionBuilder {
   return (machines, forMs) => [{ ...fault(machines.flat()), forMs }];
 }
 
+/** For a fault that Kubernetes repairs, so that it has no duration. */
+function atOnce(fault: (target: Target) => Fault): InjectionBuilder {
+  return (machines) => [{ ...fault(machines.flat()), forMs: 0 }];
+}
+
 const LOSS_PER_MILLION = 70_000;
 
 function lossyMachine([machine = []]: FaultTarget, forMs: number, { boxes }: Deployment): FaultInjection[] {
@@ -140,17 +150,32 @@ const INJECTION_BUILDERS: Readonly<Record<StudyFaultKind, InjectionBuilder>> = {
   loss: lossyMachine,
   upgrade: rollingUpgrade,
   'disk-full': onAllNodes(diskFull),
+  'delete-pod': atOnce(podDeletion),
+  'kill-pod': onAllNodes(crash),
+  drain: onAllNodes(drain),
   drill: (machines, forMs, _, timeline) => [
     { begin: [], end: repairActions(machines.flat(), timeline), forMs, timeline },
   ],
 };
 
+/** The kinds that mean something else on pods. */
+const POD_INJECTION_BUILDERS: Readonly<Partial<Record<StudyFaultKind, InjectionBuilder>>> = {
+  crash: atOnce(containerCrash),
+  upgrade: (_machines, _forMs, deployment) => [{ ...rollingUpdateOf(deployment), forMs: 0 }],
+};
+
+/** All workloads are updated at once, as by one `helm upgrade`. */
+function rollingUpdateOf(deployment: Deployment): Fault {
+  const target = rolloutTargetsOf(deployment).flat();
+  return target.length === 0 ? { begin: [], end: [] } : rollingUpdate(target);
+}
+
 const machineLabel = (nodes: Machine) => `the host of ${nodes[0]}`;
 
+type Describe = (machines: FaultTarget, forText: string, name: string) => string;
+
 /** For each fault kind, a sentence that names the target, the fault and its duration. */
-const FAULT_DESCRIPTIONS: Readonly<
-  Record<StudyFaultKind, (machines: FaultTarget, forText: string, name: string) => string>
-> = {
+const FAULT_DESCRIPTIONS: Readonly<Record<StudyFaultKind, Describe>> = {
   crash: ([nodes = []], time) => `${nodes[0]} crashes and restarts after ${time}`,
   death: ([nodes = []]) => `${nodes[0]} crashes and stays down`,
   'power-off': (machines, time) =>
@@ -163,6 +188,15 @@ const FAULT_DESCRIPTIONS: Readonly<
   upgrade: (_, time) => `a rolling restart stops each host for ${time}`,
   'disk-full': (_, time) => `all disks are full for ${time}`,
   drill: (_, time, name) => `the scenario ${name} runs for ${time}`,
+  'delete-pod': ([nodes = []]) => `the pod of ${nodes[0]} is deleted`,
+  'kill-pod': ([nodes = []], time) => `the pod of ${nodes[0]} is killed and replaced after ${time}`,
+  drain: ([nodes = []], time) => `the node of ${nodes[0]} is drained for ${time}`,
+};
+
+const POD_FAULT_DESCRIPTIONS: Readonly<Partial<Record<StudyFaultKind, Describe>>> = {
+  crash: ([nodes = []]) => `the container of ${nodes[0]} crashes`,
+  death: ([nodes = []]) => `the pod of ${nodes[0]} is killed and not replaced`,
+  upgrade: () => 'a rolling update replaces all pods',
 };
 
 /** Describes one occurrence of a fault in a sentence without a final period. */
@@ -170,8 +204,11 @@ export function describeInjection(
   { mishap, name }: Pick<YearlyFault, 'mishap' | 'name'>,
   machines: FaultTarget,
   forMs: number,
+  { kubernetes }: Deployment,
 ): string {
-  return FAULT_DESCRIPTIONS[mishap](machines, formatYearlyDuration(forMs), name);
+  const describe = (kubernetes && POD_FAULT_DESCRIPTIONS[mishap]) ?? FAULT_DESCRIPTIONS[mishap];
+  const text = describe(machines, formatYearlyDuration(forMs), name);
+  return kubernetes === undefined ? text : text.replace(/^(the|every) host/, '$1 node');
 }
 
 export function injectionsOf(
@@ -180,5 +217,6 @@ export function injectionsOf(
   forMs: number,
   deployment: Deployment,
 ): readonly FaultInjection[] {
-  return INJECTION_BUILDERS[mishap](machines, forMs, deployment, timeline);
+  const build = (deployment.kubernetes && POD_INJECTION_BUILDERS[mishap]) ?? INJECTION_BUILDERS[mishap];
+  return build(machines, forMs, deployment, timeline);
 }

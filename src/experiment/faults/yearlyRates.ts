@@ -6,6 +6,9 @@ import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { SECOND_MS } from '../../util/time.ts';
 import type { DurationDistribution } from './durationDistributions.ts';
 
+/** The fault kinds that need Kubernetes pods. On pods, `crash` is a container crash and `upgrade` a rolling update. */
+export const POD_FAULT_KINDS = ['delete-pod', 'kill-pod', 'drain'] as const;
+
 /** The fault kinds of a study (the `explore` command). `studyInjections.ts` maps them to actions. */
 export const STUDY_FAULT_KINDS = [
   'crash',
@@ -17,6 +20,7 @@ export const STUDY_FAULT_KINDS = [
   'loss',
   'upgrade',
   'disk-full',
+  ...POD_FAULT_KINDS,
 ] as const;
 /** `drill`: the fault is the timeline of a scenario file. */
 export type StudyFaultKind = (typeof STUDY_FAULT_KINDS)[number] | 'drill';
@@ -58,7 +62,7 @@ export interface YearlyFault {
 const MINUTE_MS = 60 * SECOND_MS;
 const HOUR_MS = 60 * MINUTE_MS;
 
-const lognormal = (medianMs: number, sigma: number): DurationDistribution => ({
+export const lognormal = (medianMs: number, sigma: number): DurationDistribution => ({
   kind: 'lognormal',
   medianMs,
   sigma,

@@ -8,6 +8,7 @@ import type { WriteRecord } from '../../../models/client/state.ts';
 import { bitsOf } from '../../../models/random.ts';
 import { type RedisState, redisView, whyWritesRefused } from '../../../models/redis/index.ts';
 import { maxMasterSetting } from '../../domain/deployment/deployment.ts';
+import { STORED_AFTER_MS } from '../../domain/metrics/earlierWrites.ts';
 import { countFalseFailovers, failoverTimeMs, promotionsOf } from '../../domain/metrics/runMetrics.ts';
 import { splitBrainMs } from '../../domain/metrics/splitBrain.ts';
 import {
@@ -19,7 +20,7 @@ import {
 import { gapsOf } from '../../domain/runResult/measureClient.ts';
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Action, Scenario } from '../../domain/scenario/scenario.ts';
-import { hasMasterFlag, isHealthy } from '../../simulation/run/clusterHealth.ts';
+import { hasMasterFlag, hasStartingPod, isHealthy } from '../../simulation/run/clusterHealth.ts';
 import { isLoadingOrSyncing } from '../../simulation/run/clusterStartup.ts';
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import { currentMaster, processOf, runningRedis, singleMaster } from '../../simulation/run/nodeRoles.ts';
@@ -27,6 +28,7 @@ import type { Simulation } from '../../simulation/run/simulation.ts';
 import { memoize } from '../../util/memoize.ts';
 import { InputError } from '../../util/parsing/diagnostic.ts';
 import { SECOND_US } from '../../util/time.ts';
+import { podReactionMs, podRepairMs } from '../faults/podFaults.ts';
 import { APP_CLIENT_NAME, type FaultInjection } from '../faults/studyInjections.ts';
 import {
   awaitsKeepAliveFailure,
@@ -124,6 +126,7 @@ class FaultMeasurement {
   readonly #readOutages: Gap[] = [];
   /** When the client was last seen writing to both the old and the new master. */
   #leavingAtUs = Number.NEGATIVE_INFINITY;
+  #firstFaultUs: number | undefined;
 
   constructor(experiment: Experiment, options: MeasureOptions = {}) {
     this.#options = options;
@@ -147,7 +150,7 @@ class FaultMeasurement {
     let isRecovered = true;
     for (const injection of injections) {
       this.#inject(injection);
-      isRecovered = injection.isFinal ? this.#isReplaced() : this.#recover();
+      isRecovered = injection.isFinal ? this.#isReplaced() : this.#recover(injection);
     }
     return this.#computeOutcome(isRecovered);
   }
@@ -199,13 +202,14 @@ class FaultMeasurement {
     this.#requireRunningClient();
     const windowUs = this.#windowUs(begin);
     const maySkip = !this.#options.simulatesInFull && timeline === undefined;
-    let changedAtUs = startUs;
+    this.#firstFaultUs ??= startUs;
+    let changedAtUs = startUs + 1000 * podReactionMs({ begin }, simulation.cluster.scenario.deployment);
     this.#runUntil(() => {
       if (isFinal && this.#isReplaced()) return true;
       if (!maySkip || simulation.nowUs + STEP_US >= endUs) return false;
       // A failed keepalive probe can unblock the client, so the steady state begins only after it.
       if (this.#isBlocked() && awaitsKeepAliveFailure(simulation.cluster, APP_CLIENT_NAME))
-        changedAtUs = simulation.nowUs;
+        changedAtUs = Math.max(changedAtUs, simulation.nowUs);
       if (!this.#isSettled(simulation.nowUs - changedAtUs, windowUs)) return false;
       const skippedUs = Math.min(
         endUs - simulation.nowUs,
@@ -267,6 +271,7 @@ class FaultMeasurement {
     if (elapsedUs >= 2 * this.#retriedAfterUs) return true;
     if (hasMasterFlag(this.#simulation.cluster, 'failover_in_progress')) return false;
     if (this.#awaitsDemotion()) return false;
+    if (!this.#isWriting() && hasStartingPod(cluster)) return false;
     // A window that contains the end of an outage would extrapolate that outage to the whole fault.
     if (this.#isWriting()) return windowUs === LOSSY_WINDOW_US || !this.#hasGapWithin(windowUs);
     if (this.#isBlocked()) return true;
@@ -323,9 +328,11 @@ class FaultMeasurement {
   }
 
   /** Runs until the cluster is healthy. Returns false if it does not recover in time. */
-  #recover(): boolean {
+  #recover(fault: FaultInjection): boolean {
     const simulation = this.#simulation;
-    const idleUs = this.#retriedAfterUs + 1000 * RECOVERY_MS;
+    const idleUs =
+      this.#retriedAfterUs +
+      1000 * (RECOVERY_MS + podRepairMs(fault, simulation.cluster.scenario.deployment));
     const latestUs = simulation.nowUs + MAX_RESYNC_US;
     let untilUs = simulation.nowUs + idleUs;
     this.#runUntil(() => {
@@ -364,6 +371,7 @@ class FaultMeasurement {
       downtime: longest + manualRecoveryMs,
       isStuck: !isRecovered,
       isEmptied: this.#hasLostAllData(),
+      ...this.#podFigures(),
     };
     if (!isReplaced) return { ...figures, needless: 0, twoMasters: 0, failover: null };
     const [first] = promotionsOf(run);
@@ -372,6 +380,16 @@ class FaultMeasurement {
       needless: countFalseFailovers(run),
       twoMasters: splitBrainMs(run),
       failover: first === undefined ? null : failoverTimeMs(first, run),
+    };
+  }
+
+  #podFigures(): Pick<Outcome, 'isRolledBack' | 'isUnwritable'> {
+    const { cluster, zeroUs } = this.#simulation;
+    if (cluster.scenario.deployment.kubernetes === undefined) return {};
+    const storedUntilUs = zeroUs + (this.#firstFaultUs ?? 0) - 1000 * STORED_AFTER_MS;
+    return {
+      ...(this.#lostAtUs().some((atUs) => atUs < storedUntilUs) ? { isRolledBack: true } : {}),
+      ...(this.#isWriting() ? {} : { isUnwritable: true }),
     };
   }
 

@@ -9,7 +9,7 @@ import { isPlaced, startLater } from './workloadControllers.ts';
 /** `node-monitor-grace-period`: until then, Services and DNS still lead to the pods of a lost host. */
 const NOT_READY_AFTER_US = 50_000_000;
 /** The default toleration of an unreachable host adds five minutes. */
-const DELETED_AFTER_US = NOT_READY_AFTER_US + 300_000_000;
+export const DELETED_AFTER_US = NOT_READY_AFTER_US + 300_000_000;
 /** How often `kubectl drain` repeats an eviction that a budget forbids. */
 const EVICTION_RETRY_US = 5_000_000;
 

@@ -32,6 +32,12 @@ export function isHealthy(cluster: Cluster, server: string): boolean {
   );
 }
 
+/** True if the kubelet is starting a pod or container, or waits to try again. */
+export function hasStartingPod({ world }: Cluster): boolean {
+  const pods = kubeletOf(world)?.podStatuses() ?? [];
+  return pods.some(({ status }) => !['Running', 'Pending', 'Terminating'].includes(status));
+}
+
 /** False while a pod is about to be replaced, or a Sentinel knows the master at a former address of its pod. */
 function arePodsSettled(cluster: Cluster): boolean {
   const pods = kubeletOf(cluster.world)?.podStatuses();

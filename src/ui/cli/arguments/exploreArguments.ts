@@ -87,7 +87,7 @@ and each variant, with the same seeds. Without --require, it recommends a varian
 downtime, lost writes and false failovers are no worse. Otherwise it shows the trade-offs.
 
 --vary takes any redis.conf or sentinel.conf directive, an option of your client library, or
-  replicas, sentinels, hosts, quorum, latency, data, client, server
+  replicas, sentinels, hosts, quorum, latency, data, client, server, pod-start, dns-cache
 Several --client options are compared like --vary client=A,B.
 
 --require sets a threshold for one master crash, or for a year:
@@ -96,6 +96,7 @@ Several --client options are compared like --vary client=A,B.
 
 --faults takes cloud-vm (default), kubernetes, own-metal, or a YAML file such as
   { preset: cloud-vm, pause: 200 }
+For pods the default is kubernetes, and every preset adds deletions, late replacements and drains.
 
 Examples:
   sentinelsim explore .                          vary the settings most likely to matter

@@ -30,6 +30,8 @@ const DEFAULT_RUNS = 20;
 const EXAMPLES = `
 Every node, host, link between two hosts and site fails for a day, alone and with any other one.
 Nodes crash or are paused. Hosts and sites are down or partitioned.
+On Kubernetes, containers crash or are paused, and pods are killed and not replaced. A deletion,
+a drain and a rolling update are each tried alone.
 
 By default each host runs one server and one Sentinel. Declare your hosts in the Compose file:
   x-sentinelsim: { boxes: { a: [redis-1, sentinel-1], b: [redis-2, sentinel-2] } }

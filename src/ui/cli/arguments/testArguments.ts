@@ -55,6 +55,8 @@ const EXAMPLES = `
 By default each run injects one fault: a node crashes, is paused or is shut down, a host is down or
 partitioned, or a Sentinel receives SENTINEL FAILOVER. The test fails if no failover happens, writes
 stay down while the fault lasts, the cluster does not recover, or a threshold is exceeded.
+Pods get container crashes, deletions, late replacements, node losses, drains and rolling updates
+instead of crashes and shutdowns, and also fail if data from before the fault is lost.
 
 Thresholds for --require:
   downtime within 15s        longest time without an acknowledged write

@@ -18,6 +18,7 @@ import { ALERT_TAIL_MS, withExporters } from '../../../analysis/alerts/monitored
 import { resolvePrometheusSetup } from '../../../analysis/alerts/prometheus/targets.ts';
 import type { PrometheusSetup } from '../../../analysis/alerts/prometheusSetup.ts';
 import type { RuleSet } from '../../../analysis/alerts/rules/rule.ts';
+import { hasSidecarExporter } from '../../../analysis/alerts/sidecarExporters.ts';
 import { assessAlerts, isAlerted } from '../../../analysis/alerts/verdicts.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { exceededLimitOf } from '../../../domain/scenario/scenarioLimits.ts';
@@ -139,13 +140,22 @@ function briefWarningLines(warnings: Problems): string[] {
   );
 }
 
+function exporterItems({ scenario: { deployment } }: PreparedRun): string[] {
+  if (deployment.kubernetes === undefined) return [];
+  const isSidecar = deployment.redis.some(({ name }) => hasSidecarExporter(deployment, name));
+  return [isSidecar ? 'exporters in the pods (from your files)' : 'exporters outside the pods'];
+}
+
 function footerOf(request: AlertsRequest, target: string, prepared: PreparedRun): Footer {
   const { runs, seed, verbose } = request;
   const { isDeployment } = prepared;
   const seeds = runs === 1 ? `seed ${seed}` : `seeds ${seed} to ${seed + runs - 1}`;
   return {
     assumptions: assumptionsOfRun(prepared),
-    alsoAssumes: [`${pluralize(runs, 'run')}${isDeployment ? ' per fault' : ''}, ${seeds}`],
+    alsoAssumes: [
+      `${pluralize(runs, 'run')}${isDeployment ? ' per fault' : ''}, ${seeds}`,
+      ...exporterItems(prepared),
+    ],
     next: [
       ...(verbose ? [] : [isDeployment ? '--verbose (faults per alert)' : '--verbose (complete lists)']),
       suggestedCommand(isDeployment ? 'survive' : 'run', { ...request, target }),

@@ -6,6 +6,7 @@
 import { CLIENT, parseDimension } from '../../../analysis/study/dimensions.ts';
 import { explore } from '../../../analysis/study/explore.ts';
 import { planStudy, type StudyRunOptions } from '../../../analysis/study/planStudy.ts';
+import type { RequestedFaults } from '../../../analysis/study/readFaults.ts';
 import type { Study } from '../../../analysis/study/studyDefinition.ts';
 import { readFaultFile, readStudyFile, type StudyRequest } from '../../../analysis/study/studyFile.ts';
 import type { Answer } from '../../../analysis/study/studyResult.ts';
@@ -81,9 +82,14 @@ function questionOf(request: ExploreRequest): StudyRequest {
     sources: base.sources.map(({ path, reading }) => ({ path, reading: withLoadOptions(reading, request) })),
     dimensions: [...base.dimensions, ...dimensions],
     require: [...base.require, ...require],
-    faults: faults === undefined ? base.faults : (PRESETS[faults] ?? readFaultFile(faults)),
+    ...(faults === undefined ? {} : { podFaults: undefined, ...requestedFaults(faults) }),
     application: clients[0] === undefined ? base.application : { text: clients[0], isStored: false },
   };
+}
+
+function requestedFaults(presetOrFile: string): RequestedFaults {
+  const preset = PRESETS[presetOrFile];
+  return preset === undefined ? readFaultFile(presetOrFile) : { faults: preset };
 }
 
 const isSharded = ({ shard, from }: ExploreRequest) => shard !== undefined || from !== undefined;

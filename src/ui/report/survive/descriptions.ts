@@ -41,7 +41,7 @@ const inRuns = (matching: number, { runs }: SurvivalSummary) =>
 
 function failoverText({ summary, isMasterLost }: SurvivalRow): string {
   const { replaced, runs, failoverMs } = summary;
-  if (failoverMs === null) return isMasterLost ? 'never' : 'not needed';
+  if (failoverMs === null) return !isMasterLost ? 'not needed' : summary.stopped === 0 ? 'none' : 'never';
   return replaced === runs ? timeText(failoverMs) : `${inRuns(replaced, summary)}: ${timeText(failoverMs)}`;
 }
 
@@ -54,10 +54,19 @@ function downtimeText({ summary }: SurvivalRow): string {
   return stopped === 0 ? usual : `${UNTIL_REPAIRED} ${inRuns(stopped, { ...summary, runs })}, else ${usual}`;
 }
 
-function lostWritesText({ summary }: SurvivalRow, { hasRdbOnlyServer }: Survival): string {
-  const { emptied, inVain, runs, lostWrites } = summary;
-  const all = hasRdbOnlyServer ? 'all since last RDB' : 'all data';
+export const hasPods = ({ topology }: Survival) => topology.deployment.kubernetes !== undefined;
+
+/** Whether a server that is empty in the simulation would have its last RDB file. A pod can lose the file too. */
+const keepsLastRdb = (survival: Survival) => survival.hasRdbOnlyServer && !hasPods(survival);
+
+function lostWritesText({ summary }: SurvivalRow, survival: Survival): string {
+  const { emptied, rolledBack, inVain, runs, lostWrites } = summary;
+  const all = keepsLastRdb(survival) ? 'all since last RDB' : 'all data';
   if (emptied > 0) return emptied === runs ? all : `${all}, ${inRuns(emptied, summary)}`;
+  if (rolledBack !== undefined)
+    return rolledBack === runs
+      ? 'all since last save'
+      : `all since last save, ${inRuns(rolledBack, summary)}`;
   if (inVain > 0)
     return inVain === runs ? 'all after the fault' : `all after the fault, ${inRuns(inVain, summary)}`;
   const [from, to] = lostWrites;
@@ -65,9 +74,10 @@ function lostWritesText({ summary }: SurvivalRow, { hasRdbOnlyServer }: Survival
   return from === to ? formatNumber(to) : `${formatNumber(from)} to ${formatNumber(to)}`;
 }
 
-function recoveryText({ summary, isSurvived }: SurvivalRow, { hasRdbOnlyServer }: Survival): string {
+function recoveryText({ summary, isSurvived }: SurvivalRow, survival: Survival): string {
   if (isSurvived) return 'automatic';
-  if (summary.emptied > 0 && !hasRdbOnlyServer) return 'from backup';
+  if (summary.emptied > 0 && !keepsLastRdb(survival)) return 'from backup';
+  if (summary.rolledBack !== undefined && summary.stuck + summary.stopped === 0) return 'data is lost';
   return summary.stuck > 0 ? 'reconfigure' : 'manual';
 }
 
@@ -151,10 +161,12 @@ export function surviveAssumptions(survivals: readonly Survival[]): Required<Omi
 
 const survivalMaster = ({ deployment }: Topology): string => masterGroupsOf(deployment)[0]?.name ?? '';
 
-function methodItems({ runs, seed, scenario: { dataset } }: Survival): string[] {
+function methodItems(survival: Survival): string[] {
+  const { runs, seed } = survival;
+  const { dataset } = survival.scenario;
   const megabytes = Math.round((dataset.keys * dataset.valueBytes) / 1e6);
   return [
-    'client on its own host',
+    `client on its own ${hasPods(survival) ? 'node' : 'host'}`,
     ...(megabytes === 0 ? [] : [`${formatNumber(megabytes)} MB of data`]),
     `${pluralize(runs, 'run')} per failure from seed ${seed}`,
   ];

@@ -45,7 +45,12 @@ function createSurvivalLookup({ lines }: Survival): SurvivalLookup {
         parts.flatMap(({ ends }) => ends),
       ),
     );
-  const fatalKeys = new Set(fatal);
+  // The map has no frames for pods, so their failures mark their nodes.
+  const inFatalPods = lines
+    .filter(({ isSurvived }) => !isSurvived)
+    .flatMap(({ failures }) => failures)
+    .flatMap(({ parts }) => (parts.length === 1 && parts[0]!.kind === 'pod' ? parts[0]!.ends.flat() : []));
+  const fatalKeys = new Set([...fatal, ...inFatalPods.map((name) => keyOf('process', [[name]]))]);
   return (kind, ...ends) => !fatalKeys.has(keyOf(kind, ends));
 }
 

@@ -9,6 +9,7 @@ import { VERSION } from '../../../util/version.ts';
 import { assumptionItems } from '../footer.ts';
 import {
   failureNamesText,
+  hasPods,
   nodeCountsText,
   RESULT_COLUMNS,
   scoresText,
@@ -33,14 +34,16 @@ function tableRowOf(row: SurvivalRow, survival: Survival) {
 function sectionsOf(survival: Survival, title: string): Markup[] {
   const suggestion = suggestionText(survival);
   const isAssumed = survival.assumptions.hosts?.isAssumed;
-  const placementNote = isAssumed
-    ? ' This placement is assumed. Declare yours under x-sentinelsim.boxes in the Compose file.'
-    : '';
+  const [host, placementFix] = hasPods(survival)
+    ? ['Kubernetes node', 'Try another with --change hosts=N.']
+    : ['host', 'Declare yours under x-sentinelsim.boxes in the Compose file.'];
+  const placementNote = isAssumed ? ` This placement is assumed. ${placementFix}` : '';
+  const duration = hasPods(survival) ? 'a day, unless Kubernetes repairs it' : 'a day';
   return [
     renderSection(
       {
         title,
-        about: `Each frame is a host, and each line stands for two hosts failing together. Blue and ✓ mean automatic recovery. Dashed orange and ✗ mean manual recovery.${placementNote}`,
+        about: `Each frame is a ${host}, and each line stands for two ${host}s failing together. Blue and ✓ mean automatic recovery. Dashed orange and ✗ mean manual recovery.${placementNote}`,
       },
       machineMap(survival),
     ),
@@ -48,7 +51,10 @@ function sectionsOf(survival: Survival, title: string): Markup[] {
       ? []
       : [renderSection({ title: 'Suggested change' }, html`<p>${prose(suggestion)}</p>`)]),
     renderSection(
-      { title: 'Failures', about: 'Each failure lasts a day. Failures with the same outcome share a row.' },
+      {
+        title: 'Failures',
+        about: `Each failure lasts ${duration}. Failures with the same outcome share a row.`,
+      },
       renderTable({
         caption: 'Outcome of each failure',
         heads: ['Failure', ...RESULT_COLUMNS.map((figure) => figure.title)],

@@ -9,6 +9,7 @@ import { footerLines, labelledRow } from '../footer.ts';
 import { fitBlocks, labelledText, verdictLines } from '../screen.ts';
 import {
   failureNamesText,
+  hasPods,
   hostItems,
   RESULT_COLUMNS,
   scoresText,
@@ -55,7 +56,7 @@ function tableLines(survival: Survival, maxLines: number, paint: Paint): string[
   const tail = [
     '',
     ...(suggestion === null ? [] : labelledText('Improve', suggestion)),
-    ...(isVerbose ? labelledRow('Hosts', hostItems(survival)) : []),
+    ...(isVerbose ? labelledRow(hasPods(survival) ? 'Nodes' : 'Hosts', hostItems(survival)) : []),
   ];
   const rows = fitBlocks(
     survival.lines.map((row) => rowLines(row, survival, isVerbose, paint)),
@@ -67,6 +68,9 @@ function tableLines(survival: Survival, maxLines: number, paint: Paint): string[
 
 const TEST_NOTE =
   'Each lasts a day. The test command adds short faults, restarts and a client on the master’s host, which can cost more.';
+
+const POD_NOTE =
+  'Each lasts a day, unless Kubernetes repairs it. The test command adds short faults and saves a scenario of each that fails.';
 
 export interface SurviveReportContext {
   /** The command to suggest. */
@@ -94,7 +98,7 @@ export function surviveText(
     slow === null ? [] : [slow],
   );
   const tail = [
-    ...labelledText('Faults', TEST_NOTE),
+    ...labelledText('Faults', survivals.some(hasPods) ? POD_NOTE : TEST_NOTE),
     ...footerLines({ ...surviveAssumptions(survivals), next: [next] }),
   ];
   const isVerbose = maxLines === Number.POSITIVE_INFINITY;

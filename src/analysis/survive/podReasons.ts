@@ -1,0 +1,34 @@
+/** Says why pods do not survive a failure, where the numbers of surviving nodes do not explain it. */
+import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
+import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { describeUnhealthyState } from '../../experiment/runner/finalState.ts';
+import { measureFault, replayTimelineOf } from '../../experiment/runner/measureFault.ts';
+import { simulate } from '../../simulation/run/simulate.ts';
+import { failureInjectionOf } from './failures.ts';
+import type { SurvivalRow } from './survivalRows.ts';
+
+/** Describes the first run of the row's first failure that loses data or does not recover. Null without pods. */
+export function explainPodFailure(
+  { failures, summary }: SurvivalRow,
+  base: Scenario,
+  firstSeed: number,
+  runs: number,
+): string | null {
+  const { deployment } = base;
+  if (deployment.kubernetes === undefined) return null;
+  if (summary.emptied > 0) return 'A server returns empty as the master, and the others copy it.';
+  if (summary.rolledBack !== undefined)
+    return 'A server returns with older data as the master, and the others copy it.';
+  if (summary.stuck === 0) return null;
+  const injections = [failureInjectionOf(failures[0]!, deployment)];
+  for (let seed = firstSeed; seed < firstSeed + runs; seed++) {
+    if (!measureFault(base, injections, seed).isStuck) continue;
+    const { document } = simulate(
+      prepareScenario({ ...base, ...replayTimelineOf(base, injections, seed) }),
+      seed,
+    );
+    const problem = describeUnhealthyState(document, deployment);
+    return problem === null ? null : `At the end of the run with seed ${seed}, ${problem}.`;
+  }
+  return null;
+}
