@@ -69,6 +69,7 @@ function faultContextOf(
     application: fault.application ?? '',
     timeoutMs: fault.timeoutMs ?? 0,
     library: fault.library,
+    deployment,
   };
 }
 

@@ -11,11 +11,11 @@ import type { JobResult } from './jobs.ts';
 /** Maps a job key to the JSON line of its result. */
 export type CachedResults = ReadonlyMap<string, string>;
 
-const isTrueOrAbsent = (value: unknown) => value === true || value === undefined;
 const EXPECTED = 'a result file of sentinelsim explore';
 
 const isAmount = (value: unknown) => Number.isFinite(value) && (value as number) >= 0;
 const isFlag = (value: unknown) => typeof value === 'boolean';
+const isTrueOrAbsent = (value: unknown) => value === true || value === undefined;
 
 const OUTCOME_FIELDS: Readonly<Record<keyof Outcome, (value: unknown) => boolean>> = {
   withoutWrites: isAmount,

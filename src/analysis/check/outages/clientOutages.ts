@@ -13,6 +13,7 @@ import {
   crashSchedule,
   duringMs,
   type FaultContext,
+  hostText,
   longestWriteOutage,
   type Outage,
   restartsText,
@@ -50,7 +51,8 @@ export const CLIENT_OUTAGES = {
         client: { timeoutUs: 1000 * timeoutMs },
       };
     },
-    cost: (run, context) => slowClientCost(run, context, `the host of ${context.master} is partitioned`),
+    cost: (run, context) =>
+      slowClientCost(run, context, `${hostText(context.master, context.deployment)} is partitioned`),
   },
   'as-it-comes': {
     schedule: ({ master, hostOf, library }) => ({
@@ -59,7 +61,8 @@ export const CLIENT_OUTAGES = {
       outageStartMs: 0,
       client: { library: library! },
     }),
-    cost: (run, context) => slowClientCost(run, context, `the host of ${context.master} goes down`),
+    cost: (run, context) =>
+      slowClientCost(run, context, `${hostText(context.master, context.deployment)} goes down`),
   },
   'no-answer': {
     schedule: ({ nodes, master, awayMs }) => ({
@@ -70,7 +73,11 @@ export const CLIENT_OUTAGES = {
     }),
     cost: (run, context) => {
       const lost = [...context.nodes, context.master];
-      return slowClientCost(run, context, `${crashesText(lost)} and ${restartsText(lost, context.awayMs)}`);
+      return slowClientCost(
+        run,
+        context,
+        `${crashesText(lost, context.deployment)} and ${restartsText(lost, context.awayMs, context.deployment)}`,
+      );
     },
   },
   pinned: {
@@ -78,10 +85,10 @@ export const CLIENT_OUTAGES = {
       ...withoutEarlyStop(crashSchedule({ ...context, nodes: [context.master] })),
       client: { discover: null, connect: context.master },
     }),
-    cost: ({ clients, durationMs }, { master, application }) => {
+    cost: ({ clients, durationMs }, { master, application, deployment }) => {
       const withoutWritesMs = Math.round(totalOutageMs.clippedAtZero(gapsOfAll(clients)));
       return {
-        text: `${master} crashes: ${application} has ${formatMs(withoutWritesMs)} of write downtime in the next ${wholeSecondsText(durationMs)}`,
+        text: `${crashesText([master], deployment)}: ${application} has ${formatMs(withoutWritesMs)} of write downtime in the next ${wholeSecondsText(durationMs)}`,
         withoutWritesMs,
       };
     },

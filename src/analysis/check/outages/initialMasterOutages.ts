@@ -11,11 +11,13 @@ import {
   downtimeCost,
   duringMs,
   endAtMs,
+  hostText,
   lostWritesCost,
   masterCrashCost,
   type Outage,
+  quickRestart,
+  quickRestartText,
   RECOVERY_MS,
-  RESTART_MS,
   restartsText,
   withoutEarlyStop,
 } from './outage.ts';
@@ -44,7 +46,7 @@ export const INITIAL_MASTER_OUTAGES = {
         ? masterCrashCost(run, context)
         : downtimeCost(
             run,
-            `${crashesText(context.nodes)} and ${restartsText(context.nodes, context.awayMs)}`,
+            `${crashesText(context.nodes, context.deployment)} and ${restartsText(context.nodes, context.awayMs, context.deployment)}`,
           ),
   },
   'no-failover': {
@@ -60,18 +62,19 @@ export const INITIAL_MASTER_OUTAGES = {
       const timeline = [...beginAtMs(faults.crash([master]), 0), ...crashAndRestart(replicas, 0, backMs)];
       return { timeline, lastsMs: backMs + RECOVERY_MS, outageStartMs: 0 };
     },
-    cost(run, { master, servers, downAfterMs }) {
+    cost(run, { master, servers, downAfterMs, deployment }) {
       const replicas = servers.filter((server) => server !== master);
       const backMs = downAfterMs + ATTEMPT_MS;
+      const auxiliary = deployment.kubernetes === undefined ? '' : replicas.length === 1 ? 'is ' : 'are ';
       return downtimeCost(
         run,
-        `${crashesText(servers)}, and only ${formatList(replicas)} ${restartsText(replicas, backMs)}`,
+        `${crashesText(servers, deployment)}, and only ${formatList(replicas)} ${auxiliary}${restartsText(replicas, backMs, deployment)}`,
       );
     },
   },
   'no-return': {
     schedule: (context) => withoutEarlyStop(crashSchedule(context)),
-    cost: (run, { master, servers, nodes, awayMs, nextMaster }) => {
+    cost: (run, { master, servers, nodes, awayMs, nextMaster, deployment }) => {
       const [first] = promotionsOf(run);
       if (first === undefined || (nextMaster !== master && first.to !== nextMaster)) return null;
       const unsynced = run.final
@@ -81,17 +84,16 @@ export const INITIAL_MASTER_OUTAGES = {
       if (unsynced.length === 0) return null;
       const description = `${formatList(unsynced)} ${unsynced.length === 1 ? 'has' : 'have'} still not synced`;
       return {
-        text: `${crashesText(nodes)} and ${restartsText(nodes, awayMs)}: ${formatExactMs(RECOVERY_MS)} later ${description} with the new master`,
+        text: `${crashesText(nodes, deployment)} and ${restartsText(nodes, awayMs, deployment)}: ${formatExactMs(RECOVERY_MS)} later ${description} with the new master`,
       };
     },
   },
   restart: {
-    schedule: ({ master }) => ({
-      timeline: crashAndRestart([master], FAULT_AT_MS, RESTART_MS),
+    schedule: ({ master, deployment }) => ({
+      timeline: quickRestart([master], FAULT_AT_MS, deployment),
       lastsMs: FAULT_AT_MS + RESYNC_MS,
     }),
-    cost: (run, { master }) =>
-      lostWritesCost(run, `${master} crashes and restarts after ${formatExactMs(RESTART_MS)}`),
+    cost: (run, { master, deployment }) => lostWritesCost(run, `${master} ${quickRestartText(deployment)}`),
   },
   'cut-off': {
     schedule: ({ master, hostOf, awayMs }) => ({
@@ -99,10 +101,10 @@ export const INITIAL_MASTER_OUTAGES = {
       lastsMs: awayMs + 20_000,
       client: { at: master },
     }),
-    cost: (run, { master, awayMs }) =>
+    cost: (run, { master, awayMs, deployment }) =>
       lostWritesCost(
         run,
-        `the host of ${master}, with a client on it, is partitioned for ${formatExactMs(awayMs)}`,
+        `${hostText(master, deployment)}, with a client on it, is partitioned for ${formatExactMs(awayMs)}`,
       ),
   },
   stall: {

@@ -6,9 +6,10 @@
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import { lostWritesOf, promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import { gapsEndingAfter, gapsOfAll, longestOutageMs } from '../../../domain/metrics/writeOutage.ts';
+import { podActionText } from '../../../domain/runResult/actions/podActionText.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import type { ClientPlan, LibraryPlan, TimelineEntry } from '../../../domain/scenario/scenario.ts';
-import { crash, type Fault } from '../../../experiment/faults/catalogue.ts';
+import { containerCrash, crash, type Fault } from '../../../experiment/faults/catalogue.ts';
 import { beginAt, during, endAt } from '../../../experiment/faults/schedule.ts';
 import type { OutageCost } from '../../../input/lint/findingFault.ts';
 import { formatExactMs, formatList, formatMs, pluralize } from '../../../util/text/format.ts';
@@ -33,6 +34,7 @@ export interface FaultContext {
   /** The application's command timeout. */
   readonly timeoutMs: number;
   readonly library: LibraryPlan | undefined;
+  readonly deployment: Deployment;
 }
 
 export interface FaultSchedule {
@@ -75,11 +77,31 @@ export const RECOVERY_MS = 30_000;
 /** Time that Docker takes to restart a crashed container. */
 export const RESTART_MS = 500;
 
-export const crashesText = (nodes: readonly string[]) =>
+/** A crash from which the nodes return at once: by Docker's restart policy, or by the kubelet. */
+export const quickRestart = (
+  target: readonly string[],
+  atMs: number,
+  { kubernetes }: Deployment,
+): TimelineEntry[] =>
+  kubernetes === undefined
+    ? crashAndRestart(target, atMs, RESTART_MS)
+    : beginAtMs(containerCrash(target), atMs);
+
+export const quickRestartText = ({ kubernetes }: Deployment) =>
+  `crashes and restarts ${kubernetes === undefined ? `after ${formatExactMs(RESTART_MS)}` : 'in its pod'}`;
+
+export const crashesText = (nodes: readonly string[], deployment: Deployment) =>
+  podActionText('kill', nodes, deployment) ??
   `${formatList(nodes)} ${nodes.length === 1 ? 'crashes' : 'crash'}`;
 
-export const restartsText = (nodes: readonly string[], afterMs: number) =>
-  `${nodes.length === 1 ? 'restarts' : 'restart'} after ${formatExactMs(afterMs)}`;
+/** Follows `crashesText` and "and". */
+export function restartsText(nodes: readonly string[], afterMs: number, { kubernetes }: Deployment): string {
+  const verb = kubernetes !== undefined ? 'replaced' : nodes.length === 1 ? 'restarts' : 'restart';
+  return `${verb} after ${formatExactMs(afterMs)}`;
+}
+
+export const hostText = (node: string, { kubernetes }: Deployment) =>
+  `the ${kubernetes === undefined ? 'host' : 'node'} of ${node}`;
 
 export const wholeSecondsText = (ms: number) => `${Math.floor(ms / 1000)} s`;
 
@@ -135,11 +157,15 @@ export function downtimeCost(
 /**
  * Returns the downtime after a master crash: until a replica is promoted, or else until the master returns.
  */
-export function masterCrashCost(run: RunDocument, { nodes, awayMs }: FaultContext, prefix = ''): OutageCost {
+export function masterCrashCost(
+  run: RunDocument,
+  { nodes, awayMs, deployment }: FaultContext,
+  prefix = '',
+): OutageCost {
   const isWithoutFailover = promotionsOf(run).length === 0;
   return downtimeCost(
     run,
-    `${prefix}${crashesText(nodes)}${isWithoutFailover ? ` and ${restartsText(nodes, awayMs)}` : ''}`,
+    `${prefix}${crashesText(nodes, deployment)}${isWithoutFailover ? ` and ${restartsText(nodes, awayMs, deployment)}` : ''}`,
     {
       isWithoutFailover,
     },

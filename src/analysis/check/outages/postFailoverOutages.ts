@@ -5,6 +5,7 @@ import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import type { TimelineEntry } from '../../../domain/scenario/scenario.ts';
 import * as faults from '../../../experiment/faults/catalogue.ts';
+import { podRepairMs } from '../../../experiment/faults/podFaults.ts';
 import { formatExactMs, formatList } from '../../../util/text/format.ts';
 import {
   beginAtMs,
@@ -17,6 +18,8 @@ import {
   longestWriteOutage,
   lostWritesCost,
   type Outage,
+  quickRestart,
+  quickRestartText,
   RECOVERY_MS,
   RESTART_MS,
 } from './outage.ts';
@@ -55,10 +58,10 @@ const withServerConfig = (
 export const POST_FAILOVER_OUTAGES = {
   'new-master-restarts': {
     involvesFailover: true,
-    schedule: ({ sentinels, name }) => ({
+    schedule: ({ sentinels, name, deployment }) => ({
       timeline: [
         ...beginAtMs(faults.plannedFailover(sentinels.slice(0, 1), name), 0),
-        ...crashAndRestart(['@master'], FAILOVER_DONE_MS, RESTART_MS),
+        ...quickRestart(['@master'], FAILOVER_DONE_MS, deployment),
       ],
       lastsMs: FAILOVER_DONE_MS + 2 * RECOVERY_MS,
       outageStartMs: FAILOVER_DONE_MS,
@@ -66,7 +69,12 @@ export const POST_FAILOVER_OUTAGES = {
     cost: (run) => {
       const to = promotionsOf(run)[0]?.to ?? '';
       // With several masters, `@master` refers to the first one, so the restart may have hit another server.
-      if (!run.actions.some(({ do: action, args }) => action === 'kill' && args.flat().includes(to)))
+      if (
+        !run.actions.some(
+          ({ do: action, args }) =>
+            (action === 'kill' || action === 'crash-container') && args.flat().includes(to),
+        )
+      )
         return null;
       const cost = downtimeCost(
         run,
@@ -83,16 +91,13 @@ export const POST_FAILOVER_OUTAGES = {
     schedule: (context) => ({
       timeline: [
         ...failoverIfNeeded(context),
-        ...crashAndRestart([context.nextMaster], FAILOVER_DONE_MS, RESTART_MS),
+        ...quickRestart([context.nextMaster], FAILOVER_DONE_MS, context.deployment),
       ],
       lastsMs: FAILOVER_DONE_MS + LATER_MS,
     }),
     cost: (run, context) =>
       isIntendedMaster(run, context)
-        ? lostWritesCost(
-            run,
-            `${context.nextMaster} is promoted, crashes and restarts after ${formatExactMs(RESTART_MS)}`,
-          )
+        ? lostWritesCost(run, `${context.nextMaster} is promoted, ${quickRestartText(context.deployment)}`)
         : null,
   },
   'new-master-cut-off': {
@@ -112,7 +117,7 @@ export const POST_FAILOVER_OUTAGES = {
       isIntendedMaster(run, context)
         ? lostWritesCost(
             run,
-            `${context.nextMaster} is promoted, then its host, with a client on it, is partitioned for ${formatExactMs(context.awayMs)}`,
+            `${context.nextMaster} is promoted, then its ${context.deployment.kubernetes === undefined ? 'host' : 'node'}, with a client on it, is partitioned for ${formatExactMs(context.awayMs)}`,
           )
         : null,
   },
@@ -129,7 +134,7 @@ export const POST_FAILOVER_OUTAGES = {
     cost(run, context) {
       const { master, nextMaster, awayMs } = context;
       if (!isIntendedMaster(run, context)) return null;
-      const cause = `${master} is down for ${formatExactMs(awayMs + LATER_MS)}, and the promoted ${nextMaster} crashes ${formatExactMs(awayMs)} into that time`;
+      const cause = `${master} is down for ${formatExactMs(awayMs + LATER_MS)}, and the promoted ${crashesText([nextMaster], context.deployment)} ${formatExactMs(awayMs)} into that time`;
       return lostWritesCost(run, cause) ?? downtimeCost(run, cause);
     },
   },
@@ -147,7 +152,7 @@ export const POST_FAILOVER_OUTAGES = {
           verb: { do: 'command', target: [context.nextMaster], words: ['SAVE'] },
         },
         ...beginAtMs(faults.crash(context.nodes), FAILOVER_DONE_MS),
-        ...crashAndRestart([context.nextMaster], FAILOVER_DONE_MS + LATER_MS, RESTART_MS),
+        ...quickRestart([context.nextMaster], FAILOVER_DONE_MS + LATER_MS, context.deployment),
       ],
       lastsMs: FAILOVER_DONE_MS + 2 * LATER_MS,
     }),
@@ -155,7 +160,7 @@ export const POST_FAILOVER_OUTAGES = {
       isIntendedMaster(run, context)
         ? lostWritesCost(
             run,
-            `${promotionText(context)}${crashesText(context.nodes)}, and ${formatExactMs(LATER_MS)} later ${context.nextMaster} restarts`,
+            `${promotionText(context)}${crashesText(context.nodes, context.deployment)}, and ${formatExactMs(LATER_MS)} later ${context.nextMaster} restarts`,
           )
         : null,
   },
@@ -167,11 +172,15 @@ export const POST_FAILOVER_OUTAGES = {
         ...failoverIfNeeded(context),
         ...crashAndRestart([...context.servers, ...context.sentinels], FAILOVER_DONE_MS, RESTART_MS),
       ],
-      lastsMs: FAILOVER_DONE_MS + RECOVERY_MS,
+      lastsMs:
+        FAILOVER_DONE_MS + RECOVERY_MS + podRepairMs(faults.crash(context.servers), context.deployment),
     }),
     cost: (run, context) =>
       isIntendedMaster(run, context)
-        ? lostWritesCost(run, `${promotionText(context)}all containers are recreated`)
+        ? lostWritesCost(
+            run,
+            `${promotionText(context)}all ${context.deployment.kubernetes === undefined ? 'containers' : 'pods'} are recreated`,
+          )
         : null,
   },
   moved: {
@@ -190,7 +199,7 @@ export const POST_FAILOVER_OUTAGES = {
     schedule: (context) => ({
       timeline: [
         ...failoverIfNeeded(context),
-        ...crashAndRestart(context.nodes, FAILOVER_DONE_MS, RESTART_MS),
+        ...quickRestart(context.nodes, FAILOVER_DONE_MS, context.deployment),
       ],
       lastsMs: FAILOVER_DONE_MS + RESTART_MS + RECOVERY_MS,
       outageStartMs: FAILOVER_DONE_MS,
