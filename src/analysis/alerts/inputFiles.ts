@@ -5,7 +5,7 @@
 import { dirname, join } from 'node:path';
 import { type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { pathKind, requireText } from '../../util/parsing/readFiles.ts';
-import { readYamlDocuments } from '../../util/parsing/yamlTree.ts';
+import { childText, readYamlDocuments } from '../../util/parsing/yamlTree.ts';
 import type { PrometheusConfig } from './prometheus/config.ts';
 import { isPrometheusConfig, readPrometheusConfig } from './prometheus/readConfig.ts';
 import { findRuleFiles } from './prometheus/ruleFiles.ts';
@@ -13,7 +13,12 @@ import { isRuleFile, mergeSupportedRules, readRules } from './rules/readRules.ts
 import type { RuleSet } from './rules/rule.ts';
 
 type ClassifiedFile =
-  | { readonly kind: 'rules'; readonly path: string; readonly books: readonly RuleSet[] }
+  | {
+      readonly kind: 'rules';
+      readonly hasWorkloads: boolean;
+      readonly path: string;
+      readonly books: readonly RuleSet[];
+    }
   | { readonly kind: 'config'; readonly path: string; readonly config: PrometheusConfig }
   /** `parseProblems`: the YAML errors of the file, if any. */
   | { readonly kind: 'other'; readonly path: string; readonly parseProblems: Problems };
@@ -34,7 +39,10 @@ function classifyFile(path: string, problems: Problems): ClassifiedFile {
   // A Kubernetes manifest may have several rule documents among others.
   const books = documents.filter(isRuleFile).map((document) => readRules(document, text, problems));
   const [root = null] = documents;
-  if (books.length > 0) return { kind: 'rules', path, books };
+  const hasWorkloads = documents.some((document) =>
+    /^(?:StatefulSet|Deployment)$/.test(childText(document, 'kind') ?? ''),
+  );
+  if (books.length > 0) return { kind: 'rules', path, books, hasWorkloads };
   if (root !== null && isPrometheusConfig(root)) {
     return { kind: 'config', path, config: readPrometheusConfig(root, path, problems) };
   }
@@ -70,6 +78,9 @@ export function loadAlertInputs(paths: readonly string[], problems: Problems): A
   // Prometheus does not start with a malformed rule file, so its rules must not just be missing.
   problems.push(...configured.flatMap((each) => (each.kind === 'other' ? each.parseProblems : [])));
   const others = classified.flatMap((each) => (each.kind === 'other' ? each : []));
+  // Manifests may hold both the rules and the deployment.
+  const targets =
+    others.length > 0 ? others : classified.filter((each) => each.kind === 'rules' && each.hasWorkloads);
   // Only one file can be the deployment. If several files are unclassified, one is probably a malformed rule
   // file or prometheus.yml, so report their YAML errors.
   if (others.length > 1) problems.push(...others.flatMap(({ parseProblems }) => parseProblems));
@@ -78,6 +89,6 @@ export function loadAlertInputs(paths: readonly string[], problems: Problems): A
   return {
     book: ruleSet,
     config,
-    others: others.map(({ path }) => path),
+    others: targets.map(({ path }) => path),
   };
 }

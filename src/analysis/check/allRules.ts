@@ -19,8 +19,10 @@ import { downAfterTooShort } from '../../input/lint/rules/downAfterTooShort.ts';
 import { failoverTimeout } from '../../input/lint/rules/failoverTimeout.ts';
 import { folderNotWritable } from '../../input/lint/rules/folderNotWritable.ts';
 import { healthcheckWrong } from '../../input/lint/rules/healthcheckWrong.ts';
+import { hookLosesWrites } from '../../input/lint/rules/hookLosesWrites.ts';
 import { hostnameNotResolved } from '../../input/lint/rules/hostnameNotResolved.ts';
 import { invisibleCharacter } from '../../input/lint/rules/invisibleCharacter.ts';
+import { livenessBeatsFailover } from '../../input/lint/rules/livenessBeatsFailover.ts';
 import { majorityOnOneMachine } from '../../input/lint/rules/majorityOnOneMachine.ts';
 import { masterNotFound } from '../../input/lint/rules/masterNotFound.ts';
 import { masterWithoutMasterauth } from '../../input/lint/rules/masterWithoutMasterauth.ts';
@@ -30,6 +32,7 @@ import { minReplicasTooHigh } from '../../input/lint/rules/minReplicasTooHigh.ts
 import { missingAuthPass } from '../../input/lint/rules/missingAuthPass.ts';
 import { namesAndAddressesMixed } from '../../input/lint/rules/namesAndAddressesMixed.ts';
 import { nameVanishes } from '../../input/lint/rules/nameVanishes.ts';
+import { noAntiAffinity } from '../../input/lint/rules/noAntiAffinity.ts';
 import { noDataVolume } from '../../input/lint/rules/noDataVolume.ts';
 import { noReplica } from '../../input/lint/rules/noReplica.ts';
 import { noRestartPolicy } from '../../input/lint/rules/noRestartPolicy.ts';
@@ -37,6 +40,7 @@ import { noSentinel } from '../../input/lint/rules/noSentinel.ts';
 import { noWriteFence } from '../../input/lint/rules/noWriteFence.ts';
 import { openToNetwork } from '../../input/lint/rules/openToNetwork.ts';
 import { passwordsDiffer } from '../../input/lint/rules/passwordsDiffer.ts';
+import { podAppointsItself } from '../../input/lint/rules/podAppointsItself.ts';
 import { portsPublished } from '../../input/lint/rules/portsPublished.ts';
 import { priorityZero } from '../../input/lint/rules/priorityZero.ts';
 import { publishedPortMismatch } from '../../input/lint/rules/publishedPortMismatch.ts';
@@ -58,6 +62,7 @@ import { settingWithoutEffect } from '../../input/lint/rules/settingWithoutEffec
 import { singleReplica } from '../../input/lint/rules/singleReplica.ts';
 import { singleSentinel } from '../../input/lint/rules/singleSentinel.ts';
 import { slowDetection } from '../../input/lint/rules/slowDetection.ts';
+import { staleAddresses } from '../../input/lint/rules/staleAddresses.ts';
 import { tlsOneSided } from '../../input/lint/rules/tlsOneSided.ts';
 import { versionNotPinned } from '../../input/lint/rules/versionNotPinned.ts';
 import { versionOutdated } from '../../input/lint/rules/versionOutdated.ts';
@@ -89,6 +94,8 @@ export const LINT_RULES: readonly LintRule[] = [
   clientNotFollowing,
   masterWithoutMasterauth,
   dataLossOnRestart,
+  podAppointsItself,
+  hookLosesWrites,
   minReplicasTooHigh,
   settingWithoutEffect,
   slowerThanPromised,
@@ -98,6 +105,9 @@ export const LINT_RULES: readonly LintRule[] = [
   quorumNeedsAll,
   nameVanishes,
   addressNotFixed,
+  staleAddresses,
+  livenessBeatsFailover,
+  noAntiAffinity,
   rolesOutdated,
   rolesNotKept,
   sentinelStateLost,

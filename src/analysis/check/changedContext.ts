@@ -24,7 +24,7 @@ export function withChangesApplied(context: LintContext, options: LoadOptions): 
   const { change = [] } = options;
   if (change.length === 0) return context;
   const { draft, compose } = context;
-  const { redis, sentinels, boxes, aliases, addresses, wiring } = applyChanges(
+  const { redis, sentinels, boxes, aliases, addresses, wiring, kubernetes } = applyChanges(
     deploymentOf(context),
     options,
   );
@@ -34,5 +34,9 @@ export function withChangesApplied(context: LintContext, options: LoadOptions): 
     return { node, places: new Map([...(original?.places ?? []), ...overrides]) };
   };
   const nodes = { redis: redis.map(toDraft), sentinels: sentinels.map(toDraft) };
-  return createLintContext({ ...draft, ...nodes, aliases, addresses, wiring }, boxes, compose);
+  return createLintContext(
+    { ...draft, ...nodes, aliases, addresses, wiring, ...(kubernetes && { kubernetes }) },
+    boxes,
+    compose,
+  );
 }

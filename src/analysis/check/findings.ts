@@ -58,6 +58,7 @@ export function checkDeployment(
   const { findings, allowed } = runRules(
     context,
     snapshot === undefined ? LINT_RULES : rulesForSnapshot(snapshot),
+    (fault) => simulateCost(context, fault, true) !== null,
   );
   return {
     findings: bySeverity(findings.map((finding) => withAssumedMark(finding, context))).map((finding) =>

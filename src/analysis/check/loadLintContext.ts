@@ -4,6 +4,7 @@ import { checkStructure } from '../../domain/deployment/checkStructure.ts';
 import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
 import { kubernetesHosts, readHostGroups } from '../../domain/deployment/hostGroups.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
+import { findManifests } from '../../input/kubernetes/manifestFiles.ts';
 import { createLintContext, type LintContext } from '../../input/lint/lintContext.ts';
 import {
   composeDetailsOf,
@@ -28,6 +29,7 @@ function contextForRejectedFile(error: unknown, path: string): LintContext {
   const isNotAFinding = ({ message, at, rule }: Diagnostic) =>
     (rule === undefined && !/\.ya?ml$/.test(at.file)) ||
     pathKind(at.file) !== 'file' ||
+    findManifests(at.file).length > 0 ||
     NO_DEPLOYMENT.test(message);
   if (first === undefined || diagnostics.some(isNotAFinding)) throw error;
   const none = new Map();

@@ -26,7 +26,7 @@ import {
   withPreferredReplica,
 } from './simulatedDeployment.ts';
 
-const SEED = 1;
+const FIRST_SEED = 1;
 
 /**
  * Maximum number of runs per `sentinelsim check`, to keep the command fast. The most severe findings are
@@ -73,6 +73,11 @@ function faultContextOf(
   };
 }
 
+interface Attempt {
+  readonly seed: number;
+  readonly isProof: boolean;
+}
+
 interface CachedRun {
   readonly scenario: Scenario;
   readonly run: RunDocument;
@@ -86,6 +91,7 @@ class CostSimulator {
   /** Nodes that do not start still count for the placement. */
   readonly #configured: Deployment;
   readonly #runs = new Map<string, CachedRun>();
+  #runCount = 0;
   #events = 0;
   /** Masters that accepted no write at all in a run. */
   readonly #unwritableMasters = new Set<string>();
@@ -97,7 +103,17 @@ class CostSimulator {
     this.#configured = deploymentOf(context);
   }
 
-  cost(fault: FindingFault): SimulatedCost | null {
+  /** A proof is simulated even if the budget is used up, because the finding depends on it. */
+  cost(fault: FindingFault, isProof: boolean): SimulatedCost | null {
+    const { seeds = 1 } = OUTAGES[fault.outage];
+    for (let seed = FIRST_SEED; seed < FIRST_SEED + seeds; seed++) {
+      const cost = this.#costWithSeed(fault, { seed, isProof });
+      if (cost !== null) return cost;
+    }
+    return null;
+  }
+
+  #costWithSeed(fault: FindingFault, attempt: Attempt): SimulatedCost | null {
     if (this.#deployment === null || fault.group === undefined) return null;
     const master = nameOf(fault.group.master);
     const deployment = withoutNodes(this.#deployment, fault.unusableNodes ?? [], [master]);
@@ -122,6 +138,7 @@ class CostSimulator {
       plan!.client,
       fault,
       faultContext,
+      attempt,
     );
     const cost = result && readCost(result.run, faultContext);
     if (cost === null) return null;
@@ -136,7 +153,7 @@ class CostSimulator {
       this.#mastersWithoutFailover.add(master);
     // A run without downtime is not reported: it means that the application writes to another master than the
     // affected one.
-    return cost.withoutWritesMs === 0 ? null : { ...cost, seed: SEED, scenario };
+    return cost.withoutWritesMs === 0 ? null : { ...cost, seed: attempt.seed, scenario };
   }
 
   #simulate(
@@ -145,11 +162,12 @@ class CostSimulator {
     client: string,
     fault: FindingFault,
     { nextMaster, nodes }: FaultContext,
+    { seed, isProof }: Attempt,
   ): CachedRun | null {
     const variant = OUTAGES[fault.outage].modifyDeployment === undefined ? null : [fault.outage, nodes];
-    const key = JSON.stringify([client, schedule, variant, nextMaster, fault.unusableNodes]);
+    const key = JSON.stringify([client, schedule, variant, nextMaster, fault.unusableNodes, seed]);
     const cached = this.#runs.get(key);
-    const isOverBudget = this.#runs.size === MAX_RUNS || this.#events > MAX_EVENTS;
+    const isOverBudget = !isProof && (this.#runCount === MAX_RUNS || this.#events > MAX_EVENTS);
     if (cached !== undefined || isOverBudget) return cached ?? null;
     const test = failoverTestScenario(deployment);
     const application = test.clients.find(({ name }) => name === client)!;
@@ -159,12 +177,15 @@ class CostSimulator {
       clients: [{ ...application, ...schedule.client }],
       timeline: schedule.timeline,
     };
-    const experiment = new Experiment(prepareScenario(scenario), SEED);
+    const experiment = new Experiment(prepareScenario(scenario), seed);
     const simulation =
       schedule.outageStartMs === undefined
         ? experiment.run()
         : runUntilWritable(experiment, scenario.clients[0]!, 1000 * schedule.outageStartMs);
-    this.#events += simulation.cluster.world.handled;
+    if (!isProof) {
+      this.#runCount++;
+      this.#events += simulation.cluster.world.handled;
+    }
     const result = { scenario, run: simulation.document() };
     this.#runs.set(key, result);
     return result;
@@ -177,8 +198,12 @@ const simulators = new WeakMap<LintContext, CostSimulator>();
  * Returns the simulated cost of a fault. Null if the fault cannot be simulated, the run shows no effect, or
  * the budget is used up.
  */
-export function simulateCost(context: LintContext, fault: FindingFault): SimulatedCost | null {
+export function simulateCost(
+  context: LintContext,
+  fault: FindingFault,
+  isProof = false,
+): SimulatedCost | null {
   const simulator = simulators.get(context) ?? new CostSimulator(context);
   simulators.set(context, simulator);
-  return simulator.cost(fault);
+  return simulator.cost(fault, isProof);
 }

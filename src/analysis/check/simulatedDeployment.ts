@@ -2,8 +2,10 @@
  * Builds the deployment that `check` simulates: nodes that do not start are removed, and config rewrites that
  * a restart would lose are not kept.
  */
+
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { podsWithNodes } from '../../domain/deployment/podChanges.ts';
 import { configPersistenceOf, sentinelConfigKey } from '../../input/lint/configPersistence.ts';
 import { type LintContext, nameOf } from '../../input/lint/lintContext.ts';
 import { findNodesFailingToStart } from '../../input/lint/startupFailures.ts';
@@ -48,6 +50,10 @@ export function withoutNodes(
     !names.includes(name) || failedMasters.includes(name);
   return {
     ...deployment,
+    ...podsWithNodes(
+      deployment,
+      [...deployment.redis, ...deployment.sentinels].filter(isKept).map(({ name }) => name),
+    ),
     redis: deployment.redis.filter(isKept).map((node) => makeUnreachable(node, failedMasters)),
     sentinels: deployment.sentinels.filter(isKept),
   };
@@ -62,7 +68,8 @@ export function deploymentOf({ draft, boxes, compose }: LintContext): Deployment
     boxes,
     aliases: draft.aliases,
     addresses: draft.addresses,
-    containers: compose !== null,
+    containers: compose !== null || draft.kubernetes !== undefined,
+    ...podsWithNodes(draft, [...draft.redis, ...draft.sentinels].map(nameOf)),
     wiring: draft.wiring,
     notes: [],
   };

@@ -8,6 +8,7 @@ import { distFile } from '../../util/distFile.ts';
 import { LIMITS } from '../../util/limits.ts';
 import type { InputError } from '../../util/parsing/diagnostic.ts';
 import { fileStart, toInputError } from '../../util/parsing/problems.ts';
+import { currentFileOverrides } from '../../util/parsing/readFiles.ts';
 import { rememberPasswords } from '../../util/text/knownPasswords.ts';
 import type { RehearsalReport } from './rehearse.ts';
 
@@ -56,7 +57,7 @@ function limitExceededError({ file }: RehearsalRequest, reason: string): InputEr
  */
 export function rehearseInThread(request: RehearsalRequest): Promise<RehearsalReport> {
   const thread = new Worker(threadFile(), {
-    workerData: request,
+    workerData: { ...request, texts: currentFileOverrides() },
     resourceLimits: { maxOldGenerationSizeMb: MAX_MEMORY_MB },
   });
   return new Promise((resolve, reject) => {

@@ -2,6 +2,7 @@
 
 import { parentPort, workerData } from 'node:worker_threads';
 import { sentError } from '../../experiment/pool/sentError.ts';
+import { setFileOverrides } from '../../util/parsing/readFiles.ts';
 import { knownPasswords } from '../../util/text/knownPasswords.ts';
 import { rehearse } from './rehearse.ts';
 import type { RehearsalMessage, RehearsalRequest } from './rehearseInThread.ts';
@@ -10,6 +11,7 @@ import type { RehearsalMessage, RehearsalRequest } from './rehearseInThread.ts';
 Math.random = () => 0.5;
 
 const { file, deployment, loadOptions, seed, scriptArgs } = workerData as RehearsalRequest;
+setFileOverrides(workerData.texts);
 try {
   const message: RehearsalMessage = {
     rehearsed: await rehearse(file, deployment, loadOptions, seed, scriptArgs),

@@ -2,12 +2,14 @@
  * Reads study files, which hold the options of `sentinelsim explore` and additional settings such as named
  * variants.
  */
+
 import { dirname } from 'node:path';
 import * as z from 'zod';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { deploymentSchema } from '../../domain/scenario/schema.ts';
 import { argumentSchema, nameSchema } from '../../domain/scenario/valueSchemas.ts';
 import type { YearlyFault } from '../../experiment/faults/yearlyRates.ts';
+import { findManifests } from '../../input/kubernetes/manifestFiles.ts';
 import { readLoadOptions } from '../../input/load/loadScenario.ts';
 import { lazy } from '../../util/memoize.ts';
 import { addError, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
@@ -133,7 +135,7 @@ function loadYaml(path: string, expected: string): YamlNode {
  * @throws InputError if the study file is invalid.
  */
 export function readStudyFile(path: string): StudyRequest | null {
-  if (pathKind(path) !== 'file') return null;
+  if (pathKind(path) !== 'file' || findManifests(path).length > 0) return null;
   const root = loadYaml(path, 'a study, a scenario or a deployment');
   if (!isStudyFile(root)) return null;
   const problems: Problems = [];

@@ -260,8 +260,13 @@ function monitoredServers(
 }
 
 /** The message and hint for Sentinels without any server: the server runs elsewhere or was not recognised. */
-function describeMissingMaster({ host, port }: MonitoredMaster) {
+function describeMissingMaster({ host, port }: MonitoredMaster, { kubernetes }: DeploymentDraft) {
   const subject = `the Sentinels monitor ${host}:${port}`;
+  if (kubernetes !== undefined)
+    return {
+      missing: `: ${subject}, which is not in these manifests`,
+      hint: 'add its manifests with --file <file or folder>',
+    };
   return leadsBack(host)
     ? {
         missing: `: ${subject}, but no service was recognized as that server`,
@@ -290,7 +295,9 @@ export function checkStructure<Draft extends DeploymentDraft>(
   if (redis.length === 0 && sentinelsRead && !hasErrors(problems)) {
     const [monitoredMaster] = sentinels.flatMap(({ node }) => node.config.masters);
     const { missing, hint } =
-      monitoredMaster === undefined ? { missing: '', hint: '' } : describeMissingMaster(monitoredMaster);
+      monitoredMaster === undefined
+        ? { missing: '', hint: '' }
+        : describeMissingMaster(monitoredMaster, draft);
     addError(problems, fileStart(draft.file), `no Redis node was found${missing}`, {
       expected: 'at least one node that runs redis-server',
       hint,

@@ -32,6 +32,8 @@ export interface DeploymentDraft extends Pick<Deployment, 'containerSetup' | 'ku
   readonly wiring: Wiring;
   /** Nodes whose configuration cannot be read, so that their ports are unknown. */
   readonly unread?: readonly string[];
+  /** Hostnames that a pod's DNS does not know, by `NODE HOST`, each with the reason and a fix. */
+  readonly unknownNames?: ReadonlyMap<string, { readonly why: string; readonly hint: string }>;
   /** Only set if the files were made from a running cluster. */
   readonly snapshot?: Snapshot;
   readonly proxies?: readonly ProxyFrontend[];
@@ -40,6 +42,7 @@ export interface DeploymentDraft extends Pick<Deployment, 'containerSetup' | 'ku
 
 /** The name of the node that the node `from` reaches at a host and port. Null if there is none. */
 export function findNodeName(draft: DeploymentDraft, endpoint: HostPort, from: string): string | null {
+  if (draft.unknownNames?.has(`${from} ${endpoint.host}`)) return null;
   const nodes = [...draft.redis, ...draft.sentinels].map(({ node }) => node);
   return resolveNode(endpoint, from, nodes, draft);
 }

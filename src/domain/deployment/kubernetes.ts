@@ -67,6 +67,8 @@ export interface Service {
   /** Null for a headless Service. */
   readonly clusterIp: string | null;
   readonly publishNotReadyAddresses: boolean;
+  /** Set for a NodePort or LoadBalancer. */
+  readonly isExposed?: true;
   readonly ports: readonly { readonly port: number; readonly targetPort: number }[];
   /** The pods that its selector matches. */
   readonly pods: readonly string[];

@@ -1,8 +1,11 @@
 /**
  * Changes the nodes of a deployment: sets the number of replicas, Sentinels or machines, or removes a node.
  */
+
 import { LIMITS } from '../../util/limits.ts';
 import type { Deployment, RedisNode, SentinelNode } from './deployment.ts';
+import { kubernetesHosts } from './hostGroups.ts';
+import { spreadPods } from './podChanges.ts';
 
 /** Why a change is rejected. Quotes Redis's error message if Redis would reject it. */
 export interface ChangeRefusal {
@@ -115,6 +118,12 @@ function withSentinels(deployment: Deployment, count: number): ChangeResult {
 /** Spreads servers and Sentinels round-robin over the machines, starting each kind at the first machine. */
 function spreadOverMachines(deployment: Deployment, count: number): ChangeResult {
   if (count === 0) return refuseChange('the number of hosts cannot be 0', 'at least 1');
+  if (deployment.kubernetes !== undefined) {
+    const spread = { ...deployment, kubernetes: spreadPods(deployment.kubernetes, count) };
+    return {
+      deployment: { ...spread, boxes: kubernetesHosts(spread, [...deployment.boxes.values()].flat()) },
+    };
+  }
   const machines = Array.from({ length: count }, (): string[] => []);
   for (const nodes of [deployment.redis, deployment.sentinels])
     for (const [index, { name }] of nodes.entries()) machines[index % count]!.push(name);
@@ -141,6 +150,19 @@ export const COUNT_NAMES = Object.keys(COUNT_SETTERS) as CountName[];
 
 export function changeCount(deployment: Deployment, name: CountName, count: number): ChangeResult {
   const isValid = count <= LIMITS.changedNodes;
+  // A pod's scripts, its other containers and its Services all depend on the number of pods.
+  if (isValid && deployment.kubernetes !== undefined && (name === 'replicas' || name === 'sentinels')) {
+    const nodes =
+      name === 'sentinels'
+        ? deployment.sentinels
+        : deployment.redis.filter(({ config }) => config.replicaof !== null);
+    return count === nodes.length
+      ? { deployment }
+      : refuseChange(
+          `the manifests decide the number of ${name}`,
+          `${nodes.length}; for another number, change replicas in the manifests`,
+        );
+  }
   return isValid
     ? COUNT_SETTERS[name](deployment, count)
     : refuseChange(`invalid number of ${name}`, `0 to ${LIMITS.changedNodes}`);

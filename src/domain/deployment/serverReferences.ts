@@ -80,8 +80,13 @@ export function explainUnreachable(
   const { from, endpoint } = reference;
   const { host, port } = endpoint;
   if (host === '') return { why: 'the hostname is empty', hint: 'check this line for an unset variable' };
+  const unknown = draft.unknownNames?.get(`${from} ${host}`);
+  if (unknown !== undefined) return unknown;
   if (isLoopback(host)) {
-    const own = machineOf(from, draft.wiring) === HOST_NETWORK ? 'the host' : `${from}'s own container`;
+    const own =
+      machineOf(from, draft.wiring) === HOST_NETWORK
+        ? 'the host'
+        : `${from}'s own ${draft.kubernetes ? 'pod' : 'container'}`;
     return { why: `no Redis listens on port ${port} of ${host} (${own})`, hint };
   }
   if (lacksCommonNetwork(draft, reference))

@@ -119,6 +119,14 @@ export const topologySchema = lazy(() =>
       z.record(nameSchema, proxySchema()),
       'HAProxy frontends by name. A client uses one with `connect`.',
     ),
+    containerSetup: optionalKey(
+      z.record(z.string(), z.unknown()),
+      'The commands and files of containers, as saved by sentinelsim.',
+    ),
+    kubernetes: optionalKey(
+      z.record(z.string(), z.unknown()),
+      'The pods, Services and budgets of manifests, as saved by sentinelsim.',
+    ),
     keepsNames: optionalKey(
       z.literal(true),
       'Stopped containers keep their hostname and address, as with Kubernetes pods or host networking.',

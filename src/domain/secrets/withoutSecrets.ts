@@ -3,6 +3,7 @@
  * links. Each distinct password is replaced by its own placeholder, so that authentication succeeds and fails
  * exactly as before.
  */
+
 import { passwordOfDigest } from '../../../models/acl/access.ts';
 import { sha256 } from '../../../models/acl/sha256.ts';
 import { type CommandNames, commandNames, type Renaming } from '../../../models/renaming.ts';
@@ -16,6 +17,7 @@ import {
   redactCommand,
   redactReply,
 } from './redactCommands.ts';
+import { redactScripts, SCRIPT_KEYS } from './redactScripts.ts';
 
 /** Whether every string nested under this object key is a secret. */
 const isSecretKey = (key: string) => isSecretName(key) || key === 'digests';
@@ -86,6 +88,7 @@ function isSecretSetting({ name, key, value }: Readonly<Record<string, unknown>>
 /** Deep-copies plain data, passing every string through the redaction. */
 function redactDeep(value: unknown, redaction: Redaction, key = '', isSecret = false): unknown {
   const { secret, other, names } = redaction;
+  if (SCRIPT_KEYS.includes(key) && !isString(value)) return redactScripts(value, secret);
   if (isString(value)) {
     if (key === ACL_RULES_KEY) return redactAclRule(value, secret);
     return isSecret ? secret(value) : other(value);

@@ -1,5 +1,6 @@
 /** Builds the deployment from the started pods: its nodes, names and addresses, containers and Kubernetes objects. */
 
+import { leadsBack } from '../../../models/network/address.ts';
 import type { Layer } from '../../containers/containerFiles.ts';
 import { hostsIn, type PodNetwork } from '../../containers/podNetwork.ts';
 import { firstStartOf, storedFilesOf } from '../../containers/storedFiles.ts';
@@ -9,11 +10,13 @@ import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/de
 import { DEFAULT_KUBERNETES_TIMING, type Workload } from '../../domain/deployment/kubernetes.ts';
 import { type Problems, uniqueDiagnostics } from '../../util/parsing/problems.ts';
 import type { YamlNode } from '../../util/parsing/yamlTree.ts';
+import { ownHostsOf } from './emulatedContainer.ts';
 import { countAt, field, listAt, matchesSelector, textAt } from './fields.ts';
 import { isOrdered, type StartedPod, terminationGraceMs } from './firstStart.ts';
 import type { Manifests } from './objects.ts';
 import { type PlannedPod, subdomainOf } from './pods.ts';
 import { readBudgets } from './services.ts';
+import { explainUnknownName, type UnknownName } from './unknownNames.ts';
 
 const namesOf = ({ nodes }: StartedPod) => nodes.map(({ draft }) => draft.node.name);
 
@@ -143,6 +146,23 @@ function addressingOf(
   };
 }
 
+/** The hosts in `replicaof` and `sentinel monitor` lines that lead to no pod. */
+function unknownNamesOf(pods: readonly StartedPod[], network: PodNetwork): ReadonlyMap<string, UnknownName> {
+  const unknown = new Map<string, UnknownName>();
+  for (const { pod, nodes } of pods) {
+    for (const { node } of nodes.map(({ draft }) => draft)) {
+      for (const { host } of node.kind === 'redis'
+        ? [node.config.replicaof ?? []].flat()
+        : node.config.masters) {
+        if (leadsBack(host) || ownHostsOf(pod, network).has(host)) continue;
+        const reason = explainUnknownName(host, pod.workload.namespace, network);
+        if (reason !== null) unknown.set(`${node.name} ${host}`, reason);
+      }
+    }
+  }
+  return unknown;
+}
+
 export function assembleDraft(
   file: string,
   pods: readonly StartedPod[],
@@ -177,6 +197,7 @@ export function assembleDraft(
     redis: drafts.filter((draft): draft is RedisDraft => draft.node.kind === 'redis'),
     sentinels: drafts.filter((draft): draft is SentinelDraft => draft.node.kind === 'sentinel'),
     ...addressingOf(pods, network),
+    unknownNames: unknownNamesOf(pods, network),
     containerSetup: containerSetupOf(pods),
     kubernetes,
     // The pods of a workload mostly have the same problems.

@@ -1,14 +1,11 @@
 /** Recognizes Kubernetes manifests, and finds those of a folder. Kept apart from the reader, which loads on demand. */
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { listFolder, pathKind, readText } from '../../util/parsing/readFiles.ts';
 
 export interface ManifestFile {
   readonly file: string;
   readonly text: string;
 }
-
-const MAX_DEPTH = 3;
-const MAX_FOLDERS = 200;
 
 /** Whether a text has a Kubernetes object at its top level, in YAML or JSON. */
 export function isManifestText(text: string): boolean {
@@ -19,29 +16,19 @@ export function isManifestText(text: string): boolean {
   return hasKey('apiVersion') && hasKey('kind');
 }
 
-function manifestIn(file: string): ManifestFile[] {
-  const opened = readText(file);
-  return 'text' in opened && isManifestText(opened.text) ? [opened] : [];
+export function isKustomization(file: string): boolean {
+  return /^(?:kustomization\.ya?ml|Kustomization)$/.test(basename(file));
 }
 
-/** The manifests directly in a folder, or with `isRecursive` also those of its subfolders. */
-export function findManifests(path: string, isRecursive = false): readonly ManifestFile[] {
+function manifestIn(file: string): ManifestFile[] {
+  const opened = readText(file);
+  return 'text' in opened && (isManifestText(opened.text) || isKustomization(file)) ? [opened] : [];
+}
+
+/** A file if it is a manifest, or the manifests directly in a folder, as `kubectl apply -f` reads them. */
+export function findManifests(path: string): readonly ManifestFile[] {
   if (pathKind(path) !== 'folder') return manifestIn(path);
-  const found: ManifestFile[] = [];
-  const folders = [{ folder: path, depth: 0 }];
-  for (const { folder, depth } of folders) {
-    for (const name of listFolder(folder)) {
-      if (name.startsWith('.') || name === 'node_modules') continue;
-      const entry = join(folder, name);
-      if (/\.(?:ya?ml|json)$/i.test(name)) found.push(...manifestIn(entry));
-      else if (
-        isRecursive &&
-        depth < MAX_DEPTH &&
-        folders.length < MAX_FOLDERS &&
-        pathKind(entry) === 'folder'
-      )
-        folders.push({ folder: entry, depth: depth + 1 });
-    }
-  }
-  return found;
+  return listFolder(path)
+    .filter((name) => /^[^.].*\.(?:ya?ml|json)$/i.test(name) || isKustomization(name))
+    .flatMap((name) => manifestIn(join(path, name)));
 }

@@ -1,6 +1,8 @@
 /** The pods that StatefulSets and Deployments create: their names, labels, addresses and Kubernetes nodes. */
+
 import type { PodAddress } from '../../containers/podNetwork.ts';
 import { assertAtMost } from '../../domain/deployment/deploymentLimits.ts';
+import { kubernetesNodeName, letters } from '../../domain/deployment/podChanges.ts';
 import { LIMITS } from '../../util/limits.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import { countAt, type Field, field, type Labels, labelsAt, textAt } from './fields.ts';
@@ -29,11 +31,6 @@ export function subdomainOf(workload: KubernetesObject): string | null {
   );
 }
 
-/** `a`, `b` … `z`, `aa`: predictable, unlike a generated name, and no number that a script could take for an ordinal. */
-function letters(index: number): string {
-  return (index < 26 ? '' : letters(Math.floor(index / 26) - 1)) + String.fromCharCode(97 + (index % 26));
-}
-
 /** The nth address of a /16 network, without those that end in 0, 1 or 255. */
 export function addressIn(network: string, index: number): string {
   return `${network}.${Math.floor(index / 240)}.${10 + (index % 240)}`;
@@ -47,6 +44,7 @@ function podsOf(workload: KubernetesObject, problems: Problems): readonly Omit<P
   const isSet = workload.kind === 'StatefulSet';
   const subdomain = subdomainOf(workload);
   return Array.from({ length: replicas }, (_, index) => {
+    // Letters are predictable, unlike a generated name, and no script takes them for an ordinal.
     const name = `${workload.name}-${isSet ? start + index : letters(index)}`;
     const hostname = isSet ? name : textAt(podSpecOf(workload), 'hostname');
     const labels = new Map(labelsAt(spec, 'template', 'metadata', 'labels'));
@@ -61,7 +59,7 @@ function podsOf(workload: KubernetesObject, problems: Problems): readonly Omit<P
       hostname: hostname ?? name,
       label: hostname === undefined || subdomain === null ? null : `${hostname}.${subdomain}`,
       labels,
-      host: `node-${letters(index)}`,
+      host: kubernetesNodeName(index),
       spec: podSpecOf(workload),
     };
   });

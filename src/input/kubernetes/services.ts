@@ -62,6 +62,9 @@ export function readServices(
         namespace,
         clusterIp: given === 'None' ? null : /^[\d.]+$/.test(given) ? given : addressIn('10.96', 240 + index),
         publishNotReadyAddresses: isTrueAt(root, 'spec', 'publishNotReadyAddresses'),
+        ...(/^(?:NodePort|LoadBalancer)$/.test(textAt(root, 'spec', 'type') ?? '') && {
+          isExposed: true as const,
+        }),
         ports: portsOf(object, selected, problems),
         pods: selected.map((pod) => pod.name),
         at,

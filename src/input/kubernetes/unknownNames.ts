@@ -1,4 +1,5 @@
 /** Explains why a hostname has no record in the cluster's DNS. */
+import { isNumeric } from '../../../models/network/address.ts';
 import { hostsIn, type PodNetwork } from '../../containers/podNetwork.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 
@@ -53,6 +54,18 @@ function explainPodName(
 export function explainUnknownName(host: string, namespace: string, network: PodNetwork): UnknownName | null {
   const hosts = hostsIn(namespace, network, () => 'ready');
   if (hosts.has(host.toLowerCase())) return null;
+  if (isNumeric(host)) {
+    const addresses = [
+      ...[...network.pods.values()].map(({ address }) => address),
+      ...network.services.map(({ clusterIp }) => clusterIp),
+    ];
+    return addresses.includes(host)
+      ? null
+      : {
+          why: `these manifests give no pod or Service the address ${host}`,
+          hint: 'use a DNS name, or set clusterIP in the Service that has this address',
+        };
+  }
   if (host === '') return { why: 'the hostname is empty', hint: 'look for an unset variable' };
   const [first = '', ...rest] = host.split('.');
   const isPod = network.pods.has(first);

@@ -2,6 +2,7 @@
  * Determines whether a node's rewrites of its config file (a server's role, a Sentinel's state) survive a
  * restart.
  */
+
 import { posix } from 'node:path';
 import { hostPath, mountOf, realPath } from '../../containers/containerFiles.ts';
 import { parseServerCommandLine, type ServerCommandLine } from '../../containers/serverCommandLine.ts';
@@ -12,6 +13,7 @@ import { isSpread } from '../compose/parser/swarm.ts';
 import type { NodeOrigin } from '../compose/readNodes.ts';
 import { isWritableByServer } from './fileOwnership.ts';
 import { directivePosition, type LintContext } from './lintContext.ts';
+import { podConfigFile } from './podDetails.ts';
 
 /** The reason why config rewrites are lost. */
 export type RewriteLoss =
@@ -95,6 +97,10 @@ export function configPersistenceOf(
   const { node } = draft;
   const origin = context.compose?.origins.get(node.name);
   const at = directivePosition(draft, 'replicaof');
+  const inPod = podConfigFile(context, draft);
+  // What else a restarted pod keeps is left to the simulation.
+  if (inPod !== undefined && node.configFile === 'read-only' && node.kind === 'sentinel')
+    return { loss: 'read-only', at: inPod.mount?.at ?? at };
   // A server that asks the Sentinels for the master on every start does not need to persist its role.
   if (origin === undefined || (node.kind === 'redis' && node.told === 'by-sentinels'))
     return { loss: null, at };

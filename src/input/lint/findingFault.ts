@@ -55,6 +55,18 @@ export type OutageName =
   | 'silence'
   /** The master's machine goes down, and an application uses its client library's default options. */
   | 'as-it-comes'
+  /** The master's container crashes, and the kubelet restarts it. */
+  | 'container-crash'
+  /** The master's pod is deleted, and its replacement starts as early as is assumed possible. */
+  | 'quick-replacement'
+  /** The master's pod is killed, and replaced after the failover. */
+  | 'late-replacement'
+  /** A replica's pod is replaced while it can reach no other pod. */
+  | 'lonely-start'
+  /** The master's pod is deleted, and its hook causes a failover that loses writes. */
+  | 'hand-over-loses-writes'
+  /** The master's pod is deleted, and its hook causes no failover. */
+  | 'hand-over-fails'
   /** An application writes to a replica. */
   | 'astray';
 

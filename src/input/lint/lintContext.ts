@@ -2,6 +2,7 @@
  * The input of lint rules: the nodes of a deployment, which Sentinels monitor which masters, and the
  * containers they run in.
  */
+
 import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import {
@@ -17,6 +18,7 @@ import {
   unmonitoredGroups,
 } from '../../domain/deployment/replicationGroups.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
+import { UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { looksLikeSentinel } from '../compose/completeness.ts';
 import type { ComposeProject, ComposeService } from '../compose/composeProject.ts';
 import type { NodeOrigin } from '../compose/readNodes.ts';
@@ -80,6 +82,9 @@ export function failedServices(
 
 /** Whether all intended nodes of a kind are known. Rules may count nodes only then. */
 export function areAllNodesKnown(context: LintContext, kind: 'redis' | 'sentinel'): boolean {
+  const isPodFailure = ({ severity, rule = UNSUPPORTED_RULE }: Diagnostic) =>
+    severity === 'error' && rule === UNSUPPORTED_RULE;
+  if (context.draft.kubernetes !== undefined) return !context.problems.some(isPodFailure);
   return failedServices(context, kind).length === 0;
 }
 

@@ -42,6 +42,8 @@ export interface Hit {
 /** A hit with the outage to simulate. `fault` is null if no run can show this particular hit. */
 export interface SimulatedHit extends Hit {
   readonly fault: FindingFault | null;
+  /** Set if the hit depends on what scripts do, and so holds only if the run of `fault` shows a cost. */
+  readonly needsProof?: true;
 }
 
 /** The reasons why a rule's cost is not simulated. A rule's `unplayed` field names one of them. */
@@ -52,6 +54,7 @@ export const NOT_SIMULATED_REASONS = {
   'needs-an-intruder': 'It requires an attacker.',
   'until-somebody-comes': 'It lasts until manual recovery.',
   'at-the-start': 'It ends about a minute after startup.',
+  'depends-on-the-hang': 'It depends on how long the server hangs.',
   'hangs-on-writes': 'It depends on the write volume.',
   'outside-of-redis': 'It occurs in Docker, a registry or an external network.',
 } as const;

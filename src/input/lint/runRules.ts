@@ -6,7 +6,7 @@ import { readText } from '../../util/parsing/readFiles.ts';
 import { child, entriesOf, itemsOf } from '../../util/parsing/yamlTree.ts';
 import type { FindingFault, SimulatedCost } from './findingFault.ts';
 import type { LintContext } from './lintContext.ts';
-import type { Advice, Edit, LintRule, Severity } from './rule.ts';
+import type { Advice, Edit, Hit, LintRule, Severity, SimulatedHit } from './rule.ts';
 
 export interface Finding {
   readonly rule: LintRule;
@@ -58,26 +58,38 @@ export interface LintResult {
   readonly allowed: number;
 }
 
-/** Returns the findings in the order of `rules`. */
-export function runRules(context: LintContext, rules: readonly LintRule[]): LintResult {
+/** Returns the findings in the order of `rules`. A hit that needs proof counts only if `isProven` says so. */
+export function runRules(
+  context: LintContext,
+  rules: readonly LintRule[],
+  isProven: (fault: FindingFault) => boolean = () => false,
+): LintResult {
   const allowed = new Set(readSuppressions(context).map(({ id }) => id));
   const files = new Map<string, readonly string[]>();
   const servers = context.draft.redis.map(({ node }) => node.server);
+  const holds = (hit: Hit | SimulatedHit) =>
+    !('needsProof' in hit) || (hit.fault !== null && isProven(hit.fault));
+  // The manifests decide the number of nodes, so `explore` cannot vary it.
+  const canVary = ({ vary }: Advice) =>
+    context.draft.kubernetes === undefined || !vary.some((each) => /^(?:sentinels|replicas)=/.test(each));
   const all = rules.flatMap((rule) =>
-    rule.find(context).map(
-      ({ severity = rule.severity, fix = rule.fix, edits = [], ...hit }): Finding => ({
-        fault: null,
-        advice: [],
-        ...hit,
-        rule,
-        severity,
-        mend: withCompatibleDirectiveNames(servers, fix),
-        edits: edits.map((edit) => ({
-          ...edit,
-          lines: edit.lines.map((line) => withCompatibleDirectiveNames(servers, line)),
-        })),
-      }),
-    ),
+    rule
+      .find(context)
+      .filter(holds)
+      .map(
+        ({ severity = rule.severity, fix = rule.fix, edits = [], ...hit }): Finding => ({
+          fault: null,
+          ...hit,
+          advice: (hit.advice ?? []).map((each) => (canVary(each) ? each : { ...each, vary: [] })),
+          rule,
+          severity,
+          mend: withCompatibleDirectiveNames(servers, fix),
+          edits: edits.map((edit) => ({
+            ...edit,
+            lines: edit.lines.map((line) => withCompatibleDirectiveNames(servers, line)),
+          })),
+        }),
+      ),
   );
   const findings = all.filter(
     (finding) => !allowed.has(finding.rule.id) && !isSuppressedInline(finding, files),

@@ -9,17 +9,23 @@ import { type LintContext, nameOf, serversOf } from './lintContext.ts';
 /** Rules whose errors do not stop a node from starting. */
 const NON_FATAL_RULES = ['no-sentinel', 'master-not-found', 'replica-unusable'];
 
-function configuresNode({ node, places }: RedisDraft | SentinelDraft, at: Position): boolean {
+function configuresNode(
+  { node, places }: RedisDraft | SentinelDraft,
+  at: Position,
+  isManifest: boolean,
+): boolean {
   const lines = [node.at, ...[...places.values()].map((line) => line.at)];
   // A config file belongs to one node, so any of its lines counts. A YAML file may define all nodes, so there
   // the line must match.
-  const isConfigFile = !/\.ya?ml$/.test(at.file);
+  const isConfigFile = !isManifest && !/\.ya?ml$/.test(at.file);
   return lines.some(({ file, line }) => file === at.file && (isConfigFile || line === at.line));
 }
 
 /** Returns the nodes that the line at a position configures. */
 export function nodesConfiguredAt({ draft }: LintContext, at: Position): readonly string[] {
-  return [...draft.redis, ...draft.sentinels].filter((each) => configuresNode(each, at)).map(nameOf);
+  return [...draft.redis, ...draft.sentinels]
+    .filter((each) => configuresNode(each, at, draft.kubernetes !== undefined))
+    .map(nameOf);
 }
 
 /**

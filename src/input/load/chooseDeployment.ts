@@ -69,6 +69,7 @@ function isLoadable({ draft }: ReadFiles): boolean {
 /** Loose config files may belong to a Compose project elsewhere, so they count only if they fit together. */
 function hasOwnSentinels(source: ReadFiles): boolean {
   if (source.compose !== undefined) return definesSentinels(source.compose);
+  if (source.draft.kubernetes !== undefined && !isLoadable(source)) return false;
   return source.draft.sentinels.length > 0 && (source.containers || isLoadable(source));
 }
 

@@ -1,4 +1,5 @@
 /** Searches a folder and its subfolders for deployments with Sentinels, in every supported format. */
+
 import { dirname, join, resolve, sep } from 'node:path';
 import { findRedisDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
@@ -7,6 +8,7 @@ import { readYaml } from '../../util/parsing/yamlTree.ts';
 import { readConfFolder } from '../conf/confFolder.ts';
 import { enablesSentinel } from '../helm/helmValues.ts';
 import { findComposeProjects } from './findComposeProjects.ts';
+import { findManifestFolders } from './findManifestFolders.ts';
 import { describeNodes, type FoundDeployment } from './foundDeployment.ts';
 import { listRepository, type RepositoryFolder } from './repositoryFiles.ts';
 
@@ -100,7 +102,11 @@ export function findDeployments(root: string): SearchResult {
   const charts = chartsIn(all);
   const folders = all.filter(({ path }) => !charts.some((chart) => isWithin(path, chart)));
   const declared = [...findComposeProjects(folders), ...folders.flatMap(helmValuesIn)];
-  const found = [...declared, ...confFoldersIn(folders).filter((each) => !belongsToOthers(each, declared))];
+  const found = [
+    ...declared,
+    ...findManifestFolders(folders),
+    ...confFoldersIn(folders).filter((each) => !belongsToOthers(each, declared)),
+  ];
   const whole = found.filter(({ isPartial }) => !isPartial);
   const deployments = (whole.length > 0 ? whole : found).sort((a, b) => (a.path < b.path ? -1 : 1));
   return { deployments, charts };

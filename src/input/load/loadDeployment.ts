@@ -15,6 +15,7 @@ import { kubernetesHosts, readHostGroups } from '../../domain/deployment/hostGro
 import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
 import { withoutNode } from '../../domain/deployment/nodeChanges.ts';
 import { withOriginalMasters } from '../../domain/deployment/outdatedRoles.ts';
+import { podsWithNodes } from '../../domain/deployment/podChanges.ts';
 import { draftWithServer, serverFirst } from '../../domain/deployment/serverChange.ts';
 import { addVersionNotes } from '../../domain/deployment/versionNote.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
@@ -299,7 +300,8 @@ function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deploym
     compose === undefined ? null : composeDetailsOf(compose),
   );
   const pinned = compose === undefined ? [] : pinnedApplications(context);
-  const { proxies = [], containerSetup } = source.withProxies?.(draft) ?? draft;
+  const running = { ...draft, ...podsWithNodes(draft, names) };
+  const { proxies = [], containerSetup, kubernetes } = source.withProxies?.(running) ?? running;
   const ids = sharedSentinelIds(context);
   const deployment: Deployment = {
     name,
@@ -314,7 +316,7 @@ function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deploym
     containers,
     ...(keepsNames === undefined ? {} : { keepsNames }),
     wiring,
-    ...(draft.kubernetes && { kubernetes: draft.kubernetes }),
+    ...(kubernetes && { kubernetes }),
     ...(containerSetup && { containerSetup }),
     ...(libraries.length === 0 ? {} : { libraries }),
     ...(pinned.length === 0 ? {} : { pinned }),

@@ -46,7 +46,7 @@ import {
 } from '../../util/parsing/yamlTree.ts';
 import { parseDurationRange } from '../../util/text/durations.ts';
 import { rememberPasswords } from '../../util/text/knownPasswords.ts';
-import { isManifestText } from '../kubernetes/manifestFiles.ts';
+import { findManifests } from '../kubernetes/manifestFiles.ts';
 import { withDefaultCredentials } from './defaultCredentials.ts';
 import { isDeployment, type LocatedDeployment, loadDeployment, locateDeployment } from './loadDeployment.ts';
 import { readTopology } from './readTopology.ts';
@@ -261,10 +261,10 @@ function isUnrelatedDocument(root: YamlNode): boolean {
 
 /** Loads a folder, compose file or Helm values file as a deployment, and any other file as a scenario. */
 export function loadScenarioOrDeployment(path: string, options: LoadOptions = {}): ScenarioOrDeployment {
-  if (pathKind(path) === 'folder') return { kind: 'deployment', ...locateDeployment(path, options) };
+  if (pathKind(path) === 'folder' || findManifests(path).length > 0)
+    return { kind: 'deployment', ...locateDeployment(path, options) };
   rejectWrongPath(path);
   const text = requireText(path);
-  if (isManifestText(text)) return { kind: 'deployment', deployment: loadDeployment(path, options) };
   const problems: Problems = [];
   const root = readYaml(text, path, problems);
   // Compose accepts some YAML that a scenario may not have, such as several documents.

@@ -16,6 +16,7 @@ import { reportLoadTimeFindings } from '../lint/loadTimeRules.ts';
 import { rememberDeployment } from './rememberDeployment.ts';
 import { type ContainerSettings, readContainers } from './topologyContainers.ts';
 import { readTopologyProxies } from './topologyProxies.ts';
+import { readTopologyScripts } from './topologyScripts.ts';
 import { readWiring } from './topologyWiring.ts';
 
 /** Inline configuration lines have no file system, so every `include` fails to find its file. */
@@ -101,6 +102,7 @@ export function readTopology(node: YamlNode, name: string, problems: Problems): 
     ...network,
     containers: containers !== undefined,
     ...(child(node, 'keepsNames') === undefined ? {} : { keepsNames: true }),
+    ...readTopologyScripts(node, problems),
     ...readTopologyProxies(child(node, 'proxies'), draft),
     notes: uniqueDiagnostics(problems).filter((problem) => problem.severity !== 'error'),
   };

@@ -13,6 +13,7 @@ import type { ClientPlan, NetworkPlan, PerSentinel, Scenario } from '../../domai
 import { targetValue } from '../../domain/scenario/targets.ts';
 import { entryValue } from '../../domain/scenario/timelineSyntax.ts';
 import { secretsOf, withoutSecrets } from '../../domain/secrets/withoutSecrets.ts';
+import { isStream } from '../../util/parsing/streamPaths.ts';
 import { durationText } from '../../util/text/durations.ts';
 import { escapeLine } from '../../util/text/escapes.ts';
 import { maskKnownPasswords } from '../../util/text/knownPasswords.ts';
@@ -163,10 +164,13 @@ function maskComments(document: Document): void {
   visit(document, { Node: (_key, node) => mask(node) });
 }
 
-/** Whether the file can start from its origin without copying a password of the nodes. */
+/** Whether the file can start from its origin, which must be on disk, without copying a password of the nodes. */
 function isReferable(scenario: Scenario, origin: CounterexampleOrigin): boolean {
   if (origin.kind === 'arbitrary') return false;
-  if (origin.kind === 'deployment') return secretsOf(origin.reading).length === 0;
+  if (origin.kind === 'deployment')
+    return (
+      secretsOf(origin.reading).length === 0 && ![origin.path, ...(origin.reading?.file ?? [])].some(isStream)
+    );
   const { deployment } = parseDocument(origin.source).toJS();
   return (
     secretsOf(deployment === undefined ? scenario.deployment : [deployment.change, deployment.set]).length ===

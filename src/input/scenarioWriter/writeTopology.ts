@@ -7,6 +7,7 @@ import { proxiesValue } from '../../domain/haproxy/formatConfig.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { stringifyWithMaps } from '../../util/text/jsonWithMaps.ts';
 import { containersValue, serverValue } from '../load/topologyContainers.ts';
+import { scriptsValue } from '../load/topologyScripts.ts';
 import { wiringValue } from '../load/topologyWiring.ts';
 
 /**
@@ -49,6 +50,7 @@ export function topologyValue(deployment: Deployment): TopologyValue {
     ...(boxes.size === 0 ? {} : { boxes: Object.fromEntries(boxes) }),
     ...(wiring === undefined ? {} : { wiring }),
     ...(deployment.proxies === undefined ? {} : { proxies: proxiesValue(deployment.proxies) }),
+    ...scriptsValue(deployment),
   };
 }
 

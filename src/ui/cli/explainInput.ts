@@ -1,20 +1,23 @@
 /** Decides what the targets of `explain` are, and reads them. */
-import { resolve } from 'node:path';
+
 import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
 import type { Snapshot } from '../../domain/liveState/snapshot.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { hasComposeFile } from '../../input/compose/parser/findFiles.ts';
+import { isManifestText } from '../../input/kubernetes/manifestFiles.ts';
 import { incidentFilesIn, isIncidentFile, isRunResultText } from '../../input/load/incidentFiles.ts';
 import { readLogFiles } from '../../input/logs/readFiles.ts';
 import type { LogFile } from '../../input/logs/textLines.ts';
 import { readSnapshot } from '../../input/snapshot/snapshotFile.ts';
 import { isInputError } from '../../util/parsing/diagnostic.ts';
-import { pathKind, setFileOverrides } from '../../util/parsing/readFiles.ts';
+import { pathKind } from '../../util/parsing/readFiles.ts';
+import { descriptorOf, isStream } from '../../util/parsing/streamPaths.ts';
 import { formatList } from '../../util/text/format.ts';
 import { isRunDocument } from '../lab/runResultInput.ts';
 import type { ExplainRequest } from './arguments/explainArguments.ts';
 import { LOG_OPTION_NAMES } from './arguments/importArguments.ts';
 import { readStream } from './readStream.ts';
+import { keepInMemory } from './streamTargets.ts';
 import { UsageError } from './usageError.ts';
 
 export type Prepare = (path: string, options: LoadOptions) => PreparedRun;
@@ -49,7 +52,13 @@ export function readExplainInput(target: string, request: ExplainRequest, prepar
 
 function classify(targets: readonly string[], request: ExplainRequest, prepare: Prepare): ExplainInput {
   const [target] = targets as [string];
-  if (targets.length > 1 || isStream(target) || isIncidentFile(target)) return readIncident(targets);
+  const streams = [...new Set(targets.flatMap((each) => descriptorOf(each) ?? []))].map((each) =>
+    readStream(each),
+  );
+  const piped = targets.length === 1 ? streams[0]?.text : undefined;
+  if (piped !== undefined && isManifestText(piped)) keepInMemory(target, piped);
+  else if (targets.length > 1 || isStream(target) || isIncidentFile(target))
+    return readIncident(targets, streams);
   // These options ask for a simulation, also of a snapshot.
   const isSimulated = request.seed !== undefined || request.lab || loadOptionsToArgs(request).length > 0;
   const snapshot = isSimulated ? null : readSnapshot(target);
@@ -68,17 +77,10 @@ function classify(targets: readonly string[], request: ExplainRequest, prepare: 
   }
 }
 
-/** The file descriptor behind `-`, or behind the path that a shell passes for `<(command)`. Otherwise null. */
-function descriptorOf(target: string): number | null {
-  if (target === '-' || target === '/dev/stdin') return 0;
-  const number = /^\/(?:dev|proc\/self)\/fd\/(\d+)$/.exec(target)?.[1];
-  return number === undefined ? null : Number(number);
-}
-
-const isStream = (target: string) => descriptorOf(target) !== null;
-
-function readIncident(targets: readonly string[]): ExplainInput {
-  const streams = [...new Set(targets.flatMap((target) => descriptorOf(target) ?? []))].map(readStream);
+function readIncident(
+  targets: readonly string[],
+  streams: readonly ReturnType<typeof readStream>[],
+): ExplainInput {
   const [stream] = streams;
   if (stream !== undefined && targets.length === 1 && isRunResultText(stream.text))
     return { kind: 'run-result', path: inMemoryRunResult(stream.text) };
@@ -110,6 +112,6 @@ function readIncident(targets: readonly string[]): ExplainInput {
 /** Gives a run result a path under which all later reads find it. Nothing is written. */
 export function inMemoryRunResult(json: string): string {
   const path = 'stdin.json';
-  setFileOverrides(new Map([[resolve(path), json]]));
+  keepInMemory(path, json);
   return path;
 }

@@ -8,6 +8,7 @@ import { isClusterUrl } from '../../input/snapshot/connectionOptions.ts';
 import { distFile } from '../../util/distFile.ts';
 import { EnvironmentError, isSystemError } from '../../util/environmentError.ts';
 import { isInputError } from '../../util/parsing/diagnostic.ts';
+import { isStream } from '../../util/parsing/streamPaths.ts';
 import { VERSION } from '../../util/version.ts';
 import type { ExplainRequest } from './arguments/explainArguments.ts';
 import { parseArguments, type Request } from './arguments/parseArguments.ts';
@@ -26,9 +27,19 @@ function createOutput(colour: boolean): Output {
   return { ...standardStreams(), colour };
 }
 
-/** Replaces a target that is the URL of a running cluster by a snapshot of it. */
+/** The paths that may hold a deployment. `explain` and `import` read their streams themselves, as logs. */
+function deploymentPathsOf(request: Request, targets: readonly string[]): readonly string[] {
+  if (request.command === 'explain' || request.command === 'import') return [];
+  const more = 'file' in request && Array.isArray(request.file) ? request.file : [];
+  if (request.command === 'rehearse') return [request.deployment ?? '', ...more];
+  return [...(request.command === 'alerts' ? request.files : targets), ...more];
+}
+
+/** Reads a target that is a pipe, and replaces one that is the URL of a running cluster by a snapshot of it. */
 async function withFilesAsTargets(request: Request): Promise<Request> {
   const targets = 'targets' in request ? request.targets : 'target' in request ? [request.target ?? ''] : [];
+  const streams = deploymentPathsOf(request, targets).filter(isStream);
+  if (streams.length > 0) (await import('./streamTargets.ts')).readStreamTargets(request, streams);
   if (targets.some(isClusterUrl)) {
     const { withSnapshots } = await import('./takeSnapshot.ts');
     return withSnapshots(request, createOutput(false));

@@ -7,7 +7,10 @@ import { UsageError } from './usageError.ts';
 const CHUNK_BYTES = 65_536;
 const RETRY_MS = 20;
 
-export function readStream(descriptor: number): { readonly path: string; readonly text: string } {
+export function readStream(
+  descriptor: number,
+  emptyHint = 'Pipe or paste logs into it.',
+): { readonly path: string; readonly text: string } {
   const path = descriptor === 0 ? 'stdin' : `pipe-${descriptor}`;
   const chunks: Buffer[] = [];
   const buffer = Buffer.alloc(CHUNK_BYTES);
@@ -21,7 +24,7 @@ export function readStream(descriptor: number): { readonly path: string; readonl
     chunks.push(Buffer.from(buffer.subarray(0, length)));
   }
   const text = decodeText(Buffer.concat(chunks));
-  if (text.trim() === '') throw new UsageError(`error: ${path} is empty. Pipe or paste logs into it.`);
+  if (text.trim() === '') throw new UsageError(`error: ${path} is empty. ${emptyHint}`);
   return { path, text };
 }
 

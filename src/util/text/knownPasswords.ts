@@ -99,7 +99,7 @@ function isOrdinary(password: string): boolean {
 /** The password as it appears in quotes, in a URL, in a Kubernetes secret and in `ACL LIST`. */
 function spellingsOf(password: string): string[] {
   const bytes = new TextEncoder().encode(password);
-  const spellings = [
+  return [
     password,
     password.replace(/\s+/g, ' '),
     JSON.stringify(password).slice(1, -1),
@@ -109,7 +109,6 @@ function spellingsOf(password: string): string[] {
     btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')),
     sha256(password),
   ];
-  return [...new Set(spellings)];
 }
 
 /** Maps each spelling that occurs in the text to its password. */
@@ -125,13 +124,13 @@ const DIGEST = /^[0-9a-f]{64}$/;
 /** What follows a whole word, unlike the `-master` of `redis-master` or the `.5` of `1.5`. */
 const WORD_END = /^(?![\w-]|[.:][\w/])/;
 
-function maskInPosition(text: string, password: string): string {
+function maskInPosition(text: string, password: string, mask: string): string {
   return text.replaceAll(password, (_, offset: number) => {
     const end = offset + password.length;
     // As `echo $PASSWORD` prints it.
     const isWholeLine = (text[offset - 1] ?? '\n') === '\n' && text[end] === '\n';
-    if (isWholeLine && !isShortOrName(password)) return MASK;
-    return WORD_END.test(text.slice(end, end + 2)) && isPasswordPosition(text, offset) ? MASK : password;
+    if (isWholeLine && !isShortOrName(password)) return mask;
+    return WORD_END.test(text.slice(end, end + 2)) && isPasswordPosition(text, offset) ? mask : password;
   });
 }
 
@@ -140,13 +139,27 @@ function maskInPosition(text: string, password: string): string {
  * password belongs, so that the rest of the text stays intact and does not give it away.
  */
 export function maskKnownPasswords(text: string): string {
+  return replaceSpellings(text, () => MASK);
+}
+
+/** Like {@link maskKnownPasswords}, but puts a placeholder in each password's place, spelled as the password was. */
+export function replaceKnownPasswords(text: string, placeholderOf: (password: string) => string): string {
+  return replaceSpellings(
+    text,
+    (spelling, password) => spellingsOf(placeholderOf(password))[passwords.get(password)!.indexOf(spelling)]!,
+  );
+}
+
+function replaceSpellings(text: string, maskOf: (spelling: string, password: string) => string): string {
   const found = spellingsIn(text);
   const isEverywhere = (spelling: string) => DIGEST.test(spelling) || !isOrdinary(found.get(spelling)!);
   let masked = text;
   // The longest first, because one password may be part of another.
   for (const spelling of [...found.keys()].sort((a, b) => b.length - a.length)) {
-    if (isEverywhere(spelling)) masked = masked.replaceAll(spelling, MASK);
-    else if (masked.includes('\n') || mayHavePassword(masked)) masked = maskInPosition(masked, spelling);
+    const mask = maskOf(spelling, found.get(spelling)!);
+    if (isEverywhere(spelling)) masked = masked.replaceAll(spelling, () => mask);
+    else if (masked.includes('\n') || mayHavePassword(masked))
+      masked = maskInPosition(masked, spelling, mask);
   }
   return masked;
 }

@@ -55,6 +55,8 @@ export interface Outage {
    * shown that this master never fails over.
    */
   readonly involvesFailover?: true;
+  /** For an outage whose outcome is a race: how many seeds to try for one that shows the problem. */
+  readonly seeds?: number;
   /** Changes the deployment to the state that the outage assumes. */
   readonly modifyDeployment?: (deployment: Deployment, context: FaultContext) => Deployment;
   readonly schedule: (context: FaultContext) => FaultSchedule;

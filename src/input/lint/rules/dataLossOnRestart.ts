@@ -2,6 +2,7 @@ import { formatExactMs } from '../../../util/text/format.ts';
 import { ENABLE_AOF } from '../advice.ts';
 import { hasRestartPolicy, restartPolicyPosition } from '../composeServices.ts';
 import { hasPersistence } from '../dataFolders.ts';
+import { findEmptyPodMaster } from '../emptyMaster.ts';
 import type { FindingFault } from '../findingFault.ts';
 import { directivePosition, nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
@@ -13,8 +14,10 @@ export const dataLossOnRestart: SimulatedRule = {
   costs: 'After a quick restart, the replicas resync from stale or empty data.',
   fix: 'Set appendonly yes on every server.',
   source: 'loadDataFromDisk, masterTryPartialResynchronization; R-LOSS-6, R-LOSS-7',
-  find: ({ groups, compose }) =>
-    groups.flatMap((group) => {
+  find: (context) =>
+    context.groups.flatMap((group) => {
+      const { compose, draft } = context;
+      if (draft.kubernetes !== undefined) return findEmptyPodMaster(context, group);
       const { master, replicas } = group;
       const fault: FindingFault = { outage: 'restart', group };
       const service = compose?.origins.get(nameOf(master))?.instance.service;

@@ -28,5 +28,9 @@ export const doesNotStart: SimulatedRule = {
     attachFault(
       oncePerMessage(hitsFromDiagnostics(context, 'does-not-start')),
       faultForMissingNodes(context, findNodesFailingToStart(context)),
-    ).map((hit) => (NAMES_CULPRIT.test(hit.message) ? hit : asComposeFileError(hit))),
+    ).map((hit) =>
+      context.draft.kubernetes !== undefined || NAMES_CULPRIT.test(hit.message)
+        ? hit
+        : asComposeFileError(hit),
+    ),
 };

@@ -3,8 +3,9 @@ import { formatList } from '../../../util/text/format.ts';
 import { containerDataFolder, hasPersistence } from '../dataFolders.ts';
 import type { FindingFault } from '../findingFault.ts';
 import { hitsFromDiagnostics } from '../hits.ts';
-import { nameOf, type ReplicationGroup, serversOf } from '../lintContext.ts';
-import type { SimulatedRule } from '../rule.ts';
+import { type LintContext, nameOf, type ReplicationGroup, serversOf } from '../lintContext.ts';
+import { podDataFolder } from '../podDetails.ts';
+import type { SimulatedHit, SimulatedRule } from '../rule.ts';
 
 function recreateFault(
   group: ReplicationGroup | undefined,
@@ -14,11 +15,25 @@ function recreateFault(
   return { outage: 'made-anew', group, nodes, nextMasterCandidates: nodes };
 }
 
+/** A master without any volume or persistence is left to `data-loss-on-restart`. */
+function findEmptyDirs(context: LintContext, group: ReplicationGroup): readonly SimulatedHit[] {
+  const folders = serversOf(group).map((server) =>
+    hasPersistence(server) ? podDataFolder(context, server) : undefined,
+  );
+  if (!folders.every((folder) => folder?.kind === 'emptyDir')) return [];
+  const { mount, path } = folders[0]!;
+  const message =
+    'Every server keeps its data in an emptyDir. All data is lost if all pods are replaced at once.';
+  return [
+    { at: mount!.at, message, fix: `Mount a volume from volumeClaimTemplates at ${path}.`, fault: null },
+  ];
+}
+
 export const noDataVolume: SimulatedRule = {
   id: 'no-data-volume',
   severity: 'warning',
   when: 'A server has no volume for its data.',
-  costs: 'docker compose down loses the data.',
+  costs: 'docker compose down, or the replacement of all pods, loses the data.',
   fix: 'Give each server a named volume.',
   source: 'VOLUME /data in the Dockerfile of the official image',
   find: (context) => [
@@ -30,6 +45,7 @@ export const noDataVolume: SimulatedRule = {
       fault: recreateFault(context.groups[0], context.draft.redis),
       fix: 'Set replica.persistence.enabled: true.',
     })),
+    ...context.groups.flatMap((group) => findEmptyDirs(context, group)),
     ...context.groups.flatMap((group) => {
       const { compose } = context;
       const withoutVolume = serversOf(group).filter((server) => {

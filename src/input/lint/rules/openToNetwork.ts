@@ -1,9 +1,11 @@
 import { needsNoAuth } from '../../../../models/acl/access.ts';
 import { isProtected } from '../../../../models/acl/door.ts';
+import type { RedisDraft, SentinelDraft } from '../../../domain/deployment/deploymentDraft.ts';
 import { formatList } from '../../../util/text/format.ts';
 import { exposureOf, isProtectedModeOff, publishedPortPosition, usesHostNetwork } from '../exposure.ts';
 import type { FindingFault } from '../findingFault.ts';
 import { directivePosition, hasTruncatedLine, nameOf } from '../lintContext.ts';
+import { isExposedByService } from '../podDetails.ts';
 import type { SimulatedRule } from '../rule.ts';
 
 export const openToNetwork: SimulatedRule = {
@@ -15,9 +17,12 @@ export const openToNetwork: SimulatedRule = {
   source: 'Redis documentation, "Security"; protected mode is off in the official image',
   find: (context) => {
     const { draft, compose, groups } = context;
+    // As on a Docker network, a port that only other pods can reach does not count.
+    const isOpen = (each: RedisDraft | SentinelDraft) =>
+      draft.kubernetes === undefined ? isProtectedModeOff(each) : isExposedByService(context, each);
     const exposed = [...draft.redis, ...draft.sentinels].filter(
       (each) =>
-        (exposureOf(compose, each) === 'everybody' || (compose === null && isProtectedModeOff(each))) &&
+        (exposureOf(compose, each) === 'everybody' || (compose === null && isOpen(each))) &&
         needsNoAuth(each.node.config) &&
         // Skip a server with a config line that an empty variable cut short: that line may have been meant to
         // set a password. On a Sentinel such a line usually holds the master's password, not its own.

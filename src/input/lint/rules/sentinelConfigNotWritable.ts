@@ -2,7 +2,12 @@ import { formatList } from '../../../util/text/format.ts';
 import { configPersistenceOf, type RewriteLoss } from '../configPersistence.ts';
 import { faultRelyingOnSentinels } from '../findingFault.ts';
 import { nameOf } from '../lintContext.ts';
+import { podConfigFile } from '../podDetails.ts';
 import type { Severity, SimulatedHit, SimulatedRule } from '../rule.ts';
+
+const IN_CONFIG_VOLUME =
+  'The Sentinel config file is on a ConfigMap or Secret volume, which is always read-only';
+const POD_FIX = 'Copy the file to an emptyDir in an init container, and start Sentinel with the copy.';
 
 export const sentinelConfigNotWritable: SimulatedRule = {
   id: 'sentinel-config-not-writable',
@@ -16,6 +21,9 @@ export const sentinelConfigNotWritable: SimulatedRule = {
       sentinel,
       ...configPersistenceOf(context, sentinel),
     }));
+    const isInConfigVolume = files.some(
+      ({ sentinel }) => podConfigFile(context, sentinel)?.kind === 'config',
+    );
     const hitsFor = (loss: RewriteLoss, severity: Severity, why: string): SimulatedHit[] => {
       const affected = files.filter((file) => file.loss === loss);
       if (affected.length === 0) return [];
@@ -25,6 +33,7 @@ export const sentinelConfigNotWritable: SimulatedRule = {
         {
           at: affected[0]!.at,
           severity,
+          ...(context.draft.kubernetes && { fix: POD_FIX }),
           message: `${why}. Sentinel must be able to write it, so ${formatList(names)} ${exits}.`,
           fault: {
             ...faultRelyingOnSentinels(context.groups[0], names),
@@ -34,7 +43,11 @@ export const sentinelConfigNotWritable: SimulatedRule = {
       ];
     };
     return [
-      ...hitsFor('read-only', 'error', 'The Sentinel config file is mounted read-only'),
+      ...hitsFor(
+        'read-only',
+        'error',
+        isInConfigVolume ? IN_CONFIG_VOLUME : 'The Sentinel config file is mounted read-only',
+      ),
       ...hitsFor(
         'not-owned',
         'warning',

@@ -1,5 +1,5 @@
-import { child } from '../../../util/parsing/yamlTree.ts';
 import type { StaticRule } from '../rule.ts';
+import { serverImagesOf } from '../serverImages.ts';
 
 export const versionNotPinned: StaticRule = {
   id: 'version-not-pinned',
@@ -9,18 +9,16 @@ export const versionNotPinned: StaticRule = {
   fix: 'Pin at least the minor version, such as redis:7.2.',
   source: 'Docker Hub tags latest and alpine',
   unplayed: 'outside-of-redis',
-  find: ({ compose }) => {
-    const unpinned = [...(compose?.origins.values() ?? [])].filter(
+  find: (context) => {
+    const unpinned = serverImagesOf(context).filter(
       ({ image }) =>
         image.server !== null && image.server.version.length === 0 && !image.name.includes('@sha256:'),
     );
     const [first] = unpinned;
     if (first === undefined) return [];
-    const { service } = first.instance;
-    const at = child(service.yaml, 'image')?.at ?? service.at;
     return [
       {
-        at,
+        at: first.at,
         message: `The image ${first.image.name} has no pinned version. The next pull can move some nodes to another major version.`,
       },
     ];

@@ -1,6 +1,6 @@
 import { isVersionAtLeast } from '../../../domain/deployment/versions.ts';
-import { child } from '../../../util/parsing/yamlTree.ts';
 import type { StaticRule } from '../rule.ts';
+import { serverImagesOf } from '../serverImages.ts';
 
 export const versionOutdated: StaticRule = {
   id: 'version-outdated',
@@ -10,10 +10,9 @@ export const versionOutdated: StaticRule = {
   fix: 'Use a current official image.',
   source: "Redis release notes; bitnami's announcement of August 2025",
   unplayed: 'outside-of-redis',
-  find: ({ compose }) => {
-    for (const { image, instance } of compose?.origins.values() ?? []) {
+  find: (context) => {
+    for (const { image, at } of serverImagesOf(context)) {
       if (image.server === null) continue;
-      const at = child(instance.service.yaml, 'image')?.at ?? instance.service.at;
       const isGone = /^(?:docker\.io\/)?bitnami\//.test(image.name) && image.server.version.length > 0;
       if (isGone)
         return [{ at, message: `Docker Hub no longer has ${image.name}, so a new host cannot pull it.` }];

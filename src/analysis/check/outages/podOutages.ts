@@ -1,0 +1,132 @@
+/** Outages of Kubernetes pods. Their runs show what the pods' own scripts and hooks do. */
+
+import type { Deployment } from '../../../domain/deployment/deployment.ts';
+import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
+import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
+import * as faults from '../../../experiment/faults/catalogue.ts';
+import { formatMs } from '../../../util/text/format.ts';
+import {
+  beginAtMs,
+  crashAndRestart,
+  downtimeCost,
+  type FaultContext,
+  type FaultSchedule,
+  lostWritesCost,
+  type Outage,
+  wholeSecondsText,
+} from './outage.ts';
+
+const FAULT_AT_MS = 3000;
+/** Time for a start script to finish, and for the replicas to resync. */
+const RESTART_MS = 40_000;
+/** Long enough for a script's connections to time out twice. */
+const LONELY_MS = 280_000;
+/** A server that starts as a replica tries to reach its master within this time. */
+const CONNECT_MS = 2000;
+const RACE_SEEDS = 3;
+/** Outages that count no lost writes need few of them. */
+const RARE_WRITES = { writeUs: 1_000_000 };
+
+/** Gives new pods the shortest start time and DNS cache time that are assumed possible. */
+function withQuickPods(deployment: Deployment): Deployment {
+  const kubernetes = deployment.kubernetes!;
+  const { podStartMs, dnsCacheMs } = kubernetes.timing;
+  const timing = {
+    ...kubernetes.timing,
+    podStartMs: { ...podStartMs, max: podStartMs.min },
+    dnsCacheMs: { ...dnsCacheMs, max: dnsCacheMs.min },
+  };
+  return { ...deployment, kubernetes: { ...kubernetes, timing } };
+}
+
+function deletion({ master, downAfterMs }: FaultContext): FaultSchedule {
+  return {
+    timeline: beginAtMs(faults.podDeletion([master]), FAULT_AT_MS),
+    lastsMs: FAULT_AT_MS + downAfterMs + RESTART_MS,
+  };
+}
+
+/** Whether a replica has replaced its data by a copy of the master's, without a failover before. */
+function hasResyncedFromOldMaster(run: RunDocument): boolean {
+  const resync = run.events.find(({ event, t }) => event === 'full-resync-done' && t > FAULT_AT_MS);
+  return resync !== undefined && promotionsOf(run).every(({ promotedAt }) => promotedAt! > resync.t);
+}
+
+/** How long a server is master after its first start from `fromMs` on. Null if it starts as a replica, or not at all. */
+function timeAsMaster({ events, durationMs }: RunDocument, server: string, fromMs: number): string | null {
+  const [ready, ...later] = events.filter(
+    ({ node, event, t }) =>
+      node === server && t >= fromMs && /^(?:ready|replica-connecting|role-changed|exited)$/.test(event),
+  );
+  const endMs = later[0]?.t ?? durationMs;
+  if (ready?.event !== 'ready' || endMs - ready.t < CONNECT_MS) return null;
+  return later.length === 0 ? `over ${wholeSecondsText(endMs - ready.t)}` : formatMs(endMs - ready.t);
+}
+
+const hasHandedOver = ({ events }: RunDocument, { downAfterMs }: FaultContext) =>
+  events.some(({ event, t }) => event === '+promoted-slave' && t < FAULT_AT_MS + downAfterMs) &&
+  events.some(({ event }) => event === 'user-failover' || event === 'coordinated-failover');
+
+export const POD_OUTAGES = {
+  'container-crash': {
+    seeds: RACE_SEEDS,
+    schedule: ({ master }) => ({
+      timeline: beginAtMs(faults.containerCrash([master]), FAULT_AT_MS),
+      lastsMs: FAULT_AT_MS + RESTART_MS,
+    }),
+    cost: (run, { master }) =>
+      hasResyncedFromOldMaster(run) ? lostWritesCost(run, `the container of ${master} crashes`) : null,
+  },
+  'quick-replacement': {
+    modifyDeployment: withQuickPods,
+    schedule: deletion,
+    cost: (run, { master }) =>
+      hasResyncedFromOldMaster(run)
+        ? lostWritesCost(run, `the pod ${master} is deleted and quickly replaced`)
+        : null,
+  },
+  'late-replacement': {
+    modifyDeployment: withQuickPods,
+    schedule: ({ master, awayMs }) => ({
+      timeline: crashAndRestart([master], 0, awayMs),
+      lastsMs: awayMs + RESTART_MS,
+      client: RARE_WRITES,
+    }),
+    cost(run, { master, awayMs }) {
+      const hasFailedOver = promotionsOf(run).some(({ promotedAt }) => promotedAt! < awayMs);
+      const time = hasFailedOver ? timeAsMaster(run, master, awayMs) : null;
+      return time === null
+        ? null
+        : { text: `the pod ${master} is replaced after a failover: it is a second master for ${time}` };
+    },
+  },
+  'lonely-start': {
+    modifyDeployment: withQuickPods,
+    schedule: ({ nodes, servers, sentinels }) => {
+      const others = [...servers, ...sentinels].filter((node) => !nodes.includes(node));
+      const timeline = [
+        ...beginAtMs(faults.partition([nodes, others]), 0),
+        ...crashAndRestart(nodes, 0, FAULT_AT_MS),
+      ];
+      return { timeline, lastsMs: LONELY_MS, client: RARE_WRITES };
+    },
+    cost(run, { nodes: [pod = ''] }) {
+      const time = timeAsMaster(run, pod, FAULT_AT_MS);
+      return time === null
+        ? null
+        : { text: `the pod ${pod} is replaced during a partition: it is a second master for ${time}` };
+    },
+  },
+  'hand-over-loses-writes': {
+    seeds: RACE_SEEDS,
+    schedule: deletion,
+    cost: (run, context) =>
+      hasHandedOver(run, context) ? lostWritesCost(run, `the pod ${context.master} is deleted`) : null,
+  },
+  'hand-over-fails': {
+    seeds: RACE_SEEDS,
+    schedule: deletion,
+    cost: (run, context) =>
+      hasHandedOver(run, context) ? null : downtimeCost(run, `the pod ${context.master} is deleted`),
+  },
+} as const satisfies Readonly<Record<string, Outage>>;

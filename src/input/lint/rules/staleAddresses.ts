@@ -1,0 +1,71 @@
+import type { RedisDraft, SentinelDraft } from '../../../domain/deployment/deploymentDraft.ts';
+import { resolvesHostnamesOnce } from '../../../domain/deployment/versions.ts';
+import { directivePosition, type LintContext, nameOf, type ReplicationGroup } from '../lintContext.ts';
+import { podConfigFile, podOf } from '../podDetails.ts';
+import type { Hit, StaticRule } from '../rule.ts';
+
+/** Whether the others know a node by its pod's IP address, which a replacement does not keep. */
+function isKnownByPodAddress(context: LintContext, draft: RedisDraft | SentinelDraft): boolean {
+  const { node } = draft;
+  const announced = node.kind === 'redis' ? node.config.replicaAnnounceIp : node.config.announceIp;
+  return (
+    podOf(context, draft) !== undefined &&
+    (!announced || announced === context.draft.addresses.get(node.name))
+  );
+}
+
+function findStaleReplicas(
+  context: LintContext,
+  { master, replicas, monitors }: ReplicationGroup,
+): readonly Hit[] {
+  const first = replicas.find((replica) => isKnownByPodAddress(context, replica));
+  if (first === undefined || monitors.length === 0) return [];
+  const { workload } = podOf(context, first)!;
+  const byService = 'announce the cluster IP of a Service for each pod';
+  const hasNames = workload.kind === 'StatefulSet' && !resolvesHostnamesOnce(master.node.server);
+  return [
+    {
+      at: directivePosition(first, 'replica-announce-ip', 'replicaof'),
+      message: `The Sentinels know ${nameOf(first)} by its pod's IP address. Each replaced pod leaves a dead replica in their lists, and they find no master if all servers are replaced at once.`,
+      fix: hasNames
+        ? `Set replica-announce-ip to POD.${workload.subdomain ?? 'SERVICE'}, and resolve-hostnames and announce-hostnames to yes on the Sentinels.`
+        : `Use a StatefulSet, and ${byService} with replica-announce-ip.`,
+    },
+  ];
+}
+
+/** A Sentinel replaces an entry that has the same id or the same address. One that changes both adds an entry. */
+function findStaleSentinels(context: LintContext, { monitors }: ReplicationGroup): readonly Hit[] {
+  const first = monitors
+    .map(({ sentinel }) => sentinel)
+    .find(
+      (each) =>
+        isKnownByPodAddress(context, each) &&
+        each.node.config.myId === '' &&
+        podConfigFile(context, each)?.kind !== 'persistent',
+    );
+  if (first === undefined || monitors.length < 2 || first.node.configFile === 'read-only') return [];
+  return [
+    {
+      at: directivePosition(first, 'announce-ip'),
+      message: `A replaced pod of ${podOf(context, first)!.workload.name} has a Sentinel with a new address and a new ID. The others keep counting the old one, so a majority gets harder to reach with each replacement.`,
+      fix: "Run the Sentinels in a StatefulSet, and set sentinel myid to the SHA-1 of the pod's name.",
+    },
+  ];
+}
+
+export const staleAddresses: StaticRule = {
+  id: 'stale-addresses',
+  severity: 'warning',
+  when: "Servers or Sentinels are known by their pods' IP addresses.",
+  costs: 'Replaced pods stay in the lists of the Sentinels, until no failover is possible.',
+  fix: 'Announce DNS names or cluster IPs, and give each Sentinel a fixed ID.',
+  source:
+    'sentinelProcessHelloMessage, sentinelRefreshInstanceInfo; Kubernetes documentation, "StatefulSets"',
+  unplayed: 'until-somebody-comes',
+  find: (context) =>
+    context.groups.flatMap((group) => [
+      ...findStaleReplicas(context, group),
+      ...findStaleSentinels(context, group),
+    ]),
+};

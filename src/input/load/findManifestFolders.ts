@@ -1,0 +1,81 @@
+/** Finds the folders of a repository whose Kubernetes manifests have Sentinels. */
+import { dirname, resolve } from 'node:path';
+import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { unlessInputError } from '../../util/parsing/diagnostic.ts';
+import { hasErrors } from '../../util/parsing/problems.ts';
+import { findManifests, isKustomization, isManifestText } from '../kubernetes/manifestFiles.ts';
+import { readManifests } from '../kubernetes/readManifests.ts';
+import { describeNodes, type FoundDeployment } from './foundDeployment.ts';
+import type { RepositoryFolder } from './repositoryFiles.ts';
+
+/** Each folder costs up to three emulated starts. */
+const FOLDERS_MAX = 12;
+
+const STARTS_SENTINEL =
+  /(?:redis|valkey|-)-sentinel|sentinel\S*\.conf|sentinel monitor|26379|kind: *Redis(?:Failover|Sentinel)/;
+const WORKLOAD = /^kind: *["']?(?:StatefulSet|Deployment|Redis\w+)/m;
+
+const manifestsOf = ({ yamlFiles }: RepositoryFolder) => yamlFiles.filter(({ text }) => isManifestText(text));
+
+function definesSentinels(folder: RepositoryFolder): boolean {
+  return manifestsOf(folder).some(
+    ({ text }) =>
+      WORKLOAD.test(text) &&
+      STARTS_SENTINEL.test(text) &&
+      /image: .*(?:redis|valkey|sentinel)|kind: *Redis/i.test(text),
+  );
+}
+
+function isWhole(draft: DeploymentDraft | null): draft is DeploymentDraft {
+  return (
+    draft !== null &&
+    draft.redis.length > 0 &&
+    draft.sentinels.length > 0 &&
+    !hasErrors(draft.problems) &&
+    !draft.unknownNames?.size
+  );
+}
+
+/** A folder that is not whole is completed by its subfolders, or else by its parent and the parent's subfolders. */
+function deploymentIn(folder: RepositoryFolder, all: readonly RepositoryFolder[]): FoundDeployment {
+  const { path } = folder;
+  const read = (overrides: readonly string[]) =>
+    unlessInputError(() => readManifests(path, findManifests(path), { file: overrides }));
+  const around = (parent: string) =>
+    all
+      .filter(
+        (other) => other !== folder && [resolve(other.path), dirname(resolve(other.path))].includes(parent),
+      )
+      .filter(
+        (other) =>
+          !definesSentinels(other) &&
+          manifestsOf(other).some(({ text }) => /redis|valkey|sentinel/i.test(text)),
+      )
+      .map((other) => other.path);
+  const isBuilt = folder.names.some(isKustomization);
+  let best = { overrides: [] as readonly string[], draft: read([]) };
+  const countOf = (draft: DeploymentDraft | null) =>
+    (draft?.redis.length ?? 0) + (draft?.sentinels.length ?? 0);
+  for (const overrides of isBuilt ? [] : [around(resolve(path)), around(dirname(resolve(path)))]) {
+    if (isWhole(best.draft) || overrides.length === 0) continue;
+    const draft = read(overrides);
+    if (isWhole(draft) || countOf(draft) > countOf(best.draft)) best = { overrides, draft };
+  }
+  const { overrides, draft } = best;
+  return {
+    path,
+    overrides,
+    summary: isBuilt
+      ? 'a kustomization'
+      : `Kubernetes manifests${isWhole(draft) ? ` with ${describeNodes(draft)}` : ''}`,
+    parts: [path, ...overrides].map((each) => resolve(each)),
+    isPartial: false,
+  };
+}
+
+export function findManifestFolders(folders: readonly RepositoryFolder[]): readonly FoundDeployment[] {
+  return folders
+    .filter(definesSentinels)
+    .slice(0, FOLDERS_MAX)
+    .map((folder) => deploymentIn(folder, folders));
+}
