@@ -32,6 +32,7 @@ const nodeShims: Plugin = {
     const shim = (name: string) => ({ path: resolve(`${SHIMS_FOLDER}/${name}.ts`) });
     onResolve({ filter: /^node:/ }, ({ path }) => shim(path.slice('node:'.length)));
     onResolve({ filter: /\/runScripts\.ts$/ }, () => shim('runScripts'));
+    onResolve({ filter: /\/containerSupport\.ts$/ }, () => shim('containers'));
   },
 };
 

@@ -66,6 +66,8 @@ export interface ContainerDefinition {
   readonly mounts: readonly VolumeMount[];
   /** The servers, Sentinels and proxies that the command starts. */
   readonly nodes: readonly string[];
+  /** The hostnames that resolve in the container but belong to no simulated machine. */
+  readonly otherHosts?: readonly string[];
   /** Set for a Compose container with a restart policy. */
   readonly isRestarted?: true;
   /** What the first start left: the files and folders outside volumes, by absolute path, and the call of each node. */

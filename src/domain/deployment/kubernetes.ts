@@ -39,6 +39,9 @@ export interface Pod {
   readonly name: string;
   /** The host group of its Kubernetes node. */
   readonly host: string;
+  readonly labels?: Readonly<Record<string, string>>;
+  /** The names within the pod of all its containers, simulated or not. The default of `kubectl` is first. */
+  readonly containerNames?: readonly string[];
   /** Container names, in order. */
   readonly initContainers: readonly string[];
   readonly containers: readonly PodContainer[];

@@ -148,6 +148,7 @@ export class DockerHost {
     for (const container of containers) {
       container.isRemoved = true;
       for (const node of container.nodes) {
+        this.runtime.clearLayer(node);
         const folder = this.data.folderOf(node) ?? this.hostPath(container, configPathOf(container));
         if (!folder.startsWith(LAYERS_FOLDER)) continue;
         this.data.deleteFiles(node);

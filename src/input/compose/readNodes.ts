@@ -53,6 +53,7 @@ import { type ContainerReport, reportContainerProblems } from './unmonitoredServ
 export interface NodeOrigin {
   readonly instance: ServiceInstance;
   readonly image: Image;
+  readonly container: Container;
   readonly server: StartedServer;
   /** Whether the node's configuration rewrites survive a restart. Undefined if not tested. */
   readonly keepsFile: boolean | undefined;
@@ -173,7 +174,7 @@ function isFileRead(
 }
 
 function nodesOf(
-  { instance, image }: Candidate,
+  { instance, image, container }: Candidate,
   start: StartResult,
   { file, folder }: ComposeProject,
   problems: Problems,
@@ -197,7 +198,14 @@ function nodesOf(
       node && {
         ...node,
         isRead,
-        origin: { instance, image, server, keepsFile: keeps, unusedVariables } satisfies NodeOrigin,
+        origin: {
+          instance,
+          image,
+          container,
+          server,
+          keepsFile: keeps,
+          unusedVariables,
+        } satisfies NodeOrigin,
       }
     );
   });

@@ -44,6 +44,13 @@ function antiAffinityOf({ spec, labels }: PlannedPod): Workload['antiAffinity'] 
     : 'none';
 }
 
+function containerNamesOf({ workload, spec }: PlannedPod): string[] {
+  const names = listAt(spec, 'containers').flatMap((container) => textAt(container, 'name') ?? []);
+  const annotations = field(workload.root, 'spec', 'template', 'metadata', 'annotations');
+  const preferred = textAt(annotations, 'kubectl.kubernetes.io/default-container');
+  return names.toSorted((a, b) => Number(b === preferred) - Number(a === preferred));
+}
+
 function workloadOf(pods: readonly StartedPod[], problems: Problems): Workload {
   const { pod: first } = pods[0]!;
   const { kind, name, namespace, root, at } = first.workload;
@@ -61,6 +68,8 @@ function workloadOf(pods: readonly StartedPod[], problems: Problems): Workload {
     pods: pods.map(({ pod, containers }) => ({
       name: pod.name,
       host: pod.host,
+      labels: Object.fromEntries(pod.labels),
+      containerNames: containerNamesOf(pod),
       initContainers: containers.filter(({ isInit }) => isInit).map(({ definition }) => definition.name),
       containers: containers
         .filter(({ isInit }) => !isInit)

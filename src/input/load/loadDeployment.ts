@@ -45,6 +45,7 @@ import {
   readWithSiblingMachines,
 } from '../compose/readCompose.ts';
 import type { ComposeDeployment } from '../compose/readNodes.ts';
+import { scriptedContainersOf } from '../compose/scriptedContainers.ts';
 import { applicationServices } from '../compose/usedLibraries.ts';
 import { readConfFolder } from '../conf/confFolder.ts';
 import { isHelmValues, readHelmValues } from '../helm/helmValues.ts';
@@ -301,7 +302,8 @@ function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deploym
   );
   const pinned = compose === undefined ? [] : pinnedApplications(context);
   const running = { ...draft, ...podsWithNodes(draft, names) };
-  const { proxies = [], containerSetup, kubernetes } = source.withProxies?.(running) ?? running;
+  const { proxies = [], containerSetup: ofPods, kubernetes } = source.withProxies?.(running) ?? running;
+  const containerSetup = compose ? scriptedContainersOf(compose.nodes.origins, draft) : ofPods;
   const ids = sharedSentinelIds(context);
   const deployment: Deployment = {
     name,

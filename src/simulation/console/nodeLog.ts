@@ -4,21 +4,27 @@ import { EVENTS, type EventName, isLogged } from '../../../models/events.ts';
 import { PID } from '../../../models/serverLog.ts';
 import type { LogEntry } from '../../engine/worldHost.ts';
 import { formatCtime, formatLogTimestamp } from '../../util/text/calendar.ts';
+import { agentNameOf } from '../containers/containerRuntime.ts';
 import type { Simulation } from '../run/simulation.ts';
 
 /**
- * Returns all lines that a node has logged, across restarts, such as `1:X 05 Jan 2026 09:00:30.123 # +sdown
+ * Returns all lines that a node and its start script have logged, across restarts, such as `1:X 05 Jan 2026 09:00:30.123 # +sdown
  * master mymaster 172.18.0.2 6379`.
  */
-export function nodeLogOf({ cluster }: Simulation, node: string): string[] {
+export function nodeLogOf(simulation: Simulation, node: string): string[] {
+  return logOf(simulation, [node, agentNameOf(node)]);
+}
+
+/** Returns the lines of these processes in order. `from` and `to` are indexes in the world's log. */
+export function logOf({ cluster }: Simulation, names: readonly string[], from = 0, to?: number): string[] {
   const { logs, state } = cluster.world;
   if (logs === null) throw new Error('this simulation keeps no logs; use createConsoleSimulation');
-  const process = cluster.processByName.get(node);
-  if (process === undefined) return [];
-  const isSentinel = cluster.scenario.deployment.sentinels.some(({ name }) => name === node);
-  const { clockOffsetUs } = state.machines[state.processes[process]!.machine]!;
-  return logs.flatMap((entry) => {
-    if (entry.process !== process) return [];
+  const processes = names.map((name) => cluster.processByName.get(name));
+  const sentinels = cluster.scenario.deployment.sentinels.map(({ name }) => cluster.processByName.get(name));
+  return logs.slice(from, to).flatMap((entry) => {
+    if (!processes.includes(entry.process)) return [];
+    const { clockOffsetUs } = state.machines[state.processes[entry.process]!.machine]!;
+    const isSentinel = sentinels.includes(entry.process);
     const line = 'line' in entry ? entry.line : isSentinel ? sentinelLine(entry, clockOffsetUs) : null;
     return line === null ? [] : [withTimestamp(line, entry.wallUs)];
   });

@@ -12,7 +12,7 @@ export interface PlacedContainer {
   /** The process that opens the connections of its scripts. It runs while the container does. */
   readonly agent: number;
   readonly nodes: readonly PlacedNode[];
-  /** False if its main command is taken as running without being simulated, as an exporter is. */
+  /** False if its main command is only a proxy, or is taken as running without being simulated, as an exporter is. */
   readonly runsCommand: boolean;
   readonly isInit: boolean;
 }
@@ -75,7 +75,9 @@ export function indexContainers(deployment: Deployment, { programs }: WorldPlan)
         : [{ name, process, container: definition, server: servers.get(name) ?? null }];
     });
     const runsCommand =
-      definition.nodes.length > 0 ? nodes.length > 0 : helpersOf(deployment).has(definition.name);
+      definition.nodes.length > 0
+        ? nodes.some(({ server }) => server !== null)
+        : helpersOf(deployment).has(definition.name);
     containers.set(definition.name, {
       definition,
       machine: programs[agent]!.machine,

@@ -45,6 +45,16 @@ export interface ContainerRuntime {
   kill(container: string): void;
   /** Empties a volume, including the data files of servers. */
   clearVolume(volume: string): void;
+  /** Discards a container's writable layer, as removing it and creating it again does. */
+  clearLayer(container: string): void;
+  /** Absolute path → text, for the files in a container's volumes and writable layer. */
+  filesOf(container: string): ReadonlyMap<string, string>;
+  /** When a container started last, and the indexes in `World.logs` at which that start and the one before begin. */
+  startsOf(container: string): {
+    readonly startedUs: number;
+    readonly logStart: number;
+    readonly previousLogStart: number | null;
+  };
   /** Starts a Compose container as `docker start` does, or restarts it if it has outlived its node. */
   startNode(container: string): void;
   /** Sends SIGTERM, and SIGKILL after the grace period. */

@@ -165,6 +165,21 @@ export class LiveFiles {
     return this.#stores.filesOf(container);
   }
 
+  /** Absolute path → text, for the files outside the image. */
+  textsOf(container: ContainerDefinition): Map<string, string> {
+    const { written } = this.snapshotOf(container);
+    const folders = [...written].flatMap(([path, { kind }]) => (kind === 'folder' ? path : []));
+    const paths = folders.flatMap((folder) =>
+      this.list(container, folder).map((name) => posix.join(folder, name)),
+    );
+    const texts = new Map<string, string>();
+    for (const path of [...written.keys(), ...paths]) {
+      const entry = this.read(container, path);
+      if (entry?.kind === 'file') texts.set(path, entry.text);
+    }
+    return texts;
+  }
+
   /**
    * Hands a node the configuration for its next start. It finds its data only where it left it.
    * @param start what its files and command line say

@@ -73,6 +73,18 @@ export class Runtime implements Controller, ContainerRuntime, ScriptOwner {
     this.#context.files.clear(volumeStore(volume));
   }
 
+  clearLayer(container: string): void {
+    this.#context.files.clear(layerStore(container));
+  }
+
+  filesOf(container: string): ReadonlyMap<string, string> {
+    return this.#context.files.textsOf(this.#index.containers.get(container)!.definition);
+  }
+
+  startsOf(container: string): ContainerState {
+    return this.#stateOf(container);
+  }
+
   // --- Starting
 
   /** Returns the container, unless it runs already or is not in the world. */
@@ -82,7 +94,8 @@ export class Runtime implements Controller, ContainerRuntime, ScriptOwner {
     const container = this.#index.containers.get(name);
     state.isRunning = true;
     state.isStopping = false;
-    state.isAdopted = state.hasServed = isAdopted && (container?.nodes.length ?? 0) > 0;
+    state.isAdopted = state.hasServed =
+      isAdopted && container?.runsCommand === true && container.nodes.length > 0;
     state.previousLogStart = state.starts++ === 0 ? null : state.logStart;
     state.logStart = isAdopted ? 0 : (this.#world.logs?.length ?? 0);
     state.startedUs = this.#world.nowUs;
@@ -108,8 +121,9 @@ export class Runtime implements Controller, ContainerRuntime, ScriptOwner {
     const container = this.#markRunning(name, false);
     if (container === undefined) return;
     // The kubelet creates a new container at each restart, whereas Docker starts the old one again.
-    if (this.#index.deployment.kubernetes !== undefined) this.#context.files.clear(layerStore(name));
+    if (this.#index.deployment.kubernetes !== undefined) this.clearLayer(name);
     if (container.runsCommand) this.#runMain(container, PROGRAM_START_US);
+    else for (const { process } of container.nodes) this.#world.start(process);
   }
 
   startNode(name: string): void {

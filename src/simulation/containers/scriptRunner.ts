@@ -110,8 +110,9 @@ export class ScriptRunner {
     const start = scriptStartOf(this.#containerOf(script).definition, script);
     if (first !== null) script.answers.push(first);
     for (let steps = 0; steps < MAX_INSTANT_STEPS; steps++) {
-      script.step = nextScriptStep(start, script.answers);
-      if (script.isMain) this.#log(script, script.step.output ?? '');
+      const step = nextScriptStep(start, script.answers);
+      script.step = step;
+      if (script.isMain) this.#log(script, step.output ?? '');
       const answer = this.answer(script);
       if (answer === null || !scripts.has(script.id)) return;
       script.answers.push(answer);
@@ -135,6 +136,11 @@ export class ScriptRunner {
     if (trapsTerm && script.isTermPending) {
       script.isTermPending = false;
       return { kind: 'terminated' };
+    }
+    const host = request.do === 'query' ? request.host : request.do === 'resolve' ? request.name : '';
+    if (definition.otherHosts?.includes(host)) {
+      this.#owner.onUnsimulated(script, `it contacts ${host}, which is not simulated`);
+      return null;
     }
     switch (request.do) {
       case 'sleep':

@@ -102,13 +102,9 @@ export function startServer(
   container: PlacedContainer,
   call: ServerCall,
 ): ServerStart {
-  const [first] = container.nodes;
-  if (first === undefined)
-    return { kind: 'unsimulated', reason: 'it starts a server, unlike the first start' };
-  if (first.server !== null) return startNode(context, container, call);
-  // HAProxy has a process for each frontend.
-  for (const { process } of container.nodes) context.world.start(process);
-  return { kind: 'started', node: first, isDaemon: false };
+  return container.nodes.length === 0
+    ? { kind: 'unsimulated', reason: 'it starts a server, unlike the first start' }
+    : startNode(context, container, call);
 }
 
 /**

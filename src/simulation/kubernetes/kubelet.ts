@@ -114,6 +114,14 @@ export class Kubelet implements Controller {
     return pods.map((pod) => podStatusOf(context, pod));
   }
 
+  hostStatuses(): { readonly name: string; readonly isLost: boolean; readonly isCordoned: boolean }[] {
+    return [...this.#context.state.hosts].map(([name, { isCordoned }]) => ({
+      name,
+      isLost: this.isLost(name),
+      isCordoned,
+    }));
+  }
+
   onTimer(timer: unknown): void {
     this.#handle(timer as KubeletTimer | ContainerNotice);
     this.#sync();

@@ -22,10 +22,12 @@ import type { TargetGroups } from '../../domain/runResult/actions/actionDescript
 import { replyJson } from '../../domain/runResult/replyJson.ts';
 import type { RespJson } from '../../domain/runResult/runDocument.ts';
 import type { World } from '../../engine/world.ts';
+import { runtimeOf } from '../containers/containerRuntime.ts';
 import { addressFor, nodeAt } from './addressResolution.ts';
 import type { Cluster } from './cluster.ts';
 import { masterGroupsOf } from './masterGroups.ts';
 import { currentMaster, processOf } from './nodeRoles.ts';
+import { isScriptedNode } from './scriptedNodes.ts';
 
 export type NodeNames = readonly string[];
 /** A command that was sent to a node, with its reply. */
@@ -54,7 +56,7 @@ export function eachMachine(cluster: Cluster, names: NodeNames, act: (machine: n
 }
 
 /**
- * Emulates a start script that asks the Sentinels for the current master and configures the server to
+ * For a node without a stored container, emulates a start script that asks the Sentinels for the current master and configures the server to
  * replicate from it.
  */
 function replicateFromCurrentMaster(cluster: Cluster, name: string): void {
@@ -76,9 +78,20 @@ function replicateFromCurrentMaster(cluster: Cluster, name: string): void {
  */
 export function start(cluster: Cluster, names: NodeNames): void {
   const { world, operators } = cluster;
-  for (const name of names) replicateFromCurrentMaster(cluster, name);
-  eachProcess(cluster, names, (process) => world.start(process, names.length));
+  const plain = names.filter((name) => !isScriptedNode(cluster.scenario.deployment, name));
+  for (const name of plain) replicateFromCurrentMaster(cluster, name);
+  eachProcess(cluster, plain, (process) => world.start(process, names.length));
+  for (const name of names) if (!plain.includes(name)) runtimeOf(world).startNode(name);
   for (const operator of names.flatMap((name) => operators.get(name) ?? [])) world.start(operator);
+}
+
+export function kill({ world, scenario, processByName }: Cluster, names: NodeNames): void {
+  for (const name of names) {
+    const process = processByName.get(name);
+    if (process === undefined) continue;
+    if (isScriptedNode(scenario.deployment, name)) runtimeOf(world).kill(name);
+    else world.kill(process);
+  }
 }
 
 /** Sends SIGTERM, and SIGKILL when the grace period is over (R-SHUT-5). */
@@ -88,8 +101,12 @@ export function stop(cluster: Cluster, names: NodeNames): void {
   for (const name of names) {
     const process = processByName.get(name);
     if (process === undefined) continue;
-    world.signal(process, 'TERM');
     const node = [...redis, ...sentinels].find((candidate) => candidate.name === name);
+    if (isScriptedNode(scenario.deployment, name)) {
+      runtimeOf(world).stop(name, node!.stopGraceMs * 1000);
+      continue;
+    }
+    world.signal(process, 'TERM');
     const { incarnation } = processOf(cluster, name);
     if (node !== undefined) world.killLater(process, incarnation, world.nowUs + node.stopGraceMs * 1000);
   }

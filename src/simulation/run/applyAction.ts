@@ -39,8 +39,7 @@ function cutEffect(bothWays: boolean): Effect<ActionOf<'cut' | 'cut-one-way'>> {
 const needsPod = () => {};
 
 const EFFECTS: { readonly [Name in ActionName]: Effect<ActionOf<Name>> } = {
-  kill: (cluster, [names = []]) =>
-    effects.eachProcess(cluster, names, (process) => cluster.world.kill(process)),
+  kill: (cluster, [names = []]) => effects.kill(cluster, names),
   stop: (cluster, [names = []]) => effects.stop(cluster, names),
   start: (cluster, [names = []]) => effects.start(cluster, names),
   pause(cluster, [names = []], { target }) {

@@ -31,10 +31,12 @@ import { assertSupportedTask } from '../../domain/scenario/supportedTasks.ts';
 import { World } from '../../engine/world.ts';
 import type { Program } from '../../engine/worldPlan.ts';
 import { memoize } from '../../util/memoize.ts';
+import { addRuntime, containerPrograms } from '../containers/containerSupport.ts';
 import { addKubelet } from '../kubernetes/kubelet.ts';
 import { podNetworkPlanOf } from '../kubernetes/kubernetesPlan.ts';
 import { hostFor, type MachineLayout, machineLayoutOf } from './machineLayout.ts';
 import { proxyPrograms } from './proxies.ts';
+import { hasContainer } from './scriptedNodes.ts';
 import { sentinelConfig } from './sentinelConfig.ts';
 
 /** Options for how a run is simulated. They must not affect the results. */
@@ -70,7 +72,8 @@ function redisProgram(node: RedisNode, machine: number, scenario: Scenario, mode
   const spec: RedisSpec = {
     config: node.config,
     configFile: node.configFile,
-    told: node.told,
+    // A script that runs again at each start needs no approximation.
+    told: hasContainer(scenario.deployment, node.name) ? undefined : node.told,
     traits: serverTraitsOf(node),
     machine: DEFAULT_MACHINE,
     dataset: scenario.dataset,
@@ -242,7 +245,7 @@ function randomPhaseUs(periodUs: number, concern: string, seed: number): number 
 export function createCluster(scenario: Scenario, seed: number, mode: SimulationMode): Cluster {
   const layout = machineLayoutOf(scenario);
   const { machineOf, machines, aliases, routes } = layout;
-  const { redis, sentinels, proxies } = scenario.deployment;
+  const { redis, sentinels, proxies, containerSetup } = scenario.deployment;
   const programs: Program[] = [
     ...redis.map((node) => redisProgram(node, machineOf.get(node.name)!, scenario, mode)),
     ...sentinels.map((node) => sentinelProgram(node, machineOf.get(node.name)!, scenario, mode)),
@@ -257,6 +260,7 @@ export function createCluster(scenario: Scenario, seed: number, mode: Simulation
   }
   const operators = addOperators(programs, scenario, layout);
   if (proxies !== undefined) programs.push(...proxyPrograms(proxies, machineOf));
+  if (containerSetup !== undefined) programs.push(...containerPrograms(scenario.deployment, machines));
   programs.push(...(mode.extraPrograms?.(machines.length) ?? []));
   const world = new World({
     seed,
@@ -281,6 +285,7 @@ export function createCluster(scenario: Scenario, seed: number, mode: Simulation
     operators,
     nameByAddress: new Map(machines.map((machine) => [machine.address, machine.name])),
   };
+  if (containerSetup !== undefined) addRuntime(world, scenario.deployment);
   if (scenario.deployment.kubernetes !== undefined) addKubelet(world, scenario.deployment, cluster);
   applyOverrides(cluster);
   return cluster;

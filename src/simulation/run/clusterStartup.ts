@@ -3,8 +3,10 @@
 import { bitsOf, type Range, within } from '../../../models/random.ts';
 import { redisView } from '../../../models/redis/index.ts';
 import { proxyInstancesOf } from '../../domain/deployment/proxy.ts';
+import { runtimeOf } from '../containers/containerRuntime.ts';
 import type { Cluster } from './cluster.ts';
 import { runningRedis } from './nodeRoles.ts';
+import { isScriptedNode } from './scriptedNodes.ts';
 
 /**
  * Replicas start together after their masters. The random delay keeps their once-a-second tasks out of phase
@@ -64,4 +66,8 @@ export function startSentinels({ world, scenario, processByName, operators }: Cl
   for (const { name } of scenario.deployment.sentinels) world.start(processByName.get(name)!);
   for (const { name } of proxyInstancesOf(scenario.deployment)) world.start(processByName.get(name)!);
   for (const operator of operators.values()) world.start(operator);
+  const { redis, sentinels } = scenario.deployment;
+  for (const { name } of [...redis, ...sentinels]) {
+    if (isScriptedNode(scenario.deployment, name)) runtimeOf(world).adopt(name);
+  }
 }

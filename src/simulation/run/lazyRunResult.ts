@@ -8,6 +8,7 @@ import type { RunAction, RunClient, RunDocument, RunEvent } from '../../domain/r
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { memoize } from '../../util/memoize.ts';
 import { VERSION } from '../../util/version.ts';
+import { runtimeOf } from '../containers/containerRuntime.ts';
 import { nodeAt } from './addressResolution.ts';
 import { findClientLostWrites, writeRecordsOf } from './clientLostWrites.ts';
 import type { Cluster } from './cluster.ts';
@@ -100,7 +101,9 @@ export class LazyDocument implements RunDocument {
   }
 
   get unmodelled(): string[] {
-    return unmodelledOf(this.#scenario);
+    const { world, scenario } = this.#context.cluster;
+    const assumed = scenario.deployment.containerSetup === undefined ? [] : runtimeOf(world).assumptions();
+    return [...unmodelledOf(scenario), ...assumed];
   }
 
   /** Computes all parts and returns them as plain data. */
@@ -139,6 +142,9 @@ export function nodeNamingOf(cluster: Cluster): NodeNaming {
   const { deployment } = cluster.scenario;
   const isFlat = cluster.world.plan.routes === undefined;
   const names = new Map(isFlat ? cluster.nameByAddress : []);
+  if (deployment.containerSetup !== undefined) {
+    for (const [id, name] of runtimeOf(cluster.world).formerSentinelIds()) names.set(id, name);
+  }
   for (const { name } of deployment.sentinels) {
     const { state, disk } = processOf(cluster, name);
     // A Sentinel that cannot write its configuration file has its id only in memory.

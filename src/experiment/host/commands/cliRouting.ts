@@ -5,6 +5,7 @@
 import { isLoopback, isNumeric } from '../../../../models/network/address.ts';
 import { REDIS_PORT } from '../../../../models/network/ports.ts';
 import { processOf } from '../../../simulation/run/nodeRoles.ts';
+import { forwardedNode } from '../containers/portForwards.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import { parseOptions } from '../shell/command.ts';
 
@@ -49,6 +50,11 @@ export function routeFromHost({ runtime }: DockerHost, args: readonly string[]):
   const hasNoContainers = runtime.containers.length === 0;
   const isLocal =
     isLoopback(host) || (isNumeric(host) && !nodes.some(({ name }) => addressOf(name) === host));
+  if (runtime.deployment.kubernetes !== undefined) {
+    const forwarded = isLoopback(host) ? forwardedNode(runtime, port) : undefined;
+    if (forwarded !== undefined)
+      return { node: forwarded.name, args: toLocalArgs(args, forwarded.config.port) };
+  }
   if (!isLocal && !isNumeric(host) && !hasNoContainers) return refusal('Name or service not known');
   const published = runtime.containers.flatMap((container) =>
     container.nodes.filter((name) => {

@@ -1,6 +1,7 @@
 /** The commands available in the shell of a simulated container. */
 import { getCommandNames } from 'just-bash/browser';
 import { isLoopback } from '../../../../models/network/address.ts';
+import type { Action } from '../../../domain/scenario/actionSyntax.ts';
 import type { RunningContainer } from '../containers/runningContainer.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import { type CommandResult, errorResult, type ShellCommand, successResult } from '../shell/command.ts';
@@ -68,12 +69,14 @@ export function containerCommands(
     const isSigstop = /-(?:19|STOP|SIGSTOP)\b/.test(text);
     // PID 1 of a container ignores a SIGKILL sent from inside the container.
     if (isSigkill && /\b1$/.test(text) && nodes.length === 1) return successResult();
-    if (nodes.length > 0)
-      runtime.do(
-        isSigstop
-          ? { do: 'pause', target: nodes, forUs: null }
-          : { do: isSigkill ? 'kill' : 'stop', target: nodes },
-      );
+    // On pods, `kill` and `stop` would delete the pod. Here only the process ends, and the kubelet restarts it.
+    const end: Action =
+      runtime.deployment.kubernetes === undefined
+        ? { do: isSigkill ? 'kill' : 'stop', target: nodes }
+        : isSigkill
+          ? { do: 'crash-container', target: nodes }
+          : { do: 'command', target: nodes, words: ['SHUTDOWN'] };
+    if (nodes.length > 0) runtime.do(isSigstop ? { do: 'pause', target: nodes, forUs: null } : end);
     runtime.advanceOneCommand();
     return successResult();
   };

@@ -120,6 +120,19 @@ export class ContainerShells {
     return this.#runInShell(this.#shellOf(container), command, options);
   }
 
+  /** Runs a command in a new shell, for a container whose files and variables change between calls. */
+  runIn(
+    container: RunningContainer,
+    command: readonly string[],
+    options: ContainerRunOptions,
+  ): Promise<CommandResult> {
+    return this.#runInShell(
+      this.shellIn(container, this.#context.commandsIn(container, '')),
+      command,
+      options,
+    );
+  }
+
   async #runInShell(
     shell: Shell,
     command: readonly string[],

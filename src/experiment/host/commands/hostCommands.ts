@@ -13,6 +13,7 @@ import { LOOP_GUARD_COMMAND } from '../shell/instrumentScript.ts';
 import { routeFromHost } from './cliRouting.ts';
 import { compose } from './compose.ts';
 import { docker } from './docker.ts';
+import { kubectl as kubectlOnPods } from './kubectl/kubectl.ts';
 import { kubectl } from './kubectl.ts';
 import { make } from './make.ts';
 import { date, ping, sleep, tar } from './unixTools.ts';
@@ -151,7 +152,9 @@ export function hostCommands(host: DockerHost): Readonly<Record<string, ShellCom
     'valkey-cli': cli('valkey-cli'),
     'at-the-master': cliAtNode(host, () => host.master()),
     'at-a-sentinel': cliAtNode(host, runningSentinel),
-    kubectl: host.withRecording('kubectl', (call) => kubectl(call, host)),
+    kubectl: host.withRecording('kubectl', (call) =>
+      (host.runtime.deployment.kubernetes ? kubectlOnPods : kubectl)(call, host),
+    ),
     systemctl: host.withRecording('systemctl', ({ args }) => {
       const { rest } = parseOptions(args, 'n', true);
       return systemctl(host, rest[0] ?? '', rest[1] ?? '');

@@ -8,6 +8,7 @@ import { memoryLimit } from '../../../input/compose/parser/memoryLimit.ts';
 import { readProject } from '../../../input/compose/readProject.ts';
 import { buildsOf, imageOf } from '../../../input/compose/serviceImages.ts';
 import { createInstances, type ServiceInstance } from '../../../input/compose/serviceInstances.ts';
+import { podContainersOf } from './podContainers.ts';
 import { podsOf } from './pods.ts';
 import { initialRestartState } from './restartPolicy.ts';
 import { INITIAL_START_MS, type RunningContainer } from './runningContainer.ts';
@@ -30,6 +31,7 @@ function nodesIn({ name }: ServiceInstance, { redis, sentinels }: Deployment): s
 
 /** Creates a deployment's containers or pods. The list is empty if the nodes run directly on hosts. */
 export function createContainers(path: string, deployment: Deployment): ContainerSet {
+  if (deployment.kubernetes !== undefined) return { project: null, containers: podContainersOf(deployment) };
   const project = deployment.containers ? readProject([path], {}, []) : null;
   if (project === null)
     return { project: null, containers: deployment.containers ? podsOf(deployment, path) : [] };

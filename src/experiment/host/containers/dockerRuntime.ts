@@ -7,7 +7,9 @@ import { machineMemory, type RedisState } from '../../../../models/redis/index.t
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import type { Action } from '../../../domain/scenario/actionSyntax.ts';
 import type { ComposeProject } from '../../../input/compose/composeProject.ts';
+import { runtimeOf } from '../../../simulation/containers/containerRuntime.ts';
 import { processOf } from '../../../simulation/run/nodeRoles.ts';
+import { isScriptedNode } from '../../../simulation/run/scriptedNodes.ts';
 import type { Simulation } from '../../../simulation/run/simulation.ts';
 import { SECOND_US } from '../../../util/time.ts';
 import type { ContainerSet } from './createContainers.ts';
@@ -64,11 +66,19 @@ export class DockerRuntime {
     return processOf(this.simulation.cluster, node).status !== 'down';
   }
 
+  /** True also while the node's container runs its start script. */
+  #isActive(node: string): boolean {
+    return (
+      this.isUp(node) ||
+      (isScriptedNode(this.deployment, node) && runtimeOf(this.simulation.cluster.world).isRunning(node))
+    );
+  }
+
   isRunning(container: RunningContainer): boolean {
     if (container.isRemoved) return false;
     return container.nodes.length === 0
       ? container.status === 'running'
-      : container.nodes.some((node) => this.isUp(node));
+      : container.nodes.some((node) => this.#isActive(node));
   }
 
   /** Whether a process in the container is paused and so does not respond. */
@@ -182,9 +192,9 @@ export class DockerRuntime {
       container.status = 'exited';
       container.exitCode = 0;
     }
-    const nodes = running.flatMap((container) => container.nodes).filter((node) => this.isUp(node));
+    const nodes = running.flatMap((container) => container.nodes).filter((node) => this.#isActive(node));
     if (nodes.length > 0) this.do({ do: 'stop', target: nodes });
-    const haveExited = () => nodes.every((node) => !this.isUp(node));
+    const haveExited = () => nodes.every((node) => !this.#isActive(node));
     const fromMs = this.nowMs;
     if (graceMs !== null && !this.advanceUntil(haveExited, graceMs)) {
       for (const container of running) if (this.isRunning(container)) container.exitCode = SIGKILL_EXIT_CODE;
@@ -198,7 +208,7 @@ export class DockerRuntime {
   }
 
   kill(containers: readonly RunningContainer[]): void {
-    const nodes = containers.flatMap((container) => container.nodes).filter((node) => this.isUp(node));
+    const nodes = containers.flatMap((container) => container.nodes).filter((node) => this.#isActive(node));
     for (const container of containers) {
       this.unpause(container);
       container.restarts.atMs = null;
@@ -227,6 +237,11 @@ export class DockerRuntime {
     const nodes = names.filter((node) => !this.isUp(node));
     for (const node of nodes) this.onStart(node);
     if (nodes.length > 0) this.do({ do: 'start', target: nodes });
+  }
+
+  /** Discards what the start script of a node's container wrote outside its volumes. */
+  clearLayer(node: string): void {
+    if (isScriptedNode(this.deployment, node)) runtimeOf(this.simulation.cluster.world).clearLayer(node);
   }
 
   /** Resets a node's disk to its initial content. */

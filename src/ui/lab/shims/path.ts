@@ -26,7 +26,7 @@ export function resolve(...paths: string[]): string {
 
 export function dirname(path: string): string {
   const at = path.replace(/\/+$/, '').lastIndexOf('/');
-  if (at < 0) return '.';
+  if (at < 0) return isAbsolute(path) ? '/' : '.';
   return at === 0 ? '/' : path.slice(0, at);
 }
 

@@ -1,0 +1,172 @@
+/** Stores the containers that have a start script, so that a simulation can run it again at each restart. */
+import { posix } from 'node:path';
+import type { Container, StartedServer } from '../../containers/container.ts';
+import {
+  type ContainerFiles,
+  entryOf,
+  type FileEntry,
+  FileError,
+  listNames,
+  type Mount,
+  mountOf,
+  readFile,
+} from '../../containers/containerFiles.ts';
+import { buildImage } from '../../containers/imageLayer.ts';
+import { imageFromName } from '../../containers/knownImages.ts';
+import { resolveInvocation } from '../../containers/programs.ts';
+import { firstStartOf, storedFilesOf, storedFoldersOf } from '../../containers/storedFiles.ts';
+import { machineOf } from '../../domain/deployment/addressResolution.ts';
+import type {
+  ContainerDefinition,
+  ContainerSetup,
+  Volume,
+  VolumeMount,
+} from '../../domain/deployment/containerSetup.ts';
+import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
+import type { NodeOrigin } from './readNodes.ts';
+
+type Entries = (readonly [path: string, entry: FileEntry])[];
+
+/** A script that only calls the server does the same at each start. */
+const PLAIN_CALL = /^(?:set -\w+\s+)*(?:exec\s+)?[\w/-]*-(?:server|sentinel)\b[^;&|`(\n]*$/;
+/** Files that a restart may read although the first start did not, as a replica's template may be. */
+const START_FILE = /\.(?:conf|sh|acl|tmpl|tpl|template)\b/;
+const KERNEL_FOLDER = /^\/(?:sys|proc|dev)\b/;
+/** A mounted folder may be a whole project, so only its top is stored. */
+const MAX_ENTRIES = 200;
+
+/** The text of the container's start script. Null if it has none that matters. */
+function scriptOf(container: Container, { files }: StartedServer): string | null {
+  const step = resolveInvocation(
+    { ...container, files: { ...files, written: new Map(), read: new Set() } },
+    container.call,
+  );
+  if (step.do !== 'script') return null;
+  const commands = step.text.replace(/\\\n/g, ' ').replace(/^\s*#.*$/gm, '');
+  return PLAIN_CALL.test(commands.trim()) ? null : step.text;
+}
+
+/** Reads the local files that a start may need. The others are stored empty, so that no unrelated text is copied. */
+function entryReader(started: ContainerFiles, script: string): (path: string) => Entries {
+  const files = { ...started, read: new Set<string>() };
+  return (path) => {
+    try {
+      const entry = entryOf(files, path);
+      if (entry?.kind !== 'file' || entry.origin === null || entry.text !== '')
+        return entry ? [[path, entry]] : [];
+      const name = posix.basename(path);
+      const isNeeded = started.read.has(entry.origin) || START_FILE.test(name) || script.includes(name);
+      return [[path, isNeeded ? readFile(files, path) : entry]];
+    } catch (error) {
+      if (error instanceof FileError) return [];
+      throw error;
+    }
+  };
+}
+
+/** The entries of a mount, breadth first, and whatever the first start wrote or read there. */
+function mountedEntries(files: ContainerFiles, mount: Mount, read: (path: string) => Entries): Entries {
+  const paths = [mount.target];
+  for (let next = 0; next < paths.length && paths.length < MAX_ENTRIES; next++) {
+    const folder = paths[next]!;
+    if (read(folder)[0]?.[1].kind !== 'folder' || /\/(?:\.git|node_modules)$/.test(folder)) continue;
+    paths.push(
+      ...listNames(files, folder)
+        .slice(0, MAX_ENTRIES)
+        .map((name) => posix.join(folder, name)),
+    );
+  }
+  const opened = [...files.read].flatMap((local) =>
+    mount.source !== null && local.startsWith(mount.source)
+      ? posix.join(mount.target, local.slice(mount.source.length))
+      : [],
+  );
+  const all = new Set([...paths, ...opened, ...files.written.keys()]);
+  return [...all].filter((path) => mountOf(files, path) === mount).flatMap(read);
+}
+
+/** Each container gets its own copy of a volume, as its node has its own disk. */
+function volumeOf(node: string, mount: Mount, entries: Entries): { volume: Volume; mount: VolumeMount } {
+  const { target, readOnly, at } = mount;
+  const isFile = entries.some(([path, { kind }]) => path === target && kind === 'file');
+  const root = isFile ? posix.dirname(target) : target;
+  const inside: Entries = entries.flatMap(([path, entry]) =>
+    path === root ? [] : [[posix.relative(root, path), entry]],
+  );
+  const name = `${node}:${target}`;
+  return {
+    volume: { name, kind: 'persistent', files: storedFilesOf(inside), folders: storedFoldersOf(inside), at },
+    mount: { volume: name, target, subPath: isFile ? posix.basename(target) : '', readOnly, at },
+  };
+}
+
+function setupOf(node: string, origin: NodeOrigin, script: string, draft: DeploymentDraft): ContainerSetup {
+  const { container, server, image, instance } = origin;
+  const { files } = server;
+  const read = entryReader(files, script);
+  const mounts = files.mounts.filter(
+    ({ content, target }) => content === null && !KERNEL_FOLDER.test(target),
+  );
+  const volumes = mounts.map((mount) => volumeOf(node, mount, mountedEntries(files, mount, read)));
+  const base = buildImage(imageFromName(image.name)).layer;
+  const isAdded = ([path, entry]: readonly [string, FileEntry]) =>
+    JSON.stringify(entry) !== JSON.stringify(base.get(path));
+  // Docker copies an inline file into the container.
+  const inline = files.mounts.filter(({ content }) => content !== null).map(({ target }) => target);
+  const readImage = entryReader({ ...files, mounts: [], written: new Map() }, script);
+  const added = [
+    ...[...files.image].filter(isAdded).flatMap(([path]) => readImage(path)),
+    ...inline.flatMap(read),
+  ];
+  const simulated = new Set([...draft.aliases.keys(), ...draft.wiring.shared.keys()]);
+  for (const each of [...draft.redis, ...draft.sentinels]) simulated.add(each.node.name);
+  const hosts = [...container.hosts.keys(), ...instance.service.extraHosts.keys()];
+  const { words, environment, folder, isRoot } = container.call;
+  const definition: ContainerDefinition = {
+    name: node,
+    machine: machineOf(node, draft.wiring),
+    hostname: container.hostname,
+    image: image.name,
+    files: storedFilesOf(added),
+    folders: storedFoldersOf(added),
+    installed: container.installed,
+    command: words,
+    environment: Object.fromEntries(environment),
+    workingFolder: folder,
+    isRoot,
+    mounts: volumes.map(({ mount }) => mount),
+    nodes: [node],
+    otherHosts: hosts.filter((host) => !simulated.has(host)),
+    ...(container.placement.isRestarted && { isRestarted: true }),
+    ...firstStartOf(
+      new Map([[node, server]]),
+      mounts.map(({ target }) => target),
+    ),
+    at: instance.service.at,
+  };
+  return { containers: [definition], volumes: volumes.map(({ volume }) => volume) };
+}
+
+/**
+ * Undefined if no container has a start script. A container with several nodes is left out, because a timeline
+ * stops and starts them one by one. So is one whose script made a symbolic link, which cannot be stored.
+ */
+export function scriptedContainersOf(
+  origins: ReadonlyMap<string, NodeOrigin>,
+  draft: DeploymentDraft,
+): ContainerSetup | undefined {
+  const all = [...origins.values()];
+  const setups = [...draft.redis, ...draft.sentinels].flatMap(({ node: { name } }) => {
+    const origin = origins.get(name);
+    if (origin === undefined || all.some((other) => other !== origin && other.container === origin.container))
+      return [];
+    const script = scriptOf(origin.container, origin.server);
+    const hasLink = [...origin.server.files.written.values()].some(({ kind }) => kind === 'link');
+    return script === null || hasLink ? [] : [setupOf(name, origin, script, draft)];
+  });
+  if (setups.length === 0) return undefined;
+  return {
+    containers: setups.flatMap(({ containers }) => containers),
+    volumes: setups.flatMap(({ volumes }) => volumes),
+  };
+}
