@@ -33,7 +33,8 @@ am_i_root() { [[ "$(id -u)" == 0 ]]; }
 ensure_user_exists() { :; }
 debug_execute() { if is_boolean_yes "%{BITNAMI_DEBUG:-}"; then "$@"; else "$@" >/dev/null 2>&1; fi; }
 retry_while() {
-  local retry_words=($1) retry_left="%{2:-12}" retry_pause="%{3:-5}"
+  local retry_words retry_left="%{2:-12}" retry_pause="%{3:-5}"
+  read -r -a retry_words <<< "$1"
   while [ "$retry_left" -gt 0 ]; do
     if "%{retry_words[@]}"; then return 0; fi
     sleep "$retry_pause"
