@@ -1,0 +1,151 @@
+import { describe, expect, test } from 'vitest';
+import { explainRun } from '../../../src/analysis/explain/explain.ts';
+import { stepSentence } from '../../../src/analysis/explain/explanation.ts';
+import { runMetricsOf } from '../../../src/domain/metrics/runMetrics.ts';
+import { parseScenario } from '../../../src/input/load/loadScenario.ts';
+import { Simulation } from '../../../src/simulation/run/simulation.ts';
+import { diagnosticsOf } from '../../support/inputFiles.ts';
+import { preparePods, runPods } from './podRuns.ts';
+
+describe('replacement', () => {
+  test.each([
+    ['persistent', false],
+    ['emptyDir', true],
+  ])('a deleted master returns at a new address; with a %s volume, writes are lost: %s', (kind, isLost) => {
+    const run = runPods([{ 'delete-pod': 'db-0' }], { data: { kind } });
+    expect(run.timesOf('pod-started')).toEqual([expect.closeTo(run.timesOf('pod-removed')[0]! + 3)]);
+    expect(run.statuses[0]).toMatchObject({ isReady: true, restarts: 0 });
+    expect(run.statuses[0]!.address).not.toBe('10.244.0.10');
+    expect(run.document.final[1]).toMatchObject({ node: 'db-1', master: 'db-0', link: 'up' });
+    expect(run.document.clients[0]!.lost!.count > 0).toBe(isLost);
+  });
+
+  test('kill ends the whole pod, which is replaced at start, and the run result names its nodes', () => {
+    const run = runPods([{ kill: '@master' }, { at: '30s', start: 'db-0' }], { durationS: 60 });
+    expect(run.document.actions[0]).toEqual({
+      t: 0,
+      do: 'kill',
+      args: ['db-0', 'db-0-sentinel'],
+      pods: ['db-0'],
+    });
+    expect(run.timesOf('pod-started')).toEqual([33]);
+    const { from, to } = run.document.failovers.find(({ promotedAt }) => promotedAt !== null)!;
+    expect(from).toBe('db-0');
+    expect(run.document.final[0]).toMatchObject({ role: 'replica', master: to, link: 'up' });
+    expect(runMetricsOf(run.document)).toMatchObject({ needless: 0, twoMasters: 0 });
+    const unnamed = run.document.events.filter(
+      ({ event, message }) =>
+        event !== 'resolve-failed' &&
+        !event.startsWith('pod-') &&
+        /10\.244|\.peers|[0-9a-f]{40}/.test(message) &&
+        event !== 'partial-resync-refused',
+    );
+    expect(unnamed).toEqual([]);
+  });
+
+  test.each([
+    ['OrderedReady', true],
+    ['Parallel', false],
+  ])('%s waits for the lower pod: %s', (podManagement, waits) => {
+    const run = runPods([{ 'delete-pod': ['db-1', 'db-2'] }], { workload: { podManagement }, durationS: 20 });
+    expect(run.timesOf('pod-started', 'db-2')[0]! > run.timesOf('pod-ready', 'db-1')[0]!).toBe(waits);
+    expect(run.statuses.map(({ isReady }) => isReady)).toEqual([true, true, true]);
+  });
+});
+
+describe('rollout', () => {
+  test('goes from the highest ordinal down, each pod after minReadySeconds of the one before', () => {
+    const run = runPods([{ rollout: 'db-0' }], { workload: { minReadyMs: 4000 } });
+    expect(run.eventsNamed('pod-terminating').map(({ node }) => node)).toEqual(['db-2', 'db-1', 'db-0']);
+    const available = run.timesOf('pod-ready').map((at) => expect.closeTo(at + 4));
+    expect(run.timesOf('pod-terminating')).toEqual([0, ...available.slice(0, 2)]);
+  });
+
+  test('OnDelete replaces nothing, and Recreate everything at once', () => {
+    const timesWith = (workload) =>
+      runPods([{ rollout: 'db-0' }], { workload, durationS: 2 }).timesOf('pod-terminating');
+    expect(timesWith({ updateStrategy: 'OnDelete' })).toEqual([]);
+    expect(timesWith({ kind: 'Deployment', updateStrategy: 'Recreate' })).toEqual([0, 0, 0]);
+  });
+});
+
+describe('drain', () => {
+  test('the budget holds the second eviction back until the first pod is ready on another node', () => {
+    const run = runPods([{ drain: ['db-1', 'db-2'] }], { durationS: 25 });
+    expect(run.eventsNamed('eviction-blocked')).toMatchObject([{ node: 'db-2', message: 'one-at-a-time' }]);
+    expect(run.timesOf('pod-evicted')).toEqual([0, Math.ceil(run.timesOf('pod-ready')[0]! / 5) * 5]);
+    expect(run.statuses.map(({ host }) => host)).toEqual(['node-a', 'node-a', 'node-a']);
+  });
+
+  test('with required anti-affinity the pod is pending until the node is uncordoned', () => {
+    const timeline = [{ drain: 'node-c' }, { at: '20s', start: 'node-c' }];
+    const run = runPods(timeline, { workload: { antiAffinity: 'required' }, durationS: 25 });
+    expect(run.eventsNamed('pod-waiting')[0]!.message).toContain('anti-affinity');
+    expect(run.timesOf('pod-started')).toEqual([23]);
+  });
+});
+
+describe('node loss', () => {
+  test('a StatefulSet pod is unready after 50 s, and Terminating from 350 s until its node returns', () => {
+    const run = runPods([{ 'power-off': 'db-2' }, { at: '360s', start: 'db-2' }], { durationS: 370 });
+    expect([run.timesOf('pod-unready'), run.timesOf('pod-terminating')]).toEqual([[50], [350]]);
+    expect(run.timesOf('pod-started')).toEqual([363.1]);
+  });
+
+  test('a Deployment replaces its pod on another node', () => {
+    const plan = { workload: { kind: 'Deployment' }, data: { kind: 'emptyDir' }, durationS: 360 };
+    const run = runPods([{ 'power-off': 'db-2' }], plan);
+    expect(run.timesOf('pod-started')).toEqual([353]);
+    expect(run.statuses[2]).toMatchObject({ host: 'node-a', isReady: true });
+  });
+
+  test('after a reboot the same pod has a new address and its emptyDir', () => {
+    const timeline = [{ 'power-off': 'db-0' }, { at: '1s', start: 'db-0' }];
+    const run = runPods(timeline, { data: { kind: 'emptyDir' }, durationS: 10 });
+    expect([run.timesOf('pod-created'), run.timesOf('pod-started')]).toEqual([[], [4]]);
+    expect(run.document.final[0]).toMatchObject({
+      role: 'master',
+      keys: expect.toSatisfy((keys) => keys > 4),
+    });
+  });
+});
+
+test('a restored snapshot repeats a rollout exactly', () => {
+  const simulation = new Simulation(preparePods([{ rollout: 'db-0' }]), 1);
+  const { world } = simulation.cluster;
+  const { announcements } = simulation.recorder;
+  simulation.runTo(2_000_000);
+  const snapshot = world.snapshot();
+  const [first, second] = [0, 1].map(() => {
+    world.restore(snapshot);
+    announcements.splice(0);
+    simulation.runTo();
+    return [...announcements];
+  });
+  expect(first!.filter(({ event }) => event === 'pod-ready')).toHaveLength(3);
+  expect(second).toEqual(first);
+});
+
+test('explain tells what the pod did instead of a failover', () => {
+  const { findings } = explainRun(preparePods([{ 'delete-pod': 'db-0' }]), 1);
+  const steps = findings.find(({ kind }) => kind === 'no-failover')!.steps.map(stepSentence);
+  expect(steps).toContain('db-0: the pod begins to terminate (deleted)');
+  expect(steps).toContain('db-0 starts as a master');
+  expect(findings.find(({ kind }) => kind === 'pod')!.title).toMatch(/^Pod db-0: .*new address.*ready again/);
+});
+
+test.each([
+  ['timeline: [{ at: 0s, delete-pod: r1 }]', 'delete-pod needs Kubernetes pods'],
+  ['kubernetes: { dnsCache: 0s }', 'the deployment has no Kubernetes pods'],
+])('without pods, %s is bad input', (line, message) => {
+  const [diagnostic] = diagnosticsOf(() =>
+    parseScenario(
+      `topology: { redis: { r1: [] }, sentinels: { s1: [sentinel resolve-hostnames yes, sentinel monitor m r1 6379 1] } }\n${line}`,
+      'a.yaml',
+    ),
+  );
+  expect(diagnostic).toMatchObject({
+    message: expect.stringContaining(message),
+    hint: expect.stringMatching(/^(use|remove) /),
+  });
+});

@@ -1,0 +1,66 @@
+/** Simulates timelines on the pods of statefulSet.yaml, which is loaded once and varied as data. */
+import { readInjectedEntry } from '../../../src/domain/scenario/injectedEntry.ts';
+import { prepareScenario } from '../../../src/domain/scenario/preparedRun.ts';
+import { parseScenario } from '../../../src/input/load/loadScenario.ts';
+import { kubeletOf } from '../../../src/simulation/kubernetes/kubelet.ts';
+import { Simulation } from '../../../src/simulation/run/simulation.ts';
+import { lazy } from '../../../src/util/memoize.ts';
+
+export const MANIFEST = `${import.meta.dirname}/statefulSet.yaml`;
+
+const baseScenario = lazy(() =>
+  parseScenario(
+    JSON.stringify({
+      deployment: MANIFEST,
+      kubernetes: { podStart: '3s', dnsCache: '0s' },
+      clients: [{ name: 'app', discover: 'sentinel', write: '500ms', timeout: '1s', from: '-5s' }],
+    }),
+    'pods.yaml',
+  ),
+);
+
+export interface PodPlan {
+  readonly durationS?: number;
+  /** Replace fields of the StatefulSet, of each server's container, and of the data volumes. */
+  readonly workload?: object;
+  readonly redis?: object;
+  readonly data?: object;
+}
+
+export function preparePods(
+  entries: readonly object[],
+  { durationS = 40, workload, redis, data }: PodPlan = {},
+) {
+  const base = baseScenario();
+  const { kubernetes, containerSetup } = base.deployment;
+  const [set] = kubernetes!.workloads;
+  const pods = set!.pods.map(({ containers: [server, sentinel], ...pod }) => ({
+    ...pod,
+    containers: [{ ...server!, ...redis }, sentinel!],
+  }));
+  const volumes = containerSetup!.volumes.map((each) =>
+    each.name.endsWith('/data') ? { ...each, ...data } : each,
+  );
+  const deployment = {
+    ...base.deployment,
+    kubernetes: { ...kubernetes!, workloads: [{ ...set!, pods, ...workload }] },
+    containerSetup: { ...containerSetup!, volumes },
+  };
+  const timeline = entries.map((entry) => readInjectedEntry(entry, { deployment, clients: ['app'] }, 'test'));
+  return prepareScenario({ ...base, deployment, timeline, durationUs: durationS * 1_000_000 });
+}
+
+export function runPods(entries: readonly object[], plan?: PodPlan) {
+  const simulation = new Simulation(preparePods(entries, plan), 1);
+  simulation.runTo();
+  const document = simulation.document();
+  const eventsNamed = (name: string, node?: string) =>
+    document.events.filter((each) => each.t >= 0 && each.event === name && each.node === (node ?? each.node));
+  return {
+    document,
+    eventsNamed,
+    /** The times of an event, in seconds. */
+    timesOf: (name: string, node?: string) => eventsNamed(name, node).map(({ t }) => t / 1000),
+    statuses: kubeletOf(simulation.cluster.world)!.podStatuses(),
+  };
+}
