@@ -10,6 +10,7 @@ import { createLabInput } from '../../src/ui/lab/createLabInput.ts';
 import { inputListScript, inputScript } from '../../src/ui/lab/inputScripts.ts';
 import type { InputListEntry } from '../../src/ui/lab/labInput.ts';
 import { loadLesson } from '../../src/ui/lab/lesson.ts';
+import { liveShellExpression } from '../bundle/shell.ts';
 import { parseRuleCatalogue } from '../rules/catalogue.ts';
 
 const PAGE_FOLDER = 'src/ui/lab/page';
@@ -32,7 +33,7 @@ const nodeShims: Plugin = {
     const shim = (name: string) => ({ path: resolve(`${SHIMS_FOLDER}/${name}.ts`) });
     onResolve({ filter: /^node:/ }, ({ path }) => shim(path.slice('node:'.length)));
     onResolve({ filter: /\/runScripts\.ts$/ }, () => shim('runScripts'));
-    onResolve({ filter: /\/containerSupport\.ts$/ }, () => shim('containers'));
+    onResolve({ filter: /\/loadShell\.ts$/ }, () => shim('loadShell'));
   },
 };
 
@@ -42,9 +43,18 @@ const nodeShims: Plugin = {
  */
 const LAZY_MODULES: Readonly<Record<string, string>> = {
   'models/client/libraries/index.ts': 'libraries',
+  'src/analysis/explain/permanentBlockerTexts.ts': 'libraries',
   'src/domain/clients/profiles.ts': 'libraries',
   'src/domain/haproxy/formatConfig.ts': 'libraries',
   'src/simulation/run/proxies.ts': 'libraries',
+  'src/analysis/explain/podFindings.ts': 'containers',
+  'src/analysis/explain/podSteps.ts': 'containers',
+  'src/engine/pods/podNetwork.ts': 'containers',
+  'src/simulation/containers/containerSupport.ts': 'containers',
+  'src/simulation/kubernetes/kubelet.ts': 'containers',
+  'src/simulation/kubernetes/kubernetesPlan.ts': 'containers',
+  'src/simulation/run/podActions.ts': 'containers',
+  'src/ui/lab/podHistories.ts': 'containers',
   'models/redis/configCommands.ts': 'operatorCommands',
   'models/redis/copyOnWrite.ts': 'operatorCommands',
   'models/redis/failover.ts': 'operatorCommands',
@@ -98,8 +108,13 @@ async function bundle(options: BuildOptions): Promise<string> {
 async function lazyModuleScript(entry: string, globalName: string): Promise<string> {
   // Code evaluated in strict mode does not create globals, so assign the global explicitly.
   const footer = { js: `globalThis.${globalName} = ${globalName};` };
-  const script = await bundle({ entryPoints: [entry], globalName, footer, plugins: [nodeShims] });
-  return `globalThis.sentinelsimScript = ${JSON.stringify(script)};\n`;
+  return codeScript(
+    await bundle({ entryPoints: [entry], globalName, footer, plugins: [nodeShims, unusedReaders] }),
+  );
+}
+
+function codeScript(code: string): string {
+  return `globalThis.sentinelsimScript = ${JSON.stringify(code)};\n`;
 }
 
 /** A script that maps each protocol rule id to its text. */
@@ -152,6 +167,14 @@ export async function buildLab(folder: string): Promise<void> {
   writeFileSync(
     `${folder}/typed.js`,
     await lazyModuleScript('src/ui/lab/operatorCommandsBundle.ts', 'sentinelsimTyped'),
+  );
+  writeFileSync(
+    `${folder}/containers.js`,
+    await lazyModuleScript('src/ui/lab/containersBundle.ts', 'sentinelsimContainers'),
+  );
+  writeFileSync(
+    `${folder}/shell.js`,
+    codeScript(`globalThis.sentinelsimShell = ${await liveShellExpression()};`),
   );
   writeFileSync(`${folder}/rules.js`, rulesScript());
   const files = await bundle({

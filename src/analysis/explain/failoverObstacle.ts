@@ -1,6 +1,6 @@
 /** Determines why no failover happened. This is the only place that decides the reason. */
 import { majority } from '../../../models/sentinel/quorum.ts';
-import type { Cause } from '../../domain/causes/cause.ts';
+import { type Cause, fixClauseOf } from '../../domain/causes/cause.ts';
 import { slowDns } from '../../domain/causes/sentinelCauses.ts';
 import { findFinalReplicationCycle } from '../../domain/metrics/replicationCycle.ts';
 import { findSentinelDisagreement } from '../../domain/metrics/sentinelDisagreement.ts';
@@ -22,7 +22,6 @@ import {
   findQuorumBlocker,
   type PermanentBlocker,
 } from './permanentBlockers.ts';
-import { FIXED_ADDRESSES_ADVICE } from './permanentBlockerTexts.ts';
 import { DOWN_AFTER_TRADE_OFF } from './tradeOffs.ts';
 import { MAX_NORMAL_SILENCE_MS, type UndetectedGroup, undetectedGroups } from './undetectedFault.ts';
 
@@ -82,7 +81,7 @@ function blockedByLookups({ evidence, incident }: IncidentContext): Obstacle | n
   return {
     summary: `DNS lookups of ${host} blocked Sentinel for ${formatExactMs(longest)} each before failing. This put ${formatList(inTilt)} in TILT mode, which suspends failovers`,
     steps: [],
-    toChange: [FIXED_ADDRESSES_ADVICE],
+    toChange: [fixClauseOf(slowDns)],
     cause: slowDns,
   };
 }

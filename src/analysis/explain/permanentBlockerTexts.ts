@@ -16,14 +16,13 @@ import {
   sentinelPassword,
   sentinelRights,
 } from '../../domain/causes/accessCauses.ts';
-import { type Cause, fixClauseOf, withNames } from '../../domain/causes/cause.ts';
+import { type Cause, withNames } from '../../domain/causes/cause.ts';
 import { masterIsReplica } from '../../domain/causes/replicationCauses.ts';
 import {
   duplicateId,
   nameNotResolved,
   noReplicaKnown,
   priorityZero,
-  slowDns,
   staleSentinels,
   tooFewSentinels,
   wrongAnnouncedAddress,
@@ -331,5 +330,3 @@ export function describePermanentBlocker(
 export function causeOfBlocker(blocker: PermanentBlocker): Cause {
   return BLOCKER_TEXTS[blocker].cause;
 }
-
-export const FIXED_ADDRESSES_ADVICE = fixClauseOf(slowDns);

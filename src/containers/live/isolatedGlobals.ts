@@ -2,6 +2,7 @@
  * What the live shell's bundle gets in place of promises, the clock, random numbers and Web Crypto. The build
  * injects the exports under the names of those globals.
  */
+/// <reference path="./promise-polyfill.d.ts" />
 import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import QueuedPromise from 'promise-polyfill';

@@ -257,13 +257,7 @@ const SYNTAX: { readonly [Name in ActionName]: ActionSyntax<ActionParameters[Nam
 
 export const ACTION_NAMES = Object.keys(SYNTAX) as readonly ActionName[];
 
-/** The actions that need a deployment with Kubernetes pods. */
-export const POD_ACTION_NAMES = ['crash-container', 'delete-pod', 'drain', 'rollout'] as const;
-export type PodActionName = (typeof POD_ACTION_NAMES)[number];
-
-export function isPodAction(name: string): name is PodActionName {
-  return POD_ACTION_NAMES.includes(name as PodActionName);
-}
+export { isPodAction, POD_ACTION_NAMES, type PodActionName } from './podActionNames.ts';
 
 export function isEndedByStart(name: string): boolean {
   return ['kill', 'stop', 'power-off', 'drain'].includes(name);

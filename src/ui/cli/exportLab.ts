@@ -2,16 +2,16 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { writeFile } from '../../util/files/writeFiles.ts';
-import { inputScriptsOf, ON_DEMAND_SCRIPTS } from '../lab/inputScripts.ts';
+import { CONTAINER_SCRIPTS, inputScriptsOf, scriptsNeededBy } from '../lab/inputScripts.ts';
 import type { LabInput } from '../lab/labInput.ts';
 
 function selfContainedPage(inputs: readonly LabInput[], labFolder: URL, withLessons: boolean): string {
   const read = (name: string) => readFileSync(new URL(name, labFolder), 'utf8');
   const lessons = () => readdirSync(new URL('lessons', labFolder)).map((name) => `lessons/${name}`);
-  const builtIn = withLessons ? ['start.js', 'lessons.js', ...lessons().sort()] : [];
+  const builtIn = withLessons ? ['start.js', 'lessons.js', ...CONTAINER_SCRIPTS, ...lessons().sort()] : [];
   const scripts = Object.fromEntries([
     ['lessons.js', ''],
-    ...[...ON_DEMAND_SCRIPTS, ...builtIn].map((name) => [name, read(name)]),
+    ...[...scriptsNeededBy(inputs), ...builtIn].map((name) => [name, read(name)]),
     ...inputScriptsOf(inputs),
   ]);
   // Without a literal `<`, no text in the scripts can end the element.

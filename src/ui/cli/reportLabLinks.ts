@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import type { Answer } from '../../analysis/study/studyResult.ts';
 import type { Markup } from '../../util/html/markup.ts';
-import { inputScriptsOf, ON_DEMAND_SCRIPTS } from '../lab/inputScripts.ts';
+import { inputScriptsOf, scriptsNeededBy } from '../lab/inputScripts.ts';
 import { encodeShareLink } from '../lab/shareLink.ts';
 import { embedLab, runLink } from '../report/embeddedLab.ts';
 import { worstRunInputs } from './openInLab.ts';
@@ -24,14 +24,13 @@ export async function hostedLabLinks(answer: Answer, labUrl: string): Promise<La
   return { links, lab: null };
 }
 
-/** The lab files to embed: the page and the scripts that it may load on demand. Lessons are left out. */
-const EMBEDDED_FILES = ['index.html', ...ON_DEMAND_SCRIPTS];
-
-/** Embeds the lab in the report and links to it. `labFolder` holds the built lab. */
+/** Embeds the lab, without its lessons, in the report and links to it. `labFolder` holds the built lab. */
 export function embeddedLabLinks(answer: Answer, labFolder: URL): LabLinks {
   const inputs = worstRunInputs(answer);
   if (inputs.size === 0) return { links: new Map(), lab: null };
-  const files = EMBEDDED_FILES.map((name) => [name, readFileSync(new URL(name, labFolder), 'utf8')] as const);
+  const files = ['index.html', ...scriptsNeededBy([...inputs.values()])].map(
+    (name) => [name, readFileSync(new URL(name, labFolder), 'utf8')] as const,
+  );
   const links = new Map([...inputs.keys()].map((file, index) => [file, runLink(index + 1)]));
   return {
     links,

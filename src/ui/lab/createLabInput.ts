@@ -31,8 +31,9 @@ export function createLabInput(original: PreparedRun, seed: number): SimulatedIn
   const prepared = withoutSecrets(original);
   const { name, about, deployment } = prepared.scenario;
   const [master, ...otherMasters] = deployment.redis.filter(({ config }) => config.replicaof === null);
+  const fault = deployment.kubernetes === undefined ? 'crashes' : 'is killed and replaced late';
   const title =
-    prepared.isDeployment && master !== undefined ? `What happens when ${master.name} crashes?` : name;
+    prepared.isDeployment && master !== undefined ? `What happens when ${master.name} ${fault}?` : name;
   const hasOneMaster = master !== undefined && otherMasters.length === 0;
   const nodesText = !hasOneMaster
     ? `There are ${pluralize(otherMasters.length + 1, 'master')} and ${pluralize(deployment.sentinels.length, 'Sentinel')}.`

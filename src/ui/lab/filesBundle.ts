@@ -11,10 +11,14 @@ import { createLabInput } from './createLabInput.ts';
 import type { LabInput } from './labInput.ts';
 import { isRunDocument, loadDocumentInput } from './runResultInput.ts';
 import { mount } from './shims/fs.ts';
+import { missingScriptOf } from './shims/lazyBundle.ts';
 
 export interface FileSupport {
   scenarioText(run: PreparedRun, seed: number): string;
-  /** Loads a lab input from file contents keyed by path. Returns an error message if that fails. */
+  /**
+   * Loads a lab input from file contents keyed by path. Returns an error message if that fails.
+   * @throws MissingScriptError if it needs the shell for start scripts.
+   */
   read(files: ReadonlyMap<string, Uint8Array>): LabInput | string;
 }
 
@@ -50,6 +54,7 @@ export function read(files: ReadonlyMap<string, Uint8Array>): LabInput | string 
     const target = targetPathOf([...files.keys()]);
     return isRunDocument(target) ? loadDocumentInput(target, null) : createLabInput(prepare(target), 1);
   } catch (error) {
+    if (missingScriptOf(error) !== null) throw error;
     return error instanceof Error ? error.message : String(error);
   }
 }

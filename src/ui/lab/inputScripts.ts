@@ -1,12 +1,26 @@
 /**
  * Wraps lab inputs in scripts, because a page opened from `file://` can load scripts but cannot fetch data.
  */
+import { isPodEvent } from '../../../models/events.ts';
 import { stringifyWithMaps } from '../../util/text/jsonWithMaps.ts';
 import { maskJson } from '../../util/text/knownPasswords.ts';
 import type { InputListEntry, InputListKind, LabInput } from './labInput.ts';
 
 /** The scripts of the built lab that any run may need, apart from its inputs. */
-export const ON_DEMAND_SCRIPTS = ['libraries.js', 'typed.js', 'rules.js', 'files.js'];
+const ON_DEMAND_SCRIPTS = ['libraries.js', 'typed.js', 'rules.js', 'files.js'];
+
+/** The scripts for containers that run commands. They are large, so a page embeds them only if it needs them. */
+export const CONTAINER_SCRIPTS = ['containers.js', 'shell.js'];
+
+/** The on-demand scripts that a page with these inputs must embed. */
+export function scriptsNeededBy(inputs: readonly LabInput[]): string[] {
+  const hasContainers = inputs.some((input) =>
+    input.prepared === null
+      ? input.told.events.some(({ event }) => isPodEvent(event))
+      : input.prepared.scenario.deployment.containerSetup !== undefined,
+  );
+  return [...ON_DEMAND_SCRIPTS, ...(hasContainers ? CONTAINER_SCRIPTS : [])];
+}
 
 /** Returns a script that passes one input to the page. */
 export function inputScript(input: LabInput): string {

@@ -16,12 +16,14 @@ import { assumptionsOfRun } from '../../experiment/assumptions.ts';
 import type { ExplainableRun } from '../../input/runResults/explainableRun.ts';
 import { assumptionItems } from '../report/footer.ts';
 import { type NarrationStep, narrationOf, remarksOf } from './narration.ts';
+import { type PodHistory, podHistoriesOf } from './podHistories.ts';
 
 export interface RunAnalysis {
   readonly narration: readonly NarrationStep[];
   readonly remarks: readonly string[];
   /** What the simulation assumed, as short phrases. Empty for a recorded run. */
   readonly assumptions: readonly string[];
+  readonly pods: readonly PodHistory[];
   readonly figures: RunMetrics;
   /** Phases of the first failover that promoted a replica. Null if there is none. */
   readonly phases: FailoverPhases | null;
@@ -36,6 +38,7 @@ export function analyzeRun(prepared: PreparedRun, seed: number, document: RunDoc
   return {
     ...analysisWithoutNarration(document),
     assumptions: [...assumptionItems(assumptionsOfRun(prepared)), `seed ${seed}`],
+    pods: podHistoriesOf(document, prepared.scenario.deployment),
     narration: narrationOf(explanation, -TRACE_LEAD_MS),
     remarks: remarksOf(explanation),
   };
@@ -76,6 +79,7 @@ export function analysisWithoutNarration(document: RunDocument): RunAnalysis {
     narration: [],
     remarks: [],
     assumptions: [],
+    pods: [],
     figures: runMetricsOf(document),
     phases: failover === undefined ? null : phasesOf(failover, document.events, document.actions),
   };

@@ -40,13 +40,14 @@ export function applyChanges(prepared: PreparedRun, changes: readonly ScenarioCh
 
 /**
  * Whether a node can be removed: it must be a replica or one of several Sentinels, and the scenario must not
- * refer to it.
+ * refer to it. A pod would come back.
  */
 export function canRemoveNode({ deployment, clients, timeline, expect }: Scenario, node: string): boolean {
   const { redis, sentinels } = deployment;
   const isReplica = redis.some(({ name, config }) => name === node && config.replicaof !== null);
   const isOneOfSeveral = sentinels.length > 1 && sentinels.some(({ name }) => name === node);
   return (
+    deployment.kubernetes === undefined &&
     (isReplica || isOneOfSeveral) &&
     !stringifyWithMaps([clients, timeline, expect]).includes(JSON.stringify(node))
   );

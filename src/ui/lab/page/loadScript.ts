@@ -18,8 +18,15 @@ export function loadScript(file: string): Promise<void> {
       script.remove();
       resolve();
     };
-    script.onerror = () => reject(new Error(`cannot load ${file}`));
+    const hint = isSelfContained() ? '. Open these files with sentinelsim lab PATH.' : '';
+    script.onerror = () => reject(new Error(`cannot load ${file}${hint}`));
     script.src = file;
     document.head.append(script);
   });
+}
+
+/** Loads a script that holds a bundle as text, which the page or its worker can then evaluate. */
+export async function loadCode(file: string): Promise<string> {
+  await loadScript(file);
+  return (globalThis as unknown as { sentinelsimScript: string }).sentinelsimScript;
 }

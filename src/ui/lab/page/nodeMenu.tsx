@@ -2,6 +2,7 @@
  * The menu of a node: explains its current state and injects faults or commands at the current playback time.
  */
 import type { ComponentChildren, JSX } from 'preact';
+import { podOfNode } from '../../../domain/deployment/pods.ts';
 import type { Action } from '../../../domain/scenario/scenario.ts';
 import { formatExactMs, formatTime } from '../../../util/text/format.ts';
 import type { Sentence } from '../narration.ts';
@@ -24,6 +25,15 @@ interface MenuAction {
 const FAULT_DURATION_US = 20_000_000;
 const RESTART_DELAY_US = 1_000_000;
 
+const POD_FAULTS = [
+  ['crash-container', 'Crash the container', 'the kubelet restarts it'],
+  ['delete-pod', 'Delete the pod', 'with hooks'],
+  ['kill', 'Kill the pod', 'replaced at Start'],
+  ['power-off', 'Lose its Kubernetes node', 'until Start'],
+  ['drain', 'Drain its Kubernetes node', ''],
+  ['rollout', 'Rolling update', ''],
+] as const;
+
 function nodeActions({ name, kind }: NodePosition): MenuAction[] {
   const target = [name];
   const { trace } = shownView.value!;
@@ -40,6 +50,18 @@ function nodeActions({ name, kind }: NodePosition): MenuAction[] {
   };
   if (kind === 'client') return [isolate];
   if (isDead) return [{ label: 'Start', note: '', action: { do: 'start', target } }];
+  const pause: MenuAction = {
+    label: 'Pause',
+    note: 'for 20 s',
+    action: { do: 'pause', target, forUs: FAULT_DURATION_US },
+  };
+  if (podOfNode(prepared.value!.scenario.deployment, name) !== undefined) {
+    return [
+      ...POD_FAULTS.map(([verb, label, note]) => ({ label, note, action: { do: verb, target } })),
+      pause,
+      isolate,
+    ];
+  }
   return [
     { label: 'Crash', note: 'SIGKILL', action: { do: 'kill', target } },
     { label: 'Shut down', note: 'SIGTERM', action: { do: 'stop', target } },
@@ -49,7 +71,7 @@ function nodeActions({ name, kind }: NodePosition): MenuAction[] {
       action: { do: 'kill', target },
       followUp: { do: 'start', target },
     },
-    { label: 'Pause', note: 'for 20 s', action: { do: 'pause', target, forUs: FAULT_DURATION_US } },
+    pause,
     isolate,
   ];
 }

@@ -6,7 +6,11 @@ function commonPrefix(names: readonly string[]): string {
   const [first = '', ...others] = names;
   let length = first.length;
   for (const name of others) while (!name.startsWith(first.slice(0, length))) length--;
-  return /^.*[-_.]/.exec(first.slice(0, length))?.[0] ?? '';
+  const prefix = /^.*[-_.]/.exec(first.slice(0, length))?.[0] ?? '';
+  // A pod keeps the word before its ordinal.
+  return names.some((name) => /^\d/.test(name.slice(prefix.length)))
+    ? prefix.replace(/[^-_.]*.$/, '')
+    : prefix;
 }
 
 /** A name is not shortened to a bare role, which would mislead once roles change in a failover. */

@@ -7,8 +7,8 @@ import { recordTrace, type Trace } from '../../../analysis/trace/recordTrace.ts'
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { ExplainableRun } from '../../../input/runResults/explainableRun.ts';
 import { analyzeRun, type RunAnalysis, type RunView, recordedRunView } from '../runView.ts';
-import { MissingScriptError } from '../shims/lazyBundle.ts';
-import { loadScript } from './loadScript.ts';
+import { missingScriptOf } from '../shims/lazyBundle.ts';
+import { loadCode } from './loadScript.ts';
 
 type WorkerRequest =
   | { readonly number: number; readonly prepared: PreparedRun; readonly seed: number }
@@ -49,7 +49,8 @@ export function serveWorkerRequests(): void {
       postMessage({ number, trace });
       postMessage({ number, analysis: analyzeRun(prepared, seed, trace.document) });
     } catch (error) {
-      if (error instanceof MissingScriptError) postMessage({ number, script: error.script });
+      const script = missingScriptOf(error);
+      if (script !== null) postMessage({ number, script });
       else postMessage({ number, error: error instanceof Error ? error.message : String(error) });
     }
   });
@@ -134,9 +135,7 @@ export class WorkerClient {
       if (loadedScripts.has(file))
         throw new Error(`${file} does not match this page. Build or export the lab again.`);
       loadedScripts.add(file);
-      await loadScript(file);
-      const { sentinelsimScript: script } = globalThis as unknown as { sentinelsimScript: string };
-      this.#send({ script });
+      this.#send({ script: await loadCode(file) });
       this.#send(request);
     } catch (error) {
       reject(error as Error);

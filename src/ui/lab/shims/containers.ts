@@ -1,9 +1,47 @@
-/** Shim for the container runtime. Forwards to `containers.js`, which is loaded only if containers run commands. */
-import type * as Containers from '../../../simulation/containers/containerSupport.ts';
+/**
+ * Shim for containers and Kubernetes pods. Forwards to `containers.js`, which is loaded only if a run has them.
+ * Each export must have the same name as in the module that this shim replaces.
+ */
+import { isPodEvent } from '../../../../models/events.ts';
+import type * as Containers from '../containersBundle.ts';
 import { requireBundle } from './lazyBundle.ts';
 
-const bundle = () => requireBundle<typeof Containers>('sentinelsimContainers', 'containers.js');
+type Bundle = typeof Containers;
+type FunctionName = Exclude<keyof Bundle, 'PodNetwork'>;
 
-export const addRuntime: typeof Containers.addRuntime = (...args) => bundle().addRuntime(...args);
-export const containerPrograms: typeof Containers.containerPrograms = (...args) =>
-  bundle().containerPrograms(...args);
+const bundle = () => requireBundle<Bundle>('sentinelsimContainers', 'containers.js');
+
+function forward<Name extends FunctionName>(name: Name): Bundle[Name] {
+  return ((...args: unknown[]) => Reflect.apply(bundle()[name], undefined, args)) as Bundle[Name];
+}
+
+/** For functions that every run calls. A run with pods has loaded the script before it gets to them. */
+function forwardIfLoaded<Name extends FunctionName>(name: Name, withoutPods: Bundle[Name]): Bundle[Name] {
+  return ((...args: unknown[]) =>
+    Reflect.apply(
+      'sentinelsimContainers' in globalThis ? bundle()[name] : withoutPods,
+      undefined,
+      args,
+    )) as Bundle[Name];
+}
+
+export const addKubelet = forward('addKubelet');
+export const addRuntime = forward('addRuntime');
+export const containerPrograms = forward('containerPrograms');
+export const affectedPods = forwardIfLoaded('affectedPods', () => []);
+export const applyPodAction = forwardIfLoaded('applyPodAction', (_, groups) => groups);
+export const kubeletOf = forwardIfLoaded('kubeletOf', () => undefined);
+export const nodesOfPodAction = forwardIfLoaded('nodesOfPodAction', () => null);
+export const podHistoriesOf = forwardIfLoaded('podHistoriesOf', () => []);
+export const podSteps = forwardIfLoaded('podSteps', () => []);
+
+export const podNetworkPlanOf: Bundle['podNetworkPlanOf'] = (deployment, ...rest) =>
+  deployment.kubernetes === undefined ? undefined : bundle().podNetworkPlanOf(deployment, ...rest);
+
+/** A stored run is explained without being simulated, so the script may still be missing here. */
+export const podFindings: Bundle['podFindings'] = (evidence) =>
+  evidence.document.events.some(({ event }) => isPodEvent(event)) ? bundle().podFindings(evidence) : [];
+
+export function PodNetwork(...args: ConstructorParameters<Bundle['PodNetwork']>): Containers.PodNetwork {
+  return new (bundle().PodNetwork)(...args);
+}

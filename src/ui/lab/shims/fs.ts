@@ -3,15 +3,18 @@
  */
 import { resolve } from './path.ts';
 
-let files: ReadonlyMap<string, Uint8Array> = new Map();
+/** A global, because the shell's bundle has its own copy of this module. */
+const shared = globalThis as { sentinelsimDropped?: ReadonlyMap<string, Uint8Array> };
+const files = () => shared.sentinelsimDropped ?? new Map<string, Uint8Array>();
 
 /** Replaces all files with the given contents, keyed by path. Folders are implied by the paths. */
 export function mount(all: ReadonlyMap<string, Uint8Array>): void {
-  files = new Map([...all].map(([path, bytes]) => [resolve(path), bytes]));
+  shared.sentinelsimDropped = new Map([...all].map(([path, bytes]) => [resolve(path), bytes]));
 }
 
 const withTrailingSlash = (path: string) => (path === '/' ? '/' : `${path}/`);
-const isFolder = (path: string) => [...files.keys()].some((file) => file.startsWith(withTrailingSlash(path)));
+const isFolder = (path: string) =>
+  [...files().keys()].some((file) => file.startsWith(withTrailingSlash(path)));
 
 function notFoundError(path: string): Error {
   return Object.assign(new Error(`no such file: ${path}`), { code: 'ENOENT' });
@@ -19,12 +22,12 @@ function notFoundError(path: string): Error {
 
 export function existsSync(path: string): boolean {
   const absolute = resolve(path);
-  return files.has(absolute) || isFolder(absolute);
+  return files().has(absolute) || isFolder(absolute);
 }
 
 export function statSync(path: string) {
   const absolute = resolve(path);
-  const bytes = files.get(absolute);
+  const bytes = files().get(absolute);
   if (bytes === undefined && !isFolder(absolute)) throw notFoundError(path);
   return {
     isFile: () => bytes !== undefined,
@@ -35,14 +38,14 @@ export function statSync(path: string) {
 }
 
 export function readFileSync(path: string): Uint8Array {
-  const bytes = files.get(resolve(path));
+  const bytes = files().get(resolve(path));
   if (bytes === undefined) throw notFoundError(path);
   return bytes;
 }
 
 export function readdirSync(path: string): string[] {
   const prefix = withTrailingSlash(resolve(path));
-  const names = [...files.keys()].flatMap((file) =>
+  const names = [...files().keys()].flatMap((file) =>
     file.startsWith(prefix) ? [file.slice(prefix.length).split('/')[0]!] : [],
   );
   if (names.length === 0) throw notFoundError(path);

@@ -3,13 +3,18 @@
  */
 
 /** Aborts a run that needs a script which has not been loaded yet. */
-export class MissingScriptError extends Error {
+class MissingScriptError extends Error {
   readonly script: string;
 
   constructor(script: string) {
     super(`${script} is not loaded yet`);
     this.script = script;
   }
+}
+
+/** The script that an error asks for, or null. Each bundle has its own copy of the error's class. */
+export function missingScriptOf(error: unknown): string | null {
+  return error instanceof Error && 'script' in error ? String(error.script) : null;
 }
 
 /**

@@ -1,7 +1,4 @@
-/**
- * Shim for the client library models and profiles, and for HAProxy. Forwards to `libraries.js`, which is loaded only if a run uses
- * one of them.
- */
+/** Shim for the modules in `libraries.js`, which is loaded only if a run uses one of them. */
 import type * as Libraries from '../librariesBundle.ts';
 import { lazyTable, requireBundle } from './lazyBundle.ts';
 
@@ -12,3 +9,6 @@ export const PROFILES = lazyTable(() => bundle().PROFILES);
 export const libraryBehaviour = lazyTable(() => bundle().libraryBehaviour);
 export const proxyPrograms: typeof Libraries.proxyPrograms = (...args) => bundle().proxyPrograms(...args);
 export const proxiesValue: typeof Libraries.proxiesValue = (proxies) => bundle().proxiesValue(proxies);
+export const causeOfBlocker: typeof Libraries.causeOfBlocker = (blocker) => bundle().causeOfBlocker(blocker);
+export const describePermanentBlocker: typeof Libraries.describePermanentBlocker = (...args) =>
+  bundle().describePermanentBlocker(...args);

@@ -55,8 +55,20 @@ export function axisOf(
 
 /** The height of each kind of lane, and the gap below it. */
 type LaneSizes = Readonly<Record<Lane['kind'], readonly [number, number]>>;
-const SIZES: LaneSizes = { master: [20, 4], opinion: [12, 5], writes: [16, 6], phases: [12, 6] };
-const COMPACT_SIZES: LaneSizes = { master: [16, 3], opinion: [9, 4], writes: [14, 4], phases: [12, 4] };
+const SIZES: LaneSizes = {
+  master: [20, 4],
+  opinion: [12, 5],
+  pod: [16, 6],
+  writes: [16, 6],
+  phases: [12, 6],
+};
+const COMPACT_SIZES: LaneSizes = {
+  master: [16, 3],
+  opinion: [9, 4],
+  pod: [14, 4],
+  writes: [14, 4],
+  phases: [12, 4],
+};
 
 export interface Row {
   readonly lane: Lane;

@@ -34,7 +34,7 @@ export interface Span {
 
 export interface Lane {
   readonly label: string;
-  readonly kind: 'master' | 'opinion' | 'writes' | 'phases';
+  readonly kind: 'master' | 'opinion' | 'pod' | 'writes' | 'phases';
   readonly spans: readonly Span[];
 }
 
@@ -50,7 +50,8 @@ export function actionMarkersOf({ actions }: Pick<Trace['document'], 'actions'>)
 function markerText(action: RunAction): string {
   const args = action.args.flat().map(String);
   if (action.do === 'command') return args.join(' ');
-  const [happens] = (meaningOf(action)?.description ?? action.do).split(/[:,]/);
+  const [happens = ''] = (meaningOf(action)?.description ?? action.do).split(/[:,]/);
+  if (happens.startsWith('its ')) return `${args[0]}: ${happens.split(' (')[0]}`;
   return `${formatList(args.filter((word) => !/^\d/.test(word)))} ${happens}`;
 }
 
@@ -135,6 +136,19 @@ function sentinelLanes({ sentinels, document }: Trace, master: string): Lane[] {
   }));
 }
 
+function podLanes({ pods }: RunView): Lane[] {
+  return pods.map(({ pod, spans }) => ({
+    label: `Pod ${pod}`,
+    kind: 'pod',
+    spans: spans.map(({ from, to, phase }) => ({
+      from,
+      to,
+      look: phase === 'absent' ? 'grey gap' : 'grey',
+      text: phase,
+    })),
+  }));
+}
+
 function writeSpans({ gaps, lost }: RunClient, startAt: number, end: number): Span[] {
   const spans: Span[] = [];
   let from = startAt;
@@ -186,6 +200,7 @@ export function lanesOf(runView: RunView, original: RunView | null, master: stri
   return [
     ...masterLanes(trace),
     ...sentinelLanes(trace, master),
+    ...podLanes(runView),
     ...writesLanes(trace.document, startAt, 'Writes', ({ look }) => look),
     ...writesLanes(originalDocument, startAt, 'Original', ({ look }) =>
       look === 'gap' ? 'grey gap' : 'grey',
