@@ -272,6 +272,12 @@ export class World {
     this.lifecycle.kill(process);
   }
 
+  /** Ends one process as a power failure does, with the loss of its unsynced data, but closes its connections. */
+  killWithPowerLoss(process: number): void {
+    this.lifecycle.kill(process);
+    this.lifecycle.losePower(process);
+  }
+
   /** Sends SIGKILL at this time, unless the process has been restarted or has ended by then. */
   killLater(process: number, incarnation: number, atUs: number): void {
     enqueue(this.state.queue, atUs, 1, 'late-kill', process, incarnation, null, null);

@@ -12,7 +12,7 @@ import {
   readDeploymentSource,
 } from '../../input/load/loadDeployment.ts';
 import { type Diagnostic, InputError } from '../../util/parsing/diagnostic.ts';
-import { hasErrors, type Problems } from '../../util/parsing/problems.ts';
+import { CHOICE_RULE, hasErrors, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
 import { withChangesApplied } from './changedContext.ts';
 
@@ -28,10 +28,12 @@ function contextForRejectedFile(error: unknown, path: string): LintContext {
   // could not tell which nodes the config files describe.
   const isNotAFinding = ({ message, at, rule }: Diagnostic) =>
     (rule === undefined && !/\.ya?ml$/.test(at.file)) ||
+    rule === UNSUPPORTED_RULE ||
     pathKind(at.file) !== 'file' ||
     findManifests(at.file).length > 0 ||
     NO_DEPLOYMENT.test(message);
-  if (first === undefined || diagnostics.some(isNotAFinding)) throw error;
+  if (first === undefined || diagnostics.some((each) => each.rule !== CHOICE_RULE && isNotAFinding(each)))
+    throw error;
   const none = new Map();
   const problems = [...diagnostics];
   const draft = {

@@ -77,7 +77,12 @@ function setUp(setup: SetupContext): StartFailure | null {
     return message === null ? null : exitFailure(1, message);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
-    return exitFailure(1, error.message);
+    return exitFailure(
+      1,
+      error.code === 'EROFS'
+        ? error.message.replace('EROFS: ', '')
+        : `sentinelsim cannot run the image's setup (${error.message})`,
+    );
   }
 }
 

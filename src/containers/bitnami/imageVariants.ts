@@ -92,7 +92,9 @@ const FOLDER: FileEntry = { kind: 'folder', isNew: false };
 function foldersOf({ name }: BitnamiApp): readonly string[] {
   const home = `/opt/bitnami/${name}`;
   const scripts = ['/opt/bitnami', '/opt/bitnami/scripts', `/opt/bitnami/scripts/${name}`];
-  return [...scripts, home, `${home}/etc`, '/bitnami', `/bitnami/${name}`, `/bitnami/${name}/conf`];
+  const volume = `/bitnami/${name}`;
+  const inHome = ['etc', 'logs', 'tmp'].map((folder) => `${home}/${folder}`);
+  return [...scripts, home, ...inHome, '/bitnami', volume, `${volume}/conf`, `${volume}/data`];
 }
 
 /**

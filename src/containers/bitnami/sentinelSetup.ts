@@ -1,5 +1,14 @@
 /** Generates sentinel.conf from environment variables, as Bitnami's Sentinel images do. */
-import { entryOf, makeLink, mountOf, readFile, realPath, removePath, writeFile } from '../containerFiles.ts';
+import {
+  entryOf,
+  makeFolder,
+  makeLink,
+  mountOf,
+  readFile,
+  realPath,
+  removePath,
+  writeFile,
+} from '../containerFiles.ts';
 import { emptyPasswordError, isYes, portError } from './environment.ts';
 import { isImageAtLeast, type SetupContext } from './imageVariants.ts';
 import { tlsErrors, tlsLines, tlsSettingsOf } from './tlsSetup.ts';
@@ -122,6 +131,7 @@ export function setUpSentinel(setup: SetupContext): string | null {
       setLine,
       readFile(files, app.config).text.replace(/\n?$/, '\n'),
     );
+    makeFolder(files, volumeFolder, true);
     writeFile(files, file, text);
   }
   const folder = app.config.replace('/sentinel.conf', '');

@@ -116,12 +116,16 @@ function splitList(text: string): readonly string[] {
 }
 
 /** Lines for repeatable directives, which are appended to the file. */
-function appendedLines({ app, get, files }: SetupContext): readonly string[] {
+function appendedLines({ app, get, files }: SetupContext, text: string): readonly string[] {
   const { prefix, name } = app;
   const overrides = get(`${prefix}_OVERRIDES_FILE`, `/opt/bitnami/${name}/mounted-etc/overrides.conf`);
+  // The image skips a command that is already disabled, as it is after a restart.
+  const renames = splitList(get(`${prefix}_DISABLE_COMMANDS`)).map(
+    (command) => `rename-command ${command} ""`,
+  );
   return [
     ...splitList(get(`${prefix}_RDB_POLICY`)).map((point) => `save ${point.replace(/#/g, ' ')}`),
-    ...splitList(get(`${prefix}_DISABLE_COMMANDS`)).map((command) => `rename-command ${command} ""`),
+    ...[...new Set(renames)].filter((line) => !text.split('\n').includes(line)),
     ...(entryOf(files, overrides)?.kind === 'file' ? [`include ${overrides}`] : []),
   ];
 }
@@ -137,7 +141,7 @@ function configure(setup: SetupContext, upstream: Upstream): void {
   const { app, files } = setup;
   const lines = [...generalLines(setup), ...replicationLines(setup, upstream)];
   const text = lines.reduce(setLine, readFile(files, app.config).text);
-  writeFile(files, app.config, [text.replace(/\n?$/, ''), ...appendedLines(setup), ''].join('\n'));
+  writeFile(files, app.config, [text.replace(/\n?$/, ''), ...appendedLines(setup, text), ''].join('\n'));
 }
 
 /** Writes redis.conf. Returns the error message with which the container exits, or null on success. */

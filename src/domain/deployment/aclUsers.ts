@@ -5,7 +5,8 @@ import { readUser, type Surroundings, UNKNOWN_COMMAND } from '../../../models/ac
 import { DEFAULT_USER, openUser, type User } from '../../../models/acl/user.ts';
 import type { RedisConfig } from '../../../models/redis/config.ts';
 import { SENTINEL_COMMANDS } from '../../../models/sentinel/commands/names.ts';
-import { addError, type Problems } from '../../util/parsing/problems.ts';
+import { addError, addLimit, type Problems } from '../../util/parsing/problems.ts';
+import type { FileReadResult } from '../../util/parsing/readFiles.ts';
 import type { ConfLine, ConfWord } from './confFile.ts';
 import { warnOfLookalikeWords } from './confLookalikes.ts';
 import type { ServerVersion } from './serverVersion.ts';
@@ -117,7 +118,14 @@ function readAclFile(aclfile: ConfLine, folder: string, context: ParseContext): 
   const { problems } = context;
   const word = aclfile.words[1]!;
   const path = posix.join(word.text.startsWith('/') ? '' : folder, word.text);
-  const opened = aclfile.files?.open(path) ?? { error: 'No such file or directory', hint: '' };
+  const opened: FileReadResult = aclfile.files?.open(path) ?? {
+    error: 'No such file or directory',
+    hint: '',
+  };
+  if ('error' in opened && opened.isUnknown) {
+    addLimit(problems, { ...aclfile.at, column: word.column }, 'the ACL users', opened.error, opened);
+    return [];
+  }
   if ('error' in opened) {
     const reason = `Error loading ACLs, opening file '${path}': ${opened.error}`;
     addError(problems, { ...aclfile.at, column: word.column }, `Redis does not start: '${reason}'`, {

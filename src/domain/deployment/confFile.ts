@@ -6,7 +6,13 @@
 import { LIMITS } from '../../util/limits.ts';
 import { decodeVerbatim } from '../../util/parsing/decodeText.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { addError, MAX_ERRORS, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
+import {
+  addError,
+  addLimit,
+  MAX_ERRORS,
+  type Problems,
+  UNSUPPORTED_RULE,
+} from '../../util/parsing/problems.ts';
 import { type FileReadResult, readVerbatim } from '../../util/parsing/readFiles.ts';
 import { formatNumber } from '../../util/text/format.ts';
 import { rememberPasswords } from '../../util/text/knownPasswords.ts';
@@ -159,6 +165,10 @@ export function parseLines(
 function reportCannotOpen(path: string, opened: FileReadResult, at: Position, problems: Problems): void {
   if (!('error' in opened)) return;
   const { error, hint, isFolder, isRefused } = opened;
+  if (opened.isUnknown) {
+    addLimit(problems, at, 'the configuration', error, { found: path, hint });
+    return;
+  }
   const reason = error.replace('cannot read the file: ', '');
   if (isRefused === true || reason === 'not a regular file') {
     addError(problems, at, `cannot read ${path}: ${reason}`, { hint, rule: UNSUPPORTED_RULE });

@@ -13,6 +13,8 @@ export interface Setting {
 export interface LoadOptions {
   /** Additional Compose files; each overrides the earlier ones. */
   readonly file?: readonly string[];
+  /** The Compose profiles to activate. Without them, those that make the deployment whole are chosen. */
+  readonly profile?: readonly string[];
   /** Values for the `x-sentinelsim` Compose extension. */
   readonly set?: readonly Setting[];
   /** The hosts on which the nodes of a folder of configuration files run. */
@@ -26,11 +28,17 @@ export interface LoadOptions {
   readonly asIfMended?: true;
   /** Accepts a deployment without Sentinels. */
   readonly sentinelsOptional?: true;
+  /**
+   * Set for the deployment of a scenario or study file, whose timeline names its nodes. If the path loads, no
+   * other deployment or profile is preferred to it.
+   */
+  readonly isStored?: true;
 }
 
 /** Converts load options to the equivalent command-line arguments. */
 export function loadOptionsToArgs({
   file = [],
+  profile = [],
   set = [],
   hosts = new Map(),
   change = [],
@@ -38,6 +46,7 @@ export function loadOptionsToArgs({
   const hostList = [...hosts].map(([name, host]) => `${name}=${host}`).join(',');
   return [
     ...file.flatMap((each) => ['--file', each]),
+    ...profile.flatMap((each) => ['--profile', each]),
     ...set.flatMap(({ key, value }) => ['--set', `${key}=${value}`]),
     ...(hostList === '' ? [] : ['--hosts', hostList]),
     ...change.flatMap(({ name, value }) => ['--change', `${name}=${value}`]),
@@ -49,11 +58,12 @@ export function loadOptionsToArgs({
  * scenario file.
  */
 export function loadOptionsToScenarioKeys(
-  { file = [], set = [], hosts = new Map(), change = [] }: LoadOptions,
+  { file = [], profile = [], set = [], hosts = new Map(), change = [] }: LoadOptions,
   pathOf: (path: string) => string,
 ): Record<string, unknown> {
   return {
     ...(file.length > 0 ? { file: file.map(pathOf) } : {}),
+    ...(profile.length > 0 ? { profile } : {}),
     ...(set.length > 0 ? { set: Object.fromEntries(set.map(({ key, value }) => [key, value])) } : {}),
     ...(hosts.size > 0 ? { hosts: Object.fromEntries(hosts) } : {}),
     ...(change.length > 0

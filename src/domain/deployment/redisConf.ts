@@ -103,6 +103,10 @@ function applyLine(
     config.unmodelled[name] = args.join(' ');
     return args.length > 0 ? null : BAD_DIRECTIVE;
   }
+  // A command of a later version, or of a module, is not simulated under any name.
+  const renamed = name === 'rename-command' && args.length === 2 ? args[0]!.toLowerCase() : '';
+  if (supportsName(version, 'acl', renamed) || (renamed.includes('.') && directiveLines.has('loadmodule')))
+    return null;
   // Redis before 7.0 ignores `save` with a single non-empty argument.
   if (name === 'save' && args.length === 1 && args[0] !== '' && !isVersionAtLeast(version, '7.0'))
     return null;

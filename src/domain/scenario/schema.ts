@@ -49,11 +49,15 @@ function withDefault<Schema extends z.ZodType>(schema: Schema, value: unknown): 
 
 const stringMap = () => z.record(z.string(), z.string().min(1));
 
-/** A deployment path with load options that mirror the flags `--file`, `--set`, `--hosts` and `--change`. */
+/** A deployment path with load options that mirror the flags of the same names. */
 export const deploymentSchema = lazy(() =>
   z.strictObject({
     path: z.string().min(1).describe('The file or folder of the deployment, relative to this file.'),
     file: optionalKey(z.array(z.string().min(1)), 'Additional Compose files, as with `--file`.'),
+    profile: optionalKey(
+      z.array(z.string().min(1)),
+      'The Compose profiles to activate, as with `--profile`.',
+    ),
     set: optionalKey(stringMap(), 'Values for `x-sentinelsim`, as with `--set`.'),
     hosts: optionalKey(stringMap(), 'The addresses of config files or host folders, as with `--hosts`.'),
     change: optionalKey(

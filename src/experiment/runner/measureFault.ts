@@ -233,7 +233,7 @@ class FaultMeasurement {
         message: 'could not simulate a host failure, because the client runs on the same host as the nodes',
         found: '',
         expected: '',
-        hint: 'give the nodes the addresses that they have in production instead of 127.0.0.1; run and test work as they are',
+        hint: 'remove at from the client, so that it runs on a host of its own',
       },
     ]);
   }

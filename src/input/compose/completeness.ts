@@ -1,8 +1,7 @@
 /** Tests which parts of a Sentinel deployment a Compose project has. */
 import { findRedisDraft, type RedisDraft } from '../../domain/deployment/deploymentDraft.ts';
-import type { ComposeService } from './composeProject.ts';
 import type { ComposeDeployment } from './readNodes.ts';
-import { serviceArgs } from './serviceArgs.ts';
+import { looksLikeSentinel } from './serverHeuristics.ts';
 
 export function isComplete({ nodes: { redis, sentinels } }: ComposeDeployment): boolean {
   return redis.length > 0 && sentinels.length > 0;
@@ -27,11 +26,6 @@ export function hasMonitoredReplica(deployment: ComposeDeployment): boolean {
     const master = config.replicaof && findRedisDraft(deployment.nodes, config.replicaof, name);
     return monitored.some((server) => server === master);
   });
-}
-
-/** For a service that does not start, only its names and its command tell whether it is a Sentinel. */
-export function looksLikeSentinel(service: ComposeService): boolean {
-  return /sentinel/i.test([service.name, service.image, ...serviceArgs(service)].join(' '));
 }
 
 /** Whether the project has Sentinels, including those that do not start. */

@@ -86,16 +86,18 @@ export function reportUnusablePaths(
   lines: readonly ConfLine[],
   server: StartedServer,
   image: Image,
+  whyMayExist: (path: string) => string | null,
   problems: Problems,
 ): void {
   if (image.flavour === 'other') return;
+  const mayExist = (path: string) => entryOf(server.files, path) === null && whyMayExist(path) !== null;
   let { folder } = server;
   const linesFor = (name: string) =>
     lines.filter(({ words }) => words[0]!.text.toLowerCase() === name && words.length === 2);
   for (const line of linesFor('dir')) {
     const path = posix.resolve(folder, line.words[1]!.text);
     const kind = entryOf(server.files, path)?.kind;
-    if (kind === 'folder') folder = path;
+    if (kind === 'folder' || mayExist(path)) folder = path;
     else
       reportRejectedLine(
         line,
@@ -107,7 +109,7 @@ export function reportUnusablePaths(
   const log = linesFor('logfile').at(-1);
   if (log !== undefined && log.words[1]!.text !== '') {
     const path = posix.resolve(folder, log.words[1]!.text);
-    const reason = logFileError(server, image, path);
+    const reason = mayExist(posix.dirname(path)) ? null : logFileError(server, image, path);
     const hint = 'remove the line to log to docker logs, or use a file in /data';
     if (reason !== null) reportRejectedLine(log, `Can't open the log file: ${reason}`, hint, problems);
   }
@@ -116,7 +118,7 @@ export function reportUnusablePaths(
     const reason = lookUp(SCRIPT_ERRORS, directive?.toLowerCase() ?? '');
     if (first?.toLowerCase() !== 'sentinel' || reason === undefined || path === undefined) continue;
     const full = posix.resolve(folder, path);
-    if (canExecute(server, image, full)) continue;
+    if (canExecute(server, image, full) || mayExist(full)) continue;
     const exists = entryOf(server.files, full)?.kind === 'file';
     reportRejectedLine(
       line,

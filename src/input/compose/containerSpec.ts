@@ -34,6 +34,14 @@ function dockerManagedFiles(hostname: string, address: string): Layer {
   ]);
 }
 
+/** Docker creates a missing `working_dir`, with its parents. */
+function workingFolders({ workingFolder }: ComposeService): Layer {
+  const parts = (workingFolder ?? '').split('/').filter((part) => part !== '');
+  return new Map(
+    parts.map((_, index) => [`/${parts.slice(0, index + 1).join('/')}`, { kind: 'folder', isNew: false }]),
+  );
+}
+
 /** Kernel file systems, which are read-only unless the container is privileged. */
 const KERNEL_PATHS = ['/sys', '/proc/sys'];
 
@@ -88,7 +96,7 @@ export function containerOf(
     isAlpine: image.isAlpine,
     installed: runStepsText(image),
     files: {
-      image: new Map([...layer, ...dockerManagedFiles(hostname, address)]),
+      image: new Map([...workingFolders(service), ...layer, ...dockerManagedFiles(hostname, address)]),
       mounts: [...service.mounts, ...kernelMounts(service)],
       written: new Map(),
       read: new Set(),

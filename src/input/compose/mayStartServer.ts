@@ -50,7 +50,8 @@ export function* referencedTexts(
 
 export function mayStartServer(original: Container, service: ComposeService, { flavour }: Image): boolean {
   const image = copiedLayer(original.files.image, original.build);
-  const container: Container = { ...original, files: { ...original.files, image } };
+  // Following a Bitnami command writes its config file, which the real start must not find.
+  const container: Container = { ...original, files: { ...original.files, image, written: new Map() } };
   const step = resolveInvocation(container, container.call);
   if (step.do === 'serve') return true;
   // A RUN step of the Dockerfile may create the script or install the program, so a command that seems to be

@@ -2,13 +2,17 @@
  * Reads a deployment laid out as one subfolder per machine, each with its own compose file that uses host
  * networking.
  */
+
 import { basename, resolve } from 'node:path';
 import { isLoopback } from '../../../models/network/address.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Hosts } from '../../domain/deployment/loadOptions.ts';
+import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
+import { type Problems, throwIfErrors, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { readText } from '../../util/parsing/readFiles.ts';
 import { draftFromNodes, type UnplacedNode } from '../conf/draftFromNodes.ts';
 import type { HostReference } from '../conf/nodePlacement.ts';
+import { HOST_GATEWAY } from './extraHosts.ts';
 import { listSubfolders } from './nearbyComposeFiles.ts';
 import { findDefaultComposeFile } from './parser/findFiles.ts';
 import type { ComposeDeployment, NodeOrigin } from './readNodes.ts';
@@ -82,9 +86,16 @@ function uniqueNamer(
   return ({ project }, name) => (isShared(name) ? `${basename(project.folder)}-${name}` : name);
 }
 
-function withName(draft: Draft, name: string): Draft {
-  const { node, places } = draft;
-  return { node: { ...node, name }, places } as Draft;
+/**
+ * Renames a node. An image that announces its own address was started with the stand-in for the Docker host's,
+ * which is dropped so that the node announces the address of its machine.
+ */
+function onMachine({ node, places }: Draft, name: string): Draft {
+  const key = node.kind === 'redis' ? 'replicaAnnounceIp' : 'announceIp';
+  const announced = node.kind === 'redis' ? node.config.replicaAnnounceIp : node.config.announceIp;
+  const config =
+    announced === HOST_GATEWAY ? { ...node.config, [key]: node.kind === 'redis' ? '' : null } : node.config;
+  return { node: { ...node, name, config }, places } as Draft;
 }
 
 const ENDPOINT = /\b(\d{1,3}(?:\.\d{1,3}){3}):(\d+)\b/g;
@@ -126,7 +137,7 @@ export function mergeMachines(
   const unplaced = machines.flatMap((machine) =>
     nodesOf(machine).map((draft): UnplacedNode => {
       const name = nameOn(machine, draft.node.name);
-      const entry = { draft: withName(draft, name), folder: basename(machine.project.folder) };
+      const entry = { draft: onMachine(draft, name), folder: basename(machine.project.folder) };
       return draft.node.kind === 'sentinel' ? { ...entry, mentions } : entry;
     }),
   );
@@ -137,6 +148,11 @@ export function mergeMachines(
       { ...origin, instance: { ...origin.instance, machine } },
     ]);
   });
+  const placement: Problems = [];
+  const draft = draftFromNodes(root, unplaced, hosts, placement);
+  const isUnplaced = ({ rule }: Diagnostic) => rule === UNSUPPORTED_RULE;
+  // A server that does not start cannot be placed either, and its own error says more.
+  if (machines.every(({ nodes }) => nodes.failed.length === 0)) throwIfErrors(placement.filter(isUnplaced));
   const [{ project }] = machines as [ComposeDeployment];
   return {
     project: {
@@ -148,7 +164,8 @@ export function mergeMachines(
       inactive: machines.flatMap((machine) => machine.project.inactive),
     },
     nodes: {
-      ...draftFromNodes(root, unplaced, hosts, problems),
+      ...draft,
+      problems: [...problems, ...placement.filter((each) => !isUnplaced(each))],
       origins: new Map(origins),
       failed: machines.flatMap(({ nodes }) => nodes.failed),
     },

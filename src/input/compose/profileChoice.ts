@@ -1,8 +1,19 @@
 /** Chooses the Compose profiles under which a project has a master, a replica and Sentinels. */
+
 import { imageFromName } from '../../containers/knownImages.ts';
-import { addNote, CHOICE_RULE, fileStart, hasErrors } from '../../util/parsing/problems.ts';
+import {
+  addError,
+  addNote,
+  CHOICE_RULE,
+  fileStart,
+  hasErrors,
+  type Problems,
+  throwIfErrors,
+  UNSUPPORTED_RULE,
+} from '../../util/parsing/problems.ts';
 import { hasMonitoredReplica, isComplete, monitorsAnyServer } from './completeness.ts';
-import type { ComposeService } from './composeProject.ts';
+import type { ComposeProject, ComposeService } from './composeProject.ts';
+import { suggestName } from './parser/suggestName.ts';
 import type { ComposeDeployment } from './readNodes.ts';
 import { looksLikeServer } from './serverHeuristics.ts';
 
@@ -15,6 +26,23 @@ function mayRunServer(service: ComposeService): boolean {
 
 function profilesOf(services: readonly ComposeService[]): readonly string[] {
   return [...new Set(services.flatMap(({ profiles }) => profiles))];
+}
+
+/** Docker Compose ignores an unknown profile, but here that would silently simulate something else. */
+export function assertProfilesExist(
+  profiles: readonly string[],
+  { file, services, inactive }: ComposeProject,
+): void {
+  const known = profilesOf([...services, ...inactive]);
+  const problems: Problems = [];
+  for (const name of profiles.filter((each) => each !== '*' && !known.includes(each))) {
+    const hint = known.length === 0 ? 'remove --profile' : suggestName(name, known);
+    addError(problems, fileStart(file), `no service has the profile ${name}`, {
+      hint,
+      rule: UNSUPPORTED_RULE,
+    });
+  }
+  throwIfErrors(problems);
 }
 
 /** The sets of profiles to try, smallest first: each profile, each pair, and all that have a server. */
@@ -41,18 +69,21 @@ function wholenessOf(deployment: ComposeDeployment): number {
  * both servers and Sentinels, returns the first one whose errors may explain that. Null if no set improves on
  * `first`.
  * @param read returns null if Compose rejects the project with these profiles.
+ * @param isStored takes the first set with servers and Sentinels, which is what scenario files refer to.
  */
 export function withBestProfiles(
   first: ComposeDeployment,
   read: (profiles: readonly string[]) => ComposeDeployment | null,
+  isStored: boolean,
 ): ComposeDeployment | null {
   let best = { deployment: first, profiles: [] as readonly string[], wholeness: wholenessOf(first) };
   // COMPOSE_PROFILES is the user's own choice, and errors may be the reason why a replica is missing.
-  const isSettled = profilesOf(first.project.services).length > 0 || hasErrors(first.nodes.problems);
+  const isSettled =
+    isStored || profilesOf(first.project.services).length > 0 || hasErrors(first.nodes.problems);
   if (best.wholeness > 0 && (isSettled || !first.project.inactive.some(mayRunServer))) return null;
   let failing: ComposeDeployment | null = null;
   for (const profiles of profileSets(first)) {
-    if (best.wholeness === WHOLE) break;
+    if (best.wholeness >= (isStored ? 1 : WHOLE)) break;
     const deployment = read(profiles);
     if (deployment === null) continue;
     const wholeness = wholenessOf(deployment);
@@ -67,5 +98,5 @@ export function withBestProfiles(
   const flags = profiles.map((profile) => `--profile ${profile}`).join(' ');
   const text = `the simulation assumes docker compose ${flags} up`;
   addNote(deployment.nodes.problems, fileStart(deployment.project.file), text, { rule: CHOICE_RULE });
-  return deployment;
+  return { ...deployment, chosenProfiles: profiles };
 }

@@ -20,7 +20,7 @@ import type { ComposeProject } from './composeProject.ts';
 import { findNearbyComposeFiles, listSubfolders } from './nearbyComposeFiles.ts';
 import { findDefaultComposeFile, listRedisComposeFiles } from './parser/findFiles.ts';
 import { findMachineFiles, formOneCluster, mergeMachines, usesHostNetwork } from './perMachineProjects.ts';
-import { withBestProfiles } from './profileChoice.ts';
+import { assertProfilesExist, withBestProfiles } from './profileChoice.ts';
 import { assertProjectSize } from './projectSize.ts';
 import { type ComposeDeployment, readNodes } from './readNodes.ts';
 import { type ProjectOptions, readProject } from './readProject.ts';
@@ -35,11 +35,15 @@ interface ParsedProject {
 
 function parseProject(
   path: string,
-  { file = [], set = [] }: LoadOptions,
+  { file = [], profile = [], set = [], asIfMended }: LoadOptions,
   projectOptions: ProjectOptions,
 ): ParsedProject {
   const problems: Problems = [];
-  const base = readProject([path, ...file], projectOptions, problems);
+  const base = readProject(
+    [path, ...file],
+    { profiles: profile, asIfMended: asIfMended === true, ...projectOptions },
+    problems,
+  );
   if (base === null) throw toInputError(problems);
   assertProjectSize(base.services);
   const project = { ...base, extension: withSettings(base.extension, set) };
@@ -88,7 +92,7 @@ function withNearbyFile(
     );
     // Accept Sentinels that only fail because hostname resolution is off: they are still the intended ones.
     if (both === null || !isComplete(both) || hasUnfixableErrors(both.nodes.problems)) continue;
-    if (!monitorsAnyServer(both) || isUnrelated(nearbyFile, first)) continue;
+    if (!monitorsAnyServer(both) || (!options.isStored && isUnrelated(nearbyFile, first))) continue;
     const missing = first.nodes.redis.length === 0 ? 'no Redis node' : 'no Sentinel';
     const text = `this file has ${missing}, so it is read together with ${relative(folder, nearbyFile)}`;
     addWarning(both.nodes.problems, fileStart(file), text);
@@ -160,8 +164,11 @@ export function readSplitProject(folder: string, options: LoadOptions): ComposeD
 export function readCompose(path: string, options: LoadOptions, isThorough = false): ComposeDeployment {
   const read = (profiles: readonly string[]) =>
     emulateStartup(parseProject(path, options, { profiles, isTolerant: isThorough }), isThorough);
-  const first = read([]);
-  const withProfiles = withBestProfiles(first, (profiles) => unlessInputError(() => read(profiles)));
+  const { profile = [], isStored = false } = options;
+  const first = read(profile);
+  assertProfilesExist(profile, first.project);
+  const tryProfiles = (profiles: readonly string[]) => unlessInputError(() => read(profiles));
+  const withProfiles = profile.length > 0 ? null : withBestProfiles(first, tryProfiles, isStored);
   if (withProfiles !== null) return withProfiles;
   // If there are errors, the missing nodes probably failed to start, so do not look in other files.
   if (isComplete(first) || hasErrors(first.nodes.problems)) return first;

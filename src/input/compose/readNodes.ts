@@ -19,6 +19,7 @@ import { warnOfUnpinnedImages } from './bitnamiLatestWarning.ts';
 import type { ComposeProject, ComposeService } from './composeProject.ts';
 import { containerOf } from './containerSpec.ts';
 import { noteScale } from './documentedScale.ts';
+import { withSkippedTool } from './emulationLimits.ts';
 import { findStackNames } from './externalImageBuilds.ts';
 import {
   redisWithExtraHosts,
@@ -27,8 +28,10 @@ import {
   warnOfShadowedHostnames,
 } from './extraHosts.ts';
 import { noteGlobalMode } from './globalModeNote.ts';
+import { whyPathMayExist } from './imageContents.ts';
 import { withIntendedAddresses } from './intendedAddresses.ts';
 import { mayStartServer } from './mayStartServer.ts';
+import { intendedServers } from './mendedStarts.ts';
 import { reportMissingProgram } from './missingProgram.ts';
 import { type PlacedNode, wiringOf } from './networkWiring.ts';
 import { reportPortConflicts } from './portConflicts.ts';
@@ -47,7 +50,13 @@ import {
   warnOfMissingFiles,
   withCauseHints,
 } from './startupFailures.ts';
-import { type ContainerReport, reportContainerProblems } from './unmonitoredServers.ts';
+import {
+  type ContainerReport,
+  leavesMasterKnown,
+  monitoredNodes,
+  reportContainerProblems,
+} from './unmonitoredServers.ts';
+import { unrelatedServiceTest } from './unrelatedServices.ts';
 
 /** The container, image and server process behind a node. */
 export interface NodeOrigin {
@@ -59,6 +68,8 @@ export interface NodeOrigin {
   readonly keepsFile: boolean | undefined;
   /** Environment variables of the container that have no effect. */
   readonly unusedVariables: readonly string[];
+  /** Whether the node's role and its master can be told from its files, even if it does not start. */
+  readonly isIntentKnown?: boolean;
 }
 
 /** The nodes that were found, in file order. */
@@ -66,11 +77,15 @@ export interface ComposeNodes extends DeploymentDraft {
   readonly origins: ReadonlyMap<string, NodeOrigin>;
   /** Services that should run a server but exit before it starts, or whose configuration cannot be read. */
   readonly failed: readonly string[];
+  /** Services with servers that have nothing to do with the monitored groups. They are not judged. */
+  readonly unrelated?: readonly string[];
 }
 
 export interface ComposeDeployment {
   readonly project: ComposeProject;
   readonly nodes: ComposeNodes;
+  /** The profiles that were chosen because the user gave none. */
+  readonly chosenProfiles?: readonly string[];
 }
 
 interface Candidate {
@@ -173,25 +188,39 @@ function isFileRead(
   );
 }
 
+/** Whether a node's role can be told although some of its lines are rejected. */
+function showsIntent({ node }: RedisDraft | SentinelDraft, problems: Problems): boolean {
+  if (node.kind === 'redis') return problems.every(leavesMasterKnown);
+  const isAboutLine = ({ severity, rule = '' }: Diagnostic) =>
+    severity !== 'error' || ['bad-directive', 'hostname-not-resolved'].includes(rule);
+  return node.config.masters.length > 0 && problems.every(isAboutLine);
+}
+
 function nodesOf(
   { instance, image, container }: Candidate,
   start: StartResult,
-  { file, folder }: ComposeProject,
+  project: ComposeProject,
   problems: Problems,
 ): readonly (UnnamedNode & { readonly origin: NodeOrigin; readonly isRead: boolean })[] {
   const { service } = instance;
+  const { file, folder } = project;
   const commandAt = (service.command ?? service.entrypoint)?.at ?? service.at;
   const diagnostics: Diagnostic[] = [];
   const positions = { file, folder, commandAt, variableAt: variableLocator(service, image) };
   const nodes = start.servers.map((server, index) => {
     const nodeProblems: Diagnostic[] = [];
-    const node = nodeOf({ service, image, server, positions }, nodeProblems);
-    diagnostics.push(...withProgramAsConfigError(nodeProblems, server, service));
+    const source = { service, image, project, server, positions };
+    const whyMayExist = (path: string) => whyPathMayExist(source, server.files, path);
+    const node = nodeOf({ ...source, whyMayExist }, nodeProblems);
+    diagnostics.push(
+      ...withSkippedTool(withProgramAsConfigError(nodeProblems, server, service), source, commandAt),
+    );
     const { keepsFile = [], unusedVariables = [] } = start.trialResults ?? {};
     const places = node?.named('').places ?? new Map();
     const isRead =
       node !== null &&
       (!hasErrors(diagnostics) || (places.size > 0 && isFileRead(server, image, service, places)));
+    const isIntentKnown = node !== null && showsIntent(node.named(''), nodeProblems);
     // A container that looks up the master at every start does not need to persist its role.
     const keeps = start.findsMaster === true || keepsFile[index];
     return (
@@ -205,6 +234,7 @@ function nodesOf(
           server,
           keepsFile: keeps,
           unusedVariables,
+          isIntentKnown,
         } satisfies NodeOrigin,
       }
     );
@@ -238,20 +268,28 @@ function isJob({ failure, replicaofCommands = [] }: StartResult): boolean {
 function collect(
   candidate: Candidate,
   start: StartResult,
+  intended: readonly StartedServer[],
   project: ComposeProject,
   collected: CollectedNodes,
-  problems: Problems,
 ): void {
-  const { instance, image } = candidate;
+  const { instance, image, container } = candidate;
+  const containerProblems: Problems = [];
   collected.replicaofCommands.push(
     ...(start.replicaofCommands ?? []).map((order) => ({ ...order, from: instance })),
   );
   if (start.failure !== null && !isJob(start)) {
-    if (reportStartupFailure(instance, image, start.failure, problems))
+    if (
+      reportStartupFailure(
+        { service: instance.service, image, project },
+        container,
+        start.failure,
+        containerProblems,
+      )
+    )
       collected.failed.push(instance.service.name);
   }
-  const containerProblems: Problems = [];
-  const nodes = nodesOf(candidate, start, project, containerProblems);
+  const servers = start.failure === null ? start.servers : intended;
+  const nodes = nodesOf(candidate, { ...start, servers }, project, containerProblems);
   if (nodes.length > 0) {
     reportPortConflicts(instance.service, project, containerProblems);
     noteGlobalMode(instance.service, containerProblems);
@@ -292,7 +330,7 @@ export function readNodes(
     isForSwarm ? findStackNames(project.folder) : [],
   );
   const builds = buildsOf(project);
-  const failedEarly: string[] = [];
+  const failedEarly: ContainerReport[] = [];
   const unknownImageServices: ComposeService[] = [];
   const candidates = instances.flatMap((instance) => {
     const candidateProblems: Problems = [];
@@ -305,8 +343,9 @@ export function readNodes(
       unknownImageServices,
       candidateProblems,
     );
-    problems.push(...candidateProblems);
-    if (candidate === null && hasErrors(candidateProblems)) failedEarly.push(instance.service.name);
+    if (candidate === null && hasErrors(candidateProblems))
+      failedEarly.push({ service: instance.service, nodes: [], problems: candidateProblems });
+    else problems.push(...candidateProblems);
     return candidate ?? [];
   });
   for (const { instance } of candidates) warnOfShadowedHostnames(instance.service, instances, problems);
@@ -314,26 +353,26 @@ export function readNodes(
     services.filter((service) => !candidates.some(({ instance }) => instance.service === service)),
     problems,
   );
-  const starts = startContainers(candidates.map(({ container }) => container));
+  const containers = candidates.map(({ container }) => container);
+  const starts = startContainers(containers);
+  const mended = isThorough ? intendedServers(containers, starts) : [];
   const collected: CollectedNodes = {
     redis: [],
     sentinels: [],
     origins: new Map(),
-    failed: failedEarly,
+    failed: failedEarly.map(({ service }) => service.name),
     unread: [],
     placed: [],
     replicaofCommands: [],
-    reports: [],
+    reports: failedEarly,
   };
   for (const [index, candidate] of candidates.entries()) {
-    collect(candidate, starts[index]!, project, collected, problems);
+    collect(candidate, starts[index]!, mended[index] ?? [], project, collected);
   }
   const { sentinels, origins, placed } = collected;
   warnOfUnpinnedImages(origins, problems);
   warnOfDesktopHostnames(sentinels, problems);
   const redis = applyReplicaofCommands(collected.redis, placed, collected.replicaofCommands);
-  const isComplete = redis.length > 0 && sentinels.length > 0;
-  collected.failed.push(...reportUnknownImages([...new Set(unknownImageServices)], isComplete, problems));
   const hosts = referencedHosts(redis, sentinels, true);
   const intended = withIntendedAddresses(project, placed, instances, { redis, sentinels }, hosts, problems);
   const readPaths = [...origins.values()].flatMap(({ server }) => [...server.files.read]);
@@ -342,7 +381,20 @@ export function readNodes(
   const localHosts = new Set(needed.filter((host) => !remoteHosts.has(host)));
   const network = wiringOf(project, intended, localHosts, [...project.files, ...readPaths], problems);
   const draft = { file: project.file, problems, redis, sentinels, unread: collected.unread, ...network };
-  const ignored = reportContainerProblems(draft, collected.reports, problems);
+  const monitored = monitoredNodes(draft);
+  const members = [...monitored, ...sentinels.map(({ node }) => node.name)].map(
+    (name) => origins.get(name)!.instance,
+  );
+  const isUnrelated = unrelatedServiceTest(draft, monitored, members, instances);
+  const ignored = reportContainerProblems(draft, collected.reports, isUnrelated, problems);
+  const isComplete = redis.length > 0 && sentinels.length > 0;
+  collected.failed.push(
+    ...reportUnknownImages([...new Set(unknownImageServices)], isComplete, isUnrelated, problems),
+  );
+  const unrelated = [
+    ...ignored,
+    ...collected.reports.filter(({ service, nodes }) => nodes.length > 0 && isUnrelated(service)),
+  ];
   return {
     ...draft,
     redis: redis.filter(({ node }) => !ignored.some(({ nodes }) => nodes.includes(node.name))),
@@ -351,6 +403,7 @@ export function readNodes(
     origins: new Map(
       intended.map(({ node, instance }) => [node, { ...origins.get(node)!, instance } satisfies NodeOrigin]),
     ),
+    unrelated: unrelated.map(({ service }) => service.name),
     failed: collected.failed.filter((name) => !ignored.some(({ service }) => service.name === name)),
   };
 }

@@ -1,7 +1,10 @@
 /** Reads a Docker Compose project as `docker compose up` would create it. */
+
 import { basename, dirname, join, resolve } from 'node:path';
+import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { addError, hasErrors, type Problems, uniqueDiagnostics } from '../../util/parsing/problems.ts';
 import { child, entriesOf, itemsOf, type YamlMapping } from '../../util/parsing/yamlTree.ts';
+import { asWarning, isInApplication, leavesNodesReadable } from './applicationErrors.ts';
 import type { ComposeNetwork, ComposeProject, ComposeService } from './composeProject.ts';
 import { findScaleHints, withScale } from './documentedScale.ts';
 import { validateComposeSchema } from './parser/composeSchema.ts';
@@ -25,6 +28,8 @@ export interface ProjectOptions {
   readonly siblingFiles?: readonly string[];
   /** Keep reading even if Compose would reject a service. */
   readonly isTolerant?: boolean;
+  /** Only warn of errors whose intent is clear, such as the old file format or a missing password. */
+  readonly asIfMended?: boolean;
 }
 
 /** The project name: COMPOSE_PROJECT_NAME, else the last `name:` in the files, else the folder name. */
@@ -133,6 +138,8 @@ function envFilesOf(model: YamlMapping): readonly string[] {
   );
 }
 
+const isError = ({ severity }: Diagnostic) => severity === 'error';
+
 function readFiles(
   projectFiles: ProjectFiles,
   options: ProjectOptions,
@@ -155,10 +162,23 @@ function readFiles(
     state,
   );
   validateComposeSchema(model, problems);
-  if (hasErrors(problems)) return null;
+  const schemaErrors = problems.filter(isError);
+  const schemaEnd = problems.length;
+  if (schemaErrors.length > 0 && child(model, 'services')?.kind !== 'mapping') return null;
   warnOfRejectedValues(model, problems);
   const profiles = activeProfiles(variables, options);
   const { services: declared, inactive } = readServices(model, folder, variables, profiles, problems);
+  const isOutside = ({ at }: Pick<Diagnostic, 'at'>) => isInApplication(at, [...declared, ...inactive]);
+  if (
+    !schemaErrors.every(
+      (error) =>
+        isOutside(error) || ((options.isTolerant || options.asIfMended) && leavesNodesReadable(error)),
+    )
+  ) {
+    // What was found since then may only follow from these errors.
+    problems.length = schemaEnd;
+    return null;
+  }
   checkCycles(declared, problems);
   const scales = findScaleHints(
     projectFiles.files,
@@ -167,7 +187,12 @@ function readFiles(
   const services = declared.map((service) => withScale(service, scales.get(service.name)));
   const networks = networksOf(model, services);
   for (const network of networks.keys()) checkSubnet(network, model, problems);
-  if (hasErrors(problems) && !options.isTolerant) return null;
+  if (hasErrors(problems) && !options.isTolerant) {
+    const isPassed = (error: Diagnostic) =>
+      isOutside(error) || (options.asIfMended && leavesNodesReadable(error));
+    if (declared.every(isOutside) || !problems.filter(isError).every(isPassed)) return null;
+    for (const [index, each] of problems.entries()) if (isError(each)) problems[index] = asWarning(each);
+  }
   return {
     name,
     file,
@@ -191,7 +216,8 @@ function readFiles(
  * Reads a compose project. Problems that affect only one service are stored in that service's `problems`.
  * @param files compose files as for `-f` (later ones override earlier ones), or one folder; empty for the
  * current directory.
- * @returns null if Docker Compose would reject the project; the reasons are added to `problems`.
+ * @returns null if Docker Compose would reject the project; the reasons are added to `problems`. An error in
+ * a service that is not Redis is only a warning, since it does not change what the nodes would do.
  */
 export function readProject(
   files: readonly string[],

@@ -54,6 +54,14 @@ export function looksLikeServer(service: ComposeService): boolean {
   return names.some(isServerName) || /\b(redis|valkey)-(server|sentinel)(?![\w-])/.test(commandLine);
 }
 
+/** For a service that does not start, only its names and its command tell whether it is a Sentinel. */
+export function looksLikeSentinel(service: ComposeService): boolean {
+  return /sentinel/i.test([service.name, service.image, ...serviceArgs(service)].join(' '));
+}
+
+/** Words that suggest a role in a failover setup. */
+export const ROLE_WORD = /sentinel|slave|replica|master|primary|secondary/i;
+
 /** Image patterns of Redis-compatible servers whose behaviour differs from Redis. */
 const COMPATIBLE_SERVERS: readonly (readonly [image: RegExp, name: string])[] = [
   [/keydb/i, 'KeyDB'],

@@ -2,6 +2,7 @@
  * Converts a server started in a container into a deployment node, keeping the configuration lines it came
  * from.
  */
+
 import { posix } from 'node:path';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
 import type { StartedServer } from '../../containers/container.ts';
@@ -9,7 +10,7 @@ import { entryOf, mountOf } from '../../containers/containerFiles.ts';
 import type { Image } from '../../containers/image.ts';
 import { parseServerCommandLine, type ServerCommandLine } from '../../containers/serverCommandLine.ts';
 import { configMountKind, type DiagnosticContext, serverFileView } from '../../containers/serverFiles.ts';
-import type { ConfLine } from '../../domain/deployment/confFile.ts';
+import type { ConfLine, FileView } from '../../domain/deployment/confFile.ts';
 import { expandIncludes, readConfLines } from '../../domain/deployment/confFile.ts';
 import type { FileMount } from '../../domain/deployment/deployment.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
@@ -19,6 +20,7 @@ import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
 import { serverHas } from '../../domain/deployment/versions.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addError, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
+import { readAsIntended } from '../conf/intendedLines.ts';
 import type { ComposeService } from './composeProject.ts';
 import { reportUnusablePaths } from './configPathChecks.ts';
 import { findCompatibleServer } from './serverHeuristics.ts';
@@ -30,6 +32,8 @@ export interface ServerSource {
   readonly image: Image;
   readonly server: StartedServer;
   readonly positions: DiagnosticContext;
+  /** Why the real container may have a path that the emulated one lacks, as a clause. Null if it cannot. */
+  readonly whyMayExist?: (path: string) => string | null;
 }
 
 /**
@@ -53,23 +57,36 @@ interface NodeInput {
   readonly stopGraceMs: number;
 }
 
-/** The lines of the configuration file, followed by the command-line options (R-CONF-5). */
-function linesOf(
-  { server, positions }: ServerSource,
-  call: ServerCommandLine,
-  problems: Problems,
-): readonly ConfLine[] {
+/** The container's files, in which one that the real container may have is unknown rather than missing. */
+function fileViewOf({ server, positions, whyMayExist }: ServerSource): FileView {
   const view = serverFileView(server, positions);
+  const open: FileView['open'] = (name) => {
+    const opened = view.open(name);
+    if (!('error' in opened) || opened.isRefused) return opened;
+    const path = posix.resolve(server.folder, name);
+    const error = whyMayExist?.(path) ?? null;
+    const hint = `mount a copy in an override file (-f) with volumes: [./${posix.basename(path)}:${path}]`;
+    return error === null ? opened : { error, hint, isUnknown: true };
+  };
+  return { ...view, open };
+}
+
+/** The lines of the configuration file, followed by the command-line options (R-CONF-5). */
+function linesOf(source: ServerSource, call: ServerCommandLine, problems: Problems): readonly ConfLine[] {
+  const { positions } = source;
+  const view = fileViewOf(source);
   const options = expandIncludes(call.options, view, problems);
   if (call.configPath === null) return options;
   return [...readConfLines(call.configPath, positions.commandAt, view, problems), ...options];
 }
 
 function redisOf({ image }: ServerSource, { lines, ...rest }: NodeInput, problems: Problems): UnnamedNode {
-  const config = defaultRedisConfig();
-  // The official images are built with protected mode off.
-  config.protectedMode = image.flavour !== 'official';
-  const places = applyRedisLines(config, lines, problems, rest.server);
+  const { config, places } = readAsIntended(lines, problems, (each, found) => {
+    const config = defaultRedisConfig();
+    // The official images are built with protected mode off.
+    config.protectedMode = image.flavour !== 'official';
+    return { config, places: applyRedisLines(config, each, found, rest.server) };
+  });
   return {
     kind: 'redis',
     port: config.port,
@@ -103,7 +120,9 @@ function reportNoFile({ server, positions }: ServerSource, problems: Problems): 
 }
 
 function sentinelOf({ lines, ...rest }: NodeInput, problems: Problems): UnnamedNode {
-  const { config, places } = readSentinelLines(lines, problems, rest.server);
+  const { config, places } = readAsIntended(lines, problems, (each, found) =>
+    readSentinelLines(each, found, rest.server),
+  );
   return {
     kind: 'sentinel',
     port: config.port,
@@ -177,6 +196,6 @@ export function nodeOf(source: ServerSource, problems: Problems): UnnamedNode | 
     at: service.at,
     stopGraceMs: service.stopGraceMs,
   };
-  reportUnusablePaths(input.lines, server, source.image, problems);
+  reportUnusablePaths(input.lines, server, source.image, source.whyMayExist ?? (() => null), problems);
   return call.kind === 'redis' ? redisOf(source, input, problems) : sentinelOf(input, problems);
 }

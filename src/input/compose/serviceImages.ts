@@ -2,16 +2,24 @@
  * Resolves the image of a service, from its Dockerfile or from a known image name, and reports unknown
  * images.
  */
+
 import { REDIS_PORT, SENTINEL_PORT } from '../../../models/network/ports.ts';
 import type { BuildConfig } from '../../containers/buildConfig.ts';
 import { readBuild } from '../../containers/dockerfile.ts';
 import type { Image } from '../../containers/image.ts';
 import { imageFromName } from '../../containers/knownImages.ts';
-import { addError, addNote, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
+import { addError, addLimit, addNote, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { formatList } from '../../util/text/format.ts';
 import type { ComposeProject, ComposeService } from './composeProject.ts';
 import { manualBuildFinder } from './externalImageBuilds.ts';
-import { findCompatibleServer, isServerName, isToolName, looksLikeServer } from './serverHeuristics.ts';
+import { isRemote } from './parser/paths.ts';
+import {
+  findCompatibleServer,
+  isServerName,
+  isToolName,
+  looksLikeServer,
+  ROLE_WORD,
+} from './serverHeuristics.ts';
 import { serviceArgs } from './serviceArgs.ts';
 import { reportUnsupportedServer } from './unsupportedServer.ts';
 
@@ -40,6 +48,14 @@ export function buildsOf({ name, folder, services, inactive }: ComposeProject): 
 export function imageOf(service: ComposeService, builds: ImageBuilds, problems: Problems): Image | null {
   const { build, name, image } = service;
   const definition = build ?? builds.fromServices.get(withDefaultTag(image));
+  if (definition !== undefined && isRemote(definition.context)) {
+    const hint = 'clone it, and set build to its folder in an override file (-f)';
+    addLimit(problems, definition.at, name, 'its build context is remote', {
+      found: definition.context,
+      hint,
+    });
+    return null;
+  }
   if (definition !== undefined) return readBuild(definition, problems);
   const known = imageFromName(image);
   if (known.flavour !== 'other' || !(looksLikeServer(service) || ROLE_WORD.test(`${name} ${image}`)))
@@ -57,9 +73,6 @@ export function imageOf(service: ComposeService, builds: ImageBuilds, problems: 
   );
   return built;
 }
-
-/** Words that suggest a role in a failover setup. */
-const ROLE_WORD = /sentinel|slave|replica|master|primary|secondary/i;
 
 function searchableText(service: ComposeService): string {
   const { name, image, environment } = service;
@@ -86,9 +99,10 @@ function isNeeded(service: ComposeService, isComplete: boolean): boolean {
 export function reportUnknownImages(
   services: readonly ComposeService[],
   isComplete: boolean,
+  isUnrelated: (service: ComposeService) => boolean,
   problems: Problems,
 ): readonly string[] {
-  const needed = services.filter((service) => isNeeded(service, isComplete));
+  const needed = services.filter((service) => isNeeded(service, isComplete) && !isUnrelated(service));
   const ignored = services.filter((service) => !needed.includes(service) && isServerName(service.image));
   // Skip services that name no image: that error is reported elsewhere.
   for (const image of new Set(needed.flatMap((service) => service.image || []))) {

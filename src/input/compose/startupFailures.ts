@@ -1,18 +1,18 @@
 /** Diagnostics that explain why a container fails to start its Redis server or Sentinel. */
-import { basename, dirname, relative } from 'node:path';
-import type { AwaitedServer, StartFailure } from '../../containers/container.ts';
+import { dirname, relative } from 'node:path';
+import type { AwaitedServer, Container, StartFailure } from '../../containers/container.ts';
 import { findDockerfile, MISSING_CONTEXT_HINT } from '../../containers/dockerfile.ts';
-import type { Image } from '../../containers/image.ts';
 import { LINE_ENDINGS_HINT } from '../../containers/serverFiles.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
-import { addError, addWarning, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
-import { listFolder, pathKind } from '../../util/parsing/readFiles.ts';
+import { addError, addLimit, addWarning, type Problems } from '../../util/parsing/problems.ts';
+import { pathKind } from '../../util/parsing/readFiles.ts';
 import { pluralize } from '../../util/text/format.ts';
 import type { ComposeService } from './composeProject.ts';
+import { limitBehindExit, overrideHint } from './emulationLimits.ts';
+import type { ServiceImage } from './imageContents.ts';
 import { isRemote } from './parser/paths.ts';
 import { looksLikeServer } from './serverHeuristics.ts';
 import { serviceArgs } from './serviceArgs.ts';
-import type { ServiceInstance } from './serviceInstances.ts';
 
 function commandOf(service: ComposeService): string {
   return serviceArgs(service).join(' ');
@@ -126,24 +126,6 @@ function fixForAwaited({ host, why, detail }: AwaitedServer, { environment, name
   return `add a service ${host}, or use the name of an existing service ${where}`;
 }
 
-function overrideHint(name: string): string {
-  return `declare the server command with x-sentinelsim: { run: { ${name}: "redis-server ..." } }`;
-}
-
-function reportUnknownProgram(
-  service: ComposeService,
-  at: Position,
-  program: string,
-  problems: Problems,
-): void {
-  const { name } = service;
-  addError(problems, at, `the start command of ${name} calls ${program}, which sentinelsim cannot emulate`, {
-    found: commandOf(service),
-    hint: overrideHint(name),
-    rule: UNSUPPORTED_RULE,
-  });
-}
-
 function reportDaemon(service: ComposeService, at: Position, program: string, problems: Problems): void {
   const why = `daemonize yes moves ${program} to the background, and a container stops when its main process exits`;
   addError(problems, at, `${service.name} exits right after it starts: ${why}`, {
@@ -161,6 +143,15 @@ function reportEndlessStartup(
 ): void {
   const { name } = service;
   const found = commandOf(service);
+  // The simulated servers answer only part of what real ones do, but they refuse a login as real ones would.
+  if (
+    awaited?.why === 'answers' &&
+    !/NOAUTH|WRONGPASS|NOPERM|DENIED|AUTH|PONG|No such master/.test(awaited.detail)
+  ) {
+    const reason = `it waits for a reply of ${awaited.host}:${awaited.port} that the simulated start does not give`;
+    addLimit(problems, at, name, reason, { found, hint: overrideHint(name) });
+    return;
+  }
   if (awaited !== undefined) {
     const reason = `it waits for ${awaited.host}:${awaited.port}, ${describeObstacle(awaited, name)}`;
     const hint = fixForAwaited(awaited, service);
@@ -168,11 +159,8 @@ function reportEndlessStartup(
     return;
   }
   const detail = message ? `: ${message}` : '';
-  addError(problems, at, `the start script of ${name} runs too long to emulate, or never finishes${detail}`, {
-    found,
-    hint: overrideHint(name),
-    rule: UNSUPPORTED_RULE,
-  });
+  const reason = `its start script runs too long to emulate, or never finishes${detail}`;
+  addLimit(problems, at, name, reason, { found, hint: overrideHint(name) });
 }
 
 function reportEarlyExit(
@@ -207,33 +195,16 @@ function reportEarlyExit(
 }
 
 /**
- * Whether the container may have a program that the emulator does not know. Only the contents of recognised
- * Redis images are known, and a build step or mount can add programs.
- */
-function mayHaveProgram({ flavour, steps }: Image, { mounts }: ComposeService, program: string): boolean {
-  const providesProgram = (path: string) => basename(path) === program || listFolder(path).includes(program);
-  const isAddedByBuild = steps.some((step) =>
-    step.do === 'run'
-      ? step.script.includes(program)
-      : 'path' in step.from && providesProgram(step.from.path),
-  );
-  return (
-    flavour === 'other' ||
-    isAddedByBuild ||
-    mounts.some(({ source }) => source !== null && providesProgram(source))
-  );
-}
-
-/**
  * Reports that a container started no Redis server or Sentinel. Returns false if it was not meant to, because
  * it is a one-off job, a client or another kind of server.
  */
 export function reportStartupFailure(
-  { service }: ServiceInstance,
-  image: Image,
+  source: ServiceImage,
+  container: Container,
   failure: StartFailure,
   problems: Problems,
 ): boolean {
+  const { service, image } = source;
   if (failure.why === 'other-program') return false;
   const at = (service.command ?? service.entrypoint)?.at ?? service.at;
   if (failure.why === 'endless') {
@@ -244,11 +215,16 @@ export function reportStartupFailure(
     reportDaemon(service, at, failure.program, problems);
     return true;
   }
-  const { unknown } = failure;
-  if (unknown === undefined || !mayHaveProgram(image, service, unknown))
-    reportEarlyExit(service, at, failure, problems);
+  const isExplained = foldedHint(service) !== '' && /syntax|parse/i.test(failure.message);
+  const hasKnownFix = FIXES.some(([pattern]) => pattern.test(failure.message));
+  const limit = isExplained || hasKnownFix ? null : limitBehindExit(source, container, failure);
+  if (limit === null) reportEarlyExit(service, at, failure, problems);
   else if (image.server === null && !looksLikeServer(service)) return false;
-  else reportUnknownProgram(service, at, unknown, problems);
+  else
+    addLimit(problems, at, service.name, limit, {
+      found: commandOf(service),
+      hint: overrideHint(service.name),
+    });
   return true;
 }
 

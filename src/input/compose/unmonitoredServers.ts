@@ -4,7 +4,7 @@
 
 import { type DeploymentDraft, findNodeName } from '../../domain/deployment/deploymentDraft.ts';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
-import { addNote, hasErrors, type Problems } from '../../util/parsing/problems.ts';
+import { addNote, hasErrors, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { formatList } from '../../util/text/format.ts';
 import type { ComposeService } from './composeProject.ts';
 
@@ -16,7 +16,7 @@ export interface ContainerReport {
 }
 
 /** The servers that Sentinels monitor, plus all servers connected to them by replication. */
-function monitoredNodes(draft: DeploymentDraft): ReadonlySet<string> {
+export function monitoredNodes(draft: DeploymentDraft): ReadonlySet<string> {
   const monitored = new Set(
     draft.sentinels.flatMap(({ node }) =>
       node.config.masters.flatMap((master) =>
@@ -44,7 +44,7 @@ function monitoredNodes(draft: DeploymentDraft): ReadonlySet<string> {
  * unmonitored. True unless the diagnostic is an error; a rejected directive other than `replicaof` is also
  * harmless.
  */
-function leavesMasterKnown({ severity, rule, found }: Diagnostic): boolean {
+export function leavesMasterKnown({ severity, rule, found }: Diagnostic): boolean {
   return severity !== 'error' || (rule === 'bad-directive' && !/^(?:replicaof|slaveof)\b/i.test(found));
 }
 
@@ -56,29 +56,28 @@ function leavesMasterKnown({ severity, rule, found }: Diagnostic): boolean {
 export function reportContainerProblems(
   draft: DeploymentDraft,
   reports: readonly ContainerReport[],
+  isUnrelated: (service: ComposeService) => boolean,
   problems: Problems,
 ): readonly ContainerReport[] {
   const monitored = monitoredNodes(draft);
   const servers = new Set(draft.redis.map(({ node }) => node.name));
+  const isUnmonitored = ({ nodes, problems: diagnostics }: ContainerReport) =>
+    monitored.size > 0 &&
+    diagnostics.every(leavesMasterKnown) &&
+    nodes.length > 0 &&
+    nodes.every((name) => servers.has(name) && !monitored.has(name));
   const excluded = reports.filter(
-    ({ nodes, problems: diagnostics }) =>
-      monitored.size > 0 &&
-      hasErrors(diagnostics) &&
-      diagnostics.every(leavesMasterKnown) &&
-      nodes.length > 0 &&
-      nodes.every((name) => servers.has(name) && !monitored.has(name)),
+    (report) => hasErrors(report.problems) && (isUnmonitored(report) || isUnrelated(report.service)),
   );
-  for (const each of reports) if (!excluded.includes(each)) problems.push(...each.problems);
+  for (const report of reports) {
+    const isJudged = report.problems.length > 0 && !excluded.includes(report) && !isUnrelated(report.service);
+    if (isJudged) problems.push(...report.problems);
+  }
   for (const { service, nodes, problems: diagnostics } of excluded) {
-    const { message, found } = diagnostics.find(({ severity }) => severity === 'error')!;
-    addNote(
-      problems,
-      service.at,
-      `no Sentinel monitors ${formatList(nodes)}, so this startup error is ignored: ${message}`,
-      {
-        found,
-      },
-    );
+    const { message, found, rule } = diagnostics.find(({ severity }) => severity === 'error')!;
+    const effect = rule === UNSUPPORTED_RULE ? 'it is left out' : 'this startup error is ignored';
+    const names = formatList(nodes.length > 0 ? nodes : [service.name]);
+    addNote(problems, service.at, `no Sentinel monitors ${names}, so ${effect}: ${message}`, { found });
   }
   return excluded;
 }

@@ -61,8 +61,9 @@ export function applicationServices(
   services: readonly ComposeService[],
   origins: ReadonlyMap<string, NodeOrigin>,
 ): readonly ComposeService[] {
-  const nodeServices = new Set([...origins.values()].map(({ instance }) => instance.service.name));
-  return services.filter(({ name }) => !nodeServices.has(name));
+  // Services of different hosts may have the same name, but not the same position.
+  const nodeServices = new Set([...origins.values()].map(({ instance }) => instance.service.at));
+  return services.filter(({ at }) => !nodeServices.has(at));
 }
 
 /** Lists each version of a modelled client library once, with the first service that uses it. */

@@ -10,12 +10,14 @@ import type { Hosts } from '../../domain/deployment/loadOptions.ts';
 import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
 import { parseServerName, type ServerVersion } from '../../domain/deployment/serverVersion.ts';
+import { introducedIn, supportsName } from '../../domain/deployment/versionSupport.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { decodeText } from '../../util/parsing/decodeText.ts';
-import { fileStart, type Problems } from '../../util/parsing/problems.ts';
+import { addError, addNote, addWarning, fileStart, type Problems } from '../../util/parsing/problems.ts';
 import { listFolder, pathKind, readTextBytes, readVerbatim } from '../../util/parsing/readFiles.ts';
 import { readSnapshot } from '../snapshot/snapshotFile.ts';
 import { draftFromNodes } from './draftFromNodes.ts';
+import { readAsIntended } from './intendedLines.ts';
 
 /** Nodes are assumed to run under systemd, whose default stop timeout is 90 s. */
 const RUN_BY_SYSTEMD = { configFile: 'writable', stopGraceMs: 90_000 } as const;
@@ -106,7 +108,12 @@ function viewFrom(file: string): FileView {
   const folder = dirname(file);
   const localPath = (path: string) => join(folder, path.startsWith('/') ? basename(path) : path);
   return {
-    open: (path) => readVerbatim(path === file ? file : localPath(path)),
+    open: (path) => {
+      if (path === file) return readVerbatim(file);
+      if (pathKind(localPath(path)) !== 'missing') return readVerbatim(localPath(path));
+      const error = `the included file ${path} is not next to this one`;
+      return { error, hint: `copy it from the server to ${localPath(path)}`, isUnknown: true };
+    },
     expand: (pattern) => {
       const matches = segmentPattern(basename(pattern));
       const within = dirname(localPath(pattern));
@@ -134,8 +141,10 @@ export function readRedis(
   server?: ServerVersion,
 ): RedisDraft {
   const lines = readConfLines(path, fileStart(path), viewFrom(path), problems);
-  const config = defaultRedisConfig();
-  const places = applyRedisLines(config, lines, problems, server);
+  const { config, places } = readAsIntended(lines, problems, (each, found) => {
+    const config = defaultRedisConfig();
+    return { config, places: applyRedisLines(config, each, found, server) };
+  });
   return {
     node: { kind: 'redis', name, config, ...(server && { server }), ...RUN_BY_SYSTEMD, at: fileStart(path) },
     places,
@@ -149,7 +158,9 @@ export function readSentinel(
   server?: ServerVersion,
 ): SentinelDraft {
   const lines = readConfLines(path, fileStart(path), viewFrom(path), problems);
-  const { config, places } = readSentinelLines(lines, problems, server);
+  const { config, places } = readAsIntended(lines, problems, (each, found) =>
+    readSentinelLines(each, found, server),
+  );
   return {
     node: {
       kind: 'sentinel',
@@ -164,6 +175,43 @@ export function readSentinel(
 }
 
 /**
+ * A config file does not say which version reads it. Returns the first version that has all its directives,
+ * with a note, or undefined if the simulated version has them.
+ */
+function requiredServer(files: readonly ConfFile[], problems: Problems): ServerVersion | undefined {
+  const newer = files.flatMap((file) =>
+    tokensAt(file, 0)
+      .map((word) => word.toLowerCase())
+      .filter((name) => supportsName(undefined, 'redis.conf', name) === false)
+      .map((name) => ({ file, name, since: introducedIn('redis.conf', name) ?? 'Redis 8.0' })),
+  );
+  for (const { file, name, since } of newer) {
+    const server = parseServerName(since.toLowerCase().replace(' ', ':')) ?? undefined;
+    if (newer.some((each) => supportsName(server, 'redis.conf', each.name) === false)) continue;
+    addNote(
+      problems,
+      fileStart(file.path),
+      `the files are read as ${since}, because of the directive ${name}`,
+      {
+        hint: 'set the version with --change server=redis:8.0',
+      },
+    );
+    return server;
+  }
+  return undefined;
+}
+
+function reportEmptyFile(file: ConfFile, problems: Problems): void {
+  if (file.words?.length !== 0) return;
+  const at = fileStart(file.path);
+  const hint = 'copy the config file again, or remove it from the folder';
+  if (kindOf(file) === 'sentinel')
+    addError(problems, at, 'the file is empty, so this Sentinel monitors no master', { hint });
+  else
+    addWarning(problems, at, 'the file is empty, so it is read as a server with default settings', { hint });
+}
+
+/**
  * Reads the nodes in `root` and its subfolders. Null if there are no Redis or Sentinel configuration files.
  */
 export function readConfFolder(root: string, hosts: Hosts, problems: Problems): DeploymentDraft | null {
@@ -172,13 +220,15 @@ export function readConfFolder(root: string, hosts: Hosts, problems: Problems): 
   const snapshot = readSnapshot(root);
   const saved = new Map(snapshot?.files.map((file) => [file.name, file]));
   const savedHosts = new Map<string, string>();
+  const required = snapshot === null ? requiredServer(files, problems) : undefined;
   const nodes = files.map((file) => {
+    reportEmptyFile(file, problems);
     const name = nameOf(file, files);
     const { host, server } = saved.get(name) ?? {};
     if (host !== undefined) savedHosts.set(name, host);
     const reader = kindOf(file) === 'sentinel' ? readSentinel : readRedis;
     return {
-      draft: reader(file.path, name, problems, parseServerName(server ?? '') ?? undefined),
+      draft: reader(file.path, name, problems, parseServerName(server ?? '') ?? required),
       folder: file.folder || name,
     };
   });

@@ -7,7 +7,13 @@ import { isIP } from 'node:net';
 import { isLoopback } from '../../../models/network/address.ts';
 import type { Hosts } from '../../domain/deployment/loadOptions.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { addError, addNote, fileStart, type Problems } from '../../util/parsing/problems.ts';
+import {
+  addError,
+  addNote,
+  fileStart,
+  type Problems,
+  UNSUPPORTED_RULE,
+} from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 
 /** A reference to a host and port in a configuration line. */
@@ -118,7 +124,8 @@ function reportUnresolvedMaster(
     addError(state.problems, at, message, {
       found: line,
       expected,
-      hint: 'add the config file of the master to the folder',
+      hint: `add the files of the master to the folder, or name its host with --hosts NAME=${isLoopback(host) ? 'ADDRESS' : host}`,
+      rule: UNSUPPORTED_RULE,
     });
     return;
   }
@@ -127,6 +134,7 @@ function reportUnresolvedMaster(
     found: line,
     expected,
     hint: `select one with --hosts ${nodeAt(candidates[0]!, port)!.name}=${address}`,
+    rule: UNSUPPORTED_RULE,
   });
 }
 
@@ -176,6 +184,7 @@ function checkNames(hosts: Hosts, nodes: readonly ConfNode[], folder: string, pr
       found: `${name}=${host}`,
       expected: 'the name of a configuration file without .conf, or of its folder',
       hint: typoSuggestion(name, names),
+      rule: UNSUPPORTED_RULE,
     });
   }
 }

@@ -5,7 +5,7 @@ import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
 import { decodeText } from '../../util/parsing/decodeText.ts';
-import { type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
+import type { Problems } from '../../util/parsing/problems.ts';
 import { pathKind, readTextBytes } from '../../util/parsing/readFiles.ts';
 import { leadingWords, readRedis, readSentinel } from './confFolder.ts';
 
@@ -19,6 +19,7 @@ export function confKindOf(path: string): ConfKind | null {
   if (opened === null || !('bytes' in opened)) return null;
   const text = decodeText(opened.bytes);
   const directives = leadingWords(text).map(([word]) => word!.toLowerCase());
+  if (directives.length === 0) return null;
   const known = directives.filter(
     (word) => ['sentinel', 'include', 'user'].includes(word) || canonicalDirective(word) !== null,
   );
@@ -38,20 +39,10 @@ const LIKELY_VERSIONS: readonly (ServerVersion | undefined)[] = [
 ];
 
 function readAs(path: string, kind: ConfKind, server: ServerVersion | undefined): DeploymentDraft {
-  const found: Problems = [];
+  const problems: Problems = [];
   const name = kind === 'sentinel' ? 'this Sentinel' : 'this server';
-  const redis = kind === 'redis' ? [readRedis(path, name, found, server)] : [];
-  const sentinels = kind === 'sentinel' ? [readSentinel(path, name, found, server)] : [];
-  // An included file that is missing here may well exist on the server.
-  const problems = found.map((problem) =>
-    problem.expected === 'a config file'
-      ? {
-          ...problem,
-          message: `the included file ${problem.found} is not next to this one`,
-          rule: UNSUPPORTED_RULE,
-        }
-      : problem,
-  );
+  const redis = kind === 'redis' ? [readRedis(path, name, problems, server)] : [];
+  const sentinels = kind === 'sentinel' ? [readSentinel(path, name, problems, server)] : [];
   return {
     file: path,
     redis,

@@ -3,15 +3,14 @@
  * applications are given.
  */
 import { REDIS_PORT } from '../../../models/network/ports.ts';
-import { imageFromName } from '../../containers/knownImages.ts';
 import type { PinnedApplication } from '../../domain/deployment/deployment.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { child, entriesOf } from '../../util/parsing/yamlTree.ts';
 import type { ComposeService } from '../compose/composeProject.ts';
-import { isToolName } from '../compose/serverHeuristics.ts';
 import { applicationServices } from '../compose/usedLibraries.ts';
 import { findHardcodedHost, ignoresVariable } from './applicationCode.ts';
 import { readApplicationSettings } from './applicationSettings.ts';
+import { isMeantFor, mayBeClient } from './clientEvidence.ts';
 import { type ComposeContext, type LintContext, nameOf, serversOf } from './lintContext.ts';
 
 /** Whether Docker restarts the service's containers after a crash. */
@@ -110,19 +109,12 @@ function resolveNodes(
     .filter((name) => nodes.find((node) => node.name === name)?.config.port === (port ?? REDIS_PORT));
 }
 
-/**
- * Exporters, data browsers and Redis' own tools do not count as applications: they may connect to any node.
- */
-function isApplication({ image }: ComposeService): boolean {
-  return !isToolName(image) && imageFromName(image).server === null;
-}
-
 /** Returns the node addresses that each application of the project is configured with. */
 export function findClientEndpoints(context: LintContext): readonly ClientEndpoint[] {
   const { compose } = context;
   if (compose === null) return [];
   const services = applicationServices(compose.project.services, compose.origins).filter(
-    (service) => !compose.failed.includes(service.name) && isApplication(service),
+    (service) => !compose.failed.includes(service.name) && mayBeClient(service),
   );
   const sentinels = new Set(context.draft.sentinels.map(nameOf));
   return services.flatMap((service) => {
@@ -136,7 +128,8 @@ export function findClientEndpoints(context: LintContext): readonly ClientEndpoi
       });
     const endpoints = configValuesOf(service).flatMap((value) => {
       const resolved = endpointsIn(value);
-      return resolved.length > 0 && !value.isCommand && ignoresVariable(service, value.name) ? [] : resolved;
+      if (resolved.length === 0 || !isMeantFor(service, value, compose)) return [];
+      return !value.isCommand && ignoresVariable(service, value.name) ? [] : resolved;
     });
     if (endpoints.length === 0) {
       const hardcoded = sentinels.size === 0 ? null : findHardcodedHost(service);

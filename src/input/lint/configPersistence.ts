@@ -55,12 +55,13 @@ export function sentinelConfigKey(context: LintContext, { node }: SentinelDraft)
   const path = origin === undefined ? null : configPathOf(origin);
   if (path === null || node.configFile !== 'writable') return '';
   const mount = mountOf(origin!.server.files, path);
-  if (mount === undefined) return `${origin!.instance.name}:${path}`;
+  const { service, name, machine = '' } = origin!.instance;
+  if (mount === undefined) return `${machine}:${name}:${path}`;
   if (mount.content !== null) return '';
-  const { service } = origin!.instance;
   const volume = service.volumes.get(mount.target);
   if (isSpread(service.yaml)) return '';
-  return hostPath(mount, path) ?? (volume === undefined ? '' : `${volume}:${path}`);
+  const file = hostPath(mount, path) ?? (volume === undefined ? null : `${volume}:${path}`);
+  return file === null ? '' : `${machine}:${file}`;
 }
 
 /**

@@ -19,9 +19,9 @@ import {
 } from '../../domain/deployment/replicationGroups.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import { UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
-import { looksLikeSentinel } from '../compose/completeness.ts';
 import type { ComposeProject, ComposeService } from '../compose/composeProject.ts';
 import type { NodeOrigin } from '../compose/readNodes.ts';
+import { looksLikeSentinel } from '../compose/serverHeuristics.ts';
 import { unsetHint } from '../compose/startupFailures.ts';
 
 /** One Sentinel together with one master that it monitors. */
@@ -32,7 +32,7 @@ export interface Monitor {
   readonly at: Position;
 }
 
-/** All Sentinels that monitor a master under the same name. */
+/** All Sentinels that monitor one master under the same name. */
 export interface MonitorSet {
   readonly name: string;
   readonly monitors: readonly [Monitor, ...Monitor[]];
@@ -74,9 +74,15 @@ export function failedServices(
   { compose }: LintContext,
   kind: 'redis' | 'sentinel',
 ): readonly ComposeService[] {
+  const isKnown = ({ at }: ComposeService) =>
+    [...compose!.origins.values()].some(
+      ({ instance, isIntentKnown }) => instance.service.at === at && isIntentKnown,
+    );
   return (compose?.project.services ?? []).filter(
     (service) =>
-      compose!.failed.includes(service.name) && looksLikeSentinel(service) === (kind === 'sentinel'),
+      compose!.failed.includes(service.name) &&
+      !isKnown(service) &&
+      looksLikeSentinel(service) === (kind === 'sentinel'),
   );
 }
 
@@ -199,16 +205,47 @@ function groupsOf(draft: DeploymentDraft, monitorSets: readonly MonitorSet[]): r
   }));
 }
 
+/** Independent deployments in one project often use the same name, such as `mymaster`. */
+function splitByGroup(monitorSet: MonitorSet, groups: readonly ReplicationGroup[]): readonly MonitorSet[] {
+  const { name, monitors } = monitorSet;
+  const parts = groups
+    .map((group) => monitors.filter((monitor) => group.monitors.includes(monitor)))
+    .filter((part) => part.length > 0);
+  if (parts.length < 2) return [monitorSet];
+  const lost = monitors.filter((monitor) => !parts.flat().includes(monitor));
+  return [...parts, lost].flatMap(([first, ...others]) =>
+    first === undefined ? [] : { name, monitors: [first, ...others] },
+  );
+}
+
+/** The Sentinels that share a master with this one, itself included. Only they ever talk to it. */
+export function peersOf({ monitorSets }: LintContext, sentinel: SentinelDraft): readonly SentinelDraft[] {
+  const sets = monitorSets.map(({ monitors }) => monitors.map((monitor) => monitor.sentinel));
+  return [...new Set([sentinel, ...sets.filter((set) => set.includes(sentinel)).flat()])];
+}
+
+/** The first group that one of the named Sentinels monitors, or else the first of all. */
+export function groupOfSentinels(
+  { groups }: LintContext,
+  names: readonly string[],
+): ReplicationGroup | undefined {
+  return (
+    groups.find(({ monitors }) => monitors.some(({ sentinel }) => names.includes(nameOf(sentinel)))) ??
+    groups[0]
+  );
+}
+
 export function createLintContext(
   draft: DeploymentDraft,
   boxes: Deployment['boxes'],
   compose: ComposeContext | null,
 ): LintContext {
   const monitorSets = monitorSetsOf(draft);
+  const groups = groupsOf(draft, monitorSets);
   return {
     draft,
-    groups: groupsOf(draft, monitorSets),
-    monitorSets,
+    groups,
+    monitorSets: monitorSets.flatMap((monitorSet) => splitByGroup(monitorSet, groups)),
     boxes,
     problems: draft.problems,
     compose,

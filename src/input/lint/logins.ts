@@ -15,9 +15,11 @@ import { formatList } from '../../util/text/format.ts';
 import { type FindingFault, faultRelyingOnReplicas } from './findingFault.ts';
 import {
   directivePosition,
+  groupOfSentinels,
   type LintContext,
   type Monitor,
   nameOf,
+  peersOf,
   type ReplicationGroup,
   serversOf,
 } from './lintContext.ts';
@@ -181,12 +183,10 @@ export function loginAsPeer(sentinel: SentinelNode, peer: SentinelNode): LoginRe
   return loginOrDefault(peer.config, peerCredentials(sentinel));
 }
 
-export function findPeerLoginFailures({
-  draft: { sentinels },
-  groups: [group],
-}: LintContext): readonly SimulatedHit[] {
-  for (const sentinel of sentinels) {
-    const peer = sentinels.find(
+export function findPeerLoginFailures(context: LintContext): readonly SimulatedHit[] {
+  for (const sentinel of context.draft.sentinels) {
+    const group = groupOfSentinels(context, [nameOf(sentinel)]);
+    const peer = peersOf(context, sentinel).find(
       (other) => other !== sentinel && loginAsPeer(sentinel.node, other.node) === null,
     );
     if (peer === undefined) continue;

@@ -107,7 +107,7 @@ function isSentinelConfig(source: string): boolean {
 export function findUnreadConfigFiles({ origins }: ComposeContext): readonly Hit[] {
   const byContainer = new Map<string, NodeOrigin[]>();
   for (const origin of startedServers(origins)) {
-    const { name } = origin.instance;
+    const name = `${origin.instance.machine ?? ''}:${origin.instance.name}`;
     byContainer.set(name, [...(byContainer.get(name) ?? []), origin]);
   }
   const hits = [...byContainer.values()].flatMap((all) => {

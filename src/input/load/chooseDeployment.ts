@@ -1,29 +1,32 @@
 /** Decides which deployment a folder stands for: its own, or else the only one with Sentinels below it. */
 
-import { basename, resolve } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import { checkStructure } from '../../domain/deployment/checkStructure.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
-import { InputError } from '../../util/parsing/diagnostic.ts';
+import { type Diagnostic, InputError } from '../../util/parsing/diagnostic.ts';
 import {
   addError,
   addNote,
-  addWarning,
   CHOICE_RULE,
   fileStart,
   hasErrors,
   type Problems,
   toInputError,
 } from '../../util/parsing/problems.ts';
+import { listFolder, pathKind } from '../../util/parsing/readFiles.ts';
 import { formatList, formatNumber } from '../../util/text/format.ts';
-import { definesSentinels } from '../compose/completeness.ts';
-import { findNearbyComposeFiles } from '../compose/nearbyComposeFiles.ts';
+import { definesSentinels, monitorsAnyServer } from '../compose/completeness.ts';
 import { findDefaultComposeFile } from '../compose/parser/findFiles.ts';
 import type { ComposeDeployment } from '../compose/readNodes.ts';
 import { findDeployments } from './findDeployments.ts';
-import type { FoundDeployment } from './foundDeployment.ts';
+import { CONF_FOLDER, type FoundDeployment } from './foundDeployment.ts';
 
 const LISTED_MAX = 24;
+const NAMED_MAX = 3;
+
+/** The errors of a Compose file that counts on another one for a service, network or volume. */
+const REFERS_OUTSIDE = /unknown service|neither image nor build|is not defined in the top-level/;
 
 /** What the choice needs to know of a deployment that was read. */
 interface ReadFiles {
@@ -73,11 +76,11 @@ function hasOwnSentinels(source: ReadFiles): boolean {
   return source.draft.sentinels.length > 0 && (source.containers || isLoadable(source));
 }
 
-/** A folder keeps its own servers, unless the Sentinels are in a variant right beside its Compose file. */
-function keepsOwnServers(own: ReadFiles, deployments: readonly FoundDeployment[]): boolean {
-  if (own.draft.redis.length === 0 || !isLoadable(own)) return false;
-  const nearby = own.compose === undefined ? [] : findNearbyComposeFiles(own.compose.project.file);
-  return !nearby.some((file) => deployments.some(({ parts }) => parts.includes(resolve(file))));
+function withNote<Source extends ReadFiles>(source: Source, file: string, text: string): Source {
+  const notes: Problems = [];
+  addNote(notes, fileStart(file), text, { rule: CHOICE_RULE });
+  source.draft.problems.unshift(...notes);
+  return source;
 }
 
 function readFound<Source extends ReadFiles>(
@@ -87,13 +90,31 @@ function readFound<Source extends ReadFiles>(
   read: Read<Source>,
 ): Source {
   const { path, overrides } = found;
-  const source = read(path, { ...options, file: overrides });
-  const notes: Problems = [];
-  const subject = overrides.length === 0 ? 'this' : `this file with ${formatList([...overrides])}`;
-  const text = `${subject} is used, as the only deployment with Sentinels in ${basename(resolve(folder))}`;
-  addNote(notes, fileStart(path), text, { rule: CHOICE_RULE });
-  source.draft.problems.unshift(...notes);
-  return { ...source, found };
+  const subject = overrides.length === 0 ? '' : ` with ${formatList([...overrides])}`;
+  const text = `using this${subject}, the only deployment with Sentinels in ${basename(resolve(folder))}`;
+  const isSingleFile = overrides.length === 0 && pathKind(path) === 'file';
+  const source = isSingleFile
+    ? readFileWithBase(path, options, read)
+    : read(path, { ...options, file: overrides });
+  return { found, ...withNote(source, path, text) };
+}
+
+/** Config files in the subfolders of a repository may be one of its several deployments. */
+function withOthersNamed<Source extends ReadFiles>(own: Source, folder: string): Source {
+  const { containers, compose, draft } = own;
+  if (containers || compose !== undefined || listFolder(folder).some((name) => name.endsWith('.conf')))
+    return own;
+  const others = findDeployments(folder).deployments.filter(
+    ({ summary }) => !summary.startsWith(CONF_FOLDER),
+  );
+  if (others.length === 0) return own;
+  const folders = [...new Set(draft.sentinels.map(({ node }) => dirname(node.at.file)))];
+  const names = formatList(others.slice(0, NAMED_MAX).map(argumentsOf));
+  return withNote(
+    own,
+    folder,
+    `using the config files in ${formatList(folders)}. To use ${names}, pass its path`,
+  );
 }
 
 function readOrError<Source>(read: () => Source): Source | InputError {
@@ -117,7 +138,8 @@ export function readFolder<Source extends ReadFiles>(
 ): Source {
   const own = readOrError(() => read(folder, options));
   const isRejected = own instanceof InputError;
-  if (!isRejected && hasOwnSentinels(own)) return own;
+  if (!isRejected && hasOwnSentinels(own)) return options.isStored ? own : withOthersNamed(own, folder);
+  if (!isRejected && options.isStored && options.sentinelsOptional && isLoadable(own)) return own;
   const { deployments, charts } = findDeployments(folder);
   const ownPaths = [folder, findDefaultComposeFile(folder) ?? folder].map((path) => resolve(path));
   const isOwn = ({ path, overrides }: FoundDeployment) =>
@@ -128,11 +150,40 @@ export function readFolder<Source extends ReadFiles>(
     if (isRejected) throw own;
     return own;
   }
-  if (!isRejected && keepsOwnServers(own, deployments)) {
-    const text = `this has no Sentinel. To simulate a failover, pass ${deployments.slice(0, 3).map(argumentsOf).join(' or ')}`;
-    addWarning(own.draft.problems, fileStart(own.draft.file), text, { rule: CHOICE_RULE });
-    return own;
-  }
   if (deployments.length > 1) throw severalError(folder, deployments);
   return readFound(deployments[0]!, folder, options, read);
+}
+
+function problemsOf(read: ReadFiles | InputError): readonly Diagnostic[] {
+  return read instanceof InputError ? read.diagnostics : read.draft.problems;
+}
+
+function errorCountOf(read: ReadFiles | InputError): number {
+  return problemsOf(read).filter(({ severity, rule }) => severity === 'error' || rule === 'does-not-start')
+    .length;
+}
+
+/**
+ * Reads a file. A Compose file that is incomplete alone is read as an override of the default file of its
+ * folder, if that supplies what it lacks.
+ */
+export function readFileWithBase<Source extends ReadFiles>(
+  file: string,
+  options: LoadOptions,
+  read: Read<Source>,
+): Source {
+  const own = readOrError(() => read(file, options));
+  const base = findDefaultComposeFile(dirname(file));
+  const isRejected = own instanceof InputError;
+  const needsBase = problemsOf(own).some(({ message }) => REFERS_OUTSIDE.test(message));
+  if (needsBase && base !== undefined && resolve(base) !== resolve(file)) {
+    const both = readOrError(() => read(base, { ...options, file: [file] }));
+    const isBetter = !(both instanceof InputError) && errorCountOf(both) < errorCountOf(own);
+    if (isBetter && both.compose !== undefined && monitorsAnyServer(both.compose)) {
+      const text = `this file is incomplete alone, so it is read as an override of ${basename(base)}`;
+      return { ...withNote(both, file, text), found: { path: base, overrides: [file] } };
+    }
+  }
+  if (isRejected) throw own;
+  return own;
 }

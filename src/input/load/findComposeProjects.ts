@@ -7,6 +7,7 @@ import { child, entriesOf, readYaml, toPlain, type YamlNode } from '../../util/p
 import { definesSentinels, monitorsAnyServer } from '../compose/completeness.ts';
 import { isVersion1Format } from '../compose/parser/composeSchema.ts';
 import { DEFAULT_NAMES } from '../compose/parser/findFiles.ts';
+import { findMachineFiles } from '../compose/perMachineProjects.ts';
 import { readCompose, readMachineFolders } from '../compose/readCompose.ts';
 import type { ComposeDeployment } from '../compose/readNodes.ts';
 import { isServerName } from '../compose/serverHeuristics.ts';
@@ -127,8 +128,13 @@ export function findComposeProjects(folders: readonly RepositoryFolder[]): reado
   const sites = folders
     .filter(({ path }) => parents.has(resolve(path)))
     .flatMap(({ path }) => {
-      const machines = unlessInputError(() => readMachineFolders(path, {}, false));
-      return machines !== null && definesSentinels(machines) ? [describe(path, [], machines)] : [];
+      const machines = unlessInputError(() => readMachineFolders(path, {}, false) ?? false);
+      if (machines === false) return [];
+      // Hosts that cannot be told apart without --hosts are still one deployment.
+      const parts = findMachineFiles(path).map((file) => resolve(file));
+      if (machines === null)
+        return [{ path, overrides: [], summary: 'a Compose file for each host', parts, isPartial: false }];
+      return definesSentinels(machines) ? [describe(path, [], machines)] : [];
     });
   const isOfSite = ({ path }: YamlFile) => sites.some(({ parts }) => parts.includes(resolve(path)));
   const found = [...sites, ...projectsOf(files.filter((file) => !isOfSite(file)))];

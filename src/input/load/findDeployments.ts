@@ -9,7 +9,7 @@ import { readConfFolder } from '../conf/confFolder.ts';
 import { enablesSentinel } from '../helm/helmValues.ts';
 import { findComposeProjects } from './findComposeProjects.ts';
 import { findManifestFolders } from './findManifestFolders.ts';
-import { describeNodes, type FoundDeployment } from './foundDeployment.ts';
+import { CONF_FOLDER, describeNodes, type FoundDeployment } from './foundDeployment.ts';
 import { listRepository, type RepositoryFolder } from './repositoryFiles.ts';
 
 export interface SearchResult {
@@ -65,7 +65,7 @@ function confFoldersIn(folders: readonly RepositoryFolder[]): readonly FoundDepl
     );
     // A lone redis.conf and sentinel.conf are usually the templates of an image or a package.
     const isPartial = !hasReplica || !isMonitored;
-    return [{ path, overrides: [], summary: `config files of ${describeNodes(draft)}`, parts, isPartial }];
+    return [{ path, overrides: [], summary: `${CONF_FOLDER} of ${describeNodes(draft)}`, parts, isPartial }];
   });
   // A parent folder counts only if its subfolders are the hosts of one deployment, not deployments themselves.
   const standsAlone = (one: FoundDeployment) =>

@@ -15,6 +15,9 @@ export interface FoundDeployment {
   readonly isPartial: boolean;
 }
 
+/** How the summary of a folder of config files begins. */
+export const CONF_FOLDER = 'config files';
+
 export function describeNodes({ redis, sentinels }: DeploymentDraft): string {
   return `${pluralize(redis.length, 'server')} and ${pluralize(sentinels.length, 'Sentinel')}`;
 }

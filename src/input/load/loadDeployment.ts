@@ -56,7 +56,7 @@ import { pinnedApplications } from '../lint/composeServices.ts';
 import { sharedSentinelIds } from '../lint/configPersistence.ts';
 import { type ComposeContext, createLintContext } from '../lint/lintContext.ts';
 import { reportLoadTimeFindings } from '../lint/loadTimeRules.ts';
-import { readFolder } from './chooseDeployment.ts';
+import { readFileWithBase, readFolder } from './chooseDeployment.ts';
 import type { FoundDeployment } from './foundDeployment.ts';
 import { rememberDeployment } from './rememberDeployment.ts';
 import { rejectWrongPath } from './wrongFile.ts';
@@ -73,8 +73,8 @@ export interface DeploymentSource {
   /** Called once the nodes are known to be valid. */
   readonly withProxies?: (draft: DeploymentDraft) => DeploymentDraft;
   readonly compose?: ComposeDeployment;
-  /** Set if a search of the given folder chose the deployment. */
-  readonly found?: FoundDeployment;
+  /** Set if the deployment was read from other files than the given path. */
+  readonly found?: Pick<FoundDeployment, 'path' | 'overrides'>;
 }
 
 /** Whether a YAML file describes a deployment rather than a scenario. */
@@ -99,7 +99,11 @@ function readHelm(root: YamlNode, file: string): DeploymentSource {
  * Reads a folder without a compose file: Helm values if it has them, otherwise one configuration file per
  * node.
  */
-function readPlainFolder(folder: string, { hosts = new Map() }: LoadOptions): DeploymentSource {
+function readPlainFolder(
+  folder: string,
+  { hosts = new Map() }: LoadOptions,
+  isThorough: boolean,
+): DeploymentSource {
   for (const name of listFolder(folder).filter((name) => /values.*\.ya?ml$/i.test(name))) {
     const file = join(folder, name);
     const values = helmValuesIn(file);
@@ -126,8 +130,10 @@ function readPlainFolder(folder: string, { hosts = new Map() }: LoadOptions): De
     });
     throw toInputError(problems);
   }
-  // Stop here: addresses cannot be resolved to nodes while a file is missing.
-  throwIfErrors(problems);
+  // Addresses cannot be resolved to nodes while a file is missing. A rejected line leaves the rest readable.
+  const isRejectedLine = ({ rule = '' }: Problems[number]) =>
+    ['bad-directive', 'hostname-not-resolved'].includes(rule);
+  if (!isThorough || hasErrors(problems.filter((each) => !isRejectedLine(each)))) throwIfErrors(problems);
   return { name: basename(resolve(folder)), draft, containers: false };
 }
 
@@ -178,7 +184,9 @@ function readOtherFormat(path: string, options: LoadOptions, isThorough: boolean
     const machines = readMachineFolders(path, options, isThorough);
     if (machines !== null) return composeSource(machines, false);
     const subprojects = readSplitProject(path, options);
-    return subprojects === null ? readPlainFolder(path, options) : singleProjectSource(subprojects, options);
+    return subprojects === null
+      ? readPlainFolder(path, options, isThorough)
+      : singleProjectSource(subprojects, options);
   }
   const machines = readWithSiblingMachines(path, options, isThorough);
   if (machines !== null) return composeSource(machines, false);
@@ -199,8 +207,8 @@ export function readDeploymentSource(
 ): DeploymentSource {
   rejectWrongPath(path);
   const read = (target: string, reading: LoadOptions) => readAnyFormat(target, reading, isThorough);
-  const isSearched = pathKind(path) === 'folder' && (options.file ?? []).length === 0;
-  const source = isSearched ? readFolder(path, options, read) : read(path, options);
+  const choose = pathKind(path) === 'folder' ? readFolder : readFileWithBase;
+  const source = (options.file ?? []).length === 0 ? choose(path, options, read) : read(path, options);
   rememberDeployment(source.name, source.draft);
   return { ...source, draft: draftWithServer(withOriginalMasters(source.draft), options.change) };
 }
@@ -231,8 +239,15 @@ export function applyChanges(deployment: Deployment, { change: changes = [] }: L
 }
 
 /** The container details that lint rules need. */
-export function composeDetailsOf({ project, nodes: { origins, failed } }: ComposeDeployment): ComposeContext {
-  return { project, origins, failed, files: project.files };
+export function composeDetailsOf({ project, nodes }: ComposeDeployment): ComposeContext {
+  const { origins, failed, unrelated = [] } = nodes;
+  const isJudged = ({ name }: { readonly name: string }) => !unrelated.includes(name);
+  return {
+    project: { ...project, services: project.services.filter(isJudged) },
+    origins: new Map([...origins].filter(([, { instance }]) => isJudged(instance.service))),
+    failed,
+    files: project.files,
+  };
 }
 
 /**
@@ -254,10 +269,11 @@ export interface LocatedDeployment {
 export function locateDeployment(path: string, options: LoadOptions): LocatedDeployment {
   const source = readDeploymentSource(path, options);
   const { path: foundPath = path, overrides = [] } = source.found ?? {};
+  const profile = source.compose?.chosenProfiles;
   return {
     deployment: deploymentFrom(source, options),
     path: foundPath,
-    options: overrides.length === 0 ? options : { ...options, file: overrides },
+    options: { ...options, ...(overrides.length > 0 && { file: overrides }), ...(profile && { profile }) },
   };
 }
 

@@ -62,6 +62,8 @@ export function readLoadOptions(node: YamlNode, from: string): LoadOptions {
     entriesOf(child(node, key)).map(([name, { value }]) => [name, String(toPlain(value))] as const);
   return {
     file: itemsOf(child(node, 'file')).map((item) => pathFrom(from, String(toPlain(item)))),
+    profile: itemsOf(child(node, 'profile')).map((item) => String(toPlain(item))),
+    isStored: true,
     set: texts('set').map(([key, value]) => ({ key, value })),
     hosts: new Map(texts('hosts')),
     change: texts('change').map(([name, value]) => ({ name, value })),

@@ -2,11 +2,13 @@
  * Rejects a path given by mistake with one clear message, before the YAML parser reports an error for every
  * line.
  */
+
 import { dirname, extname, join } from 'node:path';
 import { addError, fileStart, type Problems, toInputError } from '../../util/parsing/problems.ts';
 import { listFolder, pathKind, readText } from '../../util/parsing/readFiles.ts';
 import { readYaml } from '../../util/parsing/yamlTree.ts';
 import { findDefaultComposeFile } from '../compose/parser/findFiles.ts';
+import { leadingWords } from '../conf/confFolder.ts';
 import { isManifestText } from '../kubernetes/manifestFiles.ts';
 
 const EXPECTED = 'a Compose file, a folder with a Compose file or config files, or a scenario file';
@@ -45,7 +47,19 @@ function hintFor(path: string): string {
   return file === undefined ? '' : `did you mean ${file}?`;
 }
 
+function rejectConfFile(path: string): never {
+  const opened = readText(path);
+  const text = 'text' in opened ? opened.text : '';
+  if (leadingWords(text).length === 0) {
+    const message = `the file is empty${text.trim() === '' ? '' : ', except for comments'}`;
+    reject(path, message, 'copy the config file again, or pass the one that the server really reads');
+  }
+  const hint = `${hintFor(path)}; sentinelsim check also takes one file`;
+  return reject(path, 'the file is one config file, not a whole deployment', hint);
+}
+
 export function rejectUnrelatedFile(path: string): never {
+  if (extname(path) === '.conf') rejectConfFile(path);
   return reject(path, 'the file is neither a Compose file nor a scenario', hintFor(path));
 }
 

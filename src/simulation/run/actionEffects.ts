@@ -56,6 +56,26 @@ export function eachMachine(cluster: Cluster, names: NodeNames, act: (machine: n
 }
 
 /**
+ * Cuts a machine's power. A client that is there only because the Sentinels report 127.0.0.1 keeps running,
+ * since its record is what measures the outage. It loses its connections, as a restarted application would.
+ */
+export function powerOff(cluster: Cluster, machine: number): void {
+  const { world, scenario } = cluster;
+  const isHere = (process: number) => world.plan.programs[process]!.machine === machine;
+  const unplaced = processesOf(
+    cluster,
+    scenario.clients.flatMap(({ name, at }) => (at === null ? name : [])),
+  );
+  const { redis, sentinels } = scenario.deployment;
+  const nodes = processesOf(
+    cluster,
+    [...redis, ...sentinels].map(({ name }) => name),
+  ).filter(isHere);
+  if (nodes.length > 0 && unplaced.some(isHere)) for (const node of nodes) world.killWithPowerLoss(node);
+  else world.powerOff(machine);
+}
+
+/**
  * For a node without a stored container, emulates a start script that asks the Sentinels for the current master and configures the server to
  * replicate from it.
  */

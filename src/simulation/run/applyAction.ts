@@ -66,7 +66,7 @@ const EFFECTS: { readonly [Name in ActionName]: Effect<ActionOf<Name>> } = {
     effects.eachMachine(cluster, names, (machine) => cluster.world.changeClock(machine, byUs)),
   restore: (cluster, [names = []], { backup }) => effects.restore(cluster, names, backup),
   'power-off': (cluster, [names = []]) =>
-    effects.eachMachine(cluster, names, (machine) => cluster.world.powerOff(machine)),
+    effects.eachMachine(cluster, names, (machine) => effects.powerOff(cluster, machine)),
   disk(cluster, [names = []], action) {
     effects.setDisk(cluster, names, !action.full);
     const end = () => effects.setDisk(cluster, names, action.full);

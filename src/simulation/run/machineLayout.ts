@@ -44,7 +44,10 @@ function freeAddress(name: string, taken: Set<string>): string {
  * Returns the node whose machine a client shares, or null. If the Sentinels report 127.0.0.1 as the master,
  * the client must run on their machine.
  */
-function colocatedNodeOf({ at }: ClientPlan, { sentinels, wiring }: Deployment): string | null {
+export function colocatedNodeOf(
+  { at }: Pick<ClientPlan, 'at'>,
+  { sentinels, wiring }: Deployment,
+): string | null {
   const [sentinel] = sentinels;
   if (at !== null || sentinel === undefined || !isOnSharedMachine(sentinel.name, wiring)) return at;
   return isLoopback(sentinel.config.masters[0]?.host ?? '') ? sentinel.name : null;

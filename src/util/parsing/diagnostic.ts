@@ -40,9 +40,11 @@ export class InputError extends Error {
   readonly diagnostics: readonly Diagnostic[];
 
   constructor(diagnostics: readonly Diagnostic[]) {
-    super(diagnostics.map(formatDiagnostic).join('\n'));
+    const isError = ({ severity }: Diagnostic) => Number(severity === 'error');
+    const errorsFirst = [...diagnostics].sort((a, b) => isError(b) - isError(a));
+    super(errorsFirst.map(formatDiagnostic).join('\n'));
     this.name = 'InputError';
-    this.diagnostics = diagnostics;
+    this.diagnostics = errorsFirst;
   }
 }
 

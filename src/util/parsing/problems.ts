@@ -109,6 +109,20 @@ export function warnOfLookalike(
   return true;
 }
 
+/** Adds an error for a limit of sentinelsim, which says nothing about the deployment. `hint` is the way out. */
+export function addLimit(
+  problems: Problems,
+  at: Position,
+  subject: string,
+  reason: string,
+  details: DiagnosticDetails & { readonly hint: string },
+): void {
+  add(problems, 'error', at, `could not simulate ${subject}: ${reason}`, {
+    ...details,
+    rule: UNSUPPORTED_RULE,
+  });
+}
+
 export function addWarning(
   problems: Problems,
   at: Position,

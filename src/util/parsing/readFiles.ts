@@ -31,6 +31,8 @@ export type FileReadResult =
       readonly isFolder?: boolean;
       /** Set if the file can be opened, but is too large or not text. */
       readonly isRefused?: true;
+      /** Set if the real program may well have the file. `error` is then a clause that says why it is unknown. */
+      readonly isUnknown?: true;
     };
 
 /** Like `FileReadResult`, but with undecoded bytes. */

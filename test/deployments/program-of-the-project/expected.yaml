@@ -1,1 +1,1 @@
-error: "the start command of s1 calls watcher, which sentinelsim cannot emulate"
+error: "could not simulate s1: its start command calls watcher"

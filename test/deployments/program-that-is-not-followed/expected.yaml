@@ -1,1 +1,1 @@
-error: "the start command of r1 calls python3, which sentinelsim cannot emulate"
+error: "could not simulate r1: its start command calls python3"

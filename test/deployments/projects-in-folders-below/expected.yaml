@@ -1,1 +1,1 @@
-error: "the folder has no Compose file, but its subfolders a and b each have one"
+error: "the folder has 2 deployments with Sentinels"

@@ -150,7 +150,7 @@ test('servers that refuse remote connections get a warning', () => {
 describe('an incomplete or ambiguous configuration folder', () => {
   test('a master without a file is an error', () => {
     expect(errorsOf({ 'redis-2.conf': REPLICA, 'sentinel.conf': MONITOR })).toEqual([
-      'no config file matches the master 10.0.0.1:6379. The folder has redis-2 (port 6379), sentinel (port 26379); add the config file of the master to the folder',
+      'no config file matches the master 10.0.0.1:6379. The folder has redis-2 (port 6379), sentinel (port 26379); add the files of the master to the folder, or name its host with --hosts NAME=10.0.0.1',
     ]);
   });
 

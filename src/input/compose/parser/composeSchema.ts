@@ -191,7 +191,7 @@ export function isVersion1Format(model: YamlNode): boolean {
   return !model.entries.has('services') && [...model.entries.values()].some(looksLikeService);
 }
 
-function reportVersion1Format(at: Position, problems: Problems): void {
+export function reportVersion1Format(at: Position, problems: Problems): void {
   addError(problems, at, 'this file uses Compose file format 1, which Docker Compose no longer supports', {
     expected: 'a top-level services key',
     hint: 'add services: as the first line and indent the rest',
@@ -200,10 +200,6 @@ function reportVersion1Format(at: Position, problems: Problems): void {
 
 /** Validates the merged files, which must be in long syntax. */
 export function validateComposeSchema(model: YamlMapping, problems: Problems): void {
-  if (isVersion1Format(model)) {
-    reportVersion1Format(model.at, problems);
-    return;
-  }
   if (!model.entries.has('services')) {
     const { file } = model.at;
     const [other] = listRedisComposeFiles(dirname(file)).filter((each) => each !== file);

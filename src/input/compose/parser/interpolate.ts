@@ -21,11 +21,15 @@ function interpolateScalar(node: YamlScalar, interpolation: Interpolation): Yaml
   const result = replaceVariables(node.text, variables);
   if ('refusal' in result) {
     const name = result.missing;
-    if (name !== null && missing.has(name)) return node;
-    if (name !== null) missing.add(name);
-    const hint = name === null ? '' : setVariableHint(name, folder);
-    addError(problems, node.at, result.refusal, { found: node.text, hint });
-    return node;
+    if (name === null || !missing.has(name)) {
+      const hint = name === null ? '' : setVariableHint(name, folder);
+      addError(problems, node.at, result.refusal, { found: node.text, hint });
+    }
+    if (name === null || variables.get(name)) return node;
+    missing.add(name);
+    // A stand-in keeps the rest of the value readable, for the checks that go on.
+    const get = (other: string) => (other === name ? `value-of-${name}` : variables.get(other));
+    return interpolateScalar(node, { ...interpolation, variables: { get } });
   }
   for (const name of result.unset) {
     if (unset.has(name)) continue;

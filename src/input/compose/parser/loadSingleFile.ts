@@ -4,6 +4,7 @@ import { LIMITS } from '../../../util/limits.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { addError, fileStart, type Problems } from '../../../util/parsing/problems.ts';
 import { readGoYaml, type YamlMapping } from '../../../util/parsing/yamlTree.ts';
+import { isVersion1Format, reportVersion1Format } from './composeSchema.ts';
 import { readComposeText, warnOfDisguisedServers } from './composeText.ts';
 import { interpolateTree } from './interpolate.ts';
 import { toLongSyntax } from './longSyntax.ts';
@@ -58,7 +59,9 @@ function parse(file: string, namedAt: Position | null, { problems, read }: LoadS
     const [first = mapping({}, fileStart(file)), ...others] = mappings;
     const root = others.reduce(merge, first);
     warnOfDisguisedServers(root, problems);
-    return root;
+    if (!isVersion1Format(root)) return root;
+    reportVersion1Format(root.at, problems);
+    return mapping({ services: root }, root.at);
   }
   addError(problems, other.at, 'the file is not a Compose file', { expected: 'a mapping with services' });
   return null;

@@ -58,6 +58,13 @@ function readDependsOn(
     if (active.has(name) || !isRequired) continue;
     const inactive = child(child(model, 'services'), name);
     const profiles = inactive?.kind === 'mapping' ? profilesOf(inactive).join(', ') : '';
+    const [owner] = [...active].find(([, other]) => textOf(child(other, 'container_name')) === name) ?? [];
+    if (inactive === undefined && owner !== undefined) {
+      const key = child(child(service, 'depends_on'), name) === undefined ? 'this key' : 'depends_on';
+      const text = `unknown service ${name}: that is the container_name of ${owner}, but ${key} takes service names`;
+      addError(problems, at, text, { found: name, hint: `write ${owner}` });
+      continue;
+    }
     addError(
       problems,
       at,

@@ -1,7 +1,7 @@
 import { formatList } from '../../../util/text/format.ts';
 import { findClientEndpoints, findPinnedEndpoints, monitoredServers } from '../composeServices.ts';
 import type { FindingFault } from '../findingFault.ts';
-import { nameOf } from '../lintContext.ts';
+import { nameOf, peersOf } from '../lintContext.ts';
 import type { SimulatedHit, SimulatedRule } from '../rule.ts';
 
 export const clientNotFollowing: SimulatedRule = {
@@ -52,7 +52,9 @@ export const clientNotFollowing: SimulatedRule = {
           },
         ];
       }
-      if (sentinels.size !== 1 || context.draft.sentinels.length < 2) return [];
+      const known = context.draft.sentinels.filter((each) => sentinels.has(nameOf(each)));
+      const peers = known.length === 1 ? peersOf(context, known[0]!) : [];
+      if (peers.length < 2) return [];
       const message = `${service.name} knows only one Sentinel, ${sentinelEndpoint!.address}. While that Sentinel is down, it cannot find the master.`;
       const nodes = [...sentinels];
       const monitoredGroups = context.groups.filter(({ monitors }) =>
@@ -67,7 +69,7 @@ export const clientNotFollowing: SimulatedRule = {
         {
           at: sentinelEndpoint!.at,
           message,
-          fix: `Give ${service.name} the addresses of all ${context.draft.sentinels.length} Sentinels.`,
+          fix: `Give ${service.name} the addresses of all ${peers.length} Sentinels.`,
           fault,
         },
       ];

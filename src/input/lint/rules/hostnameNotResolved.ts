@@ -5,7 +5,7 @@ import { formatList } from '../../../util/text/format.ts';
 import { replaceLine } from '../edits.ts';
 import { faultRelyingOnSentinels } from '../findingFault.ts';
 import { hitsFromDiagnostics, oncePerLine } from '../hits.ts';
-import { hostAsWritten, type Monitor, nameOf } from '../lintContext.ts';
+import { groupOfSentinels, hostAsWritten, type Monitor, nameOf } from '../lintContext.ts';
 import type { Edit, SimulatedRule } from '../rule.ts';
 import { nodesConfiguredAt } from '../startupFailures.ts';
 
@@ -50,7 +50,7 @@ export const hostnameNotResolved: SimulatedRule = {
       : `${host} is a hostname and resolve-hostnames is off`;
     const message = `${formatList(sentinelNames)} ${sentinelNames.length === 1 ? 'exits' : 'exit'} at startup, because ${why}${isAll ? '. No failover is possible' : ''}.`;
     const fix = isPlaceholder(host) ? { fix: PLACEHOLDER_HINT } : {};
-    const fault = faultRelyingOnSentinels(context.groups[0], sentinelNames);
+    const fault = faultRelyingOnSentinels(groupOfSentinels(context, sentinelNames), sentinelNames);
     return [{ at: first.at, message, ...fix, fault, edits: rejecting.flatMap(resolveHostnamesEdits) }];
   },
 };

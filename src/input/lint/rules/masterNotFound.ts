@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
+import { UNSUPPORTED_RULE } from '../../../util/parsing/problems.ts';
 import { faultRelyingOnSentinels } from '../findingFault.ts';
 import { hitsFromDiagnostics, oncePerLine } from '../hits.ts';
 import type { LintContext } from '../lintContext.ts';
@@ -19,7 +20,8 @@ function isExplained(context: LintContext): boolean {
   const isRejectedMonitorLine = ({ severity, found }: Diagnostic) =>
     severity === 'error' && /^sentinel\s+monitor\s/i.test(found);
   return (
-    hitsFromDiagnostics(context, 'does-not-start').length > 0 || context.problems.some(isRejectedMonitorLine)
+    ['does-not-start', UNSUPPORTED_RULE].some((rule) => hitsFromDiagnostics(context, rule).length > 0) ||
+    context.problems.some(isRejectedMonitorLine)
   );
 }
 

@@ -1,7 +1,24 @@
 import { majority } from '../../../../models/sentinel/quorum.ts';
 import { quorumFix } from '../advice.ts';
-import { areAllNodesKnown, groupOfMonitor, type Monitor, nameOf } from '../lintContext.ts';
-import type { SimulatedRule } from '../rule.ts';
+import {
+  areAllNodesKnown,
+  failedServices,
+  groupOfMonitor,
+  type LintContext,
+  type Monitor,
+  nameOf,
+} from '../lintContext.ts';
+import type { SimulatedHit, SimulatedRule } from '../rule.ts';
+
+/** Two Sentinels need each other whatever their quorum, so this holds even if their files cannot be read. */
+function findPairOfUnknown(context: LintContext): readonly SimulatedHit[] {
+  const failed = failedServices(context, 'sentinel');
+  const count = failed.reduce((sum, service) => sum + service.count, 0);
+  if (count !== 2 || context.monitorSets.length > 0) return [];
+  const message =
+    'Electing a leader requires the votes of both Sentinels. No failover happens while one of them is down.';
+  return [{ at: failed[0]!.at, message, fault: null }];
+}
 
 export const quorumNeedsAll: SimulatedRule = {
   id: 'quorum-needs-all',
@@ -12,7 +29,7 @@ export const quorumNeedsAll: SimulatedRule = {
   source: 'sentinelGetLeader; S-ELECT-2',
   find: (context) =>
     !areAllNodesKnown(context, 'sentinel')
-      ? []
+      ? findPairOfUnknown(context)
       : context.monitorSets.flatMap(({ name, monitors }) => {
           const { length } = monitors;
           const needsAll = ({ master }: Monitor) => Math.max(master.quorum, majority(length)) === length;

@@ -1,7 +1,7 @@
 import { formatList } from '../../../util/text/format.ts';
 import { configPersistenceOf, type RewriteLoss } from '../configPersistence.ts';
 import { faultRelyingOnSentinels } from '../findingFault.ts';
-import { nameOf } from '../lintContext.ts';
+import { groupOfSentinels, nameOf } from '../lintContext.ts';
 import { podConfigFile } from '../podDetails.ts';
 import type { Severity, SimulatedHit, SimulatedRule } from '../rule.ts';
 
@@ -36,7 +36,7 @@ export const sentinelConfigNotWritable: SimulatedRule = {
           ...(context.draft.kubernetes && { fix: POD_FIX }),
           message: `${why}. Sentinel must be able to write it, so ${formatList(names)} ${exits}.`,
           fault: {
-            ...faultRelyingOnSentinels(context.groups[0], names),
+            ...faultRelyingOnSentinels(groupOfSentinels(context, names), names),
             ...(loss === 'not-owned' ? { unusableNodes: names } : {}),
           },
         },

@@ -2,7 +2,7 @@ import type { SentinelDraft } from '../../../domain/deployment/deploymentDraft.t
 import { formatList } from '../../../util/text/format.ts';
 import { configPersistenceOf, sentinelConfigKey } from '../configPersistence.ts';
 import { faultRelyingOnSentinels } from '../findingFault.ts';
-import { directivePosition, nameOf } from '../lintContext.ts';
+import { directivePosition, groupOfSentinels, nameOf, peersOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
 
 export const sentinelConfigShared: SimulatedRule = {
@@ -21,7 +21,10 @@ export const sentinelConfigShared: SimulatedRule = {
           sentinels.some((other, at) => at !== index && keyOf(other) === keyOf(sentinel)),
       );
     const sameFile = duplicatesBy((sentinel) => sentinelConfigKey(context, sentinel));
-    const sameId = duplicatesBy(({ node }) => node.config.myId);
+    const idOf = ({ node }: SentinelDraft) => node.config.myId;
+    const sameId = duplicatesBy(idOf).filter((sentinel) =>
+      peersOf(context, sentinel).some((peer) => peer !== sentinel && idOf(peer) === idOf(sentinel)),
+    );
     return [
       ...(sameFile.length === 0
         ? []
@@ -29,7 +32,10 @@ export const sentinelConfigShared: SimulatedRule = {
             {
               at: configPersistenceOf(context, sameFile[0]!).at,
               message: `${formatList(sameFile.map(nameOf))} share one config file. They overwrite each other's state and end up with the same ID.`,
-              fault: faultRelyingOnSentinels(context.groups[0], sameFile.map(nameOf)),
+              fault: faultRelyingOnSentinels(
+                groupOfSentinels(context, sameFile.map(nameOf)),
+                sameFile.map(nameOf),
+              ),
             },
           ]),
       ...(sameId.length === 0
@@ -38,7 +44,10 @@ export const sentinelConfigShared: SimulatedRule = {
             {
               at: directivePosition(sameId[0]!, 'myid'),
               message: `${formatList(sameId.map(nameOf))} have the same myid. They do not discover each other, so they cannot agree on a failover.`,
-              fault: faultRelyingOnSentinels(context.groups[0], sameId.map(nameOf)),
+              fault: faultRelyingOnSentinels(
+                groupOfSentinels(context, sameId.map(nameOf)),
+                sameId.map(nameOf),
+              ),
             },
           ]),
     ];

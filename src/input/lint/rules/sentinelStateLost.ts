@@ -1,5 +1,5 @@
 import { configPersistenceOf } from '../configPersistence.ts';
-import { nameOf } from '../lintContext.ts';
+import { groupOfSentinels, nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
 
 export const sentinelStateLost: SimulatedRule = {
@@ -20,7 +20,7 @@ export const sentinelStateLost: SimulatedRule = {
       first.loss === 'mounted-alone'
         ? 'Sentinel cannot rewrite a config file that is a single-file bind mount'
         : 'Every start regenerates the Sentinel config file';
-    const [group] = context.groups;
+    const group = groupOfSentinels(context, [nameOf(first.sentinel)]);
     const subject = lossy.length === 1 ? nameOf(first.sentinel) : 'a Sentinel';
     return [
       {

@@ -3,7 +3,7 @@ import { sentinelsReachableAsAnnounced } from '../../../domain/deployment/addres
 import type { SentinelDraft } from '../../../domain/deployment/deploymentDraft.ts';
 import { formatList } from '../../../util/text/format.ts';
 import { faultRelyingOnSentinels } from '../findingFault.ts';
-import { directivePosition, nameOf } from '../lintContext.ts';
+import { directivePosition, groupOfSentinels, nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
 
 /**
@@ -21,7 +21,8 @@ export const sentinelsAnnounceWrongAddress: SimulatedRule = {
   costs: 'The other Sentinels cannot get its vote.',
   fix: "Announce each Sentinel's own address and port, or remove announce-ip and announce-port.",
   source: 'sentinelSendHello, sentinelProcessHelloMessage; S-HELLO-1, S-HELLO-7',
-  find: ({ draft, groups }) => {
+  find: (context) => {
+    const { draft } = context;
     const { sentinels } = draft;
     const reachable = sentinelsReachableAsAnnounced(
       sentinels.map(({ node }) => node),
@@ -46,7 +47,10 @@ export const sentinelsAnnounceWrongAddress: SimulatedRule = {
       {
         at: directivePosition(unreachable[0]!, 'announce-ip', 'announce-port'),
         message,
-        fault: faultRelyingOnSentinels(groups[0], unreachable.map(nameOf)),
+        fault: faultRelyingOnSentinels(
+          groupOfSentinels(context, unreachable.map(nameOf)),
+          unreachable.map(nameOf),
+        ),
       },
     ];
   },

@@ -46,6 +46,7 @@ export function addDeploymentOptions(command: Command): Command {
       'merge another Compose file, as docker compose -f does (repeatable)',
       collectRepeated,
     )
+    .option('--profile <name>', 'activate a Compose profile (repeatable)', collectRepeated)
     .option('--set <key=value>', 'set an x-sentinelsim key, such as run.cache=off (repeatable)', parseSetting)
     .option('--hosts <list>', 'the host of each .conf file, such as a=10.0.0.1,b=10.0.0.2', parseHosts)
     .option(

@@ -46,10 +46,12 @@ import { shardCommand } from './shardCommand.ts';
 /** Adds the load options of the command line to those that a study file gives for a deployment. */
 function withLoadOptions(
   own: LoadOptions,
-  { file = [], set = [], hosts = new Map(), change = [] }: LoadOptions,
+  { file = [], profile = [], set = [], hosts = new Map(), change = [] }: LoadOptions,
 ) {
   return {
+    ...own,
     file: [...(own.file ?? []), ...file],
+    profile: [...(own.profile ?? []), ...profile],
     set: [...(own.set ?? []), ...set],
     hosts: new Map([...(own.hosts ?? []), ...hosts]),
     change: [...(own.change ?? []), ...change],

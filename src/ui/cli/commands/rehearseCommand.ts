@@ -24,9 +24,10 @@ export async function rehearseCommand(request: RehearseRequest, output: Output):
     quiet,
     verbose,
   } = request;
-  const { file: files = [], set = [], hosts, change = [] } = request;
+  const { file: files = [], profile = [], set = [], hosts, change = [] } = request;
   const options = {
     file: request.deployment === undefined ? files.slice(1) : files,
+    profile,
     set,
     change,
     ...(hosts === undefined ? {} : { hosts }),

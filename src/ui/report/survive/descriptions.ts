@@ -11,6 +11,7 @@ import type { Score, Scores, SuggestedChange, Survival } from '../../../analysis
 import { libraryLabel } from '../../../domain/clients/libraryChoice.ts';
 import { withMaskedPasswords } from '../../../domain/clients/maskPasswords.ts';
 import { formatLibraryOptions } from '../../../domain/clients/optionFixes.ts';
+import { colocatedNodeOf } from '../../../simulation/run/machineLayout.ts';
 import { configuredMastersOf, masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
 import {
   formatList,
@@ -163,10 +164,11 @@ const survivalMaster = ({ deployment }: Topology): string => masterGroupsOf(depl
 
 function methodItems(survival: Survival): string[] {
   const { runs, seed } = survival;
-  const { dataset } = survival.scenario;
+  const { dataset, deployment } = survival.scenario;
   const megabytes = Math.round((dataset.keys * dataset.valueBytes) / 1e6);
+  const isApart = colocatedNodeOf({ at: null }, deployment) === null;
   return [
-    `client on its own ${hasPods(survival) ? 'node' : 'host'}`,
+    `client on ${isApart ? 'its own' : 'the same'} ${hasPods(survival) ? 'node' : 'host'}`,
     ...(megabytes === 0 ? [] : [`${formatNumber(megabytes)} MB of data`]),
     `${pluralize(runs, 'run')} per failure from seed ${seed}`,
   ];

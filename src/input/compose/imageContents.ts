@@ -1,0 +1,150 @@
+/**
+ * Tells whether a program or file that the emulation lacks is missing in the real container too. Only then is
+ * its absence the user's mistake.
+ */
+import { basename, posix } from 'node:path';
+import { type ContainerFiles, mountOf } from '../../containers/containerFiles.ts';
+import { findDockerfile } from '../../containers/dockerfile.ts';
+import { type Image, runStepsText } from '../../containers/image.ts';
+import { listFolder, readText } from '../../util/parsing/readFiles.ts';
+import type { ComposeProject, ComposeService } from './composeProject.ts';
+import { serviceArgs } from './serviceArgs.ts';
+
+export interface ServiceImage {
+  readonly service: ComposeService;
+  readonly image: Image;
+  readonly project: ComposeProject;
+}
+
+const wordsOf = (text: string) => new Set(text.trim().split(/\s+/));
+
+/** Programs of both Debian's essential packages and BusyBox, and Redis's own tools. */
+const IN_EVERY_IMAGE = wordsOf(`
+  addgroup adduser arch base64 chroot cksum cmp dd dmesg expand factor fallocate flock fold getconf getopt groups
+  gunzip gzip hostid iconv ldd link logname mkfifo mknod mount mountpoint nl nsenter od paste printenv renice shred
+  shuf sha1sum sha256sum sha512sum split stty sum tac tar truncate tty umount unexpand unlink unshare who whoami yes
+  zcat redis-benchmark redis-check-aof redis-check-rdb valkey-benchmark valkey-check-aof valkey-check-rdb`);
+const IN_DEBIAN = wordsOf(`
+  b2sum base32 chrt csplit dpkg findmnt fmt groupadd groupmod join locale lscpu mawk more numfmt openssl perl pidof pr
+  prlimit script start-stop-daemon tput tsort useradd usermod`);
+const IN_BUSYBOX = wordsOf(`
+  arp busybox crond crontab dos2unix hexdump less lsof netstat pkill route strings top traceroute unix2dos unzip
+  uptime usleep vi watch wget xxd`);
+const IN_BITNAMI = wordsOf('curl free install_packages pgrep pkill ps top uptime wait-for-port');
+
+const INSTALLS_PACKAGES =
+  /\b(?:apt(?:-get)?|apk|yum|dnf|microdnf|pip3?)\b[^\n;&]*\b(?:install|add)\b|install_packages/;
+
+export function mayHaveProgram({ service, image }: ServiceImage, program: string): boolean {
+  const providesProgram = (path: string) => basename(path) === program || listFolder(path).includes(program);
+  const isAddedByBuild = image.steps.some((step) =>
+    step.do === 'run'
+      ? step.script.includes(program)
+      : 'path' in step.from && providesProgram(step.from.path),
+  );
+  return (
+    image.flavour === 'other' ||
+    // Redis Stack is built on Ubuntu, with more programs than a slim image.
+    image.name.includes('redis-stack') ||
+    IN_EVERY_IMAGE.has(program) ||
+    (image.isAlpine ? IN_BUSYBOX : IN_DEBIAN).has(program) ||
+    (image.flavour === 'bitnami' && IN_BITNAMI.has(program)) ||
+    isAddedByBuild ||
+    service.mounts.some(({ source }) => source !== null && providesProgram(source))
+  );
+}
+
+/** A package often has another name than its programs. */
+export function installsPackages({ service, image }: ServiceImage): boolean {
+  return INSTALLS_PACKAGES.test([runStepsText(image), ...serviceArgs(service)].join('\n'));
+}
+
+/** Paths that the kernel, Docker or the base image fill, of which the emulation has only a few. */
+const SYSTEM_PATH = new RegExp(
+  [
+    '^/(?:proc|sys|dev|lib|s?bin|usr/(?:s?bin|lib|share)|opt/redis-stack|opt/bitnami/(?:scripts|common))/',
+    '^/etc/(?:[\\w-]+[-_](?:release|version)|resolv.conf|passwd|group|profile|localtime|timezone|issue|sysctl.conf)$',
+    '^/etc/(?:ssl|apt|apk|security|sysctl.d|profile.d)/',
+    '^/opt/bitnami/[\\w-]+/(?:bin/|etc.default|etc/\\w+-default.conf$)',
+  ].join('|'),
+);
+
+/** Build commands that write files which the emulation does not get. */
+const GENERATOR =
+  /(?:^|[\s;&|(])(python[\d.]*|perl|ruby|node|php|make|git|tar|unzip|gomplate|confd|j2)\s+(?!-m pip|\\|&&)/m;
+
+function dockerfileOf({ build }: ComposeService): string {
+  if (build === null) return '';
+  if ('text' in build.dockerfile) return build.dockerfile.text;
+  const opened = readText(findDockerfile(build) ?? '');
+  return 'text' in opened ? opened.text.replace(/\\\r?\n/g, ' ') : '';
+}
+
+function isWithin(path: string, folder: string): boolean {
+  return !posix.relative(folder, path).startsWith('..');
+}
+
+function unreadBuildStep({ service, image }: ServiceImage, path: string): string | null {
+  const dockerfile = dockerfileOf(service);
+  const pathsIn = (text: string) => text.split(/[\s"',[\]]+/).filter((word) => word !== '');
+  const resolved = (word: string) => posix.resolve(image.workingFolder, word);
+  const copies = dockerfile.match(/^\s*(?:COPY\s.*--from=|ADD\s.*(?::\/\/|\.t(?:ar|gz)\b)).*/gim) ?? [];
+  const volumes = dockerfile.match(/^\s*VOLUME\s.*/gim) ?? [];
+  const line =
+    copies.find((each) => isWithin(path, resolved(pathsIn(each).at(-1)!))) ??
+    volumes.find((each) => pathsIn(each).some((word) => isWithin(resolved(word), path)));
+  if (line !== undefined) return line.trim().split(/\s/)[0]!.toUpperCase();
+  const commands = runStepsText(image).replace(/\\\r?\n/g, ' ');
+  const withoutInstalls = commands.replace(/\b(?:install|add|install_packages)\b[^\n;&]*/g, '');
+  const isNamed = commands.includes(posix.basename(path));
+  const [, program] =
+    GENERATOR.exec(withoutInstalls) ??
+    (isNamed ? /\b(curl|wget|useradd|adduser)\b/.exec(withoutInstalls) : null) ??
+    [];
+  return program === undefined ? null : `RUN ${program}`;
+}
+
+/** Another service that mounts the same storage and may write the file at its start. */
+function findWriter(
+  { service, project }: ServiceImage,
+  target: string,
+  source: string | null,
+): string | null {
+  const volume = service.volumes.get(target);
+  const writes = (other: ComposeService) => {
+    const [program = ''] = serviceArgs(other);
+    const runsOwnCode =
+      other.build !== null || (program !== '' && !/^-|(?:redis|valkey)-\w+$|\.conf$/.test(program));
+    const sharesStorage = other.mounts.some(
+      (mount) =>
+        !mount.readOnly &&
+        (source === null
+          ? volume !== undefined && other.volumes.get(mount.target) === volume
+          : mount.source !== null && isWithin(source, mount.source)),
+    );
+    return runsOwnCode && sharesStorage && service.dependsOn.includes(other.name);
+  };
+  return project.services.find(writes)?.name ?? null;
+}
+
+/** Why the real container may have a path that the emulated one lacks, as a clause. Null if it cannot. */
+export function whyPathMayExist(source: ServiceImage, files: ContainerFiles, path: string): string | null {
+  const { service, image, project } = source;
+  if (SYSTEM_PATH.test(path)) return `the simulated image has no ${path}`;
+  const mount = mountOf(files, path);
+  if (mount !== undefined) {
+    const writer = findWriter(source, mount.target, mount.source);
+    if (writer !== null) return `${path} may be written by ${writer}, whose files are not passed on`;
+    if (mount.source !== null) return null;
+    const volume = project.volumeNames.get(service.volumes.get(mount.target) ?? '');
+    if (volume !== undefined && !volume.startsWith(`${project.name}_`))
+      return `${path} is in the volume ${volume}, whose contents are unknown`;
+  }
+  const step = unreadBuildStep(source, path);
+  if (step !== null) return `${path} may come from the build step ${step}, which is not simulated`;
+  const isPlainSystem =
+    /^(?:docker\.io\/)?(?:library\/)?(?:alpine|debian|ubuntu|centos|busybox)(?:[:@]|$)/.test(image.name);
+  return image.flavour === 'other' && !isPlainSystem
+    ? `${path} may be in the image ${image.name}, whose files are unknown`
+    : null;
+}
