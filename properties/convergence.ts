@@ -4,7 +4,7 @@ import { isReplica } from '../models/redis/state.ts';
 import { type SentinelState, sentinelViews } from '../models/sentinel/index.ts';
 import { masterByName } from '../models/sentinel/state.ts';
 import type { Deployment } from '../src/domain/deployment/deployment.ts';
-import { nodeAt } from '../src/simulation/run/addressResolution.ts';
+import { reportedNodeAt } from '../src/simulation/run/addressResolution.ts';
 import { rootsByServer } from '../src/simulation/run/nodeRoles.ts';
 import { instancesOf, runningSentinels, runningServers } from './clusterQueries.ts';
 import { masterNameOf } from './deadlines.ts';
@@ -70,8 +70,7 @@ function findFinalProblems({ cluster }: CheckContext): string[] {
   }
   for (const { process, state } of runningSentinels(cluster)) {
     for (const view of sentinelViews(state)) {
-      const { ip, host, port } = view.address;
-      const reportedMaster = nodeAt(cluster, { host: ip, port }, process.name) ?? host;
+      const reportedMaster = reportedNodeAt(cluster, view.address, process.name) ?? view.address.host;
       if (!(masters.get(groups.get(reportedMaster) ?? '') ?? []).includes(reportedMaster)) {
         problems.push(`${process.name} reports ${reportedMaster} as master of ${view.name}`);
       }

@@ -9,10 +9,12 @@ import { canMeet, knowsNames, type Membership } from '../../models/network/membe
 export const NO_ROUTE = -1;
 /** Machine index for a destination whose packets are silently dropped. */
 export const DROPPED = -2;
+/** Machine index for an address for which nothing answers address resolution (ARP). */
+export const NO_NEIGHBOUR = -3;
 
 /** The destination of a connection. */
 export interface Route {
-  /** The index of the destination machine, {@link NO_ROUTE} or {@link DROPPED}. */
+  /** The index of the destination machine, or one of the negative indexes above. */
   readonly machine: number;
   readonly port: number;
   /** True if the connection uses the loopback device, so each end sees the other at the loopback address. */

@@ -6,6 +6,7 @@ import { describeAction, isFault, isRepair } from '../../domain/runResult/action
 import { parseInstance, parseQuorum } from '../../domain/runResult/eventPayloads.ts';
 import type { RunAction, RunEvent } from '../../domain/runResult/runDocument.ts';
 import { isRepeatedTilt } from '../../domain/runResult/stateSpans.ts';
+import { isPodAction } from '../../domain/scenario/actionSyntax.ts';
 import { formatExactMs, formatList, formatMs, formatTime, pluralize } from '../../util/text/format.ts';
 import { unreachableText } from './electionSteps.ts';
 import { concernsNode, downAfterOf, type Evidence, eventsIn, viewAt } from './evidence.ts';
@@ -50,7 +51,7 @@ export function otherNodeSteps(evidence: Evidence, host: string, from: number, t
   const actionSteps = evidence.document.actions.flatMap((action) => {
     const isClockJump = action.do === 'clock';
     if (action.t > to || !(isFault(action) || isRepair(action) || isClockJump)) return [];
-    if (concernsNode(action, host) && action.t >= from) return [];
+    if (concernsNode(action, host) && (action.t >= from || action.pods !== undefined)) return [];
     const matters = (node: string) =>
       action.t >= from ||
       (isClockJump ? action.t >= from - TILT_PERIOD_MS : isFaultActive(evidence, action, node, from));
@@ -76,11 +77,15 @@ function tiltSteps(evidence: Evidence, from: number, to: number): Step[] {
   );
 }
 
+const START_EVENTS = new Set(['ready', '+monitor']);
 const TILT_EVENTS = new Set(['+tilt', '-tilt']);
 
 /** True if `fault` is a fault and no repair of the node follows it up to the time `by`. */
 function isFaultActive(evidence: Evidence, fault: RunAction, node: string, by: number): boolean {
   if (!isFault(fault)) return false;
+  // Kubernetes repairs these itself.
+  if (isPodAction(fault.do))
+    return !eventsIn(evidence, START_EVENTS, fault.t, by).some((event) => event.node === node);
   return !actionsOn(evidence, node, fault.t, by).some((action) => action !== fault && isRepair(action));
 }
 
@@ -125,8 +130,12 @@ function sdownReason(view: MasterView): Pick<Step, 'because' | 'rule' | 'numbers
     return { because, rule: 'S-SDOWN-8', numbers: {} };
   }
   const errors = view.answersWithErrors ? '. Its error replies do not count as valid' : '';
+  const former =
+    view.formerAddress === undefined
+      ? ''
+      : `. The Sentinel still uses the pod's former address ${view.formerAddress}`;
   return {
-    because: `no valid reply for ${formatMs(silenceMs)} (down-after-milliseconds is ${formatExactMs(downAfterMs)})${errors}`,
+    because: `no valid reply for ${formatMs(silenceMs)} (down-after-milliseconds is ${formatExactMs(downAfterMs)})${errors}${former}`,
     rule: view.answersWithErrors ? 'S-PING-4' : 'S-SDOWN-5',
     numbers: { silenceMs, downAfterMs, silentSinceMs: silentSince },
   };

@@ -46,7 +46,10 @@ export function failoverFinding(evidence: Evidence, failover: RunFailover, until
     steps: sortSteps([
       ...withImportance(
         'high',
-        masterActions.map((action) => actionStep(action, from)),
+        // The steps of the pod begin with its deletion.
+        masterActions
+          .filter((action) => action.do !== 'delete-pod')
+          .map((action) => actionStep(action, from)),
       ),
       ...podSteps(evidence, from, startAt, promotedAt ?? until),
       ...otherNodeSteps(evidence, from, startAt, promotedAt ?? until),

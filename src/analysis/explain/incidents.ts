@@ -6,7 +6,7 @@ import { type DownSpan, downSpans } from '../../domain/runResult/stateSpans.ts';
 import { isPodAction } from '../../domain/scenario/podActionNames.ts';
 import { formatList } from '../../util/text/format.ts';
 import { actionsOn } from './downDetectionSteps.ts';
-import { type Evidence, masterNodeAt } from './evidence.ts';
+import { downAfterOf, type Evidence, masterNodeAt } from './evidence.ts';
 
 /** A period in which a master was unavailable, or marked as down (SDOWN) by at least one Sentinel. */
 export interface Incident {
@@ -47,10 +47,14 @@ export function incidentsOf(evidence: Evidence, master: string): Incident[] {
     ...sdowns.map(({ host, from, until }) => createOutage(host, from, until, '')),
   ];
   outages.sort((a, b) => a.from - b.from);
+  // A pod that is back at a new address can stay silent for a Sentinel, which marks it as down only later.
+  const hasNewAddresses = evidence.context.byEvent.has('pod-started');
+  const silenceAfterRestartMs = hasNewAddresses ? (downAfterOf(evidence, master) ?? 0) : 0;
   const merged: Outage[] = [];
   for (const outage of outages) {
+    const gapMs = MERGE_GAP_MS + (outage.description === '' ? silenceAfterRestartMs : 0);
     const index = merged.findIndex(
-      ({ host, until }) => host === outage.host && (until === null || outage.from <= until + MERGE_GAP_MS),
+      ({ host, until }) => host === outage.host && (until === null || outage.from <= until + gapMs),
     );
     if (index < 0) merged.push(outage);
     else merged[index] = mergeOutages(merged[index]!, outage);

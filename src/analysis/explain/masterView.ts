@@ -45,6 +45,8 @@ export interface MasterView {
   readonly master: string;
   /** The node that this Sentinel reports as master. */
   readonly host: string;
+  /** Set if the Sentinel still uses an address that the master's pod has replaced. */
+  readonly formerAddress?: string;
   /** Why the master would be marked as down now. Null if it would not be. */
   readonly downReason: DownReason | null;
   /** The time without a valid reply (S-SDOWN-1), counted from `silentSince`. */
@@ -86,13 +88,20 @@ export interface SentinelStateReader {
   /** Converts a wall-clock time to ms after time zero. */
   toRunMs(wallUs: number): number;
   nameOf(address: Address): string;
+  /** True if the address is that of a pod that has a newer one. */
+  isFormer(address: Address): boolean;
   nameOfId(id: string): string;
+}
+
+/** A Sentinel can know a node twice: at its pod's present address, and at a former one. */
+function memberName(address: Address, reader: SentinelStateReader): string {
+  return `${reader.nameOf(address)}${reader.isFormer(address) ? ` (former address ${address.ip})` : ''}`;
 }
 
 function peerView(state: SentinelState, entry: Instance, reader: SentinelStateReader): PeerView {
   const { leader, leaderEpoch, flags, address } = entry;
   return {
-    name: reader.nameOf(address),
+    name: memberName(address, reader),
     reachable: !linkOf(state, entry).disconnected && (flags & S_DOWN) === 0,
     saysDown: saysMasterDown(entry),
     vote: leader === '' ? null : { candidate: reader.nameOfId(leader), epoch: leaderEpoch },
@@ -103,7 +112,7 @@ function replicaView(state: SentinelState, replica: Instance, reader: SentinelSt
   const { slavePriority, slaveReplOffset, runId, infoRefreshUs } = replica;
   const { waitMs, reason, sinceUs } = demotionWait(state, replica);
   return {
-    name: reader.nameOf(replica.address),
+    name: memberName(replica.address, reader),
     slavePriority,
     slaveReplOffset,
     runId,
@@ -142,6 +151,7 @@ export function masterView(state: SentinelState, master: Instance, reader: Senti
   return {
     master: master.name,
     host: reader.nameOf(master.address),
+    ...(reader.isFormer(master.address) ? { formerAddress: master.address.ip } : {}),
     downReason: downReason(state, master, link, reader.wallUs),
     silenceMs: since === 0 ? 0 : toMs(reader.wallUs - since),
     silentSince: since === 0 ? null : reader.toRunMs(since),

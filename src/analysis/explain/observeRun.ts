@@ -15,7 +15,8 @@ import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
 import type { SimulationEvent } from '../../engine/world.ts';
 import type { Program } from '../../engine/worldPlan.ts';
-import { createEndpointResolver, nodeAt } from '../../simulation/run/addressResolution.ts';
+import { runtimeOf } from '../../simulation/containers/containerRuntime.ts';
+import { createEndpointResolver, isFormerAddress, nodeAt } from '../../simulation/run/addressResolution.ts';
 import { findClientLostWrites, writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
 import { type Cluster, clientProcessNames } from '../../simulation/run/cluster.ts';
 import { processOf } from '../../simulation/run/nodeRoles.ts';
@@ -272,6 +273,7 @@ export function createStateReader(
     toRunMs: (wallUs) => toMs(wallUs - clockOffsetUs - zeroUs),
     nameOf: ({ ip, port }) =>
       ip === '' ? UNRESOLVED_LABEL : (nodeAt(cluster, { host: ip, port }, name) ?? ip),
+    isFormer: ({ ip }) => isFormerAddress(cluster, ip),
     nameOfId: (id) => nameOfId(cluster, id),
   };
 }
@@ -281,7 +283,8 @@ function nameOfId(cluster: Cluster, id: string): string {
     const { state, disk } = processOf(cluster, name);
     return (state as SentinelState | null)?.myId === id || (disk as SentinelDisk).saved?.myId === id;
   });
-  return owner?.name ?? id;
+  const hasScripts = cluster.scenario.deployment.containerSetup !== undefined;
+  return owner?.name ?? (hasScripts ? runtimeOf(cluster.world).formerSentinelIds().get(id) : undefined) ?? id;
 }
 
 function observeClients(cluster: Cluster, zeroUs: number, document: RunDocument): ClientObservation[] {

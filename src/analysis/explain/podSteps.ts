@@ -38,7 +38,10 @@ export function podRestartText({ document, nodeLabels }: EventContext, event: Ru
   if (!startsAsReplica(incarnation)) return 'starts as a master';
   const master = incarnation.find((each) => each.event === 'replica-connecting')?.message;
   if (master === undefined) return 'starts as a replica';
-  return `starts as a replica of ${master === event.node ? 'its own present or former address' : master}`;
+  const removed = document.events.find((each) => each.event === 'pod-removed' && each.message === master);
+  if (removed !== undefined)
+    return `starts as a replica of ${master}, ${removed.node === event.node ? 'its own former address' : `the former address of ${removed.node}`}`;
+  return `starts as a replica of ${master === event.node ? 'itself' : master}`;
 }
 
 const RESTART_EVENTS: ReadonlySet<string> = new Set(['pod-started', 'container-restarted']);

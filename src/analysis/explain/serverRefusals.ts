@@ -4,7 +4,7 @@
  */
 import type { WriteRecord } from '../../../models/client/state.ts';
 import { type RedisState, type WriteRefusal, whyWritesRefused } from '../../../models/redis/index.ts';
-import { createEndpointResolver, nodeAt } from '../../simulation/run/addressResolution.ts';
+import { createEndpointResolver, presentNodeAt } from '../../simulation/run/addressResolution.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
 import { processOf } from '../../simulation/run/nodeRoles.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
@@ -64,7 +64,7 @@ function describeRefusal(
       };
     case 'READONLY':
       return {
-        why: `${node} is a replica of ${nodeAt(cluster, refusal.master, node) ?? refusal.master.host}`,
+        why: `${node} is a replica of ${presentNodeAt(cluster, refusal.master, node) ?? refusal.master.host}`,
       };
     case 'NOREPLICAS': {
       const { good, needed, maxLagSec } = refusal;

@@ -13,7 +13,7 @@ import {
 } from '../../../models/redis/index.ts';
 import type { SentinelState } from '../../../models/sentinel/index.ts';
 import type { Process } from '../../engine/worldState.ts';
-import { type createEndpointResolver, nodeAt } from '../../simulation/run/addressResolution.ts';
+import { type createEndpointResolver, presentNodeAt } from '../../simulation/run/addressResolution.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
 import { processOf } from '../../simulation/run/nodeRoles.ts';
 import { agreeingSentinels, type MasterView, masterView } from '../explain/masterView.ts';
@@ -98,7 +98,7 @@ export function serverSnapshot(cluster: Cluster, name: string, process: Process)
   const master =
     masterHost === null
       ? null
-      : (nodeAt(cluster, { host: masterHost, port: masterPort! }, name) ?? masterHost);
+      : (presentNodeAt(cluster, { host: masterHost, port: masterPort! }, name) ?? masterHost);
   return {
     status,
     isolation,

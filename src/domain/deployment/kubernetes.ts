@@ -86,12 +86,19 @@ export interface DisruptionBudget {
   readonly at: Position;
 }
 
+export const OLD_ADDRESS_VALUES = ['silent', 'unreachable', 'either'] as const;
+
 /** Times that no manifest states. Each run draws them from these ranges. */
 export interface KubernetesTiming {
   /** From the creation of a pod to the start of its first container. */
   readonly podStartMs: Range;
   /** How long DNS answers are cached, failed lookups included. */
   readonly dnsCacheMs: Range;
+  /**
+   * What a connection to the address of a removed pod meets, which depends on the network plugin: silence, or
+   * "no route to host" after three seconds. Default: `either`, drawn for each run.
+   */
+  readonly oldAddress?: (typeof OLD_ADDRESS_VALUES)[number];
 }
 
 /** CoreDNS caches for 5 s by default, and for 30 s as kubeadm configures it. The start time is an assumption. */

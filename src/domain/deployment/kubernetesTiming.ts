@@ -1,36 +1,50 @@
 /** Sets the times that no Kubernetes manifest states, from an override or from a scenario file. */
+import type { Range } from '../../../models/random.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { entriesOf, toPlain, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { durationText, parseDurationRange } from '../../util/text/durations.ts';
 import type { Deployment } from './deployment.ts';
+import { OLD_ADDRESS_VALUES } from './kubernetes.ts';
 import { type ChangeResult, refuseChange } from './nodeChanges.ts';
 
 const TIMINGS = [
   { name: 'pod-start', scenarioKey: 'podStart', field: 'podStartMs' },
   { name: 'dns-cache', scenarioKey: 'dnsCache', field: 'dnsCacheMs' },
+  { name: 'old-address', scenarioKey: 'oldAddress', field: 'oldAddress' },
 ] as const;
 
 /** The names for `--change` and `--vary`. */
 export const TIMING_NAMES: readonly string[] = TIMINGS.map(({ name }) => name);
 
-/** `name` is one of {@link TIMING_NAMES}, and `value` a duration or a range. */
+/** `name` is one of {@link TIMING_NAMES}. */
 export function withTiming(deployment: Deployment, name: string, value: string): ChangeResult {
   const { kubernetes } = deployment;
   if (kubernetes === undefined)
     return refuseChange('the deployment has no Kubernetes pods', 'Kubernetes manifests as the deployment');
-  const rangeUs = parseDurationRange(value === '0' ? '0s' : value);
-  if (rangeUs === null || rangeUs.min < 0)
-    return refuseChange('the value is not a duration', 'a duration such as 5s, or a range such as 2s..20s');
   const { field } = TIMINGS.find((each) => each.name === name)!;
-  const rangeMs = { min: Math.round(rangeUs.min / 1000), max: Math.round(rangeUs.max / 1000) };
-  const timing = { ...kubernetes.timing, [field]: rangeMs };
+  const parsed =
+    field === 'oldAddress' ? OLD_ADDRESS_VALUES.find((each) => each === value) : parseRangeMs(value);
+  if (parsed === undefined) {
+    return field === 'oldAddress'
+      ? refuseChange('the value is unknown', OLD_ADDRESS_VALUES.join(', '))
+      : refuseChange('the value is not a duration', 'a duration such as 5s, or a range such as 2s..20s');
+  }
+  const timing = { ...kubernetes.timing, [field]: parsed };
   return { deployment: { ...deployment, kubernetes: { ...kubernetes, timing } } };
+}
+
+function parseRangeMs(text: string): Range | undefined {
+  const rangeUs = parseDurationRange(text === '0' ? '0s' : text);
+  if (rangeUs === null || rangeUs.min < 0) return undefined;
+  return { min: Math.round(rangeUs.min / 1000), max: Math.round(rangeUs.max / 1000) };
 }
 
 /** The value of one of {@link TIMING_NAMES}, as it would be written. Empty without pods. */
 export function timingValuesOf({ kubernetes }: Deployment, name: string): string[] {
   if (kubernetes === undefined) return [];
-  const { min, max } = kubernetes.timing[TIMINGS.find((each) => each.name === name)!.field];
+  const { field } = TIMINGS.find((each) => each.name === name)!;
+  if (field === 'oldAddress') return [kubernetes.timing.oldAddress ?? 'either'];
+  const { min, max } = kubernetes.timing[field];
   return [[...new Set([min, max])].map((ms) => durationText(1000 * ms)).join('..')];
 }
 

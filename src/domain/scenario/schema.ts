@@ -7,7 +7,7 @@ import type { Range } from '../../../models/random.ts';
 import { lazy } from '../../util/memoize.ts';
 import { durationText } from '../../util/text/durations.ts';
 import { formatExactMs } from '../../util/text/format.ts';
-import { DEFAULT_KUBERNETES_TIMING } from '../deployment/kubernetes.ts';
+import { DEFAULT_KUBERNETES_TIMING, OLD_ADDRESS_VALUES } from '../deployment/kubernetes.ts';
 import { actionSchemas } from './actionSyntax.ts';
 import { clientSchema } from './clientSchema.ts';
 import {
@@ -62,7 +62,7 @@ export const deploymentSchema = lazy(() =>
     hosts: optionalKey(stringMap(), 'The addresses of config files or host folders, as with `--hosts`.'),
     change: optionalKey(
       z.record(z.string(), z.union([z.string().min(1), z.number(), z.boolean()])),
-      'Settings to override, as with `--change`: any directive, `quorum`, `server`, `pod-start`, `dns-cache`, or the number of `replicas`, `sentinels` or `hosts`.',
+      'Settings to override, as with `--change`: any directive, `quorum`, `server`, `pod-start`, `dns-cache`, `old-address`, or the number of `replicas`, `sentinels` or `hosts`.',
     ),
   }),
 );
@@ -87,6 +87,11 @@ const kubernetesSchema = () =>
       'How long DNS answers are cached, including failed lookups. The seed picks one value for the run.',
       rangeText(DEFAULT_KUBERNETES_TIMING.dnsCacheMs),
     ),
+    oldAddress: optionalKey(
+      z.enum(OLD_ADDRESS_VALUES),
+      'What a connection to the address of a removed pod meets: silence, or "no route to host" after 3 s. With `either`, the seed picks one for the run.',
+      'either',
+    ),
   });
 
 const commonFields = lazy(() => ({
@@ -103,7 +108,7 @@ const commonFields = lazy(() => ({
     false,
   ),
   network: optionalKey(networkSchema(), 'Latency, jitter and packet loss.'),
-  kubernetes: optionalKey(kubernetesSchema(), 'Times that no Kubernetes manifest states. Only for pods.'),
+  kubernetes: optionalKey(kubernetesSchema(), 'What no Kubernetes manifest states. Only for pods.'),
   dataset: optionalKey(datasetSchema(), 'The initial data. Default: no keys.'),
   settle: optionalKey(
     durationRangeSchema,

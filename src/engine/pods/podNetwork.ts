@@ -1,7 +1,7 @@
 /** The network of a Kubernetes cluster: pod addresses that come and go, cluster IPs, and DNS. */
 import { isNumeric, leadsBack } from '../../../models/network/address.ts';
 import { below, bitsAt, bitsOf } from '../../../models/random.ts';
-import { DROPPED, type Route } from '../routes.ts';
+import { DROPPED, NO_NEIGHBOUR, type Route } from '../routes.ts';
 import { silenceConnections } from '../transport/networkChanges.ts';
 import type { WorldState } from '../worldState.ts';
 import { ClusterDns } from './clusterDns.ts';
@@ -16,15 +16,17 @@ const ADDRESS_COUNT = 128 * 250;
 export class PodNetwork {
   readonly dns: ClusterDns;
   readonly #serviceByIp = new Map<string, ServicePlan>();
+  readonly #nobody: number;
 
   constructor(plan: PodNetworkPlan) {
+    this.#nobody = plan.isOldAddressSilent ? DROPPED : NO_NEIGHBOUR;
     this.dns = new ClusterDns(plan);
     for (const service of plan.services) {
       if (service.clusterIp !== null) this.#serviceByIp.set(service.clusterIp, service);
     }
   }
 
-  /** Returns the route of a new connection. Packets to an address that no pod has are dropped. */
+  /** Returns the route of a new connection. */
   wayTo(state: WorldState, address: string, port: number, from: number): Route {
     const isLoopback = leadsBack(address);
     const destination = isLoopback
@@ -38,7 +40,7 @@ export class PodNetwork {
     const service = this.#serviceByIp.get(address);
     if (service === undefined) {
       const owner = network.released.has(address) ? undefined : network.owners.get(address);
-      return { machine: owner ?? DROPPED, port };
+      return { machine: owner ?? this.#nobody, port };
     }
     const targetPort = targetPortOf(service, port);
     if (targetPort === undefined) return { machine: DROPPED, port };
@@ -81,7 +83,7 @@ export function releaseAddress(state: WorldState, machine: number): void {
 
 /** Gives a machine an address that no machine has had. */
 export function assignAddress(state: WorldState, machine: number): void {
-  const { owners } = state.podNetwork!;
+  const { owners, released, supersededUs } = state.podNetwork!;
   const target = state.machines[machine]!;
   releaseAddress(state, machine);
   for (let slot = below(bitsOf(state.seed, `address/${target.address}`), ADDRESS_COUNT); ; slot++) {
@@ -89,7 +91,9 @@ export function assignAddress(state: WorldState, machine: number): void {
     // Only a run with more pods than addresses gives one out again.
     if (owners.has(address) && owners.size < ADDRESS_COUNT) continue;
     owners.set(address, machine);
-    state.podNetwork!.released.delete(address);
+    released.delete(address);
+    supersededUs.delete(address);
+    supersededUs.set(target.address, state.nowUs);
     target.address = address;
     return;
   }

@@ -22,6 +22,8 @@ export interface PodNetworkPlan {
   readonly resolvers: readonly ResolverPlan[];
   /** How long the cluster's DNS server keeps an answer, including that a name does not exist. */
   readonly dnsCacheUs: number;
+  /** False if a connection to an address that no pod has fails when address resolution (ARP) gives up. */
+  readonly isOldAddressSilent: boolean;
 }
 
 /** What Services know of a pod. An `absent` pod has no address. */
@@ -34,6 +36,8 @@ export interface PodNetworkState {
   readonly owners: Map<string, number>;
   /** The addresses that lead nowhere, because their pod is gone. */
   readonly released: Set<string>;
+  /** The addresses of pods that have a newer one → since when. */
+  readonly supersededUs: Map<string, number>;
   /** Name or address → the cached answer. */
   readonly dnsCache: Map<string, { readonly answer: readonly string[]; readonly untilUs: number }>;
 }
@@ -43,6 +47,7 @@ export function createPodNetworkState(machines: readonly { readonly address: str
     endpoints: machines.map(() => 'ready'),
     owners: new Map(machines.map(({ address }, machine) => [address, machine])),
     released: new Set(),
+    supersededUs: new Map(),
     dnsCache: new Map(),
   };
 }

@@ -2,11 +2,11 @@
 import { arrivalUs, isLost, meet, pathOf, waitsInVain } from '../../../models/network/conditions.ts';
 import { type Connection, createConnection, type End } from '../../../models/network/connection.ts';
 import { kernelTimerUs } from '../../../models/network/kernelTimer.ts';
-import { cycleEndUs, startCycle } from '../../../models/network/neighbour.ts';
+import { CYCLE_US, cycleEndUs, startCycle } from '../../../models/network/neighbour.ts';
 import { MAX_SYN_RETRANSMISSIONS, synDelayUs } from '../../../models/network/retransmission.ts';
 import type { ConnectFailure, ConnectionId, KeepAlive } from '../../../models/process.ts';
 import { smallInteger } from '../../../models/smallInteger.ts';
-import { DROPPED, type Route } from '../routes.ts';
+import { DROPPED, NO_NEIGHBOUR, type Route } from '../routes.ts';
 import type { WorldState } from '../worldState.ts';
 import {
   addEnd,
@@ -47,7 +47,7 @@ function sendSyn(world: WorldState, connection: Connection, atUs: number): void 
     return;
   }
   if (to.machine < 0) {
-    failConnect(world, connection, atUs, 'unreachable');
+    failConnect(world, connection, to.machine === NO_NEIGHBOUR ? atUs + CYCLE_US : atUs, 'unreachable');
     return;
   }
   const path = from.path!;

@@ -1,5 +1,5 @@
 /** Connects the Kubernetes objects of a deployment with the machines and processes of a world. */
-import { bitsOf, within } from '../../../models/random.ts';
+import { below, bitsOf, within } from '../../../models/random.ts';
 import type { ContainerDefinition } from '../../domain/deployment/containerSetup.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { Kubernetes, PodContainer, Probe, Workload } from '../../domain/deployment/kubernetes.ts';
@@ -58,6 +58,7 @@ export function podNetworkPlanOf(
   const { kubernetes } = deployment;
   if (kubernetes === undefined) return undefined;
   const { clusterDomain, workloads, timing } = kubernetes;
+  const { oldAddress = 'either' } = timing;
   const indexOf = new Map(machines.map(({ name }, index) => [name, index]));
   return {
     services: kubernetes.services.map((service) => ({
@@ -76,6 +77,8 @@ export function podNetworkPlanOf(
       };
     }),
     dnsCacheUs: within(bitsOf(seed, 'dns-cache'), timing.dnsCacheMs) * 1000,
+    isOldAddressSilent:
+      oldAddress === 'either' ? below(bitsOf(seed, 'old-address'), 2) === 0 : oldAddress === 'silent',
   };
 }
 

@@ -23,6 +23,25 @@ export function nodeAt(cluster: Cluster, { host, port }: HostPort, from: string)
   return (only ?? servers.find((program) => program.port === route.port))?.name;
 }
 
+/** True if the host is an address of a pod that had a newer one by this time. Default: now. */
+export function isFormerAddress({ world }: Cluster, host: string, atUs = world.nowUs): boolean {
+  return (world.state.podNetwork?.supersededUs.get(host) ?? Number.POSITIVE_INFINITY) <= atUs;
+}
+
+/** Like {@link nodeAt}, but a pod's former address stands for no node. */
+export function presentNodeAt(cluster: Cluster, endpoint: HostPort, from: string): string | undefined {
+  return isFormerAddress(cluster, endpoint.host) ? undefined : nodeAt(cluster, endpoint, from);
+}
+
+/** Returns the node at the master address that a Sentinel gives its clients. */
+export function reportedNodeAt(
+  cluster: Cluster,
+  { host, ip, port }: HostPort & { readonly ip: string },
+  sentinel: string,
+): string | undefined {
+  return isFormerAddress(cluster, host) ? undefined : nodeAt(cluster, { host: ip, port }, sentinel);
+}
+
 /** The `address:port` to which a proxy forwarded a client's connection at that time. Undefined without a proxy. */
 function forwardedEndpoint(cluster: Cluster, client: string, atUs: number): string | undefined {
   const { world, scenario, processByName } = cluster;

@@ -36,6 +36,8 @@ export interface NodeNaming {
   readonly names: ReadonlyMap<string, string>;
   /** Resolves a host and port as seen from node `from`. Set if an address alone does not identify a node. */
   readonly nodeAt?: (host: string, port: number, from: string) => string | undefined;
+  /** True if the host is an address that its pod had replaced by then. Set for pods. */
+  readonly isFormerAddress?: (host: string, atUs: number) => boolean;
   /**
    * Cache of converted messages, shared by the runs of one scenario. Messages with an id are not cached,
    * since ids differ between runs.
@@ -65,10 +67,11 @@ export function toRunEvents(
     if (!ID.test(message)) cache.set(key, text);
     return text;
   };
-  const textOf = ({ event, message, node }: SimulationEvent) => {
+  const textOf = (simulationEvent: SimulationEvent) => {
+    const { event, message, node } = simulationEvent;
     if (event === 'next-failover-delay') return String(toMs(Number(message) - zeroUs));
     if (isPodEvent(event)) return message;
-    const text = withNodeNames(message, node);
+    const text = withFormerAddress(simulationEvent, naming) ?? withNodeNames(message, node);
     return MASTER_ADDRESS_EVENTS.has(event) ? text.replace(/:\d+$/, '') : text;
   };
   const toEvent = (simulationEvent: SimulationEvent): RunEvent => {
@@ -97,6 +100,24 @@ const MASTER_ADDRESS_EVENTS: ReadonlySet<string> = new Set([
   'replica-connecting',
   'replica-reconnecting',
 ]);
+
+/**
+ * Converts a message about a replica or Sentinel, or a replica's message about its master, that gives a pod's
+ * former address. That address is kept, because the node is alive elsewhere. Null for any other message.
+ */
+function withFormerAddress(
+  { event, message, node, atUs }: SimulationEvent,
+  naming: NodeNaming,
+): string | null {
+  const { isFormerAddress, nodeAt } = naming;
+  if (isFormerAddress === undefined) return null;
+  const pattern = MASTER_ADDRESS_EVENTS.has(event) ? /(\S+):\d+$/ : /^(?:slave|sentinel) \S+ (\S+) /;
+  const former = pattern.exec(message)?.[1];
+  if (former === undefined || !isFormerAddress(former, atUs)) return null;
+  const others: NodeNaming['nodeAt'] = (host, ...rest) =>
+    host === former ? undefined : nodeAt!(host, ...rest);
+  return replaceAddresses(message, { ...naming, nodeAt: others }, node);
+}
 
 /** Replaces each word, and the host of each `host:port`, that is an address or id with its node name. */
 function replaceAddresses(message: string, naming: NodeNaming, from: string): string {

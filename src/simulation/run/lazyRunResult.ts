@@ -9,7 +9,7 @@ import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { memoize } from '../../util/memoize.ts';
 import { VERSION } from '../../util/version.ts';
 import { runtimeOf } from '../containers/containerRuntime.ts';
-import { nodeAt } from './addressResolution.ts';
+import { isFormerAddress, nodeAt } from './addressResolution.ts';
 import { findClientLostWrites, writeRecordsOf } from './clientLostWrites.ts';
 import type { Cluster } from './cluster.ts';
 import { evaluateExpectations } from './evaluateExpectations.ts';
@@ -152,7 +152,9 @@ export function nodeNamingOf(cluster: Cluster): NodeNaming {
       if (id !== undefined) names.set(id, name);
   }
   if (isFlat && !monitorsByAlias(deployment)) return { names, cache: messageCacheOf(cluster.scenario) };
-  return { names, nodeAt: (host, port, from) => nodeAt(cluster, { host, port }, from) };
+  const naming: NodeNaming = { names, nodeAt: (host, port, from) => nodeAt(cluster, { host, port }, from) };
+  if (deployment.kubernetes === undefined) return naming;
+  return { ...naming, isFormerAddress: (host, atUs) => isFormerAddress(cluster, host, atUs) };
 }
 
 function measureClients(

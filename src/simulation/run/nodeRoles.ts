@@ -5,7 +5,7 @@ import { type SentinelState, sentinelViews } from '../../../models/sentinel/inde
 import { serverBehind } from '../../domain/deployment/proxy.ts';
 import type { ClientPlan, Target } from '../../domain/scenario/scenario.ts';
 import type { Process } from '../../engine/worldState.ts';
-import { nodeAt } from './addressResolution.ts';
+import { reportedNodeAt } from './addressResolution.ts';
 import type { Cluster } from './cluster.ts';
 import { firstMaster, isAmbiguousMasterName, replicationRootsOf } from './masterGroups.ts';
 import type { SimulationContext } from './simulationContext.ts';
@@ -66,7 +66,7 @@ export function masterReportedBy(
   masterName?: string,
 ): string | undefined {
   const address = sentinelViews(state).find(({ name }) => name === (masterName ?? name))?.address;
-  return address && nodeAt(cluster, { host: address.ip, port: address.port }, sentinel);
+  return address && reportedNodeAt(cluster, address, sentinel);
 }
 
 /**

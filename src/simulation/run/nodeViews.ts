@@ -4,7 +4,7 @@ import type { RedisState } from '../../../models/redis/index.ts';
 import { type RedisView, redisView } from '../../../models/redis/index.ts';
 import { type SentinelState, sentinelViews } from '../../../models/sentinel/index.ts';
 import type { FinalView } from '../../domain/runResult/runDocument.ts';
-import { nodeAt } from './addressResolution.ts';
+import { presentNodeAt, reportedNodeAt } from './addressResolution.ts';
 import type { Cluster } from './cluster.ts';
 import { processOf } from './nodeRoles.ts';
 
@@ -36,7 +36,7 @@ function serverViewOf(cluster: Cluster, name: string): FinalView {
 
 function masterOf(cluster: Cluster, name: string, { masterHost, masterPort }: RedisView): string | null {
   if (masterHost === null) return null;
-  return nodeAt(cluster, { host: masterHost, port: masterPort! }, name) ?? masterHost;
+  return presentNodeAt(cluster, { host: masterHost, port: masterPort! }, name) ?? masterHost;
 }
 
 function sentinelViewsOf(cluster: Cluster, name: string): FinalView[] {
@@ -45,7 +45,7 @@ function sentinelViewsOf(cluster: Cluster, name: string): FinalView[] {
   return sentinelViews(process.state as SentinelState).map((view) => ({
     node: name,
     name: view.name,
-    master: nodeAt(cluster, { host: view.address.ip, port: view.address.port }, name) ?? view.address.host,
+    master: reportedNodeAt(cluster, view.address, name) ?? view.address.host,
     configEpoch: view.configEpoch,
     flags: view.flags,
     replicas: view.replicas,

@@ -19,7 +19,7 @@ const behaviour = {
   powerLoss() {},
 };
 
-function createWorld({ dnsCacheUs = 0, publishNotReadyAddresses = false } = {}) {
+function createWorld({ dnsCacheUs = 0, publishNotReadyAddresses = false, isOldAddressSilent = true } = {}) {
   const machines = ['db-0', 'db-1', 'app'].map((name, index) => ({
     name,
     address: `10.244.0.${index + 10}`,
@@ -37,6 +37,7 @@ function createWorld({ dnsCacheUs = 0, publishNotReadyAddresses = false } = {}) 
     }),
     podNetwork: {
       dnsCacheUs,
+      isOldAddressSilent,
       services: [
         { ...service, fullName: `peers.${ZONE}`, clusterIp: null },
         { ...service, fullName: `db.${ZONE}`, clusterIp: '10.96.0.5' },
@@ -144,12 +145,15 @@ describe('a cluster IP', () => {
 });
 
 describe('a former address', () => {
-  test('is silent, while the new one answers', () => {
-    const world = createWorld();
+  test.each([
+    [true, 'timed-out'],
+    [false, 'unreachable'],
+  ])('leads nowhere, while the new one answers (silent: %s)', (isOldAddressSilent, failure) => {
+    const world = createWorld({ isOldAddressSilent });
     assignAddress(world.state, DB0);
     connect(world, world.state.machines[DB0]!.address, 6379);
     connect(world, '10.244.0.10', 6379, 200_000_000);
-    expect(notesOf(world, APP)).toEqual(['connected', 'timed-out']);
+    expect(notesOf(world, APP)).toEqual(['connected', failure]);
   });
 
   test.each([

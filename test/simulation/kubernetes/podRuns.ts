@@ -12,7 +12,7 @@ const baseScenario = lazy(() =>
   parseScenario(
     JSON.stringify({
       deployment: MANIFEST,
-      kubernetes: { podStart: '3s', dnsCache: '0s' },
+      kubernetes: { podStart: '3s', dnsCache: '0s', oldAddress: 'silent' },
       clients: [{ name: 'app', discover: 'sentinel', write: '500ms', timeout: '1s', from: '-5s' }],
     }),
     'pods.yaml',
