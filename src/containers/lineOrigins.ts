@@ -39,8 +39,10 @@ export class LineOrigins {
     const text = line.trim();
     const words = text.split(/\s+/);
     const start = words.slice(0, 2).join(' ');
-    const countSharedWords = (candidate: string) =>
-      words.filter((word) => candidate.split(/[\s'"\\]+/).includes(word)).length;
+    const countSharedWords = (candidate: string) => {
+      const own = candidate.split(/[\s'"\\]+/);
+      return words.filter((word) => own.includes(word)).length;
+    };
     // A single word must match a whole word: `port` does not match `ports:`.
     const matches = ({ text: candidate }: { readonly text: string }, part: string) =>
       candidate.includes(part) && (words.length > 1 || countSharedWords(candidate) > 0);

@@ -1,6 +1,5 @@
 /** Builds the deployment from the started pods: its nodes, names and addresses, containers and Kubernetes objects. */
 
-import { leadsBack } from '../../../models/network/address.ts';
 import type { Layer } from '../../containers/containerFiles.ts';
 import { hostsIn, type PodNetwork } from '../../containers/podNetwork.ts';
 import { firstStartOf, storedFilesOf } from '../../containers/storedFiles.ts';
@@ -10,13 +9,12 @@ import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/de
 import { DEFAULT_KUBERNETES_TIMING, type Workload } from '../../domain/deployment/kubernetes.ts';
 import { type Problems, uniqueDiagnostics } from '../../util/parsing/problems.ts';
 import type { YamlNode } from '../../util/parsing/yamlTree.ts';
-import { ownHostsOf } from './emulatedContainer.ts';
 import { countAt, field, listAt, matchesSelector, textAt } from './fields.ts';
 import { isOrdered, type StartedPod, terminationGraceMs } from './firstStart.ts';
+import { checkHostnames } from './hostnameChecks.ts';
 import type { Manifests } from './objects.ts';
 import { type PlannedPod, subdomainOf } from './pods.ts';
 import { readBudgets } from './services.ts';
-import { explainUnknownName, type UnknownName } from './unknownNames.ts';
 
 const namesOf = ({ nodes }: StartedPod) => nodes.map(({ draft }) => draft.node.name);
 
@@ -155,21 +153,12 @@ function addressingOf(
   };
 }
 
-/** The hosts in `replicaof` and `sentinel monitor` lines that lead to no pod. */
-function unknownNamesOf(pods: readonly StartedPod[], network: PodNetwork): ReadonlyMap<string, UnknownName> {
-  const unknown = new Map<string, UnknownName>();
-  for (const { pod, nodes } of pods) {
-    for (const { node } of nodes.map(({ draft }) => draft)) {
-      for (const { host } of node.kind === 'redis'
-        ? [node.config.replicaof ?? []].flat()
-        : node.config.masters) {
-        if (leadsBack(host) || ownHostsOf(pod, network).has(host)) continue;
-        const reason = explainUnknownName(host, pod.workload.namespace, network);
-        if (reason !== null) unknown.set(`${node.name} ${host}`, reason);
-      }
-    }
-  }
-  return unknown;
+/** The pods of a workload mostly have the same problems, and a note is said only once. */
+function withoutRepeats(problems: Problems): Problems {
+  return uniqueDiagnostics(problems).filter(
+    (problem, index, all) =>
+      problem.severity !== 'note' || all.findIndex(({ message }) => message === problem.message) === index,
+  );
 }
 
 export function assembleDraft(
@@ -206,10 +195,9 @@ export function assembleDraft(
     redis: drafts.filter((draft): draft is RedisDraft => draft.node.kind === 'redis'),
     sentinels: drafts.filter((draft): draft is SentinelDraft => draft.node.kind === 'sentinel'),
     ...addressingOf(pods, network),
-    unknownNames: unknownNamesOf(pods, network),
+    unknownNames: checkHostnames(pods, network, problems),
     containerSetup: containerSetupOf(pods),
     kubernetes,
-    // The pods of a workload mostly have the same problems.
-    problems: [...uniqueDiagnostics(problems)],
+    problems: withoutRepeats(problems),
   };
 }

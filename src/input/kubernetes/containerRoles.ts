@@ -23,6 +23,18 @@ const STARTS_SERVER =
   /\b(?:redis|valkey|keydb)-(?:server|sentinel)(?![\w.:/-])|\/(?:run|docker-entrypoint)\.sh/;
 const CALLS_CLI = /\b(?:redis|valkey)-cli\b/;
 
+/** Whether the command runs a file on a volume that an init container may have written. */
+function runsWrittenScript({ definition: { command, mounts } }: PlannedContainer): boolean {
+  const paths = [
+    ...command.join('\n').matchAll(/(?:^\s*|\b(?:sh|bash|source|exec)\s+|[;&]\s*)(\/[\w./-]+)/gm),
+  ].map(([, path]) => path!);
+  return paths.some((path) =>
+    mounts.some(
+      ({ target, readOnly }) => !readOnly && path.startsWith(`${target}/`) && !path.endsWith('.conf'),
+    ),
+  );
+}
+
 export function roleOf(planned: PlannedContainer, network: PodNetwork): ContainerRole {
   const { image, isInit, definition, problems } = planned;
   const container = emulatedContainer(planned, network);
@@ -41,6 +53,7 @@ export function roleOf(planned: PlannedContainer, network: PodNetwork): Containe
   if (step.do === 'serve' || (mentions(STARTS_SERVER) && (mayHaveServer || mentions(SERVER_MENTION))))
     return 'server';
   if (mentions(CALLS_CLI)) return 'sidecar';
+  if (mayHaveServer && runsWrittenScript(planned)) return 'server';
   const cannotRun =
     step.do === 'fail' &&
     (step.failure.why === 'ended' || /[/.]/.test(definition.command[0] ?? '') || hasErrors(problems));

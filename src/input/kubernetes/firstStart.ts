@@ -99,7 +99,12 @@ function readNode(
     stopGraceMs: terminationGraceMs(pod, problems),
   };
   // No file beside the manifests is visible in a pod, so the manifest stands in for the folder.
-  const positions = { file, folder: file, commandAt, variableAt: (line: string) => origins.placeOf(line) };
+  const positions = {
+    file,
+    folder: file,
+    commandAt,
+    variableAt: (line: string) => (/^\s*(?:#|$)/.test(line) ? commandAt : origins.placeOf(line)),
+  };
   return nodeOf({ service, image, server, positions }, problems);
 }
 

@@ -51,6 +51,17 @@ function planContainers(
   return { network, containers };
 }
 
+const runsServer = ({ role }: SimulatedContainer) => role === 'server' || role === 'unknown-server';
+
+/** HAProxy is also a common ingress, which has nothing to do with Redis. */
+function isRelevant(containers: readonly SimulatedContainer[]): boolean {
+  const isProxy = containers.some(({ role }) => role === 'proxy');
+  return (
+    containers.some(runsServer) ||
+    (isProxy && containers.some((each) => /6379|role:master|\bPING\b/.test(textOf(each))))
+  );
+}
+
 /** The workloads with a server or a proxy, each with the simulated containers of its first pod. */
 function findWorkloads(manifests: Manifests): ReadonlyMap<KubernetesObject, readonly SimulatedContainer[]> {
   const workloads = manifests.objects
@@ -59,11 +70,7 @@ function findWorkloads(manifests: Manifests): ReadonlyMap<KubernetesObject, read
       (object) =>
         [object, planContainers(planPods([object], []).slice(0, 1), manifests, []).containers] as const,
     );
-  return new Map(
-    workloads.filter(([, containers]) =>
-      containers.some(({ role }) => role !== 'init' && role !== 'sidecar'),
-    ),
-  );
+  return new Map(workloads.filter(([, containers]) => isRelevant(containers)));
 }
 
 /** `kubectl apply` creates all workloads at once. If that fails, the servers are given time to start first. */
@@ -203,7 +210,7 @@ export function readManifests(
   const manifests = parseManifests(allFiles, settings.namespace, problems);
   throwIfErrors(problems);
   const found = findWorkloads(manifests);
-  if ([...found.values()].flat().every(({ role }) => role !== 'server' && role !== 'unknown-server'))
+  if ([...found.values()].flat().every((container) => !runsServer(container)))
     rejectWithoutRedis(path, manifests, problems);
   const wanted = findWanted(settings.workload, [...found.keys()], problems);
   const candidates = chooseNamespaces(found, wanted, problems);

@@ -8,7 +8,7 @@ import { readManifests } from '../kubernetes/readManifests.ts';
 import { describeNodes, type FoundDeployment } from './foundDeployment.ts';
 import type { RepositoryFolder } from './repositoryFiles.ts';
 
-/** Each folder costs up to three emulated starts. */
+/** Each folder costs up to four emulated starts. */
 const FOLDERS_MAX = 12;
 
 const STARTS_SENTINEL =
@@ -36,28 +36,28 @@ function isWhole(draft: DeploymentDraft | null): draft is DeploymentDraft {
   );
 }
 
-/** A folder that is not whole is completed by its subfolders, or else by its parent and the parent's subfolders. */
+/** A folder that is not whole is completed by its subfolders, else by those of its parent, else by all others. */
 function deploymentIn(folder: RepositoryFolder, all: readonly RepositoryFolder[]): FoundDeployment {
   const { path } = folder;
   const read = (overrides: readonly string[]) =>
     unlessInputError(() => readManifests(path, findManifests(path), { file: overrides }));
+  const parts = all
+    .filter(
+      (other) =>
+        !definesSentinels(other) &&
+        manifestsOf(other).some(({ text }) => /redis|valkey|sentinel/i.test(text)),
+    )
+    .map((other) => other.path);
   const around = (parent: string) =>
-    all
-      .filter(
-        (other) => other !== folder && [resolve(other.path), dirname(resolve(other.path))].includes(parent),
-      )
-      .filter(
-        (other) =>
-          !definesSentinels(other) &&
-          manifestsOf(other).some(({ text }) => /redis|valkey|sentinel/i.test(text)),
-      )
-      .map((other) => other.path);
+    parts.filter((other) => [resolve(other), dirname(resolve(other))].includes(parent));
   const isBuilt = folder.names.some(isKustomization);
   let best = { overrides: [] as readonly string[], draft: read([]) };
+  let tried = 0;
   const countOf = (draft: DeploymentDraft | null) =>
     (draft?.redis.length ?? 0) + (draft?.sentinels.length ?? 0);
-  for (const overrides of isBuilt ? [] : [around(resolve(path)), around(dirname(resolve(path)))]) {
-    if (isWhole(best.draft) || overrides.length === 0) continue;
+  for (const overrides of isBuilt ? [] : [around(resolve(path)), around(dirname(resolve(path))), parts]) {
+    if (isWhole(best.draft) || overrides.length <= tried) continue;
+    tried = overrides.length;
     const draft = read(overrides);
     if (isWhole(draft) || countOf(draft) > countOf(best.draft)) best = { overrides, draft };
   }
