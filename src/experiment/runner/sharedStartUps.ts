@@ -9,6 +9,11 @@ export const MAX_SHARED_SEEDS = 20;
 /** Returns the experiment of a seed, just before time zero. It is valid until the next call. */
 export type StartUps = (seed: number) => Experiment;
 
+interface StartUp {
+  readonly experiment: Experiment;
+  readonly rewind: () => void;
+}
+
 /**
  * @param prepared Its timeline is left out. A run to which it is added again equals a run from scratch, except
  * that DNS faults must be in the timeline from the start for client libraries to use hostnames.
@@ -20,16 +25,19 @@ export function shareStartUps(
 ): StartUps {
   const { failoverTest: _, ...scenario } = prepared.scenario;
   const withoutFaults = { ...prepared, isDeployment: false, scenario: { ...scenario, timeline: [] } };
-  const started = new Map<number, { readonly experiment: Experiment; readonly rewind: () => void }>();
-  return (seed) => {
-    const known = started.get(seed);
-    if (known !== undefined) {
-      known.rewind();
-      return known.experiment;
-    }
+  const started = new Map<number, StartUp>();
+  const start = (seed: number): StartUp => {
     if (started.size >= maxSeeds) started.delete(started.keys().next().value!);
     const experiment = new Experiment(withoutFaults, seed, modeOf?.(seed));
-    started.set(seed, { experiment, rewind: experiment.checkpoint() });
-    return experiment;
+    const startUp = { experiment, rewind: experiment.checkpoint() };
+    started.set(seed, startUp);
+    return startUp;
+  };
+  let latest: StartUp | null = null;
+  return (seed) => {
+    // Rewinding now, and not when its seed comes up again, frees the memory of the latest run early.
+    latest?.rewind();
+    latest = started.get(seed) ?? start(seed);
+    return latest.experiment;
   };
 }

@@ -4,6 +4,7 @@
  */
 import type { Reply } from '../../../../models/commands.ts';
 import { wordBehind } from '../../../../models/replyMap.ts';
+import { memoize } from '../../../util/memoize.ts';
 import type { Labels } from '../promql/labels.ts';
 import type { MasterReplies, Scrape } from './exporter.ts';
 import { INFO_FIELDS } from './infoFields.ts';
@@ -31,6 +32,8 @@ const INSTANCE_LABELS = [
   ...['role', 'redis_version', 'redis_build_id', 'redis_mode', 'os', 'maxmemory_policy', 'tcp_port'],
   ...['run_id', 'process_id', 'master_replid', 'valkey_version'],
 ];
+const NUMBERED_FIELD = '(?:slave|master|db)\\d+';
+const NUMBERED_NAME = new RegExp(`^${NUMBERED_FIELD}$`);
 const PEER_LABELS = ['name', 'ip', 'port', 'runid', 'flags'];
 
 /** Parses an INFO value such as `ip=10.0.0.2,port=6379,…`. */
@@ -38,12 +41,24 @@ function parsePairs(text: string): ReadonlyMap<string, string> {
   return new Map(text.split(',').map((part) => part.split('=', 2) as [string, string]));
 }
 
-function parseInfoFields(info: string): Map<string, string> {
+/** Matches the lines of INFO that the wanted metrics may need, which are few of its hundred and more. */
+const infoLinePatternOf = memoize((wanted: ReadonlySet<string>): RegExp => {
+  const names = [
+    ...[...INFO_FIELDS].filter(([, { metric }]) => wanted.has(metric)).map(([name]) => name),
+    ...[...MASTER_LINK_FIELDS, ...SENTINEL_FIELDS].filter((name) => wanted.has(name)),
+    ...(wanted.has('instance_info') ? INSTANCE_LABELS : []),
+    ...['uptime_in_seconds', 'role', 'master_host', 'master_port', 'master_link_status', 'slave_read_only'],
+    NUMBERED_FIELD,
+    'errorstat_[^:\r]*',
+  ];
+  return new RegExp(`\n(${names.join('|')}):([^\r]*)`, 'g');
+});
+
+function parseInfoFields(info: string, wanted: ReadonlySet<string>): Map<string, string> {
   const fields = new Map<string, string>();
-  for (const line of info.split('\r\n')) {
-    const colon = line.indexOf(':');
-    if (colon > 0) fields.set(line.slice(0, colon), line.slice(colon + 1));
-  }
+  const pattern = infoLinePatternOf(wanted);
+  for (let line = pattern.exec(info); line !== null; line = pattern.exec(info))
+    fields.set(line[1]!, line[2]!);
   return fields;
 }
 
@@ -66,7 +81,11 @@ function emitNumbered(name: string, text: string, emit: EmitSample): void {
   }
 }
 
-function emitInfo(fields: ReadonlyMap<string, string>, settings: ExporterSettings, emit: EmitSample): void {
+function emitInfo(
+  fields: ReadonlyMap<string, string>,
+  instanceLabels: readonly string[] | null,
+  emit: EmitSample,
+): void {
   const of = (name: string) => fields.get(name) ?? '';
   const master = { master_host: of('master_host'), master_port: of('master_port') };
   for (const [name, text] of fields) {
@@ -74,13 +93,13 @@ function emitInfo(fields: ReadonlyMap<string, string>, settings: ExporterSetting
     if (field !== undefined) emit(field.metric, STATUS_VALUES[text] ?? Number(text));
     else if (MASTER_LINK_FIELDS.has(name)) emit(name, Number(text), master);
     else if (SENTINEL_FIELDS.has(name)) emit(name, Number(text));
-    else if (/^(slave|master|db)\d+$/.test(name)) emitNumbered(name, text, emit);
+    else if (NUMBERED_NAME.test(name)) emitNumbered(name, text, emit);
     else if (name.startsWith('errorstat_')) {
       emit('errors_total', Number(parsePairs(text).get('count')), { err: name.slice('errorstat_'.length) });
     }
   }
-  const labels = INSTANCE_LABELS.filter((name) => releaseHas(settings, name));
-  emit('instance_info', 1, Object.fromEntries(labels.map((name) => [name, of(name)])));
+  if (instanceLabels !== null)
+    emit('instance_info', 1, Object.fromEntries(instanceLabels.map((name) => [name, of(name)])));
   if (of('role') !== 'slave') return;
   emit('master_link_up', of('master_link_status') === 'up' ? 1 : 0, master);
   emit('slave_info', 1, { ...master, read_only: of('slave_read_only') });
@@ -138,15 +157,15 @@ function countHealthy(reply: Reply): number {
   return itemsOf(reply).filter((each) => !/[so]_down/.test(wordBehind(each, 'flags'))).length;
 }
 
-function emitMaster({ master, answers }: MasterReplies, emit: EmitSample): void {
+function emitMaster({ master, answers }: MasterReplies, wanted: ReadonlySet<string>, emit: EmitSample): void {
   const name = wordBehind(master, 'name');
   const address = `${wordBehind(master, 'ip')}:${wordBehind(master, 'port')}`;
   const labels = { master_name: name, master_address: address };
   for (const [metric, [field, divisor]] of Object.entries(MASTER_METRICS)) {
-    emit(metric, Number(wordBehind(master, field)) / divisor, labels);
+    if (wanted.has(metric)) emit(metric, Number(wordBehind(master, field)) / divisor, labels);
   }
   const { ckquorum, sentinels, slaves } = answers;
-  for (const peer of itemsOf(sentinels)) {
+  for (const peer of wanted.has('sentinel_peer_info') ? itemsOf(sentinels) : []) {
     const peerLabels = PEER_LABELS.map((label) => [label, wordBehind(peer, label)]);
     emit('sentinel_peer_info', 1, { ...labels, ...Object.fromEntries(peerLabels) });
   }
@@ -177,16 +196,19 @@ export function emitMetrics(
   emit('up', isUp ? 1 : 0);
   emit('exporter_last_scrape_error', isUp ? 0 : 1);
   if (!isUp) return;
-  const fields = parseInfoFields(info);
+  const fields = parseInfoFields(info, wanted);
   const uptimeSec = Number(fields.get('uptime_in_seconds') ?? 0);
   const agedSec = uptimeSec + ageSec(uptimeSec);
   fields.set('uptime_in_seconds', String(agedSec));
-  emitInfo(fields, settings, emit);
+  const instanceLabels = wanted.has('instance_info')
+    ? INSTANCE_LABELS.filter((name) => releaseHas(settings, name))
+    : null;
+  emitInfo(fields, instanceLabels, emit);
   const needsDatabases = wanted.has('db_keys') || wanted.has('db_keys_expiring');
   if (needsDatabases && settings.switches.includes('include-metrics-for-empty-databases')) {
     emitEmptyDatabases(fields, others, emit);
   }
   emit('start_time_seconds', Math.floor(nowUnixSec) - agedSec);
   emitConfigAndSlowlog(others, emit);
-  for (const master of masters) emitMaster(master, emit);
+  for (const master of masters) emitMaster(master, wanted, emit);
 }
