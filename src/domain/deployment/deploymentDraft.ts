@@ -37,6 +37,8 @@ export interface DeploymentDraft extends Pick<Deployment, 'containerSetup' | 'ku
   /** Only set if the files were made from a running cluster. */
   readonly snapshot?: Snapshot;
   readonly proxies?: readonly ProxyFrontend[];
+  /** Set if the pods were made from the values of this Bitnami chart. */
+  readonly chart?: 'redis' | 'valkey';
   readonly problems: Problems;
 }
 

@@ -73,6 +73,11 @@ function findWorkloads(manifests: Manifests): ReadonlyMap<KubernetesObject, read
   return new Map(workloads.filter(([, containers]) => isRelevant(containers)));
 }
 
+/** Reads objects that are known to form one deployment. */
+export function readObjects(path: string, manifests: Manifests): DeploymentDraft {
+  return start(path, [...findWorkloads(manifests).keys()], manifests).draft;
+}
+
 /** `kubectl apply` creates all workloads at once. If that fails, the servers are given time to start first. */
 function start(path: string, workloads: Workloads, manifests: Manifests): Started {
   const problems: Problems = [];

@@ -6,7 +6,7 @@ import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
 import { readYaml } from '../../util/parsing/yamlTree.ts';
 import { readConfFolder } from '../conf/confFolder.ts';
-import { enablesSentinel } from '../helm/helmValues.ts';
+import { enablesSentinel } from '../helm/chartDetection.ts';
 import { findComposeProjects } from './findComposeProjects.ts';
 import { findManifestFolders } from './findManifestFolders.ts';
 import { CONF_FOLDER, describeNodes, type FoundDeployment } from './foundDeployment.ts';

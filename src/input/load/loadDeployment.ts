@@ -48,7 +48,8 @@ import type { ComposeDeployment } from '../compose/readNodes.ts';
 import { scriptedContainersOf } from '../compose/scriptedContainers.ts';
 import { applicationServices } from '../compose/usedLibraries.ts';
 import { readConfFolder } from '../conf/confFolder.ts';
-import { isHelmValues, readHelmValues } from '../helm/helmValues.ts';
+import { isHelmValues } from '../helm/chartDetection.ts';
+import { readHelmValues } from '../helm/helmValues.ts';
 import { withHaproxyWorkloads } from '../kubernetes/haproxyWorkloads.ts';
 import { findManifests } from '../kubernetes/manifestFiles.ts';
 import { readManifests } from '../kubernetes/readManifests.ts';
@@ -85,14 +86,14 @@ export function isDeployment(root: YamlNode): boolean {
 
 function helmValuesIn(file: string): YamlNode | null {
   const opened = readText(file);
-  if ('error' in opened || !/^\s*sentinel:/m.test(opened.text)) return null;
+  if ('error' in opened || !/sentinel|haMode|haproxy/.test(opened.text)) return null;
   const root = readYaml(opened.text, file, []);
   return root !== null && isHelmValues(root) ? root : null;
 }
 
 function readHelm(root: YamlNode, file: string): DeploymentSource {
   const name = basename(resolve(dirname(file)));
-  return { name, draft: readHelmValues(root, file, []), containers: true, keepsNames: true };
+  return { name, draft: readHelmValues(root, file), containers: true };
 }
 
 /**

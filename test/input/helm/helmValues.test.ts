@@ -3,12 +3,14 @@ import { describe, expect, test } from 'vitest';
 import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { loadScenarioOrDeployment } from '../../../src/input/load/loadScenario.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
 
 const HOST = 'redis-headless.default.svc.cluster.local';
 
 function load(values: string): Deployment {
-  return loadDeployment(writeFiles({ 'values.yaml': values }));
+  return loadDeployment(join(writeFiles({ 'values.yaml': values }), 'values.yaml'));
 }
 
 function messagesOf({ notes }: Deployment, severity: string): readonly string[] {
@@ -60,7 +62,7 @@ sentinel:
   downAfterMilliseconds: 5000
   configuration: sentinel announce-hostnames no
 `);
-    expect([...addresses]).toEqual([
+    expect([...addresses].filter(([name]) => !name.endsWith('sentinel'))).toEqual([
       ['cache-node-0', '10.244.0.10'],
       ['cache-node-1', '10.244.0.11'],
     ]);
@@ -102,13 +104,10 @@ replica:
     maxmemory-policy {{ .Values.policy }}
 `);
     const notes = messagesOf(deployment, 'note');
-    expect(notes[0]).toMatch(
-      /^1: the values are read as for bitnami\/redis 23\.1\.1\. The simulation differs /,
-    );
-    expect(notes.slice(1)).toEqual([
+    expect(notes).toContain('1: the values are read as for bitnami/redis 23.1.1');
+    expect(notes).toContain(
       '3: sentinel.externalAccess.enabled: the simulated nodes announce their hostnames, not the load balancer addresses',
-      '5: replica.persistence.enabled: a node loses its data when its pod is deleted, but a simulated node keeps it across restarts',
-    ]);
+    );
     expect(messagesOf(deployment, 'warning')).toContain(
       '8: this line is ignored, because Helm templates are not rendered',
     );
@@ -124,6 +123,107 @@ replica:
     ['sentinel: { enabled: true, quorum: 0 }', 'Quorum must be 1 or greater.'],
   ])('%j is rejected', (values, message) => {
     const errors = diagnosticsOf(() => load(values));
-    expect(errors.map((error) => error.message)).toEqual([expect.stringContaining(message)]);
+    expect(errors.filter(({ severity }) => severity === 'error').map((error) => error.message)).toEqual([
+      expect.stringContaining(message),
+    ]);
+  });
+});
+
+describe('whose values they are', () => {
+  test.each([
+    ['replicaCount: 2\nsentinel: { enabled: true }', {}],
+    ['sentinel: { enabled: true, masterName: cache }', {}],
+    ['replicas: 3\nsentinel: { quorum: 2 }\nhaproxy: { enabled: true }', {}],
+    ['haMode: { enabled: true }', {}],
+    ['slave: { port: 6379 }\nmaster: {}\nsentinel: { enabled: true }', {}],
+    ['sentinel: { enabled: true }', { 'Chart.yaml': 'name: redis\nhome: https://charts.example' }],
+    [
+      'redis: { sentinel: { enabled: true } }',
+      { 'Chart.yaml': 'name: shop\ndependencies: [{ name: redis, repository: "oci://charts.example" }]' },
+    ],
+  ])('%j with %j belongs to another chart', (values, others) => {
+    const file = join(writeFiles({ 'values.yaml': values, ...others }), 'values.yaml');
+    expect(() => prepare(file)).toThrow(
+      /cannot be read without their chart[\s\S]*helm template redis .* \| sentinelsim check -/,
+    );
+  });
+
+  test('values that fit several charts get a warning', () => {
+    expect(messagesOf(load('sentinel: { enabled: true }'), 'warning')).toContain(
+      '1: the values name no chart, so bitnami/redis 23.1.1 is assumed',
+    );
+  });
+
+  test('a key that the chart ignores gets a warning', () => {
+    const deployment = load('replica: {}\npersistence: { enabled: false }\nsentinel: { enabled: true }');
+    expect(messagesOf(deployment, 'warning')).toContain(
+      '2: bitnami/redis 23.1.1 ignores the value persistence',
+    );
+  });
+
+  test('bitnami/valkey has its own keys, names and server', () => {
+    const { redis, sentinels } = load('primary: {}\nsentinel: { enabled: true, primarySet: carts }');
+    expect(redis[0]).toMatchObject({
+      name: 'redis-valkey-node-0',
+      server: { product: 'valkey', version: [8, 1, 3] },
+    });
+    expect(sentinels[0].config.masters[0].name).toBe('carts');
+  });
+});
+
+describe('the pods of the chart', () => {
+  function runsOn(values: string, action: object) {
+    const scenario = {
+      deployment: './values.yaml',
+      kubernetes: { dnsCache: '0s', podStart: '5s' },
+      duration: '90s',
+      clients: [{ name: 'app', write: '100ms' }],
+      timeline: [{ at: '1s', ...action }],
+    };
+    const folder = writeFiles({ 'values.yaml': values, 'scenario.yaml': JSON.stringify(scenario) });
+    const prepared = prepare(join(folder, 'scenario.yaml'));
+    return [1, 2, 3, 4, 5].map((seed) => simulate(prepared, seed).document);
+  }
+
+  test('they run the version of the chart, or of image.tag', () => {
+    const values = 'sentinel: { enabled: true }\ncommonConfiguration: hide-user-data-from-log yes\n';
+    expect(load(values).redis[0].server.version).toEqual([8, 2, 1]);
+    expect(() => load(`${values}image: { tag: 7.0.15 }`)).toThrow('values.yaml:2:');
+  });
+
+  test('a number from a million on reaches Sentinel as its first digit, unless it is quoted', () => {
+    const timeoutOf = (text) =>
+      load(`sentinel: { enabled: true, failoverTimeout: ${text} }`).sentinels[0].config.masters[0]
+        .failoverTimeoutMs;
+    expect(['999999', '1800000', '"1800000"'].map(timeoutOf)).toEqual([999_999, 1, 1_800_000]);
+  });
+
+  test('a crashed master is back with its data before a failover', () => {
+    const runs = runsOn('sentinel: { enabled: true }', { 'crash-container': 'redis-node-0' });
+    expect(runs.flatMap(({ failovers }) => failovers)).toEqual([]);
+    expect(runs.map(({ clients }) => clients[0].lost.count)).toEqual([0, 0, 0, 0, 0]);
+  });
+
+  test('a deleted master hands over, and mostly returns as a replica without a lost write', () => {
+    const runs = runsOn('sentinel: { enabled: true }', { 'delete-pod': 'redis-node-0' });
+    for (const { failovers } of runs) expect(failovers[0].promotedAt).toBeLessThan(5000);
+    // The leading Sentinel can exit before its next hello, and then the others never learn of the failover.
+    const clean = runs.filter(
+      ({ clients, final }) => clients[0].lost?.count === 0 && final[0].role === 'slave',
+    );
+    expect(clean.length).toBeGreaterThan(runs.length / 2);
+  });
+
+  test('the hook follows the grace period', () => {
+    const { containerSetup, kubernetes } = load(
+      'sentinel: { enabled: true, terminationGracePeriodSeconds: 15 }',
+    );
+    expect(kubernetes.workloads[0].terminationGraceMs).toBe(15_000);
+    expect(containerSetup.containers[0].environment.HOOK_WAIT_S).toBe('5');
+  });
+
+  test('a value that replaces a script asks for the rendered manifests', () => {
+    const { notes } = load('sentinel: { enabled: true, externalMaster: { enabled: true } }');
+    expect(notes.find(({ message }) => message.includes('externalMaster')).hint).toContain('helm template');
   });
 });

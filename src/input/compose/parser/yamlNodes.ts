@@ -58,7 +58,7 @@ export function isTrue(node: YamlNode | undefined): boolean {
 }
 
 /** Formats a float as Go does: with an exponent from 1e6 upwards and below 1e-4. */
-function floatText(value: number): string {
+export function floatText(value: number): string {
   const size = Math.abs(value);
   const isPlain = size === 0 || (size >= 1e-4 && size < 1e6) || !Number.isFinite(value);
   return isPlain ? String(value) : value.toExponential().replace(/e([+-])(\d)$/, 'e$10$2');

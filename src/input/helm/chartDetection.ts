@@ -1,0 +1,125 @@
+/** Recognizes Helm values, and decides whether they are those of a Bitnami chart. */
+import { basename, dirname, join } from 'node:path';
+import type { Position } from '../../util/parsing/diagnostic.ts';
+import {
+  addError,
+  addWarning,
+  fileStart,
+  type Problems,
+  toInputError,
+  UNSUPPORTED_RULE,
+} from '../../util/parsing/problems.ts';
+import { readText } from '../../util/parsing/readFiles.ts';
+import {
+  child,
+  childText,
+  entriesOf,
+  itemsOf,
+  readYaml,
+  type YamlNode,
+} from '../../util/parsing/yamlTree.ts';
+import { shellQuote } from '../../util/text/shellCommand.ts';
+import { textOf } from '../compose/parser/yamlNodes.ts';
+import { type ChartValues, nodeAt, RELEASE, valueAt } from './chartValues.ts';
+import {
+  DISTINCTIVE_VALUES,
+  FOREIGN_VALUES,
+  keyIn,
+  REDIS_CHART,
+  TOP_LEVEL_KEYS,
+  VALKEY_CHART,
+} from './helmChart.ts';
+
+/** Bitnami and CloudPirates, redis-ha, and groundhog2k. */
+const SENTINEL_VALUES = [
+  'sentinel.enabled',
+  'sentinel.quorum',
+  'haproxy.enabled',
+  'hardAntiAffinity',
+  'redis.masterGroupName',
+  'haMode.enabled',
+];
+
+/** The values at the top level, or under the key of a subchart. */
+function findValues(root: YamlNode): { readonly values: YamlNode; readonly key: string | null } | undefined {
+  const nested = entriesOf(root).map(([key, { value }]) => ({ values: value, key }));
+  return [{ values: root, key: null }, ...nested].find(({ values }) =>
+    SENTINEL_VALUES.some((path) => nodeAt(values, path) !== undefined),
+  );
+}
+
+export function isHelmValues(root: YamlNode): boolean {
+  return findValues(root) !== undefined;
+}
+
+export function enablesSentinel(root: YamlNode): boolean {
+  const values = findValues(root)?.values;
+  return values !== undefined && textOf(nodeAt(values, 'sentinel.enabled')) === 'true';
+}
+
+/** `chart` is its folder or its name, if known. */
+export function renderCommand(file: string, chart = 'CHART'): string {
+  return `helm template ${RELEASE} ${shellQuote(chart)} -f ${shellQuote(file)} | sentinelsim check -`;
+}
+
+/** What the Chart.yaml beside the file says of the chart. Null without one. */
+function declaredChart(
+  file: string,
+  key: string | null,
+): { readonly name: string; readonly isBitnami: boolean } | null {
+  const opened = readText(join(dirname(file), 'Chart.yaml'));
+  const root = 'text' in opened ? readYaml(opened.text, opened.file, []) : null;
+  if (root === null || !('text' in opened)) return null;
+  if (key === null)
+    return {
+      name: childText(root, 'name') ?? basename(dirname(file)),
+      isBitnami: /bitnami|broadcom/i.test(opened.text),
+    };
+  const dependency = itemsOf(child(root, 'dependencies')).find(
+    (each) => (childText(each, 'alias') ?? childText(each, 'name')) === key,
+  );
+  if (dependency === undefined) return null;
+  return {
+    name: childText(dependency, 'name')!,
+    isBitnami: /bitnami/i.test(childText(dependency, 'repository') ?? ''),
+  };
+}
+
+function refuse(at: Position, reason: string, chart?: string): never {
+  const problems: Problems = [];
+  addError(problems, at, `these values cannot be read without their chart: ${reason}`, {
+    expected: 'values of bitnami/redis or bitnami/valkey, or rendered manifests',
+    hint: renderCommand(at.file, chart),
+    rule: UNSUPPORTED_RULE,
+  });
+  throw toInputError(problems);
+}
+
+/** @throws InputError if the values belong to another chart. */
+export function identifyChart(root: YamlNode, file: string, problems: Problems): ChartValues {
+  const { values, key } = findValues(root)!;
+  const declared = declaredChart(file, key);
+  if (declared !== null && !(declared.isBitnami && /^(redis|valkey)$/.test(declared.name)))
+    refuse(fileStart(file), `the chart ${declared.name} is not Bitnami's`, dirname(file));
+  const has = (chart: typeof REDIS_CHART, path: string) => valueAt({ chart, values }, path) !== undefined;
+  const image = textOf(nodeAt(values, 'image.repository'));
+  const isValkey =
+    /valkey/.test(declared?.name ?? `${key} ${image}`) ||
+    ['master', 'sentinel.masterSet', 'global.redis'].some((path) => has(VALKEY_CHART, path));
+  const chart = isValkey ? VALKEY_CHART : REDIS_CHART;
+  const title = `bitnami/${chart.product} ${chart.version}`;
+  const isCertain =
+    declared !== null || /bitnami/.test(image) || DISTINCTIVE_VALUES.some((path) => has(chart, path));
+  const known = TOP_LEVEL_KEYS.map((each) => keyIn(chart, each));
+  const unknown = entriesOf(values).filter(([name]) => !known.includes(name) && !name.startsWith('x-'));
+  const foreign =
+    FOREIGN_VALUES.find((path) => nodeAt(values, path) !== undefined) ??
+    (isCertain ? undefined : unknown[0]?.[0]);
+  if (foreign !== undefined) refuse(nodeAt(values, foreign)!.at, `${title} has no value ${foreign}`);
+  const hint = `for another chart, run ${renderCommand(file)}`;
+  for (const [name, { keyAt }] of unknown)
+    addWarning(problems, keyAt, `${title} ignores the value ${name}`, { hint });
+  if (!isCertain)
+    addWarning(problems, fileStart(file), `the values name no chart, so ${title} is assumed`, { hint });
+  return { chart, root, values, name: key ?? chart.product };
+}

@@ -1,0 +1,88 @@
+/** Looks up the values of a Bitnami chart, with their defaults and positions. */
+import type { Position } from '../../util/parsing/diagnostic.ts';
+import { fileStart } from '../../util/parsing/problems.ts';
+import { child, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { textOf } from '../compose/parser/yamlNodes.ts';
+import { type BitnamiChart, type ChartValueName, chartDefault, keyIn } from './helmChart.ts';
+
+/** The assumed release name, as in `helm install redis`. */
+export const RELEASE = 'redis';
+/** Placeholder for the random password that the chart generates if none is given. */
+const GENERATED_PASSWORD = 'drawn-by-the-chart';
+
+export interface ChartValues {
+  readonly chart: BitnamiChart;
+  /** The whole file, of which `values` is a part in a parent chart. */
+  readonly root: YamlNode;
+  readonly values: YamlNode;
+  /** The chart's name, or the key under which a parent chart nests its values. */
+  readonly name: string;
+}
+
+export function nodeAt(node: YamlNode, path: string): YamlNode | undefined {
+  return path.split('.').reduce<YamlNode | undefined>(child, node);
+}
+
+export function valueAt(
+  { chart, values }: Pick<ChartValues, 'chart' | 'values'>,
+  path: string,
+): YamlNode | undefined {
+  return nodeAt(values, keyIn(chart, path));
+}
+
+export function textAt(values: ChartValues, path: string): string {
+  const value = valueAt(values, path);
+  return value?.kind === 'scalar' && value.value !== null ? value.text : '';
+}
+
+export function textsAt(values: ChartValues, path: string): readonly string[] {
+  return itemsOf(valueAt(values, path)).map(textOf);
+}
+
+export function get(values: ChartValues, name: ChartValueName): string {
+  const value = valueAt(values, name);
+  return value?.kind === 'scalar' && value.value !== null ? value.text : chartDefault(name);
+}
+
+export function isOn(values: ChartValues, name: ChartValueName): boolean {
+  return !/^(false|no|off|0|)$/i.test(get(values, name));
+}
+
+/** Whether a template takes the value as true. */
+export function isSet(value: YamlNode | undefined): boolean {
+  if (value?.kind === 'mapping') return value.entries.size > 0;
+  if (value?.kind === 'list') return value.items.length > 0;
+  return value !== undefined && value.value !== null && value.value !== false && value.text !== '';
+}
+
+export function positionOf(values: ChartValues, path: string): Position {
+  return valueAt(values, path)?.at ?? fileStart(values.root.at.file);
+}
+
+export function masterNameOf(values: ChartValues): string {
+  return textAt(values, 'sentinel.masterSet') || values.chart.masterName;
+}
+
+export function imageOf(values: ChartValues, container: 'replica' | 'sentinel'): string {
+  const { product, imageTag } = values.chart;
+  const tag = textAt(values, container === 'sentinel' ? 'sentinel.image.tag' : 'image.tag') || imageTag;
+  return `bitnami/${product}${container === 'sentinel' ? '-sentinel' : ''}:${tag}`;
+}
+
+/** Null if authentication is disabled. */
+export function passwordOf(values: ChartValues): string | null {
+  if (!isOn(values, 'auth.enabled')) return null;
+  const global = textAt({ ...values, values: values.root }, 'global.redis.password');
+  return (
+    global || textAt(values, 'global.redis.password') || textAt(values, 'auth.password') || GENERATED_PASSWORD
+  );
+}
+
+export function fullNameOf(values: ChartValues): string {
+  const name = textAt(values, 'nameOverride') || values.name;
+  return textAt(values, 'fullnameOverride') || (RELEASE.includes(name) ? RELEASE : `${RELEASE}-${name}`);
+}
+
+export function serviceHostOf(values: ChartValues, suffix: '' | '-headless'): string {
+  return `${fullNameOf(values)}${suffix}.${get(values, 'namespaceOverride') || 'default'}.svc.${get(values, 'clusterDomain')}`;
+}
