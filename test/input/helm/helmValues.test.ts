@@ -209,7 +209,7 @@ describe('the pods of the chart', () => {
     for (const { failovers } of runs) expect(failovers[0].promotedAt).toBeLessThan(5000);
     // The leading Sentinel can exit before its next hello, and then the others never learn of the failover.
     const clean = runs.filter(
-      ({ clients, final }) => clients[0].lost?.count === 0 && final[0].role === 'slave',
+      ({ clients, final }) => clients[0].lost?.count === 0 && final[0].role === 'replica',
     );
     expect(clean.length).toBeGreaterThan(runs.length / 2);
   });
