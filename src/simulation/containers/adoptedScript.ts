@@ -41,6 +41,12 @@ export function findMainScript(
 ): Script | null {
   const copy = quietCopyOf(world);
   copy.addController(RUNTIME, createRuntime);
+  // The script may wait for a server that is down by now, such as the one in its own terminating pod.
+  for (const [process, { port }] of copy.plan.programs.entries()) {
+    if (port === 0) continue;
+    copy.resume(process);
+    copy.start(process);
+  }
   runtimeOf(copy).kill(container);
   runtimeOf(copy).start(container);
   const { scripts } = runtimeStateOf(copy);
