@@ -18,6 +18,7 @@ import {
 import { textOfInput } from './processTools.ts';
 import type { ShellProcess } from './scriptHost.ts';
 import { setTrap, statusOfSignal } from './signals.ts';
+import { EXPANDED_COMMAND, moveUnsplitWords, withJoinedArrays } from './wordSplitting.ts';
 
 /** Pipelines whose status is tested, by `&&`, `||` or `!`. `set -e` does not apply inside them. */
 const testedPipelines = new WeakSet<Pipeline>();
@@ -29,6 +30,7 @@ function prepare(script: Script): void {
   if (preparedScripts.has(script)) return;
   walk(script, (node) => {
     if (node.type === 'Script') preparedScripts.add(node as unknown as Script);
+    if (node.type === 'SimpleCommand') moveUnsplitWords(node);
     // The library takes the `!` of `[!a-z]` literally.
     if (node.type === 'Glob') node.pattern = String(node.pattern).replaceAll('[!', '[^');
     const [first] = node.type === 'While' || node.type === 'Until' ? (node.body as Statement[]) : [];
@@ -70,10 +72,24 @@ function emptyNumberFailureOf(name: string, args: readonly string[]): ExecResult
     : null;
 }
 
+async function runExpanded(
+  interpreter: Interpreter,
+  [name, ...args]: readonly string[],
+  stdin: string,
+  rest: readonly unknown[],
+): Promise<ExecResult> {
+  return name === undefined ? execResult() : interpreter.runCommand(name, args, [], stdin, ...rest);
+}
+
 /** Adapts the interpreter of an image's build step, which starts no processes. */
 export function adaptForBuild(interpreter: Interpreter): Pick<Interpreter, 'executeScript'> {
   const executeCommand = interpreter.executeCommand.bind(interpreter);
   interpreter.executeCommand = (...args) => executeCommand(...args).catch(failedRedirection);
+  const runCommand = interpreter.runCommand.bind(interpreter);
+  interpreter.runCommand = (name, words, quoted, stdin, ...rest) =>
+    name === EXPANDED_COMMAND
+      ? runExpanded(interpreter, words, stdin, rest)
+      : runCommand(name, withJoinedArrays(words), quoted, stdin, ...rest);
   return {
     executeScript: (script) => {
       prepare(script);
@@ -229,7 +245,9 @@ export function adaptInterpreter(
     if (mayExist && mountOf(files, path) === undefined) await process.missingProgram(path);
   }
 
-  interpreter.runCommand = async (name, args, quoted, stdin, ...rest) => {
+  interpreter.runCommand = async (name, words, quoted, stdin, ...rest) => {
+    if (name === EXPANDED_COMMAND) return runExpanded(interpreter, words, stdin, rest);
+    const args = withJoinedArrays(words);
     const [skipsFunctions] = rest;
     if (!skipsFunctions && state.functions.has(name)) return runCommand(name, args, quoted, stdin, ...rest);
     const failure =

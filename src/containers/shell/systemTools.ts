@@ -41,6 +41,13 @@ const install: Tool = (args, { cwd, exec }) => {
   return exec!(scriptCommand(command), { cwd });
 };
 
+/** The shell's `paste` needs its options apart, and `-` for standard input. */
+const paste: Tool = (args, context) => {
+  const words = args.flatMap((word) => (word.startsWith('-sd') ? ['-s', `-${word.slice(2)}`] : [word]));
+  const hasFile = words.some((word, index) => !/^-./.test(word) && words[index - 1] !== '-d');
+  return context.origCommand!(hasFile ? words : [...words, '-']);
+};
+
 const xargs: Tool = (args, context) =>
   context.origCommand!(
     args.flatMap((word) => /^(-[nLP](?=\d+$)|-I)(.+)$/.exec(word)?.slice(1) ?? (word === '-r' ? [] : [word])),
@@ -135,6 +142,7 @@ export const SYSTEM_TOOLS: readonly ToolEntry[] = [
   ['mkdir', mkdir],
   ['install', install],
   ['xargs', xargs],
+  ['paste', paste],
   ['find', find],
   ['mktemp', mktemp],
   ['sed', sed],
