@@ -3,7 +3,12 @@ import { expect, test } from 'vitest';
 import { createQueue, dequeue, type EventClass, enqueue } from '../../src/engine/eventQueue.ts';
 
 const events = fc.array(
-  fc.record({ atUs: fc.nat(50), eventClass: fc.constantFrom<EventClass>(0, 1, 2), subject: fc.nat(5) }),
+  fc.record({
+    atUs: fc.nat(50),
+    eventClass: fc.constantFrom<EventClass>(0, 1, 2),
+    subject: fc.nat(5),
+    kind: fc.constantFrom('deliver', 'wake'),
+  }),
   { maxLength: 200 },
 );
 
@@ -11,8 +16,8 @@ test('the event queue orders events by time, class, process (for timers) and ins
   fc.assert(
     fc.property(events, (added) => {
       const queue = createQueue();
-      added.forEach(({ atUs, eventClass, subject }, index) => {
-        enqueue(queue, atUs, eventClass, 'deliver', subject, index, null, null);
+      added.forEach(({ atUs, eventClass, subject, kind }, index) => {
+        enqueue(queue, atUs, eventClass, kind, subject, index, null, null);
       });
       const expected = added
         .map((event, index) => ({ ...event, index, rank: event.eventClass === 2 ? event.subject : 0 }))

@@ -3,7 +3,6 @@
  */
 
 import { QueueError, QueueInterruptedError } from '../../analysis/study/queue/queueError.ts';
-import { prepare } from '../../input/load/prepare.ts';
 import { isClusterUrl } from '../../input/snapshot/connectionOptions.ts';
 import { distFile } from '../../util/distFile.ts';
 import { EnvironmentError, isSystemError } from '../../util/environmentError.ts';
@@ -13,7 +12,7 @@ import { VERSION } from '../../util/version.ts';
 import type { ExplainRequest } from './arguments/explainArguments.ts';
 import { parseArguments, type Request } from './arguments/parseArguments.ts';
 import { COMMANDS_WITH_URL, URL_OPTION_NAMES } from './arguments/snapshotArguments.ts';
-import { EXIT_INTERRUPTED, runCommand } from './commands/runCommand.ts';
+import { EXIT_INTERRUPTED } from './exitStatus.ts';
 import { type Output, printDiagnostics, printText, printToStderr, wantsColour } from './printing.ts';
 import { standardStreams, stdoutFailure } from './standardStreams.ts';
 import { UsageError } from './usageError.ts';
@@ -88,6 +87,7 @@ async function dispatch(args: readonly string[]): Promise<number> {
   }
   if (request.command === 'explain') {
     const { explainCommand } = await import('./commands/explainCommand.ts');
+    const { prepare } = await import('../../input/load/prepare.ts');
     const { labTarget } = explainCommand(request, prepare, createOutput(colour));
     if (request.lab && labTarget !== null) await openInLab(request, labTarget, controller.signal);
     return 0;
@@ -121,6 +121,7 @@ async function dispatch(args: readonly string[]): Promise<number> {
     const { compareCommand } = await import('./commands/compareCommand.ts');
     return compareCommand(request, worker, createOutput(colour), controller.signal);
   }
+  const { runCommand } = await import('./commands/runCommand.ts');
   return runCommand(request, worker, LAB_FOLDER, createOutput(colour), controller.signal);
 }
 

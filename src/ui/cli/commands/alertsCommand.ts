@@ -39,13 +39,13 @@ import { alertNames, scenarioAlertsText } from '../../report/alerts/scenarioAler
 import type { Footer } from '../../report/footer.ts';
 import { fitBlocks } from '../../report/screen.ts';
 import type { AlertsRequest } from '../arguments/alertsArguments.ts';
+import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from '../exitStatus.ts';
 import { announceLongWork } from '../longWork.ts';
 import { type Output, printDiagnostics, printText, printToStderr, printWarnings } from '../printing.ts';
 import { linesLeftAfter, MAX_WARNING_LINES } from '../reportLength.ts';
 import { runSeeds } from '../runSeeds.ts';
 import { suggestedCommand } from '../suggestedCommand.ts';
 import { UsageError } from '../usageError.ts';
-import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from './runCommand.ts';
 
 /** Base duration of each fault. The longest `for` clause of the rules is added to it. */
 const BASE_FAULT_SEC = 180;

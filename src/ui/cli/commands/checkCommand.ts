@@ -29,10 +29,10 @@ import { type CheckReport, checkText } from '../../report/check/checkText.ts';
 import { diffText } from '../../report/check/diffText.ts';
 import type { TargetArgs } from '../../report/check/tradeOffText.ts';
 import type { CheckRequest } from '../arguments/checkArguments.ts';
+import { EXIT_FAILED, EXIT_OK } from '../exitStatus.ts';
 import { announceManyNodes } from '../longWork.ts';
 import { type Output, printAnnotations, printDiagnostics, printText, printToStderr } from '../printing.ts';
 import { targetArgs } from '../suggestedCommand.ts';
-import { EXIT_FAILED, EXIT_OK } from './runCommand.ts';
 
 interface LintedProject {
   readonly context: LintContext;

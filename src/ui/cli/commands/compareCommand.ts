@@ -12,10 +12,10 @@ import { pluralize } from '../../../util/text/format.ts';
 import { comparisonJson } from '../../report/compare/comparisonJson.ts';
 import { comparisonText } from '../../report/compare/comparisonText.ts';
 import type { CompareRequest } from '../arguments/compareArguments.ts';
+import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from '../exitStatus.ts';
 import { announceLongWork } from '../longWork.ts';
 import { type Output, printBriefDiagnostics, printText, printToStderr } from '../printing.ts';
 import { runSeeds } from '../runSeeds.ts';
-import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from './runCommand.ts';
 
 /** Runs the command and returns the exit status. `interrupted` stops the work early. */
 export async function compareCommand(

@@ -27,6 +27,7 @@ import { interimTableLines, studyText } from '../../report/study/text.ts';
 import { clientArgs } from '../arguments/deploymentOptions.ts';
 import { DEFAULT_RUNS, type ExploreRequest } from '../arguments/exploreArguments.ts';
 import { buildIdOf } from '../buildId.ts';
+import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from '../exitStatus.ts';
 import { announceLongWork, withTypicalFault } from '../longWork.ts';
 import {
   type Output,
@@ -40,7 +41,6 @@ import {
 import { linesLeftAfter, MAX_WARNING_LINES, screenLinesOf } from '../reportLength.ts';
 import { openExecutor } from '../studyExecutor.ts';
 import { startProgressTable } from '../tableProgress.ts';
-import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from './runCommand.ts';
 import { shardCommand } from './shardCommand.ts';
 
 /** Adds the load options of the command line to those that a study file gives for a deployment. */

@@ -28,6 +28,7 @@ import { analyseRun } from '../analyseRun.ts';
 import { type ClientOption, clientArgs, requestedApplications } from '../arguments/deploymentOptions.ts';
 import type { RunRequest } from '../arguments/runArguments.ts';
 import { briefDiagnosticLines } from '../briefDiagnostics.ts';
+import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from '../exitStatus.ts';
 import { announceLongWork } from '../longWork.ts';
 import {
   type Output,
@@ -42,10 +43,6 @@ import { linesLeftAfter, MAX_WARNING_LINES } from '../reportLength.ts';
 import { runSeeds } from '../runSeeds.ts';
 import { EXIT_CLOSED_PIPE, isStdoutClosed } from '../standardStreams.ts';
 import { suggestedCommand } from '../suggestedCommand.ts';
-
-export const EXIT_OK = 0;
-export const EXIT_FAILED = 1;
-export const EXIT_INTERRUPTED = 130;
 
 /** Runs the command and returns the exit status. `interrupted` stops a batch of runs early. */
 export async function runCommand(

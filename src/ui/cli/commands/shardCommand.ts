@@ -7,9 +7,9 @@ import { countRuns, fixedJobsOf, jobsOfShard, runShard, type Shard } from '../..
 import type { Study } from '../../../analysis/study/studyDefinition.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import type { ExploreRequest } from '../arguments/exploreArguments.ts';
+import { EXIT_INTERRUPTED, EXIT_OK } from '../exitStatus.ts';
 import { type Output, printText, startProgress } from '../printing.ts';
 import { openExecutor } from '../studyExecutor.ts';
-import { EXIT_INTERRUPTED, EXIT_OK } from './runCommand.ts';
 
 export async function shardCommand(
   study: Study,

@@ -14,11 +14,11 @@ import { survivePage } from '../../report/survive/page.ts';
 import { surviveText } from '../../report/survive/text.ts';
 import { clientArgs, requestedApplications } from '../arguments/deploymentOptions.ts';
 import type { SurviveRequest } from '../arguments/surviveArguments.ts';
+import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from '../exitStatus.ts';
 import { announceLongWork, withTypicalFault } from '../longWork.ts';
 import { type Output, printConfigWarnings, printText, printToStderr, startProgress } from '../printing.ts';
 import { linesLeftAfter } from '../reportLength.ts';
 import { suggestedCommand } from '../suggestedCommand.ts';
-import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from './runCommand.ts';
 
 /**
  * Runs the command and returns the exit status. If interrupted it prints no table, because a partial one

@@ -24,6 +24,7 @@ import { searchReportText } from '../../report/search/testReport.ts';
 import { clientArgs } from '../arguments/deploymentOptions.ts';
 import type { TestRequest } from '../arguments/testArguments.ts';
 import { evaluateProperties } from '../evaluateProperties.ts';
+import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from '../exitStatus.ts';
 import { announceLongWork, withTypicalFault } from '../longWork.ts';
 import {
   type Output,
@@ -36,7 +37,6 @@ import {
 import { linesLeftAfter } from '../reportLength.ts';
 import { suggestedArgs } from '../suggestedCommand.ts';
 import { buildSearchPlan, findCatalogueProperty } from '../testPlan.ts';
-import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from './runCommand.ts';
 
 const DEFAULT_RUNS = 200;
 

@@ -7,8 +7,8 @@ import { createPaint } from '../../../util/text/terminalColours.ts';
 import { VERSION } from '../../../util/version.ts';
 import type { WorkerRequest } from '../arguments/workerArguments.ts';
 import { buildIdOf } from '../buildId.ts';
+import { EXIT_OK } from '../exitStatus.ts';
 import { createWarnOnce, type Output, printText } from '../printing.ts';
-import { EXIT_OK } from './runCommand.ts';
 
 export async function workerCommand(
   { address, workers }: WorkerRequest,

@@ -1,0 +1,57 @@
+/** A worker reuses start-ups from its earlier tasks, so which tasks it gets must not matter. */
+import { resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { expect, test } from 'vitest';
+import { createAlertWorker } from '../../../src/analysis/alerts/alertWorker.ts';
+import { buildFaultRuns } from '../../../src/analysis/alerts/faultRuns.ts';
+import { listAlertFaults } from '../../../src/analysis/alerts/faults.ts';
+import { loadAlertInputs } from '../../../src/analysis/alerts/inputFiles.ts';
+import { defaultPrometheusSetup } from '../../../src/analysis/alerts/prometheusSetup.ts';
+import {
+  enumerateFailures,
+  failureInjectionOf,
+  topologiesOf,
+} from '../../../src/analysis/survive/failures.ts';
+import {
+  createSurviveTaskHandler,
+  serializeScenario,
+  survivalScenarioOf,
+} from '../../../src/analysis/survive/failureTask.ts';
+import { Workers } from '../../../src/experiment/pool/workers.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+
+const WORKER = pathToFileURL(resolve('dist/worker.js'));
+const prepared = prepare('examples/redis-ha');
+
+/** Compares one and two processes with a new handler for each task, which can reuse nothing. */
+async function expectSameResults(name, createHandler, data, tasks) {
+  const expected = tasks.map((task) => createHandler(data)(task));
+  for (const processes of [1, 2]) {
+    const workers = new Workers(createHandler(data), { name, data }, WORKER, processes, 0);
+    const results = [];
+    for await (const result of workers.results(tasks, new AbortController().signal)) results.push(result);
+    workers.close();
+    expect(workers.count).toBe(processes);
+    expect(results).toEqual(expected);
+  }
+}
+
+test('the outcomes of survive do not depend on the number of workers', async () => {
+  const [topology] = topologiesOf(prepared.scenario.deployment);
+  const cluster = serializeScenario(survivalScenarioOf(topology, prepared.scenario));
+  const tasks = enumerateFailures(topology)
+    .filter((_, index) => index % 15 === 0)
+    .map((failure) => failureInjectionOf(failure, topology.deployment))
+    .map((injection) => ({ cluster, injection, seed: 1, runs: 2, stopsEarly: false }));
+  await expectSameResults('survive', createSurviveTaskHandler, null, tasks);
+});
+
+test('the results of alerts do not depend on the number of workers', async () => {
+  const { deployment } = prepared.scenario;
+  const installation = defaultPrometheusSetup(deployment);
+  const faults = listAlertFaults(deployment, 60_000_000).slice(1, 4);
+  const { groups } = loadAlertInputs(['examples/alerts/redis-sentinel.yml'], []).book;
+  const runs = buildFaultRuns(prepared, faults, installation, 60);
+  const job = { runs, installation, groups, seed: 1, phaseCount: 1 };
+  await expectSameResults('alerts', createAlertWorker, job, [0, 1, 2, 3, 4, 5]);
+});
