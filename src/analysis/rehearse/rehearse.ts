@@ -1,41 +1,39 @@
 /** Entry point of `rehearse`: runs a runbook against a simulated deployment and evaluates each step. */
 
+import { relative, resolve } from 'node:path';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { type Assumptions, assumptionsOf } from '../../experiment/assumptions.ts';
 import { clusterSnapshotOf } from '../../experiment/host/containers/clusterSnapshot.ts';
 import type { RunningContainer } from '../../experiment/host/containers/runningContainer.ts';
-import { prepare } from '../../input/load/prepare.ts';
 import { failoverTestScenario } from '../../simulation/run/failoverTest.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { InputError } from '../../util/parsing/diagnostic.ts';
 import { requireText } from '../../util/parsing/readFiles.ts';
-import { formatList } from '../../util/text/format.ts';
 import { rememberPasswordsIn } from '../../util/text/knownPasswords.ts';
 import { answerChecklist, type CheckedStatement, findFalseClaims } from './checklist/answerChecklist.ts';
 import { collectEvidence } from './checklist/evidence.ts';
-import { clusterContextOf, DisruptionTracker } from './evaluation/clusterContext.ts';
-import { describeStep } from './evaluation/describeStep.ts';
-import type { StepFinding } from './evaluation/errorFindings.ts';
-import { findLockedOutNodes, findLockoutStep } from './evaluation/passwordLockouts.ts';
-import { StepEvaluator, type StepVerdict } from './evaluation/stepEvaluator.ts';
+import { findDeploymentFor } from './deployment/findDeployment.ts';
+import { NO_EFFECT } from './evaluation/stepJudge.ts';
+import { isMakefile, parseMakefileRunbook } from './parser/parseMakefile.ts';
 import { parseMarkdownRunbook } from './parser/parseMarkdown.ts';
-import { parseScriptRunbook, readsArguments } from './parser/parseScript.ts';
+import { parseScriptRunbook } from './parser/parseScript.ts';
 import type { Runbook, Step } from './parser/runbook.ts';
-import { RunbookExecutor, type StepRun } from './runbookExecutor.ts';
+import { lacksArguments } from './playRunbook.ts';
+import { type Rehearsal, rehearseOn, type StepResult } from './rehearseOn.ts';
 
-export interface StepReport {
+/** How many further Compose projects of a document are simulated. */
+const OTHER_PROJECTS_MAX = 4;
+
+export interface StepReport extends StepResult {
   /** Step number, starting at 1. */
   readonly n: number;
   /** Path of the runbook, as the user gave it. */
   readonly document: string;
   readonly line: number;
-  readonly verdict: StepVerdict;
-  /** One sentence on what happened, or on why the step was skipped. */
-  readonly what: string;
-  /** Differences from what the runbook says, each with its line. */
-  readonly findings: readonly StepFinding[];
   readonly title: string;
+  /** True if the step is skipped because it holds nothing to follow, such as sample output. */
+  readonly isNoCommand: boolean;
   /** The step's command lines. */
   readonly commands: readonly string[];
 }
@@ -45,6 +43,9 @@ export interface RehearsalReport {
   readonly file: string;
   readonly text: string;
   readonly deployment: string;
+  /** The path and the further Compose files that the deployment was loaded from. */
+  readonly path: string;
+  readonly files: readonly string[];
   /** True if the runbook is a script that reads arguments and was given none. */
   readonly lacksArguments: boolean;
   readonly hasSentinels: boolean;
@@ -56,74 +57,18 @@ export interface RehearsalReport {
   readonly simulatedMs: number;
   /** False if the deployment was loaded as if its start-up errors were fixed. */
   readonly startsAsWritten: boolean;
-  readonly assumptions: Assumptions;
+  /** Null if nothing of the deployment could be simulated. */
+  readonly assumptions: Assumptions | null;
   readonly seed: number;
 }
 
 function readRunbook(file: string): Runbook {
   const text = requireText(file, 'a Markdown file or a shell script', LIMITS.runbookBytes);
   rememberPasswordsIn(text);
+  if (isMakefile(file)) return parseMakefileRunbook(file, text);
   return /\.(?:ba|z|k)?sh$/.test(file) || text.startsWith('#!')
     ? parseScriptRunbook(file, text)
     : parseMarkdownRunbook(file, text);
-}
-
-interface LoadedDeployment {
-  readonly prepared: PreparedRun;
-  /** The error that prevents the deployment from starting as written. Null if it starts. */
-  readonly startError: string | null;
-}
-
-/**
- * Loads a deployment. If it cannot start, loads it with the errors assumed fixed, so the runbook can still be
- * evaluated.
- */
-function loadForRehearsal(path: string, baseOptions: LoadOptions): LoadedDeployment {
-  const options = { ...baseOptions, sentinelsOptional: true } as const;
-  try {
-    return { prepared: prepare(path, options), startError: null };
-  } catch (error) {
-    if (!(error instanceof InputError)) throw error;
-    const [first] = error.diagnostics.filter(({ severity }) => severity === 'error');
-    try {
-      return {
-        prepared: prepare(path, { ...options, asIfMended: true }),
-        startError: first?.message ?? null,
-      };
-    } catch {
-      throw error;
-    }
-  }
-}
-
-const commandArgsOf = ({ lineResults }: StepRun) =>
-  lineResults.flatMap(({ records }) => records.map(({ args }) => args));
-
-/**
- * Finds the step to blame for a failed start: the first with an `up` argument, else the first that runs any
- * command.
- */
-function findStartStep(runs: readonly StepRun[]): StepRun | undefined {
-  return (
-    runs.find((run) => commandArgsOf(run).some((args) => args.includes('up'))) ??
-    runs.find((run) => commandArgsOf(run).length > 0)
-  );
-}
-
-function withStartError(report: StepReport, message: string): StepReport {
-  const reason = message.replace(/ \([a-z-]+\)$/, '');
-  const what = `the deployment does not start (${reason}); later steps assume that this is fixed`;
-  return {
-    ...report,
-    verdict: 'wrong',
-    what,
-    findings: [{ kind: 'error', line: report.line, what }, ...report.findings],
-  };
-}
-
-function withFinding(report: StepReport, finding: StepFinding): StepReport {
-  const findings = [...report.findings, finding];
-  return { ...report, verdict: 'wrong', what: findings[0]!.what, findings };
 }
 
 function publishedPortsOf(containers: readonly RunningContainer[]): string[] {
@@ -131,15 +76,10 @@ function publishedPortsOf(containers: readonly RunningContainer[]): string[] {
   return [...new Set(ports.flatMap(({ published }) => (published === null ? [] : [String(published)])))];
 }
 
-/** Explains why a step counts as skipped although its lines were run. */
-function skipReasonOf({ unsimulated }: StepRun): string {
-  return unsimulated.length === 0
-    ? 'no command affects Redis'
-    : `sentinelsim does not simulate ${formatList([...new Set(unsimulated)])}`;
-}
-
 function commandLinesOf({ lines }: Step): string[] {
-  return lines.map(({ text }) => text.trim()).filter((text) => text !== '' && !text.startsWith('#'));
+  return lines
+    .map(({ text, written = text }) => written.trim())
+    .filter((text) => text !== '' && !text.startsWith('#'));
 }
 
 /**
@@ -151,81 +91,99 @@ function rehearsalAssumptionsOf({ scenario }: PreparedRun): Assumptions {
   return { ...assumptionsOf({ ...scenario, clients }), hosts: null };
 }
 
+async function checkStatements(
+  runbook: Runbook,
+  { simulated }: Rehearsal,
+  seed: number,
+): Promise<Pick<RehearsalReport, 'checklist' | 'claims'>> {
+  if (simulated === null || simulated.stage.missingNodes !== undefined) {
+    const what = 'the deployment is not fully simulated';
+    return { checklist: runbook.checklist.map((item) => ({ ...item, isSo: null, what })), claims: [] };
+  }
+  if (runbook.kind !== 'markdown') return { checklist: [], claims: [] };
+  const { health, runtime } = simulated.stage.openHost();
+  await health.evaluate();
+  const evidence = collectEvidence(runtime.deployment, simulated.prepared.path, seed, {
+    unhealthy: runtime.containers
+      .filter((container) => health.statusOf(container) === 'unhealthy')
+      .map(({ name }) => name),
+    start: clusterSnapshotOf(runtime),
+    published: publishedPortsOf(runtime.containers),
+    text: runbook.text,
+  });
+  return { checklist: answerChecklist(runbook, evidence), claims: findFalseClaims(runbook, evidence) };
+}
+
+/**
+ * Rehearses a Markdown runbook on the other Compose projects that it starts. From its `up` to the next one, a
+ * project with Redis judges the steps that the main project could not.
+ */
+async function withOtherProjects(
+  runbook: Runbook,
+  main: Rehearsal,
+  seed: number,
+): Promise<ReadonlyMap<Step, StepResult>> {
+  const results = new Map(main.results);
+  if (main.simulated === null || runbook.kind !== 'markdown') return results;
+  const { host, runs } = main.simulated.play;
+  const projects = new Map(
+    host.composeStarts.flatMap((files) => (files?.length ? [[files.join(), files] as const] : [])),
+  );
+  for (const [key, [path = '', ...file]] of [...projects].slice(0, OTHER_PROJECTS_MAX)) {
+    const other = await rehearseOn(runbook, { path: relative('', path), options: { file } }, seed, []).catch(
+      (error) => {
+        if (error instanceof InputError) return null;
+        throw error;
+      },
+    );
+    if (other?.simulated == null) continue;
+    for (const [index, { step, composeStartCount }] of runs.entries()) {
+      const since = Math.min(runs[index - 1]?.composeStartCount ?? 0, composeStartCount - 1);
+      const isItsTurn = host.composeStarts
+        .slice(Math.max(0, since), composeStartCount)
+        .every((files) => files?.join() === key);
+      const result = other.results.get(step)!;
+      const isJudged = results.get(step)!.verdict !== 'skip';
+      if (result.verdict !== 'skip' && (isJudged ? isItsTurn && composeStartCount > 0 : true))
+        results.set(step, result);
+    }
+  }
+  return results;
+}
+
+/** Without a `path`, the deployment is searched for from the document's folder. */
 export async function rehearse(
   file: string,
-  path: string,
+  path: string | null,
   options: LoadOptions,
   seed: number,
   scriptArgs: readonly string[] = [],
 ): Promise<RehearsalReport> {
   const runbook = readRunbook(file);
-  const { prepared, startError } = loadForRehearsal(path, options);
-  const executor = new RunbookExecutor(prepared, seed);
-  const { deployment } = executor.host.runtime;
-  const { health, runtime } = executor.host;
-  await health.evaluate();
-  const evidence = collectEvidence(deployment, path, seed, {
-    unhealthy: runtime.containers
-      .filter((container) => health.statusOf(container) === 'unhealthy')
-      .map(({ name }) => name),
-    start: clusterSnapshotOf(executor.host.runtime),
-    published: publishedPortsOf(executor.host.runtime.containers),
-    text: runbook.text,
-  });
-  const initiallyLockedOut = findLockedOutNodes(executor.host.runtime);
-  const evaluator = new StepEvaluator();
-  const disruptions = new DisruptionTracker();
-  const completedRuns: StepRun[] = [];
-  const lacksArguments = runbook.kind === 'script' && scriptArgs.length === 0 && readsArguments(runbook.text);
-  const reportOf = (step: Step, run: StepRun | null): StepReport => {
-    const { n, line, title } = step;
-    const common = { n, document: file, line, title, commands: commandLinesOf(step) };
-    if (run === null) {
-      const hasNoArgument = lacksArguments && completedRuns.every((each) => commandArgsOf(each).length === 0);
-      const reason = hasNoArgument ? 'the script was given no arguments' : 'the script exits earlier';
-      const what = step.skipReason ?? `the step is never reached, because ${reason}`;
-      const isSkipped = step.skipReason !== null || hasNoArgument;
-      return { ...common, verdict: isSkipped ? 'skip' : 'wrong', what, findings: [] };
-    }
-    completedRuns.push(run);
-    const context = clusterContextOf(executor.host, disruptions.update(run, executor.host));
-    const { verdict, findings } = evaluator.evaluate(run, context);
-    return {
-      ...common,
-      verdict,
-      what: findings[0]?.what ?? (verdict === 'skip' ? skipReasonOf(run) : describeStep(run, context)),
-      findings,
-    };
-  };
-  const reports: StepReport[] = [];
-  if (runbook.kind === 'script') {
-    const runs = new Map((await executor.runScript(runbook, scriptArgs)).map((run) => [run.step, run]));
-    reports.push(...runbook.steps.map((step) => reportOf(step, runs.get(step) ?? null)));
-  } else {
-    for (const step of runbook.steps)
-      reports.push(reportOf(step, step.skipReason === null ? await executor.run(step) : null));
-  }
-  const failedStartStep = startError === null ? undefined : findStartStep(completedRuns)?.step;
-  const lockout = findLockoutStep(
-    completedRuns,
-    findLockedOutNodes(executor.host.runtime).filter((name) => !initiallyLockedOut.includes(name)),
-  );
-  const finalReports = reports.map((report) => {
-    if (report.n === failedStartStep?.n) return withStartError(report, startError!);
-    return report.n === lockout?.run.step.n ? withFinding(report, lockout.finding) : report;
-  });
+  const choice = path === null ? findDeploymentFor(runbook, options) : { path, options };
+  const rehearsal = await rehearseOn(runbook, choice, seed, scriptArgs);
+  const results = path === null ? await withOtherProjects(runbook, rehearsal, seed) : rehearsal.results;
+  const { prepared, play } = rehearsal.simulated ?? {};
+  const deployment = prepared?.scenario.deployment;
   return {
     file,
     text: runbook.text,
-    deployment: deployment.name,
-    hasSentinels: deployment.sentinels.length > 0,
-    lacksArguments,
-    steps: finalReports,
-    checklist: answerChecklist(runbook, evidence),
-    claims: findFalseClaims(runbook, evidence),
-    simulatedMs: executor.host.runtime.nowMs,
-    startsAsWritten: startError === null,
-    assumptions: rehearsalAssumptionsOf(prepared),
+    deployment: deployment?.name ?? relative('', resolve(choice.path)),
+    path: choice.path,
+    files: choice.options.file ?? [],
+    hasSentinels: deployment?.sentinels.length !== 0 || rehearsal.startProblem !== null,
+    lacksArguments: lacksArguments(runbook, scriptArgs),
+    steps: runbook.steps.map((step) => {
+      const { n, line, title } = step;
+      const result = results.get(step)!;
+      const isNoCommand =
+        result.what === NO_EFFECT || (step.skipReason !== null && !step.skipReason.includes('placeholder'));
+      return { n, document: file, line, title, commands: commandLinesOf(step), isNoCommand, ...result };
+    }),
+    ...(await checkStatements(runbook, rehearsal, seed)),
+    simulatedMs: play?.simulatedMs ?? 0,
+    startsAsWritten: rehearsal.startProblem === null,
+    assumptions: prepared === undefined ? null : rehearsalAssumptionsOf(prepared),
     seed,
   };
 }

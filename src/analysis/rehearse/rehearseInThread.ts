@@ -14,7 +14,8 @@ import type { RehearsalReport } from './rehearse.ts';
 
 export interface RehearsalRequest {
   readonly file: string;
-  readonly deployment: string;
+  /** Null to search for it. */
+  readonly deployment: string | null;
   readonly loadOptions: LoadOptions;
   readonly seed: number;
   /** Command-line arguments for the runbook, if it is a script. */

@@ -1,107 +1,109 @@
 /** Runs the steps of a runbook on a simulated Docker host and records what each line did. */
 import { posix } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { listNames } from '../../containers/containerFiles.ts';
-import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import { type ClusterSnapshot, clusterSnapshotOf } from '../../experiment/host/containers/clusterSnapshot.ts';
+import { entryOf, listNames } from '../../containers/containerFiles.ts';
+import { restartProject } from '../../experiment/host/commands/restartProject.ts';
+import {
+  type ClusterSnapshot,
+  clusterSnapshotOf,
+  eventualSnapshotOf,
+} from '../../experiment/host/containers/clusterSnapshot.ts';
 import type { RdbRestore } from '../../experiment/host/containers/dataFiles.ts';
 import { secondsToUs } from '../../experiment/host/containers/dockerRuntime.ts';
 import { linkToProjectFolder } from '../../experiment/host/containers/fileSystems.ts';
 import type { CommandRecord, DockerHost } from '../../experiment/host/dockerHost.ts';
-import { openHost } from '../../experiment/host/openHost.ts';
+import type { Gap } from '../../experiment/host/gaps.ts';
 import type { ScriptResult } from '../../experiment/host/shell/shell.ts';
+import { waitedSecondsOf } from './parser/blockLines.ts';
 import type { CommandLine, Runbook, Step } from './parser/runbook.ts';
 
-/**
- * Simulated time between two steps, in seconds. It stands for the time that a person following the runbook
- * takes.
- */
+/** Simulated time between two steps, in seconds. It stands for the time that a reader takes. */
 const STEP_PAUSE_S = 10;
 
 /** Removes colour codes and carriage returns. */
 const stripTerminalCodes = (text: string): string => stripVTControlCharacters(text).replaceAll('\r', '');
 
-/** One executed line of a step, with its output and the commands that it ran. */
+/** One executed statement of a step, with its output and the commands that it ran. */
 export interface LineResult {
   /** Line number in the runbook. */
   readonly line: number;
   readonly text: string;
+  /** The whole statement, which may span several lines. */
+  readonly source: string;
   readonly stdout: string;
   readonly stderr: string;
   readonly records: readonly CommandRecord[];
+  readonly gaps: readonly Gap[];
+  /** The names of the shell's variables when the statement started. */
+  readonly variables: ReadonlySet<string>;
 }
 
-/** The result of running one step. */
+/** The result of running one step, or in a script one uninterrupted part of it. */
 export interface StepRun {
   readonly step: Step;
   readonly lineResults: readonly LineResult[];
+  /** The shell's exit status and error output if it ended in this step. */
   readonly exitCode: number;
   readonly stderr: string;
-  readonly unsimulated: readonly string[];
-  /**
-   * The cluster before the step, right after it, and after the pause before the next step (`STEP_PAUSE_S`).
-   */
+  /** The cluster before the step, right after it, and after the pause before the next step. */
   readonly before: ClusterSnapshot;
   readonly after: ClusterSnapshot;
   readonly afterPause: ClusterSnapshot;
+  /** The state that the cluster would reach if nothing else were done. */
+  readonly eventual: ClusterSnapshot;
   readonly restorations: readonly RdbRestore[];
   /** Time of the first `+switch-master` since the step began, in ms. Null if there was none. */
   readonly switchedMs: number | null;
+  /** True if the step cleaned up, and the cluster was then started again. */
+  readonly isRestarted: boolean;
+  /** How many `docker compose up` commands had run by the end of the step. */
+  readonly composeStartCount: number;
 }
 
-type StepEffects = Pick<
-  StepRun,
-  'before' | 'after' | 'afterPause' | 'unsimulated' | 'restorations' | 'switchedMs'
->;
+type StepEffects = Omit<StepRun, 'step' | 'lineResults' | 'exitCode' | 'stderr'>;
 
-/** The cluster state and the lengths of the host's logs when a step began. */
-interface StepStart {
-  readonly before: ClusterSnapshot;
-  readonly recordCount: number;
-  readonly unsimulatedCount: number;
-  readonly restorationCount: number;
+/** The lengths of the host's logs at some instant. */
+interface LogPosition {
+  readonly records: number;
+  readonly gaps: number;
+  readonly restorations: number;
 }
 
 export class RunbookExecutor {
   readonly host: DockerHost;
-  #collectedCount = 0;
-  #line = 0;
-  /** Input line number → the commands that the line ran. */
-  #recordsByLine = new Map<number, readonly CommandRecord[]>();
 
-  constructor(prepared: PreparedRun, seed: number) {
-    this.host = openHost(prepared, seed);
+  constructor(host: DockerHost) {
+    this.host = host;
   }
 
-  #collectRecords(): void {
-    const { records } = this.host;
-    this.#recordsByLine.set(this.#line, [
-      ...(this.#recordsByLine.get(this.#line) ?? []),
-      ...records.slice(this.#collectedCount),
-    ]);
-    this.#collectedCount = records.length;
+  #position(): LogPosition {
+    const { records, gaps, data } = this.host;
+    return { records: records.length, gaps: gaps.length, restorations: data.restorations.length };
   }
 
-  #beginStep(): StepStart {
-    const { records, unsimulated, data, runtime } = this.host;
-    return {
-      before: clusterSnapshotOf(runtime),
-      recordCount: records.length,
-      unsimulatedCount: unsimulated.length,
-      restorationCount: data.restorations.length,
-    };
-  }
-
-  #endStep({ before, unsimulatedCount, restorationCount }: StepStart): StepEffects {
-    const { host } = this;
-    const after = clusterSnapshotOf(host.runtime);
-    return {
-      before,
-      switchedMs: this.#firstSwitchAfter(before.atMs),
-      after,
-      afterPause: after,
-      unsimulated: host.unsimulated.slice(unsimulatedCount),
-      restorations: host.data.restorations.slice(restorationCount),
+  /** Starts to observe a step. The result ends the observation. */
+  #observe(): () => StepEffects {
+    const { runtime, data, records, composeStarts } = this.host;
+    const [before, start] = [clusterSnapshotOf(runtime), this.#position()];
+    return () => {
+      const after = clusterSnapshotOf(runtime);
+      const own = records.slice(start.records);
+      const isUnsettled =
+        !this.host.isSettled() ||
+        [...after.nodes.values()].some(({ link }) => link === 'down') ||
+        own.some(({ args, stdin }) =>
+          /\b(?:failover|pause|disconnect|debug)\b/i.test(`${args.join(' ')} ${stdin}`),
+        );
+      return {
+        before,
+        after,
+        afterPause: after,
+        eventual: isUnsettled && own.length > 0 ? eventualSnapshotOf(runtime) : after,
+        switchedMs: this.#firstSwitchAfter(before.atMs),
+        restorations: data.restorations.slice(start.restorations),
+        isRestarted: false,
+        composeStartCount: composeStarts.length,
+      };
     };
   }
 
@@ -115,136 +117,138 @@ export class RunbookExecutor {
   }
 
   /**
-   * Makes each folder that the text enters with `cd`, such as `/srv/redis`, a link to the project folder on
-   * the simulated host, unless the path exists.
+   * Makes each missing folder that the text enters with `cd`, such as `/srv/redis` or `clone/docker`, a link to
+   * the folder of the repository that its path ends with, or else to the repository.
    */
   #linkFolders(text: string): void {
-    const { files, folder } = this.host;
-    for (const [, path = ''] of text.matchAll(/(?:^|[;&]\s*)cd\s+"?([\w./~-]+)"?/g)) {
+    const { files, folder, setting, shell } = this.host;
+    const root = setting.root ?? folder;
+    for (const [, path = ''] of text.matchAll(/(?:^|[;&(])\s*cd\s+"?([\w./~-]+)"?(?=[\s;&)]|$)/g)) {
       if (/^(?:-|[./]*)$/.test(path)) continue;
-      linkToProjectFolder(files, posix.resolve(folder, path.replace(/^~/, '/root')), folder);
+      const parts = path.split('/').filter((part) => !/^\.*$/.test(part));
+      const endings = parts.map((_, index) => posix.join(root, ...parts.slice(index)));
+      const target = endings.find((each) => entryOf(files, each)?.kind === 'folder') ?? root;
+      linkToProjectFolder(files, posix.resolve(shell.cwd, path.replace(/^~/, '/root')), target);
     }
   }
 
-  /** Runs lines in the host's shell and calls `onLine` when each line starts. */
-  async #runLines(
+  /** Collects the results of the statements that `execute` runs. `onLine` is called as each starts. */
+  async #collect(
     lines: readonly CommandLine[],
-    onLine: (line: number) => void,
-    stepFunctions?: ReadonlySet<string>,
+    execute: (onEnd: () => void) => Promise<ScriptResult>,
+    onLine: (line: number) => void = () => {},
   ): Promise<{ execution: ScriptResult; lineResults: LineResult[] }> {
-    const { host } = this;
+    const { shell, records, gaps } = this.host;
     for (const { text } of lines) this.#linkFolders(text);
-    this.#recordsByLine = new Map();
-    this.#line = 0;
-    this.#collectedCount = host.records.length;
-    host.shell.onLine = (next) => {
-      this.#collectRecords();
-      onLine(next);
-      this.#line = next;
-      host.loopIterations = 0;
+    const starts: (LogPosition & Pick<LineResult, 'variables'>)[] = [];
+    let end: LogPosition | null = null;
+    shell.onLine = ({ line }, variables) => {
+      onLine(line);
+      starts.push({ ...this.#position(), variables: new Set(variables.keys()) });
     };
-    const execution = await host.shell.runInput(lines.map(({ text }) => text).join('\n'), stepFunctions);
-    this.#collectRecords();
-    const lineResults = execution.lineOutputs.map(({ line, stdout, stderr }): LineResult => {
+    const execution = await execute(() => {
+      end = this.#position();
+    });
+    const lineResults = execution.lineOutputs.map(({ line, source, stdout, stderr }, index): LineResult => {
+      const [from, to] = [starts[index]!, starts[index + 1] ?? end ?? this.#position()];
       const input = lines[line - 1];
-      const records = this.#recordsByLine.get(line) ?? [];
       return {
         line: input?.line ?? 0,
         text: input?.text ?? '',
+        source: input?.written ?? source,
         stdout: stripTerminalCodes(stdout),
         stderr: stripTerminalCodes(stderr),
-        records,
+        records: records.slice(from.records, to.records),
+        gaps: gaps.slice(from.gaps, to.gaps),
+        variables: from.variables,
       };
     });
     return { execution, lineResults };
   }
 
-  /**
-   * Replaces a name such as `backup_YYYYMMDD.tar.gz` with a matching file in the project folder, if there is
-   * one.
-   */
+  /** Replaces a name such as `backup_YYYYMMDD.tar.gz` with a matching file in the current folder, if any. */
   #resolveDatePlaceholders(line: CommandLine): CommandLine {
     const text = line.text.replace(/[\w.-]*YYYY[\w.-]*/g, (name) => {
       const pattern = name
         .replace(/[.+]/g, '\\$&')
         .replace(/YYYY/g, '\\d{4}')
         .replace(/MM|DD|HH|SS/g, '\\d{2}');
-      const { files, folder } = this.host;
-      return listNames(files, folder).findLast((each) => new RegExp(`^${pattern}$`).test(each)) ?? name;
+      const { files, shell } = this.host;
+      return listNames(files, shell.cwd).findLast((each) => new RegExp(`^${pattern}$`).test(each)) ?? name;
     });
     return { ...line, text };
   }
 
-  /** Runs one step of a Markdown runbook, then simulates the pause before the next step. */
+  /** Waits as long as the text before a step asks, beyond the pause that has passed already. */
+  #waitAsTold({ before, lines }: Step): void {
+    const told = before.map(({ text }) => waitedSecondsOf(text)).filter((seconds) => seconds !== null);
+    if (told.length === 0 || lines.some(({ text }) => /\bsleep\b/.test(text))) return;
+    const seconds = Math.max(...told);
+    if (seconds > 0) this.host.runtime.advance(secondsToUs(Math.max(0, seconds - STEP_PAUSE_S)));
+    else if (!this.host.isSettled()) this.host.waitUntilSettled();
+  }
+
+  /** Runs one step of a Markdown runbook or Makefile, then simulates the pause before the next step. */
   async run(step: Step): Promise<StepRun> {
-    const start = this.#beginStep();
-    const { execution, lineResults } = await this.#runLines(
-      step.lines.map((line) => this.#resolveDatePlaceholders(line)),
-      () => {},
-    );
-    const result = {
-      step,
-      lineResults,
-      exitCode: execution.exitCode,
-      stderr: execution.stderr,
-      ...this.#endStep(start),
-    };
-    if (this.#pauseBetweenSteps() === 'started-again') return result;
+    const { host } = this;
+    this.#waitAsTold(step);
+    const finish = this.#observe();
+    const lines = step.lines.map((line) => this.#resolveDatePlaceholders(line));
+    const text = lines.map((line) => line.text).join('\n');
+    const { execution, lineResults } = await this.#collect(lines, () => host.shell.runInput(text));
+    const result = { step, lineResults, exitCode: execution.exitCode, stderr: execution.stderr, ...finish() };
+    host.runtime.advance(secondsToUs(STEP_PAUSE_S));
+    if (restartProject(host)) return { ...result, isRestarted: true };
     return {
       ...result,
-      afterPause: clusterSnapshotOf(this.host.runtime),
+      afterPause: clusterSnapshotOf(host.runtime),
       switchedMs: this.#firstSwitchAfter(result.before.atMs),
     };
   }
 
-  /** Runs a script without pauses and splits the results by step. */
+  /** Runs a script without pauses, and splits the results wherever it passes from one step to another. */
   async runScript(
-    { steps, text: source, stepFunctions }: Runbook,
+    { steps, text }: Runbook,
+    path: string,
     scriptArgs: readonly string[],
+    omittedLines: readonly number[],
   ): Promise<StepRun[]> {
-    this.host.shell.setArguments(scriptArgs);
-    const lines = source.split('\n').map((text, index) => ({ text, line: index + 1 }));
-    const effectsByStep = new Map<Step, StepEffects>();
-    const stepAt = (line: number) => steps.findLast((step) => step.line <= line);
-    let current: Step | undefined;
-    let start = this.#beginStep();
-    /** Steps that have run a command. Merely defining a step's function does not start the step. */
-    const startedSteps = new Set<Step>();
-    const finish = () => {
-      if (current === undefined) return;
-      const before = startedSteps.has(current) ? effectsByStep.get(current)!.before : start.before;
-      effectsByStep.set(current, this.#endStep({ ...start, before }));
-      if (this.host.records.length > start.recordCount) startedSteps.add(current);
+    const lines = text.split('\n').map((each, index) => ({ text: each, line: index + 1 }));
+    const runnable = steps.filter(({ skipReason }) => skipReason === null);
+    const parts: { step: Step; from: number; finish: () => StepEffects; effects?: StepEffects }[] = [];
+    const finishPart = () => {
+      const part = parts.at(-1);
+      if (part !== undefined) part.effects ??= part.finish();
     };
+    let count = 0;
     const onLine = (line: number) => {
-      const next = stepAt(line);
-      if (next === current) return;
-      finish();
-      current = next;
-      start = this.#beginStep();
+      // Messages and settings outside any step stay with the step that ran before them.
+      const own = runnable.find((each) => each.lines.some((other) => other.line === line));
+      const step = own ?? parts.at(-1)?.step ?? runnable[0];
+      if (step !== undefined && step !== parts.at(-1)?.step) {
+        finishPart();
+        parts.push({ step, from: count, finish: this.#observe() });
+      }
+      count++;
     };
-    const { execution, lineResults } = await this.#runLines(lines, onLine, stepFunctions);
-    finish();
-    const last = current;
-    return steps.flatMap((step): StepRun[] => {
-      const effects = effectsByStep.get(step);
-      if (effects === undefined) return [];
-      const stepResults = lineResults.filter(({ line }) => stepAt(line) === step);
-      const [exitCode, stderr] = step === last ? [execution.exitCode, execution.stderr] : [0, ''];
-      return [{ step, lineResults: stepResults, exitCode, stderr, ...effects }];
+    const plan = { innerLines: runnable.map(({ line }) => line), omittedLines };
+    const { execution, lineResults } = await this.#collect(
+      lines,
+      (onEnd) =>
+        this.host.shell.runScript(path, text, scriptArgs, plan, () => {
+          finishPart();
+          onEnd();
+        }),
+      onLine,
+    );
+    // A script with a syntax error runs no statement.
+    if (parts.length === 0 && runnable.length > 0)
+      parts.push({ step: runnable[0]!, from: 0, finish: this.#observe() });
+    finishPart();
+    return parts.map(({ step, from, effects }, index) => {
+      const next = parts[index + 1];
+      const { exitCode, stderr } = next === undefined ? execution : { exitCode: 0, stderr: '' };
+      return { step, lineResults: lineResults.slice(from, next?.from), exitCode, stderr, ...effects! };
     });
-  }
-
-  /**
-   * Simulates the pause between two steps. If the step removed all containers, as `docker compose down` does,
-   * starts them again, so that later steps find a running cluster.
-   */
-  #pauseBetweenSteps(): 'as-it-was' | 'started-again' {
-    const { runtime } = this.host;
-    runtime.advance(secondsToUs(STEP_PAUSE_S));
-    if (runtime.containers.length === 0 || runtime.containers.some((container) => !container.isRemoved))
-      return 'as-it-was';
-    runtime.start(runtime.containers.filter(({ service }) => this.host.isActive(service)));
-    return 'started-again';
   }
 }

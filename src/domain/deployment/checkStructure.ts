@@ -287,6 +287,7 @@ export function checkStructure<Draft extends DeploymentDraft>(
   input: Draft,
   sentinelsRead: boolean,
   sentinelsNeeded: boolean,
+  keepsUnmonitored = false,
 ): Draft {
   assertDeploymentSize(input);
   const draft = withoutClusters(input);
@@ -332,7 +333,7 @@ export function checkStructure<Draft extends DeploymentDraft>(
   if (sentinels.length === 0 || monitored === null) return draft;
   return {
     ...draft,
-    redis: monitoredServers(draft, masterByReplica, monitored),
+    redis: keepsUnmonitored ? redis : monitoredServers(draft, masterByReplica, monitored),
     sentinels: starting.length === 0 ? sentinels : starting,
   };
 }

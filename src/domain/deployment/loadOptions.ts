@@ -33,6 +33,8 @@ export interface LoadOptions {
    * other deployment or profile is preferred to it.
    */
   readonly isStored?: true;
+  /** Keeps the servers that no Sentinel monitors, except those of a Redis Cluster. */
+  readonly keepsUnmonitored?: true;
 }
 
 /** Converts load options to the equivalent command-line arguments. */

@@ -1,6 +1,6 @@
 /** The simulated Docker host for `rehearse` and `shell`: its files, containers, shell and command history. */
 import { posix } from 'node:path';
-import type { ContainerFiles } from '../../containers/containerFiles.ts';
+import { type ContainerFiles, writeFile } from '../../containers/containerFiles.ts';
 import { createBashFileSystem } from '../../containers/shell/bashFileSystem.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { ComposeService } from '../../input/compose/composeProject.ts';
@@ -13,41 +13,41 @@ import type { DockerRuntime } from './containers/dockerRuntime.ts';
 import { EditedFiles } from './containers/editedFiles.ts';
 import { createHostFiles, hostPathOf, LAYERS_FOLDER } from './containers/fileSystems.ts';
 import { HealthMonitor, type HealthProbe } from './containers/healthMonitor.ts';
-import type { RunningContainer } from './containers/runningContainer.ts';
+import { commandLineOf, type RunningContainer } from './containers/runningContainer.ts';
+import type { Gap, GapReach } from './gaps.ts';
+import type { HostSetting, ServerRun } from './hostSetting.ts';
 import { type CommandCall, type CommandResult, type ShellCommand, successResult } from './shell/command.ts';
 import { Shell } from './shell/shell.ts';
+import type { ShellHooks } from './shell/supportCommands.ts';
 
 /** An executed command that changed or queried the cluster. */
 export interface CommandRecord {
+  /** The position in the command history. */
+  readonly index: number;
   readonly command: string;
   readonly args: readonly string[];
+  /** The input of redis-cli. */
+  readonly stdin: string;
   /** The node on which redis-cli ran. Null if the command did not run on a node. */
   readonly from: string | null;
   readonly result: CommandResult;
   readonly isCondition: boolean;
   /** When the command started, and the master node for each master name at that time. */
   readonly atMs: number;
+  /** True if some node was down or paused. */
+  readonly isNodeDown: boolean;
   readonly masters: ReadonlyMap<string, string>;
 }
 
-type CallStart = Pick<CommandRecord, 'atMs' | 'masters'>;
+type CallStart = Pick<CommandRecord, 'atMs' | 'masters' | 'isNodeDown'>;
 
 const SETTLE_MS = 3_000;
 const WATCH_TIMEOUT_MS = 60_000;
 
-/**
- * Guesses a Sentinel's config file from its container's command line. As in Docker, an entrypoint set on the
- * service discards the image's default command.
- */
-function configPathOf({ service, image }: RunningContainer): string {
-  const { entrypoint, command } = service;
-  const defaultCommand = entrypoint == null ? image?.command : [];
-  const args = [
-    ...(entrypoint?.words ?? image?.entrypoint ?? []),
-    ...(command?.words ?? defaultCommand ?? []),
-  ];
+/** Guesses a Sentinel's config file from its container's command line. */
+function configPathOf(container: RunningContainer): string {
   return (
-    args
+    commandLineOf(container)
       .join(' ')
       .match(/[\w./-]+\.conf\b/g)
       ?.at(-1) ?? '/etc/sentinel.conf'
@@ -67,6 +67,7 @@ export interface CommandFactories {
     network: string,
   ): Readonly<Record<string, ShellCommand>>;
   probe(host: DockerHost): HealthProbe;
+  hooks(host: DockerHost): ShellHooks;
 }
 
 export class DockerHost {
@@ -76,39 +77,51 @@ export class DockerHost {
   readonly data: DataFiles;
   readonly shell: Shell;
   readonly records: CommandRecord[] = [];
-  /** The commands that were called but are not simulated. */
-  readonly unsimulated: string[] = [];
+  readonly setting: HostSetting;
+  readonly gaps: Gap[] = [];
+  readonly editedFiles: EditedFiles;
+  /** Containers and ports (`port 80`) that commands created outside the simulation, each with the reason. */
+  readonly foreignNames = new Map<string, string>();
+  readonly createdNetworks = new Set<string>();
+  /** The `docker run` commands that would have started a server. */
+  readonly serverRuns: ServerRun[] = [];
+  /** For each `docker compose up`: its files, or null for the simulated project. */
+  readonly composeStarts: (readonly string[] | null)[] = [];
   readonly health: HealthMonitor;
   readonly containerShells: ContainerShells;
   readonly #profiles = new Set<string>();
-  /**
-   * Iterations of `while true` loops so far, counted so that such loops can be ended. `rehearse` resets the
-   * count for each runbook line.
-   */
-  loopIterations = 0;
 
   /** `reload` loads the deployment again, to pick up edited files. */
-  constructor(runtime: DockerRuntime, folder: string, factories: CommandFactories, reload: () => Deployment) {
+  constructor(
+    runtime: DockerRuntime,
+    folder: string,
+    factories: CommandFactories,
+    reload: () => Deployment,
+    setting: HostSetting,
+  ) {
+    this.setting = setting;
     this.runtime = runtime;
     this.folder = folder;
-    this.files = createHostFiles(folder);
+    this.files = createHostFiles(setting.root ?? folder);
     const commands = factories.host(this);
-    const commandNames = new Set(Object.keys(commands));
+    const commandNames = new Set<string>();
+    const hooks = factories.hooks(this);
     const fs = createBashFileSystem(this.files, (name) => commandNames.has(name));
     this.containerShells = new ContainerShells({
       runtime,
       files: this.files,
       fs,
-      unsimulated: this.unsimulated,
+      hooks,
+      noteExec: (container, command) => this.#noteExec(container, command),
       commandsIn: (container, network) => factories.inside(this, container, network),
     });
     this.data = new DataFiles(runtime, this.files, (node, path) => {
       const container = runtime.containerOf(node);
       return container === undefined ? posix.join('/var/lib/redis', node) : this.hostPath(container, path);
     });
-    const editedFiles = new EditedFiles(runtime, this.files, reload);
+    this.editedFiles = new EditedFiles(runtime, this.files, reload);
     runtime.onStart = (node) => {
-      editedFiles.beforeStart(node);
+      this.editedFiles.beforeStart(node);
       this.data.beforeStart(node);
     };
     this.health = new HealthMonitor(runtime, factories.probe(this));
@@ -120,7 +133,57 @@ export class DockerHost {
       cwd: folder,
       env: { HOME: '/root', USER: 'root', PWD: folder },
       commands,
+      commandNames,
+      hooks: { ...hooks, pathsFor: (path, cwd) => this.pathsFor(path, cwd) },
     });
+  }
+
+  /** Returns the paths that a relative path may mean, the literal one first. */
+  pathsFor(path: string, cwd: string): string[] {
+    return [cwd, ...(this.setting.searchFolders ?? [])].map((folder) => posix.resolve(folder, path));
+  }
+
+  addFile(path: string, text: string | undefined): void {
+    if (text !== undefined) writeFile(this.files, path, text);
+  }
+
+  networkNames(): readonly string[] {
+    return [...this.runtime.networkNames(), ...this.createdNetworks];
+  }
+
+  /** Whether the container stands for a `docker run` command, so that Compose does not know it. */
+  isRunByHand({ service }: RunningContainer): boolean {
+    return [...(this.setting.runServices?.values() ?? [])].includes(service.name);
+  }
+
+  /** Notes a command that could not be followed, and lets it succeed without output. */
+  notFollowed(reason: string, reach: GapReach, isUsed = false): CommandResult {
+    this.gaps.push({ reason, reach, recordCount: this.records.length, isUsed });
+    return successResult();
+  }
+
+  notSimulated(command: string, reach: GapReach = 'output'): CommandResult {
+    return this.notFollowed(`sentinelsim does not simulate ${command}`, reach);
+  }
+
+  /** Explains why nothing is known of the programs in a container without nodes. */
+  unknownContentsOf({ service }: RunningContainer): string {
+    return this.setting.absentServices?.get(service.name) ?? `sentinelsim does not simulate ${service.name}`;
+  }
+
+  /** Notes that a command acts on servers that are left out of the simulation. */
+  noteAbsent(containers: readonly RunningContainer[]): void {
+    const absent = containers.filter(({ service }) => this.setting.absentServices?.has(service.name));
+    if (absent.length > 0 && absent.length === containers.length)
+      this.notFollowed(this.unknownContentsOf(absent[0]!), 'output');
+  }
+
+  /** Only Redis is simulated in a container; its other files and processes are approximate. */
+  #noteExec(container: RunningContainer, command: readonly string[]): void {
+    const text = command.join(' ');
+    if (/\b(?:redis|valkey)-(?:cli|server)\b|\b(?:p?kill|killall|ping)\b/.test(text)) return;
+    if (container.nodes.length === 0) this.notFollowed(this.unknownContentsOf(container), 'data');
+    else this.notFollowed(`not all files and programs of ${container.name} are simulated`, 'detail');
   }
 
   hostPath(container: RunningContainer, path: string): string {
@@ -166,17 +229,19 @@ export class DockerHost {
   ): CommandResult {
     const start = this.#now();
     const result = runRedisCli(this.runtime.simulation, from, args, { stdin, tty, env: { ...env } });
-    if (result.unsimulated !== undefined) {
-      this.unsimulated.push(`${command} --${result.unsimulated.replace(/^-+/, '')}`);
-      return successResult();
-    }
+    if (result.unsimulated !== undefined)
+      return this.notSimulated(`${command} --${result.unsimulated.replace(/^-+/, '')}`, 'data');
     this.runtime.advance(0);
-    this.record(command, args, from ?? null, result, isCondition, start);
+    this.record(command, args, from ?? null, result, isCondition, start, stdin);
     return result;
   }
 
   #now(): CallStart {
-    return { atMs: this.runtime.nowMs, masters: currentMastersOf(this.runtime) };
+    const { runtime } = this;
+    const isNodeDown = runtime.containers.some(
+      (each) => each.nodes.length > 0 && (each.isPaused || !runtime.isRunning(each)),
+    );
+    return { atMs: runtime.nowMs, isNodeDown, masters: currentMastersOf(runtime) };
   }
 
   record(
@@ -186,22 +251,46 @@ export class DockerHost {
     result: CommandResult,
     isCondition: boolean,
     start: CallStart = this.#now(),
+    stdin = '',
   ): void {
-    this.records.push({ command, args, from, result, isCondition, ...start });
+    this.records.push({
+      index: this.records.length,
+      command,
+      args,
+      stdin,
+      from,
+      result,
+      isCondition,
+      ...start,
+    });
   }
 
   /**
    * Wraps a command so that each call is added to the command history. If a nested command (redis-cli under
-   * `docker exec`, say) was recorded or listed in `unsimulated`, the outer call is left out as a duplicate.
+   * `docker exec`, say) was recorded or not followed, the outer call is left out as a duplicate.
    */
   withRecording(name: string, command: ShellCommand): ShellCommand {
-    return async (call) => {
+    return this.withGapUse(async (call) => {
       const recordCount = this.records.length;
-      const unsimulatedCount = this.unsimulated.length;
+      const gapCount = this.gaps.length;
       const start = this.#now();
       const result = await command(call);
-      if (this.records.length === recordCount && this.unsimulated.length === unsimulatedCount)
+      const isFollowed = this.gaps
+        .slice(gapCount)
+        .every(({ reach }) => reach === 'detail' || reach === 'partial');
+      if (this.records.length === recordCount && isFollowed)
         this.record(name, call.args, null, result, call.isCondition, start);
+      return result;
+    });
+  }
+
+  /** Wraps a command so that its gaps tell whether the script uses its result. */
+  withGapUse(command: ShellCommand): ShellCommand {
+    return async (call) => {
+      const gapCount = this.gaps.length;
+      const result = await command(call);
+      if (call.isCondition || call.isStdoutTty === false)
+        for (const gap of this.gaps.slice(gapCount)) gap.isUsed = true;
       return result;
     };
   }

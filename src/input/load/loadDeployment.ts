@@ -287,6 +287,7 @@ function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deploym
     asIfMended ? withResolveHostnames(unchecked) : unchecked,
     !hasErrors(problems),
     !sentinelsOptional,
+    options.keepsUnmonitored,
   );
   if (draft.sentinels.length === 0 && draft.redis.length > 0)
     addWarning(

@@ -9,9 +9,16 @@ const DURATION_US = 365 * 86_400_000_000;
 const MODE = { literalTicks: false, keepsLogs: true } as const;
 
 /** Returns the scenario's cluster at time zero, without the scenario's timeline and expectations. */
-export function createConsoleSimulation({ scenario, ...prepared }: PreparedRun, seed: number): Simulation {
+export function createConsoleSimulation(
+  { scenario, ...prepared }: PreparedRun,
+  seed: number,
+  notStarted: ReadonlySet<string> = new Set(),
+): Simulation {
   const openEnded = { ...scenario, timeline: [], expect: [], durationUs: DURATION_US };
-  const simulation = new Simulation({ ...prepared, isDeployment: false, scenario: openEnded }, seed, MODE);
+  const simulation = new Simulation({ ...prepared, isDeployment: false, scenario: openEnded }, seed, {
+    ...MODE,
+    notStarted,
+  });
   simulation.runTo(0);
   return simulation;
 }

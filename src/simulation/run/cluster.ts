@@ -47,6 +47,8 @@ export interface SimulationMode {
   readonly keepsLogs?: true;
   /** Added to the wall clock of every machine. Only its fraction of a second shifts timers. */
   readonly clockOffsetUs?: number;
+  /** Nodes that stay down until an action starts them. */
+  readonly notStarted?: ReadonlySet<string>;
   /** Wraps each client's program, for example to trace its traffic. */
   readonly overhear?: (client: Program) => Program;
   /** Returns further programs, given the number of machines. Their processes come last, and the caller starts them. */

@@ -27,9 +27,9 @@ const SYNC_LIMIT_US = 86_400_000_000;
  * Starts the data nodes, masters first, and waits until they are in sync. Returns the names of those that
  * never get in sync.
  */
-export function startDataNodes(cluster: Cluster): string[] {
+export function startDataNodes(cluster: Cluster, notStarted?: ReadonlySet<string>): string[] {
   const { world, scenario, processByName } = cluster;
-  const { redis } = scenario.deployment;
+  const redis = scenario.deployment.redis.filter(({ name }) => !notStarted?.has(name));
   const masters = redis.filter(({ config }) => config.replicaof === null);
   const replicas = redis.filter(({ config }) => config.replicaof !== null);
   for (const { name } of masters) world.start(processByName.get(name)!);
@@ -37,7 +37,7 @@ export function startDataNodes(cluster: Cluster): string[] {
   for (const { name } of replicas) world.start(processByName.get(name)!);
   for (let idleSinceUs = 0, untilUs = SYNC_STEP_US; ; untilUs += SYNC_STEP_US) {
     world.runUntil(untilUs);
-    const outOfSync = namesOutOfSync(cluster);
+    const outOfSync = namesOutOfSync(cluster).filter((name) => !notStarted?.has(name));
     if (isLoadingOrSyncing(cluster)) idleSinceUs = world.nowUs;
     const isTimedOut = world.nowUs - idleSinceUs >= IDLE_LIMIT_US || world.nowUs >= SYNC_LIMIT_US;
     if (outOfSync.length === 0 || isTimedOut) return outOfSync;
@@ -62,12 +62,16 @@ export function namesOutOfSync(cluster: Cluster): string[] {
 }
 
 /** Starts the Sentinels, the proxies, and the operator processes that send the timeline's commands. */
-export function startSentinels({ world, scenario, processByName, operators }: Cluster): void {
-  for (const { name } of scenario.deployment.sentinels) world.start(processByName.get(name)!);
+export function startSentinels(
+  { world, scenario, processByName, operators }: Cluster,
+  notStarted?: ReadonlySet<string>,
+): void {
+  for (const { name } of scenario.deployment.sentinels)
+    if (!notStarted?.has(name)) world.start(processByName.get(name)!);
   for (const { name } of proxyInstancesOf(scenario.deployment)) world.start(processByName.get(name)!);
   for (const operator of operators.values()) world.start(operator);
   const { redis, sentinels } = scenario.deployment;
   for (const { name } of [...redis, ...sentinels]) {
-    if (isScriptedNode(scenario.deployment, name)) runtimeOf(world).adopt(name);
+    if (isScriptedNode(scenario.deployment, name) && !notStarted?.has(name)) runtimeOf(world).adopt(name);
   }
 }

@@ -51,9 +51,9 @@ export class Simulation implements SimulationContext {
     world.onAction = runCallback;
     world.onProgress = assertHeapHasRoom;
     this.recorder = new Recorder(world);
-    const outOfSync = startDataNodes(this.cluster);
+    const outOfSync = startDataNodes(this.cluster, mode.notStarted);
     this.sentinelsStartUs = world.nowUs;
-    startSentinels(this.cluster);
+    startSentinels(this.cluster, mode.notStarted);
     kubeletOf(world)?.adoptPods();
     this.zeroUs = world.nowUs + within(bitsOf(seed, 'settle'), scenario.settleUs);
     if (outOfSync.length > 0) this.at(0, () => this.#reportOutOfSync(outOfSync));

@@ -44,8 +44,11 @@ export function collectEvidence(
   initialFacts: Pick<Evidence, 'start' | 'unhealthy' | 'published' | 'text'>,
 ): Evidence {
   const scenario = failoverTestScenario(deployment);
+  const [monitored] = initialFacts.start.masters.values();
   const master =
-    deployment.redis.find(({ config }) => config.replicaof === null)?.name ?? deployment.redis[0]!.name;
+    monitored ??
+    deployment.redis.find(({ config }) => config.replicaof === null)?.name ??
+    deployment.redis[0]!.name;
   const timeline = during(isolate([master]), 0, PARTITION_MS * 1000);
   // The clients run on the master's host, so they keep writing to the master during the partition.
   const clients = scenario.clients.map((client) => ({

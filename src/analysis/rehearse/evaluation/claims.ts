@@ -1,6 +1,5 @@
 /** Checks what a sentence of a runbook claims about a step against what the step did. */
 
-import type { MissingRights } from '../../../input/lint/failoverRights.ts';
 import { formatList } from '../../../util/text/format.ts';
 import { isShellCommand } from '../parser/commandDetection.ts';
 import type { LineResult, StepRun } from '../runbookExecutor.ts';
@@ -16,34 +15,24 @@ import {
   withoutOtherMasters,
   withoutQuestions,
 } from './claimPatterns.ts';
-import { findField, findReportedMasters, findRoles, type NodeLookup } from './parseOutput.ts';
-
-/** Facts about the cluster that are needed to check a runbook's claims. */
-export interface ClusterContext {
-  readonly nodeAt: NodeLookup;
-  /** Maps a service, container or node name to its Redis nodes. */
-  readonly nodesByName: ReadonlyMap<string, readonly string[]>;
-  /** Address and port of every Redis server. */
-  readonly endpoints: readonly { readonly node: string; readonly address: string; readonly port: number }[];
-  /** Master name → master node, before the latest disruptive command. */
-  readonly mastersBefore: ReadonlyMap<string, string>;
-  /** The nodes that the latest disruptive command targeted. */
-  readonly disruptedNodes: readonly string[];
-  /** Whether the deployment has Sentinels; without them no failover happens. */
-  readonly hasSentinels: boolean;
-  /** The ACL rules that the Sentinels lack for a failover of this master. Null if one of them has all. */
-  readonly missingRights: (master: string, isCoordinated: boolean) => MissingRights | null;
-  /** Named volumes that hold Redis data and so outlive their containers. */
-  readonly keptVolumes: readonly string[];
-}
+import { type ClusterContext, isDisruption } from './clusterContext.ts';
+import type { FindingBasis } from './errorFindings.ts';
+import { findField, findReportedMasters, findRoles } from './parseOutput.ts';
 
 /**
  * Result of checking a sentence. Null if the sentence makes no claim that this step could confirm or refute.
  */
-export type ClaimVerdict = { readonly holds: true } | { readonly holds: false; readonly what: string } | null;
+export type ClaimVerdict =
+  | { readonly holds: true }
+  | { readonly holds: false; readonly what: string; readonly basis: FindingBasis }
+  | null;
 
 const HOLDS: ClaimVerdict = { holds: true };
-const violated = (what: string): ClaimVerdict => ({ holds: false, what });
+const violated = (what: string, basis: FindingBasis = 'state'): ClaimVerdict => ({
+  holds: false,
+  what,
+  basis,
+});
 
 interface ClaimInput {
   readonly text: string;
@@ -71,10 +60,21 @@ const MASTER_KEYWORD = new RegExp(
   'i',
 );
 
+/** Words that make a named node a possibility or an example. */
+const NO_CLAIM_OF_IDENTITY = /\b(?:may|might|could|e\.g|for example|such as|something like|similar|if)\b/i;
+
+/** Removes the nodes that a text acts on or calls former, as in `stop redis-1 and ask for the master`. */
+const withoutActionTargets = (text: string): string =>
+  text.replace(
+    /\b(?:stop|kill|paus|unpaus|restart|start|shut|connect|crash|old|original|former|previous|from)\w*(?:\s+(?:to|the|down|old|current|master|primary|container|node))*\W+[\w.:-]+/gi,
+    ' ',
+  );
+
 /** Returns the nodes that a text refers to by address, last octet, port or name. */
 function referencedNodes(text: string, { endpoints, nodesByName }: ClusterContext): Set<string> {
   const referenced = new Set<string>();
-  const isAboutMaster = MASTER_KEYWORD.test(text);
+  // The word in a name such as `redis-master` is no keyword.
+  const isAboutMaster = MASTER_KEYWORD.test(text.replace(/\w+(?:[-_]\w+)+/g, ' '));
   for (const { node, address, port } of endpoints) {
     const lastOctet = address.slice(address.lastIndexOf('.')).replace('.', '\\.');
     const addressPattern = new RegExp(
@@ -105,7 +105,8 @@ function checkMasterIdentity({ text, lineResults, context }: ClaimInput): ClaimV
   const answers = reported.filter(({ record }) => lastQueryLine.records.includes(record));
   let verdict: ClaimVerdict = null;
   for (const clause of splitClauses(text)) {
-    const referenced = referencedNodes(clause.text, context);
+    if (NO_CLAIM_OF_IDENTITY.test(clause.text)) continue;
+    const referenced = referencedNodes(withoutActionTargets(clause.text), context);
     if (referenced.size === 0 || new Set(answers.map(({ master }) => master)).size > 1) continue;
     const mismatch = answers.find(({ node }) => node !== null && referenced.has(node) === clause.isNegated);
     if (mismatch !== undefined)
@@ -136,7 +137,7 @@ const CHANGE_KEYWORD = new RegExp(
 const CONDITIONAL_CLAUSE = /\b(?:if|in case|unless|falls|wenn|si)\b[^,]*$/i;
 
 /** Checks claims that a failover happened, such as `another node has taken over`. */
-function checkFailover({ text, lineResults, run, context }: ClaimInput): ClaimVerdict {
+function checkFailover({ text, lineResults, run, context }: ClaimInput, isPrinted = false): ClaimVerdict {
   const phrase = MASTER_CHANGED.exec(text)?.[0];
   if (phrase === undefined || (/^another/i.test(phrase) && !CHANGE_KEYWORD.test(text))) return null;
   if (CONDITIONAL_CLAUSE.test(text.slice(0, MASTER_CHANGED.exec(text)!.index))) return null;
@@ -150,8 +151,28 @@ function checkFailover({ text, lineResults, run, context }: ClaimInput): ClaimVe
   const last = reported.at(-1);
   const [firstMasterName] = run.after.masters.keys();
   const master = last?.master ?? firstMasterName;
-  const node = last === undefined ? run.after.masters.get(master ?? '') : last.node;
   const before = context.mastersBefore.get(master ?? '');
+  // A reply from before the disruption says nothing about its outcome, and a sentence may announce the outcome.
+  const lastDisruption = lineResults.flatMap(({ records }) => records).findLast(isDisruption);
+  const isAsked = last !== undefined && last.record.index > (lastDisruption?.index ?? -1);
+  const isPromoted = (snapshot: StepRun['after']) =>
+    [...snapshot.nodes].find(
+      ([name, { role }]) => role === 'master' && run.before.nodes.get(name)?.role === 'replica',
+    )?.[0];
+  const unasked = isPrinted
+    ? (isPromoted(run.after) ?? run.after.masters.get(master ?? ''))
+    : run.eventual.masters.get(master ?? '');
+  const node = isAsked ? last.node : unasked;
+  // The text announces a failover that a later step causes.
+  if (
+    !isPrinted &&
+    !isAsked &&
+    !isNegated &&
+    node === before &&
+    !context.disruptedNodes.includes(before ?? '') &&
+    lastDisruption === undefined
+  )
+    return null;
   if (node == null || before === undefined) return null;
   if (last === undefined && !lineResults.some(({ records }) => records.length > 0)) return null;
   if ((node !== before) !== isNegated) return HOLDS;
@@ -239,6 +260,7 @@ function checkQuotedOutput({ text, lineResults, run }: ClaimInput): ClaimVerdict
     actual === undefined
       ? `the output does not contain ${missing[0]}`
       : `the output is ${actual}, not ${missing[0]}`,
+    'output',
   );
 }
 
@@ -296,6 +318,10 @@ export function checkSentence(
   return verdicts.find(({ holds }) => !holds) ?? verdicts[0] ?? null;
 }
 
+/** A message about what is still to come, such as `Waiting for the new master`. */
+const IN_PROGRESS =
+  /\b(?:wait\w*|check\w*|verif\w+|test\w*|find\w*|look\w*|will|should|to|until|attempt|if)\b.*\b(?:new|promot|tak|another)|\.\.\.\s*$/i;
+
 /**
  * Checks a line that a script printed, but only for a claim that a failover happened. Node names in it are
  * not checked, because the line may also name the former master.
@@ -306,5 +332,5 @@ export function checkPrintedClaim(
   run: StepRun,
   context: ClusterContext,
 ): ClaimVerdict {
-  return checkFailover({ text, lineResults, run, context });
+  return IN_PROGRESS.test(text) ? null : checkFailover({ text, lineResults, run, context }, true);
 }

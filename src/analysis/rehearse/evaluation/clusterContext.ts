@@ -3,48 +3,90 @@
  * command.
  */
 
+import { currentMastersOf } from '../../../experiment/host/containers/clusterSnapshot.ts';
 import type { CommandRecord, DockerHost } from '../../../experiment/host/dockerHost.ts';
-import { missingFailoverRights } from '../../../input/lint/failoverRights.ts';
+import { type MissingRights, missingFailoverRights } from '../../../input/lint/failoverRights.ts';
 import { nodeAt } from '../../../simulation/run/addressResolution.ts';
 import { processOf } from '../../../simulation/run/nodeRoles.ts';
 import type { StepRun } from '../runbookExecutor.ts';
-import type { ClusterContext } from './claims.ts';
+import type { NodeLookup } from './parseOutput.ts';
+
+/** Facts about the cluster that are needed to check a runbook's claims. */
+export interface ClusterContext {
+  readonly nodeAt: NodeLookup;
+  /** Maps a service, container or node name to its Redis nodes. */
+  readonly nodesByName: ReadonlyMap<string, readonly string[]>;
+  /** Address and port of every Redis server. */
+  readonly endpoints: readonly { readonly node: string; readonly address: string; readonly port: number }[];
+  /** Master name → master node, at time zero. */
+  readonly initialMasters: ReadonlyMap<string, string>;
+  /** Master name → master node, before the latest disruptive command. */
+  readonly mastersBefore: ReadonlyMap<string, string>;
+  /** The nodes that the latest disruptive command targeted. */
+  readonly disruptedNodes: readonly string[];
+  /** Whether the deployment has Sentinels; without them no failover happens. */
+  readonly hasSentinels: boolean;
+  /** The ACL rules that the Sentinels lack for a failover of this master. Null if one of them has all. */
+  readonly missingRights: (master: string, isCoordinated: boolean) => MissingRights | null;
+  /** Named volumes that hold Redis data and so outlive their containers. */
+  readonly keptVolumes: readonly string[];
+}
 
 const DISRUPTIVE_COMMAND =
-  /\b(?:stop|kill|down|restart|pause|rm|disconnect|shutdown|failover|debug|scale|delete|pkill|killall|replicaof|slaveof|isolate)\b/i;
+  /^(?:stop|kill|down|restart|pause|rm|disconnect|shutdown|failover|debug|scale|delete|pkill|killall|replicaof|slaveof|isolate)$/i;
+
+type Disruption = Pick<ClusterContext, 'initialMasters' | 'mastersBefore' | 'disruptedNodes'>;
 
 /**
  * Tracks the masters before the latest disruptive command (stop, kill, failover, ...) and the nodes that the
  * command targeted, whether or not it succeeded.
  */
 export class DisruptionTracker {
-  #last: Pick<ClusterContext, 'mastersBefore' | 'disruptedNodes'> = {
-    mastersBefore: new Map(),
-    disruptedNodes: [],
-  };
+  readonly #host: DockerHost;
+  #last: Disruption;
 
-  update(
-    { lineResults }: StepRun,
-    { runtime }: DockerHost,
-  ): Pick<ClusterContext, 'mastersBefore' | 'disruptedNodes'> {
-    const first = lineResults.flatMap(({ records }) => records).find(isDisruption);
-    if (first === undefined) return this.#last;
-    const containers = runtime.containers.filter(
-      ({ name, service }) => first.args.includes(name) || first.args.includes(service.name),
+  constructor(host: DockerHost, assumesDisruption: boolean) {
+    this.#host = host;
+    const initialMasters = currentMastersOf(host.runtime);
+    this.#last = {
+      initialMasters,
+      mastersBefore: assumesDisruption ? initialMasters : new Map(),
+      disruptedNodes: [],
+    };
+  }
+
+  update({ lineResults, isRestarted }: StepRun): Disruption {
+    const { containers } = this.#host.runtime;
+    const records = lineResults.flatMap((result) => result.records);
+    // A clean-up ends whatever was going on, and stopping an application disrupts no node.
+    const afterCleanUp = records.slice(records.findLastIndex(({ args }) => args.includes('down')) + 1);
+    const namedIn = ({ args }: CommandRecord) =>
+      containers.filter(({ name, service, id }) =>
+        [name, service.name, id].some((each) => args.includes(each)),
+      );
+    const first = afterCleanUp.find(
+      (record) =>
+        isDisruption(record) &&
+        (namedIn(record).length === 0 || namedIn(record).some(({ nodes }) => nodes.length > 0)),
     );
-    this.#last = { mastersBefore: first.masters, disruptedNodes: containers.flatMap(({ nodes }) => nodes) };
+    if (isRestarted || afterCleanUp.length < records.length)
+      this.#last = { ...this.#last, mastersBefore: new Map(), disruptedNodes: [] };
+    if (first !== undefined && !isRestarted)
+      this.#last = {
+        ...this.#last,
+        mastersBefore: first.masters,
+        disruptedNodes: namedIn(first).flatMap(({ nodes }) => nodes),
+      };
     return this.#last;
   }
 }
 
-export function isDisruption({ args, command }: CommandRecord): boolean {
-  return DISRUPTIVE_COMMAND.test(`${command} ${args.filter((arg) => !arg.startsWith('-')).join(' ')}`);
+export function isDisruption({ args, command, stdin }: CommandRecord): boolean {
+  // Only whole words count, and not a key such as `failover:test`.
+  return [command, ...args, ...stdin.split(/\s+/)].some((word) => DISRUPTIVE_COMMAND.test(word));
 }
 
-export function clusterContextOf(
-  { runtime, data }: DockerHost,
-  lastDisruption: Pick<ClusterContext, 'mastersBefore' | 'disruptedNodes'>,
-): ClusterContext {
+export function clusterContextOf({ runtime, data }: DockerHost, lastDisruption: Disruption): ClusterContext {
   const { cluster } = runtime.simulation;
   const { redis, sentinels } = runtime.deployment;
   const { machines } = cluster.world.state;

@@ -12,6 +12,9 @@ const WRITE_COMMANDS =
 const READ_COMMANDS =
   /^(?:get|llen|scard|zcard|hlen|strlen|lrange|smembers|zscore|hget|hgetall|mget|lindex|exists|zrange|xlen|getrange)$/i;
 
+/** Commands whose reply `0` means that the key is missing. For the others, it may be the value. */
+const COUNTING_COMMANDS = /^(?:llen|scard|zcard|hlen|exists|xlen)$/i;
+
 /**
  * Returns the Redis read or write command with its arguments, without the redis-cli options. Empty if there
  * is none.
@@ -38,15 +41,23 @@ export class WrittenKeys {
     const [name = '', key = ''] = dataCommandOf(record);
     const del = record.args.findIndex((arg) => /^(?:del|unlink)$/i.test(arg));
     if (del >= 0) for (const each of record.args.slice(del + 1)) this.#keys.delete(each);
-    if (WRITE_COMMANDS.test(name)) this.#keys.add(key);
+    // A key that expires may be gone for that reason.
+    if (/^setex$/i.test(name) || record.args.some((arg) => /^(?:ex|px|p?expire|lpop|rpop)$/i.test(arg)))
+      for (const arg of record.args) this.#keys.delete(arg);
+    else if (WRITE_COMMANDS.test(name)) this.#keys.add(key);
     if (!READ_COMMANDS.test(name) || !this.#keys.has(key)) return [];
     const answer = record.result.stdout.replace(/\(integer\)|[\s"]/g, '');
-    const isEmpty = answer === '' || answer === '0' || answer === '(nil)' || answer === '(emptyarray)';
+    const isEmpty =
+      answer === '' ||
+      (answer === '0' && COUNTING_COMMANDS.test(name)) ||
+      answer === '(nil)' ||
+      answer === '(emptyarray)';
     return isEmpty
       ? [
           {
             kind: 'data',
             line,
+            record,
             what: `key ${key} was written earlier, but reading it returns ${answer === '' ? 'nothing' : answer}`,
           },
         ]

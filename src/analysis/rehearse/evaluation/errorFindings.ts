@@ -2,13 +2,26 @@
 
 import type { CommandRecord } from '../../../experiment/host/dockerHost.ts';
 import { findLookalike } from '../../../util/parsing/lookalikes.ts';
+import type { Runbook } from '../parser/runbook.ts';
 import type { LineResult, StepRun } from '../runbookExecutor.ts';
 import { EXPECTS_ERROR } from './claimPatterns.ts';
 
 /** Kinds of finding, most severe first: lost data, a false claim, a failed command. */
 export const FINDING_KINDS = ['data', 'promise', 'error'] as const;
 
+/**
+ * What a finding rests on: the names that exist, the state of the cluster, or output that other programs and
+ * data may change.
+ */
+export type FindingBasis = 'name' | 'state' | 'output';
+
 export interface StepFinding {
+  /** Default: `state`. */
+  readonly basis?: FindingBasis;
+  /** The command that shows the problem. */
+  readonly record?: CommandRecord;
+  /** Set if another attempt at the step might succeed. */
+  readonly isMissedGoal?: true;
   readonly kind: (typeof FINDING_KINDS)[number];
   /** Number of the runbook line that the finding refers to. */
   readonly line: number;
@@ -70,7 +83,7 @@ export function errorMessageOf({
   const cliError = isCli
     ? (/^AUTH failed: (WRONGPASS .+)$/m.exec(stderr)?.[1] ??
       REDIS_ERROR.exec(stdout)?.[1] ??
-      /^(?:AUTH failed: .+|Could not connect.+|Error: .+)$/m.exec(stderr)?.[0])
+      /^(?:Could not connect.+|Error: .+)$/m.exec(stderr)?.[0])
     : undefined;
   if (cliError !== undefined) return cliError;
   if (exitCode === 0 || exitCode === INTERRUPTED_EXIT_CODE) return null;
@@ -99,15 +112,80 @@ function lookalikeNote({ text }: LineResult): string {
   return cause === null ? '' : `. The line has ${cause.name}`;
 }
 
-function findFailedCommands(run: StepRun, lineResult: LineResult, comments: string): StepFinding[] {
-  return lineResult.records.flatMap((record) => {
+const NAME_ERROR =
+  /No such (?:container|object|master)|no such service|network .* not found|No rule to make|unique name/i;
+const DOCKER_ERROR =
+  /^(?:docker: )?Error response from daemon: (?!Could not find)|^dependency failed|^container .* (?:exited|is unhealthy)|^the loop|not healthy/;
+
+function basisOf(message: string): FindingBasis {
+  if (NAME_ERROR.test(message)) return 'name';
+  const isKnown =
+    REDIS_ERROR.test(message) ||
+    DOCKER_ERROR.test(message) ||
+    EXPLANATIONS.some(([pattern]) => pattern.test(message));
+  return isKnown ? 'state' : 'output';
+}
+
+/** What the evaluation of errors needs to know about the document and its statements. */
+export interface StatementFacts {
+  readonly kind: Runbook['kind'];
+  /** Whether a statement queries the cluster or tests one of its replies. */
+  isRelevant(result: LineResult): boolean;
+  /** The statement with the functions that it calls. */
+  textOf(result: LineResult): string;
+}
+
+/** Whether a script is prepared for this error: it tests for it, discards it, or tries again with success. */
+function isHandled(
+  record: CommandRecord,
+  message: string,
+  result: LineResult,
+  { kind, textOf }: StatementFacts,
+): boolean {
+  const text = textOf(result);
+  const isRetried = result.records.some(
+    (other) =>
+      other.index > record.index &&
+      other.args.join(' ') === record.args.join(' ') &&
+      errorMessageOf(other) === null,
+  );
+  if (isRetried || (record.isCondition && (CONNECTION_ERROR.test(message) || /^docker/.test(record.command))))
+    return true;
+  // A recipe or script in a document is not visible here, so one answer shows that it probes several nodes.
+  const probes =
+    /2>\s*(?:\/dev\/null|&1)|&>|\b(?:for|while|until)\b/.test(text) ||
+    kind === 'makefile' ||
+    /^\s*(?:make|bash|sh|\.\/)/.test(text);
+  const hasAnswer = result.records.some((other) => errorMessageOf(other) === null);
+  const isDown = /not running|is paused|Connection refused|Name or service not known/.test(message);
+  return (
+    probes &&
+    (hasAnswer || kind === 'script') &&
+    ((isDown && record.isNodeDown) || (/^READONLY/.test(message) && hasAnswer && /\bfor\b/.test(text)))
+  );
+}
+
+function findFailedCommands(
+  run: StepRun,
+  lineResult: LineResult,
+  comments: string,
+  facts: StatementFacts,
+): StepFinding[] {
+  return lineResult.records.flatMap((record): StepFinding[] => {
     const message = errorMessageOf(record);
-    if (message === null || (record.isCondition && CONNECTION_ERROR.test(message))) return [];
-    // A Docker command whose failure the script handles, as in `docker rm x || true`, is no error.
-    if (record.isCondition && /^(?:docker|docker compose)$/.test(record.command)) return [];
-    return isExpectedError(message, run, comments)
-      ? []
-      : [{ kind: 'error', line: lineResult.line, what: explainError(message) + lookalikeNote(lineResult) }];
+    if (message === null || isHandled(record, message, lineResult, facts)) return [];
+    const basis = basisOf(message);
+    // No text means a name to be missing, whatever it says about failures.
+    if (basis !== 'name' && isExpectedError(message, run, comments)) return [];
+    return [
+      {
+        kind: 'error',
+        line: lineResult.line,
+        basis,
+        record,
+        what: explainError(message) + lookalikeNote(lineResult),
+      },
+    ];
   });
 }
 
@@ -122,13 +200,15 @@ function findEmptyGrep({ text, line, stdout, records }: LineResult): StepFinding
     {
       kind: 'promise',
       line,
+      basis: 'output',
       what: `no line of the output matches ${pattern[1] ?? pattern[2] ?? pattern[3]}`,
     },
   ];
 }
 
 /** Matches a failure message that a script prints itself. */
-const FAILURE_MESSAGE = /^\W*(?:\[?(?:FAIL(?:ED|URE)?|ERROR|NOT OK|FEHLER)\]?\b|✗|❌)[^\n]*$/m;
+const FAILURE_MESSAGE =
+  /^(?:\[[\d\s:.TZ-]+\])?\W*(?:\[?(?:FAIL(?:ED|URE)?|ERROR|NOT OK|FEHLER)\]?\b|✗|❌)[^\n]*$/m;
 
 function findPrintedFailure({ line, stdout, records }: LineResult): StepFinding[] {
   const replyLines = new Set(records.flatMap(({ result }) => result.stdout.split('\n')));
@@ -136,34 +216,31 @@ function findPrintedFailure({ line, stdout, records }: LineResult): StepFinding[
   const failureLine = FAILURE_MESSAGE.exec(scriptLines.join('\n'))?.[0];
   return failureLine === undefined
     ? []
-    : [{ kind: 'error', line, what: `the step prints "${failureLine.trim()}"` }];
+    : [{ kind: 'error', line, basis: 'output', what: `the step prints "${failureLine.trim()}"` }];
 }
 
-/** Matches the errors with which the simulated shell aborts at an execution limit. */
-const LIMIT_ERROR = /too many iterations|limit exceeded|maximum .* exceeded|increase executionLimits/i;
-
-export function hitExecutionLimit({ stderr }: StepRun): boolean {
-  return LIMIT_ERROR.test(stderr);
+/** Reports a script or recipe that ends with an error after it has looked at the cluster. */
+export function findExit(
+  { exitCode, lineResults }: StepRun,
+  kind: Runbook['kind'],
+  isRelevant: StatementFacts['isRelevant'],
+): StepFinding[] {
+  const last = lineResults.at(-1);
+  if (last === undefined || exitCode === 0 || exitCode === INTERRUPTED_EXIT_CODE || !isRelevant(last))
+    return [];
+  const runsScript = kind !== 'markdown' || /^\s*(?:make\b|(?:(?:ba)?sh )?\S+\.sh\b)/.test(last.source);
+  const what = `the ${kind === 'makefile' ? 'recipe' : 'script'} exits with status ${exitCode}`;
+  return runsScript ? [{ kind: 'error', line: last.line, basis: 'output', what }] : [];
 }
 
-export function findErrors(run: StepRun): StepFinding[] {
+export function findErrors(run: StepRun, facts: StatementFacts): StepFinding[] {
   const comments = run.step.lines
     .filter(({ text }) => text.includes('#'))
     .map(({ text }) => text.replace(/^[^#]*#/, ''))
     .join('\n');
-  const limitFindings: StepFinding[] = hitExecutionLimit(run)
-    ? [
-        {
-          kind: 'error',
-          line: run.lineResults.at(-1)?.line ?? run.step.line,
-          what: 'the step does not finish within the limits of the simulated shell',
-        },
-      ]
-    : [];
-  const lineFindings = run.lineResults.flatMap((lineResult) => [
-    ...findFailedCommands(run, lineResult, comments),
+  return run.lineResults.flatMap((lineResult) => [
+    ...findFailedCommands(run, lineResult, comments, facts),
     ...findEmptyGrep(lineResult),
-    ...findPrintedFailure(lineResult),
+    ...(facts.isRelevant(lineResult) || /\$\?/.test(lineResult.source) ? findPrintedFailure(lineResult) : []),
   ]);
-  return [...limitFindings, ...lineFindings];
 }

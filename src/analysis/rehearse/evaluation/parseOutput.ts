@@ -59,7 +59,10 @@ export function findRoles(lineResults: readonly LineResult[]): readonly ('master
  * Finds a field's value in the output, as `connected_slaves:2` or as a name line followed by a value line.
  * Undefined if the field is absent.
  */
-export function findField(name: string, lineResults: readonly LineResult[]): string | undefined {
+export function findField(
+  name: string,
+  lineResults: readonly Pick<LineResult, 'stdout'>[],
+): string | undefined {
   const text = lineResults.map(({ stdout }) => stdout).join('\n');
   const escapedName = name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
   const match =

@@ -1,23 +1,13 @@
 /** Evaluates whether a step does what its runbook says, by running all checks on the step's results. */
 
-import { addRightsText } from '../../../input/lint/failoverRights.ts';
 import type { Sentence } from '../parser/runbook.ts';
 import type { StepRun } from '../runbookExecutor.ts';
-import { type ClusterContext, checkPrintedClaim, checkSentence } from './claims.ts';
+import { checkPrintedClaim, checkSentence } from './claims.ts';
+import type { ClusterContext } from './clusterContext.ts';
 import { findFailedRestores, WrittenKeys } from './dataFindings.ts';
-import { findErrors, hitExecutionLimit, type StepFinding } from './errorFindings.ts';
+import { findErrors, type StatementFacts, type StepFinding } from './errorFindings.ts';
+import { findMissedGoals } from './goals.ts';
 import { findField, findRoles, parseRoles } from './parseOutput.ts';
-
-export type StepVerdict = 'ok' | 'wrong' | 'skip';
-
-export interface StepEvaluation {
-  readonly verdict: StepVerdict;
-  readonly findings: readonly StepFinding[];
-}
-
-const CLUSTER_COMMAND =
-  /^(?:redis-cli|valkey-cli|docker|docker compose|kubectl|systemctl|service|ping|kill|pkill|killall|redis-server|valkey-server|make)$/;
-const SLEEP_COMMAND = /^\s*sleep\s/;
 
 /**
  * Checks the claims in shell comments. A trailing comment refers to its own line, any other to the lines
@@ -39,7 +29,9 @@ function checkComments(run: StepRun, context: ClusterContext): StepFinding[] {
       isTrailing ? lineResult.line === line : lineResult.line > line && lineResult.line < next,
     );
     const verdict = checkSentence(comment, scope, run, context);
-    return verdict === null || verdict.holds ? [] : [{ kind: 'promise', line, what: verdict.what }];
+    return verdict === null || verdict.holds
+      ? []
+      : [{ kind: 'promise', line, basis: verdict.basis, what: verdict.what }];
   });
 }
 
@@ -72,7 +64,7 @@ const STABLE_FIELDS = [
 ];
 
 function checkSampleFields({ step, lineResults }: StepRun): StepFinding[] {
-  const sample = { line: step.line, text: '', stdout: step.sampleOutput.join('\n'), stderr: '', records: [] };
+  const sample = { stdout: step.sampleOutput.join('\n') };
   const configNames = lineResults
     .flatMap(({ records }) => records)
     .flatMap(({ args }) => {
@@ -107,7 +99,10 @@ function checkSampleState({ step, lineResults }: StepRun, { nodesByName }: Clust
 }
 
 /** Reports `master_link_status:down` in the output, unless the runbook says that the link is down. */
-function checkReplicationLink({ step, lineResults }: StepRun): StepFinding[] {
+function checkReplicationLink({ step, lineResults, eventual }: StepRun): StepFinding[] {
+  const nodes = [...eventual.nodes.values()];
+  // A link is down for a moment after a start, and for as long as no master runs.
+  if (!nodes.some(({ link }) => link === 'down') || !nodes.some(({ role }) => role === 'master')) return [];
   const text = [...step.before, ...step.after].map((each) => each.text).join(' ');
   const lineResult = lineResults.findLast(({ stdout }) => stdout.includes('master_link_status:'));
   if (
@@ -140,43 +135,15 @@ function checkMasterExists({ before, afterPause, lineResults, step }: StepRun): 
   return [{ kind: 'promise', line, what: 'every running server is now a replica, so writes fail' }];
 }
 
-/** Reports a SENTINEL FAILOVER that is answered with OK, but has no effect for lack of ACL rights. */
-function checkFailoverRights(
-  { lineResults, before, afterPause }: StepRun,
-  context: ClusterContext,
-): StepFinding[] {
-  return lineResults.flatMap(({ line, records }) =>
-    records.flatMap(({ args, result }): StepFinding[] => {
-      const [, master, option] = /\bsentinel failover (\S+)( coordinated)?$/i.exec(args.join(' ')) ?? [];
-      if (master === undefined || result.stdout.trim() !== 'OK') return [];
-      const missing = context.missingRights(master, option !== undefined);
-      if (missing === null || before.masters.get(master) !== afterPause.masters.get(master)) return [];
-      return [
-        {
-          kind: 'error',
-          line,
-          what: `Sentinel replies OK, but no failover happens: ${addRightsText(missing)}`,
-        },
-      ];
-    }),
-  );
-}
-
 export class StepEvaluator {
   readonly #writtenKeys = new WrittenKeys();
   /** Sentences between two steps that were already checked against the earlier step. */
   readonly #checkedSentences = new Set<string>();
 
-  evaluate(run: StepRun, context: ClusterContext): StepEvaluation {
-    const records = run.lineResults.flatMap((lineResult) => lineResult.records);
-    const missing = this.#writtenKeys.findMissing(run);
-    const affectsCluster =
-      records.some(({ command }) => CLUSTER_COMMAND.test(command)) ||
-      run.lineResults.some(({ text }) => SLEEP_COMMAND.test(text));
-    if (!affectsCluster && !hitExecutionLimit(run)) return { verdict: 'skip', findings: [] };
+  findingsOf(run: StepRun, context: ClusterContext, facts: StatementFacts): StepFinding[] {
     const sentences = [...run.step.before, ...run.step.after];
-    const findings = [
-      ...findErrors(run),
+    return [
+      ...findErrors(run, facts),
       ...findFailedRestores(run),
       ...sentences.flatMap((sentence) => this.#checkClaim(sentence, run, context)),
       ...checkComments(run, context),
@@ -185,10 +152,9 @@ export class StepEvaluator {
       ...checkSampleState(run, context),
       ...checkReplicationLink(run),
       ...checkMasterExists(run),
-      ...checkFailoverRights(run, context),
-      ...missing,
+      ...findMissedGoals(run, context),
+      ...this.#writtenKeys.findMissing(run),
     ];
-    return { verdict: findings.length > 0 ? 'wrong' : 'ok', findings };
   }
 
   #checkClaim({ text, line, isShared }: Sentence, run: StepRun, context: ClusterContext): StepFinding[] {
@@ -197,6 +163,6 @@ export class StepEvaluator {
     const verdict = checkSentence(text, run.lineResults, run, context);
     if (verdict === null) return [];
     if (isShared) this.#checkedSentences.add(key);
-    return verdict.holds ? [] : [{ kind: 'promise', line, what: verdict.what }];
+    return verdict.holds ? [] : [{ kind: 'promise', line, basis: verdict.basis, what: verdict.what }];
   }
 }

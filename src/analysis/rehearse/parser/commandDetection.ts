@@ -7,7 +7,7 @@ const SHELL_COMMANDS = new Set(
   sudo alias shopt cd cp mv rm mkdir touch ln ls cat echo printf sed awk grep egrep head tail cut tr sort uniq wc tee xargs find chmod chown tar gzip gunzip
   sleep watch while until for if case export set source . test [ [[ time timeout ping nc telnet curl wget ssh scp rsync diff date exit true false
   kill pkill killall ps top df du free env nohup seq read function journalctl iptables tc ip ss netstat lsof git make npm npx pip python python3
-  node bash sh zsh apt apt-get yum dnf brew apk jq openssl vi vim nano less more bc column nslookup dig getent host hostname id whoami uname`
+  node bash sh zsh apt apt-get yum dnf brew apk jq openssl vi vim nano less more bc column nslookup dig getent host hostname id whoami uname winpty redis-benchmark mvn go java yarn cargo dotnet gradle`
     .split(/\s+/)
     .filter((word) => word !== ''),
 );
@@ -20,7 +20,8 @@ export function firstWord(line: string): string {
 /** Whether the line looks like a shell command, a variable assignment or a function definition. */
 export function isShellCommand(line: string): boolean {
   const word = firstWord(line);
-  if (SHELL_COMMANDS.has(word) || /^(?:\.{0,2}\/|~\/)[\w./-]+$/.test(word)) return true;
+  if (SHELL_COMMANDS.has(word) || /^[\w/.-]+\.sh$/.test(word) || /^(?:\.{0,2}\/|~\/)[\w./-]+$/.test(word))
+    return true;
   return /^[A-Za-z_]\w*=/.test(line.trim()) || /^[A-Za-z_][\w-]*\s*\(\)/.test(line.trim());
 }
 
@@ -30,7 +31,7 @@ export function isShellOnlyCommand(line: string): boolean {
 }
 
 const EXTRA_REDIS_COMMANDS =
-  /^(?:SENTINEL|CLUSTER|MODULE|LATENCY|MEMORY|OBJECT|XADD|XRANGE|ZADD|ZRANGE|HSET|HGETALL|SADD|SMEMBERS|MGET|MSET|TTL|EXPIRE|INCR|SCAN|SELECT|HELLO)$/;
+  /^(?:SENTINEL|CLUSTER|MODULE|LATENCY|MEMORY|OBJECT|XADD|XRANGE|ZADD|ZRANGE|HSET|HGETALL|SADD|SMEMBERS|MGET|MSET|TTL|EXPIRE|INCR|SCAN|SELECT|HELLO|FLUSHDB|FLUSHALL|KEYS|DBSIZE)$/;
 
 /** Whether the line is a Redis command as typed into redis-cli, such as `SET a b`. */
 export function isRedisCommand(line: string): boolean {

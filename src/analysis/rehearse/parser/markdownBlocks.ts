@@ -11,6 +11,9 @@ export interface MarkdownBlock {
   readonly language: string;
 }
 
+/** The language of inline code that ends a paragraph, alone or after a colon. */
+export const INLINE = 'inline';
+
 function sourceTextOf({ position }: Nodes, source: string): string {
   return source.slice(position!.start.offset, position!.end.offset);
 }
@@ -32,13 +35,19 @@ function collectBlocks(node: Nodes, source: string, blocks: MarkdownBlock[]): vo
       addBlock('heading', sourceTextOf(node, source).replace(/^#+\s*|\s*#+$|\n[=-]+$/g, ''));
       return;
     case 'paragraph':
-    case 'html':
+    case 'html': {
       // Wiki pages often use a bold paragraph as a heading.
       addBlock(
         /^\*\*[^*]+\*\*:?$/.test(sourceTextOf(node, source)) ? 'heading' : 'text',
         sourceTextOf(node, source),
       );
+      const last = node.type === 'paragraph' ? node.children.at(-1) : undefined;
+      const before =
+        last === undefined ? '' : source.slice(node.position!.start.offset, last.position!.start.offset);
+      if (last?.type === 'inlineCode' && /(?:^|[:：\n])[\s*]*$/.test(before))
+        blocks.push({ kind: 'code', text: last.value, line: last.position!.start.line, language: INLINE });
       return;
+    }
     case 'code':
       blocks.push({
         kind: 'code',

@@ -2,6 +2,7 @@
  * Extracts the shell commands from a runbook's code block, separating them from prompts and sample output.
  */
 
+import { findPlaceholder, HEREDOC, splitOffOutput, withoutPlaceholders, withWaits } from './blockLines.ts';
 import { firstWord, isRedisCommand, isShellCommand, isShellOnlyCommand } from './commandDetection.ts';
 import type { CommandLine } from './runbook.ts';
 
@@ -12,26 +13,17 @@ export interface ParsedCodeBlock {
   readonly skipReason: string | null;
 }
 
-const SHELL_PROMPT = /^\s*(?:\[?[\w.-]+@[\w.-]+(?:[:\s][^$#%>]*)?\]?\s*)?[$%❯➜]\s+(?=\S)/;
-const ROOT_PROMPT = /^\s*\[?[\w.-]+@[\w.-]+(?:[:\s][^$#%>]*)?\]?\s*#\s+(?=\S)/;
+const SHELL_PROMPT =
+  /^\s*(?:(?:\(\w+\) )?\[?[\w.-]+@[\w.-]+(?:[:\s][^$#%>]*)?\]?\s*|[\w.-]*:?[~/]\S*\s?|bash-[\d.]+)?(?:➜\s+\S+\s+(?:git:\(\S+\)\s+)?(?:✗\s+)?(?=docker|redis)|[$%❯➜]\s+(?=\S)|(?:PS [^>]*)?(?:\$|>\s*)(?=(?:sudo )?docker|redis-cli))/;
+const ROOT_PROMPT = /^\s*(?:\[?[\w.-]+@[\w.-]+(?:[:\s][^$#%>]*)?\]?|\/[\w/]* )\s*#\s+(?=\S)/;
+/** A bare `#` is a prompt only in a block that has no other command. */
+const BARE_ROOT_PROMPT = /^\s*#\s+(?=docker[ -]|redis-cli\s)/;
+/** Lines that are directives of a configuration file, although Redis has commands of the same name. */
+const DIRECTIVE =
+  /^(?:sentinel\s+(?:monitor|down-after-milliseconds|failover-timeout|parallel-syncs|auth-\w+|resolve-hostnames|announce-\w+|known-\w+)\s|(?:port|bind|dir|requirepass|masterauth|appendonly|maxmemory|protected-mode|daemonize)\s+\S+$|save \d|(?:replica|slave)of (?!no one))/;
 /** Matches a redis-cli prompt such as `127.0.0.1:26379> `. */
-const REDIS_PROMPT = /^\s*(?:[\w.-]+:\d+(?:\[\d+\])?|redis|valkey|not connected)>\s*/;
-
-/**
- * Matches a placeholder that the person following the runbook must fill in, such as `<host>` or
- * `YOUR_PASSWORD`.
- */
-const PLACEHOLDER =
-  /<(?!<)[a-zA-Z][\w .:/|-]*[\w]>|\$\{?\bYOUR_|\bYOUR[-_][A-Z]|\byour[-_](?:password|host|ip|server|domain)\b|\{\{\s*[a-z_]+\s*\}\}(?!')|\b[xX]{3}\.[xX]{3}|\[(?:your|the)[ -][a-z -]+\]|\[(?:service|container|node|host|pod)(?:[ _-](?:name|id))?\]/;
-
-export function findPlaceholder(text: string): string | null {
-  const bare = text
-    .replace(/<<-?\s*['"]?\w+['"]?/g, '')
-    .replace(/--format[= ]('[^']*'|"[^"]*")|-f ('[^']*'|"[^"]*")/g, '');
-  return PLACEHOLDER.exec(bare)?.[0] ?? null;
-}
-
-const HEREDOC = /<<-?\s*(['"]?)(\w+)\1/;
+const REDIS_PROMPT =
+  /^\s*(?:(?:redis )?[\w.-]+:\d+(?:\[\d+\])?|redis(?:-cli)?|valkey|sentinel|not connected)?>\s*(?![\s>])/;
 
 /** Commands that open an interactive session: redis-cli without a command, and a shell in a container. */
 const OPENS_REDIS =
@@ -110,13 +102,34 @@ function foldSessions(
   let inputLines: CommandLine[] = [];
   let openedAt = lines[0]?.line ?? 1;
   const close = () => {
-    if (session !== null && inputLines.length > 0) result.push(...toHeredoc(session, inputLines, openedAt));
+    if (session !== null && (inputLines.length > 0 || session !== open))
+      result.push(...toHeredoc(session, inputLines, openedAt));
     inputLines = [];
   };
+  let promptPort: string | undefined;
   const hasPrompts = lines.some(({ text }) => REDIS_PROMPT.test(text));
   for (const each of lines) {
     const bare = each.text.replace(REDIS_PROMPT, '').trim();
     const isPrompted = REDIS_PROMPT.test(each.text);
+    const port = isPrompted ? /:(\d+)(?:\[\d+\])?>/.exec(each.text)?.[1] : undefined;
+    // A prompt with another port belongs to another session.
+    const isOtherSession =
+      session?.kind === 'redis' ? port !== undefined && port !== (promptPort ?? port) : false;
+    promptPort = port ?? (isPrompted || sessionOpenedBy(each.text) === null ? promptPort : undefined);
+    if (isOtherSession) {
+      close();
+      session = null;
+    }
+    if (
+      session?.kind === 'shell' &&
+      sessionOpenedBy(bare)?.kind === 'redis' &&
+      !/^(?:sudo )?docker/.test(bare)
+    ) {
+      close();
+      session = { opener: session.opener.replace(/\S+$/, bare), kind: 'redis' };
+      openedAt = each.line;
+      continue;
+    }
     if (session !== null) {
       if (/^(?:exit|quit|\^[CD]|ctrl.?[cd])$/i.test(bare)) {
         close();
@@ -125,7 +138,7 @@ function foldSessions(
       }
       const isSessionInput =
         session.kind === 'shell'
-          ? !/^docker\b/.test(bare)
+          ? !/^(?:sudo )?docker\b/.test(bare)
           : isPrompted || (!hasPrompts && isRedisCommand(bare));
       if (isSessionInput || bare === '' || bare.startsWith('#')) {
         if (bare !== '')
@@ -135,7 +148,7 @@ function foldSessions(
           });
         continue;
       }
-      if (hasPrompts && !isShellOnlyCommand(bare)) {
+      if (!isShellOnlyCommand(bare)) {
         sampleOutput.push(each.text);
         continue;
       }
@@ -146,9 +159,6 @@ function foldSessions(
     if (opened !== null) {
       session = opened;
       openedAt = each.line;
-      // A session opened on the last line is run once with empty input.
-      const isLast = each === lines.at(-1);
-      if (isLast) result.push(...toHeredoc(opened, [], each.line));
     } else if (isPrompted) {
       session = { opener: sessionOpenerFor(each.text, bare), kind: 'redis' };
       openedAt = each.line;
@@ -167,7 +177,23 @@ function foldSessions(
 export function sessionOpenerFor(prompt: string, command: string): string {
   const port = /:(\d+)(?:\[\d+\])?>/.exec(prompt)?.[1];
   const isSentinel = port === undefined ? /^sentinel\b/i.test(command) : port.startsWith('26');
-  return isSentinel ? 'at-a-sentinel' : 'at-the-master';
+  return `${isSentinel ? 'at-a-sentinel' : 'at-the-master'} ${port ?? ''}`.trim();
+}
+
+/** Whether a block consists of Redis commands, perhaps with their replies, and is not just output such as `role:master`. */
+function startsWithRedis(lines: readonly string[]): boolean {
+  const isReply = (text: string) => /^(?:OK|PONG|\(|"|\d+\)|\w+:)/.test(text);
+  return isRedisCommand(lines[0]!) && lines.every((each) => isRedisCommand(each) || isReply(each));
+}
+
+/** Returns the session that a block of Redis commands is typed into: the open one, if it fits. */
+function redisSessionFor(first: string, open: InteractiveSession | null): InteractiveSession | null {
+  const opener = sessionOpenerFor(first, first.replace(REDIS_PROMPT, ''));
+  const fits = open?.kind === 'redis' && (!/^at-/.test(open.opener) || open.opener === opener);
+  const isSentinel = (text: string) => /sentinel|\b26\d{3}\b/.test(text);
+  const isCertain = /:\d+(?:\[\d+\])?>|^sentinel\b/i.test(first);
+  if (fits && (!isCertain || isSentinel(opener) === isSentinel(open.opener))) return open;
+  return REDIS_PROMPT.test(first) ? null : { opener, kind: 'redis' };
 }
 
 /** Returns the names of the functions and aliases that the lines define. */
@@ -190,40 +216,54 @@ export function parseCodeBlock(
   open: InteractiveSession | null,
   definedCommands: ReadonlySet<string>,
 ): ParsedCodeBlock & { readonly open: InteractiveSession | null } {
-  const all = text.split('\n').map((each, index) => ({ text: each, line: firstLine + index }));
-  const prompt = [SHELL_PROMPT, ROOT_PROMPT].find((each) => all.some((line) => each.test(line.text)));
-  const { lines, sampleOutput } =
-    prompt === undefined ? { lines: all, sampleOutput: [] } : withoutPrompts(all, prompt);
-  const skip = (skipReason: string) => ({ lines: [], sampleOutput: [], skipReason, open });
-  const commands = lines
+  const all = text.split('\n').map((each, index) => ({
+    // Some authors write remarks as in C.
+    text: each.replace(/(^|\s)\/\/\s/, '$1# '),
+    line: firstLine + index,
+  }));
+  const hasCommand = all.some((each) => isShellCommand(each.text));
+  const prompts = [SHELL_PROMPT, ROOT_PROMPT, ...(hasCommand ? [] : [BARE_ROOT_PROMPT])].filter((each) =>
+    all.some((line) => each.test(line.text)),
+  );
+  const prompt = prompts.length === 0 ? undefined : new RegExp(prompts.map(({ source }) => source).join('|'));
+  const prompted = prompt === undefined ? { lines: all, sampleOutput: [] } : withoutPrompts(all, prompt);
+  const skip = (skipReason: string, lines: readonly CommandLine[] = []) => ({
+    lines,
+    sampleOutput: [],
+    skipReason,
+    open,
+  });
+  const commands = prompted.lines
     .map((each) => each.text.trim())
     .filter((each) => each !== '' && !each.startsWith('#'));
-  if (commands.length === 0) return skip('the block has no commands');
-  const placeholder = findPlaceholder(commands.join('\n'));
-  if (placeholder !== null) return skip(`the block contains the placeholder ${placeholder}`);
-  const isRedisOnly = commands.every((each) => REDIS_PROMPT.test(each) || isRedisCommand(each));
-  const isShell =
-    prompt !== undefined ||
-    commands.some((each) => isShellCommand(each) || definedCommands.has(firstWord(each)));
-  if (!isShell && !isRedisOnly && open === null) {
+  const [first] = commands;
+  if (first === undefined) return skip('the block has no commands');
+  const isKnown = (each: string) => isShellCommand(each) || definedCommands.has(firstWord(each));
+  const isShell = prompt !== undefined || commands.some((each) => isKnown(each) && !isRedisCommand(each));
+  if (!isShell && commands.some((each) => DIRECTIVE.test(each))) return skip('the block is a configuration');
+  const isRedis =
+    !isShell &&
+    (commands.some((each) => REDIS_PROMPT.test(each) && isRedisCommand(each.replace(REDIS_PROMPT, ''))) ||
+      startsWithRedis(commands));
+  if (!isShell && !isRedis && (open?.kind !== 'shell' || language === ''))
     return skip(language === '' ? 'the block is not a command' : 'the block has no Redis or shell command');
-  }
-  const session =
-    isRedisOnly && open === null && !REDIS_PROMPT.test(commands[0]!)
-      ? { opener: sessionOpenerFor('', commands[0]!), kind: 'redis' as const }
-      : open;
-  const {
-    lines: commandLines,
-    sampleOutput: sessionOutput,
-    open: stillOpen,
-  } = foldSessions(
-    lines,
-    isRedisOnly || (open?.kind === 'shell' && !/^(?:sudo )?docker/.test(commands[0]!)) ? session : null,
-  );
+  const session = isRedis
+    ? redisSessionFor(first, open)
+    : open?.kind === 'shell' && !/^(?:sudo )?docker/.test(first)
+      ? open
+      : null;
+  const folded = foldSessions(prompted.lines, session);
+  const split =
+    prompt === undefined
+      ? splitOffOutput(folded.lines, (each) => isKnown(each) || each.startsWith('TYPED='))
+      : { lines: folded.lines, sampleOutput: [] };
+  const placeholder = findPlaceholder(split.lines.map((each) => each.text).join('\n'));
+  const lines = placeholder === null ? split.lines : withoutPlaceholders(split.lines);
+  if (lines === null) return skip(`the block contains the placeholder ${placeholder}`, split.lines);
   return {
-    lines: commandLines,
-    sampleOutput: [...sampleOutput, ...sessionOutput],
+    lines: withWaits(lines),
+    sampleOutput: [...prompted.sampleOutput, ...folded.sampleOutput, ...split.sampleOutput],
     skipReason: null,
-    open: stillOpen,
+    open: folded.open,
   };
 }

@@ -1,5 +1,5 @@
 /** Parses a Markdown runbook. Each code block with a shell language or no language becomes a step. */
-import { type MarkdownBlock, parseMarkdownBlocks } from './markdownBlocks.ts';
+import { INLINE, type MarkdownBlock, parseMarkdownBlocks } from './markdownBlocks.ts';
 import { definedCommandsOf, type InteractiveSession, parseCodeBlock } from './parseCodeBlock.ts';
 import { type ChecklistItem, type Runbook, type Sentence, type Step, splitSentences } from './runbook.ts';
 
@@ -10,9 +10,26 @@ const OUTPUT_LANGUAGES = /^(?:text|txt|plaintext|output|log|none|)$/;
 
 const CHECKBOX = /^\[[ xX]\]\s+/;
 
-function isStep({ kind, language }: MarkdownBlock): boolean {
+/** Languages that authors also give to blocks of commands. */
+const OTHER_LANGUAGES =
+  /^(?:powershell|pwsh|ps1?|bat|batch|docker|redis(?:-cli)?|commandline|command|cli|fish|linux|text|txt|plaintext|shellscript)$/;
+const CLUSTER_COMMAND = /^(?:[$>]\s*)?(?:sudo )?(?:docker[ -]\w+|(?:redis|valkey)-cli\s|make\s)/;
+
+function isShellBlock({ kind, language }: MarkdownBlock): boolean {
   return kind === 'code' && SHELL_LANGUAGES.test(language.replace(/[{\s:].*$/, ''));
 }
+
+/** Whether a block in another language, or inline code that stands alone, starts with a command for the cluster. */
+function isOtherCommand({ kind, language, text }: MarkdownBlock): boolean {
+  if (kind !== 'code' || !(language === INLINE || OTHER_LANGUAGES.test(language))) return false;
+  const first = text.split('\n').find((line) => !/^\s*(?:#|$)/.test(line)) ?? '';
+  return (
+    (CLUSTER_COMMAND.test(first.trim()) || language.startsWith('redis')) &&
+    !/`$|\$env:|^\$\w+ =|Start-|Select-/m.test(text)
+  );
+}
+
+const isStep = (block: MarkdownBlock): boolean => isShellBlock(block) || isOtherCommand(block);
 
 /** Whether a block ends the text that belongs to a step: a heading, a list item or another step. */
 function isBoundary(block: MarkdownBlock): boolean {
@@ -76,19 +93,23 @@ export function parseMarkdownRunbook(file: string, source: string): Runbook {
   const blocks = parseMarkdownBlocks(source.replaceAll('\u00a0', ' '));
   const steps: Step[] = [];
   let title = '';
+  let section = 0;
+  // Shell blocks are numbered first, so that a step's number is that of its block.
+  const numbered = [...blocks.filter(isShellBlock), ...blocks.filter(isOtherCommand)];
   let openSession: InteractiveSession | null = null;
   const definedCommands = new Set<string>();
   for (const [index, block] of blocks.entries()) {
     if (block.kind === 'heading') {
       title = block.text;
-      openSession = null;
+      section = block.line;
+      if (openSession?.kind === 'shell') openSession = null;
     }
     if (!isStep(block)) continue;
     const parsed = parseCodeBlock(block.text, block.line, block.language, openSession, definedCommands);
     for (const name of definedCommandsOf(parsed.lines)) definedCommands.add(name);
     openSession = parsed.open;
     steps.push({
-      n: steps.length + 1,
+      n: numbered.indexOf(block) + 1,
       line: block.line,
       lines: parsed.lines,
       before: sentencesBefore(blocks, index),
@@ -96,6 +117,7 @@ export function parseMarkdownRunbook(file: string, source: string): Runbook {
       sampleOutput: [...parsed.sampleOutput, ...sampleOutputAfter(blocks, index)],
       skipReason: parsed.skipReason,
       title,
+      section,
     });
   }
   const stepTextLines = new Set(

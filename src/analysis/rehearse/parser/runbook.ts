@@ -10,6 +10,8 @@ export interface Sentence {
 
 /** A command line and its line number in the runbook. */
 export interface CommandLine {
+  /** What the runbook has, if the shell runs something else. Empty for a command that was added. */
+  readonly written?: string;
   readonly text: string;
   readonly line: number;
 }
@@ -29,6 +31,8 @@ export interface Step {
   readonly skipReason: string | null;
   /** The heading above the step; in a script, its first comment or printed message. */
   readonly title: string;
+  /** The line of that heading. Only Markdown has sections. */
+  readonly section?: number;
 }
 
 /** A task list item, such as `- [ ] Failover test passed (<10s)`. */
@@ -39,7 +43,7 @@ export interface ChecklistItem {
 
 export interface Runbook {
   readonly file: string;
-  readonly kind: 'markdown' | 'script';
+  readonly kind: 'markdown' | 'script' | 'makefile';
   readonly text: string;
   readonly steps: readonly Step[];
   readonly checklist: readonly ChecklistItem[];

@@ -4,12 +4,14 @@
  */
 import { isLoopback, isNumeric } from '../../../../models/network/address.ts';
 import { REDIS_PORT } from '../../../../models/network/ports.ts';
+import type { ProxyFrontend } from '../../../domain/deployment/proxy.ts';
 import { processOf } from '../../../simulation/run/nodeRoles.ts';
 import { forwardedNode } from '../containers/portForwards.ts';
+import type { RunningContainer } from '../containers/runningContainer.ts';
 import type { DockerHost } from '../dockerHost.ts';
-import { parseOptions } from '../shell/command.ts';
+import { type CommandCall, type CommandResult, errorResult, parseOptions } from '../shell/command.ts';
 
-const VALUE_OPTIONS = 'h p a n u s i r d user pass';
+const VALUE_OPTIONS = 'h p a n u s i r d t user pass pattern eval cacert cert key sni count rdb';
 
 /** Returns the host and port that a redis-cli command line connects to. */
 export function cliTargetOf(args: readonly string[]): { readonly host: string; readonly port: number } {
@@ -33,23 +35,96 @@ function toLocalArgs(args: readonly string[], port: number): readonly string[] {
     ]);
   const [, user, password] = /^rediss?:\/\/(?:([^:@]*):)?([^@]*)@/.exec(new Map(all).get('u') ?? '') ?? [];
   const login = password === undefined ? [] : [...(user ? ['--user', user] : []), '--pass', password];
-  return ['-p', String(port), ...login, ...kept, ...rest];
+  const database = /^rediss?:\/\/[^/]*\/(\d+)/.exec(new Map(all).get('u') ?? '')?.[1];
+  return [
+    '-p',
+    String(port),
+    ...login,
+    ...(database === undefined ? [] : ['-n', database]),
+    ...kept,
+    ...rest,
+  ];
 }
 
-type Route = { readonly node: string; readonly args: readonly string[] } | { readonly refusal: string };
+type Route =
+  | { readonly node: string; readonly args: readonly string[] }
+  | { readonly refusal: string }
+  /** Why it is unknown what answers. */
+  | { readonly gap: string };
 
-export function routeFromHost({ runtime }: DockerHost, args: readonly string[]): Route {
+/** Whether a container publishes `port`, and if `target` is given, leads it there. */
+function publishes({ service, index }: RunningContainer, port: number, target?: number): boolean {
+  return service.ports.some(
+    (each) =>
+      each.published !== null &&
+      each.published + (each.isOneOfRange === true ? index - 1 : 0) === port &&
+      (target === undefined || each.target === target),
+  );
+}
+
+/** The HAProxy frontend that listens on a container's port. Undefined if none is simulated. */
+export function proxyIn(
+  { runtime }: DockerHost,
+  { place }: RunningContainer,
+  port: number,
+): ProxyFrontend | undefined {
+  return runtime.deployment.proxies?.find(
+    ({ instances, endpoint }) =>
+      endpoint.port === port && instances.some(({ machine }) => machine === place.name),
+  );
+}
+
+/** The host has no simulated client, so a Sentinel's machine stands in for it towards a proxy. */
+function routeThroughProxy(host: DockerHost, args: readonly string[], port: number): Route | undefined {
+  const { runtime } = host;
+  const node = runtime.deployment.sentinels.find(({ name }) => runtime.isUp(name))?.name;
+  for (const container of runtime.containers.filter((each) => runtime.isRunning(each))) {
+    const target = container.service.ports.find(({ published }) => published === port)?.target;
+    const proxy = target === undefined ? undefined : proxyIn(host, container, target);
+    if (proxy !== undefined && node !== undefined)
+      return { node, args: ['-h', proxy.endpoint.host, ...toLocalArgs(args, target!)] };
+  }
+  return undefined;
+}
+
+/** Explains why something that is not simulated may answer at an address. Undefined if nothing can. */
+function unknownListener(dockerHost: DockerHost, host: string, port: number): string | undefined {
+  const { runtime, foreignNames, setting } = dockerHost;
+  const other = runtime.containers.find(
+    (each) =>
+      each.nodes.length === 0 &&
+      runtime.isRunning(each) &&
+      (publishes(each, port) || each.place.sharesWith === 'host'),
+  );
+  if (other !== undefined) return dockerHost.unknownContentsOf(other);
+  const isOwnName = runtime.containers.some(({ place }) => place.names.includes(host));
+  if (setting.isLenient === true && !isLoopback(host) && !isOwnName)
+    return `${host} is not part of the deployment`;
+  const isElsewhere = setting.isDefinedElsewhere?.(`${port}:`, runtime.project) === true;
+  return (
+    foreignNames.get(`port ${port}`) ??
+    (isElsewhere ? `another Compose file publishes port ${port}` : undefined)
+  );
+}
+
+export function routeFromHost(dockerHost: DockerHost, args: readonly string[]): Route {
+  const { runtime } = dockerHost;
   const { host, port } = cliTargetOf(args);
   const { redis, sentinels } = runtime.deployment;
   const nodes = [...redis, ...sentinels];
   const { cluster } = runtime.simulation;
   const addressOf = (name: string) => cluster.world.state.machines[processOf(cluster, name).machine]!.address;
-  const refusal = (reason: string) => ({
-    refusal: `Could not connect to Redis at ${host}:${port}: ${reason}`,
-  });
+  const refusal = (reason: string, isOwnPort = false): Route => {
+    const gap = isOwnPort ? undefined : unknownListener(dockerHost, host, port);
+    return gap === undefined
+      ? { refusal: `Could not connect to Redis at ${host}:${port}: ${reason}` }
+      : { gap };
+  };
   const hasNoContainers = runtime.containers.length === 0;
   const isLocal =
-    isLoopback(host) || (isNumeric(host) && !nodes.some(({ name }) => addressOf(name) === host));
+    isLoopback(host) ||
+    host === 'host.docker.internal' ||
+    (isNumeric(host) && !nodes.some(({ name }) => addressOf(name) === host));
   if (runtime.deployment.kubernetes !== undefined) {
     const forwarded = isLoopback(host) ? forwardedNode(runtime, port) : undefined;
     if (forwarded !== undefined)
@@ -60,7 +135,7 @@ export function routeFromHost({ runtime }: DockerHost, args: readonly string[]):
     container.nodes.filter((name) => {
       const nodePort = nodes.find((node) => node.name === name)!.config.port;
       if (container.place.sharesWith === 'host') return nodePort === port;
-      return container.service.ports.some((each) => each.published === port && each.target === nodePort);
+      return publishes(container, port, nodePort);
     }),
   );
   const candidates = hasNoContainers
@@ -76,6 +151,22 @@ export function routeFromHost({ runtime }: DockerHost, args: readonly string[]):
           .filter(({ name, config }) => addressOf(name) === host && config.port === port)
           .map(({ name }) => name);
   const node = candidates.find((name) => runtime.isUp(name));
-  if (node === undefined) return refusal('Connection refused');
+  if (node === undefined)
+    return (
+      (isLocal ? routeThroughProxy(dockerHost, args, port) : undefined) ??
+      refusal('Connection refused', candidates.length > 0)
+    );
   return { node, args: toLocalArgs(args, nodes.find(({ name }) => name === node)!.config.port) };
+}
+
+/** Runs redis-cli on the Docker host. */
+export function cliFromHost(host: DockerHost, name: string, call: CommandCall): CommandResult {
+  if (call.args.some((arg) => /^(?:-v|--version|--help)$/.test(arg)))
+    return host.notSimulated(`${name} ${call.args[0]}`);
+  const route = routeFromHost(host, call.args);
+  if ('node' in route) return host.cli(route.node, name, { ...call, args: route.args }, call.isStdoutTty);
+  if ('gap' in route) return host.notFollowed(route.gap, 'data');
+  const result = errorResult(route.refusal);
+  host.record(name, call.args, null, result, call.isCondition);
+  return result;
 }

@@ -1,5 +1,6 @@
 /** Simulates `docker compose` and `docker-compose` on the services of the deployment. */
 
+import { posix } from 'node:path';
 import type { RunningContainer } from '../containers/runningContainer.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import {
@@ -8,19 +9,22 @@ import {
   errorResult,
   hasOption,
   optionOf,
+  type ParsedOptions,
   parseOptions,
   successResult,
+  valuesOf,
 } from '../shell/command.ts';
-import { containerStateOf, containerStatusOf } from './containerFields.ts';
-import { envOptionsOf } from './docker.ts';
+import { composeTargetOf } from './composeFiles.ts';
+import { containerFieldsOf, containerStateOf, containerStatusOf } from './containerFields.ts';
+import { docker, graceMsOf, sendSignal } from './docker.ts';
 import { formatColumns, renderTemplateRows } from './dockerFormat.ts';
 import { printLogs } from './dockerQueries.ts';
+import { envOptionsOf } from './dockerRun.ts';
+import { missingService } from './missingObjects.ts';
 import { startInOrder, waitUntilHealthy } from './startOrder.ts';
 import { listVolumes, removeVolume } from './volumes.ts';
 
 type Subcommand = (call: CommandCall, host: DockerHost) => CommandResult | Promise<CommandResult>;
-
-const noSuchService = (name: string) => errorResult(`no such service: ${name}`);
 
 /**
  * Selects the containers of the named services, or all if `names` is empty. `missing` is the first unknown
@@ -28,14 +32,13 @@ const noSuchService = (name: string) => errorResult(`no such service: ${name}`);
  */
 function selectContainers(
   names: readonly string[],
-  { runtime }: DockerHost,
+  host: DockerHost,
 ): { containers: readonly RunningContainer[]; missing?: string } {
-  const missing = names.find((name) => !runtime.containers.some(({ service }) => service.name === name));
+  const all = host.runtime.containers.filter((container) => !host.isRunByHand(container));
+  const missing = names.find((name) => !all.some(({ service }) => service.name === name));
   if (missing !== undefined) return { containers: [], missing };
   return {
-    containers: runtime.containers.filter(
-      ({ service }) => names.length === 0 || names.includes(service.name),
-    ),
+    containers: all.filter(({ service }) => names.length === 0 || names.includes(service.name)),
   };
 }
 
@@ -49,8 +52,9 @@ function each(
   action: (containers: readonly RunningContainer[]) => void,
 ): CommandResult {
   const { containers, missing } = selectContainers(names, host);
-  if (missing !== undefined) return noSuchService(missing);
+  if (missing !== undefined) return missingService(host, missing);
   const existing = containers.filter(({ isRemoved }) => !isRemoved);
+  host.noteAbsent(existing);
   action(existing);
   return {
     stdout: '',
@@ -66,9 +70,9 @@ const exec: Subcommand = ({ args, stdin, isStdoutTty, isStdinTty }, host) => {
   const [name = '', ...command] = options.rest;
   const tty = isStdoutTty && !hasOption(options, 'T', 'no-TTY', 'no-tty');
   const { containers, missing } = selectContainers([name], host);
-  if (missing !== undefined || !containers.some((container) => host.runtime.isRunning(container))) {
-    return errorResult(`service "${name}" is not running`);
-  }
+  const notRunning = `service "${name}" is not running`;
+  if (missing !== undefined) return missingService(host, name, notRunning);
+  if (!containers.some((container) => host.runtime.isRunning(container))) return errorResult(notRunning);
   const index = Number(optionOf(options, 'index') ?? 0);
   const container =
     index === 0
@@ -92,16 +96,30 @@ const up: Subcommand = async ({ args }, host) => {
     'scale t timeout wait-timeout pull exit-code-from attach no-attach',
     true,
   );
-  const scales = new Map(
-    options.all.filter(([name]) => name === 'scale').map(([, value]) => value.split('=') as [string, string]),
-  );
+  const scales = new Map(valuesOf(options, 'scale').map((value) => value.split('=') as [string, string]));
   const { containers, missing } = selectContainers(options.rest, host);
-  if (missing !== undefined) return noSuchService(missing);
+  if (missing !== undefined) return missingService(host, missing);
+  for (const [name, count] of scales) {
+    const { containers: existing, missing: unknown } = selectContainers([name], host);
+    if (unknown !== undefined) return missingService(host, name);
+    if (Number(count) <= existing.length) continue;
+    if (existing[0]!.service.containerName !== null)
+      return errorResult(
+        `Docker requires each container to have a unique name, but ${name} has a container_name`,
+      );
+    const reason = `only ${existing.length} of the ${count} containers of ${name} are simulated`;
+    host.notFollowed(reason, existing[0]!.nodes.length === 0 ? 'detail' : 'partial');
+  }
   const requested = new Set(options.rest);
   const wanted = containers.filter(
     (container) => requested.has(container.service.name) || host.isActive(container.service),
   );
-  const needed = new Set(wanted.flatMap(({ service }) => service.dependsOn));
+  const needed = new Set(
+    hasOption(options, 'no-deps') ? [] : wanted.flatMap(({ service }) => service.dependsOn),
+  );
+  for (const name of needed)
+    for (const other of selectContainers([name], host).containers[0]?.service.dependsOn ?? [])
+      needed.add(other);
   const all = host.runtime.containers.filter(
     (container) => wanted.includes(container) || needed.has(container.service.name),
   );
@@ -127,7 +145,7 @@ const up: Subcommand = async ({ args }, host) => {
 
 const down: Subcommand = ({ args }, host) => {
   const options = parseOptions(args, 't timeout rmi', true);
-  const containers = host.runtime.containers.filter(({ isRemoved }) => !isRemoved);
+  const containers = selectContainers(options.rest, host).containers.filter(({ isRemoved }) => !isRemoved);
   host.remove(containers);
   if (hasOption(options, 'v', 'volumes')) for (const name of listVolumes(host)) removeVolume(host, name);
   return {
@@ -141,11 +159,14 @@ const ps: Subcommand = async ({ args }, host) => {
   await host.health.evaluate();
   const options = parseOptions(args, 'filter format status', true);
   const { containers, missing } = selectContainers(options.rest, host);
-  if (missing !== undefined) return noSuchService(missing);
+  if (missing !== undefined) return missingService(host, missing);
+  const status = optionOf(options, 'status') ?? /^status=(.*)/.exec(optionOf(options, 'filter') ?? '')?.[1];
   const listed = containers.filter(
     (container) =>
       !container.isRemoved &&
-      (hasOption(options, 'a', 'all') || containerStateOf(container, host) !== 'exited'),
+      (status === undefined
+        ? hasOption(options, 'a', 'all') || containerStateOf(container, host) !== 'exited'
+        : containerStateOf(container, host) === status),
   );
   if (hasOption(options, 'q', 'quiet')) return successResult(listed.map(({ id }) => `${id}\n`).join(''));
   if (hasOption(options, 'services'))
@@ -154,18 +175,19 @@ const ps: Subcommand = async ({ args }, host) => {
   const rows = listed.map((container) => ({
     Name: container.name,
     Names: container.name,
-    Image: container.service.image,
+    Image: containerFieldsOf(container, host).Image!,
     Service: container.service.name,
     Status: containerStatusOf(container, host),
     State: containerStateOf(container, host),
+    Ports: containerFieldsOf(container, host).Ports!,
     Health: host.health.statusOf(container) ?? '',
   }));
   if (format === 'json') return successResult(rows.map((row) => `${JSON.stringify(row)}\n`).join(''));
   if (format !== undefined && format !== 'table') return successResult(renderTemplateRows(format, rows));
   return successResult(
     formatColumns([
-      ['NAME', 'IMAGE', 'SERVICE', 'STATUS'],
-      ...rows.map((row) => [row.Name, row.Image, row.Service, row.Status]),
+      ['NAME', 'IMAGE', 'SERVICE', 'STATUS', 'PORTS'],
+      ...rows.map((row) => [row.Name, row.Image, row.Service, row.Status, row.Ports]),
     ]),
   );
 };
@@ -175,7 +197,7 @@ const run: Subcommand = ({ args, stdin, isStdoutTty, isStdinTty, cwd }, host) =>
   const [name = '', ...command] = options.rest;
   const { containers, missing } = selectContainers([name], host);
   const [container] = containers;
-  if (missing !== undefined || container === undefined) return noSuchService(name);
+  if (missing !== undefined || container === undefined) return missingService(host, name);
   const tty = isStdoutTty && !hasOption(options, 'T', 'no-TTY', 'no-tty');
   if (tty && !isStdinTty) return errorResult('the input device is not a TTY');
   const entrypoint = optionOf(options, 'entrypoint')?.split(' ') ?? container.service.entrypoint?.words ?? [];
@@ -189,19 +211,14 @@ const run: Subcommand = ({ args, stdin, isStdoutTty, isStdinTty, cwd }, host) =>
   });
 };
 
-const noop: Subcommand = () => successResult();
-
 const serviceCommand =
   (
     statusText: string,
-    action: (containers: readonly RunningContainer[], host: DockerHost, graceMs: number | null) => void,
+    action: (containers: readonly RunningContainer[], host: DockerHost, options: ParsedOptions) => void,
   ): Subcommand =>
   ({ args }, host) => {
     const options = parseOptions(args, 't timeout s signal', true);
-    const graceS = optionOf(options, 't', 'timeout');
-    return each(options.rest, host, statusText, (containers) =>
-      action(containers, host, graceS === undefined ? null : 1000 * Number(graceS)),
-    );
+    return each(options.rest, host, statusText, (containers) => action(containers, host, options));
   };
 
 const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
@@ -210,21 +227,23 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   down,
   ps,
   run,
-  stop: serviceCommand('Stopped', (containers, { runtime }, graceMs) => runtime.stop(containers, graceMs)),
+  stop: serviceCommand('Stopped', (containers, { runtime }, options) =>
+    runtime.stop(containers, graceMsOf(options)),
+  ),
   start: ({ args }, host) => {
     const { containers, missing } = selectContainers(args, host);
-    if (missing !== undefined) return noSuchService(missing);
+    if (missing !== undefined) return missingService(host, missing);
     const removed = args.find((name) =>
       containers.every((container) => container.service.name !== name || container.isRemoved),
     );
     if (removed !== undefined) return errorResult(`service "${removed}" has no container to start`);
     return each(args, host, 'Started', (existing) => host.runtime.start(existing));
   },
-  restart: serviceCommand('Started', (containers, { runtime }, graceMs) => {
-    runtime.stop(containers, graceMs);
+  restart: serviceCommand('Started', (containers, { runtime }, options) => {
+    runtime.stop(containers, graceMsOf(options));
     runtime.start(containers);
   }),
-  kill: serviceCommand('Killed', (containers, { runtime }) => runtime.kill(containers)),
+  kill: serviceCommand('Killed', (containers, host, options) => sendSignal(containers, options, host)),
   pause: serviceCommand('Paused', (containers, { runtime }) => {
     for (const container of containers) runtime.pause(container);
   }),
@@ -243,45 +262,53 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     const { containers, missing } = selectContainers(options.rest, host);
     return missing === undefined
       ? printLogs(containers, options, host, !hasOption(options, 'no-log-prefix'))
-      : noSuchService(missing);
+      : missingService(host, missing);
   },
   scale: ({ args, ...call }, host) =>
     up({ ...call, args: args.flatMap((arg) => (arg.includes('=') ? ['--scale', arg] : [arg])) }, host),
-  create: noop,
-  build: noop,
-  pull: noop,
-  config: noop,
-  images: noop,
-  top: noop,
-  port: noop,
-  events: noop,
-  version: () => successResult('Docker Compose version v2.29.7\n'),
-  ls: noop,
+  build: ({ args }, host) => {
+    const { missing } = selectContainers(parseOptions(args, 'build-arg m memory progress', true).rest, host);
+    return missing === undefined ? successResult() : missingService(host, missing);
+  },
+  config: ({ args }, host) => {
+    const names = new Set(selectContainers([], host).containers.map(({ service }) => `${service.name}\n`));
+    if (args.includes('--services')) return successResult([...names].join(''));
+    return host.notFollowed('sentinelsim does not print the merged Compose file', 'detail');
+  },
+  cp: ({ args, ...call }, host) => {
+    const nameOf = (service: string) => selectContainers([service], host).containers[0]?.name ?? service;
+    return docker(
+      { ...call, args: ['cp', ...args.map((arg) => arg.replace(/^[\w.-]+(?=:)/, nameOf))] },
+      host,
+    );
+  },
 };
-
-/** Returns the first `-f` file that does not exist, or null if all exist. */
-async function findMissingFile(
-  options: readonly (readonly [string, string])[],
-  { fs, cwd }: CommandCall,
-): Promise<string | null> {
-  for (const [name, value] of options) {
-    if ((name === 'f' || name === 'file') && !(await fs.exists(fs.resolvePath(cwd, value)))) return value;
-  }
-  return null;
-}
 
 export async function compose(call: CommandCall, host: DockerHost): Promise<CommandResult> {
   const options = parseOptions(
     call.args,
     'f file p project-name profile env-file project-directory ansi parallel progress',
   );
-  const [name = '', ...args] = options.rest;
+  const [name = 'version', ...args] = options.rest;
   const subcommand = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name] : undefined;
-  if (subcommand === undefined) return errorResult(`unknown docker command: "compose ${name}"`);
-  if (host.runtime.project === null) return errorResult('no configuration file provided: not found');
-  for (const [option, value] of options.all) if (option === 'profile') host.activateProfile(value);
+  if (subcommand === undefined) {
+    host.notSimulated(`docker compose ${name}`);
+    return successResult(name === 'version' ? 'Docker Compose version v2.29.7\n' : '');
+  }
+  const target = await composeTargetOf(options, call, host);
+  if (target.kind === 'missing') return errorResult(`open ${target.file}: no such file or directory`);
+  if (name === 'up') host.composeStarts.push(target.kind === 'own' ? null : target.files);
+  if (target.kind === 'other') {
+    const [file] = target.files;
+    return host.runtime.project === null || file === undefined
+      ? host.notFollowed('the deployment is not one Compose project', 'state')
+      : host.notFollowed(
+          `${posix.relative(host.setting.root ?? host.folder, file)} is another Compose project`,
+          'output',
+        );
+  }
+  const profiles = [...valuesOf(options, 'profile'), ...(call.env.COMPOSE_PROFILES?.split(',') ?? [])];
+  for (const profile of profiles) host.activateProfile(profile);
   host.runtime.advanceOneCommand();
-  const file = await findMissingFile(options.all, call);
-  if (file !== null) return errorResult(`open ${file}: no such file or directory`);
   return subcommand({ ...call, args }, host);
 }

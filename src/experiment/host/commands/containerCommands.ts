@@ -1,12 +1,13 @@
 /** The commands available in the shell of a simulated container. */
-import { getCommandNames } from 'just-bash/browser';
 import { isLoopback } from '../../../../models/network/address.ts';
 import type { Action } from '../../../domain/scenario/actionSyntax.ts';
 import type { RunningContainer } from '../containers/runningContainer.ts';
 import type { DockerHost } from '../dockerHost.ts';
+import { UNSIMULATED_PROGRAMS } from '../gaps.ts';
 import { type CommandResult, errorResult, type ShellCommand, successResult } from '../shell/command.ts';
-import { cliTargetOf } from './cliRouting.ts';
-import { date, ping, sleep, tar } from './unixTools.ts';
+import { cliFromHost, cliTargetOf, proxyIn } from './cliRouting.ts';
+import { standIn } from './hostHooks.ts';
+import { date, ping, sleep, tar, timeout } from './unixTools.ts';
 
 const CLIS = ['redis-cli', 'valkey-cli'];
 const SERVERS = /^(?:redis|valkey)-(?:server|sentinel)$/;
@@ -40,7 +41,18 @@ export function containerCommands(
       const node = sourceNode();
       const { host: address, port } = cliTargetOf(call.args);
       const hasNoNode = container === null || container.nodes.length === 0;
-      if (hasNoNode && network !== 'host') {
+      const target = isLoopback(address)
+        ? container
+        : runtime.containers.find(({ place }) => place.names.includes(address));
+      // A container without nodes may run a proxy, or a server that is not simulated.
+      const isProxy = target != null && !isLoopback(address) && proxyIn(host, target, port) !== undefined;
+      if (target?.nodes.length === 0 && runtime.isRunning(target) && !isProxy)
+        return host.notFollowed(host.unknownContentsOf(target), 'data');
+      const foreign = host.foreignNames.get(address);
+      if (foreign !== undefined) return host.notFollowed(foreign, 'data');
+      if (network === 'host' || address === 'host.docker.internal')
+        return cliFromHost(host, name, { ...call, isStdoutTty: isTty(call.env) });
+      if (hasNoNode) {
         const refused = (text: string): CommandResult => {
           const result = errorResult(`Could not connect to Redis at ${text}`);
           host.record(name, call.args, null, result, call.isCondition);
@@ -55,6 +67,9 @@ export function containerCommands(
     const port = /--port\s+(\d+)/.exec(args.join(' '))?.[1];
     const nodes = (container?.nodes ?? []).filter((node) => !runtime.isUp(node));
     const target = nodes.find((node) => port !== undefined && node.endsWith(`-${port}`)) ?? nodes[0];
+    if (/^(?:-v|--version)$/.test(args[0] ?? '')) return host.notSimulated('redis-server --version');
+    if (container === null || container.nodes.length === 0)
+      return host.notSimulated('this redis-server', 'state');
     if (target === undefined)
       return errorResult('Could not create server TCP listening socket *:6379: bind: Address already in use');
     runtime.startNodes([target]);
@@ -65,6 +80,11 @@ export function containerCommands(
   const kill: ShellCommand = ({ args }) => {
     const text = args.join(' ');
     const nodes = container?.nodes.filter((node) => runtime.isUp(node)) ?? [];
+    if (container?.nodes.length === 0) return host.notFollowed(host.unknownContentsOf(container), 'data');
+    if (/-(?:18|CONT|SIGCONT)\b/.test(text)) {
+      runtime.do({ do: 'resume', target: nodes });
+      return successResult();
+    }
     const isSigkill = /-(?:9|KILL|SIGKILL|s KILL)\b/.test(text);
     const isSigstop = /-(?:19|STOP|SIGSTOP)\b/.test(text);
     // PID 1 of a container ignores a SIGKILL sent from inside the container.
@@ -80,8 +100,8 @@ export function containerCommands(
     runtime.advanceOneCommand();
     return successResult();
   };
-  const names: ReadonlySet<string> = new Set(getCommandNames());
-  const commands: Record<string, ShellCommand> = {
+  return {
+    ...Object.fromEntries(UNSIMULATED_PROGRAMS.map((name) => [name, standIn(host, name)])),
     ...Object.fromEntries(CLIS.map((name) => [name, cli(name)])),
     'redis-server': host.withRecording('redis-server', server),
     'valkey-server': host.withRecording('valkey-server', server),
@@ -98,35 +118,10 @@ export function containerCommands(
           .join(''),
       ),
     ping: host.withRecording('ping', ping(host, sourceNode)),
+    timeout: timeout(host),
     hostname: () => successResult(`${container?.place.hostname ?? '0123456789ab'}\n`),
     sleep: sleep(host),
     date: date(host),
     tar,
   };
-  for (const name of [
-    'python3',
-    'python',
-    'node',
-    'php',
-    'ruby',
-    'npm',
-    'curl',
-    'wget',
-    'apk',
-    'apt-get',
-    'apt',
-    'java',
-    'rails',
-    'redis-benchmark',
-    'redis-check-aof',
-    'redis-check-rdb',
-  ]) {
-    if (!names.has(name)) {
-      commands[name] = () => {
-        host.unsimulated.push(name);
-        return successResult();
-      };
-    }
-  }
-  return commands;
 }

@@ -2,7 +2,7 @@
  * The state, status text and template fields that `docker ps` and `docker inspect` report for a container.
  */
 import { processOf } from '../../../simulation/run/nodeRoles.ts';
-import type { RunningContainer } from '../containers/runningContainer.ts';
+import { commandLineOf, type RunningContainer } from '../containers/runningContainer.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import { hostClockMs } from './unixTools.ts';
 
@@ -48,6 +48,14 @@ export function containerStatusOf(container: RunningContainer, host: DockerHost)
     : `Up ${uptime} (${status === 'starting' ? 'health: ' : ''}${status})`;
 }
 
+const COMMAND_WIDTH = 20;
+
+/** The COMMAND column of `docker ps`. */
+function commandOf(container: RunningContainer): string {
+  const text = commandLineOf(container).join(' ');
+  return `"${text.length > COMMAND_WIDTH ? `${text.slice(0, COMMAND_WIDTH - 1)}…` : text}"`;
+}
+
 function portsOf({ service }: RunningContainer): string {
   return service.ports
     .filter(({ published }) => published !== null)
@@ -84,17 +92,18 @@ export function containerFieldsOf(container: RunningContainer, host: DockerHost)
   const status = containerStateOf(container, host);
   const isRunning = host.runtime.isRunning(container);
   const { name, retriesMax } = container.service.restart;
+  const image = container.service.image || `${host.runtime.project?.name}-${container.service.name}`;
   return {
     ID: container.id,
     Id: container.id,
     Names: container.name,
     Name: `/${container.name}`,
-    Image: container.service.image,
+    Image: image,
     Status: containerStatusOf(container, host),
     State: status,
     Ports: portsOf(container),
     Service: container.service.name,
-    Command: '"docker-entrypoint.s…"',
+    Command: commandOf(container),
     'State.Status': status,
     'State.Running': String(status !== 'exited'),
     'State.Paused': String(container.isPaused),
@@ -103,7 +112,7 @@ export function containerFieldsOf(container: RunningContainer, host: DockerHost)
     ...healthFields(container, host),
     'State.ExitCode': String(isRunning ? 0 : container.exitCode),
     'State.StartedAt': new Date(hostClockMs(host, container.startedMs)).toISOString(),
-    'Config.Image': container.service.image,
+    'Config.Image': image,
     'Config.Hostname': container.place.hostname,
     IPAddress: containerAddressOf(container, host),
     RestartCount: String(container.restarts.count),

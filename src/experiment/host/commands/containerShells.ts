@@ -14,6 +14,7 @@ import { hasProgram } from '../containers/imagePrograms.ts';
 import type { RunningContainer } from '../containers/runningContainer.ts';
 import { type CommandResult, errorResult, type ShellCommand, successResult } from '../shell/command.ts';
 import { Shell } from '../shell/shell.ts';
+import type { ShellHooks } from '../shell/supportCommands.ts';
 
 export interface ContainerRunOptions {
   readonly stdin: string;
@@ -35,8 +36,9 @@ interface HostContext {
   readonly files: ContainerFiles;
   /** The host's files as a shell file system. */
   readonly fs: IFileSystem;
-  /** Collects the commands that were called but are not simulated. */
-  readonly unsimulated: string[];
+  readonly hooks: ShellHooks;
+  /** Called before a command runs in a container of a service. */
+  noteExec(container: RunningContainer, command: readonly string[]): void;
   /**
    * Returns the commands available in `container`. If it is null, returns those of a one-off container
    * (`docker run`) on `network`.
@@ -62,17 +64,21 @@ export class ContainerShells {
   #shellOf(container: RunningContainer): Shell {
     const cached = this.#shells.get(container);
     if (cached !== undefined) return cached;
-    const shell = this.shellIn(container, this.#context.commandsIn(container, ''));
+    const shell = this.shellIn(container, this.#context.commandsIn(container, ''), this.#context.hooks);
     this.#shells.set(container, shell);
     return shell;
   }
 
   /** Creates a shell in a container with the given commands. */
-  shellIn(container: RunningContainer, commands: Readonly<Record<string, ShellCommand>>): Shell {
+  shellIn(
+    container: RunningContainer,
+    commands: Readonly<Record<string, ShellCommand>>,
+    hooks?: ShellHooks,
+  ): Shell {
     const files = createContainerFiles(container.service.mounts.filter(({ content }) => content !== null));
     writeFile(files, '/etc/hostname', `${container.place.hostname}\n`);
     const mounts = mountsOf(container, (volume) => this.#context.runtime.volumeName(volume));
-    return this.#createShell(files, mounts, commands, container.service.workingFolder, {
+    return this.#createShell(files, mounts, commands, hooks, container.service.workingFolder, {
       ...Object.fromEntries([...(container.image?.environment ?? []), ...container.service.environment]),
       HOSTNAME: container.place.hostname,
     });
@@ -82,15 +88,18 @@ export class ContainerShells {
     files: ContainerFiles,
     mounts: Mounts,
     commands: Readonly<Record<string, ShellCommand>>,
+    hooks: ShellHooks | undefined,
     folder: string | null,
     env: Record<string, string>,
   ): Shell {
-    const commandNames = new Set(Object.keys(commands));
+    const commandNames = new Set<string>();
     return new Shell({
       fs: createContainerFileSystem(files, this.#context.fs, mounts, (name) => commandNames.has(name)),
       cwd: folder ?? '/data',
       env,
       commands,
+      commandNames,
+      ...(hooks === undefined ? {} : { hooks }),
     });
   }
 
@@ -117,6 +126,7 @@ export class ContainerShells {
         127,
       );
     }
+    this.#context.noteExec(container, [...command, options.stdin]);
     return this.#runInShell(this.#shellOf(container), command, options);
   }
 
@@ -127,7 +137,7 @@ export class ContainerShells {
     options: ContainerRunOptions,
   ): Promise<CommandResult> {
     return this.#runInShell(
-      this.shellIn(container, this.#context.commandsIn(container, '')),
+      this.shellIn(container, this.#context.commandsIn(container, ''), this.#context.hooks),
       command,
       options,
     );
@@ -144,28 +154,15 @@ export class ContainerShells {
     if (isShell && args.length === 0)
       return stdin === '' ? successResult() : shell.runIsolated(stdin, '', callEnv);
     const { stdout, ...rest } = await shell.runIsolated(
-      scriptCommand(command),
+      scriptCommand(isShell ? ['sh', ...args] : command),
       stdin,
       stdin === '' ? callEnv : { ...callEnv, SIM_FED: '1' },
     );
     return { ...rest, stdout: tty ? stdout.replace(/\r?\n/g, '\r\n') : stdout };
   }
 
-  /**
-   * Runs a command in a one-off container, like `docker run`. Starting a server this way is not simulated.
-   */
-  async runImage(
-    image: string,
-    command: readonly string[],
-    options: ImageRunOptions,
-  ): Promise<CommandResult> {
-    const isServer =
-      /redis|valkey/.test(image) &&
-      (command.length === 0 || /^(?:redis|valkey)-(?:server|sentinel)|\.conf$|^--/.test(command[0]!));
-    if (isServer || (options.isDetached === true && command.length === 0)) {
-      this.#context.unsimulated.push(`docker run ${image}`);
-      return successResult('0123456789ab\n');
-    }
+  /** Runs a command in a one-off container, like `docker run`. */
+  async runImage(command: readonly string[], options: ImageRunOptions): Promise<CommandResult> {
     const mounts = new Map(
       options.volumes.map((text) => {
         const [from = '', to = from] = text.split(':');
@@ -186,6 +183,7 @@ export class ContainerShells {
     options: ContainerRunOptions & { readonly cwd: string },
   ): Promise<CommandResult> {
     const mounts = mountsOf(container, (volume) => this.#context.runtime.volumeName(volume));
+    this.#context.noteExec({ ...container, nodes: [] }, [...command, options.stdin]);
     const [network = ''] = container.place.addresses.keys();
     const env = { ...Object.fromEntries(container.service.environment), ...options.env };
     return this.#runOneOff(
@@ -204,7 +202,14 @@ export class ContainerShells {
   ): Promise<CommandResult> {
     const files = createContainerFiles([]);
     return this.#runInShell(
-      this.#createShell(files, mounts, this.#context.commandsIn(null, network), null, {}),
+      this.#createShell(
+        files,
+        mounts,
+        this.#context.commandsIn(null, network),
+        this.#context.hooks,
+        null,
+        {},
+      ),
       command,
       options,
     );

@@ -13,8 +13,10 @@ import {
   parseOptions,
   successResult,
 } from '../shell/command.ts';
-import { formatColumns } from './dockerFormat.ts';
-import { type DockerSubcommand, findContainer, inspect, logs, noSuchContainer, ps } from './dockerQueries.ts';
+import { formatColumns, renderTemplateRows } from './dockerFormat.ts';
+import { type DockerSubcommand, findContainer, inspect, logs, ps } from './dockerQueries.ts';
+import { EXEC_VALUE_OPTIONS, envOptionsOf, run } from './dockerRun.ts';
+import { missingContainer, missingNetwork } from './missingObjects.ts';
 import { listVolumes, removeVolume } from './volumes.ts';
 
 /** Applies an action to the named containers. Prints each name, or an error if there is no such container. */
@@ -25,15 +27,15 @@ async function each(
 ): Promise<CommandResult> {
   if (names.length === 0) return errorResult('"docker" requires at least 1 argument.');
   const containers = names.map((name) => findContainer(host, name));
-  action(containers.filter((container) => container !== undefined));
+  const found = containers.filter((container) => container !== undefined);
+  host.noteAbsent(found);
+  action(found);
   return combineResults(
     names.map((name, index) =>
-      containers[index] === undefined ? noSuchContainer(name) : successResult(`${name}\n`),
+      containers[index] === undefined ? missingContainer(host, name) : successResult(`${name}\n`),
     ),
   );
 }
-
-const EXEC_VALUE_OPTIONS = 'e env u user w workdir detach-keys env-file';
 
 const exec: DockerSubcommand = async ({ args, stdin, isStdoutTty, isStdinTty }, host) => {
   const options = parseOptions(args, EXEC_VALUE_OPTIONS);
@@ -43,7 +45,7 @@ const exec: DockerSubcommand = async ({ args, stdin, isStdoutTty, isStdinTty }, 
   const tty = hasOption(options, 't', 'tty');
   if (tty && !isStdinTty) return errorResult('the input device is not a TTY');
   const container = findContainer(host, name);
-  if (container === undefined) return noSuchContainer(name);
+  if (container === undefined) return missingContainer(host, name);
   return host.containerShells.exec(container, command, {
     stdin: hasOption(options, 'i', 'interactive') ? stdin : '',
     tty,
@@ -53,23 +55,24 @@ const exec: DockerSubcommand = async ({ args, stdin, isStdoutTty, isStdinTty }, 
   });
 };
 
-export function envOptionsOf({ all }: ParsedOptions): Record<string, string> {
-  const assignments = all
-    .filter(([name]) => name === 'e' || name === 'env')
-    .map(([, value]) => value.split('='));
-  return Object.fromEntries(assignments.map(([name, ...value]) => [name!, value.join('=')]));
-}
-
 const network: DockerSubcommand = ({ args: [sub = 'ls', ...args] }, host) => {
-  const { rest } = parseOptions(args, 'ip alias driver d subnet gateway f format', true);
-  if (sub !== 'connect' && sub !== 'disconnect')
-    return successResult(sub === 'create' ? `${rest[0] ?? ''}\n` : '');
-  const [name = '', containerName = ''] = rest;
-  const networkNames = host.runtime.networkNames();
-  if (!networkNames.includes(name))
-    return errorResult(`Error response from daemon: network ${name} not found`);
+  const options = parseOptions(args, 'ip alias driver d subnet gateway f format filter', true);
+  const [name = '', containerName = ''] = options.rest;
+  if (sub === 'create') {
+    host.createdNetworks.add(name);
+    return successResult(`${name}\n`);
+  }
+  if (sub === 'ls') {
+    const pattern = /^name=(.*)/.exec(optionOf(options, 'f', 'filter') ?? '')?.[1] ?? '';
+    const names = ['bridge', 'host', ...host.networkNames()].filter((each) => each.includes(pattern));
+    const rows = names.map((each) => ({ ID: each, Name: each, Driver: 'bridge' }));
+    const format = hasOption(options, 'q') ? '{{.ID}}' : optionOf(options, 'format');
+    return successResult(renderTemplateRows(format ?? 'table {{.ID}}\t{{.Name}}\t{{.Driver}}', rows));
+  }
+  if (sub !== 'connect' && sub !== 'disconnect') return host.notSimulated(`docker network ${sub}`);
+  if (!host.networkNames().includes(name)) return missingNetwork(host, name);
   const container = findContainer(host, containerName);
-  if (container === undefined) return noSuchContainer(containerName);
+  if (container === undefined) return missingContainer(host, containerName);
   if (container.nodes.length > 0) {
     host.runtime.do(
       sub === 'connect'
@@ -100,8 +103,9 @@ const cp: DockerSubcommand = async ({ args, run }, host) => {
     return container === undefined ? { missing: name } : { path: host.hostPath(container, path!) };
   });
   const missing = paths.find((each) => 'missing' in each);
-  if (missing !== undefined) return noSuchContainer(missing.missing!);
+  if (missing !== undefined) return missingContainer(host, missing.missing!);
   const [from, to] = paths.map(({ path = '' }) => `'${path}'`);
+  host.notFollowed('not all files of a container are simulated', 'detail');
   const { exitCode } = await run(`cp -r ${from} ${to}`);
   return exitCode === 0
     ? successResult()
@@ -110,59 +114,37 @@ const cp: DockerSubcommand = async ({ args, run }, host) => {
       );
 };
 
-const RUN_VALUE_OPTIONS = `${EXEC_VALUE_OPTIONS} v volume name network net p publish entrypoint h hostname restart m memory l label mount ip link add-host cpus log-driver pull platform ulimit user`;
-
-const run: DockerSubcommand = async ({ args, stdin, cwd, isStdoutTty, isStdinTty }, host) => {
-  const options = parseOptions(args, RUN_VALUE_OPTIONS);
-  const [image = '', ...command] = options.rest;
-  if (hasOption(options, 't', 'tty') && !isStdinTty) return errorResult('the input device is not a TTY');
-  const entrypoint = optionOf(options, 'entrypoint');
-  const fullCommand = entrypoint === undefined ? command : [entrypoint, ...command];
-  const volumes = options.all.filter(([name]) => name === 'v' || name === 'volume').map(([, value]) => value);
-  const name = optionOf(options, 'network', 'net');
-  if (
-    name !== undefined &&
-    name !== 'host' &&
-    name !== 'bridge' &&
-    !name.startsWith('container:') &&
-    !host.runtime.networkNames().includes(name)
-  ) {
-    return errorResult(`docker: Error response from daemon: network ${name} not found.`, 125);
-  }
-  const tty = hasOption(options, 't', 'tty');
-  return host.containerShells.runImage(image, fullCommand, {
-    stdin,
-    tty,
-    isStdoutTty: isStdoutTty && tty,
-    env: envOptionsOf(options),
-    volumes,
-    cwd,
-    network: name ?? 'bridge',
-    isDetached: hasOption(options, 'd', 'detach'),
-  });
-};
+/** The value of `-t`. Null if the service's own grace period applies. */
+export function graceMsOf(options: ParsedOptions): number | null {
+  const graceS = optionOf(options, 't', 'time', 'timeout');
+  return graceS === undefined ? null : 1000 * Number(graceS);
+}
 
 const stop: DockerSubcommand = ({ args }, host) => {
   const options = parseOptions(args, 't time timeout s signal', true);
-  const graceS = optionOf(options, 't', 'time', 'timeout');
-  return each(options.rest, host, (containers) =>
-    host.runtime.stop(containers, graceS === undefined ? null : 1000 * Number(graceS)),
-  );
+  return each(options.rest, host, (containers) => host.runtime.stop(containers, graceMsOf(options)));
 };
+
+/** Sends a signal to the main processes of containers, as `docker kill` and `docker compose kill` do. */
+export function sendSignal(
+  containers: readonly RunningContainer[],
+  options: ParsedOptions,
+  host: DockerHost,
+): void {
+  const { runtime } = host;
+  const signal = (optionOf(options, 's', 'signal') ?? 'KILL').toUpperCase().replace(/^SIG/, '');
+  if (/^(?:TERM|INT|15|2)$/.test(signal)) runtime.stop(containers, 60_000);
+  else if (/^(?:STOP|19)$/.test(signal)) for (const container of containers) runtime.pause(container);
+  else if (/^(?:CONT|18)$/.test(signal)) for (const container of containers) runtime.unpause(container);
+  else if (/^(?:KILL|9)$/.test(signal)) runtime.kill(containers);
+  // Redis ignores SIGHUP.
+  else if (!/^(?:HUP|1)$/.test(signal)) host.notSimulated(`the signal ${signal}`, 'state');
+}
 
 const kill: DockerSubcommand = ({ args }, host) => {
   const options = parseOptions(args, 's signal', true);
-  const signal = (optionOf(options, 's', 'signal') ?? 'KILL').replace(/^SIG/, '');
-  return each(options.rest, host, (containers) => {
-    if (/^(?:TERM|INT|15|2)$/.test(signal)) host.runtime.stop(containers, 60_000);
-    else if (/^(?:STOP|19)$/.test(signal)) for (const container of containers) host.runtime.pause(container);
-    else if (/^(?:CONT|18)$/.test(signal))
-      for (const container of containers) host.runtime.unpause(container);
-    else host.runtime.kill(containers);
-  });
+  return each(options.rest, host, (containers) => sendSignal(containers, options, host));
 };
-
-const noop: DockerSubcommand = () => successResult();
 
 const SUBCOMMANDS: Readonly<Record<string, DockerSubcommand>> = {
   exec,
@@ -180,7 +162,7 @@ const SUBCOMMANDS: Readonly<Record<string, DockerSubcommand>> = {
   restart: ({ args }, host) => {
     const options = parseOptions(args, 't time timeout s signal', true);
     return each(options.rest, host, (containers) => {
-      host.runtime.stop(containers, null);
+      host.runtime.stop(containers, graceMsOf(options));
       host.runtime.start(containers);
     });
   },
@@ -207,27 +189,27 @@ const SUBCOMMANDS: Readonly<Record<string, DockerSubcommand>> = {
   },
   container: ({ args: [sub = '', ...args], ...call }, host) =>
     docker({ ...call, args: [sub === 'ls' ? 'ps' : sub, ...args] }, host),
-  pull: noop,
-  build: noop,
-  images: noop,
-  image: noop,
-  info: noop,
-  version: () => successResult('Docker version 27.3.1, build ce12230\n'),
-  stats: noop,
-  top: noop,
-  system: noop,
-  login: noop,
-  update: noop,
-  port: noop,
-  events: noop,
+  version: (_, host) => {
+    host.notSimulated('docker version');
+    return successResult('Docker version 27.3.1, build ce12230\n');
+  },
 };
 
+/** Subcommands that do not act on running containers. Any other unknown one may create some. */
+const HARMLESS_SUBCOMMAND =
+  /^(?:pull|push|build|buildx|builder|tag|images?|rmi|info|stats|top|system|login|logout|update|port|events|history|search|save|load|context|diff|wait|prune|scout|help|)$/;
+
 export async function docker(call: CommandCall, host: DockerHost): Promise<CommandResult> {
-  const { rest } = parseOptions(call.args, 'c context H host l log-level');
-  const [name = '', ...args] = rest;
+  const options = parseOptions(call.args, 'c context H host l log-level');
+  const [name = hasOption(options, 'v', 'version') ? 'version' : '', ...args] = options.rest;
   const subcommand = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name] : undefined;
   if (subcommand === undefined)
-    return errorResult(`docker: '${name}' is not a docker command.\nSee 'docker --help'`);
+    return host.notSimulated(`docker ${name}`, HARMLESS_SUBCOMMAND.test(name) ? 'output' : 'setup');
+  if (host.runtime.project === null && name !== 'version')
+    return host.notFollowed(
+      'the deployment is not one Compose project',
+      /^(?:ps|logs|inspect)$/.test(name) ? 'output' : 'state',
+    );
   host.runtime.advanceOneCommand();
   return subcommand({ ...call, args }, host);
 }

@@ -15,15 +15,13 @@ import {
 } from '../shell/command.ts';
 import { containerFieldsOf, containerStateOf, restartPolicyOf } from './containerFields.ts';
 import { fillTemplate, formatColumns, renderTemplateRows, resolveConditionals } from './dockerFormat.ts';
+import { missingContainer, missingObject } from './missingObjects.ts';
 
 /** A subcommand of `docker`. */
 export type DockerSubcommand = (
   call: CommandCall,
   host: DockerHost,
 ) => CommandResult | Promise<CommandResult>;
-
-export const noSuchContainer = (name: string) =>
-  errorResult(`Error response from daemon: No such container: ${name}`);
 
 /** Finds a container by its name or by a prefix of its id. */
 export function findContainer({ runtime }: DockerHost, name: string): RunningContainer | undefined {
@@ -32,6 +30,14 @@ export function findContainer({ runtime }: DockerHost, name: string): RunningCon
     (container) =>
       !container.isRemoved && (container.name === name || (isId && container.id.startsWith(name))),
   );
+}
+
+function matches(pattern: string, name: string): boolean {
+  try {
+    return new RegExp(pattern).test(name);
+  } catch {
+    return false;
+  }
 }
 
 function listContainers(call: CommandCall, host: DockerHost): readonly RunningContainer[] {
@@ -46,10 +52,18 @@ function listContainers(call: CommandCall, host: DockerHost): readonly RunningCo
         (hasOption(options, 'a', 'all') || containerStateOf(container, host) !== 'exited'),
     )
     .filter((container) =>
-      filters.every(([kind, value = '']) => {
-        if (kind === 'name') return new RegExp(value).test(container.name);
+      filters.every(([kind, value = '', label]) => {
+        // Several name filters are alternatives.
+        if (kind === 'name')
+          return filters.some(
+            ([other, pattern = '']) =>
+              other === 'name' &&
+              [container.name, `/${container.name}`].some((name) => matches(pattern, name)),
+          );
         if (kind === 'status') return containerFieldsOf(container, host).State === value;
         if (kind === 'health') return (host.health.statusOf(container) ?? 'none') === value;
+        if (kind === 'ancestor') return container.service.image.startsWith(value);
+        if (value === 'com.docker.compose.service') return container.service.name === label;
         return true;
       }),
     );
@@ -81,15 +95,20 @@ export const inspect: DockerSubcommand = async ({ args }, host) => {
     options.rest.map((name) => {
       const container = findContainer(host, name);
       if (container === undefined)
-        return { stdout: '[]\n', stderr: `Error: No such object: ${name}\n`, exitCode: 1 };
+        return host.networkNames().includes(name)
+          ? host.notSimulated('docker inspect of a network')
+          : missingObject(host, name);
       const fields = containerFieldsOf(container, host);
       const health = host.health.detailsOf(container);
       if (format !== undefined) {
         const text = resolveConditionals(format, fields);
+        if (/\$\w|\b(?:index|printf)\b/.test(text) || fillTemplate(text, fields).trim() === '')
+          host.notFollowed('not all fields of docker inspect are simulated', 'detail');
         return health === null && /\.State\.Health\.\w/.test(text)
           ? noHealthError(text)
           : successResult(`${fillTemplate(text, fields)}\n`);
       }
+      host.notFollowed('not all fields of docker inspect are simulated', 'detail');
       const state = {
         Status: fields.State,
         Running: fields.State !== 'exited',
@@ -129,6 +148,10 @@ export function printLogs(
   withNames: boolean,
 ): CommandResult {
   if (hasOption(options, 'f', 'follow')) host.waitUntilSettled();
+  const [first] = containers;
+  if (first !== undefined && containers.every(({ nodes }) => nodes.length === 0))
+    return host.notFollowed(host.unknownContentsOf(first), 'output');
+  host.notFollowed('the simulated logs lack some lines of the real ones', 'detail');
   const tail = Number(optionOf(options, 'n', 'tail') ?? Number.POSITIVE_INFINITY);
   const lines = containers.flatMap((container) => {
     const allLines = container.nodes.flatMap((node) => nodeLogOf(host.runtime.simulation, node));
@@ -144,5 +167,7 @@ export const logs: DockerSubcommand = ({ args }, host) => {
   const options = parseOptions(args, 'n tail since until', true);
   const [name = ''] = options.rest;
   const container = findContainer(host, name);
-  return container === undefined ? noSuchContainer(name) : printLogs([container], options, host, false);
+  return container === undefined
+    ? missingContainer(host, name)
+    : printLogs([container], options, host, false);
 };

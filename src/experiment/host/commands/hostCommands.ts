@@ -1,121 +1,61 @@
 /** The commands available in the shell of the simulated Docker host. */
+
+import { operatorCredentials } from '../../../domain/deployment/credentials.ts';
 import { scriptCommand } from '../../../util/text/shellCommand.ts';
 import type { DockerHost } from '../dockerHost.ts';
-import {
-  type CommandCall,
-  type CommandResult,
-  errorResult,
-  parseOptions,
-  type ShellCommand,
-  successResult,
-} from '../shell/command.ts';
-import { LOOP_GUARD_COMMAND } from '../shell/instrumentScript.ts';
-import { routeFromHost } from './cliRouting.ts';
+import { type GapReach, UNSIMULATED_PROGRAMS } from '../gaps.ts';
+import { parseOptions, type ShellCommand, successResult } from '../shell/command.ts';
+import { cliFromHost, routeFromHost } from './cliRouting.ts';
 import { compose } from './compose.ts';
 import { docker } from './docker.ts';
+import { standIn } from './hostHooks.ts';
+import { hostServer, systemctl } from './hostServers.ts';
 import { kubectl as kubectlOnPods } from './kubectl/kubectl.ts';
 import { kubectl } from './kubectl.ts';
 import { make } from './make.ts';
-import { date, ping, sleep, tar } from './unixTools.ts';
+import { date, ping, sleep, tar, timeout } from './unixTools.ts';
 
-/**
- * Common programs that are not simulated. Calling one succeeds without output and is recorded as unsimulated.
- */
-const UNSIMULATED_PROGRAMS =
-  `git npm npx node python python3 pip pip3 apt apt-get yum dnf brew apk curl wget openssl vi vim nano less more code open make go java mvn php
-  composer journalctl dmesg iptables ip6tables ufw tc ip ss netstat lsof tcpdump nc telnet nslookup dig getent scp rsync crontab at mail top htop
-  free df iostat vmstat sysctl helm aws gcloud az terraform ansible ansible-playbook redis-benchmark redis-check-aof redis-check-rdb promtool jq-web
-  sentinelsim nginx psql mysql locust k6 ab wrk hey useradd usermod chown mount umount systemd-analyze update-rc.d dpkg rpm snap`.split(
-    /\s+/,
-  );
-
-const MAX_LOOP_ITERATIONS = 20;
-
-/**
- * Creates a command such as `sudo` that runs its arguments as a command, after dropping its own options and
- * the first `skipped` operands.
- */
+/** Creates a command such as `sudo` that runs its arguments as a command, after dropping its own options. */
 const wrapperCommand =
-  (valueOptions: string, skipped = 0): ShellCommand =>
-  ({ args, run, stdin }) => {
-    const { rest } = parseOptions(args, valueOptions);
-    return run(scriptCommand(rest.slice(skipped)), stdin);
-  };
+  (valueOptions: string): ShellCommand =>
+  ({ args, run, stdin }) =>
+    run(scriptCommand(parseOptions(args, valueOptions).rest), stdin);
 
 /**
- * Creates an internal command such as `at-the-master`, which runs redis-cli on the node that `nodeOf` picks.
- * It is used for Redis commands in a runbook that do not say which server they go to.
+ * Creates an internal command such as `at-the-master`, for Redis commands in a runbook that do not say where
+ * they go. Its argument is the port in the prompt, if there is one. The reader is taken to have logged in.
  */
 const cliAtNode =
-  (host: DockerHost, nodeOf: () => string | null): ShellCommand =>
+  (host: DockerHost, defaultNode: () => string | null): ShellCommand =>
   (call) => {
-    const node = nodeOf();
-    return node === null
-      ? errorResult('Could not connect to Redis at 127.0.0.1:6379: Connection refused')
-      : host.cli(node, 'redis-cli', { ...call, args: ['-p', String(portOf(host, node))] }, true);
+    const { redis, sentinels } = host.runtime.deployment;
+    const nodes = [...redis, ...sentinels];
+    const route = call.args.length === 0 ? null : routeFromHost(host, ['-p', ...call.args]);
+    const name = route !== null && 'node' in route && call.args[0] !== '6379' ? route.node : defaultNode();
+    const node = nodes.find((each) => each.name === name);
+    const reason = 'the document does not say which node the commands go to';
+    if (node === undefined) return host.notFollowed(reason, 'data');
+    host.notFollowed(reason, 'detail', true);
+    const { user, password } = operatorCredentials(node);
+    const login = [
+      ...(user === null ? [] : ['--user', user]),
+      ...(password === null ? [] : ['-a', password]),
+    ];
+    return host.cli(
+      node.name,
+      'redis-cli',
+      { ...call, args: ['-p', String(node.config.port), ...login] },
+      true,
+    );
   };
 
-function portOf({ runtime }: DockerHost, name: string): number {
-  const { redis, sentinels } = runtime.deployment;
-  return [...redis, ...sentinels].find((node) => node.name === name)!.config.port;
-}
-
-/**
- * Guesses the node that a systemd unit refers to in a deployment without containers: by name or port, else a
- * stopped node for `start`, else the master or the first node of that kind.
- */
-function nodeOfUnit(host: DockerHost, unit: string, isStart: boolean): string | null {
-  const { runtime } = host;
-  const current = host.master();
-  const { redis, sentinels } = runtime.deployment;
-  const port = /\d{4,5}/.exec(unit)?.[0];
-  const candidates = /sentinel/.test(unit) ? sentinels : redis;
-  const named = candidates.find(({ name, config }) => unit.includes(name) || String(config.port) === port);
-  if (named !== undefined) return named.name;
-  const down = candidates.find(({ name }) => !runtime.isUp(name));
-  if (isStart && down !== undefined) return down.name;
-  return candidates === redis && current !== null ? current : (candidates[0]?.name ?? null);
-}
-
-function systemctl(host: DockerHost, action: string, unit: string): CommandResult {
-  const { runtime } = host;
-  if (!/redis|valkey|sentinel/.test(unit)) {
-    if (!/^(?:daemon-reload|enable|disable)$/.test(action))
-      host.unsimulated.push(`systemctl ${action} ${unit}`);
-    return successResult();
-  }
-  if (runtime.containers.length > 0)
-    return errorResult(`Failed to ${action} ${unit}.service: Unit ${unit}.service not found.`, 5);
-  const node = nodeOfUnit(host, unit, action === 'start');
-  if (node === null) return errorResult(`Unit ${unit}.service could not be found.`, 4);
-  const stop = () => {
-    runtime.do({ do: 'stop', target: [node] });
-    runtime.advanceUntil(() => !runtime.isUp(node), 90_000);
-  };
-  if (action === 'stop' || action === 'restart') stop();
-  if (action === 'start' || action === 'restart') runtime.startNodes([node]);
-  runtime.advanceOneCommand();
-  if (action !== 'status' && action !== 'is-active') return successResult();
-  const isUp = runtime.isUp(node);
-  const text =
-    action === 'is-active'
-      ? isUp
-        ? 'active'
-        : 'inactive'
-      : `● ${unit}.service\n   Active: ${isUp ? 'active (running)' : 'inactive (dead)'}`;
-  return { stdout: `${text}\n`, stderr: '', exitCode: isUp ? 0 : 3 };
-}
+/** The command that replaces a line that cannot be run. It takes the reason and the reach of the gap. */
+export const NOT_FOLLOWED_COMMAND = 'not-followed';
+/** The command that stands for "wait a moment" in a runbook. */
+export const SETTLE_COMMAND = 'wait-until-settled';
 
 export function hostCommands(host: DockerHost): Readonly<Record<string, ShellCommand>> {
-  const cli =
-    (name: string): ShellCommand =>
-    (call) => {
-      const route = routeFromHost(host, call.args);
-      if ('node' in route) return host.cli(route.node, name, { ...call, args: route.args }, call.isStdoutTty);
-      const result = errorResult(route.refusal);
-      host.record(name, call.args, null, result, call.isCondition);
-      return result;
-    };
+  const cli = (name: string) => host.withGapUse((call) => cliFromHost(host, name, call));
   const composeCommand: ShellCommand = (call) => compose(call, host);
   const dockerCommand: ShellCommand = (call) => {
     const index = call.args.findIndex((arg) => !arg.startsWith('-'));
@@ -125,25 +65,13 @@ export function hostCommands(host: DockerHost): Readonly<Record<string, ShellCom
   };
   const runningSentinel = () =>
     host.runtime.deployment.sentinels.find(({ name }) => host.runtime.isUp(name))?.name ?? null;
-  const placeholders = UNSIMULATED_PROGRAMS.map((name): [string, ShellCommand] => [
-    name,
-    ({ args }: CommandCall) => {
-      host.unsimulated.push([name, ...args.slice(0, 1)].join(' '));
-      return successResult();
-    },
-  ]);
-  const placeholderByName = new Map(placeholders);
+  const servers = ['redis-server', 'redis-sentinel', 'valkey-server', 'valkey-sentinel'];
   return {
-    ...Object.fromEntries(placeholders),
-    make: async (call) => {
-      const result = await make(call);
-      if (result === null) return placeholderByName.get('make')!(call);
-      // Add only a failure of make itself to the command history: the commands of its recipes are recorded
-      // separately.
-      if (result.stderr.startsWith('make: ***'))
-        host.record('make', call.args, null, result, call.isCondition);
-      return result;
-    },
+    ...Object.fromEntries(UNSIMULATED_PROGRAMS.map((name) => [name, standIn(host, name)])),
+    ...Object.fromEntries(
+      servers.map((name) => [name, host.withRecording('redis-server', hostServer(host, name))]),
+    ),
+    make: (call) => make(call, host),
     docker: host.withRecording('docker', dockerCommand),
     podman: host.withRecording('docker', dockerCommand),
     'docker-compose': host.withRecording('docker compose', composeCommand),
@@ -170,19 +98,21 @@ export function hostCommands(host: DockerHost): Readonly<Record<string, ShellCom
     date: date(host),
     tar,
     sudo: wrapperCommand('u g user group'),
+    winpty: wrapperCommand(''),
     nohup: wrapperCommand(''),
-    timeout: wrapperCommand('k s kill-after signal', 1),
+    timeout: timeout(host),
     watch: async ({ args, run }) => {
       const { rest } = parseOptions(args, 'n interval');
       host.waitUntilSettled();
       return run(rest.join(' '));
     },
-    [LOOP_GUARD_COMMAND]: () => {
-      host.loopIterations++;
-      const isSettled = host.loopIterations > 5 && host.isSettled();
-      return isSettled || host.loopIterations > MAX_LOOP_ITERATIONS ? errorResult('', 1) : successResult();
+    [NOT_FOLLOWED_COMMAND]: ({ args: [reason = '', reach] }) => host.notFollowed(reason, reach as GapReach),
+    [SETTLE_COMMAND]: () => {
+      host.waitUntilSettled();
+      return successResult();
     },
-    kill: () => successResult(),
+    // `$!` is 0, because background jobs have already ended.
+    kill: ({ args }) => (args.at(-1) === '0' ? successResult() : host.notSimulated('kill', 'state')),
     jobs: () => successResult(),
     ssh: async ({ args, run }) => {
       const { rest } = parseOptions(args, 'i p l o');

@@ -87,7 +87,7 @@ const deleteCommand: Subcommand = ({ args: [kind = '', ...args] }, host) => {
   const options = parseOptions(args, VALUE_OPTIONS, true);
   const names = kind.includes('/') ? [kind, ...options.rest] : options.rest;
   if (!/^po/.test(kind)) {
-    host.unsimulated.push(`kubectl delete ${kind}`);
+    host.notSimulated(`kubectl delete ${kind}`, 'state');
     return successResult();
   }
   const pods = names.map((name) => findPod(host, name));
@@ -132,14 +132,14 @@ const get: Subcommand = ({ args: [kind = '', ...args] }, host) => {
 
 const rollout: Subcommand = ({ args: [action = ''] }, host) => {
   if (action === 'restart') for (const pod of host.runtime.containers.toReversed()) replacePods([pod], host);
-  else host.unsimulated.push(`kubectl rollout ${action}`);
+  else host.notSimulated(`kubectl rollout ${action}`);
   return successResult();
 };
 
 const unsimulatedCommand =
   (name: string): Subcommand =>
   (_, host) => {
-    host.unsimulated.push(`kubectl ${name}`);
+    host.notSimulated(`kubectl ${name}`, /^(?:get|describe|logs|top)$/.test(name) ? 'output' : 'state');
     return successResult();
   };
 
@@ -166,7 +166,7 @@ export async function kubectl(call: CommandCall, host: DockerHost): Promise<Comm
   const { rest } = parseOptions(call.args, VALUE_OPTIONS);
   const [name = '', ...args] = rest;
   if (host.runtime.project !== null || host.runtime.containers.length === 0) {
-    host.unsimulated.push(`kubectl ${name}`);
+    host.notSimulated(`kubectl ${name}`, /^(?:get|describe|logs|top)$/.test(name) ? 'output' : 'state');
     return successResult();
   }
   host.runtime.advanceOneCommand();

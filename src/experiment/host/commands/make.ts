@@ -1,93 +1,60 @@
-/** Simulates `make`: parses the Makefile and runs its recipes in the calling shell. */
+/** Simulates `make`: runs the recipes of a Makefile in the calling shell. */
+import { posix } from 'node:path';
+import { scriptQuote } from '../../../util/text/shellCommand.ts';
+import type { DockerHost } from '../dockerHost.ts';
 import { type CommandCall, type CommandResult, optionOf, parseOptions } from '../shell/command.ts';
+import { Makefile } from './makefile.ts';
 
-interface Rule {
-  readonly prerequisites: readonly string[];
-  readonly recipe: readonly string[];
-}
-
-interface Makefile {
-  readonly rules: ReadonlyMap<string, Rule>;
-  readonly variables: ReadonlyMap<string, string>;
-}
-
-const MAKEFILE_NAMES = ['GNUmakefile', 'makefile', 'Makefile'];
-const MAX_EXPANSION_DEPTH = 20;
-
-/** Expands `$(NAME)`, `${NAME}` and `$$`. Unknown variables expand to nothing. */
-function expandVariables(text: string, variables: ReadonlyMap<string, string>, depth = 0): string {
-  if (depth > MAX_EXPANSION_DEPTH) return text;
-  return text.replace(/\$(?:\$|\(([^()]*)\)|\{([^{}]*)\}|([@<^]))/g, (all, round, curly, special) => {
-    if (all === '$$') return '$';
-    return expandVariables(variables.get(round ?? curly ?? special) ?? '', variables, depth + 1);
-  });
-}
-
-function parseMakefile(text: string, overrides: readonly (readonly [string, string])[]): Makefile {
-  const rules = new Map<string, Rule>();
-  const variables = new Map([['MAKE', 'make'], ...overrides]);
-  const overriddenNames = new Set(overrides.map(([name]) => name));
-  let recipe: string[] = [];
-  for (const line of text.split(/(?<!\\)\n/)) {
-    if (line.startsWith('\t')) {
-      recipe.push(line.slice(1));
-      continue;
-    }
-    const bare = line.replace(/#.*$/, '').replace(/\\\n/g, ' ').trim();
-    const [, name, operator, value = ''] = /^(?:export\s+)?([\w.-]+)\s*([:?+]?=)\s*(.*)$/.exec(bare) ?? [];
-    if (name !== undefined) {
-      if (overriddenNames.has(name) || (operator === '?=' && variables.has(name))) continue;
-      variables.set(name, operator === '+=' ? `${variables.get(name) ?? ''} ${value}` : value);
-      continue;
-    }
-    const [, targets, prerequisites = '', first] = /^([^:=]+):(?!=)\s*([^;]*)(?:;(.*))?$/.exec(bare) ?? [];
-    if (targets === undefined) continue;
-    recipe = first === undefined ? [] : [first];
-    for (const target of expandVariables(targets, variables).trim().split(/\s+/)) {
-      const existing = rules.get(target);
-      const all = [
-        ...(existing?.prerequisites ?? []),
-        ...expandVariables(prerequisites, variables).trim().split(/\s+/),
-      ];
-      rules.set(target, { prerequisites: all.filter((each) => each !== '' && each !== '|'), recipe });
-    }
-  }
-  return { rules, variables };
-}
+export const MAKEFILE_NAMES = ['GNUmakefile', 'makefile', 'Makefile'];
 
 class MakeRun {
   readonly #call: CommandCall;
   readonly #file: Makefile;
+  readonly #host: DockerHost;
   readonly #done = new Set<string>();
   #stdout = '';
   #stderr = '';
 
-  constructor(call: CommandCall, file: Makefile) {
+  constructor(call: CommandCall, file: Makefile, host: DockerHost) {
     this.#call = call;
     this.#file = file;
+    this.#host = host;
   }
 
-  /** Builds a target after its prerequisites and returns the exit code. */
-  async #make(target: string): Promise<number> {
-    if (this.#done.has(target)) return 0;
-    this.#done.add(target);
-    const rule = this.#file.rules.get(target);
-    if (rule === undefined) {
-      if (await this.#call.fs.exists(this.#call.fs.resolvePath(this.#call.cwd, target))) return 0;
-      this.#stderr += `make: *** No rule to make target '${target}'.  Stop.\n`;
-      return 2;
+  async #exports(): Promise<string> {
+    const { exported, variables } = this.#file;
+    let text = '';
+    for (const name of variables.keys()) {
+      if (/^[A-Za-z_]\w*$/.test(name) && (exported.has(name) || exported.has('*')))
+        text += `export ${name}=${scriptQuote(await this.#file.expand(`$(${name})`))}\n`;
     }
-    for (const prerequisite of rule.prerequisites) {
-      const status = await this.#make(prerequisite);
-      if (status !== 0) return status;
+    return text;
+  }
+
+  /** Notes the variables of a recipe that have no value, because the user may be meant to pass them. */
+  #noteUnset(recipe: readonly string[]): void {
+    for (const [, name = ''] of recipe.join('\n').matchAll(/(?<!\$)\$[({]([A-Za-z_]\w*)[)}]/g)) {
+      if (!this.#file.variables.has(name))
+        this.#host.notFollowed(`the variable ${name} has no value`, 'detail', true);
     }
-    const variables = new Map([...this.#file.variables, ['@', target], ['<', rule.prerequisites[0] ?? '']]);
-    for (const line of rule.recipe) {
-      const [, prefixes = '', text = ''] =
-        /^\s*([@+-]*)\s*([\s\S]*)$/.exec(expandVariables(line, variables)) ?? [];
+  }
+
+  async #runRecipe(
+    target: string,
+    recipe: readonly string[],
+    locals: Record<string, string>,
+  ): Promise<number> {
+    this.#noteUnset(recipe);
+    const lines: string[] = [];
+    for (const line of recipe) lines.push(...(await this.#file.expand(line, locals)).split(/(?<!\\)\n/));
+    const isOneShell = this.#file.rules.has('.ONESHELL');
+    for (const line of isOneShell
+      ? [lines.map((each) => each.replace(/^\s*[@+-]+/, '')).join('\n')]
+      : lines) {
+      const [, prefixes = '', text = ''] = /^([\s@+-]*)([\s\S]*)$/.exec(line) ?? [];
       if (text.trim() === '') continue;
-      if (!prefixes.includes('@')) this.#stdout += `${text}\n`;
-      const { stdout, stderr, exitCode } = await this.#call.run(text);
+      const script = (await this.#exports()) + text;
+      const { stdout, stderr, exitCode } = await this.#call.run(script, undefined, this.#call.cwd);
       this.#stdout += stdout;
       this.#stderr += stderr;
       if (exitCode === 0 || prefixes.includes('-')) continue;
@@ -95,6 +62,34 @@ class MakeRun {
       return 2;
     }
     return 0;
+  }
+
+  /** Builds a target after its prerequisites and returns the exit code. */
+  async #make(target: string): Promise<number> {
+    if (this.#done.has(target)) return 0;
+    this.#done.add(target);
+    const { rules } = this.#file;
+    const stemOf = (pattern: string) => {
+      const [start = '', end] = pattern.split('%');
+      const isMatch = end !== undefined && target.startsWith(start) && target.endsWith(end);
+      return isMatch ? target.slice(start.length, target.length - end.length) : null;
+    };
+    const name = rules.has(target) ? target : [...rules.keys()].find((pattern) => stemOf(pattern) !== null);
+    const rule = rules.get(name ?? '');
+    if (rule === undefined) {
+      if (await this.#call.fs.exists(posix.resolve(this.#call.cwd, target))) return 0;
+      const stderr = `make: *** No rule to make target '${target}'.  Stop.\n`;
+      this.#host.record('make', [target], null, { stdout: '', stderr, exitCode: 2 }, this.#call.isCondition);
+      this.#stderr += stderr;
+      return 2;
+    }
+    for (const prerequisite of rule.prerequisites) {
+      const status = await this.#make(prerequisite);
+      if (status !== 0) return status;
+    }
+    const [first = ''] = rule.prerequisites;
+    const locals = { '@': target, '<': first, '^': rule.prerequisites.join(' '), '*': stemOf(name!) ?? '' };
+    return this.#runRecipe(target, rule.recipe, locals);
   }
 
   async build(targets: readonly string[]): Promise<CommandResult> {
@@ -107,23 +102,40 @@ class MakeRun {
   }
 }
 
-/** Runs `make`. Null if there is no Makefile. */
-export async function make(call: CommandCall): Promise<CommandResult | null> {
-  const { fs } = call;
-  const options = parseOptions(call.args, 'f file C directory j', true);
-  const cwd = fs.resolvePath(call.cwd, optionOf(options, 'C', 'directory') ?? '.');
+export async function make(call: CommandCall, host: DockerHost): Promise<CommandResult> {
+  const options = parseOptions(call.args, 'f file C directory', true);
+  const read = (path: string) => call.fs.readFile(path).catch(() => null);
   const fileOption = optionOf(options, 'f', 'file');
-  for (const name of fileOption === undefined ? MAKEFILE_NAMES : [fileOption]) {
-    const path = fs.resolvePath(cwd, name);
-    if (!(await fs.exists(path))) continue;
-    const overrides = options.rest.flatMap((arg): [string, string][] => {
+  const overrides = new Map(
+    options.rest.flatMap((arg): [string, string][] => {
       const [, variable, value] = /^([\w-]+)=(.*)$/s.exec(arg) ?? [];
       return variable === undefined ? [] : [[variable, value!]];
-    });
-    const file = parseMakefile(await fs.readFile(path), overrides);
-    const targets = options.rest.filter((arg) => !arg.includes('='));
-    const [first = ''] = [...file.rules.keys()].filter((target) => !target.startsWith('.'));
-    return new MakeRun({ ...call, cwd }, file).build(targets.length > 0 ? targets : [first]);
+    }),
+  );
+  for (const cwd of host.pathsFor(optionOf(options, 'C', 'directory') ?? '.', call.cwd)) {
+    for (const name of fileOption === undefined ? MAKEFILE_NAMES : [fileOption]) {
+      const text = await read(posix.resolve(cwd, name));
+      if (text === null) continue;
+      const environment = {
+        shell: async (command: string) => (await call.run(`{ ${command}\n} | cat`, undefined, cwd)).stdout,
+        read: (path: string) => read(posix.resolve(cwd, path)),
+        onUnknownFunction: (each: string) =>
+          host.notFollowed(`make's function ${each} is not simulated`, 'detail', true),
+      };
+      const defaults = {
+        ...call.env,
+        MAKE: `make -f ${scriptQuote(name)}`,
+        MAKEFILE_LIST: name,
+        CURDIR: cwd,
+        PWD: cwd,
+      };
+      const file = new Makefile(environment, defaults, overrides);
+      await file.parse(text);
+      const targets = options.rest.filter((arg) => !arg.includes('='));
+      const first =
+        file.variables.get('.DEFAULT_GOAL') ?? [...file.rules.keys()].find((each) => !each.startsWith('.'));
+      return new MakeRun({ ...call, cwd }, file, host).build(targets.length > 0 ? targets : [first ?? '']);
+    }
   }
-  return null;
+  return host.notFollowed('there is no Makefile', 'setup');
 }

@@ -1,9 +1,10 @@
-/** Simulates `sleep`, `date`, `ping` and `tar`, for both the host and the containers. */
+/** Simulates `sleep`, `date`, `ping`, `timeout` and `tar`, for both the host and the containers. */
 
 import { posix } from 'node:path';
 import { unixUs } from '../../../../models/calendar.ts';
 import { nodeAt } from '../../../simulation/run/addressResolution.ts';
 import { LIMITS } from '../../../util/limits.ts';
+import { scriptCommand } from '../../../util/text/shellCommand.ts';
 import { secondsToUs } from '../containers/dockerRuntime.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import {
@@ -39,6 +40,18 @@ export const sleep =
     return errorResult(`sleep: ended early, because at most ${LIMITS.sleepHours} hours are simulated`, 0);
   };
 
+/** Simulates `timeout`. The command runs to its end; if that took too long, the status says so. */
+export const timeout =
+  (host: DockerHost): ShellCommand =>
+  async ({ args, run, stdin }) => {
+    const [limit = '0', ...command] = parseOptions(args, 'k s kill-after signal').rest;
+    const untilMs = host.runtime.nowMs + 1000 * parseSleepSeconds(limit);
+    const result = await run(scriptCommand(command), stdin);
+    if (host.runtime.nowMs <= untilMs || parseSleepSeconds(limit) === 0) return result;
+    host.notFollowed('timeout did not cut its command short', 'detail');
+    return { ...result, exitCode: 124 };
+  };
+
 /** Converts a simulation time to the host's wall-clock time, in ms since the Unix epoch. */
 export function hostClockMs({ runtime: { simulation } }: DockerHost, atMs: number): number {
   const { machines } = simulation.cluster.world.state;
@@ -72,9 +85,11 @@ export const ping =
     const node = nodeAt(cluster, { host: name, port: 0 }, resolverNode);
     const isNodeUp = node !== undefined && host.runtime.isUp(node);
     const container = host.runtime.containers.find(
-      (each) => each.service.name === name || each.name === name,
+      (each) => each.place.names.includes(name) || each.name === name,
     );
     host.runtime.advance(secondsToUs(Math.min(Number(optionOf(options, 'c') ?? 3), 10)));
+    if (node === undefined && container === undefined && name.includes('.'))
+      return host.notSimulated(`the host ${name}`);
     if (!isNodeUp && (container === undefined || !host.runtime.isRunning(container)))
       return errorResult(`ping: bad address '${name}'`);
     return successResult(

@@ -2,12 +2,15 @@
 
 import { healthCheckOf } from '../../../containers/healthCheck.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
+import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import type { ComposeProject } from '../../../input/compose/composeProject.ts';
 import { readHealthCheck } from '../../../input/compose/parser/healthCheck.ts';
 import { memoryLimit } from '../../../input/compose/parser/memoryLimit.ts';
 import { readProject } from '../../../input/compose/readProject.ts';
 import { buildsOf, imageOf } from '../../../input/compose/serviceImages.ts';
 import { createInstances, type ServiceInstance } from '../../../input/compose/serviceInstances.ts';
+import { readDeploymentSource } from '../../../input/load/loadDeployment.ts';
+import { memoize } from '../../../util/memoize.ts';
 import { podContainersOf } from './podContainers.ts';
 import { podsOf } from './pods.ts';
 import { initialRestartState } from './restartPolicy.ts';
@@ -29,10 +32,35 @@ function nodesIn({ name }: ServiceInstance, { redis, sentinels }: Deployment): s
     .map((node) => node.name);
 }
 
-/** Creates a deployment's containers or pods. The list is empty if the nodes run directly on hosts. */
-export function createContainers(path: string, deployment: Deployment): ContainerSet {
+/** Returns the Compose project that the deployment was loaded from. Null if there is none. */
+function readProjectOf({
+  path,
+  reading,
+  isDeployment,
+  scenario: { deployment },
+}: PreparedRun): ComposeProject | null {
+  const project = readProject([path, ...(reading?.file ?? [])], {}, []);
+  const instances = project === null ? [] : createInstances(project);
+  const placed = instances.flatMap((instance) => nodesIn(instance, deployment));
+  if (!isDeployment || placed.length === deployment.redis.length + deployment.sentinels.length)
+    return project;
+  // Loading has added profiles or files. Finding out which repeats the containers' start-up.
+  return readDeploymentSource(path, reading ?? {}).compose?.project ?? null;
+}
+
+const projectOf = memoize(readProjectOf);
+
+/**
+ * Creates a deployment's containers or pods. The list is empty if the nodes run directly on hosts. The
+ * services in `notCreated` have no container yet.
+ */
+export function createContainers(prepared: PreparedRun, notCreated: ReadonlySet<string>): ContainerSet {
+  const {
+    path,
+    scenario: { deployment },
+  } = prepared;
   if (deployment.kubernetes !== undefined) return { project: null, containers: podContainersOf(deployment) };
-  const project = deployment.containers ? readProject([path], {}, []) : null;
+  const project = deployment.containers ? projectOf(prepared) : null;
   if (project === null)
     return { project: null, containers: deployment.containers ? podsOf(deployment, path) : [] };
   const builds = buildsOf(project);
@@ -42,7 +70,8 @@ export function createContainers(path: string, deployment: Deployment): Containe
     const index = Number(/^-(\d+)$/.exec(place.name.slice(service.name.length))?.[1] ?? 1);
     const nodes = nodesIn(place, deployment);
     const image = imageOf(service, builds, []);
-    const isStarted = nodes.length > 0 || project.services.includes(service);
+    const isStarted =
+      !notCreated.has(service.name) && (nodes.length > 0 || project.services.includes(service));
     return {
       name: service.containerName ?? `${project.name}-${service.name}-${index}`,
       id: place.hostname,

@@ -26,7 +26,8 @@ export class EditedFiles {
     this.#deployment = runtime.deployment;
   }
 
-  #editedTexts(): ReadonlyMap<string, string> {
+  /** The configuration files and scripts that have been written, by absolute path. */
+  texts(): ReadonlyMap<string, string> {
     const folder = this.#files.mounts[0]!.target;
     return new Map(
       [...this.#files.written].flatMap(([path, entry]) => {
@@ -41,7 +42,7 @@ export class EditedFiles {
 
   /** Reloads the deployment with the edited files. If they are invalid, keeps the previous deployment. */
   #reloadIfEdited(): Deployment {
-    const texts = this.#editedTexts();
+    const texts = this.texts();
     const editsJson = JSON.stringify([...texts]);
     if (editsJson === this.#lastEditsJson || texts.size === 0) return this.#deployment;
     this.#lastEditsJson = editsJson;

@@ -54,3 +54,9 @@ export interface RunningContainer {
   isOutOfMemory: boolean;
   readonly restarts: RestartState;
 }
+
+/** The words of a container's main command. As in Docker, a service's entrypoint discards the image's command. */
+export function commandLineOf({ service: { entrypoint, command }, image }: RunningContainer): string[] {
+  const defaultCommand = entrypoint == null ? image?.command : [];
+  return [...(entrypoint?.words ?? image?.entrypoint ?? []), ...(command?.words ?? defaultCommand ?? [])];
+}

@@ -20,8 +20,8 @@ export interface CommandCall {
   readonly isStdinTty: boolean;
   /** True if the script tests the exit code: in an `if`, `while` or `until` condition, or before `||`. */
   readonly isCondition: boolean;
-  /** Runs a script in the calling shell. */
-  run(text: string, stdin?: string): Promise<CommandResult>;
+  /** Runs a script in a subshell, in the folder `cwd` if that is given. */
+  run(text: string, stdin?: string, cwd?: string): Promise<CommandResult>;
   /** Runs the shell's built-in command of the same name. */
   runBuiltin(args: readonly string[]): Promise<CommandResult>;
 }
@@ -95,4 +95,9 @@ export function hasOption({ values }: ParsedOptions, ...names: readonly string[]
 
 export function optionOf({ values }: ParsedOptions, ...names: readonly string[]): string | undefined {
   return names.map((name) => values.get(name)).find((value) => value !== undefined);
+}
+
+/** Returns every value of an option that may be repeated. */
+export function valuesOf({ all }: ParsedOptions, ...names: readonly string[]): string[] {
+  return all.filter(([name]) => names.includes(name)).map(([, value]) => value);
 }

@@ -10,7 +10,7 @@ export interface RehearseRequest extends LoadOptions, VerboseOption {
   readonly target: string;
   /** Arguments for the script: everything after `--`. */
   readonly given: readonly string[];
-  /** Defaults to the deployment in the target's folder. */
+  /** By default, it is searched for from the target's folder. */
   readonly deployment?: string;
   readonly seed: number;
   readonly json?: true;
@@ -26,13 +26,13 @@ Runs the docker, docker compose, redis-cli and shell commands of the document in
 They do not touch your containers, files or network.
 
 Examples:
-  sentinelsim rehearse RUNBOOK.md                    use the deployment in the document's folder
+  sentinelsim rehearse RUNBOOK.md                    find the deployment near the document
   sentinelsim rehearse docs/redis.md compose.yaml    use another deployment
   sentinelsim rehearse test-failover.sh              run a script
   sentinelsim rehearse failover.sh . -- redis-1      pass arguments to a script
   sentinelsim rehearse RUNBOOK.md --md               print the document with the results added
 
-Exit status: 0 no step fails, 1 a step fails, 2 invalid input.
+Exit status: 0 no step fails, 1 a step fails, 2 invalid input or nothing could be judged.
 Checklist items and claims in the text are reported, but do not change the exit status.`;
 
 /**
@@ -54,8 +54,8 @@ export function registerRehearse(
 ): void {
   addVerboseOption(addDeploymentOptions(program.command('rehearse')), 'every step and checklist item')
     .description('Test a runbook or script against a simulated cluster')
-    .argument('<document>', 'a Markdown runbook or a shell script')
-    .argument('[deployment]', "a Compose file or a folder (default: the document's folder)")
+    .argument('<document>', 'a Markdown runbook, a shell script or a Makefile')
+    .argument('[deployment]', "a Compose file or a folder (default: found from the document's folder)")
     .option('--seed <n>', 'random seed', parseFirstSeed, 1)
     .option('--json', 'print the result as JSON')
     .option('--md', 'print the document as Markdown, with the results added')

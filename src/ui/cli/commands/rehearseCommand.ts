@@ -1,12 +1,12 @@
 /** `sentinelsim rehearse`: runs a runbook or script against a simulated cluster and prints the result. */
 
-import { dirname } from 'node:path';
 import { rehearseInThread } from '../../../analysis/rehearse/rehearseInThread.ts';
 import { assertWritableFile, writeFile } from '../../../util/files/writeFiles.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
 import { rehearsalHtml } from '../../report/rehearse/rehearsalHtml.ts';
 import { rehearsalJson } from '../../report/rehearse/rehearsalJson.ts';
 import { rehearsalMarkdown } from '../../report/rehearse/rehearsalMarkdown.ts';
+import { isUnjudged } from '../../report/rehearse/rehearsalSummary.ts';
 import { rehearsalText } from '../../report/rehearse/rehearsalText.ts';
 import type { RehearseRequest } from '../arguments/rehearseArguments.ts';
 import { type Output, printText } from '../printing.ts';
@@ -17,7 +17,7 @@ export async function rehearseCommand(request: RehearseRequest, output: Output):
   const {
     target: file,
     given,
-    deployment = request.file?.[0] ?? dirname(file),
+    deployment = request.file?.[0] ?? null,
     seed,
     json,
     md,
@@ -45,9 +45,14 @@ export async function rehearseCommand(request: RehearseRequest, output: Output):
   else if (md) printText(output, rehearsalMarkdown(rehearsal));
   else {
     const command = rehearsal.startsAsWritten ? 'shell' : 'check';
-    const nextCommand = suggestedCommand(command, { ...options, target: deployment });
+    const nextCommand = suggestedCommand(command, {
+      ...options,
+      file: rehearsal.files,
+      target: rehearsal.path,
+    });
     const detail = quiet ? 'quiet' : verbose ? 'verbose' : 'default';
     printText(output, rehearsalText(rehearsal, { detail, nextCommand, paint: createPaint(output.colour) }));
   }
-  return rehearsal.steps.some(({ verdict }) => verdict === 'wrong') ? 1 : 0;
+  if (rehearsal.steps.some(({ verdict }) => verdict === 'wrong')) return 1;
+  return isUnjudged(rehearsal) ? 2 : 0;
 }

@@ -3,7 +3,15 @@ import type { RehearsalReport } from '../../../analysis/rehearse/rehearse.ts';
 
 export function rehearsalJson({ steps, checklist, claims }: RehearsalReport): string {
   return JSON.stringify({
-    blocks: steps.map(({ n, document, line, verdict, what }) => ({ n, document, line, verdict, what })),
+    blocks: steps.map(({ n, document, line, verdict, what, leftBy }) => ({
+      n,
+      document,
+      line,
+      verdict,
+      what,
+      reason: verdict === 'skip' ? what : undefined,
+      leftBy,
+    })),
     checklist,
     claims,
   });

@@ -22,6 +22,15 @@ export function failedChecklistItems({ checklist }: RehearsalReport): readonly C
   return checklist.filter(({ isSo }) => isSo === false);
 }
 
+/** Whether no step, checklist item or claim got a verdict. */
+export function isUnjudged({ steps, checklist, claims }: RehearsalReport): boolean {
+  return (
+    steps.every(({ verdict }) => verdict === 'skip') &&
+    checklist.every(({ isSo }) => isSo === null) &&
+    claims.length === 0
+  );
+}
+
 function stepCountText(report: RehearsalReport): string {
   const { steps } = report;
   const failed = failedSteps(report).length;
@@ -45,7 +54,7 @@ function statementFailureTexts(report: RehearsalReport): string[] {
 }
 
 interface Headline {
-  /** Null if neither PASS nor FAIL applies: no step was run, or only statements fail, which exits with 0. */
+  /** Null if neither PASS nor FAIL applies: no step was judged, or only statements fail. */
   readonly hasPassed: boolean | null;
   readonly sentence: string;
 }
@@ -74,6 +83,7 @@ export function headlineNotes(report: RehearsalReport): string[] {
   const isStatusSurprising = failedSteps(report).length === 0 && statementFailureTexts(report).length > 0;
   return [
     ...(isStatusSurprising ? ['The exit status is 0, because only a failed step changes it.'] : []),
+    ...(isUnjudged(report) ? ['Nothing was judged, so the exit status is 2.'] : []),
     ...(steps.length === 0 ? ['The document contains no shell or redis-cli commands.'] : []),
     ...(lacksArguments ? [`${basename(file)} reads arguments, but got none. Pass them after "--".`] : []),
     ...(hasSentinels ? [] : ['The deployment has no Sentinel, so no automatic failover can happen.']),
@@ -87,6 +97,7 @@ export function rehearsalAssumptions({ seed }: RehearsalReport): string[] {
 
 /** The `Assumes` row as a sentence, for Markdown and HTML. */
 export function assumptionsSentence(report: RehearsalReport): string {
+  if (report.assumptions === null) return 'No command was run.';
   const items = [...assumptionItems(report.assumptions), ...rehearsalAssumptions(report)];
   return `All commands ran in a simulation. Assumes: ${items.join(' · ')}.`;
 }

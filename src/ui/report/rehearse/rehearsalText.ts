@@ -9,7 +9,7 @@ import { formatList, formatMs, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn } from '../../../util/text/wrap.ts';
 import { wrapAnywhere } from '../../../util/text/wrapAnywhere.ts';
-import { footerLines } from '../footer.ts';
+import { footerLines, labelledRow } from '../footer.ts';
 import { SCREEN_LINES, verdictLines } from '../screen.ts';
 import {
   distinctFindings,
@@ -41,6 +41,7 @@ interface Limits {
 const BRIEF: Limits = { findings: 2, quoteLines: 1, resultLines: 3 };
 const COMPLETE: Limits = { findings: Infinity, quoteLines: Infinity, resultLines: Infinity };
 
+const SKIP_REASONS_MAX = 3;
 const INDENT = 3;
 const STEP_PREFIX_WIDTH = 18;
 
@@ -115,6 +116,23 @@ function unlistedLines({ steps, checklist }: RehearsalReport, hiddenFailures: nu
   return parts.length === 0 ? [] : [...wrapAnywhere(`--verbose shows ${formatList(parts)}.`, PAGE_WIDTH), ''];
 }
 
+/** The most frequent reasons for which commands could not be followed. */
+function skipReasonLines({ steps }: RehearsalReport, paint: Paint): string[] {
+  const numbersByReason = new Map<string, number[]>();
+  for (const { n, what, verdict, isNoCommand } of steps) {
+    if (verdict === 'skip' && !isNoCommand)
+      numbersByReason.set(what, [...(numbersByReason.get(what) ?? []), n]);
+  }
+  const lines = [...numbersByReason]
+    .sort((a, b) => b[1].length - a[1].length)
+    .slice(0, SKIP_REASONS_MAX)
+    .flatMap(([reason, [first, ...others]]) => {
+      const text = `Step ${first}${others.length === 0 ? '' : ` and ${others.length} more`} skipped: ${reason}`;
+      return withLabelColumn(VERDICT_SYMBOLS.skip, clippedLines(text, PAGE_WIDTH - INDENT, 2), INDENT);
+    });
+  return lines.length === 0 ? [] : [...lines.map(paint.dim), ''];
+}
+
 /** The failures that fit into `room` lines. The first of each kind goes before the second of any. */
 function briefLines(report: RehearsalReport, room: number, paint: Paint): string[] {
   const kinds = failureBlocks(report, BRIEF, paint);
@@ -122,12 +140,13 @@ function briefLines(report: RehearsalReport, room: number, paint: Paint): string
     ...kinds.flatMap((blocks) => blocks.slice(0, 1)),
     ...kinds.flatMap((blocks) => blocks.slice(1)),
   ];
-  const blockRoom = room - unlistedLines(report, ranked.length).length;
+  const skips = skipReasonLines(report, paint);
+  const blockRoom = room - unlistedLines(report, ranked.length).length - skips.length;
   let count = 0;
   while (count < ranked.length && ranked.slice(0, count + 1).flat().length <= blockRoom) count++;
   const shown = new Set(ranked.slice(0, count));
   const blocks = kinds.flat().filter((block) => shown.has(block));
-  return [...blocks.flat(), ...unlistedLines(report, ranked.length - count)];
+  return [...blocks.flat(), ...skips, ...unlistedLines(report, ranked.length - count)];
 }
 
 /** Formats one step. Its heading is included only if it differs from `previousTitle`. */
@@ -190,11 +209,12 @@ export function rehearsalText(
     const failures = failedSteps(report).flatMap((step) => failedStepLines(report, step, COMPLETE, paint));
     return [...head, ...failures].join('\n').trimEnd();
   }
-  const footer = footerLines({
-    assumptions: report.assumptions,
-    alsoAssumes: rehearsalAssumptions(report),
-    next: detail === 'verbose' ? [nextCommand] : ['--verbose (every step)', nextCommand],
-  });
+  const { assumptions } = report;
+  const next = detail === 'verbose' ? [nextCommand] : ['--verbose (every step)', nextCommand];
+  const footer =
+    assumptions === null
+      ? labelledRow('Next', next)
+      : footerLines({ assumptions, alsoAssumes: rehearsalAssumptions(report), next });
   const body =
     detail === 'verbose'
       ? verboseLines(report, paint)

@@ -6,7 +6,6 @@ import {
   errorResult,
   optionOf,
   parseOptions,
-  successResult,
 } from '../../shell/command.ts';
 import { deletePods, drain, rollout, uncordon, wait } from './disruptions.ts';
 import { describe, get } from './get.ts';
@@ -53,7 +52,9 @@ export async function kubectl(call: CommandCall, host: DockerHost): Promise<Comm
   } catch (error) {
     if (error instanceof KubectlError) return errorResult(error.message);
     if (!(error instanceof Unsimulated)) throw error;
-    host.unsimulated.push(error.message);
-    return successResult();
+    return host.notSimulated(
+      error.message,
+      /^kubectl (?:get|describe|logs|top)\b/.test(error.message) ? 'output' : 'state',
+    );
   }
 }

@@ -1,0 +1,33 @@
+/** Brings a Compose project up again after a clean-up, as a reader does before going on with a document. */
+import type { RedisDisk } from '../../../../models/redis/index.ts';
+import { namesOutOfSync } from '../../../simulation/run/clusterStartup.ts';
+import { processOf } from '../../../simulation/run/nodeRoles.ts';
+import type { DockerHost } from '../dockerHost.ts';
+
+const SYNC_TIMEOUT_MS = 60_000;
+/** Sentinels find the replicas and each other within one INFO period of 10 s and one hello period of 2 s. */
+const DISCOVERY_US = 12_000_000;
+
+/**
+ * If no container of the project runs, starts them with their original roles and waits until the cluster is in
+ * order. Data in volumes stays. Returns whether it did so.
+ */
+export function restartProject(host: DockerHost): boolean {
+  const { runtime } = host;
+  const own = runtime.containers.filter((container) => !host.isRunByHand(container));
+  if (runtime.project === null || own.some((container) => !container.isRemoved)) return false;
+  const { cluster } = runtime.simulation;
+  const active = own.filter(({ service }) => host.isActive(service));
+  const nodes = active.flatMap((container) => container.nodes);
+  const sentinels = runtime.deployment.sentinels.map(({ name }) => name);
+  for (const node of nodes) {
+    if (sentinels.includes(node)) runtime.resetDisk(node);
+    else (processOf(cluster, node).disk as RedisDisk).config = null;
+  }
+  runtime.start(active.filter((container) => !container.nodes.every((node) => sentinels.includes(node))));
+  const isInSync = () => !namesOutOfSync(cluster).some((node) => nodes.includes(node));
+  runtime.advanceUntil(isInSync, SYNC_TIMEOUT_MS);
+  runtime.start(active);
+  runtime.advance(DISCOVERY_US);
+  return true;
+}
