@@ -186,6 +186,9 @@ export function builtInChecksFor({ kubernetes }: Deployment): BuiltInCheck[] {
   return BUILT_IN_CHECKS.filter(({ needsPods }) => !needsPods || kubernetes !== undefined);
 }
 
+/** False for a check whose violation is the same however long the run goes on. */
+export const dependsOnDuration = (name: string | undefined) => name !== 'keeps-data';
+
 /** Evaluates the named checks on one run. Verdicts are in the order of {@link BUILT_IN_CHECKS}. */
 export function evaluateBuiltInChecks(
   run: RunDocument,

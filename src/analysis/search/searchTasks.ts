@@ -7,7 +7,7 @@ import type { PropertyVerdict } from '../../experiment/requirements/propertyVerd
 import { evaluateRequirement, limitOf } from '../../experiment/requirements/requirements.ts';
 import { Experiment } from '../../experiment/runner/experiment.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
-import { evaluateBuiltInChecks } from './builtInChecks.ts';
+import { dependsOnDuration, evaluateBuiltInChecks } from './builtInChecks.ts';
 import { extendedRunOf, fastCheckParameters, generateRun, runArbitraryOf } from './generateRuns.ts';
 import type { PropertyEvaluator, SearchPlan } from './searchPlan.ts';
 import { simplifyTimeline } from './simplifyTimeline.ts';
@@ -68,7 +68,7 @@ function evaluateRun(
     evaluate({ document: said, verdicts: [], simulatedMs: cluster.world.nowUs / 1000 });
   const early = evaluateSoFar(experiment.runUntilSteady());
   // The text of a violation can depend on the length of the run, and must match the replay.
-  const isViolated = early.verdicts.some(({ violation }) => violation !== null);
+  const isViolated = early.verdicts.some(({ violation }, index) => violation !== null && dependsOnDuration(questions[index]));
   return isViolated ? evaluateSoFar(experiment.run()) : early;
 }
 
@@ -102,7 +102,7 @@ function evaluateRunAt(
   const evaluation = evaluateRun(plan, evaluateProperties, run);
   const hasFailedBuiltInCheck = evaluation.verdicts
     .slice(0, plan.questions.length)
-    .some(({ violation }) => violation !== null);
+    .some(({ violation }, index) => violation !== null && dependsOnDuration(plan.questions[index]));
   const extended = hasFailedBuiltInCheck ? extendedRunOf(plan, index) : null;
   return extended === null
     ? { run, ...evaluation }

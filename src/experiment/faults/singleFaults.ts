@@ -85,10 +85,16 @@ function faultsOf(deployment: Deployment, round = 0): readonly Fault[] {
 
 /** Short faults take this many evenly spaced durations, up to twice down-after-milliseconds. */
 const SHORT_STEPS = 6;
+/** The start time of a new pod varies the duration anyway, so pods take every second step. */
+const POD_SHORT_STEPS = [1, 3, 5];
+
+function shortStepsOf({ kubernetes }: Deployment): readonly number[] {
+  return kubernetes === undefined ? Array.from({ length: SHORT_STEPS }, (_, index) => index + 1) : POD_SHORT_STEPS;
+}
 
 /** The number of runs that covers every fault with every duration. */
 export function countSingleFaultRuns(deployment: Deployment): number {
-  return 2 * SHORT_STEPS * faultsOf(deployment).length;
+  return 2 * shortStepsOf(deployment).length * faultsOf(deployment).length;
 }
 
 /**
@@ -137,7 +143,8 @@ export function singleFaultRun(
   const downAfterSec = Math.ceil(maxMasterSetting(deployment, 'downAfterMs') / 1000);
   const retrySec = isExtended ? Math.ceil((2 * maxMasterSetting(deployment, 'failoverTimeoutMs')) / 1000) : 0;
   const longSec = Math.min(MAX_FAULT_SEC, 2 * downAfterSec + FAILOVER_MARGIN_SEC + retrySec);
-  const step = 1 + ((round >> 1) % SHORT_STEPS);
+  const steps = shortStepsOf(deployment);
+  const step = steps[(round >> 1) % steps.length]!;
   const shortSec = Math.max(1, Math.round((2 * downAfterSec * step) / SHORT_STEPS));
   const forSec = round % 2 === 0 ? longSec : shortSec;
   const fault = faultsOf(deployment, round)[index % faultCount]!;

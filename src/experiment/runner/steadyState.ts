@@ -2,6 +2,10 @@
  * Decides that a cluster has recovered for good: whatever remains of the run would bring no failover, resync,
  * write downtime or lost write. Where that is in doubt, the answer is no and the run goes on.
  */
+import { isPodEvent } from '../../../models/events.ts';
+import { kubeletOf } from '../../simulation/kubernetes/kubelet.ts';
+import { isHealthy } from '../../simulation/run/clusterHealth.ts';
+import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import { writeKey } from '../../../models/client/state.ts';
 import { hasKey, type RedisState, redisView } from '../../../models/redis/index.ts';
 import { memoryBytes } from '../../../models/redis/keyspace.ts';
@@ -39,8 +43,9 @@ const ROUTINE_EVENTS: ReadonlySet<EventKind> = new Set(['wake', 'deliver', 'unbl
 export function isSteady(simulation: Simulation): boolean {
   const { cluster } = simulation;
   const { deployment, clients } = cluster.scenario;
-  // Back-off, probes, DNS caches and health checks act long after a fault.
-  if (deployment.kubernetes !== undefined || (deployment.proxies ?? []).length > 0) return false;
+  if (deployment.kubernetes !== undefined) return arePodsSteady(simulation);
+  // Health checks act long after a fault.
+  if ((deployment.proxies ?? []).length > 0) return false;
   const { state } = cluster.world;
   if (!hasOnlyRoutineEvents(state)) return false;
   const [servers, sentinels] = [runningRedis(cluster), runningSentinels(cluster)];
@@ -53,6 +58,38 @@ export function isSteady(simulation: Simulation): boolean {
     clients.every((client) => isClientSteady(simulation, client)) &&
     isNetworkSteady(state)
   );
+}
+
+/** Time for a sidecar or a probe to act on what it saw before the last change. */
+const PODS_QUIET_US = 10 * SECOND_US;
+
+/**
+ * Probes and sidecars never rest, and the Sentinels may keep former addresses for ever, so pods need another test:
+ * all are ready and healthy, and neither Kubernetes nor a node has had anything to announce for a while.
+ */
+function arePodsSteady(simulation: Simulation): boolean {
+  const { cluster, recorder } = simulation;
+  const { deployment, clients } = cluster.scenario;
+  const lastChange = recorder.announcements.findLast(({ event }) => isPodEvent(event) || ROLE_EVENTS.has(event));
+  const growthBytes = BYTES_PER_WRITE * remainingWritesOf(simulation);
+  return (
+    cluster.world.nowUs - Math.max(simulation.zeroUs, lastChange?.atUs ?? 0) >= PODS_QUIET_US &&
+    isHealthy(cluster, firstMaster(deployment)) &&
+    kubeletOf(cluster.world)!.podStatuses().every(({ isReady }) => isReady) &&
+    runningRedis(cluster).every(({ state }) => isServerSteady(state, growthBytes)) &&
+    runningSentinels(cluster).every(({ state }) => reachesItsMasters(state)) &&
+    clients.every((client) => isClientSteady(simulation, client))
+  );
+}
+
+const ROLE_EVENTS: ReadonlySet<string> = new Set(['ready', 'exited', 'role-changed', '+switch-master']);
+
+function reachesItsMasters(sentinel: SentinelState): boolean {
+  return sentinel.masterIds.every((id) => {
+    const master = sentinel.instances[id]!;
+    const { disconnected, actPingUs } = linkOf(sentinel, master);
+    return master.flags === MASTER && master.roleReported === MASTER && !disconnected && actPingUs === 0;
+  });
 }
 
 function hasOnlyRoutineEvents({ queue }: WorldState): boolean {
