@@ -3,7 +3,7 @@
  * its absence the user's mistake.
  */
 import { basename, posix } from 'node:path';
-import { type ContainerFiles, mountOf } from '../../containers/containerFiles.ts';
+import { type ContainerFiles, type Mount, mountOf } from '../../containers/containerFiles.ts';
 import { findDockerfile } from '../../containers/dockerfile.ts';
 import { type Image, runStepsText } from '../../containers/image.ts';
 import { listFolder, readText } from '../../util/parsing/readFiles.ts';
@@ -104,27 +104,24 @@ function unreadBuildStep({ service, image }: ServiceImage, path: string): string
   return program === undefined ? null : `RUN ${program}`;
 }
 
-/** Another service that mounts the same storage and may write the file at its start. */
-function findWriter(
-  { service, project }: ServiceImage,
-  target: string,
-  source: string | null,
-): string | null {
+/** Whether `other` starts before `service`, runs code of its own, and can write to the storage of a mount. */
+export function mayWriteFor(
+  other: ComposeService,
+  service: ComposeService,
+  { target, source }: Mount,
+): boolean {
   const volume = service.volumes.get(target);
-  const writes = (other: ComposeService) => {
-    const [program = ''] = serviceArgs(other);
-    const runsOwnCode =
-      other.build !== null || (program !== '' && !/^-|(?:redis|valkey)-\w+$|\.conf$/.test(program));
-    const sharesStorage = other.mounts.some(
-      (mount) =>
-        !mount.readOnly &&
-        (source === null
-          ? volume !== undefined && other.volumes.get(mount.target) === volume
-          : mount.source !== null && isWithin(source, mount.source)),
-    );
-    return runsOwnCode && sharesStorage && service.dependsOn.includes(other.name);
-  };
-  return project.services.find(writes)?.name ?? null;
+  const [program = ''] = serviceArgs(other);
+  const runsOwnCode =
+    other.build !== null || (program !== '' && !/^-|(?:redis|valkey)-\w+$|\.conf$/.test(program));
+  const sharesStorage = other.mounts.some(
+    (mount) =>
+      !mount.readOnly &&
+      (source === null
+        ? volume !== undefined && other.volumes.get(mount.target) === volume
+        : mount.source !== null && isWithin(source, mount.source)),
+  );
+  return runsOwnCode && sharesStorage && service.dependsOn.includes(other.name);
 }
 
 /** Why the real container may have a path that the emulated one lacks, as a clause. Null if it cannot. */
@@ -133,8 +130,8 @@ export function whyPathMayExist(source: ServiceImage, files: ContainerFiles, pat
   if (SYSTEM_PATH.test(path)) return `the simulated image has no ${path}`;
   const mount = mountOf(files, path);
   if (mount !== undefined) {
-    const writer = findWriter(source, mount.target, mount.source);
-    if (writer !== null) return `${path} may be written by ${writer}, whose files are not passed on`;
+    const writer = project.services.find((other) => mayWriteFor(other, service, mount));
+    if (writer !== undefined) return `${path} may be written by ${writer.name}, but is not in the simulation`;
     if (mount.source !== null) return null;
     const volume = project.volumeNames.get(service.volumes.get(mount.target) ?? '');
     if (volume !== undefined && !volume.startsWith(`${project.name}_`))

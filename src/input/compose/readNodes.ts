@@ -3,23 +3,17 @@
  * that run in them.
  */
 
-import { isBitnamiVariable } from '../../containers/bitnami/bitnamiImage.ts';
-import { bitnamiVariableFor } from '../../containers/bitnami/directiveVariables.ts';
-import type { Container, StartedServer, StartResult } from '../../containers/container.ts';
-import type { Image } from '../../containers/image.ts';
-import { parseServerCommandLine } from '../../containers/serverCommandLine.ts';
-import type { DiagnosticContext } from '../../containers/serverFiles.ts';
+import type { StartedServer, StartResult } from '../../containers/container.ts';
 import { startContainers } from '../../containers/start.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
-import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { hasErrors, type Problems } from '../../util/parsing/problems.ts';
-import { child, entriesOf } from '../../util/parsing/yamlTree.ts';
+import { child } from '../../util/parsing/yamlTree.ts';
 import { reportUnavailableBindAddress } from './bindAddressCheck.ts';
 import { warnOfUnpinnedImages } from './bitnamiLatestWarning.ts';
+import { type Candidate, candidateOf, withoutSetupJobs } from './candidateContainers.ts';
 import type { ComposeProject, ComposeService } from './composeProject.ts';
-import { containerOf } from './containerSpec.ts';
+import { type NodeOrigin, nodesOf } from './containerNodes.ts';
 import { noteScale } from './documentedScale.ts';
-import { withSkippedTool } from './emulationLimits.ts';
 import { findStackNames } from './externalImageBuilds.ts';
 import {
   redisWithExtraHosts,
@@ -28,49 +22,22 @@ import {
   warnOfShadowedHostnames,
 } from './extraHosts.ts';
 import { noteGlobalMode } from './globalModeNote.ts';
-import { whyPathMayExist } from './imageContents.ts';
 import { withIntendedAddresses } from './intendedAddresses.ts';
-import { mayStartServer } from './mayStartServer.ts';
 import { intendedServers } from './mendedStarts.ts';
-import { reportMissingProgram } from './missingProgram.ts';
 import { type PlacedNode, wiringOf } from './networkWiring.ts';
 import { reportPortConflicts } from './portConflicts.ts';
-import { withProgramAsConfigError } from './programAsConfigFile.ts';
 import { referencedHosts } from './referencedHosts.ts';
 import { findRemoteAddresses } from './remoteAddresses.ts';
 import { applyReplicaofCommands, type SentReplicaof } from './replicaofCommands.ts';
 import type { CommandOverrides } from './sentinelsimExtension.ts';
-import { looksLikeServer } from './serverHeuristics.ts';
-import { nodeOf, type UnnamedNode } from './serverToNode.ts';
-import { buildsOf, type ImageBuilds, imageOf, reportUnknownImages } from './serviceImages.ts';
+import type { UnnamedNode } from './serverToNode.ts';
+import { buildsOf, reportUnknownImages } from './serviceImages.ts';
 import { createInstances, type ServiceInstance } from './serviceInstances.ts';
-import {
-  reportStartupFailure,
-  warnOfBuildError,
-  warnOfMissingFiles,
-  withCauseHints,
-} from './startupFailures.ts';
-import {
-  type ContainerReport,
-  leavesMasterKnown,
-  monitoredNodes,
-  reportContainerProblems,
-} from './unmonitoredServers.ts';
+import { reportStartupFailure, warnOfMissingFiles } from './startupFailures.ts';
+import { type ContainerReport, monitoredNodes, reportContainerProblems } from './unmonitoredServers.ts';
 import { unrelatedServiceTest } from './unrelatedServices.ts';
 
-/** The container, image and server process behind a node. */
-export interface NodeOrigin {
-  readonly instance: ServiceInstance;
-  readonly image: Image;
-  readonly container: Container;
-  readonly server: StartedServer;
-  /** Whether the node's configuration rewrites survive a restart. Undefined if not tested. */
-  readonly keepsFile: boolean | undefined;
-  /** Environment variables of the container that have no effect. */
-  readonly unusedVariables: readonly string[];
-  /** Whether the node's role and its master can be told from its files, even if it does not start. */
-  readonly isIntentKnown?: boolean;
-}
+export type { NodeOrigin };
 
 /** The nodes that were found, in file order. */
 export interface ComposeNodes extends DeploymentDraft {
@@ -88,159 +55,12 @@ export interface ComposeDeployment {
   readonly chosenProfiles?: readonly string[];
 }
 
-interface Candidate {
-  readonly instance: ServiceInstance;
-  readonly image: Image;
-  readonly container: Container;
-}
-
 /** Applies the service's `x-sentinelsim.run` command, if it has one. */
 function withCommandOverride(service: ComposeService, overrides: CommandOverrides): ComposeService {
   const override = overrides.get(service.name);
   return override == null
     ? service
     : { ...service, entrypoint: { ...override, words: [] }, command: override };
-}
-
-/** Matches environment variable names that look like Redis or Sentinel settings. */
-const SETTING_NAME =
-  /REDIS|VALKEY|SENTINEL|MASTER|PRIMARY|SLAVE|REPLICA|QUORUM|DOWN_?AFTER|FAILOVER|PASSW|MAX_?MEMORY|AOF|APPENDONLY/i;
-
-/**
- * Selects the environment variables to test for an effect, which is done by emulating the container's startup
- * again. Skips variables whose effect that test could miss: `REDISCLI_AUTH`, which redis-cli reads in health
- * checks, and those of Bitnami's scripts, which are only partly emulated.
- */
-function withVariableTrials(container: Container, { service }: ServiceInstance, image: Image): Container {
-  const tried = [...service.environment.keys()].filter(
-    (name) => SETTING_NAME.test(name) && name !== 'REDISCLI_AUTH' && !isBitnamiVariable(image, name),
-  );
-  return { ...container, trialVariables: tried };
-}
-
-/**
- * Prepares a container that may start a server. Null if it is unrelated to Redis, has errors (added to
- * `problems`) or has an unknown image (added to `unknownImageServices`).
- */
-function candidateOf(
-  instance: ServiceInstance,
-  instances: readonly ServiceInstance[],
-  builds: ImageBuilds,
-  { hasOverride, isThorough }: { readonly hasOverride: boolean; readonly isThorough: boolean },
-  unknownImageServices: ComposeService[],
-  problems: Problems,
-): Candidate | null {
-  const { service } = instance;
-  const imageProblems: Problems = [];
-  const image = imageOf(service, builds, imageProblems);
-  if (image === null) {
-    if (looksLikeServer(service)) problems.push(...imageProblems);
-    return null;
-  }
-  const container = containerOf(instance, instances, image);
-  if (reportMissingProgram(service, image, container.call.words, problems)) return null;
-  if (image.flavour === 'other' && /^(?:-.*)?$/.test(container.call.words[0] ?? '')) {
-    unknownImageServices.push(service);
-    return null;
-  }
-  if (!hasOverride && !mayStartServer(container, service, image)) return null;
-  if (hasErrors(imageProblems) && image.server === null && !looksLikeServer(service)) {
-    warnOfBuildError(imageProblems, problems);
-    return null;
-  }
-  problems.push(...imageProblems);
-  if (hasErrors(imageProblems)) return null;
-  return {
-    instance,
-    image,
-    container: isThorough ? withVariableTrials(container, instance, image) : container,
-  };
-}
-
-/**
- * Returns a lookup from a configuration line to the position of the environment variable behind it. Only
- * Bitnami images generate their configuration from variables.
- */
-function variableLocator(
-  { yaml }: ComposeService,
-  { flavour, server }: Image,
-): DiagnosticContext['variableAt'] {
-  if (flavour !== 'bitnami' || server === null) return () => undefined;
-  const entries = new Map(entriesOf(child(yaml, 'environment')));
-  return (line) => entries.get(bitnamiVariableFor(line, server.product) ?? '')?.keyAt;
-}
-
-/**
- * Whether the server's configuration file, if it has one, was read. The command line alone is not enough to
- * describe the node.
- */
-function isFileRead(
-  { words }: StartedServer,
-  { flavour }: Image,
-  { at }: ComposeService,
-  places: RedisDraft['places'],
-): boolean {
-  const { configPath } = parseServerCommandLine(words, at);
-  return (
-    configPath === null ||
-    flavour === 'bitnami' ||
-    [...places.values()].some((line) => line.at.file !== at.file)
-  );
-}
-
-/** Whether a node's role can be told although some of its lines are rejected. */
-function showsIntent({ node }: RedisDraft | SentinelDraft, problems: Problems): boolean {
-  if (node.kind === 'redis') return problems.every(leavesMasterKnown);
-  const isAboutLine = ({ severity, rule = '' }: Diagnostic) =>
-    severity !== 'error' || ['bad-directive', 'hostname-not-resolved'].includes(rule);
-  return node.config.masters.length > 0 && problems.every(isAboutLine);
-}
-
-function nodesOf(
-  { instance, image, container }: Candidate,
-  start: StartResult,
-  project: ComposeProject,
-  problems: Problems,
-): readonly (UnnamedNode & { readonly origin: NodeOrigin; readonly isRead: boolean })[] {
-  const { service } = instance;
-  const { file, folder } = project;
-  const commandAt = (service.command ?? service.entrypoint)?.at ?? service.at;
-  const diagnostics: Diagnostic[] = [];
-  const positions = { file, folder, commandAt, variableAt: variableLocator(service, image) };
-  const nodes = start.servers.map((server, index) => {
-    const nodeProblems: Diagnostic[] = [];
-    const source = { service, image, project, server, positions };
-    const whyMayExist = (path: string) => whyPathMayExist(source, server.files, path);
-    const node = nodeOf({ ...source, whyMayExist }, nodeProblems);
-    diagnostics.push(
-      ...withSkippedTool(withProgramAsConfigError(nodeProblems, server, service), source, commandAt),
-    );
-    const { keepsFile = [], unusedVariables = [] } = start.trialResults ?? {};
-    const places = node?.named('').places ?? new Map();
-    const isRead =
-      node !== null &&
-      (!hasErrors(diagnostics) || (places.size > 0 && isFileRead(server, image, service, places)));
-    const isIntentKnown = node !== null && showsIntent(node.named(''), nodeProblems);
-    // A container that looks up the master at every start does not need to persist its role.
-    const keeps = start.findsMaster === true || keepsFile[index];
-    return (
-      node && {
-        ...node,
-        isRead,
-        origin: {
-          instance,
-          image,
-          container,
-          server,
-          keepsFile: keeps,
-          unusedVariables,
-          isIntentKnown,
-        } satisfies NodeOrigin,
-      }
-    );
-  });
-  if (start.servers.length > 0) problems.push(...service.problems, ...withCauseHints(diagnostics, service));
-  return nodes.filter((node) => node !== null);
 }
 
 /** The node name: the container name, plus the port if the container runs several servers. */
@@ -332,7 +152,7 @@ export function readNodes(
   const builds = buildsOf(project);
   const failedEarly: ContainerReport[] = [];
   const unknownImageServices: ComposeService[] = [];
-  const candidates = instances.flatMap((instance) => {
+  const prepared = instances.flatMap((instance) => {
     const candidateProblems: Problems = [];
     const hasOverride = overrides.has(instance.service.name);
     const candidate = candidateOf(
@@ -348,6 +168,7 @@ export function readNodes(
     else problems.push(...candidateProblems);
     return candidate ?? [];
   });
+  const candidates = withoutSetupJobs(prepared, instances, builds);
   for (const { instance } of candidates) warnOfShadowedHostnames(instance.service, instances, problems);
   warnOfMissingFiles(
     services.filter((service) => !candidates.some(({ instance }) => instance.service === service)),

@@ -163,7 +163,7 @@ function readFiles(
   );
   validateComposeSchema(model, problems);
   const schemaErrors = problems.filter(isError);
-  const schemaEnd = problems.length;
+  const afterSchema = [...problems];
   if (schemaErrors.length > 0 && child(model, 'services')?.kind !== 'mapping') return null;
   warnOfRejectedValues(model, problems);
   const profiles = activeProfiles(variables, options);
@@ -176,7 +176,7 @@ function readFiles(
     )
   ) {
     // What was found since then may only follow from these errors.
-    problems.length = schemaEnd;
+    problems.splice(0, problems.length, ...afterSchema);
     return null;
   }
   checkCycles(declared, problems);

@@ -1,12 +1,20 @@
 /** Diagnostics that explain why a container fails to start its Redis server or Sentinel. */
+
 import { dirname, relative } from 'node:path';
 import type { AwaitedServer, Container, StartFailure } from '../../containers/container.ts';
 import { findDockerfile, MISSING_CONTEXT_HINT } from '../../containers/dockerfile.ts';
 import { LINE_ENDINGS_HINT } from '../../containers/serverFiles.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
-import { addError, addLimit, addWarning, type Problems } from '../../util/parsing/problems.ts';
+import {
+  addError,
+  addLimit,
+  addWarning,
+  type Problems,
+  UNSUPPORTED_RULE,
+} from '../../util/parsing/problems.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
 import { pluralize } from '../../util/text/format.ts';
+import { hasJoinedDirectives } from '../conf/intendedLines.ts';
 import type { ComposeService } from './composeProject.ts';
 import { limitBehindExit, overrideHint } from './emulationLimits.ts';
 import type { ServiceImage } from './imageContents.ts';
@@ -82,10 +90,12 @@ export function withCauseHints(
 ): readonly Diagnostic[] {
   const unset = unsetHint(service);
   return diagnostics.map((each) => {
-    if (each.severity !== 'error') return each;
+    if (each.severity !== 'error' || each.rule === UNSUPPORTED_RULE) return each;
     if (unset !== '' && lacksArgument(each)) return { ...each, hint: unset, rule: 'does-not-start' };
     const folded = foldedHint(service);
-    if (folded !== '') return { ...each, hint: folded, rule: 'does-not-start' };
+    // A rejected line that is whole shows that the line breaks were kept.
+    const isWholeLine = each.rule !== undefined && !hasJoinedDirectives(each.found);
+    if (folded !== '' && !isWholeLine) return { ...each, hint: folded, rule: 'does-not-start' };
     return { ...each, hint: each.hint || unset };
   });
 }
@@ -215,6 +225,8 @@ export function reportStartupFailure(
     reportDaemon(service, at, failure.program, problems);
     return true;
   }
+  // A job in an image without Redis has done its work.
+  if (failure.status === 0 && image.server === null && !looksLikeServer(service)) return false;
   const isExplained = foldedHint(service) !== '' && /syntax|parse/i.test(failure.message);
   const hasKnownFix = FIXES.some(([pattern]) => pattern.test(failure.message));
   const limit = isExplained || hasKnownFix ? null : limitBehindExit(source, container, failure);

@@ -12,6 +12,12 @@ function startsDirective({ text }: ConfWord, before: readonly ConfWord[]): boole
   return before.length >= shortest && (name === 'sentinel' || canonicalDirective(name) !== null);
 }
 
+/** Whether a line looks like several directives that have lost their line breaks. */
+export function hasJoinedDirectives(line: string): boolean {
+  const words = line.split(/\s+/).map((text) => ({ text, column: 1 }));
+  return words.some((word, index) => index > 0 && startsDirective(word, words.slice(0, index)));
+}
+
 /** Drops a trailing comment, and splits directives that were joined into one line. */
 function intendedLinesOf(line: ConfLine): readonly ConfLine[] {
   const parts: ConfWord[][] = [];

@@ -21,7 +21,7 @@ const OTHER_SERVER = new RegExp(
 
 /** Exporters, data browsers and Redis's own tools may connect to any node, so they do not count either. */
 export function mayBeClient({ image, build }: ComposeService): boolean {
-  const isOtherServer = build === null && OTHER_SERVER.test(image);
+  const isOtherServer = build === null && (image === '' || OTHER_SERVER.test(image));
   return !isToolName(image) && imageFromName(image).server === null && !isOtherServer;
 }
 

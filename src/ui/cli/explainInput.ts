@@ -65,7 +65,13 @@ function classify(targets: readonly string[], request: ExplainRequest, prepare: 
   if (snapshot !== null) return { kind: 'incident', files: [], skipped: [], snapshot };
   if (isRunDocument(target)) return { kind: 'run-result', path: target };
   try {
-    return { kind: 'simulation', prepared: prepare(target, { ...request, sentinelsOptional: true }) };
+    const prepared = prepare(target, { ...request, sentinelsOptional: true });
+    // Logs count for more than a deployment that only a search of the folder finds.
+    const logs =
+      prepared.path === target || isSimulated || hasComposeFile(target) ? [] : incidentFilesIn(target);
+    return logs.length === 0
+      ? { kind: 'simulation', prepared }
+      : { kind: 'incident', files: readLogFiles(logs), skipped: [] };
   } catch (error) {
     // A folder is a deployment if it loads or has a Compose file. Its logs count only otherwise.
     const paths =

@@ -3,8 +3,11 @@ import type { TimelineEntry } from '../../../src/domain/scenario/scenario.ts';
 import { injectionsOf, possibleTargetsOf } from '../../../src/experiment/faults/studyInjections.ts';
 import { parseApplication } from '../../../src/experiment/runner/applications.ts';
 import { measureFault, replayTimelineOf } from '../../../src/experiment/runner/measureFault.ts';
+import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { failoverTestScenario } from '../../../src/simulation/run/failoverTest.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { exampleStudy } from '../../analysis/study/exampleStudy.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
 
 const { scenario } = exampleStudy(['down-after-milliseconds=5000']).variants[0]!;
 const { deployment } = scenario;
@@ -143,4 +146,18 @@ test('a host failure that also stops the client is refused as a limit of the sim
   expect(() => measureFault(onMasterHost, masterInjections('power-off', 60_000), 1)).toThrow(
     /could not simulate a host failure/,
   );
+});
+
+test('a cluster on 127.0.0.1 refuses writes for as long as its host is down', () => {
+  const folder = writeFiles({
+    'redis-1.conf': 'port 7001\n',
+    'redis-2.conf': 'port 7002\nreplicaof 127.0.0.1 7001\n',
+    'sentinel.conf': 'sentinel monitor m 127.0.0.1 7001 1\n',
+  });
+  const local = loadDeployment(folder);
+  const target = possibleTargetsOf({ per: 'machine' }, 'master', local)[0]!;
+  const injections = injectionsOf({ mishap: 'power-off' }, target, 20_000, local);
+  const clients = failoverTestScenario(local).clients;
+  const outcome = measureFault({ ...scenario, deployment: local, clients }, injections, 1);
+  expect(outcome.withoutWrites).toBeGreaterThanOrEqual(20_000);
 });

@@ -231,6 +231,10 @@ export function setVariableHint(name: string, folder: string): string {
  */
 export function warnOfExample(file: string, example: string, isRequired: boolean, problems: Problems): void {
   const missing = isRequired ? 'Docker Compose does not start without .env' : 'there is no .env';
+  // One warning is enough for a file that is both `.env` and an `env_file`, and the stronger one wins.
+  const earlier = problems.findIndex(({ rule, at }) => rule === SUBSTITUTE_FILE_RULE && at.file === example);
+  if (earlier >= 0 && !isRequired) return;
+  if (earlier >= 0) problems.splice(earlier, 1);
   addWarning(problems, fileStart(example), `${missing}. The simulation uses ${basename(example)} instead`, {
     hint: `run cp ${example} ${file}`,
     rule: SUBSTITUTE_FILE_RULE,

@@ -13,11 +13,16 @@ export const sentinelStateLost: SimulatedRule = {
     const lossy = context.draft.sentinels
       .filter(({ node }) => node.config.masters.length > 0)
       .map((sentinel) => ({ sentinel, ...configPersistenceOf(context, sentinel) }))
-      .filter(({ loss }) => loss === 'mounted-alone' || loss === 'written-anew');
+      // A single-file mount loses the state even once the file has the right owner.
+      .filter(({ sentinel, loss }) =>
+        loss === 'not-owned'
+          ? sentinel.node.configFile === 'not-replaceable'
+          : loss === 'mounted-alone' || loss === 'written-anew',
+      );
     const [first] = lossy;
     if (first === undefined) return [];
     const why =
-      first.loss === 'mounted-alone'
+      first.loss !== 'written-anew'
         ? 'Sentinel cannot rewrite a config file that is a single-file bind mount'
         : 'Every start regenerates the Sentinel config file';
     const group = groupOfSentinels(context, [nameOf(first.sentinel)]);

@@ -1,7 +1,24 @@
 import { quorumFix } from '../advice.ts';
 import { hitsFromDiagnostics } from '../hits.ts';
-import { failedServices, groupOfMonitor, nameOf } from '../lintContext.ts';
-import type { SimulatedRule } from '../rule.ts';
+import { failedServices, groupOfMonitor, type LintContext, type MonitorSet, nameOf } from '../lintContext.ts';
+import type { SimulatedHit, SimulatedRule } from '../rule.ts';
+
+/** A README's `--scale` is only an option. If the quorum needs it, `scaled-by-hand` says so instead. */
+function findScaledOnly({ compose }: LintContext, { monitors }: MonitorSet): readonly SimulatedHit[] {
+  const services = new Set(
+    monitors.map(({ sentinel }) => compose?.origins.get(nameOf(sentinel))?.instance.service),
+  );
+  const [service] = services;
+  if (
+    monitors.length < 2 ||
+    services.size > 1 ||
+    service?.scale === undefined ||
+    monitors[0].master.quorum > 1
+  )
+    return [];
+  const message = `Without --scale ${service.name}=${service.count}, ${service.name} is the only Sentinel. No failover happens while it is down.`;
+  return [{ at: service.at, message, fault: null }];
+}
 
 export const singleSentinel: SimulatedRule = {
   id: 'single-sentinel',
@@ -22,7 +39,8 @@ export const singleSentinel: SimulatedRule = {
       const message = `${only.name} is the only Sentinel. No failover happens while it is down.`;
       return isAlone ? [{ at: only.at, message, fault: null }] : [];
     }
-    return context.monitorSets
+    const scaled = context.monitorSets.flatMap((monitorSet) => findScaledOnly(context, monitorSet));
+    const single = context.monitorSets
       .filter(({ monitors }) => monitors.length === 1)
       .map(({ name, monitors: [monitor] }) => {
         const group = groupOfMonitor(context, monitor);
@@ -36,7 +54,8 @@ export const singleSentinel: SimulatedRule = {
             group,
             nodes: [only, ...(group === undefined ? [] : [nameOf(group.master)])],
           },
-        };
+        } as const;
       });
+    return [...single, ...scaled];
   },
 };

@@ -1,0 +1,103 @@
+/** Prepares the containers of a Compose project that may start a Redis server or Sentinel. */
+
+import { isBitnamiVariable } from '../../containers/bitnami/bitnamiImage.ts';
+import type { Container } from '../../containers/container.ts';
+import type { Image } from '../../containers/image.ts';
+import { hasErrors, type Problems } from '../../util/parsing/problems.ts';
+import type { ComposeService } from './composeProject.ts';
+import { containerOf } from './containerSpec.ts';
+import { mayWriteFor } from './imageContents.ts';
+import { mayStartServer } from './mayStartServer.ts';
+import { reportMissingProgram } from './missingProgram.ts';
+import { looksLikeServer } from './serverHeuristics.ts';
+import { serviceArgs } from './serviceArgs.ts';
+import { type ImageBuilds, imageOf } from './serviceImages.ts';
+import type { ServiceInstance } from './serviceInstances.ts';
+import { runSetupJobs } from './setupJobs.ts';
+import { warnOfBuildError } from './startupFailures.ts';
+
+export interface Candidate {
+  readonly instance: ServiceInstance;
+  readonly image: Image;
+  readonly container: Container;
+}
+
+/** Matches environment variable names that look like Redis or Sentinel settings. */
+const SETTING_NAME =
+  /REDIS|VALKEY|SENTINEL|MASTER|PRIMARY|SLAVE|REPLICA|QUORUM|DOWN_?AFTER|FAILOVER|PASSW|MAX_?MEMORY|AOF|APPENDONLY/i;
+
+/**
+ * Selects the environment variables to test for an effect, which is done by emulating the container's startup
+ * again. Skips variables whose effect that test could miss: `REDISCLI_AUTH`, which redis-cli reads in health
+ * checks, and those of Bitnami's scripts, which are only partly emulated.
+ */
+function withVariableTrials(container: Container, { service }: ServiceInstance, image: Image): Container {
+  const tried = [...service.environment.keys()].filter(
+    (name) => SETTING_NAME.test(name) && name !== 'REDISCLI_AUTH' && !isBitnamiVariable(image, name),
+  );
+  return { ...container, trialVariables: tried };
+}
+
+/**
+ * Prepares a container that may start a server. Null if it is unrelated to Redis, has errors (added to
+ * `problems`) or has an unknown image (added to `unknownImageServices`).
+ */
+export function candidateOf(
+  instance: ServiceInstance,
+  instances: readonly ServiceInstance[],
+  builds: ImageBuilds,
+  { hasOverride, isThorough }: { readonly hasOverride: boolean; readonly isThorough: boolean },
+  unknownImageServices: ComposeService[],
+  problems: Problems,
+): Candidate | null {
+  const { service } = instance;
+  const imageProblems: Problems = [];
+  const image = imageOf(service, builds, imageProblems);
+  if (image === null) {
+    if (looksLikeServer(service)) problems.push(...imageProblems);
+    return null;
+  }
+  const container = containerOf(instance, instances, image);
+  if (reportMissingProgram(service, image, container.call.words, problems)) return null;
+  if (image.flavour === 'other' && /^(?:-.*)?$/.test(container.call.words[0] ?? '')) {
+    unknownImageServices.push(service);
+    return null;
+  }
+  if (!hasOverride && !mayStartServer(container, service, image)) return null;
+  if (hasErrors(imageProblems) && image.server === null && !looksLikeServer(service)) {
+    warnOfBuildError(imageProblems, problems);
+    return null;
+  }
+  problems.push(...imageProblems);
+  if (hasErrors(imageProblems)) return null;
+  return {
+    instance,
+    image,
+    container: isThorough ? withVariableTrials(container, instance, image) : container,
+  };
+}
+
+/** Runs the services that only write the files of servers, and returns the other candidates. */
+export function withoutSetupJobs(
+  candidates: readonly Candidate[],
+  instances: readonly ServiceInstance[],
+  builds: ImageBuilds,
+): readonly Candidate[] {
+  const findJobs = (service: ComposeService) =>
+    instances.flatMap((instance) => {
+      const other = instance.service;
+      const mayBeJob =
+        other.ports.length === 0 &&
+        !serviceArgs(other).some((word) => /(?:redis|valkey)-(?:server|sentinel)/.test(word));
+      const image =
+        mayBeJob && service.mounts.some((mount) => mayWriteFor(other, service, mount))
+          ? imageOf(other, builds, [])
+          : null;
+      return image === null ? [] : [{ service: other, container: containerOf(instance, instances, image) }];
+    });
+  const jobs = runSetupJobs(
+    candidates.map(({ instance, container }) => ({ service: instance.service, container })),
+    findJobs,
+  );
+  return candidates.filter(({ instance }) => !jobs.has(instance.service.name));
+}

@@ -1,0 +1,139 @@
+import { join, relative } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { findDeployments } from '../../../src/input/load/findDeployments.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { diagnosticsOf, type Files, writeFiles } from '../../support/inputFiles.ts';
+
+const MASTER = '  one: { image: "redis:7.2" }\n';
+const REPLICA = '  two: { image: "redis:7.2", command: redis-server --replicaof one 6379 }\n';
+const SENTINEL = '  watch: { image: "bitnami/redis-sentinel:7.2", environment: [REDIS_MASTER_HOST=one] }\n';
+const PLAIN = `services:\n  cache: { image: "redis:7.2" }\n`;
+const WHOLE = `services:\n${MASTER}${REPLICA}${SENTINEL}`;
+const withProfile = (service: string, profiles: string) =>
+  service.replace('{ ', `{ profiles: [${profiles}], `);
+
+function hostFiles(folder: string): Files {
+  const sentinel = 'sentinel monitor m 10.0.0.1 6379 2\n';
+  return {
+    [`${folder}/a/redis.conf`]: 'bind 10.0.0.1\n',
+    [`${folder}/a/sentinel.conf`]: sentinel,
+    [`${folder}/b/redis.conf`]: 'replicaof 10.0.0.1 6379\n',
+    [`${folder}/b/sentinel.conf`]: sentinel,
+  };
+}
+
+function found(files: Files): string[] {
+  const root = writeFiles(files);
+  return findDeployments(root).deployments.map(({ path, overrides }) =>
+    [path, ...overrides].map((each) => relative(root, each)).join(' + '),
+  );
+}
+
+function load(files: Files, path = '.') {
+  const root = writeFiles(files);
+  const prepared = prepare(join(root, path), { sentinelsOptional: true });
+  const { redis, sentinels, notes } = prepared.scenario.deployment;
+  const nodes = [...redis, ...sentinels].map(({ name }) => name);
+  return {
+    path: relative(root, prepared.path),
+    reading: prepared.reading,
+    nodes,
+    notes: notes.map(({ message }) => message),
+  };
+}
+
+describe('the search of a folder', () => {
+  test.each<[string, Files, string[]]>([
+    [
+      'takes any file name and depth',
+      { 'a/b/c/stack.yml': WHOLE, 'a/compose.yaml': PLAIN },
+      ['a/b/c/stack.yml'],
+    ],
+    ['skips dependencies', { 'node_modules/x/compose.yaml': WHOLE, 'vendor/compose.yaml': WHOLE }, []],
+    [
+      'counts a file that does not load',
+      { 'a/x.yml': `${WHOLE}nonsense: 1\n`, 'b/x.yml': WHOLE },
+      ['a/x.yml', 'b/x.yml'],
+    ],
+    [
+      'counts an included file once',
+      { 'a/compose.yaml': 'include: [ha.yml]\n', 'a/ha.yml': WHOLE },
+      ['a/compose.yaml'],
+    ],
+    [
+      'adds the base of an override',
+      {
+        'a/compose.yaml': `services:\n${MASTER}`,
+        'a/ha.yml': `services:\n  one: { restart: always }\n${REPLICA}${SENTINEL}`,
+      },
+      ['a/compose.yaml + a/ha.yml'],
+    ],
+    ['takes the hosts of config files as one', hostFiles('ops/site'), ['ops/site']],
+    [
+      'leaves out the config files of a project',
+      { 'a/compose.yaml': WHOLE, ...hostFiles('a/conf') },
+      ['a/compose.yaml'],
+    ],
+  ])('%s', (_, files, expected) => {
+    expect(found(files)).toEqual(expected);
+  });
+
+  test('the only deployment with Sentinels wins over a default file, and is named', () => {
+    const { path, nodes, notes } = load({ 'compose.yaml': PLAIN, 'compose-ha.yaml': WHOLE });
+    expect({ path, nodes }).toEqual({ path: 'compose-ha.yaml', nodes: ['one', 'two', 'watch'] });
+    expect(notes[0]).toMatch(/the only deployment with Sentinels/);
+  });
+
+  test('a file is not merged with a whole deployment beside it', () => {
+    expect(load({ 'plain.yaml': PLAIN, 'ha.yaml': WHOLE }, 'plain.yaml').nodes).toEqual(['cache']);
+  });
+
+  test("a scenario keeps its folder's own deployment", () => {
+    const files = { 'p/compose.yaml': PLAIN, 'p/x/y/compose.yaml': WHOLE, 's.yaml': 'deployment: p\n' };
+    expect(load(files, 's.yaml').nodes).toEqual(['cache']);
+  });
+
+  test('several deployments are listed', () => {
+    const root = writeFiles({ 'a/compose.yaml': WHOLE, 'b/compose.yaml': PLAIN, 'c/ha.yml': WHOLE });
+    const [error, ...listed] = diagnosticsOf(() => prepare(root));
+    expect(error!.message).toBe('the folder has 2 deployments with Sentinels');
+    expect(listed.map(({ at }) => relative(root, at.file))).toEqual(['a/compose.yaml', 'c/ha.yml']);
+  });
+
+  test('a chart has to be rendered first', () => {
+    const root = writeFiles({
+      'x/c/Chart.yaml': 'name: c\n',
+      'x/c/templates/s.yaml': 'name: {{ .Name }}-sentinel\n',
+    });
+    expect(diagnosticsOf(() => prepare(root))[0]!.hint).toContain('helm template');
+  });
+});
+
+describe('profiles', () => {
+  const compose = (...services: string[]) => ({ 'compose.yaml': `services:\n${services.join('')}` });
+  const SMALL_OR_ALL = compose(
+    withProfile(MASTER, 'small, all'),
+    withProfile(REPLICA, 'all'),
+    withProfile(SENTINEL, 'small, all'),
+  );
+
+  test('the one with a replica is chosen', () => {
+    expect(load(SMALL_OR_ALL).reading?.profile).toEqual(['all']);
+  });
+
+  test('two are combined', () => {
+    const files = compose(
+      withProfile(MASTER, 'data'),
+      withProfile(REPLICA, 'data'),
+      withProfile(SENTINEL, 'ha'),
+    );
+    expect(load(files).reading?.profile).toEqual(['data', 'ha']);
+  });
+
+  test('a scenario takes the first with Sentinels, unless it names one', () => {
+    const nodesOf = (deployment: string) =>
+      load({ ...SMALL_OR_ALL, 's.yaml': `deployment: ${deployment}\n` }, 's.yaml').nodes;
+    expect(nodesOf('.')).toEqual(['one', 'watch']);
+    expect(nodesOf('{ path: ., profile: [all] }')).toEqual(['one', 'two', 'watch']);
+  });
+});
