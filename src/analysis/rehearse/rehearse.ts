@@ -83,7 +83,7 @@ function commandLinesOf({ lines }: Step): string[] {
 }
 
 /**
- * Steps run with the clients of the input, and checklist items with those of the failover test. The commands
+ * Steps run with the clients of a scenario, and checklist items with those of the failover test. The commands
  * name their own targets, so placement on hosts plays no part.
  */
 function rehearsalAssumptionsOf({ scenario }: PreparedRun): Assumptions {

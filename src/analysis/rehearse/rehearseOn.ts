@@ -42,7 +42,9 @@ function stageOf(
   scriptArgs: readonly string[],
   more: HostSetting = {},
 ): Stage {
-  const prepared = loaded.prepared!;
+  const given = loaded.prepared!;
+  // The clients of the failover test would add keys that the document does not expect.
+  const prepared = given.isDeployment ? { ...given, scenario: { ...given.scenario, clients: [] } } : given;
   const folder = folderOf(prepared.path);
   const root = rootOf(runbook.file, prepared.path);
   const own = resolve(dirname(runbook.file));

@@ -71,6 +71,8 @@ interface LogPosition {
 
 export class RunbookExecutor {
   readonly host: DockerHost;
+  /** The section of the previous step. */
+  #section: Step['section'];
 
   constructor(host: DockerHost) {
     this.host = host;
@@ -191,6 +193,10 @@ export class RunbookExecutor {
   /** Runs one step of a Markdown runbook or Makefile, then simulates the pause before the next step. */
   async run(step: Step): Promise<StepRun> {
     const { host } = this;
+    // A section that starts nothing itself expects a running cluster, even if the previous one stopped it.
+    const startsNodes = step.lines.some(({ text }) => /\b(?:up|start|cp|run)\b/.test(text));
+    if (step.section !== this.#section && !startsNodes) restartProject(host, true);
+    this.#section = step.section;
     this.#waitAsTold(step);
     const finish = this.#observe();
     const lines = step.lines.map((line) => this.#resolveDatePlaceholders(line));

@@ -41,7 +41,7 @@ export const FEATURES = {
   infoSaveCount: sinceRedis('7.0', 'INFO has `rdb_saves`'),
   redis7Defaults: sinceRedis(
     '7.0',
-    'Defaults: `repl-diskless-sync yes`, `shutdown-timeout 10`, `acl-pubsub-default resetchannels`',
+    'Defaults: `repl-diskless-sync yes`, `shutdown-timeout 10`, `acl-pubsub-default resetchannels`, `DEBUG` refused',
   ),
   protectedModeDespiteBind: sinceRedis('7.0', 'A `bind` line does not turn protected mode off'),
   dottedModuleDirectives: sinceRedis('7.0', 'An unknown directive with a dot is left to modules'),

@@ -89,6 +89,7 @@ export function applyVersionDefaults(config: RedisConfig, server: ServerVersion 
     config.replDisklessSync = false;
     config.shutdownTimeoutSec = 0;
     config.unmodelled['acl-pubsub-default'] = 'allchannels';
+    config.unmodelled['enable-debug-command'] = 'yes';
   }
   if (serverHas(server, 'valkey8Defaults')) {
     config.replicaLazyFlush = true;

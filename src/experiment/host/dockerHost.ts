@@ -232,6 +232,10 @@ export class DockerHost {
     if (result.unsimulated !== undefined)
       return this.notSimulated(`${command} --${result.unsimulated.replace(/^-+/, '')}`, 'data');
     this.runtime.advance(0);
+    const unsimulated = /ERR (sentinelsim does not simulate [^,\n]*)/.exec(
+      result.stdout + result.stderr,
+    )?.[1];
+    if (unsimulated !== undefined) this.notFollowed(unsimulated, 'data', true);
     this.record(command, args, from ?? null, result, isCondition, start, stdin);
     return result;
   }

@@ -39,7 +39,7 @@ describe('hostile runbooks', () => {
     'seq 1 100000000 | docker exec -i redis-master redis-cli',
   ])('%s is aborted and the next step still runs', async (text) => {
     expect(await verdictsOf(codeBlock(text), codeBlock('docker exec redis-master redis-cli ping'))).toEqual([
-      'wrong',
+      'skip',
       'ok',
     ]);
   });
@@ -155,7 +155,7 @@ describe('the example runbook', () => {
   test('the text report starts with the number of failed steps and fits in 100 columns', async () => {
     const text = textOf(await report);
     expect(text.split('\n')[0]).toBe(
-      'FAIL  1 of 9 steps failed, 1 of 8 checklist items failed and 1 claim is false.',
+      'FAIL  2 of 9 steps failed, 1 of 8 checklist items failed and 1 claim is false.',
     );
     expect(text.split('\n').filter((line) => line.length > 100)).toEqual([]);
   });

@@ -52,7 +52,7 @@ describe('queries', () => {
     ['exec cache-0 -c redis -- rm /data/dump.rdb', 'changes to the files of a pod'],
   ])('kubectl %s is skipped with its reason', async (args, reason) => {
     expect(await run(`kubectl ${args}`)).toBe('');
-    expect(host.unsimulated.at(-1)).toContain(reason);
+    expect(host.gaps.at(-1)?.reason).toContain(reason);
   });
 });
 

@@ -1,5 +1,9 @@
 /** Prepares the lines of a code block for the shell: sample output, placeholders and hints to wait. */
-import { NOT_FOLLOWED_COMMAND, SETTLE_COMMAND } from '../../../experiment/host/commands/hostCommands.ts';
+import {
+  NOT_FOLLOWED_COMMAND,
+  RESTART_COMMAND,
+  SETTLE_COMMAND,
+} from '../../../experiment/host/commands/hostCommands.ts';
 import { scriptCommand } from '../../../util/text/shellCommand.ts';
 import { firstWord, isShellCommand } from './commandDetection.ts';
 import type { CommandLine } from './runbook.ts';
@@ -97,5 +101,21 @@ export function withWaits(lines: readonly CommandLine[]): CommandLine[] {
     const next = groups.slice(index + 1).find(([each]) => !/^\s*(?:#|$)/.test(each!.text))?.[0]?.text;
     if (seconds === null || next === undefined || /\bsleep\b/.test(next)) return group;
     return [{ line, text: seconds === 0 ? SETTLE_COMMAND : `sleep ${seconds}`, written: '' }, ...group];
+  });
+}
+
+const CLEAN_UP =
+  /compose(?:\s+-\S+\s+\S+)*\s+(?:down|stop)(?:\s+-\S+)*\s*(?:#.*)?$|^\s*make (?:down|stop|clean)\b/;
+const NEEDS_CLUSTER = /\b(?:exec|logs|inspect)\b|-cli\b|^\s*make (?!up|start|build|clean|down|stop)/;
+
+/** In a list of useful commands, one that follows a clean-up is meant for a running cluster. */
+export function withRestarts(lines: readonly CommandLine[]): CommandLine[] {
+  let isCleanedUp = false;
+  return logicalLinesOf(lines, isShellCommand).flatMap((group) => {
+    const { text, line } = group[0]!;
+    if (/^\s*#/.test(text)) return group;
+    const needsRestart = isCleanedUp && NEEDS_CLUSTER.test(text);
+    isCleanedUp = CLEAN_UP.test(text) || (isCleanedUp && !needsRestart && !/\b(?:up|start)\b/.test(text));
+    return needsRestart ? [{ line, text: RESTART_COMMAND, written: '' }, ...group] : group;
   });
 }

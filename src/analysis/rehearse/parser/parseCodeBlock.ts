@@ -2,7 +2,14 @@
  * Extracts the shell commands from a runbook's code block, separating them from prompts and sample output.
  */
 
-import { findPlaceholder, HEREDOC, splitOffOutput, withoutPlaceholders, withWaits } from './blockLines.ts';
+import {
+  findPlaceholder,
+  HEREDOC,
+  splitOffOutput,
+  withoutPlaceholders,
+  withRestarts,
+  withWaits,
+} from './blockLines.ts';
 import { firstWord, isRedisCommand, isShellCommand, isShellOnlyCommand } from './commandDetection.ts';
 import type { CommandLine } from './runbook.ts';
 
@@ -261,7 +268,7 @@ export function parseCodeBlock(
   const lines = placeholder === null ? split.lines : withoutPlaceholders(split.lines);
   if (lines === null) return skip(`the block contains the placeholder ${placeholder}`, split.lines);
   return {
-    lines: withWaits(lines),
+    lines: withRestarts(withWaits(lines)),
     sampleOutput: [...prompted.sampleOutput, ...folded.sampleOutput, ...split.sampleOutput],
     skipReason: null,
     open: folded.open,

@@ -13,6 +13,7 @@ import { hostServer, systemctl } from './hostServers.ts';
 import { kubectl as kubectlOnPods } from './kubectl/kubectl.ts';
 import { kubectl } from './kubectl.ts';
 import { make } from './make.ts';
+import { restartProject } from './restartProject.ts';
 import { date, ping, sleep, tar, timeout } from './unixTools.ts';
 
 /** Creates a command such as `sudo` that runs its arguments as a command, after dropping its own options. */
@@ -53,6 +54,8 @@ const cliAtNode =
 export const NOT_FOLLOWED_COMMAND = 'not-followed';
 /** The command that stands for "wait a moment" in a runbook. */
 export const SETTLE_COMMAND = 'wait-until-settled';
+/** The command that brings the project up again after a clean-up. */
+export const RESTART_COMMAND = 'restart-the-project';
 
 export function hostCommands(host: DockerHost): Readonly<Record<string, ShellCommand>> {
   const cli = (name: string) => host.withGapUse((call) => cliFromHost(host, name, call));
@@ -107,6 +110,10 @@ export function hostCommands(host: DockerHost): Readonly<Record<string, ShellCom
       return run(rest.join(' '));
     },
     [NOT_FOLLOWED_COMMAND]: ({ args: [reason = '', reach] }) => host.notFollowed(reason, reach as GapReach),
+    [RESTART_COMMAND]: () => {
+      restartProject(host, true);
+      return successResult();
+    },
     [SETTLE_COMMAND]: () => {
       host.waitUntilSettled();
       return successResult();

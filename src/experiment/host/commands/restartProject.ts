@@ -9,13 +9,17 @@ const SYNC_TIMEOUT_MS = 60_000;
 const DISCOVERY_US = 12_000_000;
 
 /**
- * If no container of the project runs, starts them with their original roles and waits until the cluster is in
- * order. Data in volumes stays. Returns whether it did so.
+ * If the project's containers are all removed, or with `isStopEnough` all stopped, starts them with their
+ * original roles and waits until the cluster is in order. Data in volumes stays. Returns whether it did so.
  */
-export function restartProject(host: DockerHost): boolean {
+export function restartProject(host: DockerHost, isStopEnough = false): boolean {
   const { runtime } = host;
   const own = runtime.containers.filter((container) => !host.isRunByHand(container));
-  if (runtime.project === null || own.some((container) => !container.isRemoved)) return false;
+  if (
+    runtime.project === null ||
+    own.some((container) => (isStopEnough ? runtime.isRunning(container) : !container.isRemoved))
+  )
+    return false;
   const { cluster } = runtime.simulation;
   const active = own.filter(({ service }) => host.isActive(service));
   const nodes = active.flatMap((container) => container.nodes);
