@@ -39,6 +39,7 @@ const MAX_RUNS = 4;
  */
 const MAX_EVENTS = 12_000;
 
+const DECISION_STEP_US = 5_000_000;
 const STEP_US = 2_000_000;
 /** Writes count as working again if one was acknowledged within this time. */
 const RECENT_ACK_US = 500_000;
@@ -161,9 +162,11 @@ class CostSimulator {
     schedule: FaultSchedule,
     client: string,
     fault: FindingFault,
-    { nextMaster, nodes }: FaultContext,
+    context: FaultContext,
     { seed, isProof }: Attempt,
   ): CachedRun | null {
+    const { nextMaster, nodes } = context;
+    const { isDecided } = OUTAGES[fault.outage];
     const variant = OUTAGES[fault.outage].modifyDeployment === undefined ? null : [fault.outage, nodes];
     const key = JSON.stringify([client, schedule, variant, nextMaster, fault.unusableNodes, seed]);
     const cached = this.#runs.get(key);
@@ -178,15 +181,22 @@ class CostSimulator {
       timeline: schedule.timeline,
     };
     const experiment = new Experiment(prepareScenario(scenario), seed);
-    const simulation =
-      schedule.outageStartMs === undefined
-        ? experiment.run()
-        : runUntilWritable(experiment, scenario.clients[0]!, 1000 * schedule.outageStartMs);
+    const { simulation } = experiment;
+    if (isDecided !== undefined)
+      experiment.runUntil({
+        stepUs: DECISION_STEP_US,
+        stopWhen: () => isDecided(simulation.document(), context),
+      });
+    else if (schedule.outageStartMs === undefined) experiment.run();
+    else runUntilWritable(experiment, scenario.clients[0]!, 1000 * schedule.outageStartMs);
     if (!isProof) {
       this.#runCount++;
       this.#events += simulation.cluster.world.handled;
     }
-    const result = { scenario, run: simulation.document() };
+    const result = {
+      scenario: isDecided === undefined ? scenario : { ...scenario, durationUs: simulation.nowUs },
+      run: simulation.document(),
+    };
     this.#runs.set(key, result);
     return result;
   }

@@ -63,6 +63,17 @@ export async function runStartScript(
   scheduler.resetForRun(state);
   const host = new StartupHost(container, state, scheduler);
   const exit = await Promise.race([launcherOf(host, true).runStep(step, container.call), host.blocked]);
+  const result = resultOf(exit, host, state, step.text);
+  return container.pod === undefined ? result : { ...result, skipped: [...host.skipped] };
+}
+
+/** `exit` is null if the script never ends. */
+function resultOf(
+  exit: ExecResult | null,
+  host: StartupHost,
+  state: ContainerState,
+  script: string,
+): StartResult {
   const { servers, orders } = host;
   const questions = [...host.questions];
   const awaited = state.lastQuery === null ? {} : { awaited: state.lastQuery };
@@ -76,7 +87,7 @@ export async function runStartScript(
     return { servers, replicaofCommands: orders, queries: questions, failure: null };
   const daemon = exit.exitCode === 0 ? servers.find(isDaemon) : undefined;
   if (daemon !== undefined) return startAsMainProcess(daemon);
-  const cause = describeScriptEncoding(step.text);
+  const cause = describeScriptEncoding(script);
   return {
     servers: [],
     replicaofCommands: orders,

@@ -32,6 +32,7 @@ export class StartupHost implements ScriptHost {
   readonly container: Container;
   readonly servers: StartedServer[] = [];
   readonly orders: ReplicaofCommand[] = [];
+  readonly skipped = new Set<string>();
   readonly questions = new Set<string>();
   /** Resolves when the script will never go on. */
   readonly blocked: Promise<null>;
@@ -175,5 +176,7 @@ export class StartupHost implements ScriptHost {
   }
 
   /** The script goes on. If it then fails, `runStartScript` names the unknown program. */
-  async unsimulated(): Promise<void> {}
+  async unsimulated(reason: string): Promise<void> {
+    this.skipped.add(reason);
+  }
 }

@@ -43,14 +43,20 @@ export function mayHaveProgram({ service, image }: ServiceImage, program: string
       : 'path' in step.from && providesProgram(step.from.path),
   );
   return (
+    baseImageMayHave(image, program) ||
+    isAddedByBuild ||
+    service.mounts.some(({ source }) => source !== null && providesProgram(source))
+  );
+}
+
+export function baseImageMayHave(image: Image, program: string): boolean {
+  return (
     image.flavour === 'other' ||
     // Redis Stack is built on Ubuntu, with more programs than a slim image.
     image.name.includes('redis-stack') ||
     IN_EVERY_IMAGE.has(program) ||
     (image.isAlpine ? IN_BUSYBOX : IN_DEBIAN).has(program) ||
-    (image.flavour === 'bitnami' && IN_BITNAMI.has(program)) ||
-    isAddedByBuild ||
-    service.mounts.some(({ source }) => source !== null && providesProgram(source))
+    (image.flavour === 'bitnami' && IN_BITNAMI.has(program))
   );
 }
 

@@ -15,7 +15,7 @@ import { countAt, scalarsAt, textAt } from './fields.ts';
 import type { KubernetesObject, Manifests } from './objects.ts';
 import type { PlannedContainer } from './podContainers.ts';
 import type { PlannedPod } from './pods.ts';
-import { reportFailedStart, reportMissingConfig, reportUnknownServer } from './startFailures.ts';
+import { limitsOf, reportFailedStart, reportMissingConfig, reportUnknownServer } from './startFailures.ts';
 
 export interface SimulatedContainer extends PlannedContainer {
   readonly role: ContainerRole;
@@ -34,6 +34,8 @@ export interface StartedPod {
   readonly nodes: readonly StartedNode[];
   readonly volumes: NonNullable<StartResult['volumes']>;
   readonly problems: Problems;
+  /** What its scripts need and the emulation lacks. */
+  readonly limits: Problems;
 }
 
 const DEFAULT_GRACE_SEC = 30;
@@ -126,7 +128,8 @@ function readPod(
   const problems = containers.flatMap((container) => container.problems);
   for (const container of containers)
     if (container.role === 'unknown-server') reportUnknownServer(container, problems);
-  const skipped = new Map<SimulatedContainer, Problems>();
+  const limits: Problems = [];
+  const skipped = new Set<SimulatedContainer>();
   const found: (Omit<StartedNode, 'draft'> & { readonly node: UnnamedNode })[] = [];
   // The first failure of the pod's definition or of an init container explains those after it.
   let isBlocked = hasErrors(problems);
@@ -134,8 +137,11 @@ function readPod(
     const start = starts.get(container);
     if (start === undefined || isBlocked) continue;
     const failures: Problems = [];
-    if (reportFailedStart(container, start, network, failures) === 'unknown-program' && container.isInit) {
-      skipped.set(container, failures);
+    const own = limitsOf(container, start);
+    limits.push(...own);
+    reportFailedStart(container, start, network, failures);
+    if (container.isInit && own.length > 0 && hasErrors(failures)) {
+      skipped.add(container);
       continue;
     }
     problems.push(...failures);
@@ -145,23 +151,14 @@ function readPod(
       if (node !== null) found.push({ node, container, server });
     }
   }
-  const unknown = [...skipped.values()].flat();
   const nodes = found.map(({ node }) => node);
-  const isFailureExplained = hasErrors(problems) && unknown.length > 0;
-  const assumptions = unknown.map((each) => ({
-    ...each,
-    severity: 'note' as const,
-    message: `${each.message}. It is assumed not to affect Redis`,
-    hint: '',
-  }));
   return {
     pod,
     containers: containers.filter((container) => !skipped.has(container)),
-    nodes: isFailureExplained
-      ? []
-      : found.map(({ node, ...rest }) => ({ ...rest, draft: node.named(nodeName(pod, node, nodes)) })),
+    nodes: found.map(({ node, ...rest }) => ({ ...rest, draft: node.named(nodeName(pod, node, nodes)) })),
     volumes: containers.map((container) => starts.get(container)?.volumes).find(Boolean) ?? new Map(),
-    problems: isFailureExplained ? unknown : [...problems, ...assumptions],
+    problems,
+    limits,
   };
 }
 

@@ -13,6 +13,7 @@ import {
   throwIfErrors,
   toInputError,
   UNSUPPORTED_RULE,
+  uniqueDiagnostics,
 } from '../../util/parsing/problems.ts';
 import { formatList } from '../../util/text/format.ts';
 import { assembleDraft } from './assemble.ts';
@@ -76,6 +77,30 @@ function findWorkloads(manifests: Manifests): ReadonlyMap<KubernetesObject, read
 /** Reads objects that are known to form one deployment. */
 export function readObjects(path: string, manifests: Manifests): DeploymentDraft {
   return start(path, [...findWorkloads(manifests).keys()], manifests).draft;
+}
+
+/**
+ * A script that went on without a program may have come to a wrong result. That result is used only if it has
+ * replicas, and one master for each monitored name; otherwise the missing program is the only thing that can be said.
+ */
+function withLimits({ draft, pods }: Started): DeploymentDraft {
+  const limits = uniqueDiagnostics(pods.flatMap((pod) => pod.limits));
+  if (limits.length === 0) return draft;
+  const masters = draft.redis.filter(({ node }) => node.config.replicaof === null);
+  const names = new Set(draft.sentinels.flatMap(({ node }) => node.config.masters.map(({ name }) => name)));
+  const isSound =
+    !hasErrors(draft.problems) &&
+    !draft.unknownNames?.size &&
+    masters.length === names.size &&
+    draft.redis.length > masters.length;
+  if (!isSound) throw toInputError([...limits]);
+  const warnings = limits.map((limit) => ({
+    ...limit,
+    severity: 'warning' as const,
+    message: `${limit.message}. The first start went on without it`,
+    rule: CHOICE_RULE,
+  }));
+  return { ...draft, problems: [...draft.problems, ...warnings] };
 }
 
 /** `kubectl apply` creates all workloads at once. If that fails, the servers are given time to start first. */
@@ -222,14 +247,15 @@ export function readManifests(
   const all = start(path, candidates, manifests);
   const chosen = chooseInstallations(all, wanted, problems) ?? candidates;
   const others = candidates.filter((workload) => !chosen.includes(workload));
-  const { draft } =
+  const draft = withLimits(
     others.length === 0
       ? all
       : start(
           path,
           candidates.filter((each) => chosen.includes(each)),
           manifests,
-        );
+        ),
+  );
   if (others.length > 0 && wanted === undefined && !problems.some(({ rule }) => rule === CHOICE_RULE)) {
     addNote(
       problems,

@@ -1,10 +1,12 @@
 /** Diagnostics that explain why a container of a pod starts no server. */
+
 import { posix } from 'node:path';
 import type { AwaitedServer, StartedServer, StartFailure, StartResult } from '../../containers/container.ts';
 import { entryOf } from '../../containers/containerFiles.ts';
 import type { PodNetwork } from '../../containers/podNetwork.ts';
 import { startedConfigOf } from '../../containers/startedConfig.ts';
-import { addError, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
+import { addError, addLimit, type Problems } from '../../util/parsing/problems.ts';
+import { baseImageMayHave } from '../compose/imageContents.ts';
 import { findCompatibleServer } from '../compose/serverHeuristics.ts';
 import { describeObstacle } from '../compose/startupFailures.ts';
 import type { PlannedContainer } from './podContainers.ts';
@@ -21,13 +23,12 @@ export function reportUnknownServer(container: PlannedContainer, problems: Probl
   const product = findCompatibleServer(image.name);
   const why =
     product === undefined
-      ? 'is started by a script inside its image, which the manifests do not contain'
-      : `runs ${product}, which is not simulated`;
-  addError(problems, definition.at, `${subjectOf(container)} ${why}`, {
+      ? 'its start script is inside its image, not in the manifests'
+      : `it runs ${product}`;
+  addLimit(problems, definition.at, subjectOf(container), why, {
     found: image.name,
     expected: 'an official or Bitnami image of Redis or Valkey, or a command that starts the server',
     hint: product === undefined ? `set command to what the image runs; ${SNAPSHOT_HINT}` : '',
-    rule: UNSUPPORTED_RULE,
   });
 }
 
@@ -43,16 +44,10 @@ export function reportMissingConfig(
   const { image, definition, commandAt } = container;
   const mount = definition.mounts.find(({ target }) => `${path}/`.startsWith(`${target}/`));
   if (mount === undefined && image.flavour === 'other') {
-    addError(
-      problems,
-      commandAt,
-      `${path} cannot be read, because it exists only inside the image of ${subjectOf(container)}`,
-      {
-        found: image.name,
-        hint: `mount a copy from a ConfigMap; ${SNAPSHOT_HINT}`,
-        rule: UNSUPPORTED_RULE,
-      },
-    );
+    addLimit(problems, commandAt, subjectOf(container), `${path} exists only inside its image`, {
+      found: image.name,
+      hint: `mount a copy from a ConfigMap; ${SNAPSHOT_HINT}`,
+    });
     return true;
   }
   const files = Object.keys(
@@ -100,11 +95,36 @@ const FIXES: readonly (readonly [RegExp, string])[] = [
   [/have no bash/, 'use sh, or an image that is not Alpine'],
 ];
 
-/** The program of an unknown image that a container failed on. */
-function unknownProgramOf({ image }: PlannedContainer, failure: StartFailure): string | undefined {
-  if (image.server !== null) return undefined;
-  if (failure.why === 'other-program') return failure.program;
-  return failure.why === 'ended' ? failure.unknown : undefined;
+/** The limits of the emulation that a container's script met. A program that its image lacks is none. */
+export function limitsOf(container: PlannedContainer, { failure, skipped = [] }: StartResult): Problems {
+  const { image, commandAt } = container;
+  const reasons =
+    failure?.why === 'other-program' ? [`it calls ${failure.program}, which is not simulated`] : skipped;
+  const limits: Problems = [];
+  for (const reason of reasons) {
+    const [, program] = /^it calls (\S+), which/.exec(reason) ?? [];
+    const mayExist =
+      program === undefined ||
+      baseImageMayHave(image, posix.basename(program)) ||
+      /\b(?:apt-get|apt|apk) /.test(container.definition.command.join(' '));
+    if (mayExist) addLimit(limits, commandAt, subjectOf(container), reason, { hint: SNAPSHOT_HINT });
+  }
+  return limits.slice(0, 1);
+}
+
+function reportExit(
+  container: PlannedContainer,
+  { status, message, awaited }: Extract<StartFailure, { why: 'ended' }>,
+  network: PodNetwork,
+  problems: Problems,
+): void {
+  const query =
+    awaited === undefined || awaited.why === 'answers' ? null : describeAwaited(awaited, container, network);
+  const reasons = [message, query === null ? '' : `it queried ${query.text}`].filter(Boolean).join('; ');
+  const exits = `${subjectOf(container)} exits with status ${status}${container.isInit ? '' : ' before a server starts'}`;
+  addError(problems, container.commandAt, reasons === '' ? exits : `${exits}: ${reasons}`, {
+    hint: FIXES.find(([pattern]) => pattern.test(message))?.[1] ?? query?.hint ?? '',
+  });
 }
 
 export function reportFailedStart(
@@ -112,63 +132,33 @@ export function reportFailedStart(
   { failure, servers }: StartResult,
   network: PodNetwork,
   problems: Problems,
-): 'unknown-program' | 'known' {
+): void {
   const { isInit, commandAt: at } = container;
   const subject = subjectOf(container);
-  if (servers.length > 0 || (isInit && failure?.why === 'ended' && failure.status === 0)) return 'known';
-  const program = failure === null ? undefined : unknownProgramOf(container, failure);
-  if (program !== undefined) {
-    addError(problems, at, `${subject} calls ${program}, which sentinelsim cannot emulate`, {
-      hint: SNAPSHOT_HINT,
-      rule: UNSUPPORTED_RULE,
-    });
-    return 'unknown-program';
-  }
+  if (servers.length > 0 || (isInit && failure?.why === 'ended' && failure.status === 0)) return;
   if (failure === null)
-    addError(problems, at, `${subject} keeps running without a server`, { rule: UNSUPPORTED_RULE });
-  else if (failure.why === 'other-program')
+    addLimit(problems, at, subject, 'it keeps running without a server', { hint: SNAPSHOT_HINT });
+  else if (failure.why === 'ended') reportExit(container, failure, network, problems);
+  else if (failure.why === 'other-program') {
+    const hint = 'correct the command, or mount the script at that path';
     addError(problems, at, `${subject} does not start, because it has no program ${failure.program}`, {
-      hint: 'correct the command, or mount the script at that path',
+      hint,
     });
-  else if (failure.why === 'daemon') {
+  } else if (failure.why === 'daemon') {
+    const why = `daemonize yes moves ${failure.program} to the background`;
+    addError(problems, at, `${subject} exits right after it starts, because ${why}`, {
+      hint: 'remove daemonize yes',
+    });
+  } else if (failure.awaited !== undefined) {
+    const { text, hint } = describeAwaited(failure.awaited, container, network);
     addError(
       problems,
       at,
-      `${subject} exits right after it starts, because daemonize yes moves ${failure.program} to the background`,
-      { expected: 'daemonize no', hint: 'remove daemonize yes' },
+      `${subject} never ${isInit ? 'finishes' : 'starts its server'}: it waits for ${text}`,
+      { hint },
     );
   } else {
-    const awaited =
-      failure.awaited === undefined ? null : describeAwaited(failure.awaited, container, network);
-    if (failure.why === 'ended') {
-      const { status, message } = failure;
-      const reasons = [
-        message,
-        awaited === null || failure.awaited?.why === 'answers' ? '' : `it queried ${awaited.text}`,
-      ].filter(Boolean);
-      addError(
-        problems,
-        at,
-        `${subject} exits with status ${status}${isInit ? '' : ' before a server starts'}${reasons.length === 0 ? '' : `: ${reasons.join('; ')}`}`,
-        {
-          hint: FIXES.find(([pattern]) => pattern.test(message))?.[1] ?? awaited?.hint ?? '',
-        },
-      );
-    } else if (awaited !== null)
-      addError(
-        problems,
-        at,
-        `${subject} never ${isInit ? 'finishes' : 'starts its server'}: it waits for ${awaited.text}`,
-        { hint: awaited.hint },
-      );
-    else {
-      addError(
-        problems,
-        at,
-        `the script of ${subject} runs too long to emulate, or never finishes${failure.message ? `: ${failure.message}` : ''}`,
-        { hint: SNAPSHOT_HINT, rule: UNSUPPORTED_RULE },
-      );
-    }
+    const reason = `its script runs too long, or never finishes${failure.message ? `: ${failure.message}` : ''}`;
+    addLimit(problems, at, subject, reason, { hint: SNAPSHOT_HINT });
   }
-  return 'known';
 }

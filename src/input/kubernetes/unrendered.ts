@@ -9,15 +9,19 @@ import { isKustomization, type ManifestFile } from './manifestFiles.ts';
 const BLOCK_START = /^( *)(?:- +)*(?:[^#\n]*: +)?[|>][-+\d]* *$/;
 /** An action on its own line or in a value. `{{` in quotes is also the syntax of alerts and dashboards. */
 const TEMPLATE_ACTION = /^[^#"']*\{[{%]|^ *(?:- )?(?:name|namespace|image|serviceName): *["'][^"']*\{\{/;
+/** A variable for envsubst in a field that Kubernetes itself does not expand. */
+const VARIABLE =
+  /^ *(?:- )?(?:name|namespace|image|serviceName|replicas|port|targetPort|containerPort): *[^#\s]*\$\{?[A-Z_]/;
 const HELM_ACTION = /\{\{-? *(?:[^{}]* \(?)?\$?\.(?:Values|Release|Chart)\./;
 
 /** The offset of the first line with a template action outside block scalars, which may hold any text. */
 function templateOffset(text: string): number | null {
   let [offset, blockIndent] = [0, -1];
-  for (const line of text.includes('{{') || text.includes('{%') ? text.split('\n') : []) {
+  for (const line of text.split('\n')) {
     const indent = line.search(/\S/);
     if (blockIndent < 0 || (indent >= 0 && indent <= blockIndent)) {
       if (TEMPLATE_ACTION.test(line)) return offset + line.search(/\{[{%]/);
+      if (VARIABLE.test(line)) return offset + line.indexOf('$');
       blockIndent = BLOCK_START.exec(line)?.[1]?.length ?? -1;
     }
     offset += line.length + 1;
@@ -52,6 +56,15 @@ export function reportUnrendered(files: readonly ManifestFile[], problems: Probl
     const chart = chartOf(file);
     const offset = templateOffset(text) ?? (chart === undefined ? null : HELM_ACTION.exec(text)?.index);
     if (offset == null) continue;
+    if (text[offset] === '$') {
+      addError(
+        problems,
+        positionAt(file, text, offset),
+        'this is a template with variables, which sentinelsim does not fill in',
+        { hint: pipeHint(`envsubst < ${shellQuote(file)}`), rule: UNSUPPORTED_RULE },
+      );
+      return;
+    }
     const isHelm = chart !== undefined || HELM_ACTION.test(text);
     addError(
       problems,

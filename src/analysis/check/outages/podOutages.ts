@@ -67,8 +67,29 @@ const hasHandedOver = ({ events }: RunDocument, { downAfterMs }: FaultContext) =
   events.some(({ event, t }) => event === '+promoted-slave' && t < FAULT_AT_MS + downAfterMs) &&
   events.some(({ event }) => event === 'user-failover' || event === 'coordinated-failover');
 
+/** Time after the deciding event for the other nodes to follow, so that lost writes can be counted. */
+const SETTLE_MS = 4000;
+/** How long a second master is watched. */
+const WATCH_MS = 20_000;
+
+const hasSettled = ({ events, durationMs }: RunDocument, pattern: RegExp) =>
+  events.some(({ event, t }) => pattern.test(event) && t > FAULT_AT_MS && t + SETTLE_MS < durationMs);
+
+/** Whether a new server has started as a replica, or has been watched as master. */
+const hasStarted = ({ events, durationMs }: RunDocument, server: string, fromMs: number) =>
+  events.some(
+    ({ node, event, t }) =>
+      node === server &&
+      t >= fromMs &&
+      (event === 'replica-connecting' || (event === 'ready' && t + WATCH_MS < durationMs)),
+  );
+
+const hasSwitched = (run: RunDocument) =>
+  hasSettled(run, /^\+switch-master$/) && hasSettled(run, /^pod-removed$/);
+
 export const POD_OUTAGES = {
   'container-crash': {
+    isDecided: (run) => hasSettled(run, /^full-resync-done$/),
     seeds: RACE_SEEDS,
     schedule: ({ master }) => ({
       timeline: beginAtMs(faults.containerCrash([master]), FAULT_AT_MS),
@@ -78,6 +99,7 @@ export const POD_OUTAGES = {
       hasResyncedFromOldMaster(run) ? lostWritesCost(run, `the container of ${master} crashes`) : null,
   },
   'quick-replacement': {
+    isDecided: (run) => hasSettled(run, /^full-resync-done$/),
     modifyDeployment: withQuickPods,
     schedule: deletion,
     cost: (run, { master }) =>
@@ -86,6 +108,7 @@ export const POD_OUTAGES = {
         : null,
   },
   'late-replacement': {
+    isDecided: (run, { master, awayMs }) => hasStarted(run, master, awayMs),
     modifyDeployment: withQuickPods,
     schedule: ({ master, awayMs }) => ({
       timeline: crashAndRestart([master], 0, awayMs),
@@ -101,6 +124,7 @@ export const POD_OUTAGES = {
     },
   },
   'lonely-start': {
+    isDecided: (run, { nodes }) => hasStarted(run, nodes[0]!, FAULT_AT_MS),
     modifyDeployment: withQuickPods,
     schedule: ({ nodes, servers, sentinels }) => {
       const others = [...servers, ...sentinels].filter((node) => !nodes.includes(node));
@@ -118,12 +142,14 @@ export const POD_OUTAGES = {
     },
   },
   'hand-over-loses-writes': {
+    isDecided: hasSwitched,
     seeds: RACE_SEEDS,
     schedule: deletion,
     cost: (run, context) =>
       hasHandedOver(run, context) ? lostWritesCost(run, `the pod ${context.master} is deleted`) : null,
   },
   'hand-over-fails': {
+    isDecided: hasSwitched,
     seeds: RACE_SEEDS,
     schedule: deletion,
     cost: (run, context) =>

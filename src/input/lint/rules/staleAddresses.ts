@@ -26,7 +26,7 @@ function findStaleReplicas(
   return [
     {
       at: directivePosition(first, 'replica-announce-ip', 'replicaof'),
-      message: `The Sentinels know ${nameOf(first)} by its pod's IP address. Each replaced pod leaves a dead replica in their lists, and they find no master if all servers are replaced at once.`,
+      message: `The Sentinels know ${nameOf(first)} by its pod's IP address. Each replaced pod leaves a dead replica in their lists. If all servers are replaced at once, they may know no live one.`,
       fix: hasNames
         ? `Set replica-announce-ip to POD.${workload.subdomain ?? 'SERVICE'}, and resolve-hostnames and announce-hostnames to yes on the Sentinels.`
         : `Use a StatefulSet, and ${byService} with replica-announce-ip.`,
