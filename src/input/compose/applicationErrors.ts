@@ -16,7 +16,8 @@ function hasLine(node: YamlNode, line: Position): boolean {
   );
 }
 
-function mayRunServer(service: ComposeService): boolean {
+/** Judges by names, the image and the Dockerfile, without starting the container. */
+export function mayRunServer(service: ComposeService): boolean {
   const { image, build } = service;
   if (looksLikeServer(service) || imageFromName(image).server !== null) return true;
   if (build === null) return image === '' || /redis|valkey/i.test(image);

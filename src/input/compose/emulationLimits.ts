@@ -15,6 +15,9 @@ const MISSING_FEATURE =
 const UNPARSED =
   /(?:syntax|parse) error(?!.*(?:EOF|end of file))|\b(?:sed|awk|grep|jq): .*(?:unexpected|unknown|unterminated|invalid|expected)/i;
 
+/** Tools that the emulation leaves out only if no build step installs them. */
+const IS_TRACKED = /^(?:nc|nslookup|ping|dig|envsubst|ps|pgrep|ip|ifconfig)$/;
+
 export function overrideHint(name: string): string {
   return `declare the server command with x-sentinelsim: { run: { ${name}: "redis-server ..." } }`;
 }
@@ -50,9 +53,6 @@ export function limitBehindExit(
   const isUnparsed = UNPARSED.test(message) && source.service.unset.length === 0;
   return MISSING_FEATURE.test(message) || isUnparsed ? `the simulated shell stops with: ${message}` : null;
 }
-
-/** Tools that the emulation leaves out only if no build step installs them. */
-const IS_TRACKED = /^(?:nc|nslookup|ping|dig|envsubst|ps|pgrep|ip|ifconfig)$/;
 
 /** Programs that the emulation does not run, and with which scripts fill in a config file. */
 const CONFIG_TOOL =

@@ -1,6 +1,5 @@
 /** Chooses the Compose profiles under which a project has a master, a replica and Sentinels. */
 
-import { imageFromName } from '../../containers/knownImages.ts';
 import {
   addError,
   addNote,
@@ -11,18 +10,14 @@ import {
   throwIfErrors,
   UNSUPPORTED_RULE,
 } from '../../util/parsing/problems.ts';
+import { mayRunServer } from './applicationErrors.ts';
 import { hasMonitoredReplica, isComplete, monitorsAnyServer } from './completeness.ts';
 import type { ComposeProject, ComposeService } from './composeProject.ts';
 import { suggestName } from './parser/suggestName.ts';
 import type { ComposeDeployment } from './readNodes.ts';
-import { looksLikeServer } from './serverHeuristics.ts';
 
 /** Each set of profiles costs one emulated start, and the number of pairs grows quadratically. */
 const COMBINED_PROFILES_MAX = 5;
-
-function mayRunServer(service: ComposeService): boolean {
-  return service.build !== null || looksLikeServer(service) || imageFromName(service.image).server !== null;
-}
 
 function profilesOf(services: readonly ComposeService[]): readonly string[] {
   return [...new Set(services.flatMap(({ profiles }) => profiles))];

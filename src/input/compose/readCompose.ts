@@ -87,12 +87,13 @@ function withNearbyFile(
 ): ComposeDeployment | null {
   const { file, folder } = first.project;
   for (const nearbyFile of findNearbyComposeFiles(file)) {
+    if (!options.isStored && isUnrelated(nearbyFile, first)) continue;
     const both = unlessInputError(() =>
       emulateStartup(parseProject(path, options, { siblingFiles: [nearbyFile] })),
     );
     // Accept Sentinels that only fail because hostname resolution is off: they are still the intended ones.
     if (both === null || !isComplete(both) || hasUnfixableErrors(both.nodes.problems)) continue;
-    if (!monitorsAnyServer(both) || (!options.isStored && isUnrelated(nearbyFile, first))) continue;
+    if (!monitorsAnyServer(both)) continue;
     const missing = first.nodes.redis.length === 0 ? 'no Redis node' : 'no Sentinel';
     const text = `this file has ${missing}, so it is read together with ${relative(folder, nearbyFile)}`;
     addWarning(both.nodes.problems, fileStart(file), text);
@@ -157,20 +158,32 @@ export function readSplitProject(folder: string, options: LoadOptions): ComposeD
   return first === null || isComplete(first) ? null : withNearbyFile(file!, options, first);
 }
 
-/**
- * Reads a compose deployment. With `isThorough`, reading continues after errors, and each container's startup
- * is emulated several times to find variables without effect and configuration that a restart loses.
- */
-export function readCompose(path: string, options: LoadOptions, isThorough = false): ComposeDeployment {
+function readWithProfiles(path: string, options: LoadOptions, isThorough: boolean): ComposeDeployment {
   const read = (profiles: readonly string[]) =>
     emulateStartup(parseProject(path, options, { profiles, isTolerant: isThorough }), isThorough);
   const { profile = [], isStored = false } = options;
   const first = read(profile);
   assertProfilesExist(profile, first.project);
   const tryProfiles = (profiles: readonly string[]) => unlessInputError(() => read(profiles));
-  const withProfiles = profile.length > 0 ? null : withBestProfiles(first, tryProfiles, isStored);
-  if (withProfiles !== null) return withProfiles;
+  return (profile.length > 0 ? null : withBestProfiles(first, tryProfiles, isStored)) ?? first;
+}
+
+function completed(path: string, options: LoadOptions, first: ComposeDeployment): ComposeDeployment {
   // If there are errors, the missing nodes probably failed to start, so do not look in other files.
   if (isComplete(first) || hasErrors(first.nodes.problems)) return first;
   return withNearbyFile(path, options, first) ?? first;
+}
+
+/**
+ * Reads a compose deployment. With `isThorough`, reading continues after errors, and each container's startup
+ * is emulated several times to find variables without effect and configuration that a restart loses.
+ */
+export function readCompose(path: string, options: LoadOptions, isThorough = false): ComposeDeployment {
+  return completed(path, options, readWithProfiles(path, options, isThorough));
+}
+
+/** Like {@link readCompose}, for a search. It finds the file with the Sentinels anyway, so only that is completed. */
+export function readForSearch(path: string, options: LoadOptions): ComposeDeployment {
+  const first = readWithProfiles(path, options, false);
+  return first.nodes.sentinels.length === 0 ? first : completed(path, options, first);
 }

@@ -150,6 +150,8 @@ export function readFolder<Source extends ReadFiles>(
     if (isRejected) throw own;
     return own;
   }
+  // Stray templates of Sentinel files are no reason to pass over servers that run.
+  if (!isRejected && deployments.every(({ isPartial }) => isPartial) && isLoadable(own)) return own;
   if (deployments.length > 1) throw severalError(folder, deployments);
   return readFound(deployments[0]!, folder, options, read);
 }

@@ -8,7 +8,7 @@ import { definesSentinels, monitorsAnyServer } from '../compose/completeness.ts'
 import { isVersion1Format } from '../compose/parser/composeSchema.ts';
 import { DEFAULT_NAMES } from '../compose/parser/findFiles.ts';
 import { findMachineFiles } from '../compose/perMachineProjects.ts';
-import { readCompose, readMachineFolders } from '../compose/readCompose.ts';
+import { readForSearch, readMachineFolders } from '../compose/readCompose.ts';
 import type { ComposeDeployment } from '../compose/readNodes.ts';
 import { isServerName } from '../compose/serverHeuristics.ts';
 import { describeNodes, type FoundDeployment } from './foundDeployment.ts';
@@ -79,7 +79,7 @@ function describe(path: string, overrides: readonly string[], read: ComposeDeplo
 }
 
 function readFiles(path: string, overrides: readonly string[] = []): ComposeDeployment | null {
-  return unlessInputError(() => readCompose(path, { file: overrides }));
+  return unlessInputError(() => readForSearch(path, { file: overrides }));
 }
 
 /** The files that `file` may override: the default file of its folder first. */

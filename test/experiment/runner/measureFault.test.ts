@@ -4,7 +4,6 @@ import { injectionsOf, possibleTargetsOf } from '../../../src/experiment/faults/
 import { parseApplication } from '../../../src/experiment/runner/applications.ts';
 import { measureFault, replayTimelineOf } from '../../../src/experiment/runner/measureFault.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
-import { failoverTestScenario } from '../../../src/simulation/run/failoverTest.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { exampleStudy } from '../../analysis/study/exampleStudy.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
@@ -155,9 +154,8 @@ test('a cluster on 127.0.0.1 refuses writes for as long as its host is down', ()
     'sentinel.conf': 'sentinel monitor m 127.0.0.1 7001 1\n',
   });
   const local = loadDeployment(folder);
-  const target = possibleTargetsOf({ per: 'machine' }, 'master', local)[0]!;
+  const target = [['redis-1', 'redis-2', 'sentinel']];
   const injections = injectionsOf({ mishap: 'power-off' }, target, 20_000, local);
-  const clients = failoverTestScenario(local).clients;
-  const outcome = measureFault({ ...scenario, deployment: local, clients }, injections, 1);
+  const outcome = measureFault({ ...scenario, deployment: local }, injections, 1);
   expect(outcome.withoutWrites).toBeGreaterThanOrEqual(20_000);
 });
