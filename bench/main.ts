@@ -20,8 +20,12 @@ type Figures = Record<string, number>;
 function measureRound(workloads: readonly Workload[], builds: readonly string[], round: number): Figures[] {
   const sides = builds.map((build) => ({ build, figures: {} as Figures }));
   for (const workload of workloads)
-    for (const { build, figures } of round % 2 === 0 ? sides : sides.toReversed())
-      Object.assign(figures, workload(build));
+    for (const { build, figures } of round % 2 === 0 ? sides : sides.toReversed()) {
+      const measured = workload(build);
+      Object.assign(figures, measured);
+      const [title, value] = Object.entries(measured)[0]!;
+      if (builds.length > 1) process.stderr.write(`  ${title}: ${threeDigits(value)} in ${build}\n`);
+    }
   return sides.map(({ figures }) => ({ ...figures, ...growthOf(figures) }));
 }
 

@@ -76,7 +76,7 @@ function commandsOf(examples: string, isQuick: boolean): Record<string, string[]
 
 /** @param inputs the checkout whose examples are used */
 export function workloadsOf(inputs: string, scratch: string, isQuick: boolean): Workload[] {
-  const seconds = isQuick ? 0.5 : 6;
+  const seconds = isQuick ? 0.5 : 4.5;
   const warm: Workload = (build) => {
     const { runMs, peakMb } = warmRuns(build, join(inputs, ONE_MINUTE), seconds);
     return { [WARM_RUN]: runMs, '  peak memory (MB)': peakMb };

@@ -9,8 +9,7 @@ export const inPairs = <Item>(items: readonly Item[]) =>
   pairsOf(items).map((pair) => ({ kind: 'array', items: pair }) as const);
 
 export function switchesProtocol(message: Reply | Push): message is Reply & { switchesTo: Protocol } {
-  // Every reply passes here, and `in` takes several times as long as reading the field.
-  return (message as { switchesTo?: Protocol }).switchesTo !== undefined;
+  return 'switchesTo' in message;
 }
 
 /** Converts the outermost level only. An `int64` stays if a number would round it. */

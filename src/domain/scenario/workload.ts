@@ -9,8 +9,8 @@ const MIN_INTERVAL_US = 380;
 /** The servers start and sync for this long before the Sentinels start. */
 const START_UP_US = 10 * SECOND_US;
 const EVENT_CPU_US = 0.5;
-/** A Sentinel's timer visits every instance that it knows. With this many, an event costs twice as much. */
-const INSTANCES_PER_DOUBLING = 25;
+/** A large cluster outgrows the processor's caches. With this many instances per Sentinel, an event costs twice as much. */
+const INSTANCES_PER_DOUBLING = 250;
 const REQUEST_CPU_US = 2;
 /** In a long run the keys outlive the young generation, and the garbage collector takes most of the time. */
 const LONG_RUN = { writes: 100_000, writeCpuUs: 8 };

@@ -2,11 +2,9 @@
  * Decides that a cluster has recovered for good: whatever remains of the run would bring no failover, resync,
  * write downtime or lost write. Where that is in doubt, the answer is no and the run goes on.
  */
-import { isPodEvent } from '../../../models/events.ts';
-import { kubeletOf } from '../../simulation/kubernetes/kubelet.ts';
-import { isHealthy } from '../../simulation/run/clusterHealth.ts';
-import { firstMaster } from '../../simulation/run/masterGroups.ts';
+
 import { writeKey } from '../../../models/client/state.ts';
+import { isPodEvent } from '../../../models/events.ts';
 import { hasKey, type RedisState, redisView } from '../../../models/redis/index.ts';
 import { memoryBytes } from '../../../models/redis/keyspace.ts';
 import { MASTER, SENTINEL, SLAVE } from '../../../models/sentinel/flags.ts';
@@ -14,8 +12,12 @@ import { type Instance, linkOf, masterOf, type SentinelState } from '../../../mo
 import { gapsOf } from '../../domain/runResult/measureClient.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
 import { type EventKind, pendingEvents } from '../../engine/eventQueue.ts';
+import type { World } from '../../engine/world.ts';
 import type { WorldState } from '../../engine/worldState.ts';
+import { kubeletOf } from '../../simulation/kubernetes/kubelet.ts';
 import { writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
+import { isHealthy } from '../../simulation/run/clusterHealth.ts';
+import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import {
   masterForClient,
   processOf,
@@ -28,6 +30,8 @@ import { isLeavingOldMaster } from './clientProbes.ts';
 
 /** Every client must have written without a gap for this long. */
 const WRITING_US = 2 * SECOND_US;
+/** At a slower pace, a small delay would count as write downtime. */
+const MAX_WRITE_INTERVAL_US = 200_000;
 /** With more latency or shorter timeouts, a healthy node can miss a deadline now and then. */
 const MAX_LATENCY_US = 20_000;
 const MIN_DOWN_AFTER_MS = 1000;
@@ -47,7 +51,7 @@ export function isSteady(simulation: Simulation): boolean {
   // Health checks act long after a fault.
   if ((deployment.proxies ?? []).length > 0) return false;
   const { state } = cluster.world;
-  if (!hasOnlyRoutineEvents(state)) return false;
+  if (!hasOnlyRoutineEvents(state) || hasScriptConnection(cluster.world)) return false;
   const [servers, sentinels] = [runningRedis(cluster), runningSentinels(cluster)];
   if (servers.length + sentinels.length < deployment.redis.length + deployment.sentinels.length) return false;
   const serverByRunId = new Map(servers.map((server) => [server.state.runId, server.state]));
@@ -70,12 +74,16 @@ const PODS_QUIET_US = 10 * SECOND_US;
 function arePodsSteady(simulation: Simulation): boolean {
   const { cluster, recorder } = simulation;
   const { deployment, clients } = cluster.scenario;
-  const lastChange = recorder.announcements.findLast(({ event }) => isPodEvent(event) || ROLE_EVENTS.has(event));
+  const lastChange = recorder.announcements.findLast(
+    ({ event }) => isPodEvent(event) || ROLE_EVENTS.has(event),
+  );
   const growthBytes = BYTES_PER_WRITE * remainingWritesOf(simulation);
   return (
     cluster.world.nowUs - Math.max(simulation.zeroUs, lastChange?.atUs ?? 0) >= PODS_QUIET_US &&
     isHealthy(cluster, firstMaster(deployment)) &&
-    kubeletOf(cluster.world)!.podStatuses().every(({ isReady }) => isReady) &&
+    kubeletOf(cluster.world)!
+      .podStatuses()
+      .every(({ isReady }) => isReady) &&
     runningRedis(cluster).every(({ state }) => isServerSteady(state, growthBytes)) &&
     runningSentinels(cluster).every(({ state }) => reachesItsMasters(state)) &&
     clients.every((client) => isClientSteady(simulation, client))
@@ -94,6 +102,13 @@ function reachesItsMasters(sentinel: SentinelState): boolean {
 
 function hasOnlyRoutineEvents({ queue }: WorldState): boolean {
   return pendingEvents(queue).every(({ kind }) => ROUTINE_EVENTS.has(kind));
+}
+
+/** A container's script that waits for a reply has no timer, but may still act. */
+function hasScriptConnection({ plan, state }: World): boolean {
+  return state.processes.some(
+    ({ ends }, index) => plan.programs[index]!.isContainer && ends.some((end) => end?.open),
+  );
 }
 
 /** False while data may still arrive from the time of the fault, or a process has yet to notice a dead connection. */
@@ -161,7 +176,8 @@ function isSentinelSteady(
 
 /** True if the client has gone down with its host, or its writes reach the master at a steady pace. */
 function isClientSteady({ cluster, zeroUs }: Simulation, client: ClientPlan): boolean {
-  if (client.writeUs === null || client.busy !== undefined) return false;
+  if (client.writeUs === null || client.writeUs > MAX_WRITE_INTERVAL_US || client.busy !== undefined)
+    return false;
   const master = masterForClient(cluster, client);
   if (master === null) return false;
   const server = processOf(cluster, master).state as RedisState;

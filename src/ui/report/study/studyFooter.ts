@@ -1,6 +1,6 @@
 /** The assumptions and next steps that end every report of a study. */
 import type { Answer } from '../../../analysis/study/studyResult.ts';
-import { formatNumber } from '../../../util/text/format.ts';
+import { formatNumber, pluralize } from '../../../util/text/format.ts';
 import { assumptionItems, hostNoun } from '../footer.ts';
 
 function rangeText(values: readonly number[]): string {
@@ -9,13 +9,13 @@ function rangeText(values: readonly number[]): string {
 }
 
 /** What only a study assumes. */
-export function studyAssumptions({ setup, seed }: Answer): string[] {
+export function studyAssumptions({ setup, runs, seed }: Answer): string[] {
   const { hosts, hostCounts, dataMegabytes, faultPreset } = setup;
   return [
     ...(hosts === null ? [`${rangeText(hostCounts)} ${hostNoun(setup)}s`] : []),
     `${rangeText(dataMegabytes)} MB of data`,
     `${faultPreset ?? 'custom'} fault rates`,
-    `seed ${seed}`,
+    `${pluralize(runs, 'run')} in all, seed ${seed}`,
   ];
 }
 
