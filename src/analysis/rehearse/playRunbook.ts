@@ -163,14 +163,17 @@ async function playScript(
       : `line ${statement.line} ends the script in the simulation ("${lastMessageOf(last)}")`;
     return playScript(runbook, stage, new Map([...omitted, [statement.line, reason]]));
   }
-  const cause =
-    needsArguments || (lacksArguments(runbook, stage.scriptArgs) && !hasFailed)
-      ? 'the script was given no arguments'
-      : hasFailed
-        ? `the script exits in step ${last.step.n}`
-        : 'the script takes another path';
-  for (const step of unreached)
-    judgements.set(step, skipped(step.skipReason ?? `the step is never reached, because ${cause}`));
+  const reasonFor = (step: Step): string => {
+    const never = 'the step is never reached, because the script';
+    if (needsArguments || (lacksArguments(runbook, stage.scriptArgs) && !hasFailed))
+      return `${never} was given no arguments`;
+    if (!hasFailed || runs.some((run) => run.step.n > step.n && run.step.n <= last.step.n))
+      return `${never} takes another path`;
+    return ending?.verdict === 'wrong'
+      ? `${never} exits in step ${last.step.n}`
+      : `the simulation of the script ends in step ${last.step.n}`;
+  };
+  for (const step of unreached) judgements.set(step, skipped(step.skipReason ?? reasonFor(step)));
   for (const [index, { step }] of runs.entries()) {
     const next = runs[index + 1]?.step;
     const calls = step.lines.some(({ text }) =>

@@ -48,7 +48,6 @@ export const UNSIMULATED_PROGRAMS: readonly string[] = PROGRAMS_BY_REACH.flatMap
 
 /** A script that is missing may do anything, and an unknown program is taken for an application. */
 export function reachOfProgram(name: string): GapReach {
-  if (/\.(?:sh|ps1|bat)$/.test(name)) return name.startsWith('source ') ? 'output' : 'setup';
-  if (name.startsWith('source ')) return 'output';
+  if (/\.(?:sh|ps1|bat)$/.test(name)) return 'setup';
   return PROGRAMS_BY_REACH.find(([, names]) => names.includes(name))?.[0] ?? 'data';
 }

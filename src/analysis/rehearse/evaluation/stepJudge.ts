@@ -1,6 +1,5 @@
 /** Gives a step its verdict: `wrong` needs a finding that rests only on what was simulated. */
 import type { DockerHost } from '../../../experiment/host/dockerHost.ts';
-import { formatList } from '../../../util/text/format.ts';
 import type { Runbook } from '../parser/runbook.ts';
 import type { LineResult, StepRun } from '../runbookExecutor.ts';
 import { clusterContextOf, DisruptionTracker } from './clusterContext.ts';
@@ -62,9 +61,7 @@ export class StepJudge {
         result.records.length > 0 || (testsReply && unknownInput === undefined && result.gaps.length === 0),
     );
     const problem =
-      gaps.length > 0
-        ? formatList([...new Set(gaps.map(({ reason }) => reason))].slice(0, 2))
-        : known.map((each) => each.unknownInput ?? each.shellProblem).find(Boolean);
+      gaps[0]?.reason ?? known.map((each) => each.unknownInput ?? each.shellProblem).find(Boolean);
     // A wait is a step only if it waits for something that was simulated.
     const waits = lineResults.some(sleeps) && this.#wasLastCommandFollowed();
     if (!hasEvidence && (problem !== undefined || !waits)) return problem ?? NO_EFFECT;

@@ -10,7 +10,7 @@ import type { CommandLine } from './runbook.ts';
 
 /** Matches a placeholder that the reader must fill in, such as `<host>` or `YOUR_PASSWORD`. */
 const PLACEHOLDER =
-  /<(?!<)\p{L}[\p{L}\w .:/|-]*[\p{L}\w]>|\$\{?\bYOUR_|\bYOUR[-_][A-Z]|\byour[-_]\w+|\{\{\s*[a-z_]+\s*\}\}(?!')|\b[xX]{3}\.[xX]{3}|\[(?:your|the)[ -][a-z -]+\]|[[{](?<!\$\{)(?:service|container|node|host|pod|master|sentinel|port|password)(?:[ _-]\w+)*[\]}]|(?<=\s)\/path\/to\//u;
+  /<(?!<)\p{L}[\p{L}\w .:/|-]*[\p{L}\w]>|\$\{\w+ [\w ]+\}|\$\{?\bYOUR_|\bYOUR[-_][A-Z]|\byour[-_]\w+|\{\{\s*[a-z_]+\s*\}\}(?!')|\b[xX]{3}\.[xX]{3}|\[(?:your|the)[ -][a-z -]+\]|[[{](?<!\$\{)(?:service|container|node|host|pod|master|sentinel|port|password)(?:[ _-]\w+)*[\]}]|(?<=\s)\/path\/to\//u;
 
 export function findPlaceholder(text: string): string | null {
   const bare = text

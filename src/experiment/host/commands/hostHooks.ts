@@ -17,10 +17,7 @@ const PROMPT_S = 10;
 
 /** Returns a command that succeeds without output and is noted as a gap. */
 export function standIn(host: DockerHost, program: string): ShellCommand {
-  const what = program.startsWith('source ') ? `${program.slice(7)} is missing` : undefined;
-  return host.withGapUse(() =>
-    host.notFollowed(what ?? `sentinelsim does not simulate ${program}`, reachOfProgram(program)),
-  );
+  return host.withGapUse(() => host.notSimulated(program, reachOfProgram(program)));
 }
 
 function loopGuard(host: DockerHost, kind: LoopKind): () => boolean {
@@ -55,6 +52,10 @@ export function shellHooksOf(host: DockerHost): ShellHooks {
       const reason =
         event === 'prompt' ? 'the script asks for input' : 'a background job ran in the foreground';
       host.notFollowed(reason, 'detail');
+    },
+    toleratesMissing(path) {
+      host.notFollowed(`the file ${path} is missing`, 'output');
+      return host.setting.isLenient === true;
     },
     standInFor: (program) => (host.setting.isLenient === true ? standIn(host, program) : null),
   };

@@ -14,13 +14,8 @@ import {
   type ShellCommand,
   successResult,
 } from './command.ts';
-import {
-  CONTEXT_VARIABLES,
-  Instrumenter,
-  SCRIPT_VARIABLE,
-  SECONDS_VARIABLE,
-  SUPPORT_COMMANDS,
-} from './instrumentScript.ts';
+import { callOf, exportsOf } from './commandCall.ts';
+import { Instrumenter, SCRIPT_VARIABLE, SECONDS_VARIABLE, SUPPORT_COMMANDS } from './instrumentScript.ts';
 import {
   LINE_MARKER_COMMAND,
   type MarkedStatement,
@@ -30,6 +25,7 @@ import {
   withLineMarkers,
   withoutMarkers,
 } from './lineMarkers.ts';
+import { loadStatements } from './loadStatements.ts';
 import { type ShellHooks, supportCommands } from './supportCommands.ts';
 import { quoted, type Script, type Statement, simpleCommand, statementOf } from './syntaxNodes.ts';
 
@@ -54,12 +50,6 @@ const TRANSIENT_VARIABLES =
   /^(?:SIM_(?:PIPED|FED|ASKED|RAN)$|TYPED$|OPTIND$|SHELLOPTS$|BASHOPTS$|IFS$|OLDPWD$|PWD$|_$|\W|\d)/;
 /** Set by each marker, so that its absence shows a result with the initial variables. */
 const RAN_VARIABLE = 'SIM_RAN';
-const DECODER = new TextDecoder();
-
-/** Decodes stdin, which the shell passes as a string with one character per byte, as UTF-8. */
-function decodeStdin({ stdin }: CommandContext): string {
-  return DECODER.decode(Uint8Array.from(String(stdin ?? ''), (char) => char.charCodeAt(0)));
-}
 
 export interface ShellOptions {
   readonly fs: IFileSystem;
@@ -115,7 +105,15 @@ export class Shell {
     for (const [name, command] of Object.entries({ ...support, ...options.commands }))
       this.#define(name, command);
     this.#register(LINE_MARKER_COMMAND, (args, context) => this.#mark(args, context));
-    this.#register(SUPPORT_COMMANDS.load, (args, context) => this.#load(args, context));
+    this.#register(SUPPORT_COMMANDS.load, async (args, context) => {
+      const result = await loadStatements(args, context, {
+        instrumenter: this.#instrumenter,
+        hooks,
+        parse: (text) => this.#parse(text),
+      });
+      this.#defineStandIns();
+      return result;
+    });
     this.#bash.registerTransformPlugin({
       name: 'instrument',
       transform: ({ ast }) => ({ ast: this.#transform(ast) }),
@@ -138,7 +136,7 @@ export class Shell {
   }
 
   #define(name: string, command: ShellCommand): void {
-    this.#register(name, (args, context) => command(this.#callOf(args, context, LIBRARY_COMMANDS.has(name))));
+    this.#register(name, (args, context) => command(callOf(args, context, LIBRARY_COMMANDS.has(name))));
   }
 
   /** Adds the simulated time since the last command to `$SECONDS`, which a script may have set meanwhile. */
@@ -165,47 +163,6 @@ export class Shell {
       return this.#bash.transform(text).ast.statements;
     } finally {
       this.#isParsing = false;
-    }
-  }
-
-  /** Puts the statements of a `source` or `eval` into the group that runs next. */
-  async #load(
-    [id, name, ...args]: readonly string[],
-    { fs, cwd, env }: CommandContext,
-  ): Promise<CommandResult> {
-    const site = this.#instrumenter.loadSites[Number(id)];
-    if (site === undefined) return successResult();
-    if (name === 'call') {
-      const command =
-        args.length === 0 ? simpleCommand(':') : simpleCommand(args[0]!, ...args.slice(1).map(quoted));
-      site.group.body = this.#instrumenter.instrument(
-        [statementOf([{ ...command, assignments: site.assignments }])],
-        site.context,
-      );
-      this.#defineStandIns();
-      return successResult();
-    }
-    const [path = ''] = args;
-    try {
-      const text = name === 'eval' ? args.join(' ') : await fs.readFile(fs.resolvePath(cwd, path));
-      const variable = name === 'eval' ? SCRIPT_VARIABLE : `${SCRIPT_VARIABLE}_${id}`;
-      if (name !== 'eval') env.set(variable, path);
-      const statements = this.#instrumenter.instrument(this.#parse(text), site.context, variable);
-      // `return` ends a sourced file as it ends a function.
-      const body = { type: 'Group', body: statements, redirections: [] };
-      const definition = { type: 'FunctionDef', name: variable, body, redirections: [] };
-      site.group.body =
-        name !== 'eval' && /^(?:\S.*)?\breturn\b/m.test(text)
-          ? [statementOf([definition, simpleCommand(variable)])]
-          : statements;
-      this.#defineStandIns();
-      return successResult();
-    } catch {
-      site.group.body = [];
-      const message =
-        name === 'eval' ? 'bash: eval: syntax error' : `bash: ${path}: No such file or directory`;
-      const standIn = name === 'eval' ? null : this.#options.hooks?.standInFor(`source ${path}`);
-      return standIn == null ? errorResult(message) : standIn({ args: [] } as unknown as CommandCall);
     }
   }
 
@@ -237,27 +194,6 @@ export class Shell {
     statements = [...preamble, ...this.#instrumenter.instrument(statements)];
     this.#defineStandIns();
     return { ...ast, statements };
-  }
-
-  #callOf(args: readonly string[], context: CommandContext, hasBuiltin: boolean): CommandCall {
-    const env = context.exportedEnv ?? {};
-    const isFlagSet = (name: string) => env[name] === '1';
-    const hasStdin = isFlagSet(CONTEXT_VARIABLES.hasStdin);
-    const { cwd, fs } = context;
-    return {
-      args,
-      stdin: hasStdin ? decodeStdin(context) : '',
-      env,
-      cwd,
-      fs,
-      isStdoutTty: !isFlagSet(CONTEXT_VARIABLES.isPiped),
-      isStdinTty: !hasStdin || isFlagSet('TYPED'),
-      isCondition: isFlagSet(CONTEXT_VARIABLES.isCondition),
-      run: (text, stdin, folder = cwd) =>
-        context.exec!(exportsOf(env) + text, { cwd: folder, env, ...(stdin === undefined ? {} : { stdin }) }),
-      runBuiltin: (builtinArgs) =>
-        hasBuiltin ? context.origCommand!([...builtinArgs]) : context.exec!('false', { cwd }),
-    };
   }
 
   async #runChild(
@@ -357,12 +293,6 @@ export class Shell {
     });
     return { stdout, stderr, exitCode };
   }
-}
-
-/** Returns an `export` line for the variables, which child commands would not inherit otherwise. */
-function exportsOf(env: Readonly<Record<string, string>>): string {
-  const names = Object.keys(env).filter((name) => /^[A-Za-z_]\w*$/.test(name));
-  return names.length === 0 ? '' : `export ${names.join(' ')}\n`;
 }
 
 /** Rewrites aliases such as `alias r='redis-cli -a pw'` as functions, which persist between inputs. */

@@ -19,6 +19,8 @@ export interface ShellHooks {
   note(event: 'background' | 'prompt'): void;
   /** Returns a stand-in for a program that the shell lacks. Null if calling it is an error. */
   standInFor(program: string): ShellCommand | null;
+  /** Called for a missing file that a script sources. Returns whether the script may go on without it. */
+  toleratesMissing(path: string): boolean;
   /** Returns the paths that a script's relative path may mean, the literal one first. */
   pathsFor?(path: string, cwd: string): readonly string[];
 }
@@ -105,6 +107,13 @@ export function supportCommands(shell: SupportedShell): Record<string, ShellComm
         () => successResult(),
       ]),
     ),
+    // The library's `mktemp` needs a file system that can create files exclusively.
+    mktemp: async ({ args, fs }) => {
+      let path = '/tmp/tmp.1';
+      for (let count = 2; await fs.exists(path); count++) path = `/tmp/tmp.${count}`;
+      await (args.some((arg) => /^-\w*d/.test(arg)) ? fs.mkdir(path) : fs.writeFile(path, ''));
+      return successResult(`${path}\n`);
+    },
     realpath: ({ args, fs, cwd }) => successResult(`${fs.resolvePath(cwd, args.at(-1) ?? '.')}\n`),
   };
 }
