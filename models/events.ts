@@ -155,6 +155,8 @@ export const EVENT_TOPICS = {
   'Redis: writes and disk': {
     'writes-refused': logLine('notice', 'the master starts rejecting writes with -NOREPLICAS'),
     'writes-accepted': logLine('notice', 'the master accepts writes again'),
+    'writes-paused': logLine('verbose', 'CLIENT PAUSE holds all writes (recorded only on pods)'),
+    'writes-unpaused': logLine('verbose', 'the pause of CLIENT PAUSE has ended (recorded only on pods)'),
     'disk-error': logLine('warning', 'a save failed, so writes and PING may get -MISCONF'),
     'saved-rdb': logLine('notice', 'a snapshot was written'),
   },

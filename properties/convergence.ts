@@ -178,7 +178,7 @@ export const convergence: Property = {
     'After all faults are repaired, each group ends with one master. All Sentinels report it, all replicas are connected, and writes succeed.',
   assumptions: [
     WRITES_FLOW_ASSUMPTION,
-    'the whole run is unattended and every server can write its config file (otherwise it may restart as a replica of its own replica)',
+    'the whole run is unattended, there are no pods, and every server can write its config file (otherwise it may restart as a replica of its own replica)',
     'two masters with one configuration epoch are tolerated after overlapping failovers (S-HELLO-10, S-SWITCH-2, S-ELECT-7)',
   ],
   rules: ['S-HELLO-10', 'S-ROLE-5', 'S-ROLE-6', 'S-SWITCH-2', 'S-ELECT-7'],

@@ -1,5 +1,5 @@
 /** Restricts a checker to the part of a run in which its property's precondition holds. */
-import { preconditionEndUs } from './preconditions.ts';
+import { eventsThatEnd, preconditionEndUs } from './preconditions.ts';
 import { type CheckContext, type Checker, NOOP_CHECKER, type Property } from './property.ts';
 
 /**
@@ -8,14 +8,19 @@ import { type CheckContext, type Checker, NOOP_CHECKER, type Property } from './
  */
 export function createGuardedChecker(property: Property, context: CheckContext): Checker {
   const { cluster, zeroUs, lookAt } = context;
-  const endUs = zeroUs + preconditionEndUs(property.arena, cluster.scenario);
+  let endUs = zeroUs + preconditionEndUs(property.arena, cluster.scenario);
   if (endUs <= zeroUs) return NOOP_CHECKER;
-  if (endUs === Number.POSITIVE_INFINITY) return property.begin(context);
+  const endingEvents = eventsThatEnd(property.arena, cluster.scenario);
+  if (endingEvents !== null) {
+    cluster.world.bus.on('announce', ({ event, atUs }) => {
+      if (endingEvents.has(event)) endUs = Math.min(endUs, atUs);
+    });
+  } else if (endUs === Number.POSITIVE_INFINITY) return property.begin(context);
   const preconditionHolds = () => cluster.world.nowUs < endUs;
   const checker = property.begin({
     ...context,
     lookAt(atUs, callback) {
-      if (atUs < endUs) lookAt(atUs, callback);
+      if (atUs < endUs) lookAt(atUs, () => preconditionHolds() && callback());
     },
   });
   const { probed, acted } = checker;

@@ -2,6 +2,7 @@
 import type { RedisState } from '../models/redis/index.ts';
 import type { Keyspace } from '../models/redis/keyspace.ts';
 import type { Scenario } from '../src/domain/scenario/scenario.ts';
+import { hasContainer } from '../src/simulation/run/scriptedNodes.ts';
 import { forEachServer } from './clusterQueries.ts';
 import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
 import { createRestartDetector, type Restart, targetMatcher } from './restartTracking.ts';
@@ -33,7 +34,7 @@ function roleChecker(context: CheckContext): Checker {
   const mayHaveUnsavedRole = targetMatcher(context, targetsWithUnsavedRole(scenario));
   const checkRestart = ({ process, node, before, after }: Restart) => {
     const isWritable = before.configFile === 'writable';
-    if (isWritable && mayHaveUnsavedRole(node)) return;
+    if (hasContainer(scenario.deployment, node) || (isWritable && mayHaveUnsavedRole(node))) return;
     findings.witness();
     const expectedRole = isWritable
       ? before.config.replicaof
@@ -52,6 +53,7 @@ export const restartKeepsTheRole: Property = {
   arena: 'always',
   assumptions: [
     'a server with a writable config file is checked only if no operator sends it REPLICAOF and its disk is never full',
+    'not checked for a server in a pod or with a start script, which chooses its role',
   ],
   parameters: [],
   witness: 'a server restarted',
@@ -201,7 +203,12 @@ function dataChecker(context: CheckContext): Checker {
     const data = persisted[process]!;
     const size = data.guaranteedSize(before, after);
     data.recordRestart(after, size);
-    if (isRestored(node) || size.keys + size.populated === 0) return;
+    if (
+      isRestored(node) ||
+      hasContainer(cluster.scenario.deployment, node) ||
+      size.keys + size.populated === 0
+    )
+      return;
     findings.witness();
     const missingCount = countMissingKeys(after.keyspace, before.keyspace, size);
     if (missingCount > 0)
@@ -249,6 +256,7 @@ export const restartKeepsTheData: Property = {
   assumptions: [
     'not checked from the load of a full resync until the first AOF is written (R-AOF-6), after a failed AOF write, after a backup is restored, or after power loss with appendfsync everysec and a clock that was set back, which suspends fsync (R-AOF-3)',
     'fsyncs are fast (R-AOF-2)',
+    'not checked for a server in a pod or with a start script, whose files may not survive',
   ],
   parameters: ['appendonly', 'appendfsync', 'save'],
   formula:

@@ -171,7 +171,7 @@ function administer(
       pauseClients(state, host, request.timeoutMs, request.writesOnly);
       return OK;
     case 'CLIENT UNPAUSE':
-      unpauseClients(state);
+      unpauseClients(state, host);
       return OK;
     case 'SCRIPT KILL':
       return NOT_BUSY;

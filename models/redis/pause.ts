@@ -37,17 +37,19 @@ export function pauseClients(state: RedisState, host: Host, timeoutMs: number, w
   pauses.clientUs = Math.max(pauses.clientUs, host.nowUs + timeoutMs * 1000);
   pauses.clientAll = !writesOnly || (active && pauses.clientAll);
   state.rescheduleNeeded = true;
+  host.announce('writes-paused', String(timeoutMs));
 }
 
 /** CLIENT UNPAUSE, or the end of CLIENT PAUSE's time. */
-export function unpauseClients(state: RedisState): void {
+export function unpauseClients(state: RedisState, host: Host): void {
+  if (state.pauses.clientUs > 0) host.announce('writes-unpaused', '');
   state.pauses.clientUs = 0;
   state.pauses.clientAll = false;
 }
 
 /** Evaluated by serverCron. */
 export function expirePause(state: RedisState, host: Host): void {
-  if (state.pauses.clientUs > 0 && host.nowUs >= state.pauses.clientUs) unpauseClients(state);
+  if (state.pauses.clientUs > 0 && host.nowUs >= state.pauses.clientUs) unpauseClients(state, host);
 }
 
 /** With no pause left, held clients may go on in the order in which they were held. */

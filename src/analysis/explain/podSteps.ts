@@ -3,6 +3,7 @@ import { isPodEvent, type PodEventName } from '../../../models/events.ts';
 import { eventsOfIncarnation, startsAsReplica } from '../../domain/runResult/incarnations.ts';
 import { podEventText } from '../../domain/runResult/podEvents.ts';
 import type { RunEvent } from '../../domain/runResult/runDocument.ts';
+import { formatExactMs } from '../../util/text/format.ts';
 import type { EventContext } from './eventContext.ts';
 import type { Evidence } from './evidence.ts';
 import { type Importance, type Step, step } from './explanation.ts';
@@ -25,10 +26,12 @@ const IMPORTANCE: Readonly<Record<PodEventName, Importance>> = {
 };
 
 /**
- * Describes the role in which a server in a pod comes back, such as `starts as a master`. Null unless the event
- * is such a start.
+ * Describes what a pod's scripts made a server do: pause its writes, or come back in a role, such as `starts as
+ * a master`. Null for any other event.
  */
-export function podRestartText({ document, nodeLabels }: EventContext, event: RunEvent): string | null {
+export function podServerText({ document, nodeLabels }: EventContext, event: RunEvent): string | null {
+  if (event.event === 'writes-paused')
+    return `pauses writes for up to ${formatExactMs(Number(event.message))} (CLIENT PAUSE)`;
   if (event.event !== 'ready' || !nodeLabels.redis.includes(event.node)) return null;
   const isRestart = document.events.some(
     (each) => each.node === event.node && each.t <= event.t && RESTART_EVENTS.has(each.event),
@@ -46,13 +49,13 @@ export function podRestartText({ document, nodeLabels }: EventContext, event: Ru
 
 const RESTART_EVENTS: ReadonlySet<string> = new Set(['pod-started', 'container-restarted']);
 
-/** Null unless the event is a pod event, or the restart of a server in a pod. */
+/** Null unless the event is a pod event, or one that `podServerText` describes. */
 export function podStep({ context }: Evidence, event: RunEvent): Step | null {
   const { t, node } = event;
   if (isPodEvent(event.event))
     return step(t, node, podEventText(event), { importance: IMPORTANCE[event.event] });
-  const restart = podRestartText(context, event);
-  return restart === null ? null : step(t, node, restart, { importance: 'high' });
+  const text = podServerText(context, event);
+  return text === null ? null : step(t, node, text, { importance: 'high' });
 }
 
 /** Returns the steps of a server's pod between two times, and those of a termination that is under way at `from`. */

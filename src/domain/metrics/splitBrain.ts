@@ -11,7 +11,7 @@ import type { RunDocument, RunEvent } from '../runResult/runDocument.ts';
 import { initialMastersOf } from './initialMasters.ts';
 
 /** A condition that keeps a server from accepting writes. */
-type WriteBlocker = 'replica' | 'ended' | 'loading' | 'refusing';
+type WriteBlocker = 'replica' | 'ended' | 'loading' | 'refusing' | 'paused';
 
 /** Event → the blocker that it adds, or removes if prefixed with `-`. */
 const BLOCKER_CHANGES: ReadonlyMap<string, WriteBlocker | `-${WriteBlocker}`> = new Map([
@@ -22,6 +22,8 @@ const BLOCKER_CHANGES: ReadonlyMap<string, WriteBlocker | `-${WriteBlocker}`> = 
   ['loaded', '-loading'],
   ['writes-refused', 'refusing'],
   ['writes-accepted', '-refusing'],
+  ['writes-paused', 'paused'],
+  ['writes-unpaused', '-paused'],
 ]);
 
 interface BlockerChange {
@@ -104,6 +106,7 @@ function changesOf({ events, actions }: Pick<RunDocument, 'events' | 'actions'>)
     if (event !== 'ready') continue;
     const later = eventsOfIncarnation(events, each);
     changes.push(
+      { t, node, what: '-paused' },
       { t, node, what: startsAsReplica(later) ? 'replica' : '-replica' },
       { t, node, what: minReplicasBlockerAfterStart(later) },
     );

@@ -10,13 +10,17 @@ import type { SimulationEvent, World } from '../../engine/world.ts';
 import { toMs } from '../../util/time.ts';
 
 const RECENT_EVENTS = 1000;
+/** Redis logs no pause. A timeline shows its own commands, but not those of a pod's hook. */
+const PAUSE_EVENTS: ReadonlySet<string> = new Set(['writes-paused', 'writes-unpaused']);
 
 export class Recorder {
   readonly announcements: SimulationEvent[] = [];
 
   constructor(world: World) {
     const listen = (simulationEvent: SimulationEvent) => {
-      if (isLogged(simulationEvent.event)) this.announcements.push(simulationEvent);
+      const { event } = simulationEvent;
+      if (isLogged(event) || (world.podNetwork !== null && PAUSE_EVENTS.has(event)))
+        this.announcements.push(simulationEvent);
     };
     world.bus.on('announce', listen);
   }

@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { catalogue } from '../../../properties/catalogue.ts';
+import { checkRun } from '../../../properties/checkRun.ts';
 import { explainRun } from '../../../src/analysis/explain/explain.ts';
 import { stepSentence } from '../../../src/analysis/explain/explanation.ts';
 import { runMetricsOf } from '../../../src/domain/metrics/runMetrics.ts';
@@ -6,6 +8,11 @@ import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 import { diagnosticsOf } from '../../support/inputFiles.ts';
 import { preparePods, runPods } from './podRuns.ts';
+
+/** The others simulate further runs. */
+const PROPERTIES = catalogue.filter(
+  ({ holds, name }) => holds && !/^(same-seed|nothing-before|forks)/.test(name),
+);
 
 describe('replacement', () => {
   test.each([
@@ -124,6 +131,23 @@ test('a restored snapshot repeats a rollout exactly', () => {
   });
   expect(first!.filter(({ event }) => event === 'pod-ready')).toHaveLength(3);
   expect(second).toEqual(first);
+});
+
+test('a hook that pauses writes before it hands over causes no split brain, and breaks no property', () => {
+  const handOver = (first) => {
+    const script = `${first}; redis-cli -p 26379 sentinel failover shop; sleep 5`;
+    const preStop = { handler: { kind: 'exec', command: ['sh', '-c', script] } };
+    const sentinel = { preStop: { handler: { kind: 'sleep', durationMs: 5000 } } };
+    return checkRun(
+      preparePods([{ 'delete-pod': 'db-0' }], { redis: { preStop }, sentinel, durationS: 20 }),
+      1,
+      PROPERTIES,
+    );
+  };
+  const paused = handOver('redis-cli client pause 9000 write');
+  expect(runMetricsOf(paused.document)).toMatchObject({ failovers: 1, twoMasters: 0, lost: 0 });
+  expect(paused.judgements.flatMap(({ verdict }) => verdict.violation ?? [])).toEqual([]);
+  expect(runMetricsOf(handOver('true').document).twoMasters).toBeGreaterThan(4000);
 });
 
 test('explain tells what the pod did instead of a failover', () => {

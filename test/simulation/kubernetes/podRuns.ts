@@ -21,22 +21,26 @@ const baseScenario = lazy(() =>
 
 export interface PodPlan {
   readonly durationS?: number;
-  /** Replace fields of the StatefulSet, of each server's container, and of the data volumes. */
+  /** Replace fields of the StatefulSet, of each server's and Sentinel's container, and of the data volumes. */
   readonly workload?: object;
   readonly redis?: object;
+  readonly sentinel?: object;
   readonly data?: object;
 }
 
 export function preparePods(
   entries: readonly object[],
-  { durationS = 40, workload, redis, data }: PodPlan = {},
+  { durationS = 40, workload, redis, sentinel, data }: PodPlan = {},
 ) {
   const base = baseScenario();
   const { kubernetes, containerSetup } = base.deployment;
   const [set] = kubernetes!.workloads;
-  const pods = set!.pods.map(({ containers: [server, sentinel], ...pod }) => ({
+  const pods = set!.pods.map(({ containers: [first, second], ...pod }) => ({
     ...pod,
-    containers: [{ ...server!, ...redis }, sentinel!],
+    containers: [
+      { ...first!, ...redis },
+      { ...second!, ...sentinel },
+    ],
   }));
   const volumes = containerSetup!.volumes.map((each) =>
     each.name.endsWith('/data') ? { ...each, ...data } : each,

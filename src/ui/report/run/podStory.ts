@@ -2,7 +2,7 @@
 import type { PodEventName } from '../../../../models/events.ts';
 import { lookUp } from '../../../../models/lookUp.ts';
 import type { EventContext } from '../../../analysis/explain/eventContext.ts';
-import { podRestartText } from '../../../analysis/explain/podSteps.ts';
+import { podServerText } from '../../../analysis/explain/podSteps.ts';
 import { podEventText } from '../../../domain/runResult/podEvents.ts';
 import type { RunEvent } from '../../../domain/runResult/runDocument.ts';
 import { RANK } from './screenLayout.ts';
@@ -40,8 +40,8 @@ export function podEvents(context: EventContext): StoryEvent[] {
 
 function entryOf(context: EventContext, event: RunEvent): StoryEvent | null {
   const { t: at, node, message } = event;
-  const restart = podRestartText(context, event);
-  if (restart !== null) return { at, text: `${node} ${restart}`, rank: RANK.medium };
+  const text = podServerText(context, event);
+  if (text !== null) return { at, text: `${node} ${text}`, rank: RANK.medium };
   const rank = lookUp(RANKS, event.event);
   // The action already says that the pod is deleted.
   if (rank === undefined || (event.event === 'pod-terminating' && message === 'deleted')) return null;

@@ -51,21 +51,29 @@ function wasBackTooSoon(context: EventContext): boolean {
 }
 
 export function replicasWipedNote(context: EventContext): RunNote | null {
-  const { clients, failovers, actions } = context.document;
+  const { clients, failovers } = context.document;
   const lost = clients.reduce((sum, { lost }) => sum + (lost?.reasons['restarted-with-older-data'] ?? 0), 0);
-  const start = actions.find(({ do: verb, t }) => verb === 'start' && t >= 0);
+  const start = firstRestartOf(context);
   if (lost === 0 || failovers.length > 0 || start === undefined) return null;
   const wiped = eventsOf(context, 'full-resync-done').filter(({ t }) => t > start.t);
   const last = wiped.at(-1);
   if (last === undefined) return null;
   const replicas = formatList([...new Set(wiped.map(({ node }) => node))].sort());
-  const fix = wasBackTooSoon(context)
-    ? 'Fix: Set appendonly yes (and appendfsync always against power loss), or delay the restart until the failover is done.'
-    : 'Fix: Set appendonly yes (and appendfsync always against power loss).';
+  const volume = context.deployment?.kubernetes === undefined ? '' : ' on a persistent volume';
+  const delay = wasBackTooSoon(context) ? ', or delay the restart until the failover is done' : '';
+  const fix = `Fix: Set appendonly yes${volume} (and appendfsync always against power loss)${delay}.`;
   return warning(
-    `${start.args[0]} restarted without ${pluralize(lost, 'write')} that it had not saved. Within ${formatDowntime(last.t - start.t)}, a full resync erased the copy on ${replicas} too. ${fix}`,
+    `${start.node} restarted without ${pluralize(lost, 'write')} that it had not saved. Within ${formatDowntime(last.t - start.t)}, a full resync erased the copy on ${replicas} too. ${fix}`,
     'R-LOSS-7',
   );
+}
+
+/** On pods it is the kubelet that restarts the master, some time after any action. */
+function firstRestartOf(context: EventContext): { readonly t: number; readonly node: string } | undefined {
+  if (context.deployment?.kubernetes !== undefined)
+    return eventsOf(context, 'ready').find(({ t, node }) => t >= 0 && context.nodeLabels.masters.has(node));
+  const start = context.document.actions.find(({ do: verb, t }) => verb === 'start' && t >= 0);
+  return start && { t: start.t, node: String(start.args[0]) };
 }
 
 function findLastStop(context: EventContext, node: string, before: number): RunAction | undefined {

@@ -25,6 +25,7 @@ import {
   missingFailoverRights,
 } from '../../../input/lint/failoverRights.ts';
 import { capitalize, formatDowntime, formatTimeRange, pluralize } from '../../../util/text/format.ts';
+import { formerAddressNote } from './podNotes.ts';
 import {
   failoverWithoutSentinelNote,
   laggingReplicaPromotedNote,
@@ -124,7 +125,8 @@ function isolatedMasterNote(context: EventContext): RunNote | null {
 
 function splitBrainNote(context: EventContext): RunNote | null {
   for (const action of context.document.actions) {
-    if (action.do !== 'start') continue;
+    // A pod starts some time after `start`, and its script chooses the role.
+    if (action.do !== 'start' || action.pods !== undefined) continue;
     for (const node of action.args.flat()) {
       const name = String(node);
       const demotedAt = demotedAfter(context, name, action.t);
@@ -154,7 +156,7 @@ function quickRestartNote(context: EventContext): RunNote | null {
   const kill = actions.find(
     (action) => endsProcess(action) && [...context.nodeLabels.masters].some((m) => actionMentions(action, m)),
   );
-  if (kill === undefined) return null;
+  if (kill === undefined || kill.pods !== undefined) return null;
   const start = actions.find(
     (action) => action.do === 'start' && action.t > kill.t && actionMentions(action, String(kill.args[0])),
   );
@@ -244,6 +246,7 @@ function slowDetectionNote(context: EventContext): RunNote | null {
 }
 
 const NOTE_RULES: readonly NoteRule[] = [
+  formerAddressNote,
   splitViewsNote,
   replicationCycleNote,
   plannedFailoverLossNote,

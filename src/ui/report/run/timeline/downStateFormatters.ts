@@ -1,5 +1,6 @@
 /** Timeline formatters for Sentinel's SDOWN, ODOWN and failover-delay events. */
 
+import { isNumeric } from '../../../../../models/network/address.ts';
 import {
   type EventContext,
   eventsOf,
@@ -47,7 +48,10 @@ function formatNonMasterSdown(context: EventContext, type: string, host: string)
   const subject =
     host === '' ? `a ${kind} with an unresolved hostname` : `${kind} ${shortLabel(context, host)}`;
   return {
-    cell: `${shortLabel(context, host)} down`.trim().slice(0, 7),
+    cell:
+      isNumeric(host) && eventsOf(context, 'pod-started').length > 0
+        ? 'old IP'
+        : `${shortLabel(context, host)} down`.trim().slice(0, 7),
     tone: 'warn',
     key: `sdown:${type}:${host}`,
     windowMs: 2000,

@@ -14,7 +14,7 @@ import {
 } from '../../../../analysis/explain/eventContext.ts';
 import { parseInstance } from '../../../../domain/runResult/eventPayloads.ts';
 import type { RunEvent } from '../../../../domain/runResult/runDocument.ts';
-import { pluralize } from '../../../../util/text/format.ts';
+import { formatExactMs, pluralize } from '../../../../util/text/format.ts';
 import { isLinkLossExplained, isStartShown } from './actionFormatters.ts';
 import type { EventFormatter } from './eventFormatter.ts';
 import { fixedText, textWithMessage } from './fixedTextFormatters.ts';
@@ -185,6 +185,12 @@ export const REDIS_FORMATTERS: Partial<Record<EventName, EventFormatter>> = {
   ),
   'handover-aborted': textWithMessage('ABORT', 'bad', 'aborts FAILOVER and stays master'),
   'writes-refused': formatWritesRefused,
+  'writes-paused': (_context, { node, message }) => ({
+    cell: 'pauses',
+    tone: 'warn',
+    key: `writes-paused:${node}`,
+    text: `pauses writes for up to ${formatExactMs(Number(message))} (CLIENT PAUSE)`,
+  }),
   'writes-accepted': textWithMessage('accepts', 'good', 'accepts writes again'),
   'fatal-config': textWithMessage('refuses', 'bad', 'rejects its configuration', 600_000, 'ends'),
   exited: (context, event) => (isKillShown(context, event) ? null : formatExit(context, event)),
