@@ -73,7 +73,9 @@ function isPlainUse(name: string, args: readonly string[]): boolean {
 
 /** Expansions and commands that compute with their words. */
 function computes(command: Command): boolean {
-  return hasOwnNode(command, ({ type, operation, parameter, name }) => {
+  return hasOwnNode(command, ({ type, operation, parameter, name, pattern }) => {
+    // The parser takes the command `[` for a pattern.
+    if (type === 'Glob' && pattern === '[') return false;
     if (type === 'ParameterExpansion') return operation !== null || String(parameter).includes('[');
     if (type === 'Assignment') return String(name).includes('[');
     return /^(?:Arithmetic|ConditionalCommand|Case$|CStyleFor|Glob|Brace)/.test(String(type));

@@ -9,7 +9,7 @@ import { toResp2 } from '../../domain/resp/respValue.ts';
 export const MASK = '7391046528173950462';
 
 const CHANGING_NAME =
-  /offset|replid|run_?id|seconds|uptime|_time\b|-time\b|lag\b|histlen|changes|memory|total_|instantaneous|_clock|cpu|_clients|keys|sync_(?:full|partial)|ping|refresh|hello|pending/;
+  /offset|replid|run_?id|seconds|uptime|_time\b|time_usec|allocator|^mem_|^count$|_size|_bytes|-time\b|lag\b|histlen|changes|memory|total_|instantaneous|_clock|cpu|_clients|keys|sync_(?:full|partial)|ping|refresh|hello|pending/;
 const INFO_FIELD = /(?<=^|,|:)([\w.]+)([:=])-?[\da-f]+(?:\.\d+[BKMG]?)?(?=,|\r)/gm;
 const MASKED: Reply = { kind: 'bulk', text: MASK };
 

@@ -46,9 +46,11 @@ function footerOf({ runs }: SearchSummary, { space, seed }: SearchPlan, next: re
     return [...labelledRow('Assumes', ['random clusters', method]), ...nextRow(next)];
   const { base } = space;
   const hasLocalClient = base.isDeployment && base.scenario.clients.some(({ at }) => at !== null);
+  const place =
+    base.scenario.deployment.kubernetes === undefined ? "on the master's host" : "in the master's pod";
   return footerLines({
     assumptions: space.kind === 'single' ? assumptionsOf(base.scenario) : assumptionsOfRun(base),
-    alsoAssumes: [...(hasLocalClient ? ["a second client on the master's host"] : []), method],
+    alsoAssumes: [...(hasLocalClient ? [`a second client ${place}`] : []), method],
     next,
   });
 }
