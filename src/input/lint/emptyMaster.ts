@@ -1,12 +1,10 @@
 /** Finds the ways in which the master of a pod may come back without its data. A run must confirm each. */
-import { formatExactMs } from '../../util/text/format.ts';
+import { capitalize, formatExactMs } from '../../util/text/format.ts';
 import { ENABLE_AOF } from './advice.ts';
 import { hasPersistence } from './dataFolders.ts';
 import { directivePosition, type LintContext, nameOf, type ReplicationGroup } from './lintContext.ts';
 import { podDataFolder } from './podDetails.ts';
 import type { SimulatedHit } from './rule.ts';
-
-const CLAIM_FIX = 'a volume from volumeClaimTemplates';
 
 export function findEmptyPodMaster(context: LintContext, group: ReplicationGroup): readonly SimulatedHit[] {
   const { master, replicas } = group;
@@ -15,13 +13,14 @@ export function findEmptyPodMaster(context: LintContext, group: ReplicationGroup
   const name = nameOf(master);
   const { appendonly, save } = master.node.config;
   const needsClaim = folder.kind !== 'persistent';
-  const steps = [
-    ...(appendonly ? [] : ['set appendonly yes']),
-    ...(needsClaim ? [`mount ${CLAIM_FIX} at ${folder.path}`] : []),
-  ];
+  const [aofStep, claimStep] =
+    context.draft.chart === undefined
+      ? ['set appendonly yes on every server', `mount a volume from volumeClaimTemplates at ${folder.path}`]
+      : ['add appendonly yes to commonConfiguration', 'set replica.persistence.enabled: true'];
+  const steps = [...(appendonly ? [] : [aofStep]), ...(needsClaim ? [claimStep] : [])];
   if (steps.length === 0) return [];
   const shared = {
-    fix: `On every server, ${steps.join(' and ')}.`,
+    fix: `${capitalize(steps.join(', and '))}.`,
     advice: appendonly ? [] : [ENABLE_AOF],
     needsProof: true,
   } as const;
@@ -43,7 +42,7 @@ export function findEmptyPodMaster(context: LintContext, group: ReplicationGroup
     ...shared,
     at: folder.mount?.at ?? master.node.at,
     severity: 'error',
-    message: `${name} keeps its data in an emptyDir. If the pod is replaced quickly, the new one starts as an empty master before a failover, and the replicas resync from it.`,
+    message: `${name} keeps its data in an emptyDir. If the pod is killed and replaced quickly, the new one starts as an empty master before a failover, and the replicas resync from it.`,
     fault: { outage: 'quick-replacement', group },
   };
   return [

@@ -57,7 +57,7 @@ export type OutageName =
   | 'as-it-comes'
   /** The master's container crashes, and the kubelet restarts it. */
   | 'container-crash'
-  /** The master's pod is deleted, and its replacement starts as early as is assumed possible. */
+  /** The master's pod is killed, and its replacement starts as early as is assumed possible. */
   | 'quick-replacement'
   /** The master's pod is killed, and replaced after the failover. */
   | 'late-replacement'

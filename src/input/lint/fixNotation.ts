@@ -13,6 +13,7 @@ import { type LintContext, type MonitorSet, nameOf } from './lintContext.ts';
 import type { Edit, Hit } from './rule.ts';
 import { findValueChange } from './yamlValueChange.ts';
 
+const isManifest = ({ draft }: LintContext) => draft.kubernetes !== undefined && draft.chart === undefined;
 const isYaml = ({ file }: Position) => /\.ya?ml$/.test(file);
 
 /**
@@ -46,7 +47,7 @@ const toCamelCase = (directive: string) =>
 /** Translates a line from sentinel.conf syntax, for deployments that set the option in YAML. */
 function inDeploymentNotation(line: string, edits: readonly Edit[], context: LintContext): string {
   const edit = edits.find(({ lines }) => lines.includes(line));
-  if (edit === undefined || !isYaml(edit.at) || context.draft.kubernetes !== undefined) return line;
+  if (edit === undefined || !isYaml(edit.at) || isManifest(context)) return line;
   const [, directive = '', , value = ''] = line.split(' ');
   const assignment = editedAssignment(edit);
   if (assignment !== null) return assignment;
@@ -78,7 +79,7 @@ export function fixOnNode(line: string, server: RedisDraft, context: LintContext
 
 /** Phrases a fix that adds redis.conf lines to all servers. */
 export function fixOnAllNodes(lines: readonly string[], server: RedisDraft, context: LintContext): string {
-  if (context.compose === null && context.draft.kubernetes === undefined && isYaml(server.node.at))
+  if (context.compose === null && !isManifest(context) && isYaml(server.node.at))
     return `Add ${lines.join(' and ')} under replica.configuration.`;
   const image = context.compose?.origins.get(nameOf(server))?.image;
   if (image?.flavour !== 'bitnami') return `Set ${lines.join(' and ')} on every server.`;

@@ -36,6 +36,11 @@ function isWhole(draft: DeploymentDraft | null): draft is DeploymentDraft {
   );
 }
 
+const lacksObjects = (draft: DeploymentDraft | null) =>
+  draft?.problems.some(
+    ({ severity, message }) => severity === 'error' && message.endsWith(' is not in these manifests'),
+  ) ?? false;
+
 /** A folder that is not whole is completed by its subfolders, else by those of its parent, else by all others. */
 function deploymentIn(folder: RepositoryFolder, all: readonly RepositoryFolder[]): FoundDeployment {
   const { path } = folder;
@@ -59,7 +64,12 @@ function deploymentIn(folder: RepositoryFolder, all: readonly RepositoryFolder[]
     if (isWhole(best.draft) || overrides.length <= tried) continue;
     tried = overrides.length;
     const draft = read(overrides);
-    if (isWhole(draft) || countOf(draft) > countOf(best.draft)) best = { overrides, draft };
+    if (
+      isWhole(draft) ||
+      countOf(draft) > countOf(best.draft) ||
+      (lacksObjects(best.draft) && !lacksObjects(draft))
+    )
+      best = { overrides, draft };
   }
   const { overrides, draft } = best;
   return {

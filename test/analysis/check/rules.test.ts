@@ -2,6 +2,7 @@
  * Tests that each lint rule fires where it should and not on near misses, and that a correct deployment has
  * no findings.
  */
+
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { withLintRulesTable } from '../../../scripts/check/lintRulesTable.ts';
@@ -10,6 +11,7 @@ import { checkDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { runRules } from '../../../src/input/lint/runRules.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
+import { POD_RULE_TABLE } from './podRuleTable.ts';
 import { RULE_TABLE, withChanges } from './ruleTable.ts';
 
 function rulesFor(changes: readonly string[]): readonly string[] {
@@ -25,13 +27,17 @@ test('a correct deployment with 1 master, 2 replicas and 3 Sentinels has no find
 const startsWithThenNumber = (text: string) =>
   new RegExp(`^${text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}\\b.*\\d`);
 
+const isOnlyForPods = (id: string) =>
+  !(id in RULE_TABLE.rules) && POD_RULE_TABLE.some(({ rule }) => rule === id);
+const COMPOSE_RULES = LINT_RULES.filter(({ id }) => !isOnlyForPods(id));
+
 test('every rule has a simulated cost or a reason for having none', () => {
-  const withoutCost = LINT_RULES.filter(({ id }) => RULE_TABLE.rules[id]!.played === undefined);
-  expect(withoutCost).toEqual(LINT_RULES.filter((rule) => 'unplayed' in rule));
+  const withoutCost = COMPOSE_RULES.filter(({ id }) => RULE_TABLE.rules[id]!.played === undefined);
+  expect(withoutCost).toEqual(COMPOSE_RULES.filter((rule) => 'unplayed' in rule));
 });
 
-test('every rule has a row in rules.yaml', () => {
-  expect(Object.keys(RULE_TABLE.rules).sort()).toEqual(LINT_RULES.map(({ id }) => id).sort());
+test('every rule has a row in rules.yaml or podRuleTable.ts', () => {
+  expect(Object.keys(RULE_TABLE.rules).sort()).toEqual(COMPOSE_RULES.map(({ id }) => id).sort());
 });
 
 describe.each(Object.entries(RULE_TABLE.rules))('%s', (id, { yes, no, played }) => {

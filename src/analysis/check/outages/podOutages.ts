@@ -101,10 +101,13 @@ export const POD_OUTAGES = {
   'quick-replacement': {
     isDecided: (run) => hasSettled(run, /^full-resync-done$/),
     modifyDeployment: withQuickPods,
-    schedule: deletion,
+    schedule: ({ master }) => ({
+      timeline: crashAndRestart([master], FAULT_AT_MS, 1),
+      lastsMs: FAULT_AT_MS + RESTART_MS,
+    }),
     cost: (run, { master }) =>
       hasResyncedFromOldMaster(run)
-        ? lostWritesCost(run, `the pod ${master} is deleted and quickly replaced`)
+        ? lostWritesCost(run, `the pod ${master} is killed and quickly replaced`)
         : null,
   },
   'late-replacement': {

@@ -1,8 +1,21 @@
-import { nameOf } from '../lintContext.ts';
+import type { PodContainer } from '../../../domain/deployment/kubernetes.ts';
+import { type LintContext, nameOf } from '../lintContext.ts';
 import { podOf } from '../podDetails.ts';
 import type { SimulatedHit, SimulatedRule } from '../rule.ts';
 
-const REQUESTS_FAILOVER = /\bfailover\b/i;
+/** The command of a container's preStop hook, and the files on its volumes that the command names. */
+function textOfHook({ draft }: LintContext, { container, preStop }: PodContainer): string {
+  if (preStop?.handler.kind !== 'exec') return '';
+  const command = preStop.handler.command.join(' ');
+  const { containers, volumes } = draft.containerSetup!;
+  const { mounts } = containers.find(({ name }) => name === container)!;
+  const files = volumes
+    .filter(({ name }) => mounts.some(({ volume }) => volume === name))
+    .flatMap((volume) => Object.entries(volume.files));
+  return [command, ...files.flatMap(([path, { text }]) => (command.includes(path) ? text : []))]
+    .join('\n')
+    .replace(/^\s*#.*/gm, '');
+}
 
 export const hookLosesWrites: SimulatedRule = {
   id: 'hook-does-not-pause-writes',
@@ -13,36 +26,24 @@ export const hookLosesWrites: SimulatedRule = {
   source: 'a run of the hooks; sentinelCommand, pauseCommand',
   find: (context) =>
     context.groups.flatMap((group): SimulatedHit[] => {
-      const pod = podOf(context, group.master)?.pod;
-      const { containers = [], volumes = [] } = context.draft.containerSetup ?? {};
-      const hook = pod?.containers.find(({ container, preStop }) => {
-        if (preStop?.handler.kind !== 'exec') return false;
-        const command = preStop.handler.command.join(' ');
-        const { mounts } = containers.find(({ name }) => name === container)!;
-        const files = volumes
-          .filter(({ name }) => mounts.some(({ volume }) => volume === name))
-          .flatMap((volume) => Object.entries(volume.files));
-        return (
-          REQUESTS_FAILOVER.test(command) ||
-          files.some(([path, { text }]) => command.includes(path) && REQUESTS_FAILOVER.test(text))
-        );
-      })?.preStop;
+      const containers = podOf(context, group.master)?.pod.containers ?? [];
+      const hook = containers.find((each) => /\bfailover(?![\w-])/i.test(textOfHook(context, each)))?.preStop;
       if (hook === undefined || group.replicas.length === 0) return [];
       const name = nameOf(group.master);
-      return [
-        {
-          at: hook.at,
-          message: `When the pod is deleted, ${name} still accepts writes after its hook has had a replica promoted. These writes are lost.`,
-          fault: { outage: 'hand-over-loses-writes', group },
-          needsProof: true,
-        },
-        {
-          at: hook.at,
-          message: `When the pod is deleted, the hook of ${name} does not get a replica promoted. Writes fail until down-after-milliseconds has passed.`,
-          fix: "Check that the hook logs in and names the master. Keep the pod's Sentinel running with a preStop hook that sleeps.",
-          fault: { outage: 'hand-over-fails', group },
-          needsProof: true,
-        },
-      ];
+      const losesWrites: SimulatedHit = {
+        at: hook.at,
+        message: `When the pod is deleted, the hook of ${name} has a replica promoted without pausing writes. The writes that ${name} still accepts are lost.`,
+        fault: { outage: 'hand-over-loses-writes', group },
+        needsProof: true,
+      };
+      const fails: SimulatedHit = {
+        at: hook.at,
+        message: `When the pod is deleted, the hook of ${name} can fail to get a replica promoted, so writes stop as in a crash.`,
+        fix: "Check that the hook logs in and names the master. Keep the pod's Sentinel running with a preStop hook that sleeps.",
+        fault: { outage: 'hand-over-fails', group },
+        needsProof: true,
+      };
+      const pauses = containers.some((each) => /\bclient\W+pause\b/i.test(textOfHook(context, each)));
+      return pauses ? [fails] : [losesWrites, fails];
     }),
 };

@@ -29,11 +29,15 @@ export const livenessBeatsFailover: StaticRule = {
       const downAfterMs = Math.min(...monitors.map((monitor) => monitor.master.downAfterMs));
       if (!asksServer || earliestMs >= downAfterMs) return [];
       const threshold = Math.ceil((downAfterMs + FAILOVER_MS - timeoutMs) / intervalMs) + 1;
+      const setting =
+        context.draft.chart === undefined
+          ? `failureThreshold: ${threshold} in the livenessProbe`
+          : `replica.livenessProbe.failureThreshold: ${threshold}`;
       const canLower = SUGGESTED_DOWN_AFTER_MS + FAILOVER_MS <= earliestMs;
       return {
         at: probe.at,
         message: `If ${nameOf(master)} hangs, its liveness probe can fail after ${formatExactMs(earliestMs)}, and the kubelet stops the container. Sentinel waits ${formatExactMs(downAfterMs)} before a failover.`,
-        fix: `Set failureThreshold: ${threshold} in the livenessProbe${canLower ? `, or down-after-milliseconds to ${SUGGESTED_DOWN_AFTER_MS}` : ''}.`,
+        fix: `Set ${setting}${canLower ? `, or down-after-milliseconds to ${SUGGESTED_DOWN_AFTER_MS}` : ''}.`,
         advice: canLower ? adviseValue('down-after-milliseconds', downAfterMs, SUGGESTED_DOWN_AFTER_MS) : [],
       };
     }),

@@ -2,7 +2,6 @@ import type { RedisDraft } from '../../../domain/deployment/deploymentDraft.ts';
 import { formatList } from '../../../util/text/format.ts';
 import { containerDataFolder, hasPersistence } from '../dataFolders.ts';
 import type { FindingFault } from '../findingFault.ts';
-import { hitsFromDiagnostics } from '../hits.ts';
 import { type LintContext, nameOf, type ReplicationGroup, serversOf } from '../lintContext.ts';
 import { podDataFolder } from '../podDetails.ts';
 import type { SimulatedHit, SimulatedRule } from '../rule.ts';
@@ -25,7 +24,15 @@ function findEmptyDirs(context: LintContext, group: ReplicationGroup): readonly 
   const message =
     'Every server keeps its data in an emptyDir. All data is lost if all pods are replaced at once.';
   return [
-    { at: mount!.at, message, fix: `Mount a volume from volumeClaimTemplates at ${path}.`, fault: null },
+    {
+      at: mount!.at,
+      message,
+      fix:
+        context.draft.chart === undefined
+          ? `Mount a volume from volumeClaimTemplates at ${path}.`
+          : 'Set replica.persistence.enabled: true.',
+      fault: null,
+    },
   ];
 }
 
@@ -37,14 +44,6 @@ export const noDataVolume: SimulatedRule = {
   fix: 'Give each server a named volume.',
   source: 'VOLUME /data in the Dockerfile of the official image',
   find: (context) => [
-    ...hitsFromDiagnostics(context, 'no-data-volume').map(({ at }) => ({
-      at,
-      message:
-        'No pod has a data volume. All data is lost if all pods are recreated at once, as in a cluster upgrade.',
-      severity: 'warning' as const,
-      fault: recreateFault(context.groups[0], context.draft.redis),
-      fix: 'Set replica.persistence.enabled: true.',
-    })),
     ...context.groups.flatMap((group) => findEmptyDirs(context, group)),
     ...context.groups.flatMap((group) => {
       const { compose } = context;

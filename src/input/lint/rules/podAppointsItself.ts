@@ -16,6 +16,8 @@ export const podAppointsItself: SimulatedRule = {
       const own = podOf(context, master);
       const last = replicas.at(-1);
       if (own === undefined || last === undefined || monitors.length === 0) return [];
+      // A master without replicas then refuses writes, so none are lost.
+      const isFenced = last.node.config.minReplicasToWrite > 0;
       const inInit = context.draft.containerSetup!.containers.find(
         ({ name }) => name === own.pod.initContainers.at(-1),
       );
@@ -29,8 +31,12 @@ export const podAppointsItself: SimulatedRule = {
         },
         {
           at,
-          message: `If a new ${nameOf(last)} reaches no Sentinel, it starts as a second master.`,
-          fix: 'If no Sentinel answers, let only pod 0 start as master, and make the others exit so that they try again.',
+          severity: isFenced ? 'note' : 'warning',
+          message: `If a new ${nameOf(last)} reaches no Sentinel, it starts as a second master${isFenced ? ', which refuses writes' : ''}.`,
+          fix:
+            context.draft.chart === undefined
+              ? 'If no Sentinel answers, let only pod 0 start as master, and make the others exit so that they try again.'
+              : 'Add min-replicas-to-write 1 under replica.configuration, so that such a master refuses writes.',
           fault: {
             outage: 'lonely-start',
             group,

@@ -27,9 +27,12 @@ function findStaleReplicas(
     {
       at: directivePosition(first, 'replica-announce-ip', 'replicaof'),
       message: `The Sentinels know ${nameOf(first)} by its pod's IP address. Each replaced pod leaves a dead replica in their lists. If all servers are replaced at once, they may know no live one.`,
-      fix: hasNames
-        ? `Set replica-announce-ip to POD.${workload.subdomain ?? 'SERVICE'}, and resolve-hostnames and announce-hostnames to yes on the Sentinels.`
-        : `Use a StatefulSet, and ${byService} with replica-announce-ip.`,
+      fix:
+        context.draft.chart !== undefined
+          ? 'Set useHostnames: true.'
+          : hasNames
+            ? `Set replica-announce-ip to POD.${workload.subdomain ?? 'SERVICE'}, and resolve-hostnames and announce-hostnames to yes on the Sentinels.`
+            : `Use a StatefulSet, and ${byService} with replica-announce-ip.`,
     },
   ];
 }

@@ -1,0 +1,88 @@
+/** For each rule on pods: changes of a correct manifest that make it apply, and changes that nearly do. */
+import type { Edits } from '../../input/kubernetes/manifests.ts';
+
+interface Row {
+  readonly rule: string;
+  readonly yes: Edits;
+  readonly no: Edits;
+  readonly message: RegExp;
+  /** Set if its runs are too long for every CI run. `ALL_POD_RULES=1` includes it. */
+  readonly isLong?: true;
+}
+
+const NO_AOF = { 'appendonly yes': 'save ""' };
+const EMPTY_DIR = {
+  '  volumeClaimTemplates: [{ metadata: { name: data } }]': '        - { name: data, emptyDir: {} }',
+};
+const TRUSTS_SENTINELS = { '[ "$master" != "$me" ] || exit 1': ':' };
+const BY_ADDRESS = { '    sentinel announce-ip $me\n': '' };
+
+export const POD_RULE_TABLE: readonly Row[] = [
+  {
+    rule: 'data-loss-on-restart',
+    yes: NO_AOF,
+    no: {
+      ...NO_AOF,
+      'args: [/conf/redis.conf]':
+        "command: [sh, -c, 'until sh /boot/init.sh; do sleep 1; done; exec redis-server /conf/redis.conf']",
+    },
+    isLong: true,
+    message: /has no persistence/,
+  },
+  {
+    rule: 'data-loss-on-restart',
+    yes: { ...EMPTY_DIR, ...TRUSTS_SENTINELS, 'shop 5000': 'shop 30000' },
+    no: EMPTY_DIR,
+    message: /emptyDir/,
+  },
+  {
+    rule: 'pod-appoints-itself',
+    yes: { '[ -n "$master" ] || master=store-0.peers': 'master=store-0.peers' },
+    no: TRUSTS_SENTINELS,
+    message: /After a failover/,
+  },
+  {
+    rule: 'pod-appoints-itself',
+    yes: { '|| master=store-0.peers': '|| master=$me' },
+    no: {},
+    isLong: true,
+    message: /reaches no Sentinel/,
+  },
+  {
+    rule: 'hook-does-not-pause-writes',
+    yes: { 'client pause 9000 write': 'ping', 'min-replicas-to-write 1': 'min-replicas-to-write 0' },
+    no: { 'min-replicas-to-write 1': 'min-replicas-to-write 0' },
+    message: /without pausing writes/,
+  },
+  {
+    rule: 'hook-does-not-pause-writes',
+    yes: { 'sentinel failover shop': 'sentinel failover mymaster' },
+    no: { 'stop.sh] }': 'init.sh] }' },
+    isLong: true,
+    message: /can fail/,
+  },
+  {
+    rule: 'liveness-beats-down-after',
+    yes: { 'periodSeconds: 10': 'periodSeconds: 1' },
+    no: { 'periodSeconds: 10': 'periodSeconds: 2' },
+    message: /after 3 s/,
+  },
+  {
+    rule: 'no-anti-affinity',
+    yes: { 'matchLabels: { app: store }': 'matchLabels: { app: other }' },
+    no: { 'matchLabels: { app: store }': 'matchExpressions: [{ key: app, operator: Exists }]' },
+    message: /Nothing keeps/,
+  },
+  {
+    rule: 'stale-addresses',
+    yes: BY_ADDRESS,
+    no: { 'sentinel announce-ip $me': 'sentinel myid $(echo $me | sha1sum | cut -c1-40)' },
+    message: /new address and a new ID/,
+  },
+  {
+    rule: 'sentinel-config-not-writable',
+    yes: { '[{ name: conf, mountPath: /conf }]': '[{ name: conf, mountPath: /conf, readOnly: true }]' },
+    no: { '[{ name: conf, mountPath: /conf }]': '[{ name: conf, mountPath: /conf, readOnly: false }]' },
+    message: /read-only/,
+  },
+];

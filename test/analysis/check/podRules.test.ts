@@ -1,0 +1,28 @@
+/** Tests the rules of `check` on Kubernetes manifests. */
+import { expect, test } from 'vitest';
+import { LINT_RULES } from '../../../src/analysis/check/allRules.ts';
+import { checkDeployment } from '../../../src/analysis/check/findings.ts';
+import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
+import { simulateCost } from '../../../src/analysis/check/simulateCost.ts';
+import { runRules } from '../../../src/input/lint/runRules.ts';
+import { type Edits, edited, MANIFEST, manifestFile } from '../../input/kubernetes/manifests.ts';
+import { POD_RULE_TABLE } from './podRuleTable.ts';
+
+function messagesOf(rule: string, edits: Edits): readonly string[] {
+  const context = loadLintContext(manifestFile(edited(edits)), {});
+  const rules = LINT_RULES.filter(({ id }) => id === rule);
+  const { findings } = runRules(context, rules, (fault) => simulateCost(context, fault, true) !== null);
+  return findings.map(({ message }) => message);
+}
+
+test('a correct manifest has no findings', () => {
+  expect(checkDeployment(loadLintContext(manifestFile(MANIFEST), {})).findings).toEqual([]);
+});
+
+test.each(POD_RULE_TABLE.filter(({ isLong }) => !isLong || process.env.ALL_POD_RULES === '1'))(
+  '$rule: $message, but not on a near miss',
+  ({ rule, yes, no, message }) => {
+    expect(messagesOf(rule, yes)).toEqual([expect.stringMatching(message)]);
+    expect(messagesOf(rule, no)).toEqual([]);
+  },
+);
