@@ -9,6 +9,16 @@ const PATCHES: readonly (readonly [RegExp, string])[] = [
   [/await (new \w+\(\w+,\w+\))\.executeScript\(/g, 'await (this.adapt?.($1)??$1).executeScript('],
   // sed unescapes `\\` in a replacement twice, which breaks the usual way to escape a password: `s/[\/&]/\\&/g`.
   [/(this\.advance\(\)\):\w\+=)"\\\\"(\):\w===`)/g, '$1"\\\\\\\\"$2'],
+  // sed keeps the backslash of `c\text`.
+  [
+    /(this\.peek\(\)==="\\\\"&&this\.pos\+1<this\.input\.length&&\()(this\.input\[this\.pos\+1\]===`)/g,
+    '$1true||$2',
+  ],
+  // The parser loses command substitutions in `local a=(…)`. Keeps the elements for wordSplitting.ts.
+  [
+    /(=(\w)\.map\(\w=>\w+\(\w,\w\)\),\w=`\$\{\w\}=\(\$\{\w\.join\(" "\)\}\)`;\w\.push\()(\w\.parseWordFromString\(\w,!1,!1,!0\))/g,
+    '$1{...$3,elements:$2}',
+  ],
 ];
 
 /** Patches the pinned version of just-bash. */

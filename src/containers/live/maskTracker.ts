@@ -78,7 +78,7 @@ function computes(command: Command): boolean {
     if (type === 'Glob' && pattern === '[') return false;
     if (type === 'ParameterExpansion') return operation !== null || String(parameter).includes('[');
     if (type === 'Assignment') return String(name).includes('[');
-    return /^(?:Arithmetic|ConditionalCommand|Case$|CStyleFor|Glob|Brace)/.test(String(type));
+    return /^(?:Arithmetic|ConditionalCommand|Case$|CStyleFor|Brace)/.test(String(type));
   });
 }
 

@@ -36,6 +36,8 @@ export interface Interpreter {
     substitutionDepth?: number;
     /** Runs a command substitution, or the text of `eval` or `source`. */
     executeScript: Interpreter['executeScript'];
+    /** Runs text in a new shell: for a tool, or without `cwd` for a command substitution in arithmetic. */
+    execFn: (text: string, options?: { readonly cwd?: string }, ...rest: unknown[]) => Promise<ExecResult>;
     executeStatement: Interpreter['executeStatement'];
     executeCommand: Interpreter['executeCommand'];
   };

@@ -13,6 +13,7 @@ import {
   type Pipeline,
   type Script,
   type Statement,
+  type SyntaxNode,
   walk,
 } from './interpreter.ts';
 import { textOfInput } from './processTools.ts';
@@ -26,11 +27,20 @@ const testedPipelines = new WeakSet<Pipeline>();
 const loopStarts = new WeakSet<Statement>();
 const preparedScripts = new WeakSet<Script>();
 
+/** The library does not recognise a pattern such as `[$'\r\n']`. */
+function joinCharacterClass(word: SyntaxNode): void {
+  const [first, ...rest] = word.parts as SyntaxNode[];
+  if (first?.pattern !== '[' || rest.at(-1)?.value !== ']' || rest.some(({ type }) => type !== 'Literal'))
+    return;
+  word.parts = [{ type: 'Glob', pattern: `[${rest.map(({ value }) => value).join('')}` }];
+}
+
 function prepare(script: Script): void {
   if (preparedScripts.has(script)) return;
   walk(script, (node) => {
     if (node.type === 'Script') preparedScripts.add(node as unknown as Script);
     if (node.type === 'SimpleCommand') moveUnsplitWords(node);
+    if (node.type === 'Word') joinCharacterClass(node);
     // The library takes the `!` of `[!a-z]` literally.
     if (node.type === 'Glob') node.pattern = String(node.pattern).replaceAll('[!', '[^');
     const [first] = node.type === 'While' || node.type === 'Until' ? (node.body as Statement[]) : [];
@@ -165,6 +175,14 @@ export function adaptInterpreter(
     });
   };
 
+  // In a new shell, a substitution inside arithmetic would lack the script's variables and functions.
+  const { execFn } = ctx;
+  ctx.execFn = (text, options, ...rest) => {
+    if (options?.cwd !== undefined) return execFn(text, options, ...rest);
+    process.captures++;
+    return runCommand('eval', [`(\n${text}\n)`], [], '').finally(() => process.captures--);
+  };
+
   interpreter.executeStatement = async (statement) => {
     const signal = process.fatalSignal;
     if (signal !== null) return exitWith(execResult('', statusOfSignal(signal)));
@@ -267,6 +285,10 @@ export function adaptInterpreter(
     if (result.exitCode === 0) return result;
     if (result.stderr.startsWith(`bash: ${name}: command not `))
       return process.missingProgram(baseName(name));
+    // The library's tools lack some options of the real ones.
+    const [, tool, option] = /^(\w+): (?:invalid|unrecognized) option (?:-- )?(.*)/.exec(result.stderr) ?? [];
+    if (tool === name)
+      await host.unsimulated(`it calls ${name} with the option ${option}, which is not simulated`);
     await checkMissing(name, args, result);
     return result;
   };

@@ -7,6 +7,8 @@ import { type SyntaxNode, walk } from './interpreter.ts';
 interface Word {
   readonly type: 'Word';
   readonly parts: SyntaxNode[];
+  /** The elements of a declared array, which the build makes the parser keep. */
+  readonly elements?: readonly Word[];
 }
 
 /** The name of a command whose first argument is its real name. */
@@ -28,28 +30,12 @@ function hasExpansion(word: Word): boolean {
 
 /** Turns the word `name=(a $b)` into its elements between two marks. */
 function spreadArray(word: Word): Word[] {
-  const [first] = word.parts;
-  const last = word.parts.at(-1);
-  const [start, name] = (first?.type === 'Literal' && /^(\w+\+?=)\(/.exec(String(first.value))) || [];
-  const isClosed = last?.type === 'Literal' && String(last.value).endsWith(')');
-  if (start === undefined || !isClosed || !hasExpansion(word)) return [word];
-  const elements: SyntaxNode[][] = [[]];
-  for (const part of word.parts) {
-    if (part.type !== 'Literal') elements.at(-1)!.push(part);
-    else {
-      const text = String(part.value).slice(
-        part === first ? start.length : 0,
-        part === last ? -1 : undefined,
-      );
-      for (const [index, value] of text.split(/\s+/).entries()) {
-        if (index > 0) elements.push([]);
-        if (value !== '') elements.at(-1)!.push({ type: 'Literal', value });
-      }
-    }
-  }
-  const hasKeys = elements.some(([part]) => String(part?.pattern ?? part?.value).startsWith('['));
-  const words = elements.filter((parts) => parts.length > 0).map((parts): Word => ({ type: 'Word', parts }));
-  return hasKeys ? [word] : [literal(ARRAY_START + name), ...words, literal(ARRAY_END)];
+  const { elements = [], parts } = word;
+  const [name] = /^\w+\+?=/.exec(String(parts[0]?.value)) ?? [];
+  const hasKeys = elements.some(({ parts: [part] }) => String(part?.pattern ?? part?.value).startsWith('['));
+  return name === undefined || hasKeys || !elements.some(hasExpansion)
+    ? [word]
+    : [literal(ARRAY_START + name), ...elements, literal(ARRAY_END)];
 }
 
 /** Changes a simple command in place. */

@@ -1,9 +1,11 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are shell scripts
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { stringify } from 'yaml';
 import { buildLab } from '../../../scripts/lab/build.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
@@ -115,6 +117,63 @@ timeline:
     const { actions, clients } = simulate(prepare(scenarioFile), 1).document;
     expect(downloaded).toMatchObject({ actions, clients });
     expect(downloaded.actions[1].reply).toEqual(['a', 'b']);
+  });
+
+  test('dropped manifests run as on the command line, and a pod can be deleted', async () => {
+    const manifest = join(temporaryFolder(), 'pods.yaml');
+    const script = [
+      'set -- $(redis-cli -h r -p 26379 sentinel get-master-addr-by-name m)',
+      'master=${1:-r-0.r}',
+      'printf "sentinel %s\\n" "resolve-hostnames yes" "monitor m $master 6379 2" > /data/s.conf',
+      'case $master in r-0.r) [ $HOSTNAME = r-0 ];; $(hostname -i)) ;; *) false;; esac && master=',
+      'echo "${master:+replicaof $master 6379}" > /data/r.conf',
+    ].join('\n');
+    const container = (name, command) => ({
+      name,
+      image: 'redis:7.2',
+      command,
+      volumeMounts: [{ name: 'data', mountPath: '/data' }],
+    });
+    const labels = { app: 'r' };
+    const pod = {
+      initContainers: [container('init', ['sh', '-c', script])],
+      containers: [
+        container('redis', ['redis-server', '/data/r.conf']),
+        container('sentinel', ['redis-sentinel', '/data/s.conf']),
+      ],
+      volumes: [{ name: 'data', emptyDir: {} }],
+    };
+    const objects = [
+      { apiVersion: 'v1', kind: 'Service', spec: { clusterIP: 'None', selector: labels } },
+      {
+        apiVersion: 'apps/v1',
+        kind: 'StatefulSet',
+        spec: {
+          serviceName: 'r',
+          replicas: 3,
+          selector: { matchLabels: labels },
+          template: { metadata: { labels }, spec: pod },
+        },
+      },
+    ];
+    writeFileSync(
+      manifest,
+      objects.map((each) => stringify({ ...each, metadata: { name: 'r' } })).join('---\n'),
+    );
+    const page = await open();
+    await chooseFile(page, manifest);
+    await page.waitForSelector('text=Pod r-0');
+    const { events } = simulate(prepare(manifest), 1).document;
+    expect(JSON.parse(await download(page, 'Download run result')).events).toEqual(events);
+
+    const saved = join(temporaryFolder(), 'saved.yaml');
+    writeFileSync(saved, await download(page, 'Download scenario'));
+    expect(simulate(prepare(saved), 1).document.events).toEqual(events);
+
+    await page.focus('[data-node="r-2"]');
+    await page.keyboard.press('Enter');
+    await page.click('.pop button:has-text("Delete the pod")');
+    await page.waitForSelector('text=Pod r-2');
   });
 
   test('a run in the page is byte-identical to the same run on the command line', async () => {
