@@ -93,7 +93,9 @@ function conditionsOf({ scenario }: VariantBase, { dimensions }: StudyRequest): 
   const hasLibrary = scenario.clients[0]!.library !== undefined;
   return dimensions.flatMap(([first, ...others]) => {
     const isClient = first!.name === CLIENT && (!hasLibrary || others.length === 0);
-    return isClient || [DATA, LATENCY, ...TIMING_NAMES].includes(first!.name) ? [first!] : [];
+    // Of several times of pods, none is more current than the assumed range.
+    const isTiming = TIMING_NAMES.includes(first!.name) && others.length === 0;
+    return isClient || isTiming || first!.name === DATA || first!.name === LATENCY ? [first!] : [];
   });
 }
 

@@ -147,7 +147,7 @@ export function suggestionText(survival: Survival): string | null {
   const { change, lines } = survival;
   if (lines.every(({ isSurvived }) => isSurvived)) return null;
   return change === null
-    ? 'None of the single changes that were tried helps.'
+    ? `None of the single changes that were tried helps.${hasPods(survival) ? ' The check command looks for flaws in the manifests.' : ''}`
     : `${change.text}. ${changeText(survival, change)} ${change.tradeOff ?? ''}`.trimEnd();
 }
 
