@@ -1,5 +1,6 @@
 /** Builds the finding for a failover, from its cause to its end. */
 
+import { isPodEvent } from '../../../models/events.ts';
 import { phasesOf } from '../../domain/metrics/failoverPhases.ts';
 import { isFault } from '../../domain/runResult/actions/classifyActions.ts';
 import type { RunFailover } from '../../domain/runResult/runDocument.ts';
@@ -31,7 +32,9 @@ export function failoverFinding(evidence: Evidence, failover: RunFailover, until
       ({ do: verb, t }) => verb === 'command' && t <= failover.tryAt && t > failover.tryAt - 1000,
     );
   const command = isScripted && odownAt === null ? 'a script requested it' : 'a manual command';
-  const start = isCommand ? command : startAction === undefined ? 'the first SDOWN' : 'the fault';
+  const isTermination = events.some(({ t, event }) => t === startAt && isPodEvent(event));
+  const withoutAction = isTermination ? 'its pod began to terminate' : 'the first SDOWN';
+  const start = isCommand ? command : startAction === undefined ? withoutAction : 'the fault';
   const fault = actionsOn(evidence, from, -Infinity, startAt).findLast(isFault);
   const masterActions =
     odownAt === null ? [] : actionsOn(evidence, from, fault?.t ?? startAt, promotedAt ?? until);

@@ -9,7 +9,7 @@ const RANKS: Readonly<Record<FindingKind, { readonly open: number; readonly ende
   'lost-writes': { open: 1, ended: 1 },
   waited: { open: 2, ended: 5 },
   'refused-writes': { open: 2, ended: 5 },
-  pod: { open: 2.5, ended: 5.5 },
+  pod: { open: 3.5, ended: 5.5 },
   failover: { open: 3, ended: 3 },
   attempt: { open: 4, ended: 6 },
   'master-down': { open: 3.5, ended: 4 },

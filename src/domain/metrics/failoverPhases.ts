@@ -2,7 +2,7 @@
 
 import { mayBeFault } from '../runResult/actions/classifyActions.ts';
 import { parseSwitch } from '../runResult/eventPayloads.ts';
-import type { RunAction, RunEvent, RunFailover } from '../runResult/runDocument.ts';
+import type { RunAction, RunDocument, RunEvent, RunFailover } from '../runResult/runDocument.ts';
 import { downSpans, isDownAt } from '../runResult/stateSpans.ts';
 
 /**
@@ -42,7 +42,7 @@ export function phasesOf(
 ): FailoverPhases {
   const sdownAt = firstSdownAt(failover, events);
   const faultAt =
-    failover.odownAt === null ? null : lastFaultAt(failover, actions, sdownAt ?? failover.tryAt);
+    failover.odownAt === null ? null : faultStartAt(failover, { actions, events }, sdownAt ?? failover.tryAt);
   const startAt = faultAt ?? sdownAt ?? failover.tryAt;
   const becameMasterAt = replicaPromotedAt(failover, events);
   const phaseEnds: (readonly [PhaseName, number | null])[] = [
@@ -78,6 +78,24 @@ export function lastFaultAt(
     if (mayBeFault(action) && action.args.flat().includes(failover.from)) at = action.t;
   }
   return at;
+}
+
+/**
+ * Like {@link lastFaultAt}, but counts from the termination of the old master's pod if that came later, as in a
+ * drain or a rolling update.
+ */
+export function faultStartAt(
+  failover: Pick<RunFailover, 'from'>,
+  { actions, events }: Pick<RunDocument, 'actions' | 'events'>,
+  before: number,
+): number | null {
+  const faultAt = lastFaultAt(failover, actions, before);
+  if (!actions.some((action) => action.do === 'drain' || action.do === 'rollout')) return faultAt;
+  const termination = events.findLast(
+    ({ t, node, event }) =>
+      t <= before && node === failover.from && (event === 'pod-terminating' || event === 'pod-evicted'),
+  );
+  return termination === undefined ? faultAt : Math.max(termination.t, faultAt ?? termination.t);
 }
 
 /**

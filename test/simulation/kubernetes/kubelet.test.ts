@@ -3,7 +3,7 @@ import { catalogue } from '../../../properties/catalogue.ts';
 import { checkRun } from '../../../properties/checkRun.ts';
 import { explainRun } from '../../../src/analysis/explain/explain.ts';
 import { stepSentence } from '../../../src/analysis/explain/explanation.ts';
-import { runMetricsOf } from '../../../src/domain/metrics/runMetrics.ts';
+import { failoverTimeMs, promotionsOf, runMetricsOf } from '../../../src/domain/metrics/runMetrics.ts';
 import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 import { diagnosticsOf } from '../../support/inputFiles.ts';
@@ -66,6 +66,14 @@ describe('rollout', () => {
     expect(run.eventsNamed('pod-terminating').map(({ node }) => node)).toEqual(['db-2', 'db-1', 'db-0']);
     const available = run.timesOf('pod-ready').map((at) => expect.closeTo(at + 4));
     expect(run.timesOf('pod-terminating')).toEqual([0, ...available.slice(0, 2)]);
+  });
+
+  test('a failover during it is timed from the termination of the master, and is no false one', () => {
+    const run = runPods([{ rollout: 'db-0' }], { podStartMs: 25_000, durationS: 90 });
+    const [failover] = promotionsOf(run.document);
+    const [terminatedAt] = run.eventsNamed('pod-terminating', 'db-0');
+    expect(failoverTimeMs(failover!, run.document)).toBe(failover!.promotedAt! - terminatedAt!.t);
+    expect(runMetricsOf(run.document).needless).toBe(0);
   });
 
   test('OnDelete replaces nothing, and Recreate everything at once', () => {

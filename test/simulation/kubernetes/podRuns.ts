@@ -12,7 +12,7 @@ const baseScenario = lazy(() =>
   parseScenario(
     JSON.stringify({
       deployment: MANIFEST,
-      kubernetes: { podStart: '3s', dnsCache: '0s', oldAddress: 'silent' },
+      kubernetes: { dnsCache: '0s', oldAddress: 'silent' },
       clients: [{ name: 'app', discover: 'sentinel', write: '500ms', timeout: '1s', from: '-5s' }],
     }),
     'pods.yaml',
@@ -21,6 +21,7 @@ const baseScenario = lazy(() =>
 
 export interface PodPlan {
   readonly durationS?: number;
+  readonly podStartMs?: number;
   /** Replace fields of the StatefulSet, of each server's and Sentinel's container, and of the data volumes. */
   readonly workload?: object;
   readonly redis?: object;
@@ -30,7 +31,7 @@ export interface PodPlan {
 
 export function preparePods(
   entries: readonly object[],
-  { durationS = 40, workload, redis, sentinel, data }: PodPlan = {},
+  { durationS = 40, podStartMs = 3000, workload, redis, sentinel, data }: PodPlan = {},
 ) {
   const base = baseScenario();
   const { kubernetes, containerSetup } = base.deployment;
@@ -47,7 +48,11 @@ export function preparePods(
   );
   const deployment = {
     ...base.deployment,
-    kubernetes: { ...kubernetes!, workloads: [{ ...set!, pods, ...workload }] },
+    kubernetes: {
+      ...kubernetes!,
+      timing: { ...kubernetes!.timing, podStartMs: { min: podStartMs, max: podStartMs } },
+      workloads: [{ ...set!, pods, ...workload }],
+    },
     containerSetup: { ...containerSetup!, volumes },
   };
   const timeline = entries.map((entry) => readInjectedEntry(entry, { deployment, clients: ['app'] }, 'test'));
