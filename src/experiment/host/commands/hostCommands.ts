@@ -10,8 +10,7 @@ import { compose } from './compose.ts';
 import { docker } from './docker.ts';
 import { standIn } from './hostHooks.ts';
 import { hostServer, systemctl } from './hostServers.ts';
-import { kubectl as kubectlOnPods } from './kubectl/kubectl.ts';
-import { kubectl } from './kubectl.ts';
+import { kubectl } from './kubectl/kubectl.ts';
 import { make } from './make.ts';
 import { restartProject } from './restartProject.ts';
 import { date, ping, sleep, tar, timeout } from './unixTools.ts';
@@ -84,7 +83,7 @@ export function hostCommands(host: DockerHost): Readonly<Record<string, ShellCom
     'at-the-master': cliAtNode(host, () => host.master()),
     'at-a-sentinel': cliAtNode(host, runningSentinel),
     kubectl: host.withRecording('kubectl', (call) =>
-      (host.runtime.deployment.kubernetes ? kubectlOnPods : kubectl)(call, host),
+      kubectl(call, host),
     ),
     systemctl: host.withRecording('systemctl', ({ args }) => {
       const { rest } = parseOptions(args, 'n', true);

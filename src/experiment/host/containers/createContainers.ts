@@ -12,7 +12,6 @@ import { createInstances, type ServiceInstance } from '../../../input/compose/se
 import { readDeploymentSource } from '../../../input/load/loadDeployment.ts';
 import { memoize } from '../../../util/memoize.ts';
 import { podContainersOf } from './podContainers.ts';
-import { podsOf } from './pods.ts';
 import { initialRestartState } from './restartPolicy.ts';
 import { INITIAL_START_MS, type RunningContainer } from './runningContainer.ts';
 
@@ -55,14 +54,11 @@ const projectOf = memoize(readProjectOf);
  * services in `notCreated` have no container yet.
  */
 export function createContainers(prepared: PreparedRun, notCreated: ReadonlySet<string>): ContainerSet {
-  const {
-    path,
-    scenario: { deployment },
-  } = prepared;
+  const { deployment } = prepared.scenario;
   if (deployment.kubernetes !== undefined) return { project: null, containers: podContainersOf(deployment) };
   const project = deployment.containers ? projectOf(prepared) : null;
   if (project === null)
-    return { project: null, containers: deployment.containers ? podsOf(deployment, path) : [] };
+    return { project: null, containers: [] };
   const builds = buildsOf(project);
   const services = [...project.services, ...project.inactive];
   const containers = createInstances({ ...project, services }).map((place): RunningContainer => {
