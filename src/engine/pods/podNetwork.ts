@@ -86,7 +86,8 @@ export function assignAddress(state: WorldState, machine: number): void {
   const { owners, released, supersededUs } = state.podNetwork!;
   const target = state.machines[machine]!;
   releaseAddress(state, machine);
-  for (let slot = below(bitsOf(state.seed, `address/${target.address}`), ADDRESS_COUNT); ; slot++) {
+  // The same for all seeds, so that the runs share the cached steps of scripts that see the address.
+  for (let slot = below(bitsOf(0, `address/${target.address}`), ADDRESS_COUNT); ; slot++) {
     const address = `10.244.${128 + (Math.floor(slot / 250) % 128)}.${(slot % 250) + 2}`;
     // Only a run with more pods than addresses gives one out again.
     if (owners.has(address) && owners.size < ADDRESS_COUNT) continue;

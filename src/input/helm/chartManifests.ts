@@ -16,6 +16,7 @@ import {
   masterNameOf,
   passwordOf,
   positionOf,
+  RELEASE,
   serviceHostOf,
   textAt,
   valueAt,
@@ -81,7 +82,7 @@ function environmentOf(values: ChartValues, pods: readonly string[]): unknown[] 
     ASK_TIMEOUT_S: get(values, 'sentinel.getMasterTimeout'),
     HOOK_WAIT_S: Number(get(values, 'sentinel.terminationGracePeriodSeconds')) - SHUTDOWN_S,
     AWAITS_FAILOVER: isOn(values, 'sentinel.redisShutdownWaitFailover'),
-    REDISCLI_AUTH: passwordOf(values) ?? undefined,
+    REDIS_PASSWORD: passwordOf(values) ?? undefined,
   };
   return Object.entries(variables)
     .filter(([, value]) => value !== undefined)
@@ -124,6 +125,16 @@ function affinityOf(values: ChartValues): unknown {
     : undefined;
 }
 
+/** Runbooks select the pods by the chart's own labels. */
+function podLabelsOf({ chart }: ChartValues): Record<string, string> {
+  return {
+    ...LABELS,
+    'app.kubernetes.io/name': chart.product,
+    'app.kubernetes.io/instance': RELEASE,
+    'app.kubernetes.io/component': 'node',
+  };
+}
+
 function statefulSetOf(values: ChartValues, pods: readonly string[]): unknown {
   const name = fullNameOf(values);
   const stores = (
@@ -140,7 +151,7 @@ function statefulSetOf(values: ChartValues, pods: readonly string[]): unknown {
     minReadySeconds: valueAt(values, 'replica.minReadySeconds'),
     selector: { matchLabels: LABELS },
     template: {
-      metadata: { labels: LABELS },
+      metadata: { labels: podLabelsOf(values) },
       spec: {
         terminationGracePeriodSeconds: valueAt(values, 'sentinel.terminationGracePeriodSeconds'),
         affinity: affinityOf(values),

@@ -3,7 +3,10 @@
  * probes do. `chartManifests.ts` sets their variables.
  */
 
-const COMMON = `address_of() {
+/** Only the scripts log in by themselves: `kubectl exec … redis-cli` needs the password. */
+const LOG_IN = '[ -z "$REDIS_PASSWORD" ] || export REDISCLI_AUTH="$REDIS_PASSWORD"\n';
+
+const COMMON = `${LOG_IN}address_of() {
   if [ "$USE_HOSTNAMES" = true ]; then echo "$1.$DOMAIN"; else getent hosts "$1.$DOMAIN" | awk '{ print $1 }'; fi
 }
 ask_service() {
@@ -70,7 +73,7 @@ redis-cli -p "$SENTINEL_PORT" sentinel failover "$MASTER_NAME"
 const STOP_SENTINEL = 'is_replaced || await_failover\n';
 
 /** The arguments are the port, the time-out in seconds, and the replies that pass. */
-const PING = `reply=$(timeout "$2" redis-cli -p "$1" ping)
+const PING = `${LOG_IN}reply=$(timeout "$2" redis-cli -p "$1" ping)
 shift 2
 for accepted in "$@"; do
   [ "\${reply%% *}" = "$accepted" ] && exit 0

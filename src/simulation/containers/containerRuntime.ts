@@ -12,6 +12,15 @@ export const KUBELET = 'kubelet';
 /** The name of the process that sends the queries of a container's scripts, and logs their output. */
 export const agentNameOf = (container: string) => `scripts@${container}`;
 
+const ASSUMED = '); it is assumed to ';
+
+/** The entry of a run result's `unmodelled` for a script that needs something that is not simulated. */
+export function scriptAssumption(script: string, reason: string, assumption: string): string {
+  return `${script} is not simulated (${reason}${ASSUMED}${assumption}`;
+}
+
+export const isScriptAssumption = (text: string) => text.includes(ASSUMED);
+
 export type ContainerNotice =
   /** The container's main command has ended, for any reason. Sent once for each start. */
   | { readonly kind: 'container-exited'; readonly container: string; readonly status: number }

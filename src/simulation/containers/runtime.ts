@@ -5,7 +5,12 @@ import { type Controller, KILLED_STATUS } from '../../engine/controller.ts';
 import type { World } from '../../engine/world.ts';
 import { findMainScript } from './adoptedScript.ts';
 import { type ContainerIndex, indexContainers, type PlacedContainer } from './containerIndex.ts';
-import { type ContainerNotice, type ContainerRuntime, KUBELET } from './containerRuntime.ts';
+import {
+  type ContainerNotice,
+  type ContainerRuntime,
+  KUBELET,
+  scriptAssumption,
+} from './containerRuntime.ts';
 import { layerStore, volumeStore } from './fileStores.ts';
 import { LiveFiles } from './liveFiles.ts';
 import {
@@ -208,10 +213,10 @@ export class Runtime implements Controller, ContainerRuntime, ScriptOwner {
     const { name } = container.definition;
     const assume = (subject: string, assumption: string) =>
       runtimeStateOf(this.#world).assumptions.add(
-        `${subject} of ${name} is not simulated (${reason}); ${assumption}`,
+        scriptAssumption(`${subject} of ${name}`, reason, assumption),
       );
     if (!script.isMain) {
-      assume('a probe or hook', 'it is assumed to succeed');
+      assume('a probe or hook', 'succeed');
       this.#endExec(script, 0);
       return;
     }
@@ -219,10 +224,10 @@ export class Runtime implements Controller, ContainerRuntime, ScriptOwner {
     const state = this.#stateOf(name);
     state.main = null;
     if (state.hasServed || (container.nodes.length === 0 && !container.isInit)) {
-      assume('the script', 'it is assumed to keep running without an effect');
+      assume('the script', 'keep running without an effect');
       return;
     }
-    assume('the start script', 'it is assumed to do what it did at the first start');
+    assume('the start script', 'do what it did at the first start');
     state.hasServed = container.nodes.length > 0;
     if (!repeatFirstStart(this.#context, container, script)) this.#end(name, 1);
     else if (container.isInit) this.#end(name, 0);

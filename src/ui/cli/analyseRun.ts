@@ -15,7 +15,9 @@ import { sentinelLoginProblem } from '../../domain/scenario/clientCredentials.ts
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';
 import { type Application, selectApplications } from '../../experiment/runner/applications.ts';
+import { isScriptAssumption } from '../../simulation/containers/containerRuntime.ts';
 import type { RunResult } from '../../simulation/run/simulate.ts';
+import { capitalize } from '../../util/text/format.ts';
 import type { Footer } from '../report/footer.ts';
 import { everydayAssumptions } from '../report/run/everydayFaultTexts.ts';
 import type { ReportContext } from '../report/run/reportContext.ts';
@@ -63,6 +65,7 @@ export function analyseRun(
       [
         ...loginWarnings(prepared, result),
         ...libraryLimits(prepared, own),
+        scriptWarning(result),
         libraryWarning(),
         isReplaced ? slowDnsWarning(deployment) : null,
       ].filter((text) => text !== null),
@@ -77,6 +80,13 @@ function loginWarnings({ scenario }: PreparedRun, { document }: RunResult): stri
     const isUnserved = document.clients.some((each) => each.name === client.name && isNeverServed(each));
     return problem !== null && isUnserved ? [`${client.name} ${problem.text}. Fix: ${problem.fix}.`] : [];
   });
+}
+
+/** Names the first script that the run could not follow. Replicas mostly have the same one. */
+function scriptWarning({ document: { unmodelled } }: RunResult): string | null {
+  const [first, ...others] = unmodelled.filter(isScriptAssumption);
+  if (first === undefined) return null;
+  return `${capitalize(first)}.${others.length === 0 ? '' : ` --json lists ${others.length} more under unmodelled.`}`;
 }
 
 function libraryLimits({ scenario }: PreparedRun, own: readonly Application[]): Set<string> {

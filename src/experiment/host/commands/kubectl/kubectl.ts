@@ -15,6 +15,9 @@ import { KubectlError, type Subcommand, Unsimulated } from './request.ts';
 const VALUE_OPTIONS =
   'n namespace c container l selector o output filename tail since since-time timeout context grace-period for kubeconfig address template field-selector sort-by request-timeout pod-selector';
 
+/** The subcommands that change nothing. */
+const QUERY = /^(?:get|describe|logs|top|wait|version|config|explain|events|cluster-info)$/;
+
 const SUBCOMMANDS: ReadonlyMap<string, Subcommand> = new Map([
   ['get', get],
   ['describe', describe],
@@ -52,9 +55,6 @@ export async function kubectl(call: CommandCall, host: DockerHost): Promise<Comm
   } catch (error) {
     if (error instanceof KubectlError) return errorResult(error.message);
     if (!(error instanceof Unsimulated)) throw error;
-    return host.notSimulated(
-      error.message,
-      /^kubectl (?:get|describe|logs|top)\b/.test(error.message) ? 'output' : 'state',
-    );
+    return host.notSimulated(error.message, QUERY.test(name) ? 'output' : 'state');
   }
 }
