@@ -1,11 +1,25 @@
 import { DEFAULT_USER } from '../../../../models/acl/user.ts';
 import type { RedisDraft } from '../../../domain/deployment/deploymentDraft.ts';
+import type { Position } from '../../../util/parsing/diagnostic.ts';
+import { readText } from '../../../util/parsing/readFiles.ts';
 import { findWordPosition } from '../hits.ts';
 import { directivePosition, nameOf } from '../lintContext.ts';
 import type { StaticRule } from '../rule.ts';
 
 function aclFileOmitsDefaultUser({ places }: RedisDraft): boolean {
   return places.has('aclfile') && !places.has(`user ${DEFAULT_USER}`);
+}
+
+/** Whether the position is in a Kubernetes Secret, which is where a password belongs. */
+function isInSecret({ file, line }: Position): boolean {
+  const opened = readText(file);
+  const lines = 'text' in opened ? opened.text.split('\n') : [];
+  const start = lines.slice(0, line).findLastIndex((each) => each.startsWith('---'));
+  const [document = ''] = lines
+    .slice(start + 1)
+    .join('\n')
+    .split(/^---/m);
+  return /^kind: *["']?Secret\b/m.test(document);
 }
 
 export const defaultPassword: StaticRule = {
@@ -41,7 +55,7 @@ export const defaultPassword: StaticRule = {
         .map((password) =>
           findWordPosition(context, password, directivePosition(server, 'requirepass', 'aclfile')),
         )
-        .find((position) => position !== null);
+        .find((position) => position !== null && !isInSecret(position));
       if (at != null) return [{ at, message: 'The password appears in plain text in this file.' }];
     }
     return [];
