@@ -6,7 +6,7 @@ import { describeAction, isFault, isRepair } from '../../domain/runResult/action
 import { parseInstance, parseQuorum } from '../../domain/runResult/eventPayloads.ts';
 import type { RunAction, RunEvent } from '../../domain/runResult/runDocument.ts';
 import { isRepeatedTilt } from '../../domain/runResult/stateSpans.ts';
-import { isPodAction } from '../../domain/scenario/actionSyntax.ts';
+import { isPodAction } from '../../domain/scenario/podActionNames.ts';
 import { formatExactMs, formatList, formatMs, formatTime, pluralize } from '../../util/text/format.ts';
 import { unreachableText } from './electionSteps.ts';
 import { concernsNode, downAfterOf, type Evidence, eventsIn, viewAt } from './evidence.ts';

@@ -1,9 +1,10 @@
 /**
- * Entry point of `libraries.js`, which few runs need: client libraries with their advice, HAProxy, and the texts
- * for setups that can never fail over.
+ * Entry point of `libraries.js`, which few runs need: client libraries with their advice, HAProxy, and the reasons
+ * for a failover that did not happen.
  */
 
 export { findLibrary, libraryBehaviour } from '../../../models/client/libraries/index.ts';
+export { isAttemptInProgress, obstacleOf } from '../../analysis/explain/failoverObstacle.ts';
 export { causeOfBlocker, describePermanentBlocker } from '../../analysis/explain/permanentBlockerTexts.ts';
 export { PROFILES } from '../../domain/clients/profiles.ts';
 export { proxiesValue } from '../../domain/haproxy/formatConfig.ts';

@@ -274,7 +274,7 @@ timeline:
     const inputs = ['master-kill', 'partition'].map((name) =>
       createLabInput(prepare(`examples/scenarios/${name}.yaml`), 1),
     );
-    const files = ['index.html', 'files.js'].map(
+    const files = ['index.html', 'libraries.js'].map(
       (name) => [name, readFileSync(join(folder, name), 'utf8')] as const,
     );
     const report = join(temporaryFolder(), 'report.html');

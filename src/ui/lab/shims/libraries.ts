@@ -12,3 +12,6 @@ export const proxiesValue: typeof Libraries.proxiesValue = (proxies) => bundle()
 export const causeOfBlocker: typeof Libraries.causeOfBlocker = (blocker) => bundle().causeOfBlocker(blocker);
 export const describePermanentBlocker: typeof Libraries.describePermanentBlocker = (...args) =>
   bundle().describePermanentBlocker(...args);
+export const obstacleOf: typeof Libraries.obstacleOf = (context) => bundle().obstacleOf(context);
+export const isAttemptInProgress: typeof Libraries.isAttemptInProgress = (...args) =>
+  bundle().isAttemptInProgress(...args);
