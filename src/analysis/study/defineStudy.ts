@@ -12,7 +12,7 @@ export interface StudyOptions {
   readonly vary?: Readonly<Record<string, readonly (string | number)[]>>;
   /** Requirements, e.g. `p99 downtime within 10s` or `needless failovers atMost 2 a year`. */
   readonly require?: readonly string[];
-  /** An entry of `PRESETS`, or a custom list. Default: the `cloud-vm` preset. */
+  /** An entry of `PRESETS`, or a custom list. Default: the `cloud-vm` preset, or `kubernetes` for pods. */
   readonly faults?: readonly YearlyFault[];
   /** The client library, e.g. `ioredis` or `ioredis { socketTimeout: 2000 }`. */
   readonly client?: string;

@@ -16,9 +16,10 @@ export function explainPodFailure(
 ): string | null {
   const { deployment } = base;
   if (deployment.kubernetes === undefined) return null;
-  if (summary.emptied > 0) return 'A server returns empty as the master, and the others copy it.';
+  if (summary.emptied > 0)
+    return 'A server that restarted empty ends up as the master, and the others copy it.';
   if (summary.rolledBack !== undefined)
-    return 'A server returns with older data as the master, and the others copy it.';
+    return 'A server that restarted with older data ends up as the master, and the others copy it.';
   if (summary.stuck === 0) return null;
   const injections = [failureInjectionOf(failures[0]!, deployment)];
   for (let seed = firstSeed; seed < firstSeed + runs; seed++) {

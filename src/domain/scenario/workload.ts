@@ -58,6 +58,19 @@ function snapshotCountOf({ deployment, durationUs }: Scenario, writes: number): 
   return counts.reduce((a, b) => a + b, 0);
 }
 
+/** A rough figure for a probe's command, including its share of the pod's other scripts. */
+const PROBE_CPU_US = 1000;
+
+function probeCountOf({ deployment, durationUs }: Scenario): number {
+  return (deployment.kubernetes?.workloads ?? [])
+    .flatMap(({ pods }) => pods.flatMap(({ containers }) => containers))
+    .flatMap(({ livenessProbe, readinessProbe }) => [livenessProbe ?? [], readinessProbe ?? []].flat())
+    .reduce(
+      (sum, { handler, periodMs }) => sum + (handler.kind === 'exec' ? durationUs / 1000 / periodMs : 0),
+      0,
+    );
+}
+
 export interface Workload {
   /** The events that the engine handles. */
   readonly events: number;
@@ -84,7 +97,7 @@ export function workloadOf(scenario: Scenario): Workload {
   return {
     // A request has a timer, the command and the reply.
     events: idleEvents + 3 * requests + replicaEvents,
-    cpuMs: (idleCpuUs + requestCpuUs) / 1000,
+    cpuMs: (idleCpuUs + requestCpuUs + probeCountOf(scenario) * PROBE_CPU_US) / 1000,
     heapBytes: writes * WRITE_BYTES,
   };
 }

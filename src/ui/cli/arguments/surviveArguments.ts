@@ -16,6 +16,8 @@ export interface SurviveRequest extends LoadOptions, ClientOption, VerboseOption
   readonly target: string;
   /** Number of runs per failure. */
   readonly runs: number;
+  /** Set if `runs` is the default, which pods replace with {@link DEFAULT_POD_RUNS}. */
+  readonly hasDefaultRuns?: true;
   /** Seed of the first run of each failure. */
   readonly seed: number;
   readonly json?: true;
@@ -26,12 +28,14 @@ export interface SurviveRequest extends LoadOptions, ClientOption, VerboseOption
 }
 
 const DEFAULT_RUNS = 20;
+/** Pods have twice as many failures, and their scripts make each run slower. */
+export const DEFAULT_POD_RUNS = 5;
 
 const EXAMPLES = `
 Every node, host, link between two hosts and site fails for a day, alone and with any other one.
 Nodes crash or are paused. Hosts and sites are down or partitioned.
 On Kubernetes, containers crash or are paused, and pods are killed and not replaced. A deletion,
-a drain and a rolling update are each tried alone.
+a drain and a rolling update are each tried alone, and --runs defaults to ${DEFAULT_POD_RUNS}.
 
 By default each host runs one server and one Sentinel. Declare your hosts in the Compose file:
   x-sentinelsim: { boxes: { a: [redis-1, sentinel-1], b: [redis-2, sentinel-2] } }
@@ -58,7 +62,15 @@ export function registerSurvive(program: Command, accept: (request: SurviveReque
     .option('--html <file>', 'also write an HTML report with a map of the hosts')
     .option('--no-color', 'disable colour (same as NO_COLOR)')
     .addHelpText('after', EXAMPLES)
-    .action((target: string | undefined, options: Omit<SurviveRequest, 'command' | 'target'>) => {
-      accept({ command: 'survive', ...withTarget(target, options, 'sentinelsim survive --help') });
-    });
+    .action(
+      (target: string | undefined, options: Omit<SurviveRequest, 'command' | 'target'>, command: Command) => {
+        const source =
+          command.getOptionValueSource('runs') === 'default' ? { hasDefaultRuns: true as const } : {};
+        accept({
+          command: 'survive',
+          ...source,
+          ...withTarget(target, options, 'sentinelsim survive --help'),
+        });
+      },
+    );
 }

@@ -13,7 +13,7 @@ import { surviveJson } from '../../report/survive/json.ts';
 import { survivePage } from '../../report/survive/page.ts';
 import { surviveText } from '../../report/survive/text.ts';
 import { clientArgs, requestedApplications } from '../arguments/deploymentOptions.ts';
-import type { SurviveRequest } from '../arguments/surviveArguments.ts';
+import { DEFAULT_POD_RUNS, type SurviveRequest } from '../arguments/surviveArguments.ts';
 import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from '../exitStatus.ts';
 import { announceLongWork, withTypicalFault } from '../longWork.ts';
 import { type Output, printConfigWarnings, printText, printToStderr, startProgress } from '../printing.ts';
@@ -43,7 +43,9 @@ export async function surviveCommand(
     );
   throwIfErrors(problems);
 
-  const { seed, runs, json } = request;
+  const { seed, json } = request;
+  const runs =
+    request.hasDefaultRuns && scenario.deployment.kubernetes !== undefined ? DEFAULT_POD_RUNS : request.runs;
   const requested = requestedApplications(request, prepared).map(({ library }) => ({ library }));
   const clients = requested.length === 0 ? [{}] : requested;
   assertWritableFile(request.html, '--html');
