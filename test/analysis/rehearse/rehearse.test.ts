@@ -155,9 +155,13 @@ describe('the example runbook', () => {
   test('the text report starts with the number of failed steps and fits in 100 columns', async () => {
     const text = textOf(await report);
     expect(text.split('\n')[0]).toBe(
-      'FAIL  2 of 9 steps failed, 1 of 8 checklist items failed and 1 claim is false.',
+      'FAIL  1 of 9 steps failed, 1 of 8 checklist items failed and 1 claim is false.',
     );
     expect(text.split('\n').filter((line) => line.length > 100)).toEqual([]);
+  });
+
+  test('the failback is repeated until it reaches its goal', async () => {
+    expect((await report).steps[3]!.what).toMatch(/^after \d attempts, failover from \S+ to redis-master/);
   });
 
   test('the Markdown report fills in the checkboxes', async () => {

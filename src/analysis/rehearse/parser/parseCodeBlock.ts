@@ -133,7 +133,7 @@ function foldSessions(
       !/^(?:sudo )?docker/.test(bare)
     ) {
       close();
-      session = { opener: session.opener.replace(/\S+$/, bare), kind: 'redis' };
+      session = { opener: session.opener.replace(/\S+$/, '') + sessionOpenedBy(bare)!.opener, kind: 'redis' };
       openedAt = each.line;
       continue;
     }

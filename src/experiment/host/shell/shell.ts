@@ -27,7 +27,7 @@ import {
 } from './lineMarkers.ts';
 import { loadStatements } from './loadStatements.ts';
 import { type ShellHooks, supportCommands } from './supportCommands.ts';
-import { quoted, type Script, type Statement, simpleCommand, statementOf } from './syntaxNodes.ts';
+import { type Script, type Statement, statementOf } from './syntaxNodes.ts';
 
 /** Execution limits that stop runaway scripts. Real runbooks run dozens of commands, not thousands. */
 const LIMITS = {
