@@ -5,7 +5,6 @@ import { createSimpleAction, isActionName } from '../../domain/scenario/actionSy
 import type { Action, LinkConditions, Role, Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import { SECOND_MS } from '../../util/time.ts';
-import { machineWith } from '../faults/machines.ts';
 import { buildCommandFault } from './commandFaults.ts';
 import type { FaultDraft } from './faultDrafts.ts';
 import type { FaultKind } from './faultKinds.ts';
@@ -99,9 +98,7 @@ export function buildFault(kind: FaultKind, draft: FaultDraft, deployment: Deplo
       return singleEntry({ do: 'network', conditions: conditionsOf(draft.extra), between: groups, forUs });
     case 'clock': {
       // Pods share the clock of their Kubernetes node.
-      const target = targets.hasPods
-        ? machineWith(deployment, pickWrapping(targets.nodes, draft.node))
-        : node;
+      const target = targets.hasPods ? [pickWrapping([...targets.boxes.keys()], draft.node)] : node;
       return singleEntry({ do: kind, target, byUs: (draft.extra - 400) * 10 * US_PER_MS });
     }
     case 'disk':
