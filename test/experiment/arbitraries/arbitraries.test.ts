@@ -4,7 +4,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { actionSchemas } from '../../../src/domain/scenario/actionSyntax.ts';
+import { actionSchemas, isPodAction } from '../../../src/domain/scenario/actionSyntax.ts';
 import { entryValue } from '../../../src/domain/scenario/timelineSyntax.ts';
 import { clusterOf, runOf } from '../../../src/experiment/arbitraries/clusters.ts';
 import { FAULT_KINDS, faultsAround } from '../../../src/experiment/arbitraries/faultTimelines.ts';
@@ -32,8 +32,10 @@ test('generates every timeline action, targeting nodes, host groups and roles', 
   const timelines = fc
     .sample(clusterOf(), { numRuns: 1500, seed: 1 })
     .flatMap(({ prepared }) => prepared.scenario.timeline);
-  // `redis-cli` actions are generated as `command` actions instead.
-  const actionNames = Object.keys(actionSchemas()).filter((name) => name !== 'redis-cli');
+  // `redis-cli` actions are generated as `command` actions instead, and the deployment has no pods.
+  const actionNames = Object.keys(actionSchemas()).filter(
+    (name) => name !== 'redis-cli' && !isPodAction(name),
+  );
   expect(new Set(timelines.map(({ verb }) => verb.do))).toEqual(new Set(actionNames));
   const targets = new Set(
     timelines.flatMap(({ verb }) =>
