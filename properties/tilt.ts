@@ -21,6 +21,8 @@ export const tiltLasts: Property = {
     const findings = new Findings();
     /** Wall-clock time of the last `+tilt`, by Sentinel incarnation. */
     const lastTiltUs = new Map<number, number>();
+    // Slow lookups can block a Sentinel for longer than TILT lasts, which is a disturbance like a pause.
+    const hasSlowLookups = cluster.scenario.timeline.some(({ verb }) => verb.do === 'names' && verb.afterUs);
     return {
       announced(simEvent) {
         const { event, process, atUs, node } = simEvent;
@@ -39,7 +41,7 @@ export const tiltLasts: Property = {
         lookAt(atUs + periodUs + TICK_US + 1, () => {
           const isUndisturbed =
             isIncarnationRunning(cluster, process, incarnationId) && interference.isFreeSince(process, atUs);
-          if (isUndisturbed && lastTiltUs.get(incarnationId) === wallUs)
+          if (isUndisturbed && !hasSlowLookups && lastTiltUs.get(incarnationId) === wallUs)
             findings.violate(`${node} did not leave TILT mode in time`);
         });
       },
