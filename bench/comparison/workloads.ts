@@ -60,9 +60,9 @@ function commandsOf(examples: string, isQuick: boolean): Record<string, string[]
   const alerts = ['alerts', join(examples, 'alerts/redis-sentinel.yml'), example];
   const analyses = isQuick
     ? {
-        'test, 50 runs': ['test', example, '--runs', '50'],
+        'test, 25 runs': ['test', example, '--runs', '25'],
         'survive, 1 run per failure': ['survive', example, '--runs', '1'],
-        'alerts, 2 runs per fault': [...alerts, '--runs', '2'],
+        'alerts, 1 run per fault': [...alerts, '--runs', '1'],
         'explore, 1 variant': ['explore', example, ...vary('5s', '10s'), '--runs', '100'],
       }
     : {
