@@ -4,7 +4,14 @@ import { resolve } from 'node:path';
 import { type BuildOptions, build, type Plugin } from 'esbuild';
 import { lazy } from '../../src/util/memoize.ts';
 
-const PATCHES: readonly (readonly [RegExp, string])[] = [
+type Patch = readonly [RegExp, string];
+
+function applyPatch(code: string, [pattern, replacement]: Patch): string {
+  if (code.match(pattern)?.length !== 1) throw new Error(`a dependency has changed: update ${pattern}`);
+  return code.replace(pattern, replacement);
+}
+
+const PATCHES: readonly Patch[] = [
   // Passes each new interpreter to the shell's `adapt` method (src/containers/shell/interpreter.ts).
   [/await (new \w+\(\w+,\w+\))\.executeScript\(/g, 'await (this.adapt?.($1)??$1).executeScript('],
   // sed unescapes `\\` in a replacement twice, which breaks the usual way to escape a password: `s/[\/&]/\\&/g`.
@@ -19,6 +26,16 @@ const PATCHES: readonly (readonly [RegExp, string])[] = [
     /(=(\w)\.map\(\w=>\w+\(\w,\w\)\),\w=`\$\{\w\}=\(\$\{\w\.join\(" "\)\}\)`;\w\.push\()(\w\.parseWordFromString\(\w,!1,!1,!0\))/g,
     '$1{...$3,elements:$2}',
   ],
+  // The remaining patches only save time. These let `parseOnce` (interpreter.ts) parse scripts and sourced files.
+  [/(async\(\)=>\{let \w=)((\w+)\((\w),\{maxHeredocSize:)/g, '$1this.parseOnce?.($4,$3)??$2'],
+  [/(e\.state\.currentSource=\w;try\{let \w=)((\w+)\((\w)\))/g, '$1e.parseOnce?.($4,$3)??$2'],
+  // Charts match IP addresses with patterns that are too long for the cache of compiled patterns.
+  [/(=256,\w+=)1024(,\w+=new Map;)/g, '$1 16384$2'],
+  // Each command gets a deep copy of its context, to be revoked if it is cancelled. Skips that if it cannot be.
+  [
+    /(?<=function \w+\(e,t\)\{)let n=!0,r=e\.signal\?new AbortController/g,
+    'if(!e.signal&&e.limits.maxExecutionTimeMs===1/0)return{context:e,revoke(){}};$&',
+  ],
 ];
 
 /** Patches the pinned version of just-bash. */
@@ -26,13 +43,7 @@ export const shellPatches: Plugin = {
   name: 'shell-patches',
   setup({ onLoad }) {
     onLoad({ filter: /just-bash.dist.bundle.browser\.js$/ }, ({ path }) => {
-      let contents = readFileSync(path, 'utf8');
-      for (const [pattern, replacement] of PATCHES) {
-        if (contents.match(pattern)?.length !== 1)
-          throw new Error(`just-bash has changed: update ${pattern}`);
-        contents = contents.replace(pattern, replacement);
-      }
-      return { contents };
+      return { contents: PATCHES.reduce(applyPatch, readFileSync(path, 'utf8')) };
     });
   },
 };
@@ -66,9 +77,20 @@ const LIVE_SHELL: BuildOptions = {
   plugins: [shellPatches, withoutNode],
 };
 
+/**
+ * esbuild's helper for `async` gets a new generator function at each call. With one prototype for all of them,
+ * V8 need not create one each time.
+ */
+const SHARED_PROTOTYPE: Patch = [
+  /\((\w)=\1\.apply\((\w,\w)\)\)\.next\(\)/g,
+  '($1.prototype=generatorPrototype,$1=$1.apply($2)).next()',
+];
+
 /** Returns an expression whose value is the module src/containers/live/shellBundle.ts. */
 export const liveShellExpression = lazy(async () => {
   const { outputFiles } = await build(LIVE_SHELL);
-  const prologue = '"use strict";let Promise;const replacePromise=(own)=>{Promise=own};';
-  return `(function(){${prologue}\n${outputFiles![0]!.text}\nreturn liveShell})()`;
+  const prologue =
+    '"use strict";let Promise;const replacePromise=(own)=>{Promise=own},generatorPrototype=function*(){}.prototype;';
+  const code = applyPatch(outputFiles![0]!.text, SHARED_PROTOTYPE);
+  return `(function(){${prologue}\n${code}\nreturn liveShell})()`;
 });

@@ -1,6 +1,7 @@
 /** Runs the start scripts of containers in a worker thread, with limits on CPU time and memory. */
 
 import { existsSync } from 'node:fs';
+import type { Worker } from 'node:worker_threads';
 import { distFile } from '../util/distFile.ts';
 import { currentFileOverrides } from '../util/parsing/readFiles.ts';
 import { type Container, failedStart, type StartResult } from './container.ts';
@@ -25,10 +26,20 @@ const MAX_SILENT_POLLS = 30;
 const IDLE_THRESHOLD_MS = 5;
 const MAX_MEMORY_MB = 256;
 
-function threadFile(): URL {
+const FREE_WITHIN_MS = 100;
+
+/** The worker of the previous call. Loading and warming up the shell costs more than most scripts. */
+let freeThread: Worker | null = null;
+
+function startThread(): Worker {
   const file = distFile('shell.js');
   if (!existsSync(file)) throw new Error('shell.js is missing. Run npm run build');
-  return file;
+  const { Worker } = process.getBuiltinModule('node:worker_threads');
+  const thread = new Worker(file, { resourceLimits: { maxOldGenerationSizeMb: MAX_MEMORY_MB } });
+  // Ignore the error of a worker that runs out of memory: the watchdog notices its silence.
+  thread.on('error', () => {});
+  thread.unref();
+  return thread;
 }
 
 /**
@@ -64,9 +75,9 @@ export function runScripts(
   starts: readonly (StartResult | null)[],
 ): readonly StartResult[] {
   // Loaded lazily, because most deployments have no scripts.
-  const { MessageChannel, receiveMessageOnPort, Worker } = process.getBuiltinModule('node:worker_threads');
+  const { MessageChannel, receiveMessageOnPort } = process.getBuiltinModule('node:worker_threads');
   const { port1, port2 } = new MessageChannel();
-  const counters = new Int32Array(new SharedArrayBuffer(8));
+  const counters = new Int32Array(new SharedArrayBuffer(12));
   const work: ScriptWorkerInput = {
     containers,
     starts,
@@ -74,14 +85,9 @@ export function runScripts(
     counters,
     texts: currentFileOverrides(),
   };
-  const thread = new Worker(threadFile(), {
-    workerData: work,
-    transferList: [port2],
-    resourceLimits: { maxOldGenerationSizeMb: MAX_MEMORY_MB },
-  });
-  // Ignore the error of a worker that runs out of memory: the watchdog notices its silence and ends the loop
-  // below.
-  thread.on('error', () => {});
+  const thread = freeThread ?? startThread();
+  freeThread = null;
+  thread.postMessage(work, [port2]);
   const watchdog = new Watchdog();
   const all = [...starts];
   for (let messageCount = 0; ; ) {
@@ -96,6 +102,7 @@ export function runScripts(
     }
   }
   port1.close();
-  thread.terminate();
+  if (Atomics.wait(counters, 2, 0, FREE_WITHIN_MS) === 'timed-out') thread.terminate();
+  else freeThread = thread;
   return all.map((start) => start ?? failedStart({ why: 'endless' }));
 }

@@ -2,6 +2,7 @@
  * Notices when a script does anything whose result could depend on a masked value (`maskedReplies.ts`). It
  * knows the operations that only copy or drop such values; any other counts as inspecting them.
  */
+import { memoize } from '../../util/memoize.ts';
 import { type Command, hasOwnNode, type Interpreter, type ShellState } from '../shell/interpreter.ts';
 import { MASK } from './maskedReplies.ts';
 
@@ -72,19 +73,19 @@ function isPlainUse(name: string, args: readonly string[]): boolean {
 }
 
 /** Expansions and commands that compute with their words. */
-function computes(command: Command): boolean {
-  return hasOwnNode(command, ({ type, operation, parameter, name, pattern }) => {
+const computes = memoize((command: Command) =>
+  hasOwnNode(command, ({ type, operation, parameter, name, pattern }) => {
     // The parser takes the command `[` for a pattern.
     if (type === 'Glob' && pattern === '[') return false;
     if (type === 'ParameterExpansion') return operation !== null || String(parameter).includes('[');
     if (type === 'Assignment') return String(name).includes('[');
     return /^(?:Arithmetic|ConditionalCommand|Case$|CStyleFor|Brace)/.test(String(type));
-  });
-}
+  }),
+);
 
 function hasMaskedVariable({ env, arrays }: ShellState): boolean {
-  const elements = [...(arrays?.values() ?? [])].flatMap((array) => [...array.elements.values()]);
-  return [...env.values(), ...elements].some(hasMask);
+  for (const value of env.values()) if (hasMask(value)) return true;
+  return [...(arrays?.values() ?? [])].some(({ elements }) => [...elements.values()].some(hasMask));
 }
 
 export class MaskTracker {
@@ -103,7 +104,7 @@ export class MaskTracker {
       /[^\s:=,]/.test(state.env.get('IFS') ?? '');
 
     interpreter.executeCommand = (command, ...rest) => {
-      if (this.isActive && hasMaskedVariable(state) && isComputing(command)) this.isInspected = true;
+      if (this.isActive && isComputing(command) && hasMaskedVariable(state)) this.isInspected = true;
       running.push(command);
       return executeCommand(command, ...rest).finally(() => running.pop());
     };
@@ -134,7 +135,8 @@ export class MaskTracker {
 
   #isPlain(interpreter: Interpreter, name: string, args: readonly string[], input: string): boolean {
     const { state } = interpreter.ctx;
-    if (hasMask(name) || Object.values(interpreter.buildExportedEnv()).some(hasMask)) return false;
+    if (hasMask(name)) return false;
+    if (hasMaskedVariable(state) && Object.values(interpreter.buildExportedEnv()).some(hasMask)) return false;
     if (state.functions.has(name)) return true;
     // These can read variables by name, or input from other descriptors.
     if (/^(?:let|declare|typeset|read|mapfile|readarray|getopts)$/.test(name)) return false;

@@ -3,6 +3,8 @@
  * run. A script is executed only where the tree ends: it is resumed if it was suspended there, and otherwise
  * started again and given the same answers.
  */
+import { memoize } from '../../util/memoize.ts';
+import type { FileEntry } from '../containerFiles.ts';
 import type { NextScriptStep, ScriptAnswer, ScriptStart, ScriptStep } from '../scriptSteps.ts';
 import { maskReply } from './maskedReplies.ts';
 
@@ -52,6 +54,15 @@ function maskAnswer(answer: ScriptAnswer, { request }: ScriptStep): ScriptAnswer
   if (answer.kind !== 'replies' || request.do !== 'query') return null;
   const replies = answer.replies.map((reply, index) => maskReply(reply, request.commands[index] ?? []));
   return replies.some((reply, index) => reply !== answer.replies[index]) ? { ...answer, replies } : null;
+}
+
+/** A probe reads the same files each time. */
+const keyOfEntry = memoize((entry: FileEntry) => `0${JSON.stringify({ kind: 'entry', entry })}`);
+
+function keyOf(answer: ScriptAnswer, isMasked: boolean): string {
+  if (answer.kind === 'done') return '';
+  if (answer.kind === 'entry' && answer.entry !== null) return keyOfEntry(answer.entry);
+  return `${Number(isMasked)}${JSON.stringify(answer)}`;
 }
 
 class StepCache {
@@ -107,7 +118,7 @@ class StepCache {
   }
 
   #childOf(start: ScriptStart, parent: TreeNode, answer: ScriptAnswer, isMasked: boolean): TreeNode {
-    const key = answer.kind === 'done' ? '' : `${Number(isMasked)}${JSON.stringify(answer)}`;
+    const key = keyOf(answer, isMasked);
     let child = parent.children.get(key);
     if (child !== undefined) return child;
     const script = this.#suspended.get(parent) ?? this.#replay(start, parent);

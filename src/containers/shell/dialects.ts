@@ -1,5 +1,6 @@
 /** The differences between bash, Debian's dash and BusyBox's ash. The in-memory shell itself is bash. */
 import type { ExecResult } from 'just-bash/browser';
+import { memoize } from '../../util/memoize.ts';
 import type { Container } from '../container.ts';
 import { execResult } from './execResult.ts';
 import { type Command, hasOwnNode, type SyntaxNode } from './interpreter.ts';
@@ -28,15 +29,23 @@ function syntaxErrorOf(node: SyntaxNode, dialect: Dialect): string | null {
     : null;
 }
 
-/** The message with which the shell exits at a command that only bash understands. Null if it goes on. */
-export function fatalErrorOf(command: Command, dialect: Dialect): string | null {
-  if (dialect !== 'dash' && dialect !== 'ash') return null;
+function findFatalError(command: Command, dialect: Dialect): string | null {
   let error: string | null = null;
   hasOwnNode(command, (node) => {
     error = syntaxErrorOf(node, dialect);
     return error !== null;
   });
   return error;
+}
+
+const FATAL_ERRORS = {
+  dash: memoize((command: Command) => findFatalError(command, 'dash')),
+  ash: memoize((command: Command) => findFatalError(command, 'ash')),
+};
+
+/** The message with which the shell exits at a command that only bash understands. Null if it goes on. */
+export function fatalErrorOf(command: Command, dialect: Dialect): string | null {
+  return dialect === 'dash' || dialect === 'ash' ? FATAL_ERRORS[dialect](command) : null;
 }
 
 export function notFound(name: string): ExecResult {

@@ -34,6 +34,7 @@ export interface Interpreter {
   readonly ctx: {
     readonly state: ShellState;
     substitutionDepth?: number;
+    parseOnce?: typeof parseOnce;
     /** Runs a command substitution, or the text of `eval` or `source`. */
     executeScript: Interpreter['executeScript'];
     /** Runs text in a new shell: for a tool, or without `cwd` for a command substitution in arithmetic. */
@@ -54,6 +55,25 @@ export interface Interpreter {
     ...rest: unknown[]
   ): Promise<ExecResult>;
   buildExportedEnv(): Record<string, string>;
+}
+
+/** The total length of the parsed texts at which their syntax trees are dropped. */
+const MAX_PARSED_LENGTH = 500_000;
+const syntaxTrees = new Map<string, Script>();
+let parsedLength = 0;
+
+/** Lets all processes that run the same text share its syntax tree. */
+export function parseOnce(text: string, parse: (text: string) => Script): Script {
+  let script = syntaxTrees.get(text);
+  if (script !== undefined) return script;
+  script = parse(text);
+  if (parsedLength > MAX_PARSED_LENGTH) {
+    syntaxTrees.clear();
+    parsedLength = 0;
+  }
+  parsedLength += text.length;
+  syntaxTrees.set(text, script);
+  return script;
 }
 
 export type SyntaxNode = Record<string, unknown>;

@@ -49,18 +49,26 @@ const tail: Tool = (args, context, process) =>
     ? sleepFor(process, Infinity)
     : context.origCommand!([...args]);
 
+/** By arguments. Formatting a date is among the slowest things that a script does. */
+const fixedDates = new Map<string, ExecResult>();
+
 /**
  * Only `%s` reads the clock. Other formats serve as log prefixes and get a fixed date, so that a script's
  * steps do not differ from run to run.
  */
 const date: Tool = async (args, context, { host }) => {
   if (args.some((word) => /^(?:-d|--date)/.test(word))) return context.origCommand!([...args]);
-  const timeUs = args.some((word) => word.includes('%s')) ? await host.unixTimeUs() : FIRST_START_S * 1e6;
+  const readsClock = args.some((word) => word.includes('%s'));
+  const timeUs = readsClock ? await host.unixTimeUs() : FIRST_START_S * 1e6;
   const nanoseconds = `${String(timeUs % 1e6).padStart(6, '0')}000`;
   const words = args.map((word) =>
     word.replace(/%(\d?)N/g, (_, size) => nanoseconds.slice(0, Number(size || 9))),
   );
-  return context.origCommand!(['-u', '-d', `@${Math.floor(timeUs / 1e6)}`, ...words]);
+  const format = () => context.origCommand!(['-u', '-d', `@${Math.floor(timeUs / 1e6)}`, ...words]);
+  if (readsClock) return format();
+  const key = words.join('\0');
+  if (!fixedDates.has(key)) fixedDates.set(key, await format());
+  return { ...fixedDates.get(key)! };
 };
 
 function program(name: string): ToolEntry {

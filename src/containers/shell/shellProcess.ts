@@ -7,7 +7,14 @@ import { withShellPath } from './bashFileSystem.ts';
 import { TOOLS } from './commands.ts';
 import { type Dialect, dialectOf } from './dialects.ts';
 import { execResult } from './execResult.ts';
-import { copyState, type Interpreter, type Script, type ShellState, type Statement } from './interpreter.ts';
+import {
+  copyState,
+  type Interpreter,
+  parseOnce,
+  type Script,
+  type ShellState,
+  type Statement,
+} from './interpreter.ts';
 import { createProcessFileSystem } from './processFileSystem.ts';
 import type { ProcessOptions, ScriptHost, ShellProcess } from './scriptHost.ts';
 import { adaptInterpreter } from './shellSemantics.ts';
@@ -193,7 +200,7 @@ class BashProcess implements ShellProcess {
       executeScript:
         interpreters++ === 0 ? adaptFirst(interpreter) : adaptInterpreter(interpreter, this, null),
     });
-    return Object.assign(bash, { adapt }).exec(text, {
+    return Object.assign(bash, { adapt, parseOnce }).exec(text, {
       rawScript: true,
       env,
       ...(input === '' ? {} : { stdin: input }),

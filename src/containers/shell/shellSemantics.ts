@@ -11,6 +11,7 @@ import {
   type Command,
   type Interpreter,
   type Pipeline,
+  parseOnce,
   type Script,
   type Statement,
   type SyntaxNode,
@@ -294,6 +295,7 @@ export function adaptInterpreter(
   };
 
   host.watch?.(interpreter);
+  ctx.parseOnce = parseOnce;
   ctx.executeStatement = interpreter.executeStatement;
   ctx.executeCommand = interpreter.executeCommand;
 

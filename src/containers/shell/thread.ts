@@ -1,10 +1,11 @@
 /** The worker thread that runs container start scripts while the main thread blocks. */
-import { type MessagePort, workerData } from 'node:worker_threads';
+import { setImmediate } from 'node:timers/promises';
+import { type MessagePort, parentPort } from 'node:worker_threads';
 import { setFileOverrides } from '../../util/parsing/readFiles.ts';
 import type { Container, StartResult } from '../container.ts';
 import { startScripts } from './startScripts.ts';
 
-/** The worker's input. */
+/** The containers of one deployment. The worker takes one such message after another. */
 export interface ScriptWorkerInput {
   readonly containers: readonly Container[];
   /** Results of the containers that start without a shell; null for the others. */
@@ -12,7 +13,7 @@ export interface ScriptWorkerInput {
   readonly port: MessagePort;
   /**
    * Counters shared with the main thread: index 0 counts posted results, index 1 counts the main thread's
-   * liveness pings that the worker has answered.
+   * liveness pings that the worker has answered. Index 2 becomes 1 when the worker is free again.
    */
   readonly counters: Int32Array;
   /** The main thread's in-memory file contents, by path, which take precedence over the files on disk. */
@@ -28,15 +29,18 @@ export type ScriptWorkerMessage = { readonly index: number; readonly start: Star
 // Keep runs deterministic: they must depend only on the files.
 Math.random = () => 0.5;
 
-const { containers, starts, port, counters, texts } = workerData as ScriptWorkerInput;
-setFileOverrides(texts);
-port.on('message', () => Atomics.add(counters, 1, 1));
-
-function post(message: ScriptWorkerMessage): void {
-  port.postMessage(message);
-  Atomics.add(counters, 0, 1);
-  Atomics.notify(counters, 0);
-}
-
-await startScripts(containers, starts, (index, start) => post({ index, start }));
-post(null);
+parentPort!.on('message', async ({ containers, starts, port, counters, texts }: ScriptWorkerInput) => {
+  setFileOverrides(texts);
+  port.on('message', () => Atomics.add(counters, 1, 1));
+  const post = (message: ScriptWorkerMessage) => {
+    port.postMessage(message);
+    Atomics.add(counters, 0, 1);
+    Atomics.notify(counters, 0);
+  };
+  await startScripts(containers, starts, (index, start) => post({ index, start }));
+  post(null);
+  // Only reached if no background job keeps the thread busy.
+  await setImmediate();
+  Atomics.store(counters, 2, 1);
+  Atomics.notify(counters, 2);
+});

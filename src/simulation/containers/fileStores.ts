@@ -27,8 +27,7 @@ export function pathWithin(folder: string, path: string): string | null {
 
 const withoutSlashes = (path: string) => path.replace(/^\/+|\/+$/g, '');
 
-/** Finds the store that holds an absolute path of a container. */
-export function locate({ name, mounts }: ContainerDefinition, absolutePath: string): FileLocation {
+function findLocation({ name, mounts }: ContainerDefinition, absolutePath: string): FileLocation {
   const path = withoutSlashes(absolutePath);
   let [location, depth] = [{ store: layerStore(name), path }, -1];
   for (const { volume, target, subPath } of mounts) {
@@ -41,6 +40,15 @@ export function locate({ name, mounts }: ContainerDefinition, absolutePath: stri
     ];
   }
   return location;
+}
+
+const locationsOf = memoize((_: ContainerDefinition) => new Map<string, FileLocation>());
+
+/** Finds the store that holds an absolute path of a container. */
+export function locate(container: ContainerDefinition, absolutePath: string): FileLocation {
+  const locations = locationsOf(container);
+  if (!locations.has(absolutePath)) locations.set(absolutePath, findLocation(container, absolutePath));
+  return locations.get(absolutePath)!;
 }
 
 /** The stores as the first start left them. */

@@ -103,13 +103,15 @@ export class LiveFiles {
 
   /** The data files that exist at or below a location. */
   #dataFilesIn({ store, path }: FileLocation) {
-    return this.#index.nodes.flatMap((node) =>
-      DATA_FILES.flatMap((kind) => {
-        const location = this.#filesOf(node)[kind];
-        const rest = location?.store === store ? pathWithin(path, location.path) : null;
-        return rest === null || this.#diskOf(node)[kind] === null ? [] : [{ node, kind, rest }];
-      }),
-    );
+    const found: { node: PlacedNode; kind: (typeof DATA_FILES)[number]; rest: string }[] = [];
+    for (const node of this.#index.nodes) {
+      const files = this.#filesOf(node);
+      for (const kind of DATA_FILES) {
+        const rest = files[kind]?.store === store ? pathWithin(path, files[kind].path) : null;
+        if (rest !== null && this.#diskOf(node)[kind] !== null) found.push({ node, kind, rest });
+      }
+    }
+    return found;
   }
 
   #removeDataIn(location: FileLocation): void {
