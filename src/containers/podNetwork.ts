@@ -37,7 +37,8 @@ export function hostsIn(
       hosts.set(each, addresses);
   };
   for (const service of services) {
-    for (const pod of service.clusterIp === null ? endpointsOf(service, phaseOf) : []) {
+    // CoreDNS answers for a pod's name even if its Service is not headless.
+    for (const pod of endpointsOf(service, phaseOf)) {
       const { label, address } = pods.get(pod)!;
       if (label?.endsWith(`.${service.name}`)) add(label, service, [address]);
     }

@@ -19,10 +19,23 @@ test.each(readdirSync(FOLDER).filter((name) => name.endsWith('.yaml')))(
   },
 );
 
+test('a pod that appoints itself is reported as split brain, with advice for its script', async () => {
+  const { out } = await runCli(['run', `${FOLDER}/self-appointed-master.yaml`]);
+  expect(out).toMatch(/Split brain +2 min/);
+  expect(out.replace(/\s+/g, ' ')).toContain('Fix: Make the start script wait');
+  expect(out).toContain('old-address silent or unreachable');
+});
+
+test('a master that returns empty is reported to lose the dataset', async () => {
+  const { out } = await runCli(['run', `${FOLDER}/empty-master.yaml`]);
+  expect(out).toMatch(/Lost data +the dataset had 1,000 keys, and the master ends with \d{3}\n/);
+});
+
 test('examples/kubernetes loses no write to a killed pod, a container crash or a deletion', async () => {
   const { status, out } = await runCli(['run', 'examples/kubernetes']);
   expect(status).toBe(0);
   expect(out).toMatch(/Lost writes +0 of/);
+  expect(out).not.toContain('Split brain');
   expect(out).toMatch(/Container crash +no failover, .* no lost writes/);
   expect(out).toMatch(/Pod deletion +failover .* no lost writes/);
 });

@@ -16,10 +16,10 @@ import { defaultPassword } from '../../input/lint/rules/defaultPassword.ts';
 import { deprecatedDirective } from '../../input/lint/rules/deprecatedDirective.ts';
 import { doesNotStart } from '../../input/lint/rules/doesNotStart.ts';
 import { downAfterTooShort } from '../../input/lint/rules/downAfterTooShort.ts';
+import { hookDoesNotFailOver, hookLosesWrites } from '../../input/lint/rules/failoverHooks.ts';
 import { failoverTimeout } from '../../input/lint/rules/failoverTimeout.ts';
 import { folderNotWritable } from '../../input/lint/rules/folderNotWritable.ts';
 import { healthcheckWrong } from '../../input/lint/rules/healthcheckWrong.ts';
-import { hookLosesWrites } from '../../input/lint/rules/hookLosesWrites.ts';
 import { hostnameNotResolved } from '../../input/lint/rules/hostnameNotResolved.ts';
 import { invisibleCharacter } from '../../input/lint/rules/invisibleCharacter.ts';
 import { livenessBeatsFailover } from '../../input/lint/rules/livenessBeatsFailover.ts';
@@ -96,6 +96,7 @@ export const LINT_RULES: readonly LintRule[] = [
   dataLossOnRestart,
   podAppointsItself,
   hookLosesWrites,
+  hookDoesNotFailOver,
   minReplicasTooHigh,
   settingWithoutEffect,
   slowerThanPromised,

@@ -3,6 +3,7 @@ import { type Assumptions, assumptionsOf } from '../../experiment/assumptions.ts
 import type { LintContext } from '../../input/lint/lintContext.ts';
 import type { Finding } from '../../input/lint/runRules.ts';
 import { failoverTestScenario } from '../../simulation/run/failoverTest.ts';
+import { RARE_WRITES } from './outages/podOutages.ts';
 import { buildSimulatedDeployment, deploymentOf } from './simulatedDeployment.ts';
 
 /** Null if the deployment is too broken to simulate. */
@@ -10,7 +11,10 @@ export function checkAssumptions(context: LintContext, findings: readonly Findin
   const simulated = buildSimulatedDeployment(context);
   if (simulated === null) return null;
   const test = failoverTestScenario(simulated);
-  const clients = findings.flatMap(({ played }) => played?.scenario.clients ?? []);
+  // The rate of rare writes only saves time, and no reported cost depends on it.
+  const clients = findings
+    .flatMap(({ played }) => played?.scenario.clients ?? [])
+    .filter(({ writeUs }) => context.draft.kubernetes === undefined || writeUs !== RARE_WRITES.writeUs);
   return assumptionsOf({
     ...test,
     deployment: deploymentOf(context),

@@ -80,7 +80,7 @@ const PLACEMENT_TEXT =
 
 const POD_TEXTS = [
   'The pods of one workload run on different Kubernetes nodes, and no spare node exists. To change that, use --vary hosts=N.',
-  'No manifest states how long a new pod takes to start, or how long DNS answers are cached. To set them, use --vary pod-start=TIME and --vary dns-cache=TIME.',
+  'No manifest states how long a new pod takes to start, how long DNS answers are cached, or whether a connection to a removed pod hangs. To set them, use --vary pod-start=TIME, --vary dns-cache=TIME and --vary old-address=silent,unreachable.',
 ];
 
 const hasPods = ({ scenario }: VariantBase) => scenario.deployment.kubernetes !== undefined;

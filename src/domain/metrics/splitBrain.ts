@@ -32,12 +32,27 @@ interface BlockerChange {
   readonly what: WriteBlocker | `-${WriteBlocker}`;
 }
 
+type MeasuredRun = Pick<RunDocument, 'events' | 'actions' | 'final' | 'durationMs'> &
+  Partial<Pick<RunDocument, 'startUp'>>;
+
+/** Leaves out the events that precede a failover during the start-up, because they name a former master. */
+function withoutReplacedMasters(events: readonly RunEvent[]): readonly RunEvent[] {
+  return events.slice(events.findLastIndex(({ t, event }) => t < 0 && event === '+switch-master') + 1);
+}
+
 /** Returns the split-brain time in ms, summed over all master names. */
-export function splitBrainMs(run: Pick<RunDocument, 'events' | 'actions' | 'final' | 'durationMs'>): number {
-  // A pod can also become a second master by starting as one.
-  if (!run.events.some((each) => isPromotion(each) || isPodEvent(each.event))) return 0;
-  const masterNameOf = masterNamesByServer(run.events);
-  const masters = initialMastersOf(run);
+export function splitBrainMs(run: MeasuredRun): number {
+  // A pod can become a second master by starting as one. Then only the start-up may name the first master.
+  const hasPods = run.events.some(({ event }) => isPodEvent(event));
+  if (!hasPods && !run.events.some(isPromotion)) return 0;
+  const named = hasPods ? [...(run.startUp ?? []), ...run.events] : run.events;
+  const masterNameOf = masterNamesByServer(named);
+  const masters = initialMastersOf({
+    events: hasPods ? withoutReplacedMasters(named) : named,
+    get final() {
+      return run.final;
+    },
+  });
   const blockers = new Map(
     [...masterNameOf.keys()].map((node) => [
       node,

@@ -95,6 +95,16 @@ function refuse(at: Position, reason: string, chart?: string): never {
   throw toInputError(problems);
 }
 
+/** @throws InputError for a values file that `isHelmValues` does not recognize, which is no Compose file either. */
+export function rejectOtherValues(file: string): void {
+  if (!/values.*\.ya?ml$/i.test(basename(file))) return;
+  const opened = readText(file);
+  const root = 'text' in opened ? readYaml(opened.text, file, []) : null;
+  if (root === null || ['services', 'include'].some((key) => child(root, key) !== undefined)) return;
+  const folder = declaredChart(file, null) === null ? undefined : dirname(file);
+  refuse(fileStart(file), 'they set no Sentinel value of a known chart', folder);
+}
+
 /** @throws InputError if the values belong to another chart. */
 export function identifyChart(root: YamlNode, file: string, problems: Problems): ChartValues {
   const { values, key } = findValues(root)!;

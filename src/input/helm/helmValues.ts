@@ -9,6 +9,7 @@ import {
   addError,
   addNote,
   addWarning,
+  CHOICE_RULE,
   fileStart,
   type Problems,
   throwIfErrors,
@@ -38,7 +39,8 @@ function noteUnsimulatedValues(values: ChartValues, file: string, problems: Prob
   addNote(problems, fileStart(file), `the values are read as for bitnami/${chart.product} ${chart.version}`);
   const isGiven = (path: string) => isSet(valueAt(values, path));
   for (const [path, text] of Object.entries(IGNORED_VALUES))
-    if (isGiven(path)) addNote(problems, positionOf(values, path), `${keyIn(chart, path)}: ${text}`);
+    if (isGiven(path))
+      addNote(problems, positionOf(values, path), `${keyIn(chart, path)}: ${text}`, { rule: CHOICE_RULE });
   for (const path of VALUES_TO_RENDER.filter(isGiven)) {
     addWarning(
       problems,

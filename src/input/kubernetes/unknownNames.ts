@@ -42,11 +42,6 @@ function explainPodName(
       why: `the selector of the Service ${wanted} does not match ${pod}`,
       hint: "use the labels of the pod's template",
     };
-  if (service.clusterIp !== null)
-    return {
-      why: `the Service ${wanted} is not headless, so its pods have no DNS names`,
-      hint: 'set clusterIP: None',
-    };
   return null;
 }
 

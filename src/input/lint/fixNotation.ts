@@ -66,7 +66,7 @@ export function sentinelOptionFix(
 ): Pick<Hit, 'fix' | 'edits'> {
   const edits = monitors.flatMap((monitor) => sentinelOptionEdits(monitor, directive, value));
   const setting = inDeploymentNotation(`sentinel ${directive} ${name} ${value}`, edits, context);
-  return { fix: `Set ${setting} on every Sentinel.`, edits };
+  return { fix: `Set ${setting}${context.draft.chart === undefined ? ' on every Sentinel' : ''}.`, edits };
 }
 
 /** Phrases a fix that adds a redis.conf line to one server. */

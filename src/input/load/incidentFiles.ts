@@ -12,7 +12,7 @@ const HEAD_BYTES = 262_144;
 const MAX_FOLDER_DEPTH = 3;
 
 const RUN_RESULT = /"(?:schema"\s*:\s*"sentinelsim\/|events"\s*:\s*\[\s*\{\s*"(?:t|node|event)")/;
-const YAML_KEY = /^(?:services|include|topology|deployment|sentinel|version|architecture):/m;
+const YAML_KEY = /^(?:services|include|topology|deployment|sentinel|version|architecture|apiVersion):/m;
 /** Files with these names get the error messages for logs, even if no line in them is recognised. */
 const LOG_NAME = /\.(?:log(?:[.-]\d+)?|gz)$/i;
 

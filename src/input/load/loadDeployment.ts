@@ -48,7 +48,7 @@ import type { ComposeDeployment } from '../compose/readNodes.ts';
 import { scriptedContainersOf } from '../compose/scriptedContainers.ts';
 import { applicationServices } from '../compose/usedLibraries.ts';
 import { readConfFolder } from '../conf/confFolder.ts';
-import { isHelmValues } from '../helm/chartDetection.ts';
+import { isHelmValues, rejectOtherValues } from '../helm/chartDetection.ts';
 import { readHelmValues } from '../helm/helmValues.ts';
 import { withHaproxyWorkloads } from '../kubernetes/haproxyWorkloads.ts';
 import { findManifests } from '../kubernetes/manifestFiles.ts';
@@ -192,9 +192,9 @@ function readOtherFormat(path: string, options: LoadOptions, isThorough: boolean
   const machines = readWithSiblingMachines(path, options, isThorough);
   if (machines !== null) return composeSource(machines, false);
   const values = isFolder ? null : helmValuesIn(path);
-  return values === null
-    ? singleProjectSource(readCompose(path, options, isThorough), options)
-    : readHelm(values, path);
+  if (values !== null) return readHelm(values, path);
+  if (!isFolder) rejectOtherValues(path);
+  return singleProjectSource(readCompose(path, options, isThorough), options);
 }
 
 /**

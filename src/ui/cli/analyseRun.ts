@@ -58,6 +58,7 @@ export function analyseRun(
     deployment,
     tests: result.tests,
     everydayFaults,
+    datasetKeys: prepared.scenario.dataset.keys,
     noFailover: isReplaced ? [] : noFailoverReasons(prepared, request.seed),
     waits: needsWaits ? waitSummaries(evidenceOfRun(prepared, request.seed)) : new Map(),
     applications: () => forecastsOf(prepared, result, shown),

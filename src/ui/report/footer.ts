@@ -59,9 +59,13 @@ function rangesText(ranges: readonly Range[]): string {
 /** Each begins with the name by which `--change` and `--vary` set it. */
 function podTimingItems({ podTimings }: Assumptions): string[] {
   if (podTimings === undefined) return [];
+  const oldAddresses = podTimings.flatMap(({ oldAddress = 'either' }) =>
+    oldAddress === 'either' ? ['silent', 'unreachable'] : [oldAddress],
+  );
   return [
     `pod-start ${rangesText(podTimings.map(({ podStartMs }) => podStartMs))}`,
     `dns-cache ${rangesText(podTimings.map(({ dnsCacheMs }) => dnsCacheMs))}`,
+    `old-address ${[...new Set(oldAddresses)].join(' or ')}`,
   ];
 }
 

@@ -55,7 +55,7 @@ export const POD_RULE_TABLE: readonly Row[] = [
     message: /without pausing writes/,
   },
   {
-    rule: 'hook-does-not-pause-writes',
+    rule: 'hook-does-not-fail-over',
     yes: { 'sentinel failover shop': 'sentinel failover mymaster' },
     no: { 'stop.sh] }': 'init.sh] }' },
     isLong: true,

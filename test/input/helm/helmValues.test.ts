@@ -5,6 +5,7 @@ import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { loadScenarioOrDeployment } from '../../../src/input/load/loadScenario.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { runCli } from '../../support/cli.ts';
 import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
 
 const HOST = 'redis-headless.default.svc.cluster.local';
@@ -226,4 +227,17 @@ describe('the pods of the chart', () => {
     const { notes } = load('sentinel: { enabled: true, externalMaster: { enabled: true } }');
     expect(notes.find(({ message }) => message.includes('externalMaster')).hint).toContain('helm template');
   });
+});
+
+test('values without a Sentinel value are not taken for a Compose file', () => {
+  expect(() => load('app:\n  image: { repository: shop }\n')).toThrow(/without their chart/);
+});
+
+test('check names the values that it does not simulate', async () => {
+  const values =
+    'sentinel: { enabled: true, externalMaster: { enabled: true }, masterService: { enabled: true } }';
+  const { out } = await runCli(['check', join(writeFiles({ 'values.yaml': values }), 'values.yaml')]);
+  expect(out).toContain('sentinel.externalMaster.enabled');
+  expect(out).toContain('sentinel.masterService.enabled');
+  expect(out.match(/generic client/g)).toHaveLength(1);
 });

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { prepareScenario } from '../../../src/domain/scenario/preparedRun.ts';
 import { expandVariables } from '../../../src/input/kubernetes/environment.ts';
+import { isIncidentFile } from '../../../src/input/load/incidentFiles.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
@@ -152,4 +153,17 @@ test('- reads manifests from standard input', () => {
     }),
   );
   expect(check('--fix').stderr).toContain('need files');
+});
+
+test('pods have DNS names under a Service that is not headless', () => {
+  const { redis, aliases } = load(edited({ 'clusterIP: None, ': '' }));
+  expect(aliases.get(redis[1]!.config.replicaof!.host)).toBe('store-0');
+});
+
+test('a manifest whose script looks like a pasted reply is no record of an incident', () => {
+  const script = '$ redis-cli -p 26379 sentinel get-master-addr-by-name shop\n1) "10.0.0.1"\n2) "6379"\n';
+  const configMap = 'apiVersion: v1\nkind: ConfigMap\ndata:\n  help: |\n';
+  const indented = script.replace(/^(?=.)/gm, '    ');
+  expect(isIncidentFile(manifestFile(indented))).toBe(true);
+  expect(isIncidentFile(manifestFile(configMap + indented))).toBe(false);
 });

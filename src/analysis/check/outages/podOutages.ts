@@ -25,7 +25,7 @@ const LONELY_MS = 280_000;
 const CONNECT_MS = 2000;
 const RACE_SEEDS = 3;
 /** Outages that count no lost writes need few of them. */
-const RARE_WRITES = { writeUs: 1_000_000 };
+export const RARE_WRITES = { writeUs: 1_000_000 };
 
 /** Gives new pods the shortest start time and DNS cache time that are assumed possible. */
 function withQuickPods(deployment: Deployment): Deployment {

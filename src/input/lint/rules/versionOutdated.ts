@@ -2,6 +2,12 @@ import { isVersionAtLeast } from '../../../domain/deployment/versions.ts';
 import type { StaticRule } from '../rule.ts';
 import { serverImagesOf } from '../serverImages.ts';
 
+/** The scripts of Bitnami's charts need the libraries of its images, so an official image cannot replace them. */
+const MANIFEST_FIX =
+  'Use a copy of the image in your own registry, or scripts that run in the official image.';
+const CHART_FIX =
+  'Point image.registry and sentinel.image.registry at your own copies, with global.security.allowInsecureImages: true.';
+
 export const versionOutdated: StaticRule = {
   id: 'version-outdated',
   severity: 'warning',
@@ -15,7 +21,13 @@ export const versionOutdated: StaticRule = {
       if (image.server === null) continue;
       const isGone = /^(?:docker\.io\/)?bitnami\//.test(image.name) && image.server.version.length > 0;
       if (isGone)
-        return [{ at, message: `Docker Hub no longer has ${image.name}, so a new host cannot pull it.` }];
+        return [
+          {
+            at,
+            message: `Docker Hub no longer has ${image.name}, so a new host cannot pull it.`,
+            ...(context.draft.kubernetes && { fix: context.draft.chart ? CHART_FIX : MANIFEST_FIX }),
+          },
+        ];
       if (!isVersionAtLeast(image.server, '6.2'))
         return [{ at, message: `${image.name} no longer receives security fixes.` }];
     }

@@ -87,7 +87,8 @@ and each variant, with the same seeds. Without --require, it recommends a varian
 downtime, lost writes and false failovers are no worse. Otherwise it shows the trade-offs.
 
 --vary takes any redis.conf or sentinel.conf directive, an option of your client library, or
-  replicas, sentinels, hosts, quorum, latency, data, client, server, pod-start, dns-cache
+  replicas, sentinels, hosts, quorum, latency, data, client, server, pod-start, dns-cache,
+  old-address
 Several --client options are compared like --vary client=A,B.
 
 --require sets a threshold for one master crash, or for a year:

@@ -46,8 +46,12 @@ interface LintedProject {
 const isDefaultScreen = ({ format, notes, verbose }: CheckRequest) => format === 'text' && !notes && !verbose;
 const isOnGitHub = () => process.env.GITHUB_ACTIONS === 'true';
 
-function choicesOf({ problems }: LintContext): readonly Diagnostic[] {
-  return problems.filter(({ rule }) => rule === CHOICE_RULE);
+/** What was read. For pods, that includes warnings that no rule reports, such as a value that is not simulated. */
+function choicesOf({ problems, draft }: LintContext): readonly Diagnostic[] {
+  const isUnreported = ({ rule, severity }: Diagnostic) => rule === undefined && severity === 'warning';
+  return problems.filter(
+    (each) => each.rule === CHOICE_RULE || (draft.kubernetes !== undefined && isUnreported(each)),
+  );
 }
 
 /**

@@ -38,7 +38,10 @@ export async function labCommand(
     return 0;
   }
   exportLab(file, positioned, labFolder, request.target === undefined);
-  const content = request.target ?? 'the example deployment and the lessons';
+  const content =
+    request.target === '-'
+      ? 'the piped manifests'
+      : (request.target ?? 'the example deployment and the lessons');
   printText(
     output,
     `Wrote ${file} with ${content}.\nThe page works offline. You can send it or put it on a web server.`,

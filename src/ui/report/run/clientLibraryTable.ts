@@ -72,7 +72,8 @@ export function clientLibrarySection(
           ...wrap(`Recommended options: ${fixText(forecast)}`, PAGE_WIDTH - 2).map((text) => `  ${text}`),
         ];
     const nameLines = row[0] === '' ? wrap(forecast.name, PAGE_WIDTH) : [];
-    return { lines: [...nameLines, ...options], rank: RANK.failure };
+    // The figures of pods can fill the screen, which would leave a heading without a row.
+    return { lines: [...nameLines, ...options], rank: isPod && index === 0 ? RANK.always : RANK.failure };
   });
   const method = isVerbose
     ? ` Measured at ${writesPerSecond} writes/s. A single acknowledged write does not end the downtime.`

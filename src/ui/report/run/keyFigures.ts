@@ -1,5 +1,4 @@
 /** The key figures of a run: write downtime, lost writes, split brain and the failover test. */
-import type { EverydayFault } from '../../../analysis/pods/everydayFaults.ts';
 import { splitBrainMs } from '../../../domain/metrics/splitBrain.ts';
 import { type Gap, longestGap } from '../../../domain/metrics/writeOutage.ts';
 import type { RunClient, RunDocument } from '../../../domain/runResult/runDocument.ts';
@@ -7,6 +6,7 @@ import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts
 import { formatDowntime, formatNumber, pluralize } from '../../../util/text/format.ts';
 import { writesNothing } from './clientResults.ts';
 import { everydayFigures } from './everydayFaultTexts.ts';
+import type { ReportContext } from './reportContext.ts';
 import { hangingLines } from './screenLayout.ts';
 
 const LABEL_WIDTH = 17;
@@ -19,9 +19,8 @@ type Figure = readonly [label: string, text: string];
 /** `hasLibraries`: a table of client libraries follows, so the figures must say which client they are for. */
 export function keyFigureLines(
   document: RunDocument,
-  tests: readonly MasterVerdict[],
+  { tests, everydayFaults = [], datasetKeys = 0 }: ReportContext,
   hasLibraries: boolean,
-  everydayFaults: readonly EverydayFault[] = [],
 ): string[] {
   const writers = document.clients.filter((client) => !writesNothing(client));
   const downtime = downtimeText(writers, document) + (hasLibraries ? ' with the generic client' : '');
@@ -31,6 +30,7 @@ export function keyFigureLines(
   const figures: Figure[] = [
     ['Write downtime', downtime],
     ...lostWritesFigure(writers, tests),
+    ...lostDataFigure(document, datasetKeys),
     ...receiversFigure(document),
     ...splitBrain,
     ...testFigure(tests),
@@ -96,6 +96,14 @@ function lostWritesFigure(writers: readonly RunClient[], tests: readonly MasterV
   const missing = tests.reduce((sum, test) => sum + test.missing, 0);
   const testKeys = missing === 0 ? '' : `, and ${pluralize(missing, 'key')} of the test data`;
   return [['Lost writes', `${formatNumber(lost)} of ${formatNumber(acked)} acknowledged${testKeys}`]];
+}
+
+/** Lost writes count only the clients' keys, so the loss of the keys that existed before needs its own figure. */
+function lostDataFigure({ final }: RunDocument, datasetKeys: number): Figure[] {
+  const [master, ...others] = final.flatMap((view) => ('role' in view && view.role === 'master' ? view : []));
+  if (master === undefined || others.length > 0 || master.keys >= datasetKeys) return [];
+  const before = `the dataset had ${pluralize(datasetKeys, 'key')}`;
+  return [['Lost data', `${before}, and the master ends with ${formatNumber(master.keys)}`]];
 }
 
 function receiversFigure(document: RunDocument): Figure[] {

@@ -101,7 +101,8 @@ export function staleReplicasNote(context: EventContext): RunNote | null {
   );
 }
 
-export function splitViewsNote({ document }: EventContext): RunNote | null {
+export function splitViewsNote(context: EventContext): RunNote | null {
+  const { document } = context;
   const split = findSentinelDisagreement(document);
   if (split === null) return null;
   const sides = split.sides.map(
@@ -109,6 +110,13 @@ export function splitViewsNote({ document }: EventContext): RunNote | null {
       `${formatList(sentinels)} ${sentinels.length === 1 ? 'reports' : 'report'} ${master ?? 'no master'}`,
   );
   // Every failover raises the configuration epoch, so 0 means that none has happened.
+  const newPod = eventsOf(context, 'pod-started').findLast(({ node }) =>
+    split.sides.some(({ master }) => master === node),
+  );
+  if (split.configEpoch === 0 && newPod !== undefined)
+    return warning(
+      `The Sentinels disagree at the end: ${sides.join('; ')}. The pod ${newPod.node} was replaced, and they now monitor different servers under one name, so they never converge. Fix: Make the start script wait for a Sentinel's answer instead of choosing a master itself.`,
+    );
   if (split.configEpoch === 0)
     return warning(
       `The Sentinels disagree at the end: ${sides.join('; ')}. Their sentinel monitor lines use one name for different servers, so they never converge. Fix: Use the same address in all of them.`,

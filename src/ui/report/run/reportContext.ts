@@ -13,6 +13,8 @@ export interface ReportContext {
   readonly tests: readonly MasterVerdict[];
   /** A container crash and a deletion of each master. Empty without pods. */
   readonly everydayFaults?: readonly EverydayFault[];
+  /** The number of keys that the master has before the run. */
+  readonly datasetKeys?: number;
   /** The command that reproduces the run. */
   readonly replay: string;
   /** Such as `60 s simulated in 2.1 ms, 28,000 × real time`. Empty to omit it. */

@@ -48,7 +48,7 @@ function* sectionsOf(document: RunDocument, context: ReportContext, paint: Paint
   const { deployment, tests, noFailover, waits = new Map() } = context;
   yield sectionLines(runVerdictSection(document, context, paint, true));
   const forecasts = context.applications?.() ?? null;
-  yield keyFigureLines(document, tests, forecasts !== null, context.everydayFaults);
+  yield keyFigureLines(document, context, forecasts !== null);
   if (forecasts !== null) yield sectionLines(clientLibrarySection(forecasts, paint, true));
   const shownDocument =
     document.actions.length === 0 ? { ...document, events: eventsWithStartUp(document) } : document;

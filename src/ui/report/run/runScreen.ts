@@ -30,7 +30,7 @@ export function runScreenText(
   ];
   const sections = [
     runVerdictSection(document, context, paint, false, forecasts === null ? [] : slowLibraryTexts(forecasts)),
-    fixedSection(keyFigureLines(document, tests, forecasts !== null, context.everydayFaults)),
+    fixedSection(keyFigureLines(document, context, forecasts !== null)),
     failedChecksSection(document, context, paint),
     ...(forecasts === null ? [] : [clientLibrarySection(forecasts, paint, false)]),
     storySection(events),
