@@ -1,4 +1,5 @@
 import type { RedisDraft, SentinelDraft } from '../../../domain/deployment/deploymentDraft.ts';
+import type { Workload } from '../../../domain/deployment/kubernetes.ts';
 import { resolvesHostnamesOnce } from '../../../domain/deployment/versions.ts';
 import { directivePosition, type LintContext, nameOf, type ReplicationGroup } from '../lintContext.ts';
 import { podConfigFile, podOf } from '../podDetails.ts';
@@ -14,6 +15,9 @@ function isKnownByPodAddress(context: LintContext, draft: RedisDraft | SentinelD
   );
 }
 
+/** Every fix needs pods with stable names. */
+const fixOpening = ({ kind }: Workload) => (kind === 'StatefulSet' ? 'Set' : 'Use a StatefulSet, and set');
+
 function findStaleReplicas(
   context: LintContext,
   { master, replicas, monitors }: ReplicationGroup,
@@ -21,7 +25,7 @@ function findStaleReplicas(
   const first = replicas.find((replica) => isKnownByPodAddress(context, replica));
   if (first === undefined || monitors.length === 0) return [];
   const { workload } = podOf(context, first)!;
-  const byService = 'announce the cluster IP of a Service for each pod';
+  const byService = 'replica-announce-ip to the cluster IP of a Service for each pod';
   const hasNames = workload.kind === 'StatefulSet' && !resolvesHostnamesOnce(master.node.server);
   return [
     {
@@ -32,7 +36,7 @@ function findStaleReplicas(
           ? 'Set useHostnames: true.'
           : hasNames
             ? `Set replica-announce-ip to POD.${workload.subdomain ?? 'SERVICE'}, and resolve-hostnames and announce-hostnames to yes on the Sentinels.`
-            : `Use a StatefulSet, and ${byService} with replica-announce-ip.`,
+            : `${fixOpening(workload)} ${byService}.`,
     },
   ];
 }
@@ -48,11 +52,12 @@ function findStaleSentinels(context: LintContext, { monitors }: ReplicationGroup
         podConfigFile(context, each)?.kind !== 'persistent',
     );
   if (first === undefined || monitors.length < 2 || first.node.configFile === 'read-only') return [];
+  const { workload } = podOf(context, first)!;
   return [
     {
       at: directivePosition(first, 'announce-ip'),
-      message: `A replaced pod of ${podOf(context, first)!.workload.name} has a Sentinel with a new address and a new ID. The others keep counting the old one, so a majority gets harder to reach with each replacement.`,
-      fix: "Run the Sentinels in a StatefulSet, and set sentinel myid to the SHA-1 of the pod's name.",
+      message: `A replaced pod of ${workload.name} has a Sentinel with a new address and a new ID. The others keep counting the old one, so a majority gets harder to reach with each replacement.`,
+      fix: `${fixOpening(workload)} sentinel myid to the SHA-1 of the pod's name.`,
     },
   ];
 }

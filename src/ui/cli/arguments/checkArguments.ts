@@ -53,10 +53,7 @@ export function registerCheck(program: Command, accept: (request: CheckRequest) 
     'every finding in full, with its source line',
   )
     .description('Lint the configuration for failover risks')
-    .argument(
-      '[target]',
-      'a Compose file or project, .conf files (one or a folder), Helm values, a redis:// URL',
-    )
+    .argument('[target]', 'a Compose project, .conf files, manifests (or -), Helm values, a redis:// URL')
     .option('--notes', 'show every finding in full, including notes')
     .option('--fix', 'show the automatic fixes, and write them after confirmation')
     .option('--yes', 'with --fix, write without asking')

@@ -55,7 +55,7 @@ export function registerRehearse(
   addVerboseOption(addDeploymentOptions(program.command('rehearse')), 'every step and checklist item')
     .description('Test a runbook or script against a simulated cluster')
     .argument('<document>', 'a Markdown runbook, a shell script or a Makefile')
-    .argument('[deployment]', "a Compose file or a folder (default: found from the document's folder)")
+    .argument('[deployment]', 'a Compose file, manifests or a folder (default: found near the document)')
     .option('--seed <n>', 'random seed', parseFirstSeed, 1)
     .option('--json', 'print the result as JSON')
     .option('--md', 'print the document as Markdown, with the results added')

@@ -50,7 +50,7 @@ export function registerRun(program: Command, accept: (request: RunRequest) => v
     'the timeline per node, each test step and all client libraries',
   )
     .description('Simulate a failover and show what happens')
-    .argument('[target]', 'a deployment (Compose file, folder or redis:// URL) or a scenario file')
+    .argument('[target]', 'a deployment (Compose file, manifests, folder, redis:// URL) or a scenario')
     .option('--seed <n>', 'seed of the first run', integerParser(0, MAX_SEED), 1)
     .option('--runs <n>', 'number of runs, with consecutive seeds', parseRunCount, 1)
     .option('--json', 'print the result as JSON')

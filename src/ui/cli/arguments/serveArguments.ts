@@ -36,7 +36,7 @@ function parseSpeed(text: string): number {
 export function registerServe(program: Command, accept: (request: ServeRequest) => void): void {
   addDeploymentOptions(program.command('serve'))
     .description('Serve a simulated cluster on local ports, for clients in any language')
-    .argument('[target]', 'a Compose file, a deployment folder or a scenario')
+    .argument('[target]', 'a Compose file, manifests, a deployment folder or a scenario')
     .option('--speed <factor>', 'simulated seconds per real second', parseSpeed, 1)
     .option('--seed <n>', 'random seed', integerParser(0, MAX_SEED), 1)
     .option('--port <n>', 'first of consecutive ports; 0 picks free ports', integerParser(0, MAX_PORT), 0)

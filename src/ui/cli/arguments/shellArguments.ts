@@ -24,7 +24,7 @@ Commands affect only the simulation. Type help at the prompt for the built-in co
 export function registerShell(program: Command, accept: (request: ShellRequest) => void): void {
   addDeploymentOptions(program.command('shell'))
     .description('Run docker and redis-cli commands on a simulated cluster')
-    .argument('[target]', 'a Compose file, a deployment folder or a scenario', '.')
+    .argument('[target]', 'a Compose file, manifests, a deployment folder or a scenario', '.')
     .option(
       '--seed <n>',
       'random seed (default: 1, or a random one with --drill)',
