@@ -31,6 +31,8 @@ const PATCHES: readonly Patch[] = [
   [/(e\.state\.currentSource=\w;try\{let \w=)((\w+)\((\w)\))/g, '$1e.parseOnce?.($4,$3)??$2'],
   // Charts match IP addresses with patterns that are too long for the cache of compiled patterns.
   [/(=256,\w+=)1024(,\w+=new Map;)/g, '$1 16384$2'],
+  // Only the library's own `curl` needs `Headers`, and reading the global makes Node load its HTTP client.
+  [/=globalThis\.Headers,/g, '=function(init){return new globalThis.Headers(init)},'],
   // Each command gets a deep copy of its context, to be revoked if it is cancelled. Skips that if it cannot be.
   [
     /(?<=function \w+\(e,t\)\{)let n=!0,r=e\.signal\?new AbortController/g,

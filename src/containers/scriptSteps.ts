@@ -33,6 +33,8 @@ export type ScriptRequest =
       readonly commands: readonly (readonly string[])[];
       readonly connectTimeoutUs: number | null;
       readonly timeoutUs: number | null;
+      /** If set, the script ignores the lines of an `INFO` reply that lack this text. */
+      readonly neededText?: string;
     }
   /** `entry`, `names` and `done`. For volumes that can change, and the container's own writable layer. */
   | { readonly do: 'read' | 'list'; readonly path: string }

@@ -213,6 +213,26 @@ describe('the cache', () => {
   });
 
   test.for([
+    ['redis-cli info 2>/dev/null | grep -c "^role:" > n; exit $(cat n)', [1, 1, 1], 1],
+    ['redis-cli info | grep -q slave1', [1, 1, 0], 2],
+    ['exit $(redis-cli info | grep -vc role)', [0, 1, 2], 3],
+    ['exit $(redis-cli info | grep -A9 role | wc -l)', [1, 2, 3], 3],
+    ['grep() { wc -l; }; redis-cli info | grep role > n; exit $(cat n)', [1, 2, 3], 3],
+    ['count() { exit $(redis-cli info | wc -l); }; count | grep role; exit ${PIPESTATUS[0]}', [1, 2, 3], 3],
+  ])('lines of INFO that grep drops need no new execution: %s', ([text, statuses, executions]) => {
+    const lines = ['role:master\r\n', 'slave0:state=online\r\n', 'slave1:state=online\r\n'];
+    const answers = [1, 2, 3].map((count) => replies(bulk(lines.slice(0, count).join(''))));
+    let started = 0;
+    const next = cachedSteps((start) => {
+      started++;
+      return loadShell().startScript(start);
+    });
+    const statusOn = (reply) =>
+      bash(text, { next, answer: (request) => (request.do === 'query' ? reply : undefined) }).last.status;
+    expect([answers.map(statusOn), started]).toEqual([statuses, executions]);
+  });
+
+  test.for([
     'redis-cli info | grep -q offset:5',
     "redis-cli info | grep -q 't:..$'",
     '[ "$(redis-cli role | tail -n 1)" -lt 10 ]',

@@ -42,20 +42,24 @@ function maskInstances(reply: Reply): Reply {
   };
 }
 
-function maskInfo(reply: Reply): Reply {
+function maskInfo(reply: Reply, neededText = ''): Reply {
   const value = toResp2(reply);
   if (value.kind !== 'bulk') return reply;
-  const text = value.text.replace(INFO_FIELD, (field, name, sign) =>
-    CHANGING_NAME.test(name) ? `${name}${sign}${MASK}` : field,
-  );
+  const lines = value.text.split(/(?<=\n)/).filter((line) => line.includes(neededText));
+  const text = lines
+    .join('')
+    .replace(INFO_FIELD, (field, name, sign) => (CHANGING_NAME.test(name) ? `${name}${sign}${MASK}` : field));
   return { kind: 'bulk', text };
 }
 
-/** The reply to a command with its changing values masked. Other replies are returned as they are. */
-export function maskReply(reply: Reply, [command = '']: readonly string[]): Reply {
+/**
+ * The reply to a command with its changing values masked, and without the lines of `INFO` that lack
+ * `neededText`. Other replies are returned as they are.
+ */
+export function maskReply(reply: Reply, [command = '']: readonly string[], neededText?: string): Reply {
   const name = command.toLowerCase();
   if (name === 'role') return maskRole(reply);
-  if (name === 'info') return maskInfo(reply);
+  if (name === 'info') return maskInfo(reply, neededText);
   return name === 'sentinel' &&
     (reply.kind === 'map' || (reply.kind === 'array' && reply.items?.[0]?.kind === 'map'))
     ? maskInstances(reply)

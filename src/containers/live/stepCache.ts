@@ -52,7 +52,9 @@ const TOO_LONG: ScriptStep = {
 /** Null if the answer has nothing to mask. */
 function maskAnswer(answer: ScriptAnswer, { request }: ScriptStep): ScriptAnswer | null {
   if (answer.kind !== 'replies' || request.do !== 'query') return null;
-  const replies = answer.replies.map((reply, index) => maskReply(reply, request.commands[index] ?? []));
+  const replies = answer.replies.map((reply, index) =>
+    maskReply(reply, request.commands[index] ?? [], request.neededText),
+  );
   return replies.some((reply, index) => reply !== answer.replies[index]) ? { ...answer, replies } : null;
 }
 

@@ -9,7 +9,12 @@ import { execResult } from './execResult.ts';
 import type { Query, QueryOutcome } from './scriptHost.ts';
 
 export type CliCall =
-  | { readonly query: Query; readonly resultOf: (outcome: QueryOutcome) => ExecResult }
+  | {
+      readonly query: Query;
+      /** True if the lines of a reply are printed as they are. */
+      readonly isRaw: boolean;
+      readonly resultOf: (outcome: QueryOutcome) => ExecResult;
+    }
   | { readonly result: ExecResult }
   | { readonly unsimulated: string };
 
@@ -107,5 +112,6 @@ export function parseCliCall(
     connectTimeoutUs,
     timeoutUs: null,
   };
-  return { query, resultOf: (outcome) => resultOf(options, query, words.length === 0, outcome) };
+  const isRaw = (options.format ?? 'raw') === 'raw';
+  return { query, isRaw, resultOf: (outcome) => resultOf(options, query, words.length === 0, outcome) };
 }

@@ -123,7 +123,9 @@ const redisCli: Tool = async (args, context, process) => {
   const call = parseCliCall(args, context.exportedEnv ?? {}, version, () => textOfInput(context.stdin));
   if ('result' in call) return call.result;
   if ('query' in call) {
-    const result = call.resultOf(await host.query(process, call.query));
+    const { neededText } = process;
+    const query = call.isRaw && neededText !== null ? { ...call.query, neededText } : call.query;
+    const result = call.resultOf(await host.query(process, query));
     return process.fatalSignal === null ? result : execResult('', 143);
   }
   await host.unsimulated(`it calls redis-cli ${call.unsimulated}, which is not simulated`);

@@ -39,6 +39,8 @@ export interface ShellProcess {
   isReplaced: boolean;
   /** The number of enclosing pipes, redirections and substitutions, which keep output from the log. */
   captures: number;
+  /** The text for which `grep` searches the output of the running command. */
+  neededText: string | null;
   killedBy: string | null;
   /** The signal that has ended this process or one that waits for it. Null while it may go on. */
   readonly fatalSignal: string | null;

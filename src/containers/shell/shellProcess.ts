@@ -47,6 +47,7 @@ class BashProcess implements ShellProcess {
   child: BashProcess | null = null;
   isReplaced = false;
   captures: number;
+  neededText: string | null = null;
   killedBy: string | null = null;
   readonly #depth: number;
   readonly #tools: typeof TOOLS;

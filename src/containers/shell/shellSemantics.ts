@@ -7,6 +7,7 @@ import { FileError, mountOf } from '../containerFiles.ts';
 import { baseName } from '../programs.ts';
 import { dashEchoArguments, dashFailureOf, fatalErrorOf, isDetachedInDash, notFound } from './dialects.ts';
 import { execResult } from './execResult.ts';
+import { neededTextOf } from './grepPipes.ts';
 import {
   type Command,
   type Interpreter,
@@ -26,6 +27,8 @@ import { EXPANDED_COMMAND, moveUnsplitWords, withJoinedArrays } from './wordSpli
 const testedPipelines = new WeakSet<Pipeline>();
 /** The first statements of `while` and `until` loops. */
 const loopStarts = new WeakSet<Statement>();
+/** The commands whose output goes to `grep`, with the text that it searches for. */
+const neededTexts = new WeakMap<Command, string | null>();
 const preparedScripts = new WeakSet<Script>();
 
 /** The library does not recognise a pattern such as `[$'\r\n']`. */
@@ -47,7 +50,10 @@ function prepare(script: Script): void {
     const [first] = node.type === 'While' || node.type === 'Until' ? (node.body as Statement[]) : [];
     if (first !== undefined) loopStarts.add(first);
     const pipelines = node.type === 'Statement' ? (node.pipelines as Pipeline[]) : [];
-    for (const each of pipelines) if (each.negated || each !== pipelines.at(-1)) testedPipelines.add(each);
+    for (const each of pipelines) {
+      if (each.negated || each !== pipelines.at(-1)) testedPipelines.add(each);
+      if (each.commands.length > 1) neededTexts.set(each.commands[0]!, neededTextOf(each));
+    }
     return true;
   });
 }
@@ -229,7 +235,16 @@ export function adaptInterpreter(
     if (fatalError !== null) return exitWith(execResult('', 2, `sh: ${fatalError}\n`));
     if (dialect === 'dash' && command.type === 'ConditionalCommand') return notFound('[[');
     if (!isInSubshell()) isAtLastCommand = command === lastCommand;
-    const result = await executeCommand(command, ...rest).catch(failedRedirection);
+    const { neededText } = process;
+    process.neededText = state.functions.has('grep') ? null : (neededTexts.get(command) ?? null);
+    let result: ExecResult;
+    try {
+      result = await executeCommand(command, ...rest);
+    } catch (error) {
+      result = failedRedirection(error);
+    } finally {
+      process.neededText = neededText;
+    }
     // The library would excuse the failure of a function that ends in `a && b`.
     if (command.type === 'SimpleCommand' || command.type === 'Subshell') state.errexitSafe = false;
     return dialect === 'dash' && isDetachedInDash(command) ? { ...result, exitCode: 0 } : result;

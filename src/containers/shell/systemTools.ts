@@ -48,24 +48,6 @@ const paste: Tool = (args, context) => {
   return context.origCommand!(hasFile ? words : [...words, '-']);
 };
 
-const LONG_PATTERN = 200;
-const MAX_GREP_RESULTS = 500;
-const grepResults = new Map<string, ExecResult>();
-
-/** Remembers what a long pattern finds in standard input, because the shell compiles it again at each call. */
-const grep: Tool = async (args, context) => {
-  const [pattern = '', ...files] = args.filter((word) => !/^-[EPcioqvwx]+$/.test(word));
-  if (pattern.length < LONG_PATTERN || pattern.startsWith('-') || files.length > 0)
-    return context.origCommand!([...args]);
-  const key = JSON.stringify([args, context.stdin]);
-  const { stdout, stderr, exitCode, stdoutKind } =
-    grepResults.get(key) ?? (await context.origCommand!([...args]));
-  const result = { stdout, stderr, exitCode, ...(stdoutKind === undefined ? {} : { stdoutKind }) };
-  if (grepResults.size >= MAX_GREP_RESULTS) grepResults.clear();
-  grepResults.set(key, result);
-  return { ...result };
-};
-
 const xargs: Tool = (args, context) =>
   context.origCommand!(
     args.flatMap((word) => /^(-[nLP](?=\d+$)|-I)(.+)$/.exec(word)?.slice(1) ?? (word === '-r' ? [] : [word])),
@@ -160,7 +142,6 @@ export const SYSTEM_TOOLS: readonly ToolEntry[] = [
   ['mkdir', mkdir],
   ['install', install],
   ['xargs', xargs],
-  ['grep', grep],
   ['paste', paste],
   ['find', find],
   ['mktemp', mktemp],
