@@ -6,7 +6,11 @@
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { podsWithNodes } from '../../domain/deployment/podChanges.ts';
-import { configPersistenceOf, sentinelConfigKey } from '../../input/lint/configPersistence.ts';
+import {
+  configPersistenceOf,
+  replacesSharedFile,
+  sentinelConfigKey,
+} from '../../input/lint/configPersistence.ts';
 import { type LintContext, nameOf } from '../../input/lint/lintContext.ts';
 import { findNodesFailingToStart } from '../../input/lint/startupFailures.ts';
 import type { MasterGroup } from '../../simulation/run/masterGroups.ts';
@@ -83,7 +87,9 @@ export function buildSimulatedDeployment(context: LintContext): Deployment | nul
   const { draft } = context;
   const failedNodes = findNodesFailingToStart(context);
   if (failedNodes === null) return null;
-  const files = draft.sentinels.map((each) => sentinelConfigKey(context, each));
+  const files = draft.sentinels.map((each) =>
+    replacesSharedFile(context, each) ? '' : sentinelConfigKey(context, each),
+  );
   const full: Deployment = {
     ...deploymentOf(context),
     redis: draft.redis.map((each) => withLostRewrites(context, each) as RedisNode),

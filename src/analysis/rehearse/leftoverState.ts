@@ -37,13 +37,25 @@ function differencesOf(now: ClusterSnapshot, start: ClusterSnapshot): Map<string
   );
 }
 
-function leftoverOf(earlier: readonly StepRun[], now: ClusterSnapshot, start: ClusterSnapshot): Leftover {
+/** `command` is the line that failed. A step that changed a node which it names is the likeliest cause. */
+function leftoverOf(
+  earlier: readonly StepRun[],
+  now: ClusterSnapshot,
+  start: ClusterSnapshot,
+  command: string,
+): Leftover {
   const differences = differencesOf(now, start);
   const caused = (run: StepRun) =>
     [...differencesOf(run.eventual, start), ...differencesOf(run.afterPause, start)].filter(
       ([name, text]) => differences.get(name) === text && differencesOf(run.before, start).get(name) !== text,
     );
-  const cause = earlier.findLast((run) => caused(run).length > 0);
+  const isNamed = (node: string) =>
+    command
+      .split(/\s+/)
+      .some((word) => `-${word}-`.replaceAll('_', '-').includes(`-${node.replaceAll('_', '-')}-`));
+  const cause =
+    earlier.findLast((run) => caused(run).some(([node]) => isNamed(node))) ??
+    earlier.findLast((run) => caused(run).length > 0);
   const { n, title } = (cause ?? earlier.at(-1)!).step;
   const step = `step ${n}${title === '' ? '' : ` (${title})`}`;
   const state =
@@ -72,8 +84,10 @@ export async function findLeftovers(
     );
     const alone = await playSteps(runbook, [...new Set(kept.map(({ step }) => step))], stage, true);
     for (const { step } of failed) {
-      if (step.section === section && alone.judgements.get(step)!.verdict === 'ok')
-        leftovers.set(step, leftoverOf(earlier, runs[first]!.before, runs[0]!.before));
+      if (step.section !== section || alone.judgements.get(step)!.verdict !== 'ok') continue;
+      const { line } = judgements.get(step)!.findings[0]!;
+      const command = step.lines.find((each) => each.line === line)?.text ?? '';
+      leftovers.set(step, leftoverOf(earlier, runs[first]!.before, runs[0]!.before, command));
     }
   }
   return leftovers;

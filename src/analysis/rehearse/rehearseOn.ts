@@ -4,6 +4,7 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { HostSetting } from '../../experiment/host/hostSetting.ts';
 import { openHost } from '../../experiment/host/openHost.ts';
 import { findProjectFiles } from '../../input/compose/parser/findFiles.ts';
+import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { pathKind, withFileOverrides } from '../../util/parsing/readFiles.ts';
 import { formatList } from '../../util/text/format.ts';
 import { definitionsElsewhere, documentedFiles } from './deployment/documentedSetup.ts';
@@ -78,6 +79,7 @@ function stageOf(
   };
 }
 
+const WRITES_FILES = /\b(?:cp|mv|sed|tee|cat|make)\s|\.sh\b|>\s*\S+\.conf/;
 const STARTS_PROJECT = /(?:compose|\$\{?\w*(?:COMPOSE|DC)\w*\}?)\b.*\sup\b/;
 
 /** The step that meets a failed start: the first `up`, or else the first that runs any command. */
@@ -121,6 +123,24 @@ function withoutSimulation({ steps }: Runbook, problem: StartProblem): Map<Step,
   );
 }
 
+/** Loads the deployment. If it does not start, tries it with the files that the document writes before `up`. */
+async function loadAsPrepared(
+  runbook: Runbook,
+  choice: DeploymentChoice,
+  seed: number,
+  scriptArgs: readonly string[],
+): Promise<LoadedDeployment> {
+  const files = documentedFiles(choice, runbook.text);
+  const loaded = loadForRehearsal(choice, files);
+  if (loaded.prepared === null || loaded.startProblem === null || !WRITES_FILES.test(runbook.text))
+    return loaded;
+  const { host } = await playRunbook(runbook, stageOf(runbook, loaded, seed, scriptArgs));
+  const written = [...(host.filesAtFirstStart ?? [])].filter(([path]) => !files.has(path));
+  if (written.length === 0) return loaded;
+  const after = unlessInputError(() => loadForRehearsal(choice, new Map([...files, ...written])));
+  return after?.prepared == null ? loaded : after;
+}
+
 /** @throws InputError if there is no deployment at the chosen path. */
 export async function rehearseOn(
   runbook: Runbook,
@@ -128,7 +148,7 @@ export async function rehearseOn(
   seed: number,
   scriptArgs: readonly string[],
 ): Promise<Rehearsal> {
-  const loaded = loadForRehearsal(choice, documentedFiles(choice, runbook.text));
+  const loaded = await loadAsPrepared(runbook, choice, seed, scriptArgs);
   const { prepared, startProblem, leftOut } = loaded;
   if (prepared === null)
     return { results: withoutSimulation(runbook, startProblem!), startProblem, simulated: null };

@@ -2,27 +2,14 @@
 import type { CommandContext, ExecResult } from 'just-bash/browser';
 import { scriptCommand, scriptQuote } from '../../util/text/shellCommand.ts';
 import { checkReplaceable } from '../containerFiles.ts';
+import { supportedCpArgs } from './cpOptions.ts';
 import { execResult } from './execResult.ts';
 import { openssl } from './opensslTool.ts';
 import { textOfInput } from './processTools.ts';
 import { inBusyboxOr, type Tool, type ToolEntry } from './scriptHost.ts';
 import { SERVER_PID } from './signals.ts';
 
-function isOption(word: string): boolean {
-  return /^-[A-Za-z]/.test(word);
-}
-
-/**
- * Drops the options that the shell's `cp` lacks. Files have no owners or timestamps here, so there is nothing
- * to preserve.
- */
-const cp: Tool = (args, context) =>
-  context.origCommand!(
-    args
-      .filter((word) => !/^--(?:force|preserve|no-|update|archive)/.test(word))
-      .map((word) => (isOption(word) ? word.replace(/a/g, 'R').replace(/[^RrnpvH-]/g, '') : word))
-      .filter((word) => word !== '-'),
-  );
+const cp: Tool = (args, context) => context.origCommand!(supportedCpArgs(args));
 
 const mkdir: Tool = (args, context) =>
   context.origCommand!(

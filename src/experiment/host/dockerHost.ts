@@ -87,6 +87,10 @@ export class DockerHost {
   readonly serverRuns: ServerRun[] = [];
   /** For each `docker compose up`: its files, or null for the simulated project. */
   readonly composeStarts: (readonly string[] | null)[] = [];
+  /** The configuration files that had been written before the first `up` of the simulated project. */
+  filesAtFirstStart: ReadonlyMap<string, string> | null = null;
+  /** True once a command would have downloaded source code, which brings its own Makefile. */
+  hasDownloadedSources = false;
   readonly health: HealthMonitor;
   readonly containerShells: ContainerShells;
   readonly #profiles = new Set<string>();

@@ -4,12 +4,13 @@ import { isBitnamiVariable } from '../../containers/bitnami/bitnamiImage.ts';
 import type { Container } from '../../containers/container.ts';
 import type { Image } from '../../containers/image.ts';
 import { hasErrors, type Problems } from '../../util/parsing/problems.ts';
+import { pathKind } from '../../util/parsing/readFiles.ts';
 import type { ComposeService } from './composeProject.ts';
 import { containerOf } from './containerSpec.ts';
-import { mayWriteFor } from './imageContents.ts';
+import { mayWriteFor, mayWriteTo } from './imageContents.ts';
 import { mayStartServer } from './mayStartServer.ts';
 import { reportMissingProgram } from './missingProgram.ts';
-import { looksLikeServer } from './serverHeuristics.ts';
+import { looksLikeSentinel, looksLikeServer } from './serverHeuristics.ts';
 import { serviceArgs } from './serviceArgs.ts';
 import { type ImageBuilds, imageOf } from './serviceImages.ts';
 import type { ServiceInstance } from './serviceInstances.ts';
@@ -36,6 +37,25 @@ function withVariableTrials(container: Container, { service }: ServiceInstance, 
     (name) => SETTING_NAME.test(name) && name !== 'REDISCLI_AUTH' && !isBitnamiVariable(image, name),
   );
   return { ...container, trialVariables: tried };
+}
+
+/**
+ * Tests the restart of a Sentinel whose folder another container's script may write. That shows whether it
+ * keeps the file that it finds there, and so the other's id.
+ */
+function withRestartTrial(
+  container: Container,
+  own: ServiceInstance,
+  instances: readonly ServiceInstance[],
+): Container {
+  const { service } = own;
+  const sharesFolder = service.mounts.some(
+    (mount) =>
+      !mount.readOnly &&
+      instances.some((other) => other !== own && mayWriteTo(other.service, service, mount)) &&
+      (mount.source === null || pathKind(mount.source) !== 'file'),
+  );
+  return sharesFolder && looksLikeSentinel(service) ? { ...container, trialVariables: [] } : container;
 }
 
 /**
@@ -73,7 +93,9 @@ export function candidateOf(
   return {
     instance,
     image,
-    container: isThorough ? withVariableTrials(container, instance, image) : container,
+    container: isThorough
+      ? withVariableTrials(container, instance, image)
+      : withRestartTrial(container, instance, instances),
   };
 }
 

@@ -110,8 +110,8 @@ function unreadBuildStep({ service, image }: ServiceImage, path: string): string
   return program === undefined ? null : `RUN ${program}`;
 }
 
-/** Whether `other` starts before `service`, runs code of its own, and can write to the storage of a mount. */
-export function mayWriteFor(
+/** Whether `other` runs code of its own, and can write to the storage of a mount of `service`. */
+export function mayWriteTo(
   other: ComposeService,
   service: ComposeService,
   { target, source }: Mount,
@@ -127,7 +127,12 @@ export function mayWriteFor(
         ? volume !== undefined && other.volumes.get(mount.target) === volume
         : mount.source !== null && isWithin(source, mount.source)),
   );
-  return runsOwnCode && sharesStorage && service.dependsOn.includes(other.name);
+  return runsOwnCode && sharesStorage;
+}
+
+/** Whether `other` starts before `service`, and may write to the storage of its mount. */
+export function mayWriteFor(other: ComposeService, service: ComposeService, mount: Mount): boolean {
+  return mayWriteTo(other, service, mount) && service.dependsOn.includes(other.name);
 }
 
 /** Why the real container may have a path that the emulated one lacks, as a clause. Null if it cannot. */

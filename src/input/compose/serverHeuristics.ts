@@ -44,6 +44,26 @@ export function isToolName(name: string): boolean {
   return TOOL_NAME.test(shortNameOf(name));
 }
 
+/** `sentinel` followed by another word, as in `sentinel-api`, but not by a number or letter. */
+const PRODUCT_NAME = /sentinel[-_]?(?!node|server|image|docker|alpine|master|slave|replica)[a-z]{3}/;
+
+/** Whether a service belongs to another product called Sentinel: only its names recall Redis Sentinel. */
+export function isOtherSentinel(service: ComposeService): boolean {
+  const { name, image, build, environment, mounts, ports } = service;
+  const names = [name, image, build?.context ?? ''].map(shortNameOf).filter(isServerName);
+  const settings = [
+    ...serviceArgs(service),
+    ...environment.keys(),
+    ...mounts.map(({ target }) => target),
+    ...ports.map(({ target }) => target),
+  ];
+  return (
+    names.length > 0 &&
+    names.every((each) => PRODUCT_NAME.test(each) && !/redis|valkey|keydb/.test(each)) &&
+    !/master|quorum|\b26\d{3}\b|\.conf\b|(?:redis|valkey)-(?:server|sentinel)/i.test(settings.join(' '))
+  );
+}
+
 /**
  * Whether the names or command of a service suggest a server. Decides whether problems such as an unreadable
  * build are reported.
@@ -51,7 +71,10 @@ export function isToolName(name: string): boolean {
 export function looksLikeServer(service: ComposeService): boolean {
   const commandLine = serviceArgs(service).join(' ');
   const names = [service.name, service.image, service.build?.context ?? ''];
-  return names.some(isServerName) || /\b(redis|valkey)-(server|sentinel)(?![\w-])/.test(commandLine);
+  return (
+    (names.some(isServerName) && !isOtherSentinel(service)) ||
+    /\b(redis|valkey)-(server|sentinel)(?![\w-])/.test(commandLine)
+  );
 }
 
 /** For a service that does not start, only its names and its command tell whether it is a Sentinel. */

@@ -15,6 +15,7 @@ import { manualBuildFinder } from './externalImageBuilds.ts';
 import { isRemote } from './parser/paths.ts';
 import {
   findCompatibleServer,
+  isOtherSentinel,
   isServerName,
   isToolName,
   looksLikeServer,
@@ -102,8 +103,9 @@ export function reportUnknownImages(
   isUnrelated: (service: ComposeService) => boolean,
   problems: Problems,
 ): readonly string[] {
-  const needed = services.filter((service) => isNeeded(service, isComplete) && !isUnrelated(service));
-  const ignored = services.filter((service) => !needed.includes(service) && isServerName(service.image));
+  const candidates = services.filter((service) => !isOtherSentinel(service));
+  const needed = candidates.filter((service) => isNeeded(service, isComplete) && !isUnrelated(service));
+  const ignored = candidates.filter((service) => !needed.includes(service) && isServerName(service.image));
   // Skip services that name no image: that error is reported elsewhere.
   for (const image of new Set(needed.flatMap((service) => service.image || []))) {
     const [first, ...others] = needed.filter((service) => service.image === image);

@@ -65,6 +65,18 @@ export function sentinelConfigKey(context: LintContext, { node }: SentinelDraft)
 }
 
 /**
+ * Whether a Sentinel's container writes the config file anew just before the Sentinel reads it, which erases
+ * the id that another container's Sentinel saved there.
+ */
+export function replacesSharedFile({ compose, draft }: LintContext, { node }: SentinelDraft): boolean {
+  const origin = compose?.origins.get(node.name);
+  const neighbours = draft.sentinels.filter(
+    (other) => compose?.origins.get(other.node.name)?.instance === origin?.instance,
+  );
+  return origin?.keepsFile === false && neighbours.length === 1;
+}
+
+/**
  * Maps Sentinel name → id for Sentinels that share a config file: each reads the id that the first one wrote
  * there (S-PERSIST-3).
  */
@@ -75,7 +87,7 @@ export function sharedSentinelIds(context: LintContext): ReadonlyMap<string, str
     const file = sentinelConfigKey(context, sentinel);
     const { name, config } = first.get(file)?.node ?? sentinel.node;
     if (!first.has(file)) first.set(file, sentinel);
-    else if (file !== '' && config.myId === '') {
+    else if (file !== '' && config.myId === '' && !replacesSharedFile(context, sentinel)) {
       const id = Buffer.from(name).toString('hex').padEnd(ID_LENGTH, '0').slice(0, ID_LENGTH);
       for (const each of [name, sentinel.node.name]) ids.set(each, id);
     }

@@ -27,7 +27,7 @@ const MAX_WORD_LENGTH = 64;
 const MIN_PREFIX_LENGTH = 4;
 
 /** Returns the candidate closest to `word`. Null if none is close enough to be a likely typo. */
-function nearestWord(word: string, candidates: Iterable<string>): string | null {
+export function nearestWord(word: string, candidates: Iterable<string>): string | null {
   if (word.length > MAX_WORD_LENGTH) return null;
   const limit = Math.max(1, Math.floor(word.length / 3));
   let best: string | null = null;

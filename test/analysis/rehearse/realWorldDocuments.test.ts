@@ -251,3 +251,48 @@ describe('a deployment that does not start', () => {
     expect(results).toEqual(matching(/^wrong.*compose\.yaml:\d+/, /^skip/, /^skip/));
   });
 });
+
+describe('set-up and sample output', () => {
+  test('config files that the document writes before the start count', async () => {
+    const compose = { 'compose.yaml': COMPOSE.replace('./conf:/conf', './live.conf:/conf/s.conf') };
+    const [copy, up] = ['cp -f conf/s.conf live.conf', 'docker compose up -d'];
+    expect(await resultsOf({ ...markdown(`${copy}\n${up}`, ASK), ...compose })).toEqual(
+      matching(/^ok/, /^ok/),
+    );
+    expect(await resultsOf({ ...markdown(`${up}\n${copy}`), ...compose })).toEqual(
+      matching(/^wrong: the deployment does not start/),
+    );
+  });
+
+  test("make in downloaded sources is not the project's make", async () => {
+    const build = 'wget https://example.com/redis-7.tar.gz\ncd redis-7\nmake\nmake install';
+    const files = { ...markdown('make install', build, 'make ask'), Makefile: `ask:\n\t${ASK}\n` };
+    expect(await resultsOf(files)).toEqual(matching(/^wrong.*No rule/, /^skip/, /^ok/));
+  });
+
+  test('a mistyped flag of Compose fails, and an unheard-of one passes', async () => {
+    const flags = ['--force', '--remove-orphan5', '--no-recreate --from-the-future'];
+    expect(await resultsOf(markdown(...flags.map((each) => `docker compose up -d ${each}`)))).toEqual(
+      matching(/^wrong.*--force-recreate/, /^wrong: unknown flag/, /^ok/),
+    );
+  });
+
+  test('comments below a command are its sample output', async () => {
+    const info = 'redis-cli info replication';
+    const blocks = [
+      `${info}\n# role:master\n# connected_slaves:2  # both`,
+      `${info}\n# role:slave\n# role:master`,
+      `${info}\n# role:slave\ndocker compose exec b ${info}`,
+      'redis-cli\n127.0.0.1:6379> info replication\n# connected_slaves:3\n#',
+    ];
+    expect(await resultsOf(markdown(...blocks))).toEqual(
+      matching(/^wrong: connected_slaves is 1, not 2/, /^ok/, /^ok/, /^wrong/),
+    );
+  });
+
+  test('leftover state is traced to the step that changed the failing node', async () => {
+    const [stop, ping] = ['docker compose stop', 'docker compose exec b redis-cli ping'];
+    const { steps } = await reportOf(markdown('# A', `${stop} b`, '# B', `${stop} s`, '# C', ping));
+    expect(steps.at(-1)).toMatchObject({ verdict: 'wrong', leftBy: 1 });
+  });
+});

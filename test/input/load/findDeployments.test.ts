@@ -68,6 +68,24 @@ describe('the search of a folder', () => {
       },
       ['a/compose.yaml + a/ha.yml'],
     ],
+    [
+      'passes over another product called Sentinel',
+      { 'a/compose.yaml': `${PLAIN}  sentinel-api: { image: sentinel-api, ports: ["80:80"] }\n` },
+      [],
+    ],
+    [
+      'counts an unknown image with the settings of a Sentinel',
+      { 'a/compose.yaml': `${PLAIN}  sentinel-east: { image: sentinel-east, environment: [QUORUM=2] }\n` },
+      ['a/compose.yaml'],
+    ],
+    [
+      'finds Sentinels whose server has no file',
+      {
+        'a/b/sentinel-1.conf': 'sentinel monitor m 127.0.0.1 6379 1\n',
+        'a/b/sentinel-2.conf': 'port 26380\nsentinel monitor m 127.0.0.1 6379 1\n',
+      },
+      ['a/b'],
+    ],
     ['takes the hosts of config files as one', hostFiles('ops/site'), ['ops/site']],
     [
       'leaves out the config files of a project',

@@ -113,7 +113,7 @@ function lookalikeNote({ text }: LineResult): string {
 }
 
 const NAME_ERROR =
-  /No such (?:container|object|master)|no such service|network .* not found|No rule to make|unique name/i;
+  /No such (?:container|object|master)|no such service|network .* not found|No rule to make|^unknown flag|unique name/i;
 const DOCKER_ERROR =
   /^(?:docker: )?Error response from daemon: (?!Could not find)|^dependency failed|^container .* (?:exited|is unhealthy)|^the loop|not healthy/;
 

@@ -78,6 +78,33 @@ function checkSampleFields({ step, lineResults }: StepRun): StepFinding[] {
   });
 }
 
+/** A comment that is only a field and perhaps a remark, such as `# connected_slaves:2  # both replicas`. */
+const COMMENTED_FIELD = /^\s*#\s*([\w-]+):(\w+)\s*(?:#.*)?$/;
+
+/** Checks sample output that is written as comments below its command. */
+function checkCommentedFields({ step, lineResults }: StepRun): StepFinding[] {
+  const textAt = (line: number) => step.lines.findLast((each) => each.line === line)?.text.trim() ?? '';
+  const fields = step.lines.flatMap(({ text, line }) => {
+    const [, name = '', value] = COMMENTED_FIELD.exec(text) ?? [];
+    let next = line;
+    while (textAt(next).startsWith('#')) next++;
+    const command = lineResults.findLast((each) => each.line < line);
+    // Comments right above a command are about that command.
+    return STABLE_FIELDS.includes(name) && textAt(next) === '' && command !== undefined
+      ? [{ name, value, line, command }]
+      : [];
+  });
+  return fields.flatMap(({ name, value, line, command }): StepFinding[] => {
+    const actual = findField(name, [command]);
+    const isListed = fields.some(
+      (other) => other.command === command && other.name === name && other.value === actual,
+    );
+    return actual === undefined || isListed
+      ? []
+      : [{ kind: 'promise', line, what: `${name} is ${actual}, not ${value}` }];
+  });
+}
+
 /** Compares the roles and container health in the runbook's sample output with the actual output. */
 function checkSampleState({ step, lineResults }: StepRun, { nodesByName }: ClusterContext): StepFinding[] {
   const sample = step.sampleOutput.join('\n');
@@ -149,6 +176,7 @@ export class StepEvaluator {
       ...checkComments(run, context),
       ...checkPrintedMessages(run, context),
       ...checkSampleFields(run),
+      ...checkCommentedFields(run),
       ...checkSampleState(run, context),
       ...checkReplicationLink(run),
       ...checkMasterExists(run),

@@ -15,6 +15,7 @@ import {
   valuesOf,
 } from '../shell/command.ts';
 import { composeTargetOf } from './composeFiles.ts';
+import { findFlagError } from './composeFlags.ts';
 import { containerFieldsOf, containerStateOf, containerStatusOf } from './containerFields.ts';
 import { docker, graceMsOf, sendSignal } from './docker.ts';
 import { formatColumns, renderTemplateRows } from './dockerFormat.ts';
@@ -307,6 +308,9 @@ export async function compose(call: CommandCall, host: DockerHost): Promise<Comm
           'output',
         );
   }
+  const flagError = findFlagError(name, args);
+  if (flagError !== undefined) return errorResult(flagError);
+  if (name === 'up') host.filesAtFirstStart ??= host.editedFiles.texts();
   const profiles = [...valuesOf(options, 'profile'), ...(call.env.COMPOSE_PROFILES?.split(',') ?? [])];
   for (const profile of profiles) host.activateProfile(profile);
   host.runtime.advanceOneCommand();

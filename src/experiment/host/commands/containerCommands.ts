@@ -7,7 +7,7 @@ import { UNSIMULATED_PROGRAMS } from '../gaps.ts';
 import { type CommandResult, errorResult, type ShellCommand, successResult } from '../shell/command.ts';
 import { cliFromHost, cliTargetOf, proxyIn } from './cliRouting.ts';
 import { standIn } from './hostHooks.ts';
-import { date, ping, sleep, tar, timeout } from './unixTools.ts';
+import { cp, date, ping, sleep, tar, timeout } from './unixTools.ts';
 
 const CLIS = ['redis-cli', 'valkey-cli'];
 const SERVERS = /^(?:redis|valkey)-(?:server|sentinel)$/;
@@ -123,5 +123,6 @@ export function containerCommands(
     sleep: sleep(host),
     date: date(host),
     tar,
+    cp,
   };
 }

@@ -13,7 +13,7 @@ import { hostServer, systemctl } from './hostServers.ts';
 import { kubectl } from './kubectl/kubectl.ts';
 import { make } from './make.ts';
 import { restartProject } from './restartProject.ts';
-import { date, ping, sleep, tar, timeout } from './unixTools.ts';
+import { cp, date, ping, sleep, tar, timeout } from './unixTools.ts';
 
 /** Creates a command such as `sudo` that runs its arguments as a command, after dropping its own options. */
 const wrapperCommand =
@@ -82,9 +82,7 @@ export function hostCommands(host: DockerHost): Readonly<Record<string, ShellCom
     'valkey-cli': cli('valkey-cli'),
     'at-the-master': cliAtNode(host, () => host.master()),
     'at-a-sentinel': cliAtNode(host, runningSentinel),
-    kubectl: host.withRecording('kubectl', (call) =>
-      kubectl(call, host),
-    ),
+    kubectl: host.withRecording('kubectl', (call) => kubectl(call, host)),
     systemctl: host.withRecording('systemctl', ({ args }) => {
       const { rest } = parseOptions(args, 'n', true);
       return systemctl(host, rest[0] ?? '', rest[1] ?? '');
@@ -99,6 +97,7 @@ export function hostCommands(host: DockerHost): Readonly<Record<string, ShellCom
     sleep: sleep(host),
     date: date(host),
     tar,
+    cp,
     sudo: wrapperCommand('u g user group'),
     winpty: wrapperCommand(''),
     nohup: wrapperCommand(''),

@@ -15,9 +15,15 @@ const PATIENCE = { ms: 600_000, iterations: 30, iterationsMax: 1_000 };
 /** The time that a user takes to answer a prompt. */
 const PROMPT_S = 10;
 
+const SOURCE_DOWNLOAD =
+  /^(?:wget|curl) .*\.(?:tar\.\w+|tgz|zip)\b|^git clone .*\/(?:redis|valkey)(?:\.git)?(?:\s|$)/;
+
 /** Returns a command that succeeds without output and is noted as a gap. */
 export function standIn(host: DockerHost, program: string): ShellCommand {
-  return host.withGapUse(() => host.notSimulated(program, reachOfProgram(program)));
+  return host.withGapUse(({ args }) => {
+    host.hasDownloadedSources ||= SOURCE_DOWNLOAD.test([program, ...args].join(' '));
+    return host.notSimulated(program, reachOfProgram(program));
+  });
 }
 
 function loopGuard(host: DockerHost, kind: LoopKind): () => boolean {

@@ -132,6 +132,9 @@ export async function make(call: CommandCall, host: DockerHost): Promise<Command
       const file = new Makefile(environment, defaults, overrides);
       await file.parse(text);
       const targets = options.rest.filter((arg) => !arg.includes('='));
+      const isOwn = targets.length > 0 && targets.every((target) => file.rules.has(target));
+      if (host.hasDownloadedSources && !isOwn)
+        return host.notFollowed('the Makefile of downloaded sources is unknown', 'output');
       const first =
         file.variables.get('.DEFAULT_GOAL') ?? [...file.rules.keys()].find((each) => !each.startsWith('.'));
       return new MakeRun({ ...call, cwd }, file, host).build(targets.length > 0 ? targets : [first ?? '']);

@@ -1,7 +1,8 @@
-/** Simulates `sleep`, `date`, `ping`, `timeout` and `tar`, for both the host and the containers. */
+/** Simulates `sleep`, `date`, `ping`, `timeout`, `cp` and `tar`, for both the host and the containers. */
 
 import { posix } from 'node:path';
 import { unixUs } from '../../../../models/calendar.ts';
+import { supportedCpArgs } from '../../../containers/shell/cpOptions.ts';
 import { nodeAt } from '../../../simulation/run/addressResolution.ts';
 import { LIMITS } from '../../../util/limits.ts';
 import { scriptCommand } from '../../../util/text/shellCommand.ts';
@@ -96,6 +97,8 @@ export const ping =
       `PING ${name} (${address}): 56 data bytes\n64 bytes from ${address}: seq=0 ttl=64 time=0.094 ms\n`,
     );
   };
+
+export const cp: ShellCommand = ({ args, runBuiltin }) => runBuiltin(supportedCpArgs(args));
 
 interface ArchiveEntry {
   readonly path: string;

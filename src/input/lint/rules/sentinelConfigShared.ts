@@ -1,6 +1,6 @@
 import type { SentinelDraft } from '../../../domain/deployment/deploymentDraft.ts';
 import { formatList } from '../../../util/text/format.ts';
-import { configPersistenceOf, sentinelConfigKey } from '../configPersistence.ts';
+import { configPersistenceOf, replacesSharedFile, sentinelConfigKey } from '../configPersistence.ts';
 import { faultRelyingOnSentinels } from '../findingFault.ts';
 import { directivePosition, groupOfSentinels, nameOf, peersOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
@@ -21,6 +21,9 @@ export const sentinelConfigShared: SimulatedRule = {
           sentinels.some((other, at) => at !== index && keyOf(other) === keyOf(sentinel)),
       );
     const sameFile = duplicatesBy((sentinel) => sentinelConfigKey(context, sentinel));
+    const consequence = sameFile.every((sentinel) => replacesSharedFile(context, sentinel))
+      ? 'Each writes it anew at its start. If they start at the same moment, one can read a mixed file or the ID of another.'
+      : "They overwrite each other's state and end up with the same ID.";
     const idOf = ({ node }: SentinelDraft) => node.config.myId;
     const sameId = duplicatesBy(idOf).filter((sentinel) =>
       peersOf(context, sentinel).some((peer) => peer !== sentinel && idOf(peer) === idOf(sentinel)),
@@ -31,7 +34,7 @@ export const sentinelConfigShared: SimulatedRule = {
         : [
             {
               at: configPersistenceOf(context, sameFile[0]!).at,
-              message: `${formatList(sameFile.map(nameOf))} share one config file. They overwrite each other's state and end up with the same ID.`,
+              message: `${formatList(sameFile.map(nameOf))} share one config file. ${consequence}`,
               fault: faultRelyingOnSentinels(
                 groupOfSentinels(context, sameFile.map(nameOf)),
                 sameFile.map(nameOf),
