@@ -72,7 +72,8 @@ export async function surviveCommand(
     workers.close();
   }
   if (interrupted.aborted) {
-    printToStderr(output, 'Interrupted before every failure was simulated. --runs 5 is faster.');
+    const hint = runs > 1 ? ` --runs ${runs > 5 ? 5 : 1} is faster.` : '';
+    printToStderr(output, `Interrupted before every failure was simulated.${hint}`);
     return EXIT_INTERRUPTED;
   }
   if (request.html !== undefined) writeFile(request.html, survivePage(survivals), '--html');
