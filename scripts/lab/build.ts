@@ -27,7 +27,7 @@ const BUILD_DEFAULTS: BuildOptions = {
 const SHIMS_FOLDER = 'src/ui/lab/shims';
 
 /** Replaces the Node modules that the file loaders import with browser shims. */
-const nodeShims: Plugin = {
+export const nodeShims: Plugin = {
   name: 'node-shims',
   setup({ onResolve }) {
     const shim = (name: string) => ({ path: resolve(`${SHIMS_FOLDER}/${name}.ts`) });

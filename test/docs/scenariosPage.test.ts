@@ -43,9 +43,12 @@ test.each(BLOCKS.filter((block) => !isExtension(block)))('example %# loads and r
   expect(run({ ...topology, ...keys }).final).not.toEqual([]);
 });
 
+const POD_ACTIONS = ['crash-container', 'delete-pod', 'drain', 'rollout'];
+
 test.each(Object.entries(ACTION_EXAMPLES))('the example of %s runs', (name, example) => {
   expect(parse(example)).toHaveProperty([name]);
-  expect(run({ ...FIRST, timeline: [parse(example)] }).actions).not.toEqual([]);
+  const base = POD_ACTIONS.includes(name) ? { deployment: 'examples/kubernetes', duration: '2s' } : FIRST;
+  expect(run({ ...base, timeline: [parse(example)] }).actions).not.toEqual([]);
 });
 
 test.each(Object.entries(EXPECTATION_EXAMPLES))(

@@ -68,7 +68,9 @@ function evaluateRun(
     evaluate({ document: said, verdicts: [], simulatedMs: cluster.world.nowUs / 1000 });
   const early = evaluateSoFar(experiment.runUntilSteady());
   // The text of a violation can depend on the length of the run, and must match the replay.
-  const isViolated = early.verdicts.some(({ violation }, index) => violation !== null && dependsOnDuration(questions[index]));
+  const isViolated = early.verdicts.some(
+    ({ violation }, index) => violation !== null && dependsOnDuration(questions[index]),
+  );
   return isViolated ? evaluateSoFar(experiment.run()) : early;
 }
 

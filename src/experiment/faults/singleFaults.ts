@@ -89,7 +89,9 @@ const SHORT_STEPS = 6;
 const POD_SHORT_STEPS = [1, 3, 5];
 
 function shortStepsOf({ kubernetes }: Deployment): readonly number[] {
-  return kubernetes === undefined ? Array.from({ length: SHORT_STEPS }, (_, index) => index + 1) : POD_SHORT_STEPS;
+  return kubernetes === undefined
+    ? Array.from({ length: SHORT_STEPS }, (_, index) => index + 1)
+    : POD_SHORT_STEPS;
 }
 
 /** The number of runs that covers every fault with every duration. */

@@ -54,13 +54,11 @@ export function readProxies(service: HaproxyService, draft: DeploymentDraft): Pr
     );
     return [];
   }
-  const lines = file.text
-    .split('\n')
-    .map((text, index) => ({
-      words: splitCfgLine(text, environment),
-      index,
-      at: file.positionOf(index + 1),
-    }));
+  const lines = file.text.split('\n').map((text, index) => ({
+    words: splitCfgLine(text, environment),
+    index,
+    at: file.positionOf(index + 1),
+  }));
   const frontends = readFrontends(
     lines,
     (endpoint) => findNode(draft, endpoint, first.machine),

@@ -71,11 +71,11 @@ describe('examples/redis-ha', () => {
   });
 });
 
-it('with all nodes on the host network, the application goes down with the machine', () => {
+it('with all nodes on the host network, no failover follows when the machine goes down', () => {
   const all = forecastsFor('test/deployments/network-of-the-host')!;
-  for (const { outcomes } of all.forecasts) expect(outcomes.gone.end).toBe('gone');
+  for (const { outcomes } of all.forecasts) expect(outcomes.gone.end).toBe('masterless');
   expect(sectionLines(clientLibrarySection(all, createPaint(false), true)).join('\n')).toContain(
-    'client down too',
+    'no failover',
   );
 });
 

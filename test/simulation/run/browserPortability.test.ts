@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { createContext, runInContext } from 'node:vm';
 import { build } from 'esbuild';
 import { expect, test } from 'vitest';
+import { nodeShims } from '../../../scripts/lab/build.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 
@@ -32,6 +33,8 @@ test('a run in a bare JavaScript context gives the same result as in Node', asyn
     format: 'iife',
     globalName: 'sentinelsim',
     write: false,
+    // Containers use Node's paths, which the lab replaces.
+    plugins: [nodeShims],
   });
   const prepared = prepare('examples/redis-ha');
   const context = createContext({ prepared: structuredClone(prepared) });

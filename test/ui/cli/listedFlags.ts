@@ -84,6 +84,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   '--property': ['no-lost-write'],
   '--require': ['downtime within 60s'],
   '--runs': ['2'],
+  '--profile': ['extra'],
   '--save': ['saved'],
   '--seed': ['2'],
   '--set': ['run.redis-replica-2=off'],

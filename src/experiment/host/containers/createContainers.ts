@@ -57,8 +57,7 @@ export function createContainers(prepared: PreparedRun, notCreated: ReadonlySet<
   const { deployment } = prepared.scenario;
   if (deployment.kubernetes !== undefined) return { project: null, containers: podContainersOf(deployment) };
   const project = deployment.containers ? projectOf(prepared) : null;
-  if (project === null)
-    return { project: null, containers: [] };
+  if (project === null) return { project: null, containers: [] };
   const builds = buildsOf(project);
   const services = [...project.services, ...project.inactive];
   const containers = createInstances({ ...project, services }).map((place): RunningContainer => {
