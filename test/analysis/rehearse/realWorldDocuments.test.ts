@@ -270,6 +270,11 @@ describe('set-up and sample output', () => {
     expect(await resultsOf(files)).toEqual(matching(/^wrong.*No rule/, /^skip/, /^ok/));
   });
 
+  test('a recipe that the reader ends with Ctrl-C passes', async () => {
+    const Makefile = 'listen:\n\t@docker compose exec a redis-cli subscribe news\n';
+    expect(await resultsOf({ Makefile })).toEqual(matching(/^ok/));
+  });
+
   test('a mistyped flag of Compose fails, and an unheard-of one passes', async () => {
     const flags = ['--force', '--remove-orphan5', '--no-recreate --from-the-future'];
     expect(await resultsOf(markdown(...flags.map((each) => `docker compose up -d ${each}`)))).toEqual(

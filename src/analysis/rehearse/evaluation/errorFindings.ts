@@ -1,6 +1,7 @@
 /** Turns the error messages of Redis, Docker and the shell in a step's output into findings. */
 
 import type { CommandRecord } from '../../../experiment/host/dockerHost.ts';
+import { INTERRUPTED_EXIT_CODE } from '../../../experiment/host/shell/command.ts';
 import { findLookalike } from '../../../util/parsing/lookalikes.ts';
 import type { Runbook } from '../parser/runbook.ts';
 import type { LineResult, StepRun } from '../runbookExecutor.ts';
@@ -70,9 +71,6 @@ function explainError(message: string): string {
     .slice(0, 160);
   return explanation === undefined ? short : `${explanation} (${short})`;
 }
-
-/** Exit code after Ctrl-C. It is no error, because users end commands such as `MONITOR` this way. */
-const INTERRUPTED_EXIT_CODE = 130;
 
 /** Returns the first error message of a command, or null if it succeeded. */
 export function errorMessageOf({

@@ -2,7 +2,13 @@
 import { posix } from 'node:path';
 import { scriptQuote } from '../../../util/text/shellCommand.ts';
 import type { DockerHost } from '../dockerHost.ts';
-import { type CommandCall, type CommandResult, optionOf, parseOptions } from '../shell/command.ts';
+import {
+  type CommandCall,
+  type CommandResult,
+  INTERRUPTED_EXIT_CODE,
+  optionOf,
+  parseOptions,
+} from '../shell/command.ts';
 import { Makefile } from './makefile.ts';
 
 export const MAKEFILE_NAMES = ['GNUmakefile', 'makefile', 'Makefile'];
@@ -57,6 +63,7 @@ class MakeRun {
       const { stdout, stderr, exitCode } = await this.#call.run(script, undefined, this.#call.cwd);
       this.#stdout += stdout;
       this.#stderr += stderr;
+      if (exitCode === INTERRUPTED_EXIT_CODE) return exitCode;
       if (exitCode === 0 || prefixes.includes('-')) continue;
       this.#stderr += `make: *** [Makefile: ${target}] Error ${exitCode}\n`;
       return 2;

@@ -28,6 +28,9 @@ export interface CommandCall {
 
 export type ShellCommand = (call: CommandCall) => CommandResult | Promise<CommandResult>;
 
+/** Exit code after Ctrl-C. It is no error, because users end commands such as `MONITOR` this way. */
+export const INTERRUPTED_EXIT_CODE = 130;
+
 export function successResult(stdout = ''): CommandResult {
   return { stdout, stderr: '', exitCode: 0 };
 }
