@@ -3,7 +3,7 @@ description: Lint a Redis Sentinel deployment for failover risks.
 branding: { icon: shield, color: red }
 inputs:
   target:
-    description: A Compose file or project, a folder of .conf files, or Helm values.
+    description: A Compose file or project, a folder of .conf files, Kubernetes manifests or Helm values.
     default: .
   fail-on:
     description: "Lowest severity that fails the job: error, warning, note or never."

@@ -80,7 +80,35 @@ function withoutSentinelPassword(): string {
   return file;
 }
 
+const INCIDENTS = 'examples/kubernetes-incidents';
+
+/** A run of `base` with other actions, each given as its time in seconds, its verb and its target. */
+function withActions(base: PreparedRun, seconds: number, ...actions): PreparedRun {
+  const timeline = actions.map(([atSec, verb, node]) => ({
+    atUs: atSec * 1e6,
+    verb: { do: verb, target: [node] },
+  }));
+  return {
+    ...base,
+    isDeployment: false,
+    scenario: { ...base.scenario, timeline, durationUs: seconds * 1e6 },
+  };
+}
+
+function* podRuns(): Generator<PreparedRun> {
+  for (const file of readdirSync(INCIDENTS)) if (file.endsWith('.yaml')) yield prepare(join(INCIDENTS, file));
+  const example = prepare('examples/kubernetes');
+  // The runs end at different stages of the pod's replacement.
+  for (const seconds of [3, 9, 60]) yield withActions(example, seconds, [0, 'delete-pod', 'redis-0']);
+  yield withActions(example, 90, [0, 'delete-pod', 'redis-1'], [45, 'delete-pod', 'redis-1']);
+  yield withActions(example, 60, [0, 'kill', 'redis-1'], [1, 'drain', 'redis-2']);
+  yield withActions(example, 60, [0, 'crash-container', 'redis-0']);
+  yield withActions(prepare(`${INCIDENTS}/empty-master.yaml`), 30, [5, 'crash-container', 'redis-0']);
+  yield withActions(prepare(`${INCIDENTS}/stale-addresses.yaml`), 90, [0, 'rollout', 'redis-0']);
+}
+
 function* explanations(): Generator<Explanation> {
+  for (const prepared of podRuns()) yield explainRun(prepared, 1);
   for (const [setting] of Object.values(PERMANENT_BLOCKER_CASES))
     yield explainRun(scenario([{ at: '0s', kill: '@master' }], setting), 1);
   for (const obstacle of Object.values(OBSTACLE_SCENARIOS)) {

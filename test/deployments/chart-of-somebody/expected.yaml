@@ -1,4 +1,4 @@
-error: the chart cache is not supported
+error: the chart cache is not Bitnami's
 master: redis
 replicas: []
 sentinels: []

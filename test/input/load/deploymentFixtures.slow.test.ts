@@ -111,7 +111,8 @@ describe.each(readdirSync(FOLDER))('%s', (name) => {
     simulation.runTo(0);
     for (const action of ['kill', 'start'] as const) {
       simulation.do({ do: action, target: [node] });
-      simulation.runTo(simulation.nowUs + 1_000_000);
+      // Long enough for a start script that sleeps for a second.
+      simulation.runTo(simulation.nowUs + 2_000_000);
     }
     expect(simulation.look(node)).toMatchObject([{ node, role }]);
   });

@@ -8,7 +8,7 @@ export const INPUT_FILES = {
   'more.yml': 'services: {}\n',
   'names.yaml': '10.0.0.1:6379: first\n',
   'rules.yml': 'groups: [{ name: redis, rules: [{ alert: Down, expr: redis_up == 0 }] }]\n',
-  'runbook.md': '# Look\n\n```bash\nsleep 1\n```\n',
+  'runbook.md': '# Look\n\n```bash\nredis-cli -h 10.0.0.1 ping\ndocker ps\n```\n',
   'real.json': '{ "durationMs": 1000, "events": [] }\n',
   's1.log': ['+new-epoch 1', '+try-failover master m 10.0.0.1 6379']
     .map((message) => `1:X ${LOG_TIME} # ${message}\n`)
