@@ -1,8 +1,19 @@
 import { defineConfig } from 'vitest/config';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 const SLOW_TESTS = 'test/**/*.slow.test.ts';
 const ROOT_PATTERN = import.meta.dirname.replace(/[^\w/]/g, '.');
 const PRODUCT_FILE = new RegExp(`${ROOT_PATTERN}/(models|src|properties)/.*\\.ts$`);
+
+const LONG_FILE = /\/(advice|conformance|outages|page|pageLayout|listedFlags)\.slow\.test\.ts$/;
+
+/** Without cached durations vitest sorts by file size, and a long file that starts last leaves the other cores idle. */
+class LongFilesFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ moduleId }: TestSpecification) => (LONG_FILE.test(moduleId) ? 0 : 1);
+    return (await super.sort(files)).toSorted((a, b) => rank(a) - rank(b));
+  }
+}
 
 export default defineConfig({
   test: {
@@ -18,6 +29,7 @@ export default defineConfig({
     server: { deps: { external: [PRODUCT_FILE] } },
     // The default leaves one core idle.
     maxWorkers: '100%',
+    sequence: { sequencer: LongFilesFirst },
     projects: [
       { extends: true, test: { name: 'quick', include: ['test/**/*.test.ts'], exclude: [SLOW_TESTS] } },
       { extends: true, test: { name: 'slow', include: [SLOW_TESTS] } },

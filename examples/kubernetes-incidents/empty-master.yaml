@@ -6,7 +6,7 @@ kubernetes: { podStart: 5s, dnsCache: 0s }
 dataset: { keys: 1000, valueBytes: 100 }
 duration: 30s
 clients:
-  - { name: app, write: 100ms, from: 0s }
+  - { name: app, write: 100ms, from: 2s }
 timeline:
   - { at: 0s, crash-container: redis-0 }
 expect:

@@ -15,12 +15,10 @@ const SAMPLES = readdirSync('test/deployments').map((name) => {
   return join(folder, parse(readFileSync(join(folder, 'expected.yaml'), 'utf8')).folder ?? '');
 });
 
-/** What the advice on trade-offs depends on. Null for a sample to leave out, such as one that does not start. */
+/** What the advice on trade-offs depends on. Null if the deployment does not start, so that only `check` runs. */
 function settingsOf(path: string) {
   try {
-    const { redis, sentinels, containerSetup } = prepare(path).scenario.deployment;
-    // Start scripts make a study slower, and do not change its advice on trade-offs.
-    if (containerSetup !== undefined) return null;
+    const { redis, sentinels } = prepare(path).scenario.deployment;
     const masters = sentinels.flatMap(({ config }) => config.masters);
     return JSON.stringify({
       hasSeveralReplicas: redis.length > 2,
