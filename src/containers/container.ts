@@ -126,7 +126,7 @@ export interface StartResult {
   readonly failure: StartFailure | null;
   /** Set if the container was started again to test its restart and its variables (see `trialVariables`). */
   readonly trialResults?: TrialResults;
-  /** For a container of a pod: what its script went on without, such as `it calls curl, which is not simulated`. */
+  /** What its script went on without, such as `it calls curl, which is not simulated`. */
   readonly skipped?: readonly string[];
   /** For a container of a pod: the writable volumes after all pods have started. */
   readonly volumes?: ReadonlyMap<string, Layer>;

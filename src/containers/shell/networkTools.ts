@@ -52,6 +52,8 @@ async function canonicalName(
 }
 
 const getent: Tool = async ([database, ...names], _, { host }) => {
+  if (database?.startsWith('-'))
+    await host.unsimulated(`it calls getent with the option ${database}, which is not simulated`);
   if (database !== 'hosts' && database !== 'ahosts' && database !== 'ahostsv4') return execResult('', 2);
   const key = firstOperand(names);
   const addresses = await addressesOf(key, host);

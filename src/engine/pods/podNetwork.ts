@@ -47,8 +47,11 @@ export class PodNetwork {
     const machines = publishedMachines(service, network);
     // Without endpoints the caller's own host rejects the connection, as for a port on which nothing listens.
     if (machines.length === 0) return { machine: from, port: 0 };
-    const luck = bitsOf(state.seed, `service/${state.machines[from]!.name}/${state.connections.length}`);
-    return { machine: machines[below(bitsAt(luck, state.nowUs), machines.length)]!, port: targetPort };
+    const randomBits = bitsOf(
+      state.seed,
+      `service/${state.machines[from]!.name}/${state.connections.length}`,
+    );
+    return { machine: machines[below(bitsAt(randomBits, state.nowUs), machines.length)]!, port: targetPort };
   }
 
   /**

@@ -87,7 +87,7 @@ export function nodesOf(
     const whyMayExist = (path: string) => whyPathMayExist(source, server.files, path);
     const node = nodeOf({ ...source, whyMayExist }, nodeProblems);
     diagnostics.push(
-      ...withSkippedTool(withProgramAsConfigError(nodeProblems, server, service), source, commandAt),
+      ...withSkippedTool(withProgramAsConfigError(nodeProblems, server, service), source, start, commandAt),
     );
     const { keepsFile = [], unusedVariables = [] } = start.trialResults ?? {};
     const places = node?.named('').places ?? new Map();

@@ -1,7 +1,7 @@
 /** Recognises the failures of a container's start that come from the emulation, not from the user's files. */
 
 import { posix } from 'node:path';
-import type { Container, StartedServer, StartFailure } from '../../containers/container.ts';
+import type { Container, StartedServer, StartFailure, StartResult } from '../../containers/container.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import { addLimit, addWarning } from '../../util/parsing/problems.ts';
 import { readText } from '../../util/parsing/readFiles.ts';
@@ -70,19 +70,24 @@ function findSkippedTool(source: ServiceImage, { files }: StartedServer): string
 }
 
 /**
- * If a start script calls a program that did not run, the configuration may differ from the real one. Errors in
+ * If a start script calls a program that did not run, or with an option that the emulation lacks, the
+ * configuration may differ from the real one. Errors in
  * it are then replaced by that limit.
  */
 export function withSkippedTool(
   diagnostics: readonly Diagnostic[],
   source: ServiceImage & { readonly server: StartedServer },
+  { skipped = [] }: StartResult,
   at: Position,
 ): readonly Diagnostic[] {
   const tool = findSkippedTool(source, source.server);
-  if (tool === null) return diagnostics;
+  const reason =
+    tool === null
+      ? skipped.find((each) => each.includes(' with the option '))
+      : `its start command calls ${tool}, which the simulated shell does not have`;
+  if (reason === undefined) return diagnostics;
   const { name } = source.service;
   const problems = diagnostics.filter(({ severity }) => severity !== 'error');
-  const reason = `its start command calls ${tool}, which the simulated shell does not have`;
   const details = { hint: overrideHint(name) };
   if (problems.length < diagnostics.length) addLimit(problems, at, name, reason, details);
   else

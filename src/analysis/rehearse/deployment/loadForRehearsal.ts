@@ -92,16 +92,16 @@ function servicesToLeaveOut(path: string, options: LoadOptions): string[][] {
 }
 
 function loadMended(path: string, options: LoadOptions): Pick<LoadedDeployment, 'prepared' | 'leftOut'> {
-  const mended = { ...options, asIfMended: true } as const;
+  const assumingFixes = { ...options, asIfMended: true } as const;
   const attempt = (leftOut: readonly string[]) => {
     const set = [...(options.set ?? []), ...leftOut.map((name) => ({ key: `run.${name}`, value: 'off' }))];
     return (
-      unlessInputError(() => prepare(path, { ...mended, set, keepsUnmonitored: true })) ??
-      unlessInputError(() => prepare(path, { ...mended, set }))
+      unlessInputError(() => prepare(path, { ...assumingFixes, set, keepsUnmonitored: true })) ??
+      unlessInputError(() => prepare(path, { ...assumingFixes, set }))
     );
   };
   const whole = attempt([]);
-  for (const leftOut of whole === null ? servicesToLeaveOut(path, mended) : []) {
+  for (const leftOut of whole === null ? servicesToLeaveOut(path, assumingFixes) : []) {
     const prepared = attempt(leftOut);
     if (prepared !== null) return { prepared, leftOut };
   }

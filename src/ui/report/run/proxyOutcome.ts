@@ -1,6 +1,6 @@
 /** Describes what the built-in failover test costs a client that connects through HAProxy. */
 import type { ProxyFrontend } from '../../../domain/deployment/proxy.ts';
-import { totalOutageMs } from '../../../domain/metrics/writeOutage.ts';
+import { gapsEndingAfter, longestOutageMs } from '../../../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import { proxyClientName } from '../../../simulation/run/failoverTest.ts';
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
@@ -17,7 +17,8 @@ export function proxyTexts(
     if (test === undefined || client === undefined) return [];
     const subject = `Through HAProxy (${name})`;
     if (client.acked === 0) return [`${subject} no write succeeds, even before the crash.`];
-    const downtime = formatDowntime(totalOutageMs.within(client.gaps, test.crashAt, test.endAt));
+    const gaps = gapsEndingAfter(client.gaps, test.crashAt).filter(([from]) => from < test.endAt);
+    const downtime = formatDowntime(longestOutageMs.wholeGap(gaps));
     const lost = client.lost === null ? '' : `, ${pluralize(client.lost.count, 'lost write')}`;
     return [`${subject}: ${downtime} of write downtime${lost}.`];
   });
