@@ -147,7 +147,8 @@ export function evaluateRun(
   return evaluateExperiment(new Experiment(prepared, seed), properties);
 }
 
-function evaluateExperiment(experiment: Experiment, properties: readonly Property[]): EvaluatedRun {
+/** Runs an experiment that has not advanced yet to its end. */
+export function evaluateExperiment(experiment: Experiment, properties: readonly Property[]): EvaluatedRun {
   const checkerSet = new CheckerSet(experiment.simulation, properties);
   const simulation = experiment.run();
   const { world } = simulation.cluster;

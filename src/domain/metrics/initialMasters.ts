@@ -5,9 +5,12 @@
 import { parseInstance } from '../runResult/eventPayloads.ts';
 import type { RunDocument } from '../runResult/runDocument.ts';
 
-export function initialMastersOf(run: Pick<RunDocument, 'events' | 'final'>): ReadonlySet<string> {
+export function initialMastersOf(
+  run: Pick<RunDocument, 'events' | 'final'>,
+  events = run.events,
+): ReadonlySet<string> {
   const first = new Map<string, string>();
-  for (const { event, message } of run.events) {
+  for (const { event, message } of events) {
     if (!event.startsWith('+')) continue;
     const { type, master, masterHost } = parseInstance(message);
     if (type === 'master' && !first.has(master)) first.set(master, masterHost);

@@ -47,12 +47,7 @@ export function splitBrainMs(run: MeasuredRun): number {
   if (!hasPods && !run.events.some(isPromotion)) return 0;
   const named = hasPods ? [...(run.startUp ?? []), ...run.events] : run.events;
   const masterNameOf = masterNamesByServer(named);
-  const masters = initialMastersOf({
-    events: hasPods ? withoutReplacedMasters(named) : named,
-    get final() {
-      return run.final;
-    },
-  });
+  const masters = initialMastersOf(run, hasPods ? withoutReplacedMasters(named) : named);
   const blockers = new Map(
     [...masterNameOf.keys()].map((node) => [
       node,

@@ -3,20 +3,20 @@
  * import them.
  */
 import { catalogue } from '../../../properties/catalogue.ts';
-import { checkRun } from '../../../properties/checkRun.ts';
+import { evaluateExperiment } from '../../../properties/checkRun.ts';
 import type { PropertyEvaluator, SearchPlan } from '../../analysis/search/searchPlan.ts';
 import { createSearchTaskHandler } from '../../analysis/search/searchTasks.ts';
+import { Experiment } from '../../experiment/runner/experiment.ts';
 
 /** Evaluates the named protocol properties on one run. */
 export const evaluateProperties: PropertyEvaluator = (prepared, seed, names) => {
   const properties = names.map((name) => catalogue.find((property) => property.name === name)!);
-  const checked = checkRun(prepared, seed, properties);
+  const experiment = new Experiment(prepared, seed);
+  const { judgements, simulatedMs } = evaluateExperiment(experiment, properties);
   return {
-    verdicts: checked.judgements.map(({ verdict }) => verdict),
-    simulatedMs: checked.simulatedMs,
-    get document() {
-      return checked.document;
-    },
+    verdicts: judgements.map(({ verdict }) => verdict),
+    simulatedMs,
+    document: experiment.simulation.said,
   };
 };
 
