@@ -154,8 +154,7 @@ used_cpu_user_main_thread:0.000000`;
 
 /** Sections with their titles, as they are sent. */
 export function infoText(sections: readonly (readonly [title: string, text: string])[]): string {
-  return sections
-    .map(([title, text]) => `# ${title}\n${text === '' ? '' : `${text}\n`}`)
-    .join('\n')
-    .replaceAll('\n', '\r\n');
+  const lines = sections.map(([title, text]) => `# ${title}\n${text === '' ? '' : `${text}\n`}`).join('\n');
+  // `replaceAll` would return hundreds of linked pieces, which slow down garbage collection.
+  return lines.split('\n').join('\r\n');
 }
