@@ -117,7 +117,7 @@ export function setConditions(network: Network, from: number, to: number, change
   path.latencyUs = smallInteger(change.latencyUs ?? path.latencyUs);
   path.jitterUs = smallInteger(change.jitterUs ?? path.jitterUs);
   path.lossPerMillion = smallInteger(change.lossPerMillion ?? path.lossPerMillion);
-  noteClearPaths(network);
+  updateClear(network, from, to);
 }
 
 /** Adds (`+1`) or removes (`-1`) a silent cut of one direction. */
@@ -125,7 +125,7 @@ export function changeCut(network: Network, from: number, to: number, by: 1 | -1
   if (from === to) return;
   const path = pathOf(network, from, to);
   path.cuts = Math.max(0, path.cuts + by);
-  noteClearPaths(network);
+  updateClear(network, from, to);
 }
 
 /** Takes machines off the network together: they still reach each other. */
@@ -141,7 +141,7 @@ export function isolate(network: Network, group: readonly number[], nowUs: numbe
       back.neighbour = createNeighbour(nowUs, false, bitsAt(back.luck, nowUs));
     }
   }
-  noteClearPaths(network);
+  updateClearAround(network, group);
 }
 
 /** Brings machines back; the ways to and from them are known again at the next probe of either side. */
@@ -153,7 +153,7 @@ export function rejoin(network: Network, group: readonly number[], nowUs: number
       resolvePair(pathOf(network, machine, other), pathOf(network, other, machine), nowUs);
     }
   }
-  noteClearPaths(network);
+  updateClearAround(network, group);
 }
 
 function resolvePair(there: Path, back: Path, nowUs: number): void {
@@ -186,14 +186,20 @@ export function meet(network: Network, from: number, to: number, nowUs: number):
 
 export function setPower(network: Network, machine: number, on: boolean): void {
   network.off[machine] = !on;
-  noteClearPaths(network);
+  updateClearAround(network, [machine]);
 }
 
-function noteClearPaths(network: Network): void {
-  const { machines } = network;
-  network.paths.forEach((path, index) => {
-    const from = Math.floor(index / machines);
-    const to = index % machines;
-    path.clear = path.lossPerMillion === 0 && isOpen(network, from, to);
-  });
+function updateClear(network: Network, from: number, to: number): void {
+  const path = pathOf(network, from, to);
+  path.clear = path.lossPerMillion === 0 && isOpen(network, from, to);
+}
+
+/** Updates all paths from and to these machines. */
+function updateClearAround(network: Network, group: readonly number[]): void {
+  for (const machine of group) {
+    for (let other = 0; other < network.machines; other++) {
+      updateClear(network, machine, other);
+      updateClear(network, other, machine);
+    }
+  }
 }
