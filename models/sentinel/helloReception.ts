@@ -8,7 +8,7 @@ import { findByAddress } from './instances.ts';
 import { acceptSentinel } from './peers.ts';
 import { flushConfig } from './persistence.ts';
 import { scheduleReconfigScript } from './scripts.ts';
-import { type Instance, masterByName, type SentinelState } from './state.ts';
+import { type Instance, markUnsaved, masterByName, type SentinelState } from './state.ts';
 import { resetAndChangeAddress } from './switching.ts';
 
 /** C's `atoi`: leading digits, 0 if there are none. */
@@ -77,6 +77,7 @@ function followConfiguration(
 ): void {
   if (master.configEpoch >= hello.masterConfigEpoch) return;
   master.configEpoch = hello.masterConfigEpoch;
+  markUnsaved(state, master);
   const old = master.address;
   if (hello.masterPort === old.port && namesAddress(state, host, hello.masterIp, old)) return;
   announce(state, host, '+config-update-from', sender);

@@ -5,7 +5,8 @@ import { createAddress, hostAndPort, sameAddress } from './address.ts';
 import { wallNow } from './clock.ts';
 import { type MASTER, NONE, SENTINEL, SLAVE } from './flags.ts';
 import { createLink, releaseLink } from './links.ts';
-import { type Address, type Instance, NO_INSTANCE, type SentinelState } from './state.ts';
+import { addToIndex, removeFromIndex } from './masterIndex.ts';
+import { type Address, type Instance, markUnsaved, NO_INSTANCE, type SentinelState } from './state.ts';
 
 /** What is known when an instance is created. */
 export interface NewInstance {
@@ -113,7 +114,11 @@ export function createInstance(state: SentinelState, host: Host, given: NewInsta
   const instance = blankInstance(state, given, address, wallNow(host));
   state.instances.push(instance);
   insert(state, table, instance);
-  if (given.master === null) state.mastersByName.set(name, instance);
+  if (given.master === null) {
+    state.mastersByName.set(name, instance);
+    addToIndex(state, instance);
+  }
+  markUnsaved(state, instance);
   state.dueStale = true;
   return instance;
 }
@@ -121,6 +126,7 @@ export function createInstance(state: SentinelState, host: Host, given: NewInsta
 function release(state: SentinelState, host: Host, instance: Instance): void {
   releaseLink(state, host, instance);
   state.instances[instance.id] = null;
+  markUnsaved(state, instance);
   state.dueStale = true;
 }
 
@@ -135,7 +141,10 @@ export function removeInstance(state: SentinelState, host: Host, instance: Insta
     isMaster ? null : state.instances[instance.masterId]!,
   );
   table.splice(table.indexOf(instance.id), 1);
-  if (isMaster) state.mastersByName.delete(instance.name);
+  if (isMaster) {
+    state.mastersByName.delete(instance.name);
+    removeFromIndex(state, instance);
+  }
   release(state, host, instance);
 }
 

@@ -7,6 +7,7 @@ import { createAddress } from './address.ts';
 import { announce } from './announcing.ts';
 import { wallNow } from './clock.ts';
 import { SENTINEL } from './flags.ts';
+import { setAddress } from './masterIndex.ts';
 import { ASKED_NOTHING, mapCommand, sendCounted } from './outbox.ts';
 import { sendPing } from './ping.ts';
 import { type Instance, type Link, linkOf, masterOf, NO_CONNECTION, type SentinelState } from './state.ts';
@@ -90,7 +91,7 @@ function introduce(
 function openCommandConnection(state: SentinelState, host: Host, instance: Instance, link: Link): void {
   const { hostname, ip, port } = instance.address;
   if (state.resolveHostnames && hostname !== ip) {
-    instance.address = createAddress(state, host, hostname, port, false) ?? instance.address;
+    setAddress(state, instance, createAddress(state, host, hostname, port, false) ?? instance.address);
   }
   if (instance.address.ip === '') {
     announce(state, host, '-cmd-link-reconnection', instance, UNRESOLVED);

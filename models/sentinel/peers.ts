@@ -5,6 +5,7 @@ import { announce } from './announcing.ts';
 import { SENTINEL } from './flags.ts';
 import { createInstance, findByAddress, removeInstance } from './instances.ts';
 import { closeBothConnections, shareLink } from './links.ts';
+import { setAddress } from './masterIndex.ts';
 import { flushConfig } from './persistence.ts';
 import { type Instance, linkOf, type SentinelState } from './state.ts';
 
@@ -39,7 +40,7 @@ function propagateAddress(state: SentinelState, host: Host, entry: Instance): vo
       if (match.runId !== entry.runId) continue;
       closeBothConnections(state, host, linkOf(state, match));
       if (match === entry) continue;
-      match.address = entry.address;
+      setAddress(state, match, entry.address);
       updated++;
     }
   }

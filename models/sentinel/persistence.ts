@@ -12,7 +12,7 @@ import {
 } from './config.ts';
 import { logLine } from './logLine.ts';
 import { currentMasterAddress, promotedMaster } from './masterAddress.ts';
-import type { Instance, SentinelState } from './state.ts';
+import type { Instance, LastFlush, SentinelState } from './state.ts';
 
 /** `known-slave` lines of the file stay beside the lines that a rewrite adds for the same replicas (S-CONF-5). */
 function aliasLinesByMaster(state: SentinelState): ReadonlyMap<string, readonly KnownReplica[]> {
@@ -81,10 +81,18 @@ function savedMaster(
   };
 }
 
-/** What a flush writes (S-PERSIST-4). */
-export function savedConfig(state: SentinelState): SentinelConfig {
-  const aliasLines = aliasLinesByMaster(state);
-  const masters = state.masterIds.map((id) => state.instances[id]!);
+function blankFlush(state: SentinelState): LastFlush {
+  return { config: null, aliasLines: aliasLinesByMaster(state), masters: new Map() };
+}
+
+/** What a flush writes (S-PERSIST-4). Only the masters that `last` lacks are read from the state, and added to it. */
+export function savedConfig(state: SentinelState, last = blankFlush(state)): SentinelConfig {
+  const linesOf = (id: number): MonitoredMaster => {
+    const master = state.instances[id]!;
+    const lines = savedMaster(state, master, last.aliasLines.get(master.name));
+    last.masters.set(id, lines);
+    return lines;
+  };
   return {
     port: state.port,
     requirepass: state.requirepass,
@@ -100,7 +108,7 @@ export function savedConfig(state: SentinelState): SentinelConfig {
     denyScriptsReconfig: state.denyScriptsReconfig,
     sentinelUser: state.sentinelUser,
     sentinelPass: state.sentinelPass,
-    masters: masters.map((master) => savedMaster(state, master, aliasLines.get(master.name))),
+    masters: state.masterIds.map((id) => last.masters.get(id) ?? linesOf(id)),
   };
 }
 
@@ -131,7 +139,10 @@ export function flushConfig(state: SentinelState, host: Host): boolean {
     return false;
   }
   host.stall(drawFrom(state.diskStream, state.spec.machine.fsyncUs));
-  state.disk.saved = savedConfig(state);
+  const last = state.lastFlush?.config === state.disk.saved ? state.lastFlush : blankFlush(state);
+  last.config = savedConfig(state, last);
+  state.lastFlush = last;
+  state.disk.saved = last.config;
   host.log('1:X * Sentinel new configuration saved on disk');
   return true;
 }

@@ -23,7 +23,7 @@ import { flushConfig } from './persistence.ts';
 import { scheduleReconfigScript } from './scripts.ts';
 import { crashIfArmed } from './simulatedFailure.ts';
 import { finishHandover, sendSlaveOf } from './slaveof.ts';
-import { type Instance, masterOf, NO_INSTANCE, type SentinelState } from './state.ts';
+import { type Instance, markUnsaved, masterOf, NO_INSTANCE, type SentinelState } from './state.ts';
 
 /** S-ROLE-1, in TILT too. */
 export function noteRole(state: SentinelState, host: Host, instance: Instance, role: number): void {
@@ -56,6 +56,7 @@ function promotionDetected(state: SentinelState, host: Host, replica: Instance, 
   master.configEpoch = master.failoverEpoch;
   master.failoverState = RECONF_SLAVES;
   master.failoverStateChangeUs = wallNow(host);
+  markUnsaved(state, master);
   flushConfig(state, host);
   announce(state, host, '+promoted-slave', replica);
   if (crashIfArmed(state, host, CRASH_AFTER_PROMOTION)) return;

@@ -8,7 +8,7 @@ import type { Machine } from '../machine.ts';
 import type { ConnectionId } from '../process.ts';
 import type { RandomStream } from '../random.ts';
 import type { ServerTraits } from '../serverTraits.ts';
-import type { SentinelConfig } from './config.ts';
+import type { KnownReplica, MonitoredMaster, SentinelConfig } from './config.ts';
 import type { Periods } from './periods.ts';
 
 /** What a Sentinel is started with. */
@@ -28,6 +28,16 @@ export interface SentinelSpec {
 /** What the rewritten configuration file holds; null: it was never rewritten. */
 export interface SentinelDisk {
   saved: SentinelConfig | null;
+}
+
+/** The parts of the latest rewrite of the configuration file, which the next one reuses. */
+export interface LastFlush {
+  /** Not `disk.saved` any more if the file has been edited since. */
+  config: SentinelConfig | null;
+  /** By master name. */
+  readonly aliasLines: ReadonlyMap<string, readonly KnownReplica[]>;
+  /** By master id, for the masters that have not changed since. */
+  readonly masters: Map<number, MonitoredMaster>;
 }
 
 export const NO_CONNECTION: ConnectionId = -1;
@@ -169,6 +179,8 @@ export interface SentinelState {
   readonly spec: SentinelSpec;
   readonly traits: ServerTraits;
   readonly disk: SentinelDisk;
+  /** Null: any line may have changed. */
+  lastFlush: LastFlush | null;
   readonly bootedAtUs: number;
   /** Id of this process, as INFO shows it. */
   readonly processRunId: string;
@@ -195,6 +207,8 @@ export interface SentinelState {
   /** Master records in table order. */
   masterIds: number[];
   readonly mastersByName: Map<string, Instance>;
+  /** See masterIndex.ts. */
+  readonly masterIdsByAddress: Map<string, number[]>;
   /** By id; null once released. */
   readonly instances: (Instance | null)[];
   readonly links: (Link | null)[];
@@ -232,6 +246,11 @@ export function linkOf(state: SentinelState, instance: Instance): Link {
 /** The master record of a child; a master itself. */
 export function masterOf(state: SentinelState, instance: Instance): Instance {
   return state.instances[instance.masterId]!;
+}
+
+/** Call this after any change to the lines that the configuration file has about an instance. */
+export function markUnsaved(state: SentinelState, instance: Instance): void {
+  state.lastFlush?.masters.delete(instance.masterId);
 }
 
 /** The master record of this name (case sensitive), or null. */

@@ -6,6 +6,7 @@ import { wallNow } from './clock.ts';
 import { MASTER, NONE, SLAVE } from './flags.ts';
 import { createInstance, releaseTable } from './instances.ts';
 import { closeBothConnections } from './links.ts';
+import { setAddress } from './masterIndex.ts';
 import { flushConfig } from './persistence.ts';
 import { type Address, type Instance, linkOf, NO_INSTANCE, type SentinelState } from './state.ts';
 
@@ -67,7 +68,7 @@ export function resetAndChangeAddress(
   if (address === null) return false;
   const replicas = futureReplicas(state, master, address);
   resetMaster(state, host, master, { keepSentinels: true, announce: false });
-  master.address = address;
+  setAddress(state, master, address);
   master.oDownSinceUs = 0;
   master.sDownSinceUs = 0;
   for (const old of replicas) {

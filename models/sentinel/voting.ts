@@ -5,7 +5,7 @@ import { announceAs } from './announcing.ts';
 import { wallNow } from './clock.ts';
 import { MAX_DESYNC_MS } from './periods.ts';
 import { flushConfig } from './persistence.ts';
-import type { Instance, SentinelState } from './state.ts';
+import { type Instance, markUnsaved, type SentinelState } from './state.ts';
 
 /** 0 to 999 ms, in microseconds (S-VOTE-1, S-START-3). */
 export function drawDesyncUs(state: SentinelState): number {
@@ -18,6 +18,7 @@ function isOwnId(state: SentinelState, runId: string): boolean {
 
 /** Voting for another moves the own deadlines (S-VOTE-4). */
 function giveVote(state: SentinelState, host: Host, master: Instance, runId: string): void {
+  markUnsaved(state, master);
   master.leader = runId;
   master.leaderEpoch = state.currentEpoch;
   flushConfig(state, host);

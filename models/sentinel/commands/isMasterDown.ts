@@ -2,15 +2,17 @@
 import type { Reply } from '../../commands.ts';
 import type { Host } from '../../process.ts';
 import { array, bulk, integer, NOT_INTEGER } from '../../replies.ts';
+import { createAddress } from '../address.ts';
 import { MASTER, S_DOWN } from '../flags.ts';
-import { findByAddress } from '../instances.ts';
+import { masterAt } from '../masterIndex.ts';
 import type { Instance, SentinelState } from '../state.ts';
 import { vote } from '../voting.ts';
 import { parseInteger } from './replies.ts';
 
 /** By address, whatever the name (S-ASK-7, S-HOST-5). */
 function findMaster(state: SentinelState, host: Host, ip: string, port: number): Instance | null {
-  return findByAddress(state, host, state.masterIds, ip, port, null);
+  const address = createAddress(state, host, ip, port, true);
+  return address === null ? null : masterAt(state, address);
 }
 
 export function answerMasterDown(

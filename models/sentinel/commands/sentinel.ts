@@ -18,7 +18,7 @@ interface Subcommand {
   /** Bounds of the number of words after the subcommand. */
   readonly least: number;
   readonly most: number;
-  /** A pure query: it cannot change what is due. */
+  /** A pure query: it changes nothing. */
   readonly query?: true;
   readonly run: (state: SentinelState, host: Host, words: readonly string[]) => Reply;
 }
@@ -67,13 +67,16 @@ function arityFits(subcommand: Subcommand, words: number): boolean {
   return words >= subcommand.least && words <= subcommand.most;
 }
 
-/** `words` follow SENTINEL. What a subcommand changes may change what is due. */
+/** `words` follow SENTINEL. What a subcommand changes may change what is due, and any line of the file. */
 export function sentinelCommand(state: SentinelState, host: Host, words: readonly string[]): Reply {
   const [given, ...rest] = words;
   if (given === undefined) return wrongArity('sentinel');
   const subcommand = BY_NAME.get(given) ?? BY_NAME.get(oldName(state, given));
   if (subcommand === undefined) return errorReply(`ERR unknown subcommand '${given}'. Try SENTINEL HELP.`);
   if (!arityFits(subcommand, rest.length)) return wrongArity(`sentinel|${given.toLowerCase()}`);
-  if (subcommand.query === undefined) state.dueStale = true;
+  if (subcommand.query === undefined) {
+    state.dueStale = true;
+    state.lastFlush = null;
+  }
   return subcommand.run(state, host, rest);
 }

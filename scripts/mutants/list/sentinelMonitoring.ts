@@ -100,7 +100,7 @@ const peers = mutantsOf('sentinel/peers.ts', [
   },
   {
     id: 'address-not-passed-on',
-    find: 'match.address = entry.address;',
+    find: 'setAddress(state, match, entry.address);',
     replace: '',
     rule: 'S-HELLO-8',
     wrong: 'entries under other masters keep the old address of a Sentinel',
