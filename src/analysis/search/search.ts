@@ -43,6 +43,8 @@ export interface SearchOptions {
   readonly timeMs: number | null;
   /** Number of worker processes. Null: one per core. */
   readonly processes: number | null;
+  /** How long runs stay in this process before workers start. */
+  readonly inProcessMs?: number;
   /** Module of the worker processes (see {@link Workers}). */
   readonly worker: URL;
   readonly evaluateProperties: PropertyEvaluator;
@@ -109,12 +111,13 @@ export async function search(
   options: SearchOptions,
   stop: AbortSignal,
 ): Promise<SearchSummary> {
-  const { evaluateProperties, worker, processes, progress } = options;
+  const { evaluateProperties, worker, processes, inProcessMs, progress } = options;
   const workers = new Workers(
     createSearchTaskHandler(plan, evaluateProperties),
     { name: 'test', data: plan },
     worker,
     processes,
+    inProcessMs,
   );
   try {
     const checks = checksOf(plan);

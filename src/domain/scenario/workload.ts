@@ -101,3 +101,8 @@ export function workloadOf(scenario: Scenario): Workload {
     heapBytes: writes * WRITE_BYTES,
   };
 }
+
+/** The processor time of `runs` runs that are spread evenly over the scenarios. */
+export function totalCpuMsOf(scenarios: readonly Scenario[], runs: number): number {
+  return (runs * scenarios.reduce((sum, scenario) => sum + workloadOf(scenario).cpuMs, 0)) / scenarios.length;
+}

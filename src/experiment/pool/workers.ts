@@ -8,15 +8,23 @@ import { availableParallelism } from 'node:os';
 import { assertHeapHasRoom } from '../../util/heapGuard.ts';
 import { ProcessPool, type WorkerSetup } from './processPool.ts';
 
-/**
- * Tasks run in this process for this long first, because a short workload finishes before workers could
- * start.
- */
+/** Tasks run in this process for this long first, in case the work ends early. */
 const IN_PROCESS_MS = 150;
+/** Each new process needs about this long to load and optimise the simulator. */
+const WARM_UP_MS = 2500;
 /** Interval for yielding to the event loop, without which signals such as Ctrl-C are not handled. */
 const YIELD_INTERVAL_MS = 50;
 /** Maximum number of pending tasks per process. */
 const MAX_PENDING_PER_PROCESS = 8;
+
+/**
+ * How long to run tasks in this process before workers start. Work too short to repay their warm-up gets enough
+ * time to finish here; workers start only if the estimate was too low.
+ */
+export function inProcessMsFor(estimatedCpuMs: number, cores = availableParallelism()): number {
+  const savedMs = estimatedCpuMs - estimatedCpuMs / cores;
+  return savedMs > WARM_UP_MS ? IN_PROCESS_MS : WARM_UP_MS + estimatedCpuMs;
+}
 
 export class Workers<Task, Result> {
   /** Number of processes in use. 1 means that tasks run in this process. */

@@ -4,7 +4,7 @@
  */
 import { availableParallelism } from 'node:os';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import { workloadOf } from '../../domain/scenario/workload.ts';
+import { totalCpuMsOf, workloadOf } from '../../domain/scenario/workload.ts';
 import { maxOf } from '../../util/extremes.ts';
 import { fitsInHeap, largerHeapAdvice } from '../../util/heapGuard.ts';
 import { formatNumber, pluralize } from '../../util/text/format.ts';
@@ -47,10 +47,8 @@ export function announceLongWork(
   workers: number | null = null,
   bound: '' | 'up to ' = '',
 ): void {
-  const workloads = scenarios.map(workloadOf);
-  const runMs = workloads.reduce((sum, { cpuMs }) => sum + cpuMs, 0) / workloads.length;
   const cores = Math.min(runs, workers ?? Number.POSITIVE_INFINITY, availableParallelism());
-  const ms = (runs * runMs) / cores;
+  const ms = totalCpuMsOf(scenarios, runs) / cores;
   if (ms >= LONG_MS) {
     const work =
       runs === 1
@@ -63,7 +61,7 @@ export function announceLongWork(
     );
     announceManyNodes(output, nodes, 'simulating');
   }
-  const bytes = maxOf(workloads.map(({ heapBytes }) => heapBytes));
+  const bytes = maxOf(scenarios.map((scenario) => workloadOf(scenario).heapBytes));
   if (fitsInHeap(bytes)) return;
   const megabytes = formatNumber(100 * Math.ceil(bytes / 1e8));
   printToStderr(

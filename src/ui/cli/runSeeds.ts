@@ -1,5 +1,7 @@
 /** Runs a task once per seed, spread over worker processes. */
-import { Workers } from '../../experiment/pool/workers.ts';
+import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { totalCpuMsOf } from '../../domain/scenario/workload.ts';
+import { inProcessMsFor, Workers } from '../../experiment/pool/workers.ts';
 import { type Output, startProgress } from './printing.ts';
 
 /**
@@ -10,6 +12,8 @@ export interface SeedTask<Data, Result> {
   readonly name: string;
   readonly data: Data;
   readonly perform: (data: Data) => (seed: number) => Result;
+  /** What the runs simulate, for an estimate of their time. */
+  readonly scenarios: readonly Scenario[];
 }
 
 /**
@@ -17,13 +21,14 @@ export interface SeedTask<Data, Result> {
  * order.
  */
 export async function* runSeeds<Data, Result>(
-  { name, data, perform }: SeedTask<Data, Result>,
+  { name, data, perform, scenarios }: SeedTask<Data, Result>,
   { seed, runs }: { readonly seed: number; readonly runs: number },
   worker: URL,
   output: Output,
   interrupted: AbortSignal,
 ): AsyncGenerator<Result> {
-  const workers = new Workers(perform(data), { name, data }, worker);
+  const inProcessMs = inProcessMsFor(totalCpuMsOf(scenarios, runs));
+  const workers = new Workers(perform(data), { name, data }, worker, null, inProcessMs);
   const progress = startProgress(output, runs);
   const seeds = Array.from({ length: runs }, (_, index) => seed + index);
   let done = 0;

@@ -17,8 +17,10 @@ import {
   serializeScenario,
   survivalScenarioOf,
 } from '../../../src/analysis/survive/failureTask.ts';
-import { Workers } from '../../../src/experiment/pool/workers.ts';
+import { inProcessMsFor, Workers } from '../../../src/experiment/pool/workers.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
+import { createCompareTask } from '../../../src/ui/cli/commands/compareCommand.ts';
+import { createRunTask } from '../../../src/ui/cli/commands/runCommand.ts';
 
 const WORKER = pathToFileURL(resolve('dist/worker.js'));
 const prepared = prepare('examples/redis-ha');
@@ -54,4 +56,18 @@ test('the results of alerts do not depend on the number of workers', async () =>
   const runs = buildFaultRuns(prepared, faults, installation, 60);
   const job = { runs, installation, groups, seed: 1, phaseCount: 1 };
   await expectSameResults('alerts', createAlertWorker, job, [0, 1, 2, 3, 4, 5]);
+});
+
+test('the results of run and compare do not depend on the number of workers', async () => {
+  const scenario = prepare('examples/scenarios/master-kill.yaml');
+  await expectSameResults('run', createRunTask, { prepared: scenario, wantsJson: true }, [1, 2, 3]);
+  await expectSameResults('compare', createCompareTask, scenario, [1, 2, 3]);
+});
+
+test('work stays in this process unless more cores would repay the warm-up of workers', () => {
+  const finishesHere = (cpuMs, cores) => inProcessMsFor(cpuMs, cores) >= cpuMs;
+  expect(finishesHere(2000, 64)).toBe(true);
+  expect(finishesHere(4000, 2)).toBe(true);
+  expect(finishesHere(4000, 8)).toBe(false);
+  expect(finishesHere(10_000, 2)).toBe(false);
 });

@@ -231,14 +231,11 @@ export async function alertsCommand(
   };
   assertAlertRunsWithinLimits(job, isDeployment);
   assertWritableFile(metrics, '--metrics');
-  announceLongWork(
-    output,
-    job.runs.map((run) => run.prepared.scenario),
-    runs * job.runs.length,
-  );
-  if (metrics !== undefined) writeMetrics(metrics, job, faults);
+  const scenarios = job.runs.map((run) => run.prepared.scenario);
   const tasks = { seed: 0, runs: runs * job.runs.length };
-  const work = { name: 'alerts', data: job, perform: createAlertWorker };
+  announceLongWork(output, scenarios, tasks.runs);
+  if (metrics !== undefined) writeMetrics(metrics, job, faults);
+  const work = { name: 'alerts', data: job, perform: createAlertWorker, scenarios };
   const results: AlertRunResult[] = [];
   for await (const run of runSeeds(work, tasks, worker, output, interrupted)) results.push(run);
   if (interrupted.aborted) {

@@ -32,7 +32,7 @@ export async function compareCommand(
   const recorded = documents.map((document) => observer.normalize(document));
   const coverage = coverageOf(recorded, servers);
   announceLongWork(output, [scenario], request.runs);
-  const work = { name: 'compare', data: prepared, perform: createCompareTask };
+  const work = { name: 'compare', data: prepared, perform: createCompareTask, scenarios: [scenario] };
   const simulated: ObservedRun[] = [];
   for await (const run of runSeeds(work, request, worker, output, interrupted)) simulated.push(run);
   if (interrupted.aborted) {

@@ -207,7 +207,7 @@ async function runMany(
   interrupted: AbortSignal,
 ): Promise<RunOutcome> {
   const data = { prepared, wantsJson: request.json || file !== null };
-  const work = { name: 'run', data, perform: createRunTask };
+  const work = { name: 'run', data, perform: createRunTask, scenarios: [prepared.scenario] };
   const runs: RunSummary[] = [];
   const startedAt = performance.now();
   let simulatedMs = 0;

@@ -4,7 +4,8 @@ import { reportUnwritable } from '../../../analysis/study/planStudy.ts';
 import { enumerateFailures, topologiesOf } from '../../../analysis/survive/failures.ts';
 import { createSurviveTaskHandler, survivalScenarioOf } from '../../../analysis/survive/failureTask.ts';
 import { type Survival, survive } from '../../../analysis/survive/survive.ts';
-import { Workers } from '../../../experiment/pool/workers.ts';
+import { totalCpuMsOf } from '../../../domain/scenario/workload.ts';
+import { inProcessMsFor, Workers } from '../../../experiment/pool/workers.ts';
 import { prepare } from '../../../input/load/prepare.ts';
 import { assertWritableFile, writeFile } from '../../../util/files/writeFiles.ts';
 import { fileStart, type Problems, throwIfErrors } from '../../../util/parsing/problems.ts';
@@ -49,12 +50,14 @@ export async function surviveCommand(
   const requested = requestedApplications(request, prepared).map(({ library }) => ({ library }));
   const clients = requested.length === 0 ? [{}] : requested;
   assertWritableFile(request.html, '--html');
-  const workers = new Workers(createSurviveTaskHandler(), { name: 'survive', data: null }, worker);
   const runsPerFailure = clients.length * runs;
   const failureCounts = topologies.map((topology) => enumerateFailures(topology).length);
   const runCount = runsPerFailure * failureCounts.reduce((sum, count) => sum + count, 0);
   const scenarios = topologies.map((topology) => withTypicalFault(survivalScenarioOf(topology, scenario)));
   announceLongWork(output, scenarios, runCount);
+  const inProcessMs = inProcessMsFor(totalCpuMsOf(scenarios, runCount));
+  const setup = { name: 'survive', data: null };
+  const workers = new Workers(createSurviveTaskHandler(), setup, worker, null, inProcessMs);
   const bar = startProgress(output, runCount);
   let done = 0;
   const progress = (finishedRuns: number) => {

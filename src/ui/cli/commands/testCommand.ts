@@ -8,7 +8,9 @@ import {
 } from '../../../analysis/search/saveCounterexamples.ts';
 import { type SearchSummary, search } from '../../../analysis/search/search.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
+import { totalCpuMsOf } from '../../../domain/scenario/workload.ts';
 import { countSingleFaultRuns } from '../../../experiment/faults/singleFaults.ts';
+import { inProcessMsFor } from '../../../experiment/pool/workers.ts';
 import { prepare } from '../../../input/load/prepare.ts';
 import { assertWritableFolder } from '../../../util/files/folders.ts';
 import { assertWritableFile, writeFile } from '../../../util/files/writeFiles.ts';
@@ -65,15 +67,14 @@ export async function testCommand(
   const maxLines = linesLeftAfter(warnings, request.verbose);
   const { time: timeMs = null, workers: processes = null } = request;
   const runs = request.runs ?? (timeMs === null ? defaultRunCount(plan) : LIMITS.runs);
-  if (timeMs === null) {
-    const scenario = base.isDeployment ? withTypicalFault(base.scenario) : base.scenario;
-    announceLongWork(output, [scenario], runs, processes);
-  }
+  const scenarios = [base.isDeployment ? withTypicalFault(base.scenario) : base.scenario];
+  if (timeMs === null) announceLongWork(output, scenarios, runs, processes);
   const progress = startProgress(output, runs, request.runs === undefined ? timeMs : null);
   const extent = {
     runs,
     timeMs,
     processes,
+    ...(processes === null && { inProcessMs: inProcessMsFor(totalCpuMsOf(scenarios, runs)) }),
     worker,
     evaluateProperties,
     progress: request.quiet ? () => {} : progress.update,
