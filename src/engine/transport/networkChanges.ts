@@ -1,4 +1,5 @@
 /** Updates existing connections when a network path is partitioned or restored. */
+import { pathOf } from '../../../models/network/conditions.ts';
 import type { Connection, End } from '../../../models/network/connection.ts';
 import { DELAYED_ACK_MAX_US } from '../../../models/network/retransmission.ts';
 import type { WorldState } from '../worldState.ts';
@@ -11,6 +12,8 @@ import { awaitAcknowledgement } from './retransmission.ts';
  * everything that their sender sends later, including a FIN, queues behind them.
  */
 export function loseAcknowledgements(world: WorldState, from: number, to: number): void {
+  // Most pairs in a large partition have never had a connection.
+  if (!pathOf(world.network, from, to).hasMet) return;
   for (const connection of world.connections) {
     if (connection?.state !== 'open') continue;
     for (const sender of connection.ends) {
