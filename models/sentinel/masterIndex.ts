@@ -1,23 +1,21 @@
 /** An index of master records by address, and the only place where the address of an instance changes. */
+import { sameAddress } from './address.ts';
 import { type Address, type Instance, markUnsaved, type SentinelState } from './state.ts';
 
-/** Two addresses count as the same if they share one of these keys (S-HOST-4). */
-function keysOf({ hostname, ip, port }: Address): readonly string[] {
-  return [`ip ${ip} ${port}`, `name ${hostname.toLowerCase()} ${port}`];
+/** Addresses that count as the same have the same port, and share at least one of these keys (S-HOST-4). */
+const keysOf = ({ hostname, ip }: Address) => [ip, hostname.toLowerCase()];
+
+export function addToIndex({ masterIdsByAddress }: SentinelState, { id, address }: Instance): void {
+  const byHost = masterIdsByAddress.get(address.port) ?? new Map<string, number[]>();
+  masterIdsByAddress.set(address.port, byHost);
+  for (const key of keysOf(address)) byHost.set(key, [...(byHost.get(key) ?? []), id]);
 }
 
-export function addToIndex({ masterIdsByAddress: index }: SentinelState, { id, address }: Instance): void {
-  for (const key of keysOf(address)) index.set(key, [...(index.get(key) ?? []), id]);
-}
-
-export function removeFromIndex(
-  { masterIdsByAddress: index }: SentinelState,
-  { id, address }: Instance,
-): void {
+export function removeFromIndex({ masterIdsByAddress }: SentinelState, { id, address }: Instance): void {
+  const byHost = masterIdsByAddress.get(address.port)!;
   for (const key of keysOf(address)) {
-    const others = index.get(key)!.filter((each) => each !== id);
-    if (others.length === 0) index.delete(key);
-    else index.set(key, others);
+    const others = byHost.get(key)!.filter((each) => each !== id);
+    byHost.set(key, others);
   }
 }
 
@@ -33,11 +31,13 @@ export function setAddress(state: SentinelState, instance: Instance, address: Ad
 
 /** The first master in table order with this address (S-HOST-5). */
 export function masterAt(state: SentinelState, address: Address): Instance | null {
+  const byHost = state.masterIdsByAddress.get(address.port);
   let first: Instance | null = null;
   for (const key of keysOf(address)) {
-    for (const id of state.masterIdsByAddress.get(key) ?? []) {
+    for (const id of byHost?.get(key) ?? []) {
       const master = state.instances[id]!;
-      if (first === null || master.place < first.place) first = master;
+      const isEarlier = first === null || master.place < first.place;
+      if (isEarlier && sameAddress(master.address, address)) first = master;
     }
   }
   return first;

@@ -207,8 +207,8 @@ export interface SentinelState {
   /** Master records in table order. */
   masterIds: number[];
   readonly mastersByName: Map<string, Instance>;
-  /** See masterIndex.ts. */
-  readonly masterIdsByAddress: Map<string, number[]>;
+  /** By port, then by IP address and by hostname (masterIndex.ts). */
+  readonly masterIdsByAddress: Map<number, Map<string, number[]>>;
   /** By id; null once released. */
   readonly instances: (Instance | null)[];
   readonly links: (Link | null)[];
