@@ -61,6 +61,8 @@ export interface Diagnostic {
   readonly hint: string;
   /** Id of the `sentinelsim check` rule that covers this diagnostic, if any. */
   readonly rule?: string;
+  /** Set for a part of the input that may matter and is not simulated: its name, such as `loadmodule`. */
+  readonly notChecked?: string;
   /** For internal use; the values may change. */
   readonly code?: DiagnosticCode;
 }

@@ -14,6 +14,7 @@ export interface DiagnosticDetails {
   readonly hint?: string;
   readonly rule?: string;
   readonly code?: DiagnosticCode | undefined;
+  readonly notChecked?: string;
   /** The text to search for an invisible cause of an error, if not `found`. It is never shown. */
   readonly source?: string;
 }
@@ -60,7 +61,7 @@ function add(
   message: string,
   details: DiagnosticDetails,
 ): void {
-  const { found = '', expected = '', hint = '', rule, code } = details;
+  const { found = '', expected = '', hint = '', rule, code, notChecked } = details;
   const ruleField = rule === undefined ? {} : { rule };
   const shortened = shorten(found);
   problems.push({
@@ -72,6 +73,7 @@ function add(
     hint: maskKnownPasswords(hint),
     ...ruleField,
     ...(code && { code }),
+    ...(notChecked && { notChecked }),
   });
 }
 
