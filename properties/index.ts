@@ -16,34 +16,14 @@ export { type PhaseConstraints, phasedClusterOf, phasedRunOf } from '../src/expe
 export type { ArbitraryRun } from '../src/experiment/arbitraries/printableRun.ts';
 export { deploymentOf, type TopologyConstraints } from '../src/experiment/arbitraries/topologies.ts';
 export { catalogue } from './catalogue.ts';
-export type {
-  /** @deprecated Use `EvaluatedRun`. */
-  EvaluatedRun as JudgedRun,
-  /** @deprecated Use `PropertyResult`. */
-  PropertyResult as Judgement,
-} from './checkRun.ts';
 export {
   type CheckedRun,
   checkRun,
   type EvaluatedRun,
   evaluateRun,
-  /** @deprecated Use `evaluateRun`. */
-  evaluateRun as judgeRun,
   type PropertyResult,
 } from './checkRun.ts';
+export * from './deprecated.ts';
 export { propertiesOf } from './propertiesOf.ts';
-export type {
-  CheckContext,
-  Checker,
-  Property,
-  TimingObservation,
-  /** @deprecated Use `TimingObservation`. */
-  TimingObservation as Observed,
-  Verdict,
-} from './property.ts';
-export {
-  protocolPropertiesOf,
-  /** @deprecated Use `protocolPropertiesOf`. */
-  protocolPropertiesOf as lawsOf,
-  violationOf,
-} from './protocolPropertiesOf.ts';
+export type { CheckContext, Checker, Property, TimingObservation, Verdict } from './property.ts';
+export { protocolPropertiesOf, violationOf } from './protocolPropertiesOf.ts';

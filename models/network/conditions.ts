@@ -106,7 +106,7 @@ export function isLost(path: Path, leavesAtUs: number): boolean {
 }
 
 /** Whether a packet that leaves at this time waits for address resolution in vain. */
-export function waitsInVain({ failsFirst, resolvedAtUs }: Path, leavesAtUs: number): boolean {
+export function failsAddressResolution({ failsFirst, resolvedAtUs }: Path, leavesAtUs: number): boolean {
   return failsFirst && leavesAtUs < resolvedAtUs;
 }
 

@@ -1,7 +1,7 @@
 /** Who is connected: accepting, closing, killing (R-ROLE-6). */
 
 import { defaultLimits, needsNoAuth } from '../acl/access.ts';
-import { turnsAway } from '../acl/door.ts';
+import { rejectRemoteConnection } from '../acl/remoteAccess.ts';
 import { DEFAULT_USER } from '../acl/user.ts';
 import { errorReply, type Reply, type Request } from '../commands.ts';
 import { isSubscriber } from '../connection/session.ts';
@@ -18,7 +18,7 @@ const TOO_MANY = errorReply('ERR max number of clients reached');
 
 export function acceptClient(state: RedisState, host: Host, connection: ConnectionId): void {
   const { config } = state;
-  if (turnsAway(config, config, host, connection)) return;
+  if (rejectRemoteConnection(config, config, host, connection)) return;
   if (state.clients.size >= config.maxclients) {
     host.send(connection, TOO_MANY);
     host.close(connection);

@@ -1,6 +1,6 @@
 /** The entries of a Sentinel process: one function for each stimulus. */
 
-import { turnsAway } from '../acl/door.ts';
+import { rejectRemoteConnection } from '../acl/remoteAccess.ts';
 import type { Message, Request } from '../commands.ts';
 import { entryOf } from '../connectionTable.ts';
 import type { CloseReason, ConnectFailure, ConnectionId, Host, Signal } from '../process.ts';
@@ -32,7 +32,8 @@ export function format(_spec: SentinelSpec): SentinelDisk {
 
 export function accepted(state: SentinelState, host: Host, connection: ConnectionId): void {
   begin(state, host, host.nowUs);
-  if (!turnsAway(state.spec.config, state, host, connection)) acceptClient(state, host, connection);
+  if (!rejectRemoteConnection(state.spec.config, state, host, connection))
+    acceptClient(state, host, connection);
   settle(state, host);
 }
 

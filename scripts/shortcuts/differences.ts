@@ -78,8 +78,8 @@ export async function compareSurvive({ scenario }: PreparedRun): Promise<Compari
   const [full, sampled] = [await resultsOf(false), await resultsOf(true)];
   const differences = full.flatMap(({ failure, summary }, index) => {
     if (isSurvived(summary) === isSurvived(sampled[index]!.summary)) return [];
-    const { stopped, stuck, emptied, rolledBack = 0, inVain } = summary;
-    const fatal = Math.max(stopped, stuck, emptied + rolledBack, inVain);
+    const { stopped, stuck, emptied, rolledBack = 0, splitBrainRuns } = summary;
+    const fatal = Math.max(stopped, stuck, emptied + rolledBack, splitBrainRuns);
     const name = failure.parts.map((part) => part.name).join(' + ');
     return `${name} (${failure.form}) is fatal in ${fatal} of ${runs} runs, but not in its ${sampled[index]!.summary.runs}`;
   });

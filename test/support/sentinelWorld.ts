@@ -19,7 +19,7 @@ const AT_ONCE: Range = { min: 0, max: 0 };
 /** The machine from which commands are sent. */
 export const CLIENT = 'c1';
 
-export interface LabPlan {
+export interface HarnessPlan {
   /** Name → lines of redis.conf. */
   readonly redis?: Readonly<Record<string, readonly string[]>>;
   /** Name → lines of sentinel.conf. */
@@ -38,7 +38,7 @@ export interface LabPlan {
 
 function confLines(lines: readonly string[]): readonly ConfLine[] {
   const problems: Parameters<typeof parseLines>[2] = [];
-  const parsed = parseLines(lines.join('\n'), 'lab.conf', problems);
+  const parsed = parseLines(lines.join('\n'), 'harness.conf', problems);
   if (problems.length > 0) throw new Error(JSON.stringify(problems));
   return parsed;
 }
@@ -56,7 +56,7 @@ function redisSpec(lines: readonly string[]): RedisSpec {
   };
 }
 
-function sentinelSpec(lines: readonly string[], plan: LabPlan): SentinelSpec {
+function sentinelSpec(lines: readonly string[], plan: HarnessPlan): SentinelSpec {
   const machine = { ...DEFAULT_MACHINE, fsyncUs: plan.fsyncUs ?? DEFAULT_MACHINE.fsyncUs };
   return {
     // Refusals are the model's own business here (S-CONF-2): what the reader reports is not looked at.
@@ -92,7 +92,7 @@ function clientSpec(name: string, change: Partial<ClientSpec>): ClientSpec {
   };
 }
 
-function programsOf(plan: LabPlan): Program[] {
+function programsOf(plan: HarnessPlan): Program[] {
   const specs: [string, Program['behaviour'], unknown][] = [
     ...Object.entries(plan.redis ?? {}).map(
       ([name, lines]) => [name, redisBehaviour, redisSpec(lines)] as never,
@@ -118,7 +118,7 @@ function programsOf(plan: LabPlan): Program[] {
 }
 
 /** Every program has a machine of its own. */
-export function createWorld(plan: LabPlan): World {
+export function createWorld(plan: HarnessPlan): World {
   const programs = programsOf(plan);
   return new World({
     seed: plan.seed ?? 1,

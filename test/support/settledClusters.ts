@@ -2,8 +2,8 @@
  * Test clusters that have already settled: one made of full node models, and one with a single Sentinel model
  * among scripted nodes.
  */
-import { Lab } from './sentinelLab.ts';
-import type { LabPlan } from './sentinelWorld.ts';
+import { SentinelHarness } from './sentinelHarness.ts';
+import type { HarnessPlan } from './sentinelWorld.ts';
 import { addressOf, downAnswer, idOf, masterInfo, portOf, replicaInfo } from './wire.ts';
 
 export interface ClusterOptions {
@@ -19,7 +19,7 @@ export interface ClusterOptions {
   readonly nodeLines?: { readonly [name: string]: readonly string[] };
 }
 
-export type ClusterSetup = ClusterOptions & Omit<LabPlan, 'redis' | 'sentinels' | 'actors'>;
+export type ClusterSetup = ClusterOptions & Omit<HarnessPlan, 'redis' | 'sentinels' | 'actors'>;
 
 export const numberedNames = (letter: string, count: number, from = 1) =>
   Array.from({ length: count }, (_, index) => `${letter}${from + index}`);
@@ -38,11 +38,11 @@ export function monitorLines(master: string, options: ClusterOptions = {}): stri
  * Returns a healthy cluster of servers `r1` (the master), `r2`… and Sentinels `s1`…, in which discovery is
  * complete.
  */
-export function settledCluster(setup: ClusterSetup = {}): Lab {
+export function settledCluster(setup: ClusterSetup = {}): SentinelHarness {
   const redisNames = numberedNames('r', 1 + (setup.replicas ?? 2));
   const sentinelNames = numberedNames('s', setup.sentinels ?? 3);
   const extraLines = (name: string) => setup.nodeLines?.[name] ?? [];
-  const lab = new Lab({
+  const harness = new SentinelHarness({
     ...setup,
     redis: Object.fromEntries(
       redisNames.map((name) => [
@@ -54,9 +54,9 @@ export function settledCluster(setup: ClusterSetup = {}): Lab {
       sentinelNames.map((name) => [name, [...monitorLines('r1', setup), ...extraLines(name)]]),
     ),
   });
-  lab.start(...redisNames, 'c1').run(8000);
-  lab.start(...sentinelNames).run(22_000);
-  return lab.hush();
+  harness.start(...redisNames, 'c1').run(8000);
+  harness.start(...sentinelNames).run(22_000);
+  return harness.clearEvents();
 }
 
 /**
@@ -64,13 +64,13 @@ export function settledCluster(setup: ClusterSetup = {}): Lab {
  * Sentinels `p1`… that are listed in its configuration file. All links are connected, and `s1` has read every
  * server's INFO.
  */
-export function scriptedCluster(setup: ClusterSetup & { readonly settleMs?: number } = {}): Lab {
+export function scriptedCluster(setup: ClusterSetup & { readonly settleMs?: number } = {}): SentinelHarness {
   const replicas = numberedNames('n', setup.replicas ?? 2, 2);
   const peers = numberedNames('p', setup.peers ?? 2);
   const known = peers.map(
     (peer) => `sentinel known-sentinel mymaster ${addressOf(peer)} ${portOf(peer)} ${idOf(peer)}`,
   );
-  const lab = new Lab({
+  const harness = new SentinelHarness({
     ...setup,
     sentinels: { s1: [...monitorLines('n1', setup), ...known, ...(setup.nodeLines?.s1 ?? [])] },
     actors: {
@@ -79,6 +79,6 @@ export function scriptedCluster(setup: ClusterSetup & { readonly settleMs?: numb
       ...Object.fromEntries(peers.map((name) => [name, { 'IS-MASTER-DOWN-BY-ADDR': downAnswer(0) }])),
     },
   });
-  lab.start('n1', ...replicas, ...peers, 'c1', 's1').run(setup.settleMs ?? 500);
-  return lab.hush();
+  harness.start('n1', ...replicas, ...peers, 'c1', 's1').run(setup.settleMs ?? 500);
+  return harness.clearEvents();
 }

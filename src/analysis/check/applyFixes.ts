@@ -1,7 +1,7 @@
 /** Applies the edits of findings to the text of their files, preserving comments and layout. */
 
 import type { Edit } from '../../input/lint/rule.ts';
-import type { Finding } from '../../input/lint/runRules.ts';
+import type { LintFinding } from '../../input/lint/runRules.ts';
 import { findValueChange } from '../../input/lint/yamlValueChange.ts';
 import { readForEditing } from '../../util/parsing/readFiles.ts';
 
@@ -74,7 +74,7 @@ function applyEdits(file: string, edits: readonly Edit[]): ChangedFile | null {
   };
 }
 
-export function applyFixes(findings: readonly Finding[]): readonly ChangedFile[] {
+export function applyFixes(findings: readonly LintFinding[]): readonly ChangedFile[] {
   const edits = findings.flatMap((finding) => finding.edits);
   return [...new Set(edits.map(({ at }) => at.file))]
     .map((file) =>

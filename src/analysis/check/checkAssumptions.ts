@@ -2,13 +2,13 @@
 import { type Assumptions, assumptionsOf } from '../../experiment/assumptions.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
 import { deploymentOf } from '../../input/lint/lintContext.ts';
-import type { Finding } from '../../input/lint/runRules.ts';
+import type { LintFinding } from '../../input/lint/runRules.ts';
 import { failoverTestScenario } from '../../simulation/run/failoverTest.ts';
 import { RARE_WRITES } from './outages/podOutages.ts';
 import { buildSimulatedDeployment } from './simulatedDeployment.ts';
 
 /** Null if the deployment is too broken to simulate. */
-export function checkAssumptions(context: LintContext, findings: readonly Finding[]): Assumptions | null {
+export function checkAssumptions(context: LintContext, findings: readonly LintFinding[]): Assumptions | null {
   const simulated = buildSimulatedDeployment(context);
   if (simulated === null) return null;
   const test = failoverTestScenario(simulated);

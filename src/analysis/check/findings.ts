@@ -3,7 +3,7 @@
 import type { FindingFault } from '../../input/lint/findingFault.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
 import type { Hit, Severity } from '../../input/lint/rule.ts';
-import { type Finding, type LintResult, runRules } from '../../input/lint/runRules.ts';
+import { type LintFinding, type LintResult, runRules } from '../../input/lint/runRules.ts';
 import { addError, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
@@ -39,11 +39,11 @@ function validateExtension(context: LintContext): void {
   throwIfErrors(problems);
 }
 
-export function bySeverity(findings: readonly Finding[]): Finding[] {
+export function bySeverity(findings: readonly LintFinding[]): LintFinding[] {
   return SEVERITIES.flatMap((severity) => findings.filter((finding) => finding.severity === severity));
 }
 
-function withCost(finding: Finding, context: LintContext): Finding {
+function withCost(finding: LintFinding, context: LintContext): LintFinding {
   const cost = finding.fault === null ? null : simulateCost(context, finding.fault);
   return cost === null ? finding : { ...finding, played: cost };
 }
@@ -70,7 +70,7 @@ export function lintDeployment(context: LintContext): LintResult {
  */
 export function checkDeployment(
   context: LintContext,
-  isReported: (finding: Finding) => boolean = () => true,
+  isReported: (finding: LintFinding) => boolean = () => true,
 ): LintResult {
   validateExtension(context);
   const { findings, allowed } = lint(context, () => true);

@@ -1,6 +1,6 @@
 /** Merges the findings that say the same about different lines, nodes or masters. */
 import { type LintContext, nameOf } from '../../input/lint/lintContext.ts';
-import type { Finding } from '../../input/lint/runRules.ts';
+import type { LintFinding } from '../../input/lint/runRules.ts';
 
 const WORD = /[\w-]+(?:\.[\w-]+)*/g;
 
@@ -13,20 +13,20 @@ function namesIn({ draft, monitorSets, compose }: LintContext): ReadonlySet<stri
   return new Set([...[...draft.redis, ...draft.sentinels].map(nameOf), ...named.map(({ name }) => name)]);
 }
 
-export function mergeRepeats(findings: readonly Finding[], context: LintContext): readonly Finding[] {
+export function mergeRepeats(findings: readonly LintFinding[], context: LintContext): readonly LintFinding[] {
   const names = namesIn(context);
   const withoutNames = (text: string) => text.replace(WORD, (word) => (names.has(word) ? '' : word));
-  const mentioned = ({ message }: Finding) =>
+  const mentioned = ({ message }: LintFinding) =>
     [...new Set(message.match(WORD))].filter((word) => names.has(word));
-  const merged = new Map<string, Finding>();
+  const merged = new Map<string, LintFinding>();
   for (const finding of findings) {
-    const { rule, severity, at, message, mend, edits } = finding;
-    const key = JSON.stringify([rule.id, severity, withoutNames(message), withoutNames(mend)]);
+    const { rule, severity, at, message, fix, edits } = finding;
+    const key = JSON.stringify([rule.id, severity, withoutNames(message), withoutNames(fix)]);
     const first = merged.get(key);
     if (first === undefined) merged.set(key, finding);
     else {
       const subjects = mentioned(finding).filter((name) => !mentioned(first).includes(name));
-      const repeats = [...first.repeats, { at, message, mend, subjects }];
+      const repeats = [...first.repeats, { at, message, fix, subjects }];
       merged.set(key, { ...first, repeats, edits: [...first.edits, ...edits] });
     }
   }

@@ -4,22 +4,22 @@
  */
 import { DATA_LOSS_RULE } from '../../domain/deployment/allowedRules.ts';
 import { type LintContext, nameOf } from '../../input/lint/lintContext.ts';
-import type { Finding } from '../../input/lint/runRules.ts';
+import type { LintFinding } from '../../input/lint/runRules.ts';
 import { type BrokenLinks, findWriteObstacles, type WriteObstacle } from '../../input/lint/writeObstacles.ts';
 
-const brokenLinksOf = (findings: readonly Finding[]): readonly BrokenLinks[] =>
+const brokenLinksOf = (findings: readonly LintFinding[]): readonly BrokenLinks[] =>
   findings.flatMap(({ consequence }) =>
     typeof consequence === 'object' && 'breaks' in consequence ? consequence.breaks : [],
   );
 
 const keyOf = ({ cause, master, lost }: WriteObstacle) => `${cause} ${nameOf(master)} ${lost.name}`;
 
-function isFatal(finding: Finding, findings: readonly Finding[], context: LintContext): boolean {
+function isFatal(finding: LintFinding, findings: readonly LintFinding[], context: LintContext): boolean {
   const { consequence, fault, rule } = finding;
   if (consequence === undefined) return false;
   if (consequence === 'stops-writes') return true;
   if (consequence === 'loses-data') return !context.draft.allowed?.some(({ id }) => id === DATA_LOSS_RULE);
-  const obstaclesWith = (defects: readonly Finding[]) => {
+  const obstaclesWith = (defects: readonly LintFinding[]) => {
     const links = brokenLinksOf(defects);
     const isBroken: BrokenLinks = (from, to) => links.some((breaks) => breaks(from, to));
     return (fault?.group === undefined ? context.groups : [fault.group]).flatMap((group) =>
@@ -35,7 +35,10 @@ function isFatal(finding: Finding, findings: readonly Finding[], context: LintCo
   });
 }
 
-export function withSeverities(findings: readonly Finding[], context: LintContext): readonly Finding[] {
+export function withSeverities(
+  findings: readonly LintFinding[],
+  context: LintContext,
+): readonly LintFinding[] {
   return findings.map((finding) =>
     finding.severity !== 'error' && isFatal(finding, findings, context)
       ? { ...finding, severity: 'error' }

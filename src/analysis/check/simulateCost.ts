@@ -20,7 +20,7 @@ import { runUntilHealthy } from '../../experiment/runner/everydayFaultRun.ts';
 import { Experiment } from '../../experiment/runner/experiment.ts';
 import type { FindingFault, SimulatedCost } from '../../input/lint/findingFault.ts';
 import { deploymentOf, type LintContext, nameOf } from '../../input/lint/lintContext.ts';
-import type { Finding } from '../../input/lint/runRules.ts';
+import type { LintFinding } from '../../input/lint/runRules.ts';
 import { writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
 import { failoverTestScenario } from '../../simulation/run/failoverTest.ts';
 import { type FailoverTestPlan, failoverTestPlansOf } from '../../simulation/run/failoverTestPlans.ts';
@@ -281,7 +281,7 @@ export function simulateCost(
 /** Null unless a run has proven a finding that only one of the fastest and the slowest cluster has. */
 export function timingDependenceOfFindings(
   context: LintContext,
-  findings: readonly Finding[],
+  findings: readonly LintFinding[],
 ): TimingDependence | null {
   const simulator = simulators.get(context);
   if (simulator === undefined) return null;

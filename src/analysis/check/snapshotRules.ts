@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Snapshot } from '../../domain/liveState/snapshot.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
 import type { Hit, LintRule } from '../../input/lint/rule.ts';
-import type { Finding } from '../../input/lint/runRules.ts';
+import type { LintFinding } from '../../input/lint/runRules.ts';
 import { SNAPSHOT_FILE } from '../../input/snapshot/snapshotFile.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { capitalizeWord } from '../../util/text/format.ts';
@@ -117,7 +117,10 @@ const COUNTING_RULE =
   /^(?:no-replica|single-|quorum-(?:unreachable|needs-all)|majority-|replicas-on-|min-replicas-too-high|priority-zero)/;
 
 /** Says so in a finding that rests on assumed settings, or on a count without the nodes that are down. */
-export function withAssumedMark(finding: Finding, { draft: { snapshot, file } }: LintContext): Finding {
+export function withAssumedMark(
+  finding: LintFinding,
+  { draft: { snapshot, file } }: LintContext,
+): LintFinding {
   if (snapshot === undefined) return finding;
   const { files, nodes } = snapshot;
   const assumed = files.find(

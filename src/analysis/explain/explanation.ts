@@ -43,9 +43,9 @@ export interface RunPrediction {
 export interface PermanentProblem {
   /** The reason, as a clause that follows "No failover is possible: ". */
   readonly why: string;
-  /** The place in the configuration to change. `mend` describes the fix. */
+  /** The place in the configuration to change. */
   readonly at: Position;
-  readonly mend: string;
+  readonly fix: string;
 }
 
 export type FindingKind =

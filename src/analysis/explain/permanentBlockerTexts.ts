@@ -124,7 +124,7 @@ const BLOCKER_TEXTS: Readonly<Record<PermanentBlocker, BlockerText>> = {
     fix: ({ group: { sentinels }, record: { quorum } }) =>
       `Run ${spellCount(Math.max(MIN_SENTINELS, quorum))} Sentinels on separate hosts, or set the quorum to ${majority(sentinels.length)}.`,
   },
-  ghosts: {
+  'stale-sentinels': {
     cause: staleSentinels,
     nodeKind: 'sentinel',
     why: () => 'a majority requires votes from known Sentinels that do not exist',
@@ -143,7 +143,7 @@ const BLOCKER_TEXTS: Readonly<Record<PermanentBlocker, BlockerText>> = {
         ? duplicateId.fix
         : 'Give each Sentinel its own directory and configuration file.',
   },
-  strangers: {
+  'undiscovered-sentinels': {
     cause: helloBlocked,
     nodeKind: 'master',
     why: () => 'the Sentinels have not discovered each other',
@@ -323,7 +323,7 @@ export function describePermanentBlocker(
   return {
     why: why?.(blockerContext) ?? cause.title,
     at: positionOf(deployment, node, line),
-    mend: fix?.(blockerContext) ?? withNames(cause.fix, { name: group.name, master: group.master }),
+    fix: fix?.(blockerContext) ?? withNames(cause.fix, { name: group.name, master: group.master }),
   };
 }
 

@@ -1,6 +1,6 @@
 /** Detects configuration problems that prevent every failover of a master. */
 
-import { listensLocally } from '../../../models/acl/door.ts';
+import { listensLocally } from '../../../models/acl/remoteAccess.ts';
 import { isNumeric } from '../../../models/network/address.ts';
 import { commandNames, commandOf } from '../../../models/renaming.ts';
 import {
@@ -28,9 +28,9 @@ export type PermanentBlocker =
   /** Fewer Sentinels monitor the master than its quorum requires. */
   | 'few-sentinels'
   /** Known Sentinels that do not exist raise the number of votes needed for a majority. */
-  | 'ghosts'
+  | 'stale-sentinels'
   | 'one-id'
-  | 'strangers'
+  | 'undiscovered-sentinels'
   /** Protected mode makes the Sentinels refuse connections from other machines, including each other's. */
   | 'sentinels-protected'
   | 'sentinels-local'
@@ -89,7 +89,7 @@ export function isCausedByConfiguration(
 ): boolean {
   const group = groupOf(evidence, master)!;
   switch (blocker) {
-    case 'strangers':
+    case 'undiscovered-sentinels':
     case 'replicas-unknown':
     case 'unreachable':
     case 'refused':
@@ -99,7 +99,7 @@ export function isCausedByConfiguration(
       );
     case 'few-sentinels':
       return findMonitoredMaster(evidence.context, master)!.quorum > group.sentinels.length;
-    case 'ghosts':
+    case 'stale-sentinels':
       return evidence.context.deployment!.sentinels.some(({ config }) =>
         config.masters.some(({ name, knownSentinels }) => name === master && knownSentinels.length > 0),
       );
@@ -145,7 +145,7 @@ export function findQuorumBlocker(
   const accessBlocker = findSentinelAccessBlocker(evidence, group, view.quorum);
   if (accessBlocker !== null) return accessBlocker;
   if (view.peers.length + 1 >= view.quorum) return null;
-  return shareOneId(evidence, group) ? 'one-id' : 'strangers';
+  return shareOneId(evidence, group) ? 'one-id' : 'undiscovered-sentinels';
 }
 
 /**
@@ -223,7 +223,7 @@ export function findAttemptBlocker(evidence: Evidence, attempt: RunFailover): Pe
   if (outcome === 'not-elected') {
     const view = viewAt(evidence, leader, master, '-failover-abort-not-elected', abortedAt);
     if (view === undefined) return null;
-    if (view.votesNeeded > group.sentinels.length) return 'ghosts';
+    if (view.votesNeeded > group.sentinels.length) return 'stale-sentinels';
     return findSentinelAccessBlocker(evidence, group, view.votesNeeded);
   }
   const view = viewAt(evidence, leader, master, '-failover-abort-no-good-slave', abortedAt);

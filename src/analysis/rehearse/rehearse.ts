@@ -98,7 +98,7 @@ async function checkStatements(
 ): Promise<Pick<RehearsalReport, 'checklist' | 'claims'>> {
   if (simulated === null || simulated.stage.missingNodes !== undefined) {
     const what = 'the deployment is not fully simulated';
-    return { checklist: runbook.checklist.map((item) => ({ ...item, isSo: null, what })), claims: [] };
+    return { checklist: runbook.checklist.map((item) => ({ ...item, holds: null, what })), claims: [] };
   }
   if (runbook.kind !== 'markdown') return { checklist: [], claims: [] };
   const { runtime } = simulated.stage.openHost();

@@ -7,13 +7,13 @@ import {
   selectApplications,
   withClientLibraries,
 } from '../../experiment/runner/applications.ts';
-import { type Finding, type SearchOptions, search } from './search.ts';
+import { type SearchFinding, type SearchOptions, search } from './search.ts';
 import type { SearchPlan } from './searchPlan.ts';
 
 export interface OwnLibraryResult {
   readonly application: Application;
   /** The first check that fails with the library. Null if all pass. */
-  readonly failure: Finding | null;
+  readonly failure: SearchFinding | null;
 }
 
 /** One result for each detected library. Empty unless the plan tests a deployment with the generic client. */

@@ -14,12 +14,12 @@ import { ownerComment, savedRunPath } from '../../input/scenarioWriter/savedRunF
 import { makeFolder } from '../../util/files/folders.ts';
 import { writeFile } from '../../util/files/writeFiles.ts';
 import { shellCommand } from '../../util/text/shellCommand.ts';
-import type { Finding } from './search.ts';
+import type { SearchFinding } from './search.ts';
 import type { Check, RandomFaultSpace, SearchPlan } from './searchPlan.ts';
 import type { Counterexample } from './searchTasks.ts';
 
 export interface SavedCounterexample {
-  readonly finding: Finding;
+  readonly finding: SearchFinding;
   readonly counterexample: Counterexample;
   /** Null if no faults were added: the tested scenario is then the counterexample itself. */
   readonly file: string | null;
@@ -41,9 +41,9 @@ export function expectationsOf({ name, requirement }: Check): readonly string[] 
   return yaml === undefined ? [] : [yaml];
 }
 
-const hasFailed = ({ verdict }: Finding) => verdict === 'falsified';
+const hasFailed = ({ verdict }: SearchFinding) => verdict === 'falsified';
 
-function replayArgsOf(file: string, finding: Finding, seed: number): readonly string[] {
+function replayArgsOf(file: string, finding: SearchFinding, seed: number): readonly string[] {
   const trailingArgs = ['--seed', String(seed)];
   const { property } = finding.check;
   if (property === null || expectationsOf(finding.check).length > 0)
@@ -68,7 +68,7 @@ function replayArgsOf(file: string, finding: Finding, seed: number): readonly st
  */
 function targetReplayArgsOf(
   { path, reading = {} }: PreparedRun,
-  { check }: Finding,
+  { check }: SearchFinding,
   seed: number,
 ): readonly string[] {
   const trailingArgs = [...loadOptionsToArgs(reading), '--seed', String(seed)];
@@ -89,7 +89,7 @@ function originOf({ space }: SearchPlan): CounterexampleOrigin {
 }
 
 /** True if the user's own file reproduces the finding. It does not expect the built-in checks. */
-function isReplayedByTarget(space: RandomFaultSpace, finding: Finding): boolean {
+function isReplayedByTarget(space: RandomFaultSpace, finding: SearchFinding): boolean {
   const isBuiltIn = finding.check.property === null && finding.check.requirement === null;
   return (
     space.kinds.length === 0 &&
@@ -103,13 +103,13 @@ function isReplayedByTarget(space: RandomFaultSpace, finding: Finding): boolean 
  * counterexample itself.
  */
 export function saveCounterexamples(
-  findings: readonly Finding[],
+  findings: readonly SearchFinding[],
   plan: SearchPlan,
   folder: string,
 ): SavedCounterexample[] {
   const { space } = plan;
   const names = new Set<string>();
-  const savedFindings = new Map<Finding, SavedCounterexample>();
+  const savedFindings = new Map<SearchFinding, SavedCounterexample>();
   const failedFirst = findings.toSorted((a, b) => Number(hasFailed(b)) - Number(hasFailed(a)));
   return failedFirst.flatMap((finding): SavedCounterexample[] => {
     const counterexample = finding.counterexample;
@@ -172,7 +172,7 @@ export function saveCounterexamples(
  * A file name that is unique within this search. Two requirements can have the same slug if they differ only
  * in punctuation.
  */
-function uniqueFileName({ check, verdict }: Finding, taken: Set<string>): string {
+function uniqueFileName({ check, verdict }: SearchFinding, taken: Set<string>): string {
   const baseName = `${verdict === 'falsified' ? 'counterexample' : 'worst'}-${slug(check.name)}`;
   let name = baseName;
   for (let number = 2; taken.has(name); number++) name = `${baseName}-${number}`;

@@ -13,7 +13,7 @@ import { type Counterexample, createSearchTaskHandler, type SearchTask } from '.
 import type { SubjectFigures } from './subjectFigures.ts';
 import { type CheckTally, type RankedValue, Tallies } from './tally.ts';
 
-export interface Finding {
+export interface SearchFinding {
   readonly check: Check;
   readonly verdict: 'held' | 'falsified' | 'not tested';
   readonly tally: CheckTally;
@@ -37,7 +37,7 @@ export interface SearchSummary {
   readonly runsMs: number;
   readonly shrinkingMs: number;
   readonly processes: number;
-  readonly findings: readonly Finding[];
+  readonly findings: readonly SearchFinding[];
   readonly figures: SubjectFigures;
   /** The names of the checks that some run exercised, including those without a finding. */
   readonly exercised: readonly string[];
@@ -101,7 +101,7 @@ function shrinkTasks(
     : task(tallies.smallestBeyond(checkIndex, limitOf(requirement.expectation)!));
 }
 
-type CheckResult = Omit<Finding, 'counterexample'>;
+type CheckResult = Omit<SearchFinding, 'counterexample'>;
 
 function checkResultOf(check: Check, tallies: Tallies, checkIndex: number): CheckResult {
   const tally = tallies.of(checkIndex);

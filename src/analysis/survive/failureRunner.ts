@@ -53,12 +53,12 @@ function groupMirrorImages(failures: readonly Failure[], { deployment, network }
  * the reason says that the application keeps finding that old master.
  */
 function outageReasonOf(
-  { stopped, inVain, replaced }: SurvivalSummary,
+  { stopped, splitBrainRuns, replaced }: SurvivalSummary,
   isMasterLost: boolean,
   why: string | null,
 ): string | null {
   const isOldMasterAlive = replaced > 0 && !isMasterLost;
-  if (inVain > 0 && isOldMasterAlive)
+  if (splitBrainRuns > 0 && isOldMasterAlive)
     return 'The client keeps writing to the old master, which discards those writes when it is demoted.';
   if (stopped === 0) return null;
   return isOldMasterAlive && why !== null

@@ -49,8 +49,8 @@ const frequencyOf = (runs: number, all: number) => (runs === 0 ? 'none' : runs =
 
 /** The same text for failures that end alike. */
 export function behaviorOf(summary: SurvivalSummary): string {
-  const { runs, replaced, stopped, stuck, emptied, rolledBack = 0, inVain, lostWrites } = summary;
-  const shares = [replaced, stopped, stuck, emptied, rolledBack, inVain].map((each) =>
+  const { runs, replaced, stopped, stuck, emptied, rolledBack = 0, splitBrainRuns, lostWrites } = summary;
+  const shares = [replaced, stopped, stuck, emptied, rolledBack, splitBrainRuns].map((each) =>
     frequencyOf(each, runs),
   );
   const losesManyWrites = isSurvived(summary) && lostWrites[1] >= MANY_WRITES;
@@ -67,8 +67,9 @@ function mergeRanges(ranges: readonly (Range | null)[]): Range | null {
 }
 
 export function sumSummaries(summaries: readonly SurvivalSummary[]): SurvivalSummary {
-  const sum = (figure: 'runs' | 'replaced' | 'stopped' | 'stuck' | 'emptied' | 'rolledBack' | 'inVain') =>
-    summaries.reduce((all, summary) => all + (summary[figure] ?? 0), 0);
+  const sum = (
+    figure: 'runs' | 'replaced' | 'stopped' | 'stuck' | 'emptied' | 'rolledBack' | 'splitBrainRuns',
+  ) => summaries.reduce((all, summary) => all + (summary[figure] ?? 0), 0);
   return {
     runs: sum('runs'),
     replaced: sum('replaced'),
@@ -77,7 +78,7 @@ export function sumSummaries(summaries: readonly SurvivalSummary[]): SurvivalSum
     emptied: sum('emptied'),
     ...rolledBackField(sum('rolledBack')),
     ...(summaries[0]?.isLossAllowed && { isLossAllowed: true }),
-    inVain: sum('inVain'),
+    splitBrainRuns: sum('splitBrainRuns'),
     failoverMs: mergeRanges(summaries.map(({ failoverMs }) => failoverMs)),
     withoutWritesMs: mergeRanges(summaries.map(({ withoutWritesMs }) => withoutWritesMs)),
     lostWrites: mergeRanges(summaries.map(({ lostWrites }) => lostWrites)) ?? [0, 0],
@@ -94,11 +95,11 @@ function severityKey({
   isMasterLost,
   isSurvived: isRowSurvived,
 }: SurvivalRow): readonly number[] {
-  const { runs, emptied, rolledBack = 0, inVain, stuck, stopped, replaced } = summary;
+  const { runs, emptied, rolledBack = 0, splitBrainRuns, stuck, stopped, replaced } = summary;
   const minComponents = Math.min(...failures.map(({ parts }) => parts.length));
   const involvesLinks = failures.every(({ parts }) => parts.some(({ kind }) => kind === 'link'));
-  const shares = [emptied, rolledBack, stuck, inVain, stopped, replaced].map((each) => each / runs);
-  const failedShare = Math.min(1, (emptied + rolledBack + stuck + inVain + stopped) / runs);
+  const shares = [emptied, rolledBack, stuck, splitBrainRuns, stopped, replaced].map((each) => each / runs);
+  const failedShare = Math.min(1, (emptied + rolledBack + stuck + splitBrainRuns + stopped) / runs);
   return [
     isRowSurvived ? -3 : -minComponents,
     involvesLinks && !isRowSurvived ? 0 : 1,

@@ -30,7 +30,7 @@ export interface SurvivalSummary {
    * Number of runs with split brain: the client kept writing to a master whose data was discarded once the
    * failure ended.
    */
-  readonly inVain: number;
+  readonly splitBrainRuns: number;
   /** Time from the failure until Sentinels report the new master. Null if there was no failover. */
   readonly failoverMs: Range | null;
   /**
@@ -89,7 +89,7 @@ export function summarizeOutcomes(
     emptied: outcomes.filter((each) => each.isEmptied).length,
     ...rolledBackField(outcomes.filter((each) => each.isRolledBack && !each.isEmptied).length),
     ...(allowsDataLoss(deployment) && { isLossAllowed: true }),
-    inVain: outcomes.filter(isSplitBrain).length,
+    splitBrainRuns: outcomes.filter(isSplitBrain).length,
     failoverMs: rangeOf(failovers),
     withoutWritesMs: rangeOf(resumed.map(({ withoutWrites }) => withoutWrites)),
     lostWrites: rangeOf(outcomes.map(({ lost }) => Math.round(lost))) ?? [0, 0],
@@ -103,7 +103,7 @@ export function hasFatalLoss({ emptied, rolledBack = 0, isLossAllowed }: Surviva
 
 /** True if {@link isRunSurvived} holds for every run. */
 export function isSurvived(summary: SurvivalSummary): boolean {
-  return summary.stopped + summary.stuck + summary.inVain === 0 && !hasFatalLoss(summary);
+  return summary.stopped + summary.stuck + summary.splitBrainRuns === 0 && !hasFatalLoss(summary);
 }
 
 /** Longer than a failover with usual settings takes. A client without timeouts waits 15 min for a dead host. */

@@ -176,7 +176,7 @@ function describePermanentBlocker(
   );
   if (crash === undefined || crash.summary.stopped < crash.summary.runs) return null;
   const blocker = findNoFailoverReason(crash.failure, base, seed)?.lasting ?? null;
-  return blocker && `${blocker.why} (${blocker.at.file}:${blocker.at.line}). ${blocker.mend}`;
+  return blocker && `${blocker.why} (${blocker.at.file}:${blocker.at.line}). ${blocker.fix}`;
 }
 
 /** Explains why a returning old master cannot replicate from the new master. Null if it can. */

@@ -2,7 +2,7 @@
  * Computes how many Sentinels can query each other, given their `bind` and protected-mode settings
  * (S-CONF-4).
  */
-import { isProtected, listensLocally } from '../../../models/acl/door.ts';
+import { isProtected, listensLocally } from '../../../models/acl/remoteAccess.ts';
 import { nodesOnSameMachine } from './addressResolution.ts';
 import type { SentinelNode, Wiring } from './deployment.ts';
 

@@ -1,5 +1,11 @@
 /** TCP connection setup: SYNs, their retransmission, and success or failure. */
-import { arrivalUs, isLost, meet, pathOf, waitsInVain } from '../../../models/network/conditions.ts';
+import {
+  arrivalUs,
+  failsAddressResolution,
+  isLost,
+  meet,
+  pathOf,
+} from '../../../models/network/conditions.ts';
 import { type Connection, createConnection, type End } from '../../../models/network/connection.ts';
 import { kernelTimerUs } from '../../../models/network/kernelTimer.ts';
 import { CYCLE_US, cycleEndUs, startCycle } from '../../../models/network/neighbour.ts';
@@ -61,7 +67,7 @@ function sendSyn(world: WorldState, connection: Connection, atUs: number): void 
     retrySyn(world, connection, atUs);
     return;
   }
-  if (waitsInVain(path, atUs)) {
+  if (failsAddressResolution(path, atUs)) {
     failConnect(world, connection, path.resolvedAtUs, 'unreachable');
     return;
   }
@@ -103,7 +109,11 @@ export function onSynArrives(world: WorldState, { connection }: End, listener: T
   if (connection.state !== 'connecting') return;
   const target = connection.ends[1];
   const returnPath = target.path!;
-  if (!isPathOpen(world, target) || isLost(returnPath, world.nowUs) || waitsInVain(returnPath, world.nowUs)) {
+  if (
+    !isPathOpen(world, target) ||
+    isLost(returnPath, world.nowUs) ||
+    failsAddressResolution(returnPath, world.nowUs)
+  ) {
     retrySyn(world, connection, world.nowUs);
     return;
   }

@@ -1,5 +1,5 @@
 /** TCP retransmission of unacknowledged segments, and the queue of segments behind them (R-NET-2). */
-import { arrivalUs, isLost, type Path, waitsInVain } from '../../../models/network/conditions.ts';
+import { arrivalUs, failsAddressResolution, isLost, type Path } from '../../../models/network/conditions.ts';
 import type { End, Retransmission, Segment } from '../../../models/network/connection.ts';
 import { kernelTimerUs } from '../../../models/network/kernelTimer.ts';
 import { CYCLE_US, cycleEndUs, startCycle } from '../../../models/network/neighbour.ts';
@@ -30,7 +30,10 @@ export function transmitUnreliable(
   const waiting = end.retransmission;
   const { peer } = end;
   const sent =
-    onlyAckMissing(waiting) && isPathOpen(world, end) && !isLost(path, atUs) && !waitsInVain(path, atUs);
+    onlyAckMissing(waiting) &&
+    isPathOpen(world, end) &&
+    !isLost(path, atUs) &&
+    !failsAddressResolution(path, atUs);
   if (sent) {
     scheduleDelivery(world, end, peer, segment, arrivalUs(path, Math.max(atUs, path.resolvedAtUs)));
     if (waiting !== null || isPathOpen(world, peer)) return;

@@ -2,7 +2,7 @@
  * Determines whether a node is reachable from outside its Compose project, through published ports or host
  * networking.
  */
-import { listensLocally } from '../../../models/acl/door.ts';
+import { listensLocally } from '../../../models/acl/remoteAccess.ts';
 import { isLoopback } from '../../../models/network/address.ts';
 import { HOST_NETWORK } from '../../../models/network/membership.ts';
 import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';

@@ -22,7 +22,7 @@ export type OutageName =
   /** The master restarts after the crash of another server that saves to the same folder. */
   | 'shared-folder'
   /** All containers are recreated. */
-  | 'made-anew'
+  | 'container-recreated'
   /** The containers are recreated, and the master no longer has its old IP address. */
   | 'moved'
   /** The master's machine is isolated, together with an application on it. */

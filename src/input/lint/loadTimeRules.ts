@@ -61,9 +61,9 @@ export function reportLoadTimeFindings(
     LOAD_TIME_RULES,
   );
   for (const finding of findings) {
-    const { rule, severity, at, message, mend, advice } = finding;
+    const { rule, severity, at, message, fix, advice } = finding;
     if (severity === 'note') continue;
-    const hint = [mend, ...advice.slice(0, 1).map(describeTradeOff)].join(' ');
+    const hint = [fix, ...advice.slice(0, 1).map(describeTradeOff)].join(' ');
     const add = finding.preventsSimulation ? addError : addWarning;
     add(draft.problems, at, `${message.replace(/\.$/, '')} (${rule.id})`, { hint, rule: rule.id });
   }

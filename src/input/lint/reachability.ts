@@ -1,5 +1,5 @@
 /** Finds nodes that Sentinels cannot reach, or that they mistake for another node. */
-import { isProtected, listensLocally } from '../../../models/acl/door.ts';
+import { isProtected, listensLocally } from '../../../models/acl/remoteAccess.ts';
 import { canMeet } from '../../../models/network/membership.ts';
 import type { RedisConfig } from '../../../models/redis/config.ts';
 import type { SentinelConfig } from '../../../models/sentinel/config.ts';

@@ -16,18 +16,17 @@ import {
 } from './rule.ts';
 
 /** Another place at which a finding applies. */
-interface Repeat extends Pick<Finding, 'at' | 'message' | 'mend'> {
+interface Repeat extends Pick<LintFinding, 'at' | 'message' | 'fix'> {
   /** The nodes, services or masters that only this place is about. */
   readonly subjects: readonly string[];
 }
 
-export interface Finding extends Pick<Hit, 'consequence' | 'preventsSimulation'> {
+export interface LintFinding extends Pick<Hit, 'consequence' | 'preventsSimulation'> {
   readonly rule: LintRule;
   readonly severity: Severity;
   readonly at: Position;
   readonly message: string;
-  /** The suggested fix. The name matches the key in the JSON output. */
-  readonly mend: string;
+  readonly fix: string;
   readonly repeats: readonly Repeat[];
   readonly edits: readonly Edit[];
   readonly advice: readonly Advice[];
@@ -40,12 +39,12 @@ export interface Finding extends Pick<Hit, 'consequence' | 'preventsSimulation'>
 /**
  * Whether `# sentinelsim: allow <rule>, <reason>` is at the end of the finding's line or on the line above.
  */
-function isSuppressedInline({ at, rule }: Finding): boolean {
+function isSuppressedInline({ at, rule }: LintFinding): boolean {
   return allowCommentLines(at.file, rule.id).some((line) => line === at.line || line === at.line - 1);
 }
 
 export interface LintResult {
-  readonly findings: readonly Finding[];
+  readonly findings: readonly LintFinding[];
   /** Number of findings that the user has suppressed. */
   readonly allowed: number;
 }
@@ -74,14 +73,14 @@ export function runRules(
       .find(context)
       .filter(holds)
       .map(
-        ({ severity = rule.severity, fix = defaultFixOf(rule), edits = [], ...hit }): Finding => ({
+        ({ severity = rule.severity, fix = defaultFixOf(rule), edits = [], ...hit }): LintFinding => ({
           fault: null,
           repeats: [],
           ...hit,
           advice: (hit.advice ?? []).map((each) => (canVary(each) ? each : { ...each, vary: [] })),
           rule,
           severity,
-          mend: withCompatibleDirectiveNames(servers, fix),
+          fix: withCompatibleDirectiveNames(servers, fix),
           edits: edits.map((edit) => ({
             ...edit,
             lines: edit.lines.map((line) => withCompatibleDirectiveNames(servers, line)),

@@ -1,5 +1,5 @@
 /** The rules that one config file settles, and the parts of other rules that it settles. */
-import { listensLocally } from '../../../models/acl/door.ts';
+import { listensLocally } from '../../../models/acl/remoteAccess.ts';
 import { isLoopback, isNumeric } from '../../../models/network/address.ts';
 import type { ConfKind } from '../conf/singleConfFile.ts';
 import { PEER_QUESTION_RULE, peerRefusal } from './aclRights.ts';

@@ -12,12 +12,12 @@ export function deploymentFindings(path: string): RuleFinding[] | null {
   if (!context || context.draft.redis.length + context.draft.sentinels.length === 0) return null;
   return lintDeployment(context)
     .findings.filter(({ severity }) => severity !== 'note')
-    .map(({ rule, severity, message, mend, at }) => ({
+    .map(({ rule, severity, message, fix, at }) => ({
       rule: rule.id,
       cause: rule.cause,
       isError: severity === 'error',
       message,
-      fix: mend,
+      fix,
       source: { file: at.file, line: at.line },
     }));
 }

@@ -3,7 +3,7 @@
 import { findRelevantCauses } from '../../analysis/search/counterexampleCauses.ts';
 import { generateRun } from '../../analysis/search/generateRuns.ts';
 import type { SavedCounterexample } from '../../analysis/search/saveCounterexamples.ts';
-import type { Finding } from '../../analysis/search/search.ts';
+import type { SearchFinding } from '../../analysis/search/search.ts';
 import type { SearchPlan } from '../../analysis/search/searchPlan.ts';
 import type { Answer } from '../../analysis/study/studyResult.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -30,7 +30,7 @@ function counterexampleInput({ finding, counterexample, file }: SavedCounterexam
 const hasPassed = ({ finding }: SavedCounterexample) => finding.verdict !== 'falsified';
 
 /** Returns lab inputs for the runs that the report identifies only by seed. */
-function seedInputs(findings: readonly Finding[], plan: SearchPlan): LabInput[] {
+function seedInputs(findings: readonly SearchFinding[], plan: SearchPlan): LabInput[] {
   // The report on a deployment's built-in checks names saved scenario files, not seeds.
   if (plan.questions.length > 0) return [];
   const propertyByRun = new Map(
@@ -45,7 +45,7 @@ function seedInputs(findings: readonly Finding[], plan: SearchPlan): LabInput[] 
 /** Opens the runs that `test` found, counterexamples first. */
 export async function openFindingsInLab(
   saved: readonly SavedCounterexample[],
-  findings: readonly Finding[],
+  findings: readonly SearchFinding[],
   plan: SearchPlan,
   labFolder: URL,
   output: Output,

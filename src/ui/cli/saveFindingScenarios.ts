@@ -5,7 +5,7 @@
 
 import { join } from 'node:path';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import type { Finding } from '../../input/lint/runRules.ts';
+import type { LintFinding } from '../../input/lint/runRules.ts';
 import { counterexampleText } from '../../input/scenarioWriter/counterexampleFile.ts';
 import { makeFolder } from '../../util/files/folders.ts';
 import { writeFile } from '../../util/files/writeFiles.ts';
@@ -15,7 +15,7 @@ import { sentinelsimCommand } from '../../util/text/shellCommand.ts';
  * Writes each scenario once, named after the first rule that uses it. Returns the commands that reproduce the
  * runs.
  */
-export function saveFindingScenarios(findings: readonly Finding[], folder: string): readonly string[] {
+export function saveFindingScenarios(findings: readonly LintFinding[], folder: string): readonly string[] {
   makeFolder(folder, '--save');
   const seen = new Set<Scenario>();
   const countByRule = new Map<string, number>();

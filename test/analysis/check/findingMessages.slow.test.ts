@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { checkDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
-import type { Finding } from '../../../src/input/lint/runRules.ts';
+import type { LintFinding } from '../../../src/input/lint/runRules.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
-function findingFor(files: Readonly<Record<string, string>>, rule: string): Finding | undefined {
+function findingFor(files: Readonly<Record<string, string>>, rule: string): LintFinding | undefined {
   return checkDeployment(loadLintContext(writeFiles(files), {})).findings.find(
     (finding) => finding.rule.id === rule,
   );
@@ -74,9 +74,9 @@ test('command-renamed: the fix maps a renamed command and notes that a disabled 
     'replica.conf': `${renamed}replicaof 10.0.0.1 6379\n`,
     'sentinel.conf': SENTINEL,
   };
-  const { mend } = findingFor(files, 'command-renamed')!;
-  expect(mend).toContain('sentinel rename-command m SLAVEOF FOLLOW');
-  expect(mend).toContain('Enable CONFIG on every server');
+  const { fix } = findingFor(files, 'command-renamed')!;
+  expect(fix).toContain('sentinel rename-command m SLAVEOF FOLLOW');
+  expect(fix).toContain('Enable CONFIG on every server');
 });
 
 test('open-to-network: plain config files are reported if protected mode is off and there is no password', () => {
@@ -209,9 +209,9 @@ test('fixes for a Bitnami Sentinel use its environment variables, whether set or
     environment: [REDIS_MASTER_HOST=master, REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS=45000, REDIS_MASTER_SET=other]
 `;
   const slow = findingFor({ 'compose.yaml': compose }, 'slow-detection')!;
-  expect(slow.mend).toBe('Set sentinel down-after-milliseconds m 5000 on every Sentinel.');
+  expect(slow.fix).toBe('Set sentinel down-after-milliseconds m 5000 on every Sentinel.');
   const all = checkDeployment(loadLintContext(writeFiles({ 'compose.yaml': compose }), {})).findings;
-  const fixes = all.map(({ mend }) => mend);
+  const fixes = all.map(({ fix }) => fix);
   expect(fixes).toContain('Set REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS=5000 on every Sentinel.');
   expect(fixes).toContain('Set REDIS_SENTINEL_FAILOVER_TIMEOUT=20000 on every Sentinel.');
 });
@@ -274,7 +274,7 @@ test('a rejected monitor line is not also reported as missing', () => {
   const files = (line: string) => withSentinel('appendonly yes\n', line);
   expect(findingFor(files('sentinel monitor m 10.0.0.1 6379 no\n'), 'bad-directive')).toBeDefined();
   expect(findingFor(files('sentinel monitor m 10.0.0.1 6379 no\n'), 'master-not-found')).toBeUndefined();
-  expect(findingFor(files('port 26379\n'), 'master-not-found')!.mend).toBe('Add a sentinel monitor line');
+  expect(findingFor(files('port 26379\n'), 'master-not-found')!.fix).toBe('Add a sentinel monitor line');
 });
 
 test('a host port is not reported if the server also listens on that port', () => {
@@ -372,12 +372,12 @@ test('no port findings for nodes that share a network namespace and whose config
 test('does-not-start: only the first of 3 containers that publish the same host port starts', () => {
   const { 'compose.yaml': text } = project('');
   const scaled = text.replace('s2: *s', 's2: { <<: *s, scale: 3, ports: ["26379:26379"] }');
-  const { severity, message, mend } = findingFor({ 'compose.yaml': scaled }, 'does-not-start')!;
+  const { severity, message, fix } = findingFor({ 'compose.yaml': scaled }, 'does-not-start')!;
   expect({ severity, message }).toEqual({
     severity: 'warning',
     message: 'docker compose up starts only s2-1, because only one container can use host port 26379.',
   });
-  expect(mend).toContain('"26379-26381:26379"');
+  expect(fix).toContain('"26379-26381:26379"');
 });
 
 test('roles-not-kept: blames --replicaof on the command line rather than the single-file mount', () => {
@@ -407,9 +407,9 @@ test('fixes use the old directive names for servers before Redis 5', () => {
     'm.conf': 'appendonly yes\n',
   });
   const old = findingFor(files('4.0.9'), 'no-write-fence')!;
-  expect(old.mend).toBe('Set min-slaves-to-write 1 and min-slaves-max-lag 3 on every server.');
+  expect(old.fix).toBe('Set min-slaves-to-write 1 and min-slaves-max-lag 3 on every server.');
   expect(old.edits[0]!.lines).toEqual(['appendonly yes', 'min-slaves-to-write 1', 'min-slaves-max-lag 3']);
-  expect(findingFor(files('5.0'), 'no-write-fence')!.mend).toContain('min-replicas-to-write 1');
+  expect(findingFor(files('5.0'), 'no-write-fence')!.fix).toContain('min-replicas-to-write 1');
 });
 
 test('folder-not-writable: suggests chown to user 1001 for a Bitnami server', () => {
@@ -419,7 +419,7 @@ test('folder-not-writable: suggests chown to user 1001 for a Bitnami server', ()
     environment: [ALLOW_EMPTY_PASSWORD=yes]
     volumes: ["./data:/bitnami/redis/data"]
 `;
-  expect(findingFor({ 'compose.yaml': text }, 'folder-not-writable')!.mend).toContain('chown -R 1001');
+  expect(findingFor({ 'compose.yaml': text }, 'folder-not-writable')!.fix).toContain('chown -R 1001');
 });
 
 test('open-to-network: ports published on an internal network are not reported', () => {
@@ -450,8 +450,8 @@ test('client-not-following: with two masters, the fault targets the one that the
 
 test('master-not-found: the fix lists the servers by their service names', () => {
   const text = project('')['compose.yaml'].replaceAll('monitor m master', 'monitor m nobody-there');
-  const { mend } = findingFor({ 'compose.yaml': text }, 'master-not-found')!;
-  expect(mend).toBe('Use one of master, replica');
+  const { fix } = findingFor({ 'compose.yaml': text }, 'master-not-found')!;
+  expect(fix).toBe('Use one of master, replica');
 });
 
 test('client-not-following: reports a host hard-coded in Python, unless the code mentions Sentinel', () => {
@@ -476,9 +476,9 @@ test('setting-without-effect: for an unread config file with an invalid line, th
     'compose.yaml': project(', volumes: ["./redis.conf:/etc/redis.conf"]')['compose.yaml'],
     'redis.conf': `port 6379\n${line}\n`,
   });
-  const mend = (line: string) => findingFor(files(line), 'setting-without-effect')!.mend;
-  expect(mend('appendonly yes')).toBe("Pass /etc/redis.conf as the server's first argument in the command.");
-  expect(mend('appendonly perhaps')).toContain(
+  const fix = (line: string) => findingFor(files(line), 'setting-without-effect')!.fix;
+  expect(fix('appendonly yes')).toBe("Pass /etc/redis.conf as the server's first argument in the command.");
+  expect(fix('appendonly perhaps')).toContain(
     'Correct redis.conf:2 first, because the server rejects that line. Pass',
   );
 });

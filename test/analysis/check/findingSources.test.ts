@@ -7,10 +7,10 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { checkDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
-import type { Finding } from '../../../src/input/lint/runRules.ts';
+import type { LintFinding } from '../../../src/input/lint/runRules.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
-function findingFor(files: Readonly<Record<string, string>>, rule: string): Finding | undefined {
+function findingFor(files: Readonly<Record<string, string>>, rule: string): LintFinding | undefined {
   return checkDeployment(loadLintContext(writeFiles(files), {})).findings.find(
     (finding) => finding.rule.id === rule,
   );
@@ -23,12 +23,12 @@ test('suggests min-slaves-to-write for Redis 3.2, which rejects min-replicas-to-
   replica: { image: "redis:${tag}", command: redis-server --slaveof master 6379 }
 `,
   });
-  const { message, mend } = findingFor(compose('3.2'), 'no-write-fence')!;
+  const { message, fix } = findingFor(compose('3.2'), 'no-write-fence')!;
   expect(message).toContain('min-slaves-to-write is 0');
-  expect(mend).toBe(
+  expect(fix).toBe(
     'Set min-slaves-to-write 1 and min-slaves-max-lag 3 on every server. Add a second replica too, or a failover blocks writes.',
   );
-  expect(findingFor(compose('5.0'), 'no-write-fence')!.mend).toContain('min-replicas-to-write 1');
+  expect(findingFor(compose('5.0'), 'no-write-fence')!.fix).toContain('min-replicas-to-write 1');
 });
 
 test('locates a line filled in by a script at its template line, not at the comment above', () => {
@@ -61,5 +61,5 @@ test('reads the config file of a mount that names the project folder under anoth
   );
   const { findings } = checkDeployment(loadLintContext(join(folder, 'shop'), {}));
   expect(findings.map(({ rule }) => rule.id)).not.toContain('open-to-network');
-  expect(findings.find(({ rule }) => rule.id === 'does-not-start')!.mend).toMatch(/^Use \.\/ in .*:5/);
+  expect(findings.find(({ rule }) => rule.id === 'does-not-start')!.fix).toMatch(/^Use \.\/ in .*:5/);
 });

@@ -66,5 +66,5 @@ test.each([
   const [first] = findingsAt(saved, {
     change: Object.entries(settings).map(([name, value]) => ({ name, value })),
   });
-  expect(first).toMatchObject({ severity: 'error', mend: expect.stringContaining(fix) });
+  expect(first).toMatchObject({ severity: 'error', fix: expect.stringContaining(fix) });
 });

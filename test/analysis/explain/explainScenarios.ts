@@ -114,9 +114,13 @@ export const PERMANENT_BLOCKER_CASES: Readonly<
     { sentinels: 1, quorum: 1 },
     'quorum is 2, but only one Sentinel monitors mymaster',
   ],
-  ghosts: [{ sentinel: NONEXISTENT_SENTINELS }, {}, 'known Sentinels that do not exist'],
+  'stale-sentinels': [{ sentinel: NONEXISTENT_SENTINELS }, {}, 'known Sentinels that do not exist'],
   'one-id': [{ sentinel: [`sentinel myid ${'1'.repeat(40)}`] }, {}, 'the same ID'],
-  strangers: [{ redis: everywhere('rename-command PUBLISH ""') }, {}, 'have not discovered each other'],
+  'undiscovered-sentinels': [
+    { redis: everywhere('rename-command PUBLISH ""') },
+    {},
+    'have not discovered each other',
+  ],
   'sentinels-protected': [
     { sentinel: ['protected-mode yes'] },
     {},

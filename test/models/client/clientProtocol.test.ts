@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import type { ClientSpec, ClientState } from '../../../models/client/state.ts';
 import type { Reply, Request } from '../../../models/commands.ts';
 import type { Answers } from '../../support/actor.ts';
-import { Lab } from '../../support/sentinelLab.ts';
+import { SentinelHarness } from '../../support/sentinelHarness.ts';
 import { addressOf } from '../../support/wire.ts';
 
 const bulk = (text: string | null): Reply => ({ kind: 'bulk', text });
@@ -25,13 +25,19 @@ interface Setup {
 }
 
 /** Starts the scripted nodes and the client `c2`. By default, all Sentinels report `n1` as master. */
-function startClient({ spec = {}, sentinels = {}, nodes = {}, down = [], seed }: Setup = {}): Lab {
+function startClient({
+  spec = {},
+  sentinels = {},
+  nodes = {},
+  down = [],
+  seed,
+}: Setup = {}): SentinelHarness {
   const defaultReplies = { SENTINEL: masterAt('n1') };
   const actors: Record<string, Answers> = {};
   for (const name of ['p1', 'p2', 'p3']) actors[name] = { ...defaultReplies, ...sentinels[name] };
   for (const name of ['n1', 'n2', 'n3'])
     actors[name] = { ROLE: name === 'n1' ? MASTER : REPLICA, ...nodes[name] };
-  const lab = new Lab({
+  const lab = new SentinelHarness({
     sentinels: {},
     actors,
     clients: { c2: spec },
@@ -44,11 +50,12 @@ function startClient({ spec = {}, sentinels = {}, nodes = {}, down = [], seed }:
     .start('c2');
 }
 
-const client = (lab: Lab) => lab.world.state.processes[lab.process('c2')]!.state as ClientState;
-const refused = (lab: Lab) => Object.fromEntries(client(lab).refused.map(({ kind, count }) => [kind, count]));
-const requests = (lab: Lab, node: string) =>
+const client = (lab: SentinelHarness) => lab.world.state.processes[lab.process('c2')]!.state as ClientState;
+const refused = (lab: SentinelHarness) =>
+  Object.fromEntries(client(lab).refused.map(({ kind, count }) => [kind, count]));
+const requests = (lab: SentinelHarness, node: string) =>
   lab.isRunning(node) ? lab.actor(node).heard.map(({ message }) => message as Request) : [];
-const kinds = (lab: Lab, node: string) => requests(lab, node).map(({ kind }) => kind);
+const kinds = (lab: SentinelHarness, node: string) => requests(lab, node).map(({ kind }) => kind);
 
 describe('a client that discovers the master', () => {
   test('asks one Sentinel, checks ROLE, then sends all writes over the same connection', () => {

@@ -6,8 +6,8 @@ import { helloOf, plain } from '../../support/wire.ts';
 
 describe('1 Sentinel: commands that it has', () => {
   test('are 15; everything else is unknown, with the beginning of its arguments (S-CMD-1)', () => {
-    const lab = scriptedCluster({ peers: 0 });
-    expect(lab.ask('s1', 'COMMAND', 'COUNT')).toBe(15);
+    const harness = scriptedCluster({ peers: 0 });
+    expect(harness.ask('s1', 'COMMAND', 'COUNT')).toBe(15);
     for (const name of [
       'GET',
       'SELECT',
@@ -20,12 +20,12 @@ describe('1 Sentinel: commands that it has', () => {
       'WAIT',
       'EXEC',
     ]) {
-      expect(lab.ask('s1', name, 'first', 'second')).toBe(
+      expect(harness.ask('s1', name, 'first', 'second')).toBe(
         `-ERR unknown command '${name}', with args beginning with: 'first' 'second' `,
       );
     }
-    expect(lab.ask('s1', 'nonsense')).toBe("-ERR unknown command 'nonsense', with args beginning with: ");
-    expect(lab.ask('s1', 'x'.repeat(200), 'y'.repeat(200), 'z')).toBe(
+    expect(harness.ask('s1', 'nonsense')).toBe("-ERR unknown command 'nonsense', with args beginning with: ");
+    expect(harness.ask('s1', 'x'.repeat(200), 'y'.repeat(200), 'z')).toBe(
       `-ERR unknown command '${'x'.repeat(128)}', with args beginning with: '${'y'.repeat(128)}' `,
     );
   });
@@ -58,8 +58,8 @@ describe('1 Sentinel: commands that it has', () => {
     "FAILOVER 'ABORT' ",
   ])('%s is unknown to it, quoted as it was sent (S-CMD-1)', (quoted) => {
     const [name, ...rest] = quoted.trim().replaceAll("'", '').split(' ');
-    const lab = scriptedCluster({ peers: 0, settleMs: 5 });
-    expect(lab.ask('s1', name!, ...rest)).toBe(
+    const harness = scriptedCluster({ peers: 0, settleMs: 5 });
+    expect(harness.ask('s1', name!, ...rest)).toBe(
       `-ERR unknown command '${name}', with args beginning with: ${quoted.slice(name!.length + 1)}`,
     );
   });
@@ -90,20 +90,20 @@ describe('1 Sentinel: commands that it has', () => {
   });
 
   test('of the commands for clients it takes those that concern its own clients (S-CMD-1)', () => {
-    const lab = scriptedCluster({ peers: 0, settleMs: 5 });
+    const harness = scriptedCluster({ peers: 0, settleMs: 5 });
     for (const line of ['CLIENT PAUSE 100 WRITE', 'CLIENT UNPAUSE', 'CLIENT SETNAME me']) {
-      expect(lab.ask('s1', ...line.split(' '))).toBe('+OK');
+      expect(harness.ask('s1', ...line.split(' '))).toBe('+OK');
     }
-    expect(lab.ask('s1', 'CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'no')).toBe(1);
-    expect(lab.ask('s1', 'PING', 'hello')).toBe('hello');
-    expect(lab.ask('s1', 'PUBLISH', 'x', 'y')).toBe(
+    expect(harness.ask('s1', 'CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'no')).toBe(1);
+    expect(harness.ask('s1', 'PING', 'hello')).toBe('hello');
+    expect(harness.ask('s1', 'PUBLISH', 'x', 'y')).toBe(
       '-ERR Only HELLO messages are accepted by Sentinel instances.',
     );
   });
 
   test('INFO: its sections in order, those asked for, every line (S-CMD-INFO)', () => {
-    const lab = scriptedCluster({ peers: 1, settleMs: 2500 });
-    const lines = (...sections: string[]) => String(lab.ask('s1', 'INFO', ...sections)).split('\r\n');
+    const harness = scriptedCluster({ peers: 1, settleMs: 2500 });
+    const lines = (...sections: string[]) => String(harness.ask('s1', 'INFO', ...sections)).split('\r\n');
     const titles = (...sections: string[]) => lines(...sections).filter((line) => line.startsWith('#'));
     const own = [
       ...['# Sentinel', 'sentinel_masters:1', 'sentinel_tilt:0', 'sentinel_tilt_since_seconds:-1'],
@@ -122,7 +122,7 @@ describe('1 Sentinel: commands that it has', () => {
     for (const words of [[], ['default'], ['ALL'], ['everything', 'server']])
       expect(titles(...words)).toEqual(all);
     expect(lines('nothing')).toEqual(['']);
-    lab.mute('n1').untilSaid('s1', '+sdown', 'master mymaster');
+    harness.mute('n1').untilEvent('s1', '+sdown', 'master mymaster');
     expect(lines('sentinel')).toContain(
       'master0:name=mymaster,status=sdown,address=10.0.2.1:6379,slaves=2,sentinels=2',
     );
@@ -158,9 +158,9 @@ describe('1 Sentinel: commands that it has', () => {
   });
 
   test('SENTINEL alone, unknown subcommands and unknown masters are errors; letters of subcommands do not matter (S-CMD-2)', () => {
-    const lab = scriptedCluster({ peers: 0 });
-    expect(lab.ask('s1', 'SENTINEL')).toBe("-ERR wrong number of arguments for 'sentinel' command");
-    expect(lab.ask('s1', 'SENTINEL', 'NoSuch', 'x')).toBe(
+    const harness = scriptedCluster({ peers: 0 });
+    expect(harness.ask('s1', 'SENTINEL')).toBe("-ERR wrong number of arguments for 'sentinel' command");
+    expect(harness.ask('s1', 'SENTINEL', 'NoSuch', 'x')).toBe(
       "-ERR unknown subcommand 'NoSuch'. Try SENTINEL HELP.",
     );
     for (const subcommand of [
@@ -172,21 +172,25 @@ describe('1 Sentinel: commands that it has', () => {
       'FAILOVER',
       'REMOVE',
     ]) {
-      expect(lab.ask('s1', 'SENTINEL', subcommand, 'MyMaster')).toBe('-ERR No such master with that name');
+      expect(harness.ask('s1', 'SENTINEL', subcommand, 'MyMaster')).toBe(
+        '-ERR No such master with that name',
+      );
     }
-    expect(lab.ask('s1', 'SENTINEL', 'SET', 'x', 'quorum', '1')).toBe('-ERR No such master with that name');
-    expect(lab.ask('s1', 'sentinel', 'mYiD')).toBe(lab.sentinel('s1').myId);
+    expect(harness.ask('s1', 'SENTINEL', 'SET', 'x', 'quorum', '1')).toBe(
+      '-ERR No such master with that name',
+    );
+    expect(harness.ask('s1', 'sentinel', 'mYiD')).toBe(harness.sentinel('s1').myId);
   });
 
   test('maps are flat lists of texts, numbers included (S-CMD-3)', () => {
-    const lab = scriptedCluster({ peers: 1 });
+    const harness = scriptedCluster({ peers: 1 });
     const maps = [
-      lab.ask('s1', 'SENTINEL', 'MASTER', 'mymaster'),
-      ...(lab.ask('s1', 'SENTINEL', 'MASTERS') as unknown[]),
-      ...(lab.ask('s1', 'SENTINEL', 'REPLICAS', 'mymaster') as unknown[]),
-      ...(lab.ask('s1', 'SENTINEL', 'SENTINELS', 'mymaster') as unknown[]),
-      lab.ask('s1', 'SENTINEL', 'DEBUG'),
-      lab.ask('s1', 'SENTINEL', 'CONFIG', 'GET', '*'),
+      harness.ask('s1', 'SENTINEL', 'MASTER', 'mymaster'),
+      ...(harness.ask('s1', 'SENTINEL', 'MASTERS') as unknown[]),
+      ...(harness.ask('s1', 'SENTINEL', 'REPLICAS', 'mymaster') as unknown[]),
+      ...(harness.ask('s1', 'SENTINEL', 'SENTINELS', 'mymaster') as unknown[]),
+      harness.ask('s1', 'SENTINEL', 'DEBUG'),
+      harness.ask('s1', 'SENTINEL', 'CONFIG', 'GET', '*'),
     ] as unknown[][];
     for (const map of maps) {
       expect(map.length % 2).toBe(0);
@@ -199,9 +203,9 @@ describe('1 Sentinel: commands that it has', () => {
   });
 
   test('INFO-CACHE: a pair for the master and each replica, unknown names skipped (S-CMD-4)', () => {
-    const lab = scriptedCluster({ replicas: 1, peers: 0 });
-    lab.run(2000);
-    const [name, lines] = lab.ask('s1', 'SENTINEL', 'INFO-CACHE', 'nobody', 'mymaster') as [
+    const harness = scriptedCluster({ replicas: 1, peers: 0 });
+    harness.run(2000);
+    const [name, lines] = harness.ask('s1', 'SENTINEL', 'INFO-CACHE', 'nobody', 'mymaster') as [
       string,
       unknown[][],
     ];
@@ -212,18 +216,21 @@ describe('1 Sentinel: commands that it has', () => {
       expect(ageMs).toBeLessThan(2600);
       expect(info).toMatchObject({ kind: 'info' });
     }
-    expect(lab.ask('s1', 'SENTINEL', 'INFO-CACHE', 'nobody')).toEqual([]);
+    expect(harness.ask('s1', 'SENTINEL', 'INFO-CACHE', 'nobody')).toEqual([]);
   });
 
   test('INFO-CACHE: age 0 if the master was never polled, the clock if only the replica was not (S-CMD-4)', () => {
-    const lab = scriptedCluster({ replicas: 1, peers: 0 });
-    lab
+    const harness = scriptedCluster({ replicas: 1, peers: 0 });
+    harness
       .script('n2', { INFO: null })
       .tell('s1', helloOf('p1', 'n1', { masterIp: '10.0.2.9', masterConfigEpoch: 1 }));
-    const [, lines] = lab.ask('s1', 'SENTINEL', 'INFO-CACHE', 'mymaster') as [string, unknown[][]];
-    expect(lines[1]).toEqual([Math.floor((lab.nowUs + lab.sentinel('s1').clockOffsetUs) / 1000), null]);
-    lab.ask('s1', 'SENTINEL', 'MONITOR', 'fresh', '10.0.2.8', '6379', '1');
-    expect(lab.ask('s1', 'SENTINEL', 'INFO-CACHE', 'fresh')).toEqual(['fresh', [[0, null]]]);
+    const [, lines] = harness.ask('s1', 'SENTINEL', 'INFO-CACHE', 'mymaster') as [string, unknown[][]];
+    expect(lines[1]).toEqual([
+      Math.floor((harness.nowUs + harness.sentinel('s1').clockOffsetUs) / 1000),
+      null,
+    ]);
+    harness.ask('s1', 'SENTINEL', 'MONITOR', 'fresh', '10.0.2.8', '6379', '1');
+    expect(harness.ask('s1', 'SENTINEL', 'INFO-CACHE', 'fresh')).toEqual(['fresh', [[0, null]]]);
   });
 
   test('PENDING-SCRIPTS is empty, as scripts are not run (S-CMD-6)', () => {
@@ -250,18 +257,20 @@ describe('1 Sentinel of Valkey 8', () => {
   ].map(([later, old]) => [later!.split(' '), old!.split(' ')] as const);
 
   test('has names with primary beside the old ones', () => {
-    const lab = scriptedCluster({ peers: 0, saysPrimary: true });
+    const harness = scriptedCluster({ peers: 0, saysPrimary: true });
     for (const [later, old] of names) {
-      expect(lab.fork().ask('s1', 'SENTINEL', ...later)).toEqual(lab.fork().ask('s1', 'SENTINEL', ...old));
+      expect(harness.fork().ask('s1', 'SENTINEL', ...later)).toEqual(
+        harness.fork().ask('s1', 'SENTINEL', ...old),
+      );
     }
-    expect(lab.ask('s1', 'SENTINEL', 'PRIMARY')).toBe(
+    expect(harness.ask('s1', 'SENTINEL', 'PRIMARY')).toBe(
       "-ERR wrong number of arguments for 'sentinel|primary' command",
     );
   });
 
   test('Redis knows none of them', () => {
-    const lab = scriptedCluster({ peers: 0 });
-    for (const [later] of names) expect(lab.ask('s1', 'SENTINEL', ...later)).toMatch(/^-ERR [Uu]nknown/);
+    const harness = scriptedCluster({ peers: 0 });
+    for (const [later] of names) expect(harness.ask('s1', 'SENTINEL', ...later)).toMatch(/^-ERR [Uu]nknown/);
   });
 });
 
@@ -281,19 +290,19 @@ describe('1 Sentinel: MONITOR', () => {
   });
 
   test('adds a master with the defaults in force, saves and announces it (S-CMD-5)', () => {
-    const lab = scriptedCluster({ peers: 0 });
-    lab.ask('s1', 'SENTINEL', 'DEBUG', 'default-down-after', '7000');
-    expect(lab.ask('s1', 'SENTINEL', 'MONITOR', 'new', '10.0.2.2', '6379', '3')).toBe('+OK');
-    expect(lab.lines('s1', '+monitor').map(({ message }) => message)).toEqual([
+    const harness = scriptedCluster({ peers: 0 });
+    harness.ask('s1', 'SENTINEL', 'DEBUG', 'default-down-after', '7000');
+    expect(harness.ask('s1', 'SENTINEL', 'MONITOR', 'new', '10.0.2.2', '6379', '3')).toBe('+OK');
+    expect(harness.lines('s1', '+monitor').map(({ message }) => message)).toEqual([
       'master new 10.0.2.2 6379 quorum 3',
     ]);
     expect(
-      lab
+      harness
         .saved('s1')!
         .masters.map(({ name }) => name)
         .sort(),
     ).toEqual(['mymaster', 'new']);
-    expect(lab.askFields('s1', 'SENTINEL', 'MASTER', 'new')).toMatchObject({
+    expect(harness.askFields('s1', 'SENTINEL', 'MASTER', 'new')).toMatchObject({
       ...{
         quorum: '3',
         'down-after-milliseconds': '7000',
@@ -301,21 +310,21 @@ describe('1 Sentinel: MONITOR', () => {
         'parallel-syncs': '1',
       },
     });
-    lab.run(200);
-    expect(lab.heard('n2', 'PING').length).toBeGreaterThan(1);
-    expect(lab.ask('s1', 'SENTINEL', 'MONITOR', 'zero', '10.0.2.2', '0', '1')).toBe('+OK');
+    harness.run(200);
+    expect(harness.heard('n2', 'PING').length).toBeGreaterThan(1);
+    expect(harness.ask('s1', 'SENTINEL', 'MONITOR', 'zero', '10.0.2.2', '0', '1')).toBe('+OK');
   });
 });
 
 describe('1 Sentinel: the commands of every server', () => {
   test('PING: pong, or its argument; for subscribers a list; in TILT too (S-CMD-PING)', () => {
-    const lab = scriptedCluster({ peers: 0 });
-    lab.jumpClock('s1', 5000).run(100);
-    expect([lab.ask('s1', 'PING'), lab.ask('s1', 'PING', 'text')]).toEqual(['+PONG', 'text']);
-    const subscriber = lab.open('s1', { kind: 'SUBSCRIBE', channels: ['+sdown'] });
-    lab.send(subscriber, { kind: 'PING', text: 'x' }).send(subscriber, { kind: 'PING' }).run(1);
+    const harness = scriptedCluster({ peers: 0 });
+    harness.jumpClock('s1', 5000).run(100);
+    expect([harness.ask('s1', 'PING'), harness.ask('s1', 'PING', 'text')]).toEqual(['+PONG', 'text']);
+    const subscriber = harness.open('s1', { kind: 'SUBSCRIBE', channels: ['+sdown'] });
+    harness.send(subscriber, { kind: 'PING', text: 'x' }).send(subscriber, { kind: 'PING' }).run(1);
     expect(
-      lab
+      harness
         .arrived(subscriber)
         .slice(1)
         .map((message) => plain(message as never)),
@@ -326,55 +335,60 @@ describe('1 Sentinel: the commands of every server', () => {
   });
 
   test('ROLE: sentinel, and the names of the masters (S-CMD-ROLE)', () => {
-    const lab = scriptedCluster({ peers: 0, nodeLines: { s1: ['sentinel monitor other 10.0.2.2 6379 1'] } });
-    const [role, masters] = lab.ask('s1', 'ROLE') as [string, string[]];
+    const harness = scriptedCluster({
+      peers: 0,
+      nodeLines: { s1: ['sentinel monitor other 10.0.2.2 6379 1'] },
+    });
+    const [role, masters] = harness.ask('s1', 'ROLE') as [string, string[]];
     expect([role, ...masters.sort()]).toEqual(['sentinel', 'mymaster', 'other']);
   });
 
   test('subscriptions: channels, patterns, and back (S-CMD-PUBSUB)', () => {
-    const lab = scriptedCluster({ replicas: 0, peers: 0 });
-    const client = lab.open('s1', { kind: 'SUBSCRIBE', channels: ['+set', '+tilt'] });
-    lab.send(client, { kind: 'PSUBSCRIBE', patterns: ['+s*'] }).run(1);
+    const harness = scriptedCluster({ replicas: 0, peers: 0 });
+    const client = harness.open('s1', { kind: 'SUBSCRIBE', channels: ['+set', '+tilt'] });
+    harness.send(client, { kind: 'PSUBSCRIBE', patterns: ['+s*'] }).run(1);
     const received = () =>
-      lab.arrived(client).map((message) => ('count' in message ? message.count : message.kind));
+      harness.arrived(client).map((message) => ('count' in message ? message.count : message.kind));
     expect(received()).toEqual([1, 2, 3]);
-    lab.ask('s1', 'SENTINEL', 'SET', 'mymaster', 'quorum', '1');
-    lab.run(1);
+    harness.ask('s1', 'SENTINEL', 'SET', 'mymaster', 'quorum', '1');
+    harness.run(1);
     const payload = 'master mymaster 10.0.2.1 6379 quorum 1';
-    expect(lab.arrived(client).slice(3)).toEqual([
+    expect(harness.arrived(client).slice(3)).toEqual([
       { kind: 'message', channel: '+set', payload },
       { kind: 'message', channel: '+set', payload, pattern: '+s*' },
     ]);
     const leave = (...words: string[]) => {
-      lab.send(client, { kind: 'UNKNOWN', words }).run(1);
-      return plain(lab.arrived(client).at(-1) as never);
+      harness.send(client, { kind: 'UNKNOWN', words }).run(1);
+      return plain(harness.arrived(client).at(-1) as never);
     };
-    lab.send(client, { kind: 'ROLE' }).run(1);
-    expect(plain(lab.arrived(client).at(-1) as never)).toBe(
+    harness.send(client, { kind: 'ROLE' }).run(1);
+    expect(plain(harness.arrived(client).at(-1) as never)).toBe(
       "-ERR Can't execute 'role': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context",
     );
     expect(leave('UNSUBSCRIBE', '+set')).toEqual(['unsubscribe', '+set', 2]);
     expect(leave('UNSUBSCRIBE')).toEqual(['unsubscribe', '+tilt', 1]);
     expect(leave('PUNSUBSCRIBE')).toEqual(['punsubscribe', '+s*', 0]);
     expect(leave('PUNSUBSCRIBE')).toEqual(['punsubscribe', null, 0]);
-    lab.ask('s1', 'SENTINEL', 'SET', 'mymaster', 'quorum', '1');
-    lab.send(client, { kind: 'ROLE' }).run(1);
-    expect(lab.arrived(client).at(-1)).toMatchObject({ kind: 'array' });
+    harness.ask('s1', 'SENTINEL', 'SET', 'mymaster', 'quorum', '1');
+    harness.send(client, { kind: 'ROLE' }).run(1);
+    expect(harness.arrived(client).at(-1)).toMatchObject({ kind: 'array' });
   });
 
   test('a subscriber gets what it has asked for, once for each way, until it has gone (S-CMD-PUBSUB, S-EVENT-1)', () => {
-    const lab = scriptedCluster({ replicas: 0, peers: 0 });
-    const none = lab.open('s1', { kind: 'PSUBSCRIBE', patterns: ['-*', '+s', '*SET', '[^+]*'] });
-    const twice = lab.open('s1', { kind: 'PSUBSCRIBE', patterns: ['+s?t', '+[r-t]*'] });
-    const other = lab.open('s1', { kind: 'SUBSCRIBE', channels: ['+tilt', '+reset-master'] });
-    lab.run(1).ask('s1', 'SENTINEL', 'SET', 'mymaster', 'quorum', '1');
+    const harness = scriptedCluster({ replicas: 0, peers: 0 });
+    const none = harness.open('s1', { kind: 'PSUBSCRIBE', patterns: ['-*', '+s', '*SET', '[^+]*'] });
+    const twice = harness.open('s1', { kind: 'PSUBSCRIBE', patterns: ['+s?t', '+[r-t]*'] });
+    const other = harness.open('s1', { kind: 'SUBSCRIBE', channels: ['+tilt', '+reset-master'] });
+    harness.run(1).ask('s1', 'SENTINEL', 'SET', 'mymaster', 'quorum', '1');
     const pushed = (client: number) =>
-      lab.arrived(client).flatMap((message) => (message.kind === 'message' ? [message.pattern ?? ''] : []));
+      harness
+        .arrived(client)
+        .flatMap((message) => (message.kind === 'message' ? [message.pattern ?? ''] : []));
     expect([none, twice, other].map((client) => pushed(client))).toEqual([[], ['+s?t', '+[r-t]*'], []]);
-    expect(lab.sentinel('s1').subscribers).toBe(3);
-    lab.ask('s1', 'CLIENT', 'KILL', 'TYPE', 'pubsub');
-    expect(lab.sentinel('s1').subscribers).toBe(0);
-    lab.ask('s1', 'SENTINEL', 'SET', 'mymaster', 'quorum', '2');
+    expect(harness.sentinel('s1').subscribers).toBe(3);
+    harness.ask('s1', 'CLIENT', 'KILL', 'TYPE', 'pubsub');
+    expect(harness.sentinel('s1').subscribers).toBe(0);
+    harness.ask('s1', 'SENTINEL', 'SET', 'mymaster', 'quorum', '2');
     expect(pushed(twice)).toHaveLength(2);
   });
 
@@ -384,38 +398,42 @@ describe('1 Sentinel: the commands of every server', () => {
     ['CLIENT SETNAME x', 'client|setname'],
     ['INFO', 'info'],
   ])('a subscriber may not send %s, which is %s (S-CMD-PUBSUB)', (line, name) => {
-    const lab = scriptedCluster({ replicas: 0, peers: 0, settleMs: 5 });
-    const client = lab.open('s1', { kind: 'SUBSCRIBE', channels: ['+set'] }, parseRequest(line.split(' ')));
-    lab.run(1);
-    expect(plain(lab.arrived(client).at(-1) as never)).toBe(
+    const harness = scriptedCluster({ replicas: 0, peers: 0, settleMs: 5 });
+    const client = harness.open(
+      's1',
+      { kind: 'SUBSCRIBE', channels: ['+set'] },
+      parseRequest(line.split(' ')),
+    );
+    harness.run(1);
+    expect(plain(harness.arrived(client).at(-1) as never)).toBe(
       `-ERR Can't execute '${name}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context`,
     );
   });
 
   test('requirepass: nothing without AUTH; unknown commands are named all the same (S-CMD-AUTH)', () => {
-    const lab = scriptedCluster({ peers: 0, lines: ['requirepass secret'] });
-    expect(lab.ask('s1', 'PING')).toBe('-NOAUTH Authentication required.');
-    expect(lab.ask('s1', 'SENTINEL', 'MYID')).toBe('-NOAUTH Authentication required.');
-    expect(lab.ask('s1', 'GET', 'x')).toMatch(/^-ERR unknown command/);
-    expect(lab.ask('s1', 'AUTH', 'wrong')).toMatch(/^-WRONGPASS/);
-    const client = lab.open('s1', { kind: 'AUTH', user: null, password: 'secret' }, { kind: 'PING' });
-    lab.run(1);
-    expect(lab.arrived(client).map((message) => plain(message as never))).toEqual(['+OK', '+PONG']);
-    expect(lab.ask('s1', 'AUTH', 'default', 'secret')).toBe('+OK');
-    expect(lab.ask('s1', 'AUTH', 'eve', 'secret')).toMatch(/^-WRONGPASS/);
+    const harness = scriptedCluster({ peers: 0, lines: ['requirepass secret'] });
+    expect(harness.ask('s1', 'PING')).toBe('-NOAUTH Authentication required.');
+    expect(harness.ask('s1', 'SENTINEL', 'MYID')).toBe('-NOAUTH Authentication required.');
+    expect(harness.ask('s1', 'GET', 'x')).toMatch(/^-ERR unknown command/);
+    expect(harness.ask('s1', 'AUTH', 'wrong')).toMatch(/^-WRONGPASS/);
+    const client = harness.open('s1', { kind: 'AUTH', user: null, password: 'secret' }, { kind: 'PING' });
+    harness.run(1);
+    expect(harness.arrived(client).map((message) => plain(message as never))).toEqual(['+OK', '+PONG']);
+    expect(harness.ask('s1', 'AUTH', 'default', 'secret')).toBe('+OK');
+    expect(harness.ask('s1', 'AUTH', 'eve', 'secret')).toMatch(/^-WRONGPASS/);
     expect(scriptedCluster({ peers: 0 }).ask('s1', 'AUTH', 'x')).toMatch(
       /^-ERR AUTH <password> called without any password/,
     );
   });
 
   test('SHUTDOWN, and SIGTERM at the next tick, end the process with status 0 and save nothing (S-CMD-SHUTDOWN)', () => {
-    const lab = scriptedCluster({ peers: 0 });
-    const saved = lab.saved('s1');
-    const bySignal = lab.fork();
-    lab.open('s1', { kind: 'SHUTDOWN', save: null, now: false, force: false, abort: false });
-    lab.run(1);
-    expect([lab.isRunning('s1'), lab.lines('s1', 'exited')[0]!.message]).toEqual([false, '0']);
-    expect(lab.saved('s1')).toBe(saved);
+    const harness = scriptedCluster({ peers: 0 });
+    const saved = harness.saved('s1');
+    const bySignal = harness.fork();
+    harness.open('s1', { kind: 'SHUTDOWN', save: null, now: false, force: false, abort: false });
+    harness.run(1);
+    expect([harness.isRunning('s1'), harness.lines('s1', 'exited')[0]!.message]).toEqual([false, '0']);
+    expect(harness.saved('s1')).toBe(saved);
     bySignal.world.signal(bySignal.process('s1'), 'TERM');
     bySignal.run(101);
     expect(bySignal.lines('s1', 'exited')[0]!.message).toBe('0');

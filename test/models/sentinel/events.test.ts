@@ -63,38 +63,38 @@ test('every event has its level, and all but DEBUG are published (S-EVENT-1, S-E
 
 describe('1 Sentinel: subscribers', () => {
   test('get the payload on the channel named after the event, VERBOSE ones too, log lines not (S-EVENT-1)', () => {
-    const lab = scriptedCluster({ replicas: 1 });
-    const one = lab.open('s1', { kind: 'SUBSCRIBE', channels: ['-role-change'] });
-    const all = lab.open('s1', { kind: 'PSUBSCRIBE', patterns: ['*'] });
-    lab.script('n2', { INFO: masterInfo('n2') }).untilSaid('s1', '-role-change');
-    lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
-    lab.run(1);
+    const harness = scriptedCluster({ replicas: 1 });
+    const one = harness.open('s1', { kind: 'SUBSCRIBE', channels: ['-role-change'] });
+    const all = harness.open('s1', { kind: 'PSUBSCRIBE', patterns: ['*'] });
+    harness.script('n2', { INFO: masterInfo('n2') }).untilEvent('s1', '-role-change');
+    harness.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
+    harness.run(1);
     const payload = 'slave 10.0.2.2:6379 10.0.2.2 6379 @ mymaster 10.0.2.1 6379 new reported role is master';
-    expect(lab.arrived(one)).toEqual([
+    expect(harness.arrived(one)).toEqual([
       { kind: 'subscribed', channel: '-role-change', count: 1 },
       { kind: 'message', channel: '-role-change', payload },
     ]);
-    const channels = lab.arrived(all).map((message) => ('channel' in message ? message.channel : ''));
+    const channels = harness.arrived(all).map((message) => ('channel' in message ? message.channel : ''));
     // "Executing user requested FAILOVER" is a log line.
     expect(channels).toEqual(['*', '-role-change', '+new-epoch', '+try-failover']);
   });
 
   test('do not get DEBUG events (S-EVENT-1)', () => {
-    const lab = scriptedCluster({
+    const harness = scriptedCluster({
       nodeLines: { s1: ['sentinel resolve-hostnames yes', 'sentinel monitor g ghost 6379 1'] },
     });
-    const all = lab.open('s1', { kind: 'PSUBSCRIBE', patterns: ['*'] });
-    lab.run(3000);
-    expect(lab.events('s1', '-cmd-link-reconnection').length).toBeGreaterThan(0);
-    expect(lab.arrived(all)).toHaveLength(1);
+    const all = harness.open('s1', { kind: 'PSUBSCRIBE', patterns: ['*'] });
+    harness.run(3000);
+    expect(harness.events('s1', '-cmd-link-reconnection').length).toBeGreaterThan(0);
+    expect(harness.arrived(all)).toHaveLength(1);
   });
 });
 
 test('1 Sentinel: instances in payloads: type, name, address, and the master of a child (S-EVENT-2)', () => {
-  const lab = scriptedCluster({ replicas: 1, peers: 1, downAfterMs: 1000 });
-  lab.kill('n1', 'n2', 'p1').run(2500);
+  const harness = scriptedCluster({ replicas: 1, peers: 1, downAfterMs: 1000 });
+  harness.kill('n1', 'n2', 'p1').run(2500);
   expect(
-    lab
+    harness
       .lines('s1', '+sdown')
       .map(({ message }) => message)
       .sort(),
@@ -106,22 +106,24 @@ test('1 Sentinel: instances in payloads: type, name, address, and the master of 
 });
 
 test('1 Sentinel: IPv6 replicas are named in brackets (S-EVENT-2)', () => {
-  const lab = scriptedCluster({
+  const harness = scriptedCluster({
     replicas: 0,
     peers: 1,
     nodeLines: { s1: ['sentinel known-replica mymaster ::1 6379'] },
   });
-  lab.tell('s1', helloOf('p1', 'n1'));
-  expect(lab.untilSaid('s1', '+sdown').message).toBe('slave [::1]:6379 ::1 6379 @ mymaster 10.0.2.1 6379');
+  harness.tell('s1', helloOf('p1', 'n1'));
+  expect(harness.untilEvent('s1', '+sdown').message).toBe(
+    'slave [::1]:6379 ::1 6379 @ mymaster 10.0.2.1 6379',
+  );
 });
 
 test('1 Sentinel: payloads are cut at 1023 bytes (S-EVENT-2)', () => {
-  const lab = scriptedCluster({ peers: 0 });
-  lab.ask('s1', 'SENTINEL', 'SET', 'mymaster', 'auth-user', 'x'.repeat(2000));
-  expect(lab.lines('s1', '+set')[0]!.message).toHaveLength(1023);
+  const harness = scriptedCluster({ peers: 0 });
+  harness.ask('s1', 'SENTINEL', 'SET', 'mymaster', 'auth-user', 'x'.repeat(2000));
+  expect(harness.lines('s1', '+set')[0]!.message).toHaveLength(1023);
   for (const character of ['é', '€', '𝄞']) {
-    lab.hush().ask('s1', 'SENTINEL', 'SET', 'mymaster', 'auth-user', character.repeat(2000));
-    const { message } = lab.lines('s1', '+set')[0]!;
+    harness.clearEvents().ask('s1', 'SENTINEL', 'SET', 'mymaster', 'auth-user', character.repeat(2000));
+    const { message } = harness.lines('s1', '+set')[0]!;
     const bytes = Buffer.byteLength(message);
     expect(bytes).toBeLessThanOrEqual(1023);
     expect(bytes).toBeGreaterThan(1023 - Buffer.byteLength(character));

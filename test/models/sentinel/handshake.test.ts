@@ -24,29 +24,29 @@ describe('1 Sentinel: AUTH', () => {
     },
     { lines: ['sentinel sentinel-user bob'], nodes: [], peers: [] },
   ])('with $lines: data nodes $nodes, Sentinels $peers (S-LINK-12)', ({ lines, nodes, peers }) => {
-    const lab = scriptedCluster({ replicas: 1, peers: 1, lines });
-    const sent = (name: string) => lab.heard(name, 'AUTH').map(({ message }) => message);
+    const harness = scriptedCluster({ replicas: 1, peers: 1, lines });
+    const sent = (name: string) => harness.heard(name, 'AUTH').map(({ message }) => message);
     // Master and replica: once for each of the two connections.
     for (const name of ['n1', 'n2']) expect(sent(name)).toEqual([...nodes, ...nodes]);
     expect(sent('p1')).toEqual(peers);
   });
 
   test('its reply is ignored; the error replies to PING that follow make the node S_DOWN (S-LINK-12)', () => {
-    const lab = scriptedCluster({ replicas: 1, peers: 0, lines: ['sentinel auth-pass mymaster wrong'] });
-    lab.script('n2', { AUTH: errorReply('WRONGPASS invalid') });
-    for (const connection of lab.openAt('n2')) lab.hangUp('n2', connection);
-    lab.run(10_000);
-    expect(lab.events('s1')).toEqual([]);
-    lab.script('n2', { PING: errorReply('NOAUTH Authentication required.') });
-    expect(lab.untilSaid('s1', '+sdown').message).toContain('slave 10.0.2.2:6379');
+    const harness = scriptedCluster({ replicas: 1, peers: 0, lines: ['sentinel auth-pass mymaster wrong'] });
+    harness.script('n2', { AUTH: errorReply('WRONGPASS invalid') });
+    for (const connection of harness.openAt('n2')) harness.hangUp('n2', connection);
+    harness.run(10_000);
+    expect(harness.events('s1')).toEqual([]);
+    harness.script('n2', { PING: errorReply('NOAUTH Authentication required.') });
+    expect(harness.untilEvent('s1', '+sdown').message).toContain('slave 10.0.2.2:6379');
   });
 });
 
 test('1 Sentinel: connections are named after the first 8 characters of its id (S-LINK-13)', () => {
-  const lab = scriptedCluster({ replicas: 1, peers: 1 });
-  const prefix = `sentinel-${lab.sentinel('s1').myId.slice(0, 8)}`;
+  const harness = scriptedCluster({ replicas: 1, peers: 1 });
+  const prefix = `sentinel-${harness.sentinel('s1').myId.slice(0, 8)}`;
   const namesAt = (name: string) =>
-    lab
+    harness
       .heard(name, 'CLIENT SETNAME')
       .map(({ message }) => ('clientName' in message ? message.clientName : ''));
   expect(namesAt('n1')).toEqual([`${prefix}-cmd`, `${prefix}-pubsub`]);
@@ -74,24 +74,24 @@ describe('1 Sentinel, rename-command: ', () => {
   ];
 
   test('master, replicas and Sentinels get every command under its new name, subcommands as ever (S-LINK-14)', () => {
-    const lab = scriptedCluster({ replicas: 1, peers: 1, lines, quorum: 1, downAfterMs: 2000 });
-    for (const name of ['n1', 'n2', 'p1']) lab.script(name, { UNKNOWN: PONG });
-    lab.run(3000);
+    const harness = scriptedCluster({ replicas: 1, peers: 1, lines, quorum: 1, downAfterMs: 2000 });
+    for (const name of ['n1', 'n2', 'p1']) harness.script(name, { UNKNOWN: PONG });
+    harness.run(3000);
     const words = (name: string) =>
-      lab.actor(name).heard.map(({ message }) => ('words' in message ? message.words : [message.kind]));
+      harness.actor(name).heard.map(({ message }) => ('words' in message ? message.words : [message.kind]));
     const commands = (name: string) => [...new Set(words(name).map(([command]) => command))].sort();
     expect(commands('n1')).toEqual(['X-AUTH', 'X-CLIENT', 'X-INFO', 'X-PING', 'X-PUBLISH', 'X-SUBSCRIBE']);
     expect(commands('p1')).toEqual(['X-CLIENT', 'X-PING', 'X-PUBLISH']);
     expect(words('n1').find(([command]) => command === 'X-CLIENT')![1]).toBe('SETNAME');
-    lab.mute('n1');
-    lab.untilSaid('s1', '+sdown', 'master mymaster');
-    lab.run(200);
+    harness.mute('n1');
+    harness.untilEvent('s1', '+sdown', 'master mymaster');
+    harness.run(200);
     expect(commands('p1')).toContain('X-SENTINEL');
     expect(words('p1').find(([command]) => command === 'X-SENTINEL')![1]).toBe('is-master-down-by-addr');
   });
 
   test('SLAVEOF and what goes with it too (S-LINK-14)', () => {
-    const lab = scriptedCluster({
+    const harness = scriptedCluster({
       replicas: 2,
       peers: 0,
       quorum: 1,
@@ -100,12 +100,12 @@ describe('1 Sentinel, rename-command: ', () => {
         'sentinel rename-command mymaster exec X-EXEC',
       ],
     });
-    lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
-    const promoted = lab.untilSaid('s1', '+failover-state-wait-promotion').message.includes('10.0.2.2')
+    harness.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
+    const promoted = harness.untilEvent('s1', '+failover-state-wait-promotion').message.includes('10.0.2.2')
       ? 'n2'
       : 'n3';
-    lab.run(5).script(promoted, { INFO: masterInfo(promoted) });
-    const sent = lab
+    harness.run(5).script(promoted, { INFO: masterInfo(promoted) });
+    const sent = harness
       .heard(promoted, 'UNKNOWN')
       .map(({ message }) => ('words' in message ? message.words : []));
     expect(sent).toEqual([['X-SLAVEOF', 'NO', 'ONE'], ['X-EXEC']]);

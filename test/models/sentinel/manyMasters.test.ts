@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { sameAddress } from '../../../models/sentinel/address.ts';
 import { masterAt } from '../../../models/sentinel/masterIndex.ts';
 import { savedConfig } from '../../../models/sentinel/persistence.ts';
-import { Lab } from '../../support/sentinelLab.ts';
+import { SentinelHarness } from '../../support/sentinelHarness.ts';
 import { scriptedCluster } from '../../support/settledClusters.ts';
 import { addressOf, helloOf, idOf } from '../../support/wire.ts';
 
@@ -20,7 +20,7 @@ function startCluster(seed) {
     `sentinel failover-timeout ${name} 3000`,
   ]);
   const replicaOf = (master) => [`replicaof ${addressOf(master)} 6379`];
-  return new Lab({
+  return new SentinelHarness({
     seed,
     redis: { r1: [], r2: replicaOf('r1'), r3: [], r4: replicaOf('r3') },
     sentinels: Object.fromEntries(
@@ -45,12 +45,13 @@ const COMMANDS = [
 ];
 
 const actions = {
-  crash: (lab, pick) => {
+  crash: (harness, pick) => {
     const name = pick([...SERVERS, ...SENTINELS]);
-    return lab.isRunning(name) ? lab.kill(name) : lab.start(name);
+    return harness.isRunning(name) ? harness.kill(name) : harness.start(name);
   },
-  command: (lab, pick) => lab.open(pick(SENTINELS), { kind: 'SENTINEL', words: pick(COMMANDS).split(' ') }),
-  move: (lab, pick) => lab.setName('Moving', pick([null, ...SERVERS.map(addressOf)])).kill('r3'),
+  command: (harness, pick) =>
+    harness.open(pick(SENTINELS), { kind: 'SENTINEL', words: pick(COMMANDS).split(' ') }),
+  move: (harness, pick) => harness.setName('Moving', pick([null, ...SERVERS.map(addressOf)])).kill('r3'),
 };
 
 function expectSameAsScan(state) {
@@ -72,14 +73,14 @@ test('3 masters, 3 sentinels: look-ups and rewrites equal a full scan, under ran
   const step = fc.tuple(fc.constantFrom(...Object.keys(actions)), fc.nat(1000));
   fc.assert(
     fc.property(fc.nat(), fc.array(step, { minLength: 4, maxLength: 8 }), (seed, steps) => {
-      const lab = startCluster(seed);
+      const harness = startCluster(seed);
       for (const [name, choice] of steps) {
         for (let check = 0; check < 15; check++) {
-          lab.run(300);
+          harness.run(300);
           for (const sentinel of SENTINELS)
-            if (lab.isRunning(sentinel)) expectSameAsScan(lab.sentinel(sentinel));
+            if (harness.isRunning(sentinel)) expectSameAsScan(harness.sentinel(sentinel));
         }
-        actions[name](lab, (items) => items[choice % items.length]);
+        actions[name](harness, (items) => items[choice % items.length]);
       }
     }),
     { numRuns: 40 },
@@ -87,36 +88,36 @@ test('3 masters, 3 sentinels: look-ups and rewrites equal a full scan, under ran
 });
 
 const twoMasters = () => scriptedCluster({ nodeLines: { s1: ['sentinel monitor other 10.9.9.9 6379 2'] } });
-const linesOf = (lab, name) => lab.saved('s1').masters.find((master) => master.name === name);
+const linesOf = (harness, name) => harness.saved('s1').masters.find((master) => master.name === name);
 
 test('a rewrite reuses the lines of masters that have not changed', () => {
-  const lab = twoMasters();
-  const before = linesOf(lab, 'other');
-  lab.tell('s1', helloOf('p1', 'n2', { currentEpoch: 1, masterConfigEpoch: 1 }));
-  expect(linesOf(lab, 'mymaster').host).toBe(addressOf('n2'));
-  expect(linesOf(lab, 'other')).toBe(before);
+  const harness = twoMasters();
+  const before = linesOf(harness, 'other');
+  harness.tell('s1', helloOf('p1', 'n2', { currentEpoch: 1, masterConfigEpoch: 1 }));
+  expect(linesOf(harness, 'mymaster').host).toBe(addressOf('n2'));
+  expect(linesOf(harness, 'other')).toBe(before);
 });
 
 test('a configuration epoch that arrives without a new address is saved by the next rewrite', () => {
-  const lab = twoMasters();
-  lab.tell('s1', helloOf('p1', 'n1', { masterConfigEpoch: 4 }));
-  lab.tell('s1', helloOf('p1', 'n1', { currentEpoch: 5 }));
-  expect(linesOf(lab, 'mymaster').configEpoch).toBe(4);
+  const harness = twoMasters();
+  harness.tell('s1', helloOf('p1', 'n1', { masterConfigEpoch: 4 }));
+  harness.tell('s1', helloOf('p1', 'n1', { currentEpoch: 5 }));
+  expect(linesOf(harness, 'mymaster').configEpoch).toBe(4);
 });
 
 test('a known-slave line that is added to the file of a running Sentinel survives the next rewrite', () => {
-  const lab = twoMasters();
+  const harness = twoMasters();
   const line = { host: addressOf('n2'), port: 6379, isAlias: true };
-  const { disk } = lab.sentinel('s1');
-  disk.saved = { ...disk.saved, masters: [{ ...linesOf(lab, 'mymaster'), knownReplicas: [line] }] };
-  lab.tell('s1', helloOf('p1', 'n1', { currentEpoch: 5 }));
-  expect(linesOf(lab, 'mymaster').knownReplicas).toContainEqual(line);
+  const { disk } = harness.sentinel('s1');
+  disk.saved = { ...disk.saved, masters: [{ ...linesOf(harness, 'mymaster'), knownReplicas: [line] }] };
+  harness.tell('s1', helloOf('p1', 'n1', { currentEpoch: 5 }));
+  expect(linesOf(harness, 'mymaster').knownReplicas).toContainEqual(line);
 });
 
 test('a new run id at a known address removes the old one from the lines of every master', () => {
-  const lab = twoMasters();
-  lab.tell('s1', helloOf('p1', 'n1', { masterName: 'other' }));
-  expect(linesOf(lab, 'other').knownSentinels).toHaveLength(1);
-  lab.tell('s1', helloOf('p1', 'n1', { sentinelRunId: idOf('new') }));
-  expect(linesOf(lab, 'other').knownSentinels).toEqual([]);
+  const harness = twoMasters();
+  harness.tell('s1', helloOf('p1', 'n1', { masterName: 'other' }));
+  expect(linesOf(harness, 'other').knownSentinels).toHaveLength(1);
+  harness.tell('s1', helloOf('p1', 'n1', { sentinelRunId: idOf('new') }));
+  expect(linesOf(harness, 'other').knownSentinels).toEqual([]);
 });

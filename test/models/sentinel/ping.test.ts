@@ -1,26 +1,26 @@
 import { describe, expect, test } from 'vitest';
 import { errorReply, type Reply } from '../../../models/commands.ts';
-import type { Lab } from '../../support/sentinelLab.ts';
+import type { SentinelHarness } from '../../support/sentinelHarness.ts';
 import { scriptedCluster } from '../../support/settledClusters.ts';
 
-const link = (lab: Lab) => lab.link('s1', lab.replica('s1', 'n2'));
+const link = (harness: SentinelHarness) => harness.link('s1', harness.replica('s1', 'n2'));
 const status = (text: string): Reply => ({ kind: 'status', text });
 
 /** A stage whose replica gives this reply to every PING from now on. */
-function answering(reply: Reply): Lab {
-  const lab = scriptedCluster({ replicas: 1, peers: 0 });
-  return lab.script('n2', { PING: reply });
+function answering(reply: Reply): SentinelHarness {
+  const harness = scriptedCluster({ replicas: 1, peers: 0 });
+  return harness.script('n2', { PING: reply });
 }
 
 test('1 replica: the silence counts from the first PING that was not answered (S-PING-1)', () => {
-  const lab = scriptedCluster({ replicas: 1, peers: 0, downAfterMs: 60_000 });
-  lab.mute('n2');
-  lab.until(() => link(lab).actPingUs !== 0);
-  const { actPingUs, lastPingUs } = link(lab);
+  const harness = scriptedCluster({ replicas: 1, peers: 0, downAfterMs: 60_000 });
+  harness.mute('n2');
+  harness.until(() => link(harness).actPingUs !== 0);
+  const { actPingUs, lastPingUs } = link(harness);
   expect(lastPingUs).toBe(actPingUs);
-  lab.run(3000);
-  expect(link(lab).actPingUs).toBe(actPingUs);
-  expect(link(lab).lastPingUs).toBeGreaterThan(actPingUs + 2_000_000);
+  harness.run(3000);
+  expect(link(harness).actPingUs).toBe(actPingUs);
+  expect(link(harness).lastPingUs).toBeGreaterThan(actPingUs + 2_000_000);
 });
 
 describe('1 replica: what a reply to PING proves', () => {
@@ -47,13 +47,15 @@ describe('1 replica: what a reply to PING proves', () => {
     ...INVALID.map((text) => [text, false] as const),
   ])('"%s", as a status and as an error: available %s (S-PING-3, S-PING-4)', (text, valid) => {
     for (const reply of [status(text), errorReply(text)]) {
-      const lab = answering(reply);
-      lab.run(8000);
-      expect(lab.events('s1', '+sdown')).toEqual(valid ? [] : ['+sdown']);
-      const ageUs = lab.sentinel('s1').clockOffsetUs + lab.nowUs - link(lab).lastAvailUs;
+      const harness = answering(reply);
+      harness.run(8000);
+      expect(harness.events('s1', '+sdown')).toEqual(valid ? [] : ['+sdown']);
+      const ageUs = harness.sentinel('s1').clockOffsetUs + harness.nowUs - link(harness).lastAvailUs;
       expect(ageUs > 6_000_000).toBe(!valid);
       // Any reply at all counts as one (S-PING-2).
-      expect(lab.sentinel('s1').clockOffsetUs + lab.nowUs - link(lab).lastPongUs).toBeLessThan(1_200_000);
+      expect(harness.sentinel('s1').clockOffsetUs + harness.nowUs - link(harness).lastPongUs).toBeLessThan(
+        1_200_000,
+      );
     }
   });
 
@@ -62,58 +64,60 @@ describe('1 replica: what a reply to PING proves', () => {
       { kind: 'bulk', text: 'PONG' },
       { kind: 'integer', value: 1 },
     ] as const) {
-      const lab = answering(reply);
-      lab.run(8000);
-      expect(lab.events('s1', '+sdown')).toEqual(['+sdown']);
-      expect(lab.sentinel('s1').clockOffsetUs + lab.nowUs - link(lab).lastPongUs).toBeLessThan(1_200_000);
+      const harness = answering(reply);
+      harness.run(8000);
+      expect(harness.events('s1', '+sdown')).toEqual(['+sdown']);
+      expect(harness.sentinel('s1').clockOffsetUs + harness.nowUs - link(harness).lastPongUs).toBeLessThan(
+        1_200_000,
+      );
     }
   });
 
   test('errors keep the pace of one PING a second and the connection (S-PING-4)', () => {
-    const lab = answering(errorReply('MISCONF'));
-    lab.run(40_000);
-    const times = lab.heard('n2', 'PING', 2_000_000).map(({ atUs }) => atUs);
+    const harness = answering(errorReply('MISCONF'));
+    harness.run(40_000);
+    const times = harness.heard('n2', 'PING', 2_000_000).map(({ atUs }) => atUs);
     for (let i = 1; i < times.length; i++) expect(times[i]! - times[i - 1]!).toBeGreaterThan(1_000_000);
-    expect(lab.actor('n2').ended).toEqual([]);
+    expect(harness.actor('n2').ended).toEqual([]);
   });
 
   test('+PONG, and nothing else, ends the count of a reboot (S-PING-3)', () => {
     const MASTER_REBOOT = 8192;
-    const lab = scriptedCluster({
+    const harness = scriptedCluster({
       lines: ['sentinel master-reboot-down-after-period mymaster 60000'],
       peers: 0,
     });
     const set = () => {
-      const record = lab.master('s1');
+      const record = harness.master('s1');
       return (record.flags & MASTER_REBOOT) !== 0;
     };
-    lab.script('n1', { PING: errorReply('LOADING') });
-    const first = lab.actor('n1').answers.INFO as Extract<Reply, { kind: 'info' }>;
-    lab.script('n1', { INFO: { ...first, info: { ...first.info, run_id: 'e'.repeat(40) } } });
-    lab.untilSaid('s1', '+reboot');
-    lab.run(5000);
+    harness.script('n1', { PING: errorReply('LOADING') });
+    const first = harness.actor('n1').answers.INFO as Extract<Reply, { kind: 'info' }>;
+    harness.script('n1', { INFO: { ...first, info: { ...first.info, run_id: 'e'.repeat(40) } } });
+    harness.untilEvent('s1', '+reboot');
+    harness.run(5000);
     expect(set()).toBe(true);
-    lab.script('n1', { PING: errorReply('MASTERDOWN') }).run(3000);
+    harness.script('n1', { PING: errorReply('MASTERDOWN') }).run(3000);
     expect(set()).toBe(true);
-    lab.script('n1', { PING: status('PONG') }).run(1200);
+    harness.script('n1', { PING: status('PONG') }).run(1200);
     expect(set()).toBe(false);
   });
 });
 
 describe('1 replica that answers -BUSY', () => {
   test('gets one SCRIPT KILL for each time it is S_DOWN, and none before (S-PING-5)', () => {
-    const lab = answering(errorReply('BUSY Redis is busy running a script.'));
-    const down = lab.untilSaid('s1', '+sdown');
-    expect(lab.heard('n2', 'SCRIPT KILL')).toEqual([]);
-    lab.run(10_000);
-    const [kill, ...more] = lab.heard('n2', 'SCRIPT KILL');
+    const harness = answering(errorReply('BUSY Redis is busy running a script.'));
+    const down = harness.untilEvent('s1', '+sdown');
+    expect(harness.heard('n2', 'SCRIPT KILL')).toEqual([]);
+    harness.run(10_000);
+    const [kill, ...more] = harness.heard('n2', 'SCRIPT KILL');
     expect(kill!.atUs).toBeGreaterThan(down.atUs);
     expect(more).toEqual([]);
-    expect(lab.ask('s1', 'SENTINEL', 'REPLICAS', 'mymaster')).toEqual([
+    expect(harness.ask('s1', 'SENTINEL', 'REPLICAS', 'mymaster')).toEqual([
       expect.arrayContaining(['s_down,slave,script_kill_sent']),
     ]);
-    lab.script('n2', { PING: status('PONG') }).untilSaid('s1', '-sdown');
-    lab.script('n2', { PING: errorReply('BUSY') }).run(10_000);
-    expect(lab.heard('n2', 'SCRIPT KILL')).toHaveLength(2);
+    harness.script('n2', { PING: status('PONG') }).untilEvent('s1', '-sdown');
+    harness.script('n2', { PING: errorReply('BUSY') }).run(10_000);
+    expect(harness.heard('n2', 'SCRIPT KILL')).toHaveLength(2);
   });
 });

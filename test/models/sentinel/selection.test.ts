@@ -1,23 +1,23 @@
 import { array, assert, constantFrom, integer, property, record } from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { compareCandidates } from '../../../models/sentinel/selection.ts';
-import type { Lab } from '../../support/sentinelLab.ts';
+import type { SentinelHarness } from '../../support/sentinelHarness.ts';
 import { numberedNames, scriptedCluster } from '../../support/settledClusters.ts';
 import { addressOf, replicaInfo } from '../../support/wire.ts';
 
 /** Whom `s1` would promote by command, or null. */
-function choice(lab: Lab): string | null {
-  const reply = lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
+function choice(harness: SentinelHarness): string | null {
+  const reply = harness.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
   if (reply !== '+OK') return null;
-  const { message } = lab.untilSaid('s1', '+selected-slave');
+  const { message } = harness.untilEvent('s1', '+selected-slave');
   return numberedNames('n', 6, 2).find((name) => message.includes(`${addressOf(name)}:`)) ?? null;
 }
 
 /** Two replicas; the second one would be chosen by priority, if nothing speaks against it. */
-function favourite(setting: Parameters<typeof scriptedCluster>[0] = {}, change = {}): Lab {
-  const lab = scriptedCluster({ replicas: 2, peers: 0, downAfterMs: 3000, ...setting });
-  lab.script('n3', { INFO: replicaInfo('n3', 'n1', { slave_priority: 1, ...change }) });
-  return lab.run(10_500);
+function favourite(setting: Parameters<typeof scriptedCluster>[0] = {}, change = {}): SentinelHarness {
+  const harness = scriptedCluster({ replicas: 2, peers: 0, downAfterMs: 3000, ...setting });
+  harness.script('n3', { INFO: replicaInfo('n3', 'n1', { slave_priority: 1, ...change }) });
+  return harness.run(10_500);
 }
 
 describe('order of the candidates', () => {
@@ -50,11 +50,11 @@ describe('order of the candidates', () => {
 
   test('2 replicas: as above in a running Sentinel (S-SELECT-3)', () => {
     const pick = (left: object, right: object) => {
-      const lab = scriptedCluster({ replicas: 2, peers: 0 });
-      lab
+      const harness = scriptedCluster({ replicas: 2, peers: 0 });
+      harness
         .script('n2', { INFO: replicaInfo('n2', 'n1', left) })
         .script('n3', { INFO: replicaInfo('n3', 'n1', right) });
-      return choice(lab.run(10_500));
+      return choice(harness.run(10_500));
     };
     expect(
       pick({ slave_priority: 10, slave_repl_offset: 1 }, { slave_priority: 20, slave_repl_offset: 99 }),
@@ -70,16 +70,16 @@ describe('1 Sentinel, 2 replicas: the better one is passed over', () => {
   });
 
   test('when it is S_DOWN (S-SELECT-2)', () => {
-    const lab = favourite({ downAfterMs: 1000 });
-    lab.mute('n3').untilSaid('s1', '+sdown', addressOf('n3'));
-    expect(choice(lab)).toBe('n2');
+    const harness = favourite({ downAfterMs: 1000 });
+    harness.mute('n3').untilEvent('s1', '+sdown', addressOf('n3'));
+    expect(choice(harness)).toBe('n2');
   });
 
   test('when it is not connected (S-SELECT-2)', () => {
-    const lab = favourite();
-    lab.kill('n3').run(1);
-    expect(lab.link('s1', lab.replica('s1', 'n3')).disconnected).toBe(true);
-    expect(lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster')).toBe('+OK');
+    const harness = favourite();
+    harness.kill('n3').run(1);
+    expect(harness.link('s1', harness.replica('s1', 'n3')).disconnected).toBe(true);
+    expect(harness.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster')).toBe('+OK');
     const both = favourite();
     both.kill('n2', 'n3').run(1);
     expect(both.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster')).toBe(
@@ -91,13 +91,15 @@ describe('1 Sentinel, 2 replicas: the better one is passed over', () => {
     [4800, 'n3'],
     [5200, 'n2'],
   ])('when its last valid reply to PING is %i ms old: %s (S-SELECT-2)', (ageMs, chosen) => {
-    const lab = favourite({ downAfterMs: 60_000 });
-    const link = lab.link('s1', lab.replica('s1', 'n3'));
-    lab.mute('n3');
-    lab.until(() => lab.nowUs + lab.sentinel('s1').clockOffsetUs - link.lastAvailUs > ageMs * 1000);
-    const state = lab.sentinel('s1');
+    const harness = favourite({ downAfterMs: 60_000 });
+    const link = harness.link('s1', harness.replica('s1', 'n3'));
+    harness.mute('n3');
+    harness.until(
+      () => harness.nowUs + harness.sentinel('s1').clockOffsetUs - link.lastAvailUs > ageMs * 1000,
+    );
+    const state = harness.sentinel('s1');
     expect(state.tilt).toBe(false);
-    expect(choice(lab)).toBe(chosen);
+    expect(choice(harness)).toBe(chosen);
   });
 
   test.each([
@@ -113,23 +115,25 @@ describe('1 Sentinel, 2 replicas: the better one is passed over', () => {
   ])(
     'master up: when its INFO is older than 3 info periods, here 9 s; at %i ms %s (S-SELECT-2)',
     (ageMs, chosen) => {
-      const lab = favourite({ downAfterMs: 60_000 });
-      lab.ask('s1', 'SENTINEL', 'DEBUG', 'info-period', '3000');
-      lab.run(3300).script('n3', { INFO: { kind: 'error', text: 'ERR no INFO' } });
-      const replica = lab.replica('s1', 'n3');
-      lab.until(() => lab.nowUs + lab.sentinel('s1').clockOffsetUs - replica.infoRefreshUs > ageMs * 1000);
-      expect(choice(lab)).toBe(chosen);
+      const harness = favourite({ downAfterMs: 60_000 });
+      harness.ask('s1', 'SENTINEL', 'DEBUG', 'info-period', '3000');
+      harness.run(3300).script('n3', { INFO: { kind: 'error', text: 'ERR no INFO' } });
+      const replica = harness.replica('s1', 'n3');
+      harness.until(
+        () => harness.nowUs + harness.sentinel('s1').clockOffsetUs - replica.infoRefreshUs > ageMs * 1000,
+      );
+      expect(choice(harness)).toBe(chosen);
     },
   );
 
   test('master S_DOWN: when its INFO is older than 5 s (S-SELECT-2)', () => {
     const chosenAfter = (ageMs: number) => {
-      const lab = favourite({ downAfterMs: 1000, quorum: 9 });
-      lab.mute('n1').untilSaid('s1', '+sdown', 'master mymaster');
+      const harness = favourite({ downAfterMs: 1000, quorum: 9 });
+      harness.mute('n1').untilEvent('s1', '+sdown', 'master mymaster');
       const refreshed = (name: string) =>
-        lab.nowUs + lab.sentinel('s1').clockOffsetUs - lab.replica('s1', name).infoRefreshUs;
-      lab.until(() => refreshed('n3') < 100_000).until(() => refreshed('n3') > ageMs * 1000);
-      return lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
+        harness.nowUs + harness.sentinel('s1').clockOffsetUs - harness.replica('s1', name).infoRefreshUs;
+      harness.until(() => refreshed('n3') < 100_000).until(() => refreshed('n3') > ageMs * 1000);
+      return harness.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     };
     expect(chosenAfter(4700)).toBe('+OK');
     expect(chosenAfter(5300)).toBe('-NOGOODSLAVE No suitable replica to promote');
@@ -149,12 +153,12 @@ describe('1 Sentinel, 2 replicas: the better one is passed over', () => {
 
   test('master S_DOWN: its time down is added to that bound (S-SELECT-1)', () => {
     const allowed = (downMs: number, seconds: number) => {
-      const lab = scriptedCluster({ replicas: 1, peers: 0, downAfterMs: 1000, quorum: 9 });
+      const harness = scriptedCluster({ replicas: 1, peers: 0, downAfterMs: 1000, quorum: 9 });
       const change = { master_link_status: 'down' as const, master_link_down_since_seconds: seconds };
-      lab.script('n2', { INFO: replicaInfo('n2', 'n1', change) }).run(10_500);
-      lab.mute('n1').untilSaid('s1', '+sdown', 'master mymaster');
-      lab.run(downMs);
-      return lab.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster') === '+OK';
+      harness.script('n2', { INFO: replicaInfo('n2', 'n1', change) }).run(10_500);
+      harness.mute('n1').untilEvent('s1', '+sdown', 'master mymaster');
+      harness.run(downMs);
+      return harness.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster') === '+OK';
     };
     expect(allowed(100, 10)).toBe(true);
     expect(allowed(100, 15)).toBe(false);
@@ -173,14 +177,14 @@ describe('1 Sentinel, 2 replicas: no reasons', () => {
   });
 
   test('that it reports to be a master (S-SELECT-4)', () => {
-    const lab = favourite({ failoverTimeoutMs: 60_000 });
-    const { info } = lab.actor('n3').answers.INFO as { info: object };
-    lab.script('n3', {
+    const harness = favourite({ failoverTimeoutMs: 60_000 });
+    const { info } = harness.actor('n3').answers.INFO as { info: object };
+    harness.script('n3', {
       INFO: { kind: 'info', sections: [], info: { ...info, role: 'master', replica: null } as never },
     });
-    lab.ask('s1', 'SENTINEL', 'DEBUG', 'info-period', '500');
-    lab.run(1000);
-    expect(lab.events('s1', '-role-change')).toEqual(['-role-change']);
-    expect(choice(lab)).toBe('n3');
+    harness.ask('s1', 'SENTINEL', 'DEBUG', 'info-period', '500');
+    harness.run(1000);
+    expect(harness.events('s1', '-role-change')).toEqual(['-role-change']);
+    expect(choice(harness)).toBe('n3');
   });
 });

@@ -1,7 +1,7 @@
 /** Tests the outputs of `sentinelsim test`, using fixed findings built around a known counterexample. */
 import { describe, expect, it } from 'vitest';
 import type { SavedCounterexample } from '../../../src/analysis/search/saveCounterexamples.ts';
-import type { Finding, SearchSummary } from '../../../src/analysis/search/search.ts';
+import type { SearchFinding, SearchSummary } from '../../../src/analysis/search/search.ts';
 import type { CheckTally } from '../../../src/analysis/search/tally.ts';
 import { readRequirements } from '../../../src/experiment/requirements/requirements.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
@@ -16,17 +16,17 @@ const PATH = 'test/properties/counterexamples/no-lost-write.yaml';
 const prepared = prepare(PATH);
 const tally: CheckTally = { witnesses: 40, violations: 0, first: null, smallest: null, tightest: null };
 
-function propertyCheck(name: string): Finding['check'] {
+function propertyCheck(name: string): SearchFinding['check'] {
   const property = propertyNamed(name);
   return { name, statement: property.statement, property, requirement: null };
 }
 
-function requirementCheck(text: string): Finding['check'] {
+function requirementCheck(text: string): SearchFinding['check'] {
   const [read] = readRequirements([text], prepared.scenario.deployment, ['pinned']);
   return { name: text, statement: 'required', property: null, requirement: read! };
 }
 
-function passedFinding(name: string, overrides: Partial<Finding> = {}): Finding {
+function passedFinding(name: string, overrides: Partial<SearchFinding> = {}): SearchFinding {
   return {
     check: propertyCheck(name),
     verdict: 'held',
@@ -40,10 +40,10 @@ function passedFinding(name: string, overrides: Partial<Finding> = {}): Finding 
 }
 
 function failedFinding(
-  check: Finding['check'],
+  check: SearchFinding['check'],
   violation: string,
-  overrides: Partial<Finding> = {},
-): Finding {
+  overrides: Partial<SearchFinding> = {},
+): SearchFinding {
   const first = { index: 3, faults: 2, violation };
   return {
     check,
@@ -57,7 +57,7 @@ function failedFinding(
   };
 }
 
-function searchOf(findings: readonly Finding[]): SearchSummary {
+function searchOf(findings: readonly SearchFinding[]): SearchSummary {
   return {
     runs: 64,
     processes: 2,
@@ -69,7 +69,11 @@ function searchOf(findings: readonly Finding[]): SearchSummary {
   };
 }
 
-function saved(finding: Finding, replayArgs: readonly string[], file: string | null): SavedCounterexample {
+function saved(
+  finding: SearchFinding,
+  replayArgs: readonly string[],
+  file: string | null,
+): SavedCounterexample {
   const explainArgs = ['sentinelsim', 'explain', file ?? PATH, '--seed', '103'];
   return { finding, counterexample: finding.counterexample!, file, replayArgs, explainArgs };
 }
@@ -94,7 +98,7 @@ const context = {
 };
 
 function report(
-  findings: readonly Finding[],
+  findings: readonly SearchFinding[],
   files: readonly SavedCounterexample[],
   reportContext = context,
 ) {

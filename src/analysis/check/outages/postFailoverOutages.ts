@@ -171,7 +171,7 @@ export const POST_FAILOVER_OUTAGES = {
           )
         : null,
   },
-  'made-anew': {
+  'container-recreated': {
     modifyDeployment: (deployment, { nodes }) =>
       withServerConfig(deployment, nodes, { appendonly: false, save: [] }),
     schedule: (context) => ({

@@ -18,7 +18,7 @@ const CLAIM_MARKER = /\d|\bsynchronous|\b(?:zero|no) downtime\b/i;
 export function answerChecklist({ checklist }: Runbook, evidence: Evidence): CheckedStatement[] {
   return checklist.map(({ text, line }) => {
     const answer = findTopic(text)?.answer(evidence, text) ?? {
-      isSo: null,
+      holds: null,
       what: 'cannot be checked by simulation',
     };
     return { line, text, ...answer };
@@ -45,6 +45,6 @@ export function findFalseClaims({ prose, steps }: Runbook, evidence: Evidence): 
       return [];
     checkedTopics.add(topic);
     const answer = topic.answer(evidence, text);
-    return answer.isSo === false ? [{ line, text: text.replace(/^[-*]\s+/, ''), ...answer }] : [];
+    return answer.holds === false ? [{ line, text: text.replace(/^[-*]\s+/, ''), ...answer }] : [];
   });
 }

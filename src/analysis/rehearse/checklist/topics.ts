@@ -8,9 +8,9 @@ import { countLostWrites, type Evidence } from './evidence.ts';
 
 export interface TopicAnswer {
   /**
-   * Whether the statement is true. Null if a simulation cannot decide. The name is a key of the JSON output.
+   * Whether the statement is true. Null if a simulation cannot decide.
    */
-  readonly isSo: boolean | null;
+  readonly holds: boolean | null;
   /** The evidence for the answer, as text. The name is a key of the JSON output. */
   readonly what: string;
 }
@@ -24,7 +24,7 @@ interface Topic {
   answer(evidence: Evidence, text: string): TopicAnswer;
 }
 
-const definiteAnswer = (isSo: boolean, what: string): TopicAnswer => ({ isSo, what });
+const definiteAnswer = (holds: boolean, what: string): TopicAnswer => ({ holds, what });
 
 /** Parses a time limit such as `<10s`, `within 10 seconds` or `under 1 min`. Null if the text has none. */
 function parseLimitMs(text: string): number | null {
@@ -157,7 +157,7 @@ const TOPICS: readonly Topic[] = [
       );
       return isPasswordInText
         ? definiteAnswer(false, 'the password appears in this document')
-        : { isSo: null, what: 'authentication is configured; a simulation cannot check more' };
+        : { holds: null, what: 'authentication is configured; a simulation cannot check more' };
     },
   },
   {
@@ -166,10 +166,10 @@ const TOPICS: readonly Topic[] = [
       const masters = deployment.redis.filter(({ config }) => config.replicaof === null);
       const rdb = masters.every(({ config }) => config.save.length > 0);
       const aof = masters.every(({ config }) => config.appendonly);
-      const isSo = (rdb || !/\bRDB\b/.test(text)) && (aof || !/\bAOF\b/.test(text)) && (rdb || aof);
+      const holds = (rdb || !/\bRDB\b/.test(text)) && (aof || !/\bAOF\b/.test(text)) && (rdb || aof);
       const persistenceModes = [...(rdb ? ['RDB'] : []), ...(aof ? ['AOF'] : [])];
       return definiteAnswer(
-        isSo,
+        holds,
         `${formatList(masters.map(({ name }) => name))} ${masters.length === 1 ? 'writes' : 'write'} ${persistenceModes.length === 0 ? 'neither RDB nor AOF' : formatList(persistenceModes)}`,
       );
     },

@@ -11,7 +11,7 @@ function recreateFault(
   withoutVolume: readonly RedisDraft[],
 ): FindingFault {
   const nodes = withoutVolume.map(nameOf);
-  return { outage: 'made-anew', group, nodes, nextMasterCandidates: nodes };
+  return { outage: 'container-recreated', group, nodes, nextMasterCandidates: nodes };
 }
 
 /** A master without any volume or persistence is left to `data-loss-on-restart`. */

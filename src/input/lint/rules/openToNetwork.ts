@@ -1,5 +1,5 @@
 import { needsNoAuth } from '../../../../models/acl/access.ts';
-import { isProtected } from '../../../../models/acl/door.ts';
+import { isProtected } from '../../../../models/acl/remoteAccess.ts';
 import type { RedisDraft, SentinelDraft } from '../../../domain/deployment/deploymentDraft.ts';
 import { formatList } from '../../../util/text/format.ts';
 import { exposureOf, isProtectedModeOff, publishedPortPosition, usesHostNetwork } from '../exposure.ts';

@@ -7,7 +7,7 @@ import type { TimingDependence } from '../../../domain/deployment/timingCorners.
 import type { Verdict } from '../../../domain/verdict/verdict.ts';
 import type { SimulatedCost } from '../../../input/lint/findingFault.ts';
 import { defaultFixOf } from '../../../input/lint/rule.ts';
-import type { Finding } from '../../../input/lint/runRules.ts';
+import type { LintFinding } from '../../../input/lint/runRules.ts';
 import { formatGitHubAnnotation, pathToUri } from '../../../util/text/escapes.ts';
 import { VERSION } from '../../../util/version.ts';
 import { type JunitCase, junitXml } from '../junit.ts';
@@ -24,14 +24,14 @@ export interface Coverage {
  * Returns a finding's message, followed by its cost (the downtime or lost writes in a simulated run) if it
  * has one.
  */
-function messageOf(finding: Finding): string {
+function messageOf(finding: LintFinding): string {
   const { played } = finding;
   const message = finding.message + repeatsText(finding);
   return played === undefined ? message : `${message} Simulated with seed ${played.seed}: ${played.text}.`;
 }
 
 /** One finding for each place, since code review tools mark only one line for each. */
-function atEachPlace(finding: Finding): Finding[] {
+function atEachPlace(finding: LintFinding): LintFinding[] {
   const { played: _, ...unsimulated } = finding;
   return [finding, ...finding.repeats.map((repeat) => ({ ...unsimulated, ...repeat }))].map((each) => ({
     ...each,
@@ -39,9 +39,9 @@ function atEachPlace(finding: Finding): Finding[] {
   }));
 }
 
-function fixOf(finding: Finding, targetArgs: TargetArgs): string {
+function fixOf(finding: LintFinding, targetArgs: TargetArgs): string {
   const tradeOff = tradeOffText(finding, targetArgs);
-  return `Fix: ${finding.mend}${tradeOff === null ? '' : ` Trade-off: ${tradeOff}`}`;
+  return `Fix: ${finding.fix}${tradeOff === null ? '' : ` Trade-off: ${tradeOff}`}`;
 }
 
 /**
@@ -62,7 +62,7 @@ export function checkJson(
   target: string,
   verdict: Verdict,
   folder: string,
-  findings: readonly Finding[],
+  findings: readonly LintFinding[],
   targetArgs: TargetArgs,
   scope?: Coverage,
   timingDependence: TimingDependence | null = null,
@@ -76,7 +76,7 @@ export function checkJson(
     ...(scope && { notJudged: scope.notJudged }),
     ...(timingDependence && { timingDependence }),
     findings: findings.map((finding) => {
-      const { rule, severity, at, mend, played } = finding;
+      const { rule, severity, at, fix, played } = finding;
       return {
         rule: rule.id,
         severity,
@@ -90,7 +90,7 @@ export function checkJson(
           column: each.at.column,
           message: each.message,
         })),
-        mend,
+        mend: fix,
         advice: finding.advice.map(({ setting, direction }) => ({ setting, direction })),
         tradeOff: tradeOffText(finding, targetArgs),
         ...(played === undefined ? {} : { played: costJson(played) }),
@@ -99,7 +99,7 @@ export function checkJson(
   });
 }
 
-export function checkSarif(findings: readonly Finding[], targetArgs: TargetArgs): string {
+export function checkSarif(findings: readonly LintFinding[], targetArgs: TargetArgs): string {
   const rules = [...LIVE_RULES, ...LINT_RULES].filter((rule) =>
     findings.some((finding) => finding.rule === rule),
   );
@@ -143,7 +143,7 @@ export function checkSarif(findings: readonly Finding[], targetArgs: TargetArgs)
 const LEVELS = { error: 'error', warning: 'warning', note: 'notice' } as const;
 
 /** Formats each finding as a GitHub Actions workflow command. */
-export function checkAnnotations(findings: readonly Finding[], targetArgs: TargetArgs): string[] {
+export function checkAnnotations(findings: readonly LintFinding[], targetArgs: TargetArgs): string[] {
   return findings.flatMap(atEachPlace).map((finding) => {
     const { rule, severity, at } = finding;
     return formatGitHubAnnotation(
@@ -155,7 +155,7 @@ export function checkAnnotations(findings: readonly Finding[], targetArgs: Targe
 }
 
 /** Formats one JUnit test case per rule. Rules with only notes pass. */
-export function checkJunit(target: string, findings: readonly Finding[], scope?: Coverage): string {
+export function checkJunit(target: string, findings: readonly LintFinding[], scope?: Coverage): string {
   const cases = [...(scope?.isSnapshot ? LIVE_RULES : []), ...LINT_RULES].map(({ id }): JunitCase => {
     if (scope?.notJudged.includes(id))
       return {

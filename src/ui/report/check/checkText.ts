@@ -7,7 +7,7 @@ import type { TimingDependence } from '../../../domain/deployment/timingCorners.
 import { effectsOf } from '../../../domain/deployment/tradeOffs.ts';
 import type { Verdict } from '../../../domain/verdict/verdict.ts';
 import type { Assumptions } from '../../../experiment/assumptions.ts';
-import type { Finding, LintResult } from '../../../input/lint/runRules.ts';
+import type { LintFinding, LintResult } from '../../../input/lint/runRules.ts';
 import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
 import { formatList, pluralize } from '../../../util/text/format.ts';
 import { sentinelsimCommand } from '../../../util/text/shellCommand.ts';
@@ -29,7 +29,7 @@ export interface CheckReport extends LintResult {
   /** Only `default` limits the height and lists notes by rule id alone. */
   readonly detail: 'default' | 'notes' | 'verbose';
   /** The findings that `--fix` can fix. */
-  readonly fixable: readonly Finding[];
+  readonly fixable: readonly LintFinding[];
   readonly isFixing: boolean;
   /** Input that sentinelsim cannot interpret, and therefore did not check. */
   readonly unsupported: readonly Diagnostic[];
@@ -46,9 +46,9 @@ export interface CheckReport extends LintResult {
   readonly snapshotAssumptions?: readonly string[];
 }
 
-const isNote = ({ severity }: Finding) => severity === 'note';
+const isNote = ({ severity }: LintFinding) => severity === 'note';
 
-function severityCounts(findings: readonly Finding[]): string[] {
+function severityCounts(findings: readonly LintFinding[]): string[] {
   return (['error', 'warning', 'note'] as const).flatMap((severity) => {
     const { length } = findings.filter((finding) => finding.severity === severity);
     return length === 0 ? [] : [pluralize(length, severity)];
@@ -75,7 +75,7 @@ function headerLines(
 }
 
 /** One `explore` command for each pair of outcomes that the findings trade against each other. */
-function exploreCommands(findings: readonly Finding[], target: TargetArgs): string[] {
+function exploreCommands(findings: readonly LintFinding[], target: TargetArgs): string[] {
   const commands = new Map<string, string>();
   for (const finding of findings) {
     const command = exploreCommand(finding, target);
@@ -118,7 +118,7 @@ function snapshotRowsOf({ snapshotAssumptions, detail }: CheckReport): string[] 
   return detail === 'default' ? cappedRow('Snapshot', items, 4) : labelledRow('Snapshot', items);
 }
 
-function notesRow(findings: readonly Finding[]): string[] {
+function notesRow(findings: readonly LintFinding[]): string[] {
   return labelledRow('Notes', [...new Set(findings.filter(isNote).map(({ rule }) => rule.id))]);
 }
 
@@ -129,14 +129,14 @@ function withBlankLines(sections: readonly (readonly string[])[]): string[] {
 }
 
 /** All findings in the replies of a snapshot have one position, so their first sentence stands in its place. */
-function listedLines(finding: Finding, paint: Paint): string[] {
+function listedLines(finding: LintFinding, paint: Paint): string[] {
   const { rule, severity, message } = finding;
   if (!LIVE_RULES.includes(rule)) return headingLines(finding, paint);
   return [truncate(`${severity}  ${rule.id}  ${message.split('. ')[0]}`, PAGE_WIDTH)];
 }
 
 /** Lists findings by their headings, and counts those that exceed the limit. */
-function overflowLines(findings: readonly Finding[], limit: number, paint: Paint): string[] {
+function overflowLines(findings: readonly LintFinding[], limit: number, paint: Paint): string[] {
   if (findings.length === 0) return [];
   const unlisted = findings.slice(limit);
   const shown = findings.length === 1 ? 'this finding' : 'these findings';
@@ -152,7 +152,7 @@ function overflowLines(findings: readonly Finding[], limit: number, paint: Paint
 function* layoutsOf(report: CheckReport, paint: Paint): Generator<string[]> {
   const { findings, detail, fixable, targetArgs } = report;
   const header = headerLines(report, paint);
-  const blocksOf = (shown: readonly Finding[], level: FindingStyle['level']) =>
+  const blocksOf = (shown: readonly LintFinding[], level: FindingStyle['level']) =>
     shown.map((finding) =>
       findingLines(finding, { level, isFixable: fixable.includes(finding), targetArgs }, paint),
     );

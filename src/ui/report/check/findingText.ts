@@ -3,7 +3,7 @@ import { dirname, relative } from 'node:path';
 import { briefTradeOff, describeTradeOff } from '../../../domain/deployment/tradeOffs.ts';
 import { readLineAt } from '../../../input/lint/hits.ts';
 import type { Severity } from '../../../input/lint/rule.ts';
-import type { Finding } from '../../../input/lint/runRules.ts';
+import type { LintFinding } from '../../../input/lint/runRules.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { escapeLine } from '../../../util/text/escapes.ts';
 import { exampleNameOf } from '../../../util/text/exampleNames.ts';
@@ -32,7 +32,7 @@ export function positionText({ file, line, column }: Position): string {
 }
 
 /** A sentence with the other places of a finding, relative to its own file. Empty if it has none. */
-export function repeatsText({ at, repeats }: Finding): string {
+export function repeatsText({ at, repeats }: LintFinding): string {
   const places = repeats.map(({ at: { file, line }, subjects }) => {
     const place = file.startsWith('--')
       ? file
@@ -48,7 +48,7 @@ export function truncate(whole: string, width: number): string {
 }
 
 /** The position, severity and rule id. They take two lines after a long path. */
-export function headingLines({ at, severity, rule }: Finding, paint: Paint): string[] {
+export function headingLines({ at, severity, rule }: LintFinding, paint: Paint): string[] {
   const position = positionText(at);
   const label = `${paint[COLOURS[severity]](severity)}  ${rule.id}`;
   return `${position}  ${severity}  ${rule.id}`.length <= PAGE_WIDTH
@@ -78,24 +78,26 @@ export interface FindingStyle {
 }
 
 export function findingLines(
-  finding: Finding,
+  finding: LintFinding,
   { level, isFixable, targetArgs }: FindingStyle,
   paint: Paint,
 ): string[] {
-  const { at, message, played, mend, advice } = finding;
+  const { at, message, played, fix, advice } = finding;
   const isCompact = level === 'compact';
   const paragraph = (text: string) => (isCompact ? shorten(wrapKeepingUnits(text)) : wrapKeepingUnits(text));
   const source = level === 'verbose' ? readLineAt(at) : '';
-  const fix = `Fix: ${mend}${isFixable ? ' (--fix)' : ''}`;
+  const fixText = `Fix: ${fix}${isFixable ? ' (--fix)' : ''}`;
   const fixLines = (): readonly string[] => {
-    if (advice.length === 0) return paragraph(fix);
+    if (advice.length === 0) return paragraph(fixText);
     if (isCompact) {
       const tradeOff = briefTradeOff(advice[0]!);
-      return `${fix} ${tradeOff}`.length <= WIDTH ? [`${fix} ${tradeOff}`] : [...paragraph(fix), tradeOff];
+      return `${fixText} ${tradeOff}`.length <= WIDTH
+        ? [`${fixText} ${tradeOff}`]
+        : [...paragraph(fixText), tradeOff];
     }
     const command = exploreCommand(finding, targetArgs);
     return [
-      ...paragraph(fix),
+      ...paragraph(fixText),
       ...paragraph(`Trade-off: ${advice.map(describeTradeOff).join(' ')}`),
       ...(command === null ? [] : [`Compare: ${command}`]),
     ];

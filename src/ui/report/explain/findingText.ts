@@ -37,7 +37,7 @@ export function notesOf({
       ? []
       : [
           ...notes('Cause:', [`${lasting.why} (${lasting.at.file}:${lasting.at.line})`]),
-          ...notes('Fix:', [lasting.mend.replace(/\.$/, '')]),
+          ...notes('Fix:', [lasting.fix.replace(/\.$/, '')]),
         ]),
     ...notes('Follows:', follows),
     ...notes('Fix:', toChange.map(capitalizeWord)),

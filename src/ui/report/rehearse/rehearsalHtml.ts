@@ -25,10 +25,10 @@ function stepRow(step: StepReport): Row {
 }
 
 function statementRow(item: CheckedStatement): Row {
-  const { line, isSo, what } = item;
+  const { line, holds, what } = item;
   return {
     head: html`${plainStatement(item)}<small>line ${line}</small>`,
-    cells: [{ content: what, verdict: isSo === null ? 'open' : isSo ? 'met' : 'missed' }],
+    cells: [{ content: what, verdict: holds === null ? 'open' : holds ? 'met' : 'missed' }],
   };
 }
 

@@ -1,6 +1,7 @@
 /** Formats a rehearsal report as JSON. */
 
 import type { RehearsalReport } from '../../../analysis/rehearse/rehearse.ts';
+import { withRenamedKey } from '../withRenamedKey.ts';
 import { rehearsalVerdictOf } from './rehearsalSummary.ts';
 
 export function rehearsalJson(report: RehearsalReport): string {
@@ -16,7 +17,7 @@ export function rehearsalJson(report: RehearsalReport): string {
       reason: verdict === 'skip' ? what : undefined,
       leftBy,
     })),
-    checklist,
-    claims,
+    checklist: checklist.map((item) => withRenamedKey(item, 'holds', 'isSo')),
+    claims: claims.map((claim) => withRenamedKey(claim, 'holds', 'isSo')),
   });
 }

@@ -43,7 +43,7 @@ export function rehearsalMarkdown(report: RehearsalReport): string {
     const ticked =
       answer === undefined
         ? line
-        : `${line.replace(/\[[ xX]\]/, answer.isSo === true ? '[x]' : '[ ]')} (${symbolOf(answer.isSo)} ${escapeMarkdown(answer.what)})`;
+        : `${line.replace(/\[[ xX]\]/, answer.holds === true ? '[x]' : '[ ]')} (${symbolOf(answer.holds)} ${escapeMarkdown(answer.what)})`;
     return `${ticked}${notes.get(index + 1) ?? ''}`;
   });
   const failures = [

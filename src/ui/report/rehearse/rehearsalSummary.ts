@@ -21,14 +21,14 @@ export function failedSteps({ steps }: RehearsalReport): readonly StepReport[] {
 }
 
 export function failedChecklistItems({ checklist }: RehearsalReport): readonly CheckedStatement[] {
-  return checklist.filter(({ isSo }) => isSo === false);
+  return checklist.filter(({ holds }) => holds === false);
 }
 
 /** Whether no step, checklist item or claim got a verdict. */
 export function isUnjudged({ steps, checklist, claims }: RehearsalReport): boolean {
   return (
     steps.every(({ verdict }) => verdict === 'skip') &&
-    checklist.every(({ isSo }) => isSo === null) &&
+    checklist.every(({ holds }) => holds === null) &&
     claims.length === 0
   );
 }

@@ -110,8 +110,8 @@ function unlistedLines({ steps, checklist }: RehearsalReport, hiddenFailures: nu
     [hiddenFailures, 'more failure'],
     [count('ok'), 'passed step'],
     [count('skip'), 'skipped step'],
-    [checklist.filter(({ isSo }) => isSo === true).length, 'passed checklist item'],
-    [checklist.filter(({ isSo }) => isSo === null).length, 'unverifiable checklist item'],
+    [checklist.filter(({ holds }) => holds === true).length, 'passed checklist item'],
+    [checklist.filter(({ holds }) => holds === null).length, 'unverifiable checklist item'],
   ];
   const parts = counts.filter(([value]) => value > 0).map(([value, noun]) => pluralize(value, noun));
   return parts.length === 0 ? [] : [...wrapAnywhere(`--verbose shows ${formatList(parts)}.`, PAGE_WIDTH), ''];
@@ -169,7 +169,7 @@ function stepLines(
 
 function checklistLines(item: CheckedStatement): string[] {
   const lines = wrapAnywhere(`${plainStatement(item)} (${item.what})`, PAGE_WIDTH - INDENT);
-  return withLabelColumn(symbolOf(item.isSo), lines, INDENT);
+  return withLabelColumn(symbolOf(item.holds), lines, INDENT);
 }
 
 function verboseLines(report: RehearsalReport, paint: Paint): string[] {

@@ -24,8 +24,8 @@ function crashedText({ master, isPod }: MasterVerdict): string {
   return isPod ? `pod ${master} was killed` : `${master} crashed`;
 }
 
-export function fixText({ at, mend }: PermanentProblem): string {
-  return `Fix (${at.file}:${at.line}): ${mend}`;
+export function fixText({ at, fix }: PermanentProblem): string {
+  return `Fix (${at.file}:${at.line}): ${fix}`;
 }
 
 export function testOutcomeOf(

@@ -4,7 +4,7 @@ import { findLibrary } from '../../../../models/client/libraries/index.ts';
 import { adviceOn, howToExercise } from '../../../analysis/search/checkAdvice.ts';
 import type { OwnLibraryResult } from '../../../analysis/search/ownLibraries.ts';
 import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
-import type { Finding, SearchSummary } from '../../../analysis/search/search.ts';
+import type { SearchFinding, SearchSummary } from '../../../analysis/search/search.ts';
 import { isRequested, verdictOfSearch } from '../../../analysis/search/search.ts';
 import { type SearchPlan, titleOf } from '../../../analysis/search/searchPlan.ts';
 import { entryValue } from '../../../domain/scenario/timelineSyntax.ts';
@@ -15,7 +15,10 @@ import { type JunitCase, junitXml } from '../junit.ts';
 import { percentileText } from './measuredValues.ts';
 import { inconclusiveText } from './reportLayout.ts';
 
-function findSaved(saved: readonly SavedCounterexample[], finding: Finding): SavedCounterexample | undefined {
+function findSaved(
+  saved: readonly SavedCounterexample[],
+  finding: SearchFinding,
+): SavedCounterexample | undefined {
   return saved.find((each) => each.finding === finding);
 }
 
@@ -24,13 +27,13 @@ function commandText({ replayArgs }: SavedCounterexample): string {
   return shellCommand(replayArgs);
 }
 
-function tightestJson({ tally, check }: Finding) {
+function tightestJson({ tally, check }: SearchFinding) {
   if (tally.tightest === null) return null;
   const { index, boundMs, observedMs } = tally.tightest;
   return { index, boundMs, observedMs, formula: check.property?.formula ?? null };
 }
 
-function findingJson(finding: Finding, saved: SavedCounterexample | undefined) {
+function findingJson(finding: SearchFinding, saved: SavedCounterexample | undefined) {
   const { check, verdict, tally, atPercentile, median, worst } = finding;
   const counterexample = saved?.counterexample;
   return {
@@ -71,7 +74,7 @@ export function searchJson(
 ): string {
   // Scripts may read `laws` by position, and in 0.2.0 only pods had keeps-data.
   const hasPods = space.kind !== 'clusters' && space.base.scenario.deployment.kubernetes !== undefined;
-  const rank = ({ check }: Finding) => Number(!hasPods && check.name === 'keeps-data');
+  const rank = ({ check }: SearchFinding) => Number(!hasPods && check.name === 'keeps-data');
   const laws = search.findings
     .toSorted((a, b) => rank(a) - rank(b))
     .map((finding) => findingJson(finding, findSaved(saved, finding)));
@@ -95,11 +98,11 @@ export function searchJson(
 }
 
 /** One line that explains why a check failed. */
-function failureMessage(finding: Finding): string {
+function failureMessage(finding: SearchFinding): string {
   return finding.atPercentile === null ? (finding.counterexample!.violation ?? '') : percentileText(finding);
 }
 
-function testCase(finding: Finding, saved: SavedCounterexample | undefined): JunitCase {
+function testCase(finding: SearchFinding, saved: SavedCounterexample | undefined): JunitCase {
   const { check } = finding;
   const name = check.requirement === null ? `${titleOf(check)} (${check.name})` : check.name;
   if (finding.verdict === 'held') return { name, status: 'passed' };

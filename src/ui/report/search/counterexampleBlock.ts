@@ -4,7 +4,7 @@ import type { Finding as Cause } from '../../../analysis/explain/explanation.ts'
 import { adviceOn } from '../../../analysis/search/checkAdvice.ts';
 import { explainCounterexample } from '../../../analysis/search/counterexampleCauses.ts';
 import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
-import type { Finding } from '../../../analysis/search/search.ts';
+import type { SearchFinding } from '../../../analysis/search/search.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { phasesOf } from '../../../domain/metrics/failoverPhases.ts';
 import { isRepair, toRecordedAction } from '../../../domain/runResult/actions/classifyActions.ts';
@@ -109,7 +109,11 @@ function causeLines(cause: Cause): string[] {
   ];
 }
 
-function statisticsText(finding: Finding, { counterexample }: SavedCounterexample, plan: SearchPlan): string {
+function statisticsText(
+  finding: SearchFinding,
+  { counterexample }: SavedCounterexample,
+  plan: SearchPlan,
+): string {
   const { tally } = finding;
   const { shrinks, index } = counterexample;
   const frequency =
@@ -131,7 +135,7 @@ function block(label: string, texts: readonly string[]): string[] {
   return withLabelColumn(label, lines, LABEL_WIDTH).map((line) => `  ${line}`);
 }
 
-function bugNoticeLines({ check }: Finding): string[] {
+function bugNoticeLines({ check }: SearchFinding): string[] {
   return block('', check.property?.holds === true ? [SIMULATOR_BUG_NOTICE] : []);
 }
 

@@ -4,7 +4,7 @@ import { dependsOnFailedLookups } from '../../../analysis/clients/slowDns.ts';
 import { adviceOn } from '../../../analysis/search/checkAdvice.ts';
 import type { OwnLibraryResult } from '../../../analysis/search/ownLibraries.ts';
 import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
-import type { Finding, SearchSummary } from '../../../analysis/search/search.ts';
+import type { SearchFinding, SearchSummary } from '../../../analysis/search/search.ts';
 import { verdictOfSearch } from '../../../analysis/search/search.ts';
 import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { hasDefaultOptions, libraryLabel } from '../../../domain/clients/libraryChoice.ts';
@@ -49,20 +49,20 @@ function displayOf({ name, requirement }: Check): CheckDisplay {
 const LABEL_WIDTH = 30;
 const MIN_FIGURE_WIDTH = 8;
 
-function isWarning({ check, verdict, worst }: Finding): boolean {
+function isWarning({ check, verdict, worst }: SearchFinding): boolean {
   return verdict === 'held' && displayOf(check).warnsAboveZero && (worst?.value ?? 0) > 0;
 }
 
 const FIGURE_ROWS = ['takes-over', 'lost-writes', 'second-master'];
 
 /** The sort order of rows: failed checks, the main figures, thresholds, then the rest. */
-function sortRank({ verdict, check }: Finding): number {
+function sortRank({ verdict, check }: SearchFinding): number {
   if (verdict === 'falsified') return 0;
   if (FIGURE_ROWS.includes(check.name)) return 1;
   return check.requirement === null ? 3 : 2;
 }
 
-function markOf(finding: Finding, paint: Paint): string {
+function markOf(finding: SearchFinding, paint: Paint): string {
   const { verdict, check } = finding;
   if (verdict !== 'held') return verdict === 'falsified' ? paint.red('✗') : paint.dim('·');
   if (isWarning(finding)) return paint.yellow('!');
@@ -75,7 +75,7 @@ function cellsText(label: string, figures: readonly string[], width: number, fau
   return `${label.padEnd(LABEL_WIDTH)}${cells}  ${fault}`.trimEnd();
 }
 
-function figuresOf({ check, median, worst }: Finding): string[] {
+function figuresOf({ check, median, worst }: SearchFinding): string[] {
   const { show } = displayOf(check);
   // These figures have their median in a row of their own.
   const repeatsFigure = ['downtime', 'lostWrites'].includes(check.requirement?.expectation.kind ?? '');
@@ -84,7 +84,7 @@ function figuresOf({ check, median, worst }: Finding): string[] {
   );
 }
 
-function rowLines(finding: Finding, plan: SearchPlan, width: number, paint: Paint): string[] {
+function rowLines(finding: SearchFinding, plan: SearchPlan, width: number, paint: Paint): string[] {
   const { check, verdict, counterexample } = finding;
   const { label } = displayOf(check);
   const figures = figuresOf(finding);
@@ -102,7 +102,7 @@ function rowLines(finding: Finding, plan: SearchPlan, width: number, paint: Pain
 }
 
 /** What went wrong and under which fault, without a capital or a full stop. */
-export function failureText(finding: Finding, plan: SearchPlan): string {
+export function failureText(finding: SearchFinding, plan: SearchPlan): string {
   const { check, counterexample, atPercentile } = finding;
   const fault = counterexampleSummary(counterexample!, plan);
   if (atPercentile !== null) return `"${check.name}" is not met: ${percentileText(finding)}`;
@@ -143,8 +143,9 @@ function ownLibraryNotes({ application: { library }, failure }: OwnLibraryResult
 }
 
 /** The advice on the first failure. A loss of data is often accepted, so it must not hide an outage. */
-function failureNotes([first, second]: readonly Finding[], plan: SearchPlan): string[] {
-  const advice = ({ check, counterexample }: Finding) => adviceOn(check, counterexample!.prepared.scenario);
+function failureNotes([first, second]: readonly SearchFinding[], plan: SearchPlan): string[] {
+  const advice = ({ check, counterexample }: SearchFinding) =>
+    adviceOn(check, counterexample!.prepared.scenario);
   if (first!.check.name !== 'keeps-data' || second === undefined) return advice(first!);
   return [...advice(first!), [`Also, ${failureText(second, plan)}.`, ...advice(second)].join(' ')];
 }

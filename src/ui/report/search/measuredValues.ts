@@ -1,5 +1,5 @@
 /** Formats the measured values and percentiles of requirements. */
-import type { Finding } from '../../../analysis/search/search.ts';
+import type { SearchFinding } from '../../../analysis/search/search.ts';
 import type { Expectation } from '../../../domain/scenario/scenario.ts';
 import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts';
 import { formatDowntime, formatExactMs, formatMs, formatNumber } from '../../../util/text/format.ts';
@@ -22,7 +22,7 @@ export function measuredText(expectation: Expectation, value: number): string {
 }
 
 /** Formats the value at a requirement's percentile, with the limit. Empty for other checks. */
-export function percentileText({ check, atPercentile }: Finding): string {
+export function percentileText({ check, atPercentile }: SearchFinding): string {
   if (atPercentile === null || check.requirement === null) return '';
   const { expectation, percentile } = check.requirement;
   const limit = limitOf(expectation)!;

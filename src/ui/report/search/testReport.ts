@@ -1,7 +1,7 @@
 /** The terminal report of `sentinelsim test` for protocol properties and requirements. */
 
 import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
-import type { Finding, SearchSummary } from '../../../analysis/search/search.ts';
+import type { SearchFinding, SearchSummary } from '../../../analysis/search/search.ts';
 import { verdictOfSearch } from '../../../analysis/search/search.ts';
 import { formatExactMs, formatList, formatMs, formatNumber, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
@@ -10,23 +10,27 @@ import { labelledText, verdictLines, withKnownFailures } from '../screen.ts';
 import { measuredText, percentileText } from './measuredValues.ts';
 import { assembleReport, inconclusiveText, type ReportContext } from './reportLayout.ts';
 
-const MARKS: Readonly<Record<Finding['verdict'], string>> = { held: '✓', falsified: '✗', 'not tested': '·' };
+const MARKS: Readonly<Record<SearchFinding['verdict'], string>> = {
+  held: '✓',
+  falsified: '✗',
+  'not tested': '·',
+};
 const NAME_WIDTH = 33;
 const RUNS_WIDTH = 12;
 
-function colorOf(verdict: Finding['verdict'], paint: Paint): (text: string) => string {
+function colorOf(verdict: SearchFinding['verdict'], paint: Paint): (text: string) => string {
   if (verdict === 'held') return paint.green;
   return verdict === 'falsified' ? paint.red : paint.dim;
 }
 
 /** The indexes of the runs that {@link detailTexts} mentions. */
-export function reportedRunIndexes({ tally, atPercentile, worst, check }: Finding): number[] {
+export function reportedRunIndexes({ tally, atPercentile, worst, check }: SearchFinding): number[] {
   const atWorst = check.requirement === null ? null : worst;
   return [tally.first, tally.tightest, atPercentile ?? atWorst].flatMap((each) => each?.index ?? []);
 }
 
 /** The statistics shown next to the name of a check. */
-function detailTexts({ tally, atPercentile, ...finding }: Finding, seed: number): readonly string[] {
+function detailTexts({ tally, atPercentile, ...finding }: SearchFinding, seed: number): readonly string[] {
   const { violations, first, tightest } = tally;
   const parts: string[] = [];
   if (violations > 0)
@@ -46,7 +50,7 @@ function detailTexts({ tally, atPercentile, ...finding }: Finding, seed: number)
   return parts;
 }
 
-function findingLines(finding: Finding, seed: number, paint: Paint): string[] {
+function findingLines(finding: SearchFinding, seed: number, paint: Paint): string[] {
   const { check, verdict, tally } = finding;
   const runs = verdict === 'not tested' ? 'no run' : pluralize(tally.witnesses, 'run');
   const figures = `${runs.padStart(RUNS_WIDTH)}   `;
@@ -69,7 +73,7 @@ export interface PropertyReportContext extends ReportContext {
 }
 
 function verdictText({ findings, runs }: SearchSummary): string {
-  const named = (verdict: Finding['verdict']) => findings.filter((each) => each.verdict === verdict);
+  const named = (verdict: SearchFinding['verdict']) => findings.filter((each) => each.verdict === verdict);
   const [failed, passed, untested] = [named('falsified'), named('held'), named('not tested')];
   const inRuns = `in ${pluralize(runs, 'run')}`;
   const checks = pluralize(findings.length, 'check');
@@ -80,7 +84,7 @@ function verdictText({ findings, runs }: SearchSummary): string {
   return `${passed.length} of ${checks} passed ${inRuns}. No run exercised the other ${untested.length}; add runs or faults.`;
 }
 
-const ROW_ORDER: readonly Finding['verdict'][] = ['falsified', 'held', 'not tested'];
+const ROW_ORDER: readonly SearchFinding['verdict'][] = ['falsified', 'held', 'not tested'];
 
 export function searchReportText(
   search: SearchSummary,

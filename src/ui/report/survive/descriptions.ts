@@ -63,15 +63,17 @@ export const hasPods = ({ topology }: Survival) => topology.deployment.kubernete
 const keepsLastRdb = (survival: Survival) => survival.hasRdbOnlyServer && !hasPods(survival);
 
 function lostWritesText({ summary }: TableRow, survival: Survival): string {
-  const { emptied, rolledBack, inVain, runs, lostWrites } = summary;
+  const { emptied, rolledBack, splitBrainRuns, runs, lostWrites } = summary;
   const all = keepsLastRdb(survival) ? 'all since last RDB' : 'all data';
   if (emptied > 0) return emptied === runs ? all : `${all}, ${inRuns(emptied, summary)}`;
   if (rolledBack !== undefined)
     return rolledBack === runs
       ? 'all since last save'
       : `all since last save, ${inRuns(rolledBack, summary)}`;
-  if (inVain > 0)
-    return inVain === runs ? 'all after the fault' : `all after the fault, ${inRuns(inVain, summary)}`;
+  if (splitBrainRuns > 0)
+    return splitBrainRuns === runs
+      ? 'all after the fault'
+      : `all after the fault, ${inRuns(splitBrainRuns, summary)}`;
   const [from, to] = lostWrites;
   if (to === 0) return '0';
   return from === to ? formatNumber(to) : `${formatNumber(from)} to ${formatNumber(to)}`;

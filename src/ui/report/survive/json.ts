@@ -5,13 +5,14 @@ import { type Survival, survivalVerdictOf } from '../../../analysis/survive/surv
 import { withMaskedPasswords } from '../../../domain/clients/maskPasswords.ts';
 import { type KnownFailure, verdictFields } from '../../../domain/verdict/verdict.ts';
 import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
+import { withRenamedKey } from '../withRenamedKey.ts';
 
 function rowJson({ what, isSurvived, why, summary, failures }: SurvivalRow) {
   return {
     what,
     isSurvived,
     why,
-    ...summary,
+    ...withRenamedKey(summary, 'splitBrainRuns', 'inVain'),
     losses: failures.map(({ parts, form }) => ({
       form,
       parts: parts.map(({ kind, name }) => ({ kind, name })),

@@ -4,7 +4,7 @@ import { isLoopback } from '../network/address.ts';
 import type { ConnectionId, Host } from '../process.ts';
 import { type Accounts, isUnprotected } from './access.ts';
 
-export interface Door {
+export interface ListenerConfig {
   readonly bind: readonly string[];
   readonly protectedMode: boolean;
 }
@@ -14,21 +14,29 @@ const DENIED = errorReply(
 );
 
 /** Whether every address to listen on is one of the machine alone. */
-export function listensLocally({ bind }: Pick<Door, 'bind'>): boolean {
+export function listensLocally({ bind }: Pick<ListenerConfig, 'bind'>): boolean {
   return bind.length > 0 && bind.every((address) => isLoopback(address.replace(/^-/, '')));
 }
 
 /** Whether protected mode turns away whoever comes from another machine. */
-export function isProtected({ protectedMode }: Pick<Door, 'protectedMode'>, accounts: Accounts): boolean {
+export function isProtected(
+  { protectedMode }: Pick<ListenerConfig, 'protectedMode'>,
+  accounts: Accounts,
+): boolean {
   return protectedMode && isUnprotected(accounts);
 }
 
 /** Ends a connection from another machine, where the configuration lets nobody in from there. */
-export function turnsAway(door: Door, accounts: Accounts, host: Host, connection: ConnectionId): boolean {
+export function rejectRemoteConnection(
+  listener: ListenerConfig,
+  accounts: Accounts,
+  host: Host,
+  connection: ConnectionId,
+): boolean {
   if (isLoopback(host.peerAddress(connection))) return false;
-  const hears = !listensLocally(door);
-  if (hears && !isProtected(door, accounts)) return false;
-  if (hears) host.send(connection, DENIED);
+  const listensRemotely = !listensLocally(listener);
+  if (listensRemotely && !isProtected(listener, accounts)) return false;
+  if (listensRemotely) host.send(connection, DENIED);
   host.close(connection);
   return true;
 }

@@ -1,4 +1,4 @@
-/** A laboratory for the Sentinel model: real Sentinels with real or scripted neighbours, on the real engine. */
+/** A test harness for the Sentinel model: real Sentinels with real or scripted neighbours, on the real engine. */
 import type { Hello, Message, Reply, Request } from '../../models/commands.ts';
 import { HELLO_CHANNEL } from '../../models/commands.ts';
 import { setConditions } from '../../models/network/conditions.ts';
@@ -9,33 +9,33 @@ import type { Instance, Link, SentinelState } from '../../models/sentinel/state.
 import { type SentinelView, sentinelViews } from '../../models/sentinel/views.ts';
 import { World } from '../../src/engine/world.ts';
 import { type ActorState, type Answers, type Heard, pushHello } from './actor.ts';
-import { CLIENT, createWorld, type LabPlan } from './sentinelWorld.ts';
+import { CLIENT, createWorld, type HarnessPlan } from './sentinelWorld.ts';
 import { addressOf, fieldsOf, plain, portOf } from './wire.ts';
 
-export interface Said {
+export interface LoggedEvent {
   readonly atUs: number;
   readonly node: string;
   readonly event: string;
   readonly message: string;
 }
 
-export class Lab {
+export class SentinelHarness {
   readonly world: World;
-  /** Everything announced, in order. */
-  readonly said: Said[] = [];
+  /** All events, in order. */
+  readonly eventLog: LoggedEvent[] = [];
   private readonly indexByName: ReadonlyMap<string, number>;
 
-  constructor(plan: LabPlan | World) {
+  constructor(plan: HarnessPlan | World) {
     this.world = plan instanceof World ? plan : createWorld(plan);
     this.world.bus.on('announce', ({ atUs, node, event, message }) => {
-      this.said.push({ atUs, node, event, message });
+      this.eventLog.push({ atUs, node, event, message });
     });
     this.indexByName = new Map(this.world.plan.programs.map(({ name }, index) => [name, index]));
   }
 
-  /** A second lab at this instant, with a future of its own and nothing said yet. */
-  fork(): Lab {
-    return new Lab(this.world.fork());
+  /** A second harness at this instant, independent of this one, with an empty event log. */
+  fork(): SentinelHarness {
+    return new SentinelHarness(this.world.fork());
   }
 
   // --- Time ------------------------------------------------------------------------------------------------------
@@ -59,7 +59,7 @@ export class Lab {
   }
 
   /** Goes on until the node announces the event, from this instant on, in a line that contains `text`. */
-  untilSaid(node: string, event: string, text = '', limitMs = 120_000): Said {
+  untilEvent(node: string, event: string, text = '', limitMs = 120_000): LoggedEvent {
     const fromUs = this.nowUs;
     const found = () => this.lines(node, event, text).find(({ atUs }) => atUs >= fromUs);
     this.until(() => found() !== undefined, limitMs);
@@ -292,24 +292,24 @@ export class Lab {
     return redisView(this.world.state.processes[this.process(name)]!.state as RedisState);
   }
 
-  // --- What was said -------------------------------------------------------------------------------------------------
+  // --- The event log -------------------------------------------------------------------------------------------------
 
-  /** Forgets what was said. */
-  hush(): this {
-    this.said.length = 0;
+  /** Empties the event log. */
+  clearEvents(): this {
+    this.eventLog.length = 0;
     return this;
   }
 
   /** Names of the events that a node announced; only those given, if any are. */
   events(node: string, ...only: string[]): string[] {
-    return this.said
+    return this.eventLog
       .filter((line) => line.node === node && (only.length === 0 || only.includes(line.event)))
       .map(({ event }) => event);
   }
 
   /** Lines of one event. */
-  lines(node: string, event: string, text = ''): Said[] {
-    return this.said.filter(
+  lines(node: string, event: string, text = ''): LoggedEvent[] {
+    return this.eventLog.filter(
       (line) => line.node === node && line.event === event && line.message.includes(text),
     );
   }

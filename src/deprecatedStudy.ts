@@ -1,0 +1,33 @@
+/** Names that earlier releases exported from `study.ts`. */
+export type {
+  /** @deprecated Use `ExploreOptions`. */
+  ExploreOptions as Exploring,
+} from './analysis/study/explore.ts';
+export type {
+  /** @deprecated Use `JobExecutor`. */
+  JobExecutor as Player,
+} from './analysis/study/jobs.ts';
+export {
+  /** @deprecated Use `createLocalExecutor`. */
+  createLocalExecutor as onCores,
+} from './analysis/study/localExecutor.ts';
+export {
+  /** @deprecated Use `runJob`. */
+  runJob as playJob,
+} from './analysis/study/runJob.ts';
+export type {
+  /** @deprecated Use `YearFigureDescription`. */
+  YearFigureDescription as YearFigureWords,
+} from './analysis/study/studyResult.ts';
+export type {
+  /** @deprecated Use `DurationDistribution`. */
+  DurationDistribution as Length,
+} from './experiment/faults/durationDistributions.ts';
+export type {
+  /** @deprecated Use `RateScope`. */
+  RateScope as Per,
+  /** @deprecated Use `StudyFaultKind`. */
+  StudyFaultKind as MishapName,
+  /** @deprecated Use `YearlyFault`. */
+  YearlyFault as Fault,
+} from './experiment/faults/yearlyRates.ts';
