@@ -1,7 +1,7 @@
 /** The output buffer of a subscriber, and the `pubsub` class of `client-output-buffer-limit` (R-OBUF-2). */
 import type { Push } from '../commands.ts';
 import { entryOf } from '../connectionTable.ts';
-import type { ConnectionId, Host } from '../process.ts';
+import type { ConnectionId, Host, OutputFlow } from '../process.ts';
 import { log } from './log.ts';
 import { isOverLimit } from './outputLimit.ts';
 import type { OutputBuffer, RedisState } from './state.ts';
@@ -15,6 +15,11 @@ type Publication = Extract<Push, { kind: 'message' }>;
 const SOCKET_BYTES = 256 * 1024;
 /** The array, the word `message` and the lengths around a channel and a payload. */
 const FRAME_BYTES = 30;
+
+/** A host that was written for 0.2.0 has no `outputFlow`. */
+function flowOf(host: Host, connection: ConnectionId): OutputFlow {
+  return host.outputFlow?.(connection) ?? 'flowing';
+}
 
 export function sendToSubscriber(
   state: RedisState,
@@ -33,7 +38,7 @@ export function sendToSubscriber(
 
 /** Counts a message. False if the subscriber is disconnected instead. */
 function fitsBuffer(state: RedisState, host: Host, connection: ConnectionId, bytes: number): boolean {
-  const flow = host.outputFlow(connection);
+  const flow = flowOf(host, connection);
   const { hardBytes } = state.config.outputBufferLimits.pubsub;
   if (flow === 'flowing' && state.batch === null && (bytes < hardBytes || hardBytes === 0)) return true;
   // Redis writes nothing during a command, so a transaction or script can overrun even a fast subscriber.
@@ -76,7 +81,7 @@ function closeIfOverLimit(
 /** Once a second: the soft limit runs out without a further message too. */
 export function checkOutputBuffers(state: RedisState, host: Host): void {
   for (const [connection, buffer] of state.outputBuffers) {
-    if (host.outputFlow(connection) !== 'waiting') state.outputBuffers.delete(connection);
+    if (flowOf(host, connection) !== 'waiting') state.outputBuffers.delete(connection);
     else closeIfOverLimit(state, host, connection, buffer);
   }
 }

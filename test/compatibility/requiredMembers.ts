@@ -1,0 +1,74 @@
+/** Lists the required members of every object type that a program can reach from a package's exports. */
+import ts from 'typescript';
+
+/** Maps a type's name, or its path from a named type, to its required members. */
+export type RequiredMembers = Record<string, string[]>;
+
+export function requiredMembersOf(entryFiles: string[], options: ts.CompilerOptions): RequiredMembers {
+  const program = ts.createProgram(entryFiles, options);
+  const checker = program.getTypeChecker();
+  const isOwn = (symbol?: ts.Symbol) =>
+    symbol?.declarations?.some((node) => !node.getSourceFile().fileName.includes('/node_modules/'));
+  const isPublic = ({ name, valueDeclaration: node }: ts.Symbol) =>
+    !/^(?:#|__)/.test(name) &&
+    !(node && ts.getCombinedModifierFlags(node) & ts.ModifierFlags.NonPublicAccessibilityModifier);
+  const membersOf = (type: ts.Type) => type.getProperties().filter((each) => isOwn(each) && isPublic(each));
+  const variantOf = (type: ts.Type) =>
+    membersOf(type)
+      .map((member) => checker.getTypeOfSymbol(member))
+      .find((each) => each.isStringLiteral())?.value ?? membersOf(type)[0]?.name;
+
+  const pending = new Map<ts.Type, string>();
+  const add = (type: ts.Type, path: string) => {
+    const symbol = type.aliasSymbol ?? type.getSymbol();
+    const isGeneric = (type.aliasTypeArguments ?? (type as ts.TypeReference).typeArguments)?.length;
+    const isNamed = isOwn(symbol) && symbol!.flags & ts.SymbolFlags.Type && isPublic(symbol!) && !isGeneric;
+    // Generic methods create types without end.
+    if (!pending.has(type) && path.length < 150) pending.set(type, isNamed ? symbol!.name : path);
+  };
+  const exported = entryFiles
+    .flatMap((file) => checker.getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(file)!)!))
+    .map(
+      (each) =>
+        [each.name, each.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(each) : each] as const,
+    );
+  for (const [name, symbol] of exported) {
+    if (symbol.flags & ts.SymbolFlags.Type) add(checker.getDeclaredTypeOfSymbol(symbol), name);
+    if (symbol.flags & ts.SymbolFlags.Value) add(checker.getTypeOfSymbol(symbol), `typeof ${name}`);
+  }
+
+  const result: RequiredMembers = {};
+  const record = (name: string, type: ts.Type) => {
+    // Programs do not build instances of classes, nor the package's constants.
+    const isBuilt = !((type.getSymbol()?.flags ?? 0) & (ts.SymbolFlags.Class | ts.SymbolFlags.ObjectLiteral));
+    if (!isBuilt || type.isUnion() || membersOf(type).length === 0) return;
+    const required = membersOf(type).filter(({ flags }) => !(flags & ts.SymbolFlags.Optional));
+    result[name] = [...new Set([...(result[name] ?? []), ...required.map((each) => each.name)])].sort();
+  };
+  for (const [type, path] of pending) {
+    if (type.isUnion()) {
+      const objects = type.types.filter(({ flags }) => flags & ts.TypeFlags.StructuredType);
+      for (const each of objects) add(each, objects.length > 1 ? `${path}|${variantOf(each) ?? ''}` : path);
+    } else if (type.flags & ts.TypeFlags.StructuredType) {
+      record(path, type);
+      for (const member of membersOf(type)) add(checker.getTypeOfSymbol(member), `${path}.${member.name}`);
+      for (const { type: item } of checker.getIndexInfosOfType(type)) add(item, `${path}[]`);
+      for (const item of (type as ts.TypeReference).typeArguments ?? []) add(item, `${path}[]`);
+      for (const call of [...type.getCallSignatures(), ...type.getConstructSignatures()]) {
+        add(call.getReturnType(), `${path}()`);
+        for (const [i, each] of call.parameters.entries())
+          add(checker.getTypeOfSymbol(each), `${path}(${i})`);
+      }
+    }
+  }
+  // A renamed type is still compared under its deprecated name.
+  for (const [name, symbol] of exported)
+    if (symbol.flags & ts.SymbolFlags.Type) record(name, checker.getDeclaredTypeOfSymbol(symbol));
+  return result;
+}
+
+export function gainedMembers(released: RequiredMembers, current: RequiredMembers): string[] {
+  return Object.entries(released).flatMap(([type, members]) =>
+    (current[type] ?? []).filter((name) => !members.includes(name)).map((name) => `${type}.${name}`),
+  );
+}
