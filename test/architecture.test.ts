@@ -96,10 +96,12 @@ test('sibling folders form no import cycle', () => {
   expect(cyclic).toEqual([]);
 });
 
-test('an analysis imports no other analysis than explain', () => {
+test('an analysis imports no other analysis than explain and verdict, and verdict may import any', () => {
   const analysisOf = (file) => /^src\/analysis\/([^/]+)\//.exec(file)?.[1];
   const crossing = imports.filter(
-    ({ from, to }) => analysisOf(from) && ![undefined, 'explain', analysisOf(from)].includes(analysisOf(to)),
+    ({ from, to }) =>
+      ![undefined, 'verdict'].includes(analysisOf(from)) &&
+      ![undefined, 'explain', 'verdict', analysisOf(from)].includes(analysisOf(to)),
   );
   expect(crossing.map(asText)).toEqual([]);
 });

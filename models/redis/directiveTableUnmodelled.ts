@@ -35,16 +35,6 @@ const PORT = integer(0, 65_535);
 const PROTECTED = oneOf('no', 'yes', 'local');
 const SHUTDOWN_FLAGS: ValueType = { type: 'flags', words: ['default', 'save', 'nosave', 'now', 'force'] };
 
-/** Those that could change what the simulation shows, if they had an effect. */
-export const MISSED: ReadonlySet<string> = new Set([
-  'loadmodule',
-  'tls-port',
-  'tls-replication',
-  'repl-disable-tcp-nodelay',
-  'tcp-keepalive',
-  'maxmemory-clients',
-]);
-
 const GENERAL: readonly Directive[] = [
   immutable('daemonize', BOOLEAN, 'no'),
   immutable('supervised', oneOf('upstart', 'systemd', 'auto', 'no'), 'no'),

@@ -29,7 +29,7 @@ export async function verdictOfTest(path: string, flags: string[] = []) {
   const summary = await search(plan, options, stop.signal);
   const failed = summary.findings.find(({ verdict }) => verdict === 'falsified');
   return {
-    verdict: verdictOfSearch(summary),
+    verdict: verdictOfSearch(summary, []),
     runs: summary.runs,
     violation: failed?.counterexample.violation,
   };

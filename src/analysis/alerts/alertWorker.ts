@@ -6,6 +6,7 @@
 import { gapsEndingAfter, longestOutageMs } from '../../domain/metrics/writeOutage.ts';
 import { gapsOf } from '../../domain/runResult/measureClient.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { scriptAssumptionsOf } from '../../simulation/containers/containerRuntime.ts';
 import { writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
 import { evaluateRules, type FiredAlert, metricsUsedBy } from './firings.ts';
@@ -49,6 +50,7 @@ export interface AlertRunResult {
   /** Whether writes were still failing at the end of the run. */
   readonly isOpen: boolean;
   readonly endMs: number;
+  readonly scriptAssumptions: readonly string[];
 }
 
 function downtimeOf(
@@ -81,6 +83,7 @@ export function evaluateRun(
     late: isHealthy && isFirst ? findIdleWeekAlerts(evaluation, endMs, zeroUnixMs) : [],
     ...downtimeOf(simulation, application),
     endMs,
+    scriptAssumptions: scriptAssumptionsOf(simulation.cluster.world),
   };
 }
 

@@ -3,6 +3,7 @@
  * detects.
  */
 
+import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { checkStatusOf, decideVerdict, type Verdict } from '../../domain/verdict/verdict.ts';
 import { maxOf } from '../../util/extremes.ts';
 import { type AlertTimes, type MinMedianMax, summarizeAlertTimes } from './alertTimes.ts';
@@ -149,6 +150,9 @@ export function isAlerted({ told }: FaultVerdict, { runs }: AlertVerdicts): bool
 }
 
 /** Every fault must raise an alert in every run. */
-export function alertingVerdictOf(verdicts: AlertVerdicts): Verdict {
-  return decideVerdict(verdicts.faults.map((each) => ({ status: checkStatusOf(isAlerted(each, verdicts)) })));
+export function alertingVerdictOf(verdicts: AlertVerdicts, knownFailures: readonly KnownFailure[]): Verdict {
+  return decideVerdict(
+    verdicts.faults.map((each) => ({ status: checkStatusOf(isAlerted(each, verdicts)) })),
+    knownFailures,
+  );
 }

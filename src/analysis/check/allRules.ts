@@ -38,6 +38,7 @@ import { noDataVolume } from '../../input/lint/rules/noDataVolume.ts';
 import { noReplica } from '../../input/lint/rules/noReplica.ts';
 import { noRestartPolicy } from '../../input/lint/rules/noRestartPolicy.ts';
 import { noSentinel } from '../../input/lint/rules/noSentinel.ts';
+import { notChecked } from '../../input/lint/rules/notChecked.ts';
 import { noWriteFence } from '../../input/lint/rules/noWriteFence.ts';
 import { oneMachine } from '../../input/lint/rules/oneMachine.ts';
 import { openToNetwork } from '../../input/lint/rules/openToNetwork.ts';
@@ -105,6 +106,7 @@ export const LINT_RULES: readonly LintRule[] = [
   hookDoesNotFailOver,
   rollingUpdateTooFast,
   minReplicasTooHigh,
+  notChecked,
   settingWithoutEffect,
   slowerThanPromised,
   scaledByHand,

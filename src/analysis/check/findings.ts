@@ -1,5 +1,6 @@
 /** Runs all lint rules on a deployment and returns the findings, the most severe first. */
 
+import { notCheckedId } from '../../domain/deployment/allowedRules.ts';
 import type { FindingFault } from '../../input/lint/findingFault.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
 import type { Hit, Severity } from '../../input/lint/rule.ts';
@@ -24,7 +25,7 @@ function validateExtension(context: LintContext): void {
   const problems: Problems = [];
   const ids = LINT_RULES.map(({ id }) => id);
   for (const { id, at } of context.draft.allowed ?? []) {
-    if (ids.includes(id)) continue;
+    if (ids.includes(id) || id.startsWith(notCheckedId(''))) continue;
     const details = { found: id, expected: 'a rule of sentinelsim check', hint: typoSuggestion(id, ids) };
     addError(problems, at, `unknown rule ${id}`, details);
   }

@@ -67,6 +67,7 @@ export const LIVE_RULES: readonly LintRule[] = [
 /** The rules that need only the nodes that exist, or a line of the files. */
 const ABOUT_NODES = [
   'bad-directive',
+  'not-checked',
   'master-not-found',
   'no-replica',
   'single-replica',

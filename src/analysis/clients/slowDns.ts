@@ -4,9 +4,9 @@
  * (S-TILT-1, S-TILT-4).
  */
 
-import { isNumeric } from '../../../models/network/address.ts';
 import { CONTAINER_ADDRESS_ADVICE, POD_ADDRESS_ADVICE } from '../../domain/deployment/addressAdvice.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { dependsOnFailedLookups } from '../../domain/deployment/failedLookups.ts';
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import { crash, dnsFailure } from '../../experiment/faults/catalogue.ts';
 import { Experiment } from '../../experiment/runner/experiment.ts';
@@ -40,25 +40,6 @@ export function slowDnsWarning(deployment: Deployment): string | null {
   if (deployment.kubernetes !== undefined)
     return `The name of a pod that is gone does not resolve. If a failed lookup takes ${formatExactMs(lookupMs)}, no failover happens (in ${CRASH_TIMES_US.length} extra runs). Fix: ${POD_ADDRESS_ADVICE}`;
   return `Docker DNS drops a stopped container’s hostname. If a failed lookup takes ${formatExactMs(lookupMs)}, no failover happens (in ${CRASH_TIMES_US.length} extra runs). Fix: ${CONTAINER_ADDRESS_ADVICE}`;
-}
-
-/** True if a Sentinel looks up a hostname that stops resolving while its node is down. */
-export function dependsOnFailedLookups(deployment: Deployment): boolean {
-  const { containers, keepsNames = false, kubernetes } = deployment;
-  return (kubernetes !== undefined || (containers && !keepsNames)) && resolvesHostnames(deployment);
-}
-
-/**
- * True if a Sentinel resolves a hostname: that of a monitored master, or the master host in a replica's INFO.
- */
-function resolvesHostnames({ redis, sentinels }: Deployment): boolean {
-  const isHostname = (host: string | undefined) => host !== undefined && !isNumeric(host);
-  const replicatesByHostname = redis.some(({ config }) => isHostname(config.replicaof?.host));
-  return sentinels.some(
-    ({ config }) =>
-      config.resolveHostnames &&
-      (replicatesByHostname || config.masters.some(({ host }) => isHostname(host))),
-  );
 }
 
 /**

@@ -27,7 +27,7 @@ export function agreeingShare(measures: readonly ComparedMeasure[]): number {
 /** Passes if at least `leastPercent` percent of the measures agree. */
 export function comparisonVerdictOf(measures: readonly ComparedMeasure[], leastPercent: number): Verdict {
   const isMet = measures.length === 0 ? null : agreeingShare(measures) >= leastPercent / 100;
-  return decideVerdict([{ status: checkStatusOf(isMet) }]);
+  return decideVerdict([{ status: checkStatusOf(isMet) }], []);
 }
 
 /**

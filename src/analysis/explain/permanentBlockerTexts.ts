@@ -31,14 +31,10 @@ import {
 import { sentinelsReachableAsAnnounced } from '../../domain/deployment/addressResolution.ts';
 import type { Deployment, RedisNode } from '../../domain/deployment/deployment.ts';
 import { suggestMonitorLine } from '../../domain/deployment/monitorLine.ts';
+import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
 import { withCompatibleDirectiveNames } from '../../domain/deployment/versions.ts';
 import { addRightsText, type MissingRights, missingFailoverRights } from '../../input/lint/failoverRights.ts';
-import {
-  type MasterGroup,
-  masterGroupsOf,
-  orphanedReplicasOf,
-  replicationRootsOf,
-} from '../../simulation/run/masterGroups.ts';
+import { type MasterGroup, masterGroupsOf, orphanedReplicasOf } from '../../simulation/run/masterGroups.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { capitalize, spellCount } from '../../util/text/format.ts';
 import { type EventContext, findMonitoredMaster } from './eventContext.ts';

@@ -1,8 +1,11 @@
 /** Entry point of `rehearse`: runs a runbook against a simulated deployment and evaluates each step. */
 
 import { relative, resolve } from 'node:path';
+import { dependsOnFailedLookups } from '../../domain/deployment/failedLookups.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { notCheckedOf } from '../../domain/verdict/notChecked.ts';
+import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { type Assumptions, assumptionsOf } from '../../experiment/assumptions.ts';
 import { clusterSnapshotOf } from '../../experiment/host/containers/clusterSnapshot.ts';
 import { healthOf, type RunningContainer } from '../../experiment/host/containers/runningContainer.ts';
@@ -59,6 +62,9 @@ export interface RehearsalReport {
   readonly startsAsWritten: boolean;
   /** Null if nothing of the deployment could be simulated. */
   readonly assumptions: Assumptions | null;
+  /** True if a slow DNS failure, which is not simulated, could prevent a failover. */
+  readonly needsFastDns: boolean;
+  readonly notChecked: readonly KnownFailure[];
   readonly seed: number;
 }
 
@@ -183,6 +189,8 @@ export async function rehearse(
     simulatedMs: play?.simulatedMs ?? 0,
     startsAsWritten: rehearsal.startProblem === null,
     assumptions: prepared === undefined ? null : rehearsalAssumptionsOf(prepared),
+    needsFastDns: deployment !== undefined && dependsOnFailedLookups(deployment),
+    notChecked: deployment === undefined ? [] : notCheckedOf(deployment),
     seed,
   };
 }

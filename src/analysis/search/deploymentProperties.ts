@@ -82,9 +82,10 @@ function propertyOf(runs: SharedRuns, check: Check, checkIndex: number): fc.IPro
       isFirst: false,
     };
     if (!isFirst && (!verdict.witnessed || check.requirement?.percentile != null)) return;
-    const outcome = decideVerdict([
-      { status: checkStatusOf(verdict.witnessed ? verdict.violation === null : null) },
-    ]);
+    const outcome = decideVerdict(
+      [{ status: checkStatusOf(verdict.witnessed ? verdict.violation === null : null) }],
+      [],
+    );
     if (outcome === 'INCONCLUSIVE')
       throw new Error(`${check.name}: ${outcome}: no fault exercised it. ${howToExercise(check)}`);
     if (outcome === 'FAIL')

@@ -77,8 +77,7 @@ export function judgeCase(
     : first;
 }
 
-export interface SingleFaultResult {
-  readonly run: ArbitraryRun;
+export interface SingleFaultResult extends Pick<JudgedRun, 'run' | 'scriptAssumptions'> {
   /** The first built-in check that fails, as `what: detail`. */
   readonly violation: string | null;
   readonly downtimeMs: number;
@@ -93,10 +92,15 @@ export function judgeSingleFault(
   seed: number,
 ): SingleFaultResult {
   const questions = builtInChecksFor(base.scenario.deployment).map(({ name }) => name);
-  const { run, verdicts } = judgeCase(base, faultCase, seed, { questions, properties: [], requirements: [] });
+  const { run, verdicts, scriptAssumptions } = judgeCase(base, faultCase, seed, {
+    questions,
+    properties: [],
+    requirements: [],
+  });
   const measured = (name: string) => verdicts[questions.indexOf(name)]!.value;
   return {
     run,
+    scriptAssumptions,
     violation: verdicts.find(({ violation }) => violation !== null)?.violation ?? null,
     downtimeMs: measured('takes-over') ?? 0,
     lostWrites: measured('lost-writes') ?? null,

@@ -196,7 +196,7 @@ const STATUSES = { held: 'passed', falsified: 'failed', 'not tested': 'unexercis
 
 export function verdictOfSearch(
   { findings }: SearchSummary,
-  knownFailures: readonly KnownFailure[] = [],
+  knownFailures: readonly KnownFailure[],
 ): Verdict {
   const checks = findings.map(({ check, verdict }) => ({
     status: STATUSES[verdict],

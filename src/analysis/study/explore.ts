@@ -1,6 +1,7 @@
 /**
  * Runs a study: simulates the variants of a deployment under a year of faults, in batches, and ranks them.
  */
+
 import { setImmediate } from 'node:timers/promises';
 import { distFile } from '../../util/distFile.ts';
 import { AdaptiveSampler } from './adaptiveSampler.ts';
@@ -11,6 +12,7 @@ import { withoutPasswords } from './runJob.ts';
 import { measureSingleFaults } from './singleFaultFigures.ts';
 import type { Study } from './studyDefinition.ts';
 import type { Answer } from './studyResult.ts';
+import { withJudgedRecommendation } from './studyVerdict.ts';
 import { saveWorstRun } from './worstRun.ts';
 
 export interface ExploreOptions {
@@ -62,10 +64,11 @@ export async function* explore(study: Study, options: ExploreOptions = {}): Asyn
       if (!stop.aborted) candidate.singleFaults = measureSingleFaults(candidate.variant.scenario, study.seed);
     }
     const end = sampler.isConclusive ? 'firm' : stop.aborted ? 'stopped' : 'budget';
-    yield buildStudyResult(sampler, {
+    const answer = buildStudyResult(sampler, {
       end,
       worstRunOf: (candidate) => saveWorstRun(sampler, candidate, folder),
     });
+    yield await withJudgedRecommendation(answer, study, stop);
   } finally {
     if (options.player === undefined) await executor.close();
   }

@@ -3,7 +3,7 @@
  * HTML, Markdown, CSV) is built from this plain JSON data alone. Times are in ms. The interim results of a
  * running study have the same shape.
  */
-import type { Verdict } from '../../domain/verdict/verdict.ts';
+import type { KnownFailure, Verdict } from '../../domain/verdict/verdict.ts';
 import type { Assumptions } from '../../experiment/assumptions.ts';
 import type { YearFigure } from '../../experiment/runner/outcome.ts';
 
@@ -241,8 +241,10 @@ export interface Answer {
   readonly deployment: string;
   /** The summary, most important sentence first. The first gives the result, or calls it inconclusive. */
   readonly sentences: readonly string[];
-  /** Whether a variant meets the requirements. Null without requirements. */
+  /** Whether a variant meets the requirements. Null without requirements and known failures. */
   readonly verdict?: Verdict | null;
+  /** What fails or is not checked in the recommended variant. Only in the final result. */
+  readonly knownFailures?: readonly KnownFailure[];
   readonly decision: Decision;
   /** The numeric settings that the recommended variant raises or lowers. */
   readonly advice: readonly Advice[];

@@ -225,7 +225,7 @@ function withReason(row: SurvivalRow, base: Scenario, seed: number, runs: number
 /** Only single failures decide. Hardly any cluster survives every double failure. */
 export function survivalVerdictOf(
   survivals: readonly Scores[],
-  knownFailures?: readonly KnownFailure[],
+  knownFailures: readonly KnownFailure[],
 ): Verdict {
   const checks = survivals.map(({ one }) => ({ status: checkStatusOf(fatalCount(one) === 0) }));
   return decideVerdict(checks, knownFailures);

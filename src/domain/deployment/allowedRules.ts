@@ -40,3 +40,12 @@ export function howToAllowDataLoss(
     ? say(`add the line "# sentinelsim: allow ${DATA_LOSS_RULE}" to ${file}`)
     : say(`pass --set allow=${DATA_LOSS_RULE}`);
 }
+
+/** The rule for input that is not checked. `not-checked/ITEM` allows one item, and the rule's own id allows all. */
+export const NOT_CHECKED_RULE = 'not-checked';
+
+export const notCheckedId = (item: string): string => `${NOT_CHECKED_RULE}/${item}`;
+
+export function allowsNotChecked({ allow = [] }: Pick<Deployment, 'allow'>, item: string): boolean {
+  return allow.includes(NOT_CHECKED_RULE) || allow.includes(notCheckedId(item));
+}

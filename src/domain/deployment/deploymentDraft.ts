@@ -7,7 +7,8 @@ import type { Problems } from '../../util/parsing/problems.ts';
 import type { Snapshot } from '../liveState/snapshot.ts';
 import { type HostPort, resolveNode } from './addressResolution.ts';
 import type { AllowedRule } from './allowedRules.ts';
-import type { Deployment, RedisNode, SentinelNode, Wiring } from './deployment.ts';
+import type { ConfLine } from './confFile.ts';
+import type { Deployment, DirectivePositions, RedisNode, SentinelNode, Wiring } from './deployment.ts';
 import type { ProxyFrontend } from './proxy.ts';
 import type { DirectiveLines } from './redisConf.ts';
 import type { SentinelDirectiveLines } from './sentinelConf.ts';
@@ -74,4 +75,8 @@ export function serverNames(draft: DeploymentDraft): readonly string[] {
     ([alias, node]) => names.includes(node) && !alias.includes(node) && !CONTAINER_ID.test(alias),
   );
   return [...names, ...others.map(([alias]) => alias)];
+}
+
+export function directivePositionsOf(places: ReadonlyMap<string, ConfLine>): DirectivePositions {
+  return new Map([...places].map(([name, { at }]) => [name, at]));
 }

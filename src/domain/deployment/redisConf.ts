@@ -11,9 +11,8 @@ import {
   directiveNames,
   setDirective,
 } from '../../../models/redis/directives.ts';
-import { MISSED } from '../../../models/redis/directiveTableUnmodelled.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { addError, addNote, addWarning, MAX_ERRORS, type Problems } from '../../util/parsing/problems.ts';
+import { addError, addWarning, MAX_ERRORS, type Problems } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { applyUsers, type ServerKind } from './aclUsers.ts';
 import { checkBind } from './bindDirective.ts';
@@ -101,6 +100,7 @@ function applyLine(
   // A directive newer than the simulated version is stored but has no effect.
   if (isKnown === true && canonicalDirective(name) === null) {
     config.unmodelled[name] = args.join(' ');
+    directiveLines.set(name, line);
     return args.length > 0 ? null : BAD_DIRECTIVE;
   }
   // A command of a later version, or of a module, is not simulated under any name.
@@ -171,13 +171,6 @@ function reportForModule(
   }
 }
 
-function noteUnmodelled(directiveLines: DirectiveLines, problems: Problems): void {
-  for (const [directive, line] of directiveLines) {
-    if (!MISSED.has(directive)) continue;
-    addNote(problems, line.at, `${directive} has no effect in the simulation`, { found: line.text });
-  }
-}
-
 /** Whether a line declares a user. A bare `user` does not, and is rejected like any other invalid line. */
 function isUserLine({ words }: ConfLine): boolean {
   return words[0]!.text.toLowerCase() === 'user' && words.length > 1;
@@ -223,7 +216,6 @@ export function applyRedisLines(
     config.protectedMode = false;
   // Encryption is not simulated, so a TLS-only server is treated as listening on its TLS port.
   if (config.port === 0) config.port = Number(config.unmodelled['tls-port'] ?? 0);
-  noteUnmodelled(directiveLines, problems);
   for (const [user, line] of applyUsers(config, users, directiveLines.get('aclfile'), problems, serverKind)) {
     directiveLines.set(user, line);
   }

@@ -3,11 +3,12 @@
  * R-CONF-10).
  */
 
+import type { RedisConfig } from '../../../models/redis/config.ts';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
 import { SENTINEL_COMMANDS } from '../../../models/sentinel/commands/names.ts';
 import { defaultSentinelConfig, type SentinelConfig } from '../../../models/sentinel/config.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { addError, addNote, type Problems } from '../../util/parsing/problems.ts';
+import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { type ConfLine, TRAILING_COMMENT_HINT } from './confFile.ts';
 import { warnOfLookalikeWords } from './confLookalikes.ts';
@@ -25,6 +26,7 @@ import {
   UNRESOLVED,
 } from './sentinelMasters.ts';
 import type { ServerVersion } from './serverVersion.ts';
+import { reportUncheckedSentinelLines } from './uncheckedDirectives.ts';
 import { introducedIn, supportsName, toRedisDirectiveName } from './versionSupport.ts';
 import { isVersionAtLeast, resolvesHostnamesOnce } from './versions.ts';
 
@@ -126,7 +128,7 @@ function applyServerLines(
   directiveLines: SentinelDirectiveLines,
   problems: Problems,
   version: ServerVersion | undefined,
-): void {
+): RedisConfig {
   const server = defaultRedisConfig();
   server.port = draft.port;
   server.protectedMode = draft.protectedMode;
@@ -138,6 +140,7 @@ function applyServerLines(
   draft.bind = server.bind;
   draft.protectedMode = server.protectedMode;
   for (const [name, line] of serverLines) directiveLines.set(name, line);
+  return server;
 }
 
 /**
@@ -153,11 +156,7 @@ function checkRenamed(
   for (const line of lines) {
     const [directive, command] = line.words;
     if (directive!.text.toLowerCase() !== 'rename-command' || command === undefined) continue;
-    if (SENTINEL_COMMANDS.includes(command.text.toUpperCase())) {
-      addNote(problems, line.at, 'rename-command on a Sentinel has no effect in the simulation', {
-        found: line.text,
-      });
-    } else
+    if (!SENTINEL_COMMANDS.includes(command.text.toUpperCase()))
       reportRefusal(line, { error: 'No such command in rename-command', word: 1 }, draft, problems, version);
   }
 }
@@ -221,7 +220,7 @@ export function readSentinelLines(
 ): { readonly config: SentinelConfig; readonly places: SentinelDirectiveLines } {
   const draft: DraftSentinel = { ...defaultSentinelConfig(), masters: [] };
   const directiveLines: SentinelDirectiveLines = new Map();
-  applyServerLines(
+  const server = applyServerLines(
     draft,
     lines.filter((line) => !isSentinelLine(line)),
     directiveLines,
@@ -238,5 +237,6 @@ export function readSentinelLines(
   }
   if (resolvesHostnamesOnce(version)) draft.resolveHostnames = false;
   if (isVersionAtLeast(version, '7.2') || !isVersionAtLeast(version, '5.0')) dropAliasMarkers(draft);
+  reportUncheckedSentinelLines(server, directiveLines, problems);
   return { config: draft, places: directiveLines };
 }

@@ -1,12 +1,15 @@
 /** Adds a note for what a deployment's server versions do, or may do, that the simulation does not. */
 
 import { addNote } from '../../util/parsing/problems.ts';
+import { addNotChecked } from './coverage.ts';
 import type { RedisNode } from './deployment.ts';
 import type { DeploymentDraft, RedisDraft } from './deploymentDraft.ts';
 import { formatVersion, type ServerVersion, SIMULATED_VERSION } from './serverVersion.ts';
 import { isNewerThanKnown, seriesOf, serverHas } from './versions.ts';
 
 interface Difference {
+  /** The directive that causes it, or `version`. */
+  readonly item: string;
   readonly matters: (server: RedisDraft) => boolean;
   /** Completes "in Valkey 9.1, …". */
   readonly text: string;
@@ -17,21 +20,20 @@ const argumentOf = ({ places }: RedisDraft, directive: string) => places.get(dir
 /** All of these concern replication. */
 const DIFFERENCES: readonly Difference[] = [
   {
+    item: 'version',
     matters: ({ node }) => !serverHas(node.server, 'partialResyncAfterFailover'),
     text: 'every replica needs a full resync after a failover',
   },
   {
+    item: 'dual-channel-replication-enabled',
     matters: ({ node }) =>
       node.config.dualChannelReplicationEnabled && serverHas(node.server, 'savesRdbInThread'),
     text: 'a replica with dual-channel replication can exit if it loses its master while it loads the RDB',
   },
   {
+    item: 'repl-diskless-load',
     matters: (server) => /^flush/i.test(argumentOf(server, 'repl-diskless-load')),
     text: 'this repl-diskless-load empties a replica before it receives the RDB',
-  },
-  {
-    matters: ({ node }) => node.config.unmodelled['import-mode']?.toLowerCase() === 'yes',
-    text: 'import-mode stops expiry and eviction on a master',
   },
 ];
 
@@ -39,10 +41,11 @@ const versionOf = ({ server }: RedisNode) => server ?? SIMULATED_VERSION;
 const seriesText = (server: ServerVersion) => formatVersion(seriesOf(server));
 
 function addReplicationNotes({ redis, problems }: DeploymentDraft): void {
-  for (const { matters, text } of DIFFERENCES) {
-    const node = redis.find(matters)?.node;
-    if (node !== undefined)
-      addNote(problems, node.at, `not simulated: in ${formatVersion(versionOf(node))}, ${text}`);
+  for (const { item, matters, text } of DIFFERENCES) {
+    const server = redis.find(matters);
+    if (server === undefined) continue;
+    const { at } = server.places.get(item) ?? server.node;
+    addNotChecked(problems, at, item, `in ${formatVersion(versionOf(server.node))}, ${text}`);
   }
   // A server whose version is unknown may well have the same one as the others.
   const [first, ...others] = redis.map(({ node }) => node).filter(({ server }) => server !== undefined);

@@ -1,8 +1,9 @@
 /** Decides the verdict of every command and of the library. Callers supply codes; no text is inspected. */
+import type { Position } from '../../util/parsing/diagnostic.ts';
 
 /**
  * - `PASS`: everything asked for was measured and holds, and no failure is known.
- * - `WARN`: it holds, but a failure outside the question is known.
+ * - `WARN`: it holds, but a failure outside the question is known, or a part of the input is not checked.
  * - `FAIL`: something asked for does not hold.
  * - `INCONCLUSIVE`: something asked for by name was never exercised, or nothing was.
  */
@@ -18,12 +19,15 @@ export interface CheckOutcome {
 
 /** A failure that a command knows of, although it was not asked about it. */
 export interface KnownFailure {
-  /** `run`: a simulation showed it, but no check covers it. */
-  readonly source: 'check' | 'library' | 'snapshot' | 'run';
+  /** `run`: a simulation showed it, but no check covers it. `input`: a part of the input is not checked. */
+  readonly source: 'check' | 'library' | 'snapshot' | 'run' | 'input';
   /** The id of the rule or cause, or the name of the library. */
   readonly code: string;
   /** One sentence that names the failure, for the headline. */
   readonly text: string;
+  readonly at?: Position;
+  /** Only set for what is not checked: the id with which `allow` accepts it. */
+  readonly allow?: string;
 }
 
 /** `hasHeld` is null if nothing was measured. */
@@ -34,7 +38,7 @@ export function checkStatusOf(hasHeld: boolean | null): CheckStatus {
 
 export function decideVerdict(
   checks: readonly CheckOutcome[],
-  knownFailures: readonly KnownFailure[] = [],
+  knownFailures: readonly KnownFailure[],
 ): Verdict {
   if (checks.some(({ status }) => status === 'failed')) return 'FAIL';
   const unexercised = checks.filter(({ status }) => status === 'unexercised');

@@ -1,11 +1,12 @@
 /** The clients whose writes `sentinelsim test` measures. */
 
 import { serverBehind } from '../../domain/deployment/proxy.ts';
+import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
 import { EARLY_WRITES_FROM_US } from '../../domain/metrics/earlierWrites.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { type ClientPlan, type Scenario, startsNodes } from '../../domain/scenario/scenario.ts';
 import { failoverTestScenario, proxyClients } from '../../simulation/run/failoverTest.ts';
-import { firstMaster, masterGroupsOf, replicationRootsOf } from '../../simulation/run/masterGroups.ts';
+import { firstMaster, masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import { SECOND_US } from '../../util/time.ts';
 
 /** A slower writer could miss an outage. */

@@ -1,6 +1,7 @@
 /** The default runs of `sentinelsim test`: the single faults, with each promotable server as the master. */
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
 import { type Corner, cornersOf, inCorner } from '../../domain/deployment/timingCorners.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
@@ -9,7 +10,6 @@ import {
   firstMaster,
   type MasterGroup,
   masterGroupsOf,
-  replicationRootsOf,
 } from '../../simulation/run/masterGroups.ts';
 import type { ArbitraryRun } from '../arbitraries/printableRun.ts';
 import { RESTART_MS } from '../faults/catalogue.ts';

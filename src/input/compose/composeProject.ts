@@ -52,6 +52,8 @@ export interface ComposeService {
   readonly at: Position;
   /** The complete service definition, with variables substituted and in long syntax. */
   readonly yaml: YamlMapping;
+  /** The whole file, which defines the service's volumes and networks. */
+  readonly definitions: YamlMapping;
   /** Empty if the service has only `build`. */
   readonly image: string;
   readonly build: BuildConfig | null;

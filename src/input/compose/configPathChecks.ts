@@ -16,6 +16,7 @@ import {
 } from '../../containers/containerFiles.ts';
 import { type Image, runStepsText } from '../../containers/image.ts';
 import type { ConfLine } from '../../domain/deployment/confFile.ts';
+import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { isExecutable } from '../../util/parsing/readFiles.ts';
 
@@ -34,7 +35,7 @@ const WRITABLE_PATH = /^\/(?:tmp|var\/tmp|dev|data|bitnami|opt\/bitnami)(?:\/|$)
  * Whether the server's user lacks write permission for `path`. In the official images that user owns only
  * /data.
  */
-function isWriteDenied(
+export function isWriteDenied(
   { files, isRoot, owned = '/data' }: StartedServer,
   image: Image,
   path: string,
@@ -48,8 +49,8 @@ function isWriteDenied(
   return !isRoot && !isWritable && isRootOwned && !/\bch(?:own|mod)\b/.test(runStepsText(image));
 }
 
-/** The reason why the log file cannot be opened at `path`. Null if it can. */
-function logFileError(server: StartedServer, image: Image, path: string): string | null {
+/** The reason why a file cannot be created at `path`. Null if it can. */
+function newFileError(server: StartedServer, image: Image, path: string): string | null {
   try {
     checkWrite(server.files, path);
   } catch (error) {
@@ -109,9 +110,20 @@ export function reportUnusablePaths(
   const log = linesFor('logfile').at(-1);
   if (log !== undefined && log.words[1]!.text !== '') {
     const path = posix.resolve(folder, log.words[1]!.text);
-    const reason = mayExist(posix.dirname(path)) ? null : logFileError(server, image, path);
+    const reason = mayExist(posix.dirname(path)) ? null : newFileError(server, image, path);
     const hint = 'remove the line to log to docker logs, or use a file in /data';
     if (reason !== null) reportRejectedLine(log, `Can't open the log file: ${reason}`, hint, problems);
+  }
+  const socket = linesFor('unixsocket').at(-1);
+  if (socket !== undefined && socket.words[1]!.text !== '') {
+    const reason = newFileError(server, image, posix.resolve(folder, socket.words[1]!.text));
+    if (reason !== null)
+      addNotChecked(
+        problems,
+        socket.at,
+        'unixsocket',
+        `the server exits if it cannot create its unixsocket (${reason})`,
+      );
   }
   for (const line of lines) {
     const [first, directive, , path] = line.words.map(({ text }) => text);

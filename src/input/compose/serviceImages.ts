@@ -135,7 +135,10 @@ export function reportUnknownImages(
   if (ignored.length > 0) {
     const names = formatList(ignored.map(({ name }) => name));
     const text = `${names} ${ignored.length === 1 ? 'uses an unknown image and is' : 'use unknown images and are'} not simulated`;
-    addNote(problems, ignored[0]!.at, text, { found: ignored.map(({ image }) => image).join(', ') });
+    addNote(problems, ignored[0]!.at, text, {
+      found: ignored.map(({ image }) => image).join(', '),
+      notChecked: 'image',
+    });
   }
   return needed.map(({ name }) => name);
 }

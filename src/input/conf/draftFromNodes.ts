@@ -105,6 +105,7 @@ function warnOfAssumedNat(nodes: readonly DescribedNode[], hosts: Hosts, problem
     at,
     `${name} announces ${address} but listens on ${bound}; NAT between them is assumed`,
     {
+      notChecked: 'nat',
       hint: `without NAT, add --hosts ${forwarded.map((each) => `${each.name}=${each.bound}`).join(',')}`,
     },
   );

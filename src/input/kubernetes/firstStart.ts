@@ -1,10 +1,12 @@
 /** Starts the pods for the first time, and reads the servers and Sentinels that then run in them. */
+
 import { posix } from 'node:path';
 import type { ServiceDependency, StartedServer, StartResult } from '../../containers/container.ts';
 import { LineOrigins, type SourceLine } from '../../containers/lineOrigins.ts';
 import type { PodNetwork } from '../../containers/podNetwork.ts';
 import { startContainers } from '../../containers/start.ts';
 import { startedConfigOf } from '../../containers/startedConfig.ts';
+import { reportUncheckedVariables } from '../../containers/variableCoverage.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { addNote, hasErrors, type Problems } from '../../util/parsing/problems.ts';
 import type { YamlScalar } from '../../util/parsing/yamlTree.ts';
@@ -107,6 +109,7 @@ function readNode(
     commandAt,
     variableAt: (line: string) => (/^\s*(?:#|$)/.test(line) ? commandAt : origins.placeOf(line)),
   };
+  reportUncheckedVariables(image, Object.entries(definition.environment), () => definition.at, problems);
   return nodeOf({ service, image, server, positions }, problems);
 }
 

@@ -16,7 +16,7 @@ function isInside(path: string, folder: string): boolean {
 const CHMOD_WORLD_WRITABLE = /\bchmod\s+(?:-\w+\s+)*(?:[0-7]{2,3}[2367]\b|[ug]*[ao][ugo]*[+=]\w*w)/;
 
 /** Whether the image build or the container's start changes file owners or makes files writable by all. */
-function changesOwners({ image, instance, server }: NodeOrigin): boolean {
+export function changesOwners({ image, instance, server }: NodeOrigin): boolean {
   const { build } = instance.service;
   const dockerfile = build !== null && 'file' in build.dockerfile ? [build.dockerfile.file] : [];
   const texts = [...dockerfile, ...server.files.read].map((file) => {

@@ -1,11 +1,15 @@
 /** Reads which rules the user allows: `allow` keys, `--set allow=RULE` and `# sentinelsim: allow RULE`. */
+
 import {
   type AllowedRule,
   canDeclareCacheByComment,
   DATA_LOSS_RULE,
 } from '../../domain/deployment/allowedRules.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Setting } from '../../domain/deployment/loadOptions.ts';
+import { notCheckedOf } from '../../domain/verdict/notChecked.ts';
+import type { Position } from '../../util/parsing/diagnostic.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { readText } from '../../util/parsing/readFiles.ts';
 import { entriesOf, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
@@ -30,11 +34,11 @@ export function readAllowSettings(settings: readonly Setting[]): readonly Allowe
 }
 
 /** The numbers of the lines that have a comment which allows the rule. */
-export function allowCommentLines(file: string, id: string): readonly number[] {
+function allowCommentLines(file: string, id: string): readonly number[] {
   const opened = readText(file);
   if ('error' in opened) return [];
-  const pattern = new RegExp(`#\\s*sentinelsim: allow ${id}(?![\\w-])`);
-  return opened.text.split('\n').flatMap((line, index) => (pattern.test(line) ? index + 1 : []));
+  const idIn = (line: string) => /#\s*sentinelsim: allow ([\w./-]*\w)/.exec(line)?.[1];
+  return opened.text.split('\n').flatMap((line, index) => (idIn(line) === id ? index + 1 : []));
 }
 
 /** Replication spreads a loss to all servers, so this comment counts anywhere in the files of any of them. */
@@ -47,4 +51,21 @@ export function readCacheComments({ file, redis, sentinels }: DeploymentDraft): 
       at: { file: each, line, column: 1 },
     })),
   );
+}
+
+/** Adds the unchecked items that comments allow, because later steps no longer read the files. */
+export function withAllowComments(deployment: Deployment): Deployment {
+  const ids = notCheckedOf(deployment).flatMap(({ at, allow }) => {
+    const [rule, item] = allow!.split('/');
+    return isAllowedAt(at!, rule!, item && allow) ? allow! : [];
+  });
+  return ids.length === 0
+    ? deployment
+    : { ...deployment, allow: [...new Set([...(deployment.allow ?? []), ...ids])] };
+}
+
+/** Whether a comment on or above the line allows the rule, or a comment anywhere in the file allows `itemId`. */
+export function isAllowedAt({ file, line }: Position, rule: string, itemId?: string): boolean {
+  if (itemId !== undefined && allowCommentLines(file, itemId).length > 0) return true;
+  return allowCommentLines(file, rule).some((each) => each === line || each === line - 1);
 }

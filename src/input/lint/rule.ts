@@ -43,6 +43,8 @@ export interface Hit {
   /** Overrides the rule's default severity. */
   readonly severity?: Severity;
   readonly consequence?: Consequence;
+  /** An id that allows this hit without the other hits of its rule. */
+  readonly allowId?: string;
   /** Set if a run would not reproduce the problem, so that other commands must refuse the deployment. */
   readonly preventsSimulation?: boolean;
   /** Overrides the rule's generic fix. */
@@ -67,6 +69,7 @@ export const NOT_SIMULATED_REASONS = {
   harmless: 'It causes no write downtime and no lost writes.',
   'said-elsewhere': 'Another rule reports the effect of the missing setting.',
   'depends-on-the-line': 'It depends on the line, and other rules report the effect.',
+  'not-simulated': 'The simulator has no model of it.',
   'needs-an-intruder': 'It requires an attacker.',
   'until-somebody-comes': 'It lasts until manual recovery.',
   'at-the-start': 'It ends about a minute after startup.',

@@ -4,7 +4,7 @@ import { withCompatibleDirectiveNames } from '../../domain/deployment/versions.t
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import type { FindingFault, SimulatedCost } from './findingFault.ts';
 import type { LintContext } from './lintContext.ts';
-import { allowCommentLines } from './readAllowed.ts';
+import { isAllowedAt } from './readAllowed.ts';
 import {
   type Advice,
   defaultFixOf,
@@ -21,7 +21,7 @@ interface Repeat extends Pick<LintFinding, 'at' | 'message' | 'fix'> {
   readonly subjects: readonly string[];
 }
 
-export interface LintFinding extends Pick<Hit, 'consequence' | 'preventsSimulation'> {
+export interface LintFinding extends Pick<Hit, 'consequence' | 'allowId' | 'preventsSimulation'> {
   readonly rule: LintRule;
   readonly severity: Severity;
   readonly at: Position;
@@ -34,13 +34,6 @@ export interface LintFinding extends Pick<Hit, 'consequence' | 'preventsSimulati
   readonly fault: FindingFault | null;
   /** The simulated cost of `fault`. The name matches the key in the JSON output. */
   readonly played?: SimulatedCost;
-}
-
-/**
- * Whether `# sentinelsim: allow <rule>, <reason>` is at the end of the finding's line or on the line above.
- */
-function isSuppressedInline({ at, rule }: LintFinding): boolean {
-  return allowCommentLines(at.file, rule.id).some((line) => line === at.line || line === at.line - 1);
 }
 
 export interface LintResult {
@@ -88,6 +81,11 @@ export function runRules(
         }),
       ),
   );
-  const findings = all.filter((finding) => !allowed.has(finding.rule.id) && !isSuppressedInline(finding));
+  const findings = all.filter(
+    (finding) =>
+      !allowed.has(finding.rule.id) &&
+      !allowed.has(finding.allowId ?? finding.rule.id) &&
+      !isAllowedAt(finding.at, finding.rule.id, finding.allowId),
+  );
   return { findings, allowed: all.length - findings.length };
 }

@@ -1,4 +1,5 @@
 /** The rules that one config file settles, and the parts of other rules that it settles. */
+
 import { listensLocally } from '../../../models/acl/remoteAccess.ts';
 import { isLoopback, isNumeric } from '../../../models/network/address.ts';
 import type { ConfKind } from '../conf/singleConfFile.ts';
@@ -19,6 +20,7 @@ import { invisibleCharacter } from './rules/invisibleCharacter.ts';
 import { masterNotFound } from './rules/masterNotFound.ts';
 import { masterWithoutMasterauth } from './rules/masterWithoutMasterauth.ts';
 import { memoryLimit } from './rules/memoryLimit.ts';
+import { notChecked } from './rules/notChecked.ts';
 import { noWriteFence } from './rules/noWriteFence.ts';
 import { openToNetwork } from './rules/openToNetwork.ts';
 import { quorumOne } from './rules/quorumOne.ts';
@@ -133,6 +135,7 @@ function findQuorumOne(context: LintContext): Hit[] {
 /** One file can violate these rules, but cannot show that they hold. */
 export const PARTLY_JUDGED: readonly LintRule[] = [
   doesNotStart,
+  notChecked,
   settingWithoutEffect,
   memoryLimit,
   partOf(noWriteFence, findWritableReplica),

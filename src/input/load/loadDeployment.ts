@@ -13,9 +13,9 @@ import {
   settingSuggestion,
 } from '../../domain/deployment/changes.ts';
 import { checkStructure } from '../../domain/deployment/checkStructure.ts';
-import type { ConfLine } from '../../domain/deployment/confFile.ts';
-import type { Deployment, DirectivePositions, UsedLibrary } from '../../domain/deployment/deployment.ts';
+import type { Deployment, UsedLibrary } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { directivePositionsOf } from '../../domain/deployment/deploymentDraft.ts';
 import { checkFixedAddresses } from '../../domain/deployment/fixedAddresses.ts';
 import { readPlacement } from '../../domain/deployment/hostGroups.ts';
 import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
@@ -70,7 +70,14 @@ import { pinnedApplications } from '../lint/composeServices.ts';
 import { sharedSentinelIds } from '../lint/configPersistence.ts';
 import { type ComposeContext, createLintContext } from '../lint/lintContext.ts';
 import { reportLoadTimeFindings } from '../lint/loadTimeRules.ts';
-import { isAllowSetting, readAllowKey, readAllowSettings, readCacheComments } from '../lint/readAllowed.ts';
+import {
+  isAllowSetting,
+  readAllowKey,
+  readAllowSettings,
+  readCacheComments,
+  withAllowComments,
+} from '../lint/readAllowed.ts';
+import { uncheckedContainersOf } from '../lint/uncheckedContainers.ts';
 import { readFileWithBase, readFolder } from './chooseDeployment.ts';
 import type { FoundDeployment } from './foundDeployment.ts';
 import { reportIgnoredOptions } from './ignoredOptions.ts';
@@ -187,6 +194,7 @@ function readRelease(files: readonly ManifestFile[]): DeploymentSource | null {
     const command = `kubectl kustomize ${shellQuote(overlay)} | sentinelsim check -`;
     addWarning(draft.problems, at, `the patches of an overlay were not checked; run ${command}`, {
       rule: CHOICE_RULE,
+      notChecked: 'overlay',
     });
   }
   return { name, draft, containers: true };
@@ -273,10 +281,6 @@ export function readDeploymentSource(
     ...source,
     draft: { ...draftWithServer(withOriginalMasters(source.draft), options.change), allowed },
   };
-}
-
-function linesOf(places: ReadonlyMap<string, ConfLine>): DirectivePositions {
-  return new Map([...places].map(([name, { at }]) => [name, at]));
 }
 
 /** Applies the `--change` options to a deployment. */
@@ -393,10 +397,10 @@ function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deploym
   const ids = sharedSentinelIds(context);
   const deployment: Deployment = {
     name,
-    redis: redis.map(({ node, places }) => ({ ...node, lines: linesOf(places) })),
+    redis: redis.map(({ node, places }) => ({ ...node, lines: directivePositionsOf(places) })),
     sentinels: sentinels.map(({ node, places }) => {
       const config = { ...node.config, myId: ids.get(node.name) ?? node.config.myId };
-      return { ...node, config, lines: linesOf(places) };
+      return { ...node, config, lines: directivePositionsOf(places) };
     }),
     boxes: hostGroups,
     ...siteFields,
@@ -411,9 +415,9 @@ function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deploym
     ...(pinned.length === 0 ? {} : { pinned }),
     ...(proxies.length === 0 ? {} : { proxies }),
     ...allowField(draft.allowed),
-    notes: uniqueDiagnostics(problems),
+    notes: uniqueDiagnostics([...problems, ...uncheckedContainersOf(context)]),
   };
   // Remove nodes that do not start from the networks as well.
   const absent = [...wiring.networks.keys()].filter((node) => !names.includes(node));
-  return applyChanges(absent.reduce(withoutNode, deployment), options);
+  return withAllowComments(applyChanges(absent.reduce(withoutNode, deployment), options));
 }

@@ -3,6 +3,7 @@
 import { allowsDataLoss } from '../../domain/deployment/allowedRules.ts';
 import { type Deployment, maxMasterSetting } from '../../domain/deployment/deployment.ts';
 import { proxyNamed } from '../../domain/deployment/proxy.ts';
+import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
 import { hasLostEarlierWrites, STORED_AFTER_MS } from '../../domain/metrics/earlierWrites.ts';
 import { countElections } from '../../domain/metrics/elections.ts';
 import { lostWritesOf } from '../../domain/metrics/runMetrics.ts';
@@ -17,7 +18,7 @@ import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts'
 import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
 import { formatMs } from '../../util/text/format.ts';
 import { describeUnhealthyState } from './finalState.ts';
-import { configuredMastersOf, replicationRootsOf } from './masterGroups.ts';
+import { configuredMastersOf } from './masterGroups.ts';
 
 type CheckedRun = Omit<RunDocument, 'expectations'>;
 

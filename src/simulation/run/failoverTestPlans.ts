@@ -2,7 +2,8 @@
 
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { replacementMs } from '../../domain/deployment/podTimes.ts';
-import { configuredMastersOf, type MasterGroup, masterGroupsOf, replicationRootsOf } from './masterGroups.ts';
+import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
+import { configuredMastersOf, type MasterGroup, masterGroupsOf } from './masterGroups.ts';
 
 /** The minimum time that a master stays down. */
 const MIN_DOWN_MS = 30_000;

@@ -1,4 +1,5 @@
 /** Builds the run result of a simulation. */
+
 import type { SentinelDisk, SentinelState } from '../../../models/sentinel/index.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { failoversOf } from '../../domain/runResult/failovers.ts';
@@ -6,6 +7,7 @@ import { summarizeLostWrites } from '../../domain/runResult/lostWrites.ts';
 import { measureClient } from '../../domain/runResult/measureClient.ts';
 import type { RunAction, RunClient, RunDocument, RunEvent } from '../../domain/runResult/runDocument.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
 import { memoize } from '../../util/memoize.ts';
 import { VERSION } from '../../util/version.ts';
 import { runtimeOf } from '../containers/containerRuntime.ts';
@@ -175,6 +177,6 @@ function measureClients(
 }
 
 function unmodelledOf(scenario: Scenario): string[] {
-  const notes = scenario.deployment.notes.filter(({ severity }) => severity === 'note');
+  const notes = loadNotesOf(scenario.deployment).filter(({ severity }) => severity === 'note');
   return [...new Set(notes.map(({ message }) => message))];
 }

@@ -1,8 +1,8 @@
 /** Derives the replication topology of a deployment: which servers and Sentinels belong to which master. */
 /** A master, its replicas and the Sentinels that monitor it. */
 
-import { type HostPort, resolveNode } from '../../domain/deployment/addressResolution.ts';
 import type { Deployment, RedisNode } from '../../domain/deployment/deployment.ts';
+import { replicationRootsOf, serverAt } from '../../domain/deployment/replicationRoots.ts';
 import { memoize } from '../../util/memoize.ts';
 
 export interface MasterGroup {
@@ -16,48 +16,6 @@ export interface MasterGroup {
   /** The largest down-after-milliseconds among the group's Sentinels. */
   readonly downAfterMs: number;
 }
-
-/** Returns the server that a host and port in the configuration of node `from` lead to. */
-function serverAt(deployment: Deployment, endpoint: HostPort, from: string): string | undefined {
-  const { redis, sentinels } = deployment;
-  const name = resolveNode(endpoint, from, [...redis, ...sentinels], deployment);
-  return redis.find((node) => node.name === name)?.name;
-}
-
-/**
- * Maps each server in a `known-replica` line to that line's master. The Sentinel soon makes the server a
- * replica of that master.
- */
-function mastersByKnownReplica(deployment: Deployment): ReadonlyMap<string | undefined, string | undefined> {
-  return new Map(
-    deployment.sentinels.flatMap(({ name: from, config }) =>
-      config.masters.flatMap((master) =>
-        master.knownReplicas.map((known) => [
-          serverAt(deployment, known, from),
-          serverAt(deployment, master, from),
-        ]),
-      ),
-    ),
-  );
-}
-
-/** Maps each server to the server at the top of its replication chain. */
-export const replicationRootsOf = memoize((deployment: Deployment): ReadonlyMap<string, string> => {
-  const known = mastersByKnownReplica(deployment);
-  const upstream = new Map(
-    deployment.redis.map(({ name, config }) => [
-      name,
-      config.replicaof === null ? known.get(name) : serverAt(deployment, config.replicaof, name),
-    ]),
-  );
-  return new Map(
-    [...upstream.keys()].map((name) => {
-      let root = name;
-      for (let steps = 0; steps < upstream.size; steps++) root = upstream.get(root) ?? root;
-      return [name, root];
-    }),
-  );
-});
 
 /** Returns the servers that have no `replicaof` and that no Sentinel knows as a replica. */
 export function configuredMastersOf(deployment: Deployment): readonly string[] {

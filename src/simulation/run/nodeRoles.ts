@@ -4,11 +4,12 @@ import { type RedisState, redisView } from '../../../models/redis/index.ts';
 import { type SentinelState, sentinelViews } from '../../../models/sentinel/index.ts';
 import { groupsOf } from '../../domain/deployment/placement.ts';
 import { serverBehind } from '../../domain/deployment/proxy.ts';
+import { replicationRootsOf } from '../../domain/deployment/replicationRoots.ts';
 import type { ClientPlan, Target } from '../../domain/scenario/scenario.ts';
 import type { Process } from '../../engine/worldState.ts';
 import { reportedNodeAt } from './addressResolution.ts';
 import type { Cluster } from './cluster.ts';
-import { firstMaster, isAmbiguousMasterName, replicationRootsOf } from './masterGroups.ts';
+import { firstMaster, isAmbiguousMasterName } from './masterGroups.ts';
 import type { SimulationContext } from './simulationContext.ts';
 
 export function processOf(cluster: Cluster, name: string): Process {

@@ -55,7 +55,7 @@ export function unmetChecksOf(checks: readonly RunCheck[]): RunCheck[] {
 /** Null for a scenario without expectations. */
 export function runVerdictOf(
   checks: readonly CheckOutcome[],
-  knownFailures?: readonly KnownFailure[],
+  knownFailures: readonly KnownFailure[],
 ): Verdict | null {
   return checks.length === 0 ? null : decideVerdict(checks, knownFailures);
 }

@@ -3,7 +3,9 @@
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
-import type { Verdict } from '../../domain/verdict/verdict.ts';
+import { notCheckedOf } from '../../domain/verdict/notChecked.ts';
+import type { KnownFailure, Verdict } from '../../domain/verdict/verdict.ts';
+import { isScriptAssumption } from '../containers/containerRuntime.ts';
 import type { Cluster, SimulationMode } from './cluster.ts';
 import type { MasterVerdict, StepVerdict } from './failoverTestVerdicts.ts';
 import type { LazyDocument } from './lazyRunResult.ts';
@@ -13,10 +15,12 @@ import { Simulation } from './simulation.ts';
 export interface RunResult {
   readonly document: RunDocument;
   /**
-   * The verdict on this run's expectations and test steps; null if it has neither. Never `WARN`, because one run
-   * knows of no other failure. `simulate` always sets it.
+   * The verdict on this run's expectations and test steps; null if it has neither. `WARN` if they hold, but a
+   * part of the input is not checked. `simulate` always sets it.
    */
   readonly verdict?: Verdict | null;
+  /** What is not checked. `simulate` always sets it. */
+  readonly knownFailures?: readonly KnownFailure[];
   /** The verdicts of the built-in failover test, one per master. Empty if the test did not run. */
   readonly tests: readonly MasterVerdict[];
   /** The steps of the first entry of `tests`. Empty if the test did not run. */
@@ -63,5 +67,14 @@ export function simulate(
 ): RunResult {
   const run = simulateLazily(prepared, seed, mode, watch);
   const document = run.document.toPlain();
-  return { ...run, document, verdict: runVerdictOf(runChecksOf(document, run.tests)) };
+  const knownFailures = notCheckedOf(
+    prepared.scenario.deployment,
+    document.unmodelled.filter(isScriptAssumption),
+  );
+  return {
+    ...run,
+    document,
+    knownFailures,
+    verdict: runVerdictOf(runChecksOf(document, run.tests), knownFailures),
+  };
 }

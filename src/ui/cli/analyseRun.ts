@@ -6,12 +6,14 @@ import { waitSummaries } from '../../analysis/explain/clientWaitFinding.ts';
 import { evidenceOfRun } from '../../analysis/explain/evidence.ts';
 import { explainRun, whyNoFailover } from '../../analysis/explain/explain.ts';
 import type { NoFailover } from '../../analysis/explain/explanation.ts';
+import type { FurtherEvidence } from '../../analysis/verdict/runVerdict.ts';
 import { hasDefaultOptions } from '../../domain/clients/libraryChoice.ts';
 import { formOf } from '../../domain/clients/optionFixes.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { isNeverServed } from '../../domain/metrics/writeOutage.ts';
 import { sentinelLoginProblem } from '../../domain/scenario/clientCredentials.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { UNSIMULATED_SCRIPT } from '../../domain/verdict/notChecked.ts';
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';
 import { type Application, selectApplications } from '../../experiment/runner/applications.ts';
 import { isScriptAssumption } from '../../simulation/containers/containerRuntime.ts';
@@ -22,8 +24,6 @@ import { type PodRuns, podRunAssumptions, runDependenceOf } from '../report/run/
 import type { ReportContext } from '../report/run/reportContext.ts';
 import { clientArgs } from './arguments/deploymentOptions.ts';
 import type { RunRequest } from './arguments/runArguments.ts';
-import type { FurtherEvidence } from './furtherEvidence.ts';
-import { UNSIMULATED_SCRIPT } from './knownFailures.ts';
 import { suggestedCommand } from './suggestedCommand.ts';
 
 /** More libraries than this would crowd the generic client out of the footer. The table names them all. */

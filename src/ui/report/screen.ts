@@ -37,9 +37,12 @@ export function verdictLines(
 export function withKnownFailures(sentence: string, [first, ...others]: readonly KnownFailure[]): string {
   if (first === undefined) return sentence;
   const codes = [...new Set(others.map(({ code }) => code))].filter((code) => code !== first.code);
-  return [first.text, ...(codes.length === 0 ? [] : [`Also known: ${codes.join(', ')}.`]), sentence].join(
-    ' ',
-  );
+  return [
+    first.text,
+    ...(first.allow === undefined ? [] : [`To accept this, pass --set allow=${first.allow}.`]),
+    ...(codes.length === 0 ? [] : [`Also known: ${codes.join(', ')}.`]),
+    sentence,
+  ].join(' ');
 }
 
 /** A paragraph with a label in front, aligned with the footer. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { sha256 } from '../../../models/acl/sha256.ts';
-import { failuresKnownToCheck } from '../../../src/analysis/check/knownFailures.ts';
+import { knownFailuresOf } from '../../../src/analysis/verdict/knownFailures.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { diagnosticsOf } from '../../support/inputFiles.ts';
@@ -40,7 +40,7 @@ test.each([
 });
 
 test('a defect that no value of the Secret repairs is still found', () => {
-  const findings = failuresKnownToCheck(load({ '"masterauth $PASSWORD"': '' }));
+  const findings = knownFailuresOf(load({ '"masterauth $PASSWORD"': '' }));
   expect(findings.map(({ text }) => text).join()).toContain('masterauth');
 });
 
@@ -50,6 +50,6 @@ test.each([`>${PASSWORD}`, `#${sha256(PASSWORD)}`])(
     const values = `auth: { existingSecret: login }
 sentinel: { enabled: true, downAfterMilliseconds: 5000 }
 commonConfiguration: "appendonly yes\\nuser default on ${rule} ~* &* +@all"`;
-    expect(failuresKnownToCheck(prepare(manifestFile(values)))).toEqual([]);
+    expect(knownFailuresOf(prepare(manifestFile(values)))).toEqual([]);
   },
 );

@@ -3,9 +3,9 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { checkDeployment } from '../../../src/analysis/check/findings.ts';
-import { failuresKnownToCheck } from '../../../src/analysis/check/knownFailures.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { explainRun } from '../../../src/analysis/explain/explain.ts';
+import { knownFailuresOf } from '../../../src/analysis/verdict/knownFailures.ts';
 import { formatEndpoint } from '../../../src/domain/liveState/liveState.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { loginsFrom, parseClusterUrl } from '../../../src/input/snapshot/connectionOptions.ts';
@@ -146,5 +146,5 @@ test.each([
   cluster.servers[0].config.masterauth = masterauth;
   const prepared = prepare(save(cluster));
   expect(simulate(prepared, 1).verdict).toBe(verdict);
-  expect(failuresKnownToCheck(prepared).some(({ code }) => code === 'live-settings')).toBe(isKnown);
+  expect(knownFailuresOf(prepared).some(({ code }) => code === 'live-settings')).toBe(isKnown);
 });

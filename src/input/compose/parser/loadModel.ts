@@ -22,7 +22,7 @@ function checkPaths(
   const cyclic = paths.find((path) => ancestors.includes(textOf(path)));
   if (remote !== undefined) {
     const found = textOf(remote);
-    addWarning(problems, remote.at, 'this remote include is skipped', { found });
+    addWarning(problems, remote.at, 'this remote include is skipped', { found, notChecked: 'include' });
   } else if (cyclic !== undefined) {
     const found = [...ancestors, textOf(cyclic)].join(' -> ');
     addError(problems, item.at, 'the include entries form a cycle', { found });

@@ -184,6 +184,7 @@ export function readService(
     name,
     at,
     yaml: service,
+    definitions: context.model,
     image,
     build,
     entrypoint: readCommandArgs(child(service, 'entrypoint'), context),

@@ -18,6 +18,8 @@ export interface CheckRequest extends LoadOptions, VerboseOption {
   readonly format: (typeof FORMATS)[number];
   /** Lowest severity that makes the exit status 1. */
   readonly failOn: (typeof FAIL_ON)[number];
+  /** Set unless `--fail-on` was given. What is not checked then does not change the exit status. */
+  readonly hasDefaultFailOn?: true;
   /** Print findings of severity `note` in full. */
   readonly notes?: true;
   readonly fix?: true;
@@ -42,7 +44,8 @@ To suppress a rule, list it in the Compose file, or put a comment on or above th
   x-sentinelsim: { allow: [one-machine] }
   # sentinelsim: allow no-write-fence, this is a cache
 
-Exit status: 0 passed; 1 a finding reached --fail-on; 2 invalid input; 70 internal error.`;
+Exit status: 0 passed; 1 a finding reached --fail-on; 2 invalid input; 70 internal error.
+A not-checked finding changes it only if --fail-on is given.`;
 
 interface CheckOptions extends Partial<Omit<CheckRequest, 'command'>> {
   readonly json?: true;
@@ -69,7 +72,7 @@ export function registerCheck(program: Command, accept: (request: CheckRequest) 
     )
     .option('--no-color', 'disable colour (same as NO_COLOR)')
     .addHelpText('after', EXAMPLES)
-    .action((target: string | undefined, { json, ...options }: CheckOptions) => {
+    .action((target: string | undefined, { json, ...options }: CheckOptions, command: Command) => {
       const format = json ? 'json' : options.format;
       if (options.fix && format !== 'text')
         throw new UsageError('error: --fix cannot be combined with --format or --json');
@@ -81,6 +84,7 @@ export function registerCheck(program: Command, accept: (request: CheckRequest) 
         ...withTarget(target, options, 'sentinelsim check --help'),
         command: 'check',
         format,
+        ...(command.getOptionValueSource('failOn') === 'default' && { hasDefaultFailOn: true }),
       } as CheckRequest);
     });
 }

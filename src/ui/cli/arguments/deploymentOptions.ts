@@ -1,6 +1,6 @@
 /** Options shared by all commands that take a deployment. */
 
-import { type Command, InvalidArgumentError } from 'commander';
+import { type Command, InvalidArgumentError, Option } from 'commander';
 import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
 import type { Change } from '../../../domain/deployment/changes.ts';
 import type { Hosts, LoadOptions, Setting } from '../../../domain/deployment/loadOptions.ts';
@@ -132,4 +132,8 @@ export interface VerboseOption {
 /** `detail` names what the flag adds to the default report. */
 export function addVerboseOption(command: Command, detail: string): Command {
   return command.option('-v, --verbose', `also show ${detail}`);
+}
+
+export function failOnOption(): Option {
+  return new Option('--fail-on <level>', 'with warning, WARN exits with 1').choices(['error', 'warning']);
 }

@@ -1,7 +1,8 @@
 /** Finds the flags that have no effect whatever the target, mostly because of other flags. */
+
 import type { Command } from 'commander';
-import { MISSED } from '../../../../models/redis/directiveTableUnmodelled.ts';
 import type { Change } from '../../../domain/deployment/changes.ts';
+import { SERVER_DIRECTIVE_COVERAGE } from '../../../domain/deployment/directiveCoverage.ts';
 import { reportIgnoredFlags } from '../../../util/parsing/ignoredFlags.ts';
 
 /** With `flag`, the flags of `ignores` have no effect, or all but those of `keeps`. */
@@ -66,7 +67,9 @@ function report(command: Command, texts: ReadonlyMap<string, ReadonlySet<unknown
   }
   const changes: readonly Change[] = command.getOptionValue('change') ?? [];
   reportIgnoredFlags(
-    changes.flatMap(({ name }) => (MISSED.has(name) ? `--change ${name}` : [])),
+    changes.flatMap(({ name }) =>
+      SERVER_DIRECTIVE_COVERAGE.get(name)?.class === 'irrelevant' ? `--change ${name}` : [],
+    ),
     'in the simulation',
   );
   for (const flag of given) {

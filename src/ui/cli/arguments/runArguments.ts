@@ -1,6 +1,8 @@
 /** The arguments of `sentinelsim run`. */
+
 import { type Command, Option } from 'commander';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
+import type { FailOnOption } from '../exitStatus.ts';
 import { UsageError } from '../usageError.ts';
 import {
   addClientOption,
@@ -8,6 +10,7 @@ import {
   addFaultOption,
   addVerboseOption,
   type ClientOption,
+  failOnOption,
   labOptionConflict,
   withTarget,
 } from './deploymentOptions.ts';
@@ -15,7 +18,7 @@ import { FAULT_HELP, settingsHelp, TARGETS_HELP } from './helpTopics.ts';
 import { integerParser, MAX_SEED, parseRunCount } from './integerOptions.ts';
 
 /** The parsed arguments of `run`. As in all requests, options without a default are absent unless given. */
-export interface RunRequest extends LoadOptions, ClientOption {
+export interface RunRequest extends LoadOptions, FailOnOption, ClientOption {
   readonly command: 'run';
   readonly target: string;
   readonly seed: number;
@@ -71,6 +74,7 @@ export function registerRun(program: Command, accept: (request: RunRequest) => v
     .addOption(
       new Option('--trace <what>', 'print every network message instead of the report').choices(['messages']),
     )
+    .addOption(failOnOption())
     .option('--no-color', 'disable colour (same as NO_COLOR)')
     .addHelpText('after', EXAMPLES)
     .action((target: string | undefined, options: Omit<RunRequest, 'command' | 'target'>) => {

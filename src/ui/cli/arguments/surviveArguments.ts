@@ -1,18 +1,21 @@
 /** The argument specification of `sentinelsim survive`. */
+
 import type { Command } from 'commander';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
+import type { FailOnOption } from '../exitStatus.ts';
 import {
   addClientOption,
   addDeploymentOptions,
   addVerboseOption,
   type ClientOption,
+  failOnOption,
   type VerboseOption,
   withTarget,
 } from './deploymentOptions.ts';
 import { settingsHelp } from './helpTopics.ts';
 import { defaultRunsField, parseFirstSeed, parseRunCount } from './integerOptions.ts';
 
-export interface SurviveRequest extends LoadOptions, ClientOption, VerboseOption {
+export interface SurviveRequest extends LoadOptions, FailOnOption, ClientOption, VerboseOption {
   readonly command: 'survive';
   readonly target: string;
   /** Number of runs per failure. */
@@ -62,6 +65,7 @@ export function registerSurvive(program: Command, accept: (request: SurviveReque
     .option('--seed <n>', 'seed of the first run of each failure', parseFirstSeed, 1)
     .option('--json', 'print the result as JSON')
     .option('--html <file>', 'also write an HTML report with a map of the hosts')
+    .addOption(failOnOption())
     .option('--no-color', 'disable colour (same as NO_COLOR)')
     .addHelpText('after', EXAMPLES)
     .action(

@@ -4,6 +4,7 @@ import { type Command, InvalidArgumentError } from 'commander';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import { LIMITS } from '../../../util/limits.ts';
 import { describeInvalidDuration, parseDuration } from '../../../util/text/durations.ts';
+import type { FailOnOption } from '../exitStatus.ts';
 import { UsageError } from '../usageError.ts';
 import {
   addClientOption,
@@ -11,6 +12,7 @@ import {
   addVerboseOption,
   type ClientOption,
   collectRepeated,
+  failOnOption,
   labOptionConflict,
   type VerboseOption,
   withTarget,
@@ -18,7 +20,7 @@ import {
 import { settingsHelp, TARGETS_HELP } from './helpTopics.ts';
 import { integerParser, parseFirstSeed, parseRunCount } from './integerOptions.ts';
 
-export interface TestRequest extends LoadOptions, ClientOption, VerboseOption {
+export interface TestRequest extends LoadOptions, FailOnOption, ClientOption, VerboseOption {
   readonly command: 'test';
   readonly target: string;
   /** Only describe the properties named by `--property`; run nothing. */
@@ -123,6 +125,7 @@ export function registerTest(program: Command, accept: (request: TestRequest) =>
     .option('--junit <file>', 'also write a JUnit report')
     .option('--out <folder>', 'folder for the failing and worst runs', 'found')
     .option('--quiet', 'print only failures')
+    .addOption(failOnOption())
     .option('--no-color', 'disable colour (same as NO_COLOR)')
     .addHelpText('after', EXAMPLES)
     .action(

@@ -21,9 +21,12 @@ import type { RuleSet } from '../../../analysis/alerts/rules/rule.ts';
 import { sampleFaults } from '../../../analysis/alerts/sampleFaults.ts';
 import { hasSidecarExporter } from '../../../analysis/alerts/sidecarExporters.ts';
 import { alertingVerdictOf, assessAlerts, type FaultResults } from '../../../analysis/alerts/verdicts.ts';
+import { knownFailuresOf } from '../../../analysis/verdict/knownFailures.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { exceededLimitOf } from '../../../domain/scenario/scenarioLimits.ts';
 import { totalCpuMsOf } from '../../../domain/scenario/workload.ts';
+import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
+import { verdictFields } from '../../../domain/verdict/verdict.ts';
 import { assumptionsOfRun } from '../../../experiment/assumptions.ts';
 import { inProcessMsFor, Workers } from '../../../experiment/pool/workers.ts';
 import { prepare } from '../../../input/load/prepare.ts';
@@ -199,14 +202,24 @@ function scenarioReport(
   return [text, EXIT_OK];
 }
 
-function faultsReport({ json }: AlertsRequest, results: FaultResults, view: AlertView): Report {
+function faultsReport(
+  { json }: AlertsRequest,
+  results: FaultResults,
+  view: AlertView,
+  knownFailures: readonly KnownFailure[],
+): Report {
   const book = view.ruleSet;
   const verdicts = assessAlerts(results, book);
-  const verdict = alertingVerdictOf(verdicts);
+  const verdict = alertingVerdictOf(verdicts, knownFailures);
   const { useful, ...rest } = verdicts;
   const text = json
-    ? JSON.stringify({ verdict, ...rest, useful: Object.fromEntries(useful), unjudged: book.unjudged })
-    : faultAlertsText(verdicts, view);
+    ? JSON.stringify({
+        ...verdictFields(verdict, knownFailures),
+        ...rest,
+        useful: Object.fromEntries(useful),
+        unjudged: book.unjudged,
+      })
+    : faultAlertsText(verdicts, view, knownFailures);
   return [text, verdict === 'FAIL' ? EXIT_FAILED : EXIT_OK];
 }
 
@@ -281,7 +294,12 @@ export async function alertsCommand(
     paint: createPaint(output.colour),
   };
   const [text, status] = isDeployment
-    ? faultsReport(request, byFault, view)
+    ? faultsReport(
+        request,
+        byFault,
+        view,
+        knownFailuresOf(prepared, { scriptAssumptions: results.flatMap((each) => each.scriptAssumptions) }),
+      )
     : scenarioReport(request, results, view);
   printText(output, text);
   return status;

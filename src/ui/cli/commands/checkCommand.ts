@@ -13,6 +13,7 @@ import { loadLintContext } from '../../../analysis/check/loadLintContext.ts';
 import { timingDependenceOfFindings } from '../../../analysis/check/simulateCost.ts';
 import { checkSingleFile, type SingleFileScope } from '../../../analysis/check/singleFile.ts';
 import { notJudgedIn } from '../../../analysis/check/snapshotRules.ts';
+import { NOT_CHECKED_RULE } from '../../../domain/deployment/allowedRules.ts';
 import { verdictOfFindings } from '../../../domain/verdict/verdict.ts';
 import { confKindOf } from '../../../input/conf/singleConfFile.ts';
 import type { LintContext } from '../../../input/lint/lintContext.ts';
@@ -53,7 +54,8 @@ const isOnGitHub = () => process.env.GITHUB_ACTIONS === 'true';
 
 /** What was read. For pods, that includes warnings that no rule reports, such as a value that is not simulated. */
 function choicesOf({ problems, draft }: LintContext): readonly Diagnostic[] {
-  const isUnreported = ({ rule, severity }: Diagnostic) => rule === undefined && severity === 'warning';
+  const isUnreported = ({ rule, severity, notChecked }: Diagnostic) =>
+    rule === undefined && severity === 'warning' && notChecked === undefined;
   return problems.filter(
     (each) => each.rule === CHOICE_RULE || (draft.kubernetes !== undefined && isUnreported(each)),
   );
@@ -196,11 +198,12 @@ async function offerFixes(
 
 const SEVERITY_ORDER: readonly Severity[] = ['note', 'warning', 'error'];
 
-function statusOf({ findings }: LintResult, { failOn }: CheckRequest): number {
+function statusOf({ findings }: LintResult, { failOn, hasDefaultFailOn }: CheckRequest): number {
   if (failOn === 'never') return EXIT_OK;
   const isFailing = ({ severity }: { severity: Severity }) =>
     SEVERITY_ORDER.indexOf(severity) >= SEVERITY_ORDER.indexOf(failOn);
-  return findings.some(isFailing) ? EXIT_FAILED : EXIT_OK;
+  const counted = findings.filter(({ rule }) => !hasDefaultFailOn || rule.id !== NOT_CHECKED_RULE);
+  return counted.some(isFailing) ? EXIT_FAILED : EXIT_OK;
 }
 
 /** Debounce delay, because editors save a file in several steps. */

@@ -13,6 +13,7 @@ import type { Answer } from '../../../analysis/study/studyResult.ts';
 import { assertStudySize, variantCountOf } from '../../../analysis/study/studySize.ts';
 import { maskPasswordsIn } from '../../../domain/clients/maskPasswords.ts';
 import { type LoadOptions, loadOptionsToArgs } from '../../../domain/deployment/loadOptions.ts';
+import { loadNotesOf } from '../../../domain/verdict/notChecked.ts';
 import { PRESETS } from '../../../experiment/faults/yearlyRates.ts';
 import { assertWritableFolder } from '../../../util/files/folders.ts';
 import { assertWritableFile, writeFile } from '../../../util/files/writeFiles.ts';
@@ -183,7 +184,8 @@ function printDeploymentWarnings(
 ): string[] {
   const printed: string[] = [];
   const noted = sources.flatMap((source) => {
-    const notes = variants.find(({ path }) => path === source.path)?.scenario.deployment.notes ?? [];
+    const variant = variants.find(({ path }) => path === source.path);
+    const notes = variant === undefined ? [] : loadNotesOf(variant.scenario.deployment);
     return notes.length === 0 ? [] : [{ ...source, notes }];
   });
   for (const [index, { path, reading, notes }] of noted.entries()) {

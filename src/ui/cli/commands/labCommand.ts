@@ -1,6 +1,7 @@
 /** `sentinelsim lab`: loads the target, then serves or exports the lab page for it. */
 
 import { loadOptionsToArgs } from '../../../domain/deployment/loadOptions.ts';
+import { loadNotesOf } from '../../../domain/verdict/notChecked.ts';
 import { reportIgnoredOptions } from '../../../input/load/ignoredOptions.ts';
 import { prepare } from '../../../input/load/prepare.ts';
 import { simulate } from '../../../simulation/run/simulate.ts';
@@ -60,7 +61,7 @@ function loadInput(target: string, request: LabRequest, output: Output): PageInp
   }
   const load = (path: string) => {
     const prepared = prepare(path, request);
-    printConfigWarnings(output, prepared.scenario.deployment.notes, path, true, request);
+    printConfigWarnings(output, loadNotesOf(prepared.scenario.deployment), path, true, request);
     return prepared;
   };
   if (!/\.md$/i.test(target)) return createLabInput(load(target), request.seed ?? DEFAULT_SEED);

@@ -1,9 +1,12 @@
 /** `sentinelsim run`: simulates one or more seeds and prints the results. */
 
 import { explainRun, whyNoFailover } from '../../../analysis/explain/explain.ts';
+import type { VerdictContext } from '../../../analysis/verdict/runVerdict.ts';
+import { furtherEvidenceOf, overallVerdictOf } from '../../../analysis/verdict/runVerdict.ts';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { assertFitsInLab, assertWithinLimits } from '../../../domain/scenario/scenarioLimits.ts';
+import { loadNotesOf } from '../../../domain/verdict/notChecked.ts';
 import { isAccepted, type Verdict, verdictFields } from '../../../domain/verdict/verdict.ts';
 import { assumptionsOfRun } from '../../../experiment/assumptions.ts';
 import { withClientLibraries } from '../../../experiment/runner/applications.ts';
@@ -26,14 +29,13 @@ import {
   summarizeRun,
 } from '../../report/run/runsSummary.ts';
 import { unmetMark } from '../../report/run/unmetChecks.ts';
-import { dataLossAdvice, overallVerdictOf, type VerdictContext } from '../../report/run/verdict.ts';
+import { dataLossAdvice } from '../../report/run/verdict.ts';
 import { cautionsOf, configWarningsOf, isLoadNote } from '../../report/run/warnings.ts';
 import { analyseRun } from '../analyseRun.ts';
 import { type ClientOption, clientArgs, requestedApplications } from '../arguments/deploymentOptions.ts';
 import type { RunRequest } from '../arguments/runArguments.ts';
 import { briefDiagnosticLines } from '../briefDiagnostics.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../exitStatus.ts';
-import { furtherEvidenceOf } from '../furtherEvidence.ts';
 import { announceLongWork } from '../longWork.ts';
 import {
   type Output,
@@ -83,7 +85,7 @@ export async function runCommand(
         : await runMany(request, prepared, worker, output, file, interrupted);
   } finally {
     file?.close();
-    if (!request.quiet) printLoadNotes(request, prepared.scenario.deployment.notes, output);
+    if (!request.quiet) printLoadNotes(request, loadNotesOf(prepared.scenario.deployment), output);
   }
   if (request.lab) {
     const { openSeedsInLab } = await import('../openInLab.ts');
@@ -147,7 +149,9 @@ async function runOnce(
   file?.write(`${text}\n`);
   file?.commit();
   const checks = runChecksOf(document, tests);
+  const verdict = overallVerdictOf(checks, evidence);
   const failures = [
+    ...failingWarnings(verdict, evidence, request),
     ...unmetChecksOf(checks).map((check) => `${unmetMark(check)} ${check.text}`),
     ...podFailures(evidence).map((failure) => `✗ ${failure}`),
   ];
@@ -167,7 +171,18 @@ async function runOnce(
   } else if (failures.length > 0) {
     printText(output, [...failures, replay].join('\n'));
   }
-  return exitStatusOf(overallVerdictOf(checks, evidence));
+  return exitStatusOf(verdict, request);
+}
+
+/** Says why the exit status is 1, where `--quiet` hides the headline. */
+function failingWarnings(
+  verdict: Verdict | null,
+  { knownFailures = [] }: VerdictContext,
+  request: RunRequest,
+): string[] {
+  return verdict === 'WARN' && request.failOn === 'warning'
+    ? knownFailures.map(({ text }) => `! ${text}`)
+    : [];
 }
 
 /** These failures come from further runs, so no run result shows why the exit status is 1. */
@@ -181,7 +196,7 @@ function briefLoadNoteLines(notes: readonly Diagnostic[]): string[] {
 
 /** The lines of the default screen that the load notes on stderr leave free. */
 function reportLineLimit({ scenario }: PreparedRun): number {
-  return linesLeftAfter(briefLoadNoteLines(scenario.deployment.notes));
+  return linesLeftAfter(briefLoadNoteLines(loadNotesOf(scenario.deployment)));
 }
 
 /** Prints the diagnostics that the report does not have among its warnings. */
@@ -296,7 +311,8 @@ async function runMany(
     return { status: EXIT_INTERRUPTED, notableSeeds: new Map() };
   }
   // Runs that were skipped because nobody reads them might have failed.
-  const status = isAccepted(verdict) && runs.length < request.runs ? EXIT_CLOSED_PIPE : exitStatusOf(verdict);
+  const status =
+    isAccepted(verdict) && runs.length < request.runs ? EXIT_CLOSED_PIPE : exitStatusOf(verdict, request);
   return { status, notableSeeds: notableSeeds(runs) };
 }
 
@@ -310,6 +326,7 @@ function printSummary(
 ): void {
   const { runs } = batch;
   if (request.quiet) {
+    for (const text of failingWarnings(batch.verdict, batch, request)) printText(output, text);
     for (const { unmet, seed } of runs.filter((run) => run.unmet.length > 0)) {
       const texts = unmet.map(({ text }) => text).join(', ');
       printText(output, `${unmetMark(unmet[0]!)} ${texts}   ${replayCommand(request, seed)}`);

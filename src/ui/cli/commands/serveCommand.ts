@@ -1,4 +1,6 @@
 /** `sentinelsim serve`: serves a simulated cluster on loopback ports until it is interrupted. */
+
+import { loadNotesOf } from '../../../domain/verdict/notChecked.ts';
 import { prepare } from '../../../input/load/prepare.ts';
 import { ServedCluster } from '../../../simulation/serve/servedCluster.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
@@ -35,7 +37,7 @@ export async function serveCommand(
       `error: ${portCount} ports from ${request.port} would exceed ${MAX_PORT}.\nFix: Use a lower --port.`,
     );
   }
-  printConfigWarnings(output, prepared.scenario.deployment.notes, request.target, false, request);
+  printConfigWarnings(output, loadNotesOf(prepared.scenario.deployment), request.target, false, request);
   const cluster = new ServedCluster(prepared, request);
   cluster.onNotSimulated = (name) => printToStderr(output, notSimulatedWarning(name));
   const feed = new EventFeed(cluster.simulation);

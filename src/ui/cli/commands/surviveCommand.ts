@@ -9,7 +9,11 @@ import {
   survivalVerdictOf,
   surviveSingleFailures,
 } from '../../../analysis/survive/survive.ts';
+import { knownFailuresOf } from '../../../analysis/verdict/knownFailures.ts';
+import { applicationFailuresOf } from '../../../analysis/verdict/runVerdict.ts';
+import { trySingleFaults } from '../../../analysis/verdict/singleFaultEvidence.ts';
 import { totalCpuMsOf } from '../../../domain/scenario/workload.ts';
+import { loadNotesOf } from '../../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { inProcessMsFor, Workers } from '../../../experiment/pool/workers.ts';
 import { prepare } from '../../../input/load/prepare.ts';
@@ -22,8 +26,6 @@ import { surviveText, surviveVerdictLines } from '../../report/survive/text.ts';
 import { clientArgs, requestedApplications } from '../arguments/deploymentOptions.ts';
 import { DEFAULT_POD_RUNS, type SurviveRequest } from '../arguments/surviveArguments.ts';
 import { EXIT_INTERRUPTED, exitStatusOf } from '../exitStatus.ts';
-import { knownFailuresOf } from '../furtherEvidence.ts';
-import { unsimulatedScriptFailures } from '../knownFailures.ts';
 import { announceLongWork, withTypicalFault } from '../longWork.ts';
 import { type Output, printConfigWarnings, printText, printToStderr, startProgress } from '../printing.ts';
 import { linesLeftAfter } from '../reportLength.ts';
@@ -58,8 +60,8 @@ export async function surviveCommand(
   const { seed, json } = request;
   const isAdaptive = request.hasDefaultRuns === true;
   const runs = isAdaptive && scenario.deployment.kubernetes !== undefined ? DEFAULT_POD_RUNS : request.runs;
-  const requested = requestedApplications(request, prepared).map(({ library }) => ({ library }));
-  const clients = requested.length === 0 ? [{}] : requested;
+  const requested = requestedApplications(request, prepared);
+  const clients = requested.length === 0 ? [{}] : requested.map(({ library }) => ({ library }));
   assertWritableFile(request.html, '--html');
   const runsPerFailure = clients.length * runs;
   const failureCounts = topologies.map((topology) => enumerateFailures(topology).length);
@@ -84,12 +86,14 @@ export async function surviveCommand(
     const stages: SingleFailureStage[] = [];
     for (const client of clients)
       stages.push(...(await surviveSingleFailures(prepared, { ...options, ...client })));
+    if (!interrupted.aborted && survivalVerdictOf(stages, []) === 'PASS') {
+      const tried = await trySingleFaults(prepared, seed, interrupted, requested);
+      knownFailures = knownFailuresOf(prepared, {
+        failures: [...tried.failures, ...applicationFailuresOf(prepared, seed, requested.length > 0)],
+        scriptAssumptions: [tried, ...stages].flatMap(({ scriptAssumptions }) => scriptAssumptions),
+      });
+    }
     if (!interrupted.aborted) {
-      if (survivalVerdictOf(stages) === 'PASS')
-        knownFailures = [
-          ...(await knownFailuresOf(prepared, seed, requested.length > 0)),
-          ...unsimulatedScriptFailures(stages.flatMap(({ scriptAssumptions }) => scriptAssumptions)),
-        ];
       bar.printAbove([...surviveVerdictLines(stages, knownFailures, paint, ['Double failures follow.']), '']);
       for (const stage of stages) survivals.push(await stage.finish());
     }
@@ -106,10 +110,10 @@ export async function surviveCommand(
   if (json) printText(output, surviveJson(survivals, knownFailures));
   else {
     const { target, verbose } = request;
-    const warnings = printConfigWarnings(output, scenario.deployment.notes, target, verbose, request);
+    const warnings = printConfigWarnings(output, loadNotesOf(scenario.deployment), target, verbose, request);
     const maxLines = linesLeftAfter(warnings, verbose);
     const next = suggestedCommand('test', request, clientArgs(request));
     printText(output, surviveText(survivals, { next, maxLines, knownFailures }, paint));
   }
-  return exitStatusOf(survivalVerdictOf(survivals, knownFailures));
+  return exitStatusOf(survivalVerdictOf(survivals, knownFailures), request);
 }

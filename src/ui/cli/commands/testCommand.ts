@@ -8,7 +8,10 @@ import {
 } from '../../../analysis/search/saveCounterexamples.ts';
 import { type SearchSummary, search, verdictOfSearch } from '../../../analysis/search/search.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
+import { libraryFailure } from '../../../analysis/verdict/clientFailures.ts';
+import { knownFailuresOf, untriedMasterFailures } from '../../../analysis/verdict/knownFailures.ts';
 import { totalCpuMsOf } from '../../../domain/scenario/workload.ts';
+import { loadNotesOf } from '../../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { inProcessMsFor } from '../../../experiment/pool/workers.ts';
 import { prepare } from '../../../input/load/prepare.ts';
@@ -20,11 +23,7 @@ import { createPaint } from '../../../util/text/terminalColours.ts';
 import { verdictLines, withKnownFailures } from '../../report/screen.ts';
 import { searchAnnotations, searchJson, searchJunit } from '../../report/search/ciOutputs.ts';
 import { counterexampleLines } from '../../report/search/counterexampleBlock.ts';
-import {
-  deploymentReportText,
-  failureText,
-  untriedMasterFailures,
-} from '../../report/search/deploymentReport.ts';
+import { deploymentReportText, failureText } from '../../report/search/deploymentReport.ts';
 import { describeProperty } from '../../report/search/describeProperty.ts';
 import { inconclusiveText, speedText } from '../../report/search/reportLayout.ts';
 import { searchReportText } from '../../report/search/testReport.ts';
@@ -32,7 +31,6 @@ import { clientArgs } from '../arguments/deploymentOptions.ts';
 import type { TestRequest } from '../arguments/testArguments.ts';
 import { evaluateProperties } from '../evaluateProperties.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../exitStatus.ts';
-import { gatherKnownFailures, unsimulatedScriptFailures } from '../knownFailures.ts';
 import { announceLongWork, withTypicalFault } from '../longWork.ts';
 import {
   type Output,
@@ -68,7 +66,7 @@ export async function testCommand(
   const plan = buildSearchPlan(request, base);
   assertWritableFolder(request.out, '--out');
   assertWritableFile(request.junit, '--junit');
-  const notes = request.quiet ? [] : base.scenario.deployment.notes;
+  const notes = request.quiet ? [] : loadNotesOf(base.scenario.deployment);
   const warnings = printConfigWarnings(output, notes, request.target, request.verbose, request);
   const maxLines = linesLeftAfter(warnings, request.verbose);
   const { time: timeMs = null, workers: processes = null } = request;
@@ -86,35 +84,42 @@ export async function testCommand(
     progress: request.quiet ? () => {} : progress.update,
   };
   const result = await search(plan, extent, interrupted).finally(progress.clear);
-  const hasPassed = statusOf(result) === EXIT_OK;
+  const hasPassed = !result.interrupted && verdictOfSearch(result, []) === 'PASS';
   const ownLibraries = !hasPassed
     ? []
     : await searchWithOwnLibraries(plan, { ...extent, runs: result.runs, timeMs: null }, interrupted).finally(
         progress.clear,
       );
   const libraryFailures = ownLibraries.flatMap(({ application, failure }) =>
-    failure === null ? [] : { application, text: failureText(failure, plan) },
+    failure === null ? [] : libraryFailure(application, failureText(failure, plan)),
   );
+  const untriedMasters = plan.space.kind === 'single' ? plan.space.untriedMasters : [];
   // After a failure of the deployment, an error of `check` often names the cause.
   const knownFailures =
     hasPassed || (plan.space.kind === 'single' && !result.interrupted)
-      ? [
-          ...(await gatherKnownFailures(base, libraryFailures)),
-          ...untriedMasterFailures(plan),
-          ...unsimulatedScriptFailures(result.scriptAssumptions),
-        ]
+      ? knownFailuresOf(base, {
+          failures: [...libraryFailures, ...untriedMasterFailures(base.scenario.deployment, untriedMasters)],
+          scriptAssumptions: result.scriptAssumptions,
+        })
       : [];
   const saved = saveCounterexamples(result.findings, plan, request.out);
   if (request.junit !== undefined)
-    writeFile(request.junit, searchJunit(result, saved, request.target), '--junit');
-  if (process.env.GITHUB_ACTIONS === 'true') printAnnotations(output.err, searchAnnotations(result, saved));
+    writeFile(
+      request.junit,
+      searchJunit(result, saved, request.target, knownFailures, request.failOn === 'warning'),
+      '--junit',
+    );
+  if (process.env.GITHUB_ACTIONS === 'true')
+    printAnnotations(output.err, searchAnnotations(result, saved, knownFailures));
   if (result.interrupted) printToStderr(output, `Interrupted after ${pluralize(result.runs, 'run')}`);
   print(request, { plan, result, saved, ownLibraries, knownFailures }, maxLines, output);
   if (request.lab) {
     const { openFindingsInLab } = await import('../openInLab.ts');
     await openFindingsInLab(saved, result.findings, plan, labFolder, output, interrupted);
   }
-  return statusOf(result);
+  return result.interrupted
+    ? EXIT_INTERRUPTED
+    : exitStatusOf(verdictOfSearch(result, knownFailures), request);
 }
 
 interface TestOutcome {
@@ -185,9 +190,4 @@ function continueCommandArgs(request: TestRequest, result: SearchSummary): strin
     '--time',
     '60s',
   ]);
-}
-
-function statusOf(result: SearchSummary): number {
-  if (result.interrupted) return EXIT_INTERRUPTED;
-  return exitStatusOf(verdictOfSearch(result));
 }

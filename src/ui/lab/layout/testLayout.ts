@@ -1,6 +1,7 @@
 /** Judges the default runs of `sentinelsim test` one by one, and sums them up for each single failure. */
-import { failuresKnownToCheck } from '../../../analysis/check/knownFailures.ts';
+
 import { judgeSingleFault, type SingleFaultResult } from '../../../analysis/search/judgeRun.ts';
+import { knownFailuresOf } from '../../../analysis/verdict/knownFailures.ts';
 import { placementAdvice } from '../../../domain/deployment/placementAdvice.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import {
@@ -101,7 +102,7 @@ export function* testLayout(prepared: PreparedRun): Generator<LayoutReport> {
     rows = rows.map((row) => (row.label === label ? withResult(row, result) : row));
     const isDone = ++finishedRuns === cases.length;
     const holds = rows.every(({ violation }) => violation === null);
-    const knownFailures = isDone && holds ? failuresKnownToCheck(prepared) : [];
+    const knownFailures = isDone && holds ? knownFailuresOf(prepared) : [];
     const verdict =
       holds && !isDone ? null : decideVerdict([{ status: checkStatusOf(holds) }], knownFailures);
     yield { rows, runs: cases.length, finishedRuns, verdict, knownFailures, advice };

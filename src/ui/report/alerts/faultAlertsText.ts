@@ -7,11 +7,13 @@ import {
   type FaultVerdict,
   isAlerted,
 } from '../../../analysis/alerts/verdicts.ts';
+import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { alignColumns } from '../../../util/text/columns.ts';
 import { escapeLine } from '../../../util/text/escapes.ts';
 import { formatDowntime, pluralize } from '../../../util/text/format.ts';
 import { PAGE_WIDTH } from '../../../util/text/wrap.ts';
 import { wrapAnywhere } from '../../../util/text/wrapAnywhere.ts';
+import { withKnownFailures } from '../screen.ts';
 import { type AlertView, alertScreenText } from './alertScreen.ts';
 import { alertUsefulnessLists } from './alertUsefulnessText.ts';
 
@@ -68,8 +70,13 @@ function compactTableRows(table: readonly (readonly string[])[]): string[][] {
     : tableRows(table.map(([name = '', , ...rest]) => [name, ...rest]));
 }
 
-export function faultAlertsText(verdicts: AlertVerdicts, view: AlertView): string {
+export function faultAlertsText(
+  verdicts: AlertVerdicts,
+  view: AlertView,
+  knownFailures: readonly KnownFailure[],
+): string {
   const { faults } = verdicts;
+  const verdict = alertingVerdictOf(verdicts, knownFailures);
   const undetected = faults.filter((each) => !isAlerted(each, verdicts));
   const order = [...undetected, ...faults.filter((each) => isAlerted(each, verdicts))];
   const [tableHead = [], ...rows] = compactTableRows([
@@ -82,8 +89,11 @@ export function faultAlertsText(verdicts: AlertVerdicts, view: AlertView): strin
   );
   return alertScreenText(
     {
-      verdict: alertingVerdictOf(verdicts),
-      headline: headline(undetected.length, verdicts, view.ruleSet.unjudged.length),
+      verdict,
+      headline: withKnownFailures(
+        headline(undetected.length, verdicts, view.ruleSet.unjudged.length),
+        verdict === 'WARN' ? knownFailures : [],
+      ),
       tableHead,
       rows: rows.map((lines, index) => (index < undetected.length ? lines.map(view.paint.red) : lines)),
       rowNoun: 'fault',

@@ -2,6 +2,7 @@
 
 import type { SingleFileScope } from '../../../analysis/check/singleFile.ts';
 import { LIVE_RULES } from '../../../analysis/check/snapshotRules.ts';
+import { NOT_CHECKED_RULE } from '../../../domain/deployment/allowedRules.ts';
 import type { Change } from '../../../domain/deployment/changes.ts';
 import type { TimingDependence } from '../../../domain/deployment/timingCorners.ts';
 import { effectsOf } from '../../../domain/deployment/tradeOffs.ts';
@@ -63,7 +64,8 @@ function headerLines(
   const summary = findings.every(isNote)
     ? `No errors or warnings in ${name}${findings.length === 0 ? '' : `, ${counts}`}`
     : `${counts} in ${name}`;
-  const text = `${summary}${allowed === 0 ? '' : ` (${allowed} allowed)`}.`;
+  const unchecked = findings.find(({ rule }) => rule.id === NOT_CHECKED_RULE);
+  const text = `${summary}${allowed === 0 ? '' : ` (${allowed} allowed)`}.${unchecked === undefined ? '' : ` Not checked: ${positionText(unchecked.at)}.`}`;
   const [first] = unsupported;
   const others = unsupported.length > 1 ? ` (and ${unsupported.length - 1} more; see --verbose)` : '';
   const skipped = first === undefined ? '' : `Not checked: ${positionText(first.at)}: ${first.message}`;

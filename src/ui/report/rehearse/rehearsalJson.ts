@@ -1,13 +1,14 @@
 /** Formats a rehearsal report as JSON. */
 
 import type { RehearsalReport } from '../../../analysis/rehearse/rehearse.ts';
+import { verdictFields } from '../../../domain/verdict/verdict.ts';
 import { withRenamedKey } from '../withRenamedKey.ts';
 import { rehearsalVerdictOf } from './rehearsalSummary.ts';
 
 export function rehearsalJson(report: RehearsalReport): string {
   const { steps, checklist, claims } = report;
   return JSON.stringify({
-    verdict: rehearsalVerdictOf(report),
+    ...verdictFields(rehearsalVerdictOf(report), report.notChecked),
     blocks: steps.map(({ n, document, line, verdict, what, leftBy }) => ({
       n,
       document,

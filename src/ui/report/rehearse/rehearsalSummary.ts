@@ -7,9 +7,11 @@ import { basename } from 'node:path';
 import type { CheckedStatement } from '../../../analysis/rehearse/checklist/answerChecklist.ts';
 import { FINDING_KINDS } from '../../../analysis/rehearse/evaluation/errorFindings.ts';
 import type { RehearsalReport, StepReport } from '../../../analysis/rehearse/rehearse.ts';
+import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { checkStatusOf, decideVerdict, type Verdict } from '../../../domain/verdict/verdict.ts';
 import { formatList, formatNumber, pluralize } from '../../../util/text/format.ts';
 import { assumptionItems } from '../footer.ts';
+import { withKnownFailures } from '../screen.ts';
 
 const severityRankOf = ({ findings }: StepReport): number =>
   Math.min(...findings.map(({ kind }) => FINDING_KINDS.indexOf(kind)), FINDING_KINDS.length);
@@ -61,18 +63,20 @@ export function rehearsalVerdictOf(report: RehearsalReport): Verdict {
     status: checkStatusOf(verdict === 'skip' ? null : verdict === 'ok'),
   }));
   const statements = [...failedChecklistItems(report), ...report.claims];
-  return decideVerdict(
-    checks,
-    statements.map(({ text }) => ({ source: 'run', code: 'false-statement', text })),
-  );
+  return decideVerdict(checks, [
+    ...statements.map(({ text }): KnownFailure => ({ source: 'run', code: 'false-statement', text })),
+    ...report.notChecked,
+  ]);
 }
 
 export function headlineSentence(report: RehearsalReport): string {
   const steps = stepCountText(report);
   const statements = statementFailureTexts(report);
-  return failedSteps(report).length === 0 && statements.length > 0
-    ? `${steps}, but ${formatList(statements)}.`
-    : `${formatList([steps, ...statements])}.`;
+  const sentence =
+    failedSteps(report).length === 0 && statements.length > 0
+      ? `${steps}, but ${formatList(statements)}.`
+      : `${formatList([steps, ...statements])}.`;
+  return withKnownFailures(sentence, rehearsalVerdictOf(report) === 'WARN' ? report.notChecked : []);
 }
 
 /** The headline for Markdown and HTML. */
@@ -94,8 +98,8 @@ export function headlineNotes(report: RehearsalReport): string[] {
 }
 
 /** What a rehearsal assumes besides the common assumptions. */
-export function rehearsalAssumptions({ seed }: RehearsalReport): string[] {
-  return [`seed ${seed}`];
+export function rehearsalAssumptions({ seed, needsFastDns }: RehearsalReport): string[] {
+  return [`seed ${seed}`, ...(needsFastDns ? ['DNS lookups fail fast'] : [])];
 }
 
 /** The `Assumes` row as a sentence, for Markdown and HTML. */

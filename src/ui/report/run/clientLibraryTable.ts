@@ -1,14 +1,13 @@
 /** The table of write downtime and lost writes under three faults, with one row per client library. */
 
 import type { Forecast, Forecasts } from '../../../analysis/clients/libraryForecasts.ts';
+import { clientOutcomeText } from '../../../analysis/verdict/clientFailures.ts';
 import {
   CLIENT_FAULT_NAMES,
   CLIENT_FAULTS,
   type ClientFault,
-  type ClientFaultName,
-  type ClientOutcome,
 } from '../../../experiment/runner/clientOutcomes.ts';
-import { formatDowntime, formatNumber } from '../../../util/text/format.ts';
+import { formatDowntime } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 import { moreLineFor, RANK, type Section } from './screenLayout.ts';
@@ -18,44 +17,11 @@ const COLUMN_GAP = 2;
 const MAX_NAME_WIDTH = 22;
 /** In a narrower last column, the recommended options go below their row. */
 const MIN_OPTIONS_WIDTH = 36;
-/** Linux drops a connection after 15 unanswered retransmissions, which takes at least 924 s. */
-const TCP_TIMEOUT_TEXT = '> 15 min';
-
-function outcomeText({ end, waitMs, lost }: ClientOutcome): string {
-  if (end === 'gone') return 'client down too';
-  if (end === 'masterless') return 'no failover';
-  if (end === 'forsaken') return TCP_TIMEOUT_TEXT;
-  const wait = end === 'waits' ? `> ${Math.floor(waitMs / 1000)} s` : formatDowntime(waitMs);
-  return lost === 0 ? wait : `${wait}, ${formatNumber(lost)} lost`;
-}
 
 function fixText({ fix, recoversPromptly, evidence, loginProblem }: Forecast): string {
   if (loginProblem !== null) return `none; it ${loginProblem}`;
   if (fix === null) return recoversPromptly ? `none needed in these runs (${evidence})` : 'none found';
   return `${fix.text} (at most ${formatDowntime(fix.waitMs)} in these runs; ${evidence})`;
-}
-
-const FAULT_CLAUSES: Readonly<Record<ClientFaultName, string>> = {
-  crash: 'the master crashes',
-  hang: 'the master is paused',
-  gone: 'the master’s host is down',
-};
-
-function failureText({ outcomes, slowFaults, loginProblem }: Forecast): string {
-  if (loginProblem !== null) return `the client ${loginProblem}`;
-  const fault = slowFaults.find((name) => outcomes[name].end !== 'writes') ?? slowFaults[0]!;
-  const outcome = outcomes[fault];
-  const effect = outcome.isMisled
-    ? 'writes go to the old master and are lost'
-    : `writes stop for ${outcomeText({ ...outcome, lost: 0 }).replace('>', 'over')}`;
-  return `${effect} when ${FAULT_CLAUSES[fault]}`;
-}
-
-/** The libraries that do not follow a failover promptly, each with its worst fault as a clause. */
-export function libraryFailuresOf(all: Forecasts | null): { application: Forecast; text: string }[] {
-  return (all?.forecasts ?? [])
-    .filter(({ recoversPromptly }) => !recoversPromptly)
-    .map((forecast) => ({ application: forecast, text: failureText(forecast) }));
 }
 
 export function clientLibrarySection(
@@ -67,7 +33,7 @@ export function clientLibrarySection(
   const titles = ['Client', ...CLIENT_FAULT_NAMES.map((fault) => titleOf(CLIENT_FAULTS[fault]))];
   const rows = forecasts.map(({ name, outcomes }) => [
     name.length > MAX_NAME_WIDTH ? '' : name,
-    ...CLIENT_FAULT_NAMES.map((fault) => outcomeText(outcomes[fault])),
+    ...CLIENT_FAULT_NAMES.map((fault) => clientOutcomeText(outcomes[fault])),
   ]);
   const widths = titles.map(
     (title, column) => Math.max(title.length, ...rows.map((row) => row[column]!.length)) + COLUMN_GAP,

@@ -1,10 +1,10 @@
 /** Reports what `run` finds in the fastest and the slowest cluster. */
 
 import { hasFailed } from '../../../analysis/pods/everydayFaults.ts';
+import { everydayFailures, podFaultText } from '../../../analysis/verdict/podFailures.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import { type TimingDependence, timingDependenceOf } from '../../../domain/deployment/timingCorners.ts';
 import { formatList } from '../../../util/text/format.ts';
-import { causeText, everydayFailures } from './everydayFaultTexts.ts';
 import type { ReportContext } from './reportContext.ts';
 
 export type PodRuns = Pick<ReportContext, 'everydayFaults' | 'cornerTests'>;
@@ -44,7 +44,7 @@ export function runDependenceOf(
       failsIn: cornerTests.flatMap(({ corner, unmet }) => (unmet.length > 0 ? corner : [])),
     },
     ...everydayFaults.map((fault) => ({
-      subject: causeText(fault),
+      subject: podFaultText(fault),
       failsIn: fault.runs.flatMap((run) => (hasFailed(run, fault) ? (run.corner ?? []) : [])),
     })),
   ]);

@@ -1,8 +1,8 @@
 /** Reports what a container crash and a pod deletion do to a master, beside the built-in failover test. */
 
 import type { EverydayFault, EverydayRun } from '../../../analysis/pods/everydayFaults.ts';
-import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
-import { formatDowntime, formatNumber, pluralize } from '../../../util/text/format.ts';
+import { shareOfRunsText } from '../../../analysis/verdict/podFailures.ts';
+import { formatDowntime, formatNumber } from '../../../util/text/format.ts';
 
 const LABELS: Readonly<Record<EverydayFault['kind'], string>> = {
   'crash-container': 'Container crash',
@@ -12,57 +12,15 @@ const LABELS: Readonly<Record<EverydayFault['kind'], string>> = {
 /** Shorter overlaps are part of every failover. */
 const MIN_SPLIT_BRAIN_MS = 1000;
 
-type RunTest = (run: EverydayRun) => boolean;
-
-/** Empty if all runs match, and null if none does. */
-function shareText(runs: readonly EverydayRun[], matches: RunTest): string | null {
-  const { length } = runs.filter(matches);
-  if (length === 0) return null;
-  return length === runs.length ? '' : ` in ${length} of ${runs.length} runs`;
-}
-
-export function causeText({ kind, master }: EverydayFault): string {
-  return kind === 'crash-container' ? `a container crash of ${master}` : `deleting pod ${master}`;
-}
-
-const DATA_LOSS: readonly [string, RunTest] = [
-  'loses data that was written before',
-  (run) => run.hasLostData,
-];
-const OUTAGE: readonly [string, RunTest] = ['stops writes for good', (run) => !run.isWriting];
-
-/** What fails the run, as clauses such as `deleting pod redis-0 stops writes for good in 2 of 5 runs`. */
-export function everydayFailures(faults: readonly EverydayFault[]): string[] {
-  return faults.flatMap((fault) =>
-    (fault.isLossAllowed ? [OUTAGE] : [DATA_LOSS, OUTAGE]).flatMap(([effect, matches]) => {
-      const share = shareText(fault.runs, matches);
-      return share === null ? [] : `${causeText(fault)} ${effect}${share}`;
-    }),
-  );
-}
-
-/** Says what stays broken although writes resume. */
-export function everydayDegradations(faults: readonly EverydayFault[]): KnownFailure[] {
-  const isDegraded: RunTest = ({ problem, isWriting }) => problem !== null && isWriting;
-  return faults.flatMap((fault) => {
-    const run = fault.runs.find(isDegraded);
-    if (run === undefined) return [];
-    const minutes = pluralize(Math.floor(run.durationMs / 60_000), 'minute');
-    const share = shareText(fault.runs, isDegraded)!.trim();
-    const text = `${minutes} after ${causeText(fault)}, ${run.problem}${share === '' ? '' : ` (${share})`}.`;
-    return { source: 'run' as const, code: fault.kind, text };
-  });
-}
-
 function failoverText(runs: readonly EverydayRun[]): string {
   const timesMs = runs.flatMap(({ failoverMs }) => failoverMs ?? []);
   if (timesMs.length === 0) return 'no failover';
-  const share = shareText(runs, ({ failoverMs }) => failoverMs !== null);
+  const share = shareOfRunsText(runs, ({ failoverMs }) => failoverMs !== null);
   return `failover within ${formatDowntime(Math.max(...timesMs))}${share}`;
 }
 
 function lossText(runs: readonly EverydayRun[]): string {
-  const share = shareText(runs, ({ hasLostData }) => hasLostData);
+  const share = shareOfRunsText(runs, ({ hasLostData }) => hasLostData);
   if (share !== null) return `earlier data lost${share}`;
   const counts = runs.flatMap(({ lostWrites }) => lostWrites ?? []);
   if (counts.length === 0) return 'no single master at the end';
@@ -73,7 +31,7 @@ function lossText(runs: readonly EverydayRun[]): string {
 }
 
 function summaryText({ runs }: EverydayFault): string {
-  const stopped = shareText(runs, ({ isWriting }) => !isWriting);
+  const stopped = shareOfRunsText(runs, ({ isWriting }) => !isWriting);
   const splitMs = Math.max(...runs.map(({ splitBrainMs }) => splitBrainMs));
   return [
     failoverText(runs),

@@ -1,14 +1,9 @@
 /** Describes the result of the built-in failover test for one master. */
 
-import { basename } from 'node:path';
 import type { NoFailover, PermanentProblem } from '../../../analysis/explain/explanation.ts';
-import type { PinnedApplication } from '../../../domain/deployment/deployment.ts';
-import { totalOutageMs } from '../../../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
-import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
-import { pinnedClientName } from '../../../simulation/run/failoverTest.ts';
 import { isDownUntilRestart, type MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
-import { formatDowntime, formatExactMs, formatList, pluralize } from '../../../util/text/format.ts';
+import { formatDowntime, formatExactMs, pluralize } from '../../../util/text/format.ts';
 
 export interface Outcome {
   readonly text: string;
@@ -115,45 +110,4 @@ function lossText(run: RunDocument, { client, missing }: MasterVerdict): string[
   const lost = missing + (run.clients.find(({ name }) => name === client)?.lost?.count ?? 0);
   if (lost === 0) return [];
   return [`${pluralize(lost, 'acknowledged write')} ${lost === 1 ? 'was' : 'were'} lost.`];
-}
-
-/** Describes what a failover costs the applications that connect to one fixed server. */
-export function pinnedApplicationFailures(
-  run: RunDocument,
-  tests: readonly MasterVerdict[],
-  pinned: readonly PinnedApplication[],
-): KnownFailure[] {
-  return pinnedApplicationTexts(run, tests, pinned).map((text) => ({
-    source: 'run',
-    code: 'direct-connection',
-    text,
-  }));
-}
-
-function pinnedApplicationTexts(
-  run: RunDocument,
-  tests: readonly MasterVerdict[],
-  pinned: readonly PinnedApplication[],
-): string[] {
-  return tests.flatMap(({ master, heir, crashAt, endAt }) => {
-    const affected = pinned.flatMap((each) => {
-      const client =
-        run.clients.find(({ name }) => name === pinnedClientName(each.service)) ??
-        run.clients.find(({ name }) => name === each.service);
-      return each.node === master && client !== undefined ? [{ ...each, client }] : [];
-    });
-    const [first, ...others] = affected;
-    if (heir === null || first === undefined) return [];
-    const downtimesMs = affected.map(({ client }) => totalOutageMs.within(client.gaps, crashAt, endAt));
-    const lost = Math.max(...affected.map(({ client }) => client.lost?.count ?? 0));
-    const target = `directly to ${master}, without Sentinel (${basename(first.at.file)}:${first.at.line})`;
-    const downtime = `${formatDowntime(Math.max(...downtimesMs))} of the ${formatExactMs(endAt - crashAt)} after the crash`;
-    const writes = pluralize(lost, 'acknowledged write');
-    if (others.length === 0) {
-      const loses = lost === 0 ? '' : `, and loses ${writes}`;
-      return `${first.service} connects ${target}. It cannot write for ${downtime}${loses}.`;
-    }
-    const lose = lost === 0 ? '' : `, and lose up to ${writes} each`;
-    return `${formatList(affected.map(({ service }) => service))} connect ${target}. They cannot write for up to ${downtime}${lose}.`;
-  });
 }

@@ -1,6 +1,8 @@
 /** Summarizes many runs of one scenario: distributions, outcomes and the worst seeds. */
 
 import { lookUp } from '../../../../models/lookUp.ts';
+import { everydayDegradations } from '../../../analysis/verdict/podFailures.ts';
+import type { VerdictContext } from '../../../analysis/verdict/runVerdict.ts';
 import type { TimingDependence } from '../../../domain/deployment/timingCorners.ts';
 import { quantile } from '../../../domain/metrics/quantile.ts';
 import {
@@ -28,12 +30,12 @@ import { PAGE_WIDTH, withLabelColumn, wrapItems } from '../../../util/text/wrap.
 import { footerLines } from '../footer.ts';
 import { lossReasonText } from './clientResults.ts';
 import { podFailureText, podRunAssumptions } from './cornerTexts.ts';
-import { everydayDegradations, everydayFigures } from './everydayFaultTexts.ts';
+import { everydayFigures } from './everydayFaultTexts.ts';
 import { figureLines } from './keyFigures.ts';
 import type { ReportOptions } from './reportContext.ts';
 import { fitSections, fixedSection, moreLineFor, RANK, type Section } from './screenLayout.ts';
 import { unmetCheckLines } from './unmetChecks.ts';
-import { unexercisedTexts, type VerdictContext, verdictSection } from './verdict.ts';
+import { unexercisedTexts, verdictSection } from './verdict.ts';
 import { warningsSection } from './warnings.ts';
 
 /** The results kept from one run. */

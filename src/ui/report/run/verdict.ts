@@ -1,43 +1,28 @@
 /** The first paragraph of a run report: the verdict, what happened, and what qualifies that result. */
 
 import type { NoFailover } from '../../../analysis/explain/explanation.ts';
-import { everydayChecksOf } from '../../../analysis/pods/everydayFaults.ts';
+import { pinnedApplicationFailures } from '../../../analysis/verdict/clientFailures.ts';
+import { everydayDegradations } from '../../../analysis/verdict/podFailures.ts';
+import type { VerdictContext } from '../../../analysis/verdict/runVerdict.ts';
+import { overallVerdictOf } from '../../../analysis/verdict/runVerdict.ts';
 import { allowsDataLoss, howToAllowDataLoss } from '../../../domain/deployment/allowedRules.ts';
 import { failoverTimeMs, promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
-import type { CheckOutcome, CheckStatus, KnownFailure, Verdict } from '../../../domain/verdict/verdict.ts';
+import type { CheckStatus, KnownFailure, Verdict } from '../../../domain/verdict/verdict.ts';
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
-import { type RunCheck, runChecksOf, runVerdictOf } from '../../../simulation/run/runChecks.ts';
+import { type RunCheck, runChecksOf } from '../../../simulation/run/runChecks.ts';
 import { capitalize, formatDowntime, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { clampLines, VERDICT_WIDTH, verdictIndent, verdictLines, withKnownFailures } from '../screen.ts';
 import { podFailureText } from './cornerTexts.ts';
-import { everydayDegradations } from './everydayFaultTexts.ts';
 import { costTexts } from './keyFigures.ts';
-import {
-  fixText,
-  hasFailed,
-  type Outcome,
-  pinnedApplicationFailures,
-  testOutcomeOf,
-} from './masterOutcome.ts';
+import { fixText, hasFailed, type Outcome, testOutcomeOf } from './masterOutcome.ts';
 import { proxyTexts } from './proxyOutcome.ts';
 import type { ReportContext } from './reportContext.ts';
 import { hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
 import { cautionsOf } from './warnings.ts';
 
 const MAX_HEADLINE_LINES = 5;
-
-export type VerdictContext = Pick<ReportContext, 'everydayFaults' | 'cornerTests' | 'knownFailures'>;
-
-/** The verdict of the command: on the checks of its runs, and on what further runs have shown. */
-export function overallVerdictOf(
-  checks: readonly CheckOutcome[],
-  { everydayFaults = [], cornerTests = [], knownFailures }: VerdictContext,
-): Verdict | null {
-  const inCorners = cornerTests.flatMap(({ unmet }) => unmet);
-  return runVerdictOf([...checks, ...everydayChecksOf(everydayFaults), ...inCorners], knownFailures);
-}
 
 interface Headline {
   readonly verdict: Verdict | null;
@@ -116,7 +101,7 @@ export function runVerdictSection(
     ...unexercisedTexts(checks),
     ...outcome.details,
     ...dataLossAdvice(context),
-    ...cautionsOf(deployment, tests),
+    ...cautionsOf(deployment, tests, verdict === 'WARN' ? context.knownFailures?.[0] : undefined),
     ...proxyTexts(document, tests, deployment?.proxies ?? []),
   ];
   const cautions = [

@@ -1,6 +1,9 @@
 /** The warnings of a run report, and which of the deployment's diagnostics go where. */
+
 import type { NoFailover } from '../../../analysis/explain/explanation.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
+import { ASSUMED_AWAY_RULES } from '../../../domain/verdict/notChecked.ts';
+import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
 import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
 import { isAboutReading } from '../../../util/parsing/problems.ts';
@@ -8,21 +11,6 @@ import { capitalizeWord } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
 import { MIN_REPLICAS_TRADE_OFF } from './tradeOffs.ts';
-
-/**
- * Lint rules for problems that the simulation leaves out, assuming the setup works as its owner intended.
- * Their warnings qualify the verdict, so they stand directly below it.
- */
-const CAUTION_RULES = [
-  'does-not-start',
-  'sentinel-config-not-writable',
-  'folder-not-writable',
-  'script-not-executable',
-  'address-not-fixed',
-  'roles-outdated',
-  'scaled-by-hand',
-  'one-machine',
-];
 
 /** True for a diagnostic that says how the input was read: what was substituted, assumed or not simulated. */
 export function isLoadNote(diagnostic: Diagnostic): boolean {
@@ -38,7 +26,7 @@ function isCaution({ rule = '' }: Diagnostic, tests: readonly MasterVerdict[]): 
   // those two do not qualify the verdict.
   const isMoot =
     (rule === 'address-not-fixed' || rule === 'scaled-by-hand') && tests.every(({ heir }) => heir === null);
-  return CAUTION_RULES.includes(rule) && !isMoot;
+  return ASSUMED_AWAY_RULES.includes(rule) && !isMoot;
 }
 
 function lintWarningsOf(deployment: Deployment | undefined): Diagnostic[] {
@@ -46,9 +34,13 @@ function lintWarningsOf(deployment: Deployment | undefined): Diagnostic[] {
 }
 
 /** Says why the real deployment may not behave like the run, such as which address Docker assigns. */
-export function cautionsOf(deployment: Deployment | undefined, tests: readonly MasterVerdict[]): string[] {
+export function cautionsOf(
+  deployment: Deployment | undefined,
+  tests: readonly MasterVerdict[],
+  inHeadline?: KnownFailure,
+): string[] {
   return lintWarningsOf(deployment)
-    .filter((note) => isCaution(note, tests))
+    .filter((note) => isCaution(note, tests) && (note.at !== inHeadline?.at || note.rule !== inHeadline.code))
     .map((note) => `Caution: ${sentenceOf(note)}`);
 }
 

@@ -119,19 +119,40 @@ function testCase(finding: SearchFinding, saved: SavedCounterexample | undefined
   return { name, status: 'failed', message: failureMessage(finding), details };
 }
 
-/** A JUnit report with one test case per check. */
+/** A JUnit report with one test case per check, and one for each reason of a WARN. */
 export function searchJunit(
   search: SearchSummary,
   saved: readonly SavedCounterexample[],
   target: string,
+  knownFailures: readonly KnownFailure[],
+  failsOnWarning: boolean,
 ): string {
   const cases = search.findings.map((finding) => testCase(finding, findSaved(saved, finding)));
-  return junitXml('sentinelsim test', target, cases);
+  const warnings = (verdictOfSearch(search, knownFailures) === 'WARN' ? knownFailures : []).map(
+    ({ code: name, text: message }): JunitCase =>
+      failsOnWarning
+        ? { name, status: 'failed', message, details: '' }
+        : { name, status: 'skipped', message },
+  );
+  return junitXml('sentinelsim test', target, [...cases, ...warnings]);
 }
 
-/** One `::error` line for GitHub Actions per failed check. */
-export function searchAnnotations(search: SearchSummary, saved: readonly SavedCounterexample[]): string[] {
-  if (verdictOfSearch(search) === 'INCONCLUSIVE')
+/** One `::error` line for GitHub Actions per failed check, or one `::warning` for each reason of a WARN. */
+export function searchAnnotations(
+  search: SearchSummary,
+  saved: readonly SavedCounterexample[],
+  knownFailures: readonly KnownFailure[],
+): string[] {
+  const overall = verdictOfSearch(search, knownFailures);
+  if (overall === 'WARN')
+    return knownFailures.map(({ code, text, at }) =>
+      formatGitHubAnnotation(
+        'warning',
+        { ...(at && { file: at.file, line: at.line }), title: `sentinelsim test: ${code}` },
+        text,
+      ),
+    );
+  if (overall === 'INCONCLUSIVE')
     return [
       formatGitHubAnnotation('error', { title: 'sentinelsim test: inconclusive' }, inconclusiveText(search)),
     ];

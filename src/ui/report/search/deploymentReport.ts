@@ -1,6 +1,5 @@
 /** The terminal report of `sentinelsim test` for the built-in checks: verdict, table, and runs to replay. */
 
-import { dependsOnFailedLookups } from '../../../analysis/clients/slowDns.ts';
 import { adviceOn } from '../../../analysis/search/checkAdvice.ts';
 import type { OwnLibraryResult } from '../../../analysis/search/ownLibraries.ts';
 import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
@@ -9,8 +8,9 @@ import { verdictOfSearch } from '../../../analysis/search/search.ts';
 import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { hasDefaultOptions, libraryLabel } from '../../../domain/clients/libraryChoice.ts';
 import { DATA_LOSS_RULE } from '../../../domain/deployment/allowedRules.ts';
+import { dependsOnFailedLookups } from '../../../domain/deployment/failedLookups.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
-import { capitalize, formatList, formatNumber, pluralize } from '../../../util/text/format.ts';
+import { capitalize, formatNumber, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 import { labelledText, verdictLines, withKnownFailures } from '../screen.ts';
@@ -169,13 +169,6 @@ function verdictNotes({ findings }: SearchSummary, plan: SearchPlan): string[] {
       ? []
       : ['The loss of earlier data is allowed, and was not checked.']),
   ];
-}
-
-/** A replica that could not be made the master leaves its faults untried, so the test cannot simply pass. */
-export function untriedMasterFailures({ space }: SearchPlan): KnownFailure[] {
-  if (space.kind !== 'single' || space.untriedMasters.length === 0) return [];
-  const text = `Not checked: ${formatList(space.untriedMasters)} as the master, because no simulated failover ended there.`;
-  return [{ source: 'run', code: 'untried-master', text }];
 }
 
 function faultsText({ space }: SearchPlan, isComplete: boolean): string {

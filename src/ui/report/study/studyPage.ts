@@ -1,9 +1,11 @@
 /** Renders the result of a study as one HTML page. */
+
 import type { Answer } from '../../../analysis/study/studyResult.ts';
 import { html, type Markup, prose } from '../../../util/html/markup.ts';
 import { renderReportPage } from '../../../util/html/reportPage.ts';
 import { formatList, pluralize } from '../../../util/text/format.ts';
 import { formatYearlyCount } from '../../../util/text/formatEstimates.ts';
+import { withKnownFailures } from '../screen.ts';
 import { ASSUMPTIONS_ANCHOR, assumptionsSection } from './assumptionsSection.ts';
 import { requirementsSection, singleFaultsSection, yearlyCostsSection } from './costTables.ts';
 import { outageSection } from './outageChart.ts';
@@ -50,11 +52,14 @@ export function studyPage(
   links: ReadonlyMap<string, string> = new Map(),
   lab: Markup | null = null,
 ): string {
-  const { deployment, runs, end, question, sentences, source, command } = answer;
+  const { deployment, runs, end, question, sentences, source, command, knownFailures = [] } = answer;
   return renderReportPage({
     about: `${deployment} · ${pluralize(runs, 'run')}, ${END_TEXTS[end]}`,
     question,
-    answer: sentences,
+    answer:
+      knownFailures.length === 0
+        ? sentences
+        : [`WARN: ${withKnownFailures('', knownFailures)}`, ...sentences],
     condition: caveatMarkup(answer),
     sections: [
       singleFaultsSection(answer),

@@ -8,7 +8,7 @@ import { shellQuote } from '../../../util/text/shellCommand.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 import { footerLines } from '../footer.ts';
-import { SCREEN_LINES, verdictLines } from '../screen.ts';
+import { SCREEN_LINES, verdictLines, withKnownFailures } from '../screen.ts';
 import { VERDICT_MARKS } from './figureTexts.ts';
 import { singleFaultLegend } from './singleFaultColumns.ts';
 import { GOAL_LEAD, goalOption, studyAssumptions } from './studyFooter.ts';
@@ -41,7 +41,14 @@ function headlineLines(answer: Answer, paint: Paint, isVerbose: boolean): string
   if (!isVerbose && answer.decision !== 'trade-off') others.push(...turningRateText(answer));
   const verdict = studyVerdictOf(answer);
   // The sentence of an inconclusive study says so itself.
-  return [...verdictLines(verdict === 'INCONCLUSIVE' ? null : verdict, first!, paint), ...paragraphs(others)];
+  return [
+    ...verdictLines(
+      verdict === 'INCONCLUSIVE' ? null : verdict,
+      withKnownFailures(first!, answer.knownFailures ?? []),
+      paint,
+    ),
+    ...paragraphs(others),
+  ];
 }
 
 const MARK_MEANINGS = { met: 'met', missed: 'missed', open: 'undecided (too few runs)' } as const;

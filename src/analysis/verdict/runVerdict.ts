@@ -1,20 +1,17 @@
-/** Gathers what the verdicts of `run` and `survive` need besides the runs that they report. */
+/** The verdict of `run`, and the further runs that it rests on. */
 
-import { type Forecasts, forecastsOf } from '../../analysis/clients/libraryForecasts.ts';
-import { type CornerTest, simulateCornerTests } from '../../analysis/pods/cornerTests.ts';
-import { type EverydayFault, simulateEverydayFaults } from '../../analysis/pods/everydayFaults.ts';
 import { DATA_LOSS_RULE } from '../../domain/deployment/allowedRules.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import type { KnownFailure } from '../../domain/verdict/verdict.ts';
+import type { CheckOutcome, KnownFailure, Verdict } from '../../domain/verdict/verdict.ts';
 import { type Application, selectApplications } from '../../experiment/runner/applications.ts';
 import { isScriptAssumption } from '../../simulation/containers/containerRuntime.ts';
-import { runChecksOf } from '../../simulation/run/runChecks.ts';
+import { runChecksOf, runVerdictOf } from '../../simulation/run/runChecks.ts';
 import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
-import { libraryFailuresOf } from '../report/run/clientLibraryTable.ts';
-import { everydayDegradations } from '../report/run/everydayFaultTexts.ts';
-import { pinnedApplicationFailures } from '../report/run/masterOutcome.ts';
-import { overallVerdictOf } from '../report/run/verdict.ts';
-import { gatherKnownFailures, unsimulatedScriptFailures } from './knownFailures.ts';
+import { type Forecasts, forecastsOf } from '../clients/libraryForecasts.ts';
+import { type CornerTest, simulateCornerTests } from '../pods/cornerTests.ts';
+import { type EverydayFault, everydayChecksOf, simulateEverydayFaults } from '../pods/everydayFaults.ts';
+import { libraryFailuresOf, pinnedApplicationFailures } from './clientFailures.ts';
+import { everydayDegradations } from './podFailures.ts';
 
 export interface FurtherEvidence {
   readonly everydayFaults: readonly EverydayFault[];
@@ -24,22 +21,32 @@ export interface FurtherEvidence {
   readonly knownFailures: readonly KnownFailure[];
 }
 
+export type VerdictContext = Partial<Omit<FurtherEvidence, 'forecasts'>>;
+
+/** The verdict of the command: on the checks of its runs, and on what further runs have shown. */
+export function overallVerdictOf(
+  checks: readonly CheckOutcome[],
+  { everydayFaults = [], cornerTests = [], knownFailures = [] }: VerdictContext,
+): Verdict | null {
+  const inCorners = cornerTests.flatMap(({ unmet }) => unmet);
+  return runVerdictOf([...checks, ...everydayChecksOf(everydayFaults), ...inCorners], knownFailures);
+}
+
 function ownForecastsOf(prepared: PreparedRun, result: RunResult, requested: readonly Application[]) {
   const own = selectApplications(requested, prepared.scenario.deployment).filter(({ isOwn }) => isOwn);
   return forecastsOf(prepared, result, own);
 }
 
 /** For a command whose client asks the Sentinels. One failover test shows how the project's other clients fare. */
-export async function knownFailuresOf(
+export function applicationFailuresOf(
   prepared: PreparedRun,
   seed: number,
   hasNamedLibrary: boolean,
-): Promise<KnownFailure[]> {
-  if (!prepared.isDeployment) return gatherKnownFailures(prepared);
+): KnownFailure[] {
+  if (!prepared.isDeployment) return [];
   const result = simulate(prepared, seed);
-  const forecasts = hasNamedLibrary ? null : ownForecastsOf(prepared, result, []);
   return [
-    ...(await gatherKnownFailures(prepared, libraryFailuresOf(forecasts))),
+    ...libraryFailuresOf(hasNamedLibrary ? null : ownForecastsOf(prepared, result, [])),
     ...pinnedApplicationFailures(result.document, result.tests, prepared.scenario.deployment.pinned ?? []),
   ];
 }
@@ -61,15 +68,18 @@ export async function furtherEvidenceOf(
     return { everydayFaults, cornerTests, forecasts, knownFailures: [] };
   // A scenario's own topology has only the settings that its timeline needs, so it mostly omits persistence.
   const isTopology = !prepared.isDeployment && deployment.redis.every(({ lines }) => lines === undefined);
-  const gathered = await gatherKnownFailures(prepared, libraryFailuresOf(forecasts));
-  const knownFailures = [
-    ...gathered.filter(({ code }) => !isTopology || code !== DATA_LOSS_RULE),
-    ...everydayDegradations(everydayFaults),
-    ...pinnedApplicationFailures(document, tests, deployment.pinned ?? []),
-    ...unsimulatedScriptFailures([
+  // The rules of `check` load on demand, because a run that fails needs none.
+  const { knownFailuresOf } = await import('./knownFailures.ts');
+  const knownFailures = knownFailuresOf(prepared, {
+    failures: [
+      ...libraryFailuresOf(forecasts),
+      ...everydayDegradations(everydayFaults),
+      ...pinnedApplicationFailures(document, tests, deployment.pinned ?? []),
+    ],
+    scriptAssumptions: [
       ...document.unmodelled.filter(isScriptAssumption),
       ...everydayFaults.flatMap(({ runs }) => runs.flatMap((run) => run.scriptAssumptions ?? [])),
-    ]),
-  ];
+    ],
+  }).filter(({ code }) => !isTopology || code !== DATA_LOSS_RULE);
   return { everydayFaults, cornerTests, forecasts, knownFailures };
 }

@@ -1,0 +1,55 @@
+/** The one source of the failures that qualify a PASS, for every command and the library. */
+
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { notCheckedInRun, notCheckedOf } from '../../domain/verdict/notChecked.ts';
+import type { KnownFailure } from '../../domain/verdict/verdict.ts';
+import { unlessInputError } from '../../util/parsing/diagnostic.ts';
+import { formatList } from '../../util/text/format.ts';
+import { lintDeployment } from '../check/findings.ts';
+import { loadLintContext } from '../check/loadLintContext.ts';
+import { LIVE_RULES } from '../check/snapshotRules.ts';
+
+/** Reads the files again, because rules need more than a deployment keeps. Empty if there are no files. */
+function failuresKnownToCheck({ path, reading = {} }: PreparedRun): KnownFailure[] {
+  const context = path === '' ? null : unlessInputError(() => loadLintContext(path, reading));
+  if (context === null) return [];
+  return lintDeployment(context).findings.flatMap(({ rule, severity, message }): KnownFailure[] => {
+    const [sentence] = message.split(/(?<=\.) /);
+    if (LIVE_RULES.includes(rule) && severity !== 'note')
+      return [{ source: 'snapshot', code: rule.id, text: `The snapshot has a finding: ${sentence}` }];
+    if (severity !== 'error') return [];
+    return [{ source: 'check', code: rule.id, text: `check reports the error ${rule.id}: ${sentence}` }];
+  });
+}
+
+/** What the caller's own runs have shown. */
+export interface RunEvidence {
+  readonly failures?: readonly KnownFailure[];
+  /** What the runs assumed about scripts that they could not simulate. */
+  readonly scriptAssumptions?: readonly string[];
+}
+
+/** The errors of `check` and the findings of a snapshot, then `failures`, then what is not checked. */
+export function knownFailuresOf(
+  prepared: PreparedRun,
+  { failures = [], scriptAssumptions = [] }: RunEvidence = {},
+): KnownFailure[] {
+  const errors = failuresKnownToCheck(prepared);
+  const unchecked = notCheckedOf(prepared.scenario.deployment, scriptAssumptions);
+  return [
+    ...errors,
+    ...failures,
+    ...unchecked.filter(({ code }) => !errors.some((each) => each.code === code)),
+  ];
+}
+
+/** A replica that could not be made the master leaves its faults untried. */
+export function untriedMasterFailures(
+  deployment: Deployment,
+  untriedMasters: readonly string[],
+): KnownFailure[] {
+  if (untriedMasters.length === 0) return [];
+  const text = `${formatList(untriedMasters)} as the master, because no simulated failover ended there`;
+  return notCheckedInRun(deployment, 'untried-master', text);
+}

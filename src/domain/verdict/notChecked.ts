@@ -1,0 +1,69 @@
+/** Turns what the simulation leaves out into known failures, so that the verdict is WARN at best. */
+
+import { memoize } from '../../util/memoize.ts';
+import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
+import { withExampleNames } from '../../util/text/exampleNames.ts';
+import { allowsNotChecked, notCheckedId } from '../deployment/allowedRules.ts';
+import type { Deployment } from '../deployment/deployment.ts';
+import { uncheckedDirectivesOf } from '../deployment/uncheckedDirectives.ts';
+import type { KnownFailure } from './verdict.ts';
+
+/** The item of a script that is simulated only in part. */
+const SCRIPT_ITEM = 'script';
+export const UNSIMULATED_SCRIPT = 'script-not-simulated';
+
+/** Lint rules for problems in the files that a run leaves out, because it assumes that the setup works as intended. */
+export const ASSUMED_AWAY_RULES: readonly string[] = [
+  'does-not-start',
+  'sentinel-config-not-writable',
+  'folder-not-writable',
+  'script-not-executable',
+  'address-not-fixed',
+  'roles-outdated',
+  'scaled-by-hand',
+  'one-machine',
+];
+
+/** The notes from loading, and those on the current directives, without the items that the user allows. */
+export const loadNotesOf = memoize((deployment: Deployment): readonly Diagnostic[] =>
+  [...deployment.notes, ...uncheckedDirectivesOf(deployment)].filter(
+    ({ notChecked }) => notChecked === undefined || !allowsNotChecked(deployment, notChecked),
+  ),
+);
+
+/** One sentence that names the line. */
+export function notCheckedText({ at, message }: Pick<Diagnostic, 'at' | 'message'>): string {
+  const place = at.file.startsWith('--') ? at.file : `${withExampleNames(at.file)}:${at.line}`;
+  return `Not checked${at.file === '' ? '' : ` (${place})`}: ${message.replace(/\.$/, '')}.`;
+}
+
+/** What only a run can show to be unchecked. Empty if the user allows the item. */
+export function notCheckedInRun(deployment: Deployment, item: string, text: string): KnownFailure[] {
+  if (allowsNotChecked(deployment, item)) return [];
+  const code = item === SCRIPT_ITEM ? UNSIMULATED_SCRIPT : item;
+  return [{ source: 'run', code, text: `Not checked: ${text}.`, allow: notCheckedId(item) }];
+}
+
+function failuresOfNote(note: Diagnostic, { allow = [] }: Deployment): KnownFailure[] {
+  const { at, notChecked: item, rule = '', severity, message } = note;
+  if (item !== undefined) {
+    const details = { text: notCheckedText(note), at, allow: notCheckedId(item) };
+    return item === SCRIPT_ITEM
+      ? [{ source: 'run', code: UNSIMULATED_SCRIPT, ...details }]
+      : [{ source: 'input', code: notCheckedId(item), ...details }];
+  }
+  if (severity === 'note' || !ASSUMED_AWAY_RULES.includes(rule) || allow.includes(rule)) return [];
+  const text = notCheckedText({ at, message: message.replace(` (${rule})`, '') });
+  return [{ source: 'input', code: rule, text, at, allow: rule }];
+}
+
+/** `scriptAssumptions` are what runs assumed about scripts that they could not simulate. */
+export function notCheckedOf(
+  deployment: Deployment,
+  scriptAssumptions: readonly string[] = [],
+): KnownFailure[] {
+  return [
+    ...loadNotesOf(deployment).flatMap((note) => failuresOfNote(note, deployment)),
+    ...[...new Set(scriptAssumptions)].flatMap((text) => notCheckedInRun(deployment, SCRIPT_ITEM, text)),
+  ];
+}

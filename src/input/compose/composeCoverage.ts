@@ -1,0 +1,54 @@
+/**
+ * The class of each Compose key of a service that runs a node, and of its mounts, volumes and networks. A key that is
+ * not listed is judged by its own keys, if the table has any of them.
+ */
+import { type CoverageTable, coverageTable } from '../../domain/deployment/coverage.ts';
+
+export const COMPOSE_COVERAGE: CoverageTable = coverageTable({
+  simulated: {
+    'it decides what starts in the container': `image build command entrypoint environment env_file configs secrets
+      working_dir privileged profiles extends scale deploy.replicas depends_on healthcheck restart
+      deploy.restart_policy stop_grace_period`,
+    'it decides which nodes reach each other': `container_name hostname network_mode links extra_hosts ports networks
+      attachment.aliases attachment.ipv4_address network.name network.external network.ipam`,
+    'it decides which files the server can write and keep': `volumes tmpfs user read_only mount.source mount.read_only
+      mount.bind mount.tmpfs volume.external`,
+  },
+  irrelevant: {
+    'it only describes the object':
+      'labels label_file annotations deploy.labels network.labels volume.labels expose',
+    'it only concerns the terminal or the developer': 'attach stdin_open tty develop mount.consistency',
+    'images are assumed to be available': 'pull_policy pull_refresh_after platform',
+    'it only grants more access': `cap_add group_add device_cgroup_rules use_api_socket network.attachable init
+      external_links`,
+    'it only matters on an overloaded host': `cpu_shares mem_reservation mem_swappiness memswap_limit oom_kill_disable
+      oom_score_adj deploy.resources.reservations`,
+    'Redis does not use what it controls': `shm_size ipc cgroup domainname models ulimits.memlock ulimits.core
+      attachment.interface_name`,
+    'it only concerns traffic that leaves the network':
+      'network.internal attachment.priority attachment.gw_priority',
+    'an update of a swarm service is not among the faults': 'deploy.update_config deploy.rollback_config',
+    'it only spreads containers, or chooses how their name resolves':
+      'deploy.placement.preferences deploy.placement.max_replicas_per_node deploy.endpoint_mode',
+  },
+  'not-checked': {
+    'the kernel may kill the server at this limit': 'mem_limit deploy.resources.limits.memory',
+    'a throttled node may miss its timeouts': `cpus cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period
+      cpu_rt_runtime cpuset cgroup_parent blkio_config deploy.resources.limits.cpus`,
+    'the server may run out of threads, files or space':
+      'pids_limit deploy.resources.limits.pids ulimits.nofile ulimits.nproc storage_opt',
+    'the entry point or the server may lack a permission': 'cap_drop security_opt userns_mode',
+    'the container may not start, or may depend on something outside the files': `sysctls logging runtime isolation
+      devices gpus credential_spec provider pid uts deploy.mode`,
+    'it changes how names resolve, and a slow lookup blocks Sentinel': 'dns dns_opt dns_search',
+    'the hook is not run': 'post_start pre_start pre_stop',
+    'a stop is simulated with SIGTERM': 'stop_signal',
+    'it puts several nodes on one host, but separate hosts are assumed': 'deploy.placement.constraints',
+    'it may change or block traffic between the nodes': `mac_address network.driver network.driver_opts
+      network.enable_ipv4 network.enable_ipv6 attachment.ipv6_address attachment.mac_address attachment.link_local_ips
+      attachment.driver_opts`,
+    'the storage may be shared, read-only or lost at a restart': `volumes_from volume.name volume.driver
+      volume.driver_opts mount.type mount.volume mount.image`,
+    'it hides files that the container needs': 'mount.target',
+  },
+});

@@ -1,0 +1,42 @@
+import { NOT_CHECKED_RULE, notCheckedId } from '../../../domain/deployment/allowedRules.ts';
+import { directivePositionsOf } from '../../../domain/deployment/deploymentDraft.ts';
+import { uncheckedDirectivesOf } from '../../../domain/deployment/uncheckedDirectives.ts';
+import { addVersionNotes } from '../../../domain/deployment/versionNote.ts';
+import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
+import { uniqueDiagnostics } from '../../../util/parsing/problems.ts';
+import { deploymentOf, type LintContext } from '../lintContext.ts';
+import type { StaticRule } from '../rule.ts';
+import { uncheckedContainersOf } from '../uncheckedContainers.ts';
+
+/** Everything that loading the deployment would report as not checked, including what the user allows. */
+export function uncheckedNotesOf(context: LintContext): readonly Diagnostic[] {
+  const { draft } = context;
+  const problems = [...context.problems, ...uncheckedContainersOf(context)];
+  addVersionNotes({ ...draft, problems });
+  const redis = draft.redis.map(({ node, places }) =>
+    draft.isTopology ? node : { ...node, lines: directivePositionsOf(places) },
+  );
+  const all = [...problems, ...uncheckedDirectivesOf({ ...deploymentOf(context), redis })];
+  return uniqueDiagnostics(all.filter((each) => each.notChecked !== undefined));
+}
+
+export const notChecked: StaticRule = {
+  id: NOT_CHECKED_RULE,
+  severity: 'warning',
+  when: 'A part of the input can matter to a failover, but is not simulated.',
+  costs: 'Unknown. No command gives a plain PASS.',
+  fix: 'Remove it, or verify it yourself and allow the item.',
+  source: 'docs/reference/not-checked.md',
+  unplayed: 'not-simulated',
+  find: (context) =>
+    uncheckedNotesOf(context).map(({ at, message, hint, notChecked: item }) => {
+      const allowId = notCheckedId(item!);
+      const accept = `Verify it yourself, and then allow ${allowId}.`;
+      return {
+        at,
+        allowId,
+        message: `${message.replace(/\.$/, '')}.`,
+        fix: hint === '' ? accept : `${accept} Or ${hint}`,
+      };
+    }),
+};

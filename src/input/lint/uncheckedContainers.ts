@@ -1,0 +1,163 @@
+/** Finds what is not checked in the Compose containers of nodes: their keys, their storage, and services that reach into them. */
+
+import { posix } from 'node:path';
+import type { Mount } from '../../containers/containerFiles.ts';
+import { mountOf } from '../../containers/containerFiles.ts';
+import { reportUncheckedVariables } from '../../containers/variableCoverage.ts';
+import { addNotChecked } from '../../domain/deployment/coverage.ts';
+import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
+import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
+import type { Problems } from '../../util/parsing/problems.ts';
+import { child, itemsOf } from '../../util/parsing/yamlTree.ts';
+import { groupBy } from '../../util/sorted.ts';
+import type { ComposeService } from '../compose/composeProject.ts';
+import { isWriteDenied } from '../compose/configPathChecks.ts';
+import type { NodeOrigin } from '../compose/containerNodes.ts';
+import { isTrue, textOf } from '../compose/parser/yamlNodes.ts';
+import { serviceArgs } from '../compose/serviceArgs.ts';
+import { reportUncheckedKeys } from '../compose/uncheckedKeys.ts';
+import { configPathOf } from './configPersistence.ts';
+import { containerDataPath, hasPersistence } from './dataFolders.ts';
+import { changesOwners } from './fileOwnership.ts';
+import type { LintContext } from './lintContext.ts';
+import { directivePosition, serversOf } from './lintContext.ts';
+
+/** The users that own the data folder of an image. */
+const OWNERS = {
+  official: /^(?:root|0|redis|valkey|999|)(?::|$)/,
+  bitnami: /^(?:root|0|1001|)(?::|$)|^\d+$|:(?:0|root)$/,
+};
+
+type StorageRisk = readonly [item: string, at: Position, why: string];
+
+/** The simulation assumes that a server can write to its data folder, and that a restart keeps it. */
+function dataFolderRiskOf(origin: NodeOrigin, draft: RedisDraft): StorageRisk | null {
+  const folder = containerDataPath(origin, draft);
+  const { server, image } = origin;
+  const { service } = origin.instance;
+  const { yaml } = service;
+  const mount = mountOf(server.files, folder);
+  const inMemory = [
+    ...itemsOf(child(yaml, 'tmpfs')),
+    ...itemsOf(child(yaml, 'volumes')).filter((each) => textOf(child(each, 'type')) === 'tmpfs'),
+  ];
+  if (inMemory.some(({ at }) => at === mount?.at))
+    return hasPersistence(draft) ? ['tmpfs', mount!.at, 'is a tmpfs, which every restart empties'] : null;
+  if (mount?.readOnly) return ['mount.read_only', mount.at, 'is mounted read-only'];
+  if (mount === undefined && isTrue(child(yaml, 'read_only')))
+    return ['read_only', child(yaml, 'read_only')!.at, 'has no mount, and the container is read-only'];
+  if (image.flavour === 'other' || (mount !== undefined && !mount.isRootOwned) || changesOwners(origin))
+    return null;
+  if (!OWNERS[image.flavour].test(service.user ?? '') && !/^\/(?:var\/)?tmp(?:\/|$)/.test(folder))
+    return ['user', child(yaml, 'user')!.at, 'may belong to another user'];
+  return mount === undefined && isWriteDenied(server, image, posix.join(folder, 'file'))
+    ? ['dir', directivePosition(draft, 'dir'), 'belongs to root, but the server runs as another user']
+    : null;
+}
+
+function reportStorage(origin: NodeOrigin, draft: RedisDraft | SentinelDraft, problems: Problems): void {
+  const { node, places } = draft;
+  const risk = node.kind === 'redis' ? dataFolderRiskOf(origin, { node, places }) : null;
+  if (risk !== null) {
+    const [item, at, why] = risk;
+    addNotChecked(problems, at, item, `the data folder of ${node.name} ${why}`);
+  }
+  // Other rules cover the config file, except that they assume a writable root file system.
+  const readOnly = child(origin.instance.service.yaml, 'read_only');
+  const { files } = origin.server;
+  const written = [
+    ...files.written.keys(),
+    ...(node.kind === 'sentinel' ? [configPathOf(origin) ?? ''] : []),
+  ];
+  const path = written.find((each) => mountOf(files, each) === undefined && !each.startsWith('/dev/'));
+  if (isTrue(readOnly) && path !== undefined)
+    addNotChecked(
+      problems,
+      readOnly!.at,
+      'read_only',
+      `${node.name} writes ${path}, but its container is read-only`,
+    );
+}
+
+/** Programs that only read from Docker's socket, or act on request. */
+const OBSERVER_IMAGE =
+  /traefik|proxy|cadvisor|promtail|alloy|prometheus|dozzle|portainer|datadog|beat|vector|telegraf|netdata|visualizer/;
+
+/** How a service that is not simulated can act on a node, as a clause. Null if it only has the network. */
+function accessOf(
+  other: ComposeService,
+  { instance: { service } }: NodeOrigin,
+  dataMount: Mount | undefined,
+): string | null {
+  const { yaml, mounts, image } = other;
+  const joins = (key: string) =>
+    [`service:${service.name}`, `container:${service.containerName}`].includes(textOf(child(yaml, key)));
+  if (mounts.some(({ source }) => source?.endsWith('docker.sock')) && !OBSERVER_IMAGE.test(image))
+    return 'can stop containers through the Docker socket';
+  if (joins('pid')) return `can signal the processes of ${service.name}`;
+  if (joins('network_mode') && (child(yaml, 'cap_add') !== undefined || isTrue(child(yaml, 'privileged'))))
+    return `can change the network of ${service.name}`;
+  const storeOf = (owner: ComposeService, { source, target }: Mount) => source ?? owner.volumes.get(target);
+  const store = dataMount && storeOf(service, dataMount);
+  const onlySetsOwners = /^(?:(?:\S*sh -c )?ch(?:own|mod) [^;&|]*(?:&& |$))+$/.test(
+    serviceArgs(other).join(' '),
+  );
+  const isWriter =
+    store !== undefined &&
+    !onlySetsOwners &&
+    mounts.some((each) => !each.readOnly && storeOf(other, each) === store);
+  return isWriter ? `can change the data files of ${service.name}` : null;
+}
+
+const hasStackModules = ({ server, image }: NodeOrigin): boolean =>
+  /redis-stack/.test(`${image.name} ${server.words[0]}`);
+
+/** One note for each item. */
+export function uncheckedContainersOf(context: LintContext): readonly Diagnostic[] {
+  const { compose, draft, boxes, groups } = context;
+  if (compose === null) return [];
+  const { project, origins } = compose;
+  const problems: Problems = [];
+  const nodeServices = new Set([...origins.values()].map(({ instance }) => instance.service.name));
+  const others = project.services.filter(
+    ({ name }) => !nodeServices.has(name) && !compose.failed.includes(name),
+  );
+  for (const members of [...groups.map(serversOf), draft.sentinels]) {
+    for (const member of members) {
+      const { node, places } = member;
+      const origin = origins.get(node.name);
+      if (origin === undefined) continue;
+      const peers = members.flatMap((each) => (each === member ? [] : (origins.get(each.node.name) ?? [])));
+      const maxmemoryBytes = node.kind === 'redis' ? node.config.maxmemoryBytes : 0;
+      reportUncheckedKeys(
+        { project, origin, peers, maxmemoryBytes, hasDeclaredHosts: boxes.size > 0 },
+        problems,
+      );
+      reportStorage(origin, member, problems);
+      const variables = child(origin.instance.service.yaml, 'environment');
+      reportUncheckedVariables(
+        origin.image,
+        origin.container.call.environment,
+        (name) => (child(variables, name) ?? node).at,
+        problems,
+      );
+      const dataMount =
+        node.kind === 'redis'
+          ? mountOf(origin.server.files, containerDataPath(origin, { node, places }))
+          : undefined;
+      for (const other of others) {
+        const access = accessOf(other, origin, dataMount);
+        if (access !== null)
+          addNotChecked(problems, other.at, other.name, `the service ${other.name} ${access}`);
+      }
+      if (node.kind === 'redis' && !hasStackModules(origin) && peers.some(hasStackModules))
+        addNotChecked(
+          problems,
+          node.at,
+          'image',
+          `the image of ${node.name} may lack modules that other servers have`,
+        );
+    }
+  }
+  return [...groupBy(problems, ({ notChecked }) => notChecked).values()].map(([first]) => first!);
+}
