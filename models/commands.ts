@@ -262,7 +262,7 @@ export type Replication =
   /** The first byte of an RDB payload; `totalBytes` is 0 for the EOF-marked form (R-FULL-5). */
   | { readonly kind: 'rdb-begin'; readonly eofMarked: boolean; readonly totalBytes: number }
   /** The last byte of an RDB payload, with its content. */
-  | { readonly kind: 'rdb-end'; readonly snapshot: Snapshot };
+  | { readonly kind: 'rdb-end'; readonly snapshot: Snapshot; readonly format?: number | undefined };
 
 export type Message = Request | Reply | Push | Replication;
 

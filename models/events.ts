@@ -147,10 +147,7 @@ export const EVENT_TOPICS = {
     'bgsave-for-sync': logLine('notice', 'the master starts a snapshot for a full resync'),
     'full-resync-started': logLine('notice', 'the replica starts a full resync'),
     'full-resync-done': logLine('notice', 'the replica has replaced its data with the master’s'),
-    'full-resync-failed': logLine(
-      'warning',
-      'the replica cannot write the RDB file to disk, and retries immediately',
-    ),
+    'full-resync-failed': logLine('warning', 'the replica cannot save or load the RDB file, and retries'),
   },
   'Redis: writes and disk': {
     'writes-refused': logLine('notice', 'the master starts rejecting writes with -NOREPLICAS'),

@@ -21,6 +21,8 @@ export interface KeepAlive {
   readonly probes: number;
 }
 
+export type Transport = 'plain' | 'tls' | 'tls-without-certificate';
+
 /** Why a connection attempt failed. */
 export type ConnectFailure = 'refused' | 'timed-out' | 'unreachable' | 'unresolvable';
 
@@ -52,8 +54,9 @@ export interface Host {
   /**
    * Starts to connect to a numeric address; the outcome arrives as `connected` or `failed`.
    * Messages sent before that are kept and leave when the connection stands.
+   * Without `transport`, the caller uses TLS exactly if the port does.
    */
-  connect(address: string, port: number, keepAlive?: KeepAlive | null): ConnectionId;
+  connect(address: string, port: number, keepAlive?: KeepAlive | null, transport?: Transport): ConnectionId;
   /** Sends at the end of this stimulus. Ignored on a connection that has ended. */
   send(connection: ConnectionId, message: Message): void;
   /** Closes after what was already sent; this process hears no more of the connection. */

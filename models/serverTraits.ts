@@ -1,9 +1,23 @@
 /** What the models need to know about the version of a server or Sentinel. */
 
+export interface RdbSupport {
+  /** The oldest format that the server can send in a full resync. */
+  readonly sends: number;
+  readonly loads: readonly number[];
+  /** It checks the format before it discards its own data. */
+  readonly checksBeforeFlush: boolean;
+}
+
+/** An unknown side is assumed to fit. */
+export function canLoadRdb(replica: RdbSupport | undefined, format: number | undefined): boolean {
+  return replica === undefined || format === undefined || replica.loads.includes(format);
+}
+
 export interface ServerTraits {
   readonly product: 'redis' | 'valkey';
   /** The release that the server reports, such as `9.1.0`. */
   readonly release: string;
+  readonly rdb?: RdbSupport | undefined;
   /** Sentinel also accepts `primary` in place of `master` in subcommands and options. */
   readonly primaryNames: boolean;
   /** INFO says `server_mode` instead of `redis_mode`. */

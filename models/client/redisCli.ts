@@ -4,12 +4,13 @@
 import { UNKNOWN_COMMAND, unknownCommand } from '../commandErrors.ts';
 import type { Message } from '../commands.ts';
 import { parseOutsideRequest } from '../parseRequest.ts';
-import type { CloseReason, ConnectFailure, ConnectionId, Host } from '../process.ts';
+import type { CloseReason, ConnectFailure, ConnectionId, Host, Transport } from '../process.ts';
 import { authenticate } from './authenticate.ts';
 
 export interface CliRequest {
   readonly host: string;
   readonly port: number;
+  readonly transport?: Transport | undefined;
   /** Null for the default user. */
   readonly user: string | null;
   readonly password: string | null;
@@ -71,7 +72,11 @@ export function failedCall(request: CliRequest, reason: ConnectFailure): CliCall
 export function callCli(host: Host, request: CliRequest): CliCall {
   const address = host.resolve(request.host);
   if (address === null) return failedCall(request, 'unresolvable');
-  return createCall(request, host.connect(address, request.port), host.nowUs + request.patienceUs);
+  return createCall(
+    request,
+    host.connect(address, request.port, null, request.transport),
+    host.nowUs + request.patienceUs,
+  );
 }
 
 /**

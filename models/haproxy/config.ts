@@ -1,4 +1,5 @@
 /** The settings of one HAProxy frontend in TCP mode. Names follow the HAProxy 2.6 configuration manual. */
+import type { Transport } from '../process.ts';
 
 export type CheckStep =
   /** One command of a `tcp-check send`. */
@@ -10,6 +11,10 @@ export interface ServerConfig {
   readonly host: string;
   readonly port: number;
   readonly isChecked: boolean;
+  /** Set by `ssl`. Without it, a session passes the application's own TLS through. */
+  readonly transport?: Transport;
+  /** Set if the checks use TLS. */
+  readonly checkTransport?: Transport;
   readonly interUs: number;
   /** The interval while the state is about to change. */
   readonly fastInterUs: number;

@@ -25,7 +25,11 @@ export function startCheck(host: Host, server: Server): void {
     server.checkDueUs = host.nowUs + config.interUs;
     return;
   }
-  server.check = { connection: host.connect(server.address, config.port), step: 0, received: '' };
+  server.check = {
+    connection: host.connect(server.address, config.port, null, config.checkTransport ?? 'plain'),
+    step: 0,
+    received: '',
+  };
   // Without `timeout check`, `inter` limits the whole check.
   const connectTimeoutUs = backend.checkTimeoutUs === null ? null : backend.connectTimeoutUs;
   server.checkDueUs = host.nowUs + Math.min(config.interUs, connectTimeoutUs ?? NEVER);

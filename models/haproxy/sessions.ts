@@ -19,7 +19,7 @@ export function closeSession(state: HaproxyState, host: Host, session: Session):
 
 function connect(state: HaproxyState, host: Host, session: Session): void {
   const { address, config, backend } = state.servers[session.server]!;
-  session.upstream = host.connect(address!, config.port);
+  session.upstream = host.connect(address!, config.port, null, config.transport);
   session.dueUs = host.nowUs + (backend.connectTimeoutUs ?? NEVER);
 }
 

@@ -1,5 +1,5 @@
 /** One TCP connection as both kernels hold it. */
-import type { ConnectionId, KeepAlive } from '../process.ts';
+import type { ConnectionId, KeepAlive, Transport } from '../process.ts';
 import type { Path } from './conditions.ts';
 
 /** What leaves in one go: messages, or the end of a direction, or the answer to bytes for a socket that is gone. */
@@ -72,6 +72,8 @@ export interface Connection {
   readonly isLoopback: boolean;
   /** As what the one that accepted sees the other, where that is not at its own address. */
   readonly gateway: string | null;
+  /** Undefined if the caller adapts to the port. */
+  transport?: Transport | undefined;
   synAttempts: number;
   /** When address resolution fails the attempt ("no route to host"); -1: it does not wait for that. */
   unreachableAtUs: number;
@@ -118,6 +120,7 @@ export function createConnection(
     port: to.port,
     isLoopback: to.isLoopback,
     gateway: to.gateway,
+    transport: undefined,
     synAttempts: 0,
     unreachableAtUs: -1,
     synToken: 0,

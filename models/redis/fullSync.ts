@@ -78,7 +78,7 @@ function startSync(state: RedisState, host: Host): void {
 export function endSocketTransfer(state: RedisState, host: Host, child: Child): void {
   child.sent = true;
   if (host.isLogRead) tellCopied(state, host, child);
-  const message = { kind: 'rdb-end', snapshot: child.snapshot } as const;
+  const message = { kind: 'rdb-end', snapshot: child.snapshot, format: state.traits.rdb?.sends } as const;
   for (const replica of state.replicas) {
     if (replica.phase === 'wait-end') host.send(replica.connection, message);
   }
@@ -126,7 +126,11 @@ function finishReplica(state: RedisState, host: Host, child: Child, replica: Rep
 export function endBulkTransfers(state: RedisState, host: Host): void {
   for (const replica of state.replicas) {
     if (replica.phase !== 'send-bulk' || replica.bulkEndUs > host.nowUs) continue;
-    host.send(replica.connection, { kind: 'rdb-end', snapshot: replica.bulk! });
+    host.send(replica.connection, {
+      kind: 'rdb-end',
+      snapshot: replica.bulk!,
+      format: state.traits.rdb?.sends,
+    });
     replica.bulk = null;
     replica.bulkEndUs = Number.POSITIVE_INFINITY;
     putOnline(state, host, replica);

@@ -1,6 +1,8 @@
 /** The replica side's conversation with its master up to the verdict on PSYNC (R-RSM-2 to R-RSM-5, R-RSM-8). */
+
 import { type Message, PING, type Reply, type Request } from '../commands.ts';
 import type { Host } from '../process.ts';
+import { defaultAnnouncedPort } from '../tls.ts';
 import { createBacklog } from './backlog.ts';
 import { unixSeconds } from './clock.ts';
 import { abortFailover } from './failover.ts';
@@ -63,7 +65,7 @@ function sendBatch(state: RedisState, host: Host): void {
       password: config.masterauth,
     });
   }
-  const port = config.replicaAnnouncePort === 0 ? config.port : config.replicaAnnouncePort;
+  const port = config.replicaAnnouncePort || defaultAnnouncedPort(config);
   host.send(connection, { kind: 'REPLCONF', option: 'listening-port', port });
   if (config.replicaAnnounceIp !== '') {
     link.repliesAwaited++;

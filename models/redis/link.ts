@@ -1,5 +1,7 @@
 /** The replica side's connection to its master: attempts, losses and time-outs (R-RSM-1 to R-RSM-6). */
+
 import type { ConnectFailure, Host } from '../process.ts';
+import { outgoingTransportOf } from '../tls.ts';
 import { unixSeconds, wasBusy } from './clock.ts';
 import { log } from './log.ts';
 import { isReplica, type MasterLink, type RedisState } from './state.ts';
@@ -43,7 +45,7 @@ export function connectToMaster(state: RedisState, host: Host): void {
   log(state, host, '* MASTER <-> REPLICA sync started');
   link.phase = 'connecting';
   link.ioSec = unixSeconds(host);
-  link.connection = host.connect(address, config.replicaof.port);
+  link.connection = host.connect(address, config.replicaof.port, null, outgoingTransportOf(config));
 }
 
 function masterAddress({ config }: RedisState): string {

@@ -8,7 +8,7 @@ import { delayTick, fsync, passTicks, stall, unixSeconds } from './clock.ts';
 import { signalFlush } from './data/signals.ts';
 import { linkUp } from './handshake.ts';
 import { clearKeyspace, keyspaceSize, loadSnapshot, snapshotSize } from './keyspace.ts';
-import { loseMaster, reconnectAfterFailure } from './link.ts';
+import { loseMaster, reconnectAfterFailure, retryLater } from './link.ts';
 import { ticksMadeUpFor, timeLoad } from './loadTiming.ts';
 import { log } from './log.ts';
 import type { Load, LoadTiming } from './persistenceState.ts';
@@ -87,21 +87,41 @@ export function onRdbReceived(state: RedisState, host: Host, snapshot: Snapshot)
   else loadRdb(state, host, snapshot);
 }
 
-/** R-FULL-8, steps 1 to 5. */
-export function loadRdb(state: RedisState, host: Host, snapshot: Snapshot): void {
-  state.link.receivedRdb = null;
+/** Redis retries at once. Here the next attempt waits for replicationCron, which bounds the number of events. */
+export function rejectRdb(state: RedisState, host: Host, format: number): void {
+  if (!state.traits.rdb!.checksBeforeFlush && state.config.replDisklessLoad !== 'swapdb') {
+    forgetHistory(state, host);
+    flushKeys(state);
+  }
+  const reason = `Can't handle RDB format version ${format}`;
+  log(state, host, `# ${reason}`);
+  host.announce('full-resync-failed', reason);
+  retryLater(state, host);
+}
+
+function flushKeys(state: RedisState): void {
+  if (state.areKeysObserved) signalFlush(state);
+  clearKeyspace(state.keyspace);
+}
+
+function forgetHistory(state: RedisState, host: Host): void {
   log(state, host, '* MASTER <-> REPLICA sync: Flushing old data');
   stopAof(state, host);
   if (state.child?.kind === 'rdb-disk') state.child = null;
   state.link.cached = null;
   dropAllReplicas(state, host);
   state.backlog = null;
+}
+
+/** R-FULL-8, steps 1 to 5. */
+export function loadRdb(state: RedisState, host: Host, snapshot: Snapshot): void {
+  state.link.receivedRdb = null;
+  forgetHistory(state, host);
   if (!loadsFromSocket(state)) {
     fsync(state, host);
     writeRdb(state.disk, { snapshot, repl: { replId: state.link.replId, offset: state.link.offset } });
   }
-  if (state.areKeysObserved) signalFlush(state);
-  clearKeyspace(state.keyspace);
+  flushKeys(state);
   log(state, host, '* MASTER <-> REPLICA sync: Loading DB in memory');
   log(state, host, '* Loading RDB produced by version 7.0.15');
   const timing = timeLoad(state, { bytes: snapshot.rdbBytes, keys: snapshotSize(snapshot) }, null);

@@ -4,6 +4,7 @@ import type { Message, Request } from '../commands.ts';
 import { entryOf } from '../connectionTable.ts';
 import type { Behaviour, ConnectionId, Host } from '../process.ts';
 import { drawFrom } from '../random.ts';
+import { canLoadRdb } from '../serverTraits.ts';
 import { bootServer, finishBootLoad } from './boot.ts';
 import { acceptClient, closeDismissed, removeClient } from './clients.ts';
 import { delayTick, passTicks, unixSeconds } from './clock.ts';
@@ -13,7 +14,15 @@ import { progressFailover } from './failover.ts';
 import { endBulkTransfers, endSocketTransfer } from './fullSync.ts';
 import { handleHandshake, linkConnected } from './handshake.ts';
 import { holdsRdb, linkClosed, linkFailed } from './link.ts';
-import { delayLoad, finishSyncLoad, keepsRdb, leaveLoad, onRdbReceived, sendNewline } from './load.ts';
+import {
+  delayLoad,
+  finishSyncLoad,
+  keepsRdb,
+  leaveLoad,
+  onRdbReceived,
+  rejectRdb,
+  sendNewline,
+} from './load.ts';
 import { releaseHeld } from './pause.ts';
 import type { Load } from './persistenceState.ts';
 import { serveReadyKeys } from './readyKeys.ts';
@@ -59,7 +68,8 @@ function receiveTransfer(state: RedisState, host: Host, message: Message): void 
   if (message.kind !== 'rdb-begin' && message.kind !== 'rdb-end') return;
   if (!keepsRdb(state, host)) return;
   if (message.kind === 'rdb-begin') state.link.eofMarked = message.eofMarked;
-  else onRdbReceived(state, host, message.snapshot);
+  else if (canLoadRdb(state.traits.rdb, message.format)) onRdbReceived(state, host, message.snapshot);
+  else rejectRdb(state, host, message.format!);
 }
 
 function receiveFromClient(state: RedisState, host: Host, client: Client, message: Message): void {

@@ -48,6 +48,7 @@ function blankState(
     bootedAtUs: host.nowUs,
     processRunId: drawHexId(host.stream('run-id')),
     port: config.port,
+    tls: config.tls,
     requirepass: config.requirepass,
     users: config.users,
     myId: config.myId,

@@ -4,6 +4,7 @@
 
 import type { User } from '../acl/user.ts';
 import { SENTINEL_PORT } from '../network/ports.ts';
+import type { TlsSettings } from '../tls.ts';
 
 /** `known-replica`. */
 export interface KnownReplica {
@@ -45,6 +46,7 @@ export interface MonitoredMaster {
 
 export interface SentinelConfig {
   readonly port: number;
+  readonly tls?: TlsSettings;
   readonly requirepass: string;
   readonly users: readonly User[];
   readonly bind: readonly string[];

@@ -1,6 +1,8 @@
 /** Sending hello messages (S-HELLO-1, S-HELLO-2, S-PERIOD-6, S-PERIOD-7). */
+
 import { HELLO_CHANNEL, type Hello, type Reply, type Request } from '../commands.ts';
 import type { Host } from '../process.ts';
+import { defaultAnnouncedPort } from '../tls.ts';
 import { announced } from './address.ts';
 import { wallNow } from './clock.ts';
 import { currentMasterAddress } from './masterAddress.ts';
@@ -10,7 +12,7 @@ import { type Instance, type Link, linkOf, masterOf, type SentinelState } from '
 /** Only here `announce-ip` and `announce-port` matter, unchecked (S-HOST-9); without it the address of the socket is told. */
 const ownIp = (state: SentinelState, host: Host, link: Link) =>
   state.announceIp ?? host.localAddress(link.cc);
-const ownPort = (state: SentinelState) => (state.announcePort !== 0 ? state.announcePort : state.port);
+const ownPort = (state: SentinelState) => state.announcePort || defaultAnnouncedPort(state);
 
 function buildHello(state: SentinelState, host: Host, master: Instance, link: Link): Hello {
   const address = currentMasterAddress(state, master);

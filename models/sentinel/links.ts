@@ -3,6 +3,7 @@
 import { HELLO_CHANNEL, type Request } from '../commands.ts';
 import { deleteEntry, entryOf, setEntry } from '../connectionTable.ts';
 import type { ConnectionId, Host } from '../process.ts';
+import { outgoingTransportOf } from '../tls.ts';
 import { createAddress } from './address.ts';
 import { announce } from './announcing.ts';
 import { wallNow } from './clock.ts';
@@ -44,7 +45,12 @@ function open(
   link: Link,
   pubsub: boolean,
 ): ConnectionId {
-  const connection = host.connect(instance.address.ip, instance.address.port);
+  const connection = host.connect(
+    instance.address.ip,
+    instance.address.port,
+    null,
+    outgoingTransportOf(state),
+  );
   setEntry(state.outgoing, connection, {
     pubsub,
     subscribed: false,

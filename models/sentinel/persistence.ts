@@ -95,6 +95,7 @@ export function savedConfig(state: SentinelState, last = blankFlush(state)): Sen
   };
   return {
     port: state.port,
+    ...(state.tls && { tls: state.tls }),
     requirepass: state.requirepass,
     users: state.users,
     bind: state.spec.config.bind,

@@ -8,6 +8,7 @@ import type { Machine } from '../machine.ts';
 import type { ConnectionId } from '../process.ts';
 import type { RandomStream } from '../random.ts';
 import type { ServerTraits } from '../serverTraits.ts';
+import type { TlsSettings } from '../tls.ts';
 import type { KnownReplica, MonitoredMaster, SentinelConfig } from './config.ts';
 import type { Periods } from './periods.ts';
 
@@ -185,6 +186,7 @@ export interface SentinelState {
   /** Id of this process, as INFO shows it. */
   readonly processRunId: string;
   port: number;
+  readonly tls?: TlsSettings | undefined;
   requirepass: string;
   users: readonly User[];
   myId: string;

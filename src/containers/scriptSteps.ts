@@ -5,6 +5,7 @@
  */
 
 import type { Reply } from '../../models/commands.ts';
+import type { Transport } from '../../models/process.ts';
 import type { ContainerDefinition } from '../domain/deployment/containerSetup.ts';
 import type { FileEntry } from './containerFiles.ts';
 
@@ -47,7 +48,7 @@ export type ScriptRequest =
       readonly commands: readonly (readonly string[])[];
       readonly connectTimeoutUs: number | null;
       readonly timeoutUs: number | null;
-      readonly usesTls?: boolean;
+      readonly transport?: Transport;
       /** If set, the script ignores the lines of an `INFO` reply that lack this text. `|` separates alternatives. */
       readonly neededText?: string;
     }

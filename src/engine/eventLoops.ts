@@ -41,8 +41,9 @@ export class EventLoops implements TransportListener {
     this.world = world;
     this.host = new WorldHost(world);
     this.behaviours = mapPacked(programs, ({ behaviour }) => behaviour);
-    programs.forEach(({ machine, port }, process) => {
+    programs.forEach(({ machine, port, tls }, process) => {
       if (port > 0) this.listeners.set(machine * PORTS + port, process);
+      if (tls?.port) this.listeners.set(machine * PORTS + tls.port, process);
     });
   }
 

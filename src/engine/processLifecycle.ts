@@ -34,7 +34,7 @@ export class ProcessLifecycle {
   start(process: number, concurrentStarts: number): void {
     const { state } = this.world;
     const target = this.processAt(process);
-    if (target.status !== 'down') return;
+    if (target.status !== 'down' || this.programs[process]!.neverStarts) return;
     // If the teardown of an earlier kill is still pending, close the old connections now, as the kernel
     // would.
     closeAllConnections(state, process, state.nowUs);

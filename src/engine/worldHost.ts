@@ -7,7 +7,7 @@ import type { Message } from '../../models/commands.ts';
 import type { EventName } from '../../models/events.ts';
 import { isNumeric, LOOPBACK } from '../../models/network/address.ts';
 import type { End } from '../../models/network/connection.ts';
-import type { ConnectionId, Host, KeepAlive, OutputFlow } from '../../models/process.ts';
+import type { ConnectionId, Host, KeepAlive, OutputFlow, Transport } from '../../models/process.ts';
 import { createStream, type RandomStream } from '../../models/random.ts';
 import type { ScriptEngine } from '../../models/scriptEngine.ts';
 import type { Lookup } from './pods/clusterDns.ts';
@@ -129,13 +129,18 @@ export class WorldHost implements Host {
     return addresses[0] ?? null;
   }
 
-  connect(address: string, port: number, keepAlive: KeepAlive | null = null): ConnectionId {
+  connect(
+    address: string,
+    port: number,
+    keepAlive: KeepAlive | null = null,
+    transport?: Transport,
+  ): ConnectionId {
     const { state, plan } = this.world;
     const from = this.target!.machine;
     const route = this.world.wayTo(address, port, from);
     const reachableRoute =
       plan.routes === undefined ? route : applyNetworkIsolation(plan.routes, from, route);
-    return openConnection(state, this.current, reachableRoute, this.nowUs, keepAlive);
+    return openConnection(state, this.current, reachableRoute, this.nowUs, keepAlive, transport);
   }
 
   send(id: ConnectionId, message: Message): void {

@@ -1,6 +1,8 @@
 /** The static description of a simulated world: its machines, programs and network. */
+
 import type { Behaviour } from '../../models/process.ts';
 import type { Range } from '../../models/random.ts';
+import type { TlsSettings } from '../../models/tls.ts';
 import type { PodNetworkPlan } from './pods/podNetworkPlan.ts';
 import type { Routes } from './routes.ts';
 
@@ -10,6 +12,8 @@ export interface Program {
   readonly machine: number;
   /** The listening port, or 0 if the process does not listen. */
   readonly port: number;
+  readonly tls?: TlsSettings | undefined;
+  readonly neverStarts?: true | undefined;
   // biome-ignore lint/suspicious/noExplicitAny: a world holds behaviours of every kind side by side
   readonly behaviour: Behaviour<any, any, any>;
   readonly spec: unknown;

@@ -5,6 +5,7 @@ import { createNetwork, type Network } from '../../models/network/conditions.ts'
 import type { Connection, End } from '../../models/network/connection.ts';
 import type { CloseReason, ConnectFailure, ConnectionId, Signal } from '../../models/process.ts';
 import { below, bitsOf } from '../../models/random.ts';
+import type { TlsSettings } from '../../models/tls.ts';
 import { createQueue, type EventQueue } from './eventQueue.ts';
 import { mapPacked } from './mapPacked.ts';
 import { createPodNetworkState, type PodNetworkState } from './pods/podNetworkPlan.ts';
@@ -21,6 +22,7 @@ export interface Process {
   readonly machine: number;
   /** The listening port, or 0 if the process does not listen. */
   readonly port: number;
+  readonly tls?: TlsSettings | undefined;
   status: ProcessStatus;
   /** The number of starts so far. A pending event of an older incarnation is stale. */
   incarnation: number;
@@ -123,6 +125,7 @@ export function createWorldState(plan: WorldPlan): WorldState {
       name: program.name,
       machine: program.machine,
       port: program.port,
+      tls: program.tls,
       status: 'down',
       incarnation: 0,
       state: null,

@@ -33,6 +33,7 @@ import { minReplicasTooHigh } from '../../input/lint/rules/minReplicasTooHigh.ts
 import { missingAuthPass } from '../../input/lint/rules/missingAuthPass.ts';
 import { namesAndAddressesMixed } from '../../input/lint/rules/namesAndAddressesMixed.ts';
 import { nameVanishes } from '../../input/lint/rules/nameVanishes.ts';
+import { networkPolicyBlocks } from '../../input/lint/rules/networkPolicyBlocks.ts';
 import { noAntiAffinity } from '../../input/lint/rules/noAntiAffinity.ts';
 import { noDataVolume } from '../../input/lint/rules/noDataVolume.ts';
 import { noReplica } from '../../input/lint/rules/noReplica.ts';
@@ -50,6 +51,7 @@ import { publishedPortMismatch } from '../../input/lint/rules/publishedPortMisma
 import { quorumNeedsAll } from '../../input/lint/rules/quorumNeedsAll.ts';
 import { quorumOne } from '../../input/lint/rules/quorumOne.ts';
 import { quorumUnreachable } from '../../input/lint/rules/quorumUnreachable.ts';
+import { rdbFormatTooNew } from '../../input/lint/rules/rdbFormatTooNew.ts';
 import { replicasOnOneMachine } from '../../input/lint/rules/replicasOnOneMachine.ts';
 import { replicaUnusable } from '../../input/lint/rules/replicaUnusable.ts';
 import { rolesNotKept } from '../../input/lint/rules/rolesNotKept.ts';
@@ -92,6 +94,8 @@ export const LINT_RULES: readonly LintRule[] = [
   priorityZero,
   commandRenamed,
   tlsOneSided,
+  networkPolicyBlocks,
+  rdbFormatTooNew,
   dataFolderShared,
   passwordsDiffer,
   replicaUnusable,

@@ -83,17 +83,12 @@ function failedSyncStep(node: string, failed: readonly RunEvent[]): Step {
   const [first] = failed;
   const times = failed.length;
   const until = times === 1 ? '' : ` (${times} failures until ${formatTime(failed.at(-1)!.t)})`;
-  return step(
-    first!.t,
-    node,
-    `cannot write the RDB file of the full resync to disk, and retries immediately${until}`,
-    {
-      because: first!.message,
-      rule: 'R-FULL-8',
-      importance: 'high',
-      numbers: { times },
-    },
-  );
+  return step(first!.t, node, `cannot save or load the RDB file of the full resync, and retries${until}`, {
+    because: first!.message,
+    rule: 'R-FULL-8',
+    importance: 'high',
+    numbers: { times },
+  });
 }
 
 function syncSteps(evidence: Evidence, node: string, from: number, until: number): Step[] {

@@ -3,12 +3,17 @@
 import { howToAllowDataLoss } from '../../domain/deployment/allowedRules.ts';
 import { placementOf } from '../../domain/deployment/placement.ts';
 import { placementAdvice } from '../../domain/deployment/placementAdvice.ts';
+import { findCrowdedHost } from '../../domain/deployment/pods.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
 import type { Check } from './searchPlan.ts';
 
-/** Empty unless a whole host or site fails in the scenario, and the placement cannot survive that. */
+/** Empty unless pods are pinned together, or a whole host or site fails in the scenario, and the placement cannot survive that. */
 function placementFixes({ deployment, timeline }: Scenario): string[] {
+  const [crowded] = masterGroupsOf(deployment)
+    .flatMap(({ servers, sentinels }) => [servers, sentinels])
+    .flatMap((nodes) => findCrowdedHost(deployment, nodes) ?? []);
+  if (crowded !== undefined) return [`${crowded.text} Let the pods spread over three nodes.`];
   const { hosts, sites } = placementOf(deployment);
   const targets = timeline.flatMap(({ verb }) =>
     verb.do === 'power-off' || verb.do === 'isolate' ? verb.target.join() : [],

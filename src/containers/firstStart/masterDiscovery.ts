@@ -1,4 +1,5 @@
 /** Tests whether a start script finds the new master when its container restarts after a failover. */
+import { servicePortOf } from '../../../models/tls.ts';
 import type { Container, StartResult } from '../container.ts';
 import { type RunningRedis, type RunningServer, runningServerOf } from './runningServer.ts';
 import type { ContainerState, StartupScheduler } from './startupScheduler.ts';
@@ -23,7 +24,7 @@ function afterFailover(
   next: RunningRedis,
   scheduler: StartupScheduler,
 ): RunningServer {
-  const endpoint: Endpoint = { host: next.container.address, port: next.config.port };
+  const endpoint: Endpoint = { host: next.container.address, port: servicePortOf(next.config) };
   if (server.kind === 'redis') {
     if (masterOf(server, scheduler) !== old) return server;
     return { ...server, config: { ...server.config, replicaof: server === next ? null : endpoint } };

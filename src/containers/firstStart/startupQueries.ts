@@ -102,11 +102,6 @@ export function answerStartupQuery(query: Query, client: ScriptClient): QueryOut
   const { container, scheduler, state } = client;
   const { host, port, commands } = query;
   state.hasUsedCli ||= commands.length > 0;
-  if (query.usesTls)
-    client.skip({
-      reason: 'it calls redis-cli --tls, whose handshake is assumed to succeed',
-      query: 'minor',
-    });
   const target = scheduler.connect(container, host, port);
   if (target !== null && !('config' in target)) {
     state.lastQuery = target;

@@ -3,7 +3,9 @@
  * sleeps or connects yields until the others have caught up, and then sees the servers that have started by
  * then.
  */
+
 import { HOST_NETWORK } from '../../../models/network/membership.ts';
+import { listensOn } from '../../../models/tls.ts';
 import {
   type AwaitedServer,
   type Container,
@@ -281,7 +283,7 @@ export class StartupScheduler implements StartupNetwork {
         ? other.machine === placement.machine
         : other.addresses.some((address) => targetAddresses.includes(address)),
     );
-    const listens = (state: ContainerState) => state.servers.some(({ config }) => config.port === port);
+    const listens = (state: ContainerState) => state.servers.some(({ config }) => listensOn(config, port));
     const isDockerHost = isOwn
       ? placement.machine === HOST_NETWORK
       : targets.length === 0 && !hosts.has(host);
@@ -302,10 +304,14 @@ export class StartupScheduler implements StartupNetwork {
     return this.serverAt(from, host, port) ?? this.#explainUnreachable(from, host, port);
   }
 
+  arrivalPort(from: Container, host: string, port: number): number {
+    return this.#resolveTarget(from, host, port)[1];
+  }
+
   serverAt(from: Container, host: string, port: number): RunningServer | null {
     const [states, containerPort] = this.#resolveTarget(from, host, port);
     const servers = states.flatMap((state) => state.servers);
-    return servers.find(({ config }) => config.port === containerPort) ?? null;
+    return servers.find(({ config }) => listensOn(config, containerPort)) ?? null;
   }
 
   #explainUnreachable(from: Container, host: string, port: number): AwaitedServer | null {

@@ -1,4 +1,5 @@
 /** The servers that have started so far, on the same models as in a run. They answer the queries of start scripts. */
+
 import { type OperatorState, operatorBehaviour, runCli } from '../../../models/client/operator.ts';
 import type { CliCall } from '../../../models/client/redisCli.ts';
 import { DEFAULT_MACHINE } from '../../../models/machine.ts';
@@ -6,6 +7,7 @@ import { isLoopback, isNumeric, LOOPBACK } from '../../../models/network/address
 import { type RedisSpec, type RedisState, redisBehaviour, redisView } from '../../../models/redis/index.ts';
 import { type SentinelSpec, type SentinelState, sentinelBehaviour } from '../../../models/sentinel/index.ts';
 import { savedConfig } from '../../../models/sentinel/persistence.ts';
+import { tlsOf } from '../../../models/tls.ts';
 import type { ServerConfig } from '../../domain/deployment/configChanges.ts';
 import { resolvesHostnamesOnce, traitsOf } from '../../domain/deployment/versions.ts';
 import { commandAsBytes } from '../../domain/resp/byteStrings.ts';
@@ -31,6 +33,7 @@ export interface StartupNetwork {
   readonly containers: readonly Container[];
   readonly running: readonly RunningServer[];
   readonly nowS: number;
+  arrivalPort(from: Container, host: string, port: number): number;
   serverAt(from: Container, host: string, port: number): RunningServer | null;
 }
 
@@ -58,7 +61,16 @@ function programOf(server: RunningServer, machine: number): Program {
         };
   const behaviour = server.kind === 'redis' ? redisBehaviour : sentinelBehaviour;
   const name = `${container.placement.name}:${config.port}`;
-  return { name, machine, port: config.port, behaviour, spec, bootUs: NO_TIME, killTeardownUs: NO_TIME };
+  return {
+    name,
+    machine,
+    port: config.port,
+    tls: tlsOf(config),
+    behaviour,
+    spec,
+    bootUs: NO_TIME,
+    killTeardownUs: NO_TIME,
+  };
 }
 
 export class StartupWorld {
@@ -109,7 +121,12 @@ export class StartupWorld {
       const server = this.#network.serverAt(this.#machines[from]!, address, port);
       const machine = server === null ? NO_ROUTE : this.#machineOf(server.container);
       const isLocal = machine === from && isLoopback(address);
-      return { machine, port: server?.config.port ?? port, isLoopback: isLocal, gateway: null };
+      return {
+        machine,
+        port: this.#network.arrivalPort(this.#machines[from]!, address, port),
+        isLoopback: isLocal,
+        gateway: null,
+      };
     };
     return world;
   }
@@ -157,11 +174,12 @@ export class StartupWorld {
   }
 
   /** Runs a query to its end. */
-  send(from: Container, { host, port, commands, timeoutUs }: Query): CliCall {
+  send(from: Container, { host, port, commands, timeoutUs, transport }: Query): CliCall {
     const world = this.#world;
     const request = {
       host: host === from.hostname ? from.address : host || LOOPBACK,
       port,
+      transport,
       user: null,
       password: null,
       database: 0,

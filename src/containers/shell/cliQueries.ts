@@ -1,4 +1,5 @@
 /** Turns the connections of redis-cli into the queries of a script. Needs no shell. */
+import { clientTransport } from '../../../models/tls.ts';
 import {
   type CliContext,
   type CliOutcome,
@@ -37,7 +38,7 @@ export function* cliQueries(
         commands: [...setUpCommands(options), ...own],
         connectTimeoutUs,
         timeoutUs: null,
-        ...(usesTls && { usesTls }),
+        transport: clientTransport(usesTls, options.hasCertificate === true),
         ...(format === 'raw' && neededText !== null && { neededText }),
       },
     );

@@ -245,8 +245,6 @@ export const bindOrder: Cause = {
   notSimulated: 'the test uses a log and a config file that were written for it',
 };
 
-const NO_TLS = 'TLS is not simulated';
-
 export const tlsMismatch: Cause = {
   id: 'tls-mismatch',
   title: 'only one side of a connection uses TLS',
@@ -265,7 +263,7 @@ export const tlsMismatch: Cause = {
     'before-redis-6',
     'replies-without-tls',
   ],
-  notSimulated: NO_TLS,
+  notSimulated: 'simulated logs lack the errors of OpenSSL',
 };
 
 export const tlsCertificate: Cause = {
@@ -276,7 +274,7 @@ export const tlsCertificate: Cause = {
   symptoms: ['handshake-ends'],
   sideEffects: ['master-silent', 'no-link'],
   confirmedBy: ['logged', 'certificate-error'],
-  notSimulated: NO_TLS,
+  notSimulated: 'certificates are assumed to be valid',
 };
 
 export const maxClients: Cause = {

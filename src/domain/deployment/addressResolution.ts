@@ -1,6 +1,8 @@
 /** Address resolution: which machine a node runs on, and which node a host and port refer to. */
+
 import { isNumeric, leadsBack } from '../../../models/network/address.ts';
 import { canMeet, HOST_NETWORK, knowsNames, type Membership } from '../../../models/network/membership.ts';
+import { listensOn, servicePortOf, tlsOf } from '../../../models/tls.ts';
 import type { Deployment, RedisNode, SentinelNode, Wiring } from './deployment.ts';
 
 /** A host and port, as written in a configuration or announced by a node. */
@@ -111,7 +113,7 @@ export function resolveNode(
   if (machine === undefined || lacksCommonNetwork(host, own, machine, wiring)) return null;
   const candidates = nodes.filter(({ name }) => machineOf(name, wiring) === machine);
   if (candidates.length === 1 && !isOwn) return candidates[0]!.name;
-  return candidates.find(({ config }) => config.port === port)?.name ?? null;
+  return candidates.find(({ config }) => listensOn(config, port))?.name ?? null;
 }
 
 /**
@@ -125,7 +127,8 @@ function isReachableAt(
   nodes: readonly (RedisNode | SentinelNode)[],
   addressing: Addressing,
 ): boolean {
-  const isPortCorrect = port === config.port || addressing.wiring.published.get(`${host}:${port}`) === name;
+  const isPortCorrect =
+    listensOn(config, port) || addressing.wiring.published.get(`${host}:${port}`) === name;
   if (host === '' || from === undefined) return isPortCorrect;
   return isPortCorrect && resolveNode({ host, port }, from, nodes, addressing) === name;
 }
@@ -137,8 +140,14 @@ export function isReachableAsAnnounced(
   nodes: readonly (RedisNode | SentinelNode)[],
   addressing: Addressing,
 ): boolean {
-  const { replicaAnnounceIp: host, replicaAnnouncePort, port } = node.config;
-  return isReachableAt({ host, port: replicaAnnouncePort || port }, node, from, nodes, addressing);
+  const { replicaAnnounceIp: host, replicaAnnouncePort } = node.config;
+  return isReachableAt(
+    { host, port: replicaAnnouncePort || servicePortOf(node.config) },
+    node,
+    from,
+    nodes,
+    addressing,
+  );
 }
 
 /** The Sentinels that other Sentinels can reach at their announced addresses. */
@@ -147,9 +156,20 @@ export function sentinelsReachableAsAnnounced(
   addressing: Addressing,
 ): readonly SentinelNode[] {
   return sentinels.filter((sentinel) => {
-    const { announceIp, announcePort, port } = sentinel.config;
+    const { announceIp, announcePort } = sentinel.config;
     const other = sentinels.find((each) => each !== sentinel)?.name;
-    const hostPort = { host: announceIp ?? '', port: announcePort || port };
+    const hostPort = { host: announceIp ?? '', port: announcePort || servicePortOf(sentinel.config) };
     return isReachableAt(hostPort, sentinel, other, sentinels, addressing);
   });
+}
+
+/** The node's own port at which a connection to the endpoint arrives. */
+export function arrivalPortOf(
+  { host, port }: HostPort,
+  { name, config }: RedisNode | SentinelNode,
+  wiring: Wiring,
+): number {
+  const endpoint = `${host}:${port}`;
+  if (wiring.published.get(endpoint) !== name) return port;
+  return (wiring.publishedTls?.includes(endpoint) && tlsOf(config)?.port) || config.port;
 }

@@ -6,7 +6,7 @@
 import type { Problems } from '../../util/parsing/problems.ts';
 import type { DeploymentDraft } from './deploymentDraft.ts';
 
-const FIXABLE_RULES = new Set(['hostname-not-resolved', 'sentinel-config-not-writable', 'tls-one-sided']);
+const FIXABLE_RULES = new Set(['hostname-not-resolved', 'sentinel-config-not-writable']);
 
 /** Whether any error remains that has no obvious fix. */
 export function hasUnfixableErrors(problems: Problems): boolean {

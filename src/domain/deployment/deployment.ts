@@ -35,6 +35,8 @@ export interface RedisNode {
   readonly name: string;
   readonly config: RedisConfig;
   readonly configFile: FileMount;
+  /** Set if the process never runs, for example because a `depends_on` is never met. */
+  readonly neverStarts?: true;
   /**
    * Set if a script chooses the server's master instead of its configuration files; the value says when and
    * how.
@@ -54,6 +56,8 @@ export interface SentinelNode {
   readonly name: string;
   readonly config: SentinelConfig;
   readonly configFile: FileMount;
+  /** Set if the process never runs, for example because a `depends_on` is never met. */
+  readonly neverStarts?: true;
   readonly server?: ServerVersion;
   readonly stopGraceMs: number;
   readonly at: Position;
@@ -80,6 +84,8 @@ export interface Wiring {
   readonly shared: ReadonlyMap<string, readonly string[]>;
   /** Maps a published port (the host's `address:port` or `name:port`) to the node behind it. */
   readonly published: ReadonlyMap<string, string>;
+  /** The keys of `published` that lead to the TLS port of a node that also has a plain one. */
+  readonly publishedTls?: readonly string[];
   /**
    * Maps each port that Compose publishes on `localhost` to a container's name and port. Only code outside the
    * simulation uses these.

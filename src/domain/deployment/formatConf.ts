@@ -2,6 +2,7 @@
  * Formats a node's configuration as redis.conf or sentinel.conf lines, omitting directives that have their
  * default value.
  */
+
 import type { User } from '../../../models/acl/user.ts';
 import { defaultRedisConfig, type RedisConfig } from '../../../models/redis/config.ts';
 import { allDirectives } from '../../../models/redis/directives.ts';
@@ -10,6 +11,7 @@ import {
   defaultSentinelConfig,
   type MonitoredMaster,
 } from '../../../models/sentinel/config.ts';
+import { plainPortOf } from '../../../models/tls.ts';
 import { quoteRedisString } from '../../util/text/redisCliQuoting.ts';
 import type { RedisNode, SentinelNode } from './deployment.ts';
 import { applyVersionDefaults } from './versions.ts';
@@ -56,7 +58,7 @@ export function formatRedisConf({ config, server }: RedisNode): string[] {
   const defaults = { ...defaultRedisConfig(), protectedMode: false };
   applyVersionDefaults(defaults, server);
   const defaultValues = new Map(allDirectives(defaults).map(([name, words]) => [name, words.join(' ')]));
-  const changed = allDirectives(config).filter(
+  const changed = allDirectives({ ...config, port: plainPortOf(config) }).filter(
     ([name, words]) => defaultValues.get(name) !== words.join(' '),
   );
   // Users are written as `user` lines even if they came from an ACL file, so `aclfile` is dropped.
@@ -103,7 +105,10 @@ function masterLines(master: MonitoredMaster): string[] {
 }
 
 const SENTINEL_OPTIONS: readonly Option<SentinelNode['config']>[] = [
-  ['port', ({ port }) => [port]],
+  ['port', (config) => [plainPortOf(config)]],
+  ['tls-port', ({ tls }) => [tls?.port ?? 0]],
+  ['tls-replication', ({ tls }) => [yesNo(tls?.replication ?? false)]],
+  ['tls-auth-clients', ({ tls }) => [yesNo(tls?.requiresCertificate ?? true)]],
   ['requirepass', ({ requirepass }) => [requirepass]],
   ['bind', ({ bind }) => bind],
   ['protected-mode', ({ protectedMode }) => [yesNo(protectedMode)]],

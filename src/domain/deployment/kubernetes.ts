@@ -72,6 +72,8 @@ export interface Workload {
   readonly unreachableTolerationMs?: number | null;
   /** Whether its pods avoid each other's Kubernetes nodes, by anti-affinity or topology spread. */
   readonly antiAffinity: 'required' | 'preferred' | 'none';
+  /** Set if a field, such as `nodeName`, keeps its pods on certain Kubernetes nodes. */
+  readonly pinning?: { readonly field: string; readonly hosts: readonly string[]; readonly at: Position };
   /** By ordinal. */
   readonly pods: readonly Pod[];
   readonly at: Position;
@@ -96,6 +98,18 @@ export interface DisruptionBudget {
   readonly pods: readonly string[];
   /** The number of its pods that an eviction must leave ready. */
   readonly minAvailable: number;
+  readonly at: Position;
+}
+
+/** Packets that the NetworkPolicies drop. */
+export interface BlockedTraffic {
+  /** A pod, or null for every application. */
+  readonly from: string | null;
+  /** A pod, or null for the cluster's DNS. */
+  readonly to: string | null;
+  readonly port: number;
+  /** A policy that isolates one of the two pods. */
+  readonly policy: string;
   readonly at: Position;
 }
 
@@ -128,5 +142,6 @@ export interface Kubernetes {
   readonly workloads: readonly Workload[];
   readonly services: readonly Service[];
   readonly budgets: readonly DisruptionBudget[];
+  readonly blockedTraffic?: readonly BlockedTraffic[];
   readonly timing: KubernetesTiming;
 }

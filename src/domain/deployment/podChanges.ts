@@ -54,7 +54,8 @@ export const kubernetesNodeName = (index: number) => `node-${letters(index)}`;
 
 /** Spreads the pods of each workload round-robin over a number of Kubernetes nodes. */
 export function spreadPods(kubernetes: Kubernetes, count: number): Kubernetes {
-  return withPods(kubernetes, (pods) =>
+  const workloads = kubernetes.workloads.map(({ pinning: _, ...workload }) => workload);
+  return withPods({ ...kubernetes, workloads }, (pods) =>
     pods.map((pod, index) => ({ ...pod, host: kubernetesNodeName(index % count) })),
   );
 }

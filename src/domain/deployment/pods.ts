@@ -1,5 +1,9 @@
 /** Finds the pods of a deployment, their nodes, and the names under which applications reach them. */
+
+import { servicePortOf } from '../../../models/tls.ts';
 import { memoize } from '../../util/memoize.ts';
+import type { Position } from '../../util/parsing/diagnostic.ts';
+import { formatList } from '../../util/text/format.ts';
 import { fixedAddressOf, type HostPort, machineOf } from './addressResolution.ts';
 import type { Deployment, RedisNode, SentinelNode } from './deployment.ts';
 import type { Kubernetes, Pod, Service, Workload } from './kubernetes.ts';
@@ -61,11 +65,12 @@ export function podFullName({ pod, workload }: PlacedPod, kubernetes: Kubernetes
  */
 export function inClusterEndpoint(
   deployment: Deployment,
-  { kind, name, config: { port } }: RedisNode | SentinelNode,
+  { kind, name, config }: RedisNode | SentinelNode,
 ): HostPort | undefined {
   const { kubernetes } = deployment;
   const placed = kubernetes && podOfNode(deployment, name);
   if (kubernetes === undefined || placed === undefined) return undefined;
+  const port = servicePortOf(config);
   const services = kubernetes.services.filter(({ pods }) => pods.includes(placed.pod.name));
   const endpoints = services.flatMap((service) => {
     const outer =
@@ -79,4 +84,24 @@ export function inClusterEndpoint(
     withIp.find(({ service }) => service.pods.length === 1) ??
     (hasName ? { host: podFullName(placed, kubernetes), port } : shared);
   return { host: chosen?.host ?? fixedAddressOf(placed.pod.name, deployment)!, port: chosen?.port ?? port };
+}
+
+/** Says which field keeps at least half of the nodes on one Kubernetes node. Undefined if none does. */
+export function findCrowdedHost(
+  deployment: Deployment,
+  nodes: readonly string[],
+): { readonly text: string; readonly at: Position; readonly hasAll: boolean } | undefined {
+  const pods = [...podsOf(deployment).values()].filter((pod) =>
+    pod.nodes.some((name) => nodes.includes(name)),
+  );
+  for (const {
+    host,
+    workload: { name, pinning },
+  } of pods) {
+    const together = pods.filter((pod) => pod.host === host).map(({ pod }) => pod.name);
+    if (pinning === undefined || together.length < Math.max(2, pods.length / 2)) continue;
+    const text = `Because of the ${pinning.field} of ${name}, ${formatList(together)} share the Kubernetes node ${host}.`;
+    return { text, at: pinning.at, hasAll: together.length === pods.length };
+  }
+  return undefined;
 }

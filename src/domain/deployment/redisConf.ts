@@ -214,7 +214,7 @@ export function applyRedisLines(
   // Before 7.0, a `bind` line turns protected mode off regardless of the `protected-mode` setting.
   if (directiveLines.has('bind') && !serverHas(version, 'protectedModeDespiteBind'))
     config.protectedMode = false;
-  // Encryption is not simulated, so a TLS-only server is treated as listening on its TLS port.
+  // `port` identifies a node, so it holds the TLS port of a TLS-only one. `plainPortOf` gives the directive.
   if (config.port === 0) config.port = Number(config.unmodelled['tls-port'] ?? 0);
   for (const [user, line] of applyUsers(config, users, directiveLines.get('aclfile'), problems, serverKind)) {
     directiveLines.set(user, line);

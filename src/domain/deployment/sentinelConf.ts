@@ -7,6 +7,7 @@ import type { RedisConfig } from '../../../models/redis/config.ts';
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
 import { SENTINEL_COMMANDS } from '../../../models/sentinel/commands/names.ts';
 import { defaultSentinelConfig, type SentinelConfig } from '../../../models/sentinel/config.ts';
+import { tlsOf } from '../../../models/tls.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
@@ -135,6 +136,8 @@ function applyServerLines(
   const serverLines = applyRedisLines(server, lines, problems, version, true);
   checkRenamed(draft, lines, problems, version);
   draft.port = server.port;
+  const tls = tlsOf(server);
+  if (tls !== undefined) draft.tls = tls;
   draft.requirepass = server.requirepass;
   draft.users = server.users;
   draft.bind = server.bind;

@@ -1,8 +1,10 @@
 /**
  * Resolves configuration lines that refer to a server by host and port, and explains why a reference fails.
  */
+
 import { isLoopback, isNumeric } from '../../../models/network/address.ts';
 import { HOST_NETWORK } from '../../../models/network/membership.ts';
+import { listensOn, servicePortOf } from '../../../models/tls.ts';
 import type { DiagnosticCode, Position } from '../../util/parsing/diagnostic.ts';
 import { addWarning } from '../../util/parsing/problems.ts';
 import { type HostPort, isPublished, machineOf } from './addressResolution.ts';
@@ -42,8 +44,8 @@ export function findReferencedServer(
   const name = findNodeName(draft, endpoint, from);
   const server = draft.redis.find(({ node }) => node.name === name)?.node;
   if (server === undefined) return null;
-  const { port } = server.config;
-  if (port !== endpoint.port && !isPublished(server.name, endpoint.port, draft.wiring)) {
+  const port = servicePortOf(server.config);
+  if (!listensOn(server.config, endpoint.port) && !isPublished(server.name, endpoint.port, draft.wiring)) {
     addWarning(draft.problems, portAt, `${server.name} listens on port ${port}, not on ${endpoint.port}`, {
       found: line,
       hint: `use ${endpoint.host} ${port}`,

@@ -5,7 +5,7 @@ import { addNotChecked } from './coverage.ts';
 import type { RedisNode } from './deployment.ts';
 import type { DeploymentDraft, RedisDraft } from './deploymentDraft.ts';
 import { formatVersion, type ServerVersion, SIMULATED_VERSION } from './serverVersion.ts';
-import { isNewerThanKnown, seriesOf, serverHas } from './versions.ts';
+import { isNewerThanKnown, rdbSupportOf, seriesOf, serverHas } from './versions.ts';
 
 interface Difference {
   /** The directive that causes it, or `version`. */
@@ -47,16 +47,13 @@ function addReplicationNotes({ redis, problems }: DeploymentDraft): void {
     const { at } = server.places.get(item) ?? server.node;
     addNotChecked(problems, at, item, `in ${formatVersion(versionOf(server.node))}, ${text}`);
   }
-  // A server whose version is unknown may well have the same one as the others.
-  const [first, ...others] = redis.map(({ node }) => node).filter(({ server }) => server !== undefined);
-  const other = others.find((node) => seriesText(versionOf(node)) !== seriesText(versionOf(first!)));
-  if (other === undefined) return;
-  const versions = [first!, other].map((node) => `${node.name} runs ${seriesText(versionOf(node))}`);
-  addNote(
-    problems,
-    other.at,
-    `${versions.join(' and ')}. The simulation assumes that each can load the other's RDB file`,
-  );
+  const nodes = redis.map(({ node }) => node);
+  const runs = ({ server }: RedisNode) => (server === undefined ? 'an unknown version' : seriesText(server));
+  const unknown = nodes.find((node) => rdbSupportOf(node) === undefined);
+  const other = unknown && nodes.find((node) => runs(node) !== runs(unknown));
+  if (unknown === undefined || other === undefined) return;
+  const message = `${unknown.name} runs ${runs(unknown)} and ${other.name} runs ${runs(other)}, so one may reject the other's RDB file`;
+  addNotChecked(problems, unknown.at, 'rdb-format', message);
 }
 
 export function addVersionNotes(draft: DeploymentDraft): void {

@@ -63,6 +63,10 @@ export const FEATURES = {
   ),
   infoReplicaType: onlyValkey('8.0', 'The replica lines of INFO have `type`'),
   savesRdbInThread: onlyValkey('9.0', 'A replica begins to load a received RDB up to a second later'),
+  negotiatesRdbFormat: onlyValkey(
+    '9.1',
+    'A master sends RDB format 11 to an older replica, and a replica that rejects an RDB keeps its data',
+  ),
   coordinatedFailover: onlyValkey('9.0', '`SENTINEL FAILOVER name COORDINATED`'),
   alwaysAbortsFailover: {
     ...onlyValkey('9.0', "Every failover needs `+failover` in the Sentinels' ACL user"),
@@ -77,3 +81,17 @@ export const KNOWN_RELEASES = {
   redis: '2.8.0 3.2.0 4.0.0 5.0.0 6.2.0 7.0.15 7.4.1 8.6.2 8.8.0'.split(' '),
   valkey: '7.2.7 8.0.1 8.1.0 9.0.3 9.1.0'.split(' '),
 } as const;
+
+/** The first versions that write each RDB format, oldest first. A version loads the formats that it has reached. */
+export const RDB_FORMATS: readonly (FirstVersions & { readonly format: number })[] = [
+  { format: 6, redis: '2.6', valkey: FIRST_VALKEY_VERSION },
+  { format: 7, redis: '3.2', valkey: FIRST_VALKEY_VERSION },
+  { format: 8, redis: '4.0', valkey: FIRST_VALKEY_VERSION },
+  { format: 9, redis: '5.0', valkey: FIRST_VALKEY_VERSION },
+  { format: 10, redis: '7.0', valkey: FIRST_VALKEY_VERSION },
+  { format: 11, redis: '7.2', valkey: FIRST_VALKEY_VERSION },
+  { format: 12, redis: '7.4', valkey: '' },
+  { format: 13, redis: '8.6', valkey: '' },
+  { format: 14, redis: '8.8', valkey: '' },
+  { format: 80, redis: '', valkey: '9.0' },
+];

@@ -1,7 +1,7 @@
 /** Answers questions about a server's version from the table in versionTable.ts. */
 
 import type { RedisConfig } from '../../../models/redis/config.ts';
-import type { ServerTraits } from '../../../models/serverTraits.ts';
+import type { RdbSupport, ServerTraits } from '../../../models/serverTraits.ts';
 import type { RedisNode } from './deployment.ts';
 import { type ServerVersion, SIMULATED_VERSION } from './serverVersion.ts';
 import {
@@ -11,6 +11,7 @@ import {
   FIRST_VALKEY_VERSION,
   type FirstVersions,
   KNOWN_RELEASES,
+  RDB_FORMATS,
 } from './versionTable.ts';
 
 /** Whether `version` is `from` or later. Missing parts count as the latest: `7` means 7.4. */
@@ -76,9 +77,20 @@ export function traitsOf(server: ServerVersion = SIMULATED_VERSION): ServerTrait
   };
 }
 
+/** Undefined if the version is unknown. With `rdb-version-check relaxed`, a load succeeds unless the data has new types. */
+export function rdbSupportOf({ server, config }: RedisNode): RdbSupport | undefined {
+  if (server === undefined || isNewerThanKnown(server)) return undefined;
+  if (config.unmodelled['rdb-version-check']?.toLowerCase() === 'relaxed') return undefined;
+  const loads = RDB_FORMATS.filter((since) => hasFeature(server, since)).map(({ format }) => format);
+  if (loads.length === 0) return undefined;
+  const negotiates = serverHas(server, 'negotiatesRdbFormat');
+  return { sends: loads.at(negotiates ? -2 : -1)!, loads, checksBeforeFlush: negotiates };
+}
+
 /** The flags of a data server, whose configuration can bring back the words of Redis. */
-export function serverTraitsOf({ server, config }: RedisNode): ServerTraits {
-  const traits = traitsOf(server);
+export function serverTraitsOf(node: RedisNode): ServerTraits {
+  const { server, config } = node;
+  const traits = { ...traitsOf(server), rdb: rdbSupportOf(node) };
   const isCompatible = config.unmodelled['extended-redis-compatibility']?.toLowerCase() === 'yes';
   return isCompatible ? { ...traits, infoServerMode: false } : traits;
 }

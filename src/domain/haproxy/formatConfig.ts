@@ -33,6 +33,10 @@ function formatServer(server: ServerConfig): string {
   return [
     `server ${server.name} ${server.host}:${server.port}`,
     ...when(server.isChecked, 'check'),
+    ...when(server.transport !== undefined, 'ssl no-check-ssl'),
+    ...when(server.checkTransport !== undefined, 'check-ssl'),
+    ...when((server.transport ?? server.checkTransport) !== undefined, 'verify none'),
+    ...when((server.transport ?? server.checkTransport) === 'tls', 'crt client.pem'),
     `inter ${time(server.interUs)} rise ${server.rise} fall ${server.fall}`,
     ...when(server.fastInterUs !== server.interUs, `fastinter ${time(server.fastInterUs)}`),
     ...when(server.downInterUs !== server.interUs, `downinter ${time(server.downInterUs)}`),

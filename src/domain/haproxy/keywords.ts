@@ -7,7 +7,7 @@ export type KeywordUse =
   | 'simulated'
   /** It changes nothing for a TCP connection to Redis, or only under load. */
   | 'irrelevant'
-  /** The frontend is simulated without it, with a warning. */
+  /** The frontend is simulated without it, and it is reported as not checked. */
   | 'ignored'
   /** It may decide whether anything gets through, so the frontend is not simulated. */
   | 'decisive';
@@ -110,15 +110,15 @@ const TLS_OPTIONS = `allow-0rtt alpn= ca-file= ciphers= ciphersuites= client-sig
 
 const SERVER_OPTIONS = keywords({
   simulated: `backup no-backup check no-check disabled enabled inter= fastinter= downinter= rise= fall= init-addr=
-    on-marked-down= on-marked-up= port= resolvers= weight=`,
+    on-marked-down= on-marked-up= port= resolvers= weight= ssl no-ssl check-ssl no-check-ssl`,
   irrelevant: `${TLS_OPTIONS} agent-addr= agent-inter= agent-port= agent-send= cc= check-alpn= check-pool-conn-name=
     check-reuse-pool check-sni= check-sni-auto cookie= error-limit= guid= hash-key= id= idle-ping= log-bufsize= log-proto=
-    max-reuse= maxconn= maxqueue= minconn= no-agent-check no-check-reuse-pool no-check-sni-auto no-check-ssl no-check-send-proxy
-    no-renegotiate no-send-proxy no-send-proxy-v2 no-send-proxy-v2-ssl no-send-proxy-v2-ssl-cn no-sni-auto no-ssl
+    max-reuse= maxconn= maxqueue= minconn= no-agent-check no-check-reuse-pool no-check-sni-auto no-check-send-proxy
+    no-renegotiate no-send-proxy no-send-proxy-v2 no-send-proxy-v2-ssl no-send-proxy-v2-ssl-cn no-sni-auto
     no-ssl-reuse no-tfo no-verifyhost non-stick on-error= pool-conn-name= pool-low-conn= pool-max-conn= pool-purge-delay=
     proxy-v2-options= quic-cc-algo= redir= renegotiate resolve-net= resolve-opts= resolve-prefer= shard= sni= sni-auto
     ssl-reuse stick strict-maxconn tfo verifyhost= ws=`,
-  ignored: 'init-state= slowstart= source= usesrc= interface= tcp-ut= ssl check-ssl',
+  ignored: 'init-state= slowstart= source= usesrc= interface= tcp-ut=',
   decisive: `addr= agent-check check-proto= check-send-proxy check-via-socks4 from= healthcheck= namespace= observe= proto=
     send-proxy send-proxy-v2 send-proxy-v2-ssl send-proxy-v2-ssl-cn socks4= tcp-md5sig= track=`,
 });
@@ -149,8 +149,8 @@ export const LINE_OPTIONS: ReadonlyMap<string, readonly [argumentCount: number, 
       [
         0,
         keywords({
-          irrelevant: 'default linger comment= sni= alpn=',
-          ignored: 'ssl',
+          irrelevant: 'linger comment= sni= alpn=',
+          simulated: 'default ssl',
           decisive: 'port= addr= send-proxy via-socks4 proto=',
         }),
       ],

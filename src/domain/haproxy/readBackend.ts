@@ -1,5 +1,7 @@
 /** Reads a `backend` or `listen` section of haproxy.cfg. */
+
 import type { BackendConfig, CheckStep, Condition, ServerConfig } from '../../../models/haproxy/config.ts';
+import { clientTransport } from '../../../models/tls.ts';
 import { RequestReader } from '../resp/requestReader.ts';
 import { CHECK_OPTIONS } from './keywords.ts';
 import { type ParsedLine, parseLine } from './parseLine.ts';
@@ -97,11 +99,23 @@ function readServer(line: CfgLine, section: Section, frontendPort: number): Serv
   )
     throw new UnsimulatedLine(at, 'this init-addr without resolvers');
   const interUs = interval('inter') ?? DEFAULTS.interUs;
+  const transport = clientTransport(true, setting('crt') !== undefined);
+  const usesTls = isOn('ssl', 'no-ssl');
+  // An explicit `tcp-check connect` or check port does not inherit `ssl`.
+  const connect = linesOf(section, 'tcp-check').find(({ words }) => words[0] === 'connect')?.words ?? [
+    'default',
+  ];
+  const inherits = usesTls && setting('port') === undefined && !isOn('no-check-ssl', 'check-ssl');
+  const checksWithTls =
+    connect.includes('ssl') ||
+    (connect.includes('default') && (inherits || isOn('check-ssl', 'no-check-ssl')));
   return {
     name,
     host,
     port: port ?? frontendPort,
     isChecked: isOn('check', 'no-check'),
+    ...(usesTls && { transport }),
+    ...(checksWithTls && { checkTransport: transport }),
     interUs,
     fastInterUs: interval('fastinter') ?? interUs,
     downInterUs: interval('downinter') ?? interUs,

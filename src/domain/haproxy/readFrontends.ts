@@ -1,11 +1,12 @@
 /** Finds the frontends of haproxy.cfg that lead to Redis servers. Others, such as those for HTTP, are ignored. */
+
 import type { HaproxyConfig } from '../../../models/haproxy/config.ts';
 import { REDIS_PORT } from '../../../models/network/ports.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addError, addWarning, CHOICE_RULE, MAX_ERRORS, type Problems } from '../../util/parsing/problems.ts';
-import { formatList } from '../../util/text/format.ts';
 import { rememberPasswords } from '../../util/text/knownPasswords.ts';
 import type { HostPort } from '../deployment/addressResolution.ts';
+import { addNotChecked } from '../deployment/coverage.ts';
 import { secretsOf } from '../secrets/withoutSecrets.ts';
 import { readBackend } from './readBackend.ts';
 import {
@@ -32,9 +33,7 @@ export interface Frontend {
 }
 
 /** What an address in haproxy.cfg leads to. */
-export type NodeFinder = (
-  endpoint: HostPort,
-) => { readonly name: string; readonly kind: string; readonly hasTls: boolean } | undefined;
+export type NodeFinder = (endpoint: HostPort) => { readonly name: string; readonly kind: string } | undefined;
 
 /** All backends to which the frontend may send a connection, the first choice first. */
 function backendsOf(frontend: Section, sections: readonly Section[]): Section[] {
@@ -127,7 +126,7 @@ function readFrontend(
   const config = readConfig(frontend, port, sections);
   rememberPasswords(secretsOf(config));
   const route = [frontend, ...config.backends.map(({ name }) => backendNamed(sections, name)!)];
-  const ignored = findIgnoredKeywords(route, sections, server?.hasTls ?? true);
+  const ignored = findIgnoredKeywords(route, sections);
   // The name may well resolve on the real network, so HAProxy is not said to fail.
   const unknown = endpoints.find((endpoint) => findNode(endpoint) === undefined);
   if (unknown !== undefined || server === undefined)
@@ -136,13 +135,8 @@ function readFrontend(
       'a server that is not a Redis node of this deployment',
     );
   reportClosedRoute(route.slice(0, 2), problems);
-  if (ignored.length > 0)
-    addWarning(
-      problems,
-      ignored[0]!.at,
-      `HAProxy is simulated without ${formatList(ignored.map(({ name }) => name))}`,
-      { rule: CHOICE_RULE },
-    );
+  for (const { at, keyword, name } of ignored)
+    addNotChecked(problems, at, keyword, `HAProxy is simulated without ${name}`);
   return { config, server: server.name, at: frontend.at };
 }
 
@@ -150,6 +144,7 @@ function reportLeftOut(at: Position, subject: string, reason: string, problems: 
   addWarning(problems, at, `could not simulate ${subject}: ${reason}`, {
     hint: 'the results hold only for clients that ask the Sentinels',
     rule: CHOICE_RULE,
+    notChecked: 'haproxy',
   });
 }
 

@@ -5,22 +5,22 @@ import { parseLine } from './parseLine.ts';
 import { type CfgLine, linesOf, type Section, UnsimulatedLine } from './sections.ts';
 
 export interface IgnoredKeyword {
+  readonly keyword: string;
+  /** The keyword in its context. */
   readonly name: string;
   readonly at: Position;
 }
 
-function ignoredOnLine({ words, at }: CfgLine, serversHaveTls: boolean): IgnoredKeyword[] {
+function ignoredOnLine({ words, at }: CfgLine): IgnoredKeyword[] {
   if (words[0]!.startsWith('.')) throw new UnsimulatedLine(at, words[0]!);
   const { directive, head, isNegated, args, options } = parseLine(words);
   if (isNegated) return [];
   if (directive === 'option redispatch' && !/^(?:-1|0)$/.test(args[0] ?? '0'))
-    return [{ name: 'the interval of option redispatch', at }];
+    return [{ keyword: 'redispatch', name: 'the interval of option redispatch', at }];
   return [head, ...options].flatMap((term) => {
     const name = term === head ? directive : `the ${directive} option ${term.name}`;
-    const needsTls = /^(?:check-)?ssl$/.test(term.name) && directive !== 'bind';
-    if (needsTls && !serversHaveTls) throw new UnsimulatedLine(at, `${name}, and servers without tls-port`);
     if (term.keyword?.use === 'decisive') throw new UnsimulatedLine(at, name);
-    return term.keyword?.use === 'ignored' ? { name, at } : [];
+    return term.keyword?.use === 'ignored' ? { keyword: term.name, name, at } : [];
   });
 }
 
@@ -30,7 +30,7 @@ function unequalWeights(section: Section): IgnoredKeyword[] {
     words.includes('weight') ? words[words.indexOf('weight') + 1] : '1',
   );
   return new Set(weights.filter((each) => each !== '0')).size > 1
-    ? [{ name: 'weight above 0', at: servers[0]!.at }]
+    ? [{ keyword: 'weight', name: 'weight above 0', at: servers[0]!.at }]
     : [];
 }
 
@@ -41,7 +41,6 @@ function unequalWeights(section: Section): IgnoredKeyword[] {
 export function findIgnoredKeywords(
   route: readonly Section[],
   sections: readonly Section[],
-  serversHaveTls: boolean,
 ): IgnoredKeyword[] {
   const lines = route.flatMap((section) => [...section.inherited, ...section.lines]);
   const usedWords = new Set(lines.flatMap(({ words }) => words));
@@ -51,10 +50,12 @@ export function findIgnoredKeywords(
         (GLOBAL_KEYWORDS.get(keyword)?.use ?? 'ignored') === 'ignored'
       : kind === 'resolvers' && usedWords.has(name) && RESOLVERS_KEYWORDS.get(keyword)?.use === 'ignored';
   const all = [
-    ...lines.flatMap((line) => ignoredOnLine(line, serversHaveTls)),
+    ...lines.flatMap(ignoredOnLine),
     ...route.flatMap(unequalWeights),
     ...sections.flatMap((section) =>
-      section.lines.flatMap(({ words: [name = ''], at }) => (isIgnored(section, name) ? { name, at } : [])),
+      section.lines.flatMap(({ words: [name = ''], at }) =>
+        isIgnored(section, name) ? { keyword: name, name, at } : [],
+      ),
     ),
   ];
   return all.filter(({ name }, index) => all.findIndex((each) => each.name === name) === index);

@@ -34,6 +34,7 @@ export interface CliOptions {
   connectTimeoutUs: number | null;
   /** Encryption is not simulated, so each caller reports that it assumes the handshake to succeed. */
   usesTls: boolean;
+  hasCertificate?: true;
   protocol: 2 | 3 | null;
   itemDelimiter: string;
   replyDelimiter: string;
@@ -82,8 +83,9 @@ const VALUE_OPTIONS: Readonly<Record<string, (value: string) => Partial<CliOptio
   '--count': () => ({}),
   '--show-pushes': () => ({}),
   // These matter only with `--tls`.
+  '--cert': () => ({ hasCertificate: true }),
   ...Object.fromEntries(
-    ['cacert', 'cacertdir', 'cert', 'key', 'sni', 'tls-ciphers', 'tls-ciphersuites'].map((name) => [
+    ['cacert', 'cacertdir', 'key', 'sni', 'tls-ciphers', 'tls-ciphersuites'].map((name) => [
       `--${name}`,
       () => ({}),
     ]),

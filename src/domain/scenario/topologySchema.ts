@@ -34,6 +34,10 @@ const wiringSchema = () =>
       }),
       'Ports that the Docker host publishes, such as `"192.168.1.5:6380"`, each with its node.',
     ),
+    publishedTls: optionalKey(
+      z.array(z.string()),
+      'The keys of `published` that lead to the `tls-port` of a node with two ports.',
+    ),
     gateway: optionalKey(
       z.string(),
       'The source address of connections that arrive through a published port.',
@@ -73,6 +77,7 @@ const containerSchema = () =>
       'The time from SIGTERM to SIGKILL in a `stop` action.',
       durationText(DEFAULT_STOP_GRACE_MS * 1000),
     ),
+    neverStarts: optionalKey(z.literal(true), 'Set this if the process never runs.'),
     told: optionalKey(
       z.enum(['once', 'at-each-start', 'by-sentinels']),
       'Set this if a script assigns the master of a server: only at the first start, at each start, or at each start after querying the Sentinels.',

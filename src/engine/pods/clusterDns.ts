@@ -13,6 +13,9 @@ export interface Lookup {
 /** The time that a lookup takes to fail when the DNS server of a container network answers at once. */
 export const CONTAINER_LOOKUP_FAILURE_US = 5000;
 
+/** The resolver's defaults: two attempts of five seconds. */
+const LOOKUP_TIMEOUT_US = 10_000_000;
+
 /** A name with fewer dots is tried with the search domains first. */
 const NDOTS = 5;
 
@@ -57,6 +60,7 @@ export class ClusterDns {
     if (hostName === 'localhost') return { addresses: [LOOPBACK], durationUs: 0 };
     if (hostName === own.name || hostName === this.#plan.resolvers[from]!.fullName)
       return { addresses: [own.address], durationUs: 0 };
+    if (this.#plan.resolvers[from]!.isBlocked) return { addresses: [], durationUs: LOOKUP_TIMEOUT_US };
     const faultUs = state.lostNames.size === 0 ? undefined : this.#faultUs(state, from, hostName);
     if (faultUs !== undefined) return { addresses: [], durationUs: faultUs };
     for (const name of this.#candidatesOf(from, hostName)) {
@@ -69,6 +73,7 @@ export class ClusterDns {
   /** Returns the hostnames of an address. */
   reverseLookUp(state: WorldState, from: number, address: string): readonly string[] {
     if (address === state.machines[from]!.address) return [this.#plan.resolvers[from]!.fullName];
+    if (this.#plan.resolvers[from]!.isBlocked) return [];
     return this.#cached(state, address, () =>
       this.#plan.services.flatMap((service) => {
         if (service.clusterIp === address) return [service.fullName];

@@ -17,9 +17,11 @@ export class PodNetwork {
   readonly dns: ClusterDns;
   readonly #serviceByIp = new Map<string, ServicePlan>();
   readonly #nobody: number;
+  readonly #blocked: PodNetworkPlan['blocked'];
 
   constructor(plan: PodNetworkPlan) {
     this.#nobody = plan.isOldAddressSilent ? DROPPED : NO_NEIGHBOUR;
+    this.#blocked = plan.blocked;
     this.dns = new ClusterDns(plan);
     for (const service of plan.services) {
       if (service.clusterIp !== null) this.#serviceByIp.set(service.clusterIp, service);
@@ -32,7 +34,15 @@ export class PodNetwork {
     const destination = isLoopback
       ? { machine: from, port }
       : this.#destinationNow(state, address, port, from);
-    return { machine: destination.machine, port: destination.port, isLoopback, gateway: null };
+    const isBlocked = this.#blocked?.[from]?.some(
+      (each) => each.machine === destination.machine && each.port === destination.port,
+    );
+    return {
+      machine: isBlocked ? DROPPED : destination.machine,
+      port: destination.port,
+      isLoopback,
+      gateway: null,
+    };
   }
 
   #destinationNow(state: WorldState, address: string, port: number, from: number): Destination {

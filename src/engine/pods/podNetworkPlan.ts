@@ -14,12 +14,16 @@ export interface ResolverPlan {
   /** The name in the machine's /etc/hosts: `pod.service.namespace.svc.cluster.local`, or the bare hostname. */
   readonly fullName: string;
   readonly searchDomains: readonly string[];
+  /** Set if its queries never reach the DNS server. */
+  readonly isBlocked?: boolean;
 }
 
 export interface PodNetworkPlan {
   readonly services: readonly ServicePlan[];
   /** One for each machine. */
   readonly resolvers: readonly ResolverPlan[];
+  /** For each machine, the destinations to which its packets are dropped. */
+  readonly blocked?: readonly (readonly { readonly machine: number; readonly port: number }[])[];
   /** How long the cluster's DNS server keeps an answer, including that a name does not exist. */
   readonly dnsCacheUs: number;
   /** False if a connection to an address that no pod has fails when address resolution (ARP) gives up. */

@@ -1,4 +1,5 @@
 /** TCP connection setup: SYNs, their retransmission, and success or failure. */
+
 import {
   arrivalUs,
   failsAddressResolution,
@@ -10,8 +11,9 @@ import { type Connection, createConnection, type End } from '../../../models/net
 import { kernelTimerUs } from '../../../models/network/kernelTimer.ts';
 import { CYCLE_US, cycleEndUs, startCycle } from '../../../models/network/neighbour.ts';
 import { MAX_SYN_RETRANSMISSIONS, synDelayUs } from '../../../models/network/retransmission.ts';
-import type { ConnectFailure, ConnectionId, KeepAlive } from '../../../models/process.ts';
+import type { ConnectFailure, ConnectionId, KeepAlive, Transport } from '../../../models/process.ts';
 import { smallInteger } from '../../../models/smallInteger.ts';
+import { handshakeWith } from '../../../models/tls.ts';
 import { DROPPED, NO_NEIGHBOUR, type Route } from '../routes.ts';
 import type { WorldState } from '../worldState.ts';
 import {
@@ -32,6 +34,7 @@ export function openConnection(
   route: Route,
   atUs: number,
   keepAlive: KeepAlive | null,
+  transport?: Transport,
 ): ConnectionId {
   const id = world.connections.length;
   const machine = world.processes[process]!.machine;
@@ -40,6 +43,7 @@ export function openConnection(
   const returnPath = isRoutable ? pathOf(world.network, route.machine, machine) : null;
   const connection = createConnection(id, machine, route, [forwardPath, returnPath]);
   connection.ends[0].keepAlive = keepAlive;
+  connection.transport = transport;
   world.connections.push(connection);
   addEnd(world, connection.ends[0], process);
   sendSyn(world, connection, atUs);
@@ -123,10 +127,16 @@ export function onSynArrives(world: WorldState, { connection }: End, listener: T
     failConnect(world, connection, answeredAtUs, 'refused');
     return;
   }
-  addEnd(world, target, process);
+  const { port, transport } = connection;
+  const handshake =
+    transport === undefined ? 'accepted' : handshakeWith(world.processes[process]!, port, transport);
+  if (handshake === 'unanswered') return;
+  // A closed end answers the first data with a reset.
+  if (handshake === 'reset') target.open = false;
+  else addEnd(world, target, process);
   target.lastArrivalUs = smallInteger(answeredAtUs);
   scheduleTransportEvent(world, target.lastArrivalUs, 'connected', connection.ends[0], 0, null);
-  listener.onAccepted(process, target.id);
+  if (handshake === 'accepted') listener.onAccepted(process, target.id);
 }
 
 export function onConnected(world: WorldState, origin: End, listener: TransportListener): void {

@@ -1,5 +1,7 @@
 /** Random faults that an operator causes by sending a command to a node. */
+
 import type { MonitoredMaster } from '../../../models/sentinel/config.ts';
+import { servicePortOf } from '../../../models/tls.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { Target, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { SECOND_MS } from '../../util/time.ts';
@@ -90,7 +92,7 @@ function replicaofCommand(server: string, draft: FaultDraft, deployment: Deploym
   );
   if (draft.extra % 2 === 0 || others.length === 0) return ['REPLICAOF', 'NO', 'ONE'];
   const { name, config } = pickWrapping(others, draft.other);
-  return ['REPLICAOF', name, String(config.port)];
+  return ['REPLICAOF', name, String(servicePortOf(config))];
 }
 
 /** The timeline entries of one command fault. */

@@ -1,5 +1,7 @@
 /** Derives how the nodes of a compose project reach each other: by hostname, address and published port. */
+
 import { leadsBack } from '../../../models/network/address.ts';
+import { type Listener, listensOn } from '../../../models/tls.ts';
 import type { Wiring } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
@@ -10,9 +12,8 @@ import { ipToNumber, isInSubnet, numberToIp } from './parser/subnets.ts';
 import { HOST_NETWORK, type ServiceInstance, subnetsOf } from './serviceInstances.ts';
 
 /** A node and the container that it runs in. */
-export interface PlacedNode {
+export interface PlacedNode extends Listener {
   readonly node: string;
-  readonly port: number;
   readonly instance: ServiceInstance;
   /** The address that the node announces. Null if none is configured. */
   readonly announced: string | null;
@@ -31,19 +32,29 @@ function sharedMachines(placed: readonly PlacedNode[]): Wiring['shared'] {
  * Maps `host:port` to the node that publishes that port or listens on it with host networking. `hosts` are
  * the names and addresses of the Docker host.
  */
-function publishedEndpoints(hosts: readonly string[], placed: readonly PlacedNode[]): Wiring['published'] {
+function publishedEndpoints(
+  hosts: readonly string[],
+  placed: readonly PlacedNode[],
+): Pick<Wiring, 'published' | 'publishedTls'> {
+  const publishedTls: string[] = [];
   const published = new Map<string, string>();
   // The first node to claim a port keeps it.
-  const claim = (endpoint: string, node: string) => {
-    if (!published.has(endpoint)) published.set(endpoint, node);
+  const claim = (endpoint: string, { node, port }: PlacedNode, target: number) => {
+    if (published.has(endpoint)) return;
+    published.set(endpoint, node);
+    if (target !== port) publishedTls.push(endpoint);
   };
-  const claimPorts = ({ node, port, instance }: PlacedNode, candidates: readonly string[]) => {
-    if (instance.sharesWith === HOST_NETWORK) for (const host of candidates) claim(`${host}:${port}`, node);
+  const claimPorts = (node: PlacedNode, candidates: readonly string[]) => {
+    const { instance } = node;
+    if (instance.sharesWith === HOST_NETWORK)
+      for (const port of [node.port, node.tls?.port || node.port])
+        for (const host of candidates) claim(`${host}:${port}`, node, port);
     for (const each of instance.service.ports) {
-      if (each.target !== port || each.published === null) continue;
+      if (!listensOn(node, each.target) || each.published === null) continue;
       const isPublishedOn = (host: string) =>
         each.address === null || each.address === '0.0.0.0' || each.address === host;
-      for (const host of candidates.filter(isPublishedOn)) claim(`${host}:${each.published}`, node);
+      for (const host of candidates.filter(isPublishedOn))
+        claim(`${host}:${each.published}`, node, each.target);
     }
   };
   // If the nodes are spread over several Docker hosts, each is assumed to run on the host whose address it
@@ -54,7 +65,7 @@ function publishedEndpoints(hosts: readonly string[], placed: readonly PlacedNod
       hosts.filter((host) => host === each.announced),
     );
   for (const each of placed) claimPorts(each, hosts);
-  return published;
+  return { published, ...(publishedTls.length > 0 && { publishedTls }) };
 }
 
 /** Services without a node count too, because one may be a proxy. */
@@ -246,7 +257,7 @@ export function wiringOf(
     addresses,
     wiring: {
       shared: sharedMachines(placed),
-      published: publishedEndpoints(dockerHostAddresses, placed),
+      ...publishedEndpoints(dockerHostAddresses, placed),
       ...localhostPortsOf(project, placed),
       gateway,
       networks: networksOf(placed),

@@ -3,8 +3,10 @@
  * that run in them.
  */
 
+import { tlsOf } from '../../../models/tls.ts';
 import type { StartedServer, StartResult } from '../../containers/container.ts';
 import { startContainers } from '../../containers/start.ts';
+import { withBlockedStarts } from '../../domain/deployment/blockedStarts.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { addLimit, hasErrors, type Problems } from '../../util/parsing/problems.ts';
 import { child } from '../../util/parsing/yamlTree.ts';
@@ -36,6 +38,7 @@ import type { UnnamedNode } from './serverToNode.ts';
 import { buildsOf, reportUnknownImages } from './serviceImages.ts';
 import { createInstances, type ServiceInstance } from './serviceInstances.ts';
 import { reportStartupFailure, warnOfMissingFiles } from './startupFailures.ts';
+import { findUnmetDependencies } from './unmetDependencies.ts';
 import { type ContainerReport, monitoredNodes, reportContainerProblems } from './unmonitoredServers.ts';
 import { unrelatedServiceTest } from './unrelatedServices.ts';
 
@@ -141,7 +144,8 @@ function collect(
       collected.failed.push(instance.service.name);
       collected.unread.push(name);
     }
-    collected.placed.push({ node: name, port: node.port, instance, announced: node.announced });
+    const tls = tlsOf(node.named(name).node.config);
+    collected.placed.push({ node: name, port: node.port, tls, instance, announced: node.announced });
     collected.origins.set(name, node.origin);
     reportUnavailableBindAddress(node.named(name), instance, project, containerProblems);
     if (node.kind === 'redis') {
@@ -233,9 +237,14 @@ export function readNodes(
     ...ignored,
     ...collected.reports.filter(({ service, nodes }) => nodes.length > 0 && isUnrelated(service)),
   ];
+  const ofMembers = new Map([...origins].filter(([, { instance }]) => members.includes(instance)));
+  const blocked = hasErrors(problems)
+    ? []
+    : findUnmetDependencies({ instances, containers, origins: ofMembers, builds }, problems);
+  const marked = withBlockedStarts(draft, blocked);
   return {
-    ...draft,
-    redis: redis.filter(({ node }) => !ignored.some(({ nodes }) => nodes.includes(node.name))),
+    ...marked,
+    redis: marked.redis.filter(({ node }) => !ignored.some(({ nodes }) => nodes.includes(node.name))),
     // Use the addresses as adjusted in `intendedAddresses.ts`, because lint rules compare them with those in
     // the user's files.
     origins: new Map(

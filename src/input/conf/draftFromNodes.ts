@@ -2,7 +2,9 @@
  * Builds a deployment draft from nodes whose machines are unknown, by inferring where each runs and how they
  * reach each other.
  */
+
 import { isLoopback, isNumeric } from '../../../models/network/address.ts';
+import { tlsOf } from '../../../models/tls.ts';
 import type { ConfLine } from '../../domain/deployment/confFile.ts';
 import { FLAT_NETWORK, type Wiring } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
@@ -45,7 +47,11 @@ function describeNode({ draft, folder, mentions: others = [] }: UnplacedNode): D
     const role = replicaof === null ? 'master' : 'replica';
     const address = replicaAnnounceIp || bound;
     const mentions = [...fromConfig, ...others];
-    return { node, places, place: { name, folder, file: at.file, port, role, address, mentions } };
+    return {
+      node,
+      places,
+      place: { name, folder, file: at.file, port, tls: tlsOf(node.config), role, address, mentions },
+    };
   }
   const { port, announceIp, masters } = node.config;
   const fromConfig = masters.flatMap((master) => {
@@ -57,7 +63,20 @@ function describeNode({ draft, folder, mentions: others = [] }: UnplacedNode): D
   });
   const address = announceIp || bound;
   const mentions = [...fromConfig, ...others];
-  return { node, places, place: { name, folder, file: at.file, port, role: 'sentinel', address, mentions } };
+  return {
+    node,
+    places,
+    place: {
+      name,
+      folder,
+      file: at.file,
+      port,
+      tls: tlsOf(node.config),
+      role: 'sentinel',
+      address,
+      mentions,
+    },
+  };
 }
 
 /** Fills in a Sentinel's unknown address from the `known-sentinel` line that a peer has for its id. */

@@ -5,6 +5,7 @@
 
 import { isIP } from 'node:net';
 import { isLoopback } from '../../../models/network/address.ts';
+import { type Listener, listensOn } from '../../../models/tls.ts';
 import type { Hosts } from '../../domain/deployment/loadOptions.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import {
@@ -25,7 +26,7 @@ export interface HostReference {
   readonly line: string;
 }
 
-export interface ConfNode {
+export interface ConfNode extends Listener {
   readonly name: string;
   /**
    * The subfolder of the node's file; nodes in one subfolder share a machine. For a file in the root folder,
@@ -33,7 +34,6 @@ export interface ConfNode {
    */
   readonly folder: string;
   readonly file: string;
-  readonly port: number;
   readonly role: 'master' | 'replica' | 'sentinel';
   /** The address that the node announces or binds. Null if unknown. */
   readonly address: string | null;
@@ -90,7 +90,7 @@ function serversFor(
   const machinesWithRole = (role: ConfNode['role']) =>
     machines.filter(({ nodes }) =>
       nodes.some(
-        (node) => node.port === port && node.role === role && !(isMaster && replicatesFromTarget(node)),
+        (node) => listensOn(node, port) && node.role === role && !(isMaster && replicatesFromTarget(node)),
       ),
     );
   const masters = machinesWithRole('master');
@@ -98,7 +98,7 @@ function serversFor(
 }
 
 function nodeAt({ nodes }: ConfMachine, port: number): ConfNode | undefined {
-  return nodes.find((node) => node.port === port && node.role !== 'sentinel');
+  return nodes.find((node) => listensOn(node, port) && node.role !== 'sentinel');
 }
 
 function formatNodes(machines: readonly ConfMachine[]): string {

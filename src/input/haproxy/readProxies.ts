@@ -61,7 +61,7 @@ export function readProxies(service: HaproxyService, draft: DeploymentDraft): Pr
   if (first === undefined) return [];
   if (files.includes(null)) {
     const message = `could not simulate HAProxy in ${name}: its configuration file was not found`;
-    addNote(draft.problems, service.at, message, { rule: CHOICE_RULE });
+    addNote(draft.problems, service.at, message, { rule: CHOICE_RULE, notChecked: 'haproxy' });
     return [];
   }
   const lines = files.flatMap((file) =>
@@ -92,5 +92,5 @@ export function readProxies(service: HaproxyService, draft: DeploymentDraft): Pr
 export function findNode(draft: DeploymentDraft, endpoint: HostPort, from: string): ReturnType<NodeFinder> {
   const name = findNodeName(draft, endpoint, from);
   const found = [...draft.redis, ...draft.sentinels].find(({ node }) => node.name === name);
-  return found && { name: found.node.name, kind: found.node.kind, hasTls: found.places.has('tls-port') };
+  return found && { name: found.node.name, kind: found.node.kind };
 }

@@ -1,5 +1,6 @@
 /** Builds the deployment from the started pods: its nodes, names and addresses, containers and Kubernetes objects. */
 
+import { listensOn } from '../../../models/tls.ts';
 import type { Layer } from '../../containers/containerFiles.ts';
 import { hostsIn, type PodNetwork } from '../../containers/podNetwork.ts';
 import { firstStartOf, storedFilesOf } from '../../containers/storedFiles.ts';
@@ -11,6 +12,7 @@ import { type Problems, uniqueDiagnostics } from '../../util/parsing/problems.ts
 import { countAt, field, textAt } from './fields.ts';
 import { isOrdered, type StartedPod, terminationGraceMs } from './firstStart.ts';
 import { checkHostnames } from './hostnameChecks.ts';
+import { readBlockedTraffic } from './networkPolicies.ts';
 import type { Manifests } from './objects.ts';
 import { type PlannedPod, runningContainersOf, subdomainOf } from './pods.ts';
 import { antiAffinityOf, unreachableTolerationOf } from './scheduling.ts';
@@ -43,6 +45,7 @@ function workloadOf(pods: readonly StartedPod[], problems: Problems): Workload {
     terminationGraceMs: terminationGraceMs(first, problems),
     ...(unreachableTolerationMs !== undefined && { unreachableTolerationMs }),
     antiAffinity: antiAffinityOf(first),
+    ...(first.pinning && { pinning: first.pinning }),
     pods: pods.map(({ pod, containers }) => ({
       name: pod.name,
       host: pod.host,
@@ -98,6 +101,7 @@ function addressingOf(
   const podAt = new Map(pods.map(({ pod }) => [pod.address, pod.name]));
   const aliases = new Map<string, string>();
   const published = new Map<string, string>();
+  const publishedTls: string[] = [];
   const hosts = [...new Set(pods.map(({ pod }) => pod.workload.namespace))].flatMap((namespace) => [
     ...hostsIn(namespace, network, () => 'ready'),
   ]);
@@ -111,9 +115,12 @@ function addressingOf(
       ...hosts.filter(([, addresses]) => addresses[0] === clusterIp).map(([name]) => name),
     ];
     for (const { port, targetPort } of ports) {
-      const node = first.nodes.find(({ draft }) => draft.node.config.port === targetPort)?.draft.node.name;
-      if (port !== targetPort && node !== undefined)
-        for (const name of names) published.set(`${name}:${port}`, node);
+      const node = first.nodes.find(({ draft }) => listensOn(draft.node.config, targetPort))?.draft.node;
+      if (port === targetPort || node === undefined) continue;
+      for (const name of names) {
+        published.set(`${name}:${port}`, node.name);
+        if (targetPort !== node.config.port) publishedTls.push(`${name}:${port}`);
+      }
     }
   }
   const nodes = new Set(pods.flatMap(namesOf));
@@ -129,6 +136,7 @@ function addressingOf(
     wiring: {
       ...FLAT_NETWORK,
       published,
+      ...(publishedTls.length > 0 && { publishedTls }),
       shared: new Map(
         pods.filter(({ nodes }) => nodes.length > 1).map((each) => [each.pod.name, namesOf(each)]),
       ),
@@ -154,6 +162,7 @@ export function assembleDraft(
   const problems = [...earlier, ...pods.flatMap((pod) => pod.problems)];
   const drafts = pods.flatMap(({ nodes }) => nodes.map(({ draft }) => draft));
   const names = new Set(pods.map(({ pod }) => pod.name));
+  const blockedTraffic = readBlockedTraffic(pods, network.services, manifests, problems);
   const kubernetes = {
     clusterDomain: network.clusterDomain,
     workloads: [...new Set(pods.map(({ pod }) => pod.workload))].map((workload) =>
@@ -171,6 +180,7 @@ export function assembleDraft(
       pods.map(({ pod }) => pod),
       problems,
     ),
+    ...(blockedTraffic.length > 0 && { blockedTraffic }),
     timing: DEFAULT_KUBERNETES_TIMING,
   };
   return {

@@ -1,5 +1,7 @@
 /** Reports the applications whose variables lead to the servers, and to no Sentinel. */
+
 import { REDIS_PORT } from '../../../models/network/ports.ts';
+import { listensOn } from '../../../models/tls.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
 import { entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
@@ -40,7 +42,12 @@ function serverPodsAt(
     const target =
       clusterIp === null ? Number(port) : ports.find((each) => each.port === Number(port))?.targetPort;
     const isMeant = labels[0] === name && (labels[1] ?? from) === namespace && labels.length <= 2;
-    if (isMeant && master !== undefined && target === master.config.port && named.includes(master.name))
+    if (
+      isMeant &&
+      master !== undefined &&
+      listensOn(master.config, target ?? 0) &&
+      named.includes(master.name)
+    )
       return named;
   }
   return [];

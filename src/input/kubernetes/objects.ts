@@ -159,3 +159,11 @@ export function findObject(
 ): KubernetesObject | undefined {
   return objects.find((each) => each.kind === kind && each.namespace === namespace && each.name === name);
 }
+
+export const isWorkload = ({ kind }: KubernetesObject): boolean =>
+  kind === 'StatefulSet' || kind === 'Deployment';
+
+/** The words in the values below a node, by which it may refer to other objects. */
+export function wordsOf(node: YamlNode | undefined): ReadonlySet<string> {
+  return new Set(scalarsBelow(node).flatMap(({ text }) => text.split(/[^\w-]+/)));
+}

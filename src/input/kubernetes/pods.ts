@@ -2,6 +2,7 @@
 
 import type { PodAddress } from '../../containers/podNetwork.ts';
 import { assertAtMost } from '../../domain/deployment/deploymentLimits.ts';
+import type { Workload } from '../../domain/deployment/kubernetes.ts';
 import { kubernetesNodeName, letters } from '../../domain/deployment/podChanges.ts';
 import { LIMITS } from '../../util/limits.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
@@ -18,11 +19,16 @@ export interface PlannedPod extends PodAddress {
   readonly labels: Labels;
   /** The name of its Kubernetes node. */
   readonly host: string;
+  readonly pinning?: Workload['pinning'];
   readonly spec: Field;
 }
 
 export function podSpecOf({ root }: KubernetesObject): Field {
   return field(root, 'spec', 'template', 'spec');
+}
+
+export function templateLabelsOf({ root }: KubernetesObject): Labels {
+  return labelsAt(root, 'spec', 'template', 'metadata', 'labels');
 }
 
 /** The containers that keep running: the ordinary ones, and then the native sidecars. */
@@ -56,7 +62,7 @@ function podsOf(workload: KubernetesObject, problems: Problems): readonly Omit<P
     // Letters are predictable, unlike a generated name, and no script takes them for an ordinal.
     const name = `${workload.name}-${isSet ? start + index : letters(index)}`;
     const hostname = isSet ? name : textAt(podSpecOf(workload), 'hostname');
-    const labels = new Map(labelsAt(spec, 'template', 'metadata', 'labels'));
+    const labels = new Map(templateLabelsOf(workload));
     if (isSet) {
       labels.set('statefulset.kubernetes.io/pod-name', name);
       labels.set('apps.kubernetes.io/pod-index', String(start + index));

@@ -1,4 +1,5 @@
 /** Reads Kubernetes manifests: finds the workloads that run Redis, starts their pods, and returns the nodes. */
+
 import type { PodNetwork } from '../../containers/podNetwork.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
@@ -26,7 +27,8 @@ import { connectedSets, findInstallations, textOf, type Workloads } from './inst
 import type { ManifestFile } from './manifestFiles.ts';
 import { moreManifests, readSettings } from './manifestOptions.ts';
 import { assertSecretsSuffice, withFittingSecrets } from './missingSecrets.ts';
-import { type KubernetesObject, type Manifests, parseManifests } from './objects.ts';
+import { isWorkload, type KubernetesObject, type Manifests, parseManifests } from './objects.ts';
+import { withPinning } from './pinning.ts';
 import { readContainers } from './podContainers.ts';
 import { type PlannedPod, planPods } from './pods.ts';
 import { readServices } from './services.ts';
@@ -57,7 +59,6 @@ function planContainers(
   return { network, containers };
 }
 
-const isWorkload = ({ kind }: KubernetesObject) => kind === 'StatefulSet' || kind === 'Deployment';
 const runsServer = ({ role }: SimulatedContainer) => role === 'server' || role === 'unknown-server';
 
 /** HAProxy is also a common ingress, which has nothing to do with Redis. */
@@ -113,7 +114,11 @@ function withLimits({ draft, pods }: Started, causes: Problems): DeploymentDraft
 /** `kubectl apply` creates all workloads at once. If that fails, the servers are given time to start first. */
 function start(path: string, workloads: Workloads, manifests: Manifests): Started {
   const problems: Problems = [];
-  const { network, containers } = planContainers(planPods(workloads, problems), manifests, problems);
+  const { network, containers } = planContainers(
+    withPinning(planPods(workloads, problems), problems),
+    manifests,
+    problems,
+  );
   const startWith = (first: ReadonlySet<KubernetesObject>): Started => {
     const pods = startPods(containers, network, manifests, first);
     return { draft: assembleDraft(path, pods, network, manifests, problems), pods, network };

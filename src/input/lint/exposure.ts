@@ -2,10 +2,11 @@
  * Determines whether a node is reachable from outside its Compose project, through published ports or host
  * networking.
  */
+
 import { listensLocally } from '../../../models/acl/remoteAccess.ts';
 import { isLoopback } from '../../../models/network/address.ts';
 import { HOST_NETWORK } from '../../../models/network/membership.ts';
-import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
+import { listensOn } from '../../../models/tls.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { child, childText, itemsOf } from '../../util/parsing/yamlTree.ts';
@@ -35,7 +36,7 @@ export function exposureOf(compose: ComposeContext | null, draft: RedisDraft | S
   if (container.sharesWith === HOST_NETWORK)
     return listensLocally(node.config) ? 'this-machine' : 'everybody';
   const published = (publisherOf(compose!, node.name)?.ports ?? []).filter(({ target }) =>
-    listensOn(node, target),
+    listensOn(node.config, target),
   );
   // Docker forwards published ports to the container's address, never to its 127.0.0.1.
   if (published.length === 0 || listensLocally(node.config)) return 'nobody';
@@ -62,9 +63,4 @@ export function publishedPortPosition(
  */
 export function isProtectedModeOff({ node, places }: RedisDraft | SentinelDraft): boolean {
   return places.get('protected-mode')?.words[1]?.text === 'no' && !listensLocally(node.config);
-}
-
-export function listensOn({ config }: RedisNode | SentinelNode, port: number): boolean {
-  const tlsPort = 'unmodelled' in config ? Number(config.unmodelled['tls-port'] ?? 0) : 0;
-  return config.port === port || tlsPort === port;
 }

@@ -2,13 +2,14 @@
  * Finds redis-cli health checks that are misconfigured or meaningless: redis-cli exits with 0 even on an
  * error reply.
  */
+
 import { logIn, needsNoAuth } from '../../../models/acl/access.ts';
 import { REDIS_PORT } from '../../../models/network/ports.ts';
+import { isTlsPort, listensOn, tlsOf } from '../../../models/tls.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { child, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import type { ComposeService } from '../compose/composeProject.ts';
-import { listensOn } from './exposure.ts';
 import { oncePerLine } from './hits.ts';
 import { type ComposeContext, nameOf } from './lintContext.ts';
 import type { Hit } from './rule.ts';
@@ -36,17 +37,14 @@ function optionValue(text: string, option: RegExp): string | null {
 /** Matches a variable that is expanded only inside the container and could hold any option. */
 const UNKNOWN_OPTIONS = /(?:^|\s)[^\s-]\S*\s+\$\{?\w/;
 
-const directiveValue = ({ places }: RedisDraft | SentinelDraft, directive: string) =>
-  places.get(directive)?.words[1]?.text.toLowerCase();
-
 /** Describes a TLS mismatch that makes redis-cli exit with 1 or hang. Null if the TLS settings agree. */
 function describeTlsMismatch(port: number, text: string, draft: RedisDraft | SentinelDraft): string | null {
-  const { name } = draft.node;
-  const isEncrypted = port === Number(directiveValue(draft, 'tls-port'));
+  const { name, config } = draft.node;
+  const isEncrypted = isTlsPort(config, port);
   const speaksTls = /\s--tls\b/.test(text);
   if (isEncrypted && !speaksTls) return `without --tls, but ${name} accepts only TLS on that port`;
   if (!isEncrypted && speaksTls) return `with --tls, but ${name} does not use TLS on that port`;
-  const wantsCertificate = isEncrypted && (directiveValue(draft, 'tls-auth-clients') ?? 'yes') === 'yes';
+  const wantsCertificate = isEncrypted && tlsOf(config)!.requiresCertificate;
   return wantsCertificate && !/\s--cert\b/.test(text)
     ? `without --cert and --key, but ${name} requires a client certificate (tls-auth-clients)`
     : null;
@@ -60,7 +58,7 @@ function describePortMismatch(text: string, draft: RedisDraft | SentinelDraft): 
   const { node } = draft;
   const port = Number(optionValue(text, /-p/) ?? REDIS_PORT);
   if (Number.isNaN(port)) return null;
-  if (!listensOn(node, port) && port !== Number(directiveValue(draft, 'tls-port')))
+  if (!listensOn(node.config, port))
     return `connects to port ${port}, but ${node.name} listens on ${node.config.port}`;
   const tlsMismatch = UNKNOWN_OPTIONS.test(text) ? null : describeTlsMismatch(port, text, draft);
   return tlsMismatch === null ? null : `connects to port ${port} ${tlsMismatch}`;

@@ -34,7 +34,7 @@ export function hitsFromDiagnostics(
     .map(({ at, message, hint, severity, code }) => ({
       ...(code && { code }),
       at,
-      severity,
+      severity: code === 'never-starts' ? 'error' : severity,
       message: toSentence(message),
       ...(hint === '' ? {} : { fix: capitalizeWord(hint) }),
     }));

@@ -2,6 +2,7 @@
  * The lint rules whose findings matter for a simulation. They run whenever a deployment is loaded, not only
  * in `check`.
  */
+
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { describeTradeOff } from '../../domain/deployment/tradeOffs.ts';
@@ -13,9 +14,11 @@ import { folderNotWritable } from './rules/folderNotWritable.ts';
 import { masterWithoutMasterauth } from './rules/masterWithoutMasterauth.ts';
 import { minReplicasMasterOnly } from './rules/minReplicasMasterOnly.ts';
 import { missingAuthPass } from './rules/missingAuthPass.ts';
+import { networkPolicyBlocks } from './rules/networkPolicyBlocks.ts';
 import { oneMachine } from './rules/oneMachine.ts';
 import { passwordsDiffer } from './rules/passwordsDiffer.ts';
 import { quorumUnreachable } from './rules/quorumUnreachable.ts';
+import { rdbFormatTooNew } from './rules/rdbFormatTooNew.ts';
 import { replicaUnusable } from './rules/replicaUnusable.ts';
 import { rolesNotKept } from './rules/rolesNotKept.ts';
 import { scaledByHand } from './rules/scaledByHand.ts';
@@ -37,6 +40,8 @@ const LOAD_TIME_RULES: readonly LintRule[] = [
   missingAuthPass,
   commandRenamed,
   tlsOneSided,
+  networkPolicyBlocks,
+  rdbFormatTooNew,
   passwordsDiffer,
   replicaUnusable,
   sentinelConfigShared,

@@ -1,5 +1,7 @@
 /** What lint rules need to know of the pod that a node runs in. */
+
 import { posix } from 'node:path';
+import { listensOn } from '../../../models/tls.ts';
 import { parseServerCommandLine } from '../../containers/serverCommandLine.ts';
 import type { ContainerDefinition, Volume, VolumeMount } from '../../domain/deployment/containerSetup.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
@@ -70,6 +72,6 @@ export function isExposedByService(context: LintContext, draft: RedisDraft | Sen
     ({ isExposed, pods, ports }) =>
       isExposed &&
       pods.includes(name) &&
-      ports.some(({ targetPort }) => targetPort === draft.node.config.port),
+      ports.some(({ targetPort }) => listensOn(draft.node.config, targetPort)),
   );
 }

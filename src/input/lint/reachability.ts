@@ -1,9 +1,11 @@
 /** Finds nodes that Sentinels cannot reach, or that they mistake for another node. */
+
 import { isProtected, listensLocally } from '../../../models/acl/remoteAccess.ts';
 import { canMeet } from '../../../models/network/membership.ts';
 import type { RedisConfig } from '../../../models/redis/config.ts';
 import type { SentinelConfig } from '../../../models/sentinel/config.ts';
 import { majority } from '../../../models/sentinel/quorum.ts';
+import { servicePortOf } from '../../../models/tls.ts';
 import {
   type HostPort,
   isReachableAsAnnounced,
@@ -142,7 +144,8 @@ export function findWrongAnnouncements(
   return serversOf(group).flatMap((server) => {
     const { config, name } = server.node;
     if (answersAtAnnouncedAddress(context, server.node)) return [];
-    const { replicaAnnounceIp: host, replicaAnnouncePort, port: listenPort } = config;
+    const { replicaAnnounceIp: host, replicaAnnouncePort } = config;
+    const listenPort = servicePortOf(config);
     const port = replicaAnnouncePort || listenPort;
     const isOnlyPortWrong = answersAtAnnouncedAddress(context, {
       ...server.node,
@@ -192,7 +195,7 @@ export function findChainedReplicas(
  * host appears at the gateway address, so Sentinels that look for it reach that node.
  */
 function nodeAtGatewayPort({ wiring }: DeploymentDraft, { node }: RedisDraft): string | undefined {
-  return wiring.published.get(`${wiring.gateway}:${node.config.port}`);
+  return wiring.published.get(`${wiring.gateway}:${servicePortOf(node.config)}`);
 }
 
 /** Whether an address reaches the master through a port published on the host. */

@@ -34,6 +34,9 @@ export function nodesConfiguredAt({ draft }: LintContext, at: Position): readonl
  */
 export function findNodesFailingToStart(context: LintContext): readonly string[] | null {
   const readOnly = context.draft.sentinels.filter(({ node }) => node.configFile === 'read-only').map(nameOf);
+  const blocked = [...context.draft.redis, ...context.draft.sentinels]
+    .filter(({ node }) => node.neverStarts)
+    .map(nameOf);
   const failed = context.compose?.failed ?? [];
   const errors = context.problems.filter(
     ({ severity, rule = '' }) => severity === 'error' && !NON_FATAL_RULES.includes(rule),
@@ -41,7 +44,14 @@ export function findNodesFailingToStart(context: LintContext): readonly string[]
   const isAttributable = ({ rule, at }: Diagnostic) =>
     rule !== UNSUPPORTED_RULE && (nodesConfiguredAt(context, at).length > 0 || failed.length > 0);
   return errors.every(isAttributable)
-    ? [...new Set([...failed, ...readOnly, ...errors.flatMap(({ at }) => nodesConfiguredAt(context, at))])]
+    ? [
+        ...new Set([
+          ...failed,
+          ...readOnly,
+          ...blocked,
+          ...errors.flatMap(({ at }) => nodesConfiguredAt(context, at)),
+        ]),
+      ]
     : null;
 }
 

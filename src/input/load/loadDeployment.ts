@@ -83,6 +83,7 @@ import type { FoundDeployment } from './foundDeployment.ts';
 import { reportIgnoredOptions } from './ignoredOptions.ts';
 import { hasPatches, overlaysOf } from './overlays.ts';
 import { rememberDeployment } from './rememberDeployment.ts';
+import { withTlsFilesChecked } from './tlsFiles.ts';
 import { rejectWrongPath } from './wrongFile.ts';
 
 export interface DeploymentSource {
@@ -271,6 +272,7 @@ export function readDeploymentSource(
       kubernetes === undefined ? 'config files' : chart === undefined ? 'manifests' : 'Helm values';
     problems.unshift(...reportIgnoredOptions(options, format, path));
   }
+  const checked = withTlsFilesChecked(source.draft, source.compose?.nodes.origins);
   const allowed = [
     ...readAllowKey(child(source.compose?.project.extension ?? undefined, 'allow')),
     ...(source.draft.allowed ?? []),
@@ -279,7 +281,7 @@ export function readDeploymentSource(
   ];
   return {
     ...source,
-    draft: { ...draftWithServer(withOriginalMasters(source.draft), options.change), allowed },
+    draft: { ...draftWithServer(withOriginalMasters(checked), options.change), allowed },
   };
 }
 

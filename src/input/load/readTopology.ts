@@ -1,6 +1,7 @@
 /** Reads the inline `topology:` of a scenario file into a {@link Deployment}. */
 
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
+import { tlsOf } from '../../../models/tls.ts';
 import { allowField } from '../../domain/deployment/allowedRules.ts';
 import { checkStructure } from '../../domain/deployment/checkStructure.ts';
 import { type ConfLine, expandIncludes, type FileView, parseLine } from '../../domain/deployment/confFile.ts';
@@ -17,6 +18,7 @@ import { child, entriesOf, type YamlEntry, type YamlNode } from '../../util/pars
 import { reportLoadTimeFindings } from '../lint/loadTimeRules.ts';
 import { readAllowKey } from '../lint/readAllowed.ts';
 import { rememberDeployment } from './rememberDeployment.ts';
+import { hasPortClash } from './tlsFiles.ts';
 import { type ContainerSettings, readContainers } from './topologyContainers.ts';
 import { readTopologyProxies } from './topologyProxies.ts';
 import { readTopologyScripts } from './topologyScripts.ts';
@@ -66,6 +68,21 @@ function readSentinel(
   return { node: { kind: 'sentinel', name, config, ...container, at: entry.keyAt }, places };
 }
 
+/**
+ * Earlier releases saved a TLS-only server with equal `port` and `tls-port`, and Sentinels without their TLS lines.
+ */
+function withLegacyTls(
+  sentinels: readonly SentinelDraft[],
+  [first]: readonly RedisDraft[],
+): readonly SentinelDraft[] {
+  const tls = first && hasPortClash(first) ? tlsOf(first.node.config) : undefined;
+  if (tls === undefined) return sentinels;
+  return sentinels.map(({ node, places }) => ({
+    node: { ...node, config: { tls: { ...tls, port: node.config.port }, ...node.config } },
+    places,
+  }));
+}
+
 /** Reads the nodes and their placement. An explicitly empty `sentinels` declares a deployment without Sentinels. */
 export function readTopologyDraft(
   node: YamlNode,
@@ -87,7 +104,7 @@ export function readTopologyDraft(
   const unchecked: DeploymentDraft = {
     file: node.at.file,
     redis,
-    sentinels,
+    sentinels: withLegacyTls(sentinels, redis),
     ...network,
     isTopology: true,
     allowed: readAllowKey(child(node, 'allow')),

@@ -16,7 +16,10 @@ import { child, childText, entriesOf, itemsOf, toPlain, type YamlNode } from '..
 import { durationText, parseDuration } from '../../util/text/durations.ts';
 
 /** The properties of a node that are not part of its Redis configuration. */
-export type ContainerSettings = Pick<RedisNode | SentinelNode, 'configFile' | 'server' | 'stopGraceMs'> &
+export type ContainerSettings = Pick<
+  RedisNode | SentinelNode,
+  'configFile' | 'server' | 'stopGraceMs' | 'neverStarts'
+> &
   Pick<RedisNode, 'told'>;
 
 const DEFAULT_SETTINGS: ContainerSettings = { configFile: 'writable', stopGraceMs: DEFAULT_STOP_GRACE_MS };
@@ -30,6 +33,7 @@ function readContainer(node: YamlNode): ContainerSettings {
     stopGraceMs: grace === undefined ? DEFAULT_SETTINGS.stopGraceMs : parseDuration(grace)! / 1000,
     ...(image === undefined ? {} : { server: parseServerName(image)! }),
     ...(told === undefined ? {} : { told }),
+    ...(child(node, 'neverStarts') && { neverStarts: true }),
   };
 }
 
@@ -72,8 +76,8 @@ export function readContainers(
 
 /** Whether the nodes are containers, or have settings that only the `containers:` section can give. */
 function needsContainers({ redis, sentinels, containers }: Deployment): boolean {
-  const isSpecial = ({ configFile, stopGraceMs }: RedisNode | SentinelNode) =>
-    configFile !== DEFAULT_SETTINGS.configFile || stopGraceMs !== DEFAULT_SETTINGS.stopGraceMs;
+  const isSpecial = ({ configFile, stopGraceMs, neverStarts }: RedisNode | SentinelNode) =>
+    neverStarts || configFile !== DEFAULT_SETTINGS.configFile || stopGraceMs !== DEFAULT_SETTINGS.stopGraceMs;
   return containers || [...redis, ...sentinels].some(isSpecial);
 }
 
@@ -98,7 +102,7 @@ export function containersValue(deployment: Deployment): Record<string, unknown>
   const { redis, sentinels } = deployment;
   const groups = new Map<string, { readonly nodes: string[] }>();
   for (const node of [...redis, ...sentinels]) {
-    const { name, server, configFile, stopGraceMs } = node;
+    const { name, server, configFile, stopGraceMs, neverStarts } = node;
     const settings = {
       ...(server === undefined ? {} : { image: serverName(server) }),
       ...(configFile === DEFAULT_SETTINGS.configFile ? {} : { configFile }),
@@ -106,6 +110,7 @@ export function containersValue(deployment: Deployment): Record<string, unknown>
         ? {}
         : { stopGrace: durationText(stopGraceMs * 1000) }),
       ...(node.kind === 'redis' && node.told !== undefined ? { told: node.told } : {}),
+      ...(neverStarts && { neverStarts }),
     };
     const key = JSON.stringify(settings);
     const group = groups.get(key) ?? { nodes: [], ...settings };

@@ -76,6 +76,7 @@ function kubernetesSchema(at: Position): z.ZodType<Kubernetes> {
     updateStrategy: z.enum(['RollingUpdate', 'OnDelete', 'Recreate']),
     partition: count.exactOptional(),
     unreachableTolerationMs: count.nullable().exactOptional(),
+    pinning: placed(at, { field: text, hosts: texts }).exactOptional(),
     antiAffinity: z.enum(['required', 'preferred', 'none']),
     pods: z.array(
       z.looseObject({ name: text, host: text, initContainers: texts, containers: z.array(container) }),
@@ -97,6 +98,9 @@ function kubernetesSchema(at: Position): z.ZodType<Kubernetes> {
     workloads: z.array(workload),
     services: z.array(service),
     budgets: z.array(placed(at, { name: text, pods: texts, minAvailable: count })),
+    blockedTraffic: z
+      .array(placed(at, { from: text.nullable(), to: text.nullable(), port: count, policy: text }))
+      .exactOptional(),
     timing: z.looseObject({ podStartMs: range, dnsCacheMs: range }),
   });
 }

@@ -3,7 +3,7 @@
 import { type Deployment, FLAT_NETWORK, type Wiring } from '../../domain/deployment/deployment.ts';
 import { readNodeNames } from '../../domain/deployment/hostGroups.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
-import { child, childText, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { child, childText, toPlain, type YamlNode } from '../../util/parsing/yamlTree.ts';
 
 /** The network-related fields of a deployment. */
 export type NetworkSettings = Pick<Deployment, 'wiring' | 'aliases' | 'addresses'>;
@@ -28,9 +28,11 @@ export function readWiring(
 ): NetworkSettings {
   const nodes = (value: YamlNode) => readNodeNames(value, names, problems);
   const one = (value: YamlNode) => nodes(value)[0] ?? '';
+  const publishedTls = child(node, 'publishedTls');
   const wiring: Wiring = {
     shared: mapOf(child(node, 'machines'), nodes),
     published: mapOf(child(node, 'published'), one),
+    ...(publishedTls && { publishedTls: toPlain(publishedTls) as string[] }),
     gateway: childText(node, 'gateway') ?? FLAT_NETWORK.gateway,
     networks: invert(mapOf(child(node, 'networks'), nodes)),
   };
@@ -47,7 +49,7 @@ export function wiringValue({
   aliases,
   addresses,
 }: NetworkSettings): Record<string, unknown> | undefined {
-  const { shared, published, gateway, networks } = wiring;
+  const { shared, published, publishedTls, gateway, networks } = wiring;
   // The section lists nodes by network, so a node without any network is written as the only member of a
   // network named after it.
   const attached = new Map([...networks].map(([node, names]) => [node, names.length === 0 ? [node] : names]));
@@ -55,5 +57,9 @@ export function wiringValue({
   const given = Object.entries(maps).filter(([, map]) => map.size > 0);
   if (gateway === FLAT_NETWORK.gateway && given.length === 0) return undefined;
   const value = Object.fromEntries(given.map(([key, map]) => [key, Object.fromEntries(map)]));
-  return gateway === FLAT_NETWORK.gateway ? value : { ...value, gateway };
+  return {
+    ...value,
+    ...(publishedTls && { publishedTls }),
+    ...(gateway !== FLAT_NETWORK.gateway && { gateway }),
+  };
 }

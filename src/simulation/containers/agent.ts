@@ -65,10 +65,10 @@ export function sendQuery(
   step: number,
   request: QueryRequest,
 ): void {
-  if (request.usesTls) (host as WorldHost).notify(RUNTIME, { kind: 'tls', script } satisfies RuntimeTimer);
   const call = callCli(host, {
     host: request.host,
     port: request.port,
+    transport: request.transport,
     user: null,
     password: null,
     database: 0,

@@ -375,10 +375,6 @@ export class Runtime implements Controller, ContainerRuntime, ScriptOwner {
 
   #onScriptTimer(script: Script, timer: Extract<RuntimeTimer, { script: number }>): void {
     if (timer.kind === 'time-out') this.#commands.timeOut(script);
-    else if (timer.kind === 'tls')
-      runtimeStateOf(this.#world).assumptions.add(
-        'the handshake of redis-cli --tls, which is assumed to succeed',
-      );
     else if (timer.step !== script.answers.length) return;
     else if (timer.kind === 'connect') this.#runner.connect(script, timer.address, timer.spentUs);
     else if (timer.answer === null && script.step !== null) return;

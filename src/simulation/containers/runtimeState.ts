@@ -123,7 +123,6 @@ export type RuntimeTimer =
       readonly address: string;
       readonly spentUs: number;
     }
-  | { readonly kind: 'tls'; readonly script: number }
   | { readonly kind: 'time-out'; readonly script: number }
   | {
       readonly kind: 'node-ended';

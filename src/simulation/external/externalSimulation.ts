@@ -1,5 +1,6 @@
 /** A simulation that code outside it connects to. It has no end, and is at time zero once it is created. */
 
+import { listensOn } from '../../../models/tls.ts';
 import { DEFAULT_CLIENT } from '../../domain/scenario/defaults.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
@@ -88,7 +89,7 @@ export class ExternalSimulation {
   nodeAt(from: ExternalHost, hostName: string, port: number): string | null {
     const { world } = this.simulation.cluster;
     const route = destinationOf(world, { host: hostName, port }, from.machine);
-    const listens = (program: Program) => program.machine === route.machine && program.port === route.port;
+    const listens = (program: Program) => program.machine === route.machine && listensOn(program, route.port);
     return port > 0 ? (world.plan.programs.find(listens)?.name ?? null) : null;
   }
 

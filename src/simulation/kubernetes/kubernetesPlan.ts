@@ -58,10 +58,17 @@ export function podNetworkPlanOf(
 ): PodNetworkPlan | undefined {
   const { kubernetes } = deployment;
   if (kubernetes === undefined) return undefined;
-  const { clusterDomain, workloads, timing } = kubernetes;
+  const { clusterDomain, workloads, timing, blockedTraffic = [] } = kubernetes;
   const { oldAddress = 'either' } = timing;
   const indexOf = new Map(machines.map(({ name }, index) => [name, index]));
+  const blockedFrom = (name: string) =>
+    blockedTraffic.filter(({ from }) => from === (podsOf(deployment).has(name) ? name : null));
   return {
+    blocked: machines.map(({ name }) =>
+      blockedFrom(name).flatMap(({ to, port }) =>
+        to !== null && indexOf.has(to) ? { machine: indexOf.get(to)!, port } : [],
+      ),
+    ),
     services: kubernetes.services.map((service) => ({
       fullName: serviceFullName(service, kubernetes),
       clusterIp: service.clusterIp,
@@ -75,6 +82,7 @@ export function podNetworkPlanOf(
       return {
         fullName: placed === undefined ? name : podFullName(placed, kubernetes),
         searchDomains: [`${namespace}.svc.${clusterDomain}`, `svc.${clusterDomain}`, clusterDomain],
+        isBlocked: blockedFrom(name).some(({ to }) => to === null),
       };
     }),
     dnsCacheUs: drawDnsCacheMs(timing, seed) * 1000,

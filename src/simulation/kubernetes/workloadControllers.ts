@@ -58,7 +58,10 @@ function schedule(context: KubernetesContext, pod: PodPlan, pods: readonly PodPl
   );
   const peersOn = (host: string) =>
     pods.map((each) => context.pod(each)).filter((peer) => peer.host === host && isPlaced(peer.phase)).length;
-  const [emptiest] = usable.map(([host]) => host).sort((a, b) => peersOn(a) - peersOn(b));
+  const [emptiest] = usable
+    .map(([host]) => host)
+    .filter((host) => pod.workload.pinning?.hosts.includes(host) ?? true)
+    .sort((a, b) => peersOn(a) - peersOn(b));
   const canStay = usable.some(([host]) => host === state.host);
   if (
     !canStay &&

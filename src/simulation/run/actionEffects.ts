@@ -15,6 +15,7 @@ import { isLoopback, isNumeric } from '../../../models/network/address.ts';
 import { type Conditions, pathOf, setConditions } from '../../../models/network/conditions.ts';
 import { parseRequest } from '../../../models/parseRequest.ts';
 import { type RedisDisk, restoreBackup } from '../../../models/redis/index.ts';
+import { servicePortOf } from '../../../models/tls.ts';
 import type { CliInvocation } from '../../domain/redis-cli/cliInvocation.ts';
 import { cliOrderOf } from '../../domain/redis-cli/cliInvocation.ts';
 import { commandAsBytes, commandAsText, replyAsText } from '../../domain/resp/byteStrings.ts';
@@ -86,7 +87,7 @@ function replicateFromCurrentMaster(cluster: Cluster, name: string): void {
   const group = masterGroupsOf(deployment).find(({ servers }) => servers.includes(name));
   const master = currentMaster(cluster, group?.name);
   const disk = processOf(cluster, name).disk as RedisDisk;
-  const { port } = deployment.redis.find((each) => each.name === master)?.config ?? node.config;
+  const port = servicePortOf(deployment.redis.find((each) => each.name === master)?.config ?? node.config);
   const replicaof =
     master === null || master === name ? null : { host: addressFor(name, master, cluster), port };
   disk.config = { ...(disk.config ?? node.config), replicaof };

@@ -1,6 +1,8 @@
 /** Resolves an address and port to a node, from the point of view of another node or client. */
+
 import type { Forwarding } from '../../../models/haproxy/state.ts';
 import { LOOPBACK, leadsBack } from '../../../models/network/address.ts';
+import { listensOn } from '../../../models/tls.ts';
 import type { HostPort } from '../../domain/deployment/addressResolution.ts';
 import { proxyNamed } from '../../domain/deployment/proxy.ts';
 import { NO_ROUTE, type Route } from '../../engine/routes.ts';
@@ -20,7 +22,7 @@ export function nodeAt(cluster: Cluster, { host, port }: HostPort, from: string)
   const servers = programs.filter((program) => program.machine === route.machine && program.port > 0);
   // If the machine has only one node, any port identifies that node.
   const [only] = servers.length === 1 && !leadsBack(address) ? servers : [];
-  return (only ?? servers.find((program) => program.port === route.port))?.name;
+  return (only ?? servers.find((program) => listensOn(program, route.port)))?.name;
 }
 
 /** True if the host is an address of a pod that had a newer one by this time. Default: now. */

@@ -13,6 +13,7 @@ import { HOST_NETWORK } from '../../../models/network/membership.ts';
 import { below, bitsOf } from '../../../models/random.ts';
 import { type RedisSpec, redisBehaviour } from '../../../models/redis/index.ts';
 import { type SentinelSpec, sentinelBehaviour } from '../../../models/sentinel/index.ts';
+import { tlsOf } from '../../../models/tls.ts';
 import type { HostPort } from '../../domain/deployment/addressResolution.ts';
 import type { ContainerSetup } from '../../domain/deployment/containerSetup.ts';
 import { operatorCredentials } from '../../domain/deployment/credentials.ts';
@@ -86,7 +87,7 @@ function redisProgram(node: RedisNode, machine: number, scenario: Scenario, mode
     dataset: scenario.dataset,
     literalCron: mode.literalTicks,
   };
-  return createProgram(node.name, machine, node.config.port, redisBehaviour, spec, DEFAULT_MACHINE);
+  return nodeProgram(node, machine, redisBehaviour, spec);
 }
 
 /** Returns the start-up parameters of each Sentinel, by name. */
@@ -104,13 +105,26 @@ const sentinelSpecsOf = memoize((scenario: Scenario): ReadonlyMap<string, Sentin
 });
 
 function sentinelProgram(
-  { name, config }: SentinelNode,
+  node: SentinelNode,
   machine: number,
   scenario: Scenario,
   { literalTicks }: SimulationMode,
 ): Program {
-  const spec: SentinelSpec = { ...sentinelSpecsOf(scenario).get(name)!, literalTicks };
-  return createProgram(name, machine, config.port, sentinelBehaviour, spec, DEFAULT_MACHINE);
+  const spec: SentinelSpec = { ...sentinelSpecsOf(scenario).get(node.name)!, literalTicks };
+  return nodeProgram(node, machine, sentinelBehaviour, spec);
+}
+
+function nodeProgram(
+  { name, config, neverStarts }: RedisNode | SentinelNode,
+  machine: number,
+  behaviour: Program['behaviour'],
+  spec: unknown,
+): Program {
+  return {
+    ...createProgram(name, machine, config.port, behaviour, spec, DEFAULT_MACHINE),
+    tls: tlsOf(config),
+    neverStarts,
+  };
 }
 
 function createProgram(

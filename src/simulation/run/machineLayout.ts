@@ -4,6 +4,7 @@ import { isLoopback, isNumeric, LOOPBACK } from '../../../models/network/address
 import { HOST_NETWORK } from '../../../models/network/membership.ts';
 import { below, bitsOf } from '../../../models/random.ts';
 import {
+  arrivalPortOf,
   fixedAddressOf,
   isFlatNetwork,
   isOnSharedMachine,
@@ -88,9 +89,12 @@ function routesOf({ wiring, redis, sentinels }: Deployment, machines: Machines):
   for (const [endpoint, name] of wiring.published) {
     const node = [...redis, ...sentinels].find((each) => each.name === name);
     if (node === undefined) continue;
-    const forwardTarget = { machine: numberOf.get(machineOf(name, wiring))!, port: node.config.port };
     const colon = endpoint.lastIndexOf(':');
     const [at, port] = [endpoint.slice(0, colon), endpoint.slice(colon)];
+    const forwardTarget = {
+      machine: numberOf.get(machineOf(name, wiring))!,
+      port: arrivalPortOf({ host: at, port: Number(port.slice(1)) }, node, wiring),
+    };
     published.set(`${LOOPBACK}${port}`, forwardTarget);
     if (!isLoopback(at))
       published.set(`${isNumeric(at) ? at : machines[host]!.address}${port}`, forwardTarget);

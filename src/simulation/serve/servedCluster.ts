@@ -1,7 +1,9 @@
 /** A simulated cluster on loopback ports, paced by the machine's clock. */
+
 import type { Server } from 'node:http';
 import { LOOPBACK } from '../../../models/network/address.ts';
 import { type RedisState, redisView } from '../../../models/redis/index.ts';
+import { listensOn } from '../../../models/tls.ts';
 import type { HostPort } from '../../domain/deployment/addressResolution.ts';
 import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import { DEFAULT_CLIENT } from '../../domain/scenario/defaults.ts';
@@ -226,7 +228,7 @@ export class ServedCluster {
         if (isFormerAddress(cluster, host)) return undefined;
         const route = destinationOf(cluster.world, { host, port }, machineOf(viewer));
         return ports.find(
-          ([node]) => node.config.port === route.port && machineOf(node) === route.machine,
+          ([node]) => listensOn(node.config, route.port) && machineOf(node) === route.machine,
         )?.[1].port;
       },
       portOfRunId(runId) {

@@ -1,5 +1,7 @@
 /** Recognises the hosts and ports of a simulation's nodes, which may also exist on the real network. */
+
 import { isNumeric, LOOPBACK, leadsBack } from '../../../models/network/address.ts';
+import { servicePortOf } from '../../../models/tls.ts';
 import type { HostPort } from '../../domain/deployment/addressResolution.ts';
 import type { ExternalHost } from '../../simulation/external/externalHost.ts';
 import type { ExternalSimulation } from '../../simulation/external/externalSimulation.ts';
@@ -27,30 +29,26 @@ export class NodeAddresses {
   /** True for a port of the Docker host that leads to a node. */
   isPublished(host: string, port: number): boolean {
     const { routes } = this.#external.simulation.cluster.world.plan;
-    const isForwarded = (from: ExternalHost) => this.#forwarded(from, { host, port }, true) !== null;
+    const isForwarded = (from: ExternalHost) => this.#forwarded(from, { host, port }) !== null;
     return routes?.published.has(`${canonical(host)}:${port}`) || [...this.clientHosts].some(isForwarded);
   }
 
-  /** Where a connection goes. A port that is published on `localhost`, or a `tls-port`, leads to its node. */
-  targetOf(from: ExternalHost, asked: HostPort, usesTls: boolean): HostPort {
+  /** Where a connection goes. A port that is published on `localhost` leads to its node. */
+  targetOf(from: ExternalHost, asked: HostPort): HostPort {
     if (this.#external.nodeAt(from, asked.host, asked.port) !== null) return asked;
-    return this.#forwarded(from, asked, usesTls) ?? asked;
+    return this.#forwarded(from, asked) ?? asked;
   }
 
-  #forwarded(from: ExternalHost, asked: HostPort, usesTls: boolean): HostPort | null {
+  #forwarded(from: ExternalHost, asked: HostPort): HostPort | null {
     const { world, scenario } = this.#external.simulation.cluster;
-    const { redis, wiring } = scenario.deployment;
+    const { wiring } = scenario.deployment;
     const isLocal = isThisMachine(asked.host);
     const route = isLocal ? world.plan.routes?.published.get(`${LOOPBACK}:${asked.port}`) : undefined;
     if (route !== undefined) return { host: world.state.machines[route.machine]!.address, port: route.port };
     const { host, port } = (isLocal ? wiring.localhostPorts?.get(asked.port) : undefined) ?? asked;
-    const plainPorts = redis
-      .filter(({ config }) => usesTls && Number(config.unmodelled['tls-port']) === port)
-      .map(({ config }) => config.port);
-    const open = [port, ...plainPorts].find((each) => this.#external.nodeAt(from, host, each) !== null);
     // The address, because Docker forwards a port even while the container's name does not resolve.
     const address = host === asked.host ? host : (world.state.names.get(host) ?? host);
-    return open === undefined ? null : { host: address, port: open };
+    return this.#external.nodeAt(from, host, port) === null ? null : { host: address, port };
   }
 
   /** Also true for the SRV names of a host, such as `_redis._tcp.host`. */
@@ -97,10 +95,10 @@ export class NodeAddresses {
     const announced = [
       ...redis.map(({ config }) => ({
         host: config.replicaAnnounceIp,
-        port: config.replicaAnnouncePort || config.port,
+        port: config.replicaAnnouncePort || servicePortOf(config),
       })),
       ...sentinels.flatMap(({ config }) => [
-        { host: config.announceIp, port: config.announcePort || config.port },
+        { host: config.announceIp, port: config.announcePort || servicePortOf(config) },
         ...config.masters,
       ]),
     ];

@@ -41,6 +41,8 @@ export type DiagnosticCode =
   /** Some versions or tools accept the input, and it then works as intended. */
   | 'may-be-accepted'
   | 'monitors-nothing'
+  /** The node is simulated as down, so the deployment still loads. For `check` it is an error. */
+  | 'never-starts'
   /** The deployment was loaded without a part of a script that may change it. */
   | 'script-not-simulated'
   /** An IP address that no node has. It may belong to a host outside the files. */

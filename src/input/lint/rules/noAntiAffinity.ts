@@ -15,6 +15,7 @@ export const noAntiAffinity: StaticRule = {
     const workloads = new Set(nodes.flatMap((node) => podOf(context, node)?.workload ?? []));
     return [...workloads]
       .filter(({ pods, antiAffinity }) => pods.length > 1 && antiAffinity !== 'required')
+      .filter(({ pods, pinning }) => pinning === undefined || pinning.hosts.length >= pods.length)
       .map(({ name, pods, antiAffinity, at }) => ({
         at,
         ...(context.draft.chart && { fix: 'Set replica.podAntiAffinityPreset: hard.' }),

@@ -1,10 +1,11 @@
 import { placementOf } from '../../../domain/deployment/placement.ts';
+import { findCrowdedHost } from '../../../domain/deployment/pods.ts';
 import { fileStart } from '../../../util/parsing/problems.ts';
 import { isForSwarm } from '../../compose/parser/swarm.ts';
 import type { ServiceInstance } from '../../compose/serviceInstances.ts';
 import type { LintContext } from '../lintContext.ts';
-import { deploymentOf } from '../lintContext.ts';
-import type { SimulatedRule } from '../rule.ts';
+import { deploymentOf, nameOf, serversOf } from '../lintContext.ts';
+import type { SimulatedHit, SimulatedRule } from '../rule.ts';
 
 /** Returns the container that runs all servers and Sentinels. Null if there is no such container. */
 function onlyContainer({ compose, draft }: LintContext): string | null {
@@ -14,10 +15,26 @@ function onlyContainer({ compose, draft }: LintContext): string | null {
     : null;
 }
 
+function pinnedPods(context: LintContext): readonly SimulatedHit[] {
+  const deployment = deploymentOf(context);
+  return context.groups.flatMap((group): SimulatedHit | [] => {
+    const crowded = [serversOf(group), group.monitors.map(({ sentinel }) => sentinel)]
+      .map((nodes) => findCrowdedHost(deployment, nodes.map(nameOf)))
+      .find((each) => each?.hasAll);
+    if (crowded === undefined) return [];
+    return {
+      at: crowded.at,
+      message: `${crowded.text} No failover is possible while it is down.`,
+      severity: 'error',
+      fault: null,
+    };
+  });
+}
+
 export const oneMachine: SimulatedRule = {
   id: 'one-machine',
   severity: 'note',
-  when: 'All nodes run on one host, as in any plain Compose project.',
+  when: 'All nodes run on one host, as in any plain Compose project, or pods are pinned to one Kubernetes node.',
   costs: 'A host failure stops every node.',
   fix: 'Spread the servers and Sentinels over three hosts.',
   source: 'Redis documentation, "Example Sentinel deployments"',
@@ -28,6 +45,7 @@ export const oneMachine: SimulatedRule = {
       draft,
       groups: [group],
     } = context;
+    if (draft.kubernetes !== undefined) return pinnedPods(context);
     if (compose === null || boxes.size > 0 || draft.sites !== undefined) return [];
     // The rule does not apply with a compose file per machine, or with Docker Swarm, which may use several
     // machines.

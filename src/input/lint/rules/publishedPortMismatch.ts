@@ -1,3 +1,4 @@
+import { listensOn } from '../../../../models/tls.ts';
 import { nodesOnSameMachine } from '../../../domain/deployment/addressResolution.ts';
 import {
   findRedisDraft,
@@ -8,7 +9,6 @@ import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { child } from '../../../util/parsing/yamlTree.ts';
 import { formatList } from '../../../util/text/format.ts';
 import { findClientEndpoints } from '../composeServices.ts';
-import { listensOn } from '../exposure.ts';
 import { attachFault } from '../hits.ts';
 import { directivePosition, type LintContext, nameOf } from '../lintContext.ts';
 import type { Hit, SimulatedHit, SimulatedRule } from '../rule.ts';
@@ -36,7 +36,7 @@ function findUnusedPublishedPorts({ compose, draft }: LintContext): readonly Hit
     if (colocated.some((each) => draft.unread?.includes(nameOf(each)))) return [];
     const unusedPort = service.ports.find(
       ({ target }) =>
-        TYPICAL_PORTS.test(String(target)) && !colocated.some(({ node }) => listensOn(node, target)),
+        TYPICAL_PORTS.test(String(target)) && !colocated.some(({ node }) => listensOn(node.config, target)),
     );
     if (unusedPort === undefined) return [];
     const ports = formatList(colocated.map(({ node }) => String(node.config.port)));
@@ -96,7 +96,9 @@ function findHostPortUsedInternally(context: LintContext): readonly SimulatedHit
     const isHostPort = container?.service.ports.some(
       ({ published, target }) => published === port && target !== port,
     );
-    return port !== null && container?.names.includes(host) && isHostPort && !listensOn(node!.node, port);
+    return (
+      port !== null && container?.names.includes(host) && isHostPort && !listensOn(node!.node.config, port)
+    );
   });
   const [wrong] = all;
   if (wrong === undefined) return [];

@@ -1,4 +1,5 @@
 import { leadsBack } from '../../../../models/network/address.ts';
+import { servicePortOf } from '../../../../models/tls.ts';
 import { wrongAnnouncedAddress } from '../../../domain/causes/sentinelCauses.ts';
 import { sentinelsReachableAsAnnounced } from '../../../domain/deployment/addressResolution.ts';
 import type { SentinelDraft } from '../../../domain/deployment/deploymentDraft.ts';
@@ -13,7 +14,7 @@ import { sentinelLinksTo } from '../writeObstacles.ts';
  * address.
  */
 function announcedAddress({ node: { config } }: SentinelDraft): string {
-  return config.announceIp ? `${config.announceIp}:${config.announcePort || config.port}` : '';
+  return config.announceIp ? `${config.announceIp}:${config.announcePort || servicePortOf(config)}` : '';
 }
 
 export const sentinelsAnnounceWrongAddress: SimulatedRule = {

@@ -201,9 +201,9 @@ export const REDIS_FORMATTERS: Partial<Record<EventName, EventFormatter>> = {
   'master-timeout': textWithMessage('timeout', 'warn', 'no data from its master for repl-timeout'),
   'replica-timeout': textWithMessage('timeout', 'warn', 'no acknowledgement from a replica for repl-timeout'),
   'full-resync-failed': textWithMessage(
-    'disk',
+    'no sync',
     'bad',
-    'cannot save the master’s data set and retries',
+    'cannot save or load the master’s data set and retries',
     600_000,
   ),
   'disk-error': textWithMessage('disk', 'bad', 'a save failed; writes may get -MISCONF', 600_000),

@@ -1,0 +1,135 @@
+/** Finds the nodes that Compose never starts, by running the health checks and jobs that they wait for. */
+import type { Container, StartResult } from '../../containers/container.ts';
+import { healthCheckOf } from '../../containers/healthCheck.ts';
+import { startContainers } from '../../containers/start.ts';
+import type { BlockedStart } from '../../domain/deployment/blockedStarts.ts';
+import { addNotChecked } from '../../domain/deployment/coverage.ts';
+import type { Problems } from '../../util/parsing/problems.ts';
+import { child, childText, entriesOf } from '../../util/parsing/yamlTree.ts';
+import { scriptCommand } from '../../util/text/shellCommand.ts';
+import type { NodeOrigin } from './containerNodes.ts';
+import { containerOf } from './containerSpec.ts';
+import { readHealthCheck } from './parser/healthCheck.ts';
+import { type ImageBuilds, imageOf } from './serviceImages.ts';
+import type { ServiceInstance } from './serviceInstances.ts';
+
+interface StartedProject {
+  readonly instances: readonly ServiceInstance[];
+  readonly containers: readonly Container[];
+  readonly origins: ReadonlyMap<string, NodeOrigin>;
+  readonly builds: ImageBuilds;
+}
+
+/** `why` completes "depends_on waits for db to be healthy, but …". */
+type Outcome = 'met' | 'unknown' | { readonly why: string };
+
+/** Enough for replicas to sync, and for Sentinels to find them and each other. */
+const SETTLING_S = 30;
+
+/** The `depends_on` entries with a condition that a service waits for, directly or through other services. */
+function conditionsOf(name: string, instances: readonly ServiceInstance[]) {
+  const serviceOf = (wanted: string) => instances.find(({ service }) => service.name === wanted)?.service;
+  const names = new Set([name]);
+  for (const each of names) for (const other of serviceOf(each)?.dependsOn ?? []) names.add(other);
+  return [...names]
+    .flatMap((each) => entriesOf(child(serviceOf(each)?.yaml, 'depends_on')))
+    .filter(([, { value }]) => childText(value, 'required') !== 'false')
+    .flatMap(([service, { keyAt, value }]) => {
+      const condition = childText(value, 'condition') || 'service_started';
+      return condition === 'service_started'
+        ? []
+        : { service, isHealth: condition === 'service_healthy', at: keyAt };
+    });
+}
+
+/** Runs a command in a copy of a container, beside the containers that do not wait for it. */
+function runIn(
+  container: Container,
+  words: readonly string[],
+  { containers, instances }: StartedProject,
+): StartResult {
+  const { placement, call } = container;
+  const running = containers.filter((each) =>
+    conditionsOf(each.placement.service, instances).every(({ service }) => service !== placement.service),
+  );
+  const probe = {
+    ...container,
+    placement: { ...placement, service: '', needs: [], isRestarted: false },
+    call: { ...call, words: ['sh', '-c', `sleep ${SETTLING_S}; ${scriptCommand(words)}`] },
+  };
+  const copies = [...running, probe].map(({ trialVariables: _, ...each }) => ({
+    ...each,
+    files: { ...each.files, written: new Map(each.files.written) },
+  }));
+  return startContainers(copies).at(-1)!;
+}
+
+function outcomeOfRun({ failure, skipped = [] }: StartResult, subject: string): Outcome {
+  if (failure?.why === 'ended' && failure.status === 0)
+    return skipped.every(({ query }) => query !== undefined) ? 'met' : 'unknown';
+  if (skipped.length > 0) return 'unknown';
+  if (failure === null || (failure.why === 'endless' && failure.awaited?.container))
+    return { why: `${subject} never ends` };
+  // The real image may have more files and programs, and the real network more hosts.
+  if (
+    failure.why !== 'ended' ||
+    failure.awaited?.container === null ||
+    /not found|no such file/i.test(failure.message)
+  )
+    return 'unknown';
+  return { why: `${subject} exits with status ${failure.status}` };
+}
+
+function outcomeOf(name: string, isHealth: boolean, project: StartedProject): Outcome {
+  const { instances, origins, builds } = project;
+  const instance = instances.find(({ service }) => service.name === name);
+  // The user has excluded the service, or scaled it to 0.
+  if (instance === undefined) return 'met';
+  const origin = [...origins.values()].find((each) => each.instance.name === instance.name);
+  const image = origin?.image ?? imageOf(instance.service, builds, []);
+  if (image === null) return 'unknown';
+  if (!isHealth) {
+    if (origin !== undefined) return { why: 'it is a server that keeps running' };
+    const job = containerOf(instance, instances, image);
+    if (job.call.words.length === 0) return 'unknown';
+    const containers = project.containers.filter(({ placement }) => placement.service !== name);
+    return outcomeOfRun(runIn(job, job.call.words, { ...project, containers }), 'its command');
+  }
+  const own = readHealthCheck(instance.service.yaml);
+  const check = healthCheckOf(image.healthCheck ?? {}, own);
+  if (check === null)
+    return image.flavour === 'other' && own.words === undefined
+      ? 'unknown'
+      : { why: 'it has no health check' };
+  // The copy lacks the server's process, and the files that the server writes.
+  if (
+    origin === undefined ||
+    /\b(?:pgrep|pidof|ps|kill|netstat|ss)\b|\/proc\/|\.(?:pid|sock|log)\b/.test(check.words.join(' '))
+  )
+    return 'unknown';
+  return outcomeOfRun(
+    runIn({ ...origin.container, files: origin.server.files, build: [] }, check.words, project),
+    'its health check',
+  );
+}
+
+export function findUnmetDependencies(project: StartedProject, problems: Problems): readonly BlockedStart[] {
+  const outcomes = new Map<string, Outcome>();
+  return [...project.origins].flatMap(([node, { instance }]) => {
+    for (const { service, isHealth, at } of conditionsOf(instance.service.name, project.instances)) {
+      const wait = `depends_on waits for ${service} to ${isHealth ? 'be healthy' : 'complete'}`;
+      const outcome = outcomes.get(wait) ?? outcomeOf(service, isHealth, project);
+      if (outcome === 'unknown' && !outcomes.has(wait))
+        addNotChecked(problems, at, 'depends_on', `${wait}, and ${node} does not start unless that happens`);
+      outcomes.set(wait, outcome);
+      if (typeof outcome === 'object')
+        return {
+          node,
+          at,
+          reason: `${wait}, but ${outcome.why}`,
+          hint: `correct ${service}, or use condition: service_started`,
+        };
+    }
+    return [];
+  });
+}
