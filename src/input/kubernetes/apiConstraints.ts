@@ -1,6 +1,8 @@
 /** What the API server demands of an object beyond the types of its fields. */
-import type { YamlNode } from '../../util/parsing/yamlTree.ts';
+
+import { entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { type Field, field, labelsAt, listAt, matchesSelector, textAt } from './fields.ts';
+import { parseMilliQuantity } from './resources.ts';
 
 export interface Violation {
   readonly node: YamlNode;
@@ -96,6 +98,22 @@ function container(node: YamlNode): Violation[] {
   ];
 }
 
+function resources(node: YamlNode): Violation[] {
+  const amountOf = (value: Field) => parseMilliQuantity(textAt(value) ?? '0');
+  return [...entriesOf(field(node, 'limits')), ...entriesOf(field(node, 'requests'))].flatMap(
+    ([name, { value }]) => {
+      const [amount, limit] = [amountOf(value), amountOf(field(node, 'limits', name) ?? value)];
+      if (amount === null)
+        return violation(value, `${name} is not a quantity`, 'use a unit such as Mi, Gi or m');
+      return violation(
+        amount > (limit ?? amount) && value,
+        `it requests more ${name} than its limit`,
+        'raise the limit',
+      );
+    },
+  );
+}
+
 function serviceSpec(spec: YamlNode): Violation[] {
   const ports = listAt(spec, 'ports');
   const isHeadless = textAt(spec, 'clusterIP') === 'None';
@@ -121,6 +139,7 @@ const CONSTRAINTS: Readonly<Record<string, (node: YamlNode) => Violation[]>> = {
   Deployment: workload,
   PodSpec: podSpec,
   Container: container,
+  Resources: resources,
   Probe: oneHandler,
   Hook: oneHandler,
   ServiceSpec: serviceSpec,

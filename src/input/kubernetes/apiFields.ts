@@ -1,6 +1,6 @@
 /**
- * The fields of the Kubernetes objects that are simulated, as in k8s.io/api 0.37. Each field is read, irrelevant to a
- * failover, or named in `unsimulatedFields.ts`.
+ * The fields of the Kubernetes objects that are simulated, as in k8s.io/api 0.37. `fieldCoverage.ts` classifies those
+ * that are not read.
  *
  * A field is written `name:type`. The type is `string` if omitted, or else `int`, `bool`, `any`, alternatives such as
  * `A|B`, or another entry. `[]` makes it a list, `{}` a mapping with free keys, and `!` required.
@@ -8,8 +8,7 @@
 
 interface ApiType {
   readonly read?: string;
-  readonly irrelevant?: string;
-  readonly unsimulated?: string;
+  readonly unread?: string;
 }
 
 const OBJECT = 'apiVersion kind metadata:Metadata';
@@ -28,84 +27,83 @@ export const SHARED_VOLUMES: readonly string[] =
   );
 
 const API_TYPES: Readonly<Record<string, ApiType>> = {
-  StatefulSet: { read: `${OBJECT} spec:StatefulSetSpec!`, irrelevant: 'status:any' },
-  Deployment: { read: `${OBJECT} spec:DeploymentSpec!`, irrelevant: 'status:any' },
-  Service: { read: `${OBJECT} spec:ServiceSpec`, irrelevant: 'status:any' },
-  PodDisruptionBudget: { read: `${OBJECT} spec:BudgetSpec`, irrelevant: 'status:any' },
-  ConfigMap: { read: `${OBJECT} data:string{} binaryData:string{}`, irrelevant: 'immutable:bool' },
+  StatefulSet: { read: `${OBJECT} spec:StatefulSetSpec!`, unread: 'status:any' },
+  Deployment: { read: `${OBJECT} spec:DeploymentSpec!`, unread: 'status:any' },
+  Service: { read: `${OBJECT} spec:ServiceSpec`, unread: 'status:any' },
+  PodDisruptionBudget: { read: `${OBJECT} spec:BudgetSpec`, unread: 'status:any' },
+  NetworkPolicy: { read: `${OBJECT} spec:PolicySpec`, unread: 'status:any' },
+  PersistentVolumeClaim: { read: `${OBJECT} spec:ClaimSpec`, unread: 'status:any' },
+  ConfigMap: { read: `${OBJECT} data:string{} binaryData:string{}`, unread: 'immutable:bool' },
   // SOPS adds its key to a Secret, and Flux removes it.
-  Secret: { read: `${OBJECT} data:string{} stringData:string{}`, irrelevant: 'immutable:bool type sops:any' },
+  Secret: { read: `${OBJECT} data:string{} stringData:string{}`, unread: 'immutable:bool type sops:any' },
   Metadata: {
     read: 'name namespace labels:string{} annotations:string{} ownerReferences:any',
-    irrelevant: `generateName selfLink uid resourceVersion:any generation:int creationTimestamp deletionTimestamp
+    unread: `generateName selfLink uid resourceVersion:any generation:int creationTimestamp deletionTimestamp
       deletionGracePeriodSeconds:int finalizers:string[] managedFields:any`,
   },
   LabelSelector: { read: 'matchLabels:string{} matchExpressions:LabelRequirement[]' },
   LabelRequirement: { read: 'key:string! operator:In|NotIn|Exists|DoesNotExist! values:string[]' },
 
   StatefulSetSpec: {
-    read: `${WORKLOAD} serviceName volumeClaimTemplates:Claim[] podManagementPolicy:OrderedReady|Parallel
+    read: `${WORKLOAD} serviceName volumeClaimTemplates:PersistentVolumeClaim[] podManagementPolicy:OrderedReady|Parallel
       updateStrategy:StatefulSetStrategy ordinals:Ordinals`,
-    irrelevant: 'revisionHistoryLimit:int persistentVolumeClaimRetentionPolicy:ClaimRetention',
+    unread: 'revisionHistoryLimit:int persistentVolumeClaimRetentionPolicy:ClaimRetention',
   },
   StatefulSetStrategy: { read: 'type:RollingUpdate|OnDelete|Recreate rollingUpdate:StatefulSetUpdate' },
-  StatefulSetUpdate: { read: 'partition:int', unsimulated: 'maxUnavailable:any' },
+  StatefulSetUpdate: { read: 'partition:int', unread: 'maxUnavailable:any' },
   Ordinals: { read: 'start:int' },
-  ClaimRetention: { irrelevant: 'whenDeleted:Retain|Delete whenScaled:Retain|Delete' },
-  Claim: { read: OBJECT, irrelevant: 'spec:ClaimSpec status:any' },
+  ClaimRetention: { unread: 'whenDeleted:Retain|Delete whenScaled:Retain|Delete' },
   ClaimSpec: {
-    irrelevant: `accessModes:string[] selector:LabelSelector resources:Resources volumeName storageClassName volumeMode
+    read: 'resources:Resources',
+    unread: `accessModes:string[] selector:LabelSelector volumeName storageClassName volumeMode
       dataSource:any dataSourceRef:any volumeAttributesClassName`,
   },
   DeploymentSpec: {
     read: `${WORKLOAD} strategy:DeploymentStrategy`,
-    irrelevant: 'revisionHistoryLimit:int progressDeadlineSeconds:int',
-    unsimulated: 'paused:bool',
+    unread: `revisionHistoryLimit:int progressDeadlineSeconds:int
+      paused:bool`,
   },
   DeploymentStrategy: { read: 'type:RollingUpdate|Recreate rollingUpdate:DeploymentUpdate' },
-  DeploymentUpdate: { unsimulated: 'maxUnavailable:any maxSurge:any' },
+  DeploymentUpdate: { unread: 'maxUnavailable:any maxSurge:any' },
 
   PodTemplate: { read: 'metadata:Metadata spec:PodSpec!' },
   PodSpec: {
     read: `containers:Container[]! initContainers:Container[] volumes:Volume[] restartPolicy:Always hostname subdomain
       terminationGracePeriodSeconds:int serviceAccountName securityContext:PodSecurity affinity:Affinity
       tolerations:Toleration[] topologySpreadConstraints:SpreadConstraint[] enableServiceLinks:bool resources:Resources
-      dnsConfig:DnsConfig`,
-    irrelevant: `serviceAccount automountServiceAccountToken:bool imagePullSecrets:any hostIPC:bool hostUsers:bool os:any
+      dnsConfig:DnsConfig nodeName nodeSelector:string{}`,
+    unread: `serviceAccount automountServiceAccountToken:bool imagePullSecrets:any hostIPC:bool hostUsers:bool os:any
       schedulerName priorityClassName priority:int preemptionPolicy runtimeClassName overhead:any resourceClaims:any
-      ephemeralContainers:any`,
-    unsimulated: `activeDeadlineSeconds:int dnsPolicy:ClusterFirst|ClusterFirstWithHostNet|Default|None
-      hostAliases:HostAlias[] nodeName nodeSelector:string{} hostNetwork:bool hostPID:bool shareProcessNamespace:bool
+      ephemeralContainers:any
+      activeDeadlineSeconds:int dnsPolicy:ClusterFirst|ClusterFirstWithHostNet|Default|None
+      hostAliases:HostAlias[] hostNetwork:bool hostPID:bool shareProcessNamespace:bool
       readinessGates:any schedulingGates:any schedulingGroup:any evictionResponders:any setHostnameAsFQDN:bool
       hostnameOverride`,
   },
   PodSecurity: {
     read: 'runAsUser:int',
-    irrelevant: `${SECURITY} fsGroup:int fsGroupChangePolicy supplementalGroups:int[] supplementalGroupsPolicy
-      seLinuxChangePolicy`,
-    unsimulated: 'runAsNonRoot:bool sysctls:any',
+    unread: `${SECURITY} fsGroup:int fsGroupChangePolicy supplementalGroups:int[] supplementalGroupsPolicy
+      seLinuxChangePolicy
+      runAsNonRoot:bool sysctls:any`,
   },
-  DnsConfig: { unsimulated: 'nameservers:string[] searches:string[] options:any' },
+  DnsConfig: { unread: 'nameservers:string[] searches:string[] options:any' },
   HostAlias: { read: 'ip:string! hostnames:string[]' },
   Affinity: {
-    read: 'podAntiAffinity:PodAffinity',
-    unsimulated: 'podAffinity:PodAffinity nodeAffinity:NodeAffinity',
+    read: 'podAntiAffinity:PodAffinity podAffinity:PodAffinity nodeAffinity:NodeAffinity',
   },
   PodAffinity: { read: AFFINITY_TERMS },
   NodeAffinity: {
-    irrelevant: `requiredDuringSchedulingIgnoredDuringExecution:any preferredDuringSchedulingIgnoredDuringExecution:any`,
+    read: 'requiredDuringSchedulingIgnoredDuringExecution:any',
+    unread: 'preferredDuringSchedulingIgnoredDuringExecution:any',
   },
-  WeightedAffinityTerm: { read: 'podAffinityTerm:AffinityTerm!', irrelevant: 'weight:int!' },
+  WeightedAffinityTerm: { read: 'podAffinityTerm:AffinityTerm!', unread: 'weight:int!' },
   AffinityTerm: {
-    read: 'labelSelector:LabelSelector',
-    irrelevant: 'topologyKey:string!',
-    unsimulated:
-      'namespaces:string[] namespaceSelector:LabelSelector matchLabelKeys:string[] mismatchLabelKeys:string[]',
+    read: 'labelSelector:LabelSelector topologyKey:string!',
+    unread: `namespaces:string[] namespaceSelector:LabelSelector matchLabelKeys:string[] mismatchLabelKeys:string[]`,
   },
   SpreadConstraint: {
     read: 'maxSkew:int! whenUnsatisfiable:DoNotSchedule|ScheduleAnyway! labelSelector:LabelSelector',
-    irrelevant:
-      'topologyKey:string! minDomains:int nodeAffinityPolicy nodeTaintsPolicy matchLabelKeys:string[]',
+    unread: 'topologyKey:string! minDomains:int nodeAffinityPolicy nodeTaintsPolicy matchLabelKeys:string[]',
   },
   Toleration: {
     read: 'key operator:Exists|Equal|Lt|Gt value effect:NoSchedule|PreferNoSchedule|NoExecute tolerationSeconds:int',
@@ -115,88 +113,92 @@ const API_TYPES: Readonly<Record<string, ApiType>> = {
     read: `name:string! image command:string[] args:string[] workingDir ports:ContainerPort[] env:Variable[]
       envFrom:VariableSet[] resources:Resources volumeMounts:Mount[] livenessProbe:Probe readinessProbe:Probe
       startupProbe:Probe lifecycle:Lifecycle securityContext:ContainerSecurity`,
-    irrelevant: `imagePullPolicy:Always|IfNotPresent|Never resizePolicy:any volumeDevices:any terminationMessagePath
-      terminationMessagePolicy stdin:bool stdinOnce:bool tty:bool`,
-    unsimulated: 'restartPolicy:Always|OnFailure|Never restartPolicyRules:any',
+    unread: `imagePullPolicy:Always|IfNotPresent|Never resizePolicy:any volumeDevices:any terminationMessagePath
+      terminationMessagePolicy stdin:bool stdinOnce:bool tty:bool
+      restartPolicy:Always|OnFailure|Never restartPolicyRules:any`,
   },
-  ContainerPort: { read: 'name containerPort:int! hostPort:int', irrelevant: 'protocol:TCP|UDP|SCTP hostIP' },
+  ContainerPort: { read: 'name containerPort:int! hostPort:int', unread: 'protocol:TCP|UDP|SCTP hostIP' },
   ContainerSecurity: {
     read: 'runAsUser:int privileged:bool readOnlyRootFilesystem:bool',
-    irrelevant: `${SECURITY} capabilities:any allowPrivilegeEscalation:bool procMount`,
-    unsimulated: 'runAsNonRoot:bool',
+    unread: `${SECURITY} capabilities:any allowPrivilegeEscalation:bool procMount
+      runAsNonRoot:bool`,
   },
-  Resources: { read: 'limits:any{} requests:any{}', irrelevant: 'claims:any' },
+  Resources: { read: 'limits:any{} requests:any{}', unread: 'claims:any' },
   Variable: { read: 'name:string! value valueFrom:VariableSource' },
   VariableSource: {
     read: 'fieldRef:FieldRef resourceFieldRef:ResourceRef configMapKeyRef:KeyRef secretKeyRef:KeyRef',
-    unsimulated: 'fileKeyRef:any',
+    unread: 'fileKeyRef:any',
   },
-  FieldRef: { read: 'fieldPath:string!', irrelevant: 'apiVersion' },
+  FieldRef: { read: 'fieldPath:string!', unread: 'apiVersion' },
   ResourceRef: { read: 'containerName resource:string! divisor:any' },
   KeyRef: { read: 'name key:string! optional:bool' },
   VariableSet: { read: 'prefix configMapRef:ObjectRef secretRef:ObjectRef' },
   ObjectRef: { read: 'name optional:bool' },
   Mount: {
     read: 'name:string! mountPath:string! subPath subPathExpr readOnly:bool',
-    irrelevant: 'recursiveReadOnly mountPropagation bindMountOptions:any',
+    unread: 'recursiveReadOnly mountPropagation bindMountOptions:any',
   },
   Probe: {
     read: `${HANDLER} initialDelaySeconds:int timeoutSeconds:int periodSeconds:int successThreshold:int
       failureThreshold:int terminationGracePeriodSeconds:int`,
-    unsimulated: 'httpGet:any grpc:any',
+    unread: 'httpGet:any grpc:any',
   },
-  Lifecycle: { read: 'postStart:Hook preStop:Hook', unsimulated: 'stopSignal' },
-  Hook: { read: 'exec:Exec sleep:Sleep', unsimulated: 'httpGet:any tcpSocket:TcpSocket' },
+  Lifecycle: { read: 'postStart:Hook preStop:Hook', unread: 'stopSignal' },
+  Hook: { read: 'exec:Exec sleep:Sleep', unread: 'httpGet:any tcpSocket:TcpSocket' },
   Exec: { read: 'command:string[]!' },
-  TcpSocket: { read: 'port:any!', unsimulated: 'host' },
+  TcpSocket: { read: 'port:any!', unread: 'host' },
   Sleep: { read: 'seconds:int' },
 
   Volume: {
     read: `name:string! emptyDir:EmptyDir ephemeral:any configMap:ConfigMapVolume secret:SecretVolume
       downwardAPI:DownwardVolume projected:ProjectedVolume`,
-    unsimulated: ['hostPath', 'csi', 'image', 'gitRepo', ...SHARED_VOLUMES]
-      .map((name) => `${name}:any`)
-      .join(' '),
+    unread: ['hostPath', 'csi', 'image', 'gitRepo', ...SHARED_VOLUMES].map((name) => `${name}:any`).join(' '),
   },
-  EmptyDir: { irrelevant: 'medium sizeLimit:any mode:int' },
+  EmptyDir: { unread: 'medium sizeLimit:any mode:int' },
   ConfigMapVolume: {
     read: 'name items:KeyToPath[] defaultMode:int optional:bool',
-    irrelevant: 'defaultUser:int',
+    unread: 'defaultUser:int',
   },
   SecretVolume: {
     read: 'secretName items:KeyToPath[] defaultMode:int optional:bool',
-    irrelevant: 'defaultUser:int',
+    unread: 'defaultUser:int',
   },
-  KeyToPath: { read: 'key:string! path:string! mode:int', irrelevant: 'user:int' },
-  DownwardVolume: { read: 'items:DownwardFile[] defaultMode:int', irrelevant: 'defaultUser:int' },
+  KeyToPath: { read: 'key:string! path:string! mode:int', unread: 'user:int' },
+  DownwardVolume: { read: 'items:DownwardFile[] defaultMode:int', unread: 'defaultUser:int' },
   DownwardFile: {
     read: 'path:string! fieldRef:FieldRef resourceFieldRef:ResourceRef mode:int',
-    irrelevant: 'user:int',
+    unread: 'user:int',
   },
-  ProjectedVolume: { read: 'sources:Projection[] defaultMode:int', irrelevant: 'defaultUser:int' },
+  ProjectedVolume: { read: 'sources:Projection[] defaultMode:int', unread: 'defaultUser:int' },
   Projection: {
     read: 'configMap:ProjectedData secret:ProjectedData downwardAPI:DownwardVolume',
-    irrelevant: 'serviceAccountToken:any clusterTrustBundle:any podCertificate:any',
+    unread: 'serviceAccountToken:any clusterTrustBundle:any podCertificate:any',
   },
   ProjectedData: { read: 'name items:KeyToPath[] optional:bool' },
 
   ServiceSpec: {
     read: `ports:ServicePort[] selector:string{} clusterIP type:ClusterIP|NodePort|LoadBalancer|ExternalName
       publishNotReadyAddresses:bool`,
-    irrelevant: `clusterIPs:string[] externalIPs:string[] loadBalancerIP loadBalancerSourceRanges:string[] loadBalancerClass
+    unread: `clusterIPs:string[] externalIPs:string[] loadBalancerIP loadBalancerSourceRanges:string[] loadBalancerClass
       externalTrafficPolicy healthCheckNodePort:int sessionAffinityConfig:any ipFamilies:string[] ipFamilyPolicy
-      allocateLoadBalancerNodePorts:bool`,
-    unsimulated:
-      'externalName sessionAffinity:None|ClientIP internalTrafficPolicy:Cluster|Local trafficDistribution',
+      allocateLoadBalancerNodePorts:bool
+      externalName sessionAffinity:None|ClientIP internalTrafficPolicy:Cluster|Local trafficDistribution`,
   },
   ServicePort: {
     read: 'name port:int! targetPort:any',
-    irrelevant: 'appProtocol nodePort:int',
-    unsimulated: 'protocol:TCP|UDP|SCTP',
+    unread: `appProtocol nodePort:int
+      protocol:TCP|UDP|SCTP`,
   },
+  PolicySpec: {
+    read: 'podSelector:LabelSelector policyTypes:Ingress|Egress[] ingress:IngressRule[] egress:EgressRule[]',
+  },
+  IngressRule: { read: 'from:PolicyPeer[] ports:PolicyPort[]' },
+  EgressRule: { read: 'to:PolicyPeer[] ports:PolicyPort[]' },
+  PolicyPeer: { read: 'podSelector:LabelSelector namespaceSelector:LabelSelector ipBlock:any' },
+  PolicyPort: { read: 'port:any endPort:int protocol:TCP|UDP|SCTP' },
   BudgetSpec: {
     read: 'minAvailable:any maxUnavailable:any selector:LabelSelector',
-    unsimulated: 'unhealthyPodEvictionPolicy:IfHealthyBudget|AlwaysAllow',
+    unread: 'unhealthyPodEvictionPolicy:IfHealthyBudget|AlwaysAllow',
   },
 };
 
@@ -209,7 +211,7 @@ export interface ApiField {
 
 function parseFields(uses: ApiType): ReadonlyMap<string, ApiField> {
   const fields = new Map<string, ApiField>();
-  for (const use of ['read', 'irrelevant', 'unsimulated'] as const) {
+  for (const use of ['read', 'unread'] as const) {
     for (const [, name, type = 'string', suffix, mark] of (uses[use] ?? '').matchAll(
       /(\w+)(?::([\w|]+)(\[\]|\{\})?(!)?)?/g,
     )) {

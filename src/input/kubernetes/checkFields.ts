@@ -1,24 +1,32 @@
 /** Reports the fields of an object that Kubernetes does not accept, and those that are not simulated. */
+import { addNotChecked, whyNotChecked } from '../../domain/deployment/coverage.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addWarning, INVALID_MANIFEST_RULE, type Problems } from '../../util/parsing/problems.ts';
 import { intendedWord } from '../../util/parsing/typoSuggestion.ts';
 import { entriesOf, type YamlNode, type YamlScalar } from '../../util/parsing/yamlTree.ts';
 import { violationsOf } from './apiConstraints.ts';
 import { API_FIELDS, type ApiField } from './apiFields.ts';
+import { coverageKeyOf, FIELD_COVERAGE } from './fieldCoverage.ts';
 import { field, textAt } from './fields.ts';
 import type { KubernetesObject, Manifests } from './objects.ts';
-import { assumptionFor } from './unsimulatedFields.ts';
+import { isRiskyValue } from './riskyValues.ts';
 
 interface Walk {
   readonly object: KubernetesObject;
   readonly manifests: Manifests;
   /** Containers and volumes that play no part in the simulation. */
   readonly leftOut: ReadonlySet<YamlNode>;
+  /** The room that the containers and data volumes of servers need. */
+  readonly neededBytes: ReadonlyMap<YamlNode, number>;
+  readonly dataBytes: number;
   readonly problems: Problems;
 }
 
 /** The types from the object down to the mapping that is being checked. */
 type Ancestors = readonly string[];
+
+/** These keep a whole pod from becoming ready, also in a container that is left out. */
+const STOPS_POD = ['imagePullPolicy', 'runAsNonRoot', 'requests', 'hostPort', 'persistentVolumeClaim'];
 
 const YAML_1_1_BOOLEAN = /^(?:[yYnN]|[yY]es|YES|[nN]o|NO|[oO]n|ON|[oO]ff|OFF)$/;
 const SCALAR_NAMES: Readonly<Record<string, string>> = {
@@ -126,7 +134,11 @@ function reportUnknownField(
     problems,
     at,
     `the ${object.kind} ${object.name} has the unknown field ${name}, so Kubernetes refuses the object or drops the field`,
-    { hint, rule: INVALID_MANIFEST_RULE, code: intended?.use === 'read' ? undefined : 'may-be-accepted' },
+    {
+      hint,
+      rule: INVALID_MANIFEST_RULE,
+      ...(intended?.use !== 'read' && { code: 'may-be-accepted', notChecked: name }),
+    },
   );
 }
 
@@ -135,7 +147,11 @@ function checkMapping(outer: Walk, node: YamlNode, ancestors: Ancestors): void {
   const fields = API_FIELDS.get(type)!;
   const { object, leftOut, problems } = outer;
   const isLeftOut = leftOut.has(node);
-  const walk = isLeftOut ? { ...outer, problems: [] } : outer;
+  const walk = {
+    ...outer,
+    problems: isLeftOut ? [] : problems,
+    dataBytes: outer.neededBytes.get(node) ?? outer.dataBytes,
+  };
   const entries = entriesOf(node);
   const countBefore = walk.problems.length;
   for (const [name, { keyAt, value }] of entries) {
@@ -143,10 +159,10 @@ function checkMapping(outer: Walk, node: YamlNode, ancestors: Ancestors): void {
     if (known === undefined) reportUnknownField(walk, name, keyAt, ancestors);
     if (known === undefined || field(value) === undefined) continue;
     checkValue(walk, name, value, known, ancestors);
-    const assumption =
-      known.use === 'unsimulated' && assumptionFor(name, known.type, { value, parent: node, object });
-    if (assumption !== false)
-      addWarning(walk.problems, keyAt, `${name} of ${object.name} is not simulated: ${assumption}`);
+    const key = coverageKeyOf(type, name, known.use === 'read');
+    const risk = key === undefined ? null : whyNotChecked(FIELD_COVERAGE, key);
+    if (risk !== null && isRiskyValue(name, known.type, { ...walk, value, parent: node }))
+      addNotChecked(walk.problems, keyAt, name, `${name} of ${object.name}: ${risk}`);
   }
   // A misspelt field is the reason why another one is missing.
   const lines = new Set(entries.map(([, { keyAt }]) => keyAt));
@@ -157,7 +173,12 @@ function checkMapping(outer: Walk, node: YamlNode, ancestors: Ancestors): void {
     for (const { node: culprit, reason, hint } of violationsOf(type, node))
       refuse(walk, culprit.at, reason, hint);
   }
-  if (isLeftOut) problems.push(...walk.problems.filter(({ rule }) => rule !== undefined));
+  if (isLeftOut)
+    problems.push(
+      ...walk.problems.filter(
+        ({ rule, notChecked = '' }) => rule !== undefined || STOPS_POD.includes(notChecked),
+      ),
+    );
 }
 
 export function checkFields(
@@ -165,6 +186,7 @@ export function checkFields(
   manifests: Manifests,
   leftOut: ReadonlySet<YamlNode>,
   problems: Problems,
+  neededBytes: Walk['neededBytes'] = new Map(),
 ): void {
   const { kind, name, root } = object;
   const version = textAt(root, 'apiVersion') ?? '';
@@ -174,12 +196,22 @@ export function checkFields(
       problems,
       field(root, 'apiVersion')!.at,
       `Kubernetes ${release} and later refuse the ${kind} ${name}, because they have no ${version}`,
-      { hint: `use ${current}`, rule: INVALID_MANIFEST_RULE, code: 'may-be-accepted' },
+      {
+        hint: `use ${current}`,
+        rule: INVALID_MANIFEST_RULE,
+        code: 'may-be-accepted',
+        notChecked: 'apiVersion',
+      },
     );
   // Other API groups, such as OpenKruise's, have kinds of the same name with more fields.
-  else if (version.includes('.')) {
-    addWarning(problems, object.at, `${name} is simulated as a plain ${kind}, without what ${version} adds`);
+  else if (version.includes('.') && version !== 'networking.k8s.io/v1') {
+    addNotChecked(
+      problems,
+      object.at,
+      'apiVersion',
+      `${name} is simulated as a plain ${kind}, without what ${version} adds`,
+    );
     return;
   }
-  checkMapping({ object, manifests, leftOut, problems }, root, [kind]);
+  checkMapping({ object, manifests, leftOut, problems, neededBytes, dataBytes: 0 }, root, [kind]);
 }

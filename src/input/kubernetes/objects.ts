@@ -32,7 +32,7 @@ export interface Manifests {
 
 /** Kinds that are large or numerous, and never concern Redis. */
 const SKIPPED_KIND =
-  /^kind: *["']?(?:CustomResourceDefinition|(?:Cluster)?Role(?:Binding)?|\w+WebhookConfiguration|PrometheusRule)["']? *$/m;
+  /^kind: *["']?(?:CustomResourceDefinition|(?:Cluster)?Role(?:Binding)?|PrometheusRule)["']? *$/m;
 
 /** Replaces the documents that need no parsing by empty lines, so that positions stay the same. */
 function withoutSkippedDocuments(text: string): string {

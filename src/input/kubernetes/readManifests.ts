@@ -28,6 +28,7 @@ import type { ManifestFile } from './manifestFiles.ts';
 import { moreManifests, readSettings } from './manifestOptions.ts';
 import { assertSecretsSuffice, withFittingSecrets } from './missingSecrets.ts';
 import { isWorkload, type KubernetesObject, type Manifests, parseManifests } from './objects.ts';
+import { reportOtherObjects } from './otherObjects.ts';
 import { withPinning } from './pinning.ts';
 import { readContainers } from './podContainers.ts';
 import { type PlannedPod, planPods } from './pods.ts';
@@ -270,6 +271,7 @@ export function readManifests(
   const fieldProblems = checkUsedObjects(started.pods, manifests);
   problems.push(...fieldProblems);
   const draft = withLimits(started, fieldProblems);
+  reportOtherObjects(started.pods, [...found.keys()], manifests, problems);
   reportDirectClients(draft, manifests, problems);
   if (others.length > 0 && wanted === undefined && !problems.some(({ rule }) => rule === CHOICE_RULE)) {
     addNote(

@@ -15,7 +15,7 @@ const ASSUMED_NODE: Readonly<Record<string, string>> = {
 };
 
 /** The value of a quantity such as `512Mi` or `250m` in thousandths, rounded up. Null if it is none. */
-function parseMilliQuantity(text: string): number | null {
+export function parseMilliQuantity(text: string): number | null {
   const [, digits, binary, decimal = ' ', exponent] = QUANTITY.exec(text) ?? [];
   if (digits === undefined) return null;
   const powerOfTen = exponent === undefined ? 3 * (DECIMAL_PREFIXES.indexOf(decimal) - 3) : Number(exponent);

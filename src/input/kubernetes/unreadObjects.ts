@@ -103,7 +103,9 @@ export function reportUnreadObjects({ objects }: Manifests, isComplete: boolean,
   for (const object of objects) {
     const [message, hint = ''] = describe(object) ?? [];
     if (message === undefined) continue;
-    if (isComplete) addWarning(problems, object.at, message, { hint, rule: CHOICE_RULE });
+    if (isComplete && problems.some(({ at, notChecked }) => at === object.at && notChecked)) continue;
+    if (isComplete)
+      addWarning(problems, object.at, message, { hint, rule: CHOICE_RULE, notChecked: object.kind });
     else addError(problems, object.at, message, { hint, rule: UNSUPPORTED_RULE });
   }
 }

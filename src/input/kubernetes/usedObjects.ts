@@ -1,11 +1,16 @@
 /** Checks the fields of the simulated workloads, and of the objects that they depend on. */
+
+import { posix } from 'node:path';
 import { type Problems, uniqueDiagnostics } from '../../util/parsing/problems.ts';
 import type { YamlNode } from '../../util/parsing/yamlTree.ts';
 import { checkFields } from './checkFields.ts';
 import { field, labelsAt, listAt, matchesSelector, scalarsBelow, textAt } from './fields.ts';
 import type { StartedPod } from './firstStart.ts';
+import { isNetworkPolicy, policySelects } from './networkPolicies.ts';
 import type { KubernetesObject, Manifests } from './objects.ts';
+import { reportOtherContainers } from './otherContainers.ts';
 import type { PlannedPod } from './pods.ts';
+import { MIN_BYTES } from './riskyValues.ts';
 import { selectedPods } from './services.ts';
 
 /** An object without a selector counts if it mentions the pods, because the selector may be misspelt. */
@@ -20,7 +25,8 @@ function isUsedBy(
     scalarsBelow(field(root, 'spec')).some(({ text }) =>
       pods.some(({ labels }) => [...labels.values()].includes(text)),
     );
-  if (kind === 'ConfigMap' || kind === 'Secret') return words.has(name);
+  if (kind === 'ConfigMap' || kind === 'Secret' || kind === 'PersistentVolumeClaim') return words.has(name);
+  if (isNetworkPolicy(object)) return pods.some(({ labels }) => policySelects(object, labels));
   if (kind === 'PodDisruptionBudget')
     return selector === undefined
       ? mentionsPods()
@@ -44,6 +50,25 @@ function leftOutOf({ pod: { spec }, containers }: StartedPod): readonly YamlNode
   ];
 }
 
+/** The container and the data volume of each server, with its `maxmemory`. */
+function neededBytesOf({ pod, nodes }: StartedPod): readonly (readonly [YamlNode, number])[] {
+  const volumes = [
+    ...listAt(pod.spec, 'volumes'),
+    ...listAt(pod.workload.root, 'spec', 'volumeClaimTemplates'),
+  ];
+  return nodes.flatMap(({ draft: { node }, container, server }) => {
+    if (node.kind !== 'redis') return [];
+    const folder = posix.resolve(server.folder, node.config.unmodelled.dir ?? '');
+    const mount = container.definition.mounts.findLast(({ target }) => `${folder}/`.startsWith(`${target}/`));
+    const data = volumes.filter(
+      (each) => `${pod.name}/${textAt(field(each, 'metadata') ?? each, 'name')}` === mount?.volume,
+    );
+    return [container.yaml, ...data].map(
+      (each) => [each, Math.max(MIN_BYTES, node.config.maxmemoryBytes)] as const,
+    );
+  });
+}
+
 export function checkUsedObjects(started: readonly StartedPod[], manifests: Manifests): Problems {
   const pods = started.map(({ pod }) => pod);
   const workloads = new Set(pods.map(({ workload }) => workload));
@@ -52,10 +77,12 @@ export function checkUsedObjects(started: readonly StartedPod[], manifests: Mani
     [...workloads].flatMap(({ root }) => scalarsBelow(field(root, 'spec')).map(({ text }) => text)),
   );
   const leftOut = new Set(started.flatMap(leftOutOf));
+  const neededBytes = new Map(started.flatMap(neededBytesOf));
   const problems: Problems = [];
   for (const object of manifests.objects)
     if (workloads.has(object) || (namespaces.has(object.namespace) && isUsedBy(object, pods, words)))
-      checkFields(object, manifests, leftOut, problems);
+      checkFields(object, manifests, leftOut, problems, neededBytes);
+  for (const pod of started) reportOtherContainers(pod, manifests, problems);
   return uniqueDiagnostics(problems).filter(
     ({ message, rule }, index, all) =>
       rule !== undefined || all.findIndex((each) => each.message === message) === index,

@@ -1,0 +1,237 @@
+/** Reports the objects that may act on the simulated pods in ways that are not simulated. */
+import { listensOn } from '../../../models/tls.ts';
+import { addNotChecked, coverageTable, whyNotChecked } from '../../domain/deployment/coverage.ts';
+import type { Problems } from '../../util/parsing/problems.ts';
+import { entriesOf } from '../../util/parsing/yamlTree.ts';
+import { type Field, field, hasLabels, isTrueAt, labelsAt, listAt, scalarsBelow, textAt } from './fields.ts';
+import type { StartedPod } from './firstStart.ts';
+import { isNetworkPolicy } from './networkPolicies.ts';
+import { type KubernetesObject, type Manifests, wordsOf } from './objects.ts';
+import { type PlannedPod, runningContainersOf, templateLabelsOf } from './pods.ts';
+import { addressesController } from './riskyValues.ts';
+import { portNumber, selectedPods } from './services.ts';
+
+export const KIND_COVERAGE = coverageTable({
+  simulated: {
+    'its fields are classified one by one':
+      'StatefulSet Deployment Service ConfigMap Secret PodDisruptionBudget NetworkPolicy PersistentVolumeClaim',
+  },
+  irrelevant: {
+    'it only observes':
+      'ServiceMonitor PodMonitor PodMonitoring Probe PrometheusRule ScrapeConfig VMServiceScrape VMPodScrape VMRule AlertmanagerConfig GrafanaDashboard Telemetry Event VolumeSnapshot',
+    'it only grants rights or defines a class':
+      'ServiceAccount Role RoleBinding ClusterRole ClusterRoleBinding PriorityClass RuntimeClass IngressClass StorageClass CustomResourceDefinition',
+    'it routes connections from outside the cluster':
+      'Ingress IngressRoute IngressRouteTCP Route Gateway HTTPRoute TCPRoute TLSRoute',
+    'it provides a Secret, whose contents are a stated assumption':
+      'ExternalSecret SealedSecret SecretStore ClusterSecretStore Certificate Issuer ClusterIssuer',
+    'it says how objects are installed':
+      'Kustomization Component Application HelmRelease HelmChart HelmRepository OCIRepository GitRepository ControllerRevision',
+  },
+  'not-checked': {
+    'it may reject or change the pods':
+      'Namespace ResourceQuota LimitRange PodSecurityPolicy Policy ClusterPolicy MutatingWebhookConfiguration ValidatingWebhookConfiguration ValidatingAdmissionPolicy MutatingAdmissionPolicy',
+    'it may add, remove or evict pods': 'HorizontalPodAutoscaler VerticalPodAutoscaler ScaledObject',
+    'it may block or redirect connections':
+      'PeerAuthentication AuthorizationPolicy DestinationRule VirtualService Sidecar EnvoyFilter CiliumNetworkPolicy CiliumClusterwideNetworkPolicy GlobalNetworkPolicy AdminNetworkPolicy Endpoints EndpointSlice',
+    'it may tie pods to one node or folder': 'PersistentVolume',
+    'its commands may change Redis or its pods': 'Job CronJob Pod DaemonSet ReplicaSet ReplicationController',
+  },
+});
+
+/** Kinds that apply to every pod in their scope, unless a selector says otherwise. */
+const APPLIES_TO_ALL = /Policy$|Quota$|Chaos$|^(?:LimitRange|PeerAuthentication|Sidecar|EnvoyFilter)$/;
+const READING_CALL =
+  /\s(?:ping|info|role|get|scan|dbsize|lastsave|bgsave|slowlog|get-master-addr-by-name|ckquorum|--rdb|--scan|--bigkeys)\b/i;
+const CHANGING_COMMAND =
+  /\b(?:flushall|flushdb|replicaof|slaveof|config.set|acl setuser|sentinel (?:remove|reset|failover|set))\b/i;
+
+interface Scope {
+  readonly started: readonly StartedPod[];
+  readonly pods: readonly PlannedPod[];
+  readonly manifests: Manifests;
+  /** The names of the pods, their workloads and Services, and the values of their labels. */
+  readonly names: readonly string[];
+}
+
+function selectorsBelow(node: Field): readonly Field[] {
+  return entriesOf(node).flatMap(([key, { value }]) =>
+    /^(?:pod|endpoint|workload)?selector$/i.test(key) ? [value] : selectorsBelow(value),
+  );
+}
+
+function touchesPods({ kind, name, namespace, root }: KubernetesObject, { pods, names }: Scope): boolean {
+  const namespaces = pods.map(({ workload }) => workload.namespace);
+  const body = entriesOf(root).filter(([key]) => !['apiVersion', 'kind', 'metadata', 'status'].includes(key));
+  const words = new Set(body.flatMap(([, { value }]) => [...wordsOf(value)]));
+  const target = field(root, 'spec', 'scaleTargetRef') ?? field(root, 'spec', 'targetRef');
+  const isInScope =
+    !textAt(root, 'metadata', 'namespace') ||
+    namespace === 'istio-system' ||
+    namespaces.some((each) => each === namespace || words.has(each));
+  if (!isInScope || textAt(root, 'spec', 'updatePolicy', 'updateMode') === 'Off') return false;
+  if (target !== undefined) return [...names, ...namespaces].includes(textAt(target, 'name') ?? '');
+  // The controller's own endpoints, in an export, refer to their pods.
+  if (kind.startsWith('Endpoint'))
+    return (
+      !words.has('Pod') &&
+      [name, ...labelsAt(root, 'metadata', 'labels').values()].some((each) => names.includes(each))
+    );
+  if (kind === 'PersistentVolume')
+    return (
+      ['local', 'hostPath', 'nfs'].some((key) => field(root, 'spec', key)) &&
+      pods.some(({ workload }) =>
+        listAt(workload.root, 'spec', 'volumeClaimTemplates').some(
+          (each) => textAt(each, 'spec', 'storageClassName') === textAt(root, 'spec', 'storageClassName'),
+        ),
+      )
+    );
+  if (
+    [...names, ...namespaces, 'pods', 'Pod', 'statefulsets', 'StatefulSet', '6379', '26379'].some(
+      (each) => each !== 'default' && words.has(each),
+    )
+  )
+    return true;
+  const selectsAll = (selector: Field) =>
+    scalarsBelow(selector).every(({ text }) => ['all()', ...namespaces].includes(text));
+  const selectors = selectorsBelow(field(root, 'spec'));
+  return selectors.length > 0
+    ? selectors.some(selectsAll)
+    : APPLIES_TO_ALL.test(kind) || textAt(root, 'spec', 'host')?.startsWith('*') === true;
+}
+
+/** A workload that only reads from Redis, or uses it through a library, is an application. */
+function sendsCommands(spec: Field, { manifests, names }: Scope): boolean {
+  const words = wordsOf(spec);
+  const scripts = manifests.objects
+    .filter(({ kind, name }) => kind === 'ConfigMap' && words.has(name))
+    .map(({ root }) => field(root, 'data'));
+  const text = [spec, ...scripts]
+    .flatMap(scalarsBelow)
+    .map((each) => each.text)
+    .join(' ')
+    .replaceAll('\\\n', ' ');
+  if (/\biptables\b.*6379/.test(text)) return true;
+  if (!text.split(/[^\w-]+/).some((word) => names.includes(word))) return false;
+  const calls = text.match(/\b(?:redis|valkey)-cli\b[^\n;|&)]*/g) ?? [];
+  return (
+    /\bkubectl\b/.test(text) || CHANGING_COMMAND.test(text) || calls.some((call) => !READING_CALL.test(call))
+  );
+}
+
+/** Covers the requirements of the Pod Security Standards that manifests of Redis commonly miss. */
+function violatesLevel(level: string | undefined, { spec }: PlannedPod): boolean {
+  if (level !== 'baseline' && level !== 'restricted') return false;
+  if (
+    ['hostNetwork', 'hostPID', 'hostIPC'].some((key) => isTrueAt(spec, key)) ||
+    listAt(spec, 'volumes').some((each) => field(each, 'hostPath'))
+  )
+    return true;
+  return [...listAt(spec, 'initContainers'), ...listAt(spec, 'containers')].some((container) => {
+    const setting = (...keys: string[]) =>
+      field(container, 'securityContext', ...keys) ?? field(spec, 'securityContext', ...keys);
+    const isRestricted =
+      isTrueAt(setting('runAsNonRoot')) &&
+      textAt(setting('allowPrivilegeEscalation')) === 'false' &&
+      /^(?:RuntimeDefault|Localhost)$/.test(textAt(setting('seccompProfile', 'type')) ?? '') &&
+      wordsOf(setting('capabilities', 'drop')).has('ALL');
+    return (
+      isTrueAt(setting('privileged')) ||
+      listAt(setting('capabilities', 'add')).length > 0 ||
+      listAt(container, 'ports').some((each) => field(each, 'hostPort')) ||
+      (level === 'restricted' && !isRestricted)
+    );
+  });
+}
+
+function namespaceMatters({ name, root }: KubernetesObject, { pods }: Scope): boolean {
+  const [labels, annotations] = [field(root, 'metadata', 'labels'), field(root, 'metadata', 'annotations')];
+  const level = textAt(labels, 'pod-security.kubernetes.io/enforce');
+  return pods.some(
+    (pod) =>
+      pod.workload.namespace === name &&
+      (addressesController(labels) || addressesController(annotations) || violatesLevel(level, pod)),
+  );
+}
+
+/** The simulated application may reach the pods by their own names, so no run needs to use this Service. */
+function serviceRisk(service: KubernetesObject, { started, pods, manifests }: Scope): string | null {
+  const { root, namespace } = service;
+  const ports = listAt(root, 'spec', 'ports').filter((each) => /^2?6379$/.test(textAt(each, 'port') ?? ''));
+  if (ports.length === 0 || pods.every(({ workload }) => workload.namespace !== namespace)) return null;
+  const selector = labelsAt(root, 'spec', 'selector');
+  const selected = started.filter(({ pod }) => selectedPods(service, [pod]).length > 0);
+  const stranger = manifests.objects.find(
+    (each) =>
+      selector.size > 0 &&
+      each.namespace === namespace &&
+      !isOwned(each) &&
+      hasLabels(templateLabelsOf(each), selector) &&
+      pods.every(({ workload }) => workload !== each),
+  );
+  if (selected.length === 0)
+    return stranger === undefined ? 'it selects no pod, so applications that use it may reach nothing' : null;
+  if (textAt(root, 'spec', 'clusterIP') === 'None' || selected.some(({ nodes }) => nodes.length === 0))
+    return null;
+  for (const entry of ports) {
+    const [port, target = port] = [textAt(entry, 'port')!, textAt(entry, 'targetPort')];
+    if (stranger !== undefined && /^\d+$/.test(target)) return `it also selects the pods of ${stranger.name}`;
+    const answers = selected.flatMap(({ pod, nodes }) => {
+      const number = portNumber(target, runningContainersOf(pod.spec));
+      return number === undefined
+        ? []
+        : nodes.some(
+            ({ draft: { node } }) =>
+              listensOn(node.config, number) && (port === '6379' || node.kind === 'sentinel'),
+          );
+    });
+    if (answers.length === 0 || answers.includes(false))
+      return `its port ${port} does not always lead to a ${port === '6379' ? 'server' : 'Sentinel'}`;
+  }
+  return null;
+}
+
+/** In an export, a Pod, ReplicaSet or Job repeats its owner. */
+const isOwned = ({ root }: KubernetesObject): boolean =>
+  listAt(root, 'metadata', 'ownerReferences').length > 0;
+
+function riskOf(object: KubernetesObject, scope: Scope): string | null {
+  const { kind, root } = object;
+  if (kind === 'Service') return serviceRisk(object, scope);
+  const spec = [
+    field(root, 'spec'),
+    field(root, 'spec', 'template', 'spec'),
+    field(root, 'spec', 'jobTemplate', 'spec', 'template', 'spec'),
+  ].find((each) => field(each, 'containers'));
+  if (spec !== undefined)
+    return !isOwned(object) && sendsCommands(spec, scope) ? whyNotChecked(KIND_COVERAGE, 'Job') : null;
+  const risk = whyNotChecked(
+    KIND_COVERAGE,
+    kind === 'NetworkPolicy' && !isNetworkPolicy(object) ? 'GlobalNetworkPolicy' : kind,
+  );
+  return risk !== null && (kind === 'Namespace' ? namespaceMatters : touchesPods)(object, scope)
+    ? risk
+    : null;
+}
+
+/** `known` are the workloads that run Redis, whether or not they are simulated. */
+export function reportOtherObjects(
+  started: readonly StartedPod[],
+  known: readonly KubernetesObject[],
+  manifests: Manifests,
+  problems: Problems,
+): void {
+  const pods = started.map(({ pod }) => pod);
+  const services = manifests.objects.filter(
+    (each) => each.kind === 'Service' && selectedPods(each, pods).length > 0,
+  );
+  const names = [
+    ...services.map(({ name }) => name),
+    ...pods.flatMap(({ name, workload }) => [name, workload.name, ...templateLabelsOf(workload).values()]),
+  ].filter((name) => name !== '');
+  for (const object of manifests.objects) {
+    const risk = known.includes(object) ? null : riskOf(object, { started, pods, manifests, names });
+    if (risk !== null)
+      addNotChecked(problems, object.at, object.kind, `the ${object.kind} ${object.name}: ${risk}`);
+  }
+}
