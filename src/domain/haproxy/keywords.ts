@@ -104,9 +104,11 @@ export const SUBKEYWORDS: ReadonlyMap<string, Keywords> = new Map([
   ],
 ]);
 
-const TLS_OPTIONS = `allow-0rtt alpn= ca-file= ciphers= ciphersuites= client-sigalgs= crl-file= crt= curves= force-sslv3
-  force-tlsv10 force-tlsv11 force-tlsv12 force-tlsv13 ktls= no-sslv3 no-tls-tickets no-tlsv10 no-tlsv11 no-tlsv12
-  no-tlsv13 npn= sigalgs= ssl-max-ver= ssl-min-ver= tls-tickets verify=`;
+const TLS_OPTIONS = `allow-0rtt alpn= ca-file= crt= force-tlsv12 force-tlsv13 ktls= no-sslv3 no-tls-tickets no-tlsv10
+  no-tlsv11 npn= ssl-min-ver= tls-tickets verify=`;
+/** With these, a handshake may fail although the certificates are valid. */
+const TLS_RESTRICTIONS = `ciphers= ciphersuites= client-sigalgs= crl-file= curves= force-sslv3 force-tlsv10 force-tlsv11
+  no-tlsv12 no-tlsv13 sigalgs= ssl-max-ver=`;
 
 const SERVER_OPTIONS = keywords({
   simulated: `backup no-backup check no-check disabled enabled inter= fastinter= downinter= rise= fall= init-addr=
@@ -117,8 +119,8 @@ const SERVER_OPTIONS = keywords({
     no-renegotiate no-send-proxy no-send-proxy-v2 no-send-proxy-v2-ssl no-send-proxy-v2-ssl-cn no-sni-auto
     no-ssl-reuse no-tfo no-verifyhost non-stick on-error= pool-conn-name= pool-low-conn= pool-max-conn= pool-purge-delay=
     proxy-v2-options= quic-cc-algo= redir= renegotiate resolve-net= resolve-opts= resolve-prefer= shard= sni= sni-auto
-    ssl-reuse stick strict-maxconn tfo verifyhost= ws=`,
-  ignored: 'init-state= slowstart= source= usesrc= interface= tcp-ut=',
+    ssl-reuse stick strict-maxconn tfo ws=`,
+  ignored: `${TLS_RESTRICTIONS} verifyhost= init-state= slowstart= source= usesrc= interface= tcp-ut=`,
   decisive: `addr= agent-check check-proto= check-send-proxy check-via-socks4 from= healthcheck= namespace= observe= proto=
     send-proxy send-proxy-v2 send-proxy-v2-ssl send-proxy-v2-ssl-cn socks4= tcp-md5sig= track=`,
 });
@@ -139,7 +141,7 @@ export const LINE_OPTIONS: ReadonlyMap<string, readonly [argumentCount: number, 
           idle-ping= label= level= maxconn= mode= mss= name= nbconn= nice= no-alpn no-ca-names no-strict-sni
           prefer-client-ciphers process= quic-cc-algo= quic-force-retry quic-socket= severity-output= shards= strict-sni
           tcp-ss= tfo thread= tls-ticket-keys= transparent uid= user= v4v6`,
-          ignored: 'ssl tcp-ut= interface= v6only',
+          ignored: `${TLS_RESTRICTIONS} ssl tcp-ut= interface= v6only`,
           decisive: 'accept-netscaler-cip= accept-proxy namespace= proto= tcp-md5sig=',
         }),
       ],
@@ -178,7 +180,7 @@ export const RESOLVERS_KEYWORDS = keywords({
 });
 
 /** Tuning, TLS and the modules of some builds. */
-export const IRRELEVANT_GLOBAL_FAMILY = /^(?:\w[\w-]*\.|(?:ssl|lua|h1|h2|cpu|51degrees|wurfl|deviceatlas)-)/;
+export const IRRELEVANT_GLOBAL_FAMILY = /^(?:\w[\w-]*\.|(?:ssl|h1|h2|cpu|51degrees|wurfl|deviceatlas)-)/;
 
 export const GLOBAL_KEYWORDS = keywords({
   simulated: 'setenv presetenv',

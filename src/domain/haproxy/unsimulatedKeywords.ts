@@ -2,7 +2,7 @@
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { GLOBAL_KEYWORDS, IRRELEVANT_GLOBAL_FAMILY, RESOLVERS_KEYWORDS } from './keywords.ts';
 import { parseLine } from './parseLine.ts';
-import { type CfgLine, linesOf, type Section, UnsimulatedLine } from './sections.ts';
+import { type CfgLine, linesOf, type Section, timeUs, UnsimulatedLine } from './sections.ts';
 
 export interface IgnoredKeyword {
   readonly keyword: string;
@@ -22,6 +22,19 @@ function ignoredOnLine({ words, at }: CfgLine): IgnoredKeyword[] {
     if (term.keyword?.use === 'decisive') throw new UnsimulatedLine(at, name);
     return term.keyword?.use === 'ignored' ? { keyword: term.name, name, at } : [];
   });
+}
+
+/** An assumed bound: under a lower limit, the pool of a single application may wait for ever. */
+const MIN_CONNECTIONS = 10;
+
+function lowLimit({ words, at }: CfgLine): IgnoredKeyword | [] {
+  const limit = words.includes('maxconn') ? Number(words[words.indexOf('maxconn') + 1]) : 0;
+  return limit > 0 && limit < MIN_CONNECTIONS ? { keyword: 'maxconn', name: `maxconn ${limit}`, at } : [];
+}
+
+/** The defaults are at most 30 s, and `hold valid` does not apply to servers. */
+function isUsualHold({ words: [keyword, status, time] }: CfgLine): boolean {
+  return keyword === 'hold' && (status === 'valid' || (timeUs(time) ?? 0) <= 30_000_000);
 }
 
 function unequalWeights(section: Section): IgnoredKeyword[] {
@@ -51,11 +64,16 @@ export function findIgnoredKeywords(
       : kind === 'resolvers' && usedWords.has(name) && RESOLVERS_KEYWORDS.get(keyword)?.use === 'ignored';
   const all = [
     ...lines.flatMap(ignoredOnLine),
+    ...[...lines, ...sections.flatMap((each) => (each.kind === 'global' ? each.lines : []))].flatMap(
+      lowLimit,
+    ),
     ...route.flatMap(unequalWeights),
     ...sections.flatMap((section) =>
-      section.lines.flatMap(({ words: [name = ''], at }) =>
-        isIgnored(section, name) ? { keyword: name, name, at } : [],
-      ),
+      section.lines
+        .filter((line) => !isUsualHold(line))
+        .flatMap(({ words: [name = ''], at }) =>
+          isIgnored(section, name) ? { keyword: name, name, at } : [],
+        ),
     ),
   ];
   return all.filter(({ name }, index) => all.findIndex((each) => each.name === name) === index);

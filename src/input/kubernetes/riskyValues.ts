@@ -125,7 +125,7 @@ function mayBeUnreadable(use: FieldUse): boolean {
 }
 
 /** A cluster is assumed to have a node and a zone for each pod, unless the pod accepts fewer. */
-function lacksDomains(object: KubernetesObject, key = ''): boolean {
+function lacksDomains(object: KubernetesObject, key = HOSTNAME_LABEL): boolean {
   const count =
     acceptedValues(podSpecOf(object), key)?.values.length ??
     (/\/(?:hostname|zone)$/.test(key) ? Infinity : 1);

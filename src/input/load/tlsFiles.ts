@@ -1,7 +1,7 @@
 /** Checks the TLS directives that a start needs, and reports the certificates that cannot be assumed valid. */
 import { posix } from 'node:path';
 import { isTlsPort, listensOn, tlsOf } from '../../../models/tls.ts';
-import { entryOf, mountOf } from '../../containers/containerFiles.ts';
+import { entryOf, mountOf, readFile, unlessFileError } from '../../containers/containerFiles.ts';
 import { nodesOnSameMachine } from '../../domain/deployment/addressResolution.ts';
 import { type BlockedStart, withBlockedStarts } from '../../domain/deployment/blockedStarts.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
@@ -44,7 +44,7 @@ function blockedStartOf(draft: NodeDraft, neighbours: readonly NodeDraft[]): Blo
   return { node, at, reason: `${owner.node.name} also listens on its tls-port`, hint: 'use another port' };
 }
 
-/** A file's text or, if that is unknown, its source. Null if nothing puts the file into the container. */
+/** A file's text or, if that is unknown, its path. Null if nothing puts the file into the container. */
 function identityOf(
   each: NodeDraft,
   directive: string,
@@ -55,22 +55,26 @@ function identityOf(
   const origin = origins?.get(name);
   const container = containerSetup?.containers.find(({ nodes }) => nodes.includes(name));
   const folder = origin?.server.folder ?? container?.workingFolder ?? '/';
-  const path = posix.resolve(folder, argumentOf(each, 'dir'), argumentOf(each, directive));
+  const pathOf = (file: string) => posix.resolve(folder, argumentOf(each, 'dir'), argumentOf(each, file));
+  const path = pathOf(directive);
   if (origin !== undefined) {
-    const { files } = origin.server;
-    // A copy of `read`, because the files that a container reads are stored with a run.
-    const entryAt = (file: string) => entryOf({ ...files, read: new Set() }, file);
-    const entry = entryAt(path);
-    if (entry?.kind === 'file') return entry.text.trim();
+    // The files that a container has read are stored with a run, and these must not be.
+    const files = { ...origin.server.files, read: new Set<string>() };
+    const entry = entryOf(files, path);
+    if (entry?.kind === 'file')
+      return CA_DIRECTIVES.includes(directive)
+        ? unlessFileError(() => readFile(files, path).text.trim(), path)
+        : path;
     const mount = mountOf(files, path);
     if (mount === undefined)
       return entry === null && origin.image.flavour !== 'other' && origin.image.steps.length === 0
         ? null
         : path;
     // Certificates are often generated, or kept out of the repository. Then all of them are absent.
-    if (entry === null && entryAt(posix.resolve(folder, argumentOf(each, 'tls-key-file'))) !== null)
-      return null;
-    return posix.join(mount.source ?? '', posix.relative(mount.target, path));
+    const hasOthers = ['tls-cert-file', 'tls-key-file'].some(
+      (other) => entryOf(files, pathOf(other))?.kind === 'file',
+    );
+    return entry === null && hasOthers ? null : path;
   }
   if (container === undefined) return path;
   const mount = container.mounts.findLast(({ target }) => `${path}/`.startsWith(`${target}/`));

@@ -1,5 +1,7 @@
 /** For each rule on pods: changes of a correct manifest that make it apply, and changes that nearly do. */
+
 import type { Edits } from '../../input/kubernetes/manifests.ts';
+import { withPolicy } from '../../input/load/clusterVariants.ts';
 
 interface Row {
   readonly rule: string;
@@ -34,6 +36,13 @@ export const POD_RULE_TABLE: readonly Row[] = [
     yes: applicationWith('redis://peers:6379/0'),
     no: applicationWith('redis://peers:26379'),
     message: /web connects to peers, which leads to any of 3 pods/,
+  },
+  {
+    rule: 'network-policy-blocks',
+    yes: withPolicy('ingress: [{ ports: [{ port: 6379 }] }]'),
+    no: withPolicy('ingress: [{ ports: [{ port: 6379 }, { port: 26379 }] }]'),
+    message: /reach port 26379/,
+    isLong: true,
   },
   {
     rule: 'invalid-manifest',

@@ -47,6 +47,11 @@ test.each([
     'give both the same labels',
   ],
   [{ 'periodSeconds: 10': 'successThreshold: 2' }, /successThreshold above 1/, 'remove it'],
+  [
+    { 'envFrom:': 'resources: { limits: { memory: 1GB } }' },
+    /not a quantity/,
+    'use a unit such as Mi, Gi or m',
+  ],
   [{ 'name: metrics': 'name: redis' }, /two containers/, 'rename one'],
   [{ 'ports: [{ port: 26379': 'ports: [{ port: 6379 }, { port: 26379' }, /has no name/, 'name each port'],
 ])('%j is an error', (edits, message, hint) => {
@@ -64,14 +69,18 @@ test.each([inPod('fieldOfALaterRelease: 1'), inPod('schedulername: x'), { 'polic
 
 test.each([
   ['hostNetwork: true', 'hostNetwork: false'],
+  ['schedulerName: other', 'schedulerName: default-scheduler'],
+  ['serviceAccountName: absent', 'serviceAccountName: default'],
+  ['securityContext: { runAsUser: 999 }', 'securityContext: { runAsUser: 0 }'],
   ['dnsPolicy: Default', 'dnsPolicy: ClusterFirst'],
   ['nodeSelector: { kubernetes.io/hostname: a }', 'nodeSelector: { disk: "yes" }'],
   ['readinessGates: [{ conditionType: a }]', 'readinessGates: []'],
-  ['securityContext: { runAsNonRoot: true }', 'securityContext: { runAsNonRoot: true, runAsUser: 999 }'],
-])('%s is named as not simulated, but not %s', (named, harmless) => {
-  expect(problemsOf(inPod(named))).toMatchObject([
-    { message: expect.stringMatching(/of store is not simulated: /) },
-  ]);
+  [
+    'securityContext: { runAsNonRoot: true }',
+    'securityContext: { runAsNonRoot: true, runAsUser: 999, fsGroup: 999 }',
+  ],
+])('%s is reported as not checked, but not %s', (named, harmless) => {
+  expect(problemsOf(inPod(named))).toMatchObject([{ notChecked: expect.any(String) }]);
   expect(problemsOf(inPod(harmless))).toEqual([]);
 });
 

@@ -1,0 +1,77 @@
+import { expect, test } from 'vitest';
+import { readManifests } from '../../../src/input/kubernetes/readManifests.ts';
+import { inPod, withObject, withPolicy } from '../load/clusterVariants.ts';
+import { edited } from './manifests.ts';
+
+const read = (edits) => readManifests('redis.yaml', [{ file: 'redis.yaml', text: edited(edits) }], {});
+const uncheckedIn = (edits) => read(edits).problems.flatMap(({ notChecked }) => notChecked ?? []);
+const job = (command) =>
+  withObject(
+    'Job',
+    `spec: { template: { spec: { containers: [{ name: a, image: redis, command: [${command}] }] } } }`,
+  );
+const scaler = (name) => withObject('HorizontalPodAutoscaler', `spec: { scaleTargetRef: { name: ${name} } }`);
+const gadget = (app) => withObject('Gadget', `spec: { selector: { app: ${app} } }`, 'example.com/v1');
+const limited = (memory) => ({
+  'envFrom:': `resources: { limits: { memory: ${memory} } }`,
+  'dir /data': 'maxmemory 1gb',
+});
+const init = (script) => ({
+  '      initContainers:': `      initContainers:\n        - { name: first, image: busybox, command: [sh, -c, ${script}] }`,
+});
+const from = (peer) => withPolicy(`ingress: [{ from: [${peer}] }]`);
+
+test.each([
+  ['Job', job('redis-cli, -h, peers, shutdown'), job('redis-cli, -h, peers, bgsave')],
+  ['HorizontalPodAutoscaler', scaler('store'), scaler('web')],
+  ['Gadget', gadget('store'), gadget('web')],
+  [
+    'ResourceQuota',
+    withObject('ResourceQuota', 'spec: { hard: { pods: 2 } }'),
+    withObject('PodMonitor', 'spec: { selector: {} }'),
+  ],
+  ['Service', withObject('Service', 'spec: { selector: { app: stor }, ports: [{ port: 26379 }] }'), {}],
+  ['limits', limited('512Mi'), limited('2Gi')],
+  ['first', init('nc -z db 5432'), init('echo hello')],
+  [
+    'metrics',
+    { 'oliver006/redis_exporter': 'envoyproxy/envoy' },
+    { 'oliver006/redis_exporter': 'fluent/fluent-bit' },
+  ],
+  ['NetworkPolicy', from('{ ipBlock: { cidr: 10.0.0.0/16 } }'), from('{ podSelector: {} }')],
+])('%s is not checked only where it may matter', (item, risky, harmless) => {
+  expect(uncheckedIn(risky)).toEqual([item]);
+  expect(uncheckedIn(harmless)).toEqual([]);
+});
+
+test.each([
+  [withPolicy('ingress: []', '{ matchLabels: { app: web } }'), []],
+  [withPolicy('ingress: [{ ports: [{ port: sentinel }, { port: 6000, endPort: 7000 }] }]'), []],
+  [withPolicy('ingress: [{ ports: [{ port: sentinel }, { port: 6379, protocol: UDP }] }]'), [6379]],
+  [from('{ podSelector: { matchLabels: { app: web } } }'), [6379, 26379]],
+  [withPolicy('ingress: [{}], egress: [{ to: [{ podSelector: {} }] }, { ports: [{ port: 53 }] }]'), [53]],
+  [withPolicy('ingress: [{}], egress: [{ ports: [{ port: 6379 }, { port: 53, protocol: UDP }] }]'), [26379]],
+])('NetworkPolicy %# closes the right ports', (edits, ports) => {
+  expect([...new Set(read(edits).kubernetes!.blockedTraffic?.map(({ port }) => port))]).toEqual(ports);
+});
+
+const TERMS =
+  '{ nodeSelectorTerms: [{ matchExpressions: [{ key: kubernetes.io/hostname, operator: In, values: [a, b] }] }] }';
+
+test.each([
+  ['a a a', inPod('nodeSelector: { kubernetes.io/hostname: a }')],
+  [
+    'a b a',
+    {
+      'podAntiAffinity:': `nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: ${TERMS} }\n        podAntiAffinity:`,
+    },
+  ],
+  ['node-a node-a node-a', { podAntiAffinity: 'podAffinity' }],
+  ['node-a node-b node-c', inPod('nodeSelector: { disk: ssd }')],
+])('the pods run on %s', (hosts, edits) => {
+  expect(
+    read(edits)
+      .kubernetes!.workloads[0]!.pods.map(({ host }) => host)
+      .join(' '),
+  ).toBe(hosts);
+});
