@@ -213,6 +213,10 @@ export interface SkippedCall {
   /** The program, or the option of a program, that the simulated shell lacks. */
   readonly program?: string;
   readonly option?: string | undefined;
+  /** Set if a server's arguments or configuration cannot be known without it. */
+  readonly isNeeded?: true;
+  /** Set if the image has the program, so that it was assumed to succeed. */
+  readonly isInstalled?: true;
   /** Set for a query: `minor` if the configuration cannot depend on it. */
   readonly query?: 'minor' | 'major';
 }

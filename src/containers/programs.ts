@@ -4,6 +4,8 @@
  */
 
 import { posix } from 'node:path';
+import { productName } from '../../models/serverTraits.ts';
+import { SIMULATED_VERSION } from '../domain/deployment/serverVersion.ts';
 import type { ParsedOptions } from '../util/parsing/commandOptions.ts';
 import { scriptCommand } from '../util/text/shellCommand.ts';
 import { runBitnamiScript } from './bitnami/bitnamiImage.ts';
@@ -13,6 +15,7 @@ import { DEFAULT_PATH } from './image.ts';
 import { CR_LINE_ENDS, encodingOfScript, isLineEnd } from './scriptEncoding.ts';
 import { readOptions } from './shell/common/optionTable.ts';
 import { NotSimulated } from './shell/common/shellErrors.ts';
+import { unknownText } from './shell/common/unknownText.ts';
 import { supervisordScript } from './supervisord.ts';
 
 /** The result of resolving an invocation: start a server, run a script, fail, or invoke another program. */
@@ -75,7 +78,19 @@ function withOptions(run: (options: ParsedOptions, call: Invocation) => Invocati
 
 /** A program that runs the command after its own options and `operands`. */
 const wrapper = (operands = 0): Program =>
-  withOptions(({ rest }, call) => invoke(call, rest.slice(operands)));
+  withOptions(({ values, rest }, call) =>
+    invoke(
+      asUser(call, values.get('reuid') ?? values.get('userspec') ?? values.get('u')),
+      rest.slice(operands),
+    ),
+  );
+
+function asUser(call: Invocation, userAndGroup = 'root'): Invocation {
+  const [user = ''] = userAndGroup.split(':');
+  return /^(?:root|0)$/.test(user) ? call : { ...call, user };
+}
+
+const print = (call: Invocation, text: string): InvocationStep => inShell({ ...call, words: ['echo', text] });
 
 /** `env [-i] [-u NAME] NAME=value ... program` */
 const env = withOptions(({ values, all, rest }, call) => {
@@ -112,7 +127,19 @@ const stackServer: Program = (call, container) => {
   return invoke(call, ['redis-server', ...words, '--protected-mode', 'no']);
 };
 
-const serve: Program = (call) => ({ do: 'serve', call });
+/** With `--version`, the parts of the version that the image's tag leaves out are printed as 0. */
+const serve: Program = (call, { placement }) => {
+  if (!/^(?:-v|--version)$/.test(call.words[1] ?? '')) return { do: 'serve', call };
+  const server = placement.version ?? SIMULATED_VERSION;
+  const version =
+    server.version.length === 0
+      ? unknownText('the version of an image without a tag')
+      : [...server.version, 0, 0].slice(0, 3).join('.');
+  return print(
+    call,
+    `${productName(server)} server v=${version} sha=00000000:0 malloc=jemalloc bits=64 build=0`,
+  );
+};
 
 /** Whether a shell reads its script from standard input: with `-s`, or without a file argument. */
 function readsScriptFromStdin(args: readonly string[]): boolean {
@@ -189,10 +216,7 @@ const shell: Program = (call, container) => {
 };
 
 /** `gosu redis program` */
-const switchUser: Program = (call, container) => {
-  const [user = ''] = (call.words[1] ?? '').split(':');
-  return wrapper(1)(/^(?:root|0)$/.test(user) ? call : { ...call, user }, container);
-};
+const switchUser: Program = (call, container) => wrapper(1)(asUser(call, call.words[1]), container);
 
 /** A server is taken to outlive its time limit. Any other program gets the shell's `timeout`. */
 const timeout: Program = (call, container) =>

@@ -86,7 +86,7 @@ export type ScriptRequest =
       readonly isCondition: boolean;
       readonly timeoutUs: number | null;
     }
-  /** Only with an attachment. `done`. The script goes on without something that is not simulated. */
+  /** `done`. The script goes on without something that is not simulated. */
   | { readonly do: 'skip'; readonly reason: string }
   /** The last step. `output` is the end of what the script printed; with an attachment, `result` has all of it. */
   | { readonly do: 'exit'; readonly status: number; readonly output: string; readonly result?: CommandOutput }

@@ -54,6 +54,8 @@ export const LIMITS = {
   labEvents: 20_000_000,
   /** Simulated time past which `sleep` does not wait, so that a script always ends. */
   sleepHours: 3,
+  /** Steps of one search for a pattern in a script. */
+  patternSteps: 5_000_000,
   rehearsalCpuSec: 30,
   runs: 1_000_000,
   faultsPerRun: 50,

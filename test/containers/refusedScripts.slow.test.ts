@@ -28,14 +28,7 @@ test('no tool ignores an unknown option', async () => {
     expect(await runSimulated(`${name} --odd`, 'ash')).toContain(`${name} with the option --odd`);
 });
 
-test('a Compose service does not load', () => {
-  const project = composeProject({
-    r3: { image: 'redis:7.0', command: ['sh', '-c', `${HIDDEN}; exec ${SERVER}`] },
-  });
-  expect(() => loadDeployment(project)).toThrow(`could not simulate r3: ${REASON}`);
-});
-
-test('nor does one whose wrapper has an option that is not implemented', () => {
+test('a service does not load if its wrapper has an option that is not implemented', () => {
   const load = (wrapper) =>
     loadDeployment(composeProject({ r3: { image: 'redis:7.0', command: `${wrapper} ${SERVER}` } }));
   expect(() => load('dumb-init --rewrite 15:0')).toThrow('dumb-init with the option --rewrite');
@@ -57,7 +50,7 @@ test('a runbook does not pass', async () => {
 test('a build step gets a warning', () => {
   const project = composeProject(
     { r3: { build: '.', command: SERVER } },
-    { Dockerfile: `FROM redis:7.0\nRUN ${HIDDEN}\n` },
+    { Dockerfile: `FROM redis:7.0\nRUN ${HIDDEN}; echo $x > /x\n` },
   );
   expect(
     loadDeployment(project)
@@ -67,7 +60,9 @@ test('a build step gets a warning', () => {
 });
 
 test('a probe turns PASS into WARN', async () => {
-  const project = manifests({ redis: { livenessProbe: { exec: { command: ['sh', '-c', HIDDEN] } } } });
+  const project = manifests({
+    redis: { livenessProbe: { exec: { command: ['sh', '-c', `${HIDDEN}; [ "$x" ]`] } } },
+  });
   const { out } = await runCli(['test', project, '--runs', '1', '--json']);
   expect(JSON.parse(out)).toMatchObject({
     verdict: 'WARN',

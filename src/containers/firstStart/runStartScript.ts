@@ -86,6 +86,7 @@ function resultOf(
   if (isEndless || exit === null) return { servers, queries: questions, failure: null };
   const daemon = exit.exitCode === 0 ? servers.find(isDaemon) : undefined;
   if (daemon !== undefined) return startAsMainProcess(daemon);
+  const unknown = [...host.skipped.values()].findLast(({ isInstalled }) => isInstalled)?.program;
   const cause = encodingOfScript(script);
   return {
     servers: [],
@@ -96,6 +97,7 @@ function resultOf(
         cause === null
           ? lastOutput(exit)
           : `${lastOutput(exit).replace(/\p{C}/gu, '')} (${cause.text})`.trim(),
+      ...(unknown !== undefined && { unknown }),
       ...(cause === null ? unknownProgramOf(exit) : {}),
       ...awaited,
     },

@@ -44,6 +44,7 @@ interface Job {
 
 export class StartupHost implements ScriptHost {
   readonly container: Container;
+  readonly skipsCommands = true;
   readonly servers: StartedServer[] = [];
   readonly skipped = new Map<string, SkippedCall>();
   readonly questions = new Set<string>();

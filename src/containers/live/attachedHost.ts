@@ -14,6 +14,7 @@ const WATCHED_ITERATIONS = 20;
 
 export class AttachedHost extends LiveHost {
   readonly tools: readonly ToolEntry[];
+  override readonly skipsCommands = false;
   readonly hasExactDates = true;
   readonly #iterations = new Map<LoopRun, number>();
 

@@ -76,6 +76,9 @@ function containerOf({ container, words, attachment }: ScriptStart, { files }: L
 
 export class LiveHost implements ScriptHost {
   container: Container;
+  readonly skipsCommands: boolean = true;
+  /** Why the script first went on without a command. */
+  skipped: string | null = null;
   elapsedUs = 0;
   /** What the script has printed since this was last emptied. */
   output = '';
@@ -122,6 +125,10 @@ export class LiveHost implements ScriptHost {
 
   answer(answer: ScriptAnswer): void {
     this.#requests.shift()!.resume(answer);
+  }
+
+  get hasServed(): boolean {
+    return this.#serveRequests > 0;
   }
 
   get #main(): ShellProcess | null {
@@ -364,7 +371,15 @@ export class LiveHost implements ScriptHost {
   }
 
   /** A program that the image is known to lack is simply not found. */
-  async unsimulated(reason: string, { program }: Omit<SkippedCall, 'reason'> = {}): Promise<void> {
+  async unsimulated(
+    reason: string,
+    { program, option, isInstalled, isNeeded }: Omit<SkippedCall, 'reason'> = {},
+  ): Promise<void> {
+    if (!isNeeded && (option !== undefined || isInstalled)) {
+      this.skipped ??= reason;
+      await this.#ask({ do: 'skip', reason });
+      return;
+    }
     const { isMain, container } = this.#start;
     const image = imageFromName(container.image);
     const isAsPublished = image.flavour === 'official' && container.installed === '' && !isMain;

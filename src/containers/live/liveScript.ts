@@ -37,6 +37,10 @@ export class LiveScript implements RunningScript {
           output: shownOutput(stdout + stderr),
           ...(isAttached && { result: { exitCode, stdout, stderr } }),
         };
+        // The script may have failed only for want of the command.
+        const reason = this.#host.skipped;
+        if (reason !== null && exitCode !== 0 && !this.#host.hasServed)
+          this.#end = { do: 'unsimulated', reason };
       },
       (error) => {
         this.#end = { do: 'unsimulated', reason: `the shell cannot run it (${String(error)})` };

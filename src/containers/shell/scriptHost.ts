@@ -57,6 +57,8 @@ export interface ShellProcess {
   use: CommandUse;
   /** The text for which `grep` searches the output of the running command. */
   neededText: string | null;
+  /** Set if the status of the last command is only assumed. It completes "it uses". */
+  unknownStatus: string | null;
   killedBy: string | null;
   /** The signal that has ended this process or one that waits for it. Null while it may go on. */
   readonly fatalSignal: string | null;
@@ -72,7 +74,7 @@ export interface ShellProcess {
   /** Tells the host that the script uses something which is not simulated. */
   refuse(what: string): Promise<void>;
   /** Fails as a shell does, unless the real image may have the program. */
-  missingProgram(program: string, call?: Invocation): Promise<ExecResult>;
+  missingProgram(program: string, call?: Invocation, args?: readonly string[]): Promise<ExecResult>;
   /** Starts a statement as a background job with a copy of the shell's state. Returns its process id. */
   startJob(statement: Statement, state: ShellState): Promise<number>;
 }
@@ -85,6 +87,8 @@ export interface ScriptHost {
   readonly tools?: readonly ToolEntry[];
   /** True if every program counts as installed. */
   readonly hasAnyProgram?: boolean;
+  /** True if a command that is not simulated is assumed to succeed. Otherwise it fails, and is always reported. */
+  readonly skipsCommands?: boolean;
   /** True if `date` reads the clock for every format. */
   readonly hasExactDates?: boolean;
   /** Runs a program or a sourced file that the shell cannot find or execute. Null if that is an error. */

@@ -10,8 +10,9 @@ import {
 } from '../../containers/container.ts';
 import { readFile, unlessFileError } from '../../containers/containerFiles.ts';
 import { BUILD_LIMIT_PATH } from '../../containers/shell/common/refusals.ts';
+import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
-import { addLimit, addWarning } from '../../util/parsing/problems.ts';
+import { addLimit } from '../../util/parsing/problems.ts';
 import { readText } from '../../util/parsing/readFiles.ts';
 import { installsPackages, mayHaveProgram, type ServiceImage, whyPathMayExist } from './imageContents.ts';
 import { serviceArgs } from './serviceArgs.ts';
@@ -78,7 +79,7 @@ function findSkippedTool(source: ServiceImage, { files }: StartedServer): string
 }
 
 /**
- * If a start script calls a program that did not run, or a build step was refused, the configuration may differ
+ * If a start script or a build step went on without a command, the configuration may differ
  * from the real one. Errors in it are then replaced by that limit.
  */
 export function withSkippedTool(
@@ -89,20 +90,28 @@ export function withSkippedTool(
 ): readonly Diagnostic[] {
   const tool =
     findSkippedTool(source, source.server) ??
-    skipped.find(({ program }) => program !== undefined && mayHaveProgram(source, program))?.program;
-  const reason =
-    tool === undefined
-      ? unlessFileError(() => `in its build, ${readFile(source.server.files, BUILD_LIMIT_PATH).text}`, null)
-      : `its start command calls ${tool}, which the simulated shell does not have`;
-  if (reason === null) return diagnostics;
+    skipped.find(
+      ({ program, isInstalled }) => isInstalled || (program !== undefined && mayHaveProgram(source, program)),
+    )?.program;
+  const reasons = [
+    ...(tool === undefined
+      ? []
+      : [`its start command calls ${tool}, which the simulated shell does not have`]),
+    ...skipped.flatMap(({ option, reason }) => (option === undefined ? [] : reason)),
+    ...unlessFileError(() => [`in its build, ${readFile(source.server.files, BUILD_LIMIT_PATH).text}`], []),
+  ];
+  if (reasons.length === 0) return diagnostics;
   const { name } = source.service;
   const problems = diagnostics.filter(({ severity }) => severity !== 'error');
-  const details = { hint: overrideHint(name) };
-  if (problems.length < diagnostics.length) addLimit(problems, at, name, reason, details);
+  if (problems.length < diagnostics.length)
+    addLimit(problems, at, name, reasons[0]!, { hint: overrideHint(name) });
   else
-    addWarning(problems, at, `the configuration of ${name} may differ from the real one: ${reason}`, {
-      ...details,
-      code: 'script-not-simulated',
-    });
+    for (const reason of reasons)
+      addNotChecked(
+        problems,
+        at,
+        'script',
+        `the configuration of ${name} may differ from the real one: ${reason}`,
+      );
   return problems;
 }

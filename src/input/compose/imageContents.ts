@@ -2,10 +2,12 @@
  * Tells whether a program or file that the emulation lacks is missing in the real container too. Only then is
  * its absence the user's mistake.
  */
+
 import { basename, posix } from 'node:path';
 import { type ContainerFiles, type Mount, mountOf } from '../../containers/containerFiles.ts';
 import { findDockerfile } from '../../containers/dockerfile.ts';
 import { type Image, runStepsText } from '../../containers/image.ts';
+import { isInBaseImage } from '../../containers/imagePrograms.ts';
 import { listFolder, readText } from '../../util/parsing/readFiles.ts';
 import type { ComposeProject, ComposeService } from './composeProject.ts';
 import { serviceArgs } from './serviceArgs.ts';
@@ -15,22 +17,6 @@ export interface ServiceImage {
   readonly image: Image;
   readonly project: ComposeProject;
 }
-
-const wordsOf = (text: string) => new Set(text.trim().split(/\s+/));
-
-/** Programs of both Debian's essential packages and BusyBox, and Redis's own tools. */
-const IN_EVERY_IMAGE = wordsOf(`
-  addgroup adduser arch base64 chroot cksum cmp dd dmesg expand factor fallocate flock fold getconf getopt groups
-  gunzip gzip hostid iconv ldd link logname mkfifo mknod mount mountpoint nl nsenter od paste printenv renice shred
-  shuf sha1sum sha256sum sha512sum split stty sum tac tar truncate tty umount unexpand unlink unshare who whoami yes
-  zcat redis-benchmark redis-check-aof redis-check-rdb valkey-benchmark valkey-check-aof valkey-check-rdb`);
-const IN_DEBIAN = wordsOf(`
-  b2sum base32 chrt csplit dpkg findmnt fmt groupadd groupmod join locale lscpu mawk more numfmt openssl perl pidof pr
-  prlimit script start-stop-daemon tput tsort useradd usermod`);
-const IN_BUSYBOX = wordsOf(`
-  arp busybox crond crontab dos2unix hexdump less lsof netstat pkill route strings top traceroute unix2dos unzip
-  uptime usleep vi watch wget xxd`);
-const IN_BITNAMI = wordsOf('curl free install_packages pgrep pkill ps top uptime wait-for-port');
 
 const INSTALLS_PACKAGES =
   /\b(?:apt(?:-get)?|apk|yum|dnf|microdnf|pip3?)\b[^\n;&]*\b(?:install|add)\b|install_packages/;
@@ -54,9 +40,7 @@ export function baseImageMayHave(image: Image, program: string): boolean {
     image.flavour === 'other' ||
     // Redis Stack is built on Ubuntu, with more programs than a slim image.
     image.name.includes('redis-stack') ||
-    IN_EVERY_IMAGE.has(program) ||
-    (image.isAlpine ? IN_BUSYBOX : IN_DEBIAN).has(program) ||
-    (image.flavour === 'bitnami' && IN_BITNAMI.has(program))
+    isInBaseImage(program, image.isAlpine, image.flavour === 'bitnami')
   );
 }
 

@@ -97,15 +97,14 @@ function collect(
 ): void {
   const { instance, image, container } = candidate;
   const containerProblems: Problems = [];
-  const refusal = start.skipped?.find(({ option }) => option !== undefined);
+  const lacksServer = start.servers.length === 0 && !isJob(candidate, start);
+  const refusal = start.skipped?.findLast(
+    ({ option, isNeeded }) => isNeeded || (lacksServer && option !== undefined),
+  );
   if (
     refusal !== undefined &&
-    (image.server !== null ||
-      start.servers.length > 0 ||
-      candidate.onlyConfigures ||
-      looksLikeServer(instance.service))
+    (image.server !== null || start.servers.length > 0 || looksLikeServer(instance.service))
   ) {
-    // Whatever the script did after that, the real one may do something else.
     const { service } = instance;
     addLimit(
       containerProblems,

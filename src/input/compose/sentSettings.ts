@@ -1,6 +1,8 @@
 /** Reports the commands of a start script whose effect a simulation does not have. */
+
 import type { StartResult } from '../../containers/container.ts';
 import { changedSettings } from '../../domain/deployment/configChanges.ts';
+import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import { addNote, addWarning, type Problems } from '../../util/parsing/problems.ts';
 import type { Candidate } from './candidateContainers.ts';
 
@@ -12,14 +14,19 @@ export function reportSentSettings(
   const at = (service.command ?? service.entrypoint)?.at ?? service.at;
   const hint = 'put the settings in the config files, or use sentinelsim snapshot on the running cluster';
   const warn = (text: string) => addWarning(problems, at, text, { hint });
-  for (const { reason, query } of skipped) {
+  for (const { reason, query, option } of skipped) {
     if (query === 'minor')
       addNote(problems, at, `the start script of ${service.name} is simulated in part: ${reason}`);
-    else if (query === 'major')
-      addWarning(problems, at, `the real cluster may differ after the start of ${service.name}: ${reason}`, {
-        hint,
-        code: 'script-not-simulated',
-      });
+    else if (
+      query === 'major' ||
+      (option !== undefined && servers.length === 0 && (onlyConfigures || configures))
+    )
+      addNotChecked(
+        problems,
+        at,
+        'script',
+        `the real cluster may differ after the start of ${service.name}: ${reason}`,
+      );
   }
   if (onlyConfigures && !configures && !(failure?.why === 'ended' && failure.status === 0))
     warn(`${service.name} may send settings to the servers, but its simulated start sends none`);

@@ -1,6 +1,7 @@
 /** Reads Kubernetes manifests: finds the workloads that run Redis, starts their pods, and returns the nodes. */
 
 import type { PodNetwork } from '../../containers/podNetwork.ts';
+import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import {
@@ -102,14 +103,10 @@ function withLimits({ draft, pods }: Started, causes: Problems): DeploymentDraft
     masters.length === names.size &&
     draft.redis.length > masters.length;
   if (!isSound) throw toInputError([...limits, ...causes]);
-  const warnings = limits.map((limit) => ({
-    ...limit,
-    code: 'script-not-simulated' as const,
-    severity: 'warning' as const,
-    message: `${limit.message}. The first start went on without it`,
-    rule: CHOICE_RULE,
-  }));
-  return { ...draft, problems: [...draft.problems, ...warnings] };
+  const problems = [...draft.problems];
+  for (const { at, message } of limits)
+    addNotChecked(problems, at, 'script', `${message}. The first start went on without it`);
+  return { ...draft, problems };
 }
 
 /** `kubectl apply` creates all workloads at once. If that fails, the servers are given time to start first. */

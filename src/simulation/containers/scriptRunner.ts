@@ -1,4 +1,5 @@
 /** Advances the scripts of containers, and serves their requests. */
+
 import { below, bitsOf } from '../../../models/random.ts';
 import { nextScriptStep } from '../../containers/nextScriptStep.ts';
 import type { ScriptAnswer, ScriptRequest, ScriptStart } from '../../containers/scriptSteps.ts';
@@ -7,6 +8,7 @@ import { KILLED_STATUS } from '../../engine/controller.ts';
 import { memoize, memoizeText } from '../../util/memoize.ts';
 import { type AgentState, cancelQuery, sendQuery } from './agent.ts';
 import type { PlacedContainer } from './containerIndex.ts';
+import { scriptAssumption } from './containerRuntime.ts';
 import {
   type Attached,
   containerStateOf,
@@ -183,8 +185,13 @@ export class ScriptRunner {
     }
     switch (request.do) {
       case 'delegate':
-      case 'skip':
         return null;
+      case 'skip':
+        if (script.attached !== null) return null;
+        runtimeStateOf(world).assumptions.add(
+          scriptAssumption(`a command of ${definition.name}`, request.reason, 'succeed'),
+        );
+        return DONE;
       case 'sleep':
         if (request.durationUs < 1) return DONE;
         script.queriesSinceSleep = 0;

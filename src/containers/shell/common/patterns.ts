@@ -1,5 +1,6 @@
 /** Translates shell patterns and POSIX regular expressions to JavaScript's. */
-import { refuse } from './shellErrors.ts';
+import { LimitedRegex } from './limitedRegex.ts';
+import { refuse, requireKnown } from './shellErrors.ts';
 
 const CLASSES: ReadonlyMap<string, string> = new Map(
   Object.entries({
@@ -34,9 +35,9 @@ export const escapeGlob = (text: string): string => text.replace(/[\\*?[\]()|!^-
 function compile(key: string, flags: string, source: () => string): RegExp {
   let regex = compiled.get(`${flags} ${key}`);
   if (regex !== undefined) return regex;
-  const text = source();
+  const text = requireKnown(source());
   try {
-    regex = new RegExp(text, `s${flags}`);
+    regex = new LimitedRegex(text, `s${flags}`);
   } catch {
     refuse('a pattern that may be invalid');
   }

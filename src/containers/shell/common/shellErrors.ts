@@ -1,8 +1,19 @@
 /** The ways in which a command ends early. */
+
 import { FileError } from '../../containerFiles.ts';
+import { unknownIn } from './unknownText.ts';
 
 /** The real result is not known. The shell tells its host, so no redirection or `|| true` can hide it. */
 export class NotSimulated extends Error {}
+
+/** The command itself is valid, and only its input or output is not known. */
+export class UnknownData extends NotSimulated {}
+
+export function requireKnown(text: string): string {
+  const what = unknownIn(text);
+  if (what !== null) throw new UnknownData(what);
+  return text;
+}
 
 /** `what` completes "it uses". It must not quote the script's data, which may be a password. */
 export function refuse(what: string): never {

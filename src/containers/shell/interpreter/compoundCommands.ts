@@ -1,18 +1,29 @@
 /** Branches, loops and the other commands that have a syntax of their own. */
 
-import { CommandError, Jump, ShellError } from '../common/shellErrors.ts';
+import { CommandError, Jump, requireKnown, ShellError } from '../common/shellErrors.ts';
 import { matchesPattern, testCondition } from './conditions.ts';
 import { expandNumber, expandText, expandWords } from './expansion.ts';
 import type { Shell } from './shell.ts';
 import { argumentsOf } from './shellState.ts';
+import { givesUp, reportUnknown } from './skippedCommands.ts';
 import type { Block, Command } from './syntax.ts';
 import { setVariable } from './variables.ts';
 
-async function succeeds(shell: Shell, condition: Block): Promise<boolean> {
+/** `assumed` gives the result if the status is not known. */
+async function succeeds(
+  shell: Shell,
+  condition: Block,
+  assumed: (holds: boolean) => boolean,
+): Promise<boolean> {
+  const { process } = shell;
   const { inCondition } = shell.state;
   shell.state.inCondition = true;
   try {
-    return (await shell.runBlock(condition)) === 0;
+    const holds = (await shell.runBlock(condition)) === 0;
+    if (process.unknownStatus === null) return holds;
+    await process.refuse(process.unknownStatus);
+    process.unknownStatus = null;
+    return assumed(holds);
   } finally {
     shell.state.inCondition = inCondition;
   }
@@ -40,7 +51,7 @@ async function loop(
 }
 
 async function runCase(shell: Shell, { word, items }: Extract<Command, { type: 'Case' }>): Promise<number> {
-  const text = await expandText(shell, word);
+  const text = requireKnown(await expandText(shell, word));
   let status = 0;
   let matches = false;
   for (const { patterns, body, terminator } of items) {
@@ -72,7 +83,10 @@ export async function runCompound(
       return shell.inSubshell(() => shell.runBlock(command.body));
     case 'If':
       for (const { condition, body } of command.clauses)
-        if (await succeeds(shell, condition)) return shell.runBlock(body);
+        if (
+          await succeeds(shell, condition, (holds) => !givesUp(body) && (holds || givesUp(command.otherwise)))
+        )
+          return shell.runBlock(body);
       return shell.runBlock(command.otherwise);
     case 'Case':
       return runCase(shell, command);
@@ -80,13 +94,18 @@ export async function runCompound(
     case 'Until': {
       const run = { loop: command };
       return loop(shell, command.body, async () => {
-        if ((await succeeds(shell, command.condition)) !== (command.type === 'While')) return false;
+        if (
+          (await succeeds(shell, command.condition, () => command.type === 'Until')) !==
+          (command.type === 'While')
+        )
+          return false;
         if (process.host.endsLoop(process, run)) throw new Jump('break', 1);
         return true;
       });
     }
     case 'For': {
       const values = command.words === null ? argumentsOf(state) : await expandWords(shell, command.words);
+      await reportUnknown(process, values.join());
       return loop(shell, command.body, (round) => {
         if (round < values.length) setVariable(shell, [command.variable], values[round]!);
         return round < values.length;
@@ -98,9 +117,14 @@ export async function runCompound(
         return command.test.length === 0 || (await expandNumber(shell, command.test).catch(failTest)) !== 0n;
       });
     case 'ArithmeticCommand':
-      return Number((await expandNumber(shell, command.word).catch(failTest)) === 0n);
-    case 'ConditionalCommand':
-      return Number(!(await testCondition(shell, command.expression).catch(failTest)));
+    case 'ConditionalCommand': {
+      const holds = await (command.type === 'ArithmeticCommand'
+        ? expandNumber(shell, command.word)
+        : testCondition(shell, command.expression)
+      ).catch(failTest);
+      process.unknownStatus = null;
+      return Number(!holds);
+    }
     case 'FunctionDef':
       state.functions = new Map(state.functions).set(command.name, command.body);
       return 0;

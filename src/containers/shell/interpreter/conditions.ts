@@ -1,7 +1,7 @@
 /** `test`, `[` and `[[`. */
 import { mountOf } from '../../containerFiles.ts';
 import { escapeRegex, globRegex, longestMatch, posixRegex } from '../common/patterns.ts';
-import { CommandError, refuse } from '../common/shellErrors.ts';
+import { CommandError, refuse, requireKnown } from '../common/shellErrors.ts';
 import { expandNumber, expandPattern, expandText } from './expansion.ts';
 import type { Builtin, Shell } from './shell.ts';
 import { arrayOf } from './shellState.ts';
@@ -56,10 +56,10 @@ export async function testCondition(shell: Shell, condition: Condition): Promise
   const [first = [], second] = condition.words;
   if (second && NUMERIC.test(operator))
     return compare(await expandNumber(shell, first), operator, await expandNumber(shell, second));
-  const left = await expandText(shell, first);
+  const left = requireKnown(await expandText(shell, first));
   if (second === undefined) return testUnary(shell, operator, left);
   if (operator.endsWith('=')) return (await matchesPattern(shell, left, second)) !== (operator === '!=');
-  if (operator !== '=~') return compare(left, operator, await expandText(shell, second));
+  if (operator !== '=~') return compare(left, operator, requireKnown(await expandText(shell, second)));
   const { options, arrays } = shell.state;
   const match = longestMatch(
     posixRegex([await expandText(shell, second, escapeRegex)], 'extended', options.has('nocasematch')),

@@ -1,8 +1,11 @@
 /** Expands parameters, substitutions and arithmetic in words. */
+
 import { toBytes } from '../common/escapes.ts';
+import { LimitedRegex } from '../common/limitedRegex.ts';
 import { escapeGlob, globRegex } from '../common/patterns.ts';
-import { refuse, ShellError } from '../common/shellErrors.ts';
+import { NotSimulated, refuse, requireKnown, ShellError } from '../common/shellErrors.ts';
 import { checkLength } from '../common/streams.ts';
+import { unknownText } from '../common/unknownText.ts';
 import { hasPattern, joinPieces, matchFiles, type Piece, separatorsOf, splitFields } from './fields.ts';
 import type { Shell } from './shell.ts';
 import { elementsOf, hasAttribute, targetOf } from './shellState.ts';
@@ -32,8 +35,14 @@ function plainPieces(shell: Shell, word: Word, kind: Piece['kind'], pieces: Piec
 /** `kind` is what the word's unquoted text becomes. */
 async function piecesOf(shell: Shell, word: Word, kind: Piece['kind']): Promise<Piece[]> {
   let pieces = word.length === 0 ? [pieceOf('', kind)] : [];
+  const skip = (error: unknown): Piece[] => {
+    if (!(error instanceof NotSimulated && shell.process.host.skipsCommands)) throw error;
+    return [pieceOf(unknownText(error.message), kind)];
+  };
   for (const part of word)
-    pieces = pieces.concat(plainPieces(shell, [part], kind) ?? (await expandPart(shell, part, kind)));
+    pieces = pieces.concat(
+      plainPieces(shell, [part], kind) ?? (await expandPart(shell, part, kind).catch(skip)),
+    );
   checkLength(pieces.reduce((sum, { text }) => sum + text.length + 1, 0));
   return pieces;
 }
@@ -151,6 +160,7 @@ async function expandParameter(
   const entries = sign ? entriesOf(shell, name) : [];
   const value = sign ? undefined : getVariable(shell, name, index);
   const values = value === undefined ? entries.map(([, each]) => each) : [value];
+  if (!sign || operator !== '' || prefix !== '') values.forEach(requireKnown);
   if (/[-=?+]/.test(operator)) {
     const isMissing = operator[0] === ':' ? values.join(' ') === '' : values.length === 0;
     if (operator.endsWith(isMissing ? '-' : '+'))
@@ -249,7 +259,7 @@ async function editorOf(
       )
       .join('');
   if (operator.endsWith('/')) {
-    const inner = new RegExp(regex.source.slice(1, -1), regex.flags + (operator === '//' ? 'g' : ''));
+    const inner = new LimitedRegex(regex.source.slice(1, -1), regex.flags + (operator === '//' ? 'g' : ''));
     return (text) =>
       pattern === ''
         ? text

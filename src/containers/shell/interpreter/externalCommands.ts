@@ -4,7 +4,7 @@ import type { ExecResult } from 'just-bash/browser';
 import type { Invocation } from '../../container.ts';
 import { mountOf } from '../../containerFiles.ts';
 import { findExecutable } from '../../programs.ts';
-import { refuse } from '../common/shellErrors.ts';
+import { refuse, requireKnown, UnknownData } from '../common/shellErrors.ts';
 import { readAll } from '../common/streams.ts';
 import { execResult } from '../execResult.ts';
 import type { Builtin, Shell } from './shell.ts';
@@ -38,9 +38,19 @@ export async function runMissing(
   const { files, placement } = process.host.container;
   const mayExist =
     placement.version === null ? path.startsWith('/') : /^\/(?:opt\/bitnami|usr|s?bin)\//.test(path);
-  if (mayExist && mountOf(files, path) === undefined && !(await process.fs.exists(path)))
-    await process.missingProgram(path);
-  return null;
+  if (!mayExist || mountOf(files, path) !== undefined || (await process.fs.exists(path))) return null;
+  const result = await process.missingProgram(path, undefined, words.slice(1));
+  return result.exitCode === 0 ? result : null;
+}
+
+/** A simulation lacks most files that describe the system, which must not end a script under `set -e`. */
+function unlessSystemFile(result: ExecResult): ExecResult {
+  const [path] =
+    /(?<![\w/])\/(?:proc\/|sys\/|etc\/(?:\w+[-_](?:release|version)|resolv|passwd|issue))[\w./-]*(?=.*No such file)/.exec(
+      result.stderr,
+    ) ?? [];
+  if (path !== undefined) throw new UnknownData(`the file ${path}`);
+  return result;
 }
 
 async function runFile(args: readonly string[], shell: Shell, name: string): Promise<ExecResult> {
@@ -52,7 +62,7 @@ async function runFile(args: readonly string[], shell: Shell, name: string): Pro
     if (!stat?.isFile || (stat.mode & 0o111) === 0)
       return (await runMissing(shell, name, words)) ?? execResult('', status, `bash: ${name}: ${reason}\n`);
   } else if (!process.host.hasAnyProgram && (await findFile(shell, name)) === null)
-    return process.missingProgram(name);
+    return process.missingProgram(name, undefined, args);
   return process.runProgram(invocationOf(shell, words), process.streams);
 }
 
@@ -72,8 +82,10 @@ export const runExternal: Builtin = (args, shell, name) => {
     },
     get stdin() {
       input ??= readAll(process.streams[0]);
-      return input;
+      return /^(?:cat|tee|envsubst)$/.test(name) ? input : requireKnown(input);
     },
   };
-  return tool(args, context, process);
+  const result = tool(args, context, process);
+  const endsOnFailure = process.host.skipsCommands && state.options.has('errexit') && !state.inCondition;
+  return endsOnFailure ? Promise.resolve(result).then(unlessSystemFile) : result;
 };

@@ -24,6 +24,7 @@ export async function finishBuild(container: Container): Promise<Layer> {
     ...offlineHost({ ...container, files }, async (reason) => writeFile(files, BUILD_LIMIT_PATH, reason)),
     // Archives come from downloads, which do not happen.
     tools: [...DOWNLOADERS.map((name) => [name, download] as const), ['tar', () => execResult()]],
+    skipsCommands: true,
     hasAnyProgram: true,
     runMissing: async () => execResult(),
   };

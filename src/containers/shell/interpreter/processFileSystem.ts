@@ -6,6 +6,7 @@ import { encodeVerbatim } from '../../../util/text/rawBytes.ts';
 import { FileError, mountOf } from '../../containerFiles.ts';
 import { fromBytes } from '../common/escapes.ts';
 import { descriptorOf, readAll, writeTo } from '../common/streams.ts';
+import { unknownIn } from '../common/unknownText.ts';
 import type { ScriptHost, ShellProcess } from '../scriptHost.ts';
 import { pseudoRandomHex } from '../tools/opensslTool.ts';
 import { createBashFileSystem, PROGRAM_STAT } from './bashFileSystem.ts';
@@ -25,6 +26,7 @@ const SYSTEM_FILES: ReadonlyMap<string, SystemFile> = new Map([
 ]);
 
 const PROCESS_FOLDER = /^\/proc\/(?:1|self)$/;
+const LOG_FILE = /\.log$|\/logs?\//;
 const TCP_PATH = /^\/dev\/tcp\/([^/]+)\/(\d+)$/;
 
 export function createProcessFileSystem(process: ShellProcess): IFileSystem {
@@ -76,7 +78,11 @@ export function createProcessFileSystem(process: ShellProcess): IFileSystem {
             : content;
       const stream = process.streams[descriptorOf(path)];
       if (stream !== undefined) await writeTo(stream, text);
-      else if (path !== '/dev/null' && !(await connects(path, text))) await write(path, text);
+      else if (path !== '/dev/null' && !(await connects(path, text))) {
+        const what = LOG_FILE.test(path) ? null : unknownIn(text);
+        if (what !== null) await process.refuse(what);
+        await write(path, text);
+      }
     };
 
   return {

@@ -2,8 +2,10 @@
 
 import { CommandError, reasonOf, refuse, ShellError } from '../common/shellErrors.ts';
 import { checkLength, descriptorOf, type Stream } from '../common/streams.ts';
+import { replaceUnknown } from '../common/unknownText.ts';
 import { expandText, expandWords } from './expansion.ts';
 import type { Shell } from './shell.ts';
+import { reportUnknown } from './skippedCommands.ts';
 import type { Redirection } from './syntax.ts';
 
 function fail({ dialect }: Shell, message: string): never {
@@ -13,7 +15,8 @@ function fail({ dialect }: Shell, message: string): never {
 async function openFile(shell: Shell, operator: string, path: string): Promise<Stream> {
   const { fs, host } = shell.process;
   if (operator === '<') return { text: await fs.readFile(path), path };
-  if (/^\/proc\/1\/fd\/[12]$/.test(path)) return { text: '', write: (text) => host.log(text) };
+  if (/^\/proc\/1\/fd\/[12]$/.test(path))
+    return { text: '', write: (text) => host.log(replaceUnknown(text, '…')) };
   if (operator.endsWith('>>') || path.startsWith('/dev/tcp/')) {
     await fs.appendFile(path, '');
     return { text: '', path, write: (text) => fs.appendFile(path, text) };
@@ -61,6 +64,7 @@ export async function redirect(
     ? await expandWords(shell, [target])
     : [await expandText(shell, target)];
   if (name === undefined || further !== undefined) fail(shell, 'ambiguous redirect');
+  await reportUnknown(process, name);
   if (operator.endsWith('&')) {
     if (name === '-') return set();
     if (/^\d+$/.test(name))

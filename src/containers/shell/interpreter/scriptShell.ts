@@ -15,6 +15,7 @@ import { redirect } from './redirections.ts';
 import type { Shell } from './shell.ts';
 import { arrayOf, copyState, exportedOf, type ShellState } from './shellState.ts';
 import { runNamed, runSimple } from './simpleCommands.ts';
+import { givesUp, hasNoEffect } from './skippedCommands.ts';
 import type { Block, Command, Pipeline, Script, Statement } from './syntax.ts';
 
 export interface RunOptions {
@@ -230,6 +231,10 @@ export class ScriptShell implements Shell {
     }
     for (const [index, pipeline] of pipelines.entries()) {
       if (index > 0 && (state.status === 0) !== (operators[index - 1] === '&&')) continue;
+      if (index > 0 && process.unknownStatus !== null && givesUp(pipeline)) {
+        state.status = 0;
+        continue;
+      }
       const { commands, negated } = pipeline;
       const { inCondition } = state;
       const { outputs } = process;
@@ -243,6 +248,14 @@ export class ScriptShell implements Shell {
         if (isOwn && !isPipe && this.isBash)
           state.arrays.set('PIPESTATUS', status === 0 ? SUCCESS : arrayOf([`${status}`]));
         state.status = negated ? Number(status === 0) : status;
+        if (process.unknownStatus !== null) {
+          const rest = pipelines.slice(index + 1);
+          const isHandled = operators.at(-1) === '||' && rest.length > 0;
+          if (!rest.every((each) => hasNoEffect(each, process))) await process.refuse(process.unknownStatus);
+          else if (isHandled) process.unknownStatus = null;
+          else if (!state.inCondition && (trapsErrors || state.options.has('errexit')))
+            await process.refuse(process.unknownStatus);
+        }
         if (process.traps.size > 0) await this.#runSignalTraps();
         if (status !== 0 && isOwn && !state.inCondition)
           await this.#onFailure(status, trapsErrors ? statement.sourceText : null);
@@ -275,6 +288,7 @@ export class ScriptShell implements Shell {
     const { state, process } = this;
     const statuses: number[] = [];
     let input = process.streams[0];
+    let unknownStatus: string | null = null;
     for (const command of pipeline.commands) {
       const output = command === pipeline.commands.at(-1) ? process.streams[1] : { text: '' };
 
@@ -284,7 +298,9 @@ export class ScriptShell implements Shell {
       if (command !== pipeline.commands.at(-1) && isEndlessWriter(command))
         statuses.splice(-1, 1, statusOfSignal('PIPE'));
       input = output;
+      unknownStatus ??= process.unknownStatus;
     }
+    if (state.options.has('pipefail')) process.unknownStatus = unknownStatus;
     if (this.isBash) state.arrays.set('PIPESTATUS', arrayOf(statuses.map(String)));
     return state.options.has('pipefail') ? (statuses.findLast(Boolean) ?? 0) : statuses.at(-1)!;
   }
@@ -311,7 +327,12 @@ export class ScriptShell implements Shell {
         throw error;
       }
       const status = await this.#fail(error);
-      if (!HAS_OWN_STATUS.test(command.type) && !this.state.inCondition && this.dialect !== 'ash')
+      if (
+        status !== 0 &&
+        !HAS_OWN_STATUS.test(command.type) &&
+        !this.state.inCondition &&
+        this.dialect !== 'ash'
+      )
         await this.#onFailure(status, '');
       return status;
     } finally {
@@ -335,7 +356,9 @@ export class ScriptShell implements Shell {
     if (error instanceof NotSimulated || error instanceof RangeError) {
       const option = error instanceof RangeError ? 'more memory than the shell has' : error.message;
       await this.process.refuse(option);
-      return 2;
+      if (!this.process.host.skipsCommands) return 2;
+      this.process.unknownStatus = option;
+      return 0;
     }
     const message =
       error instanceof CommandError || error instanceof ShellError ? error.message : reasonOf(error);

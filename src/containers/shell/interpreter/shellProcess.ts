@@ -4,9 +4,11 @@ import type { ExecResult, IFileSystem } from 'just-bash/browser';
 import { scriptCommand } from '../../../util/text/shellCommand.ts';
 import type { Invocation } from '../../container.ts';
 import { DEFAULT_PATH } from '../../image.ts';
+import { isInstalled } from '../../imagePrograms.ts';
 import { baseName, type InvocationStep, resolveInvocation } from '../../programs.ts';
 import { refusalOf } from '../common/refusals.ts';
 import { readAll, type Stream, type Streams } from '../common/streams.ts';
+import { replaceUnknown, unknownText } from '../common/unknownText.ts';
 import { execResult } from '../execResult.ts';
 import type { ProcessOptions, ScriptHost, ShellProcess, Tool } from '../scriptHost.ts';
 import { TOOLS, toolOf } from '../tools/toolTable.ts';
@@ -19,6 +21,7 @@ import { parseScript } from './parser.ts';
 import { createProcessFileSystem } from './processFileSystem.ts';
 import { type RunOptions, ScriptShell } from './scriptShell.ts';
 import { addAttributes, arrayOf, type ShellState } from './shellState.ts';
+import { onlyPrints, withKnownConfig } from './skippedCommands.ts';
 import type { Script, Statement } from './syntax.ts';
 
 const MAX_NESTED_PROCESSES = 64;
@@ -76,11 +79,14 @@ class BashProcess implements ShellProcess {
   outputs = ALL_OUTPUTS;
   use: CommandUse;
   neededText: string | null = null;
+  unknownStatus: string | null = null;
   killedBy: string | null = null;
   /** In the first process, the first thing that it or a descendant could not simulate. */
   refusal: string | null = null;
   readonly #depth: number;
   readonly #output = { stdout: '', stderr: '' };
+  /** What the host has been told of, by this process or a related one. */
+  readonly #reported: Set<string>;
   #fs: IFileSystem | undefined;
 
   constructor(host: ScriptHost, call: Invocation, parent: BashProcess | null, options: ProcessOptions = {}) {
@@ -98,6 +104,7 @@ class BashProcess implements ShellProcess {
 
     this.use = parent?.use ?? PLAIN_USE;
     this.#depth = parent === null ? 0 : parent.#depth + 1;
+    this.#reported = parent === null ? new Set() : parent.#reported;
     this.pid = this.isMain ? 1 : 20 + this.#depth;
     this.streams = options.streams ?? {
       0: { text: call.input },
@@ -107,7 +114,8 @@ class BashProcess implements ShellProcess {
   }
 
   #collect(name: 'stdout' | 'stderr'): Stream {
-    const write = (text: string) => {
+    const write = (written: string) => {
+      const text = replaceUnknown(written, '…');
       if (this.#output[name].length < MAX_OUTPUT_LENGTH) this.#output[name] += text;
       if (this.#depth <= 1) this.host.log(text);
     };
@@ -152,7 +160,12 @@ class BashProcess implements ShellProcess {
   ): Promise<ExecResult> {
     const { host } = this;
     const isMain = this.isMain && this.isReplaced;
-    if (step.do === 'serve') return host.serve(this, step.call, isMain);
+    if (step.do === 'serve')
+      return host.serve(
+        this,
+        host.skipsCommands ? await withKnownConfig(this, step.call) : step.call,
+        isMain,
+      );
     if (step.do === 'script') {
       const dialect = dialectOf(step.shell, host.container);
       // Debian's dash does not replace itself with the last command of `-c`.
@@ -192,18 +205,38 @@ class BashProcess implements ShellProcess {
 
   async refuse(what: string): Promise<void> {
     if (this.parent !== null) return this.parent.refuse(what);
+    if (this.#reported.has(what)) return;
+    if (this.host.skipsCommands) this.#reported.add(what);
     const reason = refusalOf(what);
     this.refusal ??= reason;
     await this.host.unsimulated(reason, { option: what });
   }
 
-  async missingProgram(program: string, call?: Invocation): Promise<ExecResult> {
+  async missingProgram(
+    program: string,
+    call?: Invocation,
+    args = call?.words.slice(1) ?? [],
+  ): Promise<ExecResult> {
     const result = call && (await this.host.runMissing?.(this, call));
     if (result) return result;
+    const reason = `it calls ${program}, which is not simulated`;
+    const { container, skipsCommands } = this.host;
+    const name = baseName(program);
+    const isFile =
+      program.includes('/') && (await this.fs.exists(this.fs.resolvePath(call?.folder ?? '/', program)));
+    if (skipsCommands && !(this.isMain && this.isReplaced) && (isFile || isInstalled(container, name))) {
+      // A script that reads the output and handles a failure has a value to fall back on.
+      const status = this.use.isCondition && this.streams[1]?.isSubstitution ? 1 : 0;
+      if (status === 0 && onlyPrints(name, args)) return execResult(`${unknownText(name)}\n`);
+      await this.host.unsimulated(reason, { program, isInstalled: true });
+      this.#reported.add(name);
+      this.unknownStatus = name;
+      return execResult('', status);
+    }
     const isLacking =
       TOOLS.some(([name]) => name === program) && this.host.container.placement.version !== null;
     if (!isLacking && !isBashBuiltin(program) && /^[\w./+-]+$/.test(program)) {
-      await this.host.unsimulated(`it calls ${program}, which is not simulated`, { program });
+      await this.host.unsimulated(reason, { program });
     }
     return execResult(
       '',
@@ -251,6 +284,8 @@ class BashProcess implements ShellProcess {
     if (this.#depth >= MAX_NESTED_PROCESSES) return this.#tooDeep();
     this.child = new BashProcess(this.host, call, this, options);
     const { stdout, stderr, exitCode } = await run(this.child);
+    this.unknownStatus = this.child.unknownStatus;
+    if (this.parent === null && this.unknownStatus !== null) await this.refuse(this.unknownStatus);
     this.child = null;
     return { stdout, stderr, exitCode };
   }

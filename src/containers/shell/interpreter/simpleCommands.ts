@@ -1,11 +1,14 @@
 /** Assignments, and calls of functions, built-in commands and programs. */
+
 import type { ExecResult } from 'just-bash/browser';
-import { CommandError, Jump, refuse, ShellError } from '../common/shellErrors.ts';
+import { baseName, PROGRAM_NAMES } from '../../programs.ts';
+import { CommandError, Jump, NotSimulated, refuse, requireKnown, ShellError } from '../common/shellErrors.ts';
 import { writeTo } from '../common/streams.ts';
 import { execResult } from '../execResult.ts';
 import { builtinOf, isSpecialBuiltin } from './builtins.ts';
 import { expandText, expandWords } from './expansion.ts';
 import { runExternal } from './externalCommands.ts';
+import { hasOwnNode } from './interpreter.ts';
 import type { Shell } from './shell.ts';
 import {
   addAttributes,
@@ -16,10 +19,17 @@ import {
   saveVariable,
   targetOf,
 } from './shellState.ts';
-import type { Assignment, Command, Word } from './syntax.ts';
+import { reportUnknown, skipCommand } from './skippedCommands.ts';
+import type { Assignment, Command, SyntaxNode, Word } from './syntax.ts';
 import { checkWritable, keyOf, setElements, setVariable } from './variables.ts';
 
 type SimpleCommand = Extract<Command, { type: 'SimpleCommand' }>;
+
+/** These work on words that are not known, as do scripts and wrappers. */
+const PASSES_WORDS_ON =
+  /^(?:echo|:|true|exec|command|set|export|local|readonly|declare|typeset|logger)$|\.sh$/;
+const isSubstitution = ({ type }: SyntaxNode): boolean => type === 'CommandSubstitution';
+const READS_INPUT = /^(?:read|mapfile|readarray)$/;
 
 /** Returns the function that assigns the array, because `local` must run between the two steps. */
 async function expandArray(
@@ -99,7 +109,10 @@ export async function runSimple(
       await writeTo(process.streams[2], `+ ${[name, ...args].join(' ')}\n`);
     }
     if (redirections.length > 0) await redirect();
+    if (name === undefined && process.unknownStatus !== null && !hasOwnNode(command, isSubstitution))
+      process.unknownStatus = null;
     if (name === undefined) return shell.substitutionStatus;
+    if (name !== 'exit' && name !== 'return') process.unknownStatus = null;
     if (
       command === shell.lastCommand &&
       shell.traps.size === 0 &&
@@ -164,17 +177,25 @@ export async function runNamed(
   if (!skipsFunctions && shell.state.functions.has(name)) return callFunction(shell, name, args);
   let result: ExecResult | number;
   try {
+    if (!PASSES_WORDS_ON.test(name) && !PROGRAM_NAMES.includes(baseName(name))) {
+      requireKnown(name);
+      args.forEach(requireKnown);
+    }
+    if (READS_INPUT.test(name)) await reportUnknown(shell.process, shell.process.streams[0]?.text ?? '');
     result = await (builtinOf(shell, name) ?? runExternal)(args, shell, name);
   } catch (error) {
     const isFailure =
       error instanceof CommandError ||
       (error instanceof ShellError && !error.endsBash && !isSpecialBuiltin(shell, name));
-    if (!isFailure) throw error;
-    result = execResult(
-      '',
-      error instanceof CommandError ? error.status : 2 - Number(shell.isBash),
-      `${name}: ${error.message}\n`,
-    );
+    if (error instanceof NotSimulated && shell.process.host.skipsCommands)
+      result = await skipCommand(shell, name, args, error);
+    else if (!isFailure) throw error;
+    else
+      result = execResult(
+        '',
+        error instanceof CommandError ? error.status : 2 - Number(shell.isBash),
+        `${name}: ${error.message}\n`,
+      );
   }
   if (typeof result === 'number') return result;
   const { streams } = shell.process;

@@ -1,7 +1,8 @@
 /** Reads and assigns variables. */
 
-import { refuse, ShellError } from '../common/shellErrors.ts';
+import { refuse, requireKnown, ShellError } from '../common/shellErrors.ts';
 import { checkLength } from '../common/streams.ts';
+import { unknownText } from '../common/unknownText.ts';
 import { UNPRIVILEGED_UID } from '../tools/systemTools.ts';
 import { evaluateArithmetic } from './arithmetic.ts';
 import type { Shell } from './shell.ts';
@@ -32,9 +33,12 @@ const BASH_CONSTANTS = new Map(
 
 const elapsedS = ({ process }: Shell) => Math.floor(process.host.elapsedUs / 1e6);
 
+const unknownVariable = ({ process }: Shell, name: string): string =>
+  process.host.skipsCommands ? unknownText(`$${name}`) : refuse(`$${name}`);
+
 function computedValue(shell: Shell, name: string): string | number | undefined {
   const { state, process } = shell;
-  if (name === '?') return state.status;
+  if (name === '?') return process.unknownStatus === null ? state.status : unknownText(process.unknownStatus);
   if (name === '#') return elementsOf(state, '@').size;
   if (/^\d/.test(name)) return elementsOf(state, '@').get(String(Number(name) - 1));
   if (name === '-')
@@ -43,13 +47,14 @@ function computedValue(shell: Shell, name: string): string | number | undefined 
   if (shell.dialect === 'dash') return undefined;
   if (name === 'RANDOM') return Math.floor(Math.random() * 32768);
   if (name === 'LINENO') return shell.line;
-  if (/^EPOCH(?:SECONDS|REALTIME)$/.test(name)) refuse(`$${name}`);
+  if (/^EPOCH(?:SECONDS|REALTIME)$/.test(name)) return unknownVariable(shell, name);
   if (!shell.isBash) return undefined;
   if (name === 'SECONDS') return elapsedS(shell) - state.startS;
   if (name === 'UID' || name === 'EUID')
     return process.call.isRoot && process.call.user === undefined ? 0 : UNPRIVILEGED_UID;
   if (name === 'BASHPID' && !shell.isSubshell) return process.pid;
-  if (/^(?:_|SRANDOM|SHELLOPTS|SHLVL|BASH(?:PID|OPTS|_SUBSHELL|_ARG[CV]))$/.test(name)) refuse(`$${name}`);
+  if (/^(?:_|SRANDOM|SHELLOPTS|SHLVL|BASH(?:PID|OPTS|_SUBSHELL|_ARG[CV]))$/.test(name))
+    return unknownVariable(shell, name);
   return BASH_CONSTANTS.get(name);
 }
 
@@ -119,11 +124,13 @@ export function setElements({ state }: Shell, name: string, elements: ReadonlyMa
 }
 
 export function calculate(shell: Shell, text: string): bigint {
-  return evaluateArithmetic(text, {
+  return evaluateArithmetic(requireKnown(text), {
     dialect: shell.dialect,
     get: (reference) =>
-      getVariable(shell, ...splitReference(reference)) ??
-      (shell.isBash && !reference.includes('[') ? unsetValue(shell, reference) : ''),
+      requireKnown(
+        getVariable(shell, ...splitReference(reference)) ??
+          (shell.isBash && !reference.includes('[') ? unsetValue(shell, reference) : ''),
+      ),
     set: (reference, value) => setVariable(shell, splitReference(reference), value),
   });
 }

@@ -1,6 +1,8 @@
 /** Tools that work on files and their names. */
+
 import { posix } from 'node:path';
-import { CommandError, refuse } from '../common/shellErrors.ts';
+import { mountOf } from '../../containerFiles.ts';
+import { CommandError, refuse, UnknownData } from '../common/shellErrors.ts';
 import { execResult } from '../execResult.ts';
 import type { Tool } from '../scriptHost.ts';
 import { libraryTool, runLibrary } from './libraryTools.ts';
@@ -47,8 +49,9 @@ const compare: OptionTool = async (options, context, process) => {
 };
 
 const ls: OptionTool = async (options, context, process) => {
-  if (['l', 't', 'R'].some((name) => options.values.has(name))) onlyShown(process, 'ls -l, -t or -R');
-  const result = await libraryTool(options, context, process);
+  if (options.all.some(([name]) => !/^[aAdrh]$/.test(name))) onlyShown(process, 'ls for more than names');
+  const all = options.all.filter(([name]) => /^[aAdrlhtR]$/.test(name));
+  const result = await libraryTool({ ...options, all }, context, process);
   return { ...result, exitCode: result.exitCode && 2 - Number(isBusybox(process, 'ls')) };
 };
 
@@ -64,10 +67,18 @@ const copy: OptionTool = async (options, context, process) => {
     (await fs.lstat(fs.resolvePath(cwd, from)).catch(() => null))?.isSymbolicLink
   )
     refuse('cp -R on a link');
-  const result = await libraryTool(options, context, process);
+  const target = (await statOf(to))?.isDirectory ? `${to.replace(/\/$/, '')}/${posix.basename(from)}` : to;
+  if (options.values.has('u') && (await statOf(target)) !== null) {
+    // Files have no times, but what the container has written is newer than what it was given.
+    const { files } = process.host.container;
+    const isGiven = (word: string, path = fs.resolvePath(cwd, word)) =>
+      files.image.has(path) || mountOf(files, path)?.readOnly || !files.written.has(path);
+    if (isGiven(target) || !isGiven(from)) await process.refuse('cp -u on files whose times are unknown');
+  }
+  const all = options.all.map(([option, value]): [string, string] => [option === 'u' ? 'n' : option, value]);
+  const result = await libraryTool({ ...options, all }, context, process);
   if (result.stdout === '') return result;
   if (further !== undefined || options.values.has('R')) onlyShown(process, `${name} -v`);
-  const target = (await statOf(to))?.isDirectory ? `${to.replace(/\/$/, '')}/${posix.basename(from)}` : to;
   return further
     ? result
     : execResult(`${name === 'mv' && !isBusybox(process, name) ? 'renamed ' : ''}'${from}' -> '${target}'\n`);
@@ -168,10 +179,11 @@ export const FILE_TOOLS: Readonly<Record<string, OptionTool>> = {
   ln,
   readlink,
   realpath: readlink,
-  stat: (options, context, process) =>
-    /%[^sn]/.test(options.values.get('c') ?? '%a')
-      ? refuse('stat for more than a size')
-      : libraryTool(options, context, process),
+  stat: async (options, context, process) => {
+    const result = await libraryTool(options, context, process);
+    if (result.exitCode !== 0 || !/%[^sn]/.test(options.values.get('c') ?? '%a')) return result;
+    throw new UnknownData('stat for more than a size');
+  },
   truncate: async ({ values, rest }, { fs, cwd }) => {
     if (values.get('s') !== '0') refuse('truncate to another size than 0');
     for (const path of rest) await fs.writeFile(fs.resolvePath(cwd, path), '');

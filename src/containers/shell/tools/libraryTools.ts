@@ -4,7 +4,7 @@ import * as library from '#just-bash';
 import { lazy } from '../../../util/memoize.ts';
 import { fromBytes, toBytes } from '../common/escapes.ts';
 import { takesValue } from '../common/optionTable.ts';
-import { refuse } from '../common/shellErrors.ts';
+import { NotSimulated, refuse } from '../common/shellErrors.ts';
 import { execResult } from '../execResult.ts';
 import type { ToolContext } from '../scriptHost.ts';
 import type { OptionTool } from './toolCalls.ts';
@@ -48,7 +48,10 @@ export async function runLibrary(
   const { stdout, stderr, exitCode, stdoutKind, stdoutEncoding }: ExecResult = await commands()
     .get(name)!
     .execute([...args], own)
-    .catch((error: Error) => execResult('', 1, `${name}: ${error.message}\n`));
+    .catch((error: Error) => {
+      if (error instanceof NotSimulated) throw error;
+      return execResult('', 1, `${name}: ${error.message}\n`);
+    });
   if (stderr !== '' && !FILE_ERROR.test(stderr)) refuse(`this form of ${name}`);
   return execResult(
     stdoutKind === 'bytes' || stdoutEncoding === 'binary' ? fromBytes(stdout) : stdout,

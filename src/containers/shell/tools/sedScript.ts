@@ -128,7 +128,7 @@ export class SedParser extends Scanner {
       (command.flags.includes('g') || pattern[0] === '^' || ''.search(command.regex) === 0)
     )
       this.fail();
-    const groups = new RegExp(`${command.regex.source}|`).exec('')!.length;
+    const groups = new RegExp(`|${command.regex.source}`).exec('')!.length;
     for (const [, code = ''] of command.text.matchAll(/\\(d\d|.)/gs))
       if (Number(code) >= groups || /[acfvoxul]|d\d/.test(code)) refuse('this escape in sed');
   }

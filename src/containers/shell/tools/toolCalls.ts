@@ -2,7 +2,7 @@
 import type { ExecResult } from 'just-bash/browser';
 import type { ParsedOptions } from '../../../util/parsing/commandOptions.ts';
 import { readOptions } from '../common/optionTable.ts';
-import { reasonOf, refuse } from '../common/shellErrors.ts';
+import { reasonOf, refuse, requireKnown, UnknownData } from '../common/shellErrors.ts';
 import type { ShellProcess, Tool, ToolContext } from '../scriptHost.ts';
 
 export type OptionTool = (
@@ -53,6 +53,7 @@ export async function readInputs(
       errors += `${name}: ${path}: ${reason}\n`;
     }
   }
+  if (!/^(?:cat|sed)$/.test(name)) for (const { text } of inputs) requireKnown(text.replace(/^#.*/gm, ''));
   return [inputs, errors];
 }
 
@@ -68,5 +69,5 @@ export const countOf = (text: string): number =>
 
 /** For output whose layout or figures are made up: a reader may see it, but a script must not rely on it. */
 export function onlyShown({ use, streams }: ShellProcess, what: string): void {
-  if (use.isPiped && !streams[1]?.isDiscarded) refuse(`the output of ${what}`);
+  if (use.isPiped && !streams[1]?.isDiscarded) throw new UnknownData(`the output of ${what}`);
 }
