@@ -23,6 +23,8 @@ export function hasProgram(program: string, version = '', flag = '--version'): b
 /** Where `.ci/steps/install-programs` puts Redis 8. It is not on the path, which has Debian's Redis 7.0.15. */
 export const REDIS_8 = process.env.REDIS_8 ?? '/opt/redis8/bin/redis-server';
 
+export const HELM = process.env.HELM ?? '/opt/helm/bin/helm';
+
 /** Null if Chromium is not installed. */
 export function findChromium(): string | null {
   const path = CHROMIUM_PATHS.find((each) => existsSync(each)) ?? null;

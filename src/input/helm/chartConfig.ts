@@ -4,21 +4,22 @@ import { sha256 } from '../../../models/acl/sha256.ts';
 import { LineOrigins, sourceLinesOf } from '../../containers/lineOrigins.ts';
 import { parseServerCommandLine } from '../../containers/serverCommandLine.ts';
 import { type ConfLine, parseLine, parseLines } from '../../domain/deployment/confFile.ts';
+import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
 import { quoteRedisString } from '../../util/text/redisCliQuoting.ts';
 import { floatText } from '../compose/parser/yamlNodes.ts';
 import {
   type ChartValues,
-  get,
   hasExistingSecret,
   isOn,
   masterNameOf,
   passwordOf,
   positionOf,
+  textAt,
   textsAt,
   valueAt,
 } from './chartValues.ts';
-import { type ChartValueName, DISABLED_COMMANDS, keyIn } from './helmChart.ts';
+import { keyIn } from './helmChart.ts';
 
 /** `path` is the chart value that diagnostics point to. */
 function generatedLine(
@@ -31,20 +32,18 @@ function generatedLine(
   return line === null ? [] : [line];
 }
 
-/** Lines with Helm templates are dropped with a warning. */
-function userLines(values: ChartValues, problems: Problems, name: ChartValueName): readonly ConfLine[] {
+/** Lines with Helm templates are dropped. */
+function userLines(values: ChartValues, problems: Problems, name: string): readonly ConfLine[] {
   const at = positionOf(values, name);
   const origins = new LineOrigins(sourceLinesOf(at.file), at);
   // An existing Secret is assumed to fit the hash of the default user.
-  const text = get(values, name).replace(/(?<=^user default .*#)[\da-f]{64}/m, (digest) =>
+  const text = textAt(values, name).replace(/(?<=^user default .*#)[\da-f]{64}/m, (digest) =>
     hasExistingSecret(values) ? sha256(passwordOf(values) ?? '') : digest,
   );
   const lines = parseLines(text, at.file, problems, (line) => origins.placeOf(line));
   return lines.filter((line) => {
     if (!line.text.includes('{{')) return true;
-    addWarning(problems, line.at, 'this line is ignored, because Helm templates are not rendered', {
-      found: line.text,
-    });
+    addNotChecked(problems, line.at, name, 'this line is ignored, because Helm templates are not rendered');
     return false;
   });
 }
@@ -54,28 +53,28 @@ export function serverLines(values: ChartValues, problems: Problems): readonly C
   const port = 'replica.containerPorts.redis';
   const masterPort = 'master.containerPorts.redis';
   const disabled = 'replica.disableCommands';
-  const commands = valueAt(values, disabled) === undefined ? DISABLED_COMMANDS : textsAt(values, disabled);
+  const commands = textsAt(values, disabled);
   const flags = textsAt(values, 'replica.extraFlags');
   const password = passwordOf(values);
   const write = (text: string, path?: string) => generatedLine(values, problems, text, path);
   return [
-    ...write(`port ${get(values, port)}`, port),
+    ...write(`port ${textAt(values, port)}`, port),
     ...(password === null
       ? write('protected-mode no')
       : ['requirepass', 'masterauth'].flatMap((name) => write(`${name} ${quoteRedisString(password)}`))),
     ...userLines(values, problems, 'replica.configuration'),
     ...commands.flatMap((command) => write(`rename-command ${command} ""`, disabled)),
-    ...write(`replica-announce-port ${get(values, masterPort)}`, masterPort),
+    ...write(`replica-announce-port ${textAt(values, masterPort)}`, masterPort),
     ...userLines(values, problems, 'commonConfiguration'),
     ...parseServerCommandLine(['redis-server', ...flags], positionOf(values, 'replica.extraFlags')).options,
   ];
 }
 
 /** Helm reads numbers as floats, and writes those from a million on with an exponent. */
-function renderedNumber(values: ChartValues, problems: Problems, name: ChartValueName): string {
+function renderedNumber(values: ChartValues, problems: Problems, name: string): string {
   const value = valueAt(values, name);
   if (value?.kind !== 'scalar' || typeof value.value !== 'number' || value.value < 1e6)
-    return get(values, name);
+    return textAt(values, name);
   const text = floatText(value.value);
   const message = `Helm writes ${keyIn(values.chart, name)} as ${text}, which Sentinel reads as ${Number.parseInt(text, 10)}`;
   addWarning(problems, value.at, message, { hint: `quote the number: "${value.text}"` });
@@ -90,11 +89,11 @@ const MASTER_DIRECTIVES = [
 ] as const;
 
 export function monitorLine(values: ChartValues, problems: Problems, host: string): readonly ConfLine[] {
-  const master = `${masterNameOf(values)} ${host} ${get(values, 'master.containerPorts.redis')}`;
+  const master = `${masterNameOf(values)} ${host} ${textAt(values, 'master.containerPorts.redis')}`;
   return generatedLine(
     values,
     problems,
-    `sentinel monitor ${master} ${get(values, 'sentinel.quorum')}`,
+    `sentinel monitor ${master} ${textAt(values, 'sentinel.quorum')}`,
     'sentinel.quorum',
   );
 }
@@ -107,11 +106,11 @@ export function sentinelLines(values: ChartValues, problems: Problems): readonly
   const write = (text: string, path?: string) => generatedLine(values, problems, text, path);
   /** The chart omits a directive that the user's configuration already has. */
   const unlessOverridden = (directive: string, value: string) =>
-    get(values, 'sentinel.configuration').includes(`sentinel ${directive}`)
+    textAt(values, 'sentinel.configuration').includes(`sentinel ${directive}`)
       ? []
       : write(`sentinel ${directive} ${value}`);
   return [
-    ...write(`port ${get(values, port)}`, port),
+    ...write(`port ${textAt(values, port)}`, port),
     ...MASTER_DIRECTIVES.flatMap(([directive, name]) =>
       write(`sentinel ${directive} ${masterName} ${renderedNumber(values, problems, name)}`, name),
     ),
@@ -124,6 +123,6 @@ export function sentinelLines(values: ChartValues, problems: Problems): readonly
       : []),
     ...unlessOverridden('announce-hostnames', 'yes'),
     ...unlessOverridden('resolve-hostnames', 'yes'),
-    ...unlessOverridden('announce-port', get(values, port)),
+    ...unlessOverridden('announce-port', textAt(values, port)),
   ];
 }

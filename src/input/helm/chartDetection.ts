@@ -1,9 +1,12 @@
 /** Recognizes Helm values, and decides whether they are those of a Bitnami chart. */
+
 import { basename, dirname, join } from 'node:path';
+import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import {
   addError,
   addWarning,
+  CHOICE_RULE,
   fileStart,
   type Problems,
   toInputError,
@@ -20,15 +23,17 @@ import {
 } from '../../util/parsing/yamlTree.ts';
 import { shellQuote } from '../../util/text/shellCommand.ts';
 import { textOf } from '../compose/parser/yamlNodes.ts';
-import { type ChartValues, nodeAt, RELEASE, valueAt } from './chartValues.ts';
+import { type ChartValues, isSet, nodeAt, RELEASE, valueAt } from './chartValues.ts';
 import {
   DISTINCTIVE_VALUES,
+  defaultsOf,
   FOREIGN_VALUES,
   keyIn,
   REDIS_CHART,
   TOP_LEVEL_KEYS,
   VALKEY_CHART,
 } from './helmChart.ts';
+import { toNode, withDefaults } from './helmYaml.ts';
 
 /** Bitnami and CloudPirates, redis-ha, and groundhog2k. */
 const SENTINEL_VALUES = [
@@ -54,7 +59,7 @@ export function isHelmValues(root: YamlNode): boolean {
 
 export function enablesSentinel(root: YamlNode): boolean {
   const values = findValues(root)?.values;
-  return values !== undefined && textOf(nodeAt(values, 'sentinel.enabled')) === 'true';
+  return values !== undefined && isSet(nodeAt(values, 'sentinel.enabled'));
 }
 
 /** `chart` is its folder or its name, if known. */
@@ -62,11 +67,14 @@ export function renderCommand(file: string, chart = 'CHART'): string {
   return `helm template ${RELEASE} ${shellQuote(chart)} -f ${shellQuote(file)} | sentinelsim check -`;
 }
 
+export interface DeclaredChart {
+  readonly name: string;
+  readonly isBitnami: boolean;
+  readonly version: YamlNode | undefined;
+}
+
 /** What the Chart.yaml beside the file says of the chart. Null without one. */
-function declaredChart(
-  file: string,
-  key: string | null,
-): { readonly name: string; readonly isBitnami: boolean } | null {
+function declaredChart(file: string, key: string | null): DeclaredChart | null {
   const opened = readText(join(dirname(file), 'Chart.yaml'));
   const root = 'text' in opened ? readYaml(opened.text, opened.file, []) : null;
   if (root === null || !('text' in opened)) return null;
@@ -74,6 +82,7 @@ function declaredChart(
     return {
       name: childText(root, 'name') ?? basename(dirname(file)),
       isBitnami: /bitnami|broadcom/i.test(opened.text),
+      version: child(root, 'version'),
     };
   const dependency = itemsOf(child(root, 'dependencies')).find(
     (each) => (childText(each, 'alias') ?? childText(each, 'name')) === key,
@@ -82,6 +91,7 @@ function declaredChart(
   return {
     name: childText(dependency, 'name')!,
     isBitnami: /bitnami/i.test(childText(dependency, 'repository') ?? ''),
+    version: child(dependency, 'version'),
   };
 }
 
@@ -105,10 +115,25 @@ export function rejectOtherValues(file: string): void {
   refuse(fileStart(file), 'they set no Sentinel value of a known chart', folder);
 }
 
+/** Another major version has other scripts, defaults or another version of the server. */
+function reportOtherVersion(named: YamlNode, modelled: string, problems: Problems): void {
+  const version = textOf(named);
+  if (version === modelled) return;
+  const message = `the chart version ${version} differs from the modelled ${modelled}; to check it, pipe in helm template`;
+  if (/^[~^=v ]*(\d+)/.exec(version)?.[1] === modelled.split('.')[0])
+    addWarning(problems, named.at, message, { rule: CHOICE_RULE });
+  else addNotChecked(problems, named.at, 'chart-version', message);
+}
+
 /** @throws InputError if the values belong to another chart. */
-export function identifyChart(root: YamlNode, file: string, problems: Problems): ChartValues {
+export function identifyChart(
+  root: YamlNode,
+  file: string,
+  problems: Problems,
+  released?: DeclaredChart,
+): ChartValues {
   const { values, key } = findValues(root)!;
-  const declared = declaredChart(file, key);
+  const declared = released ?? declaredChart(file, key);
   if (declared !== null && !(declared.isBitnami && /^(redis|valkey)$/.test(declared.name)))
     refuse(fileStart(file), `the chart ${declared.name} is not Bitnami's`, dirname(file));
   const has = (chart: typeof REDIS_CHART, path: string) => valueAt({ chart, values }, path) !== undefined;
@@ -131,5 +156,14 @@ export function identifyChart(root: YamlNode, file: string, problems: Problems):
     addWarning(problems, keyAt, `${title} ignores the value ${name}`, { hint });
   if (!isCertain)
     addWarning(problems, fileStart(file), `the values name no chart, so ${title} is assumed`, { hint });
-  return { chart, root, values, name: key ?? chart.product };
+  if (declared?.version !== undefined) reportOtherVersion(declared.version, chart.version, problems);
+  const defaults = toNode(defaultsOf(chart), fileStart(file));
+  return {
+    chart,
+    root,
+    given: values,
+    defaults,
+    values: withDefaults(defaults, values),
+    name: key ?? chart.product,
+  };
 }

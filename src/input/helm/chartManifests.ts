@@ -1,15 +1,13 @@
 /** Builds Kubernetes objects that behave like a rendered Bitnami chart. Their positions are those of the values. */
+
 import type { ConfLine } from '../../domain/deployment/confFile.ts';
-import type { Position } from '../../util/parsing/diagnostic.ts';
-import type { YamlNode } from '../../util/parsing/yamlTree.ts';
+import { entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { quoteRedisString } from '../../util/text/redisCliQuoting.ts';
-import { list, mapping } from '../compose/parser/yamlNodes.ts';
 import type { Manifests } from '../kubernetes/objects.ts';
 import { CHART_SCRIPTS } from './chartScripts.ts';
 import {
   type ChartValues,
   fullNameOf,
-  get,
   imageOf,
   isOn,
   isSet,
@@ -21,7 +19,7 @@ import {
   textAt,
   valueAt,
 } from './chartValues.ts';
-import { PROBE_DEFAULTS } from './helmChart.ts';
+import { toNode } from './helmYaml.ts';
 
 type Container = 'replica' | 'sentinel';
 
@@ -29,23 +27,9 @@ const LABELS = { app: 'chart' };
 /** The hooks leave this much of the grace period for the shutdown. */
 const SHUTDOWN_S = 10;
 
-/** Converts plain data. Parts that are nodes already keep their positions. */
-function toNode(value: unknown, at: Position): YamlNode {
-  if (Array.isArray(value))
-    return list(
-      value.map((each) => toNode(each, at)),
-      at,
-    );
-  if (typeof value !== 'object' || value === null)
-    return { kind: 'scalar', at, value: value as string, text: String(value), textColumn: at.column };
-  if ('at' in value) return value as YamlNode;
-  const entries = Object.entries(value).filter(([, each]) => each !== undefined);
-  return mapping(Object.fromEntries(entries.map(([key, each]) => [key, toNode(each, at)])), at);
-}
-
 function portOf(values: ChartValues, container: Container): number {
   return Number(
-    get(
+    textAt(
       values,
       container === 'sentinel' ? 'sentinel.containerPorts.sentinel' : 'replica.containerPorts.redis',
     ),
@@ -53,16 +37,15 @@ function portOf(values: ChartValues, container: Container): number {
 }
 
 function probesOf(values: ChartValues, container: Container): Record<string, YamlNode> {
-  const entries = Object.entries(PROBE_DEFAULTS[container]).flatMap(([name, defaults]) => {
+  const entries = ['startupProbe', 'livenessProbe', 'readinessProbe'].flatMap((name) => {
     const path = `${container}.${name}`;
-    if (textAt(values, `${path}.enabled`) === 'false') return [];
-    const settings = Object.entries(defaults).map(([key, value]) => [
-      key,
-      valueAt(values, `${path}.${key}`) ?? value,
-    ]);
+    if (!isOn(values, `${path}.enabled`)) return [];
+    const settings = entriesOf(valueAt(values, path)).flatMap(([key, { value }]) =>
+      key === 'enabled' ? [] : [[key, value]],
+    );
     const replies =
       container === 'sentinel' || name === 'readinessProbe' ? ['PONG'] : ['PONG', 'LOADING', 'MASTERDOWN'];
-    const timeoutS = textAt(values, `${path}.timeoutSeconds`) || String(defaults.timeoutSeconds);
+    const timeoutS = textAt(values, `${path}.timeoutSeconds`) || '1';
     const command = ['bash', '/chart/ping.sh', String(portOf(values, container)), timeoutS, ...replies];
     return [[name, toNode({ ...Object.fromEntries(settings), exec: { command } }, positionOf(values, path))]];
   });
@@ -76,11 +59,11 @@ function environmentOf(values: ChartValues, pods: readonly string[]): unknown[] 
     PODS: pods.join(' '),
     USE_HOSTNAMES: isOn(values, 'useHostnames'),
     MASTER_NAME: masterNameOf(values),
-    QUORUM: get(values, 'sentinel.quorum'),
-    SERVER_PORT: get(values, 'master.containerPorts.redis'),
+    QUORUM: textAt(values, 'sentinel.quorum'),
+    SERVER_PORT: textAt(values, 'master.containerPorts.redis'),
     SENTINEL_PORT: portOf(values, 'sentinel'),
-    ASK_TIMEOUT_S: get(values, 'sentinel.getMasterTimeout'),
-    HOOK_WAIT_S: Number(get(values, 'sentinel.terminationGracePeriodSeconds')) - SHUTDOWN_S,
+    ASK_TIMEOUT_S: textAt(values, 'sentinel.getMasterTimeout'),
+    HOOK_WAIT_S: Number(textAt(values, 'sentinel.terminationGracePeriodSeconds')) - SHUTDOWN_S,
     AWAITS_FAILOVER: isOn(values, 'sentinel.redisShutdownWaitFailover'),
     REDIS_PASSWORD: passwordOf(values) ?? undefined,
   };
@@ -98,6 +81,7 @@ function containerOf(values: ChartValues, container: Container, pods: readonly s
     image: imageOf(values, container),
     command: ['bash', `/chart/start-${role}.sh`],
     env: environmentOf(values, pods),
+    resources: valueAt(values, `${container}.resources`),
     lifecycle: { preStop: { exec: { command: ['bash', `/chart/stop-${role}.sh`] } } },
     ...probesOf(values, container),
     volumeMounts: [
@@ -108,21 +92,38 @@ function containerOf(values: ChartValues, container: Container, pods: readonly s
   };
 }
 
+const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
+const OWN_NODE = { labelSelector: { matchLabels: LABELS }, topologyKey: 'kubernetes.io/hostname' };
+
 /** The user's own rules are taken to select these pods, whose labels depend on the release. */
-function affinityOf(values: ChartValues): unknown {
-  const [required, preferred] = ['required', 'preferred'].map(
-    (kind) => `${kind}DuringSchedulingIgnoredDuringExecution`,
-  ) as [string, string];
-  const has = (path: string) => isSet(valueAt(values, `replica.${path}`));
-  const preset = has('affinity') ? '' : get(values, 'replica.podAntiAffinityPreset');
-  const term = { labelSelector: { matchLabels: LABELS }, topologyKey: 'kubernetes.io/hostname' };
-  if (preset === 'hard' || has(`affinity.podAntiAffinity.${required}`))
-    return { podAntiAffinity: { [required]: [term] } };
-  const isPreferred =
-    preset === 'soft' || has('affinity.podAntiAffinity') || has('topologySpreadConstraints');
-  return isPreferred
-    ? { podAntiAffinity: { [preferred]: [{ weight: 1, podAffinityTerm: term }] } }
+function antiAffinityOf(values: ChartValues): unknown {
+  const has = (path: string) => isOn(values, `replica.${path}`);
+  const preset = has('affinity') ? '' : textAt(values, 'replica.podAntiAffinityPreset');
+  if (preset === 'hard' || has(`affinity.podAntiAffinity.${REQUIRED}`)) return { [REQUIRED]: [OWN_NODE] };
+  return preset === 'soft' || has('affinity.podAntiAffinity') || has('topologySpreadConstraints')
+    ? { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1, podAffinityTerm: OWN_NODE }] }
     : undefined;
+}
+
+/** `affinity` replaces all presets. */
+function affinityOf(values: ChartValues): unknown {
+  const own = (path: string) => valueAt(values, `replica.${path}`);
+  const required = (preset: string, terms: unknown) =>
+    !isSet(own('affinity')) && textAt(values, `replica.${preset}`) === 'hard'
+      ? toNode({ [REQUIRED]: terms }, own(preset)!.at)
+      : undefined;
+  const expression = {
+    key: own('nodeAffinityPreset.key'),
+    operator: 'In',
+    values: own('nodeAffinityPreset.values'),
+  };
+  return {
+    podAntiAffinity: antiAffinityOf(values),
+    podAffinity: own('affinity.podAffinity') ?? required('podAffinityPreset', [OWN_NODE]),
+    nodeAffinity:
+      own('affinity.nodeAffinity') ??
+      required('nodeAffinityPreset.type', { nodeSelectorTerms: [{ matchExpressions: [expression] }] }),
+  };
 }
 
 /** Runbooks select the pods by the chart's own labels. */
@@ -146,9 +147,9 @@ function statefulSetOf(values: ChartValues, pods: readonly string[]): unknown {
   return {
     serviceName: `${name}-headless`,
     replicas: pods.length,
-    podManagementPolicy: get(values, 'replica.podManagementPolicy') || undefined,
+    podManagementPolicy: textAt(values, 'replica.podManagementPolicy') || undefined,
     updateStrategy: {
-      type: get(values, 'replica.updateStrategy.type'),
+      type: valueAt(values, 'replica.updateStrategy.type'),
       rollingUpdate: valueAt(values, 'replica.updateStrategy.rollingUpdate'),
     },
     minReadySeconds: valueAt(values, 'replica.minReadySeconds'),
@@ -158,6 +159,7 @@ function statefulSetOf(values: ChartValues, pods: readonly string[]): unknown {
       spec: {
         terminationGracePeriodSeconds: valueAt(values, 'sentinel.terminationGracePeriodSeconds'),
         affinity: affinityOf(values),
+        nodeSelector: valueAt(values, 'replica.nodeSelector'),
         tolerations: valueAt(values, 'replica.tolerations'),
         containers: [containerOf(values, 'replica', pods), containerOf(values, 'sentinel', pods)],
         volumes: [
@@ -177,7 +179,7 @@ function statefulSetOf(values: ChartValues, pods: readonly string[]): unknown {
 /** Null if the chart creates none. */
 function budgetOf(values: ChartValues): unknown {
   const path = isSet(valueAt(values, 'pdb')) ? 'pdb' : 'replica.pdb';
-  if (!(textAt(values, `${path}.create`) || String(path !== 'pdb')).startsWith('t')) return null;
+  if (!isOn(values, `${path}.create`)) return null;
   const [minAvailable, maxUnavailable] = ['minAvailable', 'maxUnavailable'].map((key) =>
     valueAt(values, `${path}.${key}`),
   );
@@ -198,7 +200,7 @@ export function chartManifests(
   config: Readonly<Record<'redis' | 'sentinel', readonly ConfLine[]>>,
 ): Manifests {
   const name = fullNameOf(values);
-  const namespace = get(values, 'namespaceOverride') || 'default';
+  const namespace = textAt(values, 'namespaceOverride') || 'default';
   const at = positionOf(values, '');
   const object = (kind: string, objectName: string, fields: object) => ({
     kind,
@@ -227,7 +229,7 @@ export function chartManifests(
       object('StatefulSet', `${name}-node`, { spec: statefulSetOf(values, pods) }),
       ...(budget === null ? [] : [object('PodDisruptionBudget', `${name}-node`, { spec: budget })]),
     ],
-    clusterDomain: get(values, 'clusterDomain'),
+    clusterDomain: textAt(values, 'clusterDomain'),
     lines: new Map([[at.file, []]]),
   };
 }

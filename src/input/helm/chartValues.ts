@@ -3,7 +3,7 @@ import type { Position } from '../../util/parsing/diagnostic.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { child, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { textOf } from '../compose/parser/yamlNodes.ts';
-import { type BitnamiChart, type ChartValueName, chartDefault, keyIn } from './helmChart.ts';
+import { type BitnamiChart, keyIn } from './helmChart.ts';
 
 /** The assumed release name, as in `helm install redis`. */
 export const RELEASE = 'redis';
@@ -12,8 +12,11 @@ const GENERATED_PASSWORD = 'drawn-by-the-chart';
 
 export interface ChartValues {
   readonly chart: BitnamiChart;
-  /** The whole file, of which `values` is a part in a parent chart. */
+  /** The whole file, of which `given` is a part in a parent chart. */
   readonly root: YamlNode;
+  readonly given: YamlNode;
+  readonly defaults: YamlNode;
+  /** What the chart's templates see. */
   readonly values: YamlNode;
   /** The chart's name, or the key under which a parent chart nests its values. */
   readonly name: string;
@@ -39,28 +42,23 @@ export function textsAt(values: ChartValues, path: string): readonly string[] {
   return itemsOf(valueAt(values, path)).map(textOf);
 }
 
-export function get(values: ChartValues, name: ChartValueName): string {
-  const value = valueAt(values, name);
-  return value?.kind === 'scalar' && value.value !== null ? value.text : chartDefault(name);
-}
-
-export function isOn(values: ChartValues, name: ChartValueName): boolean {
-  return !/^(false|no|off|0|)$/i.test(get(values, name));
+export function isOn(values: ChartValues, path: string): boolean {
+  return isSet(valueAt(values, path));
 }
 
 /** Whether a template takes the value as true. */
 export function isSet(value: YamlNode | undefined): boolean {
   if (value?.kind === 'mapping') return value.entries.size > 0;
   if (value?.kind === 'list') return value.items.length > 0;
-  return value !== undefined && value.value !== null && value.value !== false && value.text !== '';
+  return Boolean(value?.value);
 }
 
 export function positionOf(values: ChartValues, path: string): Position {
-  return valueAt(values, path)?.at ?? fileStart(values.root.at.file);
+  return valueAt({ ...values, values: values.given }, path)?.at ?? fileStart(values.root.at.file);
 }
 
 export function masterNameOf(values: ChartValues): string {
-  return textAt(values, 'sentinel.masterSet') || values.chart.masterName;
+  return textAt(values, 'sentinel.masterSet');
 }
 
 export function imageOf(values: ChartValues, container: 'replica' | 'sentinel'): string {
@@ -86,7 +84,7 @@ export const hasExistingSecret = (values: ChartValues): boolean =>
 /** The content of `auth.existingSecret` is unknown, so it is assumed to be what the configuration blocks expect. */
 function expectedPasswordOf(values: ChartValues): string | undefined {
   const blocks = (['commonConfiguration', 'replica.configuration', 'sentinel.configuration'] as const).map(
-    (name) => get(values, name),
+    (name) => textAt(values, name),
   );
   return hasExistingSecret(values) ? CONFIGURED_PASSWORD.exec(blocks.join('\n'))?.[1] : undefined;
 }
@@ -110,5 +108,5 @@ export function fullNameOf(values: ChartValues): string {
 }
 
 export function serviceHostOf(values: ChartValues, suffix: '' | '-headless'): string {
-  return `${fullNameOf(values)}${suffix}.${get(values, 'namespaceOverride') || 'default'}.svc.${get(values, 'clusterDomain')}`;
+  return `${fullNameOf(values)}${suffix}.${textAt(values, 'namespaceOverride') || 'default'}.svc.${textAt(values, 'clusterDomain')}`;
 }

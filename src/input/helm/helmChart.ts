@@ -1,23 +1,20 @@
-/** Facts about the bitnami/redis and bitnami/valkey Helm charts: their keys, their defaults, and what is not simulated. */
+/** Facts about the bitnami/redis and bitnami/valkey Helm charts: their keys and their defaults. */
 
 export interface BitnamiChart {
   readonly product: 'redis' | 'valkey';
   readonly version: string;
   readonly imageTag: string;
-  readonly masterName: string;
 }
 
 export const REDIS_CHART: BitnamiChart = {
   product: 'redis',
   version: '23.1.1',
   imageTag: '8.2.1',
-  masterName: 'mymaster',
 };
 export const VALKEY_CHART: BitnamiChart = {
   product: 'valkey',
   version: '4.0.2',
   imageTag: '8.1.3',
-  masterName: 'myprimary',
 };
 
 /** Paths are written as in bitnami/redis. This gives the chart's own spelling. */
@@ -59,48 +56,13 @@ export const FOREIGN_VALUES: readonly string[] = [
   'usePassword',
 ];
 
-/** Defaults of the chart values that affect a Sentinel deployment. */
-const DEFAULTS = {
-  architecture: 'replication',
-  namespaceOverride: 'default',
-  clusterDomain: 'cluster.local',
-  useHostnames: 'true',
-  commonConfiguration: 'appendonly yes\nsave ""',
-  'auth.enabled': 'true',
-  'auth.sentinel': 'true',
-  'master.containerPorts.redis': '6379',
-  'replica.replicaCount': '3',
-  'replica.containerPorts.redis': '6379',
-  'replica.configuration': '',
-  'replica.persistence.enabled': 'true',
-  'replica.podAntiAffinityPreset': 'soft',
-  'replica.podManagementPolicy': 'OrderedReady',
-  'replica.updateStrategy.type': 'RollingUpdate',
-  'replica.minReadySeconds': '0',
-  'sentinel.quorum': '2',
-  'sentinel.downAfterMilliseconds': '60000',
-  'sentinel.failoverTimeout': '180000',
-  'sentinel.parallelSyncs': '1',
-  'sentinel.configuration': '',
-  'sentinel.containerPorts.sentinel': '26379',
-  'sentinel.getMasterTimeout': '90',
-  'sentinel.persistence.enabled': 'false',
-  'sentinel.redisShutdownWaitFailover': 'true',
-  'sentinel.terminationGracePeriodSeconds': '30',
-} as const;
-
-export type ChartValueName = keyof typeof DEFAULTS;
-
-export function chartDefault(name: ChartValueName): string {
-  return DEFAULTS[name];
-}
-
 const probe = (
   initialDelaySeconds: number,
   periodSeconds: number,
   timeoutSeconds: number,
   failureThreshold: number,
 ) => ({
+  enabled: true,
   initialDelaySeconds,
   periodSeconds,
   timeoutSeconds,
@@ -108,61 +70,59 @@ const probe = (
   successThreshold: 1,
 });
 
-export const PROBE_DEFAULTS = {
-  replica: {
-    startupProbe: probe(10, 10, 5, 22),
-    livenessProbe: probe(20, 5, 5, 5),
-    readinessProbe: probe(20, 5, 1, 5),
-  },
-  sentinel: {
-    startupProbe: probe(10, 10, 5, 22),
-    livenessProbe: probe(20, 10, 5, 6),
-    readinessProbe: probe(20, 5, 1, 6),
-  },
-} as const;
-
-/** Commands that the chart disables by default. */
-export const DISABLED_COMMANDS = ['FLUSHDB', 'FLUSHALL'];
-
-/** Values that are not simulated but change no failover, each with its note. */
-export const IGNORED_VALUES: Readonly<Record<string, string>> = {
-  'tls.enabled': 'TLS connections are simulated as plain TCP',
-  'auth.acl.enabled': 'ACL users and permissions are not simulated',
-  'sentinel.externalAccess.enabled':
-    'the simulated nodes announce their hostnames, not the load balancer addresses',
-  'useExternalDNS.enabled': 'the simulated nodes announce their cluster-internal hostnames',
-  'sentinel.masterService.enabled':
-    'the Service that follows the master is not simulated; clients ask the Sentinels',
-  'sentinel.service.createMaster':
-    'the Service that follows the master is not simulated; clients ask the Sentinels',
-  'replica.autoscaling.enabled': 'autoscaling is not simulated',
+const CONTAINER = {
+  startupProbe: probe(10, 10, 5, 22),
+  containerSecurityContext: { enabled: true, runAsUser: 1001 },
+  persistentVolumeClaimRetentionPolicy: { enabled: false },
 };
 
-/** Values that change what the pods do. Only the rendered manifests show how. */
-export const VALUES_TO_RENDER: readonly string[] = [
-  'existingConfigmap',
-  'diagnosticMode.enabled',
-  'replica.initContainers',
-  'replica.shareProcessNamespace',
-  'replica.hostAliases',
-  'replica.dnsPolicy',
-  'replica.dnsConfig',
-  'replica.updateStrategy.rollingUpdate.maxUnavailable',
-  'replica.sidecars',
-  'sentinel.automateClusterRecovery',
-  ...['replica', 'sentinel'].flatMap((container) =>
-    [
-      'externalMaster.enabled',
-      'command',
-      'args',
-      'preExecCmds',
-      'extraEnvVars',
-      'extraEnvVarsCM',
-      'extraEnvVarsSecret',
-      'lifecycleHooks',
-      'customStartupProbe',
-      'customLivenessProbe',
-      'customReadinessProbe',
-    ].map((key) => `${container}.${key}`),
-  ),
-];
+/** The defaults that can affect a Sentinel deployment, in the spelling of bitnami/redis. All others are empty or irrelevant. */
+const DEFAULTS = {
+  enabled: true,
+  architecture: 'replication',
+  clusterDomain: 'cluster.local',
+  useHostnames: true,
+  nameResolutionThreshold: 5,
+  nameResolutionTimeout: 5,
+  commonConfiguration: 'appendonly yes\nsave ""',
+  image: { repository: 'bitnami/redis' },
+  auth: { enabled: true, sentinel: true, usePasswordFileFromSecret: true },
+  master: { containerPorts: { redis: 6379 } },
+  replica: {
+    ...CONTAINER,
+    replicaCount: 3,
+    containerPorts: { redis: 6379 },
+    disableCommands: ['FLUSHDB', 'FLUSHALL'],
+    livenessProbe: probe(20, 5, 5, 5),
+    readinessProbe: probe(20, 5, 1, 5),
+    persistence: { enabled: true, accessModes: ['ReadWriteOnce'] },
+    podSecurityContext: { enabled: true },
+    podAntiAffinityPreset: 'soft',
+    updateStrategy: { type: 'RollingUpdate' },
+    pdb: { create: true },
+  },
+  sentinel: {
+    ...CONTAINER,
+    enabled: false,
+    masterSet: 'mymaster',
+    quorum: 2,
+    downAfterMilliseconds: 60_000,
+    failoverTimeout: 180_000,
+    parallelSyncs: 1,
+    containerPorts: { sentinel: 26_379 },
+    getMasterTimeout: 90,
+    livenessProbe: probe(20, 10, 5, 6),
+    readinessProbe: probe(20, 5, 1, 6),
+    persistence: { enabled: false, accessModes: ['ReadWriteOnce'] },
+    redisShutdownWaitFailover: true,
+    terminationGracePeriodSeconds: 30,
+    service: { type: 'ClusterIP', ports: { redis: 6379, sentinel: 26_379 } },
+  },
+  networkPolicy: { enabled: true, allowExternal: true },
+  metrics: { enabled: false },
+  tls: { enabled: false },
+};
+
+export function defaultsOf(chart: BitnamiChart): unknown {
+  return JSON.parse(keyIn(chart, JSON.stringify(DEFAULTS)));
+}

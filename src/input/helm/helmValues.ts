@@ -1,4 +1,5 @@
 /** Reads the values of a Bitnami chart as a deployment of pods, each with a Redis server and a Sentinel. */
+
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
 import { imageFromName } from '../../containers/knownImages.ts';
 import type { ConfLine } from '../../domain/deployment/confFile.ts';
@@ -9,7 +10,6 @@ import {
   addError,
   addNote,
   addWarning,
-  CHOICE_RULE,
   fileStart,
   type Problems,
   throwIfErrors,
@@ -17,12 +17,11 @@ import {
 import { child, entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { readObjects } from '../kubernetes/readManifests.ts';
 import { monitorLine, sentinelLines, serverLines } from './chartConfig.ts';
-import { identifyChart, renderCommand } from './chartDetection.ts';
+import { type DeclaredChart, identifyChart } from './chartDetection.ts';
 import { chartManifests } from './chartManifests.ts';
 import {
   type ChartValues,
   fullNameOf,
-  get,
   imageOf,
   isSet,
   positionOf,
@@ -30,7 +29,7 @@ import {
   textAt,
   valueAt,
 } from './chartValues.ts';
-import { IGNORED_VALUES, keyIn, VALUES_TO_RENDER } from './helmChart.ts';
+import { rejectDeletedSections, reportUnsimulatedValues } from './valueCoverage.ts';
 
 const NODES_MAX = 50;
 
@@ -39,25 +38,12 @@ function noteUnsimulatedValues(values: ChartValues, file: string, problems: Prob
   addNote(problems, fileStart(file), `the values are read as for bitnami/${chart.product} ${chart.version}`);
   for (const [key, { keyAt }] of entriesOf(child(values.root, 'x-sentinelsim')))
     if (key !== 'allow') addWarning(problems, keyAt, `x-sentinelsim.${key} has no effect on Helm values`);
-  const isGiven = (path: string) => isSet(valueAt(values, path));
-  for (const [path, text] of Object.entries(IGNORED_VALUES))
-    if (isGiven(path))
-      addNote(problems, positionOf(values, path), `${keyIn(chart, path)}: ${text}`, { rule: CHOICE_RULE });
-  for (const path of VALUES_TO_RENDER.filter(isGiven)) {
-    addWarning(
-      problems,
-      positionOf(values, path),
-      `could not simulate ${keyIn(chart, path)}, so the chart's default is used`,
-      {
-        hint: renderCommand(file, `bitnami/${chart.product}`),
-      },
-    );
-  }
+  reportUnsimulatedValues(values, problems);
 }
 
 /** Reports an error if the chart installs no Sentinel or the count is invalid. */
 function countPods(values: ChartValues, problems: Problems): number {
-  const architecture = get(values, 'architecture');
+  const architecture = textAt(values, 'architecture');
   if (!isSet(valueAt(values, 'sentinel.enabled')) || architecture !== 'replication') {
     addError(
       problems,
@@ -71,10 +57,10 @@ function countPods(values: ChartValues, problems: Problems): number {
     return 0;
   }
   const name = 'replica.replicaCount';
-  const count = Number(get(values, name));
+  const count = Number(textAt(values, name));
   if (Number.isInteger(count) && count > 0 && count <= NODES_MAX) return count;
   addError(problems, positionOf(values, name), `${name} is not a valid number of nodes`, {
-    found: get(values, name),
+    found: textAt(values, name),
     expected: `a whole number from 1 to ${NODES_MAX}`,
   });
   return 0;
@@ -101,9 +87,10 @@ function placesOf(
   };
 }
 
-export function readHelmValues(root: YamlNode, file: string): DeploymentDraft {
+export function readHelmValues(root: YamlNode, file: string, declared?: DeclaredChart): DeploymentDraft {
   const problems: Problems = [];
-  const values = identifyChart(root, file, problems);
+  const values = identifyChart(root, file, problems, declared);
+  rejectDeletedSections(values, problems);
   const count = countPods(values, problems);
   throwIfErrors(problems);
   noteUnsimulatedValues(values, file, problems);

@@ -10,14 +10,14 @@ import { type Field, field, isTrueAt, listAt, textAt } from '../kubernetes/field
 import { findManifests, type ManifestFile } from '../kubernetes/manifestFiles.ts';
 import { type KubernetesObject, parseManifests } from '../kubernetes/objects.ts';
 import { enablesSentinel } from './chartDetection.ts';
-import { merge } from './valuesFiles.ts';
+import { merge, toNode, typed } from './helmYaml.ts';
 
 export interface Release {
   readonly object: KubernetesObject;
   readonly chart: string;
   /** The address of the chart's repository, or else its name in Flux. */
   readonly repository: string;
-  readonly version: string | undefined;
+  readonly version: Field;
   readonly values: YamlNode;
   /** The sources of values that were not found. */
   readonly missing: readonly string[];
@@ -27,7 +27,7 @@ type Layer = YamlNode | string;
 
 /** A block's values keep their lines in the file. */
 function parseBlock(node: Field): readonly Layer[] {
-  if (node?.kind !== 'scalar') return node === undefined ? [] : [node];
+  if (node?.kind !== 'scalar') return node === undefined ? [] : [typed(node)];
   return parseValues('\n'.repeat(node.at.line) + node.text, node.at.file);
 }
 
@@ -36,23 +36,24 @@ function parseValues(text: string, file: string): readonly Layer[] {
   const roots = readGoYaml(text, file, problems);
   return roots.length === 0 && problems.length > 0
     ? [`valid YAML in ${file}`]
-    : roots.filter(({ kind }) => kind === 'mapping');
+    : roots.filter(({ kind }) => kind === 'mapping').map(typed);
 }
 
 const nested = (path: string, value: YamlNode): YamlNode =>
   path.split('.').reduceRight((inner, key) => mapping({ [key]: inner }, value.at), value);
 
-/** As with `--set`, true and false are no text. */
-function setting(path: string, value: Field): Layer {
+/** As with `--set`. Its large integers are printed in full, like text. */
+function setting(path: string, value: Field, isText = false): Layer {
   if (value?.kind !== 'scalar' || /[[\\]/.test(path)) return `the value of ${path}`;
-  return nested(
-    path,
-    /^(?:true|false)$/.test(value.text) ? { ...value, value: value.text === 'true' } : value,
-  );
+  if (isText) return nested(path, { ...value, value: value.text });
+  if (/^\{.*\}$/.test(value.text)) return nested(path, toNode(value.text.slice(1, -1).split(','), value.at));
+  const isTyped = /^(?:true|false|null|0|[1-9]\d{0,5})$/i.test(value.text);
+  return nested(path, toNode(isTyped ? JSON.parse(value.text.toLowerCase()) : value.text, value.at));
 }
 
+/** In Flux, the release's own values override those that it refers to, unless these have a `targetPath`. */
 function fluxLayers(spec: Field, objects: readonly KubernetesObject[]): readonly Layer[] {
-  const referenced = listAt(spec, 'valuesFrom').flatMap((entry): readonly Layer[] => {
+  const layersOf = (entry: YamlNode): readonly Layer[] => {
     const [kind, name, path] = ['kind', 'name', 'targetPath'].map((key) => textAt(entry, key));
     const { root } = objects.find((each) => each.kind === kind && each.name === name) ?? {};
     const key = textAt(entry, 'valuesKey') ?? 'values.yaml';
@@ -62,10 +63,16 @@ function fluxLayers(spec: Field, objects: readonly KubernetesObject[]): readonly
     // Any password gives the same result.
     if (path?.endsWith('.password') || (root === undefined && isTrueAt(entry, 'optional'))) return [];
     if (value === undefined) return [`the ${kind} ${name}`];
-    return path === undefined ? parseBlock(value) : [setting(path, value)];
-  });
+    if (path === undefined) return parseBlock(value);
+    const [, , quoted] = /^(["'])(.*)\1$/s.exec(textAt(value) ?? '') ?? [];
+    return [quoted === undefined ? setting(path, value) : setting(path, toNode(quoted, value.at), true)];
+  };
+  const referenced = (hasPath: boolean) =>
+    listAt(spec, 'valuesFrom')
+      .filter((entry) => (field(entry, 'targetPath') !== undefined) === hasPath)
+      .flatMap(layersOf);
   const packaged = listAt(spec, 'chart', 'spec', 'valuesFiles').map((each) => `the chart's ${textAt(each)}`);
-  return [...packaged, ...referenced, ...parseBlock(field(spec, 'values'))];
+  return [...packaged, ...referenced(false), ...parseBlock(field(spec, 'values')), ...referenced(true)];
 }
 
 /** `$values/` is the root of a repository, which is taken to be a folder above the Application. */
@@ -83,7 +90,9 @@ function argoLayers(helm: Field): readonly Layer[] {
   return [
     ...listAt(helm, 'valueFiles').flatMap((each) => valuesFile(textAt(each) ?? '', each.at)),
     ...parseBlock(field(helm, 'valuesObject') ?? field(helm, 'values')),
-    ...listAt(helm, 'parameters').map((each) => setting(textAt(each, 'name') ?? '', field(each, 'value'))),
+    ...listAt(helm, 'parameters').map((each) =>
+      setting(textAt(each, 'name') ?? '', field(each, 'value'), isTrueAt(each, 'forceString')),
+    ),
   ];
 }
 
@@ -92,7 +101,7 @@ function releasesOf(object: KubernetesObject, objects: readonly KubernetesObject
   const release = (
     chart: string | undefined,
     repository = '',
-    version: string | undefined,
+    version: Field,
     layers: () => readonly Layer[],
   ) => {
     if (chart === undefined || !/redis|valkey/.test(chart)) return [];
@@ -104,7 +113,7 @@ function releasesOf(object: KubernetesObject, objects: readonly KubernetesObject
   };
   if (object.kind === 'Application')
     return listAt(spec, field(spec, 'sources') ? 'sources' : 'source').flatMap((source) =>
-      release(textAt(source, 'chart'), textAt(source, 'repoURL'), textAt(source, 'targetRevision'), () =>
+      release(textAt(source, 'chart'), textAt(source, 'repoURL'), field(source, 'targetRevision'), () =>
         argoLayers(field(source, 'helm')),
       ),
     );
@@ -113,8 +122,11 @@ function releasesOf(object: KubernetesObject, objects: readonly KubernetesObject
   if (reference !== undefined) {
     const { root } = objects.find((each) => each.kind === 'OCIRepository' && each.name === reference) ?? {};
     const [, repository, chart = reference] = /^(.*)\/([^/]+)$/.exec(textAt(root, 'spec', 'url') ?? '') ?? [];
-    return release(chart, repository ?? 'REPOSITORY', textAt(root, 'spec', 'ref', 'tag'), () =>
-      fluxLayers(spec, objects),
+    return release(
+      chart,
+      repository ?? 'REPOSITORY',
+      field(root, 'spec', 'ref', 'semver') ?? field(root, 'spec', 'ref', 'tag'),
+      () => fluxLayers(spec, objects),
     );
   }
   const chart = field(spec, 'chart', 'spec');
@@ -123,7 +135,7 @@ function releasesOf(object: KubernetesObject, objects: readonly KubernetesObject
   return release(
     textAt(chart, 'chart'),
     textAt(source?.root, 'spec', 'url') ?? name,
-    textAt(chart, 'version'),
+    field(chart, 'version'),
     () => fluxLayers(spec, objects),
   );
 }
@@ -158,7 +170,13 @@ export function assertReadable({ object, chart, repository, version, values, mis
   const location = /^https?:/.test(repository)
     ? [chart, '--repo', repository]
     : [`${repository.includes('.') && !repository.startsWith('oci:') ? 'oci://' : ''}${repository}/${chart}`];
-  const words = ['helm', 'template', object.name, ...location, ...(version ? ['--version', version] : [])];
+  const words = [
+    'helm',
+    'template',
+    object.name,
+    ...location,
+    ...(version ? ['--version', textAt(version) ?? ''] : []),
+  ];
   addError(problems, object.at, `could not read the ${object.kind} ${object.name}: ${reason}`, {
     hint: `save its values as values.yaml, and run ${words.map((word) => shellQuote(word)).join(' ')} -f values.yaml | sentinelsim check -`,
     rule: UNSUPPORTED_RULE,

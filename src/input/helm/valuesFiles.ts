@@ -1,5 +1,6 @@
 /** Finds values files, and merges them as `helm -f a -f b` does. */
-import { basename, join, resolve } from 'node:path';
+
+import { basename, dirname, join, resolve } from 'node:path';
 import {
   addError,
   addNote,
@@ -9,19 +10,11 @@ import {
   throwIfErrors,
   UNSUPPORTED_RULE,
 } from '../../util/parsing/problems.ts';
-import { listFolder, readText, requireText } from '../../util/parsing/readFiles.ts';
+import { listFolder, pathKind, readText, requireText } from '../../util/parsing/readFiles.ts';
 import { child, readGoYaml, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { formatList } from '../../util/text/format.ts';
 import { enablesSentinel, isHelmValues } from './chartDetection.ts';
-
-/** Mappings merge by key. Anything else replaces the earlier value, lists and null included. */
-export function merge(earlier: YamlNode | undefined, later: YamlNode): YamlNode {
-  if (earlier?.kind !== 'mapping' || later.kind !== 'mapping') return later;
-  const entries = new Map(earlier.entries);
-  for (const [key, entry] of later.entries)
-    entries.set(key, { ...entry, value: merge(entries.get(key)?.value, entry.value) });
-  return { ...earlier, entries };
-}
+import { merge, typed } from './helmYaml.ts';
 
 const isEmpty = (node: YamlNode) => node.kind === 'scalar' && node.value === null;
 
@@ -41,7 +34,7 @@ function documentsOf(text: string, file: string, problems: Problems): readonly Y
         : { ...each, severity: 'warning' as const },
     ),
   );
-  return documents.filter((root) => !isEmpty(root));
+  return documents.filter((root) => !isEmpty(root)).map(typed);
 }
 
 function someValuesIn(file: string, test: (root: YamlNode) => boolean): boolean {
@@ -54,12 +47,25 @@ function someValuesIn(file: string, test: (root: YamlNode) => boolean): boolean 
 export function areHelmValues(files: readonly string[]): boolean {
   const first = readText(files[0]!);
   const isScenarioOrCompose = 'text' in first && /^(?:services|topology|timeline) *:/m.test(first.text);
-  return (isScenarioOrCompose ? files.slice(0, 1) : files).some((file) => someValuesIn(file, isHelmValues));
+  return (
+    isScenarioOrCompose
+      ? files.slice(0, 1)
+      : [...files, ...(/values/i.test(basename(files[0]!)) ? chartValuesBeside(files) : [])]
+  ).some((file) => someValuesIn(file, isHelmValues));
+}
+
+/** Helm always reads the values.yaml of a chart, below the files that it is given. */
+function chartValuesBeside(files: readonly string[]): string[] {
+  const [chart, values] = [join(dirname(files[0]!), 'Chart.yaml'), join(dirname(files[0]!), 'values.yaml')];
+  const isGiven = files.some((file) => resolve(file) === resolve(values));
+  return !isGiven && [chart, values].every((file) => pathKind(file) === 'file') ? [values] : [];
 }
 
 /** @throws InputError if a file is missing or holds no values. */
 export function mergeValuesFiles(files: readonly string[], problems: Problems): YamlNode {
-  const documents = files.flatMap((file) => documentsOf(requireText(file), file, problems));
+  const documents = [...chartValuesBeside(files), ...files].flatMap((file) =>
+    documentsOf(requireText(file), file, problems),
+  );
   const details = {
     expected: 'a mapping of chart values',
     hint: 'pass it without the values files',

@@ -7,6 +7,7 @@ import { pathKind } from '../../util/parsing/readFiles.ts';
 import { readYaml } from '../../util/parsing/yamlTree.ts';
 import { readConfFolder } from '../conf/confFolder.ts';
 import { enablesSentinel } from '../helm/chartDetection.ts';
+import { typed } from '../helm/helmYaml.ts';
 import { findReleases } from '../helm/releases.ts';
 import { scalarsBelow } from '../kubernetes/fields.ts';
 import { findComposeProjects } from './findComposeProjects.ts';
@@ -40,7 +41,7 @@ function helmValuesIn({ yamlFiles }: RepositoryFolder): readonly FoundDeployment
     .filter(({ path, text }) => {
       const root =
         /values[^/\\]*$/i.test(path) && /^\s*sentinel:/m.test(text) ? readYaml(text, path, []) : null;
-      return root !== null && enablesSentinel(root);
+      return root !== null && enablesSentinel(typed(root));
     })
     .map(({ path }) => ({
       path,

@@ -187,7 +187,11 @@ function readRelease(files: readonly ManifestFile[]): DeploymentSource | null {
   if (release === undefined) return null;
   assertReadable(release);
   const { kind, name, at } = release.object;
-  const draft = readHelmValues(release.values, at.file);
+  const draft = readHelmValues(release.values, at.file, {
+    name: release.chart,
+    isBitnami: true,
+    version: release.version,
+  });
   const unread =
     others.length === 0 ? '' : `, and not ${formatList(others.map(({ object }) => object.name))}`;
   addNote(draft.problems, at, `using the values of the ${kind} ${name}${unread}`, { rule: CHOICE_RULE });

@@ -47,6 +47,8 @@ export interface YamlEntry {
   readonly value: YamlNode;
   /** A local tag on the value, such as `!reset`. */
   readonly tag?: string;
+  /** The value that a merge key after this entry has for it. Helm takes that one. */
+  readonly mergedLater?: YamlNode;
 }
 
 export interface YamlMapping {
@@ -139,6 +141,8 @@ function readMapping(context: ParseContext, map: YAMLMap, at: Position, depth: n
     if (isMerge(pair)) {
       if (++merges > 1) reportDuplicateKey(context, key.at, '<<');
       mergeInto(merged, value);
+      for (const [name, entry] of own)
+        if (merged.has(name)) own.set(name, { ...entry, mergedLater: merged.get(name)!.value });
     } else {
       if (key.kind === 'scalar' && own.has(key.text)) reportDuplicateKey(context, key.at, key.text);
       own.set(key.kind === 'scalar' ? key.text : '?', { keyAt: key.at, value, ...localTag(pair.value) });

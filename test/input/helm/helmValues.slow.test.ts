@@ -107,11 +107,9 @@ replica:
     const notes = messagesOf(deployment, 'note');
     expect(notes).toContain('1: the values are read as for bitnami/redis 23.1.1');
     expect(notes).toContain(
-      '3: sentinel.externalAccess.enabled: the simulated nodes announce their hostnames, not the load balancer addresses',
+      '3: sentinel.externalAccess.enabled: the simulated nodes announce their hostnames within the cluster',
     );
-    expect(messagesOf(deployment, 'warning')).toContain(
-      '8: this line is ignored, because Helm templates are not rendered',
-    );
+    expect(notes).toContain('8: this line is ignored, because Helm templates are not rendered');
   });
 
   test.each([
@@ -225,7 +223,9 @@ describe('the pods of the chart', () => {
 
   test('a value that replaces a script asks for the rendered manifests', () => {
     const { notes } = load('sentinel: { enabled: true, externalMaster: { enabled: true } }');
-    expect(notes.find(({ message }) => message.includes('externalMaster')).hint).toContain('helm template');
+    expect(notes.find(({ message }) => message.includes('externalMaster')).message).toContain(
+      'helm template',
+    );
   });
 });
 
@@ -240,4 +240,28 @@ test('check names the values that it does not simulate', async () => {
   expect(out).toContain('sentinel.externalMaster.enabled');
   expect(out).toContain('sentinel.masterService.enabled');
   expect(out.match(/generic client/g)).toHaveLength(1);
+});
+
+test('null deletes a default, and a deleted section is refused', () => {
+  const { redis } = load('sentinel: { enabled: yes }\ncommonConfiguration:\nauth: { enabled: ~ }');
+  expect(redis[0].config).toMatchObject({ appendonly: false, requirepass: '' });
+  expect(() => load('sentinel: { enabled: true }\nauth:\n')).toThrow('deletes all defaults of auth');
+});
+
+test("a parent chart's values.yaml lies below the given file", () => {
+  const folder = writeFiles({
+    'Chart.yaml': 'name: shop\ndependencies: [{ name: redis, repository: "@bitnami" }]',
+    'values.yaml': 'redis: { sentinel: { enabled: true } }',
+    'values-prod.yaml': 'redis: { replica: { replicaCount: 2 } }',
+  });
+  expect(loadDeployment(join(folder, 'values-prod.yaml')).redis).toHaveLength(2);
+});
+
+test.each([
+  'podAffinityPreset: hard',
+  'nodeSelector: { kubernetes.io/hostname: big }',
+  'nodeAffinityPreset: { type: hard, key: kubernetes.io/hostname, values: [big] }',
+])('%s puts all pods on one node', (value) => {
+  const { pods } = load(`sentinel: { enabled: true }\nreplica: { ${value} }`).kubernetes.workloads[0];
+  expect(new Set(pods.map(({ host }) => host)).size).toBe(1);
 });

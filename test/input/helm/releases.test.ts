@@ -62,3 +62,16 @@ test('the chart of a chartRef is read', () => {
     .deployment;
   expect(sentinels[0].config.masters).toMatchObject([{ name: 'jobs', quorum: 1 }]);
 });
+
+test("a targetPath wins over the release's own values, and another chart version is not checked", () => {
+  const release = flux('bitnami')
+    .replace('23.1.1', '17.0.0')
+    .replace(
+      'valuesFrom: [',
+      '$&{ kind: ConfigMap, name: jobs, valuesKey: q, targetPath: sentinel.quorum }, ',
+    );
+  const { sentinels, notes } = prepare(writeFiles({ 'a.yaml': `${release}---\n${CONFIG_MAP}  q: "2"\n` }))
+    .scenario.deployment;
+  expect(sentinels[0].config.masters).toMatchObject([{ quorum: 2 }]);
+  expect(notes.flatMap(({ notChecked }) => notChecked ?? [])).toEqual(['chart-version']);
+});

@@ -8,7 +8,8 @@ import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
 const FILES = {
   'common.yaml': 'replica: { replicaCount: 1, disableCommands: [KEYS, DEBUG] }\n',
   'values.yaml': 'sentinel: { enabled: true, quorum: 2, masterSet: shop }\n',
-  'values-prod.yaml': 'sentinel: { quorum: 1, masterSet: null }\n---\nreplica: { disableCommands: [SORT] }\n',
+  'values-prod.yaml':
+    'sentinel: { quorum: 1, annotations: null }\n---\nreplica: { disableCommands: [SORT] }\n',
   'empty.yaml': '# nothing\n',
 };
 
@@ -18,7 +19,7 @@ test('mappings merge by key, and later lists and values win', () => {
   expect(areHelmValues([first])).toBe(false);
   expect(toPlain(mergeValuesFiles([first, ...file], []))).toEqual({
     replica: { replicaCount: 1, disableCommands: ['SORT'] },
-    sentinel: { enabled: true, quorum: 1, masterSet: null },
+    sentinel: { enabled: true, quorum: 1, masterSet: 'shop', annotations: null },
   });
   const { sentinels, notes } = prepare(first, { file, profile: ['ha'] }).scenario.deployment;
   expect(sentinels).toMatchObject([{ config: { masters: [{ quorum: 1 }] } }]);

@@ -1,0 +1,148 @@
+/** Classifies the values of a Bitnami chart, and reports those that differ from their default and are not simulated. */
+import { addNotChecked, coverageTable, whyNotChecked } from '../../domain/deployment/coverage.ts';
+import { addError, type Problems, throwIfErrors, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
+import { child, childText, entriesOf, itemsOf, toPlain, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { isNull, textOf } from '../compose/parser/yamlNodes.ts';
+import { renderCommand } from './chartDetection.ts';
+import { type ChartValues, isOn, isSet } from './chartValues.ts';
+import { keyIn, TOP_LEVEL_KEYS } from './helmChart.ts';
+
+const under = (parents: string, keys: string): string =>
+  parents.replace(/\S+/g, (parent) => keys.replace(/\S+/g, `${parent}.$&`));
+const ofBoth = (keys: string): string => under('replica sentinel', keys);
+
+/** Paths are spelt as in bitnami/redis. The longest one that leads to a value decides. */
+export const VALUE_COVERAGE = coverageTable({
+  simulated: {
+    'it names the pods or their images':
+      'nameOverride fullnameOverride namespaceOverride clusterDomain useHostnames image sentinel.image global.imageRegistry',
+    'it configures the servers, the Sentinels or their scripts': `architecture commonConfiguration global.redis master.containerPorts
+      ${under('auth', 'enabled sentinel password existingSecret')} ${ofBoth('configuration containerPorts')}
+      ${under('replica', 'disableCommands extraFlags')}
+      ${under('sentinel', 'enabled masterSet quorum downAfterMilliseconds failoverTimeout parallelSyncs getMasterTimeout redisShutdownWaitFailover')}`,
+    'it is passed on to the StatefulSet or its disruption budget': `pdb sentinel.terminationGracePeriodSeconds
+      ${ofBoth('startupProbe livenessProbe readinessProbe persistence.enabled resources')}
+      ${under('replica', 'replicaCount podManagementPolicy updateStrategy minReadySeconds pdb tolerations nodeSelector')}
+      ${under('replica', 'affinity podAffinityPreset podAntiAffinityPreset nodeAffinityPreset topologySpreadConstraints')}`,
+  },
+  irrelevant: {
+    'the chart does not use it with Sentinel': `master ${under('replica', 'kind service serviceAccount terminationGracePeriodSeconds extraPodSpec')}`,
+    'it only labels objects, or concerns their installation': `global kubeVersion apiVersions commonLabels commonAnnotations
+      configmapChecksumAnnotations secretChecksumAnnotations secretAnnotations serviceBindings ${ofBoth('annotations')}
+      ${under('replica', 'podLabels podAnnotations revisionHistoryLimit priorityClassName')}`,
+    'the servers do not use the Kubernetes API': `rbac serviceAccount podSecurityPolicy replica.automountServiceAccountToken ${ofBoth('enableServiceLinks')}`,
+    'it concerns a container that only observes or prepares the servers':
+      'metrics volumePermissions sysctl kubectl',
+    'the password is the same however it is delivered': under(
+      'auth',
+      'existingSecretPasswordKey usePasswordFiles',
+    ),
+    'the servers need no privileges': `replica.podSecurityContext ${ofBoth('containerSecurityContext')}`,
+    'volumes, processors and memory are assumed to suffice':
+      ofBoth(`resourcesPreset extraVolumes persistentVolumeClaimRetentionPolicy
+      ${under('persistence', 'storageClass size sizeLimit medium annotations labels path subPath')}`),
+    "the chart's policy always admits its own pods and DNS, and other rules only add to it": 'networkPolicy',
+    'the chart sets TLS alike on all nodes, and certificates are assumed valid': 'tls',
+    'the Service still leads to the ready pods': 'sentinel.service',
+    'it has an effect only with a switch that is reported': `diagnosticMode useExternalDNS auth.acl replica.autoscaling
+      sentinel.externalAccess sentinel.masterService ${ofBoth('externalMaster')}`,
+  },
+  'not-checked': {
+    'the parent chart may not install this one': 'enabled',
+    'ACL users and permissions are not simulated': 'auth.acl.enabled auth.acl.sentinel',
+    'the simulated nodes announce their hostnames within the cluster':
+      'sentinel.externalAccess.enabled useExternalDNS.enabled sentinel.service.type',
+    'the Service that follows the master is not simulated; clients ask the Sentinels':
+      'sentinel.masterService.enabled sentinel.service.createMaster',
+    'autoscaling may remove or restart pods': under('replica.autoscaling', 'enabled hpa.enabled vpa.enabled'),
+    'only applications with the client label can connect': 'networkPolicy.allowExternal',
+    'the containers may not start, or not be able to write to their volumes': `replica.podSecurityContext.enabled ${ofBoth('containerSecurityContext.runAsUser')}`,
+    'all pods would share one volume': 'replica.persistence.existingClaim',
+    'only the output of helm template shows its effect': `extraDeploy existingConfigmap diagnosticMode.enabled
+      sentinel.service.ports sentinel.automateClusterRecovery sentinel.extraPodSpec
+      ${under('replica', 'initContainers sidecars hostAliases dnsPolicy dnsConfig updateStrategy.rollingUpdate.maxUnavailable')}
+      ${ofBoth('externalMaster.enabled command args preExecCmds extraEnvVars extraEnvVarsCM extraEnvVarsSecret extraVolumeMounts')}
+      ${ofBoth('lifecycleHooks customStartupProbe customLivenessProbe customReadinessProbe')}`,
+  },
+});
+
+const HARMLESS_KIND =
+  /^(?:(?:Service|Pod)Monitor|PrometheusRule|ConfigMap|(?:External|Sealed)?Secret|Certificate)$/;
+
+interface ChangedValue {
+  readonly path: string;
+  readonly value: YamlNode;
+  readonly byDefault: YamlNode | undefined;
+}
+
+function changedValues(value: YamlNode, byDefault: YamlNode | undefined, path = ''): ChangedValue[] {
+  if (value.kind === 'mapping' && (byDefault?.kind ?? 'mapping') === 'mapping')
+    return entriesOf(value).flatMap(([key, entry]) =>
+      changedValues(entry.value, child(byDefault, key), path === '' ? key : `${path}.${key}`),
+    );
+  const [given, usual] = [value, byDefault].map((node) => isSet(node) && JSON.stringify(toPlain(node!)));
+  return given === usual ? [] : [{ path, value, byDefault }];
+}
+
+/** @throws InputError if the values delete a mapping in which the templates look up a key. */
+export function rejectDeletedSections({ given, defaults, chart }: ChartValues, problems: Problems): void {
+  for (const { path, value, byDefault } of changedValues(given, defaults))
+    if (byDefault?.kind === 'mapping' && !/\.(?:pdb|updateStrategy)$/.test(path))
+      addError(problems, value.at, `this deletes all defaults of ${path}, which the chart's templates need`, {
+        hint: `remove the key, or run ${renderCommand(value.at.file, `bitnami/${chart.product}`)}`,
+        rule: UNSUPPORTED_RULE,
+      });
+  throwIfErrors(problems);
+}
+
+/** The reason that the table cannot give, because it depends on the value. Null if the value is harmless. */
+function whyByValue(
+  values: ChartValues,
+  { path, value, byDefault }: ChangedValue,
+): string | null | undefined {
+  const text = textOf(value);
+  const isSwitch = byDefault?.kind === 'scalar' && typeof byDefault.value === 'boolean';
+  const hasOtherType = isSwitch
+    ? typeof toPlain(value) !== 'boolean'
+    : byDefault && byDefault.kind !== value.kind;
+  if (hasOtherType && !isNull(value)) return 'the chart expects another type, so Helm may refuse it';
+  if (/^replica\.(?:affinity|nodeSelector|tolerations)$/.test(path) && text !== '')
+    return 'Helm templates are not rendered';
+  if (
+    /onfiguration$/.test(path) &&
+    (value.kind === 'list' ||
+      (isOn(values, 'tls.enabled') && /^\s*(?:tls-(?:port|replication|ca-)|port )/m.test(text)))
+  )
+    return 'only the output of helm template shows its effect';
+  if (
+    /^(?:sentinel\.)?image\.repository$/.test(path) &&
+    /^(?:library\/|valkey\/)?(?:redis|valkey)$/.test(text)
+  )
+    return "the chart's scripts need Bitnami's image";
+  const isHarmless =
+    (path === 'extraDeploy' &&
+      itemsOf(value).every((each) => HARMLESS_KIND.test(childText(each, 'kind') ?? ''))) ||
+    (path.endsWith('.extraEnvVars') && itemsOf(value).every((each) => childText(each, 'name') === 'TZ')) ||
+    (path.endsWith('.runAsUser') && text !== '0') ||
+    (path.startsWith('networkPolicy.') && !isOn(values, 'networkPolicy.enabled'));
+  return isHarmless ? null : undefined;
+}
+
+export function reportUnsimulatedValues(values: ChartValues, problems: Problems): void {
+  const { chart, given, defaults } = values;
+  const reported = new Set<string>();
+  for (const changed of changedValues(given, defaults)) {
+    const leadsThere = (key: string) => `${changed.path}.`.startsWith(`${keyIn(chart, key)}.`);
+    // The chart ignores other keys, which get a warning of their own.
+    if (!TOP_LEVEL_KEYS.some(leadsThere)) continue;
+    const [key = changed.path] = [...VALUE_COVERAGE.keys()]
+      .filter(leadsThere)
+      .sort((a, b) => b.length - a.length);
+    const own = whyByValue(values, changed);
+    const reason = own === undefined ? whyNotChecked(VALUE_COVERAGE, key) : own;
+    const name = own ? changed.path : keyIn(chart, key);
+    if (reason === null || reported.has(name)) continue;
+    reported.add(name);
+    addNotChecked(problems, changed.value.at, name, `${name}: ${reason}`);
+  }
+}
