@@ -43,8 +43,6 @@ export type DiagnosticCode =
   | 'monitors-nothing'
   /** The node is simulated as down, so the deployment still loads. For `check` it is an error. */
   | 'never-starts'
-  /** The deployment was loaded without a part of a script that may change it. */
-  | 'script-not-simulated'
   /** An IP address that no node has. It may belong to a host outside the files. */
   | 'unknown-address';
 
