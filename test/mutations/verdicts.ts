@@ -10,6 +10,9 @@ import { prepare } from '../../src/input/load/prepare.ts';
 import { parseArguments } from '../../src/ui/cli/arguments/parseArguments.ts';
 import { evaluateProperties } from '../../src/ui/cli/evaluateProperties.ts';
 import { buildSearchPlan } from '../../src/ui/cli/testPlan.ts';
+import { runCli } from '../support/cli.ts';
+import { onlyFaultsArgs } from '../support/fewFaults.ts';
+import { writeFiles } from '../support/inputFiles.ts';
 
 /** The default plan of `test`, up to its first failure. Aborting the search also skips the shrinking. */
 export async function verdictOfTest(path: string, flags: string[] = []) {
@@ -65,4 +68,15 @@ export function isRepairedByFix(path: string): boolean {
   if (applyFixes(findings.filter(isError)).length === 0) return false;
   for (const { file, bytes } of applyFixes(findings)) writeFileSync(file, bytes);
   return errorsOfCheck(path).length === 0;
+}
+
+/** The verdicts of `survive`, and of a study whose requirement is easy to meet. */
+export async function otherVerdictsOf(path: string): Promise<string[]> {
+  const study = ['--vary', 'hz=10', '--require', 'lostWrites atMost 1000000 a year', '--runs', '20', '--workers', '1'];
+  const results = [
+    await runCli(['survive', path, '--runs', '1', '--json']),
+    await runCli(['explore', path, ...study, ...onlyFaultsArgs('crash'), '--out', writeFiles({}), '--json']),
+  ];
+  // Both refuse a deployment in which no write succeeds.
+  return results.map(({ status, out, err }) => (status === 2 && /write/.test(err) ? 'refused' : JSON.parse(out).verdict));
 }

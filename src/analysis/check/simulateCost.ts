@@ -238,7 +238,7 @@ class CostSimulator {
     };
     const experiment = new Experiment(prepareScenario(scenario), seed);
     const { simulation } = experiment;
-    if (endsWhenHealthy) runUntilHealthy(experiment, scenario.clients[0]!, context.master);
+    if (endsWhenHealthy) runUntilHealthy(experiment, scenario.clients[0]!);
     else if (isDecided !== undefined)
       experiment.runUntil({
         stepUs: DECISION_STEP_US,

@@ -70,10 +70,10 @@ const FAULTS: readonly (readonly [EverydayFault['kind'], (target: Target) => Fau
   ['delete-pod', podDeletion],
 ];
 
-function simulateFault(scenario: Scenario, master: string, seed: number, corner: Corner | null): EverydayRun {
+function simulateFault(scenario: Scenario, seed: number, corner: Corner | null): EverydayRun {
   const deployment = inCorner(scenario.deployment, corner);
   const experiment = new Experiment(prepareScenario({ ...scenario, deployment }), seed);
-  const isWriting = runUntilHealthy(experiment, scenario.clients[0]!, master);
+  const isWriting = runUntilHealthy(experiment, scenario.clients[0]!);
   const run = experiment.simulation.document();
   const scriptAssumptions = scriptAssumptionsOf(experiment.simulation.cluster.world);
   const [promotion] = promotionsOf(run);
@@ -86,7 +86,7 @@ function simulateFault(scenario: Scenario, master: string, seed: number, corner:
     splitBrainMs: splitBrainMs(run),
     hasLostData: hasLostEarlierWrites(run.clients, 0),
     isWriting,
-    problem: describeUnhealthyState(run, scenario.deployment),
+    problem: describeUnhealthyState(experiment.simulation.said, scenario.deployment),
     durationMs: run.durationMs,
     ...(scriptAssumptions.length > 0 && { scriptAssumptions }),
   };
@@ -110,9 +110,9 @@ export function simulateEverydayFaults(
       };
       const runs = [
         ...Array.from({ length: EVERYDAY_FAULT_RUNS }, (_, index) =>
-          simulateFault(faulty, master, seed + index, null),
+          simulateFault(faulty, seed + index, null),
         ),
-        ...cornersOf(deployment).map((corner) => simulateFault(faulty, master, seed, corner)),
+        ...cornersOf(deployment).map((corner) => simulateFault(faulty, seed, corner)),
       ];
       return { kind, master, runs, isLossAllowed: allowsDataLoss(deployment) };
     }),

@@ -4,6 +4,7 @@
  */
 
 import type { TimingDependence } from '../../domain/deployment/timingCorners.ts';
+import { upperBoundOf } from '../../domain/verdict/propertyVerdict.ts';
 import { decideVerdict, type KnownFailure, type Verdict } from '../../domain/verdict/verdict.ts';
 import { Workers } from '../../experiment/pool/workers.ts';
 import { limitOf } from '../../experiment/requirements/evaluateRequirement.ts';
@@ -92,7 +93,7 @@ function shrinkTasks(
     index == null ? [] : [{ do: 'shrink' as const, index, checkIndex, minValue, tries: MAX_SHRINK_ATTEMPTS }];
   // Single faults are all equally small, so a threshold gets the run that exceeds it the most.
   const exceedsLimit =
-    requirement !== null && worst !== null && worst.value > limitOf(requirement.expectation)!;
+    requirement !== null && worst !== null && upperBoundOf(worst) > limitOf(requirement.expectation)!;
   if (isSingle && verdict === 'falsified' && exceedsLimit) return task(worst.index);
   if (tally.smallest !== null) return task(tally.smallest.index);
   if (requirement === null) return worst === null || worst.value === 0 ? [] : task(worst.index, worst.value);
@@ -109,7 +110,7 @@ function checkResultOf(check: Check, tallies: Tallies, checkIndex: number): Chec
   const ranked = percentile === null ? null : tallies.percentile(checkIndex, percentile);
   const measured = { median: tallies.percentile(checkIndex, 50), worst: tallies.percentile(checkIndex, 100) };
   const limit = check.requirement === null ? null : limitOf(check.requirement.expectation);
-  const exceeds = ranked !== null && limit !== null && ranked.value > limit;
+  const exceeds = ranked !== null && limit !== null && upperBoundOf(ranked) > limit;
   if (tally.violations > 0 || exceeds)
     return { check, tally, atPercentile: ranked, ...measured, verdict: 'falsified' };
   return {

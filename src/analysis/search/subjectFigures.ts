@@ -2,6 +2,7 @@
 
 import { countElections } from '../../domain/metrics/elections.ts';
 import { phasesOf } from '../../domain/metrics/failoverPhases.ts';
+import { isLossGrowing } from '../../domain/metrics/growingLoss.ts';
 import { failoverTimeMs, promotionsOf, sumByName } from '../../domain/metrics/runMetrics.ts';
 import { mayBeFault } from '../../domain/runResult/actions/classifyActions.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
@@ -33,6 +34,8 @@ export interface SubjectFigures {
   readonly refusalMs: Span;
   /** The durations of the partitions throughout which a replaced master accepted writes. */
   readonly unrefusedMs: Span;
+  /** True if a longer partition would have lost more writes in some run. */
+  readonly isLossGrowing: boolean;
 }
 
 export const NO_FIGURES: SubjectFigures = {
@@ -44,6 +47,7 @@ export const NO_FIGURES: SubjectFigures = {
   promotionMs: null,
   refusalMs: null,
   unrefusedMs: null,
+  isLossGrowing: false,
 };
 
 const spanOf = (values: readonly number[]): Span =>
@@ -86,6 +90,7 @@ export function subjectFiguresOf(run: RunDocument, scenario: Scenario): SubjectF
     splitVotes: split,
     detectionMs: spanOf(phases.flatMap(({ name, ms }) => (name === 'detect' ? ms : []))),
     promotionMs: spanOf(failovers.map((failover) => failoverTimeMs(failover, run))),
+    isLossGrowing: isLossGrowing(run, scenario.deployment),
     ...partitionFigures(run, scenario),
   };
 }
@@ -101,5 +106,6 @@ export function addFigures(a: SubjectFigures, b: SubjectFigures): SubjectFigures
     promotionMs: join(a.promotionMs, b.promotionMs),
     refusalMs: join(a.refusalMs, b.refusalMs),
     unrefusedMs: join(a.unrefusedMs, b.unrefusedMs),
+    isLossGrowing: a.isLossGrowing || b.isLossGrowing,
   };
 }

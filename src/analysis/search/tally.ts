@@ -4,6 +4,7 @@
 
 import { quantile } from '../../domain/metrics/quantile.ts';
 import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
+import { upperBoundOf } from '../../domain/verdict/propertyVerdict.ts';
 import { addFigures, NO_FIGURES, type SubjectFigures } from './subjectFigures.ts';
 
 export interface RunOutcome {
@@ -36,7 +37,7 @@ interface ClosestToLimit {
   readonly roomMs: number;
 }
 
-interface Measurement {
+interface Measurement extends Pick<PropertyVerdict, 'isOpen'> {
   readonly value: number;
   readonly index: number;
   readonly faults: number;
@@ -55,7 +56,7 @@ export interface CheckTally {
   readonly tightest: ClosestToLimit | null;
 }
 
-export interface RankedValue {
+export interface RankedValue extends Pick<PropertyVerdict, 'isOpen'> {
   readonly value: number;
   /** The index of the run in which `value` was measured. */
   readonly index: number;
@@ -97,9 +98,10 @@ export class Tallies {
     this.#simulatedMs += outcome.simulatedMs;
     outcome.verdicts.forEach((verdict, checkIndex) => {
       this.#tallies[checkIndex] = addVerdict(this.#tallies[checkIndex]!, outcome, verdict);
-      const { value } = verdict;
+      const { value, isOpen } = verdict;
       const { index, faults } = outcome;
-      if (value !== undefined) this.#values[checkIndex]!.push({ value, index, faults });
+      if (value !== undefined)
+        this.#values[checkIndex]!.push({ value, index, faults, ...(isOpen && { isOpen }) });
     });
   }
 
@@ -114,11 +116,13 @@ export class Tallies {
 
   /** The nearest-rank percentile of the measured values. Null if there are none. */
   percentile(checkIndex: number, percent: number): RankedValue | null {
-    const values = [...this.#values[checkIndex]!].sort((a, b) =>
-      a.value === b.value ? a.index - b.index : a.value < b.value ? -1 : 1,
+    const values = [...this.#values[checkIndex]!].sort(
+      (a, b) => upperBoundOf(a) - upperBoundOf(b) || a.value - b.value || a.index - b.index,
     );
     const ranked = quantile(values, percent);
-    return ranked === undefined ? null : { value: ranked.value, index: ranked.index, of: values.length };
+    if (ranked === undefined) return null;
+    const { faults: _, ...measured } = ranked;
+    return { ...measured, of: values.length };
   }
 
   /**
@@ -128,7 +132,7 @@ export class Tallies {
   smallestBeyond(checkIndex: number, limit: number): number | null {
     let best: Measurement | null = null;
     for (const each of this.#values[checkIndex]!) {
-      if (each.value > limit && (best === null || isSmaller(each, best))) best = each;
+      if (upperBoundOf(each) > limit && (best === null || isSmaller(each, best))) best = each;
     }
     return best?.index ?? null;
   }

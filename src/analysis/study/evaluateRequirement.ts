@@ -1,6 +1,8 @@
 /** Decides from the runs so far whether a variant meets a requirement. */
+
 import { quantile, quantileBounds } from '../../domain/metrics/quantile.ts';
 import { limitOf } from '../../experiment/requirements/evaluateRequirement.ts';
+import { MANUAL_RECOVERY_MS } from '../../experiment/runner/measureFault.ts';
 import type { YearFigure } from '../../experiment/runner/outcome.ts';
 import type { Metric, Sample } from './sample.ts';
 import type { StudyRequirement } from './studyDefinition.ts';
@@ -31,11 +33,12 @@ function compareToLimit({ low, high }: Estimate, limit: number): RequirementVerd
 }
 
 /**
- * The value that the requirement limits, for each simulated master crash. A failover that never happened
- * takes `Number.MAX_VALUE` ms.
+ * The value that the requirement limits, for each simulated master crash. A failover that never happened,
+ * or an outage that only manual recovery ends, takes `Number.MAX_VALUE` ms.
  */
 function valuesOf({ expectation }: StudyRequirement, sample: Sample): readonly number[] {
-  if (expectation.kind === 'downtime') return sample.downtimes;
+  if (expectation.kind === 'downtime')
+    return sample.downtimes.map((ms) => (ms < MANUAL_RECOVERY_MS ? ms : Number.MAX_VALUE));
   if (expectation.kind === 'lostWrites') return sample.lostWrites;
   return sample.failovers.map((ms) => ms ?? Number.MAX_VALUE);
 }

@@ -177,7 +177,7 @@ function shortfallOf(stats: StudyStatistics, candidate: Candidate) {
       : [];
   });
   const texts = missed.map(({ text, kind, limit, value }) => {
-    if (value === Number.MAX_VALUE) return `“${text}” because no failover happens`;
+    if (value === Number.MAX_VALUE) return `“${text}” because the cluster does not recover by itself`;
     const isCount = kind !== 'downtime' && kind !== 'failover';
     return `“${text}” by ${(isCount ? formatYearlyCount : formatYearlyDuration)(value - limit)}`;
   });

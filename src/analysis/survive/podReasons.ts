@@ -1,9 +1,10 @@
 /** Says why pods do not survive a failure, where the numbers of surviving nodes do not explain it. */
+
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { measureFault, replayTimelineOf } from '../../experiment/runner/measureFault.ts';
 import { describeUnhealthyState } from '../../simulation/run/finalState.ts';
-import { simulate } from '../../simulation/run/simulate.ts';
+import { simulateLazily } from '../../simulation/run/simulate.ts';
 import { failureInjectionOf } from './failures.ts';
 import type { SurvivalRow } from './survivalRows.ts';
 
@@ -19,7 +20,7 @@ export function explainPodFailure(
   const injections = [failureInjectionOf(failures[0]!, deployment)];
   for (let seed = firstSeed; seed < firstSeed + runs; seed++) {
     if (!measureFault(base, injections, seed).isStuck) continue;
-    const { document } = simulate(
+    const { document } = simulateLazily(
       prepareScenario({ ...base, ...replayTimelineOf(base, injections, seed) }),
       seed,
     );

@@ -186,8 +186,8 @@ export function reportUncheckedSentinelLines(
   for (const [key, { at, words }] of lines) {
     const isOwn = words[0]!.text.toLowerCase() === 'sentinel';
     const name = isOwn ? words[1]!.text.toLowerCase() : key.split(' ')[0]!;
-    // This form names a command of the servers, which is simulated.
-    if (isOwn && name === 'rename-command') continue;
+    // `sentinel rename-command` names a command of the servers, which is simulated.
+    if (name === 'rename-command' && (isOwn || ADMIN_COMMAND.test(words[1]!.text))) continue;
     const why =
       isOwn || SENTINEL_DIRECTIVE_COVERAGE.has(name)
         ? whyNotChecked(SENTINEL_DIRECTIVE_COVERAGE, name)

@@ -147,6 +147,8 @@ const TABLES = {
   acl: tableOf(NEWER_COMMANDS),
 };
 
+export const VERSIONED_DIRECTIVES: readonly string[] = [...TABLES['redis.conf'].keys()];
+
 /** Matches the directives of the modules bundled with Redis 8. */
 const MODULE_DIRECTIVE = /^(search|ts|bf|cf)-/;
 

@@ -94,6 +94,11 @@ export function downtimeMs(clients: readonly Pick<RunClient, 'gaps'>[]): number 
   return longestOutageMs.wholeGap(gapsOfAll(clients));
 }
 
+/** True if an outage had not ended when the run did. The downtime then meets no upper limit. */
+export function hasOpenOutage(clients: readonly Pick<RunClient, 'hasOpenOutage'>[]): boolean {
+  return clients.some((client) => client.hasOpenOutage);
+}
+
 /** True if no server ever acknowledged a write of the client or sent it data. */
 export function isNeverServed({ acked, received }: RunClient): boolean {
   return acked === 0 && (received?.count ?? 0) === 0;

@@ -89,6 +89,8 @@ export function measureClient(
   const { zeroUs } = times;
   const gaps = writes ? writeGapsOf(ackedAtUs, refused, times) : [];
   const firstAckAt = ackedAtUs.length === 0 ? null : toMs(ackedAtUs[0]! - zeroUs);
+  // The wait between two writes of a slow client is no outage.
+  const hasOpenOutage = writes && times.endUs - (ackedAtUs.at(-1) ?? times.startUs) > writeUs + MIN_GAP_US;
   return {
     name,
     acked: ackedAtUs.length,
@@ -97,6 +99,7 @@ export function measureClient(
       refused.map(({ kind, firstUs, lastUs }) => [kind, [toMs(firstUs - zeroUs), toMs(lastUs - zeroUs)]]),
     ),
     gaps,
+    ...(hasOpenOutage && { hasOpenOutage }),
     ...(gaps[0]?.[1] === firstAckAt && { firstAckAt }),
     lost,
     ...(task.command === 'RPUSH' || task.command === 'PUBLISH'

@@ -96,6 +96,8 @@ export interface RunClient {
   readonly refusedAt: Readonly<Record<string, readonly [number, number]>>;
   /** Periods of over 300 ms without an acknowledged write. */
   readonly gaps: readonly (readonly [number, number])[];
+  /** Set if writes had not resumed when the run ended, so that the last gap is only a lower bound. */
+  readonly hasOpenOutage?: true;
   /** When the first write was acknowledged. Only set if the first gap precedes it. */
   readonly firstAckAt?: number;
   /**

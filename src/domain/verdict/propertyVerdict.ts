@@ -13,4 +13,11 @@ export interface PropertyVerdict {
   };
   /** The measured value, used to compute percentiles and to find the worst run. */
   readonly value?: number;
+  /** Set if `value` is that of an outage that has not ended. */
+  readonly isOpen?: true;
+}
+
+/** The value to compare with an upper limit. */
+export function upperBoundOf({ value = 0, isOpen }: Pick<PropertyVerdict, 'value' | 'isOpen'>): number {
+  return isOpen ? Number.POSITIVE_INFINITY : value;
 }

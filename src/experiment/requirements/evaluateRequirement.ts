@@ -1,7 +1,7 @@
 /** Evaluates a requirement on one run. */
 
 import { failoverTimeMs, lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
-import { downtimeMs } from '../../domain/metrics/writeOutage.ts';
+import { downtimeMs, hasOpenOutage } from '../../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { Expectation } from '../../domain/scenario/scenario.ts';
 import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
@@ -83,7 +83,9 @@ export function evaluateRequirement(
   const { held, observed, needs } = run.expectations[index]!;
   if ((!held && needs !== undefined) || !isDecidable(expectation, run))
     return { violation: null, witnessed: false };
-  const value = limitOf(expectation) === null ? {} : { value: measure(expectation, run) };
+  const isOpen = expectation.kind === 'downtime' && hasOpenOutage(clientsOf(run, expectation.client));
+  const value =
+    limitOf(expectation) === null ? {} : { value: measure(expectation, run), ...(isOpen && { isOpen }) };
   if (percentile !== null) return { violation: null, witnessed: true, ...value };
   return { violation: held ? null : `observed ${observed}`, witnessed: true, ...value };
 }

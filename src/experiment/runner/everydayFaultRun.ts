@@ -22,14 +22,14 @@ export function everydayFaultMs(fault: Fault, deployment: Deployment): number {
 }
 
 /** Runs until the cluster has recovered, or to the end. Returns whether the client can write. */
-export function runUntilHealthy(experiment: Experiment, client: ClientPlan, master: string): boolean {
+export function runUntilHealthy(experiment: Experiment, client: ClientPlan): boolean {
   const { cluster } = experiment.simulation;
   const isWriting = () =>
     writeRecordsOf(cluster, client).some((record) => hasRecentAck(cluster, record, SECOND_US));
   experiment.runUntil({
     fromUs: SECOND_US,
     stepUs: SECOND_US,
-    stopWhen: () => isWriting() && isHealthy(cluster, master),
+    stopWhen: () => isWriting() && isHealthy(cluster),
   });
   return isWriting();
 }

@@ -4,7 +4,7 @@ import { S_DOWN } from '../../../models/sentinel/flags.ts';
 import type { Deployment, RedisNode } from '../../domain/deployment/deployment.ts';
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
-import { describeUnhealthyState } from '../../simulation/run/finalState.ts';
+import { isHealthy } from '../../simulation/run/clusterHealth.ts';
 import type { MasterGroup } from '../../simulation/run/masterGroups.ts';
 import { currentMaster, runningSentinels } from '../../simulation/run/nodeRoles.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
@@ -52,12 +52,12 @@ function suspectsAnyNode({ cluster }: Simulation): boolean {
   );
 }
 
-function runUntilRecovered(experiment: Experiment, deployment: Deployment): number | null {
+function runUntilRecovered(experiment: Experiment): number | null {
   const { simulation } = experiment;
   let unhealthyUs = simulation.nowUs;
   const stopWhen = () => {
     const isInTilt = runningSentinels(simulation.cluster).some(({ state }) => state.tilt);
-    if (!isInTilt && describeUnhealthyState(simulation.said, deployment) === null)
+    if (!isInTilt && isHealthy(simulation.cluster))
       return (
         (isSteady(simulation) && !suspectsAnyNode(simulation)) || simulation.nowUs - unhealthyUs >= HEALTHY_US
       );
@@ -93,7 +93,7 @@ function attemptFailover(
   if (promoted === null || promoted === group.master)
     return { seed, timeline, promoted: null, recoveredUs: null };
   if (known.includes(promoted)) return null;
-  const recoveredUs = runUntilRecovered(experiment, deployment);
+  const recoveredUs = runUntilRecovered(experiment);
   const isStillMaster = currentMaster(simulation.cluster, group.name) === promoted;
   return { seed, timeline, promoted, recoveredUs: isStillMaster ? recoveredUs : null };
 }

@@ -354,7 +354,7 @@ class FaultMeasurement {
   }
 
   #isRecovered(): boolean {
-    return this.#isWriting() && isHealthy(this.#simulation.cluster, this.#master);
+    return this.#isWriting() && isHealthy(this.#simulation.cluster);
   }
 
   #computeOutcome(isRecovered: boolean): Outcome {

@@ -17,7 +17,6 @@ import { kubeletOf } from '../../simulation/kubernetes/kubelet.ts';
 import { writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
 import type { Cluster } from '../../simulation/run/cluster.ts';
 import { isHealthy } from '../../simulation/run/clusterHealth.ts';
-import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import {
   masterForClient,
   processOf,
@@ -74,7 +73,7 @@ function areNodesSteady({ cluster }: Simulation): boolean {
 /** Probes never rest, and the Sentinels may keep former addresses for ever, so pods need another test. */
 function arePodsSteady({ cluster }: Simulation): boolean {
   return (
-    isHealthy(cluster, firstMaster(cluster.scenario.deployment)) &&
+    isHealthy(cluster) &&
     runningRedis(cluster).every(({ name, state }) => !hasDeadLink(cluster, name, state)) &&
     !hasDelayedData(cluster.world.state) &&
     kubeletOf(cluster.world)!

@@ -37,7 +37,7 @@ export function podStatusOf(context: KubernetesContext, pod: PodPlan): PodStatus
     address:
       phase === 'started' && isAddressReported ? context.world.state.machines[pod.machine]!.address : null,
     host: phase === 'pending' ? null : host,
-    isOutdated,
+    isOutdated: isOutdated && pod.workload.updateStrategy !== 'OnDelete',
   };
 }
 

@@ -8,7 +8,7 @@ import { hasLostEarlierWrites, STORED_AFTER_MS } from '../../domain/metrics/earl
 import { countElections } from '../../domain/metrics/elections.ts';
 import { lostWritesOf } from '../../domain/metrics/runMetrics.ts';
 import { splitBrainMs } from '../../domain/metrics/splitBrain.ts';
-import { downtimeMs } from '../../domain/metrics/writeOutage.ts';
+import { downtimeMs, hasOpenOutage } from '../../domain/metrics/writeOutage.ts';
 import { isRepair } from '../../domain/runResult/actions/classifyActions.ts';
 import { parseSwitch } from '../../domain/runResult/eventPayloads.ts';
 import type { RunAction, RunClient, RunDocument } from '../../domain/runResult/runDocument.ts';
@@ -170,6 +170,7 @@ function checkFailover(facts: RunFacts): PropertyVerdict {
     violation: isFailoverMissing ? `no failover happens: ${outageText(outage, facts)}` : null,
     witnessed: true,
     value,
+    ...(hasOpenOutage(writers) && { isOpen: true }),
   };
 }
 

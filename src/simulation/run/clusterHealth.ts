@@ -1,34 +1,18 @@
-/** Checks whether a simulated cluster is healthy. */
+/** The one definition of a healthy cluster, which decides for every command whether it has recovered. */
 
-import { FAILOVER_IN_PROGRESS, S_DOWN } from '../../../models/sentinel/flags.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import type { FinalView } from '../../domain/runResult/runDocument.ts';
 import { kubeletOf } from '../kubernetes/kubelet.ts';
 import type { Cluster } from './cluster.ts';
-import { namesOutOfSync } from './clusterStartup.ts';
-import { masterReportedBy, runningRedis, runningSentinels, singleMaster } from './nodeRoles.ts';
+import type { MasterGroup } from './masterGroups.ts';
+import { configuredMastersOf, isChainedReplica } from './masterGroups.ts';
+import { runningRedis, runningSentinels } from './nodeRoles.ts';
+import { finalViews } from './nodeViews.ts';
 
 /** True if any running Sentinel has this flag on one of its masters. */
 export function hasMasterFlag(cluster: Cluster, flag: number): boolean {
   return runningSentinels(cluster).some(({ state }) =>
     state.masterIds.some((id) => (state.instances[id]!.flags & flag) !== 0),
-  );
-}
-
-/**
- * True if all nodes run and are in sync, no failover is in progress, and the group of `server` has exactly
- * one master, which all Sentinels report.
- */
-export function isHealthy(cluster: Cluster, server: string): boolean {
-  const { redis, sentinels } = cluster.scenario.deployment;
-  const master = singleMaster(cluster, server);
-  const running = runningSentinels(cluster);
-  return (
-    master !== null &&
-    runningRedis(cluster).length === redis.length &&
-    running.length === sentinels.length &&
-    running.every((sentinel) => masterReportedBy(cluster, sentinel) === master) &&
-    namesOutOfSync(cluster).length === 0 &&
-    !hasMasterFlag(cluster, FAILOVER_IN_PROGRESS) &&
-    arePodsSettled(cluster)
   );
 }
 
@@ -38,12 +22,107 @@ export function hasStartingPod({ world }: Cluster): boolean {
   return pods.some(({ status }) => !['Running', 'Pending', 'Terminating'].includes(status));
 }
 
-/** False while a pod is about to be replaced, or a Sentinel knows the master at a former address of its pod. */
-function arePodsSettled(cluster: Cluster): boolean {
-  const pods = kubeletOf(cluster.world)?.podStatuses();
-  if (pods === undefined) return true;
-  return (
-    pods.every(({ status, isOutdated }) => status !== 'Terminating' && !isOutdated) &&
-    !hasMasterFlag(cluster, S_DOWN)
+export interface HealthProblem {
+  readonly code:
+    | 'not-running'
+    | 'master-count'
+    | 'loading'
+    | 'out-of-sync'
+    /** `nodes` has the replica, and then the replica that it follows. */
+    | 'follows-replica'
+    | 'wrong-master'
+    | 'stale-address'
+    | 'failover-in-progress'
+    | 'outdated-pods'
+    | 'terminating-pods';
+  readonly nodes: readonly string[];
+}
+
+export interface ClusterState {
+  readonly final: readonly FinalView[];
+  /** Absent from a stored run result or a recording. */
+  readonly unfinished?: readonly HealthProblem[];
+}
+
+const problemWith = (code: HealthProblem['code'], nodes: readonly string[]): HealthProblem[] =>
+  nodes.length === 0 ? [] : [{ code, nodes }];
+
+/** The work in progress that the views of the nodes do not show. */
+export function unfinishedWorkOf(cluster: Cluster): HealthProblem[] {
+  const pods = kubeletOf(cluster.world)?.podStatuses() ?? [];
+  return [
+    ...problemWith(
+      'loading',
+      runningRedis(cluster).flatMap(({ name, state }) => (state.load === null ? [] : name)),
+    ),
+    ...problemWith(
+      'outdated-pods',
+      pods.flatMap(({ name, isOutdated }) => (isOutdated ? name : [])),
+    ),
+    ...problemWith(
+      'terminating-pods',
+      pods.flatMap(({ name, status }) => (status === 'Terminating' ? name : [])),
+    ),
+  ];
+}
+
+const namesOf = (views: readonly FinalView[]): string[] => [...new Set(views.map(({ node }) => node))];
+
+/** Only the first problem, because the later ones follow from it. */
+function roleProblemOf(
+  views: readonly FinalView[],
+  masterCount: number,
+  deployment: Deployment,
+): HealthProblem[] {
+  const servers = views.filter((view) => 'link' in view);
+  const masters = namesOf(servers.filter(({ role }) => role === 'master'));
+  if (masters.length !== masterCount) return [{ code: 'master-count', nodes: masters }];
+  const replicas = servers.filter(({ role }) => role === 'replica');
+  const stray = replicas.find(
+    ({ node, master }) =>
+      replicas.some((each) => each.node === master) && !isChainedReplica(deployment, node),
   );
+  const sentinels = views.filter((view) => 'configEpoch' in view);
+  const withFlag = (flag: string) => namesOf(sentinels.filter(({ flags }) => flags.includes(flag)));
+  return [
+    ...problemWith('out-of-sync', namesOf(replicas.filter(({ link }) => link !== 'up'))),
+    ...problemWith('follows-replica', stray === undefined ? [] : [stray.node, stray.master!]),
+    ...problemWith(
+      'wrong-master',
+      namesOf(sentinels.filter(({ master }) => !masters.includes(master ?? ''))),
+    ),
+    // A Sentinel can name the right pod at an address that the pod no longer has.
+    ...problemWith('stale-address', deployment.kubernetes === undefined ? [] : withFlag('s_down')),
+    ...problemWith('failover-in-progress', withFlag('failover_in_progress')),
+  ].slice(0, 1);
+}
+
+/**
+ * Empty if all nodes run, each group has one master that its replicas follow and its Sentinels report, and no failover
+ * or rolling update is in progress. With `group`, the nodes of other groups do not count.
+ */
+export function healthProblemsOf(
+  { final, unfinished = [] }: ClusterState,
+  deployment: Deployment,
+  group?: MasterGroup,
+): HealthProblem[] {
+  const isMember = (node: string) =>
+    group === undefined || group.servers.includes(node) || group.sentinels.includes(node);
+  const views = final.filter(
+    (view) =>
+      isMember(view.node) && (group === undefined || !('configEpoch' in view) || view.name === group.name),
+  );
+  return [
+    ...problemWith('not-running', namesOf(views.filter((view) => 'down' in view))),
+    ...roleProblemOf(views, group === undefined ? configuredMastersOf(deployment).length : 1, deployment),
+    ...unfinished.filter(({ nodes }) => nodes.some(isMember)),
+  ];
+}
+
+export function clusterStateOf(cluster: Cluster): ClusterState {
+  return { final: finalViews(cluster), unfinished: unfinishedWorkOf(cluster) };
+}
+
+export function isHealthy(cluster: Cluster): boolean {
+  return healthProblemsOf(clusterStateOf(cluster), cluster.scenario.deployment).length === 0;
 }

@@ -2,7 +2,7 @@
 
 import { lookUp } from '../../../models/lookUp.ts';
 import { failoverTimeMs, lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
-import { downtimeMs } from '../../domain/metrics/writeOutage.ts';
+import { downtimeMs, hasOpenOutage } from '../../domain/metrics/writeOutage.ts';
 import type { RunClient, RunDocument, RunEvent, RunExpectation } from '../../domain/runResult/runDocument.ts';
 import type { EventMatcher, Expectation, Scenario } from '../../domain/scenario/scenario.ts';
 import { nearestWord } from '../../util/parsing/typoSuggestion.ts';
@@ -85,7 +85,9 @@ function evaluate(expectation: Expectation, run: EvaluatedRun, scenario: Scenari
     }
     case 'downtime': {
       const clients = clientsOf(run, expectation.client);
-      return clients.some(isWriter) ? evaluateDuration(downtimeMs(clients), expectation) : NO_WRITER;
+      return clients.some(isWriter)
+        ? evaluateDuration(downtimeMs(clients), expectation, hasOpenOutage(clients))
+        : NO_WRITER;
     }
     case 'refused':
       return evaluateRefused(expectation, run);
@@ -121,22 +123,29 @@ interface SpanBounds {
   readonly atMostUs: number | null;
 }
 
-function evaluateDuration(ms: number, { atLeastUs, atMostUs }: SpanBounds): Evaluation {
-  return { held: isWithin(ms * 1000, atLeastUs, atMostUs), observed: seconds(ms) };
+function evaluateDuration(ms: number, { atLeastUs, atMostUs }: SpanBounds, isOpen = false): Evaluation {
+  const held = isWithin(ms * 1000, atLeastUs, atMostUs) && !(isOpen && atMostUs !== null);
+  return { held, observed: isOpen ? `over ${seconds(ms)}: writes have not resumed` : seconds(ms) };
 }
 
 function evaluateRefused(expectation: Expectation & { kind: 'refused' }, run: EvaluatedRun): Evaluation {
   const clients = clientsOf(run, expectation.client);
   if (!clients.some(hasSentRequests)) return NO_WRITER;
-  const spans = clients.flatMap(({ refusedAt }) => {
+  const spans = clients.flatMap(({ refusedAt, hasOpenOutage: isDown, gaps }) => {
     const at = lookUp(refusedAt, expectation.refusal) ?? lookUp(refusedAt, expectation.refusal.toUpperCase());
-    return at === undefined ? [] : [at[1] - at[0]];
+    if (at === undefined) return [];
+    const isLatest = Object.values(refusedAt).every(([, lastMs]) => lastMs <= at[1]);
+    return { ms: at[1] - at[0], isOpen: isDown === true && isLatest && at[1] > gaps.at(-1)![0] };
   });
   // The expectation limits how long clients got this error. If they never got it, it passes only if it has an
   // upper bound and no lower bound.
   if (spans.length === 0)
     return { held: expectation.atMostUs !== null && expectation.atLeastUs === null, observed: 'never' };
-  return evaluateDuration(Math.max(...spans), expectation);
+  return evaluateDuration(
+    Math.max(...spans.map(({ ms }) => ms)),
+    expectation,
+    spans.some(({ isOpen }) => isOpen),
+  );
 }
 
 /** Returns, in order, the events with this name and, if given, this node and message prefix. */

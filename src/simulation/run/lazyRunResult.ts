@@ -14,6 +14,8 @@ import { runtimeOf } from '../containers/containerRuntime.ts';
 import { isFormerAddress, nodeAt } from './addressResolution.ts';
 import { findClientLostWrites, writeRecordsOf } from './clientLostWrites.ts';
 import type { Cluster } from './cluster.ts';
+import type { HealthProblem } from './clusterHealth.ts';
+import { unfinishedWorkOf } from './clusterHealth.ts';
 import { evaluateExpectations } from './evaluateExpectations.ts';
 import { type NodeNaming, toRunEvents } from './eventRecorder.ts';
 import { processOf } from './nodeRoles.ts';
@@ -96,6 +98,11 @@ export class LazyDocument implements RunDocument {
   get final(): RunDocument['final'] {
     this.#final ??= finalViews(this.#context.cluster);
     return this.#final;
+  }
+
+  /** Not a part of the stored result. */
+  get unfinished(): readonly HealthProblem[] {
+    return unfinishedWorkOf(this.#context.cluster);
   }
 
   get expectations(): RunDocument['expectations'] {

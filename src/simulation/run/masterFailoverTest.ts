@@ -13,8 +13,10 @@ import type { RunDocument, RunFailover } from '../../domain/runResult/runDocumen
 import { formatExactMs, formatMs, pluralize } from '../../util/text/format.ts';
 import { SECOND_US } from '../../util/time.ts';
 import type { Cluster } from './cluster.ts';
+import { clusterStateOf, healthProblemsOf } from './clusterHealth.ts';
 import type { FailoverTestPlan } from './failoverTestPlans.ts';
 import type { MasterVerdict, StepVerdict } from './failoverTestVerdicts.ts';
+import { describeHealthProblem } from './finalState.ts';
 import {
   currentMaster,
   masterReportedBy,
@@ -222,14 +224,19 @@ export class MasterFailoverTest {
     const inSync = nodes.filter(({ state }) => redisView(state).link === 'up').length;
     const agree = this.#countSentinelsReporting(master);
     const replicas = servers.length - 1;
+    const [problem] = healthProblemsOf(
+      clusterStateOf(this.#cluster),
+      this.#cluster.scenario.deployment,
+      this.#plan.group,
+    );
+    const verdict = problem === undefined;
     if (!this.#isMonitored) {
-      const verdict = master !== null && inSync === replicas;
       return { text: `one master, ${pluralize(replicas, 'replica')} in sync`, verdict, detail: master ?? '' };
     }
     return {
       text: `one master, ${pluralize(replicas, 'replica')} in sync, ${pluralize(sentinels.length, 'Sentinel')} ${sentinels.length === 1 ? 'agrees' : 'agree'}`,
-      verdict: master !== null && inSync === replicas && agree === sentinels.length,
-      detail: `${master === null ? 'no single master' : master}, ${inSync} in sync, ${agree} agree`,
+      verdict,
+      detail: `${master === null ? 'no single master' : master}, ${inSync} in sync, ${agree} agree${verdict ? '' : `: ${describeHealthProblem(problem)}`}`,
     };
   }
 }

@@ -9,7 +9,7 @@ import { crash, type Fault, pause, wrongMasterauth } from '../../experiment/faul
 import type { DockerHost } from '../../experiment/host/dockerHost.ts';
 import { isHealthy } from '../../simulation/run/clusterHealth.ts';
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
-import { formatList, formatMs, formatNumber, formatRoughTime } from '../../util/text/format.ts';
+import { asLowerBound, formatList, formatMs, formatNumber, formatRoughTime } from '../../util/text/format.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap } from '../../util/text/wrap.ts';
 import { SECOND_US } from '../../util/time.ts';
 import type { Session } from './session.ts';
@@ -72,10 +72,13 @@ const DRILL_CASES: readonly DrillCase[] = [
 ];
 
 /** Returns the debrief rows for a client: its longest write outage and its lost writes. */
-function clientImpactRows({ name, gaps, lost }: RunClient): (readonly [string, string])[] {
+function clientImpactRows({ name, gaps, lost, hasOpenOutage }: RunClient): (readonly [string, string])[] {
   const longest = longestOutageMs.wholeGap(gaps);
   return [
-    ['Write downtime', `${longest === 0 ? 'none' : formatRoughTime(longest)} (client ${name})`],
+    [
+      'Write downtime',
+      `${longest === 0 ? 'none' : asLowerBound(formatRoughTime(longest), hasOpenOutage)} (client ${name})`,
+    ],
     ['Lost writes', formatNumber(lost?.count ?? 0)],
   ];
 }
@@ -106,11 +109,11 @@ export class Drill {
     }
     // A command takes effect a few milliseconds later. Until then the drill would count as solved.
     const latestUs = simulation.nowUs + SECOND_US;
-    while (isHealthy(simulation.cluster, master) && simulation.nowUs < latestUs && simulation.step());
+    while (isHealthy(simulation.cluster) && simulation.nowUs < latestUs && simulation.step());
   }
 
   isResolved({ host }: Session): boolean {
-    return isHealthy(host.runtime.simulation.cluster, this.#nodes.master);
+    return isHealthy(host.runtime.simulation.cluster);
   }
 
   /** Formats the debrief: the fault, its fix, the time taken and the impact on clients. */

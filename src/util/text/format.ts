@@ -46,6 +46,11 @@ export function formatDowntime(ms: number): string {
   return ms < 60_000 ? formatRoughTime(ms) : formatMs(ms);
 }
 
+/** Marks the duration of an outage that has not ended as a lower bound. */
+export function asLowerBound(duration: string, isOpen = false): string {
+  return isOpen ? `over ${duration}` : duration;
+}
+
 /** Formats a time range: `0.0 to 6.2 s`. */
 export function formatTimeRange(fromMs: number, toMs: number): string {
   return `${formatRoughTime(fromMs).slice(0, -2)} to ${formatRoughTime(toMs)}`;

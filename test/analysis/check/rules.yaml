@@ -467,3 +467,6 @@ rules:
   deprecated-directive:
     yes: ["r2/redis.conf: replicaof → slaveof"]
     no: ["r2/redis.conf: + # slaveof"]
+  not-checked:
+    yes: ["r2/redis.conf: + databases 4"]
+    no: ["r2/redis.conf: + databases 16"]

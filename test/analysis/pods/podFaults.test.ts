@@ -24,7 +24,7 @@ import { failoverTestScenario } from '../../../src/simulation/run/failoverTest.t
 import { failoverTestPlansOf } from '../../../src/simulation/run/failoverTestPlans.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { assumptionItems } from '../../../src/ui/report/footer.ts';
-import { everydayFailures } from '../../../src/ui/report/run/everydayFaultTexts.ts';
+import { everydayFailures } from '../../../src/analysis/verdict/podFailures.ts';
 import { faultSummary } from '../../../src/ui/report/search/faultSummary.ts';
 import type { Problems } from '../../../src/util/parsing/problems.ts';
 import { readYaml } from '../../../src/util/parsing/yamlTree.ts';

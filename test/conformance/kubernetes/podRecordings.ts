@@ -113,7 +113,7 @@ export function simulateFault(base: Scenario, fault: PodFault, seed: number): Fi
   const { simulation } = experiment;
   let unhealthyUs = 0;
   const isCalm = () => {
-    if (!isHealthy(simulation.cluster, master)) unhealthyUs = simulation.nowUs;
+    if (!isHealthy(simulation.cluster)) unhealthyUs = simulation.nowUs;
     return simulation.nowUs >= Math.max(minS * SECOND_US, unhealthyUs + CALM_S * SECOND_US);
   };
   experiment.runUntil({ stepUs: SECOND_US, stopWhen: isCalm });

@@ -200,7 +200,7 @@ describe('the note on differences from 7.0.15', () => {
 
   test('is added once, and only if a difference applies', () => {
     expect(notes('redis 3.2.12')).toEqual([
-      'not simulated: in Redis 3.2.12, every replica needs a full resync after a failover',
+      'in Redis 3.2.12, every replica needs a full resync after a failover',
     ]);
     expect(notes('valkey', 'dual-channel-replication-enabled yes')).toHaveLength(1);
     expect(notes('valkey')).toEqual([]);

@@ -139,7 +139,7 @@ test.each([
 
 test.each([
   ['rename-command CONFIG x', "Sentinel refuses the line: 'No such command in rename-command'"],
-  ['rename-command SHUTDOWN ""', 'rename-command on a Sentinel has no effect in the simulation'],
+  ['rename-command PING ""', 'rename-command on a Sentinel: other Sentinels and clients may need the command'],
 ])('1 Sentinel with its own %s: %s (R-NAME-1)', (line, message) => {
   const problems: Problems = [];
   readSentinelLines([parseLine(line, { file: 's', line: 1, column: 1 }, problems)!], problems);

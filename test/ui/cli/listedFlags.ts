@@ -55,7 +55,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   '--client': ['ioredis'],
   '--except': ['crash'],
   '--export': ['lab.html'],
-  '--fail-on': ['never'],
+  '--fail-on': ['error'],
   '--failover': ['1'],
   '--fault': ['pause @master for 1s'],
   '--faults': ['crash'],

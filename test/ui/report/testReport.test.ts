@@ -1,4 +1,5 @@
 /** Tests the outputs of `sentinelsim test`, using fixed findings built around a known counterexample. */
+import { NO_FIGURES } from '../../../src/analysis/search/subjectFigures.ts';
 import { describe, expect, it } from 'vitest';
 import type { SavedCounterexample } from '../../../src/analysis/search/saveCounterexamples.ts';
 import type { SearchFinding, SearchSummary } from '../../../src/analysis/search/search.ts';
@@ -64,6 +65,7 @@ function searchOf(findings: readonly SearchFinding[]): SearchSummary {
     simulatedMs: 3_840_000,
     runsMs: 2000,
     shrinkingMs: 150,
+    figures: NO_FIGURES,
     interrupted: false,
     findings,
   };

@@ -2,8 +2,8 @@
  * The topics recognised in checklist items and prose claims, each with a pattern and a function that checks
  * it.
  */
-import { downtimeMs } from '../../../domain/metrics/writeOutage.ts';
-import { formatList, formatRoughTime, pluralize } from '../../../util/text/format.ts';
+import { downtimeMs, hasOpenOutage } from '../../../domain/metrics/writeOutage.ts';
+import { asLowerBound, formatList, formatRoughTime, pluralize } from '../../../util/text/format.ts';
 import { countLostWrites, type Evidence } from './evidence.ts';
 
 export interface TopicAnswer {
@@ -60,7 +60,7 @@ const TOPICS: readonly Topic[] = [
       return definiteAnswer(
         false,
         failedTest === undefined
-          ? `a master crash causes ${formatRoughTime(downtimeMs(document.clients))} of write downtime`
+          ? `a master crash causes ${asLowerBound(formatRoughTime(downtimeMs(document.clients)), hasOpenOutage(document.clients))} of write downtime`
           : `no failover happens when ${failedTest.master} crashes`,
       );
     },

@@ -89,6 +89,9 @@ const VOLUME_ITEM = schema({
   mapping: 'bind image tmpfs volume',
 });
 
+/** The schemas of the sections that touch a container, by the prefix of their keys in the table of coverage. */
+export const SECTION_SCHEMAS = { '': SERVICE, 'attachment.': ATTACHMENT, 'network.': NETWORK, 'volume.': VOLUME, 'mount.': VOLUME_ITEM };
+
 const PORT_ITEM = schema({ text: 'app_protocol host_ip mode name protocol published target' });
 
 const FILE_ITEM = schema({ text: 'gid mode source target uid' });

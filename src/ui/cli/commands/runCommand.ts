@@ -4,6 +4,7 @@ import { explainRun, whyNoFailover } from '../../../analysis/explain/explain.ts'
 import type { VerdictContext } from '../../../analysis/verdict/runVerdict.ts';
 import { furtherEvidenceOf, overallVerdictOf } from '../../../analysis/verdict/runVerdict.ts';
 import type { LoadOptions } from '../../../domain/deployment/loadOptions.ts';
+import { GROWING_LOSS, isLossGrowing } from '../../../domain/metrics/growingLoss.ts';
 import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
 import { assertFitsInLab, assertWithinLimits } from '../../../domain/scenario/scenarioLimits.ts';
 import { loadNotesOf } from '../../../domain/verdict/notChecked.ts';
@@ -29,7 +30,7 @@ import {
   summarizeRun,
 } from '../../report/run/runsSummary.ts';
 import { unmetMark } from '../../report/run/unmetChecks.ts';
-import { dataLossAdvice } from '../../report/run/verdict.ts';
+import { dataLossAdvice, scopeTexts } from '../../report/run/verdict.ts';
 import { cautionsOf, configWarningsOf, isLoadNote } from '../../report/run/warnings.ts';
 import { analyseRun } from '../analyseRun.ts';
 import { type ClientOption, clientArgs, requestedApplications } from '../arguments/deploymentOptions.ts';
@@ -246,7 +247,7 @@ interface Batch extends Required<VerdictContext> {
 function seedIndependentTexts(
   { seed, verbose }: RunRequest,
   prepared: PreparedRun,
-  { first: { document, tests }, runs, everydayFaults }: Batch,
+  { first: { document, tests }, runs, everydayFaults, verdict }: Batch,
 ) {
   const { deployment } = prepared.scenario;
   const hasFailures = runs.some(({ unmet }) => unmet.length > 0);
@@ -260,7 +261,9 @@ function seedIndependentTexts(
     .flatMap(({ text, details }) => [text, ...details]);
   return {
     details: [
+      ...scopeTexts(verdict, { tests, everydayFaults }),
       ...blockers,
+      ...(isLossGrowing(document, deployment) ? [GROWING_LOSS] : []),
       ...dataLossAdvice({ deployment, tests, everydayFaults }),
       ...cautionsOf(deployment, tests),
     ],

@@ -1,9 +1,10 @@
 /** The key figures of a run: write downtime, lost writes, split brain and the failover test. */
+
 import { splitBrainMs } from '../../../domain/metrics/splitBrain.ts';
 import { type Gap, longestGap } from '../../../domain/metrics/writeOutage.ts';
 import type { RunClient, RunDocument } from '../../../domain/runResult/runDocument.ts';
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
-import { formatDowntime, formatNumber, pluralize } from '../../../util/text/format.ts';
+import { asLowerBound, formatDowntime, formatNumber, pluralize } from '../../../util/text/format.ts';
 import { writesNothing } from './clientResults.ts';
 import { everydayFigures } from './everydayFaultTexts.ts';
 import type { ReportContext } from './reportContext.ts';
@@ -62,20 +63,24 @@ function downtimeText(writers: readonly RunClient[], document: RunDocument): str
 
 /** The longest gap of each client, worst first. */
 function longestGapsText(
-  all: readonly Pick<RunClient, 'name' | 'gaps'>[],
+  all: readonly Pick<RunClient, 'name' | 'gaps' | 'hasOpenOutage'>[],
   { durationMs, clients }: RunDocument,
 ): string {
   const lengthMs = (gap: Gap | null) => (gap === null ? 0 : gap[1] - gap[0]);
   const ranked = all
-    .map(({ name, gaps }) => ({ name, gap: longestGap(gaps) }))
-    .sort((a, b) => lengthMs(b.gap) - lengthMs(a.gap));
+    .map(({ name, gaps, hasOpenOutage: isOpen = false }) => ({ name, isOpen, gap: longestGap(gaps) }))
+    .sort((a, b) => Number(b.isOpen) - Number(a.isOpen) || lengthMs(b.gap) - lengthMs(a.gap));
   if (ranked[0]!.gap === null) return 'none';
-  const texts = ranked.slice(0, MAX_NAMED_CLIENTS).map(({ name, gap }) => {
+  const texts = ranked.slice(0, MAX_NAMED_CLIENTS).map(({ name, isOpen, gap }) => {
     const notes = [
       ...(clients.length > 1 ? [name] : []),
-      ...(gap !== null && gap[1] >= durationMs ? ['until the run ends'] : []),
+      ...(gap !== null && gap[1] >= durationMs
+        ? ['until the run ends']
+        : isOpen
+          ? ['down again when the run ends']
+          : []),
     ];
-    const length = gap === null ? 'none' : formatDowntime(lengthMs(gap));
+    const length = gap === null ? 'none' : asLowerBound(formatDowntime(lengthMs(gap)), isOpen);
     return notes.length === 0 ? length : `${length} (${notes.join(', ')})`;
   });
   const rest = ranked.length - texts.length;

@@ -5,7 +5,7 @@ import { gapsEndingAfter, longestOutageMs } from '../../../domain/metrics/writeO
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import { proxyClientName } from '../../../simulation/run/failoverTest.ts';
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
-import { formatDowntime, pluralize } from '../../../util/text/format.ts';
+import { asLowerBound, formatDowntime, pluralize } from '../../../util/text/format.ts';
 
 export function proxyTexts(
   run: RunDocument,
@@ -19,7 +19,7 @@ export function proxyTexts(
     const subject = `Through HAProxy (${name})`;
     if (client.acked === 0) return [`${subject} no write succeeds, even before the crash.`];
     const gaps = gapsEndingAfter(client.gaps, test.crashAt).filter(([from]) => from < test.endAt);
-    const downtime = formatDowntime(longestOutageMs.wholeGap(gaps));
+    const downtime = asLowerBound(formatDowntime(longestOutageMs.wholeGap(gaps)), client.hasOpenOutage);
     const lost = client.lost === null ? '' : `, ${pluralize(client.lost.count, 'lost write')}`;
     return [`${subject}: ${downtime} of write downtime${lost}.`];
   });

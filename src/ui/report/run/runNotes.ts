@@ -14,7 +14,7 @@ import {
 } from '../../../analysis/explain/eventContext.ts';
 import { deniedRightsOf } from '../../../analysis/explain/handoverSteps.ts';
 import { failoverTimeMs } from '../../../domain/metrics/runMetrics.ts';
-import { gapsOfAll, longestGap } from '../../../domain/metrics/writeOutage.ts';
+import { gapsOfAll, hasOpenOutage, longestGap } from '../../../domain/metrics/writeOutage.ts';
 import { endsProcess, isPartition } from '../../../domain/runResult/actions/classifyActions.ts';
 import { parseInstance, parseSwitch } from '../../../domain/runResult/eventPayloads.ts';
 import { isForced } from '../../../domain/runResult/failovers.ts';
@@ -24,7 +24,13 @@ import {
   coordinatedFailoverAdvice,
   missingFailoverRights,
 } from '../../../input/lint/failoverRights.ts';
-import { capitalize, formatDowntime, formatTimeRange, pluralize } from '../../../util/text/format.ts';
+import {
+  asLowerBound,
+  capitalize,
+  formatDowntime,
+  formatTimeRange,
+  pluralize,
+} from '../../../util/text/format.ts';
 import { formerAddressNote } from './podNotes.ts';
 import {
   failoverWithoutSentinelNote,
@@ -168,7 +174,7 @@ function quickRestartNote(context: EventContext): RunNote | null {
     ? ' Its replication ID changed, so its replicas needed a full resync before they counted for min-replicas-to-write.'
     : '';
   return warning(
-    `${kill.args[0]} restarted after ${formatDowntime(start.t - kill.t)}, before any Sentinel marked it as down, but the write downtime was ${formatDowntime(gap[1] - gap[0])}.${why}`,
+    `${kill.args[0]} restarted after ${formatDowntime(start.t - kill.t)}, before any Sentinel marked it as down, but the write downtime was ${asLowerBound(formatDowntime(gap[1] - gap[0]), hasOpenOutage(clients))}.${why}`,
   );
 }
 

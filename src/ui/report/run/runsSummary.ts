@@ -12,6 +12,7 @@ import {
   runMetricsOf,
   sumByName,
 } from '../../../domain/metrics/runMetrics.ts';
+import { hasOpenOutage } from '../../../domain/metrics/writeOutage.ts';
 import {
   FAILOVER_OUTCOMES,
   type FailoverOutcome,
@@ -24,7 +25,13 @@ import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts
 import { type RunCheck, runChecksOf, unmetChecksOf } from '../../../simulation/run/runChecks.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { escapeLine } from '../../../util/text/escapes.ts';
-import { capitalize, formatDowntime, formatNumber, pluralize } from '../../../util/text/format.ts';
+import {
+  asLowerBound,
+  capitalize,
+  formatDowntime,
+  formatNumber,
+  pluralize,
+} from '../../../util/text/format.ts';
 import { createPaint, type Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrapItems } from '../../../util/text/wrap.ts';
 import { footerLines } from '../footer.ts';
@@ -43,6 +50,7 @@ export interface RunSummary {
   readonly seed: number;
   readonly outcome: FailoverOutcome | 'none';
   readonly figures: RunMetrics;
+  readonly hasOpenOutage: boolean;
   readonly refusals: readonly RunClient['refused'][];
   readonly losses: readonly LostWrites['reasons'][];
   /** The expectations and test steps that failed or could not be measured. */
@@ -56,6 +64,7 @@ export function summarizeRun(document: RunDocument, tests: readonly MasterVerdic
     seed,
     outcome: (completed ?? failovers.at(-1))?.outcome ?? 'none',
     figures: runMetricsOf(document),
+    hasOpenOutage: hasOpenOutage(clients),
     refusals: clients.map(({ refused }) => refused),
     losses: clients.map(({ lost }) => lost?.reasons ?? {}),
     unmet: unmetChecksOf(runChecksOf(document, tests)),
@@ -148,9 +157,13 @@ function headlineText(runs: readonly RunSummary[], context: SummaryContext): str
       ? `${total}.${mostLost === 0 ? '' : ` The largest loss was ${pluralize(mostLost, 'write')}.`}`
       : countText(runs, total);
   const downtimeMs = worstRunOf(runs).figures.downtime;
-  const text = downtimeMs
-    ? `${result} The longest write downtime was ${formatDowntime(downtimeMs)}.`
-    : result;
+  const open = runs.filter((run) => run.hasOpenOutage).length;
+  const text =
+    open > 0
+      ? `${result} Writes had not resumed at the end of ${pluralize(open, 'run')}.`
+      : downtimeMs
+        ? `${result} The longest write downtime was ${formatDowntime(downtimeMs)}.`
+        : result;
   const podFailure = podFailureText(context);
   if (context.isInterrupted) return `Interrupted: ${text}`;
   return podFailure === null ? text : `${capitalize(podFailure)} With a killed pod, ${text}`;
@@ -175,18 +188,18 @@ function talliesSection(runs: readonly RunSummary[], isVerbose: boolean): Sectio
 interface Distribution {
   readonly name: MetricName;
   /** The metric's value in each run that has one, worst last. */
-  readonly known: readonly { readonly seed: number; readonly value: number }[];
+  readonly known: readonly { readonly seed: number; readonly value: number; readonly isOpen: boolean }[];
   /** Null if all runs have the same value. */
   readonly worstSeed: number | null;
 }
 
 function distributionsOf(runs: readonly RunSummary[]): Distribution[] {
   return SHOWN_METRICS.flatMap((name) => {
-    const known = runs.flatMap(({ seed, figures }) => {
+    const known = runs.flatMap(({ seed, figures, hasOpenOutage: isDown }) => {
       const value = figures[name];
-      return value === null ? [] : [{ seed, value }];
+      return value === null ? [] : [{ seed, value, isOpen: isDown && name === 'downtime' }];
     });
-    known.sort((a, b) => a.value - b.value || b.seed - a.seed);
+    known.sort((a, b) => Number(a.isOpen) - Number(b.isOpen) || a.value - b.value || b.seed - a.seed);
     const worst = known.at(-1);
     if (worst === undefined || (name === 'twoMasters' && worst.value === 0)) return [];
     return [{ name, known, worstSeed: worst.value === known[0]!.value ? null : worst.seed }];
@@ -197,9 +210,11 @@ function distributionLines(runs: readonly RunSummary[], paint: Paint): string[] 
   const head = ['min', 'median', 'p95', 'max'].map((word) => word.padStart(FIGURE_WIDTH)).join('');
   const lines = distributionsOf(runs).map(({ name, known, worstSeed }) => {
     const { label, unit } = RUN_METRICS[name];
-    const cells = [0, 50, 95, 100].map((percent) =>
-      FORMAT_BY_UNIT[unit](quantile(known, percent)!.value).padStart(FIGURE_WIDTH),
-    );
+    const cells = [0, 50, 95, 100]
+      .map((percent) => quantile(known, percent)!)
+      .map(({ value, isOpen }) =>
+        ` ${asLowerBound(FORMAT_BY_UNIT[unit](value), isOpen)}`.padStart(FIGURE_WIDTH),
+      );
     return `${rowLabel(label).padEnd(LABEL_WIDTH)}${cells.join('')}${worstSeed === null ? '' : `   ${worstSeed}`}`;
   });
   return lines.length === 0 ? [] : [paint.dim(`${' '.repeat(LABEL_WIDTH)}${head}   worst seed`), ...lines];

@@ -6,9 +6,11 @@ import { everydayDegradations } from '../../../analysis/verdict/podFailures.ts';
 import type { VerdictContext } from '../../../analysis/verdict/runVerdict.ts';
 import { overallVerdictOf } from '../../../analysis/verdict/runVerdict.ts';
 import { allowsDataLoss, howToAllowDataLoss } from '../../../domain/deployment/allowedRules.ts';
+import { GROWING_LOSS, isLossGrowing } from '../../../domain/metrics/growingLoss.ts';
 import { failoverTimeMs, promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import type { CheckStatus, KnownFailure, Verdict } from '../../../domain/verdict/verdict.ts';
+import { isAccepted } from '../../../domain/verdict/verdict.ts';
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
 import { type RunCheck, runChecksOf } from '../../../simulation/run/runChecks.ts';
 import { capitalize, formatDowntime, pluralize } from '../../../util/text/format.ts';
@@ -78,6 +80,16 @@ export function dataLossAdvice({
     : [];
 }
 
+/** A deployment that passes so few faults may still fail `test`. */
+export function scopeTexts(
+  verdict: Verdict | null,
+  { tests, everydayFaults = [] }: Pick<ReportContext, 'tests' | 'everydayFaults'>,
+): string[] {
+  if (tests.length === 0 || !isAccepted(verdict)) return [];
+  const faults = pluralize(tests.length + everydayFaults.length, 'fault was', 'faults were');
+  return [`Only ${faults} tried. sentinelsim test tries each fault on each node.`];
+}
+
 export function runVerdictSection(
   document: RunDocument,
   context: ReportContext,
@@ -98,8 +110,10 @@ export function runVerdictSection(
           outcome.text,
         ];
   const details = [
+    ...scopeTexts(verdict, context),
     ...unexercisedTexts(checks),
     ...outcome.details,
+    ...(deployment !== undefined && isLossGrowing(document, deployment) ? [GROWING_LOSS] : []),
     ...dataLossAdvice(context),
     ...cautionsOf(deployment, tests, verdict === 'WARN' ? context.knownFailures?.[0] : undefined),
     ...proxyTexts(document, tests, deployment?.proxies ?? []),

@@ -92,6 +92,7 @@ export function searchJson(
     knownFailures,
     ...(space.kind === 'single' && { untriedMasters: space.untriedMasters }),
     ...(search.timingDependence && { timingDependence: search.timingDependence }),
+    ...(search.figures.isLossGrowing && { lostWritesGrow: true }),
     laws,
     ownLibraries: libraries,
   });

@@ -9,8 +9,9 @@ import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { hasDefaultOptions, libraryLabel } from '../../../domain/clients/libraryChoice.ts';
 import { DATA_LOSS_RULE } from '../../../domain/deployment/allowedRules.ts';
 import { dependsOnFailedLookups } from '../../../domain/deployment/failedLookups.ts';
+import { GROWING_LOSS } from '../../../domain/metrics/growingLoss.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
-import { capitalize, formatNumber, pluralize } from '../../../util/text/format.ts';
+import { asLowerBound, capitalize, formatNumber, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 import { labelledText, verdictLines, withKnownFailures } from '../screen.ts';
@@ -80,7 +81,7 @@ function figuresOf({ check, median, worst }: SearchFinding): string[] {
   // These figures have their median in a row of their own.
   const repeatsFigure = ['downtime', 'lostWrites'].includes(check.requirement?.expectation.kind ?? '');
   return [repeatsFigure ? null : median, worst].map((each) =>
-    show === null || each === null ? '' : show(each.value),
+    show === null || each === null ? '' : asLowerBound(show(each.value), each.isOpen),
   );
 }
 
@@ -115,11 +116,13 @@ export function failureText(finding: SearchFinding, plan: SearchPlan): string {
 function verdictText({ findings, runs }: SearchSummary, plan: SearchPlan, isComplete: boolean): string {
   const failed = findings.find(({ verdict }) => verdict === 'falsified');
   if (failed !== undefined) return `${capitalize(failureText(failed, plan))}.`;
-  const worst = (name: string) => findings.find(({ check }) => check.name === name)?.worst?.value;
-  const [downtimeMs, lost] = [worst('takes-over'), worst('lost-writes')];
+  const worst = (name: string) => findings.find(({ check }) => check.name === name)?.worst;
+  const [downtime, lost] = [worst('takes-over'), worst('lost-writes')];
   const costs = [
-    ...(downtimeMs === undefined ? [] : [`${durationCell(downtimeMs)} of write downtime`]),
-    ...(lost === undefined ? [] : [pluralize(lost, 'lost write')]),
+    ...(downtime == null
+      ? []
+      : [`${asLowerBound(durationCell(downtime.value), downtime.isOpen)} of write downtime`]),
+    ...(lost == null ? [] : [pluralize(lost.value, 'lost write')]),
   ];
   const scope =
     plan.space.kind === 'single' && isComplete && plan.space.untriedMasters.length === 0
@@ -211,6 +214,7 @@ export function deploymentReportText(
       paint,
       [
         ...(verdict === 'FAIL' && notes.length === 0 ? knownErrorNotes(knownFailures) : notes),
+        ...(search.figures.isLossGrowing ? [GROWING_LOSS] : []),
         ...ownLibraries.flatMap(ownLibraryNotes),
         ...thresholdNotes(search),
       ],

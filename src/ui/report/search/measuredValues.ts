@@ -1,8 +1,15 @@
 /** Formats the measured values and percentiles of requirements. */
+
 import type { SearchFinding } from '../../../analysis/search/search.ts';
 import type { Expectation } from '../../../domain/scenario/scenario.ts';
 import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts';
-import { formatDowntime, formatExactMs, formatMs, formatNumber } from '../../../util/text/format.ts';
+import {
+  asLowerBound,
+  formatDowntime,
+  formatExactMs,
+  formatMs,
+  formatNumber,
+} from '../../../util/text/format.ts';
 
 function isTime({ kind }: Expectation): boolean {
   return kind === 'downtime' || kind === 'failover';
@@ -27,5 +34,5 @@ export function percentileText({ check, atPercentile }: SearchFinding): string {
   const { expectation, percentile } = check.requirement;
   const limit = limitOf(expectation)!;
   const limitText = isTime(expectation) ? formatExactMs(limit) : formatNumber(limit);
-  return `p${percentile} is ${measuredText(expectation, atPercentile.value)}, threshold ${limitText}`;
+  return `p${percentile} is ${asLowerBound(measuredText(expectation, atPercentile.value), atPercentile.isOpen)}, threshold ${limitText}`;
 }

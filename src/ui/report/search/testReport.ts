@@ -3,7 +3,14 @@
 import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
 import type { SearchFinding, SearchSummary } from '../../../analysis/search/search.ts';
 import { verdictOfSearch } from '../../../analysis/search/search.ts';
-import { formatExactMs, formatList, formatMs, formatNumber, pluralize } from '../../../util/text/format.ts';
+import {
+  asLowerBound,
+  formatExactMs,
+  formatList,
+  formatMs,
+  formatNumber,
+  pluralize,
+} from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap, wrapItems } from '../../../util/text/wrap.ts';
 import { labelledText, verdictLines, withKnownFailures } from '../screen.ts';
@@ -41,7 +48,7 @@ function detailTexts({ tally, atPercentile, ...finding }: SearchFinding, seed: n
   }
   const { worst, check } = finding;
   if (atPercentile === null && worst !== null && check.requirement !== null) {
-    const value = measuredText(check.requirement.expectation, worst.value);
+    const value = asLowerBound(measuredText(check.requirement.expectation, worst.value), worst.isOpen);
     parts.push(`worst ${value} (seed ${seed + worst.index})`);
   }
   if (atPercentile !== null) {

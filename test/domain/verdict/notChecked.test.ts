@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest';
+import { notCheckedOf } from '../../../src/domain/verdict/notChecked.ts';
+import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
+import { soundProject } from '../../support/soundProject.ts';
+
+const itemsOf = (change, options = {}) =>
+  notCheckedOf(loadDeployment(soundProject(change), options)).map(({ code }) => code.replace('not-checked/', ''));
+const CONFIG = './redis-1:/etc/redis';
+
+test.each([
+  ['loadmodule', { replica: ['loadmodule /data/own.so'] }],
+  ['databases', { replica: ['databases 2'] }],
+  ['rename-command', { replica: ['rename-command HSET ""'] }],
+  ['user', { replica: ['user shop on >s3cret-of-shop ~* +@read'] }],
+  ['maxmemory', { servers: ['maxmemory 2gb'], replica: ['maxmemory 200mb'] }],
+  ['client-output-buffer-limit', { servers: ['client-output-buffer-limit normal 1kb 0 0'] }],
+  ['aof-load-truncated', { servers: ['aof-load-truncated no'] }],
+  ['unixsocket', { replica: ['unixsocket /run/nowhere/redis.sock'] }],
+  ['dir', { replica: ['dir /etc'] }],
+  ['maxclients', { sentinel: ['maxclients 1'] }],
+  ['rename-command', { sentinel: ['rename-command SENTINEL ""'] }],
+  ['mem_limit', { service: { mem_limit: '6m' } }],
+  ['ulimits.fsize', { service: { ulimits: { fsize: 10 } } }],
+  ['cap_drop', { service: { cap_drop: ['ALL'] } }],
+  ['stop_signal', { service: { stop_signal: 'SIGKILL' } }],
+  ['user', { service: { user: '1234' } }],
+  ['LD_PRELOAD', { service: { environment: { LD_PRELOAD: '/lib/other.so' } } }],
+  ['tmpfs', { service: { volumes: [CONFIG], tmpfs: '/data' } }],
+  ['mount.read_only', { service: { volumes: [CONFIG, 'redis-1:/data:ro'] } }],
+  ['volume.driver_opts', { edit: ({ volumes }) => (volumes['redis-1'] = { driver_opts: { type: 'tmpfs', device: 'tmpfs' } }) }],
+  ['network.driver_opts', { edit: ({ networks }) => (networks.main.driver_opts = { 'com.docker.network.bridge.enable_icc': 'false' }) }],
+  ['tidy', { edit: ({ services }) => (services.tidy = { image: 'example/tidy', volumes: ['redis-1:/files'] }) }],
+  ['does-not-start', { edit: ({ services }) => (services.shop = { build: './missing' }) }],
+])('%s is not checked: %j', (item, change) => {
+  expect(itemsOf(change)).toEqual([item]);
+});
+
+test.each([
+  { replica: ['databases 16', 'aof-load-truncated yes', 'repl-disable-tcp-nodelay no', 'cluster-enabled no', 'maxclients 10000'] },
+  { replica: ['tcp-keepalive 60', 'io-threads 4', 'unixsocket /tmp/redis.sock', 'dbfilename shop.rdb', 'rename-command KEYS ""'] },
+  { servers: ['databases 2', 'maxmemory 1gb', 'maxclients 500'], service: { mem_limit: '2g', cpus: 0.5 } },
+  { sentinel: ['dir /tmp', 'loglevel warning'] },
+  { service: { ulimits: { nofile: { soft: 65535, hard: 65535 } }, sysctls: ['net.core.somaxconn=1024'], labels: { a: 'b' } } },
+  { service: { user: 'redis', cap_drop: ['ALL'], read_only: true, tmpfs: '/tmp', security_opt: ['no-new-privileges:true'] } },
+])('default and harmless values are not reported: %j', (change) => {
+  expect(itemsOf(change)).toEqual([]);
+});
+
+test('--change adds and removes items', () => {
+  const change = (value) => ({ change: [{ name: 'aof-load-truncated', value }] });
+  expect(itemsOf({}, change('no'))).toEqual(['aof-load-truncated']);
+  expect(itemsOf({ replica: ['aof-load-truncated no'] }, change('yes'))).toEqual([]);
+});
+
+test('allow accepts one item, in each notation', () => {
+  const replica = ['databases 2', 'loadmodule /data/own.so'];
+  const id = 'not-checked/databases';
+  expect(itemsOf({ replica }, { set: [{ key: 'allow', value: id }] })).toEqual(['loadmodule']);
+  expect(itemsOf({ replica, edit: (file) => (file['x-sentinelsim'] = { allow: [id] }) })).toEqual(['loadmodule']);
+  expect(itemsOf({ replica: [...replica, `# sentinelsim: allow ${id}, we use one`] })).toEqual(['loadmodule']);
+  expect(itemsOf({ replica: ['# sentinelsim: allow not-checked', ...replica] })).toEqual(['loadmodule']);
+});
