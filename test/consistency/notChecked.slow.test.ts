@@ -14,52 +14,94 @@ const ALLOW = ['--set', 'allow=not-checked/loadmodule'];
 const flat = ({ out }) => out.replace(/\s+/g, ' ');
 const STUDY = ['--runs', '20', '--workers', '1', ...onlyFaultsArgs('crash'), '--out', writeFiles({})];
 
-test.each([['run'], ['test', '--runs', '2'], ['survive', '--runs', '1']])('%s names the line, and obeys --fail-on and allow', async (command, ...flags) => {
-  const call = (...more) => runCli([command, '.', ...flags, ...more], { cwd });
-  const warned = await call();
-  expect(warned.status).toBe(0);
-  expect(flat(warned)).toMatch(/^WARN Not checked \(redis-1.redis.conf:9\): loadmodule/);
-  const strict = await call('--fail-on', 'warning', '--json');
-  expect(strict.status).toBe(1);
-  expect(JSON.parse(strict.out).knownFailures).toMatchObject([{ allow: 'not-checked/loadmodule', at: { line: 9 } }]);
-  expect(await call('--fail-on', 'warning', ...ALLOW)).toMatchObject({ status: 0, out: expect.stringMatching(/^PASS/) });
-});
+test.each([['run'], ['test', '--runs', '2'], ['survive', '--runs', '1']])(
+  '%s names the line, and obeys --fail-on and allow',
+  async (command, ...flags) => {
+    const call = (...more) => runCli([command, '.', ...flags, ...more], { cwd });
+    const warned = await call();
+    expect(warned.status).toBe(0);
+    expect(flat(warned)).toMatch(/^WARN Not checked \(redis-1.redis.conf:9\): loadmodule/);
+    const strict = await call('--fail-on', 'warning', '--json');
+    expect(strict.status).toBe(1);
+    expect(JSON.parse(strict.out).knownFailures).toMatchObject([
+      { allow: 'not-checked/loadmodule', at: { line: 9 } },
+    ]);
+    expect(await call('--fail-on', 'warning', ...ALLOW)).toMatchObject({
+      status: 0,
+      out: expect.stringMatching(/^PASS/),
+    });
+  },
+);
 
 test('check changes its exit status only with --fail-on', async () => {
-  const call = (...more) => runCli(['check', 'example:recommended', '--change', 'aof-load-truncated=no', ...more]);
+  const call = (...more) =>
+    runCli(['check', 'example:recommended', '--change', 'aof-load-truncated=no', ...more]);
   expect(await call()).toMatchObject({ status: 0, out: expect.stringMatching(/^WARN.*Not checked/) });
   expect((await call('--fail-on', 'warning')).status).toBe(1);
-  expect((await call('--fail-on', 'warning', '--set', 'allow=not-checked/aof-load-truncated')).status).toBe(0);
+  expect((await call('--fail-on', 'warning', '--set', 'allow=not-checked/aof-load-truncated')).status).toBe(
+    0,
+  );
 });
 
 test('explore, rehearse and simulate warn too', async () => {
-  const script = join(writeFiles({ 'ping.sh': 'docker compose exec sentinel-0 redis-cli -p 26379 PING\n' }), 'ping.sh');
+  const script = join(
+    writeFiles({ 'ping.sh': 'docker compose exec sentinel-0 redis-cli -p 26379 PING\n' }),
+    'ping.sh',
+  );
   const expected = { verdict: 'WARN', knownFailures: [{ code: 'not-checked/loadmodule' }] };
-  for (const args of [['explore', '.', '--vary', 'hz=10', ...STUDY], ['rehearse', script, '.']])
+  for (const args of [
+    ['explore', '.', '--vary', 'hz=10', ...STUDY],
+    ['rehearse', script, '.'],
+  ])
     expect(JSON.parse((await runCli([...args, '--json'], { cwd })).out)).toMatchObject(expected);
   expect(simulate(prepare(cwd), 1)).toMatchObject(expected);
 });
 
 test('explore judges the variant that it recommends, not the files', async () => {
   const path = FORMS.topology(soundLayout({ sentinels: 2 }));
-  const judge = async (...more) => JSON.parse((await runCli(['explore', path, ...more, ...STUDY, '--json'])).out).knownFailures.map(({ code }) => code);
+  const judge = async (...more) =>
+    JSON.parse((await runCli(['explore', path, ...more, ...STUDY, '--json'])).out).knownFailures.map(
+      ({ code }) => code,
+    );
   expect(await judge('--vary', 'hz=10')).toEqual(['quorum-needs-all', 'test-fails']);
   const repaired = FORMS.topology(soundLayout({ quorum: 4 }));
-  const { out } = await runCli(['explore', repaired, '--vary', 'quorum=2,4', '--require', 'p50 downtime within 20s', ...STUDY, '--json']);
+  const { out } = await runCli([
+    'explore',
+    repaired,
+    '--vary',
+    'quorum=2,4',
+    '--require',
+    'p50 downtime within 20s',
+    ...STUDY,
+    '--json',
+  ]);
   expect(JSON.parse(out).knownFailures).toEqual([]);
 });
 
-test.each([['run'], ['survive', '--runs', '1']])('%s fails if a replica stays on the old master', async (command, ...flags) => {
-  const layout = soundLayout();
-  set(layout.servers[2], 'requirepass', 'another-password');
-  expect((await runCli([command, FORMS.topology(layout), ...flags])).out).toMatch(/^FAIL/);
-});
+test.each([['run'], ['survive', '--runs', '1']])(
+  '%s fails if a replica stays on the old master',
+  async (command, ...flags) => {
+    const layout = soundLayout();
+    set(layout.servers[2], 'requirepass', 'another-password');
+    expect((await runCli([command, FORMS.Compose(layout), ...flags])).out).toMatch(/^FAIL/);
+  },
+);
 
 test('a rolling update is complete at the partition of its StatefulSet', () => {
-  const manifest = readFileSync('examples/kubernetes/redis.yaml', 'utf8').replace(/^ {2}serviceName: redis$/m, '$&\n  updateStrategy: { rollingUpdate: { partition: 1 } }');
-  const scenario = 'deployment: redis.yaml\ntimeline: [{ at: 0s, rollout: redis-0 }]\nduration: 5m\nexpect: [{ check: comes-back }]';
-  const { document, verdict } = simulate(prepare(join(writeFiles({ 'redis.yaml': manifest, 's.yaml': scenario }), 's.yaml')), 1);
-  expect(document.events.filter(({ event }) => event === 'pod-created').map(({ node }) => node)).toEqual(['redis-2', 'redis-1']);
+  const manifest = readFileSync('examples/kubernetes/redis.yaml', 'utf8').replace(
+    /^ {2}serviceName: redis$/m,
+    '$&\n  updateStrategy: { rollingUpdate: { partition: 1 } }',
+  );
+  const scenario =
+    'deployment: redis.yaml\ntimeline: [{ at: 0s, rollout: redis-0 }]\nduration: 5m\nexpect: [{ check: comes-back }]';
+  const { document, verdict } = simulate(
+    prepare(join(writeFiles({ 'redis.yaml': manifest, 's.yaml': scenario }), 's.yaml')),
+    1,
+  );
+  expect(document.events.filter(({ event }) => event === 'pod-created').map(({ node }) => node)).toEqual([
+    'redis-2',
+    'redis-1',
+  ]);
   expect(verdict).toBe('PASS');
 });
 

@@ -4,7 +4,13 @@ import { prepare } from '../../src/input/load/prepare.ts';
 import { FORMS } from './forms.ts';
 import { soundLayout, targetsOf } from './layout.ts';
 import { DEFECTS, HARMLESS_CHANGES, type Mutation } from './mutations.ts';
-import { errorOfProperties, errorsOfCheck, isRepairedByFix, otherVerdictsOf, verdictOfTest } from './verdicts.ts';
+import {
+  errorOfProperties,
+  errorsOfCheck,
+  isRepairedByFix,
+  otherVerdictsOf,
+  verdictOfTest,
+} from './verdicts.ts';
 
 function layoutOf({ size, plant }: Mutation, turn: number) {
   const layout = soundLayout(size);
@@ -43,9 +49,12 @@ test.for(matrixOf(DEFECTS, 11))('fatal: %s, as %s', async ([name, form, path], {
   expect(await verdictOfTest(path)).toMatchObject({ verdict: 'PASS', violation: undefined });
 });
 
-test.for(matrixOf(DEFECTS, 37).filter(([name, form]) => DEFECTS[name].refusals?.[form] === undefined))('survive and explore do not pass: %s, as %s', async ([, , path]) => {
-  expect(await otherVerdictsOf(path)).not.toContain('PASS');
-});
+test.for(matrixOf(DEFECTS, 37).filter(([name, form]) => DEFECTS[name].refusals?.[form] === undefined))(
+  'survive and explore do not pass: %s, as %s',
+  async ([, , path]) => {
+    expect(await otherVerdictsOf(path)).not.toContain('PASS');
+  },
+);
 
 // Few defects have an automatic fix, so the sample alone might not reach one.
 test('test passes once check --fix has repaired failover-timeout', async () => {

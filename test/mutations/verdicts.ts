@@ -72,11 +72,22 @@ export function isRepairedByFix(path: string): boolean {
 
 /** The verdicts of `survive`, and of a study whose requirement is easy to meet. */
 export async function otherVerdictsOf(path: string): Promise<string[]> {
-  const study = ['--vary', 'hz=10', '--require', 'lostWrites atMost 1000000 a year', '--runs', '20', '--workers', '1'];
+  const study = [
+    '--vary',
+    'hz=10',
+    '--require',
+    'lostWrites atMost 1000000 a year',
+    '--runs',
+    '20',
+    '--workers',
+    '1',
+  ];
   const results = [
     await runCli(['survive', path, '--runs', '1', '--json']),
     await runCli(['explore', path, ...study, ...onlyFaultsArgs('crash'), '--out', writeFiles({}), '--json']),
   ];
   // Both refuse a deployment in which no write succeeds.
-  return results.map(({ status, out, err }) => (status === 2 && /write/.test(err) ? 'refused' : JSON.parse(out).verdict));
+  return results.map(({ status, out, err }) =>
+    status === 2 && /write/.test(err) ? 'refused' : JSON.parse(out).verdict,
+  );
 }

@@ -5,7 +5,13 @@ import { FORMS } from '../mutations/forms.ts';
 import { add, soundLayout } from '../mutations/layout.ts';
 
 /** A Compose project that passes `test`. `replica` has further lines for redis-1, and `service` further keys. */
-export function soundProject({ replica = [], servers = [], sentinel = [], service = {}, edit = (_) => {} } = {}) {
+export function soundProject({
+  replica = [],
+  servers = [],
+  sentinel = [],
+  service = {},
+  edit = (_) => {},
+} = {}) {
   const layout = soundLayout();
   add(layout.servers, ...servers);
   add(layout.servers[1], ...replica);

@@ -133,7 +133,16 @@ function applyServerLines(
   const server = defaultRedisConfig();
   server.port = draft.port;
   server.protectedMode = draft.protectedMode;
-  const serverLines = applyRedisLines(server, lines, problems, version, true);
+  // A server lacks this command, and would refuse the line.
+  const renaming = lines.find(({ text }) => /^\s*rename-command\s+["']?sentinel\b/i.test(text));
+  const serverLines = applyRedisLines(
+    server,
+    lines.filter((line) => line !== renaming),
+    problems,
+    version,
+    true,
+  );
+  if (renaming !== undefined) serverLines.set('rename-command SENTINEL', renaming);
   checkRenamed(draft, lines, problems, version);
   draft.port = server.port;
   const tls = tlsOf(server);

@@ -30,11 +30,8 @@ const MIN_OPEN_FILES = 1024;
 
 /** The items of a list, or the entries of a mapping as `key=value`. */
 function textsOf(node: YamlNode | undefined): string[] {
-  if (node?.kind === 'scalar') return [node.text];
-  return [
-    ...itemsOf(node).map(textOf),
-    ...entriesOf(node).map(([key, { value }]) => `${key}=${textOf(value)}`),
-  ];
+  if (node?.kind !== 'mapping') return itemsOf(node).map(textOf);
+  return entriesOf(node).map(([key, { value }]) => `${key}=${textOf(value)}`);
 }
 
 const allMatch =

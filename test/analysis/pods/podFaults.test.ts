@@ -12,6 +12,7 @@ import {
 import { survivalScenarioOf } from '../../../src/analysis/survive/failureTask.ts';
 import { namePodFailures } from '../../../src/analysis/survive/podFailureNames.ts';
 import { isRunSurvived } from '../../../src/analysis/survive/survivalSummary.ts';
+import { everydayFailures } from '../../../src/analysis/verdict/podFailures.ts';
 import { applyChange } from '../../../src/domain/deployment/changes.ts';
 import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
 import { FAULT_KINDS, faultKindsFor } from '../../../src/experiment/arbitraries/faultKinds.ts';
@@ -24,7 +25,6 @@ import { failoverTestScenario } from '../../../src/simulation/run/failoverTest.t
 import { failoverTestPlansOf } from '../../../src/simulation/run/failoverTestPlans.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { assumptionItems } from '../../../src/ui/report/footer.ts';
-import { everydayFailures } from '../../../src/analysis/verdict/podFailures.ts';
 import { faultSummary } from '../../../src/ui/report/search/faultSummary.ts';
 import type { Problems } from '../../../src/util/parsing/problems.ts';
 import { readYaml } from '../../../src/util/parsing/yamlTree.ts';

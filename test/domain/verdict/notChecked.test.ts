@@ -4,7 +4,9 @@ import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { soundProject } from '../../support/soundProject.ts';
 
 const itemsOf = (change, options = {}) =>
-  notCheckedOf(loadDeployment(soundProject(change), options)).map(({ code }) => code.replace('not-checked/', ''));
+  notCheckedOf(loadDeployment(soundProject(change), options)).map(({ code }) =>
+    code.replace('not-checked/', ''),
+  );
 const CONFIG = './redis-1:/etc/redis';
 
 test.each([
@@ -27,21 +29,63 @@ test.each([
   ['LD_PRELOAD', { service: { environment: { LD_PRELOAD: '/lib/other.so' } } }],
   ['tmpfs', { service: { volumes: [CONFIG], tmpfs: '/data' } }],
   ['mount.read_only', { service: { volumes: [CONFIG, 'redis-1:/data:ro'] } }],
-  ['volume.driver_opts', { edit: ({ volumes }) => (volumes['redis-1'] = { driver_opts: { type: 'tmpfs', device: 'tmpfs' } }) }],
-  ['network.driver_opts', { edit: ({ networks }) => (networks.main.driver_opts = { 'com.docker.network.bridge.enable_icc': 'false' }) }],
-  ['tidy', { edit: ({ services }) => (services.tidy = { image: 'example/tidy', volumes: ['redis-1:/files'] }) }],
+  [
+    'volume.driver_opts',
+    { edit: ({ volumes }) => (volumes['redis-1'] = { driver_opts: { type: 'tmpfs', device: 'tmpfs' } }) },
+  ],
+  [
+    'network.driver_opts',
+    {
+      edit: ({ networks }) =>
+        (networks.main.driver_opts = { 'com.docker.network.bridge.enable_icc': 'false' }),
+    },
+  ],
+  [
+    'tidy',
+    { edit: ({ services }) => (services.tidy = { image: 'example/tidy', volumes: ['redis-1:/files'] }) },
+  ],
   ['does-not-start', { edit: ({ services }) => (services.shop = { build: './missing' }) }],
 ])('%s is not checked: %j', (item, change) => {
   expect(itemsOf(change)).toEqual([item]);
 });
 
 test.each([
-  { replica: ['databases 16', 'aof-load-truncated yes', 'repl-disable-tcp-nodelay no', 'cluster-enabled no', 'maxclients 10000'] },
-  { replica: ['tcp-keepalive 60', 'io-threads 4', 'unixsocket /tmp/redis.sock', 'dbfilename shop.rdb', 'rename-command KEYS ""'] },
+  {
+    replica: [
+      'databases 16',
+      'aof-load-truncated yes',
+      'repl-disable-tcp-nodelay no',
+      'cluster-enabled no',
+      'maxclients 10000',
+    ],
+  },
+  {
+    replica: [
+      'tcp-keepalive 60',
+      'io-threads 4',
+      'unixsocket /tmp/redis.sock',
+      'dbfilename shop.rdb',
+      'rename-command KEYS ""',
+    ],
+  },
   { servers: ['databases 2', 'maxmemory 1gb', 'maxclients 500'], service: { mem_limit: '2g', cpus: 0.5 } },
   { sentinel: ['dir /tmp', 'loglevel warning'] },
-  { service: { ulimits: { nofile: { soft: 65535, hard: 65535 } }, sysctls: ['net.core.somaxconn=1024'], labels: { a: 'b' } } },
-  { service: { user: 'redis', cap_drop: ['ALL'], read_only: true, tmpfs: '/tmp', security_opt: ['no-new-privileges:true'] } },
+  {
+    service: {
+      ulimits: { nofile: { soft: 65535, hard: 65535 } },
+      sysctls: ['net.core.somaxconn=1024'],
+      labels: { a: 'b' },
+    },
+  },
+  {
+    service: {
+      user: 'redis',
+      cap_drop: ['ALL'],
+      read_only: true,
+      tmpfs: '/tmp',
+      security_opt: ['no-new-privileges:true'],
+    },
+  },
 ])('default and harmless values are not reported: %j', (change) => {
   expect(itemsOf(change)).toEqual([]);
 });
@@ -56,7 +100,11 @@ test('allow accepts one item, in each notation', () => {
   const replica = ['databases 2', 'loadmodule /data/own.so'];
   const id = 'not-checked/databases';
   expect(itemsOf({ replica }, { set: [{ key: 'allow', value: id }] })).toEqual(['loadmodule']);
-  expect(itemsOf({ replica, edit: (file) => (file['x-sentinelsim'] = { allow: [id] }) })).toEqual(['loadmodule']);
-  expect(itemsOf({ replica: [...replica, `# sentinelsim: allow ${id}, we use one`] })).toEqual(['loadmodule']);
+  expect(itemsOf({ replica, edit: (file) => (file['x-sentinelsim'] = { allow: [id] }) })).toEqual([
+    'loadmodule',
+  ]);
+  expect(itemsOf({ replica: [...replica, `# sentinelsim: allow ${id}, we use one`] })).toEqual([
+    'loadmodule',
+  ]);
   expect(itemsOf({ replica: ['# sentinelsim: allow not-checked', ...replica] })).toEqual(['loadmodule']);
 });

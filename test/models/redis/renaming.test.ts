@@ -139,7 +139,10 @@ test.each([
 
 test.each([
   ['rename-command CONFIG x', "Sentinel refuses the line: 'No such command in rename-command'"],
-  ['rename-command PING ""', 'rename-command on a Sentinel: other Sentinels and clients may need the command'],
+  [
+    'rename-command PING ""',
+    'rename-command on a Sentinel: other Sentinels and clients may need the command',
+  ],
 ])('1 Sentinel with its own %s: %s (R-NAME-1)', (line, message) => {
   const problems: Problems = [];
   readSentinelLines([parseLine(line, { file: 's', line: 1, column: 1 }, problems)!], problems);

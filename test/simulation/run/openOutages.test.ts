@@ -14,21 +14,38 @@ const endless = { clients, timeline: [{ at: '0s', kill: ['@master', '@sentinels'
 const limit = [{ downtime: { atMost: '45s' } }];
 
 test('an outage that has not ended meets no upper limit, but can meet a lower one', async () => {
-  expect(await call('run', { ...endless, expect: limit })).toEqual({ status: 1, text: expect.stringMatching(/Write downtime over 8\.\d s/) });
+  expect(await call('run', { ...endless, expect: limit })).toEqual({
+    status: 1,
+    text: expect.stringMatching(/Write downtime over 8\.\d s/),
+  });
   expect((await call('run', { ...endless, expect: [{ downtime: { atLeast: '5s' } }] })).status).toBe(0);
 });
 
 test('nor does it meet a percentile, and summaries mark it', async () => {
-  expect(await call('test', endless, '--runs', '2', '--require', 'p50 downtime within 45s')).toEqual({ status: 1, text: expect.stringContaining('p50 is over 8.') });
-  expect((await call('run', endless, '--runs', '2')).text).toMatch(/had not resumed at the end of 2 runs.*Write downtime over 8/);
+  expect(await call('test', endless, '--runs', '2', '--require', 'p50 downtime within 45s')).toEqual({
+    status: 1,
+    text: expect.stringContaining('p50 is over 8.'),
+  });
+  expect((await call('run', endless, '--runs', '2')).text).toMatch(
+    /had not resumed at the end of 2 runs.*Write downtime over 8/,
+  );
 });
 
 test('the wait between two writes of a slow client is no open outage', async () => {
-  expect((await call('run', { clients: [{ name: 'app', write: '7s' }], duration: '20s', expect: limit })).status).toBe(0);
+  expect(
+    (await call('run', { clients: [{ name: 'app', write: '7s' }], duration: '20s', expect: limit })).status,
+  ).toBe(0);
 });
 
-test.each([[0, true], [1, false]])('with min-replicas-to-write %i, lost writes grow with a partition: %s', async (count, grows) => {
-  const scenario = { clients: [{ ...clients[0], at: 'redis-1' }], timeline: [{ at: '0s', isolate: 'redis-1', for: '40s' }], duration: '80s' };
+test.each([
+  [0, true],
+  [1, false],
+])('with min-replicas-to-write %i, lost writes grow with a partition: %s', async (count, grows) => {
+  const scenario = {
+    clients: [{ ...clients[0], at: 'redis-1' }],
+    timeline: [{ at: '0s', isolate: 'redis-1', for: '40s' }],
+    duration: '80s',
+  };
   const { status, text } = await call('run', scenario, '--change', `min-replicas-to-write=${count}`);
   expect([status, text.includes('Lost writes grow with the length of the partition')]).toEqual([0, grows]);
 });

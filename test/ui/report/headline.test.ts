@@ -21,7 +21,9 @@ function headline(setting: ClusterSetting): string {
 }
 
 it('1 master, 2 replicas, 3 sentinels: names the promoted replica and the failover time', () => {
-  expect(headline({})).toMatch(/^PASS {2}Failover in 6\.\d s: r1 crashed and r[23] was promoted\.\s+Only 1 fault was tried/);
+  expect(headline({})).toMatch(
+    /^PASS {2}Failover in 6\.\d s: r1 crashed and r[23] was promoted\.\s+Only 1 fault was tried/,
+  );
 });
 
 it('1 sentinel with quorum 2: reports that no failover happens, with the reason, location and fix', () => {

@@ -1,8 +1,9 @@
 /** Tests the outputs of `sentinelsim test`, using fixed findings built around a known counterexample. */
-import { NO_FIGURES } from '../../../src/analysis/search/subjectFigures.ts';
+
 import { describe, expect, it } from 'vitest';
 import type { SavedCounterexample } from '../../../src/analysis/search/saveCounterexamples.ts';
 import type { SearchFinding, SearchSummary } from '../../../src/analysis/search/search.ts';
+import { NO_FIGURES } from '../../../src/analysis/search/subjectFigures.ts';
 import type { CheckTally } from '../../../src/analysis/search/tally.ts';
 import { readRequirements } from '../../../src/experiment/requirements/requirements.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';

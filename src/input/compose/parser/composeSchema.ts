@@ -90,7 +90,13 @@ const VOLUME_ITEM = schema({
 });
 
 /** The schemas of the sections that touch a container, by the prefix of their keys in the table of coverage. */
-export const SECTION_SCHEMAS = { '': SERVICE, 'attachment.': ATTACHMENT, 'network.': NETWORK, 'volume.': VOLUME, 'mount.': VOLUME_ITEM };
+export const SECTION_SCHEMAS = {
+  '': SERVICE,
+  'attachment.': ATTACHMENT,
+  'network.': NETWORK,
+  'volume.': VOLUME,
+  'mount.': VOLUME_ITEM,
+};
 
 const PORT_ITEM = schema({ text: 'app_protocol host_ip mode name protocol published target' });
 
