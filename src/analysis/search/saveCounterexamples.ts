@@ -1,6 +1,5 @@
 /** Saves counterexamples as scenario files, with the commands that replay them. */
 
-import { join } from 'node:path';
 import { loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
 import { CHECK_NAMES } from '../../domain/scenario/checkNames.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
@@ -10,9 +9,8 @@ import {
   originOfRun,
   slug,
 } from '../../input/scenarioWriter/counterexampleFile.ts';
-import { ownerComment, savedRunPath } from '../../input/scenarioWriter/savedRunFiles.ts';
+import { ownerComment, savedRunPath, writeSavedRun } from '../../input/scenarioWriter/savedRunFiles.ts';
 import { makeFolder } from '../../util/files/folders.ts';
-import { writeFile } from '../../util/files/writeFiles.ts';
 import { shellCommand } from '../../util/text/shellCommand.ts';
 import type { SearchFinding } from './search.ts';
 import type { Check, RandomFaultSpace, SearchPlan } from './searchPlan.ts';
@@ -143,7 +141,7 @@ export function saveCounterexamples(
     }
     const name = uniqueFileName(finding, names);
     const owner = space.kind === 'clusters' ? null : space.base.path;
-    const file = owner === null ? join(folder, `${name}.yaml`) : savedRunPath(folder, name, owner);
+    const file = savedRunPath(folder, name, owner);
     const replayArgs = replayArgsOf(file, finding, counterexample.seed);
     const text = counterexampleText(counterexample.prepared.scenario, originOf(plan), folder, {
       name,
@@ -155,7 +153,7 @@ export function saveCounterexamples(
       head: [shellCommand(replayArgs), ...(owner === null ? [] : [ownerComment(folder, owner)])],
     });
     makeFolder(folder);
-    writeFile(file, text);
+    writeSavedRun(file, text);
     const saved: SavedCounterexample = {
       finding,
       counterexample,

@@ -4,9 +4,8 @@ import { describeInjection } from '../../experiment/faults/studyInjections.ts';
 import { replayTimelineOf } from '../../experiment/runner/measureFault.ts';
 import type { Outcome } from '../../experiment/runner/outcome.ts';
 import { counterexampleText, slug } from '../../input/scenarioWriter/counterexampleFile.ts';
-import { ownerComment, savedRunPath } from '../../input/scenarioWriter/savedRunFiles.ts';
+import { ownerComment, savedRunPath, writeSavedRun } from '../../input/scenarioWriter/savedRunFiles.ts';
 import { makeFolder } from '../../util/files/folders.ts';
-import { writeFile } from '../../util/files/writeFiles.ts';
 import { formatList, pluralize } from '../../util/text/format.ts';
 import { formatYearlyDuration } from '../../util/text/formatEstimates.ts';
 import { sentinelsimCommand } from '../../util/text/shellCommand.ts';
@@ -97,6 +96,6 @@ export function saveWorstRun(
     },
   );
   makeFolder(folder);
-  writeFile(file, text);
+  writeSavedRun(file, text);
   return { file, command, ...description };
 }

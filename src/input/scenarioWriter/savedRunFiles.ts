@@ -1,12 +1,13 @@
 /**
- * Names the scenario files that `test` and `explore` save, so that the runs of two deployments in one folder
- * do not overwrite each other. The owner of a file is the path of the deployment or scenario that it came from.
+ * Names and writes the scenario files that commands save, so that they overwrite neither the runs of another
+ * deployment nor the user's edits. The owner of a file is the path of the deployment or scenario that it came from.
  */
 
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
-import { parse } from 'yaml';
+import { sha256 } from '../../../models/acl/sha256.ts';
+import { writeFile } from '../../util/files/writeFiles.ts';
 import { targetFrom } from '../../util/parsing/examples.ts';
-import { requireText } from '../../util/parsing/readFiles.ts';
+import { pathKind, readText } from '../../util/parsing/readFiles.ts';
 import { exampleNameOf } from '../../util/text/exampleNames.ts';
 import { DEFAULT_NAMES } from '../compose/parser/findFiles.ts';
 import { slug } from './counterexampleFile.ts';
@@ -24,29 +25,32 @@ export function ownerComment(folder: string, owner: string): string {
   return `Saved from ${JSON.stringify(exampleNameOf(owner) ?? relative(resolve(folder), identityOf(owner)).split(sep).join('/'))}`;
 }
 
-/** Null if the file is missing or names no owner. Files of earlier releases have only a `deployment` key. */
-function ownerOf(file: string): string | null {
-  try {
-    const text = requireText(file);
-    const comment = OWNER_LINE.exec(text)?.[1];
-    const deployment =
-      comment === undefined ? parse(text, { logLevel: 'error' }).deployment : JSON.parse(comment);
-    const path: unknown = deployment?.path ?? deployment;
-    return typeof path === 'string' ? identityOf(targetFrom(dirname(file), path)) : null;
-  } catch {
-    return null;
-  }
+function withChecksum(text: string): string {
+  return `${text}# Checksum ${sha256(text).slice(0, 12)}: sentinelsim replaces this file only if it is unchanged.\n`;
+}
+
+export function writeSavedRun(file: string, text: string): void {
+  writeFile(file, withChecksum(text));
+}
+
+function mayReplace(file: string, identity: string | null): boolean {
+  if (pathKind(file) === 'missing') return true;
+  const opened = readText(file);
+  if ('error' in opened || withChecksum(opened.text.replace(/^# Checksum .*\n/m, '')) !== opened.text)
+    return false;
+  const owner = OWNER_LINE.exec(opened.text)?.[1];
+  return (owner === undefined ? null : identityOf(targetFrom(dirname(file), JSON.parse(owner)))) === identity;
 }
 
 /**
- * The path of `name`.yaml in `folder`. If another owner has that file, the owner's name is appended, and then
- * a number.
+ * The path of `name`.yaml in `folder`. If another owner has that file, or the user wrote or edited it, the owner's
+ * name is appended, and then a number.
  */
-export function savedRunPath(folder: string, name: string, owner: string): string {
-  const identity = identityOf(owner);
-  const qualified = `${name}-${slug(basename(identity).replace(/\.ya?ml$/, ''))}`;
+export function savedRunPath(folder: string, name: string, owner: string | null): string {
+  const identity = owner === null ? null : identityOf(owner);
+  const qualified = `${name}-${slug(basename(identity ?? 'new').replace(/\.ya?ml$/, ''))}`;
   for (let attempt = 0; ; attempt++) {
     const file = join(folder, `${[name, qualified][attempt] ?? `${qualified}-${attempt}`}.yaml`);
-    if ((ownerOf(file) ?? identity) === identity) return file;
+    if (mayReplace(file, identity)) return file;
   }
 }

@@ -1,4 +1,5 @@
 /** Reports and saves the smallest failing run of `forAllFaults`. */
+
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
@@ -7,6 +8,8 @@ import { secretsOf, withoutSecrets } from '../../domain/secrets/withoutSecrets.t
 import { EnvironmentError } from '../../util/environmentError.ts';
 import { makeFolder } from '../../util/files/folders.ts';
 import { writeFile } from '../../util/files/writeFiles.ts';
+import { LIMITS } from '../../util/limits.ts';
+import { readText } from '../../util/parsing/readFiles.ts';
 import { formatMs, pluralize } from '../../util/text/format.ts';
 import { maskJson, maskKnownPasswords, rememberPasswords } from '../../util/text/knownPasswords.ts';
 import { sentinelsimCommand } from '../../util/text/shellCommand.ts';
@@ -62,7 +65,13 @@ function errorLines(error: unknown): string[] {
 /** The file has no scenario to simulate again, because the run cannot be repeated without the code under test. */
 function save(result: TestResult, replay: Replay, folder: string): { file: string | null; lines: string[] } {
   const json = maskJson(JSON.stringify(withoutSecrets({ ...result, replay })));
-  const file = join(folder, `failed-run-${createHash('sha256').update(json).digest('hex').slice(0, 8)}.json`);
+  const stem = join(folder, `failed-run-${createHash('sha256').update(json).digest('hex').slice(0, 8)}`);
+  const isEdited = (path: string) => {
+    const opened = readText(path, LIMITS.resultFileBytes);
+    return 'text' in opened && opened.text !== `${json}\n`;
+  };
+  let file = `${stem}.json`;
+  for (let number = 2; isEdited(file); number++) file = `${stem}-${number}.json`;
   try {
     makeFolder(folder);
     writeFile(file, `${json}\n`);

@@ -3,12 +3,11 @@
  * `explain` and `lab`.
  */
 
-import { join } from 'node:path';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
 import { counterexampleText } from '../../input/scenarioWriter/counterexampleFile.ts';
+import { savedRunPath, writeSavedRun } from '../../input/scenarioWriter/savedRunFiles.ts';
 import { makeFolder } from '../../util/files/folders.ts';
-import { writeFile } from '../../util/files/writeFiles.ts';
 import { sentinelsimCommand } from '../../util/text/shellCommand.ts';
 
 /**
@@ -25,10 +24,10 @@ export function saveFindingScenarios(findings: readonly LintFinding[], folder: s
     const number = (countByRule.get(rule.id) ?? 0) + 1;
     countByRule.set(rule.id, number);
     const name = number === 1 ? rule.id : `${rule.id}-${number}`;
-    const file = join(folder, `${name}.yaml`);
+    const file = savedRunPath(folder, name, null);
     const command = sentinelsimCommand('run', [file, '--seed', String(played.seed)]);
     const texts = { name, about: played.text, expect: [], head: [command] };
-    writeFile(file, counterexampleText(played.scenario, { kind: 'arbitrary' }, folder, texts));
+    writeSavedRun(file, counterexampleText(played.scenario, { kind: 'arbitrary' }, folder, texts));
     return [command];
   });
 }
