@@ -7,7 +7,7 @@ import { parseWithMaps } from '../../../util/text/jsonWithMaps.ts';
 import type { InputListEntry, InputListKind, LabInput, LayoutInput, PageInput } from '../labInput.ts';
 import { PRESETS } from '../layout/presets.ts';
 import { initialTimeOf } from '../runView.ts';
-import { decodeShareLink } from '../shareLink.ts';
+import { decodeShareLink, NewerLinkError } from '../shareLink.ts';
 import type * as Editor from './editor/main.tsx';
 import { loadFileSupport } from './exportRun.ts';
 import { loadScript } from './loadScript.ts';
@@ -131,8 +131,8 @@ async function linkedInput(): Promise<PageInput | null> {
 export async function showInitialInput(): Promise<void> {
   const first = load('start.js');
   let loadError = '';
-  const linked = await linkedInput().catch(() => {
-    loadError = BROKEN_LINK;
+  const linked = await linkedInput().catch((error) => {
+    loadError = error instanceof NewerLinkError ? error.message : BROKEN_LINK;
     return null;
   });
   try {
