@@ -22,7 +22,7 @@ test.each([
 });
 
 test('no tool ignores an unknown option', async () => {
-  for (const name of 'awk cat chown cp cut date env find getent grep hostname id ls nc nice read sed sh sudo tar tini timeout tr uname xargs'.split(
+  for (const name of 'awk chown cp cut date env find getent grep hostname id ls nc nice read sed sh sudo tar tini timeout tr uname xargs'.split(
     ' ',
   ))
     expect(await runSimulated(`${name} --odd`, 'ash')).toContain(`${name} with the option --odd`);

@@ -24,6 +24,7 @@ test.each([
   'echo "disk: $(df -h | tail -n 1)" >&2',
   'log() { printf "%s\\n" "$*"; }; kb=$(du -sk . | cut -f1); log "$((kb / 1024)) MB at $EPOCHSECONDS"',
   'df | grep data || true',
+  'date --rfc-3339=seconds; cat -A r.conf; cp -Pt /tmp r.conf; mv -T /tmp/r.conf r.conf',
   'uname -a | tee -a start.log',
   'cat /proc/meminfo /etc/os-release',
   'redis-server --version | grep -q v=7.0; redis-sentinel -v',
@@ -34,6 +35,7 @@ test.each([
 
 test.each([
   'dd if=/dev/zero of=pad count=1',
+  '. /etc/os-release',
   'perl -e 1 || exit 1',
   'find . -mtime +7 -delete',
   'df | grep data',

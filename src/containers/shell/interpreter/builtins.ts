@@ -59,6 +59,8 @@ const source: Builtin = async ([file = '', ...args], shell, name) => {
           ? file
           : null));
   const text = path === null ? null : await fs.readFile(fs.resolvePath(state.cwd, path)).catch(() => null);
+  if (text === null && file === '/etc/os-release' && shell.process.host.skipsCommands)
+    refuse(`the file ${file}`);
   if (text === null) {
     const result = await runMissing(shell, file, [name, file, ...args]);
     if (result !== null) return result;
@@ -208,6 +210,7 @@ const IN_DASH = new Map(
     set,
     shift,
     test,
+    times: refused,
     trap,
     type: lookUp,
     umask,
@@ -243,6 +246,8 @@ const IN_BASH = new Map([
 export function builtinOf({ isBash, dialect }: Shell, name: string): Builtin | undefined {
   return (isBash ? IN_BASH : dialect === 'ash' ? IN_ASH : IN_DASH).get(name);
 }
+
+export const BUILTIN_NAMES: readonly string[] = [...IN_BASH.keys()];
 
 export const isBashBuiltin = (name: string): boolean => IN_BASH.has(name);
 

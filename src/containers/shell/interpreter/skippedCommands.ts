@@ -17,7 +17,7 @@ const ONLY_PRINTS = new Set(
   `[ [[ arch awk base64 basename caller cat cksum cmp column comm compgen cut date df diff dig dirname dirs du echo egrep
   expand expr fgrep find findmnt fmt fold free getconf getent getopt grep groups head hexdump hostid hostname id jobs jq
   ldd locale logger ls lscpu md5sum netstat nl nproc numfmt od paste pgrep pidof printenv printf ps readlink realpath
-  rev sed seq sha1sum sha256sum sha512sum shuf sort stat tac tail test top tr type uname unexpand uniq uptime wc which
+  rev sed seq sha1sum sha256sum sha512sum shuf sort stat tac tail test times top tr type uname unexpand uniq uptime wc which
   who`.split(/\s+/),
 );
 /** The arguments with which one of those has an effect after all. */

@@ -56,18 +56,21 @@ const ls: OptionTool = async (options, context, process) => {
 };
 
 /** `cp` and `mv`. The library's `-v` prints other paths. */
-const copy: OptionTool = async (options, context, process) => {
+const copy: OptionTool = async (given, context, process) => {
+  const folder = given.values.get('t');
+  const options = folder === undefined ? given : { ...given, rest: [...given.rest, `${folder}/`] };
   const { fs, cwd, name } = context;
   const [from = '', to = '', further] = options.rest;
   const statOf = (path: string) => fs.stat(fs.resolvePath(cwd, path)).catch(() => null);
   if (to.endsWith('/') && (await statOf(to)) === null && (await statOf(from))?.isFile)
     throw new CommandError(`cannot create '${to}': No such file or directory`);
   if (
-    options.values.has('R') &&
+    (options.values.has('R') || options.values.has('P')) &&
     (await fs.lstat(fs.resolvePath(cwd, from)).catch(() => null))?.isSymbolicLink
   )
     refuse('cp -R on a link');
   const target = (await statOf(to))?.isDirectory ? `${to.replace(/\/$/, '')}/${posix.basename(from)}` : to;
+  if (options.values.has('T') && target !== to) refuse(`${name} -T on a folder`);
   if (options.values.has('u') && (await statOf(target)) !== null) {
     // Files have no times, but what the container has written is newer than what it was given.
     const { files } = process.host.container;
@@ -75,7 +78,9 @@ const copy: OptionTool = async (options, context, process) => {
       files.image.has(path) || mountOf(files, path)?.readOnly || !files.written.has(path);
     if (isGiven(target) || !isGiven(from)) await process.refuse('cp -u on files whose times are unknown');
   }
-  const all = options.all.map(([option, value]): [string, string] => [option === 'u' ? 'n' : option, value]);
+  const all = options.all
+    .filter(([option]) => !'tTP'.includes(option))
+    .map(([option, value]): [string, string] => [option === 'u' ? 'n' : option, value]);
   const result = await libraryTool({ ...options, all }, context, process);
   if (result.stdout === '') return result;
   if (further !== undefined || options.values.has('R')) onlyShown(process, `${name} -v`);
