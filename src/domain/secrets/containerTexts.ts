@@ -9,6 +9,8 @@ export interface ContainerText {
   /** The name of a variable, the path of a file, or the words before a word of a command. */
   readonly name: string;
   readonly text: string;
+  /** For an argument of a command: the program that gets it. */
+  readonly program?: string;
 }
 
 export function mapValues<From, To>(
@@ -22,11 +24,16 @@ export function mapValues<From, To>(
 export function mapTexts<Value>(root: Value, map: (text: ContainerText) => string): Value {
   const visit = (key: string, value: unknown): unknown => {
     if (key === 'input' || key === 'installed')
-      return map({ kind: 'command', name: '', text: value as string });
+      return map({ kind: 'command', name: key === 'input' ? '' : 'sh -c ', text: value as string });
     if (typeof value !== 'object' || value === null || key === 'labels') return value;
     if (key === 'command' || key === 'words')
       return (value as string[]).map((text, index, words) =>
-        map({ kind: 'command', name: `${words.slice(Math.max(0, index - 3), index).join(' ')} `, text }),
+        map({
+          kind: 'command',
+          name: `${words.slice(Math.max(0, index - 3), index).join(' ')} `,
+          text,
+          ...(index > 0 && { program: words[0]! }),
+        }),
       );
     if (key === 'environment')
       return mapValues(value as Record<string, string>, (name, text) =>
@@ -86,6 +93,13 @@ export function isCode({ kind, name, text }: ContainerText): boolean {
     !isEnvFile(text) &&
     ((kind === 'file' && CODE_FILE.test(name) && /\S[ \t]+\S/.test(text)) || CODE.test(text))
   );
+}
+
+export function isShellScript({ kind, name, text }: ContainerText): boolean {
+  if (kind === 'command') return /(?:sh|pipefail) (?:-\S+ )*-\w*c\w* (?:-\S+ )*$/.test(name);
+  return text.startsWith('#!')
+    ? /^.*\b(?:ba|a|da)?sh\b/.test(text)
+    : kind === 'file' && /\.(?:ba)?sh$/.test(name);
 }
 
 export const DECODES_BASE64 = /base64\b[^\n|]{0,20} (?:-d|-D|--decode)\b|-d -(?:base64|a)\b/;

@@ -32,9 +32,9 @@ export const isPlainSetting = (value: string): boolean =>
   lowerWordsOf(value).every((word) => redisWords().has(word) || /^\d{1,6}[a-z]{0,2}$/.test(word));
 
 /** Keys whose values are quoted from the input, or are secret. */
-const SKIPPED_KEYS = ['notes', 'pinned', 'libraries', 'at', 'lines', 'digests'];
+const SKIPPED_KEYS = ['notes', 'pinned', 'libraries', 'at', 'lines', 'digests', 'renamedCommands'];
 /** Settings that work the same with any value. */
-const FREE_TEXT_KEYS = ['unmodelled', 'renamedCommands'];
+const FREE_TEXT_KEYS = ['unmodelled'];
 
 /** The names, addresses and settings in a deployment or a part of it, with their keys. */
 export function settingTextsOf(value: unknown, key = ''): string[] {

@@ -1,4 +1,6 @@
 /** What is stored of a deployment's containers: only what they can use, with stand-ins for all that may be secret. */
+
+import { commentRemover } from './comments.ts';
 import { containerPasswordReplacer } from './containerPasswords.ts';
 import {
   type Containers,
@@ -13,7 +15,8 @@ import { opaqueValuesIn } from './opaqueValues.ts';
 import { lowerWordsOf, redisWords, settingTextsOf } from './publicWords.ts';
 import type { Redact } from './redactCommands.ts';
 import type { StandIns } from './standIns.ts';
-import { onlyUsedInputs } from './usedInputs.ts';
+import { withoutUnsimulatedArguments } from './unsimulatedArguments.ts';
+import { onlyUsedInputs, usesBitnami } from './usedInputs.ts';
 import { valueReplacer } from './valueReplacer.ts';
 
 export interface StoredContainers {
@@ -45,17 +48,27 @@ function base64Handling(containers: Containers): {
 }
 
 /** `standIns` has the passwords of the nodes and clients, and receives the other secrets. */
-export function storedContainersOf(deployment: Containers, standIns: StandIns): StoredContainers {
+export function storedContainersOf(
+  deployment: Containers,
+  standIns: StandIns,
+  replaceNames: Redact,
+): StoredContainers {
   const { containerSetup, kubernetes } = deployment;
-  const used = onlyUsedInputs({ containerSetup, ...(kubernetes && { kubernetes }) });
+  const used = onlyUsedInputs(
+    withoutUnsimulatedArguments(
+      mapTexts({ containerSetup, ...(kubernetes && { kubernetes }) }, ({ text }) => replaceNames(text)),
+    ),
+  );
   const base64 = base64Handling(used);
   const settings = settingTextsOf({ ...deployment, ...mapTexts(used, () => '') });
   const publicWords = new Set([...redisWords(), ...lowerWordsOf(settings.join(' '))]);
 
   const replacePasswords = containerPasswordReplacer(base64.textsOf(used), publicWords, standIns);
-  const withStandIns = base64.map(used, replacePasswords);
+  const commented = base64.map(used, replacePasswords);
   for (const standIn of standIns.replacements.values())
     for (const word of lowerWordsOf(`${standIn} ${btoa(encodeURI(standIn))}`)) publicWords.add(word);
+  const removeComments = commentRemover(base64.textsOf(commented), publicWords, usesBitnami(used));
+  const withStandIns = base64.map(commented, removeComments);
 
   const kept = new Set(textsOf(used).map(({ text }) => text));
   const dropped = textsOf(containerSetup)

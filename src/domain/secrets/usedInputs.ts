@@ -16,21 +16,21 @@ import {
 } from './containerTexts.ts';
 
 /** What the shell, redis-cli and the emulated entry points of `src/containers` read. */
-const IMPLICIT_VARIABLE =
+export const IMPLICIT_VARIABLE =
   /^(?:PATH|HOME|IFS|TZ|TMPDIR|HOSTNAME|(?:REDIS|VALKEY)CLI_AUTH|REDIS_ARGS|VALKEY_EXTRA_FLAGS)$/;
-const BITNAMI_VARIABLE = /^(?:REDIS_|VALKEY_|BITNAMI_|APP_VERSION$|ALLOW_EMPTY_PASSWORD)/;
+export const BITNAMI_VARIABLE = /^(?:REDIS_|VALKEY_|BITNAMI_|APP_VERSION$|ALLOW_EMPTY_PASSWORD)/;
 const IMPLICIT_FILE =
   /^\/(?:(?:opt\/)?bitnami\/.*\.(?:conf|sh)$|redis-stack\.conf$|etc\/(?:hosts|hostname|resolv\.conf)$|etc\/supervisor|proc\/)|\/supervisord\.conf$/;
 
 /** Indirect expansion, and commands that list the variables. */
-const READS_ANY_VARIABLE =
+export const READS_ANY_VARIABLE =
   /\$\{!|\beval\b|\bcompgen\b|\bENVIRON\b|\b(?:declare|local|typeset|export) -\w*[np]|\bprintenv +\S*\$|(?<![\w./-])(?:env|printenv|set|export)(?: -0)? *(?:[|>)`;]|$)/m;
 const READS_ANY_FILE = /(?<![\w./-])(?:find|ls|run-parts|grep -\w*[rR]\w*)\s/;
 const SOURCED_PATH = /(?:^|[\s;&|(])(?:\.|source)[ \t]+([^\s;&|)]+)/gm;
 /** What the shell replaces within a path. */
 const EXPANSION = /\$\{[^{}\n]*\}|\$\([^()\n]*\)|`[^`\n]*`|\$\w+|\{[\w,.-]+\}|\[[\w!-]+\]|[?*]|%s/g;
 
-const baseNameOf = (path: string) => path.slice(path.lastIndexOf('/') + 1);
+export const baseNameOf = (path: string) => path.slice(path.lastIndexOf('/') + 1);
 
 function matches(pattern: string, text: string): boolean {
   const parts = pattern.split('*');
@@ -144,6 +144,9 @@ function visibleFiles(
 }
 
 const isBitnami = ({ image }: ContainerDefinition) => image.includes('bitnami');
+
+export const usesBitnami = ({ containerSetup }: Containers): boolean =>
+  containerSetup.containers.some(isBitnami);
 
 const usedVariables = (container: ContainerDefinition, references: References) =>
   Object.entries(container.environment).filter(([name]) =>

@@ -18,6 +18,7 @@ import {
   redactCommand,
   redactReply,
 } from './redactCommands.ts';
+import { commandNameReplacer } from './renamedCommands.ts';
 import { standInsOf } from './standIns.ts';
 import { type StoredContainers, storedContainersOf } from './storedContainers.ts';
 
@@ -160,7 +161,8 @@ export function replaceSecrets<Value>(
 export function withoutSecrets<Value>(value: Value): Value {
   const deployments = deploymentsWithContainers(value);
   const standIns = standInsOf(secretsOf(value), stringifyWithMaps(deployments));
-  const stored = new Map(deployments.map((each) => [each, storedContainersOf(each, standIns)]));
+  const replaceNames = commandNameReplacer(value, standIns);
+  const stored = new Map(deployments.map((each) => [each, storedContainersOf(each, standIns, replaceNames)]));
   const replacers = [...stored.values()].map(({ replaceValues }) => replaceValues);
   const standInOf = (token: string) => {
     standIns.add(token, '_');
@@ -170,7 +172,7 @@ export function withoutSecrets<Value>(value: Value): Value {
     secret: replacerOf(standIns.replacements),
     other: (text) =>
       maskKnownSecrets(
-        replacers.reduce((result, replace) => replace(result), text),
+        replacers.reduce((result, replace) => replace(result), replaceNames(text)),
         standInOf,
       ),
     names: collectCommandNames(value, new Map()),

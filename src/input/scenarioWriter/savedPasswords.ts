@@ -1,8 +1,10 @@
 /** Keeps passwords out of a saved scenario that refers to a deployment, without changing how it runs. */
+
 import { sha256 } from '../../../models/acl/sha256.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { passwordReferences } from '../../domain/secrets/passwordReferences.ts';
+import { newCommandNamesIn } from '../../domain/secrets/renamedCommands.ts';
 import { standInsOf } from '../../domain/secrets/standIns.ts';
 import { replaceSecrets, secretsOf } from '../../domain/secrets/withoutSecrets.ts';
 import { withDefaultCredentials } from '../load/defaultCredentials.ts';
@@ -17,7 +19,7 @@ function withoutAssumedPassword(client: ClientPlan, deployment: Deployment): Cli
 /**
  * Replaces the deployment's passwords in the clients and the timeline by references, and other passwords by
  * placeholders. Null if they use a password of the deployment that has no reference, such as one of which the
- * deployment has only the digest.
+ * deployment has only the digest, or the new name of a command.
  */
 export function withPasswordReferences(scenario: Scenario): Scenario | null {
   const { deployment, timeline } = scenario;
@@ -25,6 +27,8 @@ export function withPasswordReferences(scenario: Scenario): Scenario | null {
     clients: scenario.clients.map((client) => withoutAssumedPassword(client, deployment)),
     timeline,
   };
+  const commands = JSON.stringify(timeline).toLowerCase();
+  if (newCommandNamesIn(deployment).some((name) => commands.includes(name.toLowerCase()))) return null;
   const references = new Map(
     [...passwordReferences(deployment)].reverse().map(([reference, password]) => [password, reference]),
   );

@@ -15,7 +15,7 @@ import {
 import { quoteRedisString } from './redisCliQuoting.ts';
 
 /** As in Sentinel's own log. */
-const MASK = '******';
+export const MASK = '******';
 
 /** Maps each password to its spellings. */
 const passwords = new Map<string, readonly string[]>();
@@ -104,7 +104,7 @@ const NUMBER_OR_WORD = /^(?:[\d.]{1,9}|[A-Za-z][a-z]{0,12}|[A-Z]{1,13})$/;
 const FEW_WORDS = /^(?=.{0,17}$)(?:[a-z]+(?:[-_ ][a-z]+)+|[A-Z]+(?:_[A-Z]+)+)$/;
 const MIN_DISTINCT_LENGTH = 6;
 
-const isName = (text: string) => [...names].some((name) => name.includes(text));
+export const isName = (text: string) => [...names].some((name) => name.includes(text));
 const isShortOrName = (password: string) => password.length < MIN_DISTINCT_LENGTH || isName(password);
 
 /** Whether a text could also be an ordinary word, number or name. */

@@ -46,7 +46,7 @@ const PASSWORD_PATTERNS = [
 const ACL_LINE = new RegExp(`${ACL_USER}.*`, 'gi');
 const ACL_SECRET = /["'][><]([^"']+)["']|[\s,][><](?![>&])([^\s"']+)|[#!]([0-9a-f]{64})\b/g;
 
-const KEYWORD = /pas|auth|pw|secret|token|user|operation|:\/\/|-a\b/i;
+const KEYWORD = /pas|auth|pw|secret|token|user|operation|rename-|:\/\/|-a\b/i;
 
 /** Whether a text has any of the words that announce a password. Much faster than a search. */
 export const mayHavePassword = (text: string) => KEYWORD.test(text);
@@ -101,6 +101,7 @@ const AFTER_LEAD = new RegExp(
     String.raw`(?:[\s"']-a|-pass|[-.]password)${NEAR_GAP}`,
     URL_USER,
     'password is:? ',
+    `rename-command (?:${WORD} ){1,2}`,
     `${VARIABLE}${ASSIGN}`,
     String.raw`${ACL_USER}[^\n]{0,500}[><]`,
   ].join('|')})(?:\\\\?["'“‘])?)`,

@@ -11,6 +11,7 @@ import { loadDocumentInput } from '../../../src/ui/lab/runResultInput.ts';
 import { formatDiagnostic } from '../../../src/util/parsing/diagnostic.ts';
 import { parseWithMaps, stringifyWithMaps } from '../../../src/util/text/jsonWithMaps.ts';
 import { forgetPasswords } from '../../../src/util/text/knownPasswords.ts';
+import { composeProject } from '../../simulation/containers/clusters.ts';
 import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
 import { unpacked } from '../../ui/cli/everyOutput.ts';
 import { plantedCompose, plantedManifests, planter } from './plantedValues.ts';
@@ -112,4 +113,30 @@ test('a diagnostic does not quote the values that a failing script prints', () =
     .join();
   expect(text).toContain('gave up: ******');
   expect(leaksIn(text)).toEqual([]);
+});
+
+test('a run replays with the same events without comments, unused arguments and new command names', () => {
+  const server = { image: 'redis:7.0', command: 'sh /in/start.sh', environment: { HOOK: 'poppy' } };
+  const folder = composeProject(
+    { r2: server, r3: server },
+    {
+      'in/start.sh': `# login: tulips
+cp /in/r.conf r.conf # or roses
+sed -i 's/^# replicaof/replicaof/; s/^# RANK.*/replica-priority 7/' r.conf
+perl -e lilies "$HOOK"
+exec redis-server r.conf
+`,
+      'in/r.conf': '# daisies\n# replicaof r1 6379\n# RANK as for orchids\nrename-command DEBUG Violets\n',
+      's.yaml': `deployment: .
+duration: 30s
+timeline: [{ at: 1s, kill: r3 }, { at: 2s, start: r3 }, { at: 8s, command: [r2, VIOLETS, sleep, "9"] }, { at: 15s, kill: r1 }]`,
+    },
+  );
+  const prepared = prepare(join(folder, 's.yaml'));
+  const { events, failovers } = simulate(prepared, 1).document;
+  const [json, yaml] = [embeddedScenarioJson(prepared), scenarioText(prepared, 1)];
+  expect(failovers).not.toEqual([]);
+  expect((json + yaml).match(/tulips|roses|lilies|poppy|daisies|orchids|violets/gi)).toBeNull();
+  for (const saved of [parseWithMaps(json), prepare(fileWith('saved.yaml', yaml))])
+    expect(simulate(saved, 1).document.events).toEqual(events);
 });

@@ -1,7 +1,11 @@
 import { expect, test } from 'vitest';
 import { sha256 } from '../../../models/acl/sha256.ts';
+import { BUILTIN_NAMES } from '../../../src/containers/shell/interpreter/builtins.ts';
+import { TOOLS } from '../../../src/containers/shell/tools/toolTable.ts';
 import { POD_ADDRESS } from '../../../src/domain/deployment/containerSetup.ts';
 import { mapValues } from '../../../src/domain/secrets/containerTexts.ts';
+import { quotedLine } from '../../../src/domain/secrets/quotedLine.ts';
+import { SIMULATED_COMMANDS } from '../../../src/domain/secrets/unsimulatedArguments.ts';
 import { withoutSecrets } from '../../../src/domain/secrets/withoutSecrets.ts';
 
 function deploymentOf(script, environment, texts = {}, requirepass = '') {
@@ -108,13 +112,43 @@ test.each([
 });
 
 test('the marker of a template stays, and a password that no node has is replaced', () => {
-  const files = { '/a.conf': 'requirepass FILL_IN\n# masterauth sunshine\n' };
+  const files = { '/a.conf': 'requirepass FILL_IN\nmasterauth sunshine\n' };
   expect(stored('sed s/FILL_IN/$A/ /a.conf', {}, files).files['/a.conf']).toBe(
-    'requirepass FILL_IN\n# masterauth secret-1\n',
+    'requirepass FILL_IN\nmasterauth secret-1\n',
   );
 });
 
 test('storing again changes nothing', () => {
   const once = withoutSecrets(deploymentOf('echo $A $B', { A: 'k3j2h1g9', B: 'Zq81xPw7' }, {}, 'Zq81xPw7'));
   expect(withoutSecrets(once)).toEqual(once);
+});
+
+test.each([
+  [
+    '#!/bin/sh\n# one\necho a#b "# c" $# # two\n# sentinelsim: allow x, three',
+    '#!/bin/sh\n\necho a#b "# c" $# \n# sentinelsim: allow x',
+  ],
+  [
+    'A=tulip; B="x $A"; timeout 5 curl -u "$B" > out',
+    'A=omitted; B=omitted; timeout 5 curl omitted omitted > out',
+  ],
+  ['echo tulip | gpg; mail <<E\nrose\nE\n', 'echo omitted | gpg; mail <<E\nomitted\nE\n'],
+  ['echo $(wget "tulip $(hostname)")', 'echo $(wget "omitted$(hostname)")'],
+  ["trap 'curl tulip' EXIT; cat <<E\n# rose\nE", "trap 'curl omitted' EXIT; cat <<E\n\nE"],
+])('%j is stored as %j', (script, expected) => {
+  expect(stored(script, {}).script).toBe(expected);
+});
+
+test('the arguments of everything that is simulated are stored', () => {
+  expect(
+    [...BUILTIN_NAMES, ...TOOLS.map(([name]) => name)].filter((name) => !SIMULATED_COMMANDS.has(name)),
+  ).toEqual([]);
+  const script = 'f() { :; }; f a; l=(b c); (( d > 1 )); [[ a && b == c ]]; case $l in a | b) f b ;; esac';
+  expect(stored(script, {}).script).toBe(script);
+});
+
+test('a quoted line keeps its settings and loses other values', () => {
+  expect(quotedLine('command: up -k tulips; KEY=roses redis-server /etc/a.conf --port 1 # lily', '')).toBe(
+    'command: up -k ******; KEY=****** redis-server /etc/a.conf --port 1',
+  );
 });

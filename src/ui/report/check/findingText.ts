@@ -1,6 +1,8 @@
 /** One finding of `sentinelsim check` as text: its position, message, simulated cost, fix and trade-off. */
+
 import { dirname, relative } from 'node:path';
 import { briefTradeOff, describeTradeOff } from '../../../domain/deployment/tradeOffs.ts';
+import { quotedLine } from '../../../domain/secrets/quotedLine.ts';
 import { readLineAt } from '../../../input/lint/hits.ts';
 import type { Severity } from '../../../input/lint/rule.ts';
 import type { LintFinding } from '../../../input/lint/runRules.ts';
@@ -85,7 +87,7 @@ export function findingLines(
   const { at, message, played, fix, advice } = finding;
   const isCompact = level === 'compact';
   const paragraph = (text: string) => (isCompact ? shorten(wrapKeepingUnits(text)) : wrapKeepingUnits(text));
-  const source = level === 'verbose' ? readLineAt(at) : '';
+  const source = level === 'verbose' ? quotedLine(readLineAt(at), message) : '';
   const fixText = `Fix: ${fix}${isFixable ? ' (--fix)' : ''}`;
   const fixLines = (): readonly string[] => {
     if (advice.length === 0) return paragraph(fixText);

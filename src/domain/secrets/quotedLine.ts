@@ -1,0 +1,24 @@
+import { isName, MASK, maskKnownPasswords } from '../../util/text/knownPasswords.ts';
+import { isPlainSetting, lowerWordsOf } from './publicWords.ts';
+
+/** An option, a path, a variable, a port or a duration. */
+const SYNTAX = /^(?:--[a-z-]+|\.{0,2}\/[a-z][a-z\d_./-]*|\$+\w+|\d{1,6}[a-z]{0,2})$/;
+const COMMON_WORD = /^(?:.{1,3}|alpine\d*|latest|always|unless|stopped|shell|conf|bitnamilegacy)$/;
+
+/**
+ * A line of the user's files as a report may quote it. Any value in it may be a secret, so it loses its comment and
+ * all words but keys, names of the deployment, words of Redis and those of `message`.
+ */
+export function quotedLine(line: string, message: string): string {
+  const said = new Set(lowerWordsOf(message));
+  return maskKnownPasswords(line)
+    .replace(/(?:^|\s+)#.*/, '')
+    .replace(/[^\s"'=:,;[\]{}()]+/g, (token, at: number, text: string) => {
+      const isKey =
+        /^(?:"?:(?:\s|$)|=[^=\s"'])/.test(text.slice(at + token.length)) || text.endsWith('${', at);
+      const isPublic = lowerWordsOf(token).every(
+        (word) => said.has(word) || isPlainSetting(word) || COMMON_WORD.test(word),
+      );
+      return isKey || isPublic || SYNTAX.test(token) || isName(token) ? token : MASK;
+    });
+}

@@ -1,0 +1,136 @@
+/** Removes the values that only reach programs which are not simulated, such as the arguments of `curl`. */
+import {
+  type Containers,
+  type ContainerText,
+  isShellScript,
+  mapTexts,
+  textsOf,
+  withoutComments,
+} from './containerTexts.ts';
+import { callOf, innerScriptsOf, outlineOf, replaceSpans, type Span } from './scriptOutline.ts';
+import {
+  BITNAMI_VARIABLE,
+  baseNameOf,
+  IMPLICIT_VARIABLE,
+  READS_ANY_VARIABLE,
+  usesBitnami,
+} from './usedInputs.ts';
+
+/** The commands whose arguments a simulation reads. A test compares them with the tables of `src/containers`. */
+export const SIMULATED_COMMANDS: ReadonlySet<string> = new Set(
+  `. : [ [[ alias apk apt apt-get ash awk base64 basename bash bitnami break builtin caller case cat catatonit cd
+  chgrp chmod chown chroot cksum clear cmp column comm command compgen continue cp cut dash date dd declare df
+  diff dig dirname dirs disown dnf docker-entrypoint.sh du dumb-init echo egrep env envsubst eval exec exit
+  expand export expr false fg fgrep find fold for free getent getopt getopts gosu grep haproxy hash head
+  hostname id ifconfig in install install_packages ionice ip jobs jq keydb-server kill killall let ln local
+  logger ls mapfile md5sum microdnf mkdir mkfifo mktemp mv nc nice nl nohup nproc nslookup numactl od openssl
+  paste pgrep pidof ping pkill popd printenv printf ps pushd pwd read readarray readlink readonly realpath
+  redis-cli redis-sentinel redis-server redis-stack-server return rev rm rmdir runuser screen sed select seq set
+  setcap setpriv setsid sh sha1sum sha256sum sha512sum shift shopt shuf sleep sort source split stat stdbuf su
+  su-exec sudo supervisord sync sysctl tac tail tar taskset tee test timeout times tini tmux touch tr trap true
+  truncate type typeset ulimit umask uname unexpand uniq unset usleep valkey-cli valkey-sentinel valkey-server
+  wait wc which whoami xargs yes yum`.split(/\s+/),
+);
+
+const STAND_IN = 'omitted';
+/** Expansions that run a command, assign or may fail. */
+const HAS_EFFECT = /\$\(|`|\$\{\w+:?[=?]/;
+/** The shell reads these itself. */
+const SHELL_VARIABLE = /^(?:OPTIND|SECONDS|RANDOM|(?:OLD)?PWD)$/;
+/** Each round removes the variables that only those of the previous round have read. */
+const MAX_ROUNDS = 5;
+
+const lineBreaksOf = (text: string): string => text.replace(/[^\n]+/g, '');
+
+/** Keeps the line breaks, and the expansions with an effect. A word with nested ones stays. */
+function omitted(text: string, quote = '"'): string {
+  const parts = text.split(/((?<!\\)(?:\$\([^()]*\)|`[^`]*`|\$\{\w+:?[=?][^{}]*\})|\n)/);
+  if (/^'[^']*'$/.test(text)) return `'${STAND_IN}${lineBreaksOf(text)}'`;
+  if (text === '' || parts.some((part, index) => index % 2 === 0 && HAS_EFFECT.test(part))) return text;
+  const kept = parts.filter((_, index) => index % 2 === 1).join('');
+  return kept === '' ? STAND_IN : quote + STAND_IN + kept + quote;
+}
+
+interface Usage {
+  isSimulated(program: string): boolean;
+  isRead(variable: string): boolean;
+}
+
+function usageIn(texts: readonly ContainerText[], hasBitnami: boolean): Usage {
+  const code = withoutComments(texts.map(({ text }) => text).join('\n'));
+  const own = new Set([
+    ...(code.match(/(?<![\w.-])[\w.-]+(?=[ \t]*\([ \t]*\))|(?<=\bfunction )[\w.-]+/g) ?? []),
+    ...texts.flatMap((each) => (each.kind === 'file' && !isOtherProgram(each) ? baseNameOf(each.name) : [])),
+  ]);
+  const read = new Set(code.match(/\b\w+\b(?!=[^=])|(?<=\$\{?)\w+/g));
+  const readsAny = READS_ANY_VARIABLE.test(code);
+  return {
+    isSimulated: (program) =>
+      !/^[\w./][\w./+-]*$/.test(program) ||
+      program.endsWith('.sh') ||
+      [SIMULATED_COMMANDS, own].some((names) => names.has(baseNameOf(program))) ||
+      // The functions of Bitnami's libraries.
+      (hasBitnami && /^(?:\w+_\w+|info|warn|error|debug|log)$/.test(program)),
+    isRead: (name) =>
+      readsAny ||
+      read.has(name) ||
+      read.has(`ENV_${name}`) ||
+      IMPLICIT_VARIABLE.test(name) ||
+      SHELL_VARIABLE.test(name) ||
+      (hasBitnami && BITNAMI_VARIABLE.test(name)),
+  };
+}
+
+const isOtherProgram = (each: ContainerText): boolean =>
+  each.kind === 'file' && /^#!.*\b(?:python|perl|ruby|node|php|expect)/.test(each.text);
+
+function withoutArguments(script: string, usage: Usage): string {
+  const outline = outlineOf(script);
+  const edits = outline.commands.flatMap((command): [Span, string][] => {
+    const [program, ...args] = callOf(command);
+    const isEncryption = program?.text === 'openssl' && args.length > 3;
+    const isSimulated = program === undefined || (usage.isSimulated(program.text) && !isEncryption);
+    const isDeclaration = /^(?:export|local|readonly|declare)$/.test(program?.text ?? '');
+    const values = command.words.flatMap((word) => {
+      const [head, name] = /^(\w+)=(?!\()/.exec(word.text) ?? [];
+      if (
+        name === undefined ||
+        (isSimulated && usage.isRead(name)) ||
+        (!isDeclaration && args.includes(word))
+      )
+        return [];
+      return { start: word.start + head!.length, text: word.text.slice(head!.length) };
+    });
+    const [writer, ...written] = command.pipedFrom === null ? [] : callOf(command.pipedFrom);
+    const piped = /^(?:echo|printf)$/.test(writer?.text ?? '')
+      ? written
+      : writer?.text === 'cat'
+        ? command.pipedFrom!.inputs
+        : [];
+    return [...values, ...(isSimulated ? [] : [...args, ...command.inputs, ...piped])].map((span) => [
+      span,
+      omitted(span.text, span.text.endsWith('\n') ? '' : '"'),
+    ]);
+  });
+  // New quotes would end those around the inner script.
+  const inner = innerScriptsOf(script, outline).flatMap((span): [Span, string][] => {
+    const text = withoutArguments(span.text, usage);
+    return script[span.start - 1] === '"' && text.includes('"') ? [] : [[span, text]];
+  });
+  return replaceSpans(script, [...edits, ...inner]);
+}
+
+export function withoutUnsimulatedArguments(containers: Containers, rounds = MAX_ROUNDS): Containers {
+  const usage = usageIn(textsOf(containers), usesBitnami(containers));
+  const scripts = new Map<string, string>();
+  const result = mapTexts(containers, (each) => {
+    const { text, program } = each;
+    if (isOtherProgram(each)) return text.split('\n', 1)[0] + lineBreaksOf(text);
+    if (program !== undefined && !usage.isSimulated(program)) return STAND_IN;
+    if (!isShellScript(each)) return text;
+    if (!scripts.has(text)) scripts.set(text, withoutArguments(text, usage));
+    return scripts.get(text)!;
+  });
+  const hasChanged = [...scripts].some(([before, after]) => before !== after);
+  return hasChanged && rounds > 1 ? withoutUnsimulatedArguments(result, rounds - 1) : result;
+}
