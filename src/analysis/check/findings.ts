@@ -1,6 +1,7 @@
 /** Runs all lint rules on a deployment and returns the findings, the most severe first. */
 
 import { notCheckedId } from '../../domain/deployment/allowedRules.ts';
+import { isInApplication } from '../../input/compose/applicationErrors.ts';
 import type { FindingFault } from '../../input/lint/findingFault.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
 import type { Hit, Severity } from '../../input/lint/rule.ts';
@@ -57,7 +58,11 @@ function lint(context: LintContext, isWorthProving: (fault: FindingFault, hit: H
     (fault, hit) => isWorthProving(fault, hit) && simulateCost(context, fault, true) !== null,
   );
   const marked = withSeverities(findings, context).map((finding) => withAssumedMark(finding, context));
-  return { findings: bySeverity(mergeRepeats(marked, context)), allowed };
+  const { services = [], inactive = [] } = context.compose?.project ?? {};
+  const isAboutOthers = ({ rule, at }: LintFinding) =>
+    Number(rule.id === 'does-not-start' && isInApplication(at, [...services, ...inactive]));
+  const ordered = [...mergeRepeats(marked, context)].sort((a, b) => isAboutOthers(a) - isAboutOthers(b));
+  return { findings: bySeverity(ordered), allowed };
 }
 
 /** For other commands: simulates no costs, and proves only what the files suggest and what would be an error. */

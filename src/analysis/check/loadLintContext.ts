@@ -14,7 +14,13 @@ import {
 import { prepare } from '../../input/load/prepare.ts';
 import { readScenarioSource } from '../../input/load/scenarioSource.ts';
 import { type Diagnostic, InputError, unlessInputError } from '../../util/parsing/diagnostic.ts';
-import { CHOICE_RULE, hasErrors, UNSUPPORTED_RULE, uniqueDiagnostics } from '../../util/parsing/problems.ts';
+import {
+  CHOICE_RULE,
+  hasErrors,
+  throwIfErrors,
+  UNSUPPORTED_RULE,
+  uniqueDiagnostics,
+} from '../../util/parsing/problems.ts';
 import { pathKind } from '../../util/parsing/readFiles.ts';
 import { withChangesApplied } from './changedContext.ts';
 
@@ -66,6 +72,8 @@ function loadFiles(path: string, options: LoadOptions): LintContext {
     return contextForRejectedFile(error, path);
   }
   const { draft, withProxies } = files;
+  // Findings about the rest would be wrong without a file that is past a limit.
+  throwIfErrors(draft.problems.filter(({ code }) => code === 'no-deployment'));
   const proxied = hasErrors(draft.problems) ? undefined : withProxies?.({ ...draft, problems: [] });
   const context = withChangesApplied(contextFromFiles(files), options);
   return {

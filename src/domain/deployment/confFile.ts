@@ -172,7 +172,11 @@ function reportCannotOpen(path: string, opened: FileReadResult, at: Position, pr
   }
   const reason = error.replace('cannot read the file: ', '');
   if (isRefused === true || reason === 'not a regular file') {
-    addError(problems, at, `cannot read ${path}: ${reason}`, { hint, rule: UNSUPPORTED_RULE });
+    addError(problems, at, `cannot read ${path}: ${reason}`, {
+      code: isRefused && 'no-deployment',
+      hint,
+      rule: UNSUPPORTED_RULE,
+    });
     return;
   }
   // Redis opens a directory without an error and reads no settings from it.

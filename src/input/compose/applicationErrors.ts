@@ -1,9 +1,11 @@
 /** Decides which of the errors for which Docker Compose refuses a project leave its Redis nodes readable. */
+
 import { findDockerfile } from '../../containers/dockerfile.ts';
 import { imageFromName } from '../../containers/knownImages.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import { readText } from '../../util/parsing/readFiles.ts';
 import { entriesOf, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { formatList } from '../../util/text/format.ts';
 import type { ComposeService } from './composeProject.ts';
 import { looksLikeServer } from './serverHeuristics.ts';
 
@@ -45,4 +47,25 @@ export function asWarning(error: Diagnostic): Diagnostic {
   const isNamed = error.message.startsWith('Docker');
   const message = isNamed ? error.message : `Docker Compose refuses the file: ${error.message}`;
   return { ...error, severity: 'warning', message, rule: 'does-not-start' };
+}
+
+const NAMED_VARIABLES = 3;
+
+/** A checkout lacks the secrets of its applications, so the warnings about their variables become one. */
+export function withVariablesMerged(
+  problems: readonly Diagnostic[],
+  services: readonly ComposeService[],
+): readonly Diagnostic[] {
+  const nameOf = ({ message }: Diagnostic) => /without a value for (\w+)/.exec(message)?.[1];
+  const unset = problems.filter(
+    (each) => each.severity === 'warning' && nameOf(each) && isInApplication(each.at, services),
+  );
+  if (unset.length < 2) return problems;
+  const names = unset.slice(0, NAMED_VARIABLES).map((each) => nameOf(each)!);
+  if (unset.length > names.length) names.push(`${unset.length - names.length} more`);
+  const message = `Docker Compose does not start without values for ${formatList(names)}, which other services than Redis need`;
+  return [
+    ...problems.filter((each) => !unset.includes(each)),
+    { ...unset[0]!, message, hint: 'set them in .env' },
+  ];
 }

@@ -18,6 +18,7 @@ import { pathKind } from '../../util/parsing/readFiles.ts';
 import { isComplete, monitorsAnyServer } from './completeness.ts';
 import type { ComposeProject } from './composeProject.ts';
 import { findNearbyComposeFiles, listSubfolders } from './nearbyComposeFiles.ts';
+import { isOverlayOf } from './overlayFiles.ts';
 import { findDefaultComposeFile, listRedisComposeFiles } from './parser/findFiles.ts';
 import { findMachineFiles, formOneCluster, mergeMachines, usesHostNetwork } from './perMachineProjects.ts';
 import { assertProfilesExist, withBestProfiles } from './profileChoice.ts';
@@ -84,12 +85,15 @@ function withNearbyFile(
   path: string,
   options: LoadOptions,
   first: ComposeDeployment,
+  isThorough = false,
 ): ComposeDeployment | null {
   const { file, folder } = first.project;
   for (const nearbyFile of findNearbyComposeFiles(file)) {
     if (!options.isStored && isUnrelated(nearbyFile, first)) continue;
     const both = unlessInputError(() =>
-      emulateStartup(parseProject(path, options, { siblingFiles: [nearbyFile] })),
+      isOverlayOf(nearbyFile, file)
+        ? readWithProfiles(path, { ...options, file: [...(options.file ?? []), nearbyFile] }, isThorough)
+        : emulateStartup(parseProject(path, options, { siblingFiles: [nearbyFile] })),
     );
     // Accept Sentinels that only fail because hostname resolution is off: they are still the intended ones.
     if (both === null || !isComplete(both) || hasUnfixableErrors(both.nodes.problems)) continue;
@@ -168,10 +172,15 @@ function readWithProfiles(path: string, options: LoadOptions, isThorough: boolea
   return (profile.length > 0 ? null : withBestProfiles(first, tryProfiles, isStored)) ?? first;
 }
 
-function completed(path: string, options: LoadOptions, first: ComposeDeployment): ComposeDeployment {
+function completed(
+  path: string,
+  options: LoadOptions,
+  first: ComposeDeployment,
+  isThorough = false,
+): ComposeDeployment {
   // If there are errors, the missing nodes probably failed to start, so do not look in other files.
   if (isComplete(first) || hasErrors(first.nodes.problems)) return first;
-  return withNearbyFile(path, options, first) ?? first;
+  return withNearbyFile(path, options, first, isThorough) ?? first;
 }
 
 /**
@@ -179,7 +188,7 @@ function completed(path: string, options: LoadOptions, first: ComposeDeployment)
  * is emulated several times to find variables without effect and configuration that a restart loses.
  */
 export function readCompose(path: string, options: LoadOptions, isThorough = false): ComposeDeployment {
-  return completed(path, options, readWithProfiles(path, options, isThorough));
+  return completed(path, options, readWithProfiles(path, options, isThorough), isThorough);
 }
 
 /** Like {@link readCompose}, for a search. It finds the file with the Sentinels anyway, so only that is completed. */

@@ -4,7 +4,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { addError, hasErrors, type Problems, uniqueDiagnostics } from '../../util/parsing/problems.ts';
 import { child, entriesOf, itemsOf, type YamlMapping } from '../../util/parsing/yamlTree.ts';
-import { asWarning, isInApplication, leavesNodesReadable } from './applicationErrors.ts';
+import { asWarning, isInApplication, leavesNodesReadable, withVariablesMerged } from './applicationErrors.ts';
 import type { ComposeNetwork, ComposeProject, ComposeService } from './composeProject.ts';
 import { findScaleHints, withScale } from './documentedScale.ts';
 import { validateComposeSchema } from './parser/composeSchema.ts';
@@ -230,6 +230,11 @@ export function readProject(
 ): ComposeProject | null {
   const diagnostics: Problems = [];
   const project = readFiles(findProjectFiles(files, diagnostics), options, diagnostics);
-  problems.push(...uniqueDiagnostics(diagnostics));
+  problems.push(
+    ...withVariablesMerged(
+      uniqueDiagnostics(diagnostics),
+      project ? [...project.services, ...project.inactive] : [],
+    ),
+  );
   return project;
 }

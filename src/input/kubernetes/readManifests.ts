@@ -33,6 +33,7 @@ import { reportOtherObjects } from './otherObjects.ts';
 import { withPinning } from './pinning.ts';
 import { readContainers } from './podContainers.ts';
 import { type PlannedPod, planPods } from './pods.ts';
+import { withoutUnrelated } from './relatedManifests.ts';
 import { readServices } from './services.ts';
 import { reportUnreadObjects } from './unreadObjects.ts';
 import { reportUnrendered } from './unrendered.ts';
@@ -85,7 +86,11 @@ function findWorkloads(manifests: Manifests): ReadonlyMap<KubernetesObject, read
 
 /** Reads objects that are known to form one deployment. */
 export function readObjects(path: string, manifests: Manifests): DeploymentDraft {
-  return start(path, [...findWorkloads(manifests).keys()], manifests).draft;
+  const started = start(path, [...findWorkloads(manifests).keys()], manifests);
+  const notChecked = checkUsedObjects(started.pods, manifests).filter(
+    (each) => each.notChecked !== undefined,
+  );
+  return { ...started.draft, problems: [...started.draft.problems, ...notChecked] };
 }
 
 /**
@@ -248,7 +253,7 @@ export function readManifests(
 ): DeploymentDraft {
   const problems: Problems = [];
   const settings = readSettings(options, problems);
-  const allFiles = [...files, ...moreManifests(options, problems)];
+  const allFiles = withoutUnrelated([...files, ...moreManifests(options, problems)]);
   reportUnrendered(allFiles, problems);
   throwIfErrors(problems);
   const manifests = parseManifests(allFiles, settings.namespace, problems);

@@ -1,6 +1,6 @@
 /** Decides which deployment a folder stands for: its own, or else the only one with Sentinels below it. */
 
-import { basename, dirname, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { checkStructure } from '../../domain/deployment/checkStructure.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
@@ -16,6 +16,7 @@ import {
 } from '../../util/parsing/problems.ts';
 import { listFolder, pathKind } from '../../util/parsing/readFiles.ts';
 import { formatList, formatNumber } from '../../util/text/format.ts';
+import { sentinelsimCommand } from '../../util/text/shellCommand.ts';
 import { definesSentinels, monitorsAnyServer } from '../compose/completeness.ts';
 import { findDefaultComposeFile } from '../compose/parser/findFiles.ts';
 import type { ComposeDeployment } from '../compose/readNodes.ts';
@@ -48,13 +49,16 @@ function severalError(folder: string, deployments: readonly FoundDeployment[]): 
     hint: `pass one of them, such as ${argumentsOf(deployments[0]!)}`,
   });
   for (const each of deployments.slice(0, LISTED_MAX)) {
-    const overrides = each.overrides.map((file) => `, with --file ${file}`).join('');
-    addNote(problems, fileStart(each.path), each.summary + overrides);
+    const hint = sentinelsimCommand('check', [each.path, ...loadOptionsToArgs({ file: each.overrides })]);
+    addNote(problems, fileStart(each.path), each.summary, { hint });
   }
   return new InputError(problems);
 }
 
 function unrenderedError(chart: string): InputError {
+  // A subchart gets its values from its parent.
+  if (basename(dirname(chart)) === 'charts' && pathKind(join(chart, '../../Chart.yaml')) === 'file')
+    return unrenderedError(join(chart, '../..'));
   const problems: Problems = [];
   addError(problems, fileStart(chart), 'this Helm chart has templates, which sentinelsim does not render', {
     hint: `run helm template ${basename(resolve(chart))} ${chart} > manifests.yaml, and pass that file`,

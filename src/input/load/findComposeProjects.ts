@@ -5,8 +5,9 @@ import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { hasErrors } from '../../util/parsing/problems.ts';
 import { child, entriesOf, readYaml, toPlain, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { definesSentinels, monitorsAnyServer } from '../compose/completeness.ts';
+import { isOverlayOf, usualBasesOf } from '../compose/overlayFiles.ts';
 import { isVersion1Format } from '../compose/parser/composeSchema.ts';
-import { DEFAULT_NAMES } from '../compose/parser/findFiles.ts';
+import { DEFAULT_NAMES, findDefaultComposeFile } from '../compose/parser/findFiles.ts';
 import { findMachineFiles } from '../compose/perMachineProjects.ts';
 import { readForSearch, readMachineFolders } from '../compose/readCompose.ts';
 import type { ComposeDeployment } from '../compose/readNodes.ts';
@@ -82,11 +83,17 @@ function readFiles(path: string, overrides: readonly string[] = []): ComposeDepl
   return unlessInputError(() => readForSearch(path, { file: overrides }));
 }
 
-/** The files that `file` may override: the default file of its folder first. */
-function basesOf(file: ComposeFile, files: readonly ComposeFile[]): readonly ComposeFile[] {
-  const neighbours = files.filter((other) => other !== file && dirname(other.path) === dirname(file.path));
-  const isDefault = ({ path }: YamlFile) => Number(DEFAULT_NAMES.includes(basename(path)));
-  return isDefault(file) ? [] : neighbours.sort((a, b) => isDefault(b) - isDefault(a)).slice(0, BASES_MAX);
+/** The files that `file` may override: the default file of its folder first, and that of the parent last. */
+function basesOf({ path }: ComposeFile, files: readonly ComposeFile[]): readonly string[] {
+  if (DEFAULT_NAMES.includes(basename(path))) return [];
+  const inFolder = (folder: string) =>
+    files.map((each) => each.path).filter((other) => other !== path && dirname(other) === folder);
+  const bases = [
+    findDefaultComposeFile(dirname(path)) ?? [],
+    inFolder(dirname(path)).filter((other) => !isOverlayOf(other, path) && usualBasesOf(other).length === 0),
+    inFolder(dirname(dirname(path))).filter((other) => DEFAULT_NAMES.includes(basename(other))),
+  ];
+  return [...new Set(bases.flat())].slice(0, BASES_MAX);
 }
 
 function projectsOf(files: readonly ComposeFile[]): readonly FoundDeployment[] {
@@ -95,16 +102,35 @@ function projectsOf(files: readonly ComposeFile[]): readonly FoundDeployment[] {
     const read = alone.get(file) ?? null;
     return read === null ? namesSentinel(file) : definesSentinels(read);
   };
+  // The override of a file that has Sentinels itself is a variant of that deployment.
+  const isDeployment = (path: string) =>
+    files.some((file) => file.path === path && alone.get(file) !== null && hasSentinels(file));
   return files.filter(hasSentinels).flatMap((file): FoundDeployment[] => {
     const read = alone.get(file) ?? null;
     const own = read && describe(file.path, [], read);
     const parts = [resolve(file.path), ...namedFiles(file), ...(own?.parts ?? [])];
+    const bases = usualBasesOf(file.path);
+    if (bases.some(isDeployment)) return [];
+    if (bases.length > 0) {
+      const [path, overrides] = [bases[0]!, [...bases.slice(1), file.path]];
+      const all = readFiles(path, overrides);
+      if (all !== null) return [describe(path, overrides, all)];
+      if (own === null)
+        return [
+          {
+            path,
+            overrides,
+            summary: 'a Compose project',
+            isPartial: false,
+            parts: [...bases.map((each) => resolve(each)), ...parts],
+          },
+        ];
+    }
     if (own !== null && monitorsAnyServer(read!)) return [{ ...own, parts }];
     for (const base of basesOf(file, files)) {
-      const both = readFiles(base.path, [file.path]);
+      const both = readFiles(base, [file.path]);
       if (both === null || !monitorsAnyServer(both)) continue;
-      // The override of a file that has Sentinels itself is a variant of that deployment.
-      if (alone.get(base) === null || !hasSentinels(base)) return [describe(base.path, [file.path], both)];
+      if (!isDeployment(base)) return [describe(base, [file.path], both)];
       if (own === null) return [];
     }
     return [

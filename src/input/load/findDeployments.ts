@@ -25,11 +25,14 @@ function isWithin(path: string, folder: string): boolean {
   return `${resolve(path)}${sep}`.startsWith(`${resolve(folder)}${sep}`);
 }
 
-function chartsIn(folders: readonly RepositoryFolder[]): readonly string[] {
+/** The templates of an application only name the Sentinels that it connects to. */
+const RUNS_SENTINEL =
+  /--sentinel\b|sentinel\S*\.conf|sentinel monitor|(?:image|command|containerPort|kind):.*(?:sentinel|26379|RedisFailover)|^ *- (?:name: )?["']?(?:\w+-)?sentinel["']? *$/im;
+
+function chartsIn(folders: readonly RepositoryFolder[], mention: RegExp): readonly string[] {
   const mentionsSentinel = (templates: string) =>
     folders.some(
-      ({ path, yamlFiles }) =>
-        isWithin(path, templates) && yamlFiles.some(({ text }) => /sentinel/i.test(text)),
+      ({ path, yamlFiles }) => isWithin(path, templates) && yamlFiles.some(({ text }) => mention.test(text)),
     );
   return folders
     .filter(({ path, names }) => names.includes('Chart.yaml') && mentionsSentinel(join(path, 'templates')))
@@ -134,8 +137,10 @@ function belongsToOthers({ parts }: FoundDeployment, others: readonly FoundDeplo
  */
 export function findDeployments(root: string): SearchResult {
   const all = listRepository(root);
-  const charts = chartsIn(all);
-  const folders = all.filter(({ path }) => !charts.some((chart) => isWithin(path, chart)));
+  const running = chartsIn(all, RUNS_SENTINEL);
+  const charts = [...new Set([...running, ...chartsIn(all, /sentinel/i)])];
+  const unread = [...running, ...charts.map((chart) => join(chart, 'templates'))];
+  const folders = all.filter(({ path }) => !unread.some((chart) => isWithin(path, chart)));
   const declared = [...findComposeProjects(folders), ...releasesAndValuesIn(folders)];
   const found = [
     ...declared,

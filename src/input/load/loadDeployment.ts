@@ -46,7 +46,6 @@ import { shellQuote } from '../../util/text/shellCommand.ts';
 import { librariesWithOptions } from '../compose/clientOptions.ts';
 import { composeProxies } from '../compose/haproxyServices.ts';
 import { isVersion1Format } from '../compose/parser/composeSchema.ts';
-import { hasComposeFile } from '../compose/parser/findFiles.ts';
 import {
   findSubfolderProjects,
   readCompose,
@@ -65,6 +64,7 @@ import { areHelmValues, mergeValuesFiles, valuesFileOf } from '../helm/valuesFil
 import { withHaproxyWorkloads } from '../kubernetes/haproxyWorkloads.ts';
 import { findManifests, isKustomization, type ManifestFile } from '../kubernetes/manifestFiles.ts';
 import { readManifests } from '../kubernetes/readManifests.ts';
+import { definesRedis } from '../kubernetes/relatedManifests.ts';
 import { withoutProxyClients } from '../lint/applicationCode.ts';
 import { pinnedApplications } from '../lint/composeServices.ts';
 import { sharedSentinelIds } from '../lint/configPersistence.ts';
@@ -79,6 +79,7 @@ import {
 } from '../lint/readAllowed.ts';
 import { uncheckedContainersOf } from '../lint/uncheckedContainers.ts';
 import { readFileWithBase, readFolder } from './chooseDeployment.ts';
+import { hasPlainFiles, isComposeFolder } from './folderFormat.ts';
 import type { FoundDeployment } from './foundDeployment.ts';
 import { reportIgnoredOptions } from './ignoredOptions.ts';
 import { hasPatches, overlaysOf } from './overlays.ts';
@@ -182,7 +183,11 @@ function singleProjectSource(compose: ComposeDeployment, options: LoadOptions): 
 /** Null if the files have no release of Flux or Argo CD, or also a StatefulSet or patches, which must not be dropped. */
 function readRelease(files: readonly ManifestFile[]): DeploymentSource | null {
   const hasMore = ({ file, text }: ManifestFile) =>
-    isKustomization(file) ? hasPatches(text) : /^kind: *StatefulSet/m.test(text);
+    isKustomization(file)
+      ? hasPatches(text)
+      : text
+          .split(/^---/m)
+          .some((part) => /^kind: *StatefulSet/m.test(part) && definesRedis({ file, text: part }));
   const [release, ...others] = files.some(hasMore) ? [] : findReleases(files);
   if (release === undefined) return null;
   assertReadable(release);
@@ -208,9 +213,10 @@ function readRelease(files: readonly ManifestFile[]): DeploymentSource | null {
 /** A folder stands for its manifests only if its other files are no deployment with Sentinels. */
 function readAnyFormat(path: string, options: LoadOptions, isThorough: boolean): DeploymentSource {
   const isFolder = pathKind(path) === 'folder';
-  const manifests = isFolder && hasComposeFile(path) ? [] : findManifests(path);
+  const manifests = isFolder && isComposeFolder(path, options) ? [] : findManifests(path);
   const readOther = () => readOtherFormat(path, options, isThorough);
-  if (manifests.length === 0) return readOther();
+  if (manifests.length === 0 || (isFolder && !manifests.some(definesRedis) && hasPlainFiles(path)))
+    return readOther();
   const other = isFolder ? unlessInputError(readOther) : null;
   if (other !== null && other.draft.sentinels.length > 0 && !hasErrors(other.draft.problems)) return other;
   const release = options.file?.length ? null : readRelease(manifests);
@@ -236,7 +242,7 @@ function noteUnreadManifests(folder: string, { kubernetes, chart, problems }: De
 
 function readOtherFormat(path: string, options: LoadOptions, isThorough: boolean): DeploymentSource {
   const isFolder = pathKind(path) === 'folder';
-  if (isFolder && !hasComposeFile(path)) {
+  if (isFolder && !isComposeFolder(path, options)) {
     const machines = readMachineFolders(path, options, isThorough);
     if (machines !== null) return composeSource(machines, false);
     const subprojects = readSplitProject(path, options);

@@ -236,7 +236,7 @@ test('values without a Sentinel value are not taken for a Compose file', () => {
 test('check names the values that it does not simulate', async () => {
   const values =
     'sentinel: { enabled: true, externalMaster: { enabled: true }, masterService: { enabled: true } }';
-  const { out } = await runCli(['check', join(writeFiles({ 'values.yaml': values }), 'values.yaml')]);
+  const { out } = await runCli(['check', '-v', join(writeFiles({ 'values.yaml': values }), 'values.yaml')]);
   expect(out).toContain('sentinel.externalMaster.enabled');
   expect(out).toContain('sentinel.masterService.enabled');
   expect(out.match(/generic client/g)).toHaveLength(1);
@@ -264,4 +264,13 @@ test.each([
 ])('%s puts all pods on one node', (value) => {
   const { pods } = load(`sentinel: { enabled: true }\nreplica: { ${value} }`).kubernetes.workloads[0];
   expect(new Set(pods.map(({ host }) => host)).size).toBe(1);
+});
+
+test('the defaults are all checked, but not a memory limit below maxmemory', () => {
+  const items = (text) =>
+    load(`sentinel: { enabled: true }\n${text}`).notes.flatMap(({ notChecked }) => notChecked ?? []);
+  expect(items('')).toEqual([]);
+  expect(
+    items('replica: { configuration: maxmemory 1gb, resources: { limits: { memory: 64Mi } } }'),
+  ).toContain('limits');
 });

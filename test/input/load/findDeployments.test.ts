@@ -155,3 +155,30 @@ describe('profiles', () => {
     expect(nodesOf('{ path: ., profile: [all] }')).toEqual(['one', 'two', 'watch']);
   });
 });
+
+describe('a base and its overlay', () => {
+  const files = {
+    'compose.yaml': 'services:\n  one: { image: "redis:7.2", command: --hz 11 }\n',
+    'compose.ha.yaml': `services:\n  one: { command: --hz 22 }\n${REPLICA}${SENTINEL}`,
+  };
+
+  test.each(['.', 'compose.yaml', 'compose.ha.yaml'])('the overlay wins for the target %s', (target) => {
+    expect(prepare(join(writeFiles(files), target)).scenario.deployment.redis[0].config.hz).toBe(22);
+  });
+
+  test('they are one project, also in other folders or by a documented command', () => {
+    expect(found({ 'a/compose.yaml': WHOLE, 'a/compose.override.yaml': WHOLE })).toEqual(['a/compose.yaml']);
+    expect(
+      found({ 'compose.yaml': files['compose.yaml'], 'ha/more.yaml': files['compose.ha.yaml'] }),
+    ).toEqual(['compose.yaml + ha/more.yaml']);
+    expect(
+      found({ 'a.yaml': PLAIN, 'b.yaml': WHOLE, Makefile: 'up:\n\tdocker compose -f a.yaml -f b.yaml up\n' }),
+    ).toEqual(['a.yaml + b.yaml']);
+  });
+});
+
+test('each of several deployments gets its command', () => {
+  expect(() => load({ 'a/compose.yaml': WHOLE, 'b/compose.yaml': WHOLE })).toThrow(
+    /check \S*a\/compose.yaml[\s\S]*check \S*b\/compose.yaml/,
+  );
+});

@@ -47,7 +47,11 @@ export function readContainerCount(service: YamlMapping, { model, problems }: Se
   const name = child(service, 'container_name');
   if (!Number.isInteger(count) || count < 0 || count > LIMITS.containers) {
     const expected = `a number of containers from 0 to ${LIMITS.containers}`;
-    addError(problems, node.at, 'invalid number of containers', { found: textOf(node), expected });
+    addError(problems, node.at, 'invalid number of containers', {
+      code: count > LIMITS.containers ? 'no-deployment' : undefined,
+      found: textOf(node),
+      expected,
+    });
     return 1;
   }
   if (count > 1 && name !== undefined) {

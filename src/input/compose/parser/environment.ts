@@ -45,7 +45,7 @@ function readEnvFile(
   }
   if (isRequired || pathKind(file) === 'file') {
     addError(serviceProblems, path?.at ?? node.at, `env_file: ${opened.error}`, {
-      code: 'missing-env-file',
+      code: opened.isRefused ? 'no-deployment' : 'missing-env-file',
       found: file,
       hint: copyEnvFileHint(file) || opened.hint,
     });

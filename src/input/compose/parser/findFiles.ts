@@ -8,7 +8,7 @@ import type { Variables } from './variableSubstitution.ts';
 
 /** Default file names, in Compose's lookup order. */
 export const DEFAULT_NAMES = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml'];
-const OVERRIDE_NAMES = [
+export const OVERRIDE_NAMES = [
   'compose.override.yml',
   'compose.override.yaml',
   'docker-compose.override.yml',
