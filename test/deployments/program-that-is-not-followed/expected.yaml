@@ -1,1 +1,1 @@
-error: "could not simulate r1: its start command calls python3"
+error: "could not simulate r1: it uses python3"

@@ -32,7 +32,7 @@ describe('limits of the emulation', () => {
     });
 
   test.each([
-    ['perl -e 1', /^could not simulate w: .*perl/],
+    ['perl -e 1 > /c/s.conf', /^could not simulate w: .*perl/],
     ['curl example.com', /^w exits with status 127/],
   ])('a script with %s', (line, message) => {
     expect(errorOf(script(line))).toMatch(message);

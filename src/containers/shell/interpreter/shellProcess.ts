@@ -228,10 +228,12 @@ class BashProcess implements ShellProcess {
       // A script that reads the output and handles a failure has a value to fall back on.
       const status = this.use.isCondition && this.streams[1]?.isSubstitution ? 1 : 0;
       if (status === 0 && onlyPrints(name, args)) return execResult(`${unknownText(name)}\n`);
-      await this.host.unsimulated(reason, { program, isInstalled: true });
+      await this.host.unsimulated(reason, { program: name, isInstalled: true });
       this.#reported.add(name);
       this.unknownStatus = name;
-      return execResult('', status);
+      const path = this.streams[1]?.path;
+      const writesWholeFile = path !== undefined && (await this.fs.readFile(path).catch(() => null)) === '';
+      return execResult(writesWholeFile ? unknownText(name) : '', status);
     }
     const isLacking =
       TOOLS.some(([name]) => name === program) && this.host.container.placement.version !== null;
