@@ -71,8 +71,8 @@ export interface Host {
   peerAddress(connection: ConnectionId): string;
   /** Numeric address of this end: the machine's, or that of its loopback device. */
   localAddress(connection: ConnectionId): string;
-  /** Tells observers what happened, at the present instant. */
-  announce(event: EventName, message: string): void;
+  /** Emits an event now. `master` is for a vote, whose message does not name its master. */
+  announce(event: EventName, message: string, master?: string): void;
   /** Writes a line of its log: who writes, the mark of the level and the text, as in `1:M * Ready to accept connections`. */
   log(line: string): void;
   /** Somebody reads the log: what only it tells need not be worked out otherwise. */

@@ -2,14 +2,21 @@
 
 import type { EventName } from '../models/events.ts';
 import type { RunDocument } from '../src/domain/runResult/runDocument.ts';
-import type { PreparedRun } from '../src/domain/scenario/preparedRun.ts';
 import type { SimulationEvent } from '../src/engine/world.ts';
 import { Experiment } from '../src/experiment/runner/experiment.ts';
+import { type ClusterTarget, loadTarget } from '../src/input/load/clusterTarget.ts';
+import { notCheckedIn } from '../src/library/notCheckedIn.ts';
 import type { RunResult } from '../src/simulation/run/simulate.ts';
 import type { Simulation } from '../src/simulation/run/simulation.ts';
+import { expecting, isRecord, listOf } from '../src/util/parsing/options.ts';
 import { createGuardedChecker } from './guardedChecker.ts';
 import { InterferenceTracker } from './interferenceTracker.ts';
 import type { CheckContext, Checker, Property, Verdict } from './property.ts';
+
+const aProperty = expecting(
+  'a result of defineProperty or an entry of catalogue',
+  (value) => isRecord(value) && 'begin' in value,
+);
 
 const PROBE_INTERVAL_US = 1_000_000;
 
@@ -18,7 +25,7 @@ export interface PropertyResult {
   readonly verdict: Verdict;
 }
 
-export interface EvaluatedRun extends Pick<RunResult, 'simulatedMs' | 'handledEvents'> {
+export interface EvaluatedRun extends Pick<RunResult, 'simulatedMs' | 'handledEvents' | 'knownFailures'> {
   readonly judgements: readonly PropertyResult[];
 }
 
@@ -115,8 +122,8 @@ export class CheckerSet {
 }
 
 /** Runs the scenario as `simulate` does, and checks each property against the run. */
-export function checkRun(prepared: PreparedRun, seed: number, properties: readonly Property[]): CheckedRun {
-  const experiment = new Experiment(prepared, seed);
+export function checkRun(target: ClusterTarget, seed: number, properties: readonly Property[]): CheckedRun {
+  const experiment = new Experiment(loadTarget(target, 'checkRun'), seed);
   const simulation = experiment.simulation;
   const evaluated = evaluateExperiment(experiment, properties);
   let document: RunDocument | null = null;
@@ -140,18 +147,24 @@ export function checkRun(prepared: PreparedRun, seed: number, properties: readon
  * searching many runs for a counterexample.
  */
 export function evaluateRun(
-  prepared: PreparedRun,
+  target: ClusterTarget,
   seed: number,
   properties: readonly Property[],
 ): EvaluatedRun {
-  return evaluateExperiment(new Experiment(prepared, seed), properties);
+  return evaluateExperiment(new Experiment(loadTarget(target, 'evaluateRun'), seed), properties);
 }
 
 /** Runs an experiment that has not advanced yet to its end. */
 function evaluateExperiment(experiment: Experiment, properties: readonly Property[]): EvaluatedRun {
+  listOf(aProperty)(properties, 'properties');
   const checkerSet = new CheckerSet(experiment.simulation, properties);
   const simulation = experiment.run();
   const { world } = simulation.cluster;
   const judgements = checkerSet.evaluate(simulation.said);
-  return { judgements, simulatedMs: world.nowUs / 1000, handledEvents: world.handled };
+  return {
+    judgements,
+    simulatedMs: world.nowUs / 1000,
+    handledEvents: world.handled,
+    knownFailures: notCheckedIn(simulation.cluster),
+  };
 }

@@ -3,18 +3,17 @@
  * Sentinel protocol, and arbitraries for clusters and faults.
  */
 
-export type { DeploymentProperty } from '../src/analysis/search/deploymentProperties.ts';
-export {
-  type ClusterConstraints,
-  clusterOf,
-  type RunConstraints,
-  runOf,
+export type {
+  ClusterConstraints,
+  RunConstraints,
 } from '../src/experiment/arbitraries/clusters.ts';
 export { FAULT_KINDS, type FaultKind } from '../src/experiment/arbitraries/faultKinds.ts';
-export { type FaultConstraints, faultsAround } from '../src/experiment/arbitraries/faultTimelines.ts';
-export { type PhaseConstraints, phasedClusterOf, phasedRunOf } from '../src/experiment/arbitraries/phases.ts';
+export type { FaultConstraints } from '../src/experiment/arbitraries/faultTimelines.ts';
+export type { PhaseConstraints } from '../src/experiment/arbitraries/phases.ts';
 export type { ArbitraryRun } from '../src/experiment/arbitraries/printableRun.ts';
-export { deploymentOf, type TopologyConstraints } from '../src/experiment/arbitraries/topologies.ts';
+export type { TopologyConstraints } from '../src/experiment/arbitraries/topologies.ts';
+export type { DeploymentProperty } from '../src/library/deploymentProperties.ts';
+export { clusterOf, deploymentOf, faultsAround, phasedClusterOf, phasedRunOf, runOf } from './arbitraries.ts';
 export { catalogue } from './catalogue.ts';
 export {
   type CheckedRun,

@@ -1,36 +1,37 @@
 /** The public `propertiesOf`, which has two forms. */
-import {
-  type DeploymentProperty,
-  deploymentPropertiesOf,
-} from '../src/analysis/search/deploymentProperties.ts';
 import type { Deployment } from '../src/domain/deployment/deployment.ts';
 import type { RunConstraints } from '../src/experiment/arbitraries/clusters.ts';
+import { type ClusterTarget, isDeploymentObject, loadTarget } from '../src/input/load/clusterTarget.ts';
+import { type DeploymentProperty, deploymentPropertiesOf } from '../src/library/deploymentProperties.ts';
+import { aString, isRecord, listOf } from '../src/util/parsing/options.ts';
+import { evaluateProperties, subjectProperties } from './evaluateProperties.ts';
 import { protocolPropertiesOf } from './protocolPropertiesOf.ts';
 
 /**
- * The built-in pass/fail checks of `sentinelsim test`, and thresholds such as `downtime within 15s`, each over
- * the single faults of `test`, the most dangerous first.
- * @param path A compose file, its folder or a scenario file.
+ * The pass/fail checks of `sentinelsim test`, and thresholds such as `downtime within 15s`. They share the runs of
+ * `test` and fail whenever it does, with any `numRuns`. Runs beyond those of `test` try further seeds.
  * @throws InputError if the files or a threshold are invalid.
  */
-export function propertiesOf(path: string, thresholds?: readonly string[]): DeploymentProperty[];
+export function propertiesOf(
+  target: Exclude<ClusterTarget, Deployment>,
+  thresholds?: readonly string[],
+): DeploymentProperty[];
+export function propertiesOf(target: ClusterTarget, thresholds: readonly string[]): DeploymentProperty[];
 /** @deprecated Use `protocolPropertiesOf`. */
 export function propertiesOf(
   deployment: Deployment | string,
   constraints?: RunConstraints,
 ): DeploymentProperty[];
 export function propertiesOf(
-  target: Deployment | string,
+  target: ClusterTarget,
   options?: readonly string[] | RunConstraints,
 ): DeploymentProperty[] {
-  if (!isThresholdList(options))
-    return typeof target === 'string' && options === undefined
-      ? deploymentPropertiesOf(target, [])
-      : protocolPropertiesOf(target, options);
-  if (typeof target !== 'string') throw new TypeError('propertiesOf takes thresholds only with a path');
-  return deploymentPropertiesOf(target, options);
-}
-
-function isThresholdList(options: unknown): options is readonly string[] {
-  return Array.isArray(options);
+  const isDeprecatedForm = isDeploymentObject(target)
+    ? !Array.isArray(options)
+    : typeof target === 'string' && isRecord(options);
+  if (isDeprecatedForm) return protocolPropertiesOf(target, options as RunConstraints | undefined);
+  const thresholds = typeof options === 'string' ? [options] : (options ?? []);
+  listOf(aString)(thresholds, 'propertiesOf: thresholds');
+  const protocol = { properties: subjectProperties(), evaluateProperties };
+  return deploymentPropertiesOf(loadTarget(target, 'propertiesOf'), thresholds as string[], protocol);
 }

@@ -5,12 +5,12 @@
  */
 
 import { Command, CommanderError } from 'commander';
+import { evaluateProperties } from '../properties/evaluateProperties.ts';
 import { saveCounterexamples } from '../src/analysis/search/saveCounterexamples.ts';
 import { search } from '../src/analysis/search/search.ts';
 import type { SearchPlan } from '../src/analysis/search/searchPlan.ts';
 import { integerParser, parseFirstSeed, parseRunCount } from '../src/ui/cli/arguments/integerOptions.ts';
 import { parseTimeLimitMs } from '../src/ui/cli/arguments/testArguments.ts';
-import { evaluateProperties } from '../src/ui/cli/evaluateProperties.ts';
 import { printText, printToStderr, startProgress, wantsColour } from '../src/ui/cli/printing.ts';
 import { propertiesThatHold, propertyNamed } from '../src/ui/cli/testPlan.ts';
 import { UsageError } from '../src/ui/cli/usageError.ts';

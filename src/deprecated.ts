@@ -18,4 +18,4 @@ export type {
 export {
   /** @deprecated Use `Simulation`. */
   Simulation as Play,
-} from './simulation/run/librarySimulation.ts';
+} from './library/simulation.ts';

@@ -3,20 +3,26 @@
  * result.
  */
 
+export type { EventName } from '../models/events.ts';
 export * from './deprecated.ts';
 export type { Deployment, RedisNode, SentinelNode } from './domain/deployment/deployment.ts';
 export type * from './domain/runResult/runDocument.ts';
 export type { PreparedRun } from './domain/scenario/preparedRun.ts';
 export type * from './domain/scenario/scenario.ts';
-export type { Verdict } from './domain/verdict/verdict.ts';
+export type { KnownFailure, Verdict } from './domain/verdict/verdict.ts';
 export { type SimulationEvent, World, type WorldEvents } from './engine/world.ts';
 export type { Program, WorldPlan } from './engine/worldPlan.ts';
-export { loadDeployment } from './input/load/loadDeployment.ts';
-export { loadScenario, parseScenario } from './input/load/loadScenario.ts';
-export { prepare } from './input/load/prepare.ts';
+export type { ClusterTarget } from './input/load/clusterTarget.ts';
+export type { ClusterEvent } from './library/clusterEvents.ts';
+export type { ClusterRun, WaitForOptions } from './library/clusterRun.ts';
+export { type ClusterDefinition, type DefinedCluster, defineCluster } from './library/defineCluster.ts';
+export { loadDeployment, loadScenario, type PrepareOptions, parseScenario, prepare } from './library/load.ts';
+export type { RunEntry } from './library/runEntry.ts';
+export type { RunSummary } from './library/runSummary.ts';
+export { Simulation, simulate } from './library/simulation.ts';
 export { type Cluster, createCluster, type SimulationMode } from './simulation/run/cluster.ts';
 export type { MasterVerdict, StepVerdict } from './simulation/run/failoverTestVerdicts.ts';
-export { Simulation } from './simulation/run/librarySimulation.ts';
-export { type RunResult, simulate } from './simulation/run/simulate.ts';
+export type { RunResult } from './simulation/run/simulate.ts';
 export { type Diagnostic, formatDiagnostic, InputError, type Position } from './util/parsing/diagnostic.ts';
+export type { Duration } from './util/parsing/options.ts';
 export { VERSION } from './util/version.ts';

@@ -9,6 +9,7 @@ const LAYERS = [
   'src/testing',
   'src/ui',
   'properties',
+  'src/library',
   'src/analysis',
   'src/experiment',
   'src/input',
@@ -72,7 +73,7 @@ function reaches(edges, from, to, seen = new Set()) {
   return [...(edges.get(from) ?? [])].some((next) => reaches(edges, next, to, seen));
 }
 
-test('the folders directly in src/ are the nine layers', () => {
+test('the folders directly in src/ are the layers', () => {
   const layers = LAYERS.filter((layer) => layer.startsWith('src/'));
   expect(
     foldersIn('src')

@@ -48,7 +48,13 @@ function cutPayload(message: string): string {
 }
 
 /** An event that concerns no instance. */
-export function announceGlobal(state: SentinelState, host: Host, event: EventName, message: string): void {
+export function announceGlobal(
+  state: SentinelState,
+  host: Host,
+  event: EventName,
+  message: string,
+  master?: string,
+): void {
   if (state.exited) return;
   const payload = cutPayload(message);
   // What is said for debugging alone repeats itself, and changes nothing that is due.
@@ -56,7 +62,7 @@ export function announceGlobal(state: SentinelState, host: Host, event: EventNam
     host.announce(event, payload);
     return;
   }
-  logLine(state, host, event, payload);
+  logLine(state, host, event, payload, master);
   publish(state, host, event, payload);
 }
 
@@ -68,7 +74,7 @@ export function announceAs(
   instance: Instance,
   message: string,
 ): void {
-  announceGlobal(state, host, event, message);
+  announceGlobal(state, host, event, message, event === '+vote-for-leader' ? instance.name : undefined);
   const script = masterOf(state, instance).notificationScript;
   if (script !== '' && EVENTS[event].level === 'warning') {
     logLine(state, host, 'scripts-unmodelled', `${script} ${event} ${message}`);

@@ -1,10 +1,16 @@
 /** The parts of docs/reference/scenarios.md that the schema lacks. The examples use the names of the page's first scenario. */
 import type { ActionName } from '../../src/domain/scenario/actionSyntax.ts';
 import type { ExpectationName } from '../../src/domain/scenario/expectationSchemas.ts';
+import type { FaultName } from '../../src/domain/scenario/faultTable.ts';
 import type { Role } from '../../src/domain/scenario/targets.ts';
 import type { ExtensionKey } from '../../src/input/compose/sentinelsimExtension.ts';
 
-export const ACTION_EXAMPLES: Readonly<Record<ActionName, string>> = {
+export const ACTION_EXAMPLES: Readonly<Record<ActionName | FaultName, string>> = {
+  crash: '{ at: 0s, crash: "@master", for: 30s }',
+  shutdown: '{ at: 0s, shutdown: r1 }',
+  down: '{ at: 0s, down: r1 }',
+  partition: '{ at: 0s, partition: r1, from: "@sentinels" }',
+  failover: '{ at: 0s, failover: true }',
   kill: '{ at: 0s, kill: "@master" }',
   stop: '{ at: 0s, stop: r1 }',
   start: '{ at: 30s, start: r1 }',

@@ -99,8 +99,11 @@ export class EventLoops implements TransportListener {
     messages: readonly unknown[],
   ): void {
     const behaviour = this.behaviours[process]!;
+    const { traffic } = this.world;
+    const end = traffic && target.ends[connection];
     this.begin(process, target);
     for (let i = 0; i < messages.length && this.host.exitStatus === null; i++) {
+      if (end) traffic?.read?.(end, messages[i] as Message, this.host.nowUs);
       behaviour.receive(target.state, this.host, connection, messages[i] as Message);
     }
     const readUs = this.host.nowUs;

@@ -54,6 +54,8 @@ export interface SimulationEvent {
   readonly node: string;
   readonly event: EventName;
   readonly message: string;
+  /** The master of a vote, which its message does not name. */
+  readonly master?: string;
 }
 
 const PROGRESS_EVENTS = 8192;
@@ -223,9 +225,10 @@ export class World {
   }
 
   /** Emits a process's event on the bus. Called by the `Host` object that the process uses. */
-  announce(process: number, atUs: number, event: EventName, message: string): void {
+  announce(process: number, atUs: number, event: EventName, message: string, master?: string): void {
     if (this.bus.all.size === 0) return;
-    this.bus.emit('announce', { atUs, process, node: this.state.processes[process]!.name, event, message });
+    const emitted = { atUs, process, node: this.state.processes[process]!.name, event, message };
+    this.bus.emit('announce', master === undefined ? emitted : { ...emitted, master });
   }
 
   // --- Controllers

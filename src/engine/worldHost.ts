@@ -38,7 +38,7 @@ export interface WorldAccess {
   /** Returns the route from a machine to an address and port. */
   wayTo(address: string, port: number, from: number): Route;
   lookUp(from: number, hostName: string): Lookup;
-  announce(process: number, atUs: number, event: EventName, message: string): void;
+  announce(process: number, atUs: number, event: EventName, message: string, master?: string): void;
   processEnded(process: number, status: number | null): void;
   setTimer(controller: string, atUs: number, timer: unknown): void;
 }
@@ -146,7 +146,7 @@ export class WorldHost implements Host {
   send(id: ConnectionId, message: Message): void {
     const end = this.endOf(id);
     if (end === null) return;
-    this.world.traffic?.queued?.(end, message);
+    this.world.traffic?.queued?.(end, message, this.nowUs);
     if (end.outgoing !== null) {
       end.outgoing.push(message);
       return;
@@ -187,10 +187,10 @@ export class WorldHost implements Host {
     return this.target!.ends[id]?.connection.isLoopback ? LOOPBACK : this.address;
   }
 
-  announce(event: EventName, message: string): void {
+  announce(event: EventName, message: string, master?: string): void {
     const { logs } = this.world;
     if (logs !== null) logs.push({ wallUs: this.wallUs, process: this.current, event, message });
-    this.world.announce(this.current, this.nowUs, event, message);
+    this.world.announce(this.current, this.nowUs, event, message, master);
   }
 
   /** Passes plain data to a controller, as soon as this stimulus is over. */

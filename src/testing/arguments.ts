@@ -1,52 +1,62 @@
-/** Checks the arguments of the public functions, which JavaScript callers can get wrong in any way. */
-import { typoSuggestion } from '../util/parsing/typoSuggestion.ts';
-import { describeInvalidDuration, parseDuration } from '../util/text/durations.ts';
-import { isTarget, type Target } from './loadTarget.ts';
+/** Reads the arguments of `withCluster` and `forAllFaults`. */
+import { type PreparedRun, prepareScenario } from '../domain/scenario/preparedRun.ts';
+import { type ClusterTarget, isTarget, loadTarget } from '../input/load/clusterTarget.ts';
+import { parseScenario } from '../input/load/loadScenario.ts';
+import { lazy } from '../util/memoize.ts';
+import {
+  aDuration,
+  aString,
+  aWholeNumber,
+  checkOptions,
+  listOf,
+  type OptionChecks,
+} from '../util/parsing/options.ts';
 
 /** Text with a unit, such as `250ms`, `30s` or `2m`, or a number of milliseconds. */
 export type Duration = string | number;
 
-export function durationUs(duration: Duration, what: string): number {
-  const us = typeof duration === 'number' ? Math.round(duration * 1000) : parseDuration(String(duration));
-  if (us !== null && Number.isSafeInteger(us) && us >= 0) return us;
-  const reason =
-    typeof duration === 'number' ? `${duration} is not a duration` : describeInvalidDuration(duration);
-  throw new TypeError(`${what}: ${reason}.`);
-}
+const DEFAULT_CLUSTER = `
+name: default cluster
+topology:
+  redis:
+    r1: []
+    r2: [replicaof r1 6379]
+    r3: [replicaof r1 6379]
+  sentinels:
+    s1: &sentinel
+      - sentinel resolve-hostnames yes
+      - sentinel monitor mymaster r1 6379 2
+      - sentinel down-after-milliseconds mymaster 5000
+      - sentinel failover-timeout mymaster 10000
+    s2: *sentinel
+    s3: *sentinel
+`;
 
-export function wholeNumber(value: number, min: number, what: string): number {
-  if (Number.isSafeInteger(value) && value >= min) return value;
-  throw new TypeError(`${what} must be a whole number of at least ${min}, not ${String(value)}.`);
-}
+const defaultCluster = lazy(() => prepareScenario(parseScenario(DEFAULT_CLUSTER, 'default cluster')));
 
-export function listOption<Item>(value: readonly Item[] | undefined, name: string): readonly Item[] {
-  if (value === undefined || Array.isArray(value)) return value ?? [];
-  throw new TypeError(`The option ${name} must be an array.`);
-}
-
-export function unknownName(what: string, name: string, known: readonly string[]): TypeError {
-  const hint =
-    typoSuggestion(name, known) || (known.length > 30 ? '' : `expected one of ${known.join(', ')}`);
-  return new TypeError(`Unknown ${what} ${name}${hint === '' ? '.' : `: ${hint}`}`);
-}
-
-export function checkKeys(options: object, known: readonly string[], what: string): void {
-  const unknown = Object.keys(options).find((key) => !known.includes(key));
-  if (unknown !== undefined) throw unknownName(`option of ${what}:`, unknown, known);
-}
+export const SHARED_OPTIONS = {
+  seed: aWholeNumber(),
+  apps: listOf(aString),
+  timeLimit: aDuration,
+  allowUnsimulated: listOf(aString),
+};
 
 /** Reads `([target], [options], body)`. */
 export function readCall<Options extends object, Body>(
   name: string,
   args: readonly unknown[],
-  keys: readonly (keyof Options & string)[],
-): { target: Target | undefined; options: Options; body: Body } {
+  checks: OptionChecks<Options>,
+): { prepared: PreparedRun; options: Options; body: Body } {
   const given = args.slice(0, -1).filter((each) => each !== undefined && each !== null);
-  const target = isTarget(given[0]) ? (given.shift() as Target) : undefined;
+  const target = isTarget(given[0]) ? (given.shift() as ClusterTarget) : undefined;
   const [options = {}, ...rest] = given;
   const body = args.at(-1);
   if (typeof body !== 'function' || typeof options !== 'object' || rest.length > 0)
     throw new TypeError(`Call ${name}([target], [options], async (cluster) => { ... }).`);
-  checkKeys(options, keys, name);
-  return { target, options: options as Options, body: body as Body };
+  checkOptions(name, options, checks);
+  return {
+    prepared: loadTarget(target ?? defaultCluster(), name),
+    options: options as Options,
+    body: body as Body,
+  };
 }

@@ -2,7 +2,21 @@
 import fc from 'fast-check';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import { entryValue } from '../domain/scenario/timelineSyntax.ts';
-import { type Duration, durationUs, listOption, readCall, unknownName, wholeNumber } from './arguments.ts';
+import type { KnownFailure } from '../domain/verdict/verdict.ts';
+import { FAULT_GROUPS, type FaultGroup, withoutGroups } from '../experiment/arbitraries/faultKinds.ts';
+import type { ClusterTarget } from '../input/load/clusterTarget.ts';
+import { notCheckedIn } from '../library/notCheckedIn.ts';
+import {
+  aDuration,
+  aString,
+  aWholeNumber,
+  durationUs,
+  listOf,
+  type OptionChecks,
+  oneOf,
+} from '../util/parsing/options.ts';
+import type { Duration } from './arguments.ts';
+import { readCall, SHARED_OPTIONS } from './arguments.ts';
 import {
   ALL_KINDS,
   type ApplicationFaultKind,
@@ -11,7 +25,6 @@ import {
 } from './faults/applicationFaults.ts';
 import { counterexampleError, type FailedRun, type Replay } from './faults/counterexample.ts';
 import { failureSiteOf } from './faults/failureSite.ts';
-import { loadTarget, type Target } from './loadTarget.ts';
 import { ModelGapError } from './runtime/modelGaps.ts';
 import { type Body, type ClusterOptions, HOME_HOST, outsideSimulations, runTest } from './withCluster.ts';
 
@@ -23,7 +36,7 @@ export interface FaultOptions extends Pick<ClusterOptions, 'apps' | 'timeLimit' 
   /** The most faults in one run. Default: 3. */
   readonly maxFaults?: number;
   /** Default: crashes, pauses, partitions, hosts down and planned failovers; on Kubernetes also the faults of pods. */
-  readonly kinds?: readonly ApplicationFaultKind[];
+  readonly kinds?: readonly (ApplicationFaultKind | FaultGroup)[];
   /** No fault begins earlier. Default: the start of the body. */
   readonly from?: Duration;
   /** No fault begins later. Default: the time that the body takes without faults. */
@@ -32,18 +45,21 @@ export interface FaultOptions extends Pick<ClusterOptions, 'apps' | 'timeLimit' 
   readonly out?: string;
 }
 
-const KEYS = [
-  'seed',
-  'runs',
-  'maxFaults',
-  'kinds',
-  'from',
-  'until',
-  'out',
-  'apps',
-  'timeLimit',
-  'allowUnsimulated',
-] as const;
+export interface FaultsResult {
+  runs: number;
+  /** What is not checked: parts of the input, and scripts that a run could not simulate. Left out if nothing. */
+  readonly knownFailures?: readonly KnownFailure[];
+}
+
+const OPTIONS: OptionChecks<FaultOptions> = {
+  ...SHARED_OPTIONS,
+  runs: aWholeNumber(1),
+  maxFaults: aWholeNumber(1),
+  kinds: listOf(oneOf('kind of fault', [...ALL_KINDS, ...Object.keys(FAULT_GROUPS)]), false),
+  from: aDuration,
+  until: aDuration,
+  out: aString,
+};
 const MAX_SHRINK_RUNS = 200;
 const MAX_RUN_SEED = 999_999;
 
@@ -57,17 +73,14 @@ async function attempt(prepared: PreparedRun, replay: Replay, body: Body<unknown
 
 function readOptions(options: FaultOptions, { scenario }: PreparedRun) {
   const { seed = 1, runs = 50, maxFaults = 3, kinds, from = 0, until, out = 'found' } = options;
-  const unknown = listOption(kinds, 'kinds').find((kind) => !ALL_KINDS.includes(kind));
-  if (unknown !== undefined) throw unknownName('kind of fault', unknown, ALL_KINDS);
-  if (kinds?.length === 0) throw new TypeError('The option kinds is empty, so no fault can be drawn.');
   const fromMs = Math.floor(durationUs(from, 'from') / 1000);
   const untilMs = until === undefined ? null : Math.floor(durationUs(until, 'until') / 1000);
   if (untilMs !== null && untilMs < fromMs) throw new TypeError('The option until is earlier than from.');
   return {
-    seed: wholeNumber(seed, 0, 'seed'),
-    runs: wholeNumber(runs, 1, 'runs'),
-    maxFaults: wholeNumber(maxFaults, 1, 'maxFaults'),
-    kinds: drawableKinds(scenario.deployment, kinds),
+    seed,
+    runs,
+    maxFaults,
+    kinds: drawableKinds(scenario.deployment, kinds && withoutGroups(kinds)),
     fromMs,
     untilMs,
     folder: out,
@@ -78,7 +91,7 @@ async function search(
   prepared: PreparedRun,
   options: FaultOptions,
   body: Body<unknown>,
-): Promise<{ runs: number }> {
+): Promise<FaultsResult> {
   const { seed, runs, untilMs, folder, ...space } = readOptions(options, prepared);
   const { timeLimit, allowUnsimulated } = options;
   const shared = {
@@ -91,7 +104,7 @@ async function search(
   };
 
   // A run without faults shows which hosts the body uses, and how long it takes.
-  const calm = await attempt(prepared, replayOf(seed, listOption(options.apps, 'apps'), []), body);
+  const calm = await attempt(prepared, replayOf(seed, options.apps ?? [], []), body);
   if (calm.failed !== null)
     throw counterexampleError(calm.failed, { seed, failedRun: 0, shrinkRuns: 0, folder });
   const { simulation, connections } = calm.run;
@@ -106,6 +119,7 @@ async function search(
   let smallest: FailedRun | null = null;
   let aborted: { readonly error: unknown } | null = null;
   let shrinkRuns = 0;
+  const notChecked = new Map<string, KnownFailure>();
   // Many shrinking steps change a number that the timeline does not depend on.
   const passedByInput = new Map<string, boolean>();
   const passes = async (replay: Replay): Promise<boolean> => {
@@ -114,7 +128,8 @@ async function search(
     if (aborted !== null) return true;
     if (smallest !== null && shrinkRuns === MAX_SHRINK_RUNS) return true;
     if (smallest !== null) shrinkRuns++;
-    const { failed } = await attempt(prepared, replay, body);
+    const { run, failed } = await attempt(prepared, replay, body);
+    for (const each of notCheckedIn(run.simulation.cluster)) notChecked.set(each.text, each);
     // A smaller run in which something else fails would hide the failure that was found.
     const counts =
       failed !== null && (smallest === null || failureSiteOf(failed.error) === failureSiteOf(smallest.error));
@@ -131,7 +146,8 @@ async function search(
   );
   // Unbiased, because fast-check otherwise starts with tiny numbers: short faults at time zero.
   const details = await fc.check(property, { seed, numRuns: runs, unbiased: true });
-  if (!details.failed) return { runs: details.numRuns };
+  if (!details.failed)
+    return { runs: details.numRuns, ...(notChecked.size > 0 && { knownFailures: [...notChecked.values()] }) };
   if (smallest === null) throw aborted!.error;
   throw counterexampleError(smallest, { seed, failedRun: details.numRuns, shrinkRuns, folder });
 }
@@ -140,19 +156,19 @@ async function search(
  * Runs `body` once without faults, then under random ones. A run fails if the body throws or returns false.
  * @throws CounterexampleError with the smallest failing timeline and an explanation.
  */
-export function forAllFaults(body: Body<unknown>): Promise<{ runs: number }>;
+export function forAllFaults(body: Body<unknown>): Promise<FaultsResult>;
 export function forAllFaults(
-  targetOrOptions: Target | FaultOptions | undefined,
+  targetOrOptions: ClusterTarget | FaultOptions | undefined,
   body: Body<unknown>,
-): Promise<{ runs: number }>;
+): Promise<FaultsResult>;
 export function forAllFaults(
-  target: Target | undefined,
+  target: ClusterTarget | undefined,
   options: FaultOptions,
   body: Body<unknown>,
-): Promise<{ runs: number }>;
-export function forAllFaults(...args: unknown[]): Promise<{ runs: number }> {
+): Promise<FaultsResult>;
+export function forAllFaults(...args: unknown[]): Promise<FaultsResult> {
   return outsideSimulations(async () => {
-    const { target, options, body } = readCall<FaultOptions, Body<unknown>>('forAllFaults', args, KEYS);
-    return search(loadTarget(target), options, body);
+    const { prepared, options, body } = readCall<FaultOptions, Body<unknown>>('forAllFaults', args, OPTIONS);
+    return search(prepared, options, body);
   });
 }

@@ -2,12 +2,12 @@
 import { installPatches } from './patches/installPatches.ts';
 
 export type { InjectedEntry } from '../domain/scenario/injectedEntry.ts';
+export type { ClusterTarget as Target } from '../input/load/clusterTarget.ts';
 export type { Duration } from './arguments.ts';
 export type { Endpoint, MasterSettings } from './connectionSettings.ts';
 export type { ApplicationFaultKind } from './faults/applicationFaults.ts';
 export { CounterexampleError } from './faults/counterexample.ts';
-export { type FaultOptions, forAllFaults } from './forAllFaults.ts';
-export type { Target } from './loadTarget.ts';
+export { type FaultOptions, type FaultsResult, forAllFaults } from './forAllFaults.ts';
 export type { ApplicationConnection } from './runtime/connectionLog.ts';
 export { SimulationError } from './runtime/simulationError.ts';
 export type { TestCluster } from './testCluster.ts';

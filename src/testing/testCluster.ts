@@ -1,13 +1,14 @@
 /** The `cluster` object that a test's body receives. */
 
+import type { EventName } from '../../models/events.ts';
 import { groupsOf } from '../domain/deployment/placement.ts';
 import type { RunEvent } from '../domain/runResult/runDocument.ts';
-import { type InjectedEntry, readInjectedEntry } from '../domain/scenario/injectedEntry.ts';
+import type { InjectedEntry } from '../domain/scenario/injectedEntry.ts';
+import { injectEntry } from '../simulation/run/injectEntry.ts';
 import { currentMaster } from '../simulation/run/nodeRoles.ts';
-import { durationText } from '../util/text/durations.ts';
-import { formatMs } from '../util/text/format.ts';
+import { durationUs, unknownName } from '../util/parsing/options.ts';
 import { toMs } from '../util/time.ts';
-import { type Duration, durationUs, unknownName } from './arguments.ts';
+import type { Duration } from './arguments.ts';
 import { type Endpoint, type MasterSettings, masterSettings, nodeEndpoints } from './connectionSettings.ts';
 import { isOutside, runInContext, type SimulatedContext, simulatedContext } from './runtime/context.ts';
 import { processWide } from './runtime/processWide.ts';
@@ -31,7 +32,7 @@ export interface TestCluster extends MasterSettings {
   inject(entry: InjectedEntry): void;
   sleep(duration: Duration): Promise<void>;
   /** Resolves with the next event of this name, such as `+switch-master`. */
-  waitFor(event: string, options?: WaitOptions): Promise<RunEvent>;
+  waitFor(event: EventName | (string & {}), options?: WaitOptions): Promise<RunEvent>;
   /**
    * Calls `code` on the host `name`, which timeline entries can then target. A new name is a new host; the name of
    * a node or of a scenario's client is its host.
@@ -64,17 +65,8 @@ export function contextOn(run: TestRun, hostName: string): SimulatedContext {
 }
 
 export function inject(run: TestRun, value: unknown, source: string): void {
-  const { simulation, external } = run;
-  const { nowUs } = simulation;
-  const names = { deployment: simulation.cluster.scenario.deployment, clients: external.clientNames };
-  const { atUs, verb } = readInjectedEntry(value, names, source);
-  if (atUs !== 0 && atUs < nowUs) {
-    throw new RangeError(
-      `${source}: at: ${durationText(atUs)} has passed; it counts from the start of the body, and it is now ${formatMs(nowUs / 1000)}. Leave it out to act now.`,
-    );
-  }
-  if ('words' in verb) run.prepareFor(verb.words[0] ?? '');
-  simulation.add({ atUs: Math.max(atUs, nowUs + 1), verb });
+  const action = injectEntry(run.simulation, value, source, run.external.clientNames);
+  if ('words' in action) run.prepareFor(action.words[0] ?? '');
 }
 
 /** Modules that opened a connection while they were loaded, and the run that the connection belongs to. */

@@ -1,6 +1,8 @@
 /** The run result of a test, with what the code under test did. */
 import { type LostWrite, summarizeLostWrites } from '../domain/runResult/lostWrites.ts';
 import type { LostWrites, RunDocument } from '../domain/runResult/runDocument.ts';
+import type { KnownFailure } from '../domain/verdict/verdict.ts';
+import { notCheckedIn } from '../library/notCheckedIn.ts';
 import type { ApplicationConnection } from './runtime/connectionLog.ts';
 import type { RunningTest } from './runtime/context.ts';
 
@@ -19,6 +21,8 @@ export interface ApplicationWrites {
 export interface TestResult extends RunDocument {
   /** One entry for each host that opened a connection. */
   readonly apps: readonly ApplicationWrites[];
+  /** What is not checked: parts of the input, and scripts that the run could not simulate. Always set. */
+  readonly knownFailures?: readonly KnownFailure[];
   /** Every connection that the code under test opened, in order. */
   readonly connections: readonly Readonly<ApplicationConnection>[];
 }
@@ -37,5 +41,10 @@ export function testResultOf(run: RunningTest): TestResult {
     acked: run.writes.acknowledged.get(name)!.length,
     lost: lost === null ? null : summarizeLostWrites(lost),
   }));
-  return { ...document, apps, connections: run.connections.map(({ record }) => ({ ...record })) };
+  return {
+    ...document,
+    apps,
+    knownFailures: notCheckedIn(run.simulation.cluster),
+    connections: run.connections.map(({ record }) => ({ ...record })),
+  };
 }

@@ -1,14 +1,13 @@
 /** Waits in virtual time for an event of the cluster. */
-import { EVENTS } from '../../models/events.ts';
-import { maxMasterSetting } from '../domain/deployment/deployment.ts';
 import type { RunEvent } from '../domain/runResult/runDocument.ts';
 import { eventMatcherText } from '../domain/scenario/eventMatchers.ts';
 import type { SimulationEvent } from '../engine/world.ts';
+import { checkWait, defaultWaitUs } from '../library/waiting.ts';
 import { toRunEvents } from '../simulation/run/eventRecorder.ts';
 import { nodeNamingOf } from '../simulation/run/lazyRunResult.ts';
+import { durationUs } from '../util/parsing/options.ts';
 import { formatMs } from '../util/text/format.ts';
-import { SECOND_US } from '../util/time.ts';
-import { checkKeys, type Duration, durationUs, unknownName } from './arguments.ts';
+import type { Duration } from './arguments.ts';
 import { SimulationError } from './runtime/simulationError.ts';
 import type { TestRun } from './runtime/testRun.ts';
 
@@ -21,16 +20,8 @@ export interface WaitOptions {
   readonly within?: Duration;
 }
 
-const QUIET_US = 120 * SECOND_US;
-/** An attempt is retried after twice failover-timeout, so this leaves time for three. */
-const FAILOVER_TIMEOUTS = 5;
-
 function defaultDeadlineUs({ simulation, timeLimit }: TestRun, calledUs: number): number {
-  const { deployment } = simulation.cluster.scenario;
-  const attemptsMs =
-    maxMasterSetting(deployment, 'downAfterMs') +
-    FAILOVER_TIMEOUTS * maxMasterSetting(deployment, 'failoverTimeoutMs');
-  return Math.max(calledUs, timeLimit.lastActionUs) + attemptsMs * 1000 + QUIET_US;
+  return Math.max(calledUs, timeLimit.lastActionUs) + defaultWaitUs(simulation.cluster);
 }
 
 /** Resolves with the next matching event. */
@@ -38,12 +29,7 @@ export function waitForEvent(run: TestRun, name: string, options: WaitOptions): 
   const { simulation, loop } = run;
   const { cluster, zeroUs, nowUs: calledUs } = simulation;
   const { node = null, message = null, within } = options;
-  const nodes = [...cluster.scenario.deployment.redis, ...cluster.scenario.deployment.sentinels].map(
-    (each) => each.name,
-  );
-  checkKeys(options, ['node', 'message', 'within'], 'waitFor');
-  if (!Object.hasOwn(EVENTS, name)) throw unknownName('event', name, Object.keys(EVENTS));
-  if (node !== null && !nodes.includes(node)) throw unknownName('node', node, nodes);
+  checkWait(cluster, name, options);
   const withinUs = within === undefined ? null : durationUs(within, 'waitFor: within');
   const deadlineUs = () => (withinUs === null ? defaultDeadlineUs(run, calledUs) : calledUs + withinUs);
   const wait = { text: eventMatcherText({ event: name, node, message }) };

@@ -1,10 +1,14 @@
 /** Runs a test's body against a simulated cluster, in virtual time. */
 import type { InjectedEntry } from '../domain/scenario/injectedEntry.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
+import type { ClusterTarget } from '../input/load/clusterTarget.ts';
+import { notCheckedIn } from '../library/notCheckedIn.ts';
+import { warnOfKnownFailures } from '../library/warnOfKnownFailures.ts';
 import { ExternalSimulation } from '../simulation/external/externalSimulation.ts';
-import { type Duration, durationUs, listOption, readCall, wholeNumber } from './arguments.ts';
+import { anObject, durationUs, listOf } from '../util/parsing/options.ts';
+import type { Duration } from './arguments.ts';
+import { readCall, SHARED_OPTIONS } from './arguments.ts';
 import { inventedEndpoints } from './connectionSettings.ts';
-import { loadTarget, type Target } from './loadTarget.ts';
 import { patchDateConstructor } from './patches/clocks.ts';
 import { patchFetch } from './patches/fetch.ts';
 import { installPatches } from './patches/installPatches.ts';
@@ -40,13 +44,13 @@ export async function runTest<Value>(
   body: Body<Value>,
 ): Promise<{ readonly run: TestRun; readonly outcome: Outcome<Awaited<Value>> }> {
   checkNodeInternals();
-  const external = new ExternalSimulation(prepared, wholeNumber(seed, 0, 'seed'), {
-    hosts: [HOME_HOST, ...listOption(apps, 'apps')],
+  const external = new ExternalSimulation(prepared, seed, {
+    hosts: [HOME_HOST, ...(apps ?? [])],
     spareHosts: SPARE_HOSTS,
   });
   const run = new TestRun(external, timeLimit === undefined ? null : durationUs(timeLimit, 'timeLimit'));
-  failOnModelGaps(run, listOption(allowUnsimulated, 'allowUnsimulated'));
-  for (const entry of listOption(timeline, 'timeline')) inject(run, entry, 'timeline');
+  failOnModelGaps(run, allowUnsimulated ?? []);
+  for (const entry of timeline ?? []) inject(run, entry, 'timeline');
   const home = contextOn(run, HOME_HOST);
   const invented = inventedEndpoints(run.simulation.cluster, home.host);
   installPatches();
@@ -54,6 +58,7 @@ export async function runTest<Value>(
   const undo = [reserveEndpoints(run, invented), patchDateConstructor()];
   const outcome = await run.execute(home, () => body(createTestCluster(run, home)));
   for (const each of undo) each();
+  warnOfKnownFailures(notCheckedIn(run.simulation.cluster));
   return { run, outcome };
 }
 
@@ -69,19 +74,19 @@ export function outsideSimulations<Value>(work: () => Promise<Value>): Promise<V
  */
 export function withCluster<Value>(body: Body<Value>): Promise<Awaited<Value>>;
 export function withCluster<Value>(
-  targetOrOptions: Target | ClusterOptions | undefined,
+  targetOrOptions: ClusterTarget | ClusterOptions | undefined,
   body: Body<Value>,
 ): Promise<Awaited<Value>>;
 export function withCluster<Value>(
-  target: Target | undefined,
+  target: ClusterTarget | undefined,
   options: ClusterOptions,
   body: Body<Value>,
 ): Promise<Awaited<Value>>;
 export function withCluster(...args: unknown[]): Promise<unknown> {
   return outsideSimulations(async () => {
-    const keys = ['seed', 'apps', 'timeline', 'timeLimit', 'allowUnsimulated'] as const;
-    const { target, options, body } = readCall<ClusterOptions, Body<unknown>>('withCluster', args, keys);
-    const { outcome } = await runTest(loadTarget(target), options, body);
+    const checks = { ...SHARED_OPTIONS, timeline: listOf(anObject) };
+    const { prepared, options, body } = readCall<ClusterOptions, Body<unknown>>('withCluster', args, checks);
+    const { outcome } = await runTest(prepared, options, body);
     if ('error' in outcome) throw outcome.error;
     return outcome.value;
   });

@@ -1,6 +1,7 @@
 /** What `test`, `propertiesOf` and `check --fix` make of a deployment, computed in this process. */
 import { writeFileSync } from 'node:fs';
 import fc from 'fast-check';
+import { evaluateProperties } from '../../properties/evaluateProperties.ts';
 import { propertiesOf } from '../../properties/index.ts';
 import { applyFixes } from '../../src/analysis/check/applyFixes.ts';
 import { checkDeployment } from '../../src/analysis/check/findings.ts';
@@ -8,7 +9,6 @@ import { loadLintContext } from '../../src/analysis/check/loadLintContext.ts';
 import { search, verdictOfSearch } from '../../src/analysis/search/search.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
 import { parseArguments } from '../../src/ui/cli/arguments/parseArguments.ts';
-import { evaluateProperties } from '../../src/ui/cli/evaluateProperties.ts';
 import { buildSearchPlan } from '../../src/ui/cli/testPlan.ts';
 import { runCli } from '../support/cli.ts';
 import { onlyFaultsArgs } from '../support/fewFaults.ts';
@@ -38,18 +38,11 @@ export async function verdictOfTest(path: string, flags: string[] = []) {
   };
 }
 
-/**
- * The first error within fast-check's default of 100 runs, or null. The properties share their runs, so raising the
- * count in steps finds an early failure of any of them without further simulation.
- */
+/** The first error of the properties, or null. One run of fast-check answers for all runs of `test`. */
 export function errorOfProperties(path: string): string | null {
-  // The first property can need all runs to find that nothing exercises it.
-  const properties = propertiesOf(path).toReversed();
-  for (const numRuns of [1, 5, 10, 20, 40, 100]) {
-    for (const { property } of properties) {
-      const { failed, errorInstance } = fc.check(property, { numRuns, endOnFailure: true });
-      if (failed) return errorInstance.message;
-    }
+  for (const { property } of propertiesOf(path).toReversed()) {
+    const { failed, errorInstance } = fc.check(property, { numRuns: 1 });
+    if (failed) return errorInstance.message;
   }
   return null;
 }

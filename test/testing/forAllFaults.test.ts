@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { prepare } from '../../src/input/load/prepare.ts';
 import { applicationFaults, drawableKinds } from '../../src/testing/faults/applicationFaults.ts';
 import { CounterexampleError, forAllFaults, withCluster } from '../../src/testing/index.ts';
-import { loadTarget } from '../../src/testing/loadTarget.ts';
 import { loadDocumentInput } from '../../src/ui/lab/runResultInput.ts';
 import { recordedRunView } from '../../src/ui/lab/runView.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
@@ -85,7 +85,7 @@ test('shrinking keeps to the assertion that failed first', async () => {
 });
 
 test('on Kubernetes, the default kinds include the faults of pods', () => {
-  const { deployment } = loadTarget('examples/kubernetes').scenario;
+  const { deployment } = prepare('examples/kubernetes').scenario;
   const space = {
     deployment,
     apps: [],

@@ -10,8 +10,8 @@ import tls from 'node:tls';
 import { Redis } from 'ioredis';
 import { createClient, createClientPool, createSentinel } from 'redis';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { prepare } from '../../src/input/load/prepare.ts';
 import { withCluster } from '../../src/testing/index.ts';
-import { loadTarget } from '../../src/testing/loadTarget.ts';
 import { runTest } from '../../src/testing/withCluster.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 import { ioredis, nodeRedis } from './clients.ts';
@@ -186,7 +186,7 @@ test("a node's name reaches no DNS server", async () => {
 });
 
 test('the Services and pods of manifests count as nodes', async () => {
-  const { run, outcome } = await runTest(loadTarget('examples/kubernetes'), {}, ({ sentinels, nodes }) => [
+  const { run, outcome } = await runTest(prepare('examples/kubernetes'), {}, ({ sentinels, nodes }) => [
     ...sentinels,
     ...Object.values(nodes),
   ]);

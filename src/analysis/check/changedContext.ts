@@ -6,7 +6,7 @@ import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { siteFieldsOf } from '../../domain/deployment/placement.ts';
 import { createLintContext, deploymentOf, type LintContext } from '../../input/lint/lintContext.ts';
-import { applyChanges } from '../../input/load/loadDeployment.ts';
+import { applyChanges } from '../../input/load/applyChanges.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 
 /** The lines that an override stands for, so that a finding about the setting points at the option. */
@@ -37,6 +37,7 @@ export function withChangesApplied(context: LintContext, options: LoadOptions): 
       ...draft,
       ...nodes,
       ...siteFieldsOf(changed),
+      ...(changed.conditions && { conditions: changed.conditions }),
       aliases,
       addresses,
       wiring,

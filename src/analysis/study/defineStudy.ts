@@ -1,11 +1,22 @@
 /** The library API for defining a study. The options mirror those of `sentinelsim explore`. */
 
 import type { YearlyFault } from '../../experiment/faults/yearlyRates.ts';
+import { type ClusterTarget, isPath, loadTarget, pathOf } from '../../input/load/clusterTarget.ts';
+import {
+  anObject,
+  aScalar,
+  aString,
+  aWholeNumber,
+  listOf,
+  type OptionChecks,
+  recordOf,
+  withLenientOptions,
+} from '../../util/parsing/options.ts';
 import { type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { parseDimension } from './dimensions.ts';
 import { planStudy } from './planStudy.ts';
 import type { Study } from './studyDefinition.ts';
-import { readStudyFile } from './studyFile.ts';
+import { type DeploymentSource, readStudyFile } from './studyFile.ts';
 
 export interface StudyOptions {
   /** Maps a setting name to the values to try, in config file syntax. */
@@ -25,13 +36,35 @@ export interface StudyOptions {
   readonly timeMs?: number;
 }
 
+const OPTIONS: OptionChecks<StudyOptions> = {
+  vary: recordOf(listOf(aScalar, false)),
+  require: listOf(aString),
+  faults: listOf(anObject, false),
+  client: aString,
+  runs: aWholeNumber(1),
+  seed: aWholeNumber(),
+  timeMs: aWholeNumber(),
+};
+
 const DEFAULT_RUNS = 1000;
 
 /**
  * Creates a study from one deployment, from several deployments to compare, or from a study file.
  * @throws InputError if a setting, fault or requirement is invalid.
  */
-export function studyOf(target: string | readonly string[], options: StudyOptions = {}): Study {
+export function studyOf(target: ClusterTarget | readonly ClusterTarget[], options: StudyOptions = {}): Study {
+  const sources = [target].flat().map(sourceOf);
+  if (sources.length === 0) throw new TypeError('studyOf: the list of targets is empty.');
+  return withLenientOptions('studyOf', options, OPTIONS, () => defineStudy(sources, options));
+}
+
+function sourceOf(target: ClusterTarget): DeploymentSource {
+  if (isPath(target)) return { path: pathOf(target, 'studyOf'), reading: {} };
+  const prepared = loadTarget(target, 'studyOf');
+  return { path: prepared.path, reading: prepared.reading ?? {}, prepared };
+}
+
+function defineStudy(sources: readonly DeploymentSource[], options: StudyOptions): Study {
   const {
     vary = {},
     require = [],
@@ -46,12 +79,12 @@ export function studyOf(target: string | readonly string[], options: StudyOption
     .map(([name, values]) => parseDimension(`${name}=${values.join(',')}`, problems))
     .filter((dimension) => dimension !== null);
   throwIfErrors(problems);
-  const paths = typeof target === 'string' ? [target] : target;
-  const fromFile = paths.length === 1 ? readStudyFile(paths[0]!) : null;
+  const fromFile =
+    sources.length === 1 && sources[0]!.prepared === undefined ? readStudyFile(sources[0]!.path) : null;
   return planStudy(
     {
       question: fromFile?.question ?? null,
-      sources: fromFile?.sources ?? paths.map((path) => ({ path, reading: {} })),
+      sources: fromFile?.sources ?? sources,
       dimensions: [...(fromFile?.dimensions ?? []), ...dimensions],
       namedVariants: fromFile?.namedVariants ?? [],
       faults: faults ?? fromFile?.faults ?? null,

@@ -1,20 +1,19 @@
 /** Parses `--vary down-after-milliseconds=1000,5000`, and applies a varied setting to a scenario. */
 
 import { findLibrary } from '../../../models/client/libraries/index.ts';
-import { isOption, type Option, type OptionTable } from '../../../models/client/libraries/options.ts';
 import { lookUp } from '../../../models/lookUp.ts';
 import { directiveNames } from '../../../models/redis/directives.ts';
-import { parseMemory } from '../../../models/redis/directiveValues.ts';
 import { maskPasswordsIn } from '../../domain/clients/maskPasswords.ts';
 import type { ChangeRefusal } from '../../domain/deployment/changeResult.ts';
 import { applyChange, CHANGEABLE_NAMES, type Change, isChangeable } from '../../domain/deployment/changes.ts';
-import { withData } from '../../domain/scenario/dataset.ts';
-import type { LibraryPlan, Scenario } from '../../domain/scenario/scenario.ts';
+import { SETTINGS } from '../../domain/deployment/settingTable.ts';
+import { readCondition } from '../../domain/scenario/conditionSettings.ts';
+import { withConditions } from '../../domain/scenario/runConditions.ts';
+import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { isSecretName } from '../../domain/secrets/redactCommands.ts';
-import { originIn, parseApplication } from '../../experiment/runner/applications.ts';
+import { originIn } from '../../experiment/runner/applications.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
 import { addError, fileStart, type Problems } from '../../util/parsing/problems.ts';
-import { readYaml, toPlain } from '../../util/parsing/yamlTree.ts';
 import { parseDuration } from '../../util/text/durations.ts';
 import { formatExactMs, pluralize } from '../../util/text/format.ts';
 import type { StudySetting } from './studyResult.ts';
@@ -34,8 +33,7 @@ export interface RequestedSetting {
 /** All values to try for one setting. */
 export type Dimension = readonly RequestedSetting[];
 
-/** Directives that take milliseconds. Their values may also be given as durations, such as `5s`. */
-const MS_DIRECTIVES = ['down-after-milliseconds', 'failover-timeout', 'master-reboot-down-after-period'];
+const takesMs = (name: string): boolean => lookUp(SETTINGS, name)?.unit === 'milliseconds';
 export const LATENCY = 'latency';
 export const CLIENT = 'client';
 export const DATA = 'data';
@@ -71,7 +69,7 @@ export function parseDimension(text: string, problems: Problems): Dimension | nu
 }
 
 function toConfigValue(name: string, value: string): string {
-  const us = MS_DIRECTIVES.includes(name) ? parseDuration(value) : null;
+  const us = takesMs(name) ? parseDuration(value) : null;
   return us === null ? value : String(us / 1000);
 }
 
@@ -105,7 +103,7 @@ export function settingOf({
   if (isPassword(name, value)) return { name, value, text: placeholder };
   const configValue = toConfigValue(name, value);
   const noun = lookUp(COUNT_NOUNS, name);
-  const isMs = MS_DIRECTIVES.includes(name) && /^\d+$/.test(configValue);
+  const isMs = takesMs(name) && /^\d+$/.test(configValue);
   const text = isMs
     ? formatExactMs(Number(configValue))
     : noun === undefined
@@ -114,68 +112,7 @@ export function settingOf({
   return { name, value: configValue, text };
 }
 
-const isTable = (entry: OptionTable[string] | undefined): entry is OptionTable =>
-  entry !== undefined && !isOption(entry);
-
-/**
- * Looks up a client library option such as `socketTimeout` or, nested, `sentinel.socket_timeout`. Undefined
- * if the library has no such option.
- */
-function optionAt(table: OptionTable, path: readonly string[]): Option<unknown> | undefined {
-  const [name = '', ...rest] = path;
-  const entry = table[name];
-  if (rest.length > 0) return isTable(entry) ? optionAt(entry, rest) : undefined;
-  return entry === undefined || isTable(entry) ? undefined : entry;
-}
-
-export function isLibraryOption({ like }: LibraryPlan, name: string): boolean {
-  return optionAt(findLibrary(like)!.options, name.split('.')) !== undefined;
-}
-
-type Options = Readonly<Record<string, unknown>>;
-
-function withNestedValue(options: Options, [name = '', ...rest]: readonly string[], value: unknown): Options {
-  const updated = rest.length === 0 ? value : withNestedValue((options[name] ?? {}) as Options, rest, value);
-  return { ...options, [name]: updated };
-}
-
 type SettingResult = { readonly scenario: Scenario } | { readonly refusal: ChangeRefusal };
-
-const reject = (message: string, expected: string): SettingResult => ({ refusal: { message, expected } });
-
-const withLibrary = (scenario: Scenario, library: LibraryPlan): SettingResult => ({
-  scenario: { ...scenario, clients: scenario.clients.map((client) => ({ ...client, library })) },
-});
-
-/** Sets an option of the client library. Undefined if the library has no option of this name. */
-function withOption(scenario: Scenario, { name, value }: Change): SettingResult | undefined {
-  const library = scenario.clients[0]?.library;
-  const model = library === undefined ? null : findLibrary(library.like);
-  const path = name.split('.');
-  const option = model === null ? undefined : optionAt(model.options, path);
-  if (library === undefined || option === undefined) return undefined;
-  const node = readYaml(value, name, []);
-  const parsed = node === null ? undefined : toPlain(node);
-  if (node === null || option.read(parsed) === null)
-    return reject(`invalid value for the ${library.like} option ${name}`, option.expected);
-  return withLibrary(scenario, { ...library, options: withNestedValue(library.options, path, parsed) });
-}
-
-function withLatency(scenario: Scenario, value: string): SettingResult {
-  const latencyUs = parseDuration(value);
-  if (latencyUs === null || latencyUs < 0)
-    return reject('invalid latency', 'a duration, such as 50us or 20ms');
-  return { scenario: { ...scenario, network: { ...scenario.network, latencyUs } } };
-}
-
-const MAX_DATA_BYTES = 1e12;
-
-function withDataSize(scenario: Scenario, value: string): SettingResult {
-  const size = parseMemory(value, 0, MAX_DATA_BYTES);
-  return 'error' in size
-    ? reject('invalid data size', 'a size, such as 500mb or 2gb')
-    : { scenario: withData(scenario, size.value) };
-}
 
 /** Applies a setting to the scenario. Undefined if the name of the setting is unknown. */
 export function withSetting(
@@ -183,15 +120,16 @@ export function withSetting(
   setting: Change,
   isStored: boolean,
 ): SettingResult | undefined {
-  const { name, value } = setting;
-  if (name === LATENCY) return withLatency(scenario, value);
-  if (name === DATA) return withDataSize(scenario, value);
-  if (name === CLIENT)
-    return withLibrary(
-      scenario,
-      parseApplication(value, isStored ? 'file' : originIn(scenario.deployment)).library,
+  if (!isChangeable(setting.name)) {
+    const read = readCondition(
+      setting,
+      scenario.clients[0]?.library,
+      isStored ? 'file' : originIn(scenario.deployment),
     );
-  if (!isChangeable(name)) return withOption(scenario, setting);
+    return read === undefined || 'refusal' in read
+      ? read
+      : { scenario: withConditions(scenario, read.conditions) };
+  }
   const result = applyChange(scenario.deployment, setting);
   return 'refusal' in result ? result : { scenario: { ...scenario, deployment: result.deployment } };
 }
@@ -202,5 +140,5 @@ export function withSetting(
 export function settingNames({ clients }: Scenario): readonly string[] {
   const library = clients[0]?.library;
   const options = library === undefined ? {} : findLibrary(library.like)!.options;
-  return [...CHANGEABLE_NAMES, HOSTS, LATENCY, CLIENT, DATA, ...Object.keys(options), ...directiveNames()];
+  return [...CHANGEABLE_NAMES, ...Object.keys(SETTINGS), ...Object.keys(options), ...directiveNames()];
 }

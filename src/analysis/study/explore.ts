@@ -4,6 +4,15 @@
 
 import { setImmediate } from 'node:timers/promises';
 import { distFile } from '../../util/distFile.ts';
+import {
+  aFunction,
+  anObject,
+  aString,
+  expecting,
+  isRecord,
+  type OptionChecks,
+  withLenientOptions,
+} from '../../util/parsing/options.ts';
 import { AdaptiveSampler } from './adaptiveSampler.ts';
 import { buildStudyResult } from './buildStudyResult.ts';
 import type { JobExecutor, JobResult } from './jobs.ts';
@@ -26,6 +35,13 @@ export interface ExploreOptions {
   readonly folder?: string | null;
 }
 
+const OPTIONS: OptionChecks<ExploreOptions> = {
+  player: anObject,
+  stop: anObject,
+  progress: aFunction,
+  folder: aString,
+};
+
 const NEVER_ABORTED = new AbortController().signal;
 
 /** The most runs that a study can need. Its first batch may exceed the run limit. */
@@ -40,7 +56,15 @@ export function minRunsOf(study: Study): number {
 
 /** Yields an interim result after each batch of jobs, and the final result last. */
 export async function* explore(study: Study, options: ExploreOptions = {}): AsyncGenerator<Answer> {
-  const { stop = NEVER_ABORTED, progress, folder = null } = options;
+  expecting('the result of studyOf', (value) => isRecord(value) && 'variants' in value)(
+    study,
+    'explore: the study',
+  );
+  const {
+    stop = NEVER_ABORTED,
+    progress,
+    folder = null,
+  } = withLenientOptions('explore', options, OPTIONS, () => ({ ...options }));
   const executor = options.player ?? createLocalExecutor(distFile('worker.js'));
   const sampler = new AdaptiveSampler(study);
   const deadline = performance.now() + (study.timeMs ?? Number.POSITIVE_INFINITY);

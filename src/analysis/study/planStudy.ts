@@ -78,8 +78,8 @@ function withLatencyAfterSites(request: StudyRequest): StudyRequest {
   const at = fileStart(`--change ${SITE_LATENCY}=${latency.value}`);
   return {
     ...request,
-    sources: sources.map(({ path, reading: { change = [], ...reading } }) => ({
-      path,
+    sources: sources.map(({ reading: { change = [], ...reading }, ...source }) => ({
+      ...source,
       reading: { ...reading, change: change.filter(({ name }) => name !== SITE_LATENCY) },
     })),
     dimensions: [[{ ...latency, nameAt: at, valueAt: at }], ...dimensions],
@@ -102,7 +102,7 @@ function withSuggestions(request: StudyRequest): {
 } {
   const { sources, dimensions, namedVariants } = request;
   if (sources.length !== 1 || dimensions.length + namedVariants.length > 0) return { request, because: [] };
-  const { scenario } = prepare(sources[0]!.path, sources[0]!.reading);
+  const { scenario } = sources[0]!.prepared ?? prepare(sources[0]!.path, sources[0]!.reading);
   const suggestions = suggestDimensions(scenario.deployment);
   return { request: { ...request, dimensions: suggestions.dimensions }, because: suggestions.because };
 }

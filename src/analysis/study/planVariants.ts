@@ -1,9 +1,10 @@
 /** Lists the variants of a study: the grid, the named variants, and the current configuration. */
 import { TIMING_NAMES } from '../../domain/deployment/kubernetesTiming.ts';
 import { SITE_LATENCY } from '../../domain/deployment/placementChanges.ts';
-import { withData } from '../../domain/scenario/dataset.ts';
+import { isLibraryOption } from '../../domain/scenario/conditionSettings.ts';
 import { withNodeNames } from '../../domain/scenario/networkConditions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { withData } from '../../domain/scenario/runConditions.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { APP_CLIENT_NAME } from '../../experiment/faults/studyInjections.ts';
 import { serializeCluster } from '../../experiment/pool/serializeCluster.ts';
@@ -16,7 +17,7 @@ import {
 import { prepare } from '../../input/load/prepare.ts';
 import { failoverTestScenario } from '../../simulation/run/failoverTest.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
-import { CLIENT, DATA, isLibraryOption, LATENCY, type RequestedSetting, settingOf } from './dimensions.ts';
+import { CLIENT, DATA, LATENCY, type RequestedSetting, settingOf } from './dimensions.ts';
 import type { Variant } from './studyDefinition.ts';
 import type { DeploymentSource, StudyRequest } from './studyFile.ts';
 import { buildVariant, combinations, type VariantBase, variantNameOf } from './variants.ts';
@@ -34,7 +35,7 @@ function libraryOf({ scenario }: PreparedRun, { application, dimensions, namedVa
   if (application !== null)
     return parseApplication(application.text, application.isStored ? 'file' : originIn(scenario.deployment))
       .library;
-  const own = ownApplicationOf(scenario)?.library;
+  const own = scenario.deployment.conditions?.library ?? ownApplicationOf(scenario)?.library;
   const settings = [...dimensions.flat(), ...namedVariants.flatMap((each) => each.settings)];
   return own !== undefined && settings.some(({ name }) => isLibraryOption(own, name)) ? own : undefined;
 }
@@ -44,12 +45,14 @@ const DEFAULT_DATA_BYTES = 1_000_000_000;
 /** The data set size if the user gives none: 1 GB, or half of the smallest `maxmemory` if that is less. */
 function defaultDataBytes({ deployment }: Scenario): number {
   const limits = deployment.redis.map(({ config }) => config.maxmemoryBytes).filter((bytes) => bytes > 0);
-  return Math.min(DEFAULT_DATA_BYTES, ...limits.map((bytes) => bytes / 2));
+  return (
+    deployment.conditions?.dataBytes ?? Math.min(DEFAULT_DATA_BYTES, ...limits.map((bytes) => bytes / 2))
+  );
 }
 
 /** The base scenario of a deployment's variants: no faults, and one writing client. */
-function baseOf({ path, reading }: DeploymentSource, request: StudyRequest): VariantBase {
-  const prepared = prepare(path, reading);
+function baseOf(source: DeploymentSource, request: StudyRequest): VariantBase {
+  const prepared = source.prepared ?? prepare(source.path, source.reading);
   const { scenario } = prepared;
   const library = libraryOf(prepared, request);
   const client = {
@@ -105,7 +108,9 @@ function conditionsOf({ scenario }: VariantBase, { dimensions }: StudyRequest): 
     const isClient = first!.name === CLIENT && (!hasLibrary || others.length === 0);
     // Of several times of pods, none is more current than the assumed range.
     const isTiming = TIMING_NAMES.includes(first!.name) && others.length === 0;
-    return isClient || isTiming || [DATA, LATENCY, SITE_LATENCY].includes(first!.name) ? [first!] : [];
+    return isClient || isTiming || [DATA, LATENCY, 'jitter', 'loss', SITE_LATENCY].includes(first!.name)
+      ? [first!]
+      : [];
   });
 }
 

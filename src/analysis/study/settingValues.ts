@@ -46,6 +46,8 @@ function nodeValuesOf(scenario: Scenario, name: string): readonly unknown[] {
     return [durationText(deployment.siteLatencyUs ?? network.latencyUs ?? DEFAULT_CONDITIONS.latencyUs)];
   if (TIMING_NAMES.includes(name)) return timingValuesOf(deployment, name);
   if (name === LATENCY) return [durationText(network.latencyUs ?? DEFAULT_CONDITIONS.latencyUs)];
+  if (name === 'jitter') return [durationText(network.jitterUs ?? DEFAULT_CONDITIONS.jitterUs)];
+  if (name === 'loss') return [`${(network.lossPerMillion ?? DEFAULT_CONDITIONS.lossPerMillion) / 10_000}%`];
   if (name === DATA) return [dataBytesOf(scenario)];
   if (name === CLIENT) return [library?.like ?? 'generic'];
   return redis.flatMap(({ config }) => getDirectives(config, name).map(([, value]) => value));

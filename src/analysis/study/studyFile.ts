@@ -6,6 +6,7 @@
 import { dirname } from 'node:path';
 import * as z from 'zod';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { deploymentSchema } from '../../domain/scenario/schema.ts';
 import { argumentSchema, nameSchema } from '../../domain/scenario/valueSchemas.ts';
 import type { YearlyFault } from '../../experiment/faults/yearlyRates.ts';
@@ -65,6 +66,8 @@ export const studySchema = lazy(() =>
 export interface DeploymentSource {
   readonly path: string;
   readonly reading: LoadOptions;
+  /** Set if a program has already loaded it. */
+  readonly prepared?: PreparedRun;
 }
 
 export interface NamedVariant {

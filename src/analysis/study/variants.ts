@@ -2,10 +2,12 @@
 
 import { maskPasswordsIn } from '../../domain/clients/maskPasswords.ts';
 import { inOrderOfApplication, isChangeable, settingSuggestion } from '../../domain/deployment/changes.ts';
+import { EXPECTED_SETTINGS } from '../../domain/deployment/settingTable.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { isSecretName } from '../../domain/secrets/redactCommands.ts';
 import { assignMachines } from '../../experiment/faults/machines.ts';
+import { isAsLoaded } from '../../input/load/prepare.ts';
 import { firstMaster } from '../../simulation/run/masterGroups.ts';
 import { addError, type Problems } from '../../util/parsing/problems.ts';
 import {
@@ -49,9 +51,6 @@ function finalize(scenario: Scenario): Scenario {
       : clients.map((client) => withDirectConnection(client, firstMaster(deployment))),
   };
 }
-
-const EXPECTED_SETTINGS =
-  'a directive of redis.conf or sentinel.conf, a client library option, client, server, replicas, sentinels, hosts, sites, site-latency, quorum, latency or data';
 
 function applySetting(scenario: Scenario, requested: RequestedSetting, problems: Problems): Scenario {
   const { name, nameAt, valueAt } = requested;
@@ -113,7 +112,7 @@ export function buildVariant(
     isCurrent: false,
     scenario,
     path,
-    ...(!prepared.isDeployment && { isFromScenario: true as const }),
+    ...(!(prepared.isDeployment && isAsLoaded(prepared)) && { isFromScenario: true as const }),
     reading: {
       ...reading,
       change: [...(reading.change ?? []), ...changes],

@@ -4,8 +4,8 @@
  */
 
 import { EARLY_WRITES_FROM_US } from '../../domain/metrics/earlierWrites.ts';
-import { withData } from '../../domain/scenario/dataset.ts';
 import { withNodeNames } from '../../domain/scenario/networkConditions.ts';
+import { withData } from '../../domain/scenario/runConditions.ts';
 import type { LibraryPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { APP_CLIENT_NAME, type FaultInjection } from '../../experiment/faults/studyInjections.ts';
 import { deserializeCached, serializeCluster } from '../../experiment/pool/serializeCluster.ts';
@@ -52,7 +52,7 @@ export function survivalScenarioOf(
     clients,
     timeline: [],
   };
-  return dataset.keys > 0 ? scenario : withData(scenario, DATA_BYTES);
+  return dataset.keys > 0 ? scenario : withData(scenario, deployment.conditions?.dataBytes ?? DATA_BYTES);
 }
 
 /**

@@ -2,6 +2,7 @@
  * Applies overrides (`--change`, `--vary`) to a deployment: any directive, the server version, or a number of nodes.
  */
 
+import { lookUp } from '../../../models/lookUp.ts';
 import {
   canonicalDirective,
   describeDirective,
@@ -19,6 +20,7 @@ import { COUNT_NAMES, changeCount } from './nodeChanges.ts';
 import { SITE_LATENCY, withSiteLatency } from './placementChanges.ts';
 import { atoi, type DraftSentinel, MASTER_DIRECTIVES, setForMaster } from './sentinelMasters.ts';
 import { refuseUnknownDirective, SERVER, withServer } from './serverChange.ts';
+import { SETTINGS } from './settingTable.ts';
 
 /** One override, such as name `down-after-milliseconds` and value `2000`. */
 export interface Change {
@@ -26,19 +28,11 @@ export interface Change {
   readonly value: string;
 }
 
-/** Directives in milliseconds, whose overrides may also be written as durations such as `2s`. */
-const MILLISECOND_DIRECTIVES = [
-  'down-after-milliseconds',
-  'failover-timeout',
-  'master-reboot-down-after-period',
-];
-
-/**
- * Converts a duration to milliseconds: `2s` becomes `2000`, where Sentinel would read 2. Null if the value is
- * not a duration.
- */
-function toMillisecondsText(value: string): string | null {
-  const ms = /^-?\d+$/.test(value) ? Number(value) : parseGoDurationMs(value);
+/** Converts `2s` to `2000` milliseconds, where Sentinel would read 2. Null if the value is not a duration. */
+function inUnit(value: string, unit: 'milliseconds' | 'seconds'): string | null {
+  if (/^-?\d+$/.test(value)) return String(Number(value));
+  const ms = parseGoDurationMs(value);
+  if (unit === 'seconds') return ms === null ? value : String(ms / 1000);
   return ms === null ? null : String(ms);
 }
 
@@ -98,21 +92,23 @@ export const CHANGEABLE_NAMES: readonly string[] = [
 ];
 
 /**
- * The version comes first, because it decides which directives exist and what their defaults are. Nodes are counted
+ * The version and the client library come first, because they decide which settings exist. Nodes are counted
  * before they are spread over hosts, and hosts before they are spread over sites.
  */
 export function inOrderOfApplication<Setting extends { readonly name: string }>(
   settings: readonly Setting[],
 ): Setting[] {
   const rankOf = ({ name }: Setting) =>
-    name === SERVER ? -1 : 1 + ['hosts', 'machines', 'sites', SITE_LATENCY].indexOf(name);
+    name === SERVER || name === 'client'
+      ? -1
+      : 1 + ['hosts', 'machines', 'sites', SITE_LATENCY].indexOf(name);
   return settings.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
 /** A hint for an unknown setting. Reports shorten some names, such as `down-after`, so a part of a name matches too. */
 export function settingSuggestion(
   name: string,
-  known: readonly string[] = [...CHANGEABLE_NAMES, ...directiveNames()],
+  known: readonly string[] = [...CHANGEABLE_NAMES, ...Object.keys(SETTINGS), ...directiveNames()],
 ): string {
   const longer = known.find((each) => each.startsWith(`${name}-`) || each.endsWith(`-${name}`));
   return longer === undefined ? typoSuggestion(name, known) : `did you mean ${longer}?`;
@@ -125,9 +121,8 @@ export function isChangeable(name: string): boolean {
 /** Applies an override to every node that has the directive. The name must satisfy {@link isChangeable}. */
 export function applyChange(deployment: Deployment, requested: Change): ChangeResult {
   rememberPasswordsIn(`${requested.name}=${requested.value}`);
-  const value = MILLISECOND_DIRECTIVES.includes(requested.name)
-    ? toMillisecondsText(requested.value)
-    : requested.value;
+  const unit = lookUp(SETTINGS, requested.name)?.unit;
+  const value = unit === undefined ? requested.value : inUnit(requested.value, unit);
   if (value === null)
     return refuseChange('the value is not a duration', 'milliseconds, or a duration such as 2s');
   const normalized = { ...requested, value };

@@ -125,6 +125,15 @@ export interface UsedLibrary {
 /** Maps the name of a host or site to its nodes. */
 export type NodeGroups = ReadonlyMap<string, readonly string[]>;
 
+/** The settings of `--change` that no config file states. They apply to every scenario of the deployment. */
+export interface RunConditions {
+  readonly latencyUs?: number;
+  readonly jitterUs?: number;
+  readonly lossPerMillion?: number;
+  readonly dataBytes?: number;
+  readonly library?: { readonly like: string; readonly options: Readonly<Record<string, unknown>> };
+}
+
 export interface Deployment {
   readonly name: string;
   readonly redis: readonly RedisNode[];
@@ -135,6 +144,7 @@ export interface Deployment {
   readonly sites?: NodeGroups;
   /** The one-way delay between nodes of different sites. Default: the latency of the network. */
   readonly siteLatencyUs?: number;
+  readonly conditions?: RunConditions;
   /**
    * Maps additional hostnames (container names, network aliases) and addresses on additional networks to
    * their node.

@@ -8,7 +8,14 @@ import type { Snapshot } from '../liveState/snapshot.ts';
 import { type HostPort, resolveNode } from './addressResolution.ts';
 import type { AllowedRule } from './allowedRules.ts';
 import type { ConfLine } from './confFile.ts';
-import type { Deployment, DirectivePositions, RedisNode, SentinelNode, Wiring } from './deployment.ts';
+import type {
+  Deployment,
+  DirectivePositions,
+  RedisNode,
+  RunConditions,
+  SentinelNode,
+  Wiring,
+} from './deployment.ts';
 import type { ProxyFrontend } from './proxy.ts';
 import type { DirectiveLines } from './redisConf.ts';
 import type { SentinelDirectiveLines } from './sentinelConf.ts';
@@ -46,6 +53,7 @@ export interface DeploymentDraft
   readonly isTopology?: true;
   readonly allowed?: readonly AllowedRule[];
   readonly problems: Problems;
+  readonly conditions?: RunConditions;
 }
 
 /** The name of the node that the node `from` reaches at a host and port. Null if there is none. */

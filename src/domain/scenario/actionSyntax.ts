@@ -270,10 +270,14 @@ export function isActionName(text: string): text is ActionName {
   return Object.hasOwn(SYNTAX, text);
 }
 
+export const timeFields = lazy(() => ({
+  at: signedDurationSchema.describe('When the action happens, relative to time zero.'),
+  for: optionalKey(durationSchema, 'Undo the action after this time.'),
+}));
+
 /** Action name → the schema of a timeline entry with that action. */
 export const actionSchemas = lazy(() => {
-  const at = signedDurationSchema.describe('When the action happens, relative to time zero.');
-  const undoAfter = optionalKey(durationSchema, 'Undo the action after this time.');
+  const { at, for: undoAfter } = timeFields();
   const entries = ACTION_NAMES.map((name): [string, z.ZodType] => {
     const { schema, hasDuration } = SYNTAX[name];
     const durationField = hasDuration === true || isEndedByStart(name) ? { for: undoAfter } : {};

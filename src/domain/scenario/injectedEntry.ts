@@ -1,18 +1,29 @@
 /** Reads a timeline entry that a program passes as a value instead of in a file. */
 
+import { isRecord } from '../../util/parsing/options.ts';
 import { type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { readYaml } from '../../util/parsing/yamlTree.ts';
+import { durationText } from '../../util/text/durations.ts';
 import type { ActionName } from './actionSyntax.ts';
+import type { FaultName } from './faultTable.ts';
 import type { TimelineEntry } from './scenario.ts';
 import type { ScenarioNames } from './targets.ts';
 import { readTimeline } from './timelineSyntax.ts';
 
 /** An entry of a scenario's timeline, such as `{ pause: '@master', for: '40s' }`. */
-export type InjectedEntry = { readonly [Name in ActionName]?: unknown } & {
+export type InjectedEntry = { readonly [Name in ActionName | FaultName | 'from']?: unknown } & {
   /** The time after time zero, which in a test is the start of its body. Default: now. */
   readonly at?: string;
   readonly for?: string;
 };
+
+const DURATION_KEYS = ['at', 'for', 'by', 'after', 'within', 'latency', 'jitter'];
+
+/** In code, a number is milliseconds. */
+function withUnit(key: string, value: unknown): unknown {
+  if (typeof value !== 'number' || !DURATION_KEYS.includes(key)) return value;
+  return Number.isFinite(value) ? durationText(Math.round(1000 * value)) : String(value);
+}
 
 /**
  * `at` is optional here, and defaults to zero. `source` takes the place of the file name in diagnostics.
@@ -23,10 +34,9 @@ export function readInjectedEntry(
   names: Omit<ScenarioNames, 'problems'>,
   source: string,
 ): TimelineEntry {
-  const isMapping = typeof value === 'object' && value !== null && !Array.isArray(value);
-  const entry = isMapping ? { ...value, at: ('at' in value ? value.at : undefined) ?? '0s' } : value;
+  const entry = isRecord(value) ? { ...value, at: value.at ?? '0s' } : value;
   const problems: Problems = [];
-  const root = readYaml(JSON.stringify([entry]), source, problems);
+  const root = readYaml(JSON.stringify([entry], withUnit), source, problems);
   const [parsed] = readTimeline(root ?? undefined, { ...names, problems });
   throwIfErrors(problems);
   return parsed!;

@@ -27,7 +27,7 @@ export function readDurationUs(node: YamlNode | undefined): number | null {
   return node?.kind === 'scalar' ? parseDuration(node.text) : null;
 }
 
-function lossPerMillion(text: string): number {
+export function lossPerMillion(text: string): number {
   const part = text.endsWith('%') ? Number(text.slice(0, -1)) / 100 : Number(text);
   return Math.round(part * 1_000_000);
 }

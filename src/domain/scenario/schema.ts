@@ -8,6 +8,7 @@ import { lazy } from '../../util/memoize.ts';
 import { durationText } from '../../util/text/durations.ts';
 import { formatExactMs } from '../../util/text/format.ts';
 import { DEFAULT_KUBERNETES_TIMING, OLD_ADDRESS_VALUES } from '../deployment/kubernetes.ts';
+import { EXPECTED_SETTINGS } from '../deployment/settingTable.ts';
 import { actionSchemas } from './actionSyntax.ts';
 import { clientSchema } from './clientSchema.ts';
 import {
@@ -18,6 +19,7 @@ import {
   MIN_DURATION_US,
 } from './defaults.ts';
 import { expectationSchemas } from './expectationSchemas.ts';
+import { faultSchemas } from './faultSyntax.ts';
 import { topologySchema } from './topologySchema.ts';
 import {
   conditionFields,
@@ -62,7 +64,7 @@ export const deploymentSchema = lazy(() =>
     hosts: optionalKey(stringMap(), 'The addresses of config files or host folders, as with `--hosts`.'),
     change: optionalKey(
       z.record(z.string(), z.union([z.string().min(1), z.number(), z.boolean()])),
-      'Settings to override, as with `--change`: any directive, `quorum`, `server`, `pod-start`, `dns-cache`, `old-address`, or the number of `replicas`, `sentinels` or `hosts`.',
+      `Settings to override, as with \`--change\`: ${EXPECTED_SETTINGS}.`,
     ),
   }),
 );
@@ -142,7 +144,7 @@ export const scenarioSchema = lazy(() =>
   z.strictObject({
     ...commonFields(),
     timeline: z
-      .array(anyOf<z.ZodType>(actionSchemas()))
+      .array(anyOf<z.ZodType>({ ...actionSchemas(), ...faultSchemas() }))
       .nullish()
       .describe('Faults and other actions, each with its time.'),
     expect: z

@@ -4,7 +4,7 @@ import { addError, type Problems } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import type { Deployment } from '../deployment/deployment.ts';
-import { groupsOf } from '../deployment/placement.ts';
+import { groupsOf, placementOf } from '../deployment/placement.ts';
 import { proxyInstancesOf } from '../deployment/proxy.ts';
 
 /**
@@ -24,9 +24,11 @@ export interface ScenarioNames {
   readonly deployment: Deployment;
   readonly clients: readonly string[];
   readonly problems: Problems;
+  /** Set if it is known which nodes have the roles when the entry takes effect. */
+  readonly resolveRoles?: (target: Target) => Target;
 }
 
-function nodeNames({ deployment }: ScenarioNames): readonly string[] {
+function nodeNames(deployment: Deployment): readonly string[] {
   return [...deployment.redis, ...deployment.sentinels, ...proxyInstancesOf(deployment)].map(
     ({ name }) => name,
   );
@@ -36,8 +38,8 @@ function nodeNames({ deployment }: ScenarioNames): readonly string[] {
  * Returns the valid names for a scope. Nodes and host groups are always valid; `processes` adds roles,
  * `nodes` adds clients, and `machines` adds both.
  */
-function validNames(names: ScenarioNames, scope: TargetScope): readonly string[] {
-  const fixed = [...nodeNames(names), ...groupsOf(names.deployment).keys()];
+export function validNames(names: Omit<ScenarioNames, 'problems'>, scope: TargetScope): readonly string[] {
+  const fixed = [...nodeNames(names.deployment), ...groupsOf(names.deployment).keys()];
   if (scope === 'machines') return [...fixed, ...names.clients, ...ROLES];
   return scope === 'processes' ? [...fixed, ...ROLES] : [...fixed, ...names.clients];
 }
@@ -49,6 +51,8 @@ function readName(node: YamlNode, names: ScenarioNames, scope: TargetScope): rea
   if (known.includes(node.text)) return [node.text];
   const alias = names.deployment.aliases.get(node.text);
   if (alias !== undefined) return [alias];
+  const assumedHost = placementOf(names.deployment).hosts.find(({ name }) => name === node.text);
+  if (assumedHost !== undefined) return assumedHost.target;
   const isClient = names.clients.includes(node.text);
   addError(
     names.problems,

@@ -15,12 +15,14 @@ import {
   type PodActionName,
   readAction,
 } from './actionSyntax.ts';
+import { type FaultAlias, faultSchemas, readFault, withRejoin } from './faultSyntax.ts';
+import { FAULT_NAMES, isFaultName } from './faultTable.ts';
 import { readDurationUs } from './networkConditions.ts';
 import { actionDurationUs, type TimelineEntry } from './scenario.ts';
 import type { ScenarioNames } from './targets.ts';
 
 /** Returns the name of the entry's action. Reports a missing, repeated or unknown action and returns null. */
-function actionNameOf(entry: YamlNode, names: ScenarioNames): ActionName | null {
+function actionNameOf(entry: YamlNode, names: ScenarioNames): ActionName | FaultAlias | null {
   if (entry.kind !== 'mapping') {
     addError(names.problems, entry.at, 'a timeline entry must be a mapping', {
       found: entry.kind === 'scalar' ? entry.text : 'a list',
@@ -29,10 +31,11 @@ function actionNameOf(entry: YamlNode, names: ScenarioNames): ActionName | null 
     return null;
   }
   const keys = [...entry.entries.keys()].filter((key) => key !== 'at' && key !== 'for');
-  const actionNames = keys.filter(isActionName);
+  const actionNames = keys.filter((key) => isActionName(key) || isFaultName(key));
   if (actionNames.length === 1) return actionNames[0]!;
   const [unknown] = keys;
-  const expected = `one of ${ACTION_NAMES.join(', ')}`;
+  const known = [...new Set([...ACTION_NAMES, ...FAULT_NAMES])];
+  const expected = `one of ${known.join(', ')}`;
   if (actionNames.length > 1) {
     addError(names.problems, entry.at, `the entry has more than one action: ${actionNames.join(', ')}`, {
       expected: 'one action per entry',
@@ -44,7 +47,7 @@ function actionNameOf(entry: YamlNode, names: ScenarioNames): ActionName | null 
     addError(names.problems, entry.entries.get(unknown)!.keyAt, `unknown action ${unknown}`, {
       found: unknown,
       expected,
-      hint: typoSuggestion(unknown, ACTION_NAMES),
+      hint: typoSuggestion(unknown, known),
     });
   }
   return null;
@@ -60,6 +63,12 @@ const WITHOUT_PODS: Readonly<Record<PodActionName, string>> = {
 function readEntry(entry: YamlNode, names: ScenarioNames): TimelineEntry | null {
   const actionName = actionNameOf(entry, names);
   if (actionName === null) return null;
+  const atUs = readDurationUs(child(entry, 'at')) ?? 0;
+  if (!isActionName(actionName)) {
+    if (validateYaml(faultSchemas()[actionName], entry, names.problems) === null) return null;
+    const verb = readFault(actionName, entry, names);
+    return verb && { atUs, verb };
+  }
   if (isPodAction(actionName) && names.deployment.kubernetes === undefined) {
     addError(names.problems, entry.at, `${actionName} needs Kubernetes pods, and this deployment has none`, {
       hint: `use ${WITHOUT_PODS[actionName]}; or give Kubernetes manifests as the deployment`,
@@ -67,7 +76,7 @@ function readEntry(entry: YamlNode, names: ScenarioNames): TimelineEntry | null 
     return null;
   }
   if (validateYaml(actionSchemas()[actionName], entry, names.problems) === null) return null;
-  return { atUs: readDurationUs(child(entry, 'at')) ?? 0, verb: readAction(actionName, entry, names) };
+  return { atUs, verb: readAction(actionName, entry, names) };
 }
 
 /** Parses the timeline and sorts it by time. Entries with the same time keep their file order. */
@@ -77,7 +86,7 @@ export function readTimeline(node: YamlNode | undefined, names: ScenarioNames): 
     const entry = readEntry(item, names);
     if (entry !== null) entries.push(entry);
   }
-  return entries.sort((a, b) => a.atUs - b.atUs);
+  return entries.sort((a, b) => a.atUs - b.atUs).flatMap((entry) => withRejoin(entry, entries, names));
 }
 
 /** Serializes a timeline entry for a scenario file. */

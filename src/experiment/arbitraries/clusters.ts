@@ -6,11 +6,12 @@ import fc from 'fast-check';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { DEFAULT_SETTLE_US } from '../../domain/scenario/defaults.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { withConditions } from '../../domain/scenario/runConditions.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
-import { prepare } from '../../input/load/prepare.ts';
+import { type ClusterTarget, loadTarget } from '../../input/load/clusterTarget.ts';
 import { buildFaultTimeline, type FaultConstraints, faultPlans } from './faultTimelines.ts';
 import { networkArbitrary, networkOf } from './networks.ts';
-import { type ArbitraryRun, type ClusterOrigin, printableRun } from './printableRun.ts';
+import { type ArbitraryRun, type ClusterOrigin, clusterOriginOf, printableRun } from './printableRun.ts';
 import { deploymentOf, type TopologyConstraints } from './topologies.ts';
 import { buildClients, datasetOf, workloadArbitrary } from './workloads.ts';
 
@@ -21,7 +22,7 @@ export interface RunConstraints extends FaultConstraints {
 
 export interface ClusterConstraints extends TopologyConstraints, RunConstraints {}
 
-const DEFAULT_DURATION_MS = 60_000;
+export const DEFAULT_DURATION_MS = 60_000;
 const MAX_SEED = 1_000_000;
 
 type GeneratedParts = Pick<Scenario, 'deployment' | 'timeline' | 'network' | 'clients' | 'dataset'>;
@@ -35,7 +36,11 @@ function toPreparedRun(parts: GeneratedParts, durationMs: number): PreparedRun {
     expect: [],
     ...parts,
   };
-  return { scenario, isDeployment: false, path: '(arbitrary)' };
+  return {
+    scenario: withConditions(scenario, parts.deployment.conditions),
+    isDeployment: false,
+    path: '(arbitrary)',
+  };
 }
 
 /**
@@ -72,19 +77,15 @@ function runArbitrary(
 
 /**
  * Runs of one deployment with random faults, network, clients and seed.
- * @param deployment the deployment, or the path of its compose file or folder
  * @throws InputError if the files are invalid
  */
-export function runOf(
-  deployment: Deployment | string,
-  constraints: RunConstraints = {},
-): fc.Arbitrary<ArbitraryRun> {
-  if (typeof deployment !== 'string') return runArbitrary(fc.constant(deployment), constraints, 'given');
-  const loaded = prepare(deployment).scenario.deployment;
-  return runArbitrary(fc.constant(loaded), constraints, { path: deployment });
+export function runOf(target: ClusterTarget, constraints: RunConstraints = {}): fc.Arbitrary<ArbitraryRun> {
+  const prepared = loadTarget(target, 'runOf');
+  const { deployment } = prepared.scenario;
+  return runArbitrary(fc.constant(deployment), constraints, clusterOriginOf(prepared));
 }
 
 /** Runs with a random topology, configuration, network, clients, timeline and seed. */
 export function clusterOf(constraints: ClusterConstraints = {}): fc.Arbitrary<ArbitraryRun> {
-  return runArbitrary(deploymentOf(constraints), constraints, 'drawn');
+  return runArbitrary(deploymentOf(constraints), constraints, { kind: 'arbitrary' });
 }

@@ -59,6 +59,7 @@ export function faultPlanArbitrary(
   kindCount: number,
   untilMs: number,
   maxFaults: number,
+  minFaults = 0,
 ): fc.Arbitrary<FaultPlan> {
   // Counterexamples do not show the weights, so they need not shrink.
   const weights = fc.noShrink(
@@ -72,7 +73,7 @@ export function faultPlanArbitrary(
   return fc.record({
     precondition,
     weights,
-    drafts: fc.array(faultDraftArbitrary(untilMs), { maxLength: maxFaults }),
+    drafts: fc.array(faultDraftArbitrary(untilMs), { minLength: minFaults, maxLength: maxFaults }),
   });
 }
 

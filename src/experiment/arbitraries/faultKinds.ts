@@ -1,4 +1,5 @@
 /** The kinds of random faults. */
+import { lookUp } from '../../../models/lookUp.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import {
   ACTION_NAMES,
@@ -7,6 +8,7 @@ import {
   POD_ACTION_NAMES,
   type PodActionName,
 } from '../../domain/scenario/actionSyntax.ts';
+import { FAULTS, type FaultName } from '../../domain/scenario/faultTable.ts';
 
 /** Faults that only an operator's command causes. */
 export const OPERATOR_KINDS = [
@@ -106,3 +108,19 @@ export const KINDS_BY_PRECONDITION: Readonly<Record<GeneratedPrecondition, reado
   unattended: [...CRASH_KINDS, ...TRANSIENT_KINDS],
   calm: CRASH_KINDS,
 };
+
+/** The words that stand for several kinds, or for a kind with another name. */
+export const FAULT_GROUPS: Readonly<Record<string, readonly FaultKind[]>> = {
+  ...Object.fromEntries(
+    Object.entries(FAULTS).flatMap(([name, row]) => ('kinds' in row ? [[name, row.kinds]] : [])),
+  ),
+  operator: OPERATOR_KINDS,
+};
+
+export type FaultGroup = FaultName | 'operator';
+
+export function withoutGroups<Kind extends string>(
+  words: readonly (Kind | FaultGroup)[],
+): (Kind | FaultKind)[] {
+  return words.flatMap((word): readonly (Kind | FaultKind)[] => lookUp(FAULT_GROUPS, word) ?? [word as Kind]);
+}

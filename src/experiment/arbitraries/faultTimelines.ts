@@ -10,16 +10,25 @@ import {
   faultPlanArbitrary,
   MAX_FAULT_MS,
 } from './faultDrafts.ts';
-import { FAULT_KINDS, type FaultKind, faultKindsFor, KINDS_BY_PRECONDITION } from './faultKinds.ts';
+import {
+  FAULT_KINDS,
+  type FaultGroup,
+  type FaultKind,
+  faultKindsFor,
+  KINDS_BY_PRECONDITION,
+  withoutGroups,
+} from './faultKinds.ts';
 import { healingEntries } from './healing.ts';
 
 export { FAULT_KINDS, type FaultKind } from './faultKinds.ts';
 
 export interface FaultConstraints {
   /** The fault kinds to generate. Default: all. */
-  readonly kinds?: readonly FaultKind[];
+  readonly kinds?: readonly (FaultKind | FaultGroup)[];
   /** Faults begin in `0 .. untilMs`. Default: 30,000. */
   readonly untilMs?: number;
+  /** Default: 0, so some runs have no fault. */
+  readonly minFaults?: number;
   /** Default: 5. */
   readonly maxFaults?: number;
   /**
@@ -29,7 +38,7 @@ export interface FaultConstraints {
   readonly heals?: boolean;
 }
 
-const DEFAULT_UNTIL_MS = 30_000;
+export const DEFAULT_UNTIL_MS = 30_000;
 const DEFAULT_MAX_FAULTS = 5;
 export const MIN_FAULT_MS = 50;
 export const SENTINEL_KINDS: ReadonlySet<FaultKind> = new Set([
@@ -40,8 +49,17 @@ export const SENTINEL_KINDS: ReadonlySet<FaultKind> = new Set([
   'crash-after',
 ]);
 
+/** These only end other faults, so they cannot count towards `minFaults`. */
+const REPAIR_KINDS: readonly FaultKind[] = ['start', 'resume', 'rejoin', 'heal'];
+
 function kindsOf({ kinds = FAULT_KINDS }: FaultConstraints): readonly FaultKind[] {
-  return kinds;
+  return withoutGroups(kinds);
+}
+
+export function canHappen(kind: FaultKind, deployment: Deployment): boolean {
+  return (
+    faultKindsFor(deployment).includes(kind) && (deployment.sentinels.length > 0 || !SENTINEL_KINDS.has(kind))
+  );
 }
 
 /**
@@ -49,8 +67,14 @@ function kindsOf({ kinds = FAULT_KINDS }: FaultConstraints): readonly FaultKind[
  * any deployment.
  */
 export function faultPlans(constraints: FaultConstraints): fc.Arbitrary<FaultPlan> {
-  const { untilMs = DEFAULT_UNTIL_MS, maxFaults = DEFAULT_MAX_FAULTS } = constraints;
-  return faultPlanArbitrary(kindsOf(constraints).length, untilMs, maxFaults);
+  const {
+    untilMs = DEFAULT_UNTIL_MS,
+    minFaults = 0,
+    maxFaults = Math.max(minFaults, DEFAULT_MAX_FAULTS),
+  } = constraints;
+  if (minFaults > maxFaults)
+    throw new RangeError(`minFaults (${minFaults}) is above maxFaults (${maxFaults}).`);
+  return faultPlanArbitrary(kindsOf(constraints).length, untilMs, maxFaults, minFaults);
 }
 
 /**
@@ -63,12 +87,11 @@ export function buildFaultTimeline(
   constraints: FaultConstraints,
 ): TimelineEntry[] {
   const { untilMs = DEFAULT_UNTIL_MS, heals = false } = constraints;
-  const possible = faultKindsFor(deployment);
   const kinds = kindsOf(constraints).filter(
     (kind) =>
-      possible.includes(kind) &&
+      canHappen(kind, deployment) &&
       KINDS_BY_PRECONDITION[precondition].includes(kind) &&
-      (deployment.sentinels.length > 0 || !SENTINEL_KINDS.has(kind)),
+      !(constraints.minFaults && REPAIR_KINDS.includes(kind)),
   );
   if (kinds.length === 0) return [];
   const clampDuration = (draft: FaultDraft): FaultDraft => {

@@ -3,14 +3,14 @@
  * actions).
  */
 import type fc from 'fast-check';
-import type { Deployment } from '../../domain/deployment/deployment.ts';
+import type { ClusterTarget } from '../../input/load/clusterTarget.ts';
 import { clusterOf, runOf } from './clusters.ts';
 import type { FaultConstraints } from './faultTimelines.ts';
 import { HEALING_MS } from './healing.ts';
 import type { ArbitraryRun } from './printableRun.ts';
 import type { TopologyConstraints } from './topologies.ts';
 
-export interface PhaseConstraints extends Pick<FaultConstraints, 'kinds' | 'maxFaults'> {
+export interface PhaseConstraints extends Pick<FaultConstraints, 'kinds' | 'minFaults' | 'maxFaults'> {
   /** Duration of the chaos phase, in which faults begin and timed faults also end. Default: 20,000. */
   readonly chaosMs?: number;
   /**
@@ -26,10 +26,10 @@ function constraintsOf({ chaosMs = 20_000, quietMs = 130_000, ...faults }: Phase
 
 /** Three-phase runs of the given deployment. */
 export function phasedRunOf(
-  deployment: Deployment,
+  target: ClusterTarget,
   phases: PhaseConstraints = {},
 ): fc.Arbitrary<ArbitraryRun> {
-  return runOf(deployment, constraintsOf(phases));
+  return runOf(target, constraintsOf(phases));
 }
 
 /** Three-phase runs of random clusters. */

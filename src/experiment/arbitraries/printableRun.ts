@@ -1,9 +1,11 @@
 /** Makes fast-check print a failing run as a scenario file. */
 import fc from 'fast-check';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { isAsLoaded } from '../../input/load/prepare.ts';
 import {
   type CounterexampleOrigin,
   counterexampleText,
+  originOfRun,
 } from '../../input/scenarioWriter/counterexampleFile.ts';
 
 /** All inputs that determine a run. */
@@ -12,42 +14,36 @@ export interface ArbitraryRun {
   readonly seed: number;
 }
 
-/**
- * The origin of the cluster: the files at a path, randomly generated (`drawn`), or passed as an object
- * without files (`given`).
- */
-export type ClusterOrigin = { readonly path: string } | 'drawn' | 'given';
+/** Where the cluster came from, and the entries of `expect` that make the printed scenario fail. */
+export type ClusterOrigin = CounterexampleOrigin & { readonly expect?: readonly string[] };
 
-/** An origin with the entries of `expect` that make the printed scenario fail. */
-type CheckedOrigin = CounterexampleOrigin & { readonly expect: readonly string[] };
-
-const PLACEHOLDER_PATH = '.';
+/** A printed scenario refers to the files of a deployment if they describe it, and otherwise lists the nodes. */
+export function clusterOriginOf(prepared: PreparedRun): ClusterOrigin {
+  return prepared.isDeployment && isAsLoaded(prepared) ? originOfRun(prepared) : { kind: 'arbitrary' };
+}
 
 /** Returns a run that fast-check prints as a YAML scenario for `sentinelsim run`. */
 export function printableRun(
   prepared: PreparedRun,
   seed: number,
-  origin: ClusterOrigin | CheckedOrigin,
+  origin: ClusterOrigin,
 ): ArbitraryRun & fc.WithToStringMethod {
   return {
     prepared,
     seed,
     [fc.toStringMethod]() {
-      return `\n${scenarioText(this, origin)}`;
+      return `\n${scenarioText(this, origin, 'found by fast-check')}`;
     },
   };
 }
 
-function scenarioText({ prepared, seed }: ArbitraryRun, origin: ClusterOrigin | CheckedOrigin): string {
+/** The scenario file of a run, for the working directory. */
+export function scenarioText({ prepared, seed }: ArbitraryRun, origin: ClusterOrigin, about: string): string {
   const head = [`Save as counterexample.yaml, then run: sentinelsim run counterexample.yaml --seed ${seed}`];
-  if (origin === 'given') head.push('Replace the deployment path below with yours');
-  const source = checkedOriginOf(origin);
-  const metadata = { name: 'counterexample', about: 'found by fast-check', expect: source.expect, head };
-  return counterexampleText(prepared.scenario, source, PLACEHOLDER_PATH, metadata);
-}
-
-function checkedOriginOf(origin: ClusterOrigin | CheckedOrigin): CheckedOrigin {
-  if (origin === 'drawn') return { kind: 'arbitrary', expect: [] };
-  if (origin === 'given') return { kind: 'deployment', path: PLACEHOLDER_PATH, expect: [] };
-  return 'kind' in origin ? origin : { kind: 'deployment', path: origin.path, expect: [] };
+  return counterexampleText(prepared.scenario, origin, '.', {
+    name: 'counterexample',
+    about,
+    expect: origin.expect ?? [],
+    head,
+  });
 }

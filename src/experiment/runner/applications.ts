@@ -12,11 +12,9 @@ import {
 } from '../../domain/clients/libraryChoice.ts';
 import { maskPasswordsIn } from '../../domain/clients/maskPasswords.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
-import { readLibrary } from '../../domain/scenario/clientLibrary.ts';
+import { parseLibrary } from '../../domain/scenario/conditionSettings.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { LibraryPlan } from '../../domain/scenario/scenario.ts';
-import { fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
-import { readYaml, type YamlEntry } from '../../util/parsing/yamlTree.ts';
 
 export interface Application {
   /** The name shown in reports. */
@@ -28,26 +26,15 @@ export interface Application {
   readonly isOwn: boolean;
 }
 
-const CLIENT_SPEC_PATTERN = /^(\s*)([^\s{]*)(.*)$/s;
-
-/**
- * Parses a `--client` value such as `ioredis { socketTimeout: 2000 }`. Options use the scenario syntax.
- * @throws InputError if the library or an option is invalid.
- */
+/** @throws InputError if the library or an option of this `--client` value is invalid. */
 export function parseApplication(text: string, origin: NameOrigin): Application {
-  const [, indent = '', like = '', rest = ''] = CLIENT_SPEC_PATTERN.exec(text) ?? [];
-  const problems: Problems = [];
-  const at = { ...fileStart('--client'), column: indent.length + 1 };
-  const value = { kind: 'scalar', at, value: like, text: like, textColumn: at.column } as const;
-  const entries = new Map<string, YamlEntry>([['like', { keyAt: at, value }]]);
-  // Pad the options, so that error columns refer to the whole text.
-  const options = rest.trim() === '' ? null : readYaml(rest.padStart(text.length), at.file, problems);
-  if (options !== null) entries.set('options', { keyAt: options.at, value: options });
-  throwIfErrors(problems);
-  const { library } = readLibrary({ kind: 'mapping', at, entries }, problems, origin);
-  throwIfErrors(problems);
-  const name = `${libraryLabel(library!)} ${maskPasswordsIn(rest.trim())}`.trim();
-  return { name, text, library: library!, isOwn: true };
+  const { library, optionsText } = parseLibrary(text, origin);
+  return {
+    name: `${libraryLabel(library)} ${maskPasswordsIn(optionsText)}`.trim(),
+    text,
+    library,
+    isOwn: true,
+  };
 }
 
 /** The origin of a name on the command line, for a deployment. */

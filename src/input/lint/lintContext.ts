@@ -265,6 +265,7 @@ export function deploymentOf({ draft, boxes, compose }: LintContext): Deployment
     sentinels: draft.sentinels.map(({ node }) => node),
     boxes,
     ...siteFieldsOf(draft),
+    ...(draft.conditions && { conditions: draft.conditions }),
     aliases: draft.aliases,
     addresses: draft.addresses,
     containers: compose !== null || draft.kubernetes !== undefined,

@@ -1,14 +1,16 @@
 /** Turns `--fault` options, such as `pause @master for 8s`, into the timeline of a scenario. */
 
-import { lookUp } from '../../../models/lookUp.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { maxMasterSetting } from '../../domain/deployment/deployment.ts';
 import { namesInUse, placementOf } from '../../domain/deployment/placement.ts';
 import { isEndedByStart } from '../../domain/scenario/actionMeaning.ts';
 import { ACTION_NAMES, isActionName } from '../../domain/scenario/actionSyntax.ts';
 import { MIN_DURATION_US } from '../../domain/scenario/defaults.ts';
+import { withRejoin } from '../../domain/scenario/faultSyntax.ts';
+import { FAULT_NAMES, FAULTS, isFaultName } from '../../domain/scenario/faultTable.ts';
 import { readInjectedEntry } from '../../domain/scenario/injectedEntry.ts';
 import {
+  type Action,
   actionDurationUs,
   type ClientPlan,
   type Scenario,
@@ -28,14 +30,6 @@ import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { readYaml, toPlain } from '../../util/parsing/yamlTree.ts';
 import { describeInvalidDuration, durationText, parseDuration } from '../../util/text/durations.ts';
 
-/** The timeline actions behind the words that reports use. */
-const ACTIONS: Readonly<Record<string, string>> = {
-  crash: 'kill',
-  shutdown: 'stop',
-  down: 'power-off',
-  partition: 'isolate',
-};
-const WORDS = [...Object.keys(ACTIONS), 'pause', 'failover'];
 const SYNTAX = 'KIND TARGET [at TIME] [for TIME], such as "crash @master for 30s"';
 
 function reject(message: string, details: DiagnosticDetails = { expected: SYNTAX }): never {
@@ -53,15 +47,6 @@ function takeTime(words: string[], keyword: string): number | undefined {
   return us === null || us < 0 ? reject(describeInvalidDuration(text)) : us;
 }
 
-/** A timeline cannot name an assumed host, so its nodes stand in for it. With `isHost`, a node stands for its host. */
-function targetOf(names: readonly string[], deployment: Deployment, isHost: boolean): string[] {
-  const { hosts } = placementOf(deployment);
-  return names.flatMap(
-    (name) =>
-      hosts.find((host) => host.name === name || (isHost && host.nodes.includes(name)))?.target ?? name,
-  );
-}
-
 /** The nodes that have a role at time zero. Roles move during a run, so they cannot say what to start again. */
 function initialNodesOf(name: string, deployment: Deployment, mayRolesHaveMoved: boolean): readonly string[] {
   if (!['@master', '@replicas', '@leader'].includes(name)) return [name];
@@ -74,19 +59,13 @@ function initialNodesOf(name: string, deployment: Deployment, mayRolesHaveMoved:
       );
 }
 
-function failoverCommand(deployment: Deployment): readonly string[] {
-  const [group] = masterGroupsOf(deployment);
-  if (group?.sentinels[0] === undefined) reject('a failover needs a Sentinel', { hint: 'add a Sentinel' });
-  return [group.sentinels[0], 'SENTINEL', 'FAILOVER', group.name];
-}
-
-/** The timeline entries of one option, as a scenario file would write them. */
-function entryValuesOf(text: string, deployment: Deployment, isOnlyFault: boolean): readonly unknown[] {
+/** The timeline entry of one option, as a scenario file would write it. */
+function entryValueOf(text: string, deployment: Deployment, isOnlyFault: boolean): unknown {
   if (text.includes(': ')) {
     const problems: Problems = [];
     const root = readYaml(text.trim().startsWith('{') ? text : `{ ${text} }`, '--fault', problems);
     throwIfErrors(problems);
-    return [toPlain(root!)];
+    return toPlain(root!);
   }
   const [kind = '', ...words] = text
     .trim()
@@ -98,43 +77,44 @@ function entryValuesOf(text: string, deployment: Deployment, isOnlyFault: boolea
   if (kind === 'failover')
     return words.length > 0
       ? reject('failover takes no target', { hint: 'write "failover"' })
-      : [{ ...times, command: failoverCommand(deployment) }];
-  const action = lookUp(ACTIONS, kind) ?? kind;
+      : { ...times, failover: true };
+  const action = isFaultName(kind) ? FAULTS[kind].action : kind;
   if (!isActionName(action))
     reject(`unknown fault ${kind}`, {
-      expected: `one of ${WORDS.join(', ')}`,
-      hint: typoSuggestion(kind, [...WORDS, ...ACTION_NAMES]),
+      expected: `one of ${FAULT_NAMES.join(', ')}`,
+      hint: typoSuggestion(kind, [...FAULT_NAMES, ...ACTION_NAMES]),
     });
   const groups = words.filter((word) => word !== 'from').map((word) => word.split(','));
   if (groups.length === 0) reject(`${kind} needs a target`);
   if (groups.length === 2 && (kind === 'partition' || action.startsWith('cut')))
-    return [
-      {
-        ...times,
-        [kind === 'partition' ? 'cut' : action]: groups.map((names) => targetOf(names, deployment, false)),
-      },
-    ];
+    return { ...times, [kind]: groups };
   const restarts = forUs !== undefined && isEndedByStart(action);
   const names = groups
     .flat()
     .flatMap((name) =>
       restarts || kind === 'down' ? initialNodesOf(name, deployment, atUs > 0 && !isOnlyFault) : name,
     );
-  const target = targetOf(names, deployment, kind === 'down');
-  return restarts
-    ? [
-        { at, [action]: target },
-        { at: durationText(atUs + forUs), start: target },
-      ]
-    : [{ ...times, [action]: target }];
+  const target = names.flatMap((name) =>
+    kind === 'down' && name === '@sentinels' ? deployment.sentinels.map((each) => each.name) : name,
+  );
+  return { ...times, [kind]: target };
+}
+
+/** The restart gets an entry of its own, which the lab can move. */
+function withSeparateStart({ atUs, verb }: TimelineEntry): TimelineEntry[] {
+  if (!isEndedByStart(verb.do) || !('target' in verb && 'forUs' in verb)) return [{ atUs, verb }];
+  const { forUs, ...fault } = verb;
+  return [
+    { atUs, verb: fault as Action },
+    { atUs: atUs + forUs!, verb: { do: 'start', target: verb.target } },
+  ];
 }
 
 function readFault(text: string, { deployment, clients }: Scenario, isOnlyFault: boolean): TimelineEntry[] {
   const names = { deployment, clients: clients.map(({ name }) => name) };
   try {
-    return entryValuesOf(text, deployment, isOnlyFault).map((value) =>
-      readInjectedEntry(value, names, '--fault'),
-    );
+    const entry = readInjectedEntry(entryValueOf(text, deployment, isOnlyFault), names, '--fault');
+    return text.includes(': ') ? [entry] : withSeparateStart(entry);
   } catch (error) {
     if (!isInputError(error)) throw error;
     const targets = new Set([
@@ -165,11 +145,15 @@ export function withFaults(scenario: Scenario, faults: readonly string[]): Scena
   const added = faults.flatMap((text) =>
     readFault(text, scenario, faults.length + scenario.timeline.length === 1),
   );
+  const names = { deployment: scenario.deployment, clients: scenario.clients.map(({ name }) => name) };
   const endUs = Math.max(...added.map(({ atUs, verb }) => atUs + (actionDurationUs(verb) ?? 0)));
   const recoveryUs = MIN_DURATION_US + 1000 * maxMasterSetting(scenario.deployment, 'downAfterMs');
   return {
     ...scenario,
-    timeline: [...scenario.timeline, ...added].sort((a, b) => a.atUs - b.atUs),
+    timeline: [
+      ...scenario.timeline,
+      ...added.flatMap((entry) => withRejoin(entry, [...scenario.timeline, ...added], names)),
+    ].sort((a, b) => a.atUs - b.atUs),
     durationUs: Math.max(scenario.durationUs, endUs + recoveryUs),
   };
 }

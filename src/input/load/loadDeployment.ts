@@ -6,12 +6,6 @@
 import { basename, dirname, resolve } from 'node:path';
 import { allowField } from '../../domain/deployment/allowedRules.ts';
 import { removeFixableProblems, withResolveHostnames } from '../../domain/deployment/assumedFixes.ts';
-import {
-  applyChange,
-  inOrderOfApplication,
-  isChangeable,
-  settingSuggestion,
-} from '../../domain/deployment/changes.ts';
 import { checkStructure } from '../../domain/deployment/checkStructure.ts';
 import type { Deployment, UsedLibrary } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
@@ -23,7 +17,6 @@ import { withoutNode } from '../../domain/deployment/nodeChanges.ts';
 import { withOriginalMasters } from '../../domain/deployment/outdatedRoles.ts';
 import { podsWithNodes } from '../../domain/deployment/podChanges.ts';
 import { draftWithServer } from '../../domain/deployment/serverChange.ts';
-import { unmetChanges } from '../../domain/deployment/unmetChanges.ts';
 import { addVersionNotes } from '../../domain/deployment/versionNote.ts';
 import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { EXAMPLE_HINT, resolveExample } from '../../util/parsing/examples.ts';
@@ -78,6 +71,7 @@ import {
   withAllowComments,
 } from '../lint/readAllowed.ts';
 import { uncheckedContainersOf } from '../lint/uncheckedContainers.ts';
+import { applyChanges } from './applyChanges.ts';
 import { readFileWithBase, readFolder } from './chooseDeployment.ts';
 import { hasPlainFiles, isComposeFolder } from './folderFormat.ts';
 import type { FoundDeployment } from './foundDeployment.ts';
@@ -293,29 +287,6 @@ export function readDeploymentSource(
     ...source,
     draft: { ...draftWithServer(withOriginalMasters(checked), options.change), allowed },
   };
-}
-
-/** Applies the `--change` options to a deployment. */
-export function applyChanges(deployment: Deployment, { change: changes = [] }: LoadOptions): Deployment {
-  const problems: Problems = [];
-  const result = inOrderOfApplication(changes).reduce((current, requested) => {
-    const { name, value } = requested;
-    const at = fileStart(`--change ${name}=${value}`);
-    if (!isChangeable(name)) {
-      const hint = settingSuggestion(name);
-      const expected = `a redis.conf or sentinel.conf directive, or one of replicas, sentinels, hosts, sites, site-latency, quorum, server`;
-      addError(problems, at, `unknown setting ${name}`, { found: name, expected, hint });
-      return current;
-    }
-    const next = applyChange(current, requested);
-    if ('deployment' in next) return next.deployment;
-    addError(problems, at, next.refusal.message, { found: value, expected: next.refusal.expected });
-    return current;
-  }, deployment);
-  throwIfErrors(problems);
-  for (const { change, message } of changes.length === 0 ? [] : unmetChanges(result, changes))
-    addWarning(problems, fileStart(`--change ${change.name}=${change.value}`), message);
-  return problems.length === 0 ? result : { ...result, notes: [...problems, ...result.notes] };
 }
 
 /** The container details that lint rules need. */

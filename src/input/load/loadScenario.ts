@@ -16,6 +16,7 @@ import {
 import { readDurationUs, readNetwork } from '../../domain/scenario/networkConditions.ts';
 import { readClientNames, readClients } from '../../domain/scenario/readClients.ts';
 import { readExpectations } from '../../domain/scenario/readExpectations.ts';
+import { withConditions } from '../../domain/scenario/runConditions.ts';
 import type { Scenario, TimelineEntry } from '../../domain/scenario/scenario.ts';
 import { exceededLimitOf } from '../../domain/scenario/scenarioLimits.ts';
 import { outlineSchema } from '../../domain/scenario/schema.ts';
@@ -49,14 +50,9 @@ import { parseDurationRange } from '../../util/text/durations.ts';
 import { rememberPasswords } from '../../util/text/knownPasswords.ts';
 import { areHelmValues } from '../helm/valuesFiles.ts';
 import { findManifests } from '../kubernetes/manifestFiles.ts';
+import { applyChanges } from './applyChanges.ts';
 import { withDefaultCredentials } from './defaultCredentials.ts';
-import {
-  applyChanges,
-  isDeployment,
-  type LocatedDeployment,
-  loadDeployment,
-  locateDeployment,
-} from './loadDeployment.ts';
+import { isDeployment, type LocatedDeployment, loadDeployment, locateDeployment } from './loadDeployment.ts';
 import { readTopology } from './readTopology.ts';
 import { rejectUnrelatedFile, rejectWrongPath } from './wrongFile.ts';
 
@@ -227,7 +223,9 @@ function readScenario(
   // Changes come first, so that the timeline is checked against the nodes and sites that result.
   const deployment = hasErrors(problems) ? written : applyChanges(written, options);
   const known = problems.length;
-  const scenario = withResolvedPasswords(readSections(valid!, name, deployment, problems));
+  const scenario = withResolvedPasswords(
+    withConditions(readSections(valid!, name, deployment, problems), deployment.conditions),
+  );
   throwIfErrors(problems);
   reportExceededLimit(scenario, valid!, problems);
   throwIfErrors(problems);

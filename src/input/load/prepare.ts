@@ -1,5 +1,6 @@
 /** Turns a path into a scenario that is ready to simulate. */
 
+import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
@@ -25,13 +26,31 @@ function withLoadOptions(scenario: Scenario, path: string, options: LoadOptions)
   };
 }
 
+/** The built-in failover test, with a client for each way in which applications connect. */
+export function deploymentScenarioOf(deployment: Deployment): Scenario {
+  const test = failoverTestScenario(deployment);
+  return { ...test, clients: [...test.clients, ...pinnedClients(test), ...proxyClients(test)] };
+}
+
+const loadedRuns = new WeakSet<PreparedRun>();
+
+/** False for a run that a program has built or changed, which its path therefore does not describe. */
+export function isAsLoaded(prepared: PreparedRun): boolean {
+  return loadedRuns.has(prepared);
+}
+
 /**
  * Loads a scenario file or a deployment (a compose file, its folder, a folder of configuration files or a
  * Helm values.yaml), or `example:NAME`. A deployment gets the built-in failover test as its scenario.
  * @throws InputError if the input is invalid.
  */
 export function prepare(target: string, options: LoadOptions = {}): PreparedRun {
-  const path = resolveExample(target);
+  const prepared = load(resolveExample(target), options);
+  loadedRuns.add(prepared);
+  return prepared;
+}
+
+function load(path: string, options: LoadOptions): PreparedRun {
   const { fault = [] } = options;
   const loaded = loadScenarioOrDeployment(path, options);
   if (loaded.kind === 'scenario')
@@ -41,8 +60,7 @@ export function prepare(target: string, options: LoadOptions = {}): PreparedRun 
       path,
       reading: options,
     };
-  const test = failoverTestScenario(loaded.deployment);
-  const scenario = { ...test, clients: [...test.clients, ...pinnedClients(test), ...proxyClients(test)] };
+  const scenario = deploymentScenarioOf(loaded.deployment);
   return {
     scenario: fault.length === 0 ? scenario : withOnlyFaults(scenario, fault),
     isDeployment: fault.length === 0,

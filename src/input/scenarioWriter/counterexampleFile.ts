@@ -2,6 +2,7 @@
 
 import { dirname, relative, resolve, sep } from 'node:path';
 import { type Document, type Node, parseDocument, visit, YAMLSeq } from 'yaml';
+import { isChangeable } from '../../domain/deployment/changes.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { timingSectionOf } from '../../domain/deployment/kubernetesTiming.ts';
 import {
@@ -160,7 +161,9 @@ function rebaseSchemaPath(
 
 /** The value of `deployment:`: the path alone, or a mapping with the path and the load options. */
 function deploymentValue(folder: string, path: string, options: LoadOptions = {}): unknown {
-  const optionFields = loadOptionsToScenarioKeys(options, (file) => targetText(folder, file));
+  // The file has its own keys for the network, the data and the clients.
+  const change = (options.change ?? []).filter(({ name }) => isChangeable(name));
+  const optionFields = loadOptionsToScenarioKeys({ ...options, change }, (file) => targetText(folder, file));
   const deploymentPath = targetText(folder, path);
   return Object.keys(optionFields).length === 0 ? deploymentPath : { path: deploymentPath, ...optionFields };
 }

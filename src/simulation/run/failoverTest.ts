@@ -6,6 +6,7 @@ import { frontendsForWrites } from '../../domain/deployment/proxy.ts';
 import { EARLY_WRITES_FROM_US } from '../../domain/metrics/earlierWrites.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import { DEFAULT_CLIENT, DEFAULT_SETTLE_US } from '../../domain/scenario/defaults.ts';
+import { withConditions } from '../../domain/scenario/runConditions.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { formatExactMs } from '../../util/text/format.ts';
 import { clientSteps } from './clientSteps.ts';
@@ -47,7 +48,7 @@ export function failoverTestScenario(deployment: Deployment): Scenario {
     deployment.kubernetes === undefined
       ? `${subject} crashes and restarts`
       : `the pod of ${subject} is killed and replaced`;
-  return {
+  const scenario: Scenario = {
     name: deployment.name,
     about: `built-in failover test: ${fault} ${downtimes.join(' or ')} later`,
     deployment,
@@ -62,6 +63,7 @@ export function failoverTestScenario(deployment: Deployment): Scenario {
     ]),
     expect: [],
   };
+  return withConditions(scenario, deployment.conditions);
 }
 
 /** Returns the name for one of the `pinnedClients` if another client already has the name of its service. */

@@ -4,14 +4,14 @@
  */
 
 import { catalogue } from '../../../properties/catalogue.ts';
+import { subjectProperties, toSearchProperty } from '../../../properties/evaluateProperties.ts';
 import type { Property as CataloguedProperty } from '../../../properties/property.ts';
 import type { PropertyInfo, SearchPlan } from '../../analysis/search/searchPlan.ts';
-import { SUBJECT_PROPERTIES } from '../../analysis/search/subjectFigures.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import {
+  FAULT_GROUPS,
   type FaultKind,
   faultKindsFor,
-  OPERATOR_KINDS,
   POD_KINDS,
 } from '../../experiment/arbitraries/faultKinds.ts';
 import { withTestClients, withWritingClient } from '../../experiment/faults/testClients.ts';
@@ -25,11 +25,6 @@ import { requestedApplications } from './arguments/deploymentOptions.ts';
 import { DEFAULT_MAX_FAULTS, type TestRequest } from './arguments/testArguments.ts';
 import { UsageError } from './usageError.ts';
 
-const FAULT_GROUPS: Readonly<Record<string, readonly FaultKind[]>> = {
-  crash: ['kill-master', 'kill', 'power-off', 'crash-container'],
-  partition: ['isolate', 'cut', 'cut-one-way'],
-  operator: OPERATOR_KINDS,
-};
 const NO_FAULTS = 'none';
 
 /**
@@ -86,10 +81,6 @@ function invalidOptionError(
     ...(hint === '' ? [] : [`  try       ${hint}`]),
   ];
   return new UsageError(lines.join('\n'));
-}
-
-function toSearchProperty({ name, statement, holds, formula, witness }: CataloguedProperty): PropertyInfo {
-  return { name, statement, holds, formula: formula ?? null, witness };
 }
 
 /** Looks up a property by name and returns the fields that a search needs. */
@@ -149,7 +140,7 @@ function searchSpaceOf(
 function propertiesToCheck({ property, laws }: TestRequest): PropertyInfo[] {
   if (property.length > 0)
     return [...new Set(property)].map((name) => ({ ...propertyNamed(name), isRequested: true }));
-  return laws ? propertiesThatHold() : Object.values(SUBJECT_PROPERTIES).flat().map(propertyNamed);
+  return laws ? propertiesThatHold() : subjectProperties();
 }
 
 /**

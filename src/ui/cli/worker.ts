@@ -15,7 +15,7 @@ const jobs = {
   study: async () => (await import('../../analysis/study/localExecutor.ts')).createStudyTaskHandler,
   alerts: async () => (await import('../../analysis/alerts/alertWorker.ts')).createAlertWorker,
   survive: async () => (await import('../../analysis/survive/failureTask.ts')).createSurviveTaskHandler,
-  test: async () => (await import('./evaluateProperties.ts')).createSearchTask,
+  test: async () => (await import('../../../properties/evaluateProperties.ts')).createSearchTask,
 };
 
 function replyTo(task: never, perform: (task: never) => unknown): WorkerReply {

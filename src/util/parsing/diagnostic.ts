@@ -26,6 +26,7 @@ export type DiagnosticCode =
   | 'malformed-yaml'
   | 'duplicate-key'
   | 'unknown-target'
+  | 'ignored-option'
   | 'compose-format-1'
   /** A required Compose variable that holds a password has no value. */
   | 'missing-password'

@@ -22,7 +22,7 @@ export function reportIgnoredFlags(flags: readonly string[], reason: string, hin
   const warnings: Problems = [];
   if (flags.length === 0) return warnings;
   const message = `${formatList([...flags])} ${flags.length === 1 ? 'has' : 'have'} no effect ${reason}`;
-  if (listener === null) addWarning(warnings, fileStart(path), message, { hint });
+  if (listener === null) addWarning(warnings, fileStart(path), message, { hint, code: 'ignored-option' });
   else listener(`warning: ${message}${hint === '' ? '' : `; ${hint}`}`);
   return warnings;
 }

@@ -1,11 +1,11 @@
 /** Tests the built-in checks of `sentinelsim test` on deployments of many shapes, especially weak ones. */
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { evaluateProperties } from '../../../properties/evaluateProperties.ts';
 import { type SearchOptions, search } from '../../../src/analysis/search/search.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { parseArguments } from '../../../src/ui/cli/arguments/parseArguments.ts';
 import type { TestRequest } from '../../../src/ui/cli/arguments/testArguments.ts';
-import { evaluateProperties } from '../../../src/ui/cli/evaluateProperties.ts';
 import { buildSearchPlan } from '../../../src/ui/cli/testPlan.ts';
 import { deploymentReportText } from '../../../src/ui/report/search/deploymentReport.ts';
 import { createPaint } from '../../../src/util/text/terminalColours.ts';

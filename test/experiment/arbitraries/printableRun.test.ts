@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { clusterOf, propertiesOf, runOf } from '../../../properties/index.ts';
+import { defineCluster } from '../../../src/index.ts';
 import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
@@ -9,6 +10,13 @@ import { InputError } from '../../../src/util/parsing/diagnostic.ts';
 
 const SOURCES = [
   ['1 master, 2 replicas, 3 sentinels by their path', runOf('examples/redis-ha')],
+  ['a built-in example', runOf('example:basic')],
+  ['a scenario file', runOf('example:partition')],
+  ['a deployment without its files', runOf(prepare('examples/redis-ha').scenario.deployment)],
+  [
+    'a defined cluster',
+    runOf(defineCluster({ sentinels: 5, hosts: 2, settings: { loss: '1%', client: 'ioredis' } })),
+  ],
   ['a cluster that was drawn', clusterOf({ masters: { min: 1, max: 2 } })],
 ] as const;
 
@@ -24,12 +32,6 @@ test.each(SOURCES)('%s: a failing run is printed as a scenario that replays it',
   const { events } = simulate({ scenario, isDeployment: false, path: '' }, run.seed).document;
   expect(events.length).toBeGreaterThan(0);
   expect(events).toEqual(simulate(run.prepared, run.seed).document.events);
-});
-
-test('a deployment passed without its files is printed with a note to add the path', () => {
-  const { deployment } = prepare('examples/redis-ha').scenario;
-  const [run] = fc.sample(runOf(deployment), { numRuns: 1, seed: 1 });
-  expect(fc.stringify(run)).toContain('Replace the deployment path');
 });
 
 test('a missing path throws an InputError before any run', () => {

@@ -90,7 +90,6 @@ yearly write downtime, lost writes and false failovers are no worse. Otherwise i
 ${TARGETS_HELP}
 
 ${settingsHelp('--vary and --change')}
---vary also takes latency=1ms, data=2gb, client=ioredis, and the options of your client library.
 Several --client options are compared like --vary client=A,B.
 
 --require sets a threshold for one master crash, or for a year:

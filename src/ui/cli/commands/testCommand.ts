@@ -1,6 +1,7 @@
 /** `sentinelsim test`: searches for failing runs, saves the counterexamples and prints the results. */
 
 import { catalogue } from '../../../../properties/catalogue.ts';
+import { evaluateProperties } from '../../../../properties/evaluateProperties.ts';
 import { type OwnLibraryResult, searchWithOwnLibraries } from '../../../analysis/search/ownLibraries.ts';
 import {
   type SavedCounterexample,
@@ -8,6 +9,7 @@ import {
 } from '../../../analysis/search/saveCounterexamples.ts';
 import { type SearchSummary, search, verdictOfSearch } from '../../../analysis/search/search.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
+import { DEFAULT_RUNS } from '../../../analysis/search/sharedRuns.ts';
 import { libraryFailure } from '../../../analysis/verdict/clientFailures.ts';
 import { knownFailuresOf, untriedMasterFailures } from '../../../analysis/verdict/knownFailures.ts';
 import { totalCpuMsOf } from '../../../domain/scenario/workload.ts';
@@ -29,7 +31,6 @@ import { inconclusiveText, speedText } from '../../report/search/reportLayout.ts
 import { searchReportText } from '../../report/search/testReport.ts';
 import { clientArgs } from '../arguments/deploymentOptions.ts';
 import type { TestRequest } from '../arguments/testArguments.ts';
-import { evaluateProperties } from '../evaluateProperties.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../exitStatus.ts';
 import { announceLongWork, withTypicalFault } from '../longWork.ts';
 import {
@@ -43,8 +44,6 @@ import {
 import { linesLeftAfter } from '../reportLength.ts';
 import { suggestedArgs } from '../suggestedCommand.ts';
 import { buildSearchPlan, findCatalogueProperty } from '../testPlan.ts';
-
-const DEFAULT_RUNS = 200;
 
 function defaultRunCount({ space }: SearchPlan): number {
   return space.kind === 'single' ? space.cases.length : DEFAULT_RUNS;

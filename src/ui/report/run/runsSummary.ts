@@ -7,6 +7,7 @@ import type { TimingDependence } from '../../../domain/deployment/timingCorners.
 import { quantile } from '../../../domain/metrics/quantile.ts';
 import {
   type MetricName,
+  promotionsOf,
   RUN_METRICS,
   type RunMetrics,
   runMetricsOf,
@@ -51,6 +52,7 @@ export interface RunSummary {
   readonly outcome: FailoverOutcome | 'none';
   readonly figures: RunMetrics;
   readonly hasOpenOutage: boolean;
+  readonly promoted: readonly string[];
   readonly refusals: readonly RunClient['refused'][];
   readonly losses: readonly LostWrites['reasons'][];
   /** The expectations and test steps that failed or could not be measured. */
@@ -65,6 +67,7 @@ export function summarizeRun(document: RunDocument, tests: readonly MasterVerdic
     outcome: (completed ?? failovers.at(-1))?.outcome ?? 'none',
     figures: runMetricsOf(document),
     hasOpenOutage: hasOpenOutage(clients),
+    promoted: promotionsOf(document).flatMap(({ to }) => to ?? []),
     refusals: clients.map(({ refused }) => refused),
     losses: clients.map(({ lost }) => lost?.reasons ?? {}),
     unmet: unmetChecksOf(runChecksOf(document, tests)),
@@ -176,6 +179,11 @@ function talliesSection(runs: readonly RunSummary[], isVerbose: boolean): Sectio
   const lossText = (reason: string) => (isVerbose ? lossReasonText(reason) : lossTextsOf(reason).because);
   const tallies = [
     tallyLines('failover outcome', outcomes, outcomeText),
+    tallyLines(
+      'promoted',
+      runs.flatMap(({ promoted }) => promoted.map((node) => ({ [node]: 1 }))),
+      (node) => `× ${escapeLine(node)}`,
+    ),
     tallyLines('failed requests', refusals, (kind) => kind),
     tallyLines('lost in total', losses, (reason) => `because ${lossText(reason)}`),
   ];

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { Simulation } from '../../../src/simulation/run/librarySimulation.ts';
-import { prepareTimeline } from '../../support/simulateTimeline.ts';
+import { Simulation } from '../../src/library/simulation.ts';
+import { prepareTimeline } from '../support/simulateTimeline.ts';
 
 const newSimulation = () => new Simulation(prepareTimeline({ timeline: [], clients: [], durationS: 60 }), 1);
 

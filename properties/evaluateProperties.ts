@@ -3,11 +3,12 @@
  * import them.
  */
 
-import { catalogue } from '../../../properties/catalogue.ts';
-import { CheckerSet } from '../../../properties/checkRun.ts';
-import type { Property } from '../../../properties/property.ts';
-import type { PropertyEvaluator, SearchPlan } from '../../analysis/search/searchPlan.ts';
-import { createSearchTaskHandler } from '../../analysis/search/searchTasks.ts';
+import type { PropertyEvaluator, PropertyInfo, SearchPlan } from '../src/analysis/search/searchPlan.ts';
+import { createSearchTaskHandler } from '../src/analysis/search/searchTasks.ts';
+import { SUBJECT_PROPERTIES } from '../src/analysis/search/subjectFigures.ts';
+import { catalogue } from './catalogue.ts';
+import { CheckerSet } from './checkRun.ts';
+import type { Property } from './property.ts';
 
 function withoutProbes(property: Property): Property {
   return {
@@ -27,3 +28,14 @@ export const evaluateProperties: PropertyEvaluator = (simulation, names, eventsO
 
 /** Creates the worker task of `sentinelsim test`, with the protocol properties available. */
 export const createSearchTask = (plan: SearchPlan) => createSearchTaskHandler(plan, evaluateProperties);
+
+export function toSearchProperty({ name, statement, holds, formula, witness }: Property): PropertyInfo {
+  return { name, statement, holds, formula: formula ?? null, witness };
+}
+
+/** The properties that are checked in every run of a deployment. */
+export function subjectProperties(): PropertyInfo[] {
+  return Object.values(SUBJECT_PROPERTIES)
+    .flat()
+    .map((name) => toSearchProperty(catalogue.find((each) => each.name === name)!));
+}

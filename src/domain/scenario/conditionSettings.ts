@@ -1,0 +1,116 @@
+/** Reads the settings that no config file states: the network, the size of the data and the client library. */
+import { findLibrary } from '../../../models/client/libraries/index.ts';
+import { isOption, type Option, type OptionTable } from '../../../models/client/libraries/options.ts';
+import { lookUp } from '../../../models/lookUp.ts';
+import { parseMemory } from '../../../models/redis/directiveValues.ts';
+import { fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
+import { readYaml, toPlain, type YamlEntry } from '../../util/parsing/yamlTree.ts';
+import { parseDuration } from '../../util/text/durations.ts';
+import type { NameOrigin } from '../clients/libraryChoice.ts';
+import type { ChangeRefusal } from '../deployment/changeResult.ts';
+import type { Change } from '../deployment/changes.ts';
+import type { RunConditions } from '../deployment/deployment.ts';
+import { readLibrary } from './clientLibrary.ts';
+import { lossPerMillion } from './networkConditions.ts';
+import type { LibraryPlan } from './scenario.ts';
+
+type ConditionResult = { readonly conditions: RunConditions } | { readonly refusal: ChangeRefusal };
+
+const reject = (message: string, expected: string): ConditionResult => ({ refusal: { message, expected } });
+
+const MAX_DATA_BYTES = 1e12;
+
+function readDelay(name: 'latency' | 'jitter', value: string): ConditionResult {
+  const us = parseDuration(value);
+  return us === null || us < 0
+    ? reject(`invalid ${name}`, 'a duration, such as 50us or 20ms')
+    : { conditions: { [`${name}Us`]: us } };
+}
+
+const READERS: Readonly<Record<string, (value: string, origin: NameOrigin) => ConditionResult>> = {
+  latency: (value) => readDelay('latency', value),
+  jitter: (value) => readDelay('jitter', value),
+  loss: (value) =>
+    /^\d*\.?\d+(?:e-\d+|%)?$/.test(value) && lossPerMillion(value) <= 1_000_000
+      ? { conditions: { lossPerMillion: lossPerMillion(value) } }
+      : reject('invalid packet loss', 'a probability from 0 to 1, or a percentage such as 2%'),
+  data(value) {
+    const size = parseMemory(value, 0, MAX_DATA_BYTES);
+    return 'error' in size
+      ? reject('invalid data size', 'a size, such as 500mb or 2gb')
+      : { conditions: { dataBytes: size.value } };
+  },
+  client: (value, origin) => ({ conditions: { library: parseLibrary(value, origin).library } }),
+};
+
+/** `library` is the one whose options can be set. Undefined if the name is unknown. */
+export function readCondition(
+  change: Change,
+  library: LibraryPlan | undefined,
+  origin: NameOrigin,
+): ConditionResult | undefined {
+  return lookUp(READERS, change.name)?.(change.value, origin) ?? (library && readOption(library, change));
+}
+
+function readOption(library: LibraryPlan, { name, value }: Change): ConditionResult | undefined {
+  const path = name.split('.');
+  const option = optionAt(findLibrary(library.like)!.options, path);
+  if (option === undefined) return undefined;
+  const node = readYaml(value, name, []);
+  return node === null || option.read(toPlain(node)) === null
+    ? reject(`invalid value for the ${library.like} option ${name}`, option.expected)
+    : {
+        conditions: {
+          library: { ...library, options: withNestedValue(library.options, path, toPlain(node)) },
+        },
+      };
+}
+
+const isTable = (entry: OptionTable[string] | undefined): entry is OptionTable =>
+  entry !== undefined && !isOption(entry);
+
+/**
+ * Looks up a client library option such as `socketTimeout` or, nested, `sentinel.socket_timeout`. Undefined
+ * if the library has no such option.
+ */
+function optionAt(table: OptionTable, path: readonly string[]): Option<unknown> | undefined {
+  const [name = '', ...rest] = path;
+  const entry = table[name];
+  if (rest.length > 0) return isTable(entry) ? optionAt(entry, rest) : undefined;
+  return entry === undefined || isTable(entry) ? undefined : entry;
+}
+
+export function isLibraryOption({ like }: LibraryPlan, name: string): boolean {
+  return optionAt(findLibrary(like)!.options, name.split('.')) !== undefined;
+}
+
+type Options = Readonly<Record<string, unknown>>;
+
+function withNestedValue(options: Options, [name = '', ...rest]: readonly string[], value: unknown): Options {
+  const updated = rest.length === 0 ? value : withNestedValue((options[name] ?? {}) as Options, rest, value);
+  return { ...options, [name]: updated };
+}
+
+const CLIENT_SPEC_PATTERN = /^(\s*)([^\s{]*)(.*)$/s;
+
+/**
+ * Parses a `--client` value such as `ioredis { socketTimeout: 2000 }`. Options use the scenario syntax.
+ * @throws InputError if the library or an option is invalid.
+ */
+export function parseLibrary(
+  text: string,
+  origin: NameOrigin,
+): { library: LibraryPlan; optionsText: string } {
+  const [, indent = '', like = '', rest = ''] = CLIENT_SPEC_PATTERN.exec(text) ?? [];
+  const problems: Problems = [];
+  const at = { ...fileStart('--client'), column: indent.length + 1 };
+  const value = { kind: 'scalar', at, value: like, text: like, textColumn: at.column } as const;
+  const entries = new Map<string, YamlEntry>([['like', { keyAt: at, value }]]);
+  // Pad the options, so that error columns refer to the whole text.
+  const options = rest.trim() === '' ? null : readYaml(rest.padStart(text.length), at.file, problems);
+  if (options !== null) entries.set('options', { keyAt: options.at, value: options });
+  throwIfErrors(problems);
+  const { library } = readLibrary({ kind: 'mapping', at, entries }, problems, origin);
+  throwIfErrors(problems);
+  return { library: library!, optionsText: rest.trim() };
+}

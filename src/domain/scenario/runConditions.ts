@@ -1,0 +1,22 @@
+import type { RunConditions } from '../deployment/deployment.ts';
+import type { Scenario } from './scenario.ts';
+
+const KEY_BYTES = 100;
+
+/** Returns the scenario with an initial data set of this size in bytes. */
+export function withData(scenario: Scenario, bytes: number): Scenario {
+  return { ...scenario, dataset: { keys: Math.round(bytes / KEY_BYTES), valueBytes: KEY_BYTES } };
+}
+
+export function withConditions(scenario: Scenario, conditions: RunConditions | undefined): Scenario {
+  if (conditions === undefined) return scenario;
+  const { dataBytes, library, ...network } = conditions;
+  return {
+    ...(dataBytes === undefined ? scenario : withData(scenario, dataBytes)),
+    network: { ...scenario.network, ...network },
+    // The modelled libraries find their master through Sentinels.
+    clients: scenario.clients.map((client) =>
+      library && client.discover !== null ? { ...client, library } : client,
+    ),
+  };
+}

@@ -1,0 +1,61 @@
+import { planOfUsed } from '../../domain/clients/libraryChoice.ts';
+import type { ChangeResult } from '../../domain/deployment/changeResult.ts';
+import {
+  applyChange,
+  type Change,
+  inOrderOfApplication,
+  isChangeable,
+  settingSuggestion,
+} from '../../domain/deployment/changes.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
+import { EXPECTED_SETTINGS } from '../../domain/deployment/settingTable.ts';
+import { unmetChanges } from '../../domain/deployment/unmetChanges.ts';
+import { readCondition } from '../../domain/scenario/conditionSettings.ts';
+import {
+  addError,
+  addWarning,
+  fileStart,
+  type Problems,
+  throwIfErrors,
+} from '../../util/parsing/problems.ts';
+import { rememberPasswordsIn } from '../../util/text/knownPasswords.ts';
+
+/** Undefined if the name is unknown. */
+function applySetting(deployment: Deployment, change: Change, isStored: boolean): ChangeResult | undefined {
+  if (isChangeable(change.name)) return applyChange(deployment, change);
+  rememberPasswordsIn(`${change.name}=${change.value}`);
+  const { conditions, libraries: used = [] } = deployment;
+  const read = readCondition(
+    change,
+    conditions?.library ?? (used[0] && planOfUsed(used[0])),
+    isStored ? 'file' : { used },
+  );
+  if (read === undefined || 'refusal' in read) return read;
+  return { deployment: { ...deployment, conditions: { ...conditions, ...read.conditions } } };
+}
+
+/** Applies the `--change` options to a deployment. */
+export function applyChanges(
+  deployment: Deployment,
+  { change: changes = [], isStored }: LoadOptions,
+): Deployment {
+  const problems: Problems = [];
+  const result = inOrderOfApplication(changes).reduce((current, requested) => {
+    const { name, value } = requested;
+    const at = fileStart(`--change ${name}=${value}`);
+    const next = applySetting(current, requested, isStored === true);
+    if (next === undefined) {
+      const hint = settingSuggestion(name);
+      addError(problems, at, `unknown setting ${name}`, { found: name, expected: EXPECTED_SETTINGS, hint });
+      return current;
+    }
+    if ('deployment' in next) return next.deployment;
+    addError(problems, at, next.refusal.message, { found: value, expected: next.refusal.expected });
+    return current;
+  }, deployment);
+  throwIfErrors(problems);
+  for (const { change, message } of changes.length === 0 ? [] : unmetChanges(result, changes))
+    addWarning(problems, fileStart(`--change ${change.name}=${change.value}`), message);
+  return problems.length === 0 ? result : { ...result, notes: [...problems, ...result.notes] };
+}

@@ -1,0 +1,200 @@
+/** A run of a defined cluster, which a test advances by hand. */
+
+import type { EventName } from '../../models/events.ts';
+import type { RunDocument } from '../domain/runResult/runDocument.ts';
+import { eventMatcherText } from '../domain/scenario/eventMatchers.ts';
+import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
+import { actionDurationUs } from '../domain/scenario/scenario.ts';
+import { exceededLimitOf } from '../domain/scenario/scenarioLimits.ts';
+import type { KnownFailure } from '../domain/verdict/verdict.ts';
+import { clusterOriginOf, scenarioText } from '../experiment/arbitraries/printableRun.ts';
+import { withTestClients } from '../experiment/faults/testClients.ts';
+import { injectEntry } from '../simulation/run/injectEntry.ts';
+import { masterGroupsOf } from '../simulation/run/masterGroups.ts';
+import { currentMaster } from '../simulation/run/nodeRoles.ts';
+import { Simulation } from '../simulation/run/simulation.ts';
+import { aFunction, type Duration, durationUs, isRecord, oneOf, warnOnce } from '../util/parsing/options.ts';
+import { formatMs } from '../util/text/format.ts';
+import { type ClusterEvent, EventReader, readSubscription } from './clusterEvents.ts';
+import { notCheckedIn } from './notCheckedIn.ts';
+import type { RunEntry } from './runEntry.ts';
+import { type RunSummary, summaryOf } from './runSummary.ts';
+import { checkWait, defaultWaitUs } from './waiting.ts';
+import { warnOfKnownFailures } from './warnOfKnownFailures.ts';
+
+export interface WaitForOptions<Name extends EventName = EventName> {
+  /** Default: enough for three failover attempts after the last injected entry. */
+  readonly within?: Duration;
+  /** Only an event that this node emits. */
+  readonly node?: string;
+  /** Only an event whose message starts with this. */
+  readonly message?: string;
+  /** Only an event for which this returns true. */
+  readonly where?: (event: ClusterEvent<Name>) => boolean;
+}
+
+interface Subscription {
+  readonly events: readonly EventName[];
+  readonly handler: (event: never) => void;
+}
+
+export class ClusterRun {
+  readonly #target: PreparedRun;
+  readonly #simulation: Simulation;
+  readonly #subscriptions = new Set<Subscription>();
+  /** Events that the handlers have not received yet. Handlers run between the steps of the engine. */
+  readonly #undelivered: ClusterEvent[] = [];
+  /** One step emits several events, so the next `waitFor` starts with those after the last match. */
+  #unexamined: ClusterEvent[] = [];
+  #isInHandler = false;
+
+  constructor(target: PreparedRun, seed: number) {
+    const scenario = { ...withTestClients(target).scenario, about: '', timeline: [], durationUs: Infinity };
+    this.#target = target;
+    this.#simulation = new Simulation({ ...target, scenario, isDeployment: false }, seed);
+    const reader = new EventReader(this.#simulation.cluster, this.#simulation.zeroUs);
+    this.#simulation.runTo(0);
+    warnOfKnownFailures(this.knownFailures);
+    this.#simulation.bus.on('announce', (raw) => this.#undelivered.push(reader.read(raw)));
+  }
+
+  get seed(): number {
+    return this.#simulation.seed;
+  }
+
+  /** Simulated milliseconds since time zero. */
+  get nowMs(): number {
+    return this.#simulation.nowUs / 1000;
+  }
+
+  /** What is not checked: parts of the input, and scripts that the run could not simulate. */
+  get knownFailures(): readonly KnownFailure[] {
+    return notCheckedIn(this.#simulation.cluster);
+  }
+
+  /** Adds a fault or any other timeline entry. It takes effect when the run advances. */
+  inject(entry: RunEntry): void {
+    if (entry?.at !== undefined && durationUs(entry.at, 'run.inject: at') === 0 && this.nowMs > 0)
+      throw new RangeError('run.inject: at: time zero has passed. Leave it out to act now.');
+    injectEntry(
+      this.#simulation,
+      entry,
+      `run.inject({ ${Object.keys(isRecord(entry) ? entry : {}).join(', ')} })`,
+    );
+  }
+
+  advance(duration: Duration): void {
+    const endUs = this.#simulation.nowUs + durationUs(duration, 'run.advance');
+    this.#assertCanReach(endUs, 'run.advance');
+    while (this.#simulation.nowUs < endUs) {
+      this.#step(endUs);
+      this.#unexamined.length = 0;
+    }
+  }
+
+  /** Calls `handler` for each such event from now on. It may inject faults. Returns a function that unsubscribes. */
+  on<Name extends EventName>(
+    event: Name | readonly Name[],
+    handler: (event: ClusterEvent<Name>) => void,
+  ): () => void {
+    const subscription = { events: readSubscription(event, handler), handler };
+    this.#subscriptions.add(subscription);
+    return () => void this.#subscriptions.delete(subscription);
+  }
+
+  /**
+   * Advances to the next such event, and returns it.
+   * @throws Error if it does not come in time.
+   */
+  waitFor<Name extends EventName>(event: Name, options: WaitForOptions<Name> = {}): ClusterEvent<Name> {
+    const simulation = this.#simulation;
+    checkWait(simulation.cluster, event, options, { where: aFunction });
+    const { within, node = null, message = null, where } = options;
+    const calledUs = simulation.nowUs;
+    const actionEndsUs = simulation.timeline.entries.map(
+      ({ atUs, verb }) => atUs + (actionDurationUs(verb) ?? 0),
+    );
+    const endUs =
+      within === undefined
+        ? Math.max(calledUs, ...actionEndsUs) + defaultWaitUs(simulation.cluster)
+        : calledUs + durationUs(within, 'waitFor: within');
+    this.#assertCanReach(endUs, 'run.waitFor');
+    const matches = (each: ClusterEvent) =>
+      each.event === event &&
+      each.node === (node ?? each.node) &&
+      each.message.startsWith(message ?? '') &&
+      (!where || where(each as ClusterEvent<Name>));
+    while (this.#unexamined.length > 0 || simulation.nowUs < endUs) {
+      const next = this.#unexamined.shift();
+      if (next === undefined) this.#step(endUs);
+      else if (matches(next)) {
+        // An event that follows a disk write is later than the step that emits it.
+        const atUs = Math.round(1000 * next.atMs);
+        if (atUs > endUs) continue;
+        while (simulation.nowUs < atUs) this.#step(atUs);
+        return next as ClusterEvent<Name>;
+      }
+    }
+    throw new Error(
+      `run.waitFor: no ${eventMatcherText({ event, node, message })} between ${formatMs(calledUs / 1000)} and ${formatMs(this.nowMs)}. The run so far:\n${this.toScenario()}`,
+    );
+  }
+
+  /** The node that most Sentinels report as the master now. Default: of the first master name. */
+  currentMaster(masterName?: string): string | null {
+    const names = masterGroupsOf(this.#target.scenario.deployment).map(({ name }) => name);
+    if (masterName !== undefined) oneOf('master', names)(masterName, 'run.currentMaster');
+    return currentMaster(this.#simulation.cluster, masterName);
+  }
+
+  summary(): RunSummary {
+    const { said, cluster, timeline, nowUs } = this.#simulation;
+    if (timeline.entries.some(({ atUs }) => atUs === nowUs + 1))
+      warnOnce('run.summary: the injected entry has not happened yet. Call run.advance first.');
+    warnOfKnownFailures(this.knownFailures);
+    return summaryOf(said, cluster.scenario);
+  }
+
+  /** The run result up to now. */
+  result(): RunDocument {
+    return this.#simulation.document();
+  }
+
+  /** The run up to now as YAML, which `sentinelsim run`, `explain` and `lab` replay with the same seed. */
+  toScenario(): string {
+    return scenarioText(
+      { prepared: this.#endingAt(this.#simulation.nowUs), seed: this.seed },
+      clusterOriginOf(this.#target),
+      '',
+    );
+  }
+
+  #endingAt(endUs: number): PreparedRun {
+    const { prepared } = this.#simulation;
+    return { ...prepared, scenario: { ...prepared.scenario, durationUs: endUs } };
+  }
+
+  #assertCanReach(endUs: number, caller: string): void {
+    if (this.#isInHandler) throw new Error(`${caller} cannot be called from a handler of run.on.`);
+    const exceeded = exceededLimitOf(this.#endingAt(endUs).scenario);
+    if (exceeded !== null)
+      throw new RangeError(`${caller}: ${exceeded.message}; expected ${exceeded.expected}.`);
+  }
+
+  /** Advances to the next instant that has an event, but not beyond `endUs`. */
+  #step(endUs: number): void {
+    const simulation = this.#simulation;
+    while (this.#undelivered.length === 0 && simulation.nowUs < endUs)
+      simulation.runTo(Math.min(endUs, simulation.cluster.world.nextUs - simulation.zeroUs));
+    this.#isInHandler = true;
+    try {
+      for (let event = this.#undelivered.shift(); event !== undefined; event = this.#undelivered.shift()) {
+        this.#unexamined.push(event);
+        for (const { events, handler } of [...this.#subscriptions])
+          if (events.includes(event.event)) handler(event as never);
+      }
+    } finally {
+      this.#isInHandler = false;
+    }
+  }
+}

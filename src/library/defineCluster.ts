@@ -1,0 +1,153 @@
+/** A cluster that is defined in code. */
+import { lookUp } from '../../models/lookUp.ts';
+import type { Change } from '../domain/deployment/changes.ts';
+import { isChangeable } from '../domain/deployment/changes.ts';
+import { replicationRootsOf } from '../domain/deployment/replicationRoots.ts';
+import { SETTINGS } from '../domain/deployment/settingTable.ts';
+import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
+import { withConditions } from '../domain/scenario/runConditions.ts';
+import { notCheckedOf } from '../domain/verdict/notChecked.ts';
+import type { KnownFailure } from '../domain/verdict/verdict.ts';
+import { applyChanges } from '../input/load/applyChanges.ts';
+import { type ClusterTarget, isPath, isTarget, loadTarget, pathOf } from '../input/load/clusterTarget.ts';
+import { deploymentScenarioOf, prepare } from '../input/load/prepare.ts';
+import { firstMaster } from '../simulation/run/masterGroups.ts';
+import type { Duration } from '../util/parsing/options.ts';
+import {
+  aDuration,
+  aScalar,
+  aString,
+  aWholeNumber,
+  checkOptions,
+  expecting,
+  type OptionChecks,
+  recordOf,
+} from '../util/parsing/options.ts';
+import { ClusterRun } from './clusterRun.ts';
+
+/** Each option changes a setting on all nodes. The defaults are those of `example:basic`. */
+export interface ClusterDefinition {
+  /** The deployment to start from. The timeline and the expectations of a scenario are left out. */
+  readonly from?: ClusterTarget;
+  /** Default: 2. */
+  readonly replicas?: number;
+  /** Default: 3. */
+  readonly sentinels?: number;
+  /** Default: 2. */
+  readonly quorum?: number;
+  /** Default: 5 s. */
+  readonly downAfter?: Duration;
+  /** Default: 20 s. */
+  readonly failoverTimeout?: Duration;
+  /** Default: 1. */
+  readonly minReplicasToWrite?: number;
+  /** Whole seconds, as `'3s'` or, as in redis.conf, `3`. Default: 3 s. */
+  readonly minReplicasMaxLag?: Duration;
+  /** By default each host runs one server and one Sentinel. */
+  readonly hosts?: number;
+  /** The number of data centres. */
+  readonly sites?: number;
+  /** Such as `redis:8.2` or `valkey:9.0`. */
+  readonly server?: string;
+  /** Any other name of `--change`, such as `{ appendonly: 'no', latency: '20ms' }`. */
+  readonly settings?: Readonly<Record<string, string | number | boolean>>;
+}
+
+export interface DefinedCluster {
+  /** The node that is the first master at time zero. */
+  readonly master: string;
+  readonly replicas: readonly string[];
+  readonly sentinels: readonly string[];
+  /** The parts of the input that are not checked. */
+  readonly knownFailures: readonly KnownFailure[];
+  /** What the functions that take the cluster as their target use. */
+  readonly prepared: PreparedRun;
+  /** A settled cluster at time zero, with the clients of `sentinelsim test`, no fault and no end. Default seed: 1. */
+  start(options?: { readonly seed?: number }): ClusterRun;
+}
+
+const SETTING_BY_OPTION = new Map(
+  Object.entries(SETTINGS).flatMap(([name, { option }]) => (option ? [[option, name]] : [])),
+);
+
+const OPTIONS: OptionChecks<ClusterDefinition> = {
+  from: expecting('a path or another target', isTarget),
+  replicas: aWholeNumber(),
+  sentinels: aWholeNumber(),
+  quorum: aWholeNumber(1),
+  downAfter: aDuration,
+  failoverTimeout: aDuration,
+  minReplicasToWrite: aWholeNumber(),
+  // Other durations are milliseconds, so a large number is probably meant as that.
+  minReplicasMaxLag: expecting(
+    "whole seconds, such as '3s' or 3",
+    (value) => typeof value === 'string' || (Number.isInteger(value) && (value as number) < 1000),
+  ),
+  hosts: aWholeNumber(1),
+  sites: aWholeNumber(1),
+  server: aString,
+  settings: recordOf(aScalar),
+};
+
+function changesOf({ from: _, settings, ...options }: ClusterDefinition): Change[] {
+  const named = Object.entries(options).flatMap(([option, value]) => {
+    const name = SETTING_BY_OPTION.get(option)!;
+    if (value == null) return [];
+    if (settings?.[name] !== undefined)
+      throw new TypeError(`defineCluster: ${option} and settings both set ${name}.`);
+    return [[name, value] as const];
+  });
+  const textOf = (value: unknown) =>
+    typeof value === 'boolean' ? (value ? 'yes' : 'no') : String(value) || '""';
+  const changes = [...named, ...Object.entries(settings ?? {})].map(([name, value]) => ({
+    name,
+    value: isChangeable(name) ? textOf(value) : String(value),
+  }));
+  // The order of an object's keys must not matter, so nodes are added before they are configured.
+  const isLayout = ({ name }: Change) => Number(lookUp(SETTINGS, name)?.group === 'layout');
+  return changes.sort((a, b) => isLayout(b) - isLayout(a));
+}
+
+function withChanges(from: ClusterTarget, change: readonly Change[]): PreparedRun {
+  if (isPath(from)) return prepare(pathOf(from, 'defineCluster'), { change, sentinelsOptional: true });
+  const base = loadTarget(from, 'defineCluster');
+  const deployment = applyChanges(base.scenario.deployment, { change });
+  return {
+    ...base,
+    reading: { ...base.reading, change: [...(base.reading?.change ?? []), ...change] },
+    scenario: base.isDeployment
+      ? deploymentScenarioOf(deployment)
+      : withConditions({ ...base.scenario, deployment }, deployment.conditions),
+  };
+}
+
+function withoutTimeline(prepared: PreparedRun): PreparedRun {
+  const { failoverTest: _, ...scenario } = prepared.scenario;
+  return prepared.isDeployment
+    ? prepared
+    : { ...prepared, scenario: { ...scenario, timeline: [], expect: [] } };
+}
+
+/** @throws TypeError for an invalid option, and InputError for a setting that cannot be applied. */
+export function defineCluster(options: ClusterDefinition = {}): DefinedCluster {
+  checkOptions('defineCluster', options, OPTIONS);
+  const prepared = withoutTimeline(withChanges(options.from ?? 'example:basic', changesOf(options)));
+  const { deployment } = prepared.scenario;
+  const master = firstMaster(deployment);
+  const roots = replicationRootsOf(deployment);
+  const cluster: DefinedCluster = {
+    master,
+    replicas: deployment.redis.flatMap(({ name }) =>
+      name !== master && roots.get(name) === roots.get(master) ? name : [],
+    ),
+    sentinels: deployment.sentinels.map(({ name }) => name),
+    knownFailures: notCheckedOf(deployment),
+    prepared,
+    start(startOptions = {}) {
+      checkOptions('cluster.start', startOptions, { seed: aWholeNumber() });
+      return new ClusterRun(prepared, startOptions.seed ?? 1);
+    },
+  };
+  // A printed cluster would otherwise show the whole configuration, with its passwords.
+  return Object.defineProperty(cluster, 'prepared', { enumerable: false });
+}

@@ -1,0 +1,130 @@
+/** The built-in checks and user requirements of a deployment, as fast-check properties. */
+import fc from 'fast-check';
+import { adviceOn, howToExercise } from '../analysis/search/checkAdvice.ts';
+import { expectationsOf, originOfTarget } from '../analysis/search/saveCounterexamples.ts';
+import { type Check, titleOf } from '../analysis/search/searchPlan.ts';
+import { type ProtocolChecks, type RunVerdict, SharedRuns } from '../analysis/search/sharedRuns.ts';
+import { knownFailuresOf, untriedMasterFailures } from '../analysis/verdict/knownFailures.ts';
+import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
+import type { KnownFailure } from '../domain/verdict/verdict.ts';
+import { type ArbitraryRun, clusterOriginOf, printableRun } from '../experiment/arbitraries/printableRun.ts';
+import { isAsLoaded } from '../input/load/prepare.ts';
+import { lazy } from '../util/memoize.ts';
+import { warnOfKnownFailures } from './warnOfKnownFailures.ts';
+
+export interface DeploymentProperty {
+  readonly name: string;
+  readonly statement: string;
+  /** A plain title for the test, such as "A failed master is replaced". The package's properties all have one. */
+  readonly title?: string;
+  /**
+   * What makes `sentinelsim test` say WARN although the checks pass: errors of `check`, and what is not checked. The
+   * package's properties all have it. Reading it may simulate the runs.
+   */
+  readonly knownFailures?: readonly KnownFailure[];
+  /** Pass this to `fc.assert` or `fc.check`. It throws an error that describes the violation. */
+  readonly property: fc.IProperty<[ArbitraryRun]>;
+}
+
+const MAX_SEED = 1_000_000;
+/** fast-check's default. Up to this count, no run is added to those of `test`. */
+const DEFAULT_NUM_RUNS = 100;
+
+interface Suite {
+  readonly target: PreparedRun;
+  readonly singleFaults: SharedRuns;
+  /** With those of a scenario's own timeline, which `test` runs in their place. */
+  readonly allRuns: readonly SharedRuns[];
+  /** The checks that become properties. */
+  readonly listed: readonly Check[];
+  readonly knownFailures: () => readonly KnownFailure[];
+}
+
+/** The first property also answers for the checks that have none of their own, such as the protocol properties. */
+function findFailure({ allRuns, listed }: Suite, check: Check): RunVerdict | undefined {
+  for (const runs of allRuns) {
+    for (const each of runs.checks) {
+      const owner = listed.find(({ name }) => name === each.name) ?? listed[0];
+      const failure = owner?.name === check.name ? runs.failureOf(each) : undefined;
+      if (failure !== undefined) return failure;
+    }
+  }
+  return undefined;
+}
+
+function violationError({ run, check, verdict }: RunVerdict): Error {
+  return new Error(
+    [`${check.name}: ${verdict.violation}`, ...adviceOn(check, run.prepared.scenario)].join('\n'),
+  );
+}
+
+/** A property cannot know how many runs will follow, so each of its runs fails if any run of `test` does. */
+function propertyOf(suite: Suite, check: Check): fc.IProperty<[ArbitraryRun]> {
+  const { target, singleFaults: runs } = suite;
+  const outcome = lazy(() => {
+    const failure = findFailure(suite, check);
+    return {
+      failure,
+      isExercised: failure !== undefined || runs.all(check).some(({ verdict }) => verdict.witnessed),
+    };
+  });
+  const generated = new WeakMap<ArbitraryRun, RunVerdict>();
+  const property = fc.property(fc.constant<ArbitraryRun>({ prepared: target, seed: 1 }), (run) => {
+    // A run from fast-check's `examples` has not been judged yet.
+    const result = generated.get(run) ?? runs.judge(check, run);
+    const isDecisive = check.requirement?.percentile == null || result === outcome().failure;
+    if (isDecisive && result.verdict.violation !== null) throw violationError(result);
+    if (!generated.has(run)) return;
+    if (!outcome().isExercised)
+      throw new Error(`${check.name}: INCONCLUSIVE: no fault exercised it. ${howToExercise(check)}`);
+    warnOfKnownFailures(suite.knownFailures());
+  });
+  let unnumberedRuns = 0;
+  // An arbitrary does not learn the number of the run, so it could only draw faults at random.
+  property.generate = (random, runId = unnumberedRuns++) => {
+    const isExtra = runId >= Math.max(runs.count, DEFAULT_NUM_RUNS);
+    const result =
+      outcome().failure ??
+      runs.at(check, runId % runs.count, isExtra ? random.nextInt(1, MAX_SEED) : undefined);
+    const origin = isAsLoaded(target) ? originOfTarget(target) : clusterOriginOf(target);
+    const expect = expectationsOf(result.check).filter((yaml) => yaml !== '');
+    const printable = printableRun(result.run.prepared, result.run.seed, { ...origin, expect });
+    generated.set(printable, result);
+    return new fc.Value<[ArbitraryRun]>([printable], undefined);
+  };
+  // A single fault is already minimal.
+  property.shrink = () => fc.Stream.nil();
+  return property;
+}
+
+/** One property for each built-in pass/fail check and each threshold. */
+export function deploymentPropertiesOf(
+  target: PreparedRun,
+  thresholds: readonly string[],
+  protocol: ProtocolChecks,
+): DeploymentProperty[] {
+  const { deployment, timeline } = target.scenario;
+  const singleFaults = new SharedRuns(target, 'single', thresholds, protocol);
+  const hasTimeline = !target.isDeployment && timeline.length > 0;
+  const allRuns = [
+    singleFaults,
+    ...(hasTimeline ? [new SharedRuns(target, 'timeline', thresholds, protocol)] : []),
+  ];
+  const knownFailures = lazy(() => {
+    for (const runs of allRuns) runs.all(runs.checks[0]!);
+    return knownFailuresOf(target, {
+      failures: untriedMasterFailures(deployment, singleFaults.plan()!.untriedMasters),
+      scriptAssumptions: allRuns.flatMap((runs) => [...runs.scriptAssumptions]),
+    });
+  });
+  const listed = singleFaults.checks.filter(({ property }) => property === null);
+  return listed.map((check) => ({
+    name: check.name,
+    statement: check.statement,
+    title: titleOf(check),
+    property: propertyOf({ target, singleFaults, allRuns, listed, knownFailures }, check),
+    get knownFailures() {
+      return knownFailures();
+    },
+  }));
+}

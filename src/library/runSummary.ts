@@ -1,0 +1,48 @@
+/** The figures of a run that tests assert on. */
+import { countElections } from '../domain/metrics/elections.ts';
+import { promotionsOf } from '../domain/metrics/runMetrics.ts';
+import { splitBrainMs } from '../domain/metrics/splitBrain.ts';
+import { downtimeMs, hasOpenOutage } from '../domain/metrics/writeOutage.ts';
+import type { RunDocument } from '../domain/runResult/runDocument.ts';
+import type { Scenario } from '../domain/scenario/scenario.ts';
+
+export interface RunSummary {
+  /** The number of promotions. `result().failovers` also lists the attempts that failed. */
+  readonly failovers: number;
+  /** The number of elections that a Sentinel won. */
+  readonly elections: number;
+  /**
+   * The longest time without an acknowledged write, for the clients on hosts of their own. Pauses of up to 300 ms
+   * do not count. `Infinity` while writes have not resumed.
+   */
+  readonly downtimeMs: number;
+  readonly writesResumed: boolean;
+  /**
+   * The acknowledged writes of all clients that the master does not have. `NaN`, which meets no limit, while there
+   * is no master or more than one.
+   */
+  readonly lostWrites: number;
+  /** How long two masters accepted writes at the same time. */
+  readonly splitBrainMs: number;
+}
+
+export function summaryOf(run: RunDocument, scenario: Scenario): RunSummary {
+  const writers = scenario.clients.filter(({ writeUs }) => writeUs !== null);
+  const resultsOf = (plans: typeof writers) =>
+    run.clients.filter((each) => plans.some(({ name }) => name === each.name));
+  // A client beside a server is partitioned with it on purpose.
+  const onOwnHosts = writers.filter(({ at }) => at === null);
+  const measured = resultsOf(onOwnHosts.length > 0 ? onOwnHosts : writers);
+  const writesResumed = measured.length > 0 && !hasOpenOutage(measured);
+  return {
+    failovers: promotionsOf(run).length,
+    elections: countElections(run).won,
+    downtimeMs: writesResumed ? downtimeMs(measured) : Infinity,
+    writesResumed,
+    lostWrites: resultsOf(writers).reduce(
+      (sum, { lost, acked }) => sum + (lost?.count ?? (acked === 0 ? 0 : Number.NaN)),
+      0,
+    ),
+    splitBrainMs: splitBrainMs(run) ?? 0,
+  };
+}

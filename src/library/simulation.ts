@@ -1,0 +1,73 @@
+/** `Simulation` and `simulate` as the library exports them: they take any target, and check their arguments. */
+import type { FinalView } from '../domain/runResult/runDocument.ts';
+import { ACTION_NAMES } from '../domain/scenario/actionSyntax.ts';
+import type { InjectedEntry } from '../domain/scenario/injectedEntry.ts';
+import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
+import type { TimelineEntry } from '../domain/scenario/scenario.ts';
+import { type ClusterTarget, loadTarget } from '../input/load/clusterTarget.ts';
+import type { SimulationMode } from '../simulation/run/cluster.ts';
+import { injectEntry } from '../simulation/run/injectEntry.ts';
+import { type RunResult, simulate as simulatePrepared } from '../simulation/run/simulate.ts';
+import { Simulation as CoreSimulation } from '../simulation/run/simulation.ts';
+import { expecting, oneOf, warnOnce } from '../util/parsing/options.ts';
+import { durationText } from '../util/text/durations.ts';
+
+function readArguments(caller: string, target: ClusterTarget, seed: number): PreparedRun {
+  if (!Number.isInteger(seed)) warnOnce(`${caller}: the second argument must be the seed, a whole number.`);
+  return loadTarget(target, caller);
+}
+
+/**
+ * Runs a scenario to its end. A deployment or a defined cluster gets the built-in failover test.
+ * @throws InputError if the scenario exceeds a limit of docs/reference/limits.md.
+ */
+export function simulate(
+  target: ClusterTarget,
+  seed: number,
+  mode?: SimulationMode,
+  watch?: Parameters<typeof simulatePrepared>[3],
+): RunResult {
+  return simulatePrepared(readArguments('simulate', target, seed), seed, mode, watch);
+}
+
+export class Simulation extends CoreSimulation {
+  constructor(target: ClusterTarget, seed: number, mode?: SimulationMode) {
+    super(readArguments('Simulation', target, seed), seed, mode);
+  }
+
+  /**
+   * Adds an entry in the notation of scenario files, such as `{ pause: '@master', for: '40s' }`. It takes effect
+   * as the simulation advances: at its `at`, or else at once, but not before time zero.
+   * @throws InputError if the entry is invalid, and RangeError if its time has passed.
+   */
+  inject(entry: InjectedEntry): void {
+    injectEntry(this, entry, 'simulation.inject');
+  }
+
+  override runTo(atUs: number = this.endUs): void {
+    expecting('a number of microseconds', (value) => !Number.isNaN(Number(value)))(
+      atUs,
+      'simulation.runTo: the time',
+    );
+    if (Number.isFinite(atUs)) warnIfAfterEnd(atUs, this.endUs, 'simulation.runTo stops early');
+    super.runTo(atUs);
+  }
+
+  override add(entry: TimelineEntry): void {
+    oneOf('action', ACTION_NAMES)(entry?.verb?.do, 'simulation.add');
+    warnIfAfterEnd(entry.atUs, this.endUs, `The action ${entry.verb.do} never happens`);
+    super.add(entry);
+  }
+
+  override look(node: string): readonly FinalView[] {
+    oneOf('node', [...this.cluster.processByName.keys()])(node, 'simulation.look');
+    return super.look(node);
+  }
+}
+
+function warnIfAfterEnd(atUs: number, endUs: number, consequence: string): void {
+  if (atUs > endUs)
+    warnOnce(
+      `${consequence}, because the scenario ends at ${durationText(endUs)}. Give it a longer duration, or use defineCluster().start(), which has no end.`,
+    );
+}

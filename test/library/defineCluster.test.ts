@@ -1,0 +1,96 @@
+import { expect, test } from 'vitest';
+import { defineCluster, parseScenario, simulate } from '../../src/index.ts';
+
+const basic = defineCluster({ downAfter: '2s' });
+
+function after(entry, duration = '30s', cluster = basic) {
+  const run = cluster.start();
+  run.inject(entry);
+  run.advance(duration);
+  return run;
+}
+
+test('a run has no fault and no end', () => {
+  const run = basic.start();
+  run.advance('3m');
+  expect(run.nowMs).toBe(180_000);
+  expect(run.summary()).toEqual({
+    failovers: 0,
+    elections: 0,
+    downtimeMs: 0,
+    writesResumed: true,
+    lostWrites: 0,
+    splitBrainMs: 0,
+  });
+});
+
+test('an outage that has not ended meets no limit', () => {
+  const run = after({ crash: '@master' }, '1s');
+  expect(run.summary()).toMatchObject({ downtimeMs: Infinity, writesResumed: false, lostWrites: Number.NaN });
+  run.advance(30_000);
+  expect(run.summary()).toMatchObject({ failovers: 1, elections: 1, writesResumed: true });
+  expect(run.summary().downtimeMs).toBeGreaterThan(2000);
+});
+
+test('waitFor finds each event of one step, with node names', () => {
+  const run = basic.start();
+  const votes = [];
+  run.on('+vote-for-leader', (vote) => votes.push(vote));
+  run.inject({ crash: basic.master });
+  const { node, ...odown } = run.waitFor('+odown');
+  expect(odown).toMatchObject({ subject: basic.master, role: 'master', quorum: 2, atMs: run.nowMs });
+  expect(run.waitFor('+try-failover')).toMatchObject({ node, epoch: 1 });
+  const { subject } = run.waitFor('+promoted-slave');
+  expect(run.waitFor('+switch-master')).toMatchObject({ from: basic.master, to: subject });
+  expect(basic.replicas).toContain(subject);
+  expect(votes[0]).toMatchObject({ node, candidate: node, master: 'mymaster', epoch: 1 });
+  expect(() => run.waitFor('+tilt', { within: '1s' })).toThrow('no +tilt');
+});
+
+test('heal ends a partition, whose writes are then lost', () => {
+  const run = after({ partition: '@master' }, '20s', defineCluster({ minReplicasToWrite: 0 }));
+  run.inject({ heal: 'all' });
+  run.advance('30s');
+  expect(run.summary().lostWrites).toBeGreaterThan(100);
+  expect(run.summary().splitBrainMs).toBeGreaterThan(10_000);
+});
+
+test('down takes the whole host of a role', () => {
+  expect(after({ down: '@master' }, 1).result().actions[0].args).toEqual(['redis-1', 'sentinel-1']);
+});
+
+test.each([
+  [
+    { crash: '@master', for: 9000 },
+    { sentinels: 5, minReplicasMaxLag: '5s', settings: { latency: '9ms' } },
+  ],
+  [
+    { partition: '@master', from: '@sentinels', at: '1s' },
+    { from: basic, quorum: 3 },
+  ],
+  [{ down: 'site-1' }, { sites: 3, server: 'valkey:9.0', settings: { appendonly: false, save: '' } }],
+  [{ failover: true }, { from: 'example:partition' }],
+])('the scenario of a run with %j replays it', (entry, options) => {
+  const run = defineCluster(options).start({ seed: 7 });
+  run.on('+promoted-slave', ({ node }) => run.inject({ pause: node, for: '1s' }));
+  run.inject(entry);
+  run.advance('20s');
+  const { events, clients } = simulate(parseScenario(run.toScenario()), 7).document;
+  expect(events.length).toBeGreaterThan(0);
+  expect(run.result()).toMatchObject({ events, clients });
+});
+
+test.each([
+  [() => defineCluster({ quorom: 2 }), 'quorom: did you mean quorum?'],
+  [() => defineCluster({ sentinels: '5' }), 'sentinels must be a whole number'],
+  [() => defineCluster({ minReplicasMaxLag: 3000 }), 'whole seconds'],
+  [() => defineCluster({ settings: { latncy: '1ms' } }), 'did you mean latency?'],
+  [() => basic.start(3), 'cluster.start'],
+  [() => after({ crash: 42 }), 'crash'],
+  [() => after({ paws: '@master' }), 'paws'],
+  [() => after({ down: '@master', at: '9s' }), 'not known in advance'],
+  [() => after({ crash: 'redis-2' }, 5).inject({ crash: 'redis-3', at: 0 }), 'has passed'],
+  [() => basic.start().on('+swich-master', () => {}), 'did you mean +switch-master?'],
+  [() => basic.start().advance('30 secs'), '30 secs'],
+  [() => basic.start().advance('300d'), 'limit'],
+])('mistake %# is named', (act, text) => expect(act).toThrow(text));

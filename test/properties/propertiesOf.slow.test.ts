@@ -1,0 +1,32 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { propertiesOf } from '../../properties/index.ts';
+import { defineCluster, parseScenario, prepare, simulate } from '../../src/index.ts';
+import { forAllFaults, withCluster } from '../../src/testing/index.ts';
+
+const checkOnce = ({ property }) => fc.check(property, { numRuns: 1 });
+const cluster = defineCluster({ settings: { maxclients: 50 } });
+const notChecked = expect.arrayContaining([
+  expect.objectContaining({ text: expect.stringContaining('maxclients') }),
+]);
+
+test('one run answers for all faults, and its counterexample fails when replayed', () => {
+  // A master crash, which is the first fault, stays below both limits.
+  const [tight, loose] = propertiesOf(cluster, ['downtime within 15s', 'downtime within 60s']).slice(-2);
+  const [run] = checkOnce(tight).counterexample;
+  expect(simulate(parseScenario(fc.stringify(run)), run.seed).verdict).toBe('FAIL');
+  expect(checkOnce(loose).failed).toBe(false);
+  expect(loose.knownFailures).toEqual(notChecked);
+});
+
+test('the timeline of a scenario is checked too', () => {
+  const target = prepare('example:basic', { fault: ['crash @sentinels', 'crash redis-1'] });
+  expect(checkOnce(propertiesOf(target).find(({ name }) => name === 'takes-over')).failed).toBe(true);
+});
+
+test('tests of applications learn what is not checked', async () => {
+  expect(await withCluster(cluster, (each) => each.result().knownFailures)).toEqual(notChecked);
+  expect((await forAllFaults(cluster, { runs: 1, kinds: ['crash'] }, () => {})).knownFailures).toEqual(
+    notChecked,
+  );
+});
