@@ -31,6 +31,10 @@ export const isTlsPort = (node: Listener, port: number): boolean => port > 0 && 
 export const listensOn = (node: Listener, port: number): boolean =>
   node.port === port || isTlsPort(node, port);
 
+export const portsOf = (node: Listener): number[] => [
+  ...new Set([node.port, tlsOf(node)?.port || node.port]),
+];
+
 /** The value of the `port` directive. */
 export const plainPortOf = (node: Listener): number => (isTlsPort(node, node.port) ? 0 : node.port);
 

@@ -38,6 +38,7 @@ export function createLink(state: SentinelState, nowUs: number): Link {
   return link;
 }
 
+/** With `tls-replication`, it uses TLS (S-LINK-18). */
 function open(
   state: SentinelState,
   host: Host,

@@ -91,7 +91,6 @@ export const rdbVersion: Cause = {
   fix: 'Run the version that wrote the data. Upgrade the replicas before the master.',
   sideEffects: ['resync-loop', 'no-link'],
   confirmedBy: ['logged'],
-  notSimulated: 'the RDB format is not simulated',
 };
 
 const FROM_ERRORS = 'the test uses the error of a client library';

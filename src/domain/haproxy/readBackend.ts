@@ -109,6 +109,8 @@ function readServer(line: CfgLine, section: Section, frontendPort: number): Serv
   const checksWithTls =
     connect.includes('ssl') ||
     (connect.includes('default') && (inherits || isOn('check-ssl', 'no-check-ssl')));
+  if ((usesTls || checksWithTls) && setting('verify') !== 'none' && setting('ca-file') === undefined)
+    throw new UnsimulatedLine(at, 'TLS without ca-file or verify none, which HAProxy refuses by default');
   return {
     name,
     host,

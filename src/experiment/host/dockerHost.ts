@@ -1,6 +1,7 @@
 /** The simulated Docker host for `rehearse` and `shell`: its files, containers, shell and command history. */
 
 import { posix } from 'node:path';
+import { plainPortOf, tlsOf } from '../../../models/tls.ts';
 import { type ContainerFiles, writeFile } from '../../containers/containerFiles.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { ServerVersion } from '../../domain/deployment/serverVersion.ts';
@@ -139,10 +140,7 @@ export class DockerHost {
   ): CommandResult {
     const parsed = parseCli(args, undefined);
     const usesTls = 'options' in parsed && parsed.options.usesTls;
-    if (
-      usesTls &&
-      !this.runtime.deployment.redis.some(({ config }) => Number(config.unmodelled['tls-port']) > 0)
-    )
+    if (usesTls && !this.runtime.deployment.redis.some(({ config }) => tlsOf(config)?.port))
       return this.notSimulated(`${command} --tls against servers without a tls-port`, 'data');
     const finish = this.#observe();
     const result = runRedisCli(this.runtime.simulation, from, args, {
@@ -158,6 +156,12 @@ export class DockerHost {
     this.runtime.advance(0);
     if (usesTls)
       this.notFollowed(`sentinelsim does not simulate the handshake of ${command} --tls`, 'data', true);
+    else if (this.runtime.deployment.redis.some(({ config }) => plainPortOf(config) === 0))
+      this.notFollowed(
+        `${command} lacks --tls, and a real server that accepts only TLS would close the connection`,
+        'data',
+        true,
+      );
     const unsimulated = /ERR (sentinelsim does not simulate [^,\n]*)/.exec(
       result.stdout + result.stderr,
     )?.[1];

@@ -1,7 +1,7 @@
 /** Derives how the nodes of a compose project reach each other: by hostname, address and published port. */
 
 import { leadsBack } from '../../../models/network/address.ts';
-import { type Listener, listensOn } from '../../../models/tls.ts';
+import { type Listener, listensOn, portsOf } from '../../../models/tls.ts';
 import type { Wiring } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
@@ -47,8 +47,7 @@ function publishedEndpoints(
   const claimPorts = (node: PlacedNode, candidates: readonly string[]) => {
     const { instance } = node;
     if (instance.sharesWith === HOST_NETWORK)
-      for (const port of [node.port, node.tls?.port || node.port])
-        for (const host of candidates) claim(`${host}:${port}`, node, port);
+      for (const port of portsOf(node)) for (const host of candidates) claim(`${host}:${port}`, node, port);
     for (const each of instance.service.ports) {
       if (!listensOn(node, each.target) || each.published === null) continue;
       const isPublishedOn = (host: string) =>

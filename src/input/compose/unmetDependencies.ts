@@ -91,7 +91,10 @@ function outcomeOf(name: string, isHealth: boolean, project: StartedProject): Ou
   if (!isHealth) {
     if (origin !== undefined) return { why: 'it is a server that keeps running' };
     const job = containerOf(instance, instances, image);
-    if (job.call.words.length === 0) return 'unknown';
+    const needsPrivilege =
+      /\bsysctl\b/.test(job.call.words.join(' ')) &&
+      childText(instance.service.yaml, 'privileged') !== 'true';
+    if (job.call.words.length === 0 || needsPrivilege) return 'unknown';
     const containers = project.containers.filter(({ placement }) => placement.service !== name);
     return outcomeOfRun(runIn(job, job.call.words, { ...project, containers }), 'its command');
   }
@@ -101,10 +104,11 @@ function outcomeOf(name: string, isHealth: boolean, project: StartedProject): Ou
     return image.flavour === 'other' && own.words === undefined
       ? 'unknown'
       : { why: 'it has no health check' };
+  if (/\s/.test(check.words[0]!)) return { why: 'its health check has a whole command line after CMD' };
   // The copy lacks the server's process, and the files that the server writes.
   if (
     origin === undefined ||
-    /\b(?:pgrep|pidof|ps|kill|netstat|ss)\b|\/proc\/|\.(?:pid|sock|log)\b/.test(check.words.join(' '))
+    /\b(?:pgrep|pidof|ps|kill|netstat|ss)\b|\/proc\/|\.(?:pid|sock|log|rdb|aof)\b/.test(check.words.join(' '))
   )
     return 'unknown';
   return outcomeOfRun(

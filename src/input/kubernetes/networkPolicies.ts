@@ -1,5 +1,5 @@
 /** Works out which traffic of the simulated pods the NetworkPolicies drop. Policies are assumed to be enforced. */
-import { servicePortOf, tlsOf } from '../../../models/tls.ts';
+import { portsOf, servicePortOf } from '../../../models/tls.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import type { BlockedTraffic, Service } from '../../domain/deployment/kubernetes.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
@@ -171,7 +171,7 @@ export function readBlockedTraffic(
       ? services
           .filter((each) => each.pods.includes(pod.name))
           .flatMap((each) => each.ports.map(({ targetPort }) => targetPort))
-      : configs.flatMap((config) => [config.port, tlsOf(config)?.port || config.port]);
+      : configs.flatMap(portsOf);
     return {
       ...pod,
       namespace: pod.workload.namespace,

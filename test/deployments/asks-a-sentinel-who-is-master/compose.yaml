@@ -7,6 +7,7 @@ services:
   s1: &sentinel
     image: redis:7.2
     depends_on: [r1]
+    healthcheck: { test: redis-cli -p 26379 ping }
     command: >
       sh -c "until [ \"$$(redis-cli -h r1 role | head -1)\" = master ]; do sleep 1; done;
       printf 'sentinel resolve-hostnames yes\nsentinel monitor cache r1 6379 2\nsentinel down-after-milliseconds cache 5000\n' > /s.conf;

@@ -1,6 +1,6 @@
 services:
   r1:
-    image: "redis:7.2"
+    image: "redis:6.2"
     command: redis-server --bind 10.7.0.10 -192.168.1.10
     networks: { default: { ipv4_address: 10.7.0.10 } }
   r2: { image: "redis:6.0", command: redis-server --bind 0.0.0.0 192.168.1.10 --replicaof r1 6379 }

@@ -1,1 +1,4 @@
-error: "r1 accepts only TLS, but s1, s2 and s3 do not use it"
+master: r1
+replicas: [r2]
+sentinels: [s1, s2, s3]
+failsOver: false

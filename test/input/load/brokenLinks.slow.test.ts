@@ -61,7 +61,7 @@ test.each([
     'a newer replica that is never promoted',
     () => project({ services: { r3: { image: 'redis:8.8' } }, lines: { r3: ['replica-priority 0'] } }),
   ],
-])('test passes with %s', async (_, input) => {
+])('test passes with %s (S-LINK-18)', async (_, input) => {
   expect((await tested(input())).report).toMatch(/^PASS/);
 });
 

@@ -4,6 +4,7 @@
  */
 
 import { isLoopback, isNumeric } from '../../../../models/network/address.ts';
+import { listensOn, portsOf } from '../../../../models/tls.ts';
 import type { ProxyFrontend } from '../../../domain/deployment/proxy.ts';
 import { type CliOptions, parseCli } from '../../../domain/redis-cli/cliOptions.ts';
 import { redisCli } from '../../../domain/redis-cli/redisCli.ts';
@@ -124,22 +125,22 @@ export function routeFromHost(dockerHost: DockerHost, args: readonly string[]): 
   if (!isLocal && !isNumeric(host) && !hasNoContainers) return refusal('unresolvable');
   const published = runtime.containers.flatMap((container) =>
     container.nodes.filter((name) => {
-      const nodePort = nodes.find((node) => node.name === name)!.config.port;
-      if (container.place.sharesWith === 'host') return nodePort === port;
-      return publishes(container, port, nodePort);
+      const { config } = nodes.find((node) => node.name === name)!;
+      if (container.place.sharesWith === 'host') return listensOn(config, port);
+      return portsOf(config).some((each) => publishes(container, port, each));
     }),
   );
   const candidates = hasNoContainers
     ? nodes
         .filter(
           ({ name, config }) =>
-            config.port === port && (isLocal || name === host || addressOf(name) === host),
+            listensOn(config, port) && (isLocal || name === host || addressOf(name) === host),
         )
         .map(({ name }) => name)
     : isLocal
       ? published
       : nodes
-          .filter(({ name, config }) => addressOf(name) === host && config.port === port)
+          .filter(({ name, config }) => addressOf(name) === host && listensOn(config, port))
           .map(({ name }) => name);
   const node = candidates.find((name) => runtime.isUp(name));
   if (node === undefined)

@@ -1,4 +1,5 @@
 import { canLoadRdb } from '../../../../models/serverTraits.ts';
+import { rdbVersion } from '../../../domain/causes/replicationCauses.ts';
 import type { RedisNode, SentinelNode } from '../../../domain/deployment/deployment.ts';
 import { formatVersion } from '../../../domain/deployment/serverVersion.ts';
 import { rdbSupportOf, seriesOf } from '../../../domain/deployment/versions.ts';
@@ -21,6 +22,7 @@ export const rdbFormatTooNew: SimulatedRule = {
   when: 'A server cannot load the RDB format of a server that is or may become its master.',
   costs: 'Every full resync fails, so the server never rejoins.',
   fix: 'Run the same version on all servers. In an upgrade, upgrade all replicas before a failover.',
+  cause: rdbVersion,
   source: 'rdbLoadRio',
   find: (context) =>
     context.groups.flatMap((group) => {

@@ -153,8 +153,13 @@ function failureNotes([first, second]: readonly SearchFinding[], plan: SearchPla
   return [...advice(first!), [`Also, ${failureText(second, plan)}.`, ...advice(second)].join(' ')];
 }
 
-function knownErrorNotes(knownFailures: readonly KnownFailure[]): string[] {
-  const error = knownFailures.find(({ source, code }) => source === 'check' && code !== DATA_LOSS_RULE);
+/** A node or link that never works explains a failure better than other errors, or advice on the placement. */
+const ROOT_CAUSE_RULES = ['does-not-start', 'tls-one-sided', 'network-policy-blocks', 'rdb-format-too-new'];
+
+function knownErrorNotes(knownFailures: readonly KnownFailure[], hasAdvice: boolean): string[] {
+  const errors = knownFailures.filter(({ source, code }) => source === 'check' && code !== DATA_LOSS_RULE);
+  const error =
+    errors.find(({ code }) => ROOT_CAUSE_RULES.includes(code)) ?? (hasAdvice ? undefined : errors[0]);
   return error === undefined ? [] : [`${error.text} sentinelsim check shows the fix.`];
 }
 
@@ -213,7 +218,8 @@ export function deploymentReportText(
       verdict === 'WARN' ? withKnownFailures(text, knownFailures) : text,
       paint,
       [
-        ...(verdict === 'FAIL' && notes.length === 0 ? knownErrorNotes(knownFailures) : notes),
+        ...(verdict === 'FAIL' ? knownErrorNotes(knownFailures, notes.length > 0) : []),
+        ...notes,
         ...(search.figures.isLossGrowing ? [GROWING_LOSS] : []),
         ...ownLibraries.flatMap(ownLibraryNotes),
         ...thresholdNotes(search),
