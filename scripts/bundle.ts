@@ -4,7 +4,7 @@ import { chmodSync, existsSync, readFileSync, rmSync, symlinkSync, writeFileSync
 import { bundleLua } from './bundle/lua.ts';
 import { bundleCommonJsTesting, bundleModules } from './bundle/node.ts';
 import { noticesText } from './bundle/notices.ts';
-import { liveShellExpression } from './bundle/shell.ts';
+import { shellExpressions } from './bundle/shell.ts';
 import { parseRuleCatalogue } from './rules/catalogue.ts';
 
 /** npm links only the commands of dependencies. This link makes `npx sentinelsim` work in the checkout. */
@@ -26,7 +26,8 @@ const PARTS: Readonly<Record<string, (packages: Set<string>) => Promise<void>>> 
     linkCommand();
   },
   async shell(packages) {
-    writeFileSync('dist/liveShell.cjs', `module.exports = ${await liveShellExpression(packages)};\n`);
+    for (const [name, expression] of Object.entries(await shellExpressions(packages)))
+      writeFileSync(`dist/${name}.cjs`, `module.exports = ${expression};\n`);
   },
   jest: bundleCommonJsTesting,
   async lab(packages) {

@@ -10,7 +10,11 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        group: [slow 1/2, slow 2/2, rest, recording]
     container:
       # Debian 12 has Redis 7.0.15, the simulated version. Recording a real cluster needs network namespaces.
       image: node:20-bookworm
@@ -21,4 +25,4 @@ jobs:
         with:
           init-shell: none
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.group }}

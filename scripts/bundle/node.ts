@@ -3,7 +3,6 @@ import { rmSync } from 'node:fs';
 import { type BuildOptions, build } from 'esbuild';
 import { LIBRARY_ENTRY_POINTS } from './entryPoints.ts';
 import { collectPackages } from './notices.ts';
-import { shellPatches, withoutHtmlConverter } from './shell.ts';
 import { reduceSourceMap } from './sourceMaps.ts';
 
 /** Users share fast-check with our properties. The others are optional peers, for studies on several hosts. */
@@ -24,7 +23,7 @@ const COMMON_OPTIONS: BuildOptions = {
 };
 
 async function bundle(packages: Set<string>, options: BuildOptions): Promise<void> {
-  const plugins = [shellPatches, withoutHtmlConverter, collectPackages(packages)];
+  const plugins = [collectPackages(packages)];
   const { metafile } = await build({ ...COMMON_OPTIONS, ...options, plugins, metafile: true });
   for (const file of Object.keys(metafile.outputs)) if (file.endsWith('.map')) reduceSourceMap(file);
 }
@@ -38,8 +37,6 @@ export async function bundleModules(packages: Set<string>): Promise<void> {
       cli: 'src/ui/cli/start.ts',
       worker: 'src/ui/cli/worker.ts',
       shell: 'src/containers/firstStart/thread.ts',
-      // `#just-bash` in package.json: sources that run without bundling need the patched library too.
-      justBash: 'just-bash/browser',
       rehearse: 'src/analysis/rehearse/thread.ts',
     },
     outdir: 'dist',

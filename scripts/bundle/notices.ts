@@ -15,10 +15,6 @@ const PREBUNDLED: Readonly<Record<string, readonly string[]>> = {
   'just-bash': ['file-type', 're2js'],
 };
 
-const MODIFICATIONS: Readonly<Record<string, string>> = {
-  'just-bash': 'just-bash is modified: sentinelsim exports its tools in place of its interpreter.',
-};
-
 const PACKAGE_FOLDER = /^.*node_modules\/(?:@[^/]+\/)?[^/]+/;
 const NOTICE_FILE = /^(?:licen[cs]e|copying|notice|third.party.notices)/i;
 
@@ -62,7 +58,7 @@ function noticeOf(folder: string): string {
     if (!license || !homepage) throw new Error(`${name} is bundled, but states no licence or no home page`);
     texts.push(`The package has no licence file. Its licence and copyright holders are at ${homepage}`);
   }
-  return [`${name} ${version} (${license})`, MODIFICATIONS[name] ?? [], texts].flat().join('\n\n');
+  return [`${name} ${version} (${license})`, ...texts].join('\n\n');
 }
 
 export function noticesText(folders: ReadonlySet<string>): string {

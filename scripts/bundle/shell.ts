@@ -1,38 +1,7 @@
-/** Builds the in-memory shell of containers. */
-import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { type BuildOptions, build, type Plugin } from 'esbuild';
 import { lazy } from '../../src/util/memoize.ts';
 import { collectPackages } from './notices.ts';
-
-type Patch = readonly [RegExp, string];
-
-function applyPatch(code: string, [pattern, replacement]: Patch): string {
-  if (code.match(pattern)?.length !== 1) throw new Error(`a dependency has changed: update ${pattern}`);
-  return code.replace(pattern, replacement);
-}
-
-const PATCHES: readonly Patch[] = [
-  // Exports the tools in place of the interpreter (src/containers/shell/tools/libraryTools.ts).
-  [
-    /function (\w+)\(e\)\{return\(e\?\w+\.filter\(n=>e\.includes\(n\.name\)\)/g,
-    'export{$1 as createCommands};$&',
-  ],
-  [/function (\w+)\(e,t="normal"\)/g, 'export{$1 as resolveLimits};$&'],
-  [/export\{\w+ as Bash,[^}]*\};/g, ''],
-  // Only the library's own `curl` needs `Headers`, and reading the global makes Node load its HTTP client.
-  [/=globalThis\.Headers,/g, '=function(init){return new globalThis.Headers(init)},'],
-];
-
-/** Patches the pinned version of just-bash. */
-export const shellPatches: Plugin = {
-  name: 'shell-patches',
-  setup({ onLoad }) {
-    onLoad({ filter: /just-bash.dist.bundle.browser\.js$/ }, ({ path }) => {
-      return { contents: PATCHES.reduce(applyPatch, readFileSync(path, 'utf8')) };
-    });
-  },
-};
 
 const withoutModule = (filter: RegExp): Plugin => ({
   name: 'without-module',
@@ -41,9 +10,6 @@ const withoutModule = (filter: RegExp): Plugin => ({
     onLoad({ filter, namespace: 'empty' }, () => ({ contents: 'module.exports = {};' }));
   },
 });
-
-/** Only just-bash's own `html-to-markdown` needs it, and no image has that command. */
-export const withoutHtmlConverter = withoutModule(/^turndown$/);
 
 /** The bundle reads no files but those dropped on the lab. */
 const withoutNode: Plugin = {
@@ -57,49 +23,79 @@ const withoutNode: Plugin = {
 
 const shellPackages = new Set<string>();
 
-/** The live shell as a script that needs neither Node nor a browser. Its value is in `liveShell`. */
-const LIVE_SHELL: BuildOptions = {
-  entryPoints: ['src/containers/live/shellBundle.ts'],
-  bundle: true,
-  minify: true,
-  write: false,
-  platform: 'browser',
-  target: 'es2022',
-  format: 'iife',
-  globalName: 'liveShell',
-  legalComments: 'none',
-  // Generators on promises of our own can be run to their end synchronously.
-  supported: { 'async-await': false, 'async-generator': false, 'for-await': false },
-  inject: ['src/containers/live/isolatedGlobals.ts'],
-  plugins: [
-    shellPatches,
-    withoutNode,
-    withoutModule(/^node:zlib$/),
-    withoutHtmlConverter,
-    collectPackages(shellPackages),
-  ],
-};
+/** A script that needs neither Node nor a browser. Its value is in `bundled`. */
+async function bundleScript(options: BuildOptions): Promise<string> {
+  const { outputFiles } = await build({
+    bundle: true,
+    minify: true,
+    platform: 'browser',
+    target: 'es2022',
+    format: 'iife',
+    globalName: 'bundled',
+    legalComments: 'none',
+    // Generators on promises of our own can be run to their end synchronously.
+    supported: { 'async-await': false, 'async-generator': false, 'for-await': false },
+    ...options,
+    write: false,
+    plugins: [...(options.plugins ?? []), collectPackages(shellPackages)],
+  });
+  return outputFiles[0]!.text;
+}
 
 /**
  * esbuild's helper for `async` gets a new generator function at each call. With one prototype for all of them,
  * V8 need not create one each time.
  */
-const SHARED_PROTOTYPE: Patch = [
-  /\((\w)=\1\.apply\((\w,\w)\)\)\.next\(\)/g,
-  '($1.prototype=generatorPrototype,$1=$1.apply($2)).next()',
-];
+function withSharedPrototype(code: string): string {
+  const call = /\((\w)=\1\.apply\((\w,\w)\)\)\.next\(\)/g;
+  if (code.match(call)?.length !== 1) throw new Error(`esbuild has changed: update ${call}`);
+  const shared = code.replace(call, '($1.prototype=generatorPrototype,$1=$1.apply($2)).next()');
+  return `const generatorPrototype=function*(){}.prototype;\n${shared}`;
+}
 
-const buildLiveShell = lazy(async () => {
-  const { outputFiles } = await build(LIVE_SHELL);
-  const prologue =
-    '"use strict";let Promise;const replacePromise=(own)=>{Promise=own},generatorPrototype=function*(){}.prototype;';
-  const code = applyPatch(outputFiles![0]!.text, SHARED_PROTOTYPE);
-  return `(function(){${prologue}\n${code}\nreturn liveShell})()`;
-});
+const ISOLATED_GLOBALS = resolve('src/containers/live/isolatedGlobals.ts');
 
-/** Returns an expression whose value is the module src/containers/live/shellBundle.ts. */
-export async function liveShellExpression(packages: Set<string>): Promise<string> {
-  const expression = await buildLiveShell();
+const isolatedLoader: Plugin = {
+  name: 'isolated-loader',
+  setup({ onResolve }) {
+    onResolve({ filter: /\/loadJustBash\.ts$/ }, () => ({ path: ISOLATED_GLOBALS }));
+  },
+};
+
+async function buildLiveShell(): Promise<string> {
+  const code = await bundleScript({
+    entryPoints: ['src/containers/live/shellBundle.ts'],
+    inject: [ISOLATED_GLOBALS],
+    plugins: [withoutNode, isolatedLoader],
+  });
+  const prologue = '"use strict";let Promise;const replacePromise=(own)=>{Promise=own};';
+  return `(function(){${prologue}${withSharedPrototype(code)}\nreturn bundled})()`;
+}
+
+async function buildJustBash(): Promise<string> {
+  const code = await bundleScript({
+    stdin: { contents: "export { Bash } from 'just-bash/browser';", resolveDir: '.' },
+    define: {
+      'Date.now': 'shellGlobals.unixTimeMs',
+      'performance.now': 'shellGlobals.elapsedMs',
+      'Math.random': 'shellGlobals.random',
+      'globalThis.crypto.subtle.digest': 'shellGlobals.digest',
+      // Only the library's `curl` needs it, and reading it makes Node load its HTTP client.
+      'globalThis.Headers': 'undefined',
+    },
+    // No tool that we call compresses, or converts HTML.
+    plugins: [withoutModule(/^(?:node:zlib|turndown)$/)],
+  });
+  return `function(shellGlobals){"use strict";const{Promise}=shellGlobals;\n${code}\nreturn bundled}`;
+}
+
+const buildOnce = lazy(() => Promise.all([buildLiveShell(), buildJustBash()]));
+
+/** Returns expressions for the module src/containers/live/shellBundle.ts, and for a `CreateJustBash`. */
+export async function shellExpressions(
+  packages: Set<string>,
+): Promise<{ liveShell: string; justBash: string }> {
+  const [liveShell, justBash] = await buildOnce();
   for (const folder of shellPackages) packages.add(folder);
-  return expression;
+  return { liveShell, justBash };
 }

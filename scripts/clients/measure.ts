@@ -4,7 +4,10 @@
 
 import { median } from '../../src/domain/metrics/quantile.ts';
 import { runMetricsOf } from '../../src/domain/metrics/runMetrics.ts';
-import { downtimeMs } from '../../src/domain/metrics/writeOutage.ts';
+import { downtimeMs, hasOpenOutage } from '../../src/domain/metrics/writeOutage.ts';
+import type { RunClient } from '../../src/domain/runResult/runDocument.ts';
+import { prepareScenario } from '../../src/domain/scenario/preparedRun.ts';
+import type { Scenario } from '../../src/domain/scenario/scenario.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import type { Configuration } from './configurations.ts';
 import { FAULT_NAMES, type FaultName, scenarioOf } from './faults.ts';
@@ -16,6 +19,8 @@ export interface Outcome {
   readonly waitMs: number;
   /** The number of acknowledged writes that the master lacks at the end. */
   readonly lost: number;
+  /** True if a run ended before writes resumed. */
+  readonly isOpen?: boolean;
   /** The shortest and the longest wait of all runs. */
   readonly rangeMs?: readonly [number, number];
 }
@@ -36,21 +41,32 @@ export function medianOutcome(outcomes: readonly Outcome[]): Outcome {
   };
 }
 
+const FIRST_PART_US = 120_000_000;
+
+/** A long scenario runs to its end only with the clients that are still waiting after its first part. */
+function runClients(scenario: Scenario, seed: number): { clients: RunClient[]; switchMs: number | null } {
+  const run = (part: Partial<Scenario>) => simulate(prepareScenario({ ...scenario, ...part }), seed).document;
+  const first = run({ durationUs: Math.min(scenario.durationUs, FIRST_PART_US) });
+  const waiting = scenario.clients.filter((_, index) => first.clients[index]!.hasOpenOutage);
+  const later = scenario.durationUs > FIRST_PART_US ? run({ clients: waiting }).clients : [];
+  return {
+    clients: first.clients.map((client) => later.find(({ name }) => name === client.name) ?? client),
+    switchMs: runMetricsOf(first).switch,
+  };
+}
+
 export function measureClients(
   name: FaultName,
   configurations: readonly Configuration[],
   serverLines: readonly string[] = [],
 ): FaultResult {
   const scenario = scenarioOf(name, configurations, serverLines);
-  const runs = Array.from({ length: SEEDS }, (_, index) => {
-    const { document } = simulate({ scenario, isDeployment: false, path: name }, index + 1);
-    return { clients: document.clients, switchMs: runMetricsOf(document).switch };
-  });
+  const runs = Array.from({ length: SEEDS }, (_, index) => runClients(scenario, index + 1));
   const switches = runs.flatMap(({ switchMs }) => (switchMs === null ? [] : [switchMs]));
   const outcomes = configurations.map(({ client }, index) => {
     const clientRuns = runs.map(({ clients }) => clients[index]!);
     const perSeed = clientRuns.map((run) => ({ waitMs: downtimeMs([run]), lost: run.lost!.count }));
-    return [client, medianOutcome(perSeed)] as const;
+    return [client, { ...medianOutcome(perSeed), isOpen: hasOpenOutage(clientRuns) }] as const;
   });
   return { switchMs: switches.length === 0 ? null : median(switches), outcomes: new Map(outcomes) };
 }

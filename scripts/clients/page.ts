@@ -6,7 +6,13 @@ import { findLibrary } from '../../models/client/libraries/index.ts';
 import { libraryLabel } from '../../src/domain/clients/libraryChoice.ts';
 import { adviceFor } from '../../src/domain/clients/optionFixes.ts';
 import { PROFILES } from '../../src/domain/clients/profiles.ts';
-import { formatExactMs, formatList, formatRoughTime, formatTimeRange } from '../../src/util/text/format.ts';
+import {
+  asLowerBound,
+  formatExactMs,
+  formatList,
+  formatRoughTime,
+  formatTimeRange,
+} from '../../src/util/text/format.ts';
 import { type Configuration, SUBJECTS, type Subject } from './configurations.ts';
 import { CLUSTER, FAULT_NAMES, FAULTS, type Fault, type FaultName } from './faults.ts';
 import { librarySections } from './librarySections.ts';
@@ -43,9 +49,16 @@ function waitText(waitMs: number): string {
 /** Where runs differ by more than this, as when a race decides, a median would hide one of the outcomes. */
 const WIDE_SPREAD = { factor: 1.5, ms: 5000 };
 
-export function outcomeText({ waitMs, lost, rangeMs: [minMs, maxMs] = [waitMs, waitMs] }: Outcome): string {
+export function outcomeText({
+  waitMs,
+  lost,
+  isOpen,
+  rangeMs: [minMs, maxMs] = [waitMs, waitMs],
+}: Outcome): string {
   const isWide = maxMs > WIDE_SPREAD.factor * minMs && maxMs - minMs > WIDE_SPREAD.ms;
-  const wait = isWide ? `${waitText(minMs)} to ${waitText(maxMs)}` : waitText(waitMs);
+  const wait = isWide
+    ? `${waitText(minMs)} to ${asLowerBound(waitText(maxMs), isOpen)}`
+    : asLowerBound(waitText(waitMs), isOpen);
   return lost === 0 ? wait : `${wait}, ${lost} lost`;
 }
 

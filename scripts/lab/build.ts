@@ -11,7 +11,7 @@ import { inputListScript, inputScript } from '../../src/ui/lab/inputScripts.ts';
 import type { InputListEntry } from '../../src/ui/lab/labInput.ts';
 import { loadLesson } from '../../src/ui/lab/lesson.ts';
 import { collectPackages, noticesText } from '../bundle/notices.ts';
-import { liveShellExpression } from '../bundle/shell.ts';
+import { shellExpressions } from '../bundle/shell.ts';
 import { parseRuleCatalogue } from '../rules/catalogue.ts';
 
 const PAGE_FOLDER = 'src/ui/lab/page';
@@ -194,10 +194,9 @@ export async function buildLab(folder: string): Promise<ReadonlySet<string>> {
     `${folder}/containers.js`,
     await lazyModuleScript('src/ui/lab/containersBundle.ts', 'sentinelsimContainers'),
   );
-  writeFileSync(
-    `${folder}/shell.js`,
-    codeScript(`globalThis.sentinelsimShell = ${await liveShellExpression(labPackages)};`),
-  );
+  const { liveShell, justBash } = await shellExpressions(labPackages);
+  writeFileSync(`${folder}/shell.js`, codeScript(`globalThis.sentinelsimShell = ${liveShell};`));
+  writeFileSync(`${folder}/just-bash.js`, codeScript(`globalThis.sentinelsimJustBash = ${justBash};`));
   writeFileSync(`${folder}/rules.js`, rulesScript());
   const files = await bundle({
     entryPoints: ['src/ui/lab/filesBundle.ts'],

@@ -54,6 +54,7 @@ describe('stored by 507a323 only', () => {
 test.each([
   ['d069b8ea', '0.1.0'],
   ['3be7f8dc', '0.2.0'],
+  ['7a4169c9', '0.3.0'],
 ])('the scenario in a run result of %s gives the stored events again in the lab', (release, version) => {
   const file = join(FIXTURES, release, 'run.json');
   const { prepared, seed, ask } = loadDocumentInput(file, null);

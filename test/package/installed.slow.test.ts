@@ -93,7 +93,6 @@ test('the package, an exported lab and a report with the lab have the third-part
   );
   for (const file of ['node_modules/sentinelsim/dist/THIRD-PARTY-NOTICES.txt', 'lab.html', 'report.html']) {
     const text = readFileSync(join(project, file), 'utf8');
-    expect(text.includes('just-bash is modified'), file).toBe(true);
     for (const name of ['just-bash', 're2js', 'preact', 'yaml', 'zod']) {
       const licence = readFileSync(`node_modules/${name}/LICENSE`, 'utf8').trim();
       expect(text.includes(licence), `${name} in ${file}`).toBe(true);

@@ -1,9 +1,9 @@
 /** Runs a container's start script in the in-memory shell and records the servers that it starts. */
 
-import type { ExecResult } from 'just-bash/browser';
 import { type Container, type StartResult, startedServerOf } from '../container.ts';
 import { resolveInvocation } from '../programs.ts';
 import { encodingOfScript } from '../scriptEncoding.ts';
+import type { ExecResult } from '../shell/execResult.ts';
 import { finishBuild } from '../shell/interpreter/finishBuild.ts';
 import { launcherOf } from '../shell/interpreter/shellProcess.ts';
 import { TOOLS } from '../shell/tools/toolTable.ts';

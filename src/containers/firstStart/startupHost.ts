@@ -1,6 +1,5 @@
 /** The surroundings of a start script before any simulation. The servers that it starts are recorded. */
 
-import type { ExecResult } from 'just-bash/browser';
 import {
   type Container,
   type Invocation,
@@ -9,6 +8,7 @@ import {
   startedServerOf,
 } from '../container.ts';
 import { FIRST_START_S } from '../shell/durations.ts';
+import type { ExecResult } from '../shell/execResult.ts';
 import { execResult } from '../shell/execResult.ts';
 import { type LoopRun, loopKindOf } from '../shell/interpreter/commandUse.ts';
 import { type Interpreter, onStatement } from '../shell/interpreter/interpreter.ts';

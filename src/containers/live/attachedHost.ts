@@ -1,7 +1,8 @@
 /** The surroundings of a command that a user waits for. The caller runs what the user is to see or be told of. */
-import type { ExecResult } from 'just-bash/browser';
+
 import type { Invocation, SkippedCall } from '../container.ts';
 import type { ScriptStart } from '../scriptSteps.ts';
+import type { ExecResult } from '../shell/execResult.ts';
 import { execResult } from '../shell/execResult.ts';
 import { type LoopRun, loopKindOf } from '../shell/interpreter/commandUse.ts';
 import type { Interpreter } from '../shell/interpreter/interpreter.ts';

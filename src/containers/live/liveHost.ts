@@ -2,12 +2,13 @@
  * The surroundings of a script in a running simulation. Each need becomes a request. Only one process of the
  * script runs at a time, and it runs until it waits.
  */
-import type { ExecResult } from 'just-bash/browser';
+
 import { type Container, type Invocation, type SkippedCall, startedServerOf } from '../container.ts';
 import { hasProgram } from '../imagePrograms.ts';
 import { imageFromName } from '../knownImages.ts';
 import { baseName } from '../programs.ts';
 import type { ScriptAnswer, ScriptRequest, ScriptStart, ScriptStep } from '../scriptSteps.ts';
+import type { ExecResult } from '../shell/execResult.ts';
 import { execResult } from '../shell/execResult.ts';
 import type { LoopRun } from '../shell/interpreter/commandUse.ts';
 import { isAnyOpen } from '../shell/interpreter/inheritedOutputs.ts';

@@ -1,9 +1,9 @@
 /** Runs a command of a container step by step. Works only inside the bundle of `shellBundle.ts`. */
 
-import type { ExecResult } from 'just-bash/browser';
 import { imageFromName } from '../knownImages.ts';
 import { resolveInvocation } from '../programs.ts';
 import type { ScriptAnswer, ScriptRequest, ScriptStart, ScriptStep } from '../scriptSteps.ts';
+import type { ExecResult } from '../shell/execResult.ts';
 import { AttachedHost } from './attachedHost.ts';
 import { isolation, runPromises } from './isolatedGlobals.ts';
 import { LiveHost } from './liveHost.ts';

@@ -10,6 +10,8 @@ import { isolation, runPromises } from './isolatedGlobals.ts';
 import { LiveScript } from './liveScript.ts';
 import type { RunningScript } from './stepCache.ts';
 
+export { dependencies } from './isolatedGlobals.ts';
+
 export function startScript(start: ScriptStart): RunningScript {
   return new LiveScript(start);
 }

@@ -1,4 +1,8 @@
-import type { ExecResult } from 'just-bash/browser';
+export interface ExecResult {
+  stdout: string;
+  stderr: string;
+  exitCode: number;
+}
 
 export function execResult(stdout = '', exitCode = 0, stderr = ''): ExecResult {
   return { stdout, stderr, exitCode };

@@ -2,11 +2,13 @@
  * What a container's shell needs from its surroundings. The first start (`runStartScript`) and a running
  * simulation (`LiveHost`) each implement it.
  */
-import type { ExecResult, IFileSystem } from 'just-bash/browser';
+
+import type { IFileSystem } from 'just-bash/browser';
 import type { Container, Invocation, SkippedCall } from '../container.ts';
 import type { InvocationStep } from '../programs.ts';
 import type { ScriptAnswer, ScriptRequest } from '../scriptSteps.ts';
 import type { Streams } from './common/streams.ts';
+import type { ExecResult } from './execResult.ts';
 import type { CommandUse, LoopRun } from './interpreter/commandUse.ts';
 import type { Dialect } from './interpreter/dialects.ts';
 import type { InheritedOutputs } from './interpreter/inheritedOutputs.ts';

@@ -24,7 +24,7 @@ export function runResultJson(document: RunDocument, scenarioJson: string): stri
 export const CURRENT_SOURCE = `sentinelsim ${VERSION}`;
 
 /** The releases whose embedded scenarios {@link withCurrentDefaults} brings up to date. */
-const READABLE_SOURCES = ['sentinelsim 0.1.0', 'sentinelsim 0.2.0', CURRENT_SOURCE];
+const READABLE_SOURCES = ['sentinelsim 0.1.0', 'sentinelsim 0.2.0', 'sentinelsim 0.3.0', CURRENT_SOURCE];
 
 /** Returns the embedded scenario. Null if there is none, or if an unknown version wrote it. */
 export function embeddedScenarioOf({ source, played }: ExplainableRun): PreparedRun | null {

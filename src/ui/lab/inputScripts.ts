@@ -10,7 +10,7 @@ import type { InputListEntry, InputListKind, PageInput } from './labInput.ts';
 const ON_DEMAND_SCRIPTS = ['libraries.js', 'typed.js', 'rules.js', 'files.js'];
 
 /** The scripts for containers that run commands. They are large, so a page embeds them only if it needs them. */
-export const CONTAINER_SCRIPTS = ['containers.js', 'shell.js'];
+export const CONTAINER_SCRIPTS = ['containers.js', 'shell.js', 'just-bash.js'];
 
 /** The layout editor, which a page embeds only for lessons and exercises. */
 export const EDITOR_SCRIPTS = ['editor.js', 'editor-worker.js'];

@@ -118,7 +118,7 @@ test.each([
   [
     {
       'gradle/libs.versions.toml':
-        'l = "6.6.0.RELEASE"\nlettuce = { module = "io.lettuce:lettuce-core", version.ref = "l" }',
+        '[versions]\nl = "6.6.0.RELEASE"\n[libraries]\nlettuce = { module = "io.lettuce:lettuce-core", version.ref = "l" }',
     },
     'lettuce 6.6',
   ],

@@ -1,97 +1,36 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are shell scripts
-import { spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
-import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { buildLab } from '../../../scripts/lab/build.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { exportLab } from '../../../src/ui/cli/exportLab.ts';
 import { createLabInput } from '../../../src/ui/lab/createLabInput.ts';
 import { embeddedScenarioJson, runResultJson } from '../../../src/ui/lab/embeddedScenario.ts';
 import { inputScriptsOf } from '../../../src/ui/lab/inputScripts.ts';
-import { loadLesson } from '../../../src/ui/lab/lesson.ts';
 import { embedLab, runLink } from '../../../src/ui/report/embeddedLab.ts';
 import { html } from '../../../src/util/html/markup.ts';
 import { renderReportPage as reportPage } from '../../../src/util/html/reportPage.ts';
+import {
+  browser,
+  chooseFile,
+  describeLab,
+  download,
+  errors,
+  folder,
+  open,
+  openLesson,
+  pickMenuItem,
+  secondsShown,
+  textOf,
+} from '../../support/labBrowser.ts';
 import { showLesson, waitForTitle } from '../../support/labPage.ts';
-import { findChromium } from '../../support/programs.ts';
-import { removeTemporaryFolders, temporaryFolder } from '../../support/temporaryFolder.ts';
+import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
-const chromiumPath = findChromium();
-
-/** No test depends on wall-clock time; this timeout only ends a hung setup. */
-const SETUP_TIMEOUT_MS = 300_000;
-
-describe.skipIf(chromiumPath === null)('the lab in Chromium, opened from file://', () => {
-  let browser: Browser;
-  let address: string;
-  let folder: string;
-  const errors: string[] = [];
-
-  beforeAll(async () => {
-    folder = temporaryFolder();
-    await buildLab(folder);
-    address = pathToFileURL(join(folder, 'index.html')).href;
-    browser = await chromium.launch({ executablePath: chromiumPath!, args: ['--no-sandbox'] });
-  }, SETUP_TIMEOUT_MS);
-  // A page that stays open goes on playing or simulating.
-  afterEach(() => Promise.all(browser.contexts().map((context) => context.close())));
-  afterAll(async () => {
-    await browser?.close();
-    removeTemporaryFolders();
-    expect(errors).toEqual([]);
-  });
-
-  /** Opens the lab with reduced motion, so that steps jump and no test waits for an animation. */
-  async function open(hash = '', options: BrowserContextOptions = {}): Promise<Page> {
-    const context = await browser.newContext({ reducedMotion: 'reduce', acceptDownloads: true, ...options });
-    const page = await context.newPage();
-    page.setDefaultTimeout(120_000);
-    page.on('pageerror', (error) => errors.push(error.message));
-    await page.goto(address + hash);
-    await page.waitForSelector('.beats li');
-    return page;
-  }
-
-  /** Opens a lesson and skips its question. */
-  async function openLesson(number: number): Promise<Page> {
-    const page = await open();
-    await showLesson(page, number);
-    await page.click('#skip');
-    return page;
-  }
-
-  async function download(page: Page, label: string): Promise<string> {
-    await page.click('#keep');
-    const [file] = await Promise.all([
-      page.waitForEvent('download'),
-      page.click(`.pop button:has-text("${label}")`),
-    ]);
-    return readFileSync(await file.path(), 'utf8');
-  }
-
-  async function chooseFile(page: Page, path: string): Promise<void> {
-    await page.click('#keep');
-    const [chooser] = await Promise.all([
-      page.waitForEvent('filechooser'),
-      page.click('.pop button:has-text("Open your own files")'),
-    ]);
-    await chooser.setFiles(path);
-  }
-
-  const pickMenuItem = async (page: Page, opener: string, label: string) => {
-    await page.click(opener);
-    await page.click(`.pop button:has-text("${label}")`);
-  };
-  const textOf = (page: Page, selector: string) => page.textContent(selector).then((text) => text ?? '');
-  const secondsShown = async (page: Page) =>
-    Number.parseFloat((await textOf(page, '.time')).replace('−', '-'));
-
+describeLab('the lab in Chromium', () => {
   test('the initial load is below 200 kB gzipped', () => {
     const sizes = ['index.html', 'start.js'].map((name) => gzipSync(readFileSync(join(folder, name))).length);
     expect(sizes[0]! + sizes[1]!).toBeLessThan(200_000);
@@ -298,86 +237,6 @@ timeline:
     await page.waitForSelector('text=See it happen');
   });
 
-  test('an answer is followed by the correct one, the votes and the next lesson', async () => {
-    const page = await open();
-    await showLesson(page, 2);
-    await page.click('.guess button:has-text("Yes")');
-    expect(await textOf(page, '.guess')).toMatch(/^Correct answer: No\. .*majority of all/);
-    await page.click('.beats button:has-text("votes for s1")');
-    expect(await textOf(page, '.election')).toMatch(/1 of 3 ✓ quorum 1 ✗ majority 2/);
-    await page.click('.guess button:text-is("Next lesson")');
-    await page.waitForSelector('#list:has-text("Lesson 4 of")');
-  });
-
-  test('no lesson shows anything of its outcome before the user has chosen an answer', async () => {
-    const page = await open();
-    const names = readdirSync('examples/lessons').filter((name) => name.endsWith('.md'));
-    for (const [index, name] of names.entries()) {
-      const lesson = loadLesson(`examples/lessons/${name}`, prepare);
-      if ('layout' in lesson) continue;
-      const { prediction, at } = lesson;
-      await showLesson(page, index);
-      const shown = `${await textOf(page, '#page')} ${await page.getAttribute('.lanes', 'aria-description')}`;
-      expect(shown, name).not.toContain(prediction!.answer.slice(0, 25));
-      expect(shown, name).not.toMatch(
-        /Correct|Next, in|last step|Phases|\d lost write|will be lost|not resume/,
-      );
-      // A lesson that opens after a first failover may show the downtime of that one.
-      if (at! < 10_000) expect(shown, name).not.toMatch(/downtime \d/);
-      const stepTimes = await page.locator('.beats button span:first-child').allTextContents();
-      expect(
-        stepTimes.filter((time) => Number(time) * 1000 > at! + 5),
-        name,
-      ).toEqual([]);
-      const overshoot = await page.evaluate<number>(`Math.max(
-        ...[...document.querySelectorAll('.lanes svg > g:not(.marks, .ticks) > g > :is(rect, path)')].map(
-          (shape) => shape.getBoundingClientRect().right)
-      ) - document.querySelector('.head path').getBoundingClientRect().right`);
-      expect(Math.abs(overshoot), name).toBeLessThan(3);
-      expect(await page.locator('.lanes .label:text-is("Master")').count(), name).toBeLessThanOrEqual(1);
-    }
-  });
-
-  test('an edit does not reveal the answer, and choosing one reveals the whole run', async () => {
-    const page = await open();
-    await showLesson(page, 7);
-    await pickMenuItem(page, '[data-dial=max-lag]', '3 s');
-    await page.waitForSelector('#undo');
-    expect(await textOf(page, '.verdict')).not.toContain('lost');
-    await page.click('.guess button');
-    expect(await textOf(page, '.verdict')).toMatch(/writes lost instead of/);
-    expect(await textOf(page, '.legend')).toContain('lost writes');
-  });
-
-  test('a lesson link opens at the question, even if the sender has answered it', async () => {
-    const page = await openLesson(7);
-    await page.keyboard.press('End');
-    await pickMenuItem(page, '#keep', 'Copy lesson link');
-    await page.waitForFunction("location.hash.startsWith('#run=')");
-    const copy = await browser.newPage();
-    await copy.goto(page.url());
-    await copy.waitForSelector('#skip');
-    expect(await secondsShown(copy)).toBe(-0.5);
-  });
-
-  test('on a phone, the lanes have labels, the player covers nothing, and sharing warns about a local link', async () => {
-    const page = await open('', { viewport: { width: 390, height: 844 } });
-    expect(await page.locator('.lanes .label').allTextContents()).toEqual(
-      expect.arrayContaining(['Master', 'sentinel-1', 'Writes']),
-    );
-    expect(await page.locator('.legend li:visible').allTextContents()).toEqual(
-      expect.arrayContaining(['SDOWN', 'ODOWN']),
-    );
-    expect(await textOf(page, '.assumes')).toMatch(/^Assumes Redis 7 · generic client.* · seed 1/);
-    const [stage, player, narration] = await Promise.all(
-      ['.stage', 'footer', 'aside'].map((part) => page.locator(part).boundingBox()),
-    );
-    expect(player!.y).toBeGreaterThanOrEqual(stage!.y + stage!.height);
-    expect(narration!.y).toBeGreaterThanOrEqual(player!.y + player!.height);
-    await page.click('button:has-text("Share")');
-    expect(await textOf(page, '.pop .warning')).toMatch(/local file.*--export/);
-  });
-
   test('an exported page loads its lessons and on-demand scripts without any request', async () => {
     const file = join(temporaryFolder(), 'lab.html');
     exportLab(file, [], pathToFileURL(`${folder}/`), true);
@@ -472,82 +331,6 @@ timeline:
     expect(await textOf(page, '.pop')).toContain('Crash');
     await page.keyboard.press('Escape');
     expect(await focused()).toBe(node);
-  });
-
-  test('a click cuts off a site, and takes a host down', async () => {
-    const page = await openLesson(9);
-    await pickMenuItem(page, '[data-domain=west] text', 'Cut off');
-    await page.waitForSelector('[data-domain=west][data-state=partitioned]');
-    expect(await textOf(page, '.now h2')).toBe('Site west is partitioned from all other nodes');
-    await pickMenuItem(page, '[data-domain=host-2] text', 'Take down');
-    await page.waitForSelector('[data-domain=host-2][data-state=down]');
-  });
-
-  const pressButton = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
-  const finalVerdict = (page: Page) => textOf(page, '[aria-busy=false] [data-verdict]');
-
-  async function expectSameVerdictAsTest(page: Page, verdict: string): Promise<void> {
-    expect(await finalVerdict(page)).toBe(verdict);
-    const [file] = await Promise.all([page.waitForEvent('download'), pressButton(page, 'Save scenario')]);
-    const out = temporaryFolder();
-    const saved = join(out, file.suggestedFilename());
-    await file.saveAs(saved);
-    const { stdout } = spawnSync(process.execPath, [
-      'dist/cli.js',
-      'test',
-      saved,
-      '--json',
-      '--workers',
-      '1',
-      '--out',
-      out,
-    ]);
-    const result = JSON.parse(String(stdout));
-    expect(result.verdict).toBe(verdict);
-    expect(await textOf(page, '.results')).toContain(`All ${result.runs} runs`);
-  }
-
-  test('the layout with two hosts is built by pointer, fails as test does, and opens its runs and its link', async () => {
-    const page = await open();
-    await page.click('#build');
-    await pickMenuItem(page, 'text=Start from', 'One empty host');
-    expect(await textOf(page, '.results')).toContain('There is no server');
-    for (const what of ['host', 'server to host-1', 'server to host-1', 'Sentinel to host-1'])
-      await pressButton(page, `Add a ${what}`);
-    expect(await textOf(page, '.results')).toContain('quorum 2 can never be reached with 1 Sentinel');
-    await pressButton(page, 'Add a Sentinel to host-2');
-    await page.dragAndDrop('#item-r2', '[data-host=host-2]');
-    await page.fill('#quorum', '1');
-    await page.keyboard.press('Enter');
-    await expectSameVerdictAsTest(page, 'FAIL');
-    const failed = ['host-1 goes down', 'host-1 is partitioned', 'host-2 goes down', 'host-2 is partitioned'];
-    expect(await page.locator('[data-failed=true] b').allTextContents()).toEqual(failed);
-    expect(await textOf(page, '.results')).toContain('Advice: Run three Sentinels');
-
-    await page.click('.failures button');
-    await waitForTitle(page, 'host-1 goes down');
-    await page.click('.beats button:has-text("loses the election")');
-    expect(await textOf(page, '.election')).toContain('✗ majority 2');
-    await page.click('#back');
-    await pressButton(page, 'Copy link');
-    await page.waitForFunction("location.hash.startsWith('#run=')");
-    await page.reload();
-    expect(await textOf(page, '[data-host=host-2]')).toMatch(/r2 replica.*s2 Sentinel/);
-    expect(await page.inputValue('#quorum')).toBe('1');
-  });
-
-  test('an exercise is solved by keyboard', async () => {
-    const page = await open();
-    await showLesson(page, 16);
-    await page.waitForSelector('.results [data-verdict=FAIL]');
-    expect(await textOf(page, '.goals')).not.toContain('Solved');
-    await page.press('[aria-label="Add a host"]', 'Enter');
-    await page.press('#item-s2', 'ArrowRight');
-    await page.keyboard.press('ArrowRight');
-    await expectSameVerdictAsTest(page, 'PASS');
-    expect(await textOf(page, '.goals')).toMatch(/Solved.*Next lesson/);
-    await page.press('#item-s2', 'Delete');
-    expect(await textOf(page, '.goals')).not.toContain('Solved');
   });
 
   test.each([390, 800, 1920])('nothing overflows at a width of %d pixels', async (width) => {

@@ -1,11 +1,12 @@
 /** Finds and runs the commands that are not part of the shell. */
+
 import { posix } from 'node:path';
-import type { ExecResult } from 'just-bash/browser';
 import type { Invocation } from '../../container.ts';
 import { mountOf } from '../../containerFiles.ts';
 import { findExecutable } from '../../programs.ts';
 import { refuse, requireKnown, UnknownData } from '../common/shellErrors.ts';
 import { readAll } from '../common/streams.ts';
+import type { ExecResult } from '../execResult.ts';
 import { execResult } from '../execResult.ts';
 import type { Builtin, Shell } from './shell.ts';
 import { exportedOf } from './shellState.ts';

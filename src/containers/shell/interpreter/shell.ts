@@ -1,5 +1,5 @@
 /** What expansions and built-in commands need from the shell that runs them. */
-import type { ExecResult } from 'just-bash/browser';
+import type { ExecResult } from '../execResult.ts';
 import type { ShellProcess } from '../scriptHost.ts';
 import type { Dialect } from './dialects.ts';
 import type { Interpreter } from './interpreter.ts';

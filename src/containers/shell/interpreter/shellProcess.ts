@@ -1,6 +1,6 @@
 /** The processes of a container, each with a shell of its own. */
 
-import type { ExecResult, IFileSystem } from 'just-bash/browser';
+import type { IFileSystem } from 'just-bash/browser';
 import { scriptCommand } from '../../../util/text/shellCommand.ts';
 import type { Invocation } from '../../container.ts';
 import { DEFAULT_PATH } from '../../image.ts';
@@ -9,6 +9,7 @@ import { baseName, type InvocationStep, resolveInvocation } from '../../programs
 import { refusalOf } from '../common/refusals.ts';
 import { readAll, type Stream, type Streams } from '../common/streams.ts';
 import { replaceUnknown, unknownText } from '../common/unknownText.ts';
+import type { ExecResult } from '../execResult.ts';
 import { execResult } from '../execResult.ts';
 import type { ProcessOptions, ScriptHost, ShellProcess, Tool } from '../scriptHost.ts';
 import { TOOLS, toolOf } from '../tools/toolTable.ts';

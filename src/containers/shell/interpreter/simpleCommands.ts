@@ -1,9 +1,9 @@
 /** Assignments, and calls of functions, built-in commands and programs. */
 
-import type { ExecResult } from 'just-bash/browser';
 import { baseName, PROGRAM_NAMES } from '../../programs.ts';
 import { CommandError, Jump, NotSimulated, refuse, requireKnown, ShellError } from '../common/shellErrors.ts';
 import { writeTo } from '../common/streams.ts';
+import type { ExecResult } from '../execResult.ts';
 import { execResult } from '../execResult.ts';
 import { builtinOf, isSpecialBuiltin } from './builtins.ts';
 import { expandText, expandWords } from './expansion.ts';

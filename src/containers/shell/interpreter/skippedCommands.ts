@@ -2,12 +2,13 @@
  * Lets a script go on without a command that is not simulated. The command is assumed to succeed. The host is told
  * if it may have an effect, or if its output or status reaches anything but the log.
  */
-import type { ExecResult } from 'just-bash/browser';
+
 import { type Invocation, startedServerOf } from '../../container.ts';
 import { startedConfigOf } from '../../startedConfig.ts';
 import { refusalOf } from '../common/refusals.ts';
 import { type NotSimulated, UnknownData } from '../common/shellErrors.ts';
 import { replaceUnknown, unknownIn, unknownText } from '../common/unknownText.ts';
+import type { ExecResult } from '../execResult.ts';
 import { execResult } from '../execResult.ts';
 import type { ShellProcess } from '../scriptHost.ts';
 import type { Shell } from './shell.ts';

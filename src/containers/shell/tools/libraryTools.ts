@@ -1,26 +1,27 @@
 /** The tools that just-bash provides. */
-import type { CommandContext, ExecResult } from 'just-bash/browser';
-import * as library from '#just-bash';
+
+import type { CommandName, IFileSystem } from 'just-bash/browser';
 import { lazy } from '../../../util/memoize.ts';
-import { fromBytes, toBytes } from '../common/escapes.ts';
+import { toBytes } from '../common/escapes.ts';
 import { takesValue } from '../common/optionTable.ts';
-import { NotSimulated, refuse } from '../common/shellErrors.ts';
+import { refuse } from '../common/shellErrors.ts';
+import type { ExecResult } from '../execResult.ts';
 import { execResult } from '../execResult.ts';
 import type { ToolContext } from '../scriptHost.ts';
+import { loadJustBash } from './loadJustBash.ts';
 import type { OptionTool } from './toolCalls.ts';
 
-/** The build adds these exports (scripts/bundle/shell.ts). */
-interface Internals {
-  createCommands(): { name: string; execute(args: string[], context: object): Promise<ExecResult> }[];
-  resolveLimits(limits: object): object;
-}
+const library = lazy(() =>
+  loadJustBash()({
+    Promise,
+    unixTimeMs: () => Date.now(),
+    elapsedMs: () => performance.now(),
+    random: () => Math.random(),
+    digest: (algorithm, data) => globalThis.crypto.subtle.digest(algorithm, data),
+  }),
+);
 
-const commands = lazy(
-  () => new Map((library as unknown as Internals).createCommands().map((command) => [command.name, command])),
-);
-const limits = lazy(() =>
-  (library as unknown as Internals).resolveLimits({ maxStringLength: 4_000_000, maxOutputSize: 4_000_000 }),
-);
+const LIMITS = { maxStringLength: 4_000_000, maxOutputSize: 4_000_000 };
 
 /** Any other complaint may come from a gap in the library. */
 const FILE_ERROR =
@@ -30,43 +31,47 @@ export async function runLibrary(
   name: string,
   args: readonly string[],
   context: ToolContext,
-  exec?: CommandContext['exec'],
+  stdin = '',
 ): Promise<ExecResult> {
-  const { fs, cwd } = context;
-  const own = {
+  const { cwd, exportedEnv: env } = context;
+  const path = `/usr/bin/${name}`;
+  // The library looks for its tool at this path. One of our tools may need it although the image lacks it.
+  const fs: IFileSystem = { ...context.fs, exists: async (each) => each === path || context.fs.exists(each) };
+  const bash = new (library().Bash)({
     fs,
     cwd,
-    exec,
-    limits: limits(),
-    get env() {
-      return new Map(Object.entries(context.exportedEnv));
-    },
-    get stdin() {
-      return toBytes(context.stdin);
-    },
-  };
-  const { stdout, stderr, exitCode, stdoutKind, stdoutEncoding }: ExecResult = await commands()
-    .get(name)!
-    .execute([...args], own)
-    .catch((error: Error) => {
-      if (error instanceof NotSimulated) throw error;
-      return execResult('', 1, `${name}: ${error.message}\n`);
-    });
+    commands: [name as CommandName],
+    defenseInDepth: false,
+    executionLimits: LIMITS,
+  });
+  const { stdout, stderr, exitCode } = await bash.exec(path, {
+    args: [...args],
+    env,
+    replaceEnv: true,
+    stdin: toBytes(stdin),
+    stdinKind: 'bytes',
+  });
   if (stderr !== '' && !FILE_ERROR.test(stderr)) refuse(`this form of ${name}`);
-  return execResult(
-    stdoutKind === 'bytes' || stdoutEncoding === 'binary' ? fromBytes(stdout) : stdout,
-    exitCode,
-    stderr,
-  );
+  return execResult(stdout, exitCode, stderr);
+}
+
+const FILTERS = 'base64 column comm fold jq md5sum paste rev sha1sum sha256sum'.split(' ');
+
+/** Reading uses the input up, so that a later command of a loop would miss it. */
+function readsInput(name: string, { values, rest }: Parameters<OptionTool>[0]): boolean {
+  if (name === 'jq' && values.has('n')) return false;
+  const files = name === 'jq' ? rest.slice(1) : rest;
+  return name === 'tee' || (FILTERS.includes(name) && (files.length === 0 || files.includes('-')));
 }
 
 /** Spells the options in the one way that all of the library's tools understand. */
-export const libraryTool: OptionTool = ({ all, rest }, context) => {
+export const libraryTool: OptionTool = (parsed, context) => {
+  const { all, rest } = parsed;
   const { name } = context;
   if (rest.some((word) => word === '' || /^-\D/.test(word)))
     refuse(`${name} with an operand that is empty or starts with a hyphen`);
   const options = all.flatMap(([option, value]) =>
     takesValue(name, option) ? [`-${option}`, value] : [`-${option}${value}`],
   );
-  return runLibrary(name, [...options, ...rest], context);
+  return runLibrary(name, [...options, ...rest], context, readsInput(name, parsed) ? context.stdin : '');
 };

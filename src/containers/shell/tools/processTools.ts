@@ -1,11 +1,11 @@
 /** Tools that start processes or wait: servers and wrappers, `timeout`, `sleep`, `date`. */
 
-import type { ExecResult } from 'just-bash/browser';
 import type { Invocation } from '../../container.ts';
 import { PROGRAM_NAMES } from '../../programs.ts';
 import { isListed, readOptions } from '../common/optionTable.ts';
 import { refuse } from '../common/shellErrors.ts';
 import { FIRST_START_S, parseDurationUs } from '../durations.ts';
+import type { ExecResult } from '../execResult.ts';
 import { execResult } from '../execResult.ts';
 import type { ShellProcess, ToolContext } from '../scriptHost.ts';
 import { inBusyboxOr, type Tool, type ToolEntry } from '../scriptHost.ts';

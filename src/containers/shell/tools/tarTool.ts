@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
-import type { ExecResult } from 'just-bash/browser';
 import { hasOption, optionOf } from '../../../util/parsing/commandOptions.ts';
 import { readOptions } from '../common/optionTable.ts';
+import type { ExecResult } from '../execResult.ts';
 import { execResult } from '../execResult.ts';
 import type { ToolContext } from '../scriptHost.ts';
 import { joinLines } from './toolCalls.ts';

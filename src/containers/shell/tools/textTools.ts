@@ -237,7 +237,11 @@ export const TEXT_TOOLS: Readonly<Record<string, OptionTool>> = {
     const isValid = inputs.every(({ text }) =>
       /^(?:[a-z\d+/]{4})*(?:[a-z\d+/]{2}[a-z\d+/=]=)?$/i.test(text.replaceAll('\n', '')),
     );
-    return isValid ? libraryTool(options, context, process) : refuse('base64 on invalid input');
+    if (!isValid) refuse('base64 on invalid input');
+    // The library returns text, which loses bytes that are not UTF-8.
+    return inputs.length === 1
+      ? execResult(fromBytes(atob(inputs[0]!.text)))
+      : libraryTool(options, context, process);
   },
   cat,
   cut: filter(cut),

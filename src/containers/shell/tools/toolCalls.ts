@@ -1,8 +1,9 @@
 /** What most tools have in common: checked options, and input from files. */
-import type { ExecResult } from 'just-bash/browser';
+
 import type { ParsedOptions } from '../../../util/parsing/commandOptions.ts';
 import { readOptions } from '../common/optionTable.ts';
 import { reasonOf, refuse, requireKnown, UnknownData } from '../common/shellErrors.ts';
+import type { ExecResult } from '../execResult.ts';
 import type { ShellProcess, Tool, ToolContext } from '../scriptHost.ts';
 
 export type OptionTool = (

@@ -1,4 +1,5 @@
 /** How the files of a package manager are searched for one package. */
+import { parse } from 'smol-toml';
 
 /**
  * Returns the version or range that a file gives for a package: empty if it gives none, and undefined if the
@@ -31,6 +32,21 @@ export function jsonAt(text: string, ...path: readonly string[]): unknown {
     return path.reduce((value, key) => value?.[key], JSON.parse(text));
   } catch {
     return undefined;
+  }
+}
+
+type Table = Readonly<Record<string, unknown>>;
+
+/** Empty if the value is neither a table nor a list. */
+export const tableOf = (value: unknown): Table =>
+  typeof value === 'object' && value !== null ? (value as Table) : {};
+
+/** Empty if the text is not TOML. */
+export function parseToml(text: string): Table {
+  try {
+    return parse(text);
+  } catch {
+    return {};
   }
 }
 

@@ -6,7 +6,9 @@ import {
   type EcosystemFiles,
   elementText,
   escapeName,
-  withoutHashComments,
+  parseToml,
+  stringOf,
+  tableOf,
   withoutXmlComments,
 } from './ecosystem.ts';
 
@@ -68,22 +70,22 @@ function inGradle(source: string, name: string): string | undefined {
   );
 }
 
-function inVersionCatalog(source: string, name: string): string | undefined {
+function inVersionCatalog(text: string, name: string): string | undefined {
   const { group, module } = coordinatesOf(name);
-  const text = withoutHashComments(source);
-  const own = escapeName(group);
-  const lineWith = (pattern: string) => new RegExp(`^.*${pattern}.*$`, 'm').exec(text)?.[0];
-  const line = lineWith(`"${own}(?::|",\\s*name\\s*=\\s*")${module}[":]`);
-  if (line === undefined) return undefined;
-  const versionIn = (entry = '') => {
-    const reference = /version\.ref\s*=\s*"([^"]+)"/.exec(entry)?.[1];
-    const pattern =
-      reference === undefined
-        ? /(?:version\s*=\s*"|:)(\d[^"]*)"/
-        : new RegExp(`^${escapeName(reference)}\\s*=\\s*"(\\d[^"]*)"`, 'm');
-    return pattern.exec(reference === undefined ? entry : text)?.[1];
-  };
-  return versionIn(line) ?? versionIn(lineWith(`id\\s*=\\s*"${own}"`)) ?? '';
+  const { versions, libraries, plugins } = parseToml(text);
+  /** Each entry in its short form, `group:artifact:version` or `plugin:version`. */
+  const entries = [libraries, plugins]
+    .flatMap((table) => Object.values(tableOf(table)))
+    .map((value) => {
+      const entry = tableOf(value);
+      const version = tableOf(versions)[stringOf(tableOf(entry.version).ref) ?? ''] ?? entry.version;
+      const parts = [value, entry.id, entry.module, entry.group, entry.name, version];
+      return parts.flatMap((part) => stringOf(part) ?? []).join(':');
+    });
+  const versionOf = (pattern: string) =>
+    new RegExp(`^${pattern}(?::(\\d.*)|:.*)?$`, 'm').exec(entries.join('\n'));
+  const library = versionOf(`${escapeName(group)}:${module}`);
+  return library === null ? undefined : (library[1] ?? versionOf(escapeName(group))?.[1] ?? '');
 }
 
 function excludes(text: string, name: string): boolean {

@@ -47,7 +47,7 @@ async function readFiles(files: ReadonlyMap<string, Uint8Array>): Promise<LabInp
     if (script === null) throw error;
     // biome-ignore lint/security/noGlobalEval: the lab's own code, in the form that its worker needs
     globalThis.eval(await loadCode(script));
-    return read(files);
+    return readFiles(files);
   }
 }
 

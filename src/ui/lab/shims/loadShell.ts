@@ -2,4 +2,8 @@
 import type * as Shell from '../../../containers/live/shellBundle.ts';
 import { requireBundle } from './lazyBundle.ts';
 
-export const loadShell = () => requireBundle<typeof Shell>('sentinelsimShell', 'shell.js');
+export function loadShell(): typeof Shell {
+  const shell = requireBundle<typeof Shell>('sentinelsimShell', 'shell.js');
+  shell.dependencies.loadJustBash = () => requireBundle('sentinelsimJustBash', 'just-bash.js');
+  return shell;
+}

@@ -1,0 +1,76 @@
+/** Opens the built lab in Chromium, from file://. */
+import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, describe, expect } from 'vitest';
+import { showLesson } from './labPage.ts';
+import { findChromium } from './programs.ts';
+import { removeTemporaryFolders } from './temporaryFolder.ts';
+
+export const folder = resolve('dist/lab');
+export const address = pathToFileURL(join(folder, 'index.html')).href;
+export const errors: string[] = [];
+export let browser: Browser;
+
+export function describeLab(title: string, defineTests: () => void): void {
+  const executablePath = findChromium();
+  describe.skipIf(executablePath === null)(title, () => {
+    beforeAll(async () => {
+      browser = await chromium.launch({ executablePath });
+    });
+    // A page that stays open goes on playing or simulating.
+    afterEach(() => Promise.all(browser.contexts().map((context) => context.close())));
+    afterAll(async () => {
+      await browser?.close();
+      removeTemporaryFolders();
+      expect(errors.splice(0)).toEqual([]);
+    });
+    defineTests();
+  });
+}
+
+/** Opens the lab with reduced motion, so that steps jump and no test waits for an animation. */
+export async function open(hash = '', options: BrowserContextOptions = {}): Promise<Page> {
+  const context = await browser.newContext({ reducedMotion: 'reduce', acceptDownloads: true, ...options });
+  const page = await context.newPage();
+  page.setDefaultTimeout(120_000);
+  page.on('pageerror', (error) => errors.push(error.message));
+  await page.goto(address + hash);
+  await page.waitForSelector('.beats li');
+  return page;
+}
+
+/** Opens a lesson and skips its question. */
+export async function openLesson(number: number): Promise<Page> {
+  const page = await open();
+  await showLesson(page, number);
+  await page.click('#skip');
+  return page;
+}
+
+export async function download(page: Page, label: string): Promise<string> {
+  await page.click('#keep');
+  const [file] = await Promise.all([
+    page.waitForEvent('download'),
+    page.click(`.pop button:has-text("${label}")`),
+  ]);
+  return readFileSync(await file.path(), 'utf8');
+}
+
+export async function chooseFile(page: Page, path: string): Promise<void> {
+  await page.click('#keep');
+  const [chooser] = await Promise.all([
+    page.waitForEvent('filechooser'),
+    page.click('.pop button:has-text("Open your own files")'),
+  ]);
+  await chooser.setFiles(path);
+}
+
+export const pickMenuItem = async (page: Page, opener: string, label: string) => {
+  await page.click(opener);
+  await page.click(`.pop button:has-text("${label}")`);
+};
+export const textOf = (page: Page, selector: string) => page.textContent(selector).then((text) => text ?? '');
+export const secondsShown = async (page: Page) =>
+  Number.parseFloat((await textOf(page, '.time')).replace('−', '-'));
