@@ -14,7 +14,11 @@ function compose(ports) {
   const file = join(temporaryFolder(), 'compose.yaml');
   const config = 'sentinel resolve-hostnames yes\\nsentinel monitor m db 6379 1\\n';
   const script = `printf '${config}' > /tmp/s.conf && redis-sentinel /tmp/s.conf`;
-  const db = { image: 'redis:7.0.15', command: 'redis-server --tls-port 6380', ports };
+  const db = {
+    image: 'redis:7.0.15',
+    command: 'redis-server --tls-port 6380 --tls-cert-file a.crt --tls-key-file a.key --tls-auth-clients no',
+    ports,
+  };
   const watch = { image: 'redis:7.0.15', command: ['sh', '-c', script], ports: ['127.0.0.1:5001:26379'] };
   writeFileSync(file, JSON.stringify({ services: { db, watch } }));
   return file;

@@ -137,7 +137,7 @@ function reportUnknownField(
     {
       hint,
       rule: INVALID_MANIFEST_RULE,
-      ...(intended?.use !== 'read' && { code: 'may-be-accepted', notChecked: name }),
+      ...(intended?.use !== 'read' && { code: 'may-be-accepted', notChecked: 'unknown-field' }),
     },
   );
 }

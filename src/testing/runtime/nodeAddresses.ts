@@ -1,7 +1,7 @@
 /** Recognises the hosts and ports of a simulation's nodes, which may also exist on the real network. */
 
 import { isNumeric, LOOPBACK, leadsBack } from '../../../models/network/address.ts';
-import { servicePortOf } from '../../../models/tls.ts';
+import { isTlsPort, servicePortOf } from '../../../models/tls.ts';
 import type { HostPort } from '../../domain/deployment/addressResolution.ts';
 import type { ExternalHost } from '../../simulation/external/externalHost.ts';
 import type { ExternalSimulation } from '../../simulation/external/externalSimulation.ts';
@@ -34,9 +34,16 @@ export class NodeAddresses {
   }
 
   /** Where a connection goes. A port that is published on `localhost` leads to its node. */
-  targetOf(from: ExternalHost, asked: HostPort): HostPort {
-    if (this.#external.nodeAt(from, asked.host, asked.port) !== null) return asked;
-    return this.#forwarded(from, asked) ?? asked;
+  targetOf(from: ExternalHost, asked: HostPort, usesTls: boolean): HostPort {
+    const nodeAt = ({ host, port }: HostPort) => this.#external.nodeAt(from, host, port);
+    const target = nodeAt(asked) === null ? (this.#forwarded(from, asked) ?? asked) : asked;
+    const { redis } = this.#external.simulation.cluster.scenario.deployment;
+    // A test may leave TLS off for the ports that Sentinel reports, but not for an additional TLS port.
+    const needsTls = redis.some(
+      ({ name, config }) =>
+        isTlsPort(config, target.port) && servicePortOf(config) !== target.port && name === nodeAt(target),
+    );
+    return needsTls && !usesTls ? { ...target, port: 0 } : target;
   }
 
   #forwarded(from: ExternalHost, asked: HostPort): HostPort | null {

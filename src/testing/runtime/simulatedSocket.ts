@@ -35,7 +35,7 @@ export class SimulatedSocket extends VirtualSocket {
     const { run, hostName } = context;
     const asked = { host: options.host || 'localhost', port: Number(options.port) };
     const tls = 'encrypted' in socket;
-    const target = run.addresses.targetOf(context.host, asked);
+    const target = run.addresses.targetOf(context.host, asked, tls);
     const node = run.external.nodeAt(context.host, target.host, target.port);
     const to = `${asked.host}:${asked.port}`;
     this.#log = new ConnectionLog({ host: hostName, to, node, tls, openedAt: this.#nowMs });

@@ -22,7 +22,7 @@ test('tls-one-sided: a Sentinel without TLS marks a healthy TLS-only master as d
   };
   expect(findingFor(files, 'tls-one-sided')).toMatchObject({
     severity: 'error',
-    message: expect.stringContaining('sentinel does not use it. Sentinel marks the master as down'),
+    message: expect.stringContaining('sentinel lacks tls-replication yes, so sentinel cannot monitor master'),
   });
 });
 
@@ -35,7 +35,7 @@ test('tls-one-sided: a TLS-only Sentinel marks a master without TLS as down', ()
   };
   const { message } = findingFor(files, 'tls-one-sided')!;
   expect(message).toMatch(
-    /^sentinel connects with TLS, but master does not use it on that port\. Sentinel marks the master as down/,
+    /^sentinel connects with TLS, but master does not use it on port 6379, so sentinel cannot monitor master/,
   );
 });
 

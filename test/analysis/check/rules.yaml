@@ -181,13 +181,25 @@ rules:
   tls-one-sided:
     played: "r1 crashes and restarts after 30 s"
     yes:
-      - "r*/redis.conf: + port 0¶tls-port 6379¶tls-replication yes"
-      - "r*/redis.conf: + tls-cert-file a.crt¶tls-key-file a.key¶tls-ca-cert-file ca.crt"
-    no: ["r*/redis.conf: + tls-port 6380¶tls-cert-file a.crt¶tls-key-file a.key¶tls-auth-clients no"]
+      - "r*/redis.conf: + port 0"
+      - "r*/redis.conf: + tls-port 6379"
+      - "r*/redis.conf: + tls-replication yes"
+      - "r*/redis.conf: + tls-cert-file a.crt"
+      - "r*/redis.conf: + tls-key-file a.key"
+      - "r*/redis.conf: + tls-ca-cert-file ca.crt"
+    no:
+      - "r*/redis.conf: + tls-port 6380"
+      - "r*/redis.conf: + tls-cert-file a.crt"
+      - "r*/redis.conf: + tls-key-file a.key"
+      - "r*/redis.conf: + tls-ca-cert-file ca.crt"
   rdb-format-too-new:
     played: "r1 and r3 crash and restart after 30 s"
-    yes: ["compose.yaml: r1:\n    image: redis:7.2.5 → r1:\n    image: redis:7.4.1"]
-    no: ["compose.yaml: r1:\n    image: redis:7.2.5 → r1:\n    image: redis:7.2.4"]
+    yes:
+      - "compose.yaml: image: redis:7.2.5 → <<: { image: redis:7.2.5 }"
+      - 'compose.yaml: ["./r1:/data"] → ["./r1:/data"] ¶ image: redis:7.4.1'
+    no:
+      - "compose.yaml: image: redis:7.2.5 → <<: { image: redis:7.2.5 }"
+      - 'compose.yaml: ["./r1:/data"] → ["./r1:/data"] ¶ image: redis:7.2.4'
   data-folder-shared:
     played: "r2 is promoted, then r3 crashes, and 10 s later r2 restarts"
     yes: ["compose.yaml: ./r2:/data → ./r3:/data"]

@@ -39,7 +39,7 @@ test('notes follow the version that is simulated', () => {
     'Redis 10 is simulated as Redis 8.8, the newest known version',
   );
   expect(messages(topologyWith({ r1: 'redis:7.4', r2: 'valkey' })).join()).toContain(
-    'r1 runs Redis 7.4 and r2 runs Valkey 9.1',
+    'Valkey 9.1 rejects the RDB format of Redis 7.4',
   );
 });
 

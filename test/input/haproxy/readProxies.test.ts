@@ -122,3 +122,22 @@ test('a saved scenario has the proxy but not its password, and runs the same', (
   const clientsOf = (each) => simulate({ ...each, isDeployment: false }, 3).document.clients;
   expect(clientsOf(prepare(join(folder, 'saved.yaml')))).toEqual(clientsOf(prepared));
 });
+
+test.each([
+  ['check-ssl verify none', { checkTransport: 'tls-without-certificate' }],
+  ['ssl verify none crt own.pem', { transport: 'tls', checkTransport: 'tls' }],
+])('%s uses TLS, so no write reaches servers without it', (options, server) => {
+  const prepared = prepare(project(CONFIG.replace('inter 500', options)));
+  expect(prepared.scenario.deployment.proxies[0].config.backends[0].servers[0]).toMatchObject(server);
+  expect(simulate(prepared, 1).document.clients.map(({ acked }) => acked)).toContain(0);
+});
+
+test.each([
+  ['slowstart 5s', ['slowstart']],
+  ['maxconn 1', ['maxconn']],
+  ['maxconn 1000', []],
+  ['ssl', ['haproxy']],
+])('with %s, %j is not checked', (options, items) => {
+  const { notes } = prepare(project(CONFIG.replace('inter 500', options))).scenario.deployment;
+  expect(notes.flatMap(({ notChecked }) => notChecked ?? [])).toEqual(items);
+});
