@@ -6,6 +6,7 @@
 import { posix } from 'node:path';
 import { productName } from '../../models/serverTraits.ts';
 import { SIMULATED_VERSION } from '../domain/deployment/serverVersion.ts';
+import { traitsOf } from '../domain/deployment/versions.ts';
 import type { ParsedOptions } from '../util/parsing/commandOptions.ts';
 import { scriptCommand } from '../util/text/shellCommand.ts';
 import { runBitnamiScript } from './bitnami/bitnamiImage.ts';
@@ -15,7 +16,6 @@ import { DEFAULT_PATH } from './image.ts';
 import { CR_LINE_ENDS, encodingOfScript, isLineEnd } from './scriptEncoding.ts';
 import { readOptions } from './shell/common/optionTable.ts';
 import { NotSimulated } from './shell/common/shellErrors.ts';
-import { unknownText } from './shell/common/unknownText.ts';
 import { supervisordScript } from './supervisord.ts';
 
 /** The result of resolving an invocation: start a server, run a script, fail, or invoke another program. */
@@ -127,17 +127,12 @@ const stackServer: Program = (call, container) => {
   return invoke(call, ['redis-server', ...words, '--protected-mode', 'no']);
 };
 
-/** With `--version`, the parts of the version that the image's tag leaves out are printed as 0. */
 const serve: Program = (call, { placement }) => {
   if (!/^(?:-v|--version)$/.test(call.words[1] ?? '')) return { do: 'serve', call };
   const server = placement.version ?? SIMULATED_VERSION;
-  const version =
-    server.version.length === 0
-      ? unknownText('the version of an image without a tag')
-      : [...server.version, 0, 0].slice(0, 3).join('.');
   return print(
     call,
-    `${productName(server)} server v=${version} sha=00000000:0 malloc=jemalloc bits=64 build=0`,
+    `${productName(server)} server v=${traitsOf(server).release} sha=00000000:0 malloc=jemalloc bits=64 build=0`,
   );
 };
 
