@@ -35,7 +35,6 @@ import {
 import { listFolder, pathKind } from '../../util/parsing/readFiles.ts';
 import { child, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { formatList } from '../../util/text/format.ts';
-import { shellQuote } from '../../util/text/shellCommand.ts';
 import { librariesWithOptions } from '../compose/clientOptions.ts';
 import { composeProxies } from '../compose/haproxyServices.ts';
 import { isVersion1Format } from '../compose/parser/composeSchema.ts';
@@ -51,11 +50,9 @@ import { scriptedContainersOf } from '../compose/scriptedContainers.ts';
 import { applicationServices } from '../compose/usedLibraries.ts';
 import { readConfFolder } from '../conf/confFolder.ts';
 import { isHelmValues, rejectOtherValues } from '../helm/chartDetection.ts';
-import { readHelmValues } from '../helm/helmValues.ts';
-import { assertReadable, findReleases } from '../helm/releases.ts';
-import { areHelmValues, mergeValuesFiles, valuesFileOf } from '../helm/valuesFiles.ts';
+import { areHelmValues, valuesFileOf } from '../helm/valuesFiles.ts';
 import { withHaproxyWorkloads } from '../kubernetes/haproxyWorkloads.ts';
-import { findManifests, isKustomization, type ManifestFile } from '../kubernetes/manifestFiles.ts';
+import { findManifests } from '../kubernetes/manifestFiles.ts';
 import { readManifests } from '../kubernetes/readManifests.ts';
 import { definesRedis } from '../kubernetes/relatedManifests.ts';
 import { withoutProxyClients } from '../lint/applicationCode.ts';
@@ -75,8 +72,8 @@ import { applyChanges } from './applyChanges.ts';
 import { readFileWithBase, readFolder } from './chooseDeployment.ts';
 import { hasPlainFiles, isComposeFolder } from './folderFormat.ts';
 import type { FoundDeployment } from './foundDeployment.ts';
+import { readHelm, readRelease } from './helmSources.ts';
 import { reportIgnoredOptions } from './ignoredOptions.ts';
-import { hasPatches, overlaysOf } from './overlays.ts';
 import { rememberDeployment } from './rememberDeployment.ts';
 import { withTlsFilesChecked } from './tlsFiles.ts';
 import { rejectWrongPath } from './wrongFile.ts';
@@ -101,14 +98,6 @@ export interface DeploymentSource {
 export function isDeployment(root: YamlNode): boolean {
   const isCompose = child(root, 'services') !== undefined || child(root, 'include') !== undefined;
   return isCompose || isVersion1Format(root) || isHelmValues(root);
-}
-
-function readHelm(file: string, { file: more = [] }: LoadOptions, notes: Problems = []): DeploymentSource {
-  const root = mergeValuesFiles([file, ...more], notes);
-  const name = basename(resolve(dirname(file)));
-  const allowed = readAllowKey(child(child(root, 'x-sentinelsim'), 'allow'));
-  const draft = readHelmValues(root, file);
-  return { name, draft: { ...draft, allowed, problems: [...notes, ...draft.problems] }, containers: true };
 }
 
 /**
@@ -172,36 +161,6 @@ function singleProjectSource(compose: ComposeDeployment, options: LoadOptions): 
     });
   }
   return composeSource(compose, true);
-}
-
-/** Null if the files have no release of Flux or Argo CD, or also a StatefulSet or patches, which must not be dropped. */
-function readRelease(files: readonly ManifestFile[]): DeploymentSource | null {
-  const hasMore = ({ file, text }: ManifestFile) =>
-    isKustomization(file)
-      ? hasPatches(text)
-      : text
-          .split(/^---/m)
-          .some((part) => /^kind: *StatefulSet/m.test(part) && definesRedis({ file, text: part }));
-  const [release, ...others] = files.some(hasMore) ? [] : findReleases(files);
-  if (release === undefined) return null;
-  assertReadable(release);
-  const { kind, name, at } = release.object;
-  const draft = readHelmValues(release.values, at.file, {
-    name: release.chart,
-    isBitnami: true,
-    version: release.version,
-  });
-  const unread =
-    others.length === 0 ? '' : `, and not ${formatList(others.map(({ object }) => object.name))}`;
-  addNote(draft.problems, at, `using the values of the ${kind} ${name}${unread}`, { rule: CHOICE_RULE });
-  for (const overlay of overlaysOf(at.file, name)) {
-    const command = `kubectl kustomize ${shellQuote(overlay)} | sentinelsim check -`;
-    addWarning(draft.problems, at, `the patches of an overlay were not checked; run ${command}`, {
-      rule: CHOICE_RULE,
-      notChecked: 'overlay',
-    });
-  }
-  return { name, draft, containers: true };
 }
 
 /** A folder stands for its manifests only if its other files are no deployment with Sentinels. */

@@ -1,0 +1,59 @@
+/** Reads Helm values, and the releases of Flux and Argo CD, as deployments. */
+import { basename, dirname, resolve } from 'node:path';
+import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
+import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
+import { addNote, addWarning, CHOICE_RULE, type Problems } from '../../util/parsing/problems.ts';
+import { child } from '../../util/parsing/yamlTree.ts';
+import { formatList } from '../../util/text/format.ts';
+import { shellQuote } from '../../util/text/shellCommand.ts';
+import { readHelmValues } from '../helm/helmValues.ts';
+import { assertReadable, findReleases } from '../helm/releases.ts';
+import { mergeValuesFiles } from '../helm/valuesFiles.ts';
+import { isKustomization, type ManifestFile } from '../kubernetes/manifestFiles.ts';
+import { definesRedis } from '../kubernetes/relatedManifests.ts';
+import { readAllowKey } from '../lint/readAllowed.ts';
+import { hasPatches, overlaysOf } from './overlays.ts';
+
+interface HelmSource {
+  readonly name: string;
+  readonly draft: DeploymentDraft;
+  readonly containers: true;
+}
+
+export function readHelm(file: string, { file: more = [] }: LoadOptions, notes: Problems = []): HelmSource {
+  const root = mergeValuesFiles([file, ...more], notes);
+  const name = basename(resolve(dirname(file)));
+  const allowed = readAllowKey(child(child(root, 'x-sentinelsim'), 'allow'));
+  const draft = readHelmValues(root, file);
+  return { name, draft: { ...draft, allowed, problems: [...notes, ...draft.problems] }, containers: true };
+}
+
+/** Null if the files have no release of Flux or Argo CD, or also a StatefulSet or patches, which must not be dropped. */
+export function readRelease(files: readonly ManifestFile[]): HelmSource | null {
+  const hasMore = ({ file, text }: ManifestFile) =>
+    isKustomization(file)
+      ? hasPatches(text)
+      : text
+          .split(/^---/m)
+          .some((part) => /^kind: *StatefulSet/m.test(part) && definesRedis({ file, text: part }));
+  const [release, ...others] = files.some(hasMore) ? [] : findReleases(files);
+  if (release === undefined) return null;
+  assertReadable(release);
+  const { kind, name, at } = release.object;
+  const draft = readHelmValues(release.values, at.file, {
+    name: release.chart,
+    isBitnami: true,
+    version: release.version,
+  });
+  const unread =
+    others.length === 0 ? '' : `, and not ${formatList(others.map(({ object }) => object.name))}`;
+  addNote(draft.problems, at, `using the values of the ${kind} ${name}${unread}`, { rule: CHOICE_RULE });
+  for (const overlay of overlaysOf(at.file, name)) {
+    const command = `kubectl kustomize ${shellQuote(overlay)} | sentinelsim check -`;
+    addWarning(draft.problems, at, `the patches of an overlay were not checked; run ${command}`, {
+      rule: CHOICE_RULE,
+      notChecked: 'overlay',
+    });
+  }
+  return { name, draft, containers: true };
+}
