@@ -193,13 +193,13 @@ rules:
       - "r*/redis.conf: + tls-key-file a.key"
       - "r*/redis.conf: + tls-ca-cert-file ca.crt"
   rdb-format-too-new:
-    played: "r1 and r3 crash and restart after 30 s"
+    played: "r1 crashes and restarts after 30 s"
     yes:
       - "compose.yaml: image: redis:7.2.5 → <<: { image: redis:7.2.5 }"
-      - 'compose.yaml: ["./r1:/data"] → ["./r1:/data"] ¶ image: redis:7.4.1'
+      - 'compose.yaml: ["./r2:/data"] → ["./r2:/data"] ¶ image: redis:7.4.1'
     no:
       - "compose.yaml: image: redis:7.2.5 → <<: { image: redis:7.2.5 }"
-      - 'compose.yaml: ["./r1:/data"] → ["./r1:/data"] ¶ image: redis:7.2.4'
+      - 'compose.yaml: ["./r2:/data"] → ["./r2:/data"] ¶ image: redis:7.2.4'
   data-folder-shared:
     played: "r2 is promoted, then r3 crashes, and 10 s later r2 restarts"
     yes: ["compose.yaml: ./r2:/data → ./r3:/data"]
