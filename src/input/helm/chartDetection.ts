@@ -28,6 +28,7 @@ import {
   DISTINCTIVE_VALUES,
   defaultsOf,
   FOREIGN_VALUES,
+  isNeededDefault,
   keyIn,
   REDIS_CHART,
   TOP_LEVEL_KEYS,
@@ -73,8 +74,22 @@ export interface DeclaredChart {
   readonly version: YamlNode | undefined;
 }
 
+/** Whether a file such as redis-values.yaml only lies in the folder of a chart that has nothing to do with Redis. */
+export function isBesideOtherChart(file: string): boolean {
+  const lacks = (name: string, mention: RegExp) => {
+    const opened = readText(join(dirname(file), name));
+    return 'text' in opened && !mention.test(opened.text);
+  };
+  return (
+    /redis|valkey/i.test(basename(file)) &&
+    lacks('Chart.yaml', /redis|valkey|sentinel/i) &&
+    lacks('values.yaml', /^sentinel:/m)
+  );
+}
+
 /** What the Chart.yaml beside the file says of the chart. Null without one. */
 function declaredChart(file: string, key: string | null): DeclaredChart | null {
+  if (key === null && isBesideOtherChart(file)) return null;
   const opened = readText(join(dirname(file), 'Chart.yaml'));
   const root = 'text' in opened ? readYaml(opened.text, opened.file, []) : null;
   if (root === null || !('text' in opened)) return null;
@@ -163,7 +178,7 @@ export function identifyChart(
     root,
     given: values,
     defaults,
-    values: withDefaults(defaults, values),
+    values: withDefaults(defaults, values, isNeededDefault),
     name: key ?? chart.product,
   };
 }

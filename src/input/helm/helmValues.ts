@@ -29,7 +29,7 @@ import {
   textAt,
   valueAt,
 } from './chartValues.ts';
-import { rejectDeletedSections, reportUnsimulatedValues } from './valueCoverage.ts';
+import { reportUnsimulatedValues } from './valueCoverage.ts';
 
 const NODES_MAX = 50;
 
@@ -57,7 +57,8 @@ function countPods(values: ChartValues, problems: Problems): number {
     return 0;
   }
   const name = 'replica.replicaCount';
-  const count = Number(textAt(values, name));
+  // A StatefulSet without a number has one pod.
+  const count = Number(textAt(values, name) || 1);
   if (Number.isInteger(count) && count > 0 && count <= NODES_MAX) return count;
   addError(problems, positionOf(values, name), `${name} is not a valid number of nodes`, {
     found: textAt(values, name),
@@ -90,7 +91,6 @@ function placesOf(
 export function readHelmValues(root: YamlNode, file: string, declared?: DeclaredChart): DeploymentDraft {
   const problems: Problems = [];
   const values = identifyChart(root, file, problems, declared);
-  rejectDeletedSections(values, problems);
   const count = countPods(values, problems);
   throwIfErrors(problems);
   noteUnsimulatedValues(values, file, problems);

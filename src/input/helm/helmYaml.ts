@@ -32,14 +32,20 @@ export function merge(earlier: YamlNode | undefined, later: YamlNode): YamlNode 
   return { ...earlier, entries };
 }
 
-/** Like `merge`, but null deletes a default. */
-export function withDefaults(defaults: YamlNode, given: YamlNode): YamlNode {
+/** Like `merge`, but null deletes a default, unless it `stays`. */
+export function withDefaults(
+  defaults: YamlNode,
+  given: YamlNode,
+  stays?: (key: string, byDefault: YamlNode) => boolean,
+): YamlNode {
   if (defaults.kind !== 'mapping' || given.kind !== 'mapping') return given;
   const entries = new Map(given.entries);
   for (const [key, entry] of defaults.entries) {
     const own = entries.get(key);
-    if (own !== undefined && isNull(own.value)) entries.delete(key);
-    else entries.set(key, own ? { ...own, value: withDefaults(entry.value, own.value) } : entry);
+    const isLost = own && (isNull(own.value) || own.value.kind !== entry.value.kind);
+    if (own === undefined || (isLost && stays?.(key, entry.value))) entries.set(key, entry);
+    else if (isNull(own.value)) entries.delete(key);
+    else entries.set(key, { ...own, value: withDefaults(entry.value, own.value, stays) });
   }
   return { ...given, entries };
 }

@@ -13,7 +13,7 @@ import {
 import { listFolder, pathKind, readText, requireText } from '../../util/parsing/readFiles.ts';
 import { child, readGoYaml, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { formatList } from '../../util/text/format.ts';
-import { enablesSentinel, isHelmValues } from './chartDetection.ts';
+import { enablesSentinel, isBesideOtherChart, isHelmValues } from './chartDetection.ts';
 import { merge, typed } from './helmYaml.ts';
 
 const isEmpty = (node: YamlNode) => node.kind === 'scalar' && node.value === null;
@@ -58,7 +58,11 @@ export function areHelmValues(files: readonly string[]): boolean {
 function chartValuesBeside(files: readonly string[]): string[] {
   const [chart, values] = [join(dirname(files[0]!), 'Chart.yaml'), join(dirname(files[0]!), 'values.yaml')];
   const isGiven = files.some((file) => resolve(file) === resolve(values));
-  return !isGiven && [chart, values].every((file) => pathKind(file) === 'file') ? [values] : [];
+  return !isGiven &&
+    !isBesideOtherChart(files[0]!) &&
+    [chart, values].every((file) => pathKind(file) === 'file')
+    ? [values]
+    : [];
 }
 
 /** @throws InputError if a file is missing or holds no values. */

@@ -242,10 +242,10 @@ test('check names the values that it does not simulate', async () => {
   expect(out.match(/generic client/g)).toHaveLength(1);
 });
 
-test('null deletes a default, and a deleted section is refused', () => {
+test('null deletes a default, unless the chart needs it', () => {
   const { redis } = load('sentinel: { enabled: yes }\ncommonConfiguration:\nauth: { enabled: ~ }');
   expect(redis[0].config).toMatchObject({ appendonly: false, requirepass: '' });
-  expect(() => load('sentinel: { enabled: true }\nauth:\n')).toThrow('deletes all defaults of auth');
+  expect(load('sentinel: { enabled: true }\nauth:\n').redis[0].config.requirepass).not.toBe('');
 });
 
 test("a parent chart's values.yaml lies below the given file", () => {
@@ -273,4 +273,13 @@ test('the defaults are all checked, but not a memory limit below maxmemory', () 
   expect(
     items('replica: { configuration: maxmemory 1gb, resources: { limits: { memory: 64Mi } } }'),
   ).toContain('limits');
+});
+
+test('the chart of an application does not claim the values of Redis beside it', () => {
+  const folder = writeFiles({
+    'Chart.yaml': 'name: shop',
+    'values.yaml': 'replica: { replicaCount: 2 }',
+    'redis-values.yaml': 'sentinel: { enabled: true }',
+  });
+  expect(loadDeployment(folder).redis).toHaveLength(3);
 });
