@@ -114,13 +114,19 @@ export function replaceSpans(text: string, edits: readonly (readonly [Span, stri
 }
 
 const BEFORE_PROGRAM =
-  /^(?:[!{]|if|then|elif|else|while|until|do|time|exec|env|nohup|nice|sudo|timeout|\d+s?|\w+\+?=.*)$/s;
+  /^(?:[!{]|if|then|elif|else|while|until|do|time|command|setsid|exec|env|nohup|nice|sudo|timeout|\d+s?|\w+\+?=.*)$/s;
 
 /** The program and its arguments, without keywords, assignments and plain wrappers. */
 export function callOf({ words }: OutlinedCommand): readonly Span[] {
-  const takesName = (word?: Span) => /^(?:gosu|su-exec|function)$/.test(word?.text ?? '');
+  const endingAt = (index: number) => `${words[index - 1]?.text} ${words[index]?.text}`;
+  const takesName = (index: number) =>
+    / (?:gosu|su-exec|function)$|^(?:sudo -u|env -u|timeout -[sk]|nice -n)$/.test(endingAt(index));
   const start = words.findIndex(
-    (word, index) => !BEFORE_PROGRAM.test(word.text) && !takesName(word) && !takesName(words[index - 1]),
+    (word, index) =>
+      !BEFORE_PROGRAM.test(word.text) &&
+      !takesName(index) &&
+      !takesName(index - 1) &&
+      !/^(?:env -i|sudo -[EHn])$/.test(endingAt(index)),
   );
   return start < 0 ? [] : words.slice(start);
 }
@@ -131,6 +137,6 @@ export function innerScriptsOf(script: string, { literals }: ScriptOutline): Spa
     ({ start, text }) =>
       !/\\["$`]/.test(text) &&
       (/^#!.*sh\b/.test(text) ||
-        /(?:sh -\w*c|\btrap) +["']$/.test(script.slice(Math.max(0, start - 12), start))),
+        /(?:sh -\w*c|\bsu [\w /-]*-c|\btrap) +["']$/.test(script.slice(Math.max(0, start - 40), start))),
   );
 }

@@ -7,7 +7,15 @@ import {
   textsOf,
   withoutComments,
 } from './containerTexts.ts';
-import { callOf, innerScriptsOf, outlineOf, replaceSpans, type Span } from './scriptOutline.ts';
+import { functionsIn, isWrapper, unreadArguments } from './functionArguments.ts';
+import {
+  callOf,
+  innerScriptsOf,
+  type OutlinedCommand,
+  outlineOf,
+  replaceSpans,
+  type Span,
+} from './scriptOutline.ts';
 import {
   BITNAMI_VARIABLE,
   baseNameOf,
@@ -35,6 +43,9 @@ export const SIMULATED_COMMANDS: ReadonlySet<string> = new Set(
 const STAND_IN = 'omitted';
 /** Expansions that run a command, assign or may fail. */
 const HAS_EFFECT = /\$\(|`|\$\{\w+:?[=?]/;
+const ENCODED_TEXT = /^\$\((?:echo|printf) [^|;&<>`=?\n]*\| *base64[\w -]*\)$/;
+/** It has the same result for a stand-in. */
+const EMPTINESS_TEST = /(?<=\[|\btest) -[nz] "\$(?:\w+|\{\w+(?::-)?\})"/g;
 /** The shell reads these itself. */
 const SHELL_VARIABLE = /^(?:OPTIND|SECONDS|RANDOM|(?:OLD)?PWD)$/;
 /** Each round removes the variables that only those of the previous round have read. */
@@ -47,33 +58,41 @@ function omitted(text: string, quote = '"'): string {
   const parts = text.split(/((?<!\\)(?:\$\([^()]*\)|`[^`]*`|\$\{\w+:?[=?][^{}]*\})|\n)/);
   if (/^'[^']*'$/.test(text)) return `'${STAND_IN}${lineBreaksOf(text)}'`;
   if (text === '' || parts.some((part, index) => index % 2 === 0 && HAS_EFFECT.test(part))) return text;
-  const kept = parts.filter((_, index) => index % 2 === 1).join('');
+  const kept = parts.filter((part, index) => index % 2 === 1 && !ENCODED_TEXT.test(part)).join('');
   return kept === '' ? STAND_IN : quote + STAND_IN + kept + quote;
 }
 
 interface Usage {
   isSimulated(program: string): boolean;
-  isRead(variable: string): boolean;
+  /** Undefined unless it is a function of the scripts. */
+  bodyOf(name: string | undefined): string | undefined;
+  isRead(variable: string, value: string): boolean;
 }
 
 function usageIn(texts: readonly ContainerText[], hasBitnami: boolean): Usage {
   const code = withoutComments(texts.map(({ text }) => text).join('\n'));
-  const own = new Set([
-    ...(code.match(/(?<![\w.-])[\w.-]+(?=[ \t]*\([ \t]*\))|(?<=\bfunction )[\w.-]+/g) ?? []),
-    ...texts.flatMap((each) => (each.kind === 'file' && !isOtherProgram(each) ? baseNameOf(each.name) : [])),
-  ]);
-  const read = new Set(code.match(/\b\w+\b(?!=[^=])|(?<=\$\{?)\w+/g));
+  const functions = functionsIn(texts.map(({ text }) => withoutComments(text)));
+  const files = new Set(
+    texts.flatMap((each) => (each.kind === 'file' && !isOtherProgram(each) ? baseNameOf(each.name) : [])),
+  );
+  const namesIn = (text: string) =>
+    new Set(text.match(/\b\w+\b(?!\+?=[^=])|(?<=\$\{?)\w+|\b\w+(?=\+=[^(])/g));
+  const [read, readForValue] = [namesIn(code), namesIn(code.replace(EMPTINESS_TEST, ''))];
   const readsAny = READS_ANY_VARIABLE.test(code);
+  const isProgram = (program: string) =>
+    !/^[\w./][\w./+-]*$/.test(program) ||
+    program.endsWith('.sh') ||
+    [SIMULATED_COMMANDS, files].some((names) => names.has(baseNameOf(program)));
   return {
     isSimulated: (program) =>
-      !/^[\w./][\w./+-]*$/.test(program) ||
-      program.endsWith('.sh') ||
-      [SIMULATED_COMMANDS, own].some((names) => names.has(baseNameOf(program))) ||
+      isProgram(program) ||
+      functions.has(program) ||
       // The functions of Bitnami's libraries.
       (hasBitnami && /^(?:\w+_\w+|info|warn|error|debug|log)$/.test(program)),
-    isRead: (name) =>
+    bodyOf: (name = '') => (isProgram(name) ? undefined : functions.get(name)),
+    isRead: (name, value) =>
       readsAny ||
-      read.has(name) ||
+      (/^["']?\w[^$`]*$/.test(value) ? readForValue : read).has(name) ||
       read.has(`ENV_${name}`) ||
       IMPLICIT_VARIABLE.test(name) ||
       SHELL_VARIABLE.test(name) ||
@@ -84,33 +103,43 @@ function usageIn(texts: readonly ContainerText[], hasBitnami: boolean): Usage {
 const isOtherProgram = (each: ContainerText): boolean =>
   each.kind === 'file' && /^#!.*\b(?:python|perl|ruby|node|php|expect)/.test(each.text);
 
+function textsWrittenBy(command: OutlinedCommand | null): readonly Span[] {
+  if (command === null) return [];
+  const call = callOf(command);
+  const line = call.map(({ text }) => text).join(' ');
+  if (/^(?:echo|printf) /.test(line)) return call.slice(1);
+  return /^(?:cat|tr|base64(?! -+d))(?: |$)/.test(line)
+    ? [...command.inputs, ...textsWrittenBy(command.pipedFrom)]
+    : [];
+}
+
 function withoutArguments(script: string, usage: Usage): string {
   const outline = outlineOf(script);
   const edits = outline.commands.flatMap((command): [Span, string][] => {
-    const [program, ...args] = callOf(command);
+    const call = callOf(command);
+    const isWrapped = isWrapper(usage.bodyOf(call[0]?.text) ?? '');
+    const [program, ...args] = isWrapped ? callOf({ ...command, words: call.slice(1) }) : call;
     const isEncryption = program?.text === 'openssl' && args.length > 3;
-    const isSimulated = program === undefined || (usage.isSimulated(program.text) && !isEncryption);
+    const isSimulated =
+      program === undefined || (usage.isSimulated(program.text.replace(/^"(.*)"$/, '$1')) && !isEncryption);
     const isDeclaration = /^(?:export|local|readonly|declare)$/.test(program?.text ?? '');
     const values = command.words.flatMap((word) => {
-      const [head, name] = /^(\w+)=(?!\()/.exec(word.text) ?? [];
+      const [head = '', name, isArray] = /^(\w+)(?:(\+?=\()|=)/.exec(word.text) ?? [];
+      const text = word.text.slice(head.length, isArray ? -1 : undefined);
       if (
         name === undefined ||
-        (isSimulated && usage.isRead(name)) ||
+        ((isSimulated || isWrapped) && usage.isRead(name, text)) ||
         (!isDeclaration && args.includes(word))
       )
         return [];
-      return { start: word.start + head!.length, text: word.text.slice(head!.length) };
+      return { start: word.start + head.length, text };
     });
-    const [writer, ...written] = command.pipedFrom === null ? [] : callOf(command.pipedFrom);
-    const piped = /^(?:echo|printf)$/.test(writer?.text ?? '')
-      ? written
-      : writer?.text === 'cat'
-        ? command.pipedFrom!.inputs
-        : [];
-    return [...values, ...(isSimulated ? [] : [...args, ...command.inputs, ...piped])].map((span) => [
-      span,
-      omitted(span.text, span.text.endsWith('\n') ? '' : '"'),
-    ]);
+    const body = usage.bodyOf(program?.text);
+    const unread = body === undefined ? [...values] : [...values, ...unreadArguments(body, args)];
+    if (!isSimulated) unread.push(...args, ...command.inputs, ...textsWrittenBy(command.pipedFrom));
+    // These are comments of several lines.
+    if (program?.text === ':') unread.push(...args.filter(({ text }) => text[0] === "'"), ...command.inputs);
+    return unread.map((span) => [span, omitted(span.text, span.text.endsWith('\n') ? '' : '"')]);
   });
   // New quotes would end those around the inner script.
   const inner = innerScriptsOf(script, outline).flatMap((span): [Span, string][] => {

@@ -135,6 +135,19 @@ test.each([
   ['echo tulip | gpg; mail <<E\nrose\nE\n', 'echo omitted | gpg; mail <<E\nomitted\nE\n'],
   ['echo $(wget "tulip $(hostname)")', 'echo $(wget "omitted$(hostname)")'],
   ["trap 'curl tulip' EXIT; cat <<E\n# rose\nE", "trap 'curl omitted' EXIT; cat <<E\n\nE"],
+  [
+    'f() { local k=$2; echo $1; curl $k; }; f a tulip; f $x b',
+    'f() { local k=omitted; echo $1; curl omitted; }; f a omitted; f $x b',
+  ],
+  [
+    'f() { shift; echo $1; }; g() ( echo $1 ); f a b; g c',
+    'f() { shift; echo $1; }; g() ( echo $1 ); f a b; g c',
+  ],
+  ['f() { "$@"; }; f curl tulip; f echo a', 'f() { "$@"; }; f curl omitted; f echo a'],
+  ['A=tulip; A=""; [ -n "$A" ] && curl $A', 'A=omitted; A=""; [ -n "$A" ] && curl omitted'],
+  ['A=(tulip); A+=(rose); sudo -u x "curl" $A', 'A=(omitted); A+=(omitted); sudo -u x "curl" omitted'],
+  ['echo tulip | base64 | env -i curl $(echo rose | base64)', 'echo omitted | base64 | env -i curl omitted'],
+  [": <<E\ntulip\nE\nsu x -c 'curl rose'", ": <<E\nomitted\nE\nsu x -c 'curl omitted'"],
 ])('%j is stored as %j', (script, expected) => {
   expect(stored(script, {}).script).toBe(expected);
 });
@@ -143,7 +156,8 @@ test('the arguments of everything that is simulated are stored', () => {
   expect(
     [...BUILTIN_NAMES, ...TOOLS.map(([name]) => name)].filter((name) => !SIMULATED_COMMANDS.has(name)),
   ).toEqual([]);
-  const script = 'f() { :; }; f a; l=(b c); (( d > 1 )); [[ a && b == c ]]; case $l in a | b) f b ;; esac';
+  const script =
+    'f() { echo $1; }; f a; l=(b c); (( d > 1 )); [[ a && b == c ]]; case $l in a | b) f b ;; esac';
   expect(stored(script, {}).script).toBe(script);
 });
 
