@@ -10,6 +10,7 @@ import type { ExecResult } from '../execResult.ts';
 import { execResult } from '../execResult.ts';
 import type { Builtin, Shell } from './shell.ts';
 import { exportedOf } from './shellState.ts';
+import { withUnknownFile } from './skippedCommands.ts';
 
 function invocationOf({ process, state }: Shell, words: readonly string[]): Invocation {
   return {
@@ -70,7 +71,7 @@ async function runFile(args: readonly string[], shell: Shell, name: string): Pro
 export const runExternal: Builtin = (args, shell, name) => {
   const { process, state } = shell;
   const tool = process.toolOf(name);
-  if (tool === undefined) return runFile(args, shell, name);
+  if (tool === undefined) return runFile(args, shell, name).then((result) => withUnknownFile(shell, result));
   if (!/(?:^|:)(?:\/usr)?\/bin\/?(?::|$)/.test(state.env.get('PATH') ?? ''))
     refuse('a PATH without the system folders');
   let input: string | undefined;

@@ -2,6 +2,7 @@
 
 import { CommandError, Jump, NotSimulated, reasonOf, refuse, ShellError } from '../common/shellErrors.ts';
 import { type Stream, type Streams, writeTo } from '../common/streams.ts';
+import { unknownText } from '../common/unknownText.ts';
 import type { ShellProcess } from '../scriptHost.ts';
 import { statusOfSignal } from '../tools/signals.ts';
 import { isEndlessWriter, PLAIN_USE, useOf } from './commandUse.ts';
@@ -288,7 +289,7 @@ export class ScriptShell implements Shell {
     const { state, process } = this;
     const statuses: number[] = [];
     let input = process.streams[0];
-    let unknownStatus: string | null = null;
+    const unknown: (string | null)[] = [];
     for (const command of pipeline.commands) {
       const output = command === pipeline.commands.at(-1) ? process.streams[1] : { text: '' };
 
@@ -298,10 +299,14 @@ export class ScriptShell implements Shell {
       if (command !== pipeline.commands.at(-1) && isEndlessWriter(command))
         statuses.splice(-1, 1, statusOfSignal('PIPE'));
       input = output;
-      unknownStatus ??= process.unknownStatus;
+      unknown.push(process.unknownStatus);
     }
-    if (state.options.has('pipefail')) process.unknownStatus = unknownStatus;
-    if (this.isBash) state.arrays.set('PIPESTATUS', arrayOf(statuses.map(String)));
+    if (state.options.has('pipefail')) process.unknownStatus = unknown.find(Boolean) ?? null;
+    if (this.isBash)
+      state.arrays.set(
+        'PIPESTATUS',
+        arrayOf(statuses.map((status, at) => (unknown[at] ? unknownText(unknown[at]) : `${status}`))),
+      );
     return state.options.has('pipefail') ? (statuses.findLast(Boolean) ?? 0) : statuses.at(-1)!;
   }
 

@@ -226,15 +226,15 @@ class BashProcess implements ShellProcess {
     const isFile =
       program.includes('/') && (await this.fs.exists(this.fs.resolvePath(call?.folder ?? '/', program)));
     if (skipsCommands && !(this.isMain && this.isReplaced) && (isFile || isInstalled(container, name))) {
-      // A script that reads the output and handles a failure has a value to fall back on.
-      const status = this.use.isCondition && this.streams[1]?.isSubstitution ? 1 : 0;
-      if (status === 0 && onlyPrints(name, args)) return execResult(`${unknownText(name)}\n`);
+      // A script that keeps the output and handles a failure has a value to fall back on.
+      const { isSubstitution, isDiscarded, path } = this.streams[1] ?? {};
+      const status = this.use.isCondition && (isSubstitution || (path && !isDiscarded)) ? 1 : 0;
+      if (status === 0 && onlyPrints(name, args))
+        return execResult(`${unknownText(`the program ${name}`)}\n`);
       await this.host.unsimulated(reason, { program: name, isInstalled: true });
       this.#reported.add(name);
       this.unknownStatus = name;
-      const path = this.streams[1]?.path;
-      const writesWholeFile = path !== undefined && (await this.fs.readFile(path).catch(() => null)) === '';
-      return execResult(writesWholeFile ? unknownText(name) : '', status);
+      return execResult('', status);
     }
     const isLacking =
       TOOLS.some(([name]) => name === program) && this.host.container.placement.version !== null;

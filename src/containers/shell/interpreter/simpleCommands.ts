@@ -181,6 +181,9 @@ export async function runNamed(
       requireKnown(name);
       args.forEach(requireKnown);
     }
+    // The number of positional parameters, and the names of variables, cannot be marked as unknown.
+    if (name === 'set') await reportUnknown(shell.process, args.join());
+    if (name === 'export') for (const arg of args) requireKnown(arg.split('=')[0]!);
     if (READS_INPUT.test(name)) await reportUnknown(shell.process, shell.process.streams[0]?.text ?? '');
     result = await (builtinOf(shell, name) ?? runExternal)(args, shell, name);
   } catch (error) {

@@ -11,6 +11,7 @@ import { replaceUnknown, unknownIn, unknownText } from '../common/unknownText.ts
 import type { ExecResult } from '../execResult.ts';
 import { execResult } from '../execResult.ts';
 import type { ShellProcess } from '../scriptHost.ts';
+import { isBusybox } from '../tools/toolCalls.ts';
 import type { Shell } from './shell.ts';
 import { literalOf, type Pipeline, walk } from './syntax.ts';
 
@@ -33,7 +34,14 @@ const EFFECTS: Readonly<Record<string, RegExp>> = {
 const STATUS_DEPENDS_ON_DATA = /^(?:\[+|test|[ef]?grep|expr|cmp|diff|jq)$/;
 const WRITES_LAST_OPERAND = /^(?:sed|cp|mv|install|tee)$/;
 
+/** Data of the real system. A server starts without a setting that is computed from them. */
+const SYSTEM_DATA = /^the (?:program|file) /;
+
+const asksVersion = (name: string, args: readonly string[]): boolean =>
+  args.join(' ') === (name === 'openssl' ? 'version' : '--version');
+
 export function onlyPrints(name: string, args: readonly string[]): boolean {
+  if (asksVersion(name, args) && /^(?:bash|curl|gosu|openssl|perl|python3|tini)$/.test(name)) return true;
   if (/^(?:set|export|declare|trap|shopt|mount)$/.test(name)) return (args[0] ?? '-p') === '-p';
   if (/^(?:ulimit|sysctl)$/.test(name)) return true;
   return ONLY_PRINTS.has(name) && !EFFECTS[name]?.test(` ${args.join(' ')}`);
@@ -54,9 +62,23 @@ export async function skipCommand(
     const path = fs.resolvePath(state.cwd, args.at(-1) ?? '');
     if (await fs.exists(path)) await fs.appendFile(path, output).catch(() => {});
   }
-  const succeeds = error instanceof UnknownData ? !STATUS_DEPENDS_ON_DATA.test(name) : args.length === 0;
+  const succeeds =
+    error instanceof UnknownData
+      ? !STATUS_DEPENDS_ON_DATA.test(name)
+      : args.length === 0 || (asksVersion(name, args) && !isBusybox(process, name));
   if (hasEffect || !succeeds) process.unknownStatus = what;
   return execResult(output);
+}
+
+/** Marks a file that a skipped program writes whole, unless the script would go on even if the program failed. */
+export async function withUnknownFile({ process, state }: Shell, result: ExecResult): Promise<ExecResult> {
+  const { unknownStatus, streams, use, fs } = process;
+  const path = streams[1]?.path;
+  const mustSucceed = !use.isCondition && (state.inCondition || state.options.has('errexit'));
+  if (unknownStatus === null || path === undefined || !mustSucceed) return result;
+  return (await fs.readFile(path).catch(() => null)) === ''
+    ? { ...result, stdout: unknownText(unknownStatus) }
+    : result;
 }
 
 /** Tells the host if a text that directs the script is not known. */
@@ -83,16 +105,28 @@ export function givesUp(branch: unknown): boolean {
   return isFound;
 }
 
-/** Removes what is not known from a server's arguments and config file, and tells the host that it was needed. */
+/** Removes what is not known from a server's arguments and config file, and tells the host. */
 export async function withKnownConfig({ host, fs }: ShellProcess, call: Invocation): Promise<Invocation> {
   const { files } = host.container;
   const { path, text } = await host.withFiles(() =>
     startedConfigOf({ ...startedServerOf(call, files), files }),
   );
-  if (unknownIn(text) !== null) await fs.writeFile(path!, replaceUnknown(text, '')).catch(() => {});
-  const what = unknownIn(`${call.words} ${call.input} ${text.replace(/^[ \t]*#.*/gm, '')}`);
-  if (what === null) return call;
-  await host.unsimulated(refusalOf(what), { option: what, isNeeded: true });
-  const words = call.words.flatMap((word) => (word === '' ? word : replaceUnknown(word, '') || []));
+  const known = text.replace(/^[ \t]*\S+[ \t]+(\S+)$/gm, (line, value) =>
+    unknownIn(value) === null ? line : '',
+  );
+  if (unknownIn(text) !== null) await fs.writeFile(path!, replaceUnknown(known, '')).catch(() => {});
+  const all = `${call.words.join(' ')} ${call.input} ${text.replace(/^[ \t]*#.*/gm, '')}`;
+  if (unknownIn(all) === null) return call;
+  for (const what of new Set(all.split(/\s/).flatMap((word) => unknownIn(word) ?? [])))
+    await host.unsimulated(refusalOf(what), {
+      option: what,
+      ...(!SYSTEM_DATA.test(what) && { isNeeded: true }),
+    });
+  const isOption = (at: number) => at > 0 && (call.words[at] ?? '--').startsWith('--');
+  const isUnknownValue = (at: number) =>
+    unknownIn(call.words[at] ?? '') !== null && isOption(at - 1) && isOption(at + 1);
+  const words = call.words
+    .filter((_, at) => !isUnknownValue(at) && !isUnknownValue(at + 1))
+    .flatMap((word) => (word === '' ? word : replaceUnknown(word, '') || []));
   return { ...call, words, input: replaceUnknown(call.input, '') };
 }
