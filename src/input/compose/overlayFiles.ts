@@ -5,8 +5,8 @@ import { DEFAULT_NAMES, findDefaultComposeFile, OVERRIDE_NAMES } from './parser/
 
 const INSTRUCTIONS = /^(?:readme.*|makefile|justfile|taskfile.*|package\.json|.*\.sh)$/i;
 
-/** The files that come before `file` in a command in its comments or in instructions near it, or else by default. */
-export function usualBasesOf(file: string): readonly string[] {
+/** The files before and after `file` in the commands in its comments and in instructions near it. */
+function* documentedUsesOf(file: string): Generator<{ before: string[]; after: string[] }> {
   const own = dirname(file);
   const folders = pathKind(join(own, '.git')) === 'missing' ? [own, join(own, '..')] : [own];
   const instructions = folders.flatMap((folder) =>
@@ -20,10 +20,23 @@ export function usualBasesOf(file: string): readonly string[] {
       for (const folder of [...folders, join(own, '../..')]) {
         const files = options.match(/[\w./-]+\.ya?ml/g)!.map((name) => join(folder, name));
         const index = files.findIndex((each) => resolve(each) === resolve(file));
-        if (index >= 0 && files.every((each) => pathKind(each) === 'file')) return files.slice(0, index);
+        if (index >= 0 && files.every((each) => pathKind(each) === 'file'))
+          yield { before: files.slice(0, index), after: files.slice(index + 1) };
       }
   }
-  const base = OVERRIDE_NAMES.includes(basename(file)) ? findDefaultComposeFile(own) : undefined;
+}
+
+/** The files that every documented command puts on top of `file`. */
+export function usualOverlaysOf(file: string): readonly string[] {
+  const [first, ...others] = documentedUsesOf(file);
+  return first?.after.filter((each) => others.every(({ after }) => after.includes(each))) ?? [];
+}
+
+/** The files that come before `file` in the first documented command, or else by default. */
+export function usualBasesOf(file: string): readonly string[] {
+  const [first] = documentedUsesOf(file);
+  if (first !== undefined) return first.before;
+  const base = OVERRIDE_NAMES.includes(basename(file)) ? findDefaultComposeFile(dirname(file)) : undefined;
   return base === undefined ? [] : [base];
 }
 

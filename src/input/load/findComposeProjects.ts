@@ -5,7 +5,7 @@ import { unlessInputError } from '../../util/parsing/diagnostic.ts';
 import { hasErrors } from '../../util/parsing/problems.ts';
 import { child, entriesOf, readYaml, toPlain, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { definesSentinels, monitorsAnyServer } from '../compose/completeness.ts';
-import { isOverlayOf, usualBasesOf } from '../compose/overlayFiles.ts';
+import { isOverlayOf, usualBasesOf, usualOverlaysOf } from '../compose/overlayFiles.ts';
 import { isVersion1Format } from '../compose/parser/composeSchema.ts';
 import { DEFAULT_NAMES, findDefaultComposeFile } from '../compose/parser/findFiles.ts';
 import { findMachineFiles } from '../compose/perMachineProjects.ts';
@@ -110,11 +110,17 @@ function projectsOf(files: readonly ComposeFile[]): readonly FoundDeployment[] {
     const own = read && describe(file.path, [], read);
     const parts = [resolve(file.path), ...namedFiles(file), ...(own?.parts ?? [])];
     const bases = usualBasesOf(file.path);
-    if (bases.some(isDeployment)) return [];
+    if (bases.some((base) => isDeployment(base) && !usualBasesOf(base).includes(file.path))) return [];
     if (bases.length > 0) {
       const [path, overrides] = [bases[0]!, [...bases.slice(1), file.path]];
-      const all = readFiles(path, overrides);
-      if (all !== null) return [describe(path, overrides, all)];
+      // An overlay with Sentinels is found by itself.
+      const later = usualOverlaysOf(file.path).filter(
+        (each) => !files.some((other) => other.path === each && hasSentinels(other)),
+      );
+      for (const tried of later.length > 0 ? [[...overrides, ...later], overrides] : [overrides]) {
+        const all = readFiles(path, tried);
+        if (all !== null) return [describe(path, tried, all)];
+      }
       if (own === null)
         return [
           {

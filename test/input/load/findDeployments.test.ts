@@ -182,3 +182,10 @@ test('each of several deployments gets its command', () => {
     /check \S*a\/compose.yaml[\s\S]*check \S*b\/compose.yaml/,
   );
 });
+
+test('a later overlay counts if every documented command has it', () => {
+  const files = { 'a.yaml': PLAIN, 'b.yaml': WHOLE, 'c.yaml': 'services: { one: { command: --hz 22 } }' };
+  const [short, long] = ['', ' -f c.yaml'].map((more) => `docker compose -f a.yaml -f b.yaml${more} up\n`);
+  expect(found({ ...files, README: long })).toEqual(['a.yaml + b.yaml + c.yaml']);
+  expect(found({ ...files, README: long + short })).toEqual(['a.yaml + b.yaml']);
+});
