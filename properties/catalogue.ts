@@ -2,46 +2,49 @@
 import { convergence, convergenceAlways } from './convergence.ts';
 import { sameDataAtTheSameOffset } from './dataConsistency.ts';
 import { forksStartTheSame, nothingBeforeItsCause, sameSeedSameRun } from './determinism.ts';
-import { loneCandidate, switchFollowed } from './electionLiveness.ts';
-import {
-  noActionInTilt,
-  noFailoverWithoutOdown,
-  odownNeedsQuorum,
-  onePromotionAConfigEpoch,
-} from './failoverSafety.ts';
+import { loneCandidate, majorityElects, switchFollowed } from './electionLiveness.ts';
+import { noActionInTilt, noFailoverWithoutOdown, onePromotionAConfigEpoch } from './failoverSafety.ts';
 import {
   electionWithin,
+  failoverStarts,
+  noEarlyTimeout,
   oneStepATick,
   promotedSoon,
   promotionWithin,
   retryDelay,
   switchWithin,
 } from './failoverTiming.ts';
-import { deadAreDown, odownWithin, sdownWithin } from './failureDetection.ts';
+import { deadAreDown, odownWithin, pingsInTime, sdownWithin } from './failureDetection.ts';
 import { fullDiskTakesNoWrites } from './fullDisk.ts';
 import { fullSyncForAReason } from './fullResyncs.ts';
 import { shutdownWaits } from './gracefulShutdown.ts';
 import { lossesAreClassified, noLostWrite } from './lostWrites.ts';
+import { acknowledgedWithGoodReplicas, fencedInTime, refusedForAReason } from './minReplicas.ts';
 import type { Property } from './property.ts';
+import { asksWhileDown, odownFollowsReports, odownNeedsQuorum, truthfulReplies } from './quorum.ts';
 import { parallelSyncs } from './replicaReconfiguration.ts';
 import { bestReplica } from './replicaSelection.ts';
 import { inStepWithItsMaster } from './replicationOffsets.ts';
 import { restartRemembers } from './sentinelPersistence.ts';
 import { restartKeepsTheData, restartKeepsTheRole } from './serverRestarts.ts';
+import { oneWritableMaster } from './splitBrain.ts';
 import { tiltForAReason, tiltLasts } from './tilt.ts';
 import { electionNeedsMajority, epochsGrow, oneLeaderAnEpoch, oneVoteAnEpoch } from './voting.ts';
-import { acknowledgedWithGoodReplicas, fencedInTime, oneWritableMaster } from './writeAcceptance.ts';
-import { refusedForAReason } from './writeRefusals.ts';
 
 export const catalogue: readonly Property[] = [
   sdownWithin,
+  pingsInTime,
   deadAreDown,
+  asksWhileDown,
+  truthfulReplies,
   odownNeedsQuorum,
+  odownFollowsReports,
   odownWithin,
   noActionInTilt,
   tiltForAReason,
   tiltLasts,
   noFailoverWithoutOdown,
+  failoverStarts,
   retryDelay,
   oneVoteAnEpoch,
   oneLeaderAnEpoch,
@@ -49,6 +52,7 @@ export const catalogue: readonly Property[] = [
   epochsGrow,
   restartRemembers,
   electionWithin,
+  majorityElects,
   loneCandidate,
   oneStepATick,
   bestReplica,
@@ -58,6 +62,7 @@ export const catalogue: readonly Property[] = [
   parallelSyncs,
   switchWithin,
   switchFollowed,
+  noEarlyTimeout,
   acknowledgedWithGoodReplicas,
   fencedInTime,
   refusedForAReason,

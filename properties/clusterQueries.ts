@@ -2,12 +2,12 @@
 import { pathOf } from '../models/network/conditions.ts';
 import type { RedisState } from '../models/redis/index.ts';
 import type { SentinelState } from '../models/sentinel/index.ts';
-import { type Instance, linkOf, masterByName } from '../models/sentinel/state.ts';
-import { parseInstance, parseVote } from '../src/domain/runResult/eventPayloads.ts';
+import { type Instance, masterByName } from '../models/sentinel/state.ts';
+import { parseInstance } from '../src/domain/runResult/eventPayloads.ts';
 import type { SimulationEvent } from '../src/engine/world.ts';
 import type { Process } from '../src/engine/worldState.ts';
-import { nodeAt } from '../src/simulation/run/addressResolution.ts';
 import type { Cluster } from '../src/simulation/run/cluster.ts';
+import { processOf } from '../src/simulation/run/nodeRoles.ts';
 
 /** The Sentinel that emitted an event, with its record of the master that the event refers to. */
 export interface EmittingSentinel {
@@ -126,42 +126,9 @@ export function instancesOf(state: SentinelState, ids: readonly number[]): Insta
   return ids.map((id) => state.instances[id]!);
 }
 
-/** Wall clock of a process at simulation time `nowUs`, in microseconds. */
-export function processWallUs({ world }: Cluster, process: Process, nowUs: number): number {
-  return nowUs + world.state.machines[process.machine]!.clockOffsetUs;
-}
-
-/** True if the Sentinel that emitted this vote voted for itself. */
-export function isOwnVote(cluster: Cluster, vote: SimulationEvent): boolean {
-  return parseVote(vote.message).candidate === sentinelStateOf(cluster, vote)?.myId;
-}
-
-/** Index of the process that an instance's address leads to, as seen from `node`. -1 if there is none. */
-export function processIndexOf(cluster: Cluster, { address }: Instance, node: string): number {
-  const { ip, hostname, port } = address;
-  const name = nodeAt(cluster, { host: ip === '' ? hostname : ip, port }, node);
-  return name === undefined ? -1 : (cluster.processByName.get(name) ?? -1);
-}
-
-/** Maximum round-trip time between two processes, in microseconds. */
-export function roundTripUs({ world }: Cluster, one: number, other: number): number {
-  const { network, processes } = world.state;
-  const [oneMachine, otherMachine] = [processes[one]!.machine, processes[other]!.machine];
-  const paths = [pathOf(network, oneMachine, otherMachine), pathOf(network, otherMachine, oneMachine)];
-  return paths.reduce((sum, path) => sum + path.latencyUs + path.jitterUs, 0);
-}
-
-/**
- * True if the instance's process is running, and the Sentinel is connected and has received a PONG since that
- * process started.
- */
-export function isReachable(
-  cluster: Cluster,
-  { node, state, wallUs }: EmittingSentinel,
-  instance: Instance,
-): boolean {
-  const { processes, nowUs } = cluster.world.state;
-  const other = processes[processIndexOf(cluster, instance, node)];
-  const { disconnected, lastPongUs } = linkOf(state, instance);
-  return other?.status === 'running' && !disconnected && nowUs - (wallUs - lastPongUs) > other.stoppedAtUs;
+/** The longest round-trip time between two nodes. */
+export function roundTripMs(cluster: Cluster, one: string, other: string): number {
+  const [from, to] = [processOf(cluster, one).machine, processOf(cluster, other).machine];
+  const paths = [pathOf(cluster.world.network, from, to), pathOf(cluster.world.network, to, from)];
+  return paths.reduce((sum, path) => sum + path.latencyUs + path.jitterUs, 0) / 1000;
 }

@@ -7,12 +7,11 @@ import type { Deployment } from '../src/domain/deployment/deployment.ts';
 import { reportedNodeAt } from '../src/simulation/run/addressResolution.ts';
 import { rootsByServer } from '../src/simulation/run/nodeRoles.ts';
 import { instancesOf, runningSentinels, runningServers } from './clusterQueries.ts';
-import { masterNameOf } from './deadlines.ts';
+import { defineProperty, type PropertyScope } from './defineProperty.ts';
 import { haveWritableConfigs, isUnattended } from './preconditions.ts';
-import { type CheckContext, type Checker, Findings, NOOP_CHECKER, type Property } from './property.ts';
 
 /** Latency, jitter and loss of every network path, as one comparable string. */
-function networkConditionsText({ cluster }: CheckContext): string {
+function networkConditionsText({ cluster }: PropertyScope): string {
   const { paths } = cluster.world.network;
   return paths.map((path) => `${path.latencyUs} ${path.jitterUs} ${path.lossPerMillion}`).join();
 }
@@ -30,15 +29,15 @@ function monitorsAllMasters({ sentinels: all }: Deployment, sentinel: string, st
 }
 
 /** True if every fault of the timeline has been undone. */
-function isHealed(context: CheckContext, initialConditions: string): boolean {
-  const { cluster } = context;
+function isHealed(scope: PropertyScope, initialConditions: string): boolean {
+  const { cluster } = scope;
   const { deployment } = cluster.scenario;
   const { network, machines, names } = cluster.world.state;
   const nodeCount = deployment.redis.length + deployment.sentinels.length;
   return (
     runningServers(cluster).length + runningSentinels(cluster).length === nodeCount &&
     network.paths.every(({ cuts }) => cuts === 0) &&
-    networkConditionsText(context) === initialConditions &&
+    networkConditionsText(scope) === initialConditions &&
     network.isolation.every((number) => number === 0) &&
     machines.every(({ diskWritable, name }) => diskWritable && names.has(name)) &&
     runningSentinels(cluster).every(
@@ -51,7 +50,7 @@ function isHealed(context: CheckContext, initialConditions: string): boolean {
  * Lists the problems in the final state: broken replication links, groups without exactly one master, and
  * Sentinels with a wrong view.
  */
-function findFinalProblems({ cluster }: CheckContext): string[] {
+function findFinalProblems({ cluster }: PropertyScope): string[] {
   const groups = rootsByServer(cluster);
   const problems: string[] = [];
   const masters = new Map<string, string[]>();
@@ -90,7 +89,7 @@ const MAX_WRITE_GAP_US = 10_000_000;
  * True if a master requires more replicas than its group has, or has a `min-replicas-max-lag` so low that it
  * flaps between accepting and refusing writes.
  */
-function refusesWritesPermanently({ cluster }: CheckContext): boolean {
+function refusesWritesPermanently({ cluster }: PropertyScope): boolean {
   const groups = rootsByServer(cluster);
   return runningServers(cluster).some(({ process, state }) => {
     const group = groups.get(process.name);
@@ -103,10 +102,10 @@ function refusesWritesPermanently({ cluster }: CheckContext): boolean {
 /**
  * Describes each client that uses Sentinel discovery and a timeout but has had no recent write acknowledged.
  */
-function describeStalledClients(context: CheckContext): string[] {
-  const { cluster } = context;
+function describeStalledClients(scope: PropertyScope): string[] {
+  const { cluster } = scope;
   const { state: world } = cluster.world;
-  if (refusesWritesPermanently(context)) return [];
+  if (refusesWritesPermanently(scope)) return [];
   return cluster.scenario.clients.flatMap(({ name, discover, timeoutUs, writeUs }) => {
     const process = cluster.processByName.get(name);
     if (process === undefined || discover === null || timeoutUs === null || writeUs === null) return [];
@@ -122,7 +121,7 @@ function describeStalledClients(context: CheckContext): string[] {
  * True if Sentinels report different masters for the same configuration epoch. This does not resolve itself,
  * because a Sentinel adopts another's master only from a greater epoch (S-HELLO-10).
  */
-function hasSplitEpoch({ cluster }: CheckContext): boolean {
+function hasSplitEpoch({ cluster }: PropertyScope): boolean {
   const ipByEpoch = new Map<string, string>();
   return runningSentinels(cluster).some(({ state }) =>
     instancesOf(state, state.masterIds).some(({ name, configEpoch, address }) => {
@@ -139,39 +138,32 @@ function hasSplitEpoch({ cluster }: CheckContext): boolean {
  * that report different masters for one configuration epoch, provided there were several elections:
  * overlapping failovers can cause that.
  */
-function convergenceChecker(context: CheckContext, allowSplit: boolean): Checker {
-  const initialConditions = networkConditionsText(context);
+function checkConvergence(scope: PropertyScope, allowSplit: boolean): void {
+  const initialConditions = networkConditionsText(scope);
   const elections = new Map<string, number>();
-  return {
-    announced(simEvent) {
-      const name = masterNameOf(simEvent);
-      elections.set(name, (elections.get(name) ?? 0) + 1);
-    },
-    end() {
-      const findings = new Findings();
-      if (!isHealed(context, initialConditions)) return findings.verdict();
-      findings.witness();
-      const problems = [...findFinalProblems(context), ...describeStalledClients(context)];
-      const mayBeSplit = allowSplit && Math.max(0, ...elections.values()) > 1;
-      if (problems.length > 0 && !(mayBeSplit && hasSplitEpoch(context)))
-        findings.violate(problems.join('; '));
-      return findings.verdict();
-    },
-  };
+  scope.on('+elected-leader', ({ master: name }) => {
+    elections.set(name, (elections.get(name) ?? 0) + 1);
+  });
+  scope.atEnd(() => {
+    if (!isHealed(scope, initialConditions)) return;
+    scope.markExercised();
+    const problems = [...findFinalProblems(scope), ...describeStalledClients(scope)];
+    const mayBeSplit = allowSplit && Math.max(0, ...elections.values()) > 1;
+    if (problems.length > 0 && !(mayBeSplit && hasSplitEpoch(scope))) scope.fail(problems.join('; '));
+  });
 }
 
 const SHARED_FIELDS = {
-  arena: 'healed',
+  precondition: 'healed',
   parameters: ['down-after-milliseconds', 'failover-timeout', 'min-replicas-to-write'],
   formula: '90 s + 2 × down-after-milliseconds + 10 × failover-timeout after the last action',
-  witness: 'the run had faults, and all were repaired',
-  hears: ['+elected-leader'],
+  exercisedWhen: 'the run had faults, and all were repaired',
 } as const;
 
 const WRITES_FLOW_ASSUMPTION =
   'a client that uses Sentinel discovery and a timeout must have a write acknowledged in the last 10 s, unless min-replicas-to-write exceeds the number of replicas or min-replicas-max-lag is at most 1 (R-MINREP-10)';
 
-export const convergence: Property = {
+export const convergence = defineProperty({
   ...SHARED_FIELDS,
   name: 'convergence',
   statement:
@@ -182,15 +174,14 @@ export const convergence: Property = {
     'two masters with one configuration epoch are tolerated after overlapping failovers (S-HELLO-10, S-SWITCH-2, S-ELECT-7)',
   ],
   rules: ['S-HELLO-10', 'S-ROLE-5', 'S-ROLE-6', 'S-SWITCH-2', 'S-ELECT-7'],
-  holds: true,
-  begin(context) {
-    const { scenario } = context.cluster;
+  check(scope) {
+    const { scenario } = scope.cluster;
     const isApplicable = isUnattended(scenario) && haveWritableConfigs(scenario.deployment.redis);
-    return isApplicable ? convergenceChecker(context, true) : NOOP_CHECKER;
+    if (isApplicable) checkConvergence(scope, true);
   },
-};
+});
 
-export const convergenceAlways: Property = {
+export const convergenceAlways = defineProperty({
   ...SHARED_FIELDS,
   name: 'convergence-always',
   statement: 'The cluster converges even after operator commands, full disks or overlapping failovers.',
@@ -198,5 +189,5 @@ export const convergenceAlways: Property = {
   rules: ['S-FORCE-4', 'S-SWITCH-8', 'S-HELLO-10'],
   holds: false,
   counterexample: 'convergence-always',
-  begin: (context) => convergenceChecker(context, false),
-};
+  check: (scope) => checkConvergence(scope, false),
+});

@@ -4,7 +4,7 @@ import type { RedisState } from '../models/redis/index.ts';
 import { type Keyspace, keyspaceSize } from '../models/redis/keyspace.ts';
 import type { Value } from '../models/values.ts';
 import { forEachServer } from './clusterQueries.ts';
-import { type CheckContext, Findings, type Property } from './property.ts';
+import { defineProperty, type PropertyScope } from './defineProperty.ts';
 
 /**
  * Key counts are compared every two simulated seconds (one probe per second). Comparing all data is
@@ -42,56 +42,47 @@ function dataDifference(one: Keyspace, other: Keyspace): string | null {
   return null;
 }
 
-function compareServers({ cluster }: CheckContext, diff: KeyspaceDiff, findings: Findings): void {
+function compareServers(scope: PropertyScope, diff: KeyspaceDiff): void {
   const states: RedisState[] = [];
   const names: string[] = [];
-  forEachServer(cluster, (state, { name }) => {
+  forEachServer(scope.cluster, (state, { name }) => {
     if (state.load !== null) return;
     const matchIndex = states.findIndex(
       ({ offset, replId }) => offset === state.offset && replId === state.replId,
     );
     if (matchIndex >= 0) {
-      findings.witness();
+      scope.markExercised();
       const mismatch = diff(states[matchIndex]!.keyspace, state.keyspace);
       const position = `${state.replId} ${state.offset}`;
       if (mismatch !== null)
-        findings.violate(`${names[matchIndex]} and ${name} are both at ${position}, but ${mismatch}`);
+        scope.fail(`${names[matchIndex]} and ${name} are both at ${position}, but ${mismatch}`);
     }
     states.push(state);
     names.push(name);
   });
 }
 
-export const sameDataAtTheSameOffset: Property = {
+export const sameDataAtTheSameOffset = defineProperty({
   name: 'same-data-at-the-same-offset',
   statement: 'Two servers with the same replication ID and offset have the same data.',
-  arena: 'always',
   assumptions: [
     'key counts are compared every 2 s, and all data at one random time and at the end',
     'replicas are read-only and keys do not expire',
   ],
-  parameters: [],
-  witness: 'two servers had the same replication ID and offset',
+  exercisedWhen: 'two servers had the same replication ID and offset',
   rules: ['R-OFF-5', 'R-PROMOTE-1', 'R-PSYNC-1', 'R-FULL-4'],
-  holds: true,
-  hears: [],
-  begin: (context) => {
-    const findings = new Findings();
-    const { seed, zeroUs, lookAt, cluster } = context;
+  check(scope) {
+    const { seed, zeroUs, lookAt, cluster } = scope;
     const random = createStream(seed, 'properties/same-data');
     lookAt(zeroUs + drawBelow(random, cluster.scenario.durationUs), () =>
-      compareServers(context, dataDifference, findings),
+      compareServers(scope, dataDifference),
     );
     let probes = 0;
-    return {
-      announced() {},
-      probed() {
-        if (probes++ % PROBES_PER_SIZE_CHECK === 0) compareServers(context, sizeDifference, findings);
-      },
-      end() {
-        compareServers(context, dataDifference, findings);
-        return findings.verdict();
-      },
-    };
+    scope.everySecond(() => {
+      if (probes++ % PROBES_PER_SIZE_CHECK === 0) compareServers(scope, sizeDifference);
+    });
+    scope.atEnd(() => {
+      compareServers(scope, dataDifference);
+    });
   },
-};
+});

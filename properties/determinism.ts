@@ -7,7 +7,7 @@ import type { Action, Target } from '../src/domain/scenario/scenario.ts';
 import type { SimulationEvent, World } from '../src/engine/world.ts';
 import { Simulation } from '../src/simulation/run/simulation.ts';
 import { clusterFingerprint } from './clusterFingerprint.ts';
-import { type CheckContext, type Checker, Findings, NOOP_CHECKER, type Property } from './property.ts';
+import { defineProperty, type PropertyScope } from './defineProperty.ts';
 
 /** A second simulation or a fork of the world is expensive, so only one run in this many is checked. */
 const SAMPLE_ONE_IN = 128;
@@ -24,7 +24,7 @@ function formatEvent({ atUs, node, event, message }: SimulationEvent): string {
 /** Returns an array that collects every event the world emits from now on. */
 function recordEvents(world: World): SimulationEvent[] {
   const events: SimulationEvent[] = [];
-  world.bus.on('announce', (simEvent) => events.push(simEvent));
+  world.bus.on('announce', (raw) => events.push(raw));
   return events;
 }
 
@@ -32,8 +32,8 @@ function recordEvents(world: World): SimulationEvent[] {
 function firstDifference(one: readonly SimulationEvent[], other: readonly SimulationEvent[]): string | null {
   const length = Math.max(one.length, other.length);
   for (let index = 0; index < length; index++) {
-    const [first, second] = [one[index], other[index]].map((simEvent) =>
-      simEvent === undefined ? 'no event' : formatEvent(simEvent),
+    const [first, second] = [one[index], other[index]].map((raw) =>
+      raw === undefined ? 'no event' : formatEvent(raw),
     );
     if (first !== second) return `${first}, versus ${second}`;
   }
@@ -44,40 +44,32 @@ function areEqual(one: readonly number[], other: readonly number[]): boolean {
   return one.length === other.length && one.every((value, index) => value === other[index]);
 }
 
-function replayChecker({ prepared, seed, cluster }: CheckContext): Checker {
-  if (!isSampled(createStream(seed, 'properties/replay'))) return NOOP_CHECKER;
+function checkReplay(scope: PropertyScope): void {
+  const { prepared, seed, cluster } = scope;
+  if (!isSampled(createStream(seed, 'properties/replay'))) return;
   const events = recordEvents(cluster.world);
-  return {
-    announced() {},
-    end() {
-      const replay = new Simulation(prepared, seed);
-      const replayedEvents = recordEvents(replay.cluster.world);
-      replay.runTo();
-      const difference = firstDifference(events, replayedEvents);
-      if (difference !== null)
-        return { violation: `the run and its repetition differ: ${difference}`, witnessed: true };
-      const same = areEqual(clusterFingerprint(cluster), clusterFingerprint(replay.cluster));
-      return {
-        violation: same ? null : 'the run and its repetition have the same events but different final states',
-        witnessed: true,
-      };
-    },
-  };
+  scope.atEnd(() => {
+    const replay = new Simulation(prepared, seed);
+    const replayedEvents = recordEvents(replay.cluster.world);
+    replay.runTo();
+    const difference = firstDifference(events, replayedEvents);
+    scope.assert(difference === null, `the run and its repetition differ: ${difference}`);
+    scope.assert(
+      areEqual(clusterFingerprint(cluster), clusterFingerprint(replay.cluster)),
+      'the run and its repetition have the same events but different final states',
+    );
+  });
 }
 
-export const sameSeedSameRun: Property = {
+export const sameSeedSameRun = defineProperty({
   name: 'same-seed-same-run',
   statement:
     'The same deployment, scenario and seed give the same events and final state, with or without checkers.',
-  arena: 'always',
   assumptions: [`one run in ${SAMPLE_ONE_IN}, chosen by its seed, is simulated twice`],
-  parameters: [],
-  witness: 'the run was simulated twice',
+  exercisedWhen: 'the run was simulated twice',
   rules: [],
-  holds: true,
-  hears: [],
-  begin: replayChecker,
-};
+  check: checkReplay,
+});
 
 /** Actions that are valid on any node at any time. */
 const UNIVERSAL_ACTIONS: readonly ((target: Target) => Action)[] = [
@@ -86,49 +78,41 @@ const UNIVERSAL_ACTIONS: readonly ((target: Target) => Action)[] = [
   (target) => ({ do: 'isolate', target, forUs: null }),
 ];
 
-function causalityChecker({ prepared, seed, cluster, zeroUs }: CheckContext): Checker {
+function checkCausality(scope: PropertyScope): void {
+  const { prepared, seed, cluster, zeroUs } = scope;
   const random = createStream(seed, 'properties/cause');
-  if (!isSampled(random)) return NOOP_CHECKER;
+  if (!isSampled(random)) return;
   const events = recordEvents(cluster.world);
-  return {
-    announced() {},
-    end() {
-      const { scenario } = prepared;
-      const { redis, sentinels } = scenario.deployment;
-      const nodes = [...redis, ...sentinels];
-      const atUs = drawBelow(random, scenario.durationUs);
-      const verb = UNIVERSAL_ACTIONS[drawBelow(random, UNIVERSAL_ACTIONS.length)]!([
-        nodes[drawBelow(random, nodes.length)]!.name,
-      ]);
-      const timeline = [...scenario.timeline, { atUs, verb }].sort((a, b) => a.atUs - b.atUs);
-      const replay = new Simulation({ ...prepared, scenario: { ...scenario, timeline } }, seed);
-      const replayedEvents = recordEvents(replay.cluster.world);
-      replay.runTo(atUs);
-      const isEarlier = (simEvent: SimulationEvent) => simEvent.atUs < zeroUs + atUs;
-      const earlier = events.filter(isEarlier);
-      const difference = firstDifference(earlier, replayedEvents.filter(isEarlier));
-      return {
-        violation: difference && `the runs without and with the extra action differ: ${difference}`,
-        witnessed: earlier.length > 0,
-      };
-    },
-  };
+  scope.atEnd(() => {
+    const { scenario } = prepared;
+    const { redis, sentinels } = scenario.deployment;
+    const nodes = [...redis, ...sentinels];
+    const atUs = drawBelow(random, scenario.durationUs);
+    const verb = UNIVERSAL_ACTIONS[drawBelow(random, UNIVERSAL_ACTIONS.length)]!([
+      nodes[drawBelow(random, nodes.length)]!.name,
+    ]);
+    const timeline = [...scenario.timeline, { atUs, verb }].sort((a, b) => a.atUs - b.atUs);
+    const replay = new Simulation({ ...prepared, scenario: { ...scenario, timeline } }, seed);
+    const replayedEvents = recordEvents(replay.cluster.world);
+    replay.runTo(atUs);
+    const isEarlier = (raw: SimulationEvent) => raw.atUs < zeroUs + atUs;
+    const earlier = events.filter(isEarlier);
+    const difference = firstDifference(earlier, replayedEvents.filter(isEarlier));
+    if (earlier.length > 0) scope.markExercised();
+    if (difference !== null) scope.fail(`the runs without and with the extra action differ: ${difference}`);
+  });
 }
 
-export const nothingBeforeItsCause: Property = {
+export const nothingBeforeItsCause = defineProperty({
   name: 'nothing-before-its-cause',
   statement: 'Adding a timeline action changes no earlier event.',
-  arena: 'always',
   assumptions: [
     `one run in ${SAMPLE_ONE_IN}, chosen by its seed, is repeated with an extra command, crash or network partition`,
   ],
-  parameters: [],
-  witness: 'an event occurred before the extra action',
+  exercisedWhen: 'an event occurred before the extra action',
   rules: [],
-  holds: true,
-  hears: [],
-  begin: causalityChecker,
-};
+  check: checkCausality,
+});
 
 const FORK_DURATION_US = 5_000_000;
 
@@ -143,7 +127,7 @@ class ForkComparison {
   #runFingerprint: readonly number[] | null = null;
   #untilUs: number;
 
-  constructor({ cluster, lookAt }: CheckContext) {
+  constructor({ cluster, lookAt }: PropertyScope) {
     const { world } = cluster;
     const untilUs = world.nowUs + FORK_DURATION_US;
     const fork = world.fork();
@@ -160,48 +144,39 @@ class ForkComparison {
     });
   }
 
-  evaluate(findings: Findings): void {
+  evaluate(scope: PropertyScope): void {
     const isComparable = ({ atUs }: SimulationEvent) => atUs < this.#untilUs;
     const expected = this.#forkEvents.filter(isComparable);
-    if (expected.length > 0 || this.#runFingerprint !== null) findings.witness();
+    if (expected.length > 0 || this.#runFingerprint !== null) scope.markExercised();
     const difference = firstDifference(expected, this.#runEvents.filter(isComparable));
-    if (difference !== null) findings.violate(`the fork and the run differ: ${difference}`);
+    if (difference !== null) scope.fail(`the fork and the run differ: ${difference}`);
     if (this.#runFingerprint !== null && !areEqual(this.#runFingerprint, this.#forkFingerprint)) {
-      findings.violate('the fork and the run have the same events but different final states');
+      scope.fail('the fork and the run have the same events but different final states');
     }
   }
 }
 
-function forkChecker(context: CheckContext): Checker {
-  const { cluster, zeroUs, seed, lookAt } = context;
+function checkFork(scope: PropertyScope): void {
+  const { cluster, zeroUs, seed, lookAt } = scope;
   const { scenario } = cluster;
   const random = createStream(seed, 'properties/fork');
   const startedUs = Math.max(0, ...scenario.clients.map(({ fromUs }) => fromUs));
   const spanUs = scenario.durationUs - startedUs - FORK_DURATION_US;
-  if (!isSampled(random) || spanUs <= 0) return NOOP_CHECKER;
-  const findings = new Findings();
+  if (!isSampled(random) || spanUs <= 0) return;
   let comparison: ForkComparison | null = null;
   lookAt(zeroUs + startedUs + 1 + drawBelow(random, spanUs), () => {
-    comparison = new ForkComparison(context);
+    comparison = new ForkComparison(scope);
   });
-  return {
-    announced() {},
-    end() {
-      comparison?.evaluate(findings);
-      return findings.verdict();
-    },
-  };
+  scope.atEnd(() => {
+    comparison?.evaluate(scope);
+  });
 }
 
-export const forksStartTheSame: Property = {
+export const forksStartTheSame = defineProperty({
   name: 'forks-start-the-same',
   statement: 'A fork of a run has the same events and state as the original until the next timeline action.',
-  arena: 'always',
   assumptions: [`one run in ${SAMPLE_ONE_IN}, chosen by its seed, is forked at a random time for up to 5 s`],
-  parameters: [],
-  witness: 'the fork logged an event or ran to its end',
+  exercisedWhen: 'the fork logged an event or ran to its end',
   rules: [],
-  holds: true,
-  hears: [],
-  begin: forkChecker,
-};
+  check: checkFork,
+});

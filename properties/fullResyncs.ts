@@ -3,7 +3,7 @@ import type { RedisDisk } from '../models/redis/spec.ts';
 import type { RedisState } from '../models/redis/state.ts';
 import type { SimulationEvent } from '../src/engine/world.ts';
 import { runningServers } from './clusterQueries.ts';
-import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
+import { defineProperty, type PropertyScope } from './defineProperty.ts';
 
 /**
  * The replication id that a master inherited at its promotion or restart, and the last offset under that id.
@@ -47,10 +47,10 @@ function fullResyncReason(
   return replica.offset < master.offset - backlogBytes ? 'not in the backlog' : null;
 }
 
-function fullSyncChecker({ cluster }: CheckContext): Checker {
+function checkFullSync(scope: PropertyScope): void {
+  const { cluster } = scope;
   const { processes } = cluster.world.state;
   const { redis } = cluster.scenario.deployment;
-  const findings = new Findings();
   const records: (ReplicationRecord | undefined)[] = [];
   for (const { process, state } of runningServers(cluster)) {
     const isMaster = state.config.replicaof === null;
@@ -66,15 +66,16 @@ function fullSyncChecker({ cluster }: CheckContext): Checker {
     // SYNC always requests a full resync (R-RSM-5).
     if (!records[process]?.hasPosition || syncSent || master === null || !masterRecord?.isMaster) return;
     if (master.load !== null || master.backlog === null) return;
-    findings.witness();
+    scope.markExercised();
     if (fullResyncReason(replica, master, masterRecord.former) !== null) return;
-    findings.violate(
+    scope.fail(
       `${node} started a full resync at ${replica.replId} ${replica.offset}, although ${processes[masterIndex]!.name} could serve a partial resync`,
     );
   };
-  return {
-    announced(simEvent) {
-      const { event, process, message } = simEvent;
+  scope.on(
+    ['ready', 'role-changed', 'partial-resync', 'full-resync-done', 'full-resync-started'],
+    (_, raw) => {
+      const { event, process, message } = raw;
       if (process >= redis.length) return;
       const { disk, state } = processes[process]!;
       if (event === 'ready') {
@@ -84,7 +85,7 @@ function fullSyncChecker({ cluster }: CheckContext): Checker {
       }
       const record = records[process];
       if (record === undefined) return;
-      if (event === 'full-resync-started') checkFullResync(simEvent);
+      if (event === 'full-resync-started') checkFullResync(raw);
       else if (event !== 'role-changed') {
         record.hasPosition = true;
         record.former = null;
@@ -98,22 +99,20 @@ function fullSyncChecker({ cluster }: CheckContext): Checker {
         record.isMaster = false;
       }
     },
-    end: () => findings.verdict(),
-  };
+  );
 }
 
-export const fullSyncForAReason: Property = {
+export const fullSyncForAReason = defineProperty({
   name: 'full-sync-for-a-reason',
   statement:
     'A replica that knows its offset gets a full resync only if the master’s replication IDs or backlog do not cover it.',
-  arena: 'always',
   assumptions: [
     'a replica keeps its replication ID and offset after a lost link, a demotion, or a restart from an RDB file without AOF; it replicates from a master, not from another replica',
   ],
   parameters: ['repl-backlog-size', 'appendonly'],
   formula:
     'a partial resync needs the master’s replication ID (or its previous ID, with offset ≤ offset at promotion), and replica offset ≥ master offset − bytes in the backlog',
-  witness: 'a replica that knew its offset started a full resync',
+  exercisedWhen: 'a replica that knew its offset started a full resync',
   rules: [
     'R-PSYNC-1',
     'R-BKLG-1',
@@ -125,7 +124,5 @@ export const fullSyncForAReason: Property = {
     'R-RST-2',
     'R-RST-3',
   ],
-  holds: true,
-  hears: ['ready', 'role-changed', 'partial-resync', 'full-resync-done', 'full-resync-started'],
-  begin: fullSyncChecker,
-};
+  check: checkFullSync,
+});

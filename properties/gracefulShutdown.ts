@@ -2,7 +2,7 @@
 import type { RedisState } from '../models/redis/index.ts';
 import type { SimulationEvent } from '../src/engine/world.ts';
 import { eventWallUs } from './clusterQueries.ts';
-import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
+import { defineProperty, type PropertyScope } from './defineProperty.ts';
 
 /** A shutdown in progress. */
 interface PendingShutdown {
@@ -15,8 +15,8 @@ interface PendingShutdown {
   readonly keys: number | null;
 }
 
-function shutdownChecker({ cluster }: CheckContext): Checker {
-  const findings = new Findings();
+function checkShutdown(scope: PropertyScope): void {
+  const { cluster } = scope;
   const { processes } = cluster.world.state;
   const { redis } = cluster.scenario.deployment;
   const pendingShutdowns = new Map<number, PendingShutdown>();
@@ -25,29 +25,30 @@ function shutdownChecker({ cluster }: CheckContext): Checker {
     if (keys === null || state === null) return;
     const acceptedWrites = (state as RedisState).keyspace.map.size - keys;
     if (acceptedWrites > 0)
-      findings.violate(`${name} accepted writes during its shutdown (${acceptedWrites} in all)`);
+      scope.fail(`${name} accepted writes during its shutdown (${acceptedWrites} in all)`);
   };
-  const checkExit = (simEvent: SimulationEvent, pending: PendingShutdown) => {
-    const { process, node } = simEvent;
+  const checkExit = (raw: SimulationEvent, pending: PendingShutdown) => {
+    const { process, node } = raw;
     const { shutdown, config, load, replicas, offset } = processes[process]!.state as RedisState;
     checkNoNewWrites(process, pending);
     if (shutdown.now || load !== null || replicas.length === 0) return;
-    findings.witness();
+    scope.markExercised();
     const laggingCount = replicas.filter(({ ackOffset }) => ackOffset !== offset).length;
     if (
       laggingCount > 0 &&
-      eventWallUs(cluster, simEvent) - pending.wallUs < config.shutdownTimeoutSec * 1_000_000
+      eventWallUs(cluster, raw) - pending.wallUs < config.shutdownTimeoutSec * 1_000_000
     ) {
-      findings.violate(`${node} exited before ${laggingCount} of its replicas had caught up`);
+      scope.fail(`${node} exited before ${laggingCount} of its replicas had caught up`);
     }
   };
-  return {
-    announced(simEvent) {
-      const { event, process, message } = simEvent;
+  scope.on(
+    ['shutdown-requested', 'shutdown-waits', 'shutdown-refused', 'exited', 'ready', 'role-changed'],
+    (_, raw) => {
+      const { event, process, message } = raw;
       // Skip Sentinels, which emit shutdown events too.
       if (process >= redis.length) return;
       const pending = pendingShutdowns.get(process);
-      const wallUs = eventWallUs(cluster, simEvent);
+      const wallUs = eventWallUs(cluster, raw);
       if (event === 'shutdown-requested') {
         pendingShutdowns.set(process, { wallUs, keys: null });
       } else if (event === 'shutdown-waits') {
@@ -56,34 +57,30 @@ function shutdownChecker({ cluster }: CheckContext): Checker {
       } else {
         // A non-zero exit status is not a graceful shutdown: a replica that cannot write to disk aborts
         // (R-RDB-3).
-        if (event === 'exited' && message === '0' && pending !== undefined) checkExit(simEvent, pending);
+        if (event === 'exited' && message === '0' && pending !== undefined) checkExit(raw, pending);
         pendingShutdowns.delete(process);
       }
     },
-    probed() {
-      for (const [process, pending] of pendingShutdowns) {
-        const state = processes[process]!.state as RedisState | null;
-        // SHUTDOWN ABORT emits no event, so detect it from the server's state.
-        if (state?.shutdown.phase === 'none') pendingShutdowns.delete(process);
-        else checkNoNewWrites(process, pending);
-      }
-    },
-    end: () => findings.verdict(),
-  };
+  );
+  scope.everySecond(() => {
+    for (const [process, pending] of pendingShutdowns) {
+      const state = processes[process]!.state as RedisState | null;
+      // SHUTDOWN ABORT emits no event, so detect it from the server's state.
+      if (state?.shutdown.phase === 'none') pendingShutdowns.delete(process);
+      else checkNoNewWrites(process, pending);
+    }
+  });
 }
 
-export const shutdownWaits: Property = {
+export const shutdownWaits = defineProperty({
   name: 'shutdown-waits',
   statement:
     'On shutdown a server waits up to shutdown-timeout for its replicas to catch up. A waiting master accepts no writes.',
-  arena: 'always',
   assumptions: ['the shutdown is not SHUTDOWN NOW, and the server is not loading data (R-SHUT-1)'],
   parameters: ['shutdown-timeout'],
   formula:
     'every replica has acknowledged the server’s offset, or shutdown-timeout has passed on the server’s wall clock',
-  witness: 'a server with replicas shut down',
+  exercisedWhen: 'a server with replicas shut down',
   rules: ['R-SHUT-1', 'R-SHUT-2', 'R-SHUT-7'],
-  holds: true,
-  hears: ['shutdown-requested', 'shutdown-waits', 'shutdown-refused', 'exited', 'ready', 'role-changed'],
-  begin: shutdownChecker,
-};
+  check: checkShutdown,
+});

@@ -19,6 +19,7 @@ export function createGuardedChecker(property: Property, context: CheckContext):
   const preconditionHolds = () => cluster.world.nowUs < endUs;
   const checker = property.begin({
     ...context,
+    isActive: preconditionHolds,
     lookAt(atUs, callback) {
       if (atUs < endUs) lookAt(atUs, () => preconditionHolds() && callback());
     },

@@ -22,7 +22,10 @@ export {
   evaluateRun,
   type PropertyResult,
 } from './checkRun.ts';
+export { defineProperty, type PropertyDefinition, type PropertyScope } from './defineProperty.ts';
 export * from './deprecated.ts';
 export { propertiesOf } from './propertiesOf.ts';
 export type { CheckContext, Checker, Property, TimingObservation, Verdict } from './property.ts';
 export { protocolPropertiesOf, violationOf } from './protocolPropertiesOf.ts';
+export { observeSentinels } from './records/observeSentinels.ts';
+export { observeServers } from './records/serverRecord.ts';

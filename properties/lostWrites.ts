@@ -15,7 +15,7 @@ import { firstMaster } from '../src/simulation/run/masterGroups.ts';
 import { processOf, rootsByServer, singleMaster } from '../src/simulation/run/nodeRoles.ts';
 import { formatTime, pluralize } from '../src/util/text/format.ts';
 import { toMs } from '../src/util/time.ts';
-import { type CheckContext, type Checker, Findings, type Property, type Verdict } from './property.ts';
+import { defineProperty, type PropertyScope } from './defineProperty.ts';
 
 const ONE_MASTER_ASSUMPTION =
   'the deployment has one group, which ends with one running master that has loaded its data';
@@ -29,16 +29,16 @@ interface ClientLoss {
 const LOSS_CACHE = new WeakMap<RunDocument, ClientLoss[] | null>();
 
 /** The lost writes of all clients, cached per run. Null if there is no single live master to compare with. */
-function lossesOf(context: CheckContext, run: RunDocument, isUnbroken: boolean): ClientLoss[] | null {
+function lossesOf(scope: PropertyScope, run: RunDocument, isUnbroken: boolean): ClientLoss[] | null {
   const cached = LOSS_CACHE.get(run);
   if (cached !== undefined) return cached;
-  const losses = findLosses(context, run, isUnbroken);
+  const losses = findLosses(scope, run, isUnbroken);
   LOSS_CACHE.set(run, losses);
   return losses;
 }
 
-function findLosses(context: CheckContext, run: RunDocument, isUnbroken: boolean): ClientLoss[] | null {
-  const { cluster, zeroUs } = context;
+function findLosses(scope: PropertyScope, run: RunDocument, isUnbroken: boolean): ClientLoss[] | null {
+  const { cluster, zeroUs } = scope;
   const master = singleMaster(cluster, firstMaster(cluster.scenario.deployment));
   // With several replication groups, the only live master may not be the one that the clients wrote to.
   if (master === null || new Set(rootsByServer(cluster).values()).size > 1) return null;
@@ -107,13 +107,13 @@ function checkLossClass(
   { by, t, reason }: LostWrite,
   run: RunDocument,
   graceMs: number,
-  findings: Findings,
+  scope: PropertyScope,
 ): void {
-  findings.witness();
+  scope.markExercised();
   const isUnavailable = isDownOrLoading(by, run);
   const breaks = historyBreakTimes(by, run);
   if (!isUnavailable && !breaks.some((at) => at >= t - graceMs)) {
-    findings.violate(
+    scope.fail(
       `the write that ${by} acknowledged at ${formatTime(t)} is reported as lost (${reason}), but ${by} never discarded its data`,
     );
   }
@@ -122,7 +122,7 @@ function checkLossClass(
   // derived from the server's role when the acknowledgement arrives, which may have changed by then.
   const wasInFlightAtBreak = breaks.some((at) => at >= t - graceMs && at <= t);
   if (!wasInFlightAtBreak)
-    findings.violate(`the write that ${by} acknowledged at ${t} ms was lost without a known cause`);
+    scope.fail(`the write that ${by} acknowledged at ${t} ms was lost without a known cause`);
 }
 
 /** Tracks the writes that a server acknowledges between two history breaks. */
@@ -139,18 +139,13 @@ interface HistorySegment {
  * between two history breaks, none after a lost write survives. Acknowledgements that may have been in flight
  * during a break are skipped.
  */
-function checkLossWindow(
-  { client, lost }: ClientLoss,
-  context: CheckContext,
-  run: RunDocument,
-  findings: Findings,
-): void {
-  const graceMs = maxInFlightMs(context.prepared.scenario);
-  const resolveNode = createEndpointResolver(context.cluster);
+function checkLossWindow({ client, lost }: ClientLoss, scope: PropertyScope, run: RunDocument): void {
+  const graceMs = maxInFlightMs(scope.prepared.scenario);
+  const resolveNode = createEndpointResolver(scope.cluster);
   const lostKeys = new Set(lost.map(({ t, by }) => `${t} ${by}`));
   const segments = new Map<string, HistorySegment>();
   client.ackedAtUs.forEach((ackedUs, index) => {
-    const t = toMs(ackedUs - context.zeroUs);
+    const t = toMs(ackedUs - scope.zeroUs);
     const by = resolveNode(client.ackedBy[index]!, client.name, ackedUs) ?? '';
     let segment = segments.get(by);
     if (segment === undefined) {
@@ -164,39 +159,37 @@ function checkLossWindow(
     if (segment.passedBreaks > 0 && segment.breaks[segment.passedBreaks - 1]! >= t - graceMs) return;
     if (lostKeys.has(`${t} ${by}`)) segment.firstLostMs ??= t;
     else if (segment.firstLostMs !== null) {
-      findings.violate(
+      scope.fail(
         `the write that ${by} acknowledged at ${formatTime(t)} survived, but its earlier write at ${formatTime(segment.firstLostMs)} was lost`,
       );
     }
   });
 }
 
-function lossChecker(
-  context: CheckContext,
-  evaluate: (losses: ClientLoss[] | null, run: RunDocument) => Verdict,
-): Checker {
+function checkLoss(
+  scope: PropertyScope,
+  evaluate: (losses: ClientLoss[] | null, run: RunDocument) => void,
+): void {
   let isUnbroken = true;
-  return {
-    announced() {
-      isUnbroken = false;
-    },
-    end: (run) => evaluate(lossesOf(context, run, isUnbroken), run),
-  };
+  scope.on([...HISTORY_BREAKS, 'role-changed'], () => {
+    isUnbroken = false;
+  });
+  scope.atEnd(({ result }) => {
+    evaluate(lossesOf(scope, result, isUnbroken), result);
+  });
 }
 
-export const lossesAreClassified: Property = {
+export const lossesAreClassified = defineProperty({
   name: 'losses-are-classified',
   statement:
     'Every lost write has a known cause. After its first lost write, a server loses all writes until it is demoted, restarted, resynchronised or stopped.',
-  arena: 'always',
   assumptions: [
     ONE_MASTER_ASSUMPTION,
     'an acknowledgement can be in flight for up to the client’s timeout, so it may arrive after a demotion',
   ],
-  parameters: [],
   formula:
     'isolated-master: from the partition, for at most min-replicas-max-lag + 2.2 s if min-replicas-to-write is set (see fenced-in-time); old-master-still-writable: from another server’s promotion until this one is demoted or stops; not-replicated: writes not yet sent to a replica when the master stopped; restarted-with-older-data: writes since the last state on disk; demoted: until the demotion, while there is a second master, such as after an aborted promotion',
-  witness: 'an acknowledged write was lost',
+  exercisedWhen: 'an acknowledged write was lost',
   rules: [
     'R-LOSS-1',
     'R-LOSS-2',
@@ -208,40 +201,33 @@ export const lossesAreClassified: Property = {
     'R-ACKW-2',
     'S-FSM-9',
   ],
-  holds: true,
-  hears: [...HISTORY_BREAKS, 'role-changed'],
-  begin: (context) =>
-    lossChecker(context, (losses, run) => {
-      const findings = new Findings();
-      const graceMs = maxInFlightMs(context.prepared.scenario);
+  check: (scope) =>
+    checkLoss(scope, (losses, run) => {
+      const graceMs = maxInFlightMs(scope.prepared.scenario);
       for (const loss of losses ?? []) {
-        for (const write of loss.lost) checkLossClass(write, run, graceMs, findings);
-        if (loss.lost.length > 0) checkLossWindow(loss, context, run, findings);
+        for (const write of loss.lost) checkLossClass(write, run, graceMs, scope);
+        if (loss.lost.length > 0) checkLossWindow(loss, scope, run);
       }
-      return findings.verdict();
     }),
-};
+});
 
-export const noLostWrite: Property = {
+export const noLostWrite = defineProperty({
   name: 'no-lost-write',
   statement: 'Every acknowledged write is on the final master.',
-  arena: 'always',
   assumptions: [ONE_MASTER_ASSUMPTION],
   parameters: ['min-replicas-to-write', 'min-replicas-max-lag', 'appendonly', 'save'],
-  witness: 'a write was acknowledged, and the run ended with one master',
+  exercisedWhen: 'a write was acknowledged, and the run ended with one master',
   rules: ['R-ACKW-1', 'R-LOSS-1', 'R-LOSS-3'],
   holds: false,
   counterexample: 'no-lost-write',
-  hears: [...HISTORY_BREAKS, 'role-changed'],
-  begin: (context) =>
-    lossChecker(context, (losses) => {
+  check: (scope) =>
+    checkLoss(scope, (losses) => {
       const lost = (losses ?? []).flatMap((loss) => loss.lost);
       const [first] = lost;
-      const violation =
-        first === undefined
-          ? null
-          : `${pluralize(lost.length, 'lost write')}, starting at ${formatTime(first.t)} on ${first.by}`;
-      const acknowledged = losses?.some(({ client }) => client.ackedSequences.length > 0) ?? false;
-      return { violation, witnessed: acknowledged };
+      if (losses?.some(({ client }) => client.ackedSequences.length > 0)) scope.markExercised();
+      if (first !== undefined)
+        scope.fail(
+          `${pluralize(lost.length, 'lost write')}, starting at ${formatTime(first.t)} on ${first.by}`,
+        );
     }),
-};
+});

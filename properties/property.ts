@@ -30,6 +30,8 @@ export interface CheckContext {
   /** Time zero of the scenario, in microseconds of simulation time. */
   readonly zeroUs: number;
   readonly interference: InterferenceTracker;
+  /** False once the precondition has stopped holding. Left out if it holds throughout. */
+  readonly isActive?: () => boolean;
   /** Schedules a callback at simulation time `atUs`, before any other event at that time. */
   lookAt(atUs: number, callback: () => void): void;
 }
@@ -50,7 +52,7 @@ export interface Property {
   readonly name: string;
   readonly statement: string;
   readonly arena: Precondition;
-  /** Assumptions beyond the precondition (`arena`). */
+  /** Assumptions beyond the precondition. */
   readonly assumptions: readonly string[];
   /** The sentinel.conf and redis.conf directives that the property's limits depend on. */
   readonly parameters: readonly string[];
@@ -71,55 +73,3 @@ export interface Property {
 
 /** Checker for runs to which a property does not apply. Reports neither a violation nor a witness. */
 export const NOOP_CHECKER: Checker = { announced() {}, end: () => ({ violation: null, witnessed: false }) };
-
-/**
- * Collects a checker's results: the first violation, whether the property was exercised, and the tightest
- * timing.
- */
-export class Findings {
-  #violation: string | null = null;
-  #observed: TimingObservation | null = null;
-  #witnesses = 0;
-
-  violate(text: string): void {
-    this.#violation ??= text;
-  }
-
-  witness(): void {
-    this.#witnesses++;
-  }
-
-  /**
-   * Keeps the observation with the smallest margin to its bound, which is an upper limit unless `isLower` is
-   * set. Arguments are in microseconds.
-   */
-  observe(us: number, boundUs: number, isLower = false): void {
-    const margin = (observed: TimingObservation) =>
-      isLower ? observed.tightest - observed.bound : observed.bound - observed.tightest;
-    const observed = { bound: boundUs / 1000, tightest: us / 1000 };
-    if (this.#observed === null || margin(observed) < margin(this.#observed)) this.#observed = observed;
-  }
-
-  /** Checks a duration against an upper limit. */
-  expectAtMost(durationUs: number, limitUs: number, text: string): void {
-    this.witness();
-    this.observe(durationUs, limitUs);
-    if (durationUs > limitUs) this.violate(`${text}: ${formatMs(durationUs)}, limit ${formatMs(limitUs)}`);
-  }
-
-  /** Checks a duration against a lower limit. */
-  expectAtLeast(durationUs: number, limitUs: number, text: string): void {
-    this.witness();
-    this.observe(durationUs, limitUs, true);
-    if (durationUs < limitUs) this.violate(`${text}: ${formatMs(durationUs)}, limit ${formatMs(limitUs)}`);
-  }
-
-  verdict(): Verdict {
-    const base = { violation: this.#violation, witnessed: this.#witnesses > 0 };
-    return this.#observed === null ? base : { ...base, observed: this.#observed };
-  }
-}
-
-function formatMs(us: number): string {
-  return `${Math.round(us / 1000)} ms`;
-}

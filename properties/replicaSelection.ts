@@ -5,7 +5,7 @@
 import { O_DOWN, S_DOWN } from '../models/sentinel/flags.ts';
 import { type Instance, linkOf } from '../models/sentinel/state.ts';
 import { type EmittingSentinel, emittingSentinelOf, instancesOf } from './clusterQueries.ts';
-import { Findings, type Property } from './property.ts';
+import { defineProperty } from './defineProperty.ts';
 
 /** Lists the reasons why a replica is not eligible for promotion (S-SELECT-2). */
 function disqualifications({ state, master, wallUs }: EmittingSentinel, replica: Instance): string[] {
@@ -33,44 +33,44 @@ function ranksBefore(a: Instance, b: Instance): boolean {
   return a.runId.toLowerCase() < b.runId.toLowerCase();
 }
 
-export const bestReplica: Property = {
+export const bestReplica = defineProperty({
   name: 'best-replica',
   statement: 'The leader selects the highest-ranked replica that is eligible in its own view.',
-  arena: 'always',
-  assumptions: [],
   parameters: ['replica-priority', 'down-after-milliseconds'],
   formula:
     'eligible: PING answered ≤ 5 s ago, INFO ≤ 5 s ago (30 s while the master is up), link down ≤ 10 × down-after-milliseconds + time in SDOWN; ranking: lowest replica-priority, then highest offset, then lowest run ID',
-  witness: 'a leader selected a replica',
+  exercisedWhen: 'a leader selected a replica',
   rules: ['S-SELECT-1', 'S-SELECT-2', 'S-SELECT-3', 'S-SELECT-4'],
-  holds: true,
-  hears: ['+selected-slave'],
-  begin({ cluster }) {
-    const findings = new Findings();
-    return {
-      announced(simEvent) {
-        const emitter = emittingSentinelOf(cluster, simEvent);
-        if (emitter === null) return;
-        const [, name] = simEvent.message.split(' ');
-        const replicas = instancesOf(emitter.state, emitter.master.replicaIds);
-        const chosen = replicas.find((replica) => replica.name === name);
-        if (chosen === undefined) {
-          findings.violate(`${simEvent.node} selected the unknown replica ${name}`);
-          return;
-        }
-        findings.witness();
-        const reasons = disqualifications(emitter, chosen);
-        if (reasons.length > 0)
-          findings.violate(
-            `${simEvent.node} selected the ineligible replica ${name} (${reasons.join(', ')})`,
-          );
-        const better = replicas.find(
-          (replica) => disqualifications(emitter, replica).length === 0 && ranksBefore(replica, chosen),
+  check(scope) {
+    const { cluster } = scope;
+    scope.on('-failover-abort-no-good-slave', ({ node }, raw) => {
+      const emitter = emittingSentinelOf(cluster, raw);
+      const eligible =
+        emitter &&
+        instancesOf(emitter.state, emitter.master.replicaIds).find(
+          (each) => disqualifications(emitter, each).length === 0,
         );
-        if (better !== undefined)
-          findings.violate(`${simEvent.node} selected ${name}, although ${better.name} ranks higher`);
-      },
-      end: () => findings.verdict(),
-    };
+      if (eligible) scope.fail(`${node} selected no replica, although ${eligible.name} is eligible`);
+    });
+    scope.on('+selected-slave', (_, raw) => {
+      const emitter = emittingSentinelOf(cluster, raw);
+      if (emitter === null) return;
+      const [, name] = raw.message.split(' ');
+      const replicas = instancesOf(emitter.state, emitter.master.replicaIds);
+      const chosen = replicas.find((replica) => replica.name === name);
+      if (chosen === undefined) {
+        scope.fail(`${raw.node} selected the unknown replica ${name}`);
+        return;
+      }
+      scope.markExercised();
+      const reasons = disqualifications(emitter, chosen);
+      if (reasons.length > 0)
+        scope.fail(`${raw.node} selected the ineligible replica ${name} (${reasons.join(', ')})`);
+      const better = replicas.find(
+        (replica) => disqualifications(emitter, replica).length === 0 && ranksBefore(replica, chosen),
+      );
+      if (better !== undefined)
+        scope.fail(`${raw.node} selected ${name}, although ${better.name} ranks higher`);
+    });
   },
-};
+});

@@ -3,7 +3,7 @@ import type { End } from '../models/network/connection.ts';
 import type { RedisState } from '../models/redis/index.ts';
 import type { Process } from '../src/engine/worldState.ts';
 import { forEachServer } from './clusterQueries.ts';
-import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
+import { defineProperty, type PropertyScope } from './defineProperty.ts';
 
 /** True if the process has handled all input that has reached it. */
 function isIdle({ busyUntilUs, inbox }: Process, nowUs: number): boolean {
@@ -20,58 +20,49 @@ function isFullyDelivered({ peer }: End, { replicas }: RedisState, nowUs: number
   return entry?.phase === 'online' && !entry.heldUntilAck;
 }
 
-function offsetChecker({ cluster }: CheckContext): Checker {
+function checkOffset(scope: PropertyScope): void {
+  const { cluster } = scope;
   const { processes } = cluster.world.state;
-  const findings = new Findings();
   const checkServer = (process: Process, state: RedisState, nowUs: number) => {
     const backlogEnd =
       state.backlog === null ? state.offset : state.backlog.firstOffset + state.backlog.histlen - 1;
     if (backlogEnd !== state.offset)
-      findings.violate(`${process.name} is at offset ${state.offset}, but its backlog ends at ${backlogEnd}`);
+      scope.fail(`${process.name} is at offset ${state.offset}, but its backlog ends at ${backlogEnd}`);
     const { phase, connection } = state.link;
     if (phase !== 'connected' || state.load !== null) return;
     const { name } = process;
     const end = connection === null ? null : process.ends[connection];
     if (!end?.open) {
-      if (isIdle(process, nowUs))
-        findings.violate(`${name} reports its master link as up without a connection`);
+      if (isIdle(process, nowUs)) scope.fail(`${name} reports its master link as up without a connection`);
       return;
     }
     const master = processes[end.peer.process];
     if (!end.peer.open || master === undefined || master.state === null) return;
     const masterState = master.state as RedisState;
     if (state.replId !== masterState.replId)
-      findings.violate(`${name} and ${master.name} have different replication IDs`);
+      scope.fail(`${name} and ${master.name} have different replication IDs`);
     const bytesAhead = state.offset - masterState.offset;
-    if (bytesAhead > 0) findings.violate(`${name} is ${bytesAhead} bytes ahead of ${master.name}`);
+    if (bytesAhead > 0) scope.fail(`${name} is ${bytesAhead} bytes ahead of ${master.name}`);
     if (!isIdle(process, nowUs) || !isFullyDelivered(end, masterState, nowUs)) return;
-    findings.witness();
-    if (bytesAhead < 0)
-      findings.violate(`${name} is missing ${-bytesAhead} bytes that ${master.name} has sent`);
+    scope.markExercised();
+    if (bytesAhead < 0) scope.fail(`${name} is missing ${-bytesAhead} bytes that ${master.name} has sent`);
   };
-  return {
-    announced() {},
-    probed(nowUs) {
-      forEachServer(cluster, (state, process) => checkServer(process, state, nowUs));
-    },
-    end: () => findings.verdict(),
-  };
+  scope.everySecond(() => {
+    const { nowUs } = cluster.world;
+    forEachServer(cluster, (state, process) => checkServer(process, state, nowUs));
+  });
 }
 
-export const inStepWithItsMaster: Property = {
+export const inStepWithItsMaster = defineProperty({
   name: 'in-step-with-its-master',
   statement:
     'A connected replica has its master’s replication ID, has applied all it received, and is never ahead. Every backlog ends at its server’s offset.',
-  arena: 'always',
   assumptions: [
     'the state is checked once a second; data in flight, awaiting retransmission, or unread by a paused or busy process does not count as received',
   ],
-  parameters: [],
   formula:
     'replica offset ≤ master offset, and equal when no data is in flight; offset = first byte of the backlog + its length − 1',
-  witness: 'a replica was connected with no data in flight',
+  exercisedWhen: 'a replica was connected with no data in flight',
   rules: ['R-BKLG-1', 'R-OFF-3', 'R-FULL-4', 'R-FULL-8', 'R-FULL-9', 'R-RSM-5', 'R-CHAIN-1', 'R-PROMOTE-1'],
-  holds: true,
-  hears: [],
-  begin: offsetChecker,
-};
+  check: checkOffset,
+});

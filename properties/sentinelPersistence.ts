@@ -9,7 +9,7 @@ import { parseSwitch, parseVote } from '../src/domain/runResult/eventPayloads.ts
 import type { SimulationEvent } from '../src/engine/world.ts';
 import { nodeAt } from '../src/simulation/run/addressResolution.ts';
 import { incarnationIdOf, instancesOf, sentinelStateOf } from './clusterQueries.ts';
-import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
+import { defineProperty, type PropertyScope } from './defineProperty.ts';
 
 /** State observed in a Sentinel that must survive its restart. */
 interface DurableState {
@@ -23,7 +23,7 @@ interface DurableState {
 
 /** Describes each part of the expected state that the Sentinel has lost. */
 function describeLostState(
-  { cluster }: CheckContext,
+  { cluster }: PropertyScope,
   node: string,
   durable: DurableState,
   state: SentinelState,
@@ -44,13 +44,12 @@ function describeLostState(
   return lost;
 }
 
-function persistenceChecker(context: CheckContext): Checker {
-  const { cluster } = context;
-  const findings = new Findings();
+function checkPersistence(scope: PropertyScope): void {
+  const { cluster } = scope;
   const durableStates = new Map<number, DurableState>();
 
-  function record(simEvent: SimulationEvent, durable: DurableState, state: SentinelState): void {
-    const { event, message } = simEvent;
+  function record(raw: SimulationEvent, durable: DurableState, state: SentinelState): void {
+    const { event, message } = raw;
     if (event === '+monitor') return;
     durable.currentEpoch = Math.max(durable.currentEpoch, state.currentEpoch);
     if (event === '+vote-for-leader') durable.votedEpoch = parseVote(message).epoch;
@@ -62,43 +61,37 @@ function persistenceChecker(context: CheckContext): Checker {
   }
 
   function compare({ node }: SimulationEvent, durable: DurableState, state: SentinelState): void {
-    if (durable.votedEpoch > 0 || durable.switched.size > 0) findings.witness();
-    const lost = describeLostState(context, node, durable, state);
-    if (lost.length > 0) findings.violate(`${node} lost ${lost.join(', ')} in a restart`);
+    if (durable.votedEpoch > 0 || durable.switched.size > 0) scope.markExercised();
+    const lost = describeLostState(scope, node, durable, state);
+    if (lost.length > 0) scope.fail(`${node} lost ${lost.join(', ')} in a restart`);
   }
 
-  return {
-    announced(simEvent) {
-      const state = sentinelStateOf(cluster, simEvent);
-      if (state === null) return;
-      const incarnationId = incarnationIdOf(cluster, simEvent);
-      const { process } = simEvent;
-      let durable = durableStates.get(process);
-      if (durable === undefined) {
-        const { myId } = state;
-        const zeroEpochs = { currentEpoch: 0, votedEpoch: 0 };
-        durable = { myId, incarnationId, ...zeroEpochs, switched: new Map() };
-        durableStates.set(process, durable);
-      }
-      if (durable.incarnationId !== incarnationId) {
-        durable.incarnationId = incarnationId;
-        compare(simEvent, durable, state);
-      }
-      record(simEvent, durable, state);
-    },
-    end: () => findings.verdict(),
-  };
+  scope.on(['+monitor', '+new-epoch', '+vote-for-leader', '+switch-master'], (_, raw) => {
+    const state = sentinelStateOf(cluster, raw);
+    if (state === null) return;
+    const incarnationId = incarnationIdOf(cluster, raw);
+    const { process } = raw;
+    let durable = durableStates.get(process);
+    if (durable === undefined) {
+      const { myId } = state;
+      const zeroEpochs = { currentEpoch: 0, votedEpoch: 0 };
+      durable = { myId, incarnationId, ...zeroEpochs, switched: new Map() };
+      durableStates.set(process, durable);
+    }
+    if (durable.incarnationId !== incarnationId) {
+      durable.incarnationId = incarnationId;
+      compare(raw, durable, state);
+    }
+    record(raw, durable, state);
+  });
 }
 
-export const restartRemembers: Property = {
+export const restartRemembers = defineProperty({
   name: 'restart-remembers',
   statement: 'A restarted Sentinel keeps its ID, epoch, last vote and last master switch.',
-  arena: 'unattended',
+  precondition: 'unattended',
   assumptions: ['the state is compared at the Sentinel’s first event after the restart'],
-  parameters: [],
-  witness: 'a Sentinel restarted after a vote or a master switch',
+  exercisedWhen: 'a Sentinel restarted after a vote or a master switch',
   rules: ['S-VOTE-5', 'S-VOTE-6', 'S-PERSIST-3', 'S-PERSIST-4', 'S-PERSIST-5'],
-  holds: true,
-  hears: ['+monitor', '+new-epoch', '+vote-for-leader', '+switch-master'],
-  begin: persistenceChecker,
-};
+  check: checkPersistence,
+});

@@ -4,7 +4,7 @@ import type { Keyspace } from '../models/redis/keyspace.ts';
 import type { Scenario } from '../src/domain/scenario/scenario.ts';
 import { hasContainer } from '../src/simulation/run/scriptedNodes.ts';
 import { forEachServer } from './clusterQueries.ts';
-import { type CheckContext, type Checker, Findings, type Property } from './property.ts';
+import { defineProperty, type PropertyScope } from './defineProperty.ts';
 import { createRestartDetector, type Restart, targetMatcher } from './restartTracking.ts';
 
 type ReplicaOf = RedisState['config']['replicaof'];
@@ -28,40 +28,36 @@ function targetsWithUnsavedRole({ timeline }: Scenario) {
   });
 }
 
-function roleChecker(context: CheckContext): Checker {
-  const { scenario } = context.cluster;
-  const findings = new Findings();
-  const mayHaveUnsavedRole = targetMatcher(context, targetsWithUnsavedRole(scenario));
+function checkRole(scope: PropertyScope): void {
+  const { scenario } = scope.cluster;
+  const mayHaveUnsavedRole = targetMatcher(scope, targetsWithUnsavedRole(scenario));
   const checkRestart = ({ process, node, before, after }: Restart) => {
     const isWritable = before.configFile === 'writable';
     if (hasContainer(scenario.deployment, node) || (isWritable && mayHaveUnsavedRole(node))) return;
-    findings.witness();
+    scope.markExercised();
     const expectedRole = isWritable
       ? before.config.replicaof
       : scenario.deployment.redis[process]!.config.replicaof;
     const role = after.config.replicaof;
     if (!isSameRole(role, expectedRole))
-      findings.violate(`${node} restarted as ${formatRole(role)} instead of ${formatRole(expectedRole)}`);
+      scope.fail(`${node} restarted as ${formatRole(role)} instead of ${formatRole(expectedRole)}`);
   };
-  return { announced: createRestartDetector(context, checkRestart), end: () => findings.verdict() };
+  const onReady = createRestartDetector(scope, checkRestart);
+  scope.on('ready', (_, raw) => onReady(raw));
 }
 
-export const restartKeepsTheRole: Property = {
+export const restartKeepsTheRole = defineProperty({
   name: 'restart-keeps-the-role',
   statement:
     'A server restarts in its last role, or in its configured role if it cannot rewrite its config file.',
-  arena: 'always',
   assumptions: [
     'a server with a writable config file is checked only if no operator sends it REPLICAOF and its disk is never full',
     'not checked for a server in a pod or with a start script, which chooses its role',
   ],
-  parameters: [],
-  witness: 'a server restarted',
+  exercisedWhen: 'a server restarted',
   rules: ['R-ROLE-6', 'R-LOSS-5', 'R-LOSS-14'],
-  holds: true,
-  hears: ['ready'],
-  begin: roleChecker,
-};
+  check: checkRole,
+});
 
 /** Size of a data set. Writes are sequential, so a smaller data set is a prefix of a larger one. */
 interface DataSize {
@@ -188,13 +184,12 @@ function countMissingKeys(
   return count;
 }
 
-function dataChecker(context: CheckContext): Checker {
-  const { cluster } = context;
+function checkData(scope: PropertyScope): void {
+  const { cluster } = scope;
   const { network, machines, processes } = cluster.world.state;
   const { redis } = cluster.scenario.deployment;
-  const findings = new Findings();
   const isRestored = targetMatcher(
-    context,
+    scope,
     cluster.scenario.timeline.flatMap(({ verb }) => (verb.do === 'restore' ? [verb.target] : [])),
   );
   const persisted = redis.map(() => new PersistedData());
@@ -209,50 +204,45 @@ function dataChecker(context: CheckContext): Checker {
       size.keys + size.populated === 0
     )
       return;
-    findings.witness();
+    scope.markExercised();
     const missingCount = countMissingKeys(after.keyspace, before.keyspace, size);
-    if (missingCount > 0)
-      findings.violate(`${node} restarted without ${missingCount} of the keys on its disk`);
+    if (missingCount > 0) scope.fail(`${node} restarted without ${missingCount} of the keys on its disk`);
   };
-  const onReady = createRestartDetector(context, checkRestart);
-  return {
-    announced(simEvent) {
-      const { event, process, node } = simEvent;
-      if (event === 'ready') {
-        onReady(simEvent);
-        return;
-      }
-      const { state, machine } = processes[process]!;
-      const data = persisted[process]!;
-      if (event === 'full-resync-done') {
-        data.recordFullResync(state as RedisState, machines[machine]!.diskWritable);
-      } else if (!data.recordSave(state as RedisState)) {
-        findings.violate(`${node} saved its data without its replication ID and offset`);
-      }
-    },
-    probed() {
-      forEachServer(cluster, (state, _process, index) => persisted[index]!.probe(state));
-    },
-    acted() {
-      for (let process = 0; process < redis.length; process++) {
-        const { machine } = processes[process]!;
-        if (network.off[machine] === true) persisted[process]!.hasLostPower = true;
-        if (machines[machine]!.clockOffsetUs < clockOffsetsUs[machine]!)
-          persisted[process]!.wasClockSetBack = true;
-      }
-      machines.forEach(({ clockOffsetUs }, machine) => {
-        clockOffsetsUs[machine] = clockOffsetUs;
-      });
-    },
-    end: () => findings.verdict(),
-  };
+  const onReady = createRestartDetector(scope, checkRestart);
+  scope.on(['ready', 'saved-rdb', 'full-resync-done'], (_, raw) => {
+    const { event, process, node } = raw;
+    if (event === 'ready') {
+      onReady(raw);
+      return;
+    }
+    const { state, machine } = processes[process]!;
+    const data = persisted[process]!;
+    if (event === 'full-resync-done') {
+      data.recordFullResync(state as RedisState, machines[machine]!.diskWritable);
+    } else if (!data.recordSave(state as RedisState)) {
+      scope.fail(`${node} saved its data without its replication ID and offset`);
+    }
+  });
+  scope.everySecond(() => {
+    forEachServer(cluster, (state, _process, index) => persisted[index]!.probe(state));
+  });
+  scope.afterAction(() => {
+    for (let process = 0; process < redis.length; process++) {
+      const { machine } = processes[process]!;
+      if (network.off[machine] === true) persisted[process]!.hasLostPower = true;
+      if (machines[machine]!.clockOffsetUs < clockOffsetsUs[machine]!)
+        persisted[process]!.wasClockSetBack = true;
+    }
+    machines.forEach(({ clockOffsetUs }, machine) => {
+      clockOffsetsUs[machine] = clockOffsetUs;
+    });
+  });
 }
 
-export const restartKeepsTheData: Property = {
+export const restartKeepsTheData = defineProperty({
   name: 'restart-keeps-the-data',
   statement:
     'A restarted server has every key in its AOF (after power loss, every fsynced key) or last RDB file. RDB files include the replication ID and offset.',
-  arena: 'always',
   assumptions: [
     'not checked from the load of a full resync until the first AOF is written (R-AOF-6), after a failed AOF write, after a backup is restored, or after power loss with appendfsync everysec and a clock that was set back, which suspends fsync (R-AOF-3)',
     'fsyncs are fast (R-AOF-2)',
@@ -261,9 +251,7 @@ export const restartKeepsTheData: Property = {
   parameters: ['appendonly', 'appendfsync', 'save'],
   formula:
     'power loss may lose the last 2 s of writes with appendfsync everysec, and none with always; an RDB file (save, full resync or shutdown) may lack the last 1 s before it',
-  witness: 'a server restarted with data on its disk',
+  exercisedWhen: 'a server restarted with data on its disk',
   rules: ['R-AOF-2', 'R-AOF-3', 'R-AOF-6', 'R-AOF-7', 'R-AOF-9', 'R-RDB-1', 'R-RDB-2', 'R-RST-1', 'R-SHUT-3'],
-  holds: true,
-  hears: ['ready', 'saved-rdb', 'full-resync-done'],
-  begin: dataChecker,
-};
+  check: checkData,
+});

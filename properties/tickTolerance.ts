@@ -6,5 +6,6 @@
  * Longest time between ticks: an interval of at most 100 ms (S-TIMER-2), counted from the end of a tick that
  * may have waited for the disk (S-TIMER-3).
  */
-export const TICK_US = 150_000;
+export const TICK_MS = 150;
+export const TICK_US = 1000 * TICK_MS;
 export const TICK_TEXT = 'timer tick (0.15 s)';

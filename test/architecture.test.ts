@@ -107,6 +107,13 @@ test('an analysis imports no other analysis than explain and verdict, and verdic
   expect(crossing.map(asText)).toEqual([]);
 });
 
+test('the checkers of quorum, elections, min-replicas-to-write and timing import no state or decision of a model', () => {
+  const checkers =
+    /^properties\/(records\/|quorum|voting|electionLiveness|minReplicas|failureDetection|failover)/;
+  const internals = /^models\/(sentinel|redis)\/(?!config\.ts)/;
+  expect(imports.filter(({ from, to }) => checkers.test(from) && internals.test(to)).map(asText)).toEqual([]);
+});
+
 test('models/ imports no package', () => {
   const specifiers = sources.filter((file) => file.startsWith('models/')).flatMap(specifiersIn);
   expect(specifiers.filter((specifier) => !specifier.startsWith('.'))).toEqual([]);

@@ -1,25 +1,34 @@
 import fc from 'fast-check';
-import { simulate } from 'sentinelsim';
-import { catalogue, clusterOf, propertiesOf, runOf, violationOf } from 'sentinelsim/properties';
+import { defineCluster } from 'sentinelsim';
+import { defineProperty, propertiesOf, runOf, violationOf } from 'sentinelsim/properties';
 import { expect, test, vi } from 'vitest';
 
 vi.setConfig({ testTimeout: 300_000 });
 fc.configureGlobal({ seed: Number(process.env.SEED ?? 1), numRuns: 20 });
-const deployment = 'docker-compose.yml';
+const cluster = defineCluster({ from: 'docker-compose.yml' });
 
-test.each(propertiesOf(deployment, ['downtime within 20s']))('$title', ({ property }) => fc.assert(property));
+test.each(propertiesOf(cluster, ['downtime within 20s']))('$title', ({ property }) => fc.assert(property));
 
-test('a master crash causes less than 45 s of write downtime', () => {
-  const crashes = runOf(deployment, { kinds: ['kill-master'], maxFaults: 1 });
-  const hasShortDowntime = fc.property(crashes, ({ prepared, seed }) => {
-    const app = simulate(prepared, seed).document.clients.find(({ name }) => name === 'app')!;
-    for (const [from, to] of app.gaps) expect(to - from).toBeLessThan(45_000);
+test('a master crash causes one failover, and less than a minute of write downtime', () => {
+  const property = fc.property(fc.nat(), (seed) => {
+    const run = cluster.start({ seed });
+    run.inject({ crash: '@master' });
+    run.advance('2m');
+    expect(run.summary().failovers, run.toScenario()).toBe(1);
+    expect(run.summary().downtimeMs, run.toScenario()).toBeLessThan(60_000);
   });
-  fc.assert(hasShortDowntime);
+  fc.assert(property);
 });
 
-test('any topology with our timeouts elects at most one leader per epoch', () => {
-  const property = catalogue.find(({ name }) => name === 'one-leader-an-epoch')!;
-  const clusters = clusterOf({ downAfterMs: [5000], failoverTimeoutMs: [10_000] });
-  fc.assert(fc.property(clusters, (run) => violationOf(property, run) === null));
+const agreementFirst = defineProperty({
+  name: 'agreement-first',
+  statement: 'No Sentinel declares the master down on its own.',
+  check({ on, assert }) {
+    on('+odown', ({ node, reports }) => assert(reports >= 2, `${node} had only its own report`));
+  },
+});
+
+test(agreementFirst.statement, () => {
+  const runs = runOf(cluster, { kinds: ['crash', 'partition'], minFaults: 1, maxFaults: 2 });
+  fc.assert(fc.property(runs, (run) => violationOf(agreementFirst, run) === null));
 });

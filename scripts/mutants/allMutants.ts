@@ -2,6 +2,7 @@
  * All individually written mutants (as opposed to Stryker's generated ones), in the order of docs/reference/protocol-rules.md.
  */
 
+import { bookkeepingMutants } from './list/bookkeeping.ts';
 import { networkAndClientMutants } from './list/networkAndClients.ts';
 import { redisReplicationMutants } from './list/redisReplication.ts';
 import { redisServerMutants } from './list/redisServer.ts';
@@ -21,4 +22,5 @@ export const MUTANTS: readonly Mutant[] = [
   ...redisReplicationMutants,
   ...redisServerMutants,
   ...networkAndClientMutants,
+  ...bookkeepingMutants,
 ];

@@ -64,6 +64,8 @@ function runKinds(): RunKind[] {
     },
     // A failover that some Sentinel missed, followed by another one.
     { runs: clusterOf({ ...smallCluster, replicas: range(2, 3), ...repeatedCrashes }), count: 40 },
+    // Sentinels that disagree, lose each other during an election, or are left in a minority.
+    { runs: splitSentinelRuns(), count: 120 },
     // Overlapping clock jumps and pauses.
     {
       runs: runOf(deployment, { kinds: ['clock', 'pause'], untilMs: 20_000, durationMs: 60_000 }),
@@ -90,6 +92,54 @@ const SETTLE_US = { min: 8_000_000, max: 12_000_000 };
 
 function withShortSettle({ prepared, seed }: ArbitraryRun): ArbitraryRun {
   return { prepared: { ...prepared, scenario: { ...prepared.scenario, settleUs: SETTLE_US } }, seed };
+}
+
+/** Cuts the master from some Sentinels, and those from the others at about the time when they mark it as down. */
+function splitSentinelRuns(): fc.Arbitrary<ArbitraryRun> {
+  const runs = clusterOf({
+    masters: { min: 1, max: 2 },
+    replicas: { min: 1, max: 3 },
+    sentinels: { min: 3, max: 5 },
+    downAfterMs: [1000, 3000],
+    failoverTimeoutMs: [3000, 15_000],
+    kinds: ['kill-master', 'pause', 'isolate', 'network'],
+    maxFaults: 2,
+    untilMs: 15_000,
+    durationMs: 40_000,
+  });
+  const choices = fc.noBias(fc.tuple(fc.nat(4), fc.nat(3), fc.nat(2500), fc.nat(20_000), fc.nat(5)));
+  return fc.tuple(runs, choices).map(([{ prepared, seed }, [cutOff, side, delayMs, forMs, maxLagSec]]) => {
+    const { deployment } = prepared.scenario;
+    const names = deployment.sentinels.map(({ name }) => name);
+    const splitAt = 1 + (side % (names.length - 1));
+    const splitUs = 1000 * (deployment.sentinels[0]!.config.masters[0]!.downAfterMs + delayMs);
+    const timeline: TimelineEntry[] = [
+      { atUs: 0, verb: { do: 'cut', groups: [['a1'], names.slice(0, 1)], forUs: null } },
+      {
+        atUs: 0,
+        verb: { do: 'cut', groups: [['a1'], names.slice(0, cutOff + 1)], forUs: splitUs + 1000 * forMs },
+      },
+      {
+        atUs: splitUs,
+        verb: {
+          do: 'cut',
+          groups: [names.slice(0, splitAt), names.slice(splitAt)],
+          forUs: seed % 2 === 0 ? null : 1000 * delayMs,
+        },
+      },
+      ...prepared.scenario.timeline,
+    ];
+    const redis = deployment.redis.map((node) => ({
+      ...node,
+      config: { ...node.config, minReplicasMaxLagSec: maxLagSec },
+    }));
+    const scenario = {
+      ...prepared.scenario,
+      deployment: { ...deployment, redis },
+      timeline: timeline.sort((a, b) => a.atUs - b.atUs),
+    };
+    return { prepared: { ...prepared, scenario }, seed };
+  });
 }
 
 function withSteadyNetwork({ prepared, seed }: ArbitraryRun): ArbitraryRun {

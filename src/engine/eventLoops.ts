@@ -100,10 +100,9 @@ export class EventLoops implements TransportListener {
   ): void {
     const behaviour = this.behaviours[process]!;
     const { traffic } = this.world;
-    const end = traffic && target.ends[connection];
     this.begin(process, target);
     for (let i = 0; i < messages.length && this.host.exitStatus === null; i++) {
-      if (end) traffic?.read?.(end, messages[i] as Message, this.host.nowUs);
+      traffic?.read?.(process, connection, messages[i] as Message, this.host.nowUs);
       behaviour.receive(target.state, this.host, connection, messages[i] as Message);
     }
     const readUs = this.host.nowUs;

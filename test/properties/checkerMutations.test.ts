@@ -46,7 +46,7 @@ function on(
 const duplicate = (event: string) =>
   on(event, (simEvent, _context, forward) => {
     forward(simEvent);
-    forward(simEvent);
+    forward({ ...simEvent });
   });
 
 const drop =
@@ -78,6 +78,21 @@ function withInstances(event: string, change: Partial<SentinelState['instances']
     });
   });
 }
+
+/** Changes what each Sentinel has noted about its master, from an event on. */
+const changeMaster = (change: object, event = '+monitor') =>
+  on(event, (simEvent, context, forward) => {
+    Object.assign(recordOf(context, simEvent).master, structuredClone(change));
+    forward(simEvent);
+  });
+
+/** Shifts the times of the last ACKs on r1, just after it is partitioned. */
+const changeAckTimes = (bySec: number) =>
+  on('+monitor', (_simEvent, { cluster, zeroUs, lookAt }) =>
+    lookAt(zeroUs + 50_000, () => {
+      for (const replica of (processOf(cluster, 'r1').state as RedisState).replicas) replica.ackSec += bySec;
+    }),
+  );
 
 const selectOtherReplica = on('+selected-slave', (simEvent, context, forward) => {
   const state = stateOf<SentinelState>(context, simEvent);
@@ -123,8 +138,8 @@ function changeAfterStart(change: (state: RedisState) => void): NonNullable<Muta
 
 const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
   'sdown-within': [
-    { change: 'S_DOWN before down-after', intercept: withInstances('+sdown', { downAfterMs: 60_000 }) },
-    { change: 'S_DOWN seconds late', intercept: delay('+sdown') },
+    { change: 'SDOWN before down-after', intercept: changeMaster({ downAfterMs: 500 }) },
+    { change: 'SDOWN seconds late', intercept: changeMaster({ downAfterMs: 3000 }) },
   ],
   'dead-are-down': [
     {
@@ -140,24 +155,34 @@ const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
     },
   ],
   'odown-needs-quorum': [
-    { change: 'one report too few', intercept: withInstances('+odown', { quorum: 4 }) },
-    { change: 'stale reports counted', intercept: withInstances('+odown', { lastMasterDownReplyUs: 1 }) },
-    { change: 'O_DOWN without its own S_DOWN', intercept: withInstances('+odown', { flags: 32 }) },
+    { change: 'one report too few', intercept: changeMaster({ quorum: 1 }) },
+    { change: 'ODOWN without its own SDOWN', intercept: drop('+sdown') },
   ],
   'odown-within': [
+    { change: 'no ODOWN although a quorum has lost the master', intercept: changeMaster({ quorum: 9 }) },
+  ],
+  'odown-follows-reports': [
+    { change: 'no ODOWN despite the reports', intercept: changeMaster({ quorum: 9 }) },
+  ],
+  'pings-in-time': [{ change: 'SDOWN that never ends', intercept: drop('-sdown') }],
+  'asks-while-down': [{ change: 'a question without SDOWN', intercept: drop('+sdown') }],
+  'truthful-replies': [
+    { change: 'a report without SDOWN', intercept: drop('+sdown') },
+    { change: 'a refused vote', intercept: changeMaster({ leaderEpoch: 99 }) },
+  ],
+  'failover-starts': [
+    { change: 'no attempt', intercept: changeMaster({ failoverStartUs: Number.MAX_SAFE_INTEGER }) },
+  ],
+  'majority-elects': [
     {
-      change: 'no O_DOWN although a quorum has lost the master',
-      intercept: on('+sdown', (simEvent, context, forward) => {
-        const { master } = recordOf(context, simEvent);
-        const { quorum } = master;
-        if (quorum < 9) {
-          master.quorum = 9;
-          context.lookAt(context.zeroUs + 9_999_999, () => {
-            master.quorum = quorum;
-          });
-        }
-        forward(simEvent);
-      }),
+      change: 'more votes required than configured',
+      intercept: changeMaster({ quorum: 9 }, '+try-failover'),
+    },
+  ],
+  'no-early-timeout': [
+    {
+      change: 'an election given up at once',
+      intercept: changeMaster({ quorum: 9, failoverTimeoutMs: 1 }, '+try-failover'),
     },
   ],
   'no-action-in-tilt': [
@@ -218,7 +243,7 @@ const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
   'one-leader-an-epoch': [{ change: 'two leaders in one epoch', intercept: duplicate('+elected-leader') }],
   'election-needs-majority': [
     { change: 'a leader without votes', intercept: drop('+vote-for-leader') },
-    { change: 'quorum not reached', intercept: withInstances('+elected-leader', { quorum: 4 }) },
+    { change: 'forgotten peers', intercept: changeMaster({ quorum: 1, sentinelIds: [] }, '+try-failover') },
   ],
   'epochs-grow': [
     { change: 'the same new epoch twice', intercept: duplicate('+new-epoch') },
@@ -242,7 +267,12 @@ const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
       }),
     },
   ],
-  'election-within': [{ change: 'elected after the time-out', intercept: delay('+elected-leader') }],
+  'election-within': [
+    {
+      change: 'an election that never ends',
+      intercept: changeMaster({ quorum: 9, failoverTimeoutMs: 60_000 }, '+try-failover'),
+    },
+  ],
   'lone-candidate-elected': [
     { change: 'not elected', intercept: drop('+elected-leader') },
     { change: 'elected late', intercept: delay('+elected-leader') },
@@ -268,10 +298,17 @@ const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
     },
   ],
   'promotion-within': [
-    { change: 'promoted after the time-out', intercept: delay('+promoted-slave') },
-    { change: 'neither promoted nor aborted', intercept: drop('+promoted-slave', '+switch-master') },
+    {
+      change: 'neither promoted nor aborted',
+      intercept: drop('+promoted-slave', '+failover-end', '+switch-master'),
+    },
   ],
-  'promoted-soon': [{ change: 'never seen as a master', intercept: drop('+promoted-slave') }],
+  'promoted-soon': [
+    {
+      change: 'never seen as a master',
+      intercept: drop('+promoted-slave', '+switch-master'),
+    },
+  ],
   'one-promotion-a-config-epoch': [
     {
       change: 'two replicas promoted in one epoch',
@@ -290,63 +327,19 @@ const MUTANTS: Readonly<Record<string, readonly Mutant[]>> = {
       intercept: withInstances('+slave-reconf-sent', { parallelSyncs: 0 }),
     },
   ],
-  'switch-within': [{ change: 'switched after the time-out', intercept: delay('+switch-master') }],
-  'switch-followed': [
-    {
-      change: 'peers do not reach the epoch of the leader',
-      intercept: on('+promoted-slave', (simEvent, context, forward) => {
-        const { master } = recordOf(context, simEvent);
-        const { failoverEpoch } = master;
-        master.failoverEpoch = failoverEpoch + 1;
-        forward(simEvent);
-        master.failoverEpoch = failoverEpoch;
-      }),
-    },
-  ],
+  'switch-within': [{ change: 'no switch', intercept: drop('+switch-master') }],
+  'switch-followed': [{ change: 'peers that keep the old master', intercept: drop('+switch-master') }],
   'acknowledged-with-good-replicas': [
     {
-      change: 'writes accepted with too few good replicas',
-      intercept: on('writes-accepted', (simEvent, context, forward) => {
-        const { config } = stateOf<RedisState>(context, simEvent);
-        const { minReplicasToWrite } = config;
-        config.minReplicasToWrite = 3;
-        forward(simEvent);
-        config.minReplicasToWrite = minReplicasToWrite;
-      }),
-    },
-    {
       change: 'a write accepted while writes are refused',
-      intercept: on('writes-accepted', (simEvent, context, forward) => {
-        const { keyspace } = stateOf<RedisState>(context, simEvent);
-        keyspace.map = new Map([...keyspace.map, ['forged', '']]);
-        forward(simEvent);
-      }),
-    },
-  ],
-  'fenced-in-time': [
-    {
-      change: 'the master keeps accepting writes',
-      intercept: on('writes-refused', (simEvent, context) => {
-        stateOf<RedisState>(context, simEvent).fenced = false;
-      }),
-    },
-  ],
-  'refused-for-a-reason': [
-    {
-      change: 'writes refused with enough good replicas',
       intercept: on('writes-refused', (simEvent, context, forward) => {
-        const { config } = stateOf<RedisState>(context, simEvent);
-        const { minReplicasToWrite } = config;
-        config.minReplicasToWrite = 0;
+        stateOf<RedisState>(context, simEvent).goodReplicas = 1;
         forward(simEvent);
-        config.minReplicasToWrite = minReplicasToWrite;
       }),
     },
-    {
-      change: 'clients get -NOREPLICAS although no server refuses writes',
-      intercept: drop('writes-refused'),
-    },
   ],
+  'fenced-in-time': [{ change: 'ACKs noted too late', intercept: changeAckTimes(5) }],
+  'refused-for-a-reason': [{ change: 'ACKs noted too early', intercept: changeAckTimes(-5) }],
   'same-data-at-the-same-offset': [
     {
       change: 'a replica that lacks a key',

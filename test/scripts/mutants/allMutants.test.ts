@@ -6,8 +6,6 @@ import { readFileSync } from 'node:fs';
 import { transformSync } from 'esbuild';
 import { describe, expect, test } from 'vitest';
 import { catalogue } from '../../../properties/catalogue.ts';
-import { sameDataAtTheSameOffset } from '../../../properties/dataConsistency.ts';
-import { refusedForAReason } from '../../../properties/writeRefusals.ts';
 import { MUTANTS } from '../../../scripts/mutants/allMutants.ts';
 import { applyMutant, readMutatedFile } from '../../../scripts/mutants/applyMutant.ts';
 import { MIN_CAUGHT_FRACTION } from '../../../scripts/mutants/outcome.ts';
@@ -61,8 +59,7 @@ describe('the table in docs/contributing/mutants.md', () => {
   });
 
   test('names only existing properties', () => {
-    const properties = [...catalogue, sameDataAtTheSameOffset, refusedForAReason];
-    const names = new Set(properties.map(({ name }) => name));
+    const names = new Set(catalogue.map(({ name }) => name));
     for (const verdict of verdicts.values()) {
       if (isSurvivor(verdict) || verdict.startsWith('test ')) continue;
       for (const name of verdict.split(', '))

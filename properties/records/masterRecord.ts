@@ -1,0 +1,114 @@
+/** What one Sentinel has logged and been told about one master. Times are milliseconds after time zero. */
+import type { End } from '../../models/network/connection.ts';
+import type { MonitoredMaster } from '../../models/sentinel/config.ts';
+import { NEVER } from './processRecord.ts';
+
+/** A reply to is-master-down-by-addr counts for five ask periods (S-ASK-2). */
+export const REPLY_LIFETIME_MS = 5000;
+
+/** A value, and since when it has been the same. */
+export interface Since<Value> {
+  readonly value: Value;
+  readonly sinceMs: number;
+}
+
+export interface Vote {
+  /** A run ID. `*` once a restart or a switch has cleared it. */
+  readonly candidate: string;
+  readonly epoch: number;
+}
+
+/** The exchange of is-master-down-by-addr with one peer. */
+export interface PeerReport {
+  end: End;
+  askedMs: number;
+  repliedMs: number;
+  down: Since<boolean>;
+  vote: (Vote & { readonly sinceMs: number; readonly repliedMs: number }) | null;
+}
+
+export interface KnownNode {
+  readonly role: 'master' | 'replica' | 'sentinel';
+  readonly knownSinceMs: number;
+  sdown: Since<boolean>;
+}
+
+export const FAILOVER_STEPS = [
+  '+try-failover',
+  '+elected-leader',
+  '+selected-slave',
+  '+failover-state-wait-promotion',
+  '+promoted-slave',
+  '+failover-end',
+] as const;
+export const ABORTS = [
+  '-failover-abort-not-elected',
+  '-failover-abort-no-good-slave',
+  '-failover-abort-slave-timeout',
+  '-failover-abort-master-timeout',
+] as const;
+
+export class MasterRecord {
+  readonly config: MonitoredMaster;
+  /** The run IDs of all other Sentinels that this one has ever known. */
+  readonly peerIds: Set<string>;
+  /** The master's node, and its address as the Sentinel announces it. */
+  node = '';
+  address = '';
+  /** The master, and the replicas and Sentinels whose discovery was logged. */
+  readonly nodes = new Map<string, KnownNode>();
+  /** By the peer's node. */
+  readonly reports = new Map<string, PeerReport>();
+  sdown: Since<boolean> = { value: false, sinceMs: NEVER };
+  odown: Since<boolean> = this.sdown;
+  vote: Vote;
+  /** The last step of the running attempt. Null if there is none. */
+  step: Since<(typeof FAILOVER_STEPS)[number] | null> = { value: null, sinceMs: NEVER };
+  attemptEpoch = 0;
+  selected = '';
+  /** The last attempt or vote for another Sentinel, from which the election timeout and the retry delay count. */
+  timersFromMs = NEVER;
+
+  constructor(config: MonitoredMaster, ownId: string) {
+    this.config = config;
+    this.peerIds = new Set(config.knownSentinels.map(({ runId }) => runId).filter((id) => id !== ownId));
+    this.vote = { candidate: '*', epoch: config.leaderEpoch };
+  }
+
+  /** S-ELECT-2. */
+  get votesNeeded(): number {
+    return Math.max(this.config.quorum, Math.floor((this.peerIds.size + 1) / 2) + 1);
+  }
+
+  countReports(counts: (report: PeerReport, peer: string) => boolean): number {
+    return [...this.reports].filter(([peer, report]) => counts(report, peer)).length;
+  }
+
+  /** What a switch and a restart both clear (S-SWITCH-3). */
+  reset(atMs: number): void {
+    this.sdown = { value: false, sinceMs: atMs };
+    this.odown = this.sdown;
+    this.step = { value: null, sinceMs: atMs };
+    this.vote = { ...this.vote, candidate: '*' };
+    this.timersFromMs = NEVER;
+  }
+
+  addNode(node: string, role: KnownNode['role'], atMs: number): void {
+    this.nodes.set(node, { role, knownSinceMs: atMs, sdown: { value: false, sinceMs: atMs } });
+  }
+
+  addReply(
+    peer: string,
+    { isDown, candidate, epoch }: Vote & { readonly isDown: boolean },
+    atMs: number,
+  ): void {
+    const report = this.reports.get(peer)!;
+    const { vote, down, repliedMs } = report;
+    if (isDown !== down.value || atMs - repliedMs > REPLY_LIFETIME_MS)
+      report.down = { value: isDown, sinceMs: atMs };
+    report.repliedMs = atMs;
+    if (candidate === '*') return;
+    const isRepeated = vote?.epoch === epoch && atMs - vote.repliedMs <= REPLY_LIFETIME_MS;
+    report.vote = { candidate, epoch, repliedMs: atMs, sinceMs: isRepeated ? vote.sinceMs : atMs };
+  }
+}

@@ -1,0 +1,150 @@
+/** A checker's own count of a server's good replicas, from its messages. Of the model's state it reads only the settings. */
+import type { Message } from '../../models/commands.ts';
+import type { End } from '../../models/network/connection.ts';
+import type { RedisConfig } from '../../models/redis/config.ts';
+import { oncePerRun, type PropertyScope } from '../defineProperty.ts';
+import type { CheckContext } from '../property.ts';
+import { isOpen, onMessage } from './messages.ts';
+import { NEVER, ProcessRecord } from './processRecord.ts';
+
+/** Good replicas are recounted once a second, by a cron that drifts late by its own run time (R-CLK-2, R-CLK-3). */
+export const RECOUNT_INTERVAL_MS = 1200;
+
+/** Redis keeps these times in whole seconds of its wall clock (R-CLK-1). */
+interface ReplicaRecord {
+  /** The last ACK. */
+  readonly ackSec: number;
+  /** The last message that may count as one. Infinite after a full resync, whose exact end no message shows. */
+  readonly signOfLifeSec: number;
+  /** Since when its ACKs have always been in time. */
+  readonly goodSinceMs: number;
+}
+
+const WITHOUT_ACK = { ackSec: NEVER, goodSinceMs: Infinity };
+
+export class ServerRecord extends ProcessRecord {
+  readonly writeHandlers: ((isAccepted: boolean, atMs: number) => void)[] = [];
+  readonly #replicas = new Map<End, ReplicaRecord>();
+  /** The connection of the write that the server is handling. */
+  #writer: End | null = null;
+  #readMs = NEVER;
+
+  constructor(context: CheckContext, index: number) {
+    super(context, index);
+    // Replication starts before the checkers do.
+    for (const end of this.process.ends)
+      if (
+        end &&
+        end === end.connection.ends[1] &&
+        end.peer.process < context.cluster.scenario.deployment.redis.length
+      )
+        this.#replicas.set(end, { ...WITHOUT_ACK, signOfLifeSec: this.#wallSec(this.nowMs) });
+    onMessage(context, index, 'read', (message, end, atMs) => this.#addRead(message, end, atMs));
+    onMessage(context, index, 'sent', (message, end, atMs) => this.#addSent(message, end, atMs));
+  }
+
+  get config(): RedisConfig {
+    return (this.process.state as { readonly config: RedisConfig }).config;
+  }
+
+  /** 0 if the rule is off (R-MINREP-3, R-MINREP-4). */
+  get required(): number {
+    const { minReplicasToWrite, minReplicasMaxLagSec, replicaof } = this.config;
+    return minReplicasMaxLagSec === 0 || replicaof !== null ? 0 : minReplicasToWrite;
+  }
+
+  /** The replicas that have certainly been good for this long (R-MINREP-1). */
+  countGood(atMs: number, forMs = 0): number {
+    return this.#connected().filter(
+      (replica) => this.#isGood(replica, atMs) && replica.goodSinceMs <= atMs - forMs,
+    ).length;
+  }
+
+  /** The age of the last required sign of life, from its whole second. Infinite if too few replicas are connected. */
+  lagMs(atMs: number): number {
+    // Until the server has read the end of a connection, it may count a replica that is gone.
+    if (this.process.inbox.some(({ kind }) => kind === 'closed')) return 0;
+    const newestFirst = this.#connected()
+      .map(({ signOfLifeSec }) => signOfLifeSec)
+      .sort((a, b) => b - a || 0);
+    return this.#wallMs(atMs) - 1000 * (newestFirst[this.required - 1] ?? NEVER);
+  }
+
+  #connected(): ReplicaRecord[] {
+    for (const end of this.#replicas.keys()) if (!isOpen(end)) this.#replicas.delete(end);
+    return [...this.#replicas.values()];
+  }
+
+  #isGood({ ackSec }: ReplicaRecord, atMs: number): boolean {
+    return this.#wallSec(atMs) - ackSec <= this.config.minReplicasMaxLagSec;
+  }
+
+  #wallMs(atMs: number): number {
+    return (Math.round(1000 * atMs) + this.context.zeroUs + Math.round(1000 * this.clockOffsetMs)) / 1000;
+  }
+
+  #wallSec(atMs: number): number {
+    return Math.floor(this.#wallMs(atMs) / 1000);
+  }
+
+  #addRead(message: Message, end: End, atMs: number): void {
+    this.#writer = message.kind === 'SET' || message.kind === 'RPUSH' || message.kind === 'DEL' ? end : null;
+    this.#readMs = this.nowMs;
+    if (message.kind === 'CONFIG SET') this.disturbedMs = atMs;
+    const isAck = message.kind === 'REPLCONF' && message.option === 'ACK';
+    const replica = isAck || message.kind === 'newline' ? this.#replicas.get(end) : undefined;
+    if (replica === undefined) return;
+    const nowSec = this.#wallSec(atMs);
+    const goodSinceMs = this.#isGood(replica, atMs) ? replica.goodSinceMs : atMs;
+    this.#replicas.set(
+      end,
+      isAck
+        ? { ackSec: nowSec, signOfLifeSec: nowSec, goodSinceMs }
+        : { ...replica, signOfLifeSec: Math.max(replica.signOfLifeSec, nowSec) },
+    );
+  }
+
+  #addSent(message: Message, end: End, atMs: number): void {
+    if (message.kind === 'continue')
+      this.#replicas.set(end, { ...WITHOUT_ACK, signOfLifeSec: this.#wallSec(atMs) });
+    if (message.kind === 'rdb-end') this.#replicas.set(end, { ...WITHOUT_ACK, signOfLifeSec: Infinity });
+    // A later reply, as from a server that is loading, may belong to an earlier command.
+    if (end !== this.#writer || this.nowMs !== this.#readMs) return;
+    this.#writer = null;
+    const isAccepted = message.kind === 'integer' || (message.kind === 'status' && message.text === 'OK');
+    if (isAccepted || (message.kind === 'error' && message.text.startsWith('NOREPLICAS')))
+      for (const handler of this.writeHandlers) handler(isAccepted, atMs);
+  }
+}
+
+const recordsOf = oncePerRun((context) =>
+  context.cluster.scenario.deployment.redis.map((_, index) => new ServerRecord(context, index)),
+);
+
+type ServerHandler = (server: ServerRecord, atMs: number) => void;
+
+export interface ServerObserver {
+  on(event: 'writes-refused' | 'writes-accepted', handler: ServerHandler): void;
+  /** For each write that a server accepts, or refuses with -NOREPLICAS. */
+  onWrite(outcome: 'accepted' | 'refused', handler: ServerHandler): void;
+}
+
+export function observeServers(scope: PropertyScope): ServerObserver {
+  const servers = recordsOf(scope);
+  const { isActive = () => true } = scope;
+  return {
+    on(event, handler) {
+      scope.on(
+        event,
+        ({ atMs }, { process }) => servers[process]?.process.state && handler(servers[process], atMs),
+      );
+    },
+    onWrite(outcome, handler) {
+      for (const server of servers)
+        server.writeHandlers.push(
+          (isAccepted, atMs) =>
+            isAccepted === (outcome === 'accepted') && isActive() && handler(server, atMs),
+        );
+    },
+  };
+}

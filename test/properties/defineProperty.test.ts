@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest';
+import { defineProperty, evaluateRun } from '../../properties/index.ts';
+import { prepare } from '../../src/index.ts';
+
+const partition = prepare('example:basic', { fault: ['partition @master at 1s for 20s'] });
+const verdictOf = (check, fields = {}) =>
+  evaluateRun(partition, 1, [defineProperty({ name: 'p', check, ...fields })]).judgements[0].verdict;
+
+test('only an assertion that ran exercises the property', () => {
+  const failOn =
+    (event) =>
+    ({ on, assert }) =>
+      on(event, ({ from }) => assert(false, () => `${from} was replaced`));
+  expect(verdictOf(failOn('+switch-master'))).toEqual({ violation: 'redis-1 was replaced', witnessed: true });
+  expect(verdictOf(failOn('+tilt'))).toEqual({ violation: null, witnessed: false });
+  expect(verdictOf(failOn('+switch-master'), { precondition: 'calm' }).witnessed).toBe(false);
+});
+
+test('handlers run at their times', () => {
+  const seen = [];
+  verdictOf(({ at, afterAction, atEnd, nowMs }) => {
+    at(500, () => seen.push(nowMs()));
+    afterAction(() => seen.push(Math.floor(nowMs() / 1000)));
+    atEnd(({ summary }) => seen.push(summary.writesResumed));
+  });
+  expect(seen).toEqual([500, 1, 21, true]);
+});
+
+test.each([Infinity, Number.NaN])('%d meets no upper limit', (value) => {
+  expect(verdictOf(({ assertAtMost }) => assertAtMost(value, 5, 'too long')).violation).toContain('too long');
+});
+
+test.each([
+  [undefined, 'check must be a function'],
+  [() => false, 'call assert'],
+  [({ on }) => on('+odwn', () => {}), 'did you mean +odown?'],
+  [({ assert }) => assert(() => false), 'not a function'],
+])('mistake %# is named', (check, text) => expect(() => verdictOf(check)).toThrow(text));
