@@ -1,9 +1,7 @@
 /**
- * What a process is: a pure state machine that is handed stimuli and asks its host for effects.
- *
- * State is plain data (objects, arrays, Maps, numbers, strings): a world can be copied
- * at any instant. A model changes only its own state and never keeps the host. Whether the host carries the
- * messages in virtual time or as RESP over sockets is none of the model's business.
+ * A process is a pure state machine: it receives stimuli (messages, timers, signals) and asks its host for
+ * effects. Its state is plain data, so a world can be copied at any instant. A model changes only its own state
+ * and keeps no reference to the host, which may use virtual time or real sockets.
  */
 
 import type { Message } from './commands.ts';
@@ -14,7 +12,7 @@ import type { ScriptEngine } from './scriptEngine.ts';
 /** Names one end of a TCP connection within its process, counted from 1. Never reused within a run. */
 export type ConnectionId = number;
 
-/** The kernel asks a peer that has been silent for `idleUs` whether it is still there, and gives up after so many probes. */
+/** TCP keep-alive: probes start after `idleUs` without traffic, and the connection ends if none is answered. */
 export interface KeepAlive {
   readonly idleUs: number;
   readonly intervalUs: number;
@@ -49,7 +47,7 @@ export interface Host {
   /** Numeric address of this process's machine. */
   readonly address: string;
 
-  /** The numeric address for a host name (numeric text resolves to itself), or null; the process is busy until it is told (S-HOST-1). */
+  /** Resolves a hostname, or returns null. The process is blocked during the lookup (S-HOST-1). */
   resolve(hostName: string): string | null;
   /**
    * Starts to connect to a numeric address; the outcome arrives as `connected` or `failed`.
@@ -59,11 +57,11 @@ export interface Host {
   connect(address: string, port: number, keepAlive?: KeepAlive | null, transport?: Transport): ConnectionId;
   /** Sends at the end of this stimulus. Ignored on a connection that has ended. */
   send(connection: ConnectionId, message: Message): void;
-  /** Closes after what was already sent; this process hears no more of the connection. */
+  /** Closes after sending the pending output. The process gets no further input from the connection. */
   close(connection: ConnectionId): void;
   /**
-   * Closes without what this stimulus has sent, and hears no more of the connection. With `count`, closes without the
-   * last so many messages, as far as they have not reached the other end.
+   * Closes, and discards the output of this stimulus. With `count`, discards the last `count` messages that have
+   * not arrived.
    */
   abandon(connection: ConnectionId, count?: number): void;
   outputFlow(connection: ConnectionId): OutputFlow;
@@ -73,11 +71,11 @@ export interface Host {
   localAddress(connection: ConnectionId): string;
   /** Emits an event now. `master` is for a vote, whose message does not name its master. */
   announce(event: EventName, message: string, master?: string): void;
-  /** Writes a line of its log: who writes, the mark of the level and the text, as in `1:M * Ready to accept connections`. */
+  /** Writes a log line with the role and level, as in `1:M * Ready to accept connections`. */
   log(line: string): void;
-  /** Somebody reads the log: what only it tells need not be worked out otherwise. */
+  /** False if logs are not collected, so that a model can skip building their text. */
   readonly isLogRead: boolean;
-  /** Runs Lua. Undefined unless somebody has loaded an interpreter. */
+  /** Runs Lua. Undefined unless an interpreter is loaded. */
   readonly scriptEngine?: ScriptEngine | undefined;
   /** The process is busy for this long: its clock moves on, its output waits, its input queues. */
   stall(durationUs: number): void;
@@ -97,8 +95,8 @@ export interface Host {
  */
 export interface Behaviour<Spec, State, Disk> {
   /**
-   * Its event loop writes in turns: replies to its clients once the timers have run, requests over connections of its own after
-   * it has read what waits there. It shows only while something stops the process. Left out: all leaves with the stimulus.
+   * The event loop defers its output: replies until the timers have run, and requests until pending input is read.
+   * This matters only while the process is blocked. By default, output is sent at the end of the stimulus.
    */
   readonly writesWhenPolled?: true;
   /** The files of a machine on which this process has never run. */
@@ -107,9 +105,9 @@ export interface Behaviour<Spec, State, Disk> {
   boot(spec: Spec, disk: Disk, host: Host): State;
   /** A peer has connected to this process's port. */
   accepted(state: State, host: Host, connection: ConnectionId): void;
-  /** A connection that this process asked for stands. */
+  /** An outgoing connection is established. */
   connected(state: State, host: Host, connection: ConnectionId): void;
-  /** A connection that this process asked for could not be made. */
+  /** An outgoing connection has failed. */
   failed(state: State, host: Host, connection: ConnectionId, reason: ConnectFailure): void;
   /** An established connection was ended by the peer or the network. */
   closed(state: State, host: Host, connection: ConnectionId, reason: CloseReason): void;

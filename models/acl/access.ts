@@ -1,11 +1,11 @@
-/** Who may log in, and what whoever did may do (NOAUTH, WRONGPASS, NOPERM). */
+/** Authentication and permission checks (NOAUTH, WRONGPASS, NOPERM). */
 import { errorReply, type Reply, type Request } from '../commands.ts';
 import { matchesGlob } from '../glob.ts';
 import { categoriesOf, commandName, isMeant } from './commands.ts';
 import { sha256 } from './sha256.ts';
 import { DEFAULT_USER, type Permissions, type User } from './user.ts';
 
-/** What a server's configuration says of users; without a user `default`, `requirepass` is that user's password. */
+/** The configured users. Without a user `default`, `requirepass` is the password of that user. */
 export interface Accounts {
   readonly users: readonly User[];
   readonly requirepass: string;
@@ -27,7 +27,7 @@ function userNamed({ users }: Accounts, name: string): User | undefined {
   return undefined;
 }
 
-/** Whether the default user has no password: protected mode then lets nobody in from elsewhere. */
+/** True if the default user has no password, so that protected mode rejects remote clients. */
 export function isUnprotected(accounts: Accounts): boolean {
   return userNamed(accounts, DEFAULT_USER)?.isOpen ?? accounts.requirepass === '';
 }
@@ -38,7 +38,7 @@ export function needsNoAuth(accounts: Accounts): boolean {
   return user === undefined ? accounts.requirepass === '' : user.isOn && user.isOpen;
 }
 
-/** A password of which only the digest is known, for clients that know more than the files say; no file can have a NUL. */
+/** Stands for a password of which the files have only the digest. No real password in a file contains a NUL. */
 export function passwordOfDigest(digest: string): string {
   return `\0${digest}`;
 }
@@ -49,7 +49,7 @@ function isPasswordOf({ passwords, digests }: User, given: string): boolean {
   return digests.includes(given.startsWith('\0') ? given.slice(1) : sha256(given));
 }
 
-/** Null: it may do everything. */
+/** Null if the user has all permissions. */
 export type Limits = readonly Permissions[] | null;
 
 const isUnlimited = ({ commands, keys, channels }: Permissions) =>
@@ -59,13 +59,13 @@ function limitsOf(user: User): Limits {
   return user.permissions.some(isUnlimited) ? null : user.permissions;
 }
 
-/** What clients may do before they say who they are. */
+/** The permissions of a client before AUTH. */
 export function defaultLimits(accounts: Accounts): Limits {
   const user = userNamed(accounts, DEFAULT_USER);
   return user === undefined ? null : limitsOf(user);
 }
 
-/** AUTH: the refusal, or what the user may do from now on. */
+/** Handles AUTH. Returns the error, or the user's permissions. */
 export function logIn(
   accounts: Accounts,
   { user: name, password }: Extract<Request, { kind: 'AUTH' }>,
@@ -89,7 +89,7 @@ export interface KeyAccess {
   readonly access: string;
 }
 
-/** What ACLs look at in a command with real keys. */
+/** The parts of a command with real keys that ACLs check. */
 interface Usage {
   readonly name: string;
   readonly categories: readonly string[];
@@ -110,7 +110,7 @@ function mayAccess({ keys }: Permissions, { key, access }: KeyAccess): boolean {
 
 const WRITE_KEYS: ReadonlySet<Request['kind']> = new Set(['SET', 'DEL', 'RPUSH', 'LPOP', 'BLPOP']);
 
-/** Which keys they are is the application's business: that there are some is enough. */
+/** Built-in clients make their keys up, so any key pattern permits them. */
 function mayTouchKeys({ keys }: Permissions, kind: Request['kind']): boolean {
   if (kind === 'GET') return keys.some((rule) => /^(%.*r.*)?~/i.test(rule));
   return WRITE_KEYS.has(kind) ? keys.some((rule) => /^(%.*w.*)?~/i.test(rule)) : true;
@@ -124,7 +124,7 @@ function mayUseChannels({ channels }: Permissions, request: Request): boolean {
   return request.kind !== 'PSUBSCRIBE' || request.patterns.every((pattern) => channels.includes(pattern));
 }
 
-/** Of several sets of rules the one that comes nearest to a permission names the reason. */
+/** With several selectors, the one that comes closest to permitting the command gives the error. */
 export function refuseByLimits(
   limits: readonly Permissions[],
   request: Request,

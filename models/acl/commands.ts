@@ -1,9 +1,9 @@
-/** What the commands are called in an ACL rule, and their categories in Redis 7.0.15. */
+/** The ACL names of commands, and their categories in Redis 7.0.15. */
 
 import type { Request } from '../commands.ts';
 import { lookUp } from '../lookUp.ts';
 
-/** Without `@fast` and `@slow`: whatever is not fast is slow. */
+/** Omits `@fast` and `@slow`. Every command that is not fast is slow. */
 const CATEGORIES: Readonly<Record<string, string>> = {
   ping: 'fast connection',
   auth: 'fast connection',
@@ -29,7 +29,7 @@ const CATEGORIES: Readonly<Record<string, string>> = {
   script: 'scripting',
 };
 
-/** Of whatever else the simulation knows: REPLICAOF, CONFIG, PSYNC, SHUTDOWN, SENTINEL and the like. */
+/** The categories of the other simulated commands, such as REPLICAOF, CONFIG and PSYNC. */
 const ADMINISTRATION = 'admin dangerous';
 
 const ALL_CATEGORIES: ReadonlySet<string> = new Set([
@@ -42,7 +42,7 @@ export function isCategory(word: string): boolean {
   return ALL_CATEGORIES.has(word);
 }
 
-/** `config|rewrite`, `slaveof`, `set`. */
+/** The ACL name of a request, such as `config|rewrite` or `set`. */
 export function commandName(request: Request): string {
   switch (request.kind) {
     case 'REPLICAOF':
@@ -59,12 +59,12 @@ export function commandName(request: Request): string {
   }
 }
 
-/** Of a command that has a typed request. */
+/** The categories of a command that has a typed request. */
 export function categoriesOf(name: string): string[] {
   return (lookUp(CATEGORIES, name) ?? lookUp(CATEGORIES, name.split('|')[0]!) ?? ADMINISTRATION).split(' ');
 }
 
-/** `target`: a category with its `@`, a command with all that it has below it, or one of these. */
+/** `target` is a category with its `@`, a command with all its subcommands, or one subcommand. */
 export function isMeant(target: string, name: string, categories: readonly string[]): boolean {
   if (target === '@slow') return !categories.includes('fast');
   if (target.startsWith('@')) return target === '@all' || categories.includes(target.slice(1));

@@ -1,4 +1,4 @@
-/** The rules of an ACL, one after the other (`on`, `>password`, `~keys`, `+command`). */
+/** Applies ACL rules in order, such as `on`, `>password`, `~keys` and `+command`. */
 import { lookUp } from '../lookUp.ts';
 import { commandOf } from '../renaming.ts';
 import { isCategory } from './commands.ts';
@@ -6,9 +6,9 @@ import { blankUser, type Permissions, type User } from './user.ts';
 
 /** What depends on the server: its version, and `acl-pubsub-default`. */
 export interface Surroundings {
-  /** Of a user of whom nothing was said. */
+  /** The default for a new user. */
   readonly channels: readonly string[];
-  /** Whether it has a command or category; null: as a server of 7.0.15. */
+  /** Whether the server knows a command or category. Null for Redis 7.0.15. */
   knows(word: string): boolean | null;
 }
 
@@ -24,10 +24,10 @@ const KEYS_AFTER_ALL =
 const CHANNELS_AFTER_ALL =
   "Adding a pattern after the * pattern (or the 'allchannels' flag) is not valid and does not have any effect. Try 'resetchannels' to start with an empty list of channels";
 
-/** What is left after a rule, or Redis's error text. */
+/** The result of applying a rule, or Redis's error text. */
 type Result<T> = T | string;
 
-/** Words that stand for other rules. */
+/** Aliases of other rules. */
 const SAME: Readonly<Record<string, string>> = {
   allkeys: '~*',
   allchannels: '&*',
@@ -73,7 +73,7 @@ function setCommand(before: Permissions, rule: string): Permissions {
   return { ...before, commands: isWhole ? [word] : [...before.commands, word] };
 }
 
-/** `~cal:*`, `%R~cal:*`. */
+/** Applies a key pattern, such as `~cal:*` or `%R~cal:*`. */
 function addKeys(before: Permissions, rule: string): Result<Permissions> {
   if (!/^(~|%(r|w|rw|wr)~)/i.test(rule)) return SYNTAX;
   if (before.keys.includes('~*')) return KEYS_AFTER_ALL;
@@ -110,7 +110,7 @@ function setPermission(before: Permissions, rule: string): Result<Permissions> {
   }
 }
 
-/** `(+get ~cal:*)`. */
+/** Applies a selector, such as `(+get ~cal:*)`. */
 function addSelector(user: User, rule: string, blank: User): Result<User> {
   let selector: Result<Permissions> = blank.permissions[0]!;
   for (const part of rule.slice(1, -1).split(/\s+/).filter(Boolean)) {
@@ -125,7 +125,7 @@ function without(user: User, from: 'passwords' | 'digests', word: string): Resul
   return { ...user, [from]: user[from].filter((known) => known !== word) };
 }
 
-/** `>password`, `#digest`, and what takes them away again; null: the rule is none of these. */
+/** Adds or removes a password or digest. Null for any other rule. */
 function setPassword(user: User, rule: string): Result<User> | null {
   const word = rule.slice(1);
   switch (rule[0]) {
@@ -184,7 +184,7 @@ function joinSelectors(words: readonly string[]): { readonly rule: string; reado
   return rules;
 }
 
-/** Whether all that a rule names is known. */
+/** True if every command and category in the rule exists. */
 function isUnderstood(rule: string, { knows }: Surroundings): boolean {
   const parts = rule.startsWith('(') ? rule.slice(1, -1).split(/\s+/) : [rule];
   return parts
@@ -193,7 +193,7 @@ function isUnderstood(rule: string, { knows }: Surroundings): boolean {
     .every((part) => knows(part.slice(1)) ?? isKnown(part[0]!, part.slice(1)));
 }
 
-/** A user by its rules, or Redis's error with the place of the rule among them. */
+/** Builds a user from its rules. Returns Redis's error and the index of the rule if one is invalid. */
 export function readUser(
   name: string,
   rules: readonly string[],

@@ -18,7 +18,7 @@ const INITIAL = Int32Array.from(primes(8), (prime) => fraction(Math.sqrt(prime))
 
 const turn = (word: number, by: number) => (word >>> by) | (word << (32 - by));
 
-/** The bytes, a one, zeros, and the length in bits, in whole blocks. */
+/** Pads the message to whole blocks: a one bit, zeros, and the length in bits. */
 function padded(text: string): DataView {
   const bytes = new TextEncoder().encode(text);
   const blocks = Math.ceil((bytes.length + 9) / BLOCK_BYTES);

@@ -1,8 +1,8 @@
 /** Users of a server, and what they may do (`user` lines, ACL files). */
 
-/** What a user may do by one set of rules; each selector is a set of its own. */
+/** The permissions of the root rules or of one selector. */
 export interface Permissions {
-  /** `+@all`, `-config|set`: the last that means a command decides. */
+  /** Such as `+@all` or `-config|set`. The last matching rule decides. */
   readonly commands: readonly string[];
   /** `~cal:*`, `%R~cal:*`. */
   readonly keys: readonly string[];
@@ -15,10 +15,10 @@ export interface User {
   /** As written. */
   readonly rules: readonly string[];
   readonly isOn: boolean;
-  /** Any password will do, and none. */
+  /** `nopass`: any password is accepted. */
   readonly isOpen: boolean;
   readonly passwords: readonly string[];
-  /** SHA-256 of further passwords, which nobody knows from the file. */
+  /** The SHA-256 digests of passwords that the file does not state. */
   readonly digests: readonly string[];
   /** Its own rules, then its selectors. */
   readonly permissions: readonly Permissions[];
@@ -26,7 +26,7 @@ export interface User {
 
 export const DEFAULT_USER = 'default';
 
-/** A user that was only named. */
+/** A user without rules. */
 export function blankUser(name: string, channels: readonly string[] = []): User {
   return {
     name,
@@ -39,7 +39,7 @@ export function blankUser(name: string, channels: readonly string[] = []): User 
   };
 }
 
-/** The default user where nobody has said anything about it. */
+/** The default user if the configuration does not define it. */
 export function openUser(name: string): User {
   const rules = ['on', 'nopass', '~*', '&*', '+@all'];
   const permissions = [{ commands: ['+@all'], keys: ['~*'], channels: ['*'] }];

@@ -3,7 +3,7 @@ import type { Accounts } from './access.ts';
 import { sha256 } from './sha256.ts';
 import type { User } from './user.ts';
 
-/** All users, also one of whom the configuration says nothing. */
+/** All users, including an implicit default user. */
 export function usersOf({ users, requirepass }: Accounts): readonly User[] {
   if (users.length > 0) return users;
   const passwords = requirepass === '' ? [] : [requirepass];
@@ -12,7 +12,7 @@ export function usersOf({ users, requirepass }: Accounts): readonly User[] {
   return [{ ...common, isOpen: requirepass === '', passwords }];
 }
 
-/** As ACL LIST and an ACL file have it: passwords as their digests. */
+/** Formats a user for ACL LIST or an ACL file, with digests in place of passwords. */
 export function userLine({ name, isOn, isOpen, passwords, digests, permissions }: User): string {
   const [own] = permissions;
   const secrets = [...passwords.map(sha256), ...digests].map((digest) => `#${digest}`);

@@ -1,6 +1,6 @@
-/** What an address says by itself. */
+/** Classifies addresses without a lookup. */
 
-/** A machine's own address for itself. */
+/** The loopback address. */
 export const LOOPBACK = '127.0.0.1';
 
 const NINE = '9'.charCodeAt(0);
@@ -12,11 +12,11 @@ export function isNumeric(host: string): boolean {
 
 export function isLoopback(host: string): boolean {
   if (host.startsWith('127.') || host === '::1') return true;
-  // Asked of every connection, and nearly always of an address in digits.
+  // Fast path: this runs for every connection, and most addresses are numeric.
   return host.charCodeAt(0) > NINE && host.toLowerCase() === 'localhost';
 }
 
-/** Who connects to 0.0.0.0 reaches itself, though who listens there listens everywhere. */
+/** True if connecting to the address reaches the same machine, as 0.0.0.0 does. */
 export function leadsBack(host: string): boolean {
   return host === '0.0.0.0' || isLoopback(host);
 }

@@ -8,21 +8,21 @@ export interface Path {
   latencyUs: number;
   jitterUs: number;
   lossPerMillion: number;
-  /** How many cuts lie on it. */
+  /** The number of partitions that block this path. */
   cuts: number;
-  /** Set while one of the two machines is isolated from the other, and until the way is known again. */
+  /** Set from the isolation of one machine until its address is resolved again. */
   neighbour: Neighbour | null;
-  /** The two machines have spoken with each other. */
+  /** The two machines have exchanged packets. */
   hasMet: boolean;
   /** After a rejoin: until then packets wait for address resolution. */
   resolvedAtUs: number;
-  /** It fails once more just before that, and what waits for it is lost. */
+  /** Address resolution fails once more before `resolvedAtUs`, and drops the waiting packets. */
   failsFirst: boolean;
   /** Open and without loss: the fast path. */
   clear: boolean;
-  /** Its own, by the names of its machines. What befalls a packet depends on this and the microsecond in which it leaves. */
+  /** The random seed of the path, from the names of its machines. With the send time, it decides jitter and loss. */
   readonly luck: number;
-  /** Packets that leave in one microsecond are lost one by one: that microsecond, and how many have left. */
+  /** The last send time and the number of packets sent in it, so that each gets its own draw for loss. */
   leftAtUs: number;
   left: number;
 }
@@ -89,14 +89,14 @@ export function isOpen(network: Network, from: number, to: number): boolean {
   return pathOf(network, from, to).cuts === 0 && network.isolation[from] === network.isolation[to];
 }
 
-/** When a packet arrives that leaves at this time. */
+/** The arrival time of a packet. */
 export function arrivalUs(path: Path, leavesAtUs: number): number {
   const { latencyUs, jitterUs } = path;
   const sentUs = leavesAtUs + latencyUs;
   return jitterUs === 0 ? sentUs : sentUs + below(bitsAt(path.luck, leavesAtUs), jitterUs + 1);
 }
 
-/** Whether a packet is lost that leaves at this time. */
+/** Draws whether a packet is lost. */
 export function isLost(path: Path, leavesAtUs: number): boolean {
   if (path.lossPerMillion === 0) return false;
   if (path.leftAtUs !== leavesAtUs) path.left = 0;
@@ -105,7 +105,7 @@ export function isLost(path: Path, leavesAtUs: number): boolean {
   return below(bitsAt(path.luck + path.left, leavesAtUs), 1_000_000) < path.lossPerMillion;
 }
 
-/** Whether a packet that leaves at this time waits for address resolution in vain. */
+/** True if a packet is dropped because address resolution fails. */
 export function failsAddressResolution({ failsFirst, resolvedAtUs }: Path, leavesAtUs: number): boolean {
   return failsFirst && leavesAtUs < resolvedAtUs;
 }
@@ -144,7 +144,7 @@ export function isolate(network: Network, group: readonly number[], nowUs: numbe
   updateClearAround(network, group);
 }
 
-/** Brings machines back; the ways to and from them are known again at the next probe of either side. */
+/** Ends an isolation. Addresses resolve again at the next ARP probe of either side. */
 export function rejoin(network: Network, group: readonly number[], nowUs: number): void {
   for (const machine of group) network.isolation[machine] = 0;
   for (const machine of group) {
@@ -172,8 +172,8 @@ function resolvePair(there: Path, back: Path, nowUs: number): void {
 }
 
 /**
- * A machine asks all others for the way to one that is new to it. Whoever has rejoined and still looks for the way to the asker
- * knows it from that question, before its own next probe.
+ * The first packet to a machine broadcasts an ARP request. Machines that have rejoined learn the address of the
+ * sender from it, before their own next probe.
  */
 export function meet(network: Network, from: number, to: number, nowUs: number): void {
   pathOf(network, from, to).hasMet = true;

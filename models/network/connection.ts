@@ -2,7 +2,7 @@
 import type { ConnectionId, KeepAlive, Transport } from '../process.ts';
 import type { Path } from './conditions.ts';
 
-/** What leaves in one go: messages, or the end of a direction, or the answer to bytes for a socket that is gone. */
+/** One transmission: messages, a FIN or a reset. */
 export type Segment = readonly unknown[] | 'fin' | 'reset';
 
 /** A direction whose oldest segment was not acknowledged. */
@@ -11,15 +11,15 @@ export interface Retransmission {
   readonly segments: Segment[];
   /** Retransmissions so far. */
   attempts: number;
-  /** The only segment was sent once more, which is no attempt yet. */
+  /** The only segment was resent as a tail loss probe, which does not count as a retransmission. */
   isProbed: boolean;
   /** Time from the transmission to the first retransmission. */
   readonly firstTimeoutUs: number;
-  /** Tells the pending timer from older ones. */
+  /** Identifies the current timer, so that older ones are ignored. */
   token: number;
   /** The oldest segment has arrived; only its acknowledgement is missing. */
   firstArrived: boolean;
-  /** Until then it waits for address resolution, whose next answer frees it. */
+  /** Until then the segment waits for address resolution, and is sent as soon as that succeeds. */
   probesUntilUs: number;
 }
 
@@ -29,11 +29,11 @@ export interface End {
   id: ConnectionId;
   /** The other end; set once, when both are made. */
   peer: End;
-  /** The way from this end to the other; null towards an address without a route. */
+  /** The path to the other end. Null if there is no route. */
   path: Path | null;
   /** The process that uses it; -1: none yet. */
   process: number;
-  /** Negative: none is reached. */
+  /** Negative if the address leads to no machine. */
   readonly machine: number;
   /** The process still uses it. */
   open: boolean;
@@ -41,17 +41,17 @@ export interface End {
   vanished: boolean;
   /** When the last segment sent by this end arrives at the other. */
   lastArrivalUs: number;
-  /** How long after the other end had spoken this one did, the last time. */
+  /** The last delay between the peer's data and this end's reply. */
   answeredAfterUs: number;
-  /** Null: the other end may be silent for ever. */
+  /** Null if keep-alive is off. */
   keepAlive: KeepAlive | null;
-  /** Tells the pending keep-alive timer from older ones. */
+  /** Identifies the current keep-alive timer. */
   keepAliveToken: number;
   /** Probes in a row without an answer. */
   probes: number;
   /** Set while this end's segments are not acknowledged. */
   retransmission: Retransmission | null;
-  /** What waits because the connection does not stand yet for this end, or because the other end does not read. */
+  /** Segments that wait until the connection is established, or until the peer reads. */
   held: Segment[] | null;
   /** Collected during one stimulus, sent together at its end. */
   outgoing: unknown[] | null;
@@ -65,19 +65,19 @@ export interface Connection {
   /** Its number within the world. */
   readonly id: number;
   state: 'connecting' | 'open' | 'over';
-  /** The one that connected, and the one that accepted. */
+  /** The client's end and the server's end. */
   readonly ends: readonly [End, End];
   readonly port: number;
   /** Each end sees the other at the address of the loopback device. */
   readonly isLoopback: boolean;
-  /** As what the one that accepted sees the other, where that is not at its own address. */
+  /** The source address that the server sees, if NAT changes it. */
   readonly gateway: string | null;
   /** Undefined if the caller adapts to the port. */
   transport?: Transport | undefined;
   synAttempts: number;
   /** When address resolution fails the attempt ("no route to host"); -1: it does not wait for that. */
   unreachableAtUs: number;
-  /** Tells the pending SYN timer from older ones. */
+  /** Identifies the current SYN timer. */
   synToken: number;
 }
 
@@ -111,7 +111,7 @@ export function createConnection(
   to: Pick<Connection, 'port' | 'isLoopback' | 'gateway'> & { readonly machine: number },
   paths: readonly [Path | null, Path | null],
 ): Connection {
-  // As long as it will be: an array that grows takes room for more.
+  // Created at its final length, because a growing array over-allocates.
   const ends = [null, null] as unknown as [End, End];
   const connection: Connection = {
     id,

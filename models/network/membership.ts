@@ -1,12 +1,12 @@
-/** Who can meet whom where not everybody is on one network. */
+/** Reachability between machines on different networks. */
 
-/** The network of the host itself: everybody reaches its machine by address, and it reaches everybody. */
+/** The host network, which reaches every machine and is reachable by address from each. */
 export const HOST_NETWORK = 'host';
 
 /** The networks of a machine; undefined: it is on all of them. */
 export type Membership = readonly string[] | undefined;
 
-/** Whether a machine finds another one by name. */
+/** True if one machine can resolve the other's hostname. */
 export function knowsNames(own: Membership, other: Membership): boolean {
   if (own === undefined || other === undefined || other.includes(HOST_NETWORK)) return true;
   return own.some((network) => other.includes(network));

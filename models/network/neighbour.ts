@@ -10,32 +10,32 @@
 import { within } from '../random.ts';
 import { kernelTimerUs } from './kernelTimer.ts';
 
-/** An answer is waited for so long (retrans_time_ms). */
+/** The timeout of an ARP probe (retrans_time_ms). */
 const PROBE_WAIT_US = 1_000_000;
-/** Between two probes, as the kernel's timers make of it. */
+/** The interval between probes, after rounding by the kernel's timers. */
 export const PROBE_INTERVAL_US = 1_024_000;
 const PROBES_PER_CYCLE = 3;
 export const CYCLE_US = PROBES_PER_CYCLE * PROBE_INTERVAL_US;
 
-/** An entry stays confirmed for this long. The first packet after that begins to doubt it. */
+/** An entry is reachable for this long. The next packet after that starts its revalidation. */
 const CONFIRMED_US = { min: 15_000_000, max: 45_000_000 };
 
-/** A doubted entry is used for 5 s more, then probed for 3 s, then gone. */
+/** A stale entry is used for 5 s more, probed for 3 s, and then removed. */
 const DOUBTED_US = 8_000_000;
 
-/** One machine's knowledge of the way to another while they are isolated from each other. */
+/** One machine's ARP entry for another while they are isolated from each other. */
 export interface Neighbour {
-  /** Until then nobody doubts the old entry. */
+  /** The old entry counts as reachable until then. */
   readonly confirmedUntilUs: number;
-  /** Until then packets leave with the old hardware address and vanish; negative: nobody doubts the entry yet. */
+  /** Until then packets use the old hardware address and are lost. Negative before revalidation starts. */
   expiresAtUs: number;
   /** One interval before the second probe of the running chain of resolution cycles; negative: none has begun. */
   cycleOriginUs: number;
-  /** A TCP connection keeps asking, so that one cycle follows the other. */
+  /** A TCP connection keeps retransmitting, so resolution cycles follow without a pause. */
   sustained: boolean;
 }
 
-/** A machine's entry for another that has gone; `hasLostCarrier`: it has none left, as it lost the link itself. */
+/** The entry for a machine that has left. With `hasLostCarrier`, the own link went down, which flushes all entries. */
 export function createNeighbour(nowUs: number, hasLostCarrier: boolean, luck: number): Neighbour {
   return {
     confirmedUntilUs: hasLostCarrier ? nowUs : nowUs + within(luck, CONFIRMED_US),

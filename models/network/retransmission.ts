@@ -4,7 +4,7 @@ import { TICK_US } from './kernelTimer.ts';
 const RTO_MIN_US = 200_000;
 const RTO_MAX_US = 120_000_000;
 const SYN_RTO_US = 1_000_000;
-/** So many SYNs are repeated a second after the one before; only then does the interval double (tcp_syn_linear_timeouts). */
+/** The number of SYN retransmissions at 1 s intervals before the back-off starts (tcp_syn_linear_timeouts). */
 const LINEAR_SYN_TIMEOUTS = 4;
 
 /** After this many unanswered retransmissions the kernel gives a connection up (tcp_retries2). */
@@ -12,16 +12,16 @@ export const MAX_RETRANSMISSIONS = 15;
 /** After this many unanswered SYN retransmissions a connect fails with "timed out" (tcp_syn_retries, which come on top). */
 export const MAX_SYN_RETRANSMISSIONS = LINEAR_SYN_TIMEOUTS + 6;
 
-/** Longer than this nobody waits with an acknowledgement. */
+/** The longest delay of an ACK. */
 export const DELAYED_ACK_MAX_US = 40_000;
-/** What comes after a pause of a time-out is acknowledged at once. */
+/** Data after an idle time of one retransmission timeout is acknowledged at once. */
 export const QUICK_ACK_AFTER_US = RTO_MIN_US;
-/** So much of the time from one question to the next a real server needs to wake and answer: `ss -ti` showed 0.08 to 0.17 ms. */
+/** The time that a real server needs to wake up and reply. `ss -ti` showed 0.08 to 0.17 ms. */
 const ANSWERING_US = 120;
 
 /**
- * The first retransmission time-out of a connection: 200 ms and the time after which this side is used to acknowledgements, in whole
- * ticks. They travel with what the other side says next, where that comes within 40 ms; otherwise they leave at once.
+ * The first retransmission timeout: 200 ms plus the usual ACK delay, in whole ticks. An ACK is piggybacked on
+ * the peer's next data if that follows within 40 ms, and is otherwise sent at once.
  */
 export function firstTimeoutUs(roundTripUs: number, pauseUs: number): number {
   const delayedUs = pauseUs > DELAYED_ACK_MAX_US ? 0 : Math.max(0, pauseUs - ANSWERING_US);

@@ -1,6 +1,6 @@
 /** Whether a replica may continue where it stopped (R-PSYNC-1), and what Redis logs when it may not (R-PSYNC-4). */
 
-/** The side of the master that the decision looks at. */
+/** The replication state of the master that decides it. */
 export interface StreamWindow {
   readonly replId: string;
   readonly replId2: string;

@@ -78,7 +78,7 @@ export type WriteRefusal =
     }
   | { readonly kind: 'LOADING'; readonly sinceUs: number };
 
-/** For whoever explains a refusal; null: nothing in the server's state stands against a write. */
+/** The reason for a refusal, for explanations. Null if the server accepts writes. */
 export function whyWritesRefused(state: RedisState): WriteRefusal | null {
   const { config, goodReplicas, load } = state;
   if (state.isFull) return { kind: 'OOM', maxmemoryBytes: config.maxmemoryBytes };

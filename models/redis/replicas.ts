@@ -1,4 +1,4 @@
-/** The master side's list of replicas: feeding them, counting the good ones, letting them go. */
+/** A master's replicas: sends them the stream, counts the good ones and disconnects them. */
 
 import type { StreamItem } from '../commands.ts';
 import { deleteEntry } from '../connectionTable.ts';
@@ -9,7 +9,7 @@ import { log, replicaName } from './log.ts';
 import { isOverLimit } from './outputLimit.ts';
 import { isReplica, type RedisState, type Replica } from './state.ts';
 
-/** Puts items into the stream: backlog, offset and every replica past its fork. Only with a backlog (R-OFF-3). */
+/** Appends to the backlog, and to the stream of each replica whose snapshot has begun. Needs a backlog (R-OFF-3). */
 export function feedStream(state: RedisState, host: Host, items: readonly StreamItem[]): void {
   const backlog = state.backlog;
   if (backlog === null) return;
@@ -32,8 +32,8 @@ export function feedStream(state: RedisState, host: Host, items: readonly Stream
 }
 
 /**
- * The stream waits until the replica may have it (R-FULL-4), within its output limit (R-OBUF-1). With a second
- * connection only that part waits for which the replica has no room (R-DUAL-2, R-DUAL-3).
+ * Buffers the stream during a full resync (R-FULL-4), up to the output limit (R-OBUF-1). With a second
+ * connection, only what exceeds the replica's own buffer waits here (R-DUAL-2, R-DUAL-3).
  */
 function holdBack(
   state: RedisState,
@@ -71,7 +71,7 @@ export function releaseStream(host: Host, replica: Replica): void {
   replica.overSoftSec = 0;
 }
 
-/** R-FULL-9, R-PSYNC-3: from now on the replica counts. */
+/** From now on the replica counts towards min-replicas-to-write (R-FULL-9, R-PSYNC-3). */
 export function putOnline(state: RedisState, host: Host, replica: Replica): void {
   replica.phase = 'online';
   replica.ackSec = unixSeconds(host);
@@ -110,7 +110,7 @@ export function refreshGoodReplicas(state: RedisState, host: Host): void {
   refreshFence(state, host);
 }
 
-/** R-MINREP-3: tells when writes begin or cease to be refused. */
+/** Emits an event when the master starts or stops refusing writes (R-MINREP-3). */
 export function refreshFence(state: RedisState, host: Host): void {
   const { minReplicasToWrite, minReplicasMaxLagSec } = state.config;
   const fenced =

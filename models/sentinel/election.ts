@@ -32,7 +32,7 @@ function countReported(state: SentinelState, master: Instance): Tally {
   return tally;
 }
 
-/** Index of the candidate with most votes, the first of equals; -1: none. */
+/** The index of the candidate with the most votes, the first in a tie. -1 if there is none. */
 function leading(tally: Tally): number {
   let best = -1;
   for (let i = 0; i < tally.votes.length; i++) {
@@ -41,7 +41,10 @@ function leading(tally: Tally): number {
   return best;
 }
 
-/** The elected leader of this epoch, or empty; casts the own vote if it is still free (S-ELECT-1, S-ELECT-4). */
+/**
+ * Returns the leader of this epoch, or an empty string. Votes first, if this Sentinel has not yet (S-ELECT-1,
+ * S-ELECT-4).
+ */
 export function leaderOf(state: SentinelState, host: Host, master: Instance, epoch: number): string {
   const voters = master.sentinelIds.length + 1;
   const tally = countReported(state, master);

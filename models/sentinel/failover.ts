@@ -37,7 +37,7 @@ function abortFailover(state: SentinelState, host: Host, master: Instance): void
   master.promotedSlaveId = NO_INSTANCE;
 }
 
-/** S-FSM-3: counted from a start time that a vote for another moves. */
+/** S-FSM-3. A vote for another Sentinel restarts the timeout. */
 function abortIfNotElected(state: SentinelState, host: Host, master: Instance): void {
   const timeoutMs = Math.min(state.periods.electionTimeoutMs, master.failoverTimeoutMs);
   if (wallNow(host) - master.failoverStartUs <= timeoutMs * 1000) return;
@@ -45,7 +45,7 @@ function abortIfNotElected(state: SentinelState, host: Host, master: Instance): 
   abortFailover(state, host, master);
 }
 
-/** S-FSM-2: it does not wait, whatever its name says (S-START-4). */
+/** Counts the votes (S-FSM-2). Despite its name, the state WAIT_START has no delay (S-START-4). */
 function waitStart(state: SentinelState, host: Host, master: Instance): void {
   const leader = leaderOf(state, host, master, master.failoverEpoch);
   const isLeader = leader !== '' && leader.toLowerCase() === state.myId.toLowerCase();

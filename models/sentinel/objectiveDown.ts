@@ -6,12 +6,12 @@ import { MASTER_DOWN, O_DOWN, S_DOWN } from './flags.ts';
 import { reachesQuorum } from './quorum.ts';
 import type { Instance, SentinelState } from './state.ts';
 
-/** Whether this Sentinel's last answer was that the master is down, whatever its age (S-ODOWN-4). */
+/** True if the peer's last reply reported the master as down, however old it is (S-ODOWN-4). */
 export function saysMasterDown({ flags }: Instance): boolean {
   return (flags & MASTER_DOWN) !== 0;
 }
 
-/** This Sentinel and those that say so (S-ODOWN-1). */
+/** Counts this Sentinel and the peers that report the master as down (S-ODOWN-1). */
 function countDown(state: SentinelState, master: Instance): number {
   let count = 1;
   for (const id of master.sentinelIds) {
@@ -20,7 +20,7 @@ function countDown(state: SentinelState, master: Instance): number {
   return count;
 }
 
-/** S-ODOWN-1, S-ODOWN-2; a failover that runs goes on (S-ODOWN-3). */
+/** Updates ODOWN (S-ODOWN-1, S-ODOWN-2). Its end does not stop a running failover (S-ODOWN-3). */
 export function checkObjectivelyDown(state: SentinelState, host: Host, master: Instance): void {
   const isDown = (master.flags & O_DOWN) !== 0;
   if ((master.flags & S_DOWN) === 0 && !isDown) return;

@@ -30,7 +30,7 @@ function point(
   return true;
 }
 
-/** A replica that did not obey in time counts as done, and is told again in the same pass (S-RECONF-5). */
+/** A replica that times out counts as done, and gets REPLICAOF again in the same pass (S-RECONF-5). */
 function expireSent(state: SentinelState, host: Host, replica: Instance): void {
   if ((replica.flags & RECONF_SENT) === 0) return;
   if (wallNow(host) - replica.slaveReconfSentUs <= state.periods.slaveReconfTimeoutMs * 1000) return;
@@ -38,7 +38,7 @@ function expireSent(state: SentinelState, host: Host, replica: Instance): void {
   replica.flags = (replica.flags & ~RECONF_SENT) | RECONF_DONE;
 }
 
-/** True when this replica now occupies a slot more (S-RECONF-3). */
+/** True if the replica now counts towards parallel-syncs (S-RECONF-3). */
 function reconfigure(state: SentinelState, host: Host, master: Instance, replica: Instance): boolean {
   if ((replica.flags & (PROMOTED | RECONF_DONE)) !== 0) return false;
   expireSent(state, host, replica);
@@ -67,7 +67,7 @@ function countPending(state: SentinelState, master: Instance): number {
   return count;
 }
 
-/** Whoever is left is told on a best-effort basis (S-RECONF-6, step 5). */
+/** Sends a best-effort REPLICAOF to the remaining replicas (S-RECONF-6, step 5). */
 function pointTheRest(state: SentinelState, host: Host, master: Instance): void {
   for (const id of master.replicaIds) {
     const replica = state.instances[id]!;
@@ -77,8 +77,8 @@ function pointTheRest(state: SentinelState, host: Host, master: Instance): void 
 }
 
 /**
- * S-RECONF-6, at once when nobody else is left (S-RECONF-7); while the promoted replica is S_DOWN there is neither
- * progress nor a timeout (S-RECONF-8).
+ * Ends the failover at its timeout, or when no replica is pending (S-RECONF-6, S-RECONF-7). Does neither while
+ * the promoted replica is SDOWN (S-RECONF-8).
  */
 function detectEnd(state: SentinelState, host: Host, master: Instance): void {
   if (master.promotedSlaveId === NO_INSTANCE) return;

@@ -5,7 +5,7 @@ import { O_DOWN, S_DOWN } from './flags.ts';
 import { FIT_FOR_DOWN_AFTERS } from './periods.ts';
 import { type Instance, linkOf, masterOf, type SentinelState } from './state.ts';
 
-/** What the order of candidates looks at. */
+/** The fields by which replicas are ranked. */
 export type Candidate = Pick<Instance, 'slavePriority' | 'slaveReplOffset' | 'runId'>;
 
 function compareRunIds(a: string, b: string): number {
@@ -26,7 +26,7 @@ export function compareCandidates(a: Candidate, b: Candidate): number {
 /** Why a replica may not be promoted: the first test of S-SELECT-2 that it fails. */
 export interface Unfitness {
   readonly test: 'down' | 'disconnected' | 'silent' | 'priority-0' | 'old-info' | 'link-down';
-  /** How long it has been so, and how long it may be; 0 where no time counts. */
+  /** The measured duration and its limit. 0 if the reason has no duration. */
   readonly forMs: number;
   readonly limitMs: number;
 }
@@ -41,7 +41,7 @@ function linkDownLimitMs(master: Instance, nowUs: number): number {
   return downUs / 1000 + FIT_FOR_DOWN_AFTERS * master.downAfterMs;
 }
 
-/** Null: the replica is fit. The filters of S-SELECT-2, in order; there are no others (S-SELECT-4). */
+/** Null if the replica is eligible. Applies the filters of S-SELECT-2 in order, and no others (S-SELECT-4). */
 export function unfitness(state: SentinelState, replica: Instance, nowUs: number): Unfitness | null {
   const { pingMs, infoMs } = state.periods;
   const link = linkOf(state, replica);
@@ -60,7 +60,7 @@ export function unfitness(state: SentinelState, replica: Instance, nowUs: number
     : null;
 }
 
-/** The best replica that is fit, or null; the first in table order among equals. */
+/** The best eligible replica, or null. In a tie, the first in table order. */
 export function selectSlave(state: SentinelState, host: Host, master: Instance): Instance | null {
   const nowUs = wallNow(host);
   let best: Instance | null = null;

@@ -7,7 +7,7 @@ import { logLine } from './logLine.ts';
 import type { Instance, SentinelState } from './state.ts';
 import { drawDesyncUs } from './voting.ts';
 
-/** S-START-3. No flush: the own vote flushes. */
+/** S-START-3. The new epoch is saved with the vote that follows. */
 export function startFailover(state: SentinelState, host: Host, master: Instance): void {
   master.failoverState = WAIT_START;
   master.flags |= FAILOVER_IN_PROGRESS;
@@ -19,12 +19,12 @@ export function startFailover(state: SentinelState, host: Host, master: Instance
   master.failoverStateChangeUs = wallNow(host);
 }
 
-/** Wall time before which no attempt starts, by the last own one or the last vote for another (S-START-2); 0: at once. */
+/** The earliest wall-clock time of the next attempt, or 0 if there is no delay (S-START-2). */
 export function nextAttemptUs({ failoverStartUs, failoverTimeoutMs }: Instance): number {
   return failoverStartUs === 0 ? 0 : failoverStartUs + 2 * failoverTimeoutMs * 1000;
 }
 
-/** The line is written once for each value of `failover_start_time`; its time is monotonic (S-START-2). */
+/** Logs the delay once for each `failover_start_time`, with a monotonic time (S-START-2). */
 function logDelay(state: SentinelState, host: Host, master: Instance): void {
   if (master.failoverDelayLoggedUs === master.failoverStartUs) return;
   master.failoverDelayLoggedUs = master.failoverStartUs;

@@ -80,7 +80,7 @@ export interface Instance {
   /** The master record it belongs to; a master's own id. */
   readonly masterId: number;
   readonly name: string;
-  /** Where its name stands in a table of this process, drawn. */
+  /** Its random position in this process's hash tables. */
   readonly place: number;
   flags: number;
   /** Empty: unknown. */
@@ -120,7 +120,7 @@ export interface Instance {
   slaveReplOffset: number;
   quorum: number;
   parallelSyncs: number;
-  /** On a master the own vote, on a sentinel entry the vote it reported; empty: none. */
+  /** On a master, this Sentinel's vote. On a peer, the vote that it reported. Empty if there is none. */
   leader: string;
   leaderEpoch: number;
   failoverEpoch: number;
@@ -140,11 +140,11 @@ export interface Instance {
   /** Child tables in table order. */
   replicaIds: number[];
   sentinelIds: number[];
-  /** The last hello sent about this master, used again while it is true. */
+  /** The last hello about this master, reused while its content is current. */
   hello: Extract<Request, { kind: 'PUBLISH' }> | null;
 }
 
-/** A connection that this Sentinel made. The queue says what was asked, oldest at `head` (outbox.ts). */
+/** An outgoing connection. The queue has the requests without a reply, oldest at `head` (outbox.ts). */
 export interface Outgoing {
   readonly pubsub: boolean;
   /** The client library knows that it has subscribed: SUBSCRIBE went out under its own name (S-LINK-19). */
@@ -170,7 +170,7 @@ export interface TickCursor {
   head: number;
   /** The tick for which a wake was requested; it is executed, never skipped. */
   wakeUs: number;
-  /** What `wakeUs` was found for. */
+  /** The due time from which `wakeUs` was computed. */
   dueUs: number;
   /** End of the last tick, executed or skipped. */
   lastEndUs: number;
@@ -218,7 +218,7 @@ export interface SentinelState {
   readonly clients: ConnectionTable<Client>;
   /** Clients with at least one subscription. */
   subscribers: number;
-  /** Of clients, since the start. */
+  /** The number of client commands since the start. */
   commands: number;
   readonly ticks: TickCursor;
   /** Wall clock minus monotonic clock, as last seen. */
@@ -227,7 +227,7 @@ export interface SentinelState {
   dueStale: boolean;
   /** Due times are up to date, but at least one has changed. */
   dueTouched: boolean;
-  /** Of all instances, unless one of them has to be looked at again first. */
+  /** The earliest due time of all instances. Valid unless `dueStale` or `dueTouched` is set. */
   earliestDueUs: number;
   /** The next tick must be executed whatever the due times say. */
   tickForced: boolean;
@@ -235,7 +235,7 @@ export interface SentinelState {
   started: boolean;
   shutdownAsked: boolean;
   exited: boolean;
-  /** Draws the order of tables. */
+  /** The seed for the order of hash tables. */
   readonly order: number;
   readonly diskStream: RandomStream;
   readonly desync: RandomStream;

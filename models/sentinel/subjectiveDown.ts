@@ -1,4 +1,4 @@
-/** S_DOWN: what this Sentinel believes on its own (S-SDOWN-*). */
+/** SDOWN: failure detection by one Sentinel (S-SDOWN-*). */
 import type { Host } from '../process.ts';
 import { announce } from './announcing.ts';
 import { wallNow } from './clock.ts';
@@ -6,10 +6,13 @@ import { MASTER, MASTER_REBOOT, S_DOWN, SCRIPT_KILL_SENT, SLAVE } from './flags.
 import { closeCommandConnection, closePubsubConnection } from './links.ts';
 import { type Instance, type Link, linkOf, NO_CONNECTION, type SentinelState } from './state.ts';
 
-/** Why an instance is held for down (S-SDOWN-5): no valid reply, a master that says `slave`, or one that was restarted. */
+/**
+ * Why an instance is marked as down (S-SDOWN-5): no valid reply, or a master that reports the replica role or
+ * has rebooted.
+ */
 export type DownReason = 'silent' | 'says-slave' | 'rebooted';
 
-/** Since when nothing valid was heard; 0: it is not silent (S-SDOWN-1). */
+/** Since when a valid reply is missing, or 0 if none is (S-SDOWN-1). */
 export function silentSinceUs(link: Link): number {
   if (link.actPingUs !== 0) return link.actPingUs;
   return link.disconnected ? link.lastAvailUs : 0;
@@ -31,7 +34,7 @@ function masterDownReason(state: SentinelState, instance: Instance, nowUs: numbe
   return rebootedUs > instance.masterRebootDownAfterMs * 1000 ? 'rebooted' : null;
 }
 
-/** Replicas and Sentinels by silence alone (S-SDOWN-9). */
+/** Replicas and Sentinels are down only if they do not reply (S-SDOWN-9). */
 function reasonAfter(
   state: SentinelState,
   instance: Instance,
@@ -42,7 +45,7 @@ function reasonAfter(
   return (instance.flags & MASTER) !== 0 ? masterDownReason(state, instance, nowUs) : null;
 }
 
-/** S-SDOWN-5, at this wall time; null: nothing speaks for it. */
+/** Null if the instance is not down at this wall-clock time (S-SDOWN-5). */
 export function downReason(
   state: SentinelState,
   instance: Instance,
@@ -74,13 +77,13 @@ function becomeSubjectivelyDown(state: SentinelState, host: Host, instance: Inst
   instance.flags |= S_DOWN;
 }
 
-/** The time of the episode is kept (S-SDOWN-7). */
+/** Keeps `sDownSinceUs` (S-SDOWN-7). */
 function becomeSubjectivelyUp(state: SentinelState, host: Host, instance: Instance): void {
   announce(state, host, '-sdown', instance);
   instance.flags &= ~(S_DOWN | SCRIPT_KILL_SENT);
 }
 
-/** One evaluation of S_DOWN; the silence is measured before any closing (S-SDOWN-1). */
+/** Updates SDOWN. The time without a reply is measured before half-open connections are closed (S-SDOWN-1). */
 export function checkSubjectivelyDown(state: SentinelState, host: Host, instance: Instance): void {
   const link = linkOf(state, instance);
   const nowUs = wallNow(host);

@@ -16,7 +16,7 @@ function isOwnId(state: SentinelState, runId: string): boolean {
   return runId === state.myId || runId.toLowerCase() === state.myId.toLowerCase();
 }
 
-/** Voting for another moves the own deadlines (S-VOTE-4). */
+/** A vote for another Sentinel restarts the election timeout and the retry delay (S-VOTE-4). */
 function giveVote(state: SentinelState, host: Host, master: Instance, runId: string): void {
   markUnsaved(state, master);
   master.leader = runId;
@@ -27,9 +27,9 @@ function giveVote(state: SentinelState, host: Host, master: Instance, runId: str
 }
 
 /**
- * The request of `runId` to lead in `epoch` (S-VOTE-1): one vote per master and epoch, first come first served (S-VOTE-2),
- * with no condition on the own view (S-VOTE-3), whether or not it could be saved (S-VOTE-5). The result stands in
- * `master.leader` (empty: none) and `master.leaderEpoch`.
+ * Handles a vote request (S-VOTE-1). The first candidate of an epoch gets the vote for that master (S-VOTE-2),
+ * even if this Sentinel sees the master up (S-VOTE-3) or cannot save the vote (S-VOTE-5). The result is in
+ * `master.leader` and `master.leaderEpoch`.
  */
 export function vote(state: SentinelState, host: Host, master: Instance, epoch: number, runId: string): void {
   if (epoch > state.currentEpoch) {

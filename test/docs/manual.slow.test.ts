@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { expectGoldenFile } from '../support/golden.ts';
@@ -33,7 +33,7 @@ function currentSession(block, project) {
   return `$ ${command}\n${shown.endsWith('\n…') ? `${excerpt}\n…` : printed}\n`;
 }
 
-test.each(['README.md', 'docs/getting-started.md', 'docs/applications.md'])(
+test.each(['README.md', 'docs/getting-started.md', 'docs/applications.md', 'docs/properties.md'])(
   'the commands and files of %s work as shown',
   async (page) => {
     const project = await installedProject();
@@ -48,6 +48,36 @@ test.each(['README.md', 'docs/getting-started.md', 'docs/applications.md'])(
     expectGoldenFile(pathToFileURL(page), current);
   },
 );
+
+const MISTAKES = [
+  'defineCluster({ quorom: 2 })',
+  'run.inject({ crash: 42 })',
+  "run.inject({ paws: '@master' })",
+  "run.inject({ crash: 'redis-1', pause: 'redis-2' })",
+  "run.on('+swich-master', () => {})",
+  "run.on('+new-epoch', ({ candidate }) => candidate)",
+  "run.advance('30 secs')",
+];
+
+test('the TypeScript of the manual compiles in strict mode, and mistakes do not', async () => {
+  const project = await installedProject();
+  const pages = ['README.md', 'docs/getting-started.md', 'docs/properties.md'].map((page) =>
+    readFileSync(page, 'utf8'),
+  );
+  const programs = [
+    ...[...pages.join('').matchAll(/```ts\n(.*?)```/gs)].map(([, code]) => code),
+    readFileSync('examples/ci/failover.test.ts', 'utf8'),
+    ["import { defineCluster } from 'sentinelsim'; const run = defineCluster().start();", ...MISTAKES].join(
+      '\n// @ts-expect-error\n',
+    ),
+  ];
+  for (const [index, code] of programs.entries()) writeFileSync(join(project, `typed-${index}.mts`), code);
+  const tsc = resolve('node_modules/typescript/bin/tsc');
+  run(
+    `node "${tsc}" --strict --skipLibCheck --module nodenext --types node typed-*.mts && node typed-0.mjs`,
+    project,
+  );
+});
 
 const snippets = [...readFileSync('docs/reference/api.md', 'utf8').matchAll(/```js\n(.*?)```/gs)];
 
