@@ -179,6 +179,7 @@ export class SentinelRecord extends ProcessRecord {
     if (name === '+sdown' || name === '-sdown') {
       const known = master.nodes.get(subject);
       if (known?.role === role) known.sdown = state;
+      else if (known !== undefined) this.linkTo(subject).isAmbiguous = true;
       if (role === 'master') master.sdown = state;
     }
     if (name === '+try-failover') {
@@ -191,6 +192,8 @@ export class SentinelRecord extends ProcessRecord {
   }
 
   #setMaster(master: MasterRecord, node: string, address: string, atMs: number): void {
+    // A leader that restarts after its promotion has the new master without having logged a switch.
+    if (master.nodes.has(master.node)) master.addNode(master.node, 'replica', atMs);
     master.node = node;
     master.address = address;
     master.addNode(node, 'master', atMs);

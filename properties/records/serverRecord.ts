@@ -55,8 +55,8 @@ export class ServerRecord extends ProcessRecord {
 
   /** The replicas that have certainly been good for this long (R-MINREP-1). */
   countGood(atMs: number, forMs = 0): number {
-    return this.#connected().filter(
-      (replica) => this.#isGood(replica, atMs) && replica.goodSinceMs <= atMs - forMs,
+    return [...this.#replicas].filter(
+      ([end, replica]) => isOpen(end) && this.#isGood(replica, atMs) && replica.goodSinceMs <= atMs - forMs,
     ).length;
   }
 
@@ -64,15 +64,15 @@ export class ServerRecord extends ProcessRecord {
   lagMs(atMs: number): number {
     // Until the server has read the end of a connection, it may count a replica that is gone.
     if (this.process.inbox.some(({ kind }) => kind === 'closed')) return 0;
-    const newestFirst = this.#connected()
-      .map(({ signOfLifeSec }) => signOfLifeSec)
-      .sort((a, b) => b - a || 0);
+    const newestFirst: number[] = [];
+    for (const [end, { signOfLifeSec }] of this.#replicas) {
+      if (!isOpen(end)) this.#replicas.delete(end);
+      else if (signOfLifeSec >= (newestFirst[0] ?? NEVER)) newestFirst.unshift(signOfLifeSec);
+      else newestFirst.push(signOfLifeSec);
+    }
+    // This runs for every write, and most clusters have two replicas.
+    if (newestFirst.length > 2) newestFirst.sort((a, b) => b - a || 0);
     return this.#wallMs(atMs) - 1000 * (newestFirst[this.required - 1] ?? NEVER);
-  }
-
-  #connected(): ReplicaRecord[] {
-    for (const end of this.#replicas.keys()) if (!isOpen(end)) this.#replicas.delete(end);
-    return [...this.#replicas.values()];
   }
 
   #isGood({ ackSec }: ReplicaRecord, atMs: number): boolean {

@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { catalogue } from '../../properties/catalogue.ts';
 import { checkRun } from '../../properties/checkRun.ts';
-import { prepare } from '../../src/input/load/prepare.ts';
+import { defineCluster, parseScenario, prepare } from '../../src/index.ts';
 
 const FOLDER = 'test/properties/falsePositives';
 /** The first line of each file names the properties concerned and the seed that triggers the case. */
@@ -28,3 +28,15 @@ describe.each(readdirSync(FOLDER))('%s', (file) => {
     expect(violated.map(({ property, verdict }) => `${property.name}: ${verdict.violation}`)).toEqual([]);
   });
 });
+
+test.each(['+odown', '+elected-leader', '+promoted-slave', '+switch-master'])(
+  'a Sentinel that restarts right after %s violates no property',
+  (event) => {
+    const run = defineCluster({ downAfter: '1s', failoverTimeout: '3s' }).start();
+    run.inject({ crash: '@master' });
+    run.inject({ crash: run.waitFor(event).node, for: '1s' });
+    run.advance('15s');
+    const { judgements } = checkRun(parseScenario(run.toScenario()), run.seed, properties);
+    expect(judgements.flatMap(({ verdict }) => verdict.violation ?? [])).toEqual([]);
+  },
+);
