@@ -77,3 +77,20 @@ describe('stored by d069b8ea only', () => {
     expect((await json(study)).schema).toBe('sentinelsim/study/1');
   });
 });
+
+describe('TLS behind HAProxy, stored by 7a4169c9', () => {
+  test('a run result gives the stored events and writes again', () => {
+    const file = join(FIXTURES, '7a4169c9/tls-run.json');
+    const { prepared, seed } = loadDocumentInput(file, null);
+    const { events, clients } = simulate(prepared, seed).document;
+    expect(events).toEqual(stored(file).events);
+    expect(clients.map(({ acked }) => acked)).toEqual(stored(file).clients.map(({ acked }) => acked));
+  });
+
+  test('a scenario serves its clients', async () => {
+    const { failovers, clients } = await json(['run', join(FIXTURES, '7a4169c9/tls-scenario.yaml')]);
+    expect(failovers).toHaveLength(1);
+    expect(clients).toHaveLength(2);
+    expect(clients.filter(({ hasOpenOutage }) => hasOpenOutage)).toEqual([]);
+  });
+});

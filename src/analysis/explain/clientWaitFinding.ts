@@ -149,12 +149,12 @@ function stepsOf(client: string, first: ClientWait, others: readonly ClientWait[
  * Reruns the simulation with each candidate change to the client's options, and returns the first that
  * shortens the gap to less than half.
  */
-function fixesFor({ run }: Evidence, client: RunClient, [from, to]: Gap): string[] {
+function fixesFor({ run, document }: Evidence, client: RunClient, [from, to]: Gap): string[] {
   const plan = run!.plans.find(({ name }) => name === client.name)!;
   for (const fix of clientFixesOf(plan)) {
-    const gaps = gapsOf(run!.rerunWithClient(fix.client));
-    const remainingMs = longestOutageMs.wholeGap(gaps.filter((gap) => gap[0] < to && gap[1] > from));
-    if (remainingMs >= (to - from) / 2) continue;
+    const gaps = gapsOf(run!.rerunWithClient(fix.client)).filter((gap) => gap[0] < to && gap[1] > from);
+    const remainingMs = longestOutageMs.wholeGap(gaps);
+    if (remainingMs >= (to - from) / 2 || gaps.some(([, end]) => end >= document.durationMs)) continue;
     const effect =
       remainingMs === 0 ? 'removes this outage' : `shortens this outage to ${formatMs(remainingMs)}`;
     const basis = plan.library === undefined ? '' : `; ${libraryLabel(plan.library)}, ${fix.evidence}`;

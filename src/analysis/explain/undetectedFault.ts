@@ -108,7 +108,7 @@ function undetectedInDocument(
   const outageMs = end - from;
   const isShort = downAfter !== null && outageMs <= downAfter;
   const because = isShort
-    ? `${host} was unavailable for ${formatMs(outageMs)}, and down-after-milliseconds is ${formatExactMs(downAfter)}`
+    ? `${host} was unavailable for ${formatMs(outageMs)}${until === null ? ', until the end of the run' : ''}, and down-after-milliseconds is ${formatExactMs(downAfter)}`
     : '';
   const numbers = { awayMs: outageMs, ...(downAfter === null ? {} : { downAfterMs: downAfter }) };
   const reason = isShort ? 'silent' : 'unknown';

@@ -1,7 +1,7 @@
 /** The default runs of `test`, with its seeds. Each is simulated once, for all checks. */
 import { quantile } from '../../domain/metrics/quantile.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
+import { compareMeasured, type PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
 import { withTestClients, withWritingClient } from '../../experiment/faults/testClients.ts';
 import { limitOf, type Requirement } from '../../experiment/requirements/evaluateRequirement.ts';
@@ -91,7 +91,7 @@ export class SharedRuns {
     if (percentile !== null) {
       const measured = this.all(check).filter(({ verdict }) => verdict.witnessed);
       const ranked = quantile(
-        measured.sort((a, b) => a.verdict.value! - b.verdict.value! || 0),
+        measured.sort((a, b) => compareMeasured(a.verdict, b.verdict)),
         percentile,
       );
       return ranked?.verdict.violation === null ? undefined : ranked;

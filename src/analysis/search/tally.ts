@@ -4,7 +4,7 @@
 
 import { quantile } from '../../domain/metrics/quantile.ts';
 import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
-import { upperBoundOf } from '../../domain/verdict/propertyVerdict.ts';
+import { compareMeasured, upperBoundOf } from '../../domain/verdict/propertyVerdict.ts';
 import { addFigures, NO_FIGURES, type SubjectFigures } from './subjectFigures.ts';
 
 export interface RunOutcome {
@@ -116,9 +116,7 @@ export class Tallies {
 
   /** The nearest-rank percentile of the measured values. Null if there are none. */
   percentile(checkIndex: number, percent: number): RankedValue | null {
-    const values = [...this.#values[checkIndex]!].sort(
-      (a, b) => upperBoundOf(a) - upperBoundOf(b) || a.value - b.value || a.index - b.index,
-    );
+    const values = [...this.#values[checkIndex]!].sort((a, b) => compareMeasured(a, b) || a.index - b.index);
     const ranked = quantile(values, percent);
     if (ranked === undefined) return null;
     const { faults: _, ...measured } = ranked;

@@ -12,7 +12,10 @@ import type { KnownFailure } from './verdict.ts';
 const SCRIPT_ITEM = 'script';
 export const UNSIMULATED_SCRIPT = 'script-not-simulated';
 
-/** Lint rules for problems in the files that a run leaves out, because it assumes that the setup works as intended. */
+/**
+ * Lint rules for problems in the files that a run leaves out, because it assumes that the setup works as intended.
+ * Blocked starts and pinned pods share these rules, but are simulated.
+ */
 export const ASSUMED_AWAY_RULES: readonly string[] = [
   'does-not-start',
   'sentinel-config-not-writable',
@@ -44,7 +47,7 @@ export function notCheckedInRun(deployment: Deployment, item: string, text: stri
   return [{ source: 'run', code, text: `Not checked: ${text}.`, allow: notCheckedId(item) }];
 }
 
-function failuresOfNote(note: Diagnostic, { allow = [] }: Deployment): KnownFailure[] {
+function failuresOfNote(note: Diagnostic, { allow = [], kubernetes }: Deployment): KnownFailure[] {
   const { at, notChecked: item, rule = '', severity, message } = note;
   if (item !== undefined) {
     const details = { text: notCheckedText(note), at, allow: notCheckedId(item) };
@@ -53,8 +56,10 @@ function failuresOfNote(note: Diagnostic, { allow = [] }: Deployment): KnownFail
       : [{ source: 'input', code: notCheckedId(item), ...details }];
   }
   if (severity === 'note' || !ASSUMED_AWAY_RULES.includes(rule) || allow.includes(rule)) return [];
-  const text = notCheckedText({ at, message: message.replace(` (${rule})`, '') });
-  return [{ source: 'input', code: rule, text, at, allow: rule }];
+  const problem = message.replace(` (${rule})`, '');
+  const isSimulated = note.code === 'never-starts' || (rule === 'one-machine' && kubernetes !== undefined);
+  if (isSimulated) return [{ source: 'check', code: rule, text: `${problem}.`, at, allow: rule }];
+  return [{ source: 'input', code: rule, text: notCheckedText({ at, message: problem }), at, allow: rule }];
 }
 
 /** `scriptAssumptions` are what runs assumed about scripts that they could not simulate. */

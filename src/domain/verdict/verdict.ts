@@ -26,7 +26,7 @@ export interface KnownFailure {
   /** One sentence that names the failure, for the headline. */
   readonly text: string;
   readonly at?: Position;
-  /** Only set for what is not checked: the id with which `allow` accepts it. */
+  /** Set for what is not checked, and for some rules: the id with which `allow` accepts it. */
   readonly allow?: string;
 }
 

@@ -18,11 +18,11 @@ export const COMPOSE_COVERAGE: CoverageTable = coverageTable({
     'it only describes the object':
       'labels label_file annotations deploy.labels network.labels volume.labels expose',
     'it only concerns the terminal or the developer': 'attach stdin_open tty develop mount.consistency',
-    'images are assumed to be available': 'pull_policy pull_refresh_after platform',
+    'images are assumed to be available': 'pull_policy pull_refresh_after',
     'it only grants more access': `cap_add group_add device_cgroup_rules use_api_socket network.attachable init
       external_links`,
-    'it only matters on an overloaded host': `cpu_shares mem_reservation mem_swappiness memswap_limit oom_kill_disable
-      oom_score_adj deploy.resources.reservations`,
+    'it only matters on an overloaded host':
+      'cpu_shares mem_swappiness oom_kill_disable oom_score_adj deploy.resources.reservations.cpus',
     'Redis does not use what it controls': `shm_size ipc cgroup domainname models ulimits.memlock ulimits.core
       attachment.interface_name`,
     'it only concerns traffic that leaves the network':
@@ -33,12 +33,14 @@ export const COMPOSE_COVERAGE: CoverageTable = coverageTable({
   },
   'not-checked': {
     'the kernel may kill the server at this limit': 'mem_limit deploy.resources.limits.memory',
-    'a throttled node may miss its timeouts': `cpus cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period
+    'Docker refuses a value that conflicts with the memory limit':
+      'mem_reservation deploy.resources.reservations.memory memswap_limit',
+    'a throttled node may miss its timeouts, and Docker refuses more CPUs than the host has': `cpus cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period
       cpu_rt_runtime cpuset cgroup_parent blkio_config deploy.resources.limits.cpus`,
-    'the server may run out of threads, files or space':
+    'the container may not start, or run out of threads, files or space':
       'pids_limit deploy.resources.limits.pids ulimits.nofile ulimits.nproc storage_opt',
     'the entry point or the server may lack a permission': 'cap_drop security_opt userns_mode',
-    'the container may not start, or may depend on something outside the files': `sysctls logging runtime isolation
+    'the container may not start, or may depend on something outside the files': `platform sysctls logging runtime isolation
       devices gpus credential_spec provider pid uts deploy.mode`,
     'it changes how names resolve, and a slow lookup blocks Sentinel': 'dns dns_opt dns_search',
     'the hook is not run': 'post_start pre_start pre_stop',

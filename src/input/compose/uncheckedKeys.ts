@@ -8,7 +8,7 @@ import { child, entriesOf, itemsOf, type YamlNode } from '../../util/parsing/yam
 import { COMPOSE_COVERAGE } from './composeCoverage.ts';
 import type { ComposeProject } from './composeProject.ts';
 import type { NodeOrigin } from './containerNodes.ts';
-import { memoryLimit } from './parser/memoryLimit.ts';
+import { memoryLimit, parseSizeBytes } from './parser/memoryLimit.ts';
 import { isPinnedToMachine, placementKey } from './parser/swarm.ts';
 import { textOf } from './parser/yamlNodes.ts';
 
@@ -25,6 +25,7 @@ type IsHarmless = (value: YamlNode, facts: ServiceFacts) => boolean;
 
 const MIN_MEMORY_BYTES = 32 * 1_048_576;
 const MIN_CPUS = 0.1;
+const MAX_CPUS = 48;
 const MIN_THREADS = 50;
 const MIN_OPEN_FILES = 1024;
 
@@ -52,16 +53,30 @@ const unsetOrAtLeast =
   (value, facts) =>
     textOf(value) === '0' || atLeast(min)(value, facts);
 
+const isUsualCpuLimit: IsHarmless = (value, facts) =>
+  unsetOrAtLeast(MIN_CPUS)(value, facts) && Number(textOf(value)) <= MAX_CPUS;
+
+const ulimitOfAtLeast =
+  (min: number): IsHarmless =>
+  (value, facts) => {
+    const [soft = 0, hard = 0] = ['soft', 'hard'].map((key) => Number(textOf(child(value, key))));
+    return atLeast(min)(value, facts) && (hard < 0 || soft <= hard);
+  };
+
+const limitBytesOf = ({ instance }: NodeOrigin): number =>
+  memoryLimit(instance.service)?.bytes ?? Number.POSITIVE_INFINITY;
+
+const isWithinMemoryLimit: IsHarmless = (value, { origin }) =>
+  parseSizeBytes(textOf(value)) <= limitBytesOf(origin);
+
 /** All servers hold the same data, so one with less memory than another is safe only under its own maxmemory. */
 const hasEnoughMemory: IsHarmless = (_, { origin, peers, maxmemoryBytes }) => {
-  const bytesOf = ({ instance }: NodeOrigin) =>
-    memoryLimit(instance.service)?.bytes ?? Number.POSITIVE_INFINITY;
-  const bytes = bytesOf(origin);
+  const bytes = limitBytesOf(origin);
   if (bytes < MIN_MEMORY_BYTES || bytes < maxmemoryBytes) return false;
   return (
     maxmemoryBytes > 0 ||
     isSentinelCommand(origin.server.words) ||
-    peers.every((peer) => bytesOf(peer) <= bytes)
+    peers.every((peer) => limitBytesOf(peer) <= bytes)
   );
 };
 
@@ -86,12 +101,19 @@ const isOnOwnHost: IsHarmless = (_, { origin, peers, hasDeclaredHosts }) => {
 const HARMLESS: Readonly<Record<string, IsHarmless>> = {
   mem_limit: hasEnoughMemory,
   'deploy.resources.limits.memory': hasEnoughMemory,
-  cpus: unsetOrAtLeast(MIN_CPUS),
-  'deploy.resources.limits.cpus': unsetOrAtLeast(MIN_CPUS),
+  mem_reservation: isWithinMemoryLimit,
+  'deploy.resources.reservations.memory': isWithinMemoryLimit,
+  memswap_limit: (value, { origin }) => {
+    const bytes = parseSizeBytes(textOf(value));
+    return bytes <= 0 || bytes >= limitBytesOf(origin);
+  },
+  platform: allMatch(/^(?!windows|darwin|wasi)/),
+  cpus: isUsualCpuLimit,
+  'deploy.resources.limits.cpus': isUsualCpuLimit,
   pids_limit: unsetOrAtLeast(MIN_THREADS),
   'deploy.resources.limits.pids': unsetOrAtLeast(MIN_THREADS),
-  'ulimits.nproc': atLeast(MIN_THREADS),
-  'ulimits.nofile': atLeast(MIN_OPEN_FILES),
+  'ulimits.nproc': ulimitOfAtLeast(MIN_THREADS),
+  'ulimits.nofile': ulimitOfAtLeast(MIN_OPEN_FILES),
   cap_drop: keepsCapabilities,
   security_opt: allMatch(/^no-new-privileges|[:=](?:unconfined|disable)$/),
   sysctls: allMatch(

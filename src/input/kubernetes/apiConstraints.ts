@@ -13,6 +13,8 @@ export interface Violation {
 const PROBES = ['startupProbe', 'livenessProbe', 'readinessProbe'];
 const HANDLERS = ['exec', 'httpGet', 'tcpSocket', 'grpc', 'sleep'];
 const PORT_NAME_MAX = 15;
+const PORT_FIELDS = ['port', 'targetPort', 'nodePort', 'containerPort', 'hostPort'];
+const DNS_LABEL = /^(?!-)[a-z\d-]{0,63}(?<!-)$/;
 
 const violation = (node: Field | false, reason: string, hint: string): Violation[] =>
   node ? [{ node, reason, hint }] : [];
@@ -26,15 +28,45 @@ function oneHandler(node: YamlNode): Violation[] {
   );
 }
 
-function repeatedNames(items: readonly YamlNode[], what: string): Violation[] {
-  const names = items.map((each) => textAt(each, 'name'));
+/** Ports may repeat a number with another protocol or host address. */
+function repeated(items: readonly YamlNode[], what: string, key = 'name'): Violation[] {
+  const scopeOf = (item: YamlNode) =>
+    key === 'name' ? '' : `${textAt(item, 'protocol') ?? 'TCP'} ${textAt(item, 'hostIP') ?? ''}`;
+  const values = items.map((item) => `${textAt(item, key)} ${scopeOf(item)}`);
   return items.flatMap((item, index) =>
     violation(
-      names.indexOf(names[index]) < index && field(item, 'name'),
-      `two ${what} are named ${names[index]}`,
-      'rename one',
+      values.indexOf(values[index]!) < index && !/^0?$/.test(textAt(item, key) ?? '') && field(item, key),
+      `two ${what} have the ${key} ${textAt(item, key)}`,
+      key === 'name' ? 'rename one' : 'change or remove one',
     ),
   );
+}
+
+function invalidNames(items: readonly YamlNode[], what: string): Violation[] {
+  return [
+    ...repeated(items, what),
+    ...items.flatMap((item) =>
+      violation(
+        !DNS_LABEL.test(textAt(item, 'name') ?? '') && field(item, 'name'),
+        `one of its ${what} has an invalid name`,
+        'use at most 63 lower-case letters, digits and inner dashes',
+      ),
+    ),
+  ];
+}
+
+function invalidPorts(ports: readonly YamlNode[]): Violation[] {
+  const numbers = ports.flatMap((port) => PORT_FIELDS.map((key) => field(port, key)));
+  return [
+    ...invalidNames(ports, 'ports'),
+    ...numbers.flatMap((node) =>
+      violation(
+        (Number(textAt(node)) < 0 || Number(textAt(node)) > 65_535) && node,
+        'a port is out of range',
+        'use 1 to 65535',
+      ),
+    ),
+  ];
 }
 
 function workload(root: YamlNode): Violation[] {
@@ -56,8 +88,13 @@ function workload(root: YamlNode): Violation[] {
 function podSpec(spec: YamlNode): Violation[] {
   const initContainers = listAt(spec, 'initContainers');
   return [
-    ...repeatedNames([...initContainers, ...listAt(spec, 'containers')], 'containers'),
-    ...repeatedNames(listAt(spec, 'volumes'), 'volumes'),
+    ...invalidNames([...initContainers, ...listAt(spec, 'containers')], 'containers'),
+    ...invalidNames(listAt(spec, 'volumes'), 'volumes'),
+    ...repeated(
+      listAt(spec, 'containers').flatMap((each) => listAt(each, 'ports')),
+      'ports',
+      'hostPort',
+    ),
     ...violation(field(spec, 'activeDeadlineSeconds'), 'its pods have activeDeadlineSeconds', 'remove it'),
     ...initContainers
       .filter((each) => textAt(each, 'restartPolicy') !== 'Always')
@@ -88,6 +125,8 @@ function container(node: YamlNode): Violation[] {
       'a readinessProbe has a grace period',
       'remove it',
     ),
+    ...repeated(listAt(node, 'volumeMounts'), 'mounts', 'mountPath'),
+    ...invalidPorts(listAt(node, 'ports')),
     ...listAt(node, 'ports').flatMap((port) =>
       violation(
         (textAt(port, 'name') ?? '').length > PORT_NAME_MAX && field(port, 'name'),
@@ -124,7 +163,9 @@ function serviceSpec(spec: YamlNode): Violation[] {
       'one of its several ports has no name',
       'name each port',
     ),
-    ...repeatedNames(ports, 'ports'),
+    ...invalidPorts(ports),
+    ...repeated(ports, 'ports', 'port'),
+    ...repeated(ports, 'ports', 'nodePort'),
     ...violation(
       isHeadless && /^(?:NodePort|LoadBalancer)$/.test(type) && field(spec, 'type'),
       `a ${type} cannot be headless`,

@@ -145,12 +145,14 @@ function violatesLevel(level: string | undefined, { spec }: PlannedPod): boolean
 }
 
 function namespaceMatters({ name, root }: KubernetesObject, { pods }: Scope): boolean {
-  const [labels, annotations] = [field(root, 'metadata', 'labels'), field(root, 'metadata', 'annotations')];
-  const level = textAt(labels, 'pod-security.kubernetes.io/enforce');
+  const metadata = field(root, 'metadata');
+  const level = textAt(metadata, 'labels', 'pod-security.kubernetes.io/enforce');
   return pods.some(
     (pod) =>
       pod.workload.namespace === name &&
-      (addressesController(labels) || addressesController(annotations) || violatesLevel(level, pod)),
+      (addressesController(metadata, 'labels') ||
+        addressesController(metadata, 'annotations') ||
+        violatesLevel(level, pod)),
   );
 }
 

@@ -48,17 +48,28 @@ const unlessDefined =
 
 const replicasOf = ({ root }: KubernetesObject): number => Number(textAt(root, 'spec', 'replicas') ?? 1);
 
-/** Keys of labels and annotations are inert, unless they address a mesh, an injector, a network plugin or the like. */
+/** These keys address a mesh, an injector, a network plugin or the like. */
 const CONTROLLER_KEY =
   /inject|sidecar|istio|linkerd|consul|kuma|mesh|dapr|vault|\bcni\b|cilium|calico|bandwidth|chaos|monkey|janitor|downscal|keda|kueue|apparmor|node-selector|service-proxy-name/i;
 
-export function addressesController(entries: Field): boolean {
-  return [...labelsAt(entries)].some(
-    ([key, value]) =>
-      CONTROLLER_KEY.test(key) &&
-      !/^checksum\//.test(key) &&
-      !/^(?:false|disabled|none|unconfined|runtime\/default)$/i.test(value),
-  );
+/** Prefixes of tools that only install, describe or observe an object, or route to it from outside. */
+const INERT_PREFIX =
+  /(?:^|\.)(?:(?:kubectl|app|deployment|config|pv|volume|service|external-dns|cluster-autoscaler)\.(?:alpha\.|beta\.)?kubernetes\.io|helm\.sh|argocd\.argoproj\.io|fluxcd\.io|kompose\.io|prometheus\.io|datadoghq\.com|grafana\.com|newrelic\.com|fluentbit\.io|co\.elastic\.\w+|reloader\.stakater\.com|cert-manager\.io|metallb\.[\w.]+|kube-linter\.io|checkov\.io|a8r\.io)\//;
+const INERT_KEY =
+  /^(?:kubernetes\.io\/(?:description|change-cause)|cloud\.google\.com\/neg|karpenter\.sh\/do-not-|backup\.velero\.io\/)|\/(?:owner|team|contact|description)$/;
+
+/** By convention, a key without a domain belongs to the user, and one with a domain to a tool. */
+const isForUnknownTool = (key: string): boolean =>
+  /\..*\//.test(key) && !INERT_PREFIX.test(key) && !INERT_KEY.test(key);
+
+/** Labels mostly serve selectors, so an unknown one is not reported. */
+export function addressesController(metadata: Field, section: 'labels' | 'annotations'): boolean {
+  return [...labelsAt(metadata, section)].some(([key, value]) => {
+    if (key.startsWith('checksum/')) return false;
+    return CONTROLLER_KEY.test(key)
+      ? !/^(?:false|disabled|none|unconfined|runtime\/default)$/i.test(value)
+      : section === 'annotations' && isForUnknownTool(key);
+  });
 }
 
 /** Assumed bounds, outside which a quantity is more likely a mistake than a choice. */
@@ -74,8 +85,11 @@ const NODE_CAPACITY: Readonly<Record<string, number>> = {
 
 const amountOf = (node: Field): number => (parseMilliQuantity(textAt(node) ?? '') ?? Number.NaN) / 1000;
 const isAtMost = (node: Field, least: number): boolean => amountOf(node) > 0 && amountOf(node) <= least;
-const exceedsNode = (amounts: Field): boolean =>
-  entriesOf(amounts).some(([name, { value }]) => amountOf(value) > (NODE_CAPACITY[name] ?? 0));
+const exceedsNode = (amounts: Field, overrides?: Field): boolean =>
+  entriesOf(amounts).some(
+    ([name, { value }]) =>
+      field(overrides, name) === undefined && amountOf(value) > (NODE_CAPACITY[name] ?? 0),
+  );
 
 /** The containers that the field applies to, each with the user that it starts as: '' if the image decides. */
 function containersOf({
@@ -152,8 +166,8 @@ function isSharedOrMissing({ value, object, manifests }: FieldUse): boolean {
 
 /** By the name of the field. */
 export const RISKY_VALUES: Readonly<Record<string, IsRisky>> = {
-  annotations: ({ value }) => addressesController(value),
-  labels: ({ value }) => addressesController(value),
+  annotations: ({ parent }) => addressesController(parent, 'annotations'),
+  labels: ({ parent }) => addressesController(parent, 'labels'),
   finalizers: ({ parent, object }) => parent === field(object.root, 'spec', 'template', 'metadata'),
   maxUnavailable: unless(/^(?:0%?|1|25%)$/),
   maxSurge: unless(/^(?:0%?|1|25%)$/),
@@ -185,7 +199,7 @@ export const RISKY_VALUES: Readonly<Record<string, IsRisky>> = {
     isAtMost(field(value, 'memory'), Math.max(MIN_BYTES, dataBytes)) ||
     isAtMost(field(value, 'ephemeral-storage'), MIN_BYTES) ||
     isAtMost(field(value, 'cpu'), MIN_CPUS) ||
-    (field(parent, 'requests') === undefined && exceedsNode(value)),
+    exceedsNode(value, field(parent, 'requests')),
   requests: ({ value }) => exceedsNode(value),
 
   runAsNonRoot: (use) =>

@@ -1,7 +1,7 @@
 /** Reads the inline `topology:` of a scenario file into a {@link Deployment}. */
 
 import { defaultRedisConfig } from '../../../models/redis/config.ts';
-import { tlsOf } from '../../../models/tls.ts';
+import { type TlsSettings, tlsOf } from '../../../models/tls.ts';
 import { allowField } from '../../domain/deployment/allowedRules.ts';
 import { checkStructure } from '../../domain/deployment/checkStructure.ts';
 import { type ConfLine, expandIncludes, type FileView, parseLine } from '../../domain/deployment/confFile.ts';
@@ -9,6 +9,7 @@ import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { checkFixedAddresses } from '../../domain/deployment/fixedAddresses.ts';
 import { readPlacement, reportDuplicateName } from '../../domain/deployment/hostGroups.ts';
+import { proxiesWithTls, sentinelWithTls } from '../../domain/deployment/legacyTls.ts';
 import { siteFieldsOf } from '../../domain/deployment/placement.ts';
 import { applyRedisLines } from '../../domain/deployment/redisConf.ts';
 import { readSentinelLines } from '../../domain/deployment/sentinelConf.ts';
@@ -68,19 +69,9 @@ function readSentinel(
   return { node: { kind: 'sentinel', name, config, ...container, at: entry.keyAt }, places };
 }
 
-/**
- * Earlier releases saved a TLS-only server with equal `port` and `tls-port`, and Sentinels without their TLS lines.
- */
-function withLegacyTls(
-  sentinels: readonly SentinelDraft[],
-  [first]: readonly RedisDraft[],
-): readonly SentinelDraft[] {
-  const tls = first && hasPortClash(first) ? tlsOf(first.node.config) : undefined;
-  if (tls === undefined) return sentinels;
-  return sentinels.map(({ node, places }) => ({
-    node: { ...node, config: { tls: { ...tls, port: node.config.port }, ...node.config } },
-    places,
-  }));
+/** Earlier releases saved a TLS-only server with equal `port` and `tls-port`. */
+function legacyTlsOf([first]: readonly RedisDraft[]): TlsSettings | undefined {
+  return first && hasPortClash(first) ? tlsOf(first.node.config) : undefined;
 }
 
 /** Reads the nodes and their placement. An explicitly empty `sentinels` declares a deployment without Sentinels. */
@@ -104,7 +95,7 @@ export function readTopologyDraft(
   const unchecked: DeploymentDraft = {
     file: node.at.file,
     redis,
-    sentinels: withLegacyTls(sentinels, redis),
+    sentinels: sentinels.map((each) => ({ ...each, node: sentinelWithTls(each.node, legacyTlsOf(redis)) })),
     ...network,
     isTopology: true,
     allowed: readAllowKey(child(node, 'allow')),
@@ -137,7 +128,7 @@ export function readTopology(node: YamlNode, name: string, problems: Problems): 
     containers: child(node, 'containers') !== undefined,
     ...(child(node, 'keepsNames') === undefined ? {} : { keepsNames: true }),
     ...readTopologyScripts(node, problems),
-    ...readTopologyProxies(child(node, 'proxies'), draft),
+    ...proxiesWithTls(readTopologyProxies(child(node, 'proxies'), draft), legacyTlsOf(draft.redis)),
     ...allowField(draft.allowed),
     notes: uniqueDiagnostics(problems).filter((problem) => problem.severity !== 'error'),
   };

@@ -3,9 +3,9 @@
  * write downtime.
  */
 
-import { type MetricName, RUN_METRICS, type RunMetrics } from '../../domain/metrics/runMetrics.ts';
-import { gapsOfAll } from '../../domain/metrics/writeOutage.ts';
-import { formatNumber, formatRoughTime, pluralize } from '../../util/text/format.ts';
+import { type MetricName, RUN_METRICS } from '../../domain/metrics/runMetrics.ts';
+import { gapsOfAll, hasOpenOutage } from '../../domain/metrics/writeOutage.ts';
+import { asLowerBound, formatNumber, formatRoughTime, pluralize } from '../../util/text/format.ts';
 import type { RunView } from './runView.ts';
 
 export interface OutcomeChange {
@@ -15,30 +15,31 @@ export interface OutcomeChange {
   readonly before: string;
 }
 
-/**
- * Metrics in order of priority, each with formatters for the new and the old value. The first that differs is
- * reported.
- */
+/** In order of priority, each with the format of its value and its description. The first that differs is reported. */
 const COMPARED_METRICS: readonly (readonly [
   MetricName,
   (value: number) => string,
-  (value: number) => string,
+  (text: string, value: number) => string,
 ])[] = [
-  ['lost', (value) => `${pluralize(value, 'acknowledged write')} lost`, formatNumber],
-  ['downtime', (value) => `Write downtime ${formatRoughTime(value)}`, formatRoughTime],
-  ['twoMasters', (value) => `Split brain for ${formatRoughTime(value)}`, formatRoughTime],
-  ['failovers', (value) => pluralize(value, 'failover'), formatNumber],
+  ['lost', formatNumber, (_, value) => `${pluralize(value, 'acknowledged write')} lost`],
+  ['downtime', formatRoughTime, (text) => `Write downtime ${text}`],
+  ['twoMasters', formatRoughTime, (text) => `Split brain for ${text}`],
+  ['failovers', formatNumber, (_, value) => pluralize(value, 'failover')],
 ];
 /** Durations that differ by no more than this count as equal. */
 const TOLERANCE_MS = 50;
 
-export function compareOutcomes(before: RunMetrics, after: RunMetrics): OutcomeChange {
-  for (const [name, describe, formatValue] of COMPARED_METRICS) {
-    const [old, value] = [before[name], after[name]];
+export function compareOutcomes(before: RunView, after: RunView): OutcomeChange {
+  for (const [name, format, describe] of COMPARED_METRICS) {
+    const [old, value] = [before.figures[name], after.figures[name]];
     if (old === null || value === null) continue;
+    const [wasOpen, isOpen] = [before, after].map(
+      ({ trace }) => name === 'downtime' && hasOpenOutage(trace.document.clients),
+    );
+    const [oldText, text] = [asLowerBound(format(old), wasOpen), asLowerBound(format(value), isOpen)];
     const tolerance = RUN_METRICS[name].unit === 'ms' ? TOLERANCE_MS : 0;
-    if (Math.abs(old - value) > tolerance && formatValue(old) !== formatValue(value))
-      return { now: describe(value), before: formatValue(old) };
+    if (wasOpen !== isOpen || (Math.abs(old - value) > tolerance && oldText !== text))
+      return { now: describe(text, value), before: oldText };
   }
   return { now: '', before: '' };
 }

@@ -22,6 +22,12 @@ test.each([
   ['maxclients', { sentinel: ['maxclients 1'] }],
   ['rename-command', { sentinel: ['rename-command SENTINEL ""'] }],
   ['mem_limit', { service: { mem_limit: '6m' } }],
+  ['mem_limit', { service: { mem_limit: '6MiB' } }],
+  ['mem_reservation', { servers: ['maxmemory 512mb'], service: { mem_limit: '1g', mem_reservation: '2g' } }],
+  ['memswap_limit', { service: { memswap_limit: '1g' } }],
+  ['cpus', { service: { cpus: 500 } }],
+  ['platform', { service: { platform: 'windows/amd64' } }],
+  ['ulimits.nofile', { service: { ulimits: { nofile: { soft: 65535, hard: 4096 } } } }],
   ['ulimits.fsize', { service: { ulimits: { fsize: 10 } } }],
   ['cap_drop', { service: { cap_drop: ['ALL'] } }],
   ['stop_signal', { service: { stop_signal: 'SIGKILL' } }],
@@ -69,6 +75,13 @@ test.each([
     ],
   },
   { servers: ['databases 2', 'maxmemory 1gb', 'maxclients 500'], service: { mem_limit: '2g', cpus: 0.5 } },
+  {
+    service: {
+      platform: 'linux/amd64',
+      ulimits: { nofile: 65535 },
+      deploy: { resources: { reservations: { cpus: '1', memory: '1g' } } },
+    },
+  },
   { sentinel: ['dir /tmp', 'loglevel warning'] },
   {
     service: {

@@ -52,6 +52,13 @@ test.each([
     /not a quantity/,
     'use a unit such as Mi, Gi or m',
   ],
+  [
+    { 'containerPort: 26379': 'containerPort: 26379, hostPort: 7000 }, { containerPort: 80, hostPort: 7000' },
+    /two ports have the hostPort/,
+    'change or remove one',
+  ],
+  [{ 'containerPort: 26379': 'containerPort: 263790' }, /out of range/, 'use 1 to 65535'],
+  [{ 'name: metrics': 'name: my_metrics' }, /invalid name/, expect.stringContaining('lower-case')],
   [{ 'name: metrics': 'name: redis' }, /two containers/, 'rename one'],
   [{ 'ports: [{ port: 26379': 'ports: [{ port: 6379 }, { port: 26379' }, /has no name/, 'name each port'],
 ])('%j is an error', (edits, message, hint) => {

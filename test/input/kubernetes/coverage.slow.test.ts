@@ -32,6 +32,16 @@ test.each([
   ],
   ['Service', withObject('Service', 'spec: { selector: { app: stor }, ports: [{ port: 26379 }] }'), {}],
   ['limits', limited('512Mi'), limited('2Gi')],
+  [
+    'limits',
+    { 'envFrom:': 'resources: { requests: { cpu: 1 }, limits: { memory: 512Gi } }' },
+    { 'envFrom:': 'resources: { requests: { memory: 1Gi }, limits: { memory: 512Gi } }' },
+  ],
+  [
+    'annotations',
+    { 'annotations: null': 'annotations: { reaper.example.com/ttl: 1m }' },
+    { 'annotations: null': 'annotations: { prometheus.io/path: /m, note: a, checksum/a.conf: b }' },
+  ],
   ['first', init('nc -z db 5432'), init('echo hello')],
   [
     'metrics',

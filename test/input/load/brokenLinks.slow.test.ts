@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
+import { notCheckedOf } from '../../../src/domain/verdict/notChecked.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { topologyValue } from '../../../src/input/scenarioWriter/writeTopology.ts';
 import { runCli } from '../../support/cli.ts';
@@ -145,4 +146,20 @@ test.each([
   ['rdb-format', { services: { r3: { image: 'redis:12.0' } } }],
 ])('%s is blocked or not checked', (outcome, variant) => {
   expect(outcomeOf(variant)).toContain(outcome);
+});
+
+test.each([unhealthy, () => manifest(inPod('nodeName: big'))])(
+  'simulated defect %# is not called unchecked',
+  (input) => {
+    const failure = notCheckedOf(loadDeployment(input())).find(({ code }) =>
+      ['does-not-start', 'one-machine'].includes(code),
+    )!;
+    expect(failure.source).toBe('check');
+    expect(failure.text).not.toContain('Not checked');
+  },
+);
+
+test('run names a blocking NetworkPolicy with its verdict', async () => {
+  const { out } = await runCli(['run', closedPort(), '--fault', 'crash @master']);
+  expect(out.split('\n\n')[0]).toContain('NetworkPolicy extra');
 });

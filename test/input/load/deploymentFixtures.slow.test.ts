@@ -97,7 +97,9 @@ describe.each(readdirSync(FOLDER))('%s', (name) => {
     const { deployment } = prepared.scenario;
     const context = { deployment, tests, noFailover, replay: '', speed: '' };
     const [paragraph = ''] = reportText(document, context, { colour: false }).split('\n\n');
-    const verdict = paragraph.replace(/\s+/g, ' ');
+    const verdict = paragraph
+      .replace(/\s+/g, ' ')
+      .replace(/ Only \d+ faults? \w+ tried\..*? each node\./, '');
     expect(verdict).toContain(expected.says);
     if (expected.saysNoMore) expect(verdict.slice(-expected.says.length)).toBe(expected.says);
   });

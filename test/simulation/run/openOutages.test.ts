@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { compareMeasured } from '../../../src/domain/verdict/propertyVerdict.ts';
 import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
@@ -48,4 +49,9 @@ test.each([
   };
   const { status, text } = await call('run', scenario, '--change', `min-replicas-to-write=${count}`);
   expect([status, text.includes('Lost writes grow with the length of the partition')]).toEqual([0, grows]);
+});
+
+test('open outages rank after longer ones that ended', () => {
+  const runs = [{ value: 2, isOpen: true }, { value: 1, isOpen: true }, { value: 9 }] as const;
+  expect(runs.toSorted(compareMeasured).map(({ value }) => value)).toEqual([9, 1, 2]);
 });

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { recordTrace } from '../../../src/analysis/trace/recordTrace.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
-import { detectionOutageOf } from '../../../src/ui/lab/outcomeSummary.ts';
+import { compareOutcomes, detectionOutageOf } from '../../../src/ui/lab/outcomeSummary.ts';
 import { analysisWithoutNarration } from '../../../src/ui/lab/runView.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
 
 function outageOf(path: string, seed: number) {
   const trace = recordTrace(prepare(path), seed);
@@ -28,4 +29,19 @@ test('1 master, 2 replicas, 3 Sentinels: most of the write downtime passes befor
 test('reports no outage without a failover, or for a manual failover', () => {
   expect(outageOf('examples/surprises/quorum-1.yaml', 1).wait).toBeNull();
   expect(outageOf('examples/scenarios/manual-failover.yaml', 1).wait).toBeNull();
+});
+
+test('a comparison marks an outage that has not ended', () => {
+  const [ended, open] = ['20s', '3s'].map((duration) => {
+    const scenario = {
+      deployment: 'example:basic',
+      clients: [{ name: 'app', write: '100ms' }],
+      timeline: [{ at: '0s', kill: '@master' }],
+      duration,
+    };
+    const trace = recordTrace(prepare(`${writeFiles({ 's.yaml': JSON.stringify(scenario) })}/s.yaml`), 1);
+    return { trace, ...analysisWithoutNarration(trace.document) };
+  });
+  expect(compareOutcomes(ended, open).now).toMatch(/^Write downtime over 3/);
+  expect(compareOutcomes(open, ended).before).toMatch(/^over 3/);
 });

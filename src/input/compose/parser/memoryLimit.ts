@@ -3,7 +3,11 @@ import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { child } from '../../../util/parsing/yamlTree.ts';
 import type { ComposeService } from '../composeProject.ts';
 
-const UNITS: Readonly<Record<string, number>> = { '': 1, b: 1, k: 1024, m: 1_048_576, g: 1_073_741_824 };
+/** Parses one of Docker's sizes, such as `512m` or `1GiB`. NaN if it is none. */
+export function parseSizeBytes(text: string): number {
+  const [, amount, unit = 'b'] = /^(-?[\d.]+)\s*(?:([kmgtp])i?)?b?$/i.exec(text) ?? [];
+  return Number(amount) * 1024 ** 'bkmgtp'.indexOf(unit.toLowerCase());
+}
 
 /** The limit in bytes and its position in the file. Null if there is no limit. */
 export function memoryLimit({
@@ -12,7 +16,6 @@ export function memoryLimit({
   const limits = child(child(child(yaml, 'deploy'), 'resources'), 'limits');
   const node = child(limits, 'memory') ?? child(yaml, 'mem_limit');
   if (node?.kind !== 'scalar') return null;
-  const [, amount, unit = ''] = /^([\d.]+)\s*([bkmg]?)b?$/i.exec(node.text) ?? [];
-  const bytes = Number(amount) * UNITS[unit.toLowerCase()]!;
+  const bytes = parseSizeBytes(node.text);
   return bytes > 0 ? { bytes, at: node.at } : null;
 }

@@ -60,7 +60,7 @@ export const shownRun = computed(() =>
 export const outcomeChange = computed(() =>
   originalView.value === null || changedView.value === null
     ? null
-    : compareOutcomes(originalView.value.figures, changedView.value.figures),
+    : compareOutcomes(originalView.value, changedView.value),
 );
 export const startAt = computed(() => {
   const events = isRecorded.value ? (shownView.value?.trace.document.events ?? []) : [];

@@ -21,19 +21,27 @@ function sentenceOf({ message, at, rule }: Diagnostic): string {
   return `${message.replace(` (${rule})`, '').replace(/\.$/, '')} (${at.file}:${at.line}).`;
 }
 
+/** A node or link that never works explains a failure better than other errors, or advice on the placement. */
+export const ROOT_CAUSE_RULES: readonly string[] = [
+  'does-not-start',
+  'tls-one-sided',
+  'network-policy-blocks',
+  'rdb-format-too-new',
+];
+
 function isCaution({ rule = '' }: Diagnostic, tests: readonly MasterVerdict[]): boolean {
   // If no failover happened even with the intended addresses and all Sentinels running, the warnings about
   // those two do not qualify the verdict.
   const isMoot =
     (rule === 'address-not-fixed' || rule === 'scaled-by-hand') && tests.every(({ heir }) => heir === null);
-  return ASSUMED_AWAY_RULES.includes(rule) && !isMoot;
+  return ROOT_CAUSE_RULES.includes(rule) || (ASSUMED_AWAY_RULES.includes(rule) && !isMoot);
 }
 
 function lintWarningsOf(deployment: Deployment | undefined): Diagnostic[] {
   return (deployment?.notes ?? []).filter((note) => !isLoadNote(note));
 }
 
-/** Says why the real deployment may not behave like the run, such as which address Docker assigns. */
+/** Names the nodes and links that never work, and says why the real deployment may not behave like the run. */
 export function cautionsOf(
   deployment: Deployment | undefined,
   tests: readonly MasterVerdict[],

@@ -14,6 +14,7 @@ import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { asLowerBound, capitalize, formatNumber, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
+import { ROOT_CAUSE_RULES } from '../run/warnings.ts';
 import { labelledText, verdictLines, withKnownFailures } from '../screen.ts';
 import { counterexampleSummary } from './faultSummary.ts';
 import { durationCell, measuredText, percentileText } from './measuredValues.ts';
@@ -152,9 +153,6 @@ function failureNotes([first, second]: readonly SearchFinding[], plan: SearchPla
   if (first!.check.name !== 'keeps-data' || second === undefined) return advice(first!);
   return [...advice(first!), [`Also, ${failureText(second, plan)}.`, ...advice(second)].join(' ')];
 }
-
-/** A node or link that never works explains a failure better than other errors, or advice on the placement. */
-const ROOT_CAUSE_RULES = ['does-not-start', 'tls-one-sided', 'network-policy-blocks', 'rdb-format-too-new'];
 
 function knownErrorNotes(knownFailures: readonly KnownFailure[], hasAdvice: boolean): string[] {
   const errors = knownFailures.filter(({ source, code }) => source === 'check' && code !== DATA_LOSS_RULE);
