@@ -359,7 +359,7 @@ export class ScriptShell implements Shell {
   async #fail(error: unknown): Promise<number> {
     const { streams } = this.process;
     if (error instanceof NotSimulated || error instanceof RangeError) {
-      const option = error instanceof RangeError ? 'more memory than the shell has' : error.message;
+      const option = error instanceof NotSimulated ? error.message : 'more memory than the shell has';
       await this.process.refuse(option);
       if (!this.process.host.skipsCommands) return 2;
       this.process.unknownStatus = option;
