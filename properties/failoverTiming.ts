@@ -133,7 +133,10 @@ export const promotedSoon = defineProperty({
   name: 'promoted-soon',
   statement: 'The leader confirms the promotion of a reachable replica with its next INFO.',
   precondition: 'calm',
-  assumptions: ['the Sentinel is not paused and its clock does not jump'],
+  assumptions: [
+    'the replica refuses no command, as it does while it loads; no other Sentinel runs a failover',
+    'the Sentinel is not paused and its clock does not jump',
+  ],
   formula: `INFO period during a failover (1 s) + 2 × ${TICK_TEXT} + 2 × round-trip time, if failover-timeout is longer`,
   exercisedWhen: 'the leader sent REPLICAOF NO ONE to a reachable replica',
   rules: ['S-FSM-5', 'S-PERIOD-3', 'S-ROLE-4'],
@@ -146,7 +149,11 @@ export const promotedSoon = defineProperty({
       if (sentinels.viewsOf(config.name).filter(({ master }) => master.step.value !== null).length > 1)
         interruptedMs = scope.nowMs();
       const link = sentinel.linkTo(selected);
-      if (!link.isConnected || Math.max(link.connectedMs, interruptedMs + TICK_MS) >= step.sinceMs) return;
+      if (
+        !link.isConnected ||
+        Math.max(link.connectedMs, link.errorReplyMs, interruptedMs + TICK_MS) >= step.sinceMs
+      )
+        return;
       // A Sentinel sends nothing to a replica while it lacks one of its two connections.
       if (step.value === '+selected-slave' && isOpen(link.subscription) && link.subscribedMs < step.sinceMs)
         sentinels.assertNotOverdue(sentinel, step.sinceMs, 0, 'send REPLICAOF NO ONE');

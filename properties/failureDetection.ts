@@ -86,7 +86,13 @@ export const pingsInTime = defineProperty({
           (role !== 'sentinel' && !(isOpen(link.subscription) && link.subscribedMs < link.validReplyMs))
         )
           continue;
-        sentinels.assertNotOverdue(sentinel, link.validReplyMs, pingPeriodMs(master), `send PING to ${node}`);
+        if (link.congestedUntilMs < link.validReplyMs)
+          sentinels.assertNotOverdue(
+            sentinel,
+            link.validReplyMs,
+            pingPeriodMs(master),
+            `send PING to ${node}`,
+          );
         if (
           sdown.value &&
           scope.nowMs() - unresponsiveFromMs(view, node) < master.config.downAfterMs &&

@@ -15,6 +15,9 @@ export class LinkRecord {
   /** The earliest time from which Sentinel may count the node as unresponsive (S-SDOWN-1). */
   silentFromMs = NEVER;
   validReplyMs = NEVER;
+  errorReplyMs = NEVER;
+  /** Until when so many commands had no reply that Sentinel may have stopped sending (S-LINK-10). */
+  congestedUntilMs = NEVER;
   /** Since when INFO has shown the replica role. */
   replicaSinceMs: number | null = null;
   roleChangedMs = NEVER;
@@ -53,6 +56,7 @@ export class LinkRecord {
       this.replicaSinceMs = reply.info.role === 'slave' ? atMs : null;
       this.roleChangedMs = atMs;
     }
+    if (reply.kind === 'error') this.errorReplyMs = atMs;
     if (request.kind !== 'PING' || (reply.kind !== 'status' && reply.kind !== 'error')) return;
     // S-PING-3.
     if (reply.text !== 'PONG' && !/^(?:LOADING|MASTERDOWN)/.test(reply.text)) return;

@@ -48,6 +48,9 @@ export function parseDownReply(reply: Message): (Vote & { readonly isDown: boole
   return { isDown: down.value === 1, candidate: candidate.text ?? '*', epoch: epoch.value };
 }
 
+/** Below Sentinel's limit of 100, which counts both connections of a link. */
+const MANY_PENDING = 90;
+
 /** A connection that the Sentinel has opened. */
 interface Outgoing {
   readonly end: End;
@@ -216,7 +219,7 @@ export class SentinelRecord extends ProcessRecord {
   #addRequest(request: Message, end: End, atMs: number): void {
     if (end !== end.connection.ends[0]) return;
     const { node, link, pending, askedAbout } = this.#outgoingAt(end);
-    pending.push(request);
+    if (pending.push(request) >= MANY_PENDING) link.congestedUntilMs = Infinity;
     link.addRequest(request, end, atMs);
     if (request.kind !== 'IS-MASTER-DOWN-BY-ADDR') return;
     const master = node === '' ? undefined : this.masterAt(request);
@@ -237,6 +240,8 @@ export class SentinelRecord extends ProcessRecord {
     const { node, link, pending, askedAbout } = this.#outgoingAt(end);
     const request = pending.shift();
     if (request === undefined) return;
+    if (end === link.end && pending.length < MANY_PENDING)
+      link.congestedUntilMs = Math.min(link.congestedUntilMs, atMs);
     if (node === '') this.#isReliable = false;
     // Nothing shows whether the Sentinel still uses a connection that its peer has closed.
     if (end.open) link.addReply(request, reply, atMs);

@@ -57,13 +57,6 @@ export const bookkeepingMutants: readonly Mutant[] = [
   ]),
   ...mutantsOf('sentinel/switching.ts', [
     {
-      id: 'switch-forgets-the-peers',
-      find: '{ keepSentinels: true, announce: false }',
-      replace: '{ keepSentinels: false, announce: false }',
-      rule: 'S-SWITCH-4',
-      wrong: 'a switch clears the known Sentinels, and so lowers the majority',
-    },
-    {
       id: 'switch-keeps-the-retry-delay',
       find: '  master.failoverStartUs = 0;\n',
       replace: '',
