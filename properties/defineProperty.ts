@@ -142,6 +142,16 @@ function createChecker(
       () => `${textOf(explanation)}: ${Math.round(durationMs)} ms, limit ${Math.round(limitMs)} ms`,
     );
   };
+  // An assertion after an `await` would come after the verdict.
+  const rejectPromise = (value: unknown) => {
+    if (value instanceof Promise) throw new TypeError(`${name}: check and its handlers must be synchronous.`);
+  };
+  // Not for the handlers during the run, which may end in a call such as `Set.delete`.
+  const rejectResult = (value: unknown, what: string) => {
+    rejectPromise(value);
+    if (typeof value === 'boolean')
+      throw new TypeError(`${name}: ${what} must call assert instead of returning a result.`);
+  };
   const returned: unknown = check({
     ...context,
     on(events, handler) {
@@ -152,7 +162,7 @@ function createChecker(
       const atUs = zeroUs + Math.round(1000 * atMs);
       if (!(atUs >= cluster.world.nowUs))
         throw new RangeError(`${name}: at needs a future time in milliseconds, not ${atMs}.`);
-      context.lookAt(atUs, handler);
+      context.lookAt(atUs, () => rejectPromise(handler()));
     },
     everySecond(handler) {
       if (hasStarted) throw new Error(`${name}: call everySecond in check itself, not in a handler.`);
@@ -167,27 +177,27 @@ function createChecker(
     fail: (explanation) => assert(false, explanation),
     markExercised: () => assert(true),
   });
-  if (typeof returned === 'boolean' || returned instanceof Promise)
-    throw new TypeError(`${name}: check must be synchronous, and call assert instead of returning a result.`);
+  rejectResult(returned, 'check');
   hasStarted = true;
   const callAll = (handlers: readonly (() => void)[]) => () => {
-    for (const handler of handlers) handler();
+    for (const handler of handlers) rejectPromise(handler());
   };
   return {
     announced(raw) {
       const handlers = eventHandlers.get(raw.event);
-      if (handlers !== undefined) for (const handler of handlers) handler(reader.read(raw) as never, raw);
+      if (handlers !== undefined)
+        for (const handler of handlers) rejectPromise(handler(reader.read(raw) as never, raw));
     },
     ...(probes.length > 0 && { probed: callAll(probes) }),
     acted: callAll(actionHandlers),
     end(result) {
-      for (const handler of endHandlers)
-        handler({
-          result,
-          get summary() {
-            return summaryOf(result, cluster.scenario);
-          },
-        });
+      const end = {
+        result,
+        get summary() {
+          return summaryOf(result, cluster.scenario);
+        },
+      };
+      for (const handler of endHandlers) rejectResult(handler(end), 'the handler of atEnd');
       return { violation, witnessed, ...(closest && { observed: closest.observed }) };
     },
   };

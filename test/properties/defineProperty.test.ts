@@ -33,6 +33,10 @@ test.each([Infinity, Number.NaN])('%d meets no upper limit', (value) => {
 test.each([
   [undefined, 'check must be a function'],
   [() => false, 'call assert'],
+  [({ atEnd }) => atEnd(({ summary }) => summary.failovers === 0), 'atEnd must call assert'],
+  [({ on }) => on('+sdown', async () => {}), 'must be synchronous'],
+  [({ at }) => at(1, async () => {}), 'must be synchronous'],
+  [({ everySecond }) => everySecond(async () => {}), 'must be synchronous'],
   [({ on }) => on('+odwn', () => {}), 'did you mean +odown?'],
   [({ assert }) => assert(() => false), 'not a function'],
 ])('mistake %# is named', (check, text) => expect(() => verdictOf(check)).toThrow(text));
