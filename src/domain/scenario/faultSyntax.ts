@@ -44,13 +44,14 @@ export const faultSchemas = lazy((): Record<FaultAlias, z.ZodType> => {
 function readHosts(value: YamlNode, names: ScenarioNames): Target {
   const { hosts } = placementOf(names.deployment);
   const target = readTarget(value, names, 'processes');
-  return (names.resolveRoles?.(target) ?? target).flatMap((name) => {
+  const onHosts = (names.resolveRoles?.(target) ?? target).flatMap((name) => {
     if (name.startsWith('@'))
       addError(names.problems, value.at, `it is not known in advance on which host ${name} will be`, {
         hint: 'name the node or the host instead',
       });
     return hosts.find(({ nodes }) => nodes.includes(name))?.target ?? name;
   });
+  return [...new Set(onHosts)];
 }
 
 function readFailover(value: YamlNode, { deployment, problems }: ScenarioNames): Action | null {
