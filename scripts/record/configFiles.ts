@@ -82,7 +82,10 @@ export function redisConfLines(
     // DEBUG must be enabled: the timeline may use DEBUG SLEEP, and the data set is created with DEBUG
     // POPULATE.
     'enable-debug-command yes',
-    ...changedLines(config, server),
+    ...changedLines(
+      { ...config, replicaAnnounceIp: config.replicaAnnounceIp && resolve(config.replicaAnnounceIp) },
+      server,
+    ),
     ...(replicaof === null ? [] : [`replicaof ${resolve(replicaof.host)} ${replicaof.port}`]),
   ];
 }

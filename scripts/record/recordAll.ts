@@ -13,6 +13,7 @@ import { hasLoopbackAddresses } from './loopbackNetwork.ts';
 import { canCreateNamespaces } from './namespaceNetwork.ts';
 import { type RecordingContext, recordRun } from './recordRun.ts';
 import { findBinaries, versionMismatch } from './redisBinaries.ts';
+import { unrecordedSettings } from './toRunResult.ts';
 import { assertRecordable } from './unrecordable.ts';
 
 /** Returns the exit status. `log` receives progress lines. */
@@ -46,6 +47,7 @@ export async function recordAll(
   );
   const mismatch = versionMismatch(scenario.deployment, programs);
   if (mismatch !== null) log(mismatch);
+  for (const text of unrecordedSettings(scenario)) log(`warning: ${text}`);
   let allPassed = true;
   try {
     await runInBatches(request, async (seed, slot) => {
@@ -68,7 +70,7 @@ export async function recordAll(
  * processes inherit it. Niceness is not enough: with Linux autogrouping it only applies within a session.
  * Returns true on success.
  */
-function requestRealTimePriority(): boolean {
+export function requestRealTimePriority(): boolean {
   const { status } = spawnSync('chrt', ['--rr', '--pid', '1', String(process.pid)]);
   return status === 0;
 }

@@ -37,7 +37,7 @@ export interface RecordingContext {
 }
 
 /** The resources of one running cluster. */
-interface Session {
+export interface Session {
   readonly context: RecordingContext;
   readonly plan: RecordingPlan;
   readonly network: Network;
@@ -49,11 +49,16 @@ interface Session {
 }
 
 /**
- * Records one run. `slot` keeps its namespaces or loopback addresses apart from those of parallel runs. All
+ * Sets up a cluster for `use`, without starting its nodes. `slot` keeps its namespaces or loopback addresses apart from those of parallel runs. All
  * its processes, namespaces and files are removed when it ends, even after an error.
  * @throws the abort reason, or an Error that describes the failed system operation.
  */
-export async function recordRun(context: RecordingContext, seed: number, slot: number): Promise<RunDocument> {
+export async function withSession<Result>(
+  context: RecordingContext,
+  seed: number,
+  slot: number,
+  use: (session: Session) => Promise<Result>,
+): Promise<Result> {
   const plan = planRecording(context.scenario, seed);
   const folder = mkdtempSync(join(tmpdir(), 'sentinelsim-record-'));
   const clients = new ClientProcesses();
@@ -68,7 +73,7 @@ export async function recordRun(context: RecordingContext, seed: number, slot: n
     if (plan.usesHostnames) names = new NameServer(plan, network, folder);
     await names?.open();
     servers = new ServerProcesses(plan, network, names, context.programs, folder);
-    return await runSession({ context, plan, network, names, servers, clients, folder });
+    return await use({ context, plan, network, names, servers, clients, folder });
   } finally {
     clients.kill();
     await servers?.killAll();
@@ -76,6 +81,10 @@ export async function recordRun(context: RecordingContext, seed: number, slot: n
     await network?.close();
     rmSync(folder, { recursive: true, force: true });
   }
+}
+
+export function recordRun(context: RecordingContext, seed: number, slot: number): Promise<RunDocument> {
+  return withSession(context, seed, slot, runSession);
 }
 
 const LATENESS_WARNING_US = 20_000;

@@ -9,6 +9,8 @@ export interface RedisBinaries {
   readonly sentinel: string;
   /** The version as in a run result's `source`, such as `redis 7.0.15`. */
   readonly version: string;
+  /** A command that runs each of them, such as `prlimit` with its options. */
+  readonly wrapper?: readonly string[];
 }
 
 /** Checks that both executables can be started, and reads the server's version. */

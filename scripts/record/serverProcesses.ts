@@ -3,7 +3,16 @@
  * at the end.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
-import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  closeSync,
+  existsSync,
+  mkdirSync,
+  openSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import type { RedisNode, SentinelNode } from '../../src/domain/deployment/deployment.ts';
 import { nowUs } from './clock.ts';
@@ -70,6 +79,11 @@ export class ServerProcesses {
     writeFileSync(this.#confOf(node.name), `${supported.join('\n')}\n`);
   }
 
+  /** Adds lines as they are, so that the server judges them rather than our reader. */
+  appendLines(name: string, lines: readonly string[]): void {
+    appendFileSync(this.#confOf(name), lines.map((line) => `${line}\n`).join(''));
+  }
+
   /** Starts the node's process, unless it is already running. */
   start(name: string): void {
     if (this.isRunning(name)) return;
@@ -77,7 +91,8 @@ export class ServerProcesses {
     rmSync(this.#socketOf(name), { force: true });
     const { kind } = this.node(name);
     const program = kind === 'redis' ? this.#programs.server : this.#programs.sentinel;
-    const command: [string, string[]] = [program, [this.#confOf(name)]];
+    const [first, ...others] = [...(this.#programs.wrapper ?? []), program, this.#confOf(name)];
+    const command: [string, string[]] = [first!, others];
     const [file, args] = this.#network.command(name, ...(this.#names?.command(...command) ?? command));
     const log = openSync(this.logPathOf(name), 'a');
     const child = spawn(file, args, {

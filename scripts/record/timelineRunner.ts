@@ -38,6 +38,7 @@ type Groups = readonly (readonly string[])[];
 export class TimelineRunner {
   readonly #cluster: RecordedCluster;
   readonly #partitions = new PartitionCounter();
+  readonly #poweredOff = new Set<string>();
   readonly #zeroUs: number;
   readonly #performed: PerformedAction[] = [];
   readonly #targets = new Map<Step, Groups>();
@@ -94,8 +95,16 @@ export class TimelineRunner {
         return this.#applyToEach(action.do, names, (name) => servers.signal(name, 'SIGKILL'));
       case 'stop':
         return this.#applyToEach(action.do, names, (name) => servers.stop(name));
-      case 'start':
+      case 'power-off':
+        // The links go down first, so that no peer learns of the closed connections.
+        await Promise.all(machines.map((machine) => network.isolate([machine])));
+        for (const machine of machines) this.#poweredOff.add(machine);
+        return this.#applyToEach(action.do, names, (name) => servers.signal(name, 'SIGKILL'));
+      case 'start': {
+        const booting = machines.filter((machine) => this.#poweredOff.delete(machine));
+        if (booting.length > 0) await network.rejoin(booting);
         return this.#applyToEach(action.do, names, (name) => servers.start(name));
+      }
       case 'pause':
         return this.#applyToEach(action.do, names, (name) => servers.signal(name, 'SIGSTOP'));
       case 'resume':
@@ -126,6 +135,7 @@ export class TimelineRunner {
   async #undo(action: Action, groups: Groups): Promise<void> {
     switch (action.do) {
       case 'kill':
+      case 'power-off':
       case 'stop':
         return this.#apply({ do: 'start', target: [] }, groups);
       case 'pause':

@@ -1,5 +1,6 @@
 /** Converts the observations of a real cluster into a run result of the same form as a simulation's. */
 import type { WriteRecord } from '../../models/client/state.ts';
+import { isNumeric } from '../../models/network/address.ts';
 import { failoversOf } from '../../src/domain/runResult/failovers.ts';
 import { findLostWrites, summarizeLostWrites } from '../../src/domain/runResult/lostWrites.ts';
 import { measureClient } from '../../src/domain/runResult/measureClient.ts';
@@ -84,12 +85,26 @@ export function buildRecordedDocument(
 }
 
 /** Lists the scenario settings that a recording cannot reproduce. */
-function unrecordedSettings({ deployment, clients }: RecordingPlan['scenario']): string[] {
+export function unrecordedSettings({ deployment, clients, timeline }: RecordingPlan['scenario']): string[] {
+  const has = (action: string): boolean => timeline.some(({ verb }) => verb.do === action);
+  const hosts = [
+    ...deployment.redis.flatMap(({ config }) => [config.replicaof?.host, config.replicaAnnounceIp]),
+    ...deployment.sentinels.flatMap(({ config }) => [
+      config.announceIp,
+      ...config.masters.map(({ host }) => host),
+    ]),
+  ];
   const readOnlyNodes = [...deployment.redis, ...deployment.sentinels].filter(
     ({ configFile }) => configFile !== 'writable',
   );
   const busyClients = clients.filter(({ busy }) => busy !== undefined);
   return [
+    ...(has('power-off')
+      ? ['power-off: unsynced data survives, and clients on that host are only cut off']
+      : []),
+    ...(!has('names') && hosts.some((host) => host && !isNumeric(host))
+      ? ['hostnames are replaced by addresses, unless the timeline has a names action']
+      : []),
     ...readOnlyNodes.map(({ name }) => `${name}: its configuration file can be rewritten here`),
     ...busyClients.map(({ name }) => `${name}: its core is as busy as this machine was`),
   ];

@@ -9,7 +9,7 @@ import { addError, fileStart, type Problems, throwIfErrors } from '../../src/uti
 import { readText } from '../../src/util/parsing/readFiles.ts';
 import { child, itemsOf, readYaml, type YamlEntry, type YamlNode } from '../../src/util/parsing/yamlTree.ts';
 
-const NEEDS_NAMESPACES = ['isolate', 'rejoin', 'cut', 'cut-one-way', 'heal', 'names'];
+const NEEDS_NAMESPACES = ['power-off', 'isolate', 'rejoin', 'cut', 'cut-one-way', 'heal', 'names'];
 const NAMESPACE_REQUIREMENT =
   'a network namespace for each node: Linux, root (CAP_SYS_ADMIN and CAP_NET_ADMIN) and iproute2';
 
@@ -18,8 +18,6 @@ const UNRECORDABLE_REASONS: Readonly<Record<string, string>> = {
   network: 'changing latency or loss is not recorded: links are those of the machine, about 25 us one way',
   clock: 'all nodes share the clock of the machine, which a recording does not set',
   restore: 'Redis keeps no earlier RDB files to go back to',
-  'power-off':
-    'a process can be killed and its machine isolated, but what it wrote stays in the memory of this machine, and nothing unsynced is lost',
   disk: 'the files of all nodes stand on one disk of this machine',
 };
 

@@ -29,7 +29,6 @@ describe('unrecordable scenario features are rejected with their position', () =
   test.each([
     ['clock: { node: r1, by: 5s }', 'clock'],
     ['restore: r1', 'restore'],
-    ['power-off: r1', 'power-off'],
     ['disk: { node: r1, full: true }', 'disk'],
     ['network: { latency: 5ms }', 'network'],
   ])('%s is always rejected', (entry, action) => {

@@ -1,0 +1,103 @@
+/** `npm run differential`: compares predictions for random inputs with real servers (docs/contributing/recording.md). */
+
+import { spawnSync } from 'node:child_process';
+import { setMaxListeners } from 'node:events';
+import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
+import { Command } from 'commander';
+import { integerParser } from '../src/ui/cli/arguments/integerOptions.ts';
+import { groupBy } from '../src/util/sorted.ts';
+import { disagreementsOf, predict, record, type Trial } from './differential/batch.ts';
+import { configurations } from './differential/configurations.ts';
+import { faults } from './differential/faults.ts';
+import { canCreateNamespaces } from './record/namespaceNetwork.ts';
+import { requestRealTimePriority } from './record/recordAll.ts';
+import { findBinaries } from './record/redisBinaries.ts';
+
+interface Options {
+  readonly out: string;
+  readonly server: readonly string[];
+  readonly seed: number;
+  readonly faults: number;
+  readonly configurations: number;
+  readonly parallel: number;
+  readonly minutes: number;
+  readonly predictAgain?: true;
+}
+
+const count = integerParser(0, 1_000_000_000);
+const command = new Command('npm run differential --')
+  .requiredOption('--out <folder>', 'where results are kept; a second call resumes')
+  .option('--server <programs...>', 'the servers to take in turn, each with its Sentinel beside it', [
+    'redis-server',
+  ])
+  .option('--seed <n>', 'the seed of the first input of each kind', count, 1)
+  .option('--faults <n>', 'the number of scenarios', count, 40)
+  .option('--configurations <n>', 'the number of configurations', count, 60)
+  .option('--parallel <n>', 'clusters side by side', integerParser(1, 8), 8)
+  .option('--minutes <n>', 'start no recording after this time; 0 only predicts', count, 120)
+  .option('--predict-again', 'compare with the present code instead of the stored predictions')
+  .exitOverride(({ exitCode }) => process.exit(exitCode && 2));
+const options = command.parse().opts<Options>();
+
+const LIMITS = ['prlimit', `--as=${2 * 2 ** 30}`, `--fsize=${2 ** 28}`, '--core=0'];
+
+/** Runs this script again as the first process of namespaces without an outside link. They end with it. */
+async function runInNamespaces(): Promise<number> {
+  if (!(await canCreateNamespaces())) command.error('error: this needs Linux, root, iproute2 and util-linux');
+  const namespaces = ['--net', '--pid', '--mount-proc', '--kill-child'];
+  const withOwnRunFolder = ['sh', '-c', 'mount -t tmpfs tmpfs /run && exec "$@"', 'sh'];
+  const self = [process.execPath, ...process.execArgv, ...process.argv.slice(1)];
+  const env = { ...process.env, DIFFERENTIAL_IN_NAMESPACES: '1' };
+  return (
+    spawnSync('unshare', [...namespaces, ...withOwnRunFolder, ...self], { stdio: 'inherit', env }).status ?? 2
+  );
+}
+
+/** Prints the disagreements and a summary, and returns how many trials disagree. */
+async function report(kind: string, trials: readonly Trial[]): Promise<number> {
+  const kindsByTrial: string[][] = [];
+  for (const trial of trials) {
+    const found = await disagreementsOf(trial, options.predictAgain === true);
+    for (const each of found ?? []) process.stdout.write(`${trial.folder}: ${each.kind}: ${each.text}\n`);
+    if (found !== null) kindsByTrial.push(found.map((each) => each.kind));
+  }
+  const agreeing = kindsByTrial.filter(({ length }) => length === 0).length;
+  const counts = [...groupBy(kindsByTrial.flat(), String)].map(([name, { length }]) => `; ${name} ${length}`);
+  process.stdout.write(
+    `${kind}: ${kindsByTrial.length} of ${trials.length} recorded, ${agreeing} agree${counts.join('')}\n`,
+  );
+  return kindsByTrial.length - agreeing;
+}
+
+async function main(): Promise<number> {
+  const controller = new AbortController();
+  setMaxListeners(0, controller.signal);
+  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => controller.abort());
+  const servers = options.server.map((path) => ({
+    ...findBinaries(path, path.replace(/server$/, 'sentinel')),
+    wrapper: LIMITS,
+  }));
+  const batches = (['configurations', 'faults'] as const).map((kind) => ({
+    kind,
+    trials: Array.from({ length: options[kind] }, (_, index): Trial => {
+      const seed = options.seed + index;
+      const programs = servers[seed % servers.length]!;
+      const folder = join(options.out, `${kind}-${seed}-${programs.version.replace(' ', '-')}`);
+      return { generator: { faults, configurations }[kind], seed, programs, folder };
+    }),
+  }));
+  const trials = batches.flatMap((batch) => batch.trials);
+  for (const trial of trials) {
+    await predict(trial);
+    await setImmediate();
+    if (controller.signal.aborted) return 130;
+  }
+  if (options.minutes > 0) requestRealTimePriority();
+  await record(trials, options.parallel, 60_000 * options.minutes, controller.signal);
+  let disagreeing = 0;
+  for (const batch of batches) disagreeing += await report(batch.kind, batch.trials);
+  return controller.signal.aborted ? 130 : Number(disagreeing > 0);
+}
+
+process.exitCode = await (process.env.DIFFERENTIAL_IN_NAMESPACES ? main() : runInNamespaces());

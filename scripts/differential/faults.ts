@@ -1,0 +1,174 @@
+/** Random clusters with overlapping faults, or with a second fault long after the first. */
+
+import fc from 'fast-check';
+import { bitsOf } from '../../models/random.ts';
+import type { Deployment } from '../../src/domain/deployment/deployment.ts';
+import { lostWritesOf, promotionsOf } from '../../src/domain/metrics/runMetrics.ts';
+import { downtimeMs } from '../../src/domain/metrics/writeOutage.ts';
+import type { RunDocument } from '../../src/domain/runResult/runDocument.ts';
+import type { TimelineEntry } from '../../src/domain/scenario/scenario.ts';
+import { entryValue } from '../../src/domain/scenario/timelineSyntax.ts';
+import type { FaultKind } from '../../src/experiment/arbitraries/faultKinds.ts';
+import { faultsAround } from '../../src/experiment/arbitraries/faultTimelines.ts';
+import { deploymentOf } from '../../src/experiment/arbitraries/topologies.ts';
+import { topologyValue } from '../../src/input/scenarioWriter/writeTopology.ts';
+import { prepare } from '../../src/library/load.ts';
+import { simulate } from '../../src/library/simulation.ts';
+import { healthProblemsOf } from '../../src/simulation/run/clusterHealth.ts';
+import { SECOND_US } from '../../src/util/time.ts';
+import { singleMasterOf } from '../record/finalViews.ts';
+import { recordRun } from '../record/recordRun.ts';
+import { addressesOf, type Disagreement, type InputGenerator, serverNameOf } from './generator.ts';
+
+interface Measures {
+  readonly failovers: number;
+  readonly master: string | null;
+  readonly hasConverged: boolean;
+  readonly lostWrites: number | null;
+  readonly downtimeMs: number;
+}
+
+const SEEDS = 100;
+/** How far a real figure may lie outside the simulated range: three writes, and five write intervals. */
+const MARGINS: Readonly<Partial<Record<keyof Measures, number>>> = { lostWrites: 3, downtimeMs: 500 };
+
+const KINDS: readonly FaultKind[] = [
+  'kill-master',
+  'kill',
+  'pause',
+  'isolate',
+  'cut',
+  'cut-one-way',
+  'stop',
+  'failover',
+  'reset',
+  'client-kill',
+];
+const FAULTS_MS = 10_000;
+const SECOND_FAULT_US = 20 * SECOND_US;
+const RECOVERY_US = 18 * SECOND_US;
+
+const deployments = deploymentOf({
+  masters: { min: 1, max: 1 },
+  replicas: { min: 1, max: 3 },
+  sentinels: { min: 2, max: 5 },
+  downAfterMs: [1000, 2000, 3000],
+  failoverTimeoutMs: [3000, 5000],
+});
+
+function overlappingFaults(deployment: Deployment): fc.Arbitrary<TimelineEntry[]> {
+  return faultsAround(deployment, {
+    kinds: KINDS,
+    untilMs: FAULTS_MS,
+    minFaults: 2,
+    maxFaults: 4,
+    heals: true,
+  });
+}
+
+/** What the nodes remember of a failover shows in a later fault. Links of one Sentinel get half of these. */
+function distantFaults(deployment: Deployment): fc.Arbitrary<TimelineEntry[]> {
+  const cut = fc
+    .constantFrom(...deployment.sentinels)
+    .map(({ name }): TimelineEntry[] => [
+      { atUs: 0, verb: { do: 'cut', groups: [[name], ['@master']], forUs: 6 * SECOND_US } },
+    ]);
+  const other = faultsAround(deployment, {
+    kinds: KINDS,
+    untilMs: FAULTS_MS,
+    minFaults: 1,
+    maxFaults: 1,
+    heals: true,
+  });
+  const target = [deployment.redis[0]!.name];
+  return fc
+    .tuple(fc.integer({ min: 5, max: 9 }), fc.oneof(cut, other))
+    .map(([downSec, second]) => [
+      { atUs: 0, verb: { do: 'kill', target } },
+      { atUs: downSec * SECOND_US, verb: { do: 'start', target } },
+      ...second.map(({ atUs, verb }) => ({ atUs: atUs - second[0]!.atUs + SECOND_FAULT_US, verb })),
+    ]);
+}
+
+function scenarioValue(deployment: Deployment, timeline: readonly TimelineEntry[], server: string): object {
+  const addresses = addressesOf([...deployment.redis, ...deployment.sentinels].map(({ name }) => name));
+  const byAddress = <Endpoint extends { host: string }>(each: Endpoint): Endpoint => ({
+    ...each,
+    host: addresses[each.host]!,
+  });
+  const redis = deployment.redis.map(({ config, ...node }) => ({
+    ...node,
+    config: {
+      ...config,
+      replDisklessSyncDelaySec: 1,
+      replicaof: config.replicaof && byAddress(config.replicaof),
+    },
+  }));
+  const sentinels = deployment.sentinels.map(({ config, ...node }) => ({
+    ...node,
+    config: { ...config, resolveHostnames: false, masters: config.masters.map(byAddress) },
+  }));
+  const endUs = Math.max(...timeline.map(({ atUs, verb }) => atUs + (('forUs' in verb && verb.forUs) || 0)));
+  return {
+    topology: { ...topologyValue({ ...deployment, redis, sentinels }), server, wiring: { addresses } },
+    settle: '4s..6s',
+    duration: `${Math.ceil((endUs + RECOVERY_US) / SECOND_US)}s`,
+    clients: [{ name: 'app', write: '100ms' }],
+    timeline: timeline.map(entryValue),
+  };
+}
+
+function measuresOf(run: RunDocument, deployment: Deployment): Measures {
+  return {
+    failovers: promotionsOf(run).length,
+    master: singleMasterOf(run.final),
+    hasConverged: healthProblemsOf(run, deployment).length === 0,
+    lostWrites: lostWritesOf(run.clients),
+    downtimeMs: Math.round(downtimeMs(run.clients)),
+  };
+}
+
+function compareMeasure(
+  kind: keyof Measures,
+  simulated: readonly Measures[],
+  real: Measures,
+): Disagreement[] {
+  const values = [...new Set(simulated.map((each) => each[kind]))];
+  const [value, margin] = [real[kind], MARGINS[kind]];
+  const numbers = values.filter((each) => typeof each === 'number');
+  const [min, max] = [Math.min(...numbers), Math.max(...numbers)];
+  const isRange = margin !== undefined && numbers.length > 0;
+  const agrees =
+    isRange && typeof value === 'number'
+      ? value >= min - margin && value <= max + margin
+      : values.includes(value);
+  const expected = isRange ? `${min} to ${max}` : values.map(String).join(' or ');
+  return agrees ? [] : [{ kind, text: `real ${value}, simulated ${expected}` }];
+}
+
+export const faults: InputGenerator<object, readonly Measures[], { measures: Measures; run: RunDocument }> = {
+  async draw(seed, programs) {
+    const scenarios = deployments.chain((deployment) =>
+      fc
+        .oneof(overlappingFaults(deployment), distantFaults(deployment))
+        .map((timeline) => scenarioValue(deployment, timeline, serverNameOf(programs))),
+    );
+    return fc.sample(scenarios, { seed: bitsOf(seed, 'faults'), numRuns: 1, unbiased: true })[0]!;
+  },
+  scenarioOf: (input) => input,
+  async predict(file) {
+    const prepared = prepare(file);
+    return Array.from({ length: SEEDS }, (_, index) =>
+      measuresOf(simulate(prepared, index + 1).document, prepared.scenario.deployment),
+    );
+  },
+  async observe(file, _, setup) {
+    const { scenario } = prepare(file);
+    const run = await recordRun({ ...setup, scenario }, 1, setup.slot);
+    return { measures: measuresOf(run, scenario.deployment), run };
+  },
+  compare: (simulated, { measures }) =>
+    (Object.keys(measures) as (keyof Measures)[]).flatMap((kind) =>
+      compareMeasure(kind, simulated, measures),
+    ),
+};
