@@ -40,6 +40,14 @@ export interface ServerTraits {
   readonly coordinatedFailover: boolean;
   /** Sentinel sends FAILOVER ABORT with every change of role, not only to a server that is in a FAILOVER. */
   readonly alwaysAbortsFailover: boolean;
+  /** Sentinel lets the reports of its peers expire only while it marks the master as down itself. */
+  readonly keepsOldDownReports?: boolean;
+  /** A Sentinel whose address is taken by a new ID stays a voter, with port 0. */
+  readonly keepsReplacedSentinels?: boolean;
+  /** Sentinel does not resolve a hostname again when it reconnects. */
+  readonly keepsResolvedAddresses?: boolean;
+  /** `SENTINEL SET auth-pass` and `auth-user` leave open connections as they are. */
+  readonly keepsConnectionsOnNewAuth?: boolean;
 }
 
 /** The traits of a process whose version is not given. */

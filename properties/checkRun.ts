@@ -1,6 +1,7 @@
 /** Runs one simulation with property checkers attached and collects their verdicts. */
 
 import type { EventName } from '../models/events.ts';
+import { knownViolationOf } from '../src/domain/deployment/versions.ts';
 import type { RunDocument } from '../src/domain/runResult/runDocument.ts';
 import type { SimulationEvent } from '../src/engine/world.ts';
 import { Experiment } from '../src/experiment/runner/experiment.ts';
@@ -79,10 +80,15 @@ export class CheckerSet {
   }
 
   evaluate(run: RunDocument): PropertyResult[] {
-    return this.#properties.map((property, index) => ({
-      property,
-      verdict: this.#checkers[index]!.end(run),
-    }));
+    return this.#properties.map((property, index) => {
+      const verdict = this.#checkers[index]!.end(run);
+      const known =
+        verdict.violation && knownViolationOf(property.name, this.context.prepared.scenario.deployment);
+      return {
+        property,
+        verdict: known ? { ...verdict, violation: `${verdict.violation}. ${known}` } : verdict,
+      };
+    });
   }
 
   #createChecker(property: Property): Checker {

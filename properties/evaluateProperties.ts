@@ -6,6 +6,8 @@
 import type { PropertyEvaluator, PropertyInfo, SearchPlan } from '../src/analysis/search/searchPlan.ts';
 import { createSearchTaskHandler } from '../src/analysis/search/searchTasks.ts';
 import { SUBJECT_PROPERTIES } from '../src/analysis/search/subjectFigures.ts';
+import type { Deployment } from '../src/domain/deployment/deployment.ts';
+import { knownViolationOf } from '../src/domain/deployment/versions.ts';
 import { catalogue } from './catalogue.ts';
 import { CheckerSet } from './checkRun.ts';
 import type { Property } from './property.ts';
@@ -33,9 +35,10 @@ export function toSearchProperty({ name, statement, holds, formula, witness }: P
   return { name, statement, holds, formula: formula ?? null, witness };
 }
 
-/** The properties that are checked in every run of a deployment. */
-export function subjectProperties(): PropertyInfo[] {
+/** The properties that are checked in every run of a deployment. Those that its version violates say nothing about it. */
+export function subjectProperties(deployment: Deployment): PropertyInfo[] {
   return Object.values(SUBJECT_PROPERTIES)
     .flat()
+    .filter((name) => knownViolationOf(name, deployment) === null)
     .map((name) => toSearchProperty(catalogue.find((each) => each.name === name)!));
 }

@@ -32,6 +32,7 @@ export function propertiesOf(
   if (isDeprecatedForm) return protocolPropertiesOf(target, options as RunConstraints | undefined);
   const thresholds = typeof options === 'string' ? [options] : (options ?? []);
   listOf(aString)(thresholds, 'propertiesOf: thresholds');
-  const protocol = { properties: subjectProperties(), evaluateProperties };
-  return deploymentPropertiesOf(loadTarget(target, 'propertiesOf'), thresholds as string[], protocol);
+  const prepared = loadTarget(target, 'propertiesOf');
+  const protocol = { properties: subjectProperties(prepared.scenario.deployment), evaluateProperties };
+  return deploymentPropertiesOf(prepared, thresholds as string[], protocol);
 }

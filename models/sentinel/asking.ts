@@ -28,6 +28,7 @@ function question(state: SentinelState, master: Instance): Request {
 
 /** S-ASK-1; `forced` ignores the throttle, which runs from the last reply (S-ASK-4). */
 export function askOtherSentinels(state: SentinelState, host: Host, master: Instance, forced: boolean): void {
+  if (state.traits.keepsOldDownReports && (master.flags & S_DOWN) === 0) return;
   for (let i = 0; i < master.sentinelIds.length; i++) {
     const entry = state.instances[master.sentinelIds[i]!]!;
     const sinceReplyUs = wallNow(host) - entry.lastMasterDownReplyUs;

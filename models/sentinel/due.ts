@@ -82,6 +82,7 @@ function subjectiveDue(state: SentinelState, instance: Instance, link: Link): nu
 /** S-ASK-2: what other Sentinels have answered expires while the master itself is handled. */
 function expiryDue(state: SentinelState, master: Instance): number {
   let due = Number.POSITIVE_INFINITY;
+  if (state.traits.keepsOldDownReports) return due;
   const ids = master.sentinelIds;
   for (let i = 0; i < ids.length; i++) {
     const entry = state.instances[ids[i]!]!;

@@ -97,7 +97,7 @@ function introduce(
 /** S-LINK-4; its PING starts the clock of silence (S-SDOWN-2). */
 function openCommandConnection(state: SentinelState, host: Host, instance: Instance, link: Link): void {
   const { hostname, ip, port } = instance.address;
-  if (state.resolveHostnames && hostname !== ip) {
+  if (state.resolveHostnames && hostname !== ip && !state.traits.keepsResolvedAddresses) {
     setAddress(state, instance, createAddress(state, host, hostname, port, false) ?? instance.address);
   }
   if (instance.address.ip === '') {

@@ -27,6 +27,11 @@ function forgetFormerOwner(state: SentinelState, host: Host, master: Instance, h
   const former = findByAddress(state, host, master.sentinelIds, sentinelIp, sentinelPort, null);
   if (former === null) return;
   announce(state, host, '+sentinel-invalid-addr', former);
+  if (state.traits.keepsReplacedSentinels) {
+    setAddress(state, former, { ...former.address, port: 0 });
+    propagateAddress(state, host, former);
+    return;
+  }
   const runId = former.runId;
   for (const id of state.masterIds) removeMatching(state, host, state.instances[id]!, runId);
 }

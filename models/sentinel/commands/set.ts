@@ -54,6 +54,7 @@ function script(assign: (master: Instance, path: string) => void): Apply {
 function credential(assign: (master: Instance, text: string) => void): Apply {
   return (state, host, master, { value }) => {
     assign(master, value);
+    if (state.traits.keepsConnectionsOnNewAuth) return null;
     for (const id of [master.id, ...master.replicaIds]) {
       closeBothConnections(state, host, linkOf(state, state.instances[id]!));
     }

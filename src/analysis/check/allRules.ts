@@ -41,6 +41,7 @@ import { noRestartPolicy } from '../../input/lint/rules/noRestartPolicy.ts';
 import { noSentinel } from '../../input/lint/rules/noSentinel.ts';
 import { notChecked } from '../../input/lint/rules/notChecked.ts';
 import { noWriteFence } from '../../input/lint/rules/noWriteFence.ts';
+import { oldReportsCount } from '../../input/lint/rules/oldReportsCount.ts';
 import { oneMachine } from '../../input/lint/rules/oneMachine.ts';
 import { openToNetwork } from '../../input/lint/rules/openToNetwork.ts';
 import { passwordsDiffer } from '../../input/lint/rules/passwordsDiffer.ts';
@@ -135,6 +136,7 @@ export const LINT_RULES: readonly LintRule[] = [
   singleSentinel,
   singleReplica,
   quorumOne,
+  oldReportsCount,
   noWriteFence,
   downAfterTooShort,
   failoverTimeout,

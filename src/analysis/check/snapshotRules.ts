@@ -82,6 +82,7 @@ const ABOUT_SENTINEL_SETTINGS = [
   'quorum-unreachable',
   'quorum-needs-all',
   'quorum-one',
+  'old-down-reports-count',
   'slow-detection',
   'down-after-too-short',
   'failover-timeout',

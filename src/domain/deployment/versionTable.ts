@@ -12,6 +12,8 @@ export interface FirstVersions {
 export interface Feature extends FirstVersions {
   /** The first version that no longer has the feature. */
   readonly until?: string;
+  /** The protocol property that does not hold on the versions that have the feature. */
+  readonly violates?: string;
   /** The feature in one sentence, for docs/reference/versions.md. */
   readonly text: string;
 }
@@ -36,6 +38,12 @@ export const FEATURES = {
     '6.2',
     'Sentinel needs `resolve-hostnames yes` for a hostname; older ones resolve it once, at start-up',
   ),
+  resolvesOnReconnect: sinceRedis('6.2.7', 'Sentinel resolves a hostname again when it reconnects'),
+  forgetsReplacedSentinels: sinceRedis(
+    '7.0',
+    'Sentinel forgets a peer whose address a new ID has taken; older ones count it towards the majority',
+  ),
+  reconnectsOnNewAuth: sinceRedis('7.0', '`SENTINEL SET auth-pass` and `auth-user` reconnect to the servers'),
   failoverCommand: sinceRedis('6.2', 'Servers have the `FAILOVER` command'),
   infoClientLimits: sinceRedis('6.2', 'INFO has `maxclients`, `cluster_connections` and error counts'),
   infoSaveCount: sinceRedis('7.0', 'INFO has `rdb_saves`'),
@@ -71,6 +79,10 @@ export const FEATURES = {
   alwaysAbortsFailover: {
     ...onlyValkey('9.0', "Every failover needs `+failover` in the Sentinels' ACL user"),
     until: '9.0.1',
+  },
+  keepsOldDownReports: {
+    ...onlyValkey('9.1', 'Reports from an earlier outage still count towards the quorum'),
+    violates: 'odown-needs-quorum',
   },
 } as const satisfies Record<string, Feature>;
 

@@ -2,8 +2,8 @@
 
 import type { RedisConfig } from '../../../models/redis/config.ts';
 import type { RdbSupport, ServerTraits } from '../../../models/serverTraits.ts';
-import type { RedisNode } from './deployment.ts';
-import { type ServerVersion, SIMULATED_VERSION } from './serverVersion.ts';
+import type { Deployment, RedisNode } from './deployment.ts';
+import { formatVersion, type ServerVersion, SIMULATED_VERSION } from './serverVersion.ts';
 import {
   FEATURES,
   type Feature,
@@ -42,6 +42,19 @@ export function serverHas(server: ServerVersion | undefined, name: FeatureName):
   );
 }
 
+/** A sentence that names the version of a node on which a protocol property does not hold. Null if there is none. */
+export function knownViolationOf(
+  property: string,
+  { sentinels }: Pick<Deployment, 'sentinels'>,
+): string | null {
+  for (const [name, { violates, text }] of Object.entries<Feature>(FEATURES)) {
+    if (violates !== property) continue;
+    const server = sentinels.find((node) => serverHas(node.server, name as FeatureName))?.server;
+    if (server !== undefined) return `Real ${formatVersion(seriesOf(server))} violates ${property}. ${text}`;
+  }
+  return null;
+}
+
 /** The release that a version stands for: the newest known one that matches, or else the first of its series. */
 function releaseOf({ product, version }: ServerVersion): string {
   const matches = (release: string) =>
@@ -74,6 +87,10 @@ export function traitsOf(server: ServerVersion = SIMULATED_VERSION): ServerTrait
     failoverCommand: serverHas(server, 'failoverCommand'),
     coordinatedFailover: serverHas(server, 'coordinatedFailover'),
     alwaysAbortsFailover: serverHas(server, 'alwaysAbortsFailover'),
+    ...(serverHas(server, 'keepsOldDownReports') && { keepsOldDownReports: true }),
+    ...(!serverHas(server, 'forgetsReplacedSentinels') && { keepsReplacedSentinels: true }),
+    ...(!serverHas(server, 'resolvesOnReconnect') && { keepsResolvedAddresses: true }),
+    ...(!serverHas(server, 'reconnectsOnNewAuth') && { keepsConnectionsOnNewAuth: true }),
   };
 }
 

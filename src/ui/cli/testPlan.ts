@@ -137,10 +137,10 @@ function searchSpaceOf(
   };
 }
 
-function propertiesToCheck({ property, laws }: TestRequest): PropertyInfo[] {
+function propertiesToCheck({ property, laws }: TestRequest, { scenario }: PreparedRun): PropertyInfo[] {
   if (property.length > 0)
     return [...new Set(property)].map((name) => ({ ...propertyNamed(name), isRequested: true }));
-  return laws ? propertiesThatHold() : subjectProperties();
+  return laws ? propertiesThatHold() : subjectProperties(scenario.deployment);
 }
 
 /**
@@ -148,7 +148,7 @@ function propertiesToCheck({ property, laws }: TestRequest): PropertyInfo[] {
  * @throws UsageError or InputError if a fault kind, property, client or requirement is invalid.
  */
 export function buildSearchPlan(request: TestRequest, prepared: PreparedRun): SearchPlan {
-  const properties = propertiesToCheck(request);
+  const properties = propertiesToCheck(request, prepared);
   const space = searchSpaceOf(request, prepared);
   const { base } = space;
   return {

@@ -482,3 +482,6 @@ rules:
   not-checked:
     yes: ["r2/redis.conf: + databases 4"]
     no: ["r2/redis.conf: + databases 16"]
+  old-down-reports-count:
+    yes: ["compose.yaml: redis:7.2.5 → valkey/valkey:9.1.0"]
+    no: ["compose.yaml: redis:7.2.5 → valkey/valkey:9.0.3"]

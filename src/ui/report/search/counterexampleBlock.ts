@@ -6,6 +6,7 @@ import { explainCounterexample } from '../../../analysis/search/counterexampleCa
 import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
 import type { SearchFinding } from '../../../analysis/search/search.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
+import { knownViolationOf } from '../../../domain/deployment/versions.ts';
 import { phasesOf } from '../../../domain/metrics/failoverPhases.ts';
 import { isRepair, toRecordedAction } from '../../../domain/runResult/actions/classifyActions.ts';
 import { timelineEntryText } from '../../../domain/runResult/actions/timelineEntryText.ts';
@@ -135,8 +136,11 @@ function block(label: string, texts: readonly string[]): string[] {
   return withLabelColumn(label, lines, LABEL_WIDTH).map((line) => `  ${line}`);
 }
 
-function bugNoticeLines({ check }: SearchFinding): string[] {
-  return block('', check.property?.holds === true ? [SIMULATOR_BUG_NOTICE] : []);
+function bugNoticeLines({ check, counterexample }: SearchFinding): string[] {
+  const isKnown =
+    counterexample !== null &&
+    knownViolationOf(check.name, counterexample.prepared.scenario.deployment) !== null;
+  return block('', check.property?.holds === true && !isKnown ? [SIMULATOR_BUG_NOTICE] : []);
 }
 
 /** The best fix first. Advice on the placement replaces that of the causes, which know only the events. */

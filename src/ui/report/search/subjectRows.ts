@@ -4,6 +4,7 @@ import { majority } from '../../../../models/sentinel/quorum.ts';
 import type { SearchSummary } from '../../../analysis/search/search.ts';
 import { SUBJECT_PROPERTIES } from '../../../analysis/search/subjectFigures.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
+import { knownViolationOf } from '../../../domain/deployment/versions.ts';
 import type { OutageCause } from '../../../simulation/run/builtInChecks.ts';
 import { configuredMastersOf, masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
 import { formatExactMs, formatList, pluralize } from '../../../util/text/format.ts';
@@ -114,6 +115,8 @@ function observationOf(cause: OutageCause, search: SearchSummary, deployment: De
   const outages = search.figures.outages[cause];
   if (outages !== undefined) return ['✗', `${SUBJECTS[cause].failure}, in ${pluralize(outages, 'run')}`];
   const names: readonly string[] = SUBJECT_PROPERTIES[cause];
+  const [known] = names.flatMap((name) => knownViolationOf(name, deployment) ?? []);
+  if (known !== undefined) return ['!', known];
   const violated = search.findings.find(
     ({ check, verdict }) => verdict === 'falsified' && names.includes(check.name),
   );

@@ -1,0 +1,25 @@
+import { formatVersion } from '../../../domain/deployment/serverVersion.ts';
+import { seriesOf, serverHas } from '../../../domain/deployment/versions.ts';
+import type { StaticRule } from '../rule.ts';
+
+export const oldReportsCount: StaticRule = {
+  id: 'old-down-reports-count',
+  severity: 'warning',
+  when: 'A Sentinel runs Valkey 9.1, with a quorum above 1.',
+  costs: 'After one outage, a single partitioned Sentinel can cause a false failover.',
+  fix: 'Run the Sentinels on Valkey 9.0, or restart them one at a time after each outage of the master.',
+  source: 'sentinelAskPrimaryStateToOtherSentinels; S-ASK-2',
+  unplayed: 'hangs-on-writes',
+  find: ({ draft }) =>
+    draft.sentinels
+      .filter(
+        ({ node }) =>
+          serverHas(node.server, 'keepsOldDownReports') &&
+          node.config.masters.some(({ quorum }) => quorum > 1),
+      )
+      .slice(0, 1)
+      .map(({ node }) => ({
+        at: node.at,
+        message: `On ${formatVersion(seriesOf(node.server!))}, reports from an earlier outage still count towards the quorum. One Sentinel that cannot reach a healthy master can then replace it, which loses writes.`,
+      })),
+};
