@@ -105,7 +105,7 @@ describe('the run result of a recording', () => {
       seed: 3,
       source: 'redis 7.0.15',
       durationMs: 20_000,
-      unmodelled: [],
+      unmodelled: [expect.stringContaining('hostnames are replaced by addresses')],
     });
   });
 
