@@ -5,6 +5,7 @@ import { defaultRedisConfig, type RedisConfig } from '../../../models/redis/conf
 import { canonicalDirective, getDirectives } from '../../../models/redis/directives.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
+import { mayBeRefused } from './acceptedValues.ts';
 import type { ConfLine } from './confFile.ts';
 import { addNotChecked, whyNotChecked } from './coverage.ts';
 import type { Deployment, RedisNode } from './deployment.ts';
@@ -146,6 +147,7 @@ const HARMLESS: Readonly<Record<string, (setting: Setting) => boolean>> = {
 export const BUILT_IN_LOCALE = /^(?:C|POSIX|C\.UTF-?8|)$/i;
 
 function whyUnchecked(setting: Setting): string | null {
+  if (mayBeRefused(setting.name, setting.value)) return 'the server may refuse this value, and not start';
   const why = whyNotChecked(SERVER_DIRECTIVE_COVERAGE, setting.name);
   return why === null || isDefault(setting) || lookUp(HARMLESS, setting.name)?.(setting) ? null : why;
 }

@@ -19,6 +19,8 @@ test.each([
   ['aof-load-truncated', { servers: ['aof-load-truncated no'] }],
   ['unixsocket', { replica: ['unixsocket /run/nowhere/redis.sock'] }],
   ['dir', { replica: ['dir /etc'] }],
+  ['lookahead', { replica: ['lookahead 0'], service: { image: 'redis:8.8' } }],
+  ['cluster-announce-hostname', { replica: ['cluster-announce-hostname a/b'] }],
   ['maxclients', { sentinel: ['maxclients 1'] }],
   ['rename-command', { sentinel: ['rename-command SENTINEL ""'] }],
   ['mem_limit', { service: { mem_limit: '6m' } }],
