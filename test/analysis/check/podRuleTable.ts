@@ -30,12 +30,27 @@ spec: { template: { spec: { containers: [{ name: web, image: web, env: [{ name: 
 apiVersion: policy/v1`,
 });
 
+const SERVICE_OF_POD_0 = {
+  'metadata: { name: watch }': `metadata: { name: first }
+spec: { selector: { statefulset.kubernetes.io/pod-name: store-0 }, ports: [{ port: 6379 }] }
+---
+apiVersion: v1
+kind: Service
+metadata: { name: watch }`,
+};
+
 export const POD_RULE_TABLE: readonly Row[] = [
   {
     rule: 'client-not-following',
     yes: applicationWith('redis://peers:6379/0'),
     no: applicationWith('redis://peers:26379'),
     message: /web connects to peers, which leads to any of 3 pods/,
+  },
+  {
+    rule: 'client-not-following',
+    yes: { ...applicationWith('redis://first:6379'), ...SERVICE_OF_POD_0 },
+    no: SERVICE_OF_POD_0,
+    message: /web connects to first.*store-0/,
   },
   {
     rule: 'network-policy-blocks',

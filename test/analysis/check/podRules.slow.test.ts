@@ -26,3 +26,7 @@ test.each(POD_RULE_TABLE.filter(({ isLong }) => !isLong || process.env.ALL_POD_R
     expect(messagesOf(rule, no)).toEqual([]);
   },
 );
+
+test('a crashed container with only RDB snapshots is reported to lose data', () => {
+  expect(messagesOf('data-loss-on-restart', { 'appendonly yes': 'appendonly no' })).toHaveLength(1);
+});

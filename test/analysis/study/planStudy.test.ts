@@ -217,3 +217,8 @@ faults: { drill: { scenario: ./drill.yaml, perYear: 12 } }
     expect(inputErrorOf(() => studyOf(file))).toMatch(/study\.yaml:3:11: error: unknown fault stal/);
   });
 });
+
+test('a variant name with a space is refused with the allowed characters', () => {
+  const file = writeStudyFile('deployment: EXAMPLE\nvariants: { low quorum: { quorum: 1 } }\n');
+  expect(inputErrorOf(() => studyOf(file))).toContain('letters');
+});

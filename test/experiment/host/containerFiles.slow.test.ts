@@ -1,4 +1,6 @@
 /** `exec`, the start scripts, the servers and the host all use the files and processes of one runtime. */
+
+import { relative } from 'node:path';
 import { expect, test } from 'vitest';
 import { clusterSnapshotOf } from '../../../src/experiment/host/containers/clusterSnapshot.ts';
 import { openHost } from '../../../src/experiment/host/openHost.ts';
@@ -125,3 +127,21 @@ test.each(['bitnami', 'image-built-with-arguments/deploy'])(
     expect(roles()).toEqual(original);
   },
 );
+
+test('a bind mount has its files if the project has a relative path', async () => {
+  const { shell } = openHost(prepare(relative('.', composeProject({}))), 1);
+  expect((await shell.runInput(`${EXEC} s1 ls /s`)).stdout).toBe('s.conf\n');
+});
+
+test('a health check can use redis-cli -t', async () => {
+  const healthcheck = { test: 'redis-cli -t 1 ping', interval: '1s' };
+  const { shell } = openHost(
+    prepare(
+      composeProject({
+        r3: { image: 'redis:8.2', command: 'redis-server --replicaof r1 6379', healthcheck },
+      }),
+    ),
+    1,
+  );
+  expect((await shell.runInput('sleep 5; docker compose ps r3')).stdout).toContain('(healthy)');
+});

@@ -168,3 +168,15 @@ test('equal service names on different hosts are different containers', () => {
   });
   expect(rulesOf(folder).filter((id) => /config-shared|does-not-start|no-replica/.test(id))).toEqual([]);
 });
+
+test('a container name in depends_on is traced to its service', () => {
+  const services =
+    sentinel('w', undefined, ', depends_on: [first]') + sentinel('x', undefined, ', container_name: first');
+  expect(errorOf(project(services))).toContain('container_name of x, but depends_on takes service names');
+});
+
+test('a Bitnami Sentinel starts with a missing host folder at /bitnami', () => {
+  const service =
+    '  w: { image: "bitnami/redis-sentinel:7.2", environment: [REDIS_MASTER_HOST=one], volumes: ["./absent:/bitnami"] }\n';
+  expect(loadDeployment(project(service)).sentinels).toHaveLength(1);
+});

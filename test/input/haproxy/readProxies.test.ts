@@ -1,6 +1,8 @@
-import { appendFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { checkDeployment } from '../../../src/analysis/check/findings.ts';
+import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { counterexampleText } from '../../../src/input/scenarioWriter/counterexampleFile.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
@@ -140,4 +142,18 @@ test.each([
 ])('with %s, %j is not checked', (options, items) => {
   const { notes } = prepare(project(CONFIG.replace('inter 500', options))).scenario.deployment;
   expect(notes.flatMap(({ notChecked }) => notChecked ?? [])).toEqual(items);
+});
+
+test.each([
+  ['Redis(host="lb", port=6380)', false],
+  ['Sentinel([("s1", 26379)]).master_for("group-a")', true],
+])('the client %s is advised to set Sentinel options: %s', (client, isAdvised) => {
+  const folder = project();
+  appendFileSync(join(folder, 'docker-compose.yml'), '  app: { build: app }\n');
+  mkdirSync(join(folder, 'app'));
+  writeFileSync(join(folder, 'app/Dockerfile'), 'FROM python\n');
+  writeFileSync(join(folder, 'app/requirements.txt'), 'redis\n');
+  writeFileSync(join(folder, 'app/app.py'), `import redis\ncache = redis.${client}\n`);
+  const { findings } = checkDeployment(loadLintContext(folder, {}), () => true);
+  expect(JSON.stringify(findings).includes('sentinel_kwargs')).toBe(isAdvised);
 });

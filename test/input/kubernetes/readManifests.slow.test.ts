@@ -167,3 +167,14 @@ test('a manifest whose script looks like a pasted reply is no record of an incid
   expect(isIncidentFile(manifestFile(indented))).toBe(true);
   expect(isIncidentFile(manifestFile(configMap + indented))).toBe(false);
 });
+
+test('a resourceFieldRef gives the memory limit in bytes', () => {
+  const { redis } = load(
+    edited({
+      'args: [/conf/redis.conf]': 'args: [/conf/redis.conf, --maxmemory, $(LIMIT)]',
+      'env: *env': 'env: [{ name: LIMIT, valueFrom: { resourceFieldRef: { resource: limits.memory } } }]',
+      'envFrom:': 'resources: { limits: { memory: 64Mi } }',
+    }),
+  );
+  expect(redis[0]!.config.maxmemoryBytes).toBe(64 * 1024 * 1024);
+});

@@ -67,3 +67,7 @@ describe('reading a file of run results', () => {
     expect(read('{"topology": {}}').problems[0]!.hint).toBe('name a run');
   });
 });
+
+it('reads records in UTF-16, as PowerShell redirects them', () => {
+  expect(read(Buffer.from('\uFEFF{"n":4}\r\n', 'utf16le'))).toMatchObject({ numbers: [4], messages: [] });
+});

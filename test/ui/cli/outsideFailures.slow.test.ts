@@ -1,13 +1,14 @@
 /** Closed pipes, full disks, interruptions and bad requests, through the built command line. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { ProcessPool } from '../../../src/experiment/pool/processPool.ts';
-import { runBuiltCli } from '../../support/cli.ts';
+import { runBuiltCli, runCli } from '../../support/cli.ts';
+import { writeDeployment } from '../../support/composeDeployment.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const CLI = resolve('dist/cli.js');
@@ -166,4 +167,28 @@ test('no request ends the lab, and its port is reported as in use', async () => 
   } finally {
     lab.kill();
   }
+});
+
+test.each(['check --save', 'explore --vary quorum=1 --runs 1 --workers 1 --out'])(
+  '%s below a file exits with 2',
+  async (call) => {
+    const [command, ...options] = call.split(' ');
+    const { status, err } = await runCli([command, 'example:basic', ...options, 'package.json/runs']);
+    expect(err).toContain(`cannot write ${options.at(-1)}`);
+    expect(status).toBe(2);
+  },
+);
+
+test('--fix changes nothing if one file is read-only', () => {
+  const folder = writeDeployment(temporaryFolder(), { replicas: 2, sentinels: 3 });
+  const files = ['a1', 'a2', 'a3'].map((name) => join(folder, name, 'node.conf'));
+  const texts = () => files.map((file) => readFileSync(file, 'utf8'));
+  const before = texts();
+  chmodSync(files[1], 0o444);
+  // With this capability, root ignores file modes.
+  const prefix =
+    process.getuid() === 0 ? 'setpriv --bounding-set=-dac_override --inh-caps=-dac_override' : '';
+  const { status, stderr } = shell(folder, `${prefix} "$0" "$CLI" check . --fix --yes`);
+  expect(stderr).toMatch(/cannot write .*a2\/node\.conf/);
+  expect([status, texts()]).toEqual([2, before]);
 });

@@ -160,3 +160,10 @@ describe.each(['1', '2'])('run --runs %s', (runs) => {
     expect(JSON.parse(allowed.out)).toMatchObject({ verdict: 'PASS', knownFailures: [] });
   });
 });
+
+test('`test` is inconclusive if no run exercises the requested property', async () => {
+  const options = '--change quorum=4 --property election-needs-majority --runs 1 --workers 1'.split(' ');
+  const { status, out } = await runCli(['test', project({}), ...options, '--out', temporaryFolder()]);
+  expect(out).toContain('INCONCLUSIVE');
+  expect(status).not.toBe(0);
+});

@@ -1,5 +1,7 @@
 /** Evidence of several kinds in one paste. */
 import { expect, test } from 'vitest';
+import { runCli } from '../../../support/cli.ts';
+import { writeFiles } from '../../../support/inputFiles.ts';
 import { explainPastes } from './explainPastes.ts';
 
 const log = (...lines) => lines.map(([s, text]) => `1:X 09 Mar 2026 14:00:${s} # ${text}\n`).join('');
@@ -234,4 +236,65 @@ test('a failed login inside "Unable to connect" is no network failure', () => {
   const causes = explainPastes({ app }).findings.flatMap((each) => each.causes);
   expect(causes).toContain('client-password');
   expect(causes).not.toContain('node-unreachable');
+});
+
+const serverLog = (...lines) => log(...lines).replaceAll('1:X', '1:M');
+
+test('a SLOWLOG entry at the time of the SDOWN shows a stall', () => {
+  const endedAtS = Date.UTC(2026, 2, 9, 14, 0, 24) / 1000;
+  const reply = `$ redis-cli -h 10.0.0.1 SLOWLOG GET
+1) 1) (integer) 0
+   2) (integer) ${endedAtS}
+   3) (integer) 9000000
+   4) 1) "KEYS"
+      2) "*"
+   5) "10.0.2.1:40000"
+   6) ""
+`;
+  expect(explainPastes({ s: FAILOVER, reply }).findings.map(({ causes }) => causes)).toContainEqual([
+    'master-stalls',
+  ]);
+});
+
+test('a changed password is a candidate if all servers go down after a switch', () => {
+  const later = log(
+    ['22.000', `+slave ${replica(3, 2)}`],
+    ['27.000', '+sdown master m 10.0.0.2 6379'],
+    ['27.000', `+sdown ${replica(3, 2)}`],
+    ['28.000', '-failover-abort-no-good-slave master m 10.0.0.2 6379'],
+  );
+  expect(causesOf({ s: FAILOVER + later })).toContain('sentinel-password');
+});
+
+test('config files in the same post as the log narrow the causes', () => {
+  const post = ['requirepass sesame77\n', 'sentinel monitor m 10.0.0.1 6379 2\n', SILENT]
+    .map((text) => `We have\n\`\`\`\n${text}\`\`\`\n`)
+    .join('');
+  expect(causesOf({ post })).toEqual(['sentinel-password']);
+});
+
+test('the report quotes a warning without a signature', async () => {
+  const text = serverLog(
+    ['00.000', 'Running mode=standalone, port=6379.'],
+    ['00.010', 'The widget table is corrupt'],
+  );
+  expect((await runCli(['explain', writeFiles({ 'redis.log': text })])).out).toContain('widget');
+});
+
+test('the report of two failovers says that each master was shut down', async () => {
+  const shutdown = (s) =>
+    serverLog(
+      [`${s}.000`, 'User requested shutdown...'],
+      [`${s}.100`, 'Redis is now ready to exit, bye bye...'],
+    );
+  const second = log(
+    ['40.500', '+sdown master m 10.0.0.2 6379'],
+    ['42.000', '+switch-master m 10.0.0.2 6379 10.0.0.3 6379'],
+  );
+  const files = { 's.log': FAILOVER + second, 'one.log': shutdown(15), 'two.log': shutdown(35) };
+  const steps = explainPastes(files).findings.flatMap((finding) => finding.steps);
+  expect(steps.filter(({ what }) => /shut/.test(what)).map(({ node }) => node)).toEqual(
+    expect.arrayContaining(['one', 'two']),
+  );
+  expect((await runCli(['explain', writeFiles(files)])).out).toMatch(/shut\s+down/);
 });
