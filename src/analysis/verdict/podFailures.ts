@@ -21,9 +21,9 @@ const DATA_LOSS: readonly [string, RunTest] = [
   'loses data that was written before',
   (run) => run.hasLostData,
 ];
-const OUTAGE: readonly [string, RunTest] = ['stops writes for good', (run) => !run.isWriting];
+const OUTAGE: readonly [string, RunTest] = ['stops writes until repaired', (run) => !run.isWriting];
 
-/** What fails the run, as clauses such as `deleting pod redis-0 stops writes for good in 2 of 5 runs`. */
+/** What fails the run, as clauses such as `deleting pod redis-0 stops writes until repaired in 2 of 5 runs`. */
 export function everydayFailures(faults: readonly EverydayFault[]): string[] {
   return faults.flatMap((fault) =>
     (fault.isLossAllowed ? [OUTAGE] : [DATA_LOSS, OUTAGE]).flatMap(([effect, matches]) => {

@@ -18,7 +18,7 @@ export const SERVER_DIRECTIVE_COVERAGE: CoverageTable = coverageTable({
       tls-port tls-replication tls-auth-clients tls-cert-file tls-key-file tls-ca-cert-file tls-ca-cert-dir`,
     'the model of the server reads it': `hz slowlog-max-len replica-ignore-maxmemory enable-protected-configs
       enable-debug-command extended-redis-compatibility include`,
-    'it is tried in a container, and the paths of a host are assumed to exist':
+    'it is tried in a container, and the absolute paths of a host are assumed to exist':
       'daemonize logfile unixsocket',
   },
   irrelevant: {

@@ -65,6 +65,10 @@ export const FEATURES = {
   ),
   valkey8Defaults: onlyValkey('8.0', 'Defaults: `repl-backlog-size 10mb`, `replica-lazy-flush yes`'),
   primaryNames: onlyValkey('8.0', 'Commands and directives say `primary` as well as `master`'),
+  quotesSavedValues: onlyRedis(
+    '8.8',
+    'Sentinel quotes the passwords that it saves; earlier patch releases may too',
+  ),
   infoServerMode: onlyValkey(
     '8.0',
     'INFO has `server_mode` instead of `redis_mode`, unless `extended-redis-compatibility` is on',

@@ -76,6 +76,7 @@ import { readHelm, readRelease } from './helmSources.ts';
 import { reportIgnoredOptions } from './ignoredOptions.ts';
 import { rememberDeployment } from './rememberDeployment.ts';
 import { withTlsFilesChecked } from './tlsFiles.ts';
+import { reportUncertainStarts } from './uncertainStarts.ts';
 import { rejectWrongPath } from './wrongFile.ts';
 
 export interface DeploymentSource {
@@ -235,6 +236,8 @@ export function readDeploymentSource(
       kubernetes === undefined ? 'config files' : chart === undefined ? 'manifests' : 'Helm values';
     problems.unshift(...reportIgnoredOptions(options, format, path));
   }
+  const { kubernetes, snapshot } = source.draft;
+  reportUncertainStarts(source.draft, (source.compose ?? kubernetes ?? snapshot) !== undefined);
   const checked = withTlsFilesChecked(source.draft, source.compose?.nodes.origins);
   const allowed = [
     ...readAllowKey(child(source.compose?.project.extension ?? undefined, 'allow')),

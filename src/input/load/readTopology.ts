@@ -24,6 +24,7 @@ import { type ContainerSettings, readContainers } from './topologyContainers.ts'
 import { readTopologyProxies } from './topologyProxies.ts';
 import { readTopologyScripts } from './topologyScripts.ts';
 import { readWiring } from './topologyWiring.ts';
+import { reportUncertainStarts } from './uncertainStarts.ts';
 
 /** Inline configuration lines have no file system, so every `include` fails to find its file. */
 const NO_FILES: FileView = {
@@ -103,6 +104,7 @@ export function readTopologyDraft(
   };
   const { boxes, ...siteFields } = readPlacement(node, names, unchecked);
   rememberDeployment(name, unchecked);
+  reportUncertainStarts(unchecked, child(node, 'containers') !== undefined);
   const draft = checkStructure({ ...unchecked, ...siteFields }, sentinelsRead, needsSentinels);
   return { draft, boxes };
 }
