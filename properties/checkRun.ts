@@ -61,7 +61,7 @@ export class CheckerSet {
     const context = { prepared, seed, cluster, zeroUs, interference, lookAt };
     this.context = context;
     this.#properties = properties;
-    this.#checkers = properties.map((property) => this.#createChecker(property));
+    this.#checkers = properties.map((property) => this.#createChecker(property, simulation));
     const dispatch = (simEvent: SimulationEvent) => this.dispatch(simEvent);
     const listener =
       interceptor === null
@@ -91,8 +91,8 @@ export class CheckerSet {
     });
   }
 
-  #createChecker(property: Property): Checker {
-    const checker = createGuardedChecker(property, this.context);
+  #createChecker(property: Property, simulation: Simulation): Checker {
+    const checker = createGuardedChecker(property, this.context, simulation);
     for (const event of property.hears) {
       const checkers = this.#listeners.get(event);
       if (checkers === undefined) this.#listeners.set(event, [checker]);

@@ -122,21 +122,23 @@ function createChecker(
   const actionHandlers: (() => void)[] = [];
   const endHandlers: Parameters<PropertyScope['atEnd']>[0][] = [];
   let hasStarted = false;
-  let violation: string | null = null;
-  let witnessed = false;
-  let closest: { readonly marginUs: number; readonly observed: TimingObservation } | null = null;
+  const seen = cluster.world.rewindable({
+    violation: null as string | null,
+    witnessed: false,
+    closest: null as { readonly marginUs: number; readonly observed: TimingObservation } | null,
+  });
 
   const assert = (condition: unknown, explanation: Explanation = `not true: ${statement}`) => {
     if (typeof condition === 'function')
       throw new TypeError(`${name}: assert takes a condition, not a function.`);
-    witnessed = true;
-    if (!condition) violation ??= textOf(explanation);
+    seen.witnessed = true;
+    if (!condition) seen.violation ??= textOf(explanation);
   };
   const assertLimit = (sign: 1 | -1) => (durationMs: number, limitMs: number, explanation: Explanation) => {
     const [us, limitUs] = [Math.round(1000 * durationMs), Math.round(1000 * limitMs)];
     const marginUs = sign * (limitUs - us);
-    if (closest === null || marginUs < closest.marginUs)
-      closest = { marginUs, observed: { bound: limitUs / 1000, tightest: us / 1000 } };
+    if (seen.closest === null || marginUs < seen.closest.marginUs)
+      seen.closest = { marginUs, observed: { bound: limitUs / 1000, tightest: us / 1000 } };
     assert(
       marginUs >= 0,
       () => `${textOf(explanation)}: ${Math.round(durationMs)} ms, limit ${Math.round(limitMs)} ms`,
@@ -198,6 +200,7 @@ function createChecker(
         },
       };
       for (const handler of endHandlers) rejectResult(handler(end), 'the handler of atEnd');
+      const { violation, witnessed, closest } = seen;
       return { violation, witnessed, ...(closest && { observed: closest.observed }) };
     },
   };

@@ -1,4 +1,5 @@
 /** Restricts a checker to the part of a run in which its property's precondition holds. */
+import { type Simulation } from '../src/simulation/run/simulation.ts';
 import { eventsThatEnd, preconditionEndUs } from './preconditions.ts';
 import { type CheckContext, type Checker, NOOP_CHECKER, type Property } from './property.ts';
 
@@ -6,22 +7,26 @@ import { type CheckContext, type Checker, NOOP_CHECKER, type Property } from './
  * Creates the property's checker, wrapped so that it receives no events, periodic checks or callbacks once
  * the precondition stops holding.
  */
-export function createGuardedChecker(property: Property, context: CheckContext): Checker {
+export function createGuardedChecker(property: Property, context: CheckContext, simulation: Simulation): Checker {
+  if (property.arena === 'always') return property.begin(context);
   const { cluster, zeroUs, lookAt } = context;
-  let endUs = zeroUs + preconditionEndUs(property.arena, cluster.scenario);
-  if (endUs <= zeroUs) return NOOP_CHECKER;
+  const { world } = cluster;
+  const plannedEndUs = () => zeroUs + preconditionEndUs(property.arena, simulation.prepared.scenario);
+  const precondition = world.rewindable({ endUs: plannedEndUs() });
+  if (precondition.endUs <= zeroUs) return NOOP_CHECKER;
+  const endBy = (atUs: number) => {
+    precondition.endUs = Math.min(precondition.endUs, atUs);
+  };
+  // A run that starts from a checkpoint gets its faults later.
+  world.bus.on('acting', () => endBy(plannedEndUs()));
   const endingEvents = eventsThatEnd(property.arena, cluster.scenario);
-  if (endingEvents !== null) {
-    cluster.world.bus.on('announce', ({ event, atUs }) => {
-      if (endingEvents.has(event)) endUs = Math.min(endUs, atUs);
-    });
-  } else if (endUs === Number.POSITIVE_INFINITY) return property.begin(context);
-  const preconditionHolds = () => cluster.world.nowUs < endUs;
+  if (endingEvents !== null) world.bus.on('announce', ({ event, atUs }) => endingEvents.has(event) && endBy(atUs));
+  const preconditionHolds = () => world.nowUs < precondition.endUs;
   const checker = property.begin({
     ...context,
     isActive: preconditionHolds,
     lookAt(atUs, callback) {
-      if (atUs < endUs) lookAt(atUs, () => preconditionHolds() && callback());
+      if (atUs < precondition.endUs) lookAt(atUs, () => preconditionHolds() && callback());
     },
   });
   const { probed, acted } = checker;

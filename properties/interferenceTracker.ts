@@ -21,6 +21,7 @@ export class InterferenceTracker {
     this.#changes = world.state.processes.map((_, process) => [
       this.#snapshot(process, Number.NEGATIVE_INFINITY),
     ]);
+    world.rewindable(this.#changes);
   }
 
   /** Records any changes. Call after each timeline action. */

@@ -17,7 +17,7 @@ export const acknowledgedWithGoodReplicas = defineProperty({
   rules: ['R-MINREP-1', 'R-MINREP-2', 'R-MINREP-3'],
   check(scope) {
     const servers = observeServers(scope);
-    const refusing = new Set<string>();
+    const refusing = scope.cluster.world.rewindable(new Set<string>());
     scope.on('writes-refused', ({ node }) => {
       scope.markExercised();
       refusing.add(node);
@@ -56,7 +56,7 @@ export const fencedInTime = defineProperty({
         );
     };
     // When a replica disconnects, Redis recounts at once (R-MINREP-2), and the ACKs of the others may be much older.
-    const disconnectedMs = new Map<string, number>();
+    const disconnectedMs = scope.cluster.world.rewindable(new Map<string, number>());
     scope.on(['master-lost-replica', 'role-changed'], ({ node, atMs }) => disconnectedMs.set(node, atMs));
     servers.on(
       'writes-refused',

@@ -30,7 +30,7 @@ export interface CheckContext {
   /** Time zero of the scenario, in microseconds of simulation time. */
   readonly zeroUs: number;
   readonly interference: InterferenceTracker;
-  /** False once the precondition has stopped holding. Left out if it holds throughout. */
+  /** False once the precondition has stopped holding. Left out if there is none. */
   readonly isActive?: () => boolean;
   /** Schedules a callback at simulation time `atUs`, before any other event at that time. */
   lookAt(atUs: number, callback: () => void): void;

@@ -39,10 +39,11 @@ export const oneLeaderAnEpoch = defineProperty({
   parameters: ['quorum'],
   exercisedWhen: 'a leader was elected',
   rules: ['S-VOTE-2', 'S-ELECT-2', 'S-ELECT-3', 'S-ELECT-7'],
-  check({ on, assert }) {
+  check({ on, assert, cluster }) {
     const epochs = new Map<string, number>();
     const votes = new Map<string, ClusterEvent<'+vote-for-leader'>>();
     const leaders = new Map<string, string>();
+    cluster.world.rewindable([epochs, votes, leaders]);
     on('+new-epoch', ({ node, epoch }) => epochs.set(node, epoch));
     on('+vote-for-leader', (vote) => votes.set(`${vote.node} ${vote.master}`, vote));
     on('+elected-leader', ({ node, master }) => {
@@ -81,7 +82,7 @@ export const electionNeedsMajority = defineProperty({
   rules: ['S-ELECT-2', 'S-ELECT-3', 'S-ELECT-7'],
   check(scope) {
     const sentinels = observeSentinels(scope);
-    const cast = new Set<string>();
+    const cast = scope.cluster.world.rewindable(new Set<string>());
     scope.on('+vote-for-leader', ({ node }, { message }) => cast.add(`${node} ${message}`));
     sentinels.on('+elected-leader', ({ node }, view) => {
       const votes = countVotes(view, ({ candidate, epoch }, peer) =>

@@ -23,7 +23,7 @@ export class LinkRecord {
   roleChangedMs = NEVER;
   /** Set if the messages do not show the state of the link, as when the Sentinel has two entries for the node. */
   isAmbiguous = false;
-  #address: string | null = null;
+  private address: string | null = null;
 
   /** True if the node has answered on a connection that both sides still have. */
   get isConnected(): boolean {
@@ -33,8 +33,8 @@ export class LinkRecord {
   }
 
   addAddress(address: string): void {
-    this.#address ??= address;
-    this.isAmbiguous ||= address !== this.#address;
+    this.address ??= address;
+    this.isAmbiguous ||= address !== this.address;
   }
 
   addRequest({ kind }: Message, end: End, atMs: number): void {

@@ -19,7 +19,7 @@ const handlersOf = oncePerRun(({ cluster: { world }, zeroUs }) => {
     };
   const read = dispatch(handlers.read);
   // A paused process reads what arrived on connections that the engine has removed since.
-  const ends = world.state.processes.map((process) => [...process.ends]);
+  const ends = world.rewindable(world.state.processes.map((process) => [...process.ends]));
   world.traffic = {
     sent() {},
     arrived(end) {

@@ -4,28 +4,35 @@ import type { CheckContext } from '../property.ts';
 
 export const NEVER = Number.NEGATIVE_INFINITY;
 
+/** Checkpoints rewind a record, so what changes must not be in a `#private` field. */
 export class ProcessRecord {
   readonly node: string;
   readonly process: Process;
   clockChangedMs = NEVER;
   /** The end of the last pause, or of anything else that delays timers. */
   disturbedMs = NEVER;
-  protected readonly context: CheckContext;
+  private offsetMs: number;
+  readonly #context: CheckContext;
 
   constructor(context: CheckContext, index: number) {
     const { world } = context.cluster;
-    this.context = context;
+    this.#context = context;
+    world.rewindable(this);
     this.process = world.state.processes[index]!;
     this.node = this.process.name;
-    let offsetMs = this.clockOffsetMs;
+    this.offsetMs = this.clockOffsetMs;
     // A resumed process runs during the action.
     world.bus.on('acting', () => {
       if (this.process.status !== 'running') this.disturbedMs = this.nowMs;
     });
     world.bus.on('acted', () => {
-      if (this.clockOffsetMs !== offsetMs) this.clockChangedMs = this.nowMs;
-      offsetMs = this.clockOffsetMs;
+      if (this.clockOffsetMs !== this.offsetMs) this.clockChangedMs = this.nowMs;
+      this.offsetMs = this.clockOffsetMs;
     });
+  }
+
+  protected get context(): CheckContext {
+    return this.#context;
   }
 
   get nowMs(): number {

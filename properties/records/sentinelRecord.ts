@@ -67,18 +67,18 @@ export class SentinelRecord extends ProcessRecord {
   isInTilt = false;
   readonly masters = new Map<string, MasterRecord>();
   readonly #config: SentinelConfig;
-  readonly #links = new Map<string, LinkRecord>();
+  private readonly links = new Map<string, LinkRecord>();
   /** By the number of the connection in its process. */
-  readonly #outgoing: Outgoing[] = [];
-  #incarnation: number | null = null;
-  #lastEvent: EventName | null = null;
-  #isReliable: boolean;
+  private readonly outgoing: Outgoing[] = [];
+  private incarnation: number | null = null;
+  private lastEvent: EventName | null = null;
+  private isReliable: boolean;
 
   constructor(context: CheckContext, index: number, config: SentinelConfig) {
     super(context, index);
     this.#config = config;
     this.epoch = Math.max(config.currentEpoch, ...config.masters.map(({ configEpoch }) => configEpoch));
-    this.#isReliable = config.masters.every(
+    this.isReliable = config.masters.every(
       ({ renamedCommands }) => !['PING', 'INFO', 'SENTINEL'].some((name) => name in renamedCommands),
     );
     onMessage(context, index, 'sent', (message, end, atMs) => this.#addRequest(message, end, atMs));
@@ -87,7 +87,7 @@ export class SentinelRecord extends ProcessRecord {
 
   /** False while the Sentinel is down or starting, and after anything that the record cannot follow. */
   get isKnown(): boolean {
-    return this.#isReliable && this.#incarnation === this.process.incarnation && this.process.state !== null;
+    return this.isReliable && this.incarnation === this.process.incarnation && this.process.state !== null;
   }
 
   /** True if the Sentinel must have acted in its last two timer ticks. */
@@ -96,8 +96,8 @@ export class SentinelRecord extends ProcessRecord {
   }
 
   linkTo(node: string): LinkRecord {
-    if (!this.#links.has(node)) this.#links.set(node, new LinkRecord());
-    return this.#links.get(node)!;
+    if (!this.links.has(node)) this.links.set(node, new LinkRecord());
+    return this.links.get(node)!;
   }
 
   awaitsReplyFrom(node: string): boolean {
@@ -107,36 +107,36 @@ export class SentinelRecord extends ProcessRecord {
 
   masterAt({ ip, port }: { readonly ip: string; readonly port: number }): MasterRecord | undefined {
     const [master, other] = [...this.masters.values()].filter(({ address }) => address === `${ip} ${port}`);
-    if (other !== undefined) this.#isReliable = false;
+    if (other !== undefined) this.isReliable = false;
     return master;
   }
 
   addEvent(event: RecordedEvent, { message }: SimulationEvent): void {
     const { event: name, atMs } = event;
     // A failed lookup can make a start drop a known Sentinel, and cancel a switch that was logged (S-HELLO-13).
-    const isUnclear = name === 'resolve-failed' && (!this.isKnown || this.#lastEvent === '+switch-master');
-    if (isUnclear || RECONFIGURATIONS.some((each) => each === name)) this.#isReliable = false;
-    this.#lastEvent = name;
-    if (name === '+monitor' && this.#incarnation !== this.process.incarnation) this.#start(atMs);
+    const isUnclear = name === 'resolve-failed' && (!this.isKnown || this.lastEvent === '+switch-master');
+    if (isUnclear || RECONFIGURATIONS.some((each) => each === name)) this.isReliable = false;
+    this.lastEvent = name;
+    if (name === '+monitor' && this.incarnation !== this.process.incarnation) this.#start(atMs);
     if (name === '+new-epoch') this.epoch = event.epoch;
     if (name === '+tilt' || name === '-tilt') this.isInTilt = name === '+tilt';
     if (name === '-tilt' || name === 'resolve-failed') this.disturbedMs = atMs;
     if (!('master' in event)) return;
     const master = this.masters.get(event.master);
-    if (master === undefined) this.#isReliable = false;
+    if (master === undefined) this.isReliable = false;
     else this.#addMasterEvent(master, event, message);
   }
 
   /** Epochs, the epochs of votes and the known nodes survive a restart (S-PERSIST-3). */
   #start(atMs: number): void {
-    const isRestart = this.#incarnation !== null;
+    const isRestart = this.incarnation !== null;
     if (isRestart && isScriptedNode(this.context.cluster.scenario.deployment, this.node))
-      this.#isReliable = false;
-    this.#incarnation = this.process.incarnation;
+      this.isReliable = false;
+    this.incarnation = this.process.incarnation;
     this.id = (this.process.state as { readonly myId: string }).myId;
     this.isInTilt = false;
     this.disturbedMs = atMs;
-    for (const link of this.#links.values()) link.reset(NEVER);
+    for (const link of this.links.values()) link.reset(NEVER);
     if (!isRestart)
       for (const config of this.#config.masters)
         this.masters.set(config.name, new MasterRecord(config, this.id));
@@ -170,7 +170,7 @@ export class SentinelRecord extends ProcessRecord {
     const { name: id, host, port, masterHost, masterPort } = parseInstance(message);
     master.address = `${masterHost} ${masterPort}`;
     // A hostname that did not resolve is logged as an empty address.
-    if (masterHost === '') this.#isReliable = false;
+    if (masterHost === '') this.isReliable = false;
     if (host === '') this.linkTo(subject).isAmbiguous = true;
     this.linkTo(subject).addAddress(`${host} ${port}`);
     const state = { value: name.startsWith('+'), sinceMs: atMs };
@@ -204,16 +204,16 @@ export class SentinelRecord extends ProcessRecord {
   }
 
   #outgoingAt(end: End): Outgoing {
-    if (this.#outgoing[end.id]?.end !== end) {
+    if (this.outgoing[end.id]?.end !== end) {
       const { programs } = this.context.cluster.world.plan;
       const node =
         programs.find(
           ({ machine, port, tls }) =>
             machine === end.peer.machine && [port, tls?.port].includes(end.connection.port),
         )?.name ?? '';
-      this.#outgoing[end.id] = { end, node, link: this.linkTo(node), pending: [], askedAbout: [] };
+      this.outgoing[end.id] = { end, node, link: this.linkTo(node), pending: [], askedAbout: [] };
     }
-    return this.#outgoing[end.id]!;
+    return this.outgoing[end.id]!;
   }
 
   #addRequest(request: Message, end: End, atMs: number): void {
@@ -231,7 +231,7 @@ export class SentinelRecord extends ProcessRecord {
       vote: null,
     };
     // Two entries that lead to one peer count twice, also in a real Sentinel.
-    if (report.end !== end && isOpen(report.end)) this.#isReliable = false;
+    if (report.end !== end && isOpen(report.end)) this.isReliable = false;
     master?.reports.set(node, { ...report, end, askedMs: atMs });
   }
 
@@ -242,12 +242,12 @@ export class SentinelRecord extends ProcessRecord {
     if (request === undefined) return;
     if (end === link.end && pending.length < MANY_PENDING)
       link.congestedUntilMs = Math.min(link.congestedUntilMs, atMs);
-    if (node === '') this.#isReliable = false;
+    if (node === '') this.isReliable = false;
     // Nothing shows whether the Sentinel still uses a connection that its peer has closed.
     if (end.open) link.addReply(request, reply, atMs);
     else link.isAmbiguous = true;
     if (request.kind !== 'IS-MASTER-DOWN-BY-ADDR') return;
-    if (!end.open) this.#isReliable = false;
+    if (!end.open) this.isReliable = false;
     const [master, parsed] = [askedAbout.shift(), parseDownReply(reply)];
     if (parsed !== null) master?.addReply(node, parsed, atMs);
   }

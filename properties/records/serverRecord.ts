@@ -24,10 +24,10 @@ const WITHOUT_ACK = { ackSec: NEVER, goodSinceMs: Infinity };
 
 export class ServerRecord extends ProcessRecord {
   readonly writeHandlers: ((isAccepted: boolean, atMs: number) => void)[] = [];
-  readonly #replicas = new Map<End, ReplicaRecord>();
+  private readonly replicas = new Map<End, ReplicaRecord>();
   /** The connection of the write that the server is handling. */
-  #writer: End | null = null;
-  #readMs = NEVER;
+  private writer: End | null = null;
+  private readMs = NEVER;
 
   constructor(context: CheckContext, index: number) {
     super(context, index);
@@ -38,7 +38,7 @@ export class ServerRecord extends ProcessRecord {
         end === end.connection.ends[1] &&
         end.peer.process < context.cluster.scenario.deployment.redis.length
       )
-        this.#replicas.set(end, { ...WITHOUT_ACK, signOfLifeSec: this.#wallSec(this.nowMs) });
+        this.replicas.set(end, { ...WITHOUT_ACK, signOfLifeSec: this.#wallSec(this.nowMs) });
     onMessage(context, index, 'read', (message, end, atMs) => this.#addRead(message, end, atMs));
     onMessage(context, index, 'sent', (message, end, atMs) => this.#addSent(message, end, atMs));
   }
@@ -55,7 +55,7 @@ export class ServerRecord extends ProcessRecord {
 
   /** The replicas that have certainly been good for this long (R-MINREP-1). */
   countGood(atMs: number, forMs = 0): number {
-    return [...this.#replicas].filter(
+    return [...this.replicas].filter(
       ([end, replica]) => isOpen(end) && this.#isGood(replica, atMs) && replica.goodSinceMs <= atMs - forMs,
     ).length;
   }
@@ -65,8 +65,8 @@ export class ServerRecord extends ProcessRecord {
     // Until the server has read the end of a connection, it may count a replica that is gone.
     if (this.process.inbox.some(({ kind }) => kind === 'closed')) return 0;
     const newestFirst: number[] = [];
-    for (const [end, { signOfLifeSec }] of this.#replicas) {
-      if (!isOpen(end)) this.#replicas.delete(end);
+    for (const [end, { signOfLifeSec }] of this.replicas) {
+      if (!isOpen(end)) this.replicas.delete(end);
       else if (signOfLifeSec >= (newestFirst[0] ?? NEVER)) newestFirst.unshift(signOfLifeSec);
       else newestFirst.push(signOfLifeSec);
     }
@@ -88,15 +88,15 @@ export class ServerRecord extends ProcessRecord {
   }
 
   #addRead(message: Message, end: End, atMs: number): void {
-    this.#writer = message.kind === 'SET' || message.kind === 'RPUSH' || message.kind === 'DEL' ? end : null;
-    this.#readMs = this.nowMs;
+    this.writer = message.kind === 'SET' || message.kind === 'RPUSH' || message.kind === 'DEL' ? end : null;
+    this.readMs = this.nowMs;
     if (message.kind === 'CONFIG SET') this.disturbedMs = atMs;
     const isAck = message.kind === 'REPLCONF' && message.option === 'ACK';
-    const replica = isAck || message.kind === 'newline' ? this.#replicas.get(end) : undefined;
+    const replica = isAck || message.kind === 'newline' ? this.replicas.get(end) : undefined;
     if (replica === undefined) return;
     const nowSec = this.#wallSec(atMs);
     const goodSinceMs = this.#isGood(replica, atMs) ? replica.goodSinceMs : atMs;
-    this.#replicas.set(
+    this.replicas.set(
       end,
       isAck
         ? { ackSec: nowSec, signOfLifeSec: nowSec, goodSinceMs }
@@ -106,11 +106,11 @@ export class ServerRecord extends ProcessRecord {
 
   #addSent(message: Message, end: End, atMs: number): void {
     if (message.kind === 'continue')
-      this.#replicas.set(end, { ...WITHOUT_ACK, signOfLifeSec: this.#wallSec(atMs) });
-    if (message.kind === 'rdb-end') this.#replicas.set(end, { ...WITHOUT_ACK, signOfLifeSec: Infinity });
+      this.replicas.set(end, { ...WITHOUT_ACK, signOfLifeSec: this.#wallSec(atMs) });
+    if (message.kind === 'rdb-end') this.replicas.set(end, { ...WITHOUT_ACK, signOfLifeSec: Infinity });
     // A later reply, as from a server that is loading, may belong to an earlier command.
-    if (end !== this.#writer || this.nowMs !== this.#readMs) return;
-    this.#writer = null;
+    if (end !== this.writer || this.nowMs !== this.readMs) return;
+    this.writer = null;
     const isAccepted = message.kind === 'integer' || (message.kind === 'status' && message.text === 'OK');
     if (isAccepted || (message.kind === 'error' && message.text.startsWith('NOREPLICAS')))
       for (const handler of this.writeHandlers) handler(isAccepted, atMs);

@@ -86,7 +86,7 @@ const soundScenarioOf = (input: Configuration): Scenario =>
 function verdictOfTest(prepared: PreparedRun): Verdict {
   const base = withTestClients(prepared);
   const { cases, untriedMasters } = singleFaultCases(base, 1);
-  const holds = cases.every((each, index) => judgeSingleFault(base, each, 1 + index).violation === null);
+  const holds = cases.every((each) => judgeSingleFault(base, each).violation === null);
   const failures = untriedMasterFailures(base.scenario.deployment, untriedMasters);
   return decideVerdict([{ status: checkStatusOf(holds) }], knownFailuresOf(prepared, { failures }));
 }

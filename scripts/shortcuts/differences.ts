@@ -1,4 +1,5 @@
 /** What the shortcuts of `test`, `survive` and `alerts` change on a deployment. Each difference is a line of text. */
+import { judgeCase, judgeRun } from '../../src/analysis/search/judgeRun.ts';
 import { type AlertRunResult, createAlertWorker } from '../../src/analysis/alerts/alertWorker.ts';
 import { buildFaultRuns } from '../../src/analysis/alerts/faultRuns.ts';
 import { listAlertFaults } from '../../src/analysis/alerts/faults.ts';
@@ -36,27 +37,38 @@ function cached<Input, Result>(compute: (input: Input) => Result): (input: Input
   return (input) => results.get(input) ?? results.set(input, compute(input)).get(input)!;
 }
 
-/** Judges every `step`th case where it stops early, and again at its end. */
+/**
+ * Judges every `step`th case as `test` does, and again from its start to its end. With all cases, it also looks for a
+ * check that fails only in repetitions that `test` leaves out.
+ */
 export function compareTest(prepared: PreparedRun, step = 1): Comparison {
   const base = withTestClients(prepared);
-  const names = builtInChecksFor(base.scenario.deployment).map(({ name }) => name);
-  const events = { early: 0, whole: 0 };
+  const { deployment } = base.scenario;
+  const questions = builtInChecksFor(deployment).map(({ name }) => name);
+  const checks = { questions, properties: subjectProperties(deployment), requirements: [], evaluateProperties };
+  const sampler = new CaseSampler(deployment);
+  const failed = new Set<string>();
+  const simulatedMs = { short: 0, whole: 0 };
   const differences = singleFaultCases(base, 1).cases.flatMap((faultCase, index) => {
     if (index % step !== 0) return [];
-    const run = singleFaultRun(base, faultCase, 1 + index, false);
-    const judge = ({ said, cluster }: Simulation, side: keyof typeof events): string[] => {
-      events[side] += cluster.world.handled;
-      return evaluateBuiltInChecks(said, run.prepared.scenario, names).map((each) => JSON.stringify(each));
-    };
-    const experiment = new Experiment(run.prepared, run.seed);
-    const [early, whole] = [judge(experiment.runUntilSteady(), 'early'), judge(experiment.run(), 'whole')];
-    return names.flatMap((name, at) =>
-      early[at] === whole[at]
-        ? []
-        : `case ${index}, ${faultCase.kind} of ${faultCase.nodes}, ${name}: ${early[at]}, but ${whole[at]}`,
-    );
+    const short = judgeCase(base, faultCase, checks);
+    const isNeeded = step > 1 || sampler.isNeeded(faultCase);
+    if (isNeeded) {
+      sampler.add(faultCase, short.outcome);
+      simulatedMs.short += short.document.durationMs;
+    }
+    const whole = judgeRun(short.run, checks);
+    simulatedMs.whole += whole.simulatedMs;
+    return checksOf(checks).flatMap(({ name, property }, at) => {
+      const label = `case ${index}, ${faultCase.kind} of ${faultCase.nodes}, ${name}`;
+      const [one, other] = [short, whole].map(({ verdicts }) => JSON.stringify(property ? verdicts[at]!.violation : verdicts[at]));
+      if (one !== other) return `${label}: ${one}, but ${other}`;
+      if (short.verdicts[at]!.violation === null) return [];
+      if (isNeeded) failed.add(name);
+      return failed.has(name) ? [] : `${label}: fails in a run that is left out`;
+    });
   });
-  return { differences, share: events.early / events.whole };
+  return { differences, share: simulatedMs.short / simulatedMs.whole };
 }
 
 /** For the first master. */

@@ -85,6 +85,7 @@ export class World {
   onProgress: (() => void) | null = null;
   /** Null unless the machines are Kubernetes pods. */
   readonly podNetwork: PodNetwork | null;
+  private readonly observerStates: object[] = [];
   private readonly loops: EventLoops;
   private readonly lifecycle: ProcessLifecycle;
   private readonly controllers = new Map<string, Controller>();
@@ -126,10 +127,16 @@ export class World {
     this.state = copyState(snapshot);
   }
 
+  /** Includes an observer's state in later checkpoints. Closures and `#private` fields are out of their reach. */
+  rewindable<State extends object>(state: State): State {
+    this.observerStates.push(state);
+    return state;
+  }
+
   /** Returns a function that takes the world back to this instant. It changes the state's objects in place. */
   checkpoint(): () => void {
     const { state, handled } = this;
-    const restoreState = rememberState(state);
+    const restoreState = rememberState([state, this.observerStates]);
     return () => {
       restoreState();
       this.state = state;

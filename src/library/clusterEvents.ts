@@ -99,6 +99,7 @@ export class EventReader {
   constructor(cluster: Cluster, zeroUs: number) {
     this.#cluster = cluster;
     this.#zeroUs = zeroUs;
+    cluster.world.rewindable(this.#epochs);
     cluster.world.bus.on('announce', ({ event, node, message }) => {
       if (event === '+new-epoch') this.#epochs.set(node, Number(message));
       if (event === '+try-failover')

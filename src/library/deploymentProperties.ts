@@ -61,11 +61,12 @@ function violationError({ run, check, verdict }: RunVerdict): Error {
 /** A property cannot know how many runs will follow, so each of its runs fails if any run of `test` does. */
 function propertyOf(suite: Suite, check: Check): fc.IProperty<[ArbitraryRun]> {
   const { target, singleFaults: runs } = suite;
+  const ofTest = lazy(() => runs.all(check));
   const outcome = lazy(() => {
     const failure = findFailure(suite, check);
     return {
       failure,
-      isExercised: failure !== undefined || runs.all(check).some(({ verdict }) => verdict.witnessed),
+      isExercised: failure !== undefined || ofTest().some(({ verdict }) => verdict.witnessed),
     };
   });
   const generated = new WeakMap<ArbitraryRun, RunVerdict>();
@@ -85,7 +86,7 @@ function propertyOf(suite: Suite, check: Check): fc.IProperty<[ArbitraryRun]> {
     const isExtra = runId >= Math.max(runs.count, DEFAULT_NUM_RUNS);
     const result =
       outcome().failure ??
-      runs.at(check, runId % runs.count, isExtra ? random.nextInt(1, MAX_SEED) : undefined);
+      (isExtra ? runs.at(check, runId, random.nextInt(1, MAX_SEED)) : ofTest()[runId % ofTest().length]!);
     const origin = isAsLoaded(target) ? originOfTarget(target) : clusterOriginOf(target);
     const expect = expectationsOf(result.check).filter((yaml) => yaml !== '');
     const printable = printableRun(result.run.prepared, result.run.seed, { ...origin, expect });

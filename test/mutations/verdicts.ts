@@ -23,6 +23,7 @@ export async function verdictOfTest(path: string, flags: string[] = []) {
   const progress = (done, failures) => (failures !== '' || done === runs) && stop.abort();
   const options = {
     runs,
+    isAdaptive: !flags.includes('--runs'),
     timeMs: null,
     processes: 1,
     inProcessMs: Number.POSITIVE_INFINITY,

@@ -94,10 +94,10 @@ function cornerOfRandomRun({ space }: SearchPlan, index: number): Corner | null 
 /** The arbitrary for run `index`. Its first value is the run itself, which fast-check can then shrink. */
 export function runArbitraryOf(plan: SearchPlan, index: number): fc.Arbitrary<ArbitraryRun> {
   const { space, seed } = plan;
-  if (space.kind === 'single')
-    return fc.constant(
-      singleFaultRun(space.base, space.cases[index % space.cases.length]!, seed + index, false),
-    );
+  if (space.kind === 'single') {
+    const faultCase = caseAt(space, index, seed + index);
+    return fc.constant(singleFaultRun(space.base, faultCase, faultCase.seed, false));
+  }
   const runs =
     space.kind === 'clusters'
       ? randomClusterRuns(index)

@@ -1,10 +1,16 @@
 /** Simulates one run and evaluates the checks on it, for `test`, `propertiesOf` and the lab. */
 
+import { downtimeMs } from '../../domain/metrics/writeOutage.ts';
+import { lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
+import { type TimelineEntry } from '../../domain/scenario/scenario.ts';
+import { type CaseOutcome } from '../../experiment/runner/caseSampler.ts';
+import { Checkpoints } from '../../experiment/runner/sharedStartUps.ts';
+import { memoize } from '../../util/memoize.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
-import { evaluateRequirement, limitOf } from '../../experiment/requirements/evaluateRequirement.ts';
+import { evaluateRequirement, limitOf, type Requirement } from '../../experiment/requirements/evaluateRequirement.ts';
 import { Experiment } from '../../experiment/runner/experiment.ts';
 import { type SingleFaultCase, singleFaultRun } from '../../experiment/runner/singleFaults.ts';
 import { scriptAssumptionsOf } from '../../simulation/containers/containerRuntime.ts';
@@ -24,19 +30,54 @@ export interface JudgedRun {
   readonly run: ArbitraryRun;
   /** In this order: built-in checks, properties, requirements. */
   readonly verdicts: readonly PropertyVerdict[];
-  /** Computed lazily, so it keeps the simulation in memory. */
+  /** Computed lazily, so it keeps the simulation in memory. That of a case is valid until the next case. */
   readonly document: RunDocument;
   readonly simulatedMs: number;
   readonly scriptAssumptions: readonly string[];
 }
 
+interface ObservedExperiment {
+  readonly experiment: Experiment;
+  readonly propertyVerdicts: ReturnType<PropertyEvaluator> | undefined;
+}
+
+function start({ prepared, seed }: ArbitraryRun, checks: RunChecks, stopsEarly: boolean): ObservedExperiment {
+  const scenario = { ...prepared.scenario, expect: checks.requirements.map(({ expectation }) => expectation) };
+  const experiment = new Experiment({ ...prepared, scenario }, seed);
+  const names = checks.properties.map(({ name }) => name);
+  return { experiment, propertyVerdicts: checks.evaluateProperties?.(experiment.simulation, names, stopsEarly) };
+}
+
+const checkpointsOf = memoize((_: PreparedRun) => memoize((_: RunChecks) => new Checkpoints<ObservedExperiment>()));
+
+/** Equals {@link start}, but simulates the time before zero only once for all cases that have it in common. */
+function resume(base: PreparedRun, { corner }: SingleFaultCase, run: ArbitraryRun, checks: RunChecks): ObservedExperiment {
+  const { timeline, durationUs, clients } = run.prepared.scenario;
+  // An added action would follow the start of a client in the same instant, and not precede it.
+  if (clients.some(({ fromUs }) => fromUs >= 0)) return start(run, checks, true);
+  const before = timeline.filter(({ atUs }) => atUs < 0);
+  const observed = checkpointsOf(base)(checks).at(JSON.stringify([run.seed, corner, before]), () =>
+    start(withTimeline(run, before), checks, true),
+  );
+  const { simulation } = observed.experiment;
+  simulation.endAt(durationUs);
+  for (const entry of timeline.slice(before.length)) simulation.add(entry);
+  return observed;
+}
+
+export function withTimeline({ prepared, seed }: ArbitraryRun, timeline: readonly TimelineEntry[]): ArbitraryRun {
+  return { prepared: { ...prepared, scenario: { ...prepared.scenario, timeline } }, seed };
+}
+
 /** With `stopsEarly`, the run ends once the cluster has recovered for good. */
-export function judgeRun(run: ArbitraryRun, checks: RunChecks, stopsEarly = false): JudgedRun {
-  const { questions, properties, requirements, evaluateProperties } = checks;
-  const scenario = { ...run.prepared.scenario, expect: requirements.map(({ expectation }) => expectation) };
-  const experiment = new Experiment({ ...run.prepared, scenario }, run.seed);
-  const names = properties.map(({ name }) => name);
-  const propertyVerdicts = evaluateProperties?.(experiment.simulation, names, stopsEarly);
+export function judgeRun(
+  run: ArbitraryRun,
+  checks: RunChecks,
+  stopsEarly = false,
+  { experiment, propertyVerdicts } = start(run, checks, stopsEarly),
+): JudgedRun {
+  const { questions, requirements } = checks;
+  const { scenario } = run.prepared;
   const { said: document, cluster } = stopsEarly ? experiment.runUntilSteady() : experiment.run();
   const verdicts = [
     ...(questions.length === 0 ? [] : evaluateBuiltInChecks(document, scenario, questions)),
@@ -52,32 +93,57 @@ export function judgeRun(run: ArbitraryRun, checks: RunChecks, stopsEarly = fals
   };
 }
 
+/** A figure above this share of its threshold could exceed it with another seed. */
+const NEAR_LIMIT_SHARE = 2 / 3;
+
+export interface JudgedCase extends JudgedRun {
+  readonly outcome: CaseOutcome;
+}
+
+function withOutcome(judged: JudgedRun, { requirements }: RunChecks, hasFailedOnce: boolean): JudgedCase {
+  const { document, verdicts } = judged;
+  const isNear = ({ expectation }: Requirement, index: number) =>
+    (verdicts.at(index - requirements.length)!.value ?? 0) > NEAR_LIMIT_SHARE * (limitOf(expectation) ?? 0);
+  const standalone = document.clients.filter(({ name }) =>
+    judged.run.prepared.scenario.clients.some((each) => each.name === name && each.at === null),
+  );
+  const outcome = {
+    isNearLimit: hasFailedOnce || verdicts.some(({ violation }) => violation !== null) || requirements.some(isNear),
+    promoted: promotionsOf(document).flatMap(({ to }) => to ?? []),
+    downtimeMs: downtimeMs(standalone),
+    hasLostWrites: lostWritesOf(document.clients) !== 0,
+  };
+  return { ...judged, outcome };
+}
+
+/** False if a requirement needs all repetitions: they weigh in a percentile, and nothing warns of an event. */
+export const allowsSampling = (requirements: readonly Requirement[]): boolean =>
+  requirements.every(({ percentile, expectation }) => percentile === null && limitOf(expectation) !== null);
+
 /**
  * If a built-in check fails, the run is repeated with time for a second failover attempt and for recovery, and only
- * that result counts.
+ * that result counts. Calls with the same `base` and `checks` objects share their start-ups.
  */
-export function judgeCase(
-  base: PreparedRun,
-  faultCase: SingleFaultCase,
-  seed: number,
-  checks: RunChecks,
-): JudgedRun {
+export function judgeCase(base: PreparedRun, faultCase: SingleFaultCase, checks: RunChecks): JudgedCase {
   // Requirements on events or keys need the whole run.
   const stopsEarly = checks.requirements.every(({ expectation }) => limitOf(expectation) !== null);
-  const judge = (isExtended: boolean) =>
-    judgeRun(singleFaultRun(base, faultCase, seed, isExtended), checks, stopsEarly);
+  const judge = (isExtended: boolean) => {
+    const run = singleFaultRun(base, faultCase, faultCase.seed, isExtended);
+    const resumed = stopsEarly ? resume(base, faultCase, run, checks) : undefined;
+    return withOutcome(judgeRun(run, checks, stopsEarly, resumed), checks, isExtended);
+  };
   const first = judge(false);
   const failedIn = ({ verdicts }: JudgedRun) =>
     checks.questions.filter((_, index) => verdicts[index]!.violation !== null);
   if (!failedIn(first).some(dependsOnDuration)) return first;
   const extended = judge(true);
-  // More time is no excuse for lost data.
+  // More time is no excuse for lost data. The rewind has invalidated the first run's document.
   return failedIn(first).every((name) => dependsOnDuration(name) || failedIn(extended).includes(name))
     ? extended
-    : first;
+    : judge(false);
 }
 
-export interface SingleFaultResult extends Pick<JudgedRun, 'run' | 'scriptAssumptions'> {
+export interface SingleFaultResult extends Pick<JudgedCase, 'run' | 'outcome' | 'scriptAssumptions'> {
   /** The first built-in check that fails, as `what: detail`. */
   readonly violation: string | null;
   readonly downtimeMs: number;
@@ -85,21 +151,22 @@ export interface SingleFaultResult extends Pick<JudgedRun, 'run' | 'scriptAssump
   readonly lostWrites: number | null;
 }
 
-/** Judges a case as `test` does without thresholds. */
-export function judgeSingleFault(
-  base: PreparedRun,
-  faultCase: SingleFaultCase,
-  seed: number,
-): SingleFaultResult {
-  const questions = builtInChecksFor(base.scenario.deployment).map(({ name }) => name);
-  const { run, verdicts, scriptAssumptions } = judgeCase(base, faultCase, seed, {
-    questions,
+const builtInChecksOf = memoize(
+  ({ scenario }: PreparedRun): RunChecks => ({
+    questions: builtInChecksFor(scenario.deployment).map(({ name }) => name),
     properties: [],
     requirements: [],
-  });
-  const measured = (name: string) => verdicts[questions.indexOf(name)]!.value;
+  }),
+);
+
+/** Judges a case as `test` does without thresholds. */
+export function judgeSingleFault(base: PreparedRun, faultCase: SingleFaultCase, seed = faultCase.seed): SingleFaultResult {
+  const checks = builtInChecksOf(base);
+  const { run, outcome, verdicts, scriptAssumptions } = judgeCase(base, { ...faultCase, seed }, checks);
+  const measured = (name: string) => verdicts[checks.questions.indexOf(name)]!.value;
   return {
     run,
+    outcome,
     scriptAssumptions,
     violation: verdicts.find(({ violation }) => violation !== null)?.violation ?? null,
     downtimeMs: measured('takes-over') ?? 0,

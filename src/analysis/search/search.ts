@@ -3,6 +3,9 @@
  * runs.
  */
 
+import { groupBy } from '../../util/sorted.ts';
+import { allowsSampling } from './judgeRun.ts';
+import { CaseSampler } from '../../experiment/runner/caseSampler.ts';
 import type { TimingDependence } from '../../domain/deployment/timingCorners.ts';
 import { upperBoundOf } from '../../domain/verdict/propertyVerdict.ts';
 import { decideVerdict, type KnownFailure, type Verdict } from '../../domain/verdict/verdict.ts';
@@ -10,9 +13,9 @@ import { Workers } from '../../experiment/pool/workers.ts';
 import { limitOf } from '../../experiment/requirements/evaluateRequirement.ts';
 import { CornerTally } from './cornerTally.ts';
 import { type Check, checksOf, type PropertyEvaluator, type SearchPlan } from './searchPlan.ts';
-import { type Counterexample, createSearchTaskHandler, type SearchTask } from './searchTasks.ts';
+import { type Counterexample, createSearchTaskHandler, type SearchTask, type SearchTaskResult } from './searchTasks.ts';
 import type { SubjectFigures } from './subjectFigures.ts';
-import { type CheckTally, type RankedValue, Tallies } from './tally.ts';
+import { type CheckTally, type RankedValue, type RunOutcome, Tallies } from './tally.ts';
 
 export interface SearchFinding {
   readonly check: Check;
@@ -31,8 +34,10 @@ export interface SearchFinding {
 }
 
 export interface SearchSummary {
-  /** Number of finished runs; their indexes are 0 to `runs` - 1. */
+  /** Number of finished runs. */
   readonly runs: number;
+  /** The same, with the repetitions that were left out as needless. */
+  readonly coveredRuns: number;
   readonly simulatedMs: number;
   /** Wall-clock time of the runs, without shrinking. */
   readonly runsMs: number;
@@ -50,6 +55,8 @@ export interface SearchSummary {
 
 export interface SearchOptions {
   readonly runs: number;
+  /** Leaves out the needless repetitions of single faults. `runs` must be the number of cases. */
+  readonly isAdaptive?: boolean;
   /** No new run starts after this time. Null: no limit. */
   readonly timeMs: number | null;
   /** Number of worker processes. Null: one per core. */
@@ -75,6 +82,30 @@ function* simulationTasks({ runs, timeMs }: SearchOptions): Generator<SearchTask
   const deadline = performance.now() + (timeMs ?? Number.POSITIVE_INFINITY);
   for (let index = 0; index < runs && (index === 0 || performance.now() < deadline); index++) {
     yield { do: 'play', index };
+  }
+}
+
+/** The outcomes in the order of the runs. Null stands for a repetition that is left out. */
+async function* outcomesOf(
+  { space, requirements }: SearchPlan,
+  options: SearchOptions,
+  workers: Workers<SearchTask, SearchTaskResult>,
+  stop: AbortSignal,
+): AsyncGenerator<RunOutcome | null> {
+  async function* play(tasks: Iterable<SearchTask>): AsyncGenerator<RunOutcome> {
+    for await (const result of workers.results(tasks, stop)) if ('outcome' in result) yield result.outcome;
+  }
+  if (space.kind !== 'single' || !options.isAdaptive || !allowsSampling(requirements))
+    return yield* play(simulationTasks(options));
+  const sampler = new CaseSampler(space.base.scenario.deployment);
+  for (const round of groupBy([...simulationTasks(options)], ({ index }) => space.cases[index]!.round).values()) {
+    const needed = round.filter(({ index }) => sampler.isNeeded(space.cases[index]!));
+    for await (const outcome of play(needed)) {
+      sampler.add(space.cases[outcome.index]!, outcome.caseOutcome!);
+      yield outcome;
+    }
+    if (stop.aborted) return;
+    yield* round.slice(needed.length).map(() => null);
   }
 }
 
@@ -144,9 +175,10 @@ export async function search(
     const tallies = new Tallies(checks.length);
     const corners = new CornerTally(plan);
     const startedAt = performance.now();
-    for await (const result of workers.results(simulationTasks(options), stop)) {
-      if ('outcome' in result) for (const each of [tallies, corners]) each.add(result.outcome);
-      progress(tallies.runs, tallies.violatedChecks === 0 ? '' : `${tallies.violatedChecks} failed`);
+    let coveredRuns = 0;
+    for await (const outcome of outcomesOf(plan, options, workers, stop)) {
+      if (outcome !== null) for (const each of [tallies, corners]) each.add(outcome);
+      progress(++coveredRuns, tallies.violatedChecks === 0 ? '' : `${tallies.violatedChecks} failed`);
       if (options.stopsAtFirstFailure && tallies.violatedChecks > 0) break;
     }
     const runsEndedAt = performance.now();
@@ -157,7 +189,7 @@ export async function search(
     const counterexamples = new Map<number, Counterexample>();
     for await (const result of workers.results(tasks, stop)) {
       if ('found' in result) counterexamples.set(result.found.checkIndex, result.found);
-      progress(tallies.runs, `shrinking ${tasks.length - counterexamples.size} of ${tasks.length}`);
+      progress(coveredRuns, `shrinking ${tasks.length - counterexamples.size} of ${tasks.length}`);
     }
     for (const task of tasks.filter(({ checkIndex }) => !counterexamples.has(checkIndex))) {
       const result = workers.runInProcess({ ...task, tries: 0 });
@@ -165,6 +197,7 @@ export async function search(
     }
     return {
       runs: tallies.runs,
+      coveredRuns,
       simulatedMs: tallies.simulatedMs,
       runsMs: runsEndedAt - startedAt,
       shrinkingMs: performance.now() - runsEndedAt,
@@ -180,7 +213,7 @@ export async function search(
         ),
       figures: tallies.figures,
       exercised: verdicts.flatMap(({ check, tally }) => (tally.witnesses > 0 ? check.name : [])),
-      timingDependence: corners.dependence(tallies.runs),
+      timingDependence: corners.dependence(coveredRuns),
       scriptAssumptions: [...tallies.scriptAssumptions].sort(),
       interrupted: stop.aborted,
     };

@@ -1,11 +1,11 @@
 /** The worker tasks of a search: simulate and evaluate a run, or shrink a run that violates a check. */
 
+import { caseAt } from '../../experiment/runner/singleFaults.ts';
 import fc from 'fast-check';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
-import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
 import { fastCheckParameters, generateRun, runArbitraryOf } from './generateRuns.ts';
-import { type JudgedRun, judgeCase, judgeRun } from './judgeRun.ts';
+import { type JudgedRun, judgeCase, judgeRun, type JudgedCase, type RunChecks, withTimeline } from './judgeRun.ts';
 import type { PropertyEvaluator, SearchPlan } from './searchPlan.ts';
 import { simplifyTimeline } from './simplifyTimeline.ts';
 import { subjectFiguresOf } from './subjectFigures.ts';
@@ -44,28 +44,25 @@ export type SearchTaskResult = { readonly outcome: RunOutcome } | { readonly fou
 
 const MAX_SIMPLIFY_ATTEMPTS = 100;
 
-function judgeRunAt(plan: SearchPlan, evaluateProperties: PropertyEvaluator, index: number): JudgedRun {
+type EvaluablePlan = SearchPlan & RunChecks;
+
+function judgeRunAt(plan: EvaluablePlan, index: number): JudgedRun & Partial<JudgedCase> {
   const { space, seed } = plan;
-  const checks = { ...plan, evaluateProperties };
   return space.kind === 'single'
-    ? judgeCase(space.base, space.cases[index % space.cases.length]!, seed + index, checks)
-    : judgeRun(generateRun(plan, index), checks);
+    ? judgeCase(space.base, caseAt(space, index, seed + index), plan)
+    : judgeRun(generateRun(plan, index), plan);
 }
 
-function runOutcomeAt(plan: SearchPlan, evaluateProperties: PropertyEvaluator, index: number): RunOutcome {
+function runOutcomeAt(plan: EvaluablePlan, index: number): RunOutcome {
   try {
-    const { run, verdicts, document, simulatedMs, scriptAssumptions } = judgeRunAt(
-      plan,
-      evaluateProperties,
-      index,
-    );
+    const { run, outcome, verdicts, document, simulatedMs, scriptAssumptions } = judgeRunAt(plan, index);
     const faults = plan.space.kind === 'single' ? 1 : run.prepared.scenario.timeline.length;
     const figures = plan.questions.length > 0 && {
       figures: subjectFiguresOf(document, run.prepared.scenario),
     };
-    return { index, faults, verdicts, simulatedMs, scriptAssumptions, ...figures };
+    return { index, faults, verdicts, simulatedMs, scriptAssumptions, ...figures, ...(outcome && { caseOutcome: outcome }) };
   } catch (error) {
-    throw new Error(`in the run with seed ${plan.seed + index}: ${(error as Error).message}`, {
+    throw new Error(`in run ${index + 1} from seed ${plan.seed}: ${(error as Error).message}`, {
       cause: error,
     });
   }
@@ -75,7 +72,7 @@ function runOutcomeAt(plan: SearchPlan, evaluateProperties: PropertyEvaluator, i
  * Reduces the plan to one check, so that shrinking evaluates nothing else. A percentile requirement becomes a
  * limit on each run.
  */
-function withOnlyCheck(plan: SearchPlan, checkIndex: number): SearchPlan {
+function withOnlyCheck(plan: EvaluablePlan, checkIndex: number): EvaluablePlan {
   const { questions, properties, requirements } = plan;
   const empty = { ...plan, questions: [], properties: [], requirements: [] };
   const builtInCheck = questions[checkIndex];
@@ -86,25 +83,19 @@ function withOnlyCheck(plan: SearchPlan, checkIndex: number): SearchPlan {
   return { ...empty, requirements: [{ ...requirement, percentile: null }] };
 }
 
-function withTimeline(run: ArbitraryRun, timeline: readonly TimelineEntry[]): ArbitraryRun {
-  const { prepared, seed } = run;
-  return { prepared: { ...prepared, scenario: { ...prepared.scenario, timeline } }, seed };
-}
-
 /** Returns the run unshrunk if `tries` is 0, or if it has a single fault and is therefore already minimal. */
 function shrink(
-  fullPlan: SearchPlan,
-  evaluateProperties: PropertyEvaluator,
+  fullPlan: EvaluablePlan,
   { index, checkIndex, minValue, tries }: SearchTask & { do: 'shrink' },
 ): Counterexample {
   const plan = withOnlyCheck(fullPlan, checkIndex);
-  const verdictOn = (run: ArbitraryRun) => judgeRun(run, { ...plan, evaluateProperties }).verdicts[0]!;
+  const verdictOn = (run: ArbitraryRun) => judgeRun(run, plan).verdicts[0]!;
   const reproduces = (run: ArbitraryRun) => {
     const { violation, value } = verdictOn(run);
     return minValue === null ? violation !== null : value !== undefined && value >= minValue;
   };
   if (tries === 0 || plan.space.kind === 'single') {
-    const { run, verdicts } = judgeRunAt(fullPlan, evaluateProperties, index);
+    const { run, verdicts } = judgeRunAt(fullPlan, index);
     const shrinks = plan.space.kind === 'single' ? 0 : null;
     const { prepared, seed } = run;
     return { checkIndex, index, shrinks, violation: verdicts[checkIndex]!.violation, seed, prepared };
@@ -128,8 +119,9 @@ export function createSearchTaskHandler(
   plan: SearchPlan,
   evaluateProperties: PropertyEvaluator,
 ): (task: SearchTask) => SearchTaskResult {
+  const evaluable = { ...plan, evaluateProperties };
   return (task) =>
     task.do === 'shrink'
-      ? { found: shrink(plan, evaluateProperties, task) }
-      : { outcome: runOutcomeAt(plan, evaluateProperties, task.index) };
+      ? { found: shrink(evaluable, task) }
+      : { outcome: runOutcomeAt(evaluable, task.index) };
 }

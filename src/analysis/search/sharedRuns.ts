@@ -1,4 +1,5 @@
 /** The default runs of `test`, with its seeds. Each is simulated once, for all checks. */
+import { CaseSampler, type CaseOutcome } from '../../experiment/runner/caseSampler.ts';
 import { quantile } from '../../domain/metrics/quantile.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { compareMeasured, type PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
@@ -6,11 +7,11 @@ import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts'
 import { withTestClients, withWritingClient } from '../../experiment/faults/testClients.ts';
 import { limitOf, type Requirement } from '../../experiment/requirements/evaluateRequirement.ts';
 import { collectRequirements } from '../../experiment/requirements/requirements.ts';
-import { type SingleFaultPlan, singleFaultCases } from '../../experiment/runner/singleFaults.ts';
+import { caseAt, type SingleFaultPlan, singleFaultCases } from '../../experiment/runner/singleFaults.ts';
 import { isAsLoaded } from '../../input/load/prepare.ts';
 import { builtInChecksFor } from '../../simulation/run/builtInChecks.ts';
 import { lazy } from '../../util/memoize.ts';
-import { type JudgedRun, judgeCase, judgeRun, type RunChecks } from './judgeRun.ts';
+import { allowsSampling, type JudgedRun, judgeCase, judgeRun, type RunChecks } from './judgeRun.ts';
 import { type Check, checksOf } from './searchPlan.ts';
 
 /** The number of runs of `test` if it does not try single faults. */
@@ -36,6 +37,8 @@ function requirementsOf(base: PreparedRun, thresholds: readonly string[], hasFil
   ];
 }
 
+type CachedRun = Pick<JudgedRun, 'run' | 'verdicts'> & { readonly outcome?: CaseOutcome | undefined };
+
 export class SharedRuns {
   readonly checks: readonly Check[];
   readonly scriptAssumptions = new Set<string>();
@@ -43,7 +46,8 @@ export class SharedRuns {
   readonly plan: () => SingleFaultPlan | null;
   readonly #base: PreparedRun;
   readonly #runChecks: RunChecks;
-  readonly #cache = new Map<string, Pick<JudgedRun, 'run' | 'verdicts'>>();
+  readonly #allowsSampling: boolean;
+  readonly #cache = new Map<string, CachedRun>();
 
   constructor(
     target: PreparedRun,
@@ -57,6 +61,7 @@ export class SharedRuns {
     );
     const requirements = requirementsOf(base, thresholds, isAsLoaded(target));
     this.#base = base;
+    this.#allowsSampling = allowsSampling(requirements);
     this.#runChecks = {
       ...protocol,
       questions,
@@ -66,14 +71,14 @@ export class SharedRuns {
     this.plan = lazy(() => (faults === 'single' ? singleFaultCases(base, FIRST_SEED) : null));
   }
 
+  /** The number of runs, with the repetitions that `test` leaves out. */
   get count(): number {
     return this.plan()?.cases.length ?? DEFAULT_RUNS;
   }
 
-  at(check: Check, index: number, seed: number = FIRST_SEED + index): RunVerdict {
-    const key = `${index} ${seed}`;
-    const { run, verdicts } = this.#cache.get(key) ?? this.#simulate(index, seed);
-    if (this.#cache.size < this.count + MAX_CACHED_RUNS) this.#cache.set(key, { run, verdicts });
+  /** `seed` is for a run beyond those of `test`. */
+  at(check: Check, index: number, seed?: number): RunVerdict {
+    const { run, verdicts } = this.#judged(index, seed);
     return { run, check, verdict: verdicts[this.checks.indexOf(check)]! };
   }
 
@@ -82,7 +87,7 @@ export class SharedRuns {
   }
 
   all(check: Check): RunVerdict[] {
-    return Array.from({ length: this.count }, (_, index) => this.at(check, index));
+    return Array.from(this.#neededRuns(), (index) => this.at(check, index));
   }
 
   /** The first run that violates the check, or the one at its percentile if that does. */
@@ -96,17 +101,30 @@ export class SharedRuns {
       );
       return ranked?.verdict.violation === null ? undefined : ranked;
     }
-    for (let index = 0; index < this.count; index++)
+    for (const index of this.#neededRuns())
       if (this.at(check, index).verdict.violation !== null) return this.at(check, index);
     return undefined;
   }
 
-  #simulate(index: number, seed: number): JudgedRun {
-    const faultCase = this.plan()?.cases[index % this.count];
-    const judged = faultCase
-      ? judgeCase(this.#base, faultCase, seed, this.#runChecks)
+  *#neededRuns(): Generator<number> {
+    const sampler = new CaseSampler(this.#base.scenario.deployment);
+    for (let index = 0; index < this.count; index++) {
+      const faultCase = this.#allowsSampling ? this.plan()?.cases[index] : undefined;
+      if (faultCase && !sampler.isNeeded(faultCase)) continue;
+      if (faultCase) sampler.add(faultCase, this.#judged(index).outcome!);
+      yield index;
+    }
+  }
+
+  #judged(index: number, seed = FIRST_SEED + index): CachedRun {
+    const key = `${index} ${seed}`;
+    if (this.#cache.has(key)) return this.#cache.get(key)!;
+    const plan = this.plan();
+    const { run, verdicts, outcome, scriptAssumptions }: JudgedRun & CachedRun = plan
+      ? judgeCase(this.#base, caseAt(plan, index, seed), this.#runChecks)
       : judgeRun({ prepared: this.#base, seed }, this.#runChecks);
-    for (const text of judged.scriptAssumptions) this.scriptAssumptions.add(text);
-    return judged;
+    for (const text of scriptAssumptions) this.scriptAssumptions.add(text);
+    if (this.#cache.size < this.count + MAX_CACHED_RUNS) this.#cache.set(key, { run, verdicts, outcome });
+    return { run, verdicts, outcome };
   }
 }

@@ -9,7 +9,10 @@ import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { mastersAtZero, type OutageCause, outageCauseOf } from '../../simulation/run/builtInChecks.ts';
 
-/** The protocol properties that are checked in every run of a deployment, by the subject that they support. */
+/**
+ * The protocol properties that are checked in every run of a deployment, by the subject that they support. These runs
+ * start from checkpoints, so the properties must pass their state to `World.rewindable`.
+ */
 export const SUBJECT_PROPERTIES = {
   quorum: ['odown-needs-quorum'],
   election: ['one-leader-an-epoch', 'election-needs-majority'],

@@ -2,6 +2,7 @@
  * Tallies the verdicts of runs for each check. The totals do not depend on the order in which runs arrive.
  */
 
+import { type CaseOutcome } from '../../experiment/runner/caseSampler.ts';
 import { quantile } from '../../domain/metrics/quantile.ts';
 import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
 import { compareMeasured, upperBoundOf } from '../../domain/verdict/propertyVerdict.ts';
@@ -16,6 +17,8 @@ export interface RunOutcome {
   readonly verdicts: readonly PropertyVerdict[];
   readonly simulatedMs: number;
   readonly scriptAssumptions?: readonly string[];
+  /** Set for a single fault. */
+  readonly caseOutcome?: CaseOutcome;
   /** Absent in a search without built-in checks. */
   readonly figures?: SubjectFigures;
 }

@@ -35,11 +35,11 @@ export async function trySingleFaults(
   const base = withClientLibraries(withTestClients(prepared), applications);
   const { cases, untriedMasters } = singleFaultCases(base, seed);
   const scriptAssumptions: string[] = [];
-  for (const [index, faultCase] of cases.entries()) {
+  for (const faultCase of cases) {
     // Lets the handler of Ctrl-C run.
     await setImmediate();
     if (faultCase.round > 0 || stop.aborted) break;
-    const result = judgeSingleFault(base, faultCase, seed + index);
+    const result = judgeSingleFault(base, faultCase);
     scriptAssumptions.push(...result.scriptAssumptions);
     if (result.violation !== null)
       return { failures: [failureOf(faultCase, result.violation)], scriptAssumptions };

@@ -3,15 +3,30 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { SimulationMode } from '../../simulation/run/cluster.ts';
 import { Experiment } from './experiment.ts';
 
-/** The number of seeds whose start-ups stay in memory. */
-const MAX_SHARED_SEEDS = 20;
+/** The number of start-ups that stay in memory. */
+const MAX_START_UPS = 24;
 
 /** Returns the experiment of a seed, just before time zero. It is valid until the next call. */
 export type StartUps = (seed: number) => Experiment;
 
-interface StartUp {
-  readonly experiment: Experiment;
-  readonly rewind: () => void;
+/** Keeps experiments just before time zero, each with whatever observes it. */
+export class Checkpoints<StartUp extends { readonly experiment: Experiment }> {
+  readonly #started = new Map<string | number, readonly [StartUp, rewind: () => void]>();
+  #rewindLatest: (() => void) | null = null;
+
+  /** Calls `start` if the key is new. The result is valid until the next call. */
+  at(key: string | number, start: () => StartUp): StartUp {
+    // Rewinding now, and not when its key comes up again, frees the memory of the latest run early.
+    this.#rewindLatest?.();
+    if (!this.#started.has(key)) {
+      if (this.#started.size >= MAX_START_UPS) this.#started.delete(this.#started.keys().next().value!);
+      const startUp = start();
+      this.#started.set(key, [startUp, startUp.experiment.checkpoint()]);
+    }
+    const [startUp, rewind] = this.#started.get(key)!;
+    this.#rewindLatest = rewind;
+    return startUp;
+  }
 }
 
 /**
@@ -21,19 +36,7 @@ interface StartUp {
 export function shareStartUps(prepared: PreparedRun, modeOf?: (seed: number) => SimulationMode): StartUps {
   const { failoverTest: _, ...scenario } = prepared.scenario;
   const withoutFaults = { ...prepared, isDeployment: false, scenario: { ...scenario, timeline: [] } };
-  const started = new Map<number, StartUp>();
-  const start = (seed: number): StartUp => {
-    if (started.size >= MAX_SHARED_SEEDS) started.delete(started.keys().next().value!);
-    const experiment = new Experiment(withoutFaults, seed, modeOf?.(seed));
-    const startUp = { experiment, rewind: experiment.checkpoint() };
-    started.set(seed, startUp);
-    return startUp;
-  };
-  let latest: StartUp | null = null;
-  return (seed) => {
-    // Rewinding now, and not when its seed comes up again, frees the memory of the latest run early.
-    latest?.rewind();
-    latest = started.get(seed) ?? start(seed);
-    return latest.experiment;
-  };
+  const checkpoints = new Checkpoints();
+  return (seed) =>
+    checkpoints.at(seed, () => ({ experiment: new Experiment(withoutFaults, seed, modeOf?.(seed)) })).experiment;
 }

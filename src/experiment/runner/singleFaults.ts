@@ -31,6 +31,10 @@ export interface SingleFaultCase extends SingleFault {
   readonly corner: Corner | null;
   /** The number of earlier cases with this fault and master. */
   readonly round: number;
+  /** Cases with the same seed, failover and corner share their start-up. */
+  readonly seed: number;
+  /** When the fault begins. */
+  readonly atUs: number;
 }
 
 export interface SingleFaultPlan {
@@ -70,10 +74,18 @@ function cornerStepsOf({ kind }: SingleFault, hitsMaster: boolean, isAfterFailov
   return kind === 'delete-pod' ? [LONG] : [];
 }
 
+/** As many as a fault has rounds, so that each round meets other phases of the timers. */
+const START_UPS = 12;
+const START_UPS_IN_CORNER = 2;
+
+/** Runs after a failover share its seed, so a delay of varying length shifts the fault against periodic timers. */
+const phaseUs = (turn: number): number => ((7 * turn) % 20) * 100_000;
+
 function casesWith(
   deployment: Deployment,
   masters: readonly string[],
   failover: FirstFailover | null,
+  seed: number,
 ): SingleFaultCase[] {
   const isAfterFailover = failover !== null;
   const faultsByRound: SingleFault[][] = [];
@@ -93,6 +105,8 @@ function casesWith(
       shortMs: fault.kind === 'restart' ? RESTART_MS : step === LONG ? null : shortFaultMs(deployment, step),
       corner,
       round,
+      seed: failover?.seed ?? seed + ((index + round) % (corner === null ? START_UPS : START_UPS_IN_CORNER)),
+      atUs: isAfterFailover ? phaseUs(seed + index + round) : 0,
     }));
   });
 }
@@ -114,13 +128,13 @@ function casesOfFailovers(
 ): SingleFaultCase[] {
   const isInGroup = ({ nodes }: SingleFault) =>
     [...servers, ...sentinels].some((name) => nodes.includes(name));
-  const crash = casesWith(deployment, [master], null).find(
+  const crash = casesWith(deployment, [master], null, 0).find(
     ({ kind, nodes }) => kind === 'crash' && nodes.includes(master),
   )!;
   return failovers.flatMap((failover) =>
     failover.recoveredUs === null
-      ? { ...crash, failover }
-      : casesWith(deployment, [failover.promoted!], failover).filter(isInGroup),
+      ? { ...crash, failover, seed: failover.seed }
+      : casesWith(deployment, [failover.promoted!], failover, failover.seed).filter(isInGroup),
   );
 }
 
@@ -130,7 +144,7 @@ export function singleFaultCases(base: PreparedRun, seed: number): SingleFaultPl
   const { deployment } = scenario;
   const groups = masterGroupsOf(deployment);
   const cases = [
-    ...casesWith(deployment, configuredMastersOf(deployment), null),
+    ...casesWith(deployment, configuredMastersOf(deployment), null, seed),
     ...groups.flatMap((group) =>
       casesOfFailovers(deployment, group, findFirstFailovers(scenario, group, seed)),
     ),
@@ -139,13 +153,17 @@ export function singleFaultCases(base: PreparedRun, seed: number): SingleFaultPl
   return { cases, untriedMasters: replicas.filter((name) => !cases.some(({ master }) => master === name)) };
 }
 
-/** Runs after a failover share its seed, so a pause of varying length shifts the fault against periodic timers. */
-const phaseUs = (seed: number): number => ((7 * seed) % 20) * 100_000;
+/** The case of a run. Those beyond the plan repeat its faults, with the timing that `seed` gives them. */
+export function caseAt({ cases }: SingleFaultPlan, index: number, seed: number): SingleFaultCase {
+  const planned = cases[index % cases.length]!;
+  if (index < cases.length) return planned;
+  return { ...planned, seed: planned.failover?.seed ?? seed, atUs: planned.isAfterFailover ? phaseUs(seed) : 0 };
+}
 
 /** Puts the failover into a longer settling time, so that a run measures only the fault that follows it. */
-function afterFailover(scenario: Scenario, failover: FirstFailover, seed: number): Scenario {
+function afterFailover(scenario: Scenario, failover: FirstFailover): Scenario {
   const { deployment, settleUs, clients } = scenario;
-  const leadUs = failover.recoveredUs! + phaseUs(seed) - Math.min(0, ...clients.map(({ fromUs }) => fromUs));
+  const leadUs = failover.recoveredUs! - Math.min(0, ...clients.map(({ fromUs }) => fromUs));
   const roots = replicationRootsOf(deployment);
   const isInGroup = (node: string | null) =>
     node !== null && roots.get(node) === roots.get(failover.promoted!);
@@ -159,25 +177,25 @@ function afterFailover(scenario: Scenario, failover: FirstFailover, seed: number
   };
 }
 
-/** The run of a case, with the fault at time zero. `isExtended` leaves time for a second failover attempt. */
+/** The run of a case. `isExtended` leaves time for a second failover attempt. */
 export function singleFaultRun(
   base: PreparedRun,
-  { fault, shortMs, failover, isAfterFailover, corner }: SingleFaultCase,
+  { fault, shortMs, failover, isAfterFailover, corner, atUs }: SingleFaultCase,
   seed: number,
   isExtended: boolean,
 ): ArbitraryRun {
   const { failoverTest: _, ...scenario } = base.scenario;
   const { deployment } = scenario;
   const before = isAfterFailover
-    ? afterFailover(scenario, failover!, seed)
+    ? afterFailover(scenario, failover!)
     : { ...scenario, timeline: failover?.timeline.filter(({ atUs }) => atUs < 0) ?? [] };
   const forMs = shortMs ?? longFaultMs(deployment, isExtended);
   const faultMs = isRepairedByKubernetes(fault) ? selfRepairingFaultMs(deployment, isExtended) : forMs;
   const faulty: Scenario = {
     ...before,
     deployment: inCorner(deployment, corner),
-    timeline: [...before.timeline, ...during(fault, 0, 1000 * forMs)],
-    durationUs: 1000 * (faultMs + recoveryMs(fault, deployment, isExtended)),
+    timeline: [...before.timeline, ...during(fault, atUs, 1000 * forMs)],
+    durationUs: atUs + 1000 * (faultMs + recoveryMs(fault, deployment, isExtended)),
   };
   return {
     prepared: { path: base.path, isDeployment: false, scenario: faulty },

@@ -36,7 +36,7 @@ export class Simulation implements SimulationContext {
    * The built-in failover test. Null unless the input is a bare deployment or the scenario asks for the test.
    */
   readonly test: FailoverTest | null;
-  readonly #prepared: PreparedRun;
+  #prepared: PreparedRun;
   /** Scheduled callbacks. The world's action events refer to them by index. */
   readonly #callbacks: (() => void)[] = [];
 
@@ -114,6 +114,11 @@ export class Simulation implements SimulationContext {
     this.timeline.add(entry);
   }
 
+  /** Moves the end of the run. */
+  endAt(durationUs: number): void {
+    this.#prepared = { ...this.#prepared, scenario: { ...this.#prepared.scenario, durationUs } };
+  }
+
   /**
    * Calls `act` at this instant, before all other events of that instant. `act` may read any state but should
    * not change it.
@@ -125,7 +130,7 @@ export class Simulation implements SimulationContext {
 
   /**
    * Returns a function that takes the simulation back to this instant, with its timeline and recorded events.
-   * Subscribers of the bus and the built-in failover test keep what they have seen.
+   * Observers keep what they have seen, unless it is in a state that they passed to `World.rewindable`.
    */
   checkpoint(): () => void {
     const rewindWorld = this.cluster.world.checkpoint();

@@ -166,10 +166,10 @@ export function unnoticedLossesOf(manifest: string, recordings: readonly PodReco
   const checks = { questions: ['keeps-data'], properties: [], requirements: [] };
   const isNoticed = (fault: PodFault) =>
     cases.some(
-      (each, index) =>
+      (each) =>
         each.kind === KINDS[fault] &&
         each.nodes.includes(each.master) &&
-        judgeCase(base, each, 1 + index, checks).verdicts[0]!.violation !== null,
+        judgeCase(base, each, checks).verdicts[0]!.violation !== null,
     );
   return { always, unnoticed: always.filter((fault) => !isNoticed(fault)) };
 }

@@ -75,6 +75,7 @@ export async function testCommand(
   const progress = startProgress(output, runs, request.runs === undefined ? timeMs : null);
   const extent = {
     runs,
+    isAdaptive: request.runs === undefined && timeMs === null,
     timeMs,
     processes,
     ...(processes === null && { inProcessMs: inProcessMsFor(totalCpuMsOf(scenarios, runs)) }),
@@ -86,7 +87,7 @@ export async function testCommand(
   const hasPassed = !result.interrupted && verdictOfSearch(result, []) === 'PASS';
   const ownLibraries = !hasPassed
     ? []
-    : await searchWithOwnLibraries(plan, { ...extent, runs: result.runs, timeMs: null }, interrupted).finally(
+    : await searchWithOwnLibraries(plan, { ...extent, runs: result.coveredRuns, timeMs: null }, interrupted).finally(
         progress.clear,
       );
   const libraryFailures = ownLibraries.flatMap(({ application, failure }) =>
@@ -149,7 +150,7 @@ function print(request: TestRequest, outcome: TestOutcome, maxLines: number, out
       plan.space.kind === 'single'
         ? suggestedArgs('survive', request, clientArgs(request))
         : continueCommandArgs(request, result);
-    const isComplete = result.runs >= defaultRunCount(plan);
+    const isComplete = result.coveredRuns >= defaultRunCount(plan);
     printText(
       output,
       deploymentReportText(

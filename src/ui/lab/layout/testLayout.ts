@@ -1,5 +1,6 @@
 /** Judges the default runs of `sentinelsim test` one by one, and sums them up for each single failure. */
 
+import { CaseSampler } from '../../../experiment/runner/caseSampler.ts';
 import { judgeSingleFault, type SingleFaultResult } from '../../../analysis/search/judgeRun.ts';
 import { knownFailuresOf } from '../../../analysis/verdict/knownFailures.ts';
 import { placementAdvice } from '../../../domain/deployment/placementAdvice.ts';
@@ -27,6 +28,7 @@ export interface FailureRow {
 
 export interface LayoutReport {
   readonly rows: readonly FailureRow[];
+  /** Falls as repetitions turn out to be needless. */
   readonly runs: number;
   readonly finishedRuns: number;
   /** Null until a run fails or all have finished. */
@@ -80,11 +82,7 @@ function adviceOn({ scenario: { deployment } }: PreparedRun): string | null {
 /** Yields the report after each run. Every row gets its first run before any gets a second. */
 export function* testLayout(prepared: PreparedRun): Generator<LayoutReport> {
   const base = withTestClients(prepared);
-  const cases = singleFaultCases(base, SEED).cases.map((each, index) => ({
-    ...each,
-    label: labelOf(each),
-    seed: SEED + index,
-  }));
+  const cases = singleFaultCases(base, SEED).cases.map((each) => ({ ...each, label: labelOf(each) }));
   const firsts = cases
     .filter((each) => each === cases.find(({ label }) => label === each.label))
     .sort(
@@ -95,16 +93,21 @@ export function* testLayout(prepared: PreparedRun): Generator<LayoutReport> {
     ({ label }): FailureRow => ({ label, violation: null, downtimeMs: 0, lostWrites: 0, worst: null }),
   );
   const advice = adviceOn(prepared);
-  let finishedRuns = 0;
+  const sampler = new CaseSampler(base.scenario.deployment);
+  let [runs, finishedRuns] = [cases.length, 0];
   for (const each of new Set([...firsts, ...cases])) {
-    const { label, seed, master, isAfterFailover } = each;
-    const result = { ...judgeSingleFault(base, each, seed), master, isAfterFailover };
-    rows = rows.map((row) => (row.label === label ? withResult(row, result) : row));
-    const isDone = ++finishedRuns === cases.length;
+    const { label, master, isAfterFailover } = each;
+    if (sampler.isNeeded(each)) {
+      const result = { ...judgeSingleFault(base, each), master, isAfterFailover };
+      sampler.add(each, result.outcome);
+      rows = rows.map((row) => (row.label === label ? withResult(row, result) : row));
+      finishedRuns++;
+    } else runs--;
+    const isDone = finishedRuns === runs;
     const holds = rows.every(({ violation }) => violation === null);
     const knownFailures = isDone && holds ? knownFailuresOf(prepared) : [];
     const verdict =
       holds && !isDone ? null : decideVerdict([{ status: checkStatusOf(holds) }], knownFailures);
-    yield { rows, runs: cases.length, finishedRuns, verdict, knownFailures, advice };
+    yield { rows, runs, finishedRuns, verdict, knownFailures, advice };
   }
 }

@@ -59,7 +59,7 @@ function footerOf(
   { space, seed }: SearchPlan,
   next: readonly string[],
 ): string[] {
-  const seeds = runs < 2 ? `seed ${seed}` : `seeds ${seed} to ${seed + runs - 1}`;
+  const seeds = runs < 2 || space.kind === 'single' ? `seed ${seed}` : `seeds ${seed} to ${seed + runs - 1}`;
   const method = `${pluralize(runs, 'run')}, ${seeds}`;
   if (space.kind === 'clusters')
     return [...labelledRow('Assumes', ['random clusters', method]), ...nextRow(next)];
