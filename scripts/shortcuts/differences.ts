@@ -1,5 +1,6 @@
 /** What the shortcuts of `test`, `survive` and `alerts` change on a deployment. Each difference is a line of text. */
-import { judgeCase, judgeRun } from '../../src/analysis/search/judgeRun.ts';
+
+import { evaluateProperties, subjectProperties } from '../../properties/evaluateProperties.ts';
 import { type AlertRunResult, createAlertWorker } from '../../src/analysis/alerts/alertWorker.ts';
 import { buildFaultRuns } from '../../src/analysis/alerts/faultRuns.ts';
 import { listAlertFaults } from '../../src/analysis/alerts/faults.ts';
@@ -7,6 +8,8 @@ import { loadAlertInputs } from '../../src/analysis/alerts/inputFiles.ts';
 import { defaultPrometheusSetup } from '../../src/analysis/alerts/prometheusSetup.ts';
 import { sampleFaults } from '../../src/analysis/alerts/sampleFaults.ts';
 import { assessAlerts } from '../../src/analysis/alerts/verdicts.ts';
+import { judgeCase, judgeRun } from '../../src/analysis/search/judgeRun.ts';
+import { checksOf } from '../../src/analysis/search/searchPlan.ts';
 import { FailureRunner } from '../../src/analysis/survive/failureRunner.ts';
 import { enumerateFailures, topologiesOf } from '../../src/analysis/survive/failures.ts';
 import { createSurviveTaskHandler, type FailureTask } from '../../src/analysis/survive/failureTask.ts';
@@ -14,10 +17,9 @@ import { isSurvived } from '../../src/analysis/survive/survivalSummary.ts';
 import type { PreparedRun } from '../../src/domain/scenario/preparedRun.ts';
 import { withTestClients } from '../../src/experiment/faults/testClients.ts';
 import { Workers } from '../../src/experiment/pool/workers.ts';
-import { Experiment } from '../../src/experiment/runner/experiment.ts';
-import { singleFaultCases, singleFaultRun } from '../../src/experiment/runner/singleFaults.ts';
-import { builtInChecksFor, evaluateBuiltInChecks } from '../../src/simulation/run/builtInChecks.ts';
-import type { Simulation } from '../../src/simulation/run/simulation.ts';
+import { CaseSampler } from '../../src/experiment/runner/caseSampler.ts';
+import { singleFaultCases } from '../../src/experiment/runner/singleFaults.ts';
+import { builtInChecksFor } from '../../src/simulation/run/builtInChecks.ts';
 import { DEFAULT_POD_RUNS } from '../../src/ui/cli/arguments/surviveArguments.ts';
 import { distFile } from '../../src/util/distFile.ts';
 import { SECOND_US } from '../../src/util/time.ts';
@@ -45,7 +47,12 @@ export function compareTest(prepared: PreparedRun, step = 1): Comparison {
   const base = withTestClients(prepared);
   const { deployment } = base.scenario;
   const questions = builtInChecksFor(deployment).map(({ name }) => name);
-  const checks = { questions, properties: subjectProperties(deployment), requirements: [], evaluateProperties };
+  const checks = {
+    questions,
+    properties: subjectProperties(deployment),
+    requirements: [],
+    evaluateProperties,
+  };
   const sampler = new CaseSampler(deployment);
   const failed = new Set<string>();
   const simulatedMs = { short: 0, whole: 0 };
@@ -61,7 +68,9 @@ export function compareTest(prepared: PreparedRun, step = 1): Comparison {
     simulatedMs.whole += whole.simulatedMs;
     return checksOf(checks).flatMap(({ name, property }, at) => {
       const label = `case ${index}, ${faultCase.kind} of ${faultCase.nodes}, ${name}`;
-      const [one, other] = [short, whole].map(({ verdicts }) => JSON.stringify(property ? verdicts[at]!.violation : verdicts[at]));
+      const [one, other] = [short, whole].map(({ verdicts }) =>
+        JSON.stringify(property ? verdicts[at]!.violation : verdicts[at]),
+      );
       if (one !== other) return `${label}: ${one}, but ${other}`;
       if (short.verdicts[at]!.violation === null) return [];
       if (isNeeded) failed.add(name);

@@ -114,7 +114,10 @@ export function deploymentPropertiesOf(
   const knownFailures = lazy(() => {
     for (const runs of allRuns) runs.all(runs.checks[0]!);
     return knownFailuresOf(target, {
-      failures: untriedMasterFailures(deployment, singleFaults.plan()!.untriedMasters),
+      failures: [
+        ...singleFaults.splitVoteFailures(),
+        ...untriedMasterFailures(deployment, singleFaults.plan()!.untriedMasters),
+      ],
       scriptAssumptions: allRuns.flatMap((runs) => [...runs.scriptAssumptions]),
     });
   });

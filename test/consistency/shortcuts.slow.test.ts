@@ -1,8 +1,13 @@
 /** A sample of what `scripts/shortcuts.ts` compares, and what the reports say about their runs. */
+
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { evaluateProperties, subjectProperties } from '../../properties/evaluateProperties.ts';
 import { compareSurvive, compareTest } from '../../scripts/shortcuts/differences.ts';
+import { judgeCase, judgeRun } from '../../src/analysis/search/judgeRun.ts';
+import { withTestClients } from '../../src/experiment/faults/testClients.ts';
+import { singleFaultCases } from '../../src/experiment/runner/singleFaults.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
 import { runCli } from '../support/cli.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
@@ -17,6 +22,34 @@ test('runs with pods stop early, with the verdicts and figures of whole runs', (
   const { differences, share } = compareTest(prepare('examples/kubernetes'), 10);
   expect(differences).toEqual([]);
   expect(share).toBeLessThan(0.7);
+});
+
+test.each(['basic', 'recommended'])(
+  'on %s, checkers that a checkpoint rewinds judge as new ones do',
+  (name) => {
+    const base = withTestClients(prepare(`examples/${name}`));
+    const properties = subjectProperties(base.scenario.deployment);
+    const checks = { questions: [], properties, requirements: [], evaluateProperties };
+    const cases = singleFaultCases(base, 1).cases.filter(
+      ({ nodes, master, round }) => round === 0 && nodes.includes(master),
+    );
+    for (const each of cases) {
+      const shared = judgeCase(base, { ...each, seed: 1 }, checks);
+      const fresh = judgeRun(shared.run, checks, true);
+      expect(shared.document.toPlain()).toEqual(fresh.document.toPlain());
+      expect(shared.verdicts).toEqual(fresh.verdicts);
+    }
+  },
+);
+
+test('survive refuses a down-after-milliseconds of a day', async () => {
+  const { status, err } = await runCli([
+    'survive',
+    'example:basic',
+    '--change',
+    'down-after-milliseconds=86400s',
+  ]);
+  expect([status, err]).toEqual([2, expect.stringContaining('at most 3600000')]);
 });
 
 test('an explicit --runs applies to every failure', async () => {

@@ -49,11 +49,7 @@ test.for(matrixOf(DEFECTS, 11))('fatal: %s, as %s', async ([name, form, path], {
   expect(await verdictOfTest(path)).toMatchObject({ verdict: 'PASS', violation: undefined });
 });
 
-// The runs of survive grow with down-after, so a day takes too long for a test.
-const suitsSurvive = ([name, form]) =>
-  DEFECTS[name].refusals?.[form] === undefined && !name.startsWith('down-after of a day');
-
-test.for(matrixOf(DEFECTS, 37).filter(suitsSurvive))(
+test.for(matrixOf(DEFECTS, 37).filter(([name, form]) => DEFECTS[name].refusals?.[form] === undefined))(
   'survive and explore do not pass: %s, as %s',
   async ([, , path]) => {
     expect(await otherVerdictsOf(path)).not.toContain('PASS');

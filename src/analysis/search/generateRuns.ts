@@ -11,7 +11,7 @@ import { clusterOf } from '../../experiment/arbitraries/clusters.ts';
 import { faultsAround } from '../../experiment/arbitraries/faultTimelines.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
 import { podRepairMs } from '../../experiment/faults/podFaults.ts';
-import { singleFaultRun } from '../../experiment/runner/singleFaults.ts';
+import { caseAt, singleFaultRun } from '../../experiment/runner/singleFaults.ts';
 import type { RandomFaultSpace, SearchPlan } from './searchPlan.ts';
 
 const CONVERGENCE_RUN_INTERVAL = 8;

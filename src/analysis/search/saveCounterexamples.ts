@@ -15,6 +15,7 @@ import { shellCommand } from '../../util/text/shellCommand.ts';
 import type { SearchFinding } from './search.ts';
 import type { Check, RandomFaultSpace, SearchPlan } from './searchPlan.ts';
 import type { Counterexample } from './searchTasks.ts';
+import type { SplitVote } from './splitVote.ts';
 
 export interface SavedCounterexample {
   readonly finding: SearchFinding;
@@ -164,6 +165,29 @@ export function saveCounterexamples(
     savedFindings.set(finding, saved);
     return [saved];
   });
+}
+
+export interface SavedSplitVote extends SplitVote {
+  /** Null if there is no run. */
+  readonly replay: string | null;
+}
+
+export function saveSplitVote(splitVote: SplitVote, plan: SearchPlan, folder: string): SavedSplitVote {
+  if (splitVote.run === null) return { ...splitVote, replay: null };
+  const { prepared, seed } = splitVote.run;
+  const name = 'split-vote';
+  const file = savedRunPath(folder, name, prepared.path);
+  const replay = shellCommand(['sentinelsim', 'run', file, '--seed', String(seed)]);
+  const text = counterexampleText(prepared.scenario, originOf(plan), folder, {
+    name,
+    about:
+      'the links between the Sentinels are slow as the master fails, so the first election has no winner',
+    expect: plan.requirements.flatMap(({ text, yaml }) => (splitVote.breaks.includes(text) ? yaml : [])),
+    head: [replay, ownerComment(folder, prepared.path)],
+  });
+  makeFolder(folder);
+  writeSavedRun(file, text);
+  return { ...splitVote, replay };
 }
 
 /**

@@ -1,18 +1,21 @@
 /** The default runs of `test`, with its seeds. Each is simulated once, for all checks. */
-import { CaseSampler, type CaseOutcome } from '../../experiment/runner/caseSampler.ts';
+
 import { quantile } from '../../domain/metrics/quantile.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { compareMeasured, type PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
+import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
 import { withTestClients, withWritingClient } from '../../experiment/faults/testClients.ts';
 import { limitOf, type Requirement } from '../../experiment/requirements/evaluateRequirement.ts';
 import { collectRequirements } from '../../experiment/requirements/requirements.ts';
+import { type CaseOutcome, CaseSampler } from '../../experiment/runner/caseSampler.ts';
 import { caseAt, type SingleFaultPlan, singleFaultCases } from '../../experiment/runner/singleFaults.ts';
 import { isAsLoaded } from '../../input/load/prepare.ts';
 import { builtInChecksFor } from '../../simulation/run/builtInChecks.ts';
 import { lazy } from '../../util/memoize.ts';
 import { allowsSampling, type JudgedRun, judgeCase, judgeRun, type RunChecks } from './judgeRun.ts';
 import { type Check, checksOf } from './searchPlan.ts';
+import { assessSplitVote, splitVoteFailures } from './splitVote.ts';
 
 /** The number of runs of `test` if it does not try single faults. */
 export const DEFAULT_RUNS = 200;
@@ -104,6 +107,14 @@ export class SharedRuns {
     for (const index of this.#neededRuns())
       if (this.at(check, index).verdict.violation !== null) return this.at(check, index);
     return undefined;
+  }
+
+  /** The warning of `test` that a split vote is likely and would break a threshold. */
+  splitVoteFailures(): KnownFailure[] {
+    const requirements = this.checks.flatMap(({ requirement }) => requirement ?? []);
+    return requirements.length === 0
+      ? []
+      : splitVoteFailures(assessSplitVote(this.#base, requirements, FIRST_SEED));
   }
 
   *#neededRuns(): Generator<number> {

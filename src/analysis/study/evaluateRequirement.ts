@@ -2,7 +2,7 @@
 
 import { quantile, quantileBounds } from '../../domain/metrics/quantile.ts';
 import { limitOf } from '../../experiment/requirements/evaluateRequirement.ts';
-import { MANUAL_RECOVERY_MS } from '../../experiment/runner/measureFault.ts';
+import { MANUAL_RECOVERY_MS } from '../../experiment/runner/faultMeasurement.ts';
 import type { YearFigure } from '../../experiment/runner/outcome.ts';
 import type { Metric, Sample } from './sample.ts';
 import type { StudyRequirement } from './studyDefinition.ts';

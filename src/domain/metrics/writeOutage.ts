@@ -42,13 +42,6 @@ export const longestOutageMs = {
     return longest(gaps.map(lengthMs));
   },
 
-  /**
-   * Counts only the time after the fault, so that the result does not depend on the client's write interval.
-   */
-  clippedAtZero(gaps: readonly Gap[]): number {
-    return longest(gaps.map(([from, to]) => to - Math.max(0, from)));
-  },
-
   /** Clipped at zero, and a single acknowledged write between two gaps does not end the outage. */
   bridgingLoneAck(gaps: readonly Gap[]): number {
     let longestMs = 0;

@@ -3,13 +3,16 @@
 import { catalogue } from '../../../../properties/catalogue.ts';
 import { evaluateProperties } from '../../../../properties/evaluateProperties.ts';
 import { type OwnLibraryResult, searchWithOwnLibraries } from '../../../analysis/search/ownLibraries.ts';
+import type { SavedSplitVote } from '../../../analysis/search/saveCounterexamples.ts';
 import {
   type SavedCounterexample,
   saveCounterexamples,
+  saveSplitVote,
 } from '../../../analysis/search/saveCounterexamples.ts';
 import { type SearchSummary, search, verdictOfSearch } from '../../../analysis/search/search.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { DEFAULT_RUNS } from '../../../analysis/search/sharedRuns.ts';
+import { splitVoteFailures, splitVoteOfSearch } from '../../../analysis/search/splitVote.ts';
 import { libraryFailure } from '../../../analysis/verdict/clientFailures.ts';
 import { knownFailuresOf, untriedMasterFailures } from '../../../analysis/verdict/knownFailures.ts';
 import { totalCpuMsOf } from '../../../domain/scenario/workload.ts';
@@ -87,22 +90,30 @@ export async function testCommand(
   const hasPassed = !result.interrupted && verdictOfSearch(result, []) === 'PASS';
   const ownLibraries = !hasPassed
     ? []
-    : await searchWithOwnLibraries(plan, { ...extent, runs: result.coveredRuns, timeMs: null }, interrupted).finally(
-        progress.clear,
-      );
+    : await searchWithOwnLibraries(
+        plan,
+        { ...extent, runs: result.coveredRuns, timeMs: null },
+        interrupted,
+      ).finally(progress.clear);
   const libraryFailures = ownLibraries.flatMap(({ application, failure }) =>
     failure === null ? [] : libraryFailure(application, failureText(failure, plan)),
   );
+  const assessed = splitVoteOfSearch(plan, result);
   const untriedMasters = plan.space.kind === 'single' ? plan.space.untriedMasters : [];
   // After a failure of the deployment, an error of `check` often names the cause.
   const knownFailures =
     hasPassed || (plan.space.kind === 'single' && !result.interrupted)
       ? knownFailuresOf(base, {
-          failures: [...libraryFailures, ...untriedMasterFailures(base.scenario.deployment, untriedMasters)],
+          failures: [
+            ...libraryFailures,
+            ...splitVoteFailures(assessed),
+            ...untriedMasterFailures(base.scenario.deployment, untriedMasters),
+          ],
           scriptAssumptions: result.scriptAssumptions,
         })
       : [];
   const saved = saveCounterexamples(result.findings, plan, request.out);
+  const splitVote = assessed && saveSplitVote(assessed, plan, request.out);
   if (request.junit !== undefined)
     writeFile(
       request.junit,
@@ -112,7 +123,7 @@ export async function testCommand(
   if (process.env.GITHUB_ACTIONS === 'true')
     printAnnotations(output.err, searchAnnotations(result, saved, knownFailures));
   if (result.interrupted) printToStderr(output, `Interrupted after ${pluralize(result.runs, 'run')}`);
-  print(request, { plan, result, saved, ownLibraries, knownFailures }, maxLines, output);
+  print(request, { plan, result, saved, ownLibraries, knownFailures, splitVote }, maxLines, output);
   if (request.lab) {
     const { openFindingsInLab } = await import('../openInLab.ts');
     await openFindingsInLab(saved, result.findings, plan, labFolder, output, interrupted);
@@ -126,16 +137,17 @@ interface TestOutcome {
   readonly plan: SearchPlan;
   readonly result: SearchSummary;
   readonly saved: readonly SavedCounterexample[];
+  readonly splitVote: SavedSplitVote | null;
   readonly ownLibraries: readonly OwnLibraryResult[];
   readonly knownFailures: readonly KnownFailure[];
 }
 
 function print(request: TestRequest, outcome: TestOutcome, maxLines: number, output: Output): void {
-  const { plan, result, saved, ownLibraries, knownFailures } = outcome;
+  const { plan, result, saved, ownLibraries, knownFailures, splitVote } = outcome;
   const { target } = request;
   const paint = createPaint(output.colour);
   if (request.json) {
-    printText(output, searchJson(result, saved, target, plan, ownLibraries, knownFailures));
+    printText(output, searchJson(result, saved, target, plan, ownLibraries, knownFailures, splitVote));
     printToStderr(output, speedText(result));
   } else if (request.quiet) {
     const verdict = verdictOfSearch(result, knownFailures);
@@ -156,7 +168,7 @@ function print(request: TestRequest, outcome: TestOutcome, maxLines: number, out
       deploymentReportText(
         result,
         saved,
-        { plan, next, maxLines, isComplete, ownLibraries, knownFailures },
+        { plan, next, maxLines, isComplete, ownLibraries, knownFailures, splitVote },
         paint,
       ),
     );

@@ -3,7 +3,7 @@
 import { findLibrary } from '../../../../models/client/libraries/index.ts';
 import { adviceOn, howToExercise } from '../../../analysis/search/checkAdvice.ts';
 import type { OwnLibraryResult } from '../../../analysis/search/ownLibraries.ts';
-import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
+import type { SavedCounterexample, SavedSplitVote } from '../../../analysis/search/saveCounterexamples.ts';
 import type { SearchFinding, SearchSummary } from '../../../analysis/search/search.ts';
 import { isRequested, verdictOfSearch } from '../../../analysis/search/search.ts';
 import { type SearchPlan, titleOf } from '../../../analysis/search/searchPlan.ts';
@@ -71,6 +71,7 @@ export function searchJson(
   { seed, space }: SearchPlan,
   ownLibraries: readonly OwnLibraryResult[],
   knownFailures: readonly KnownFailure[],
+  splitVote: SavedSplitVote | null,
 ): string {
   // Scripts may read `laws` by position, and in 0.2.0 only pods had keeps-data.
   const hasPods = space.kind !== 'clusters' && space.base.scenario.deployment.kubernetes !== undefined;
@@ -93,6 +94,7 @@ export function searchJson(
     ...(space.kind === 'single' && { untriedMasters: space.untriedMasters }),
     ...(search.timingDependence && { timingDependence: search.timingDependence }),
     ...(search.figures.isLossGrowing && { lostWritesGrow: true }),
+    ...(splitVote && { splitVote: { ...splitVote, run: undefined } }),
     laws,
     ownLibraries: libraries,
   });

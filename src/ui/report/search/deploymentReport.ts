@@ -6,6 +6,7 @@ import type { SavedCounterexample } from '../../../analysis/search/saveCounterex
 import type { SearchFinding, SearchSummary } from '../../../analysis/search/search.ts';
 import { verdictOfSearch } from '../../../analysis/search/search.ts';
 import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
+import { brokenThresholdText } from '../../../analysis/search/splitVote.ts';
 import { hasDefaultOptions, libraryLabel } from '../../../domain/clients/libraryChoice.ts';
 import { DATA_LOSS_RULE } from '../../../domain/deployment/allowedRules.ts';
 import { dependsOnFailedLookups } from '../../../domain/deployment/failedLookups.ts';
@@ -129,10 +130,10 @@ function verdictText({ findings, runs }: SearchSummary, plan: SearchPlan, isComp
     plan.space.kind === 'single' && isComplete && plan.space.untriedMasters.length === 0
       ? 'Recovers from each single fault.'
       : `No check failed in ${pluralize(runs, 'run')}.`;
-  return costs.length === 0 ? scope : `${scope} Worst case: ${costs.join(', ')}.`;
+  return costs.length === 0 ? scope : `${scope} Worst of ${pluralize(runs, 'run')}: ${costs.join(', ')}.`;
 }
 
-/** Says that the worst-case figures cannot fail the test, and how to change that. */
+/** Says that the measured figures cannot fail the test, and how to change that. */
 function thresholdNotes({ findings }: SearchSummary): string[] {
   if (findings.some(({ check, verdict }) => check.requirement !== null || verdict === 'falsified')) return [];
   return ['No threshold is set for these figures. Add one with --require "downtime within 20s".'];
@@ -199,7 +200,7 @@ export function deploymentReportText(
   context: DeploymentReportContext,
   paint: Paint,
 ): string {
-  const { plan, isComplete, ownLibraries, knownFailures = [] } = context;
+  const { plan, isComplete, ownLibraries, knownFailures = [], splitVote = null } = context;
   const rows = search.findings.filter(
     ({ verdict, check }) => verdict !== 'not tested' || check.requirement !== null,
   );
@@ -208,8 +209,11 @@ export function deploymentReportText(
   const text = verdict === 'INCONCLUSIVE' ? inconclusiveText(search) : verdictText(search, plan, isComplete);
   const width = Math.max(MIN_FIGURE_WIDTH, ...rows.flatMap(figuresOf).map(({ length }) => length + 1));
   const notes = verdictNotes(search, plan);
+  const isWarnedOf = verdict === 'WARN' && knownFailures[0]!.code === 'split-vote';
   const subjects =
-    plan.space.kind === 'clusters' ? [] : subjectLines(search, plan.space.base.scenario.deployment, paint);
+    plan.space.kind === 'clusters'
+      ? []
+      : subjectLines(search, plan.space.base.scenario.deployment, splitVote, paint);
   return assembleReport(search, saved, context, paint, {
     verdict: verdictLines(
       verdict,
@@ -217,6 +221,7 @@ export function deploymentReportText(
       paint,
       [
         ...(verdict === 'FAIL' ? knownErrorNotes(knownFailures, notes.length > 0) : []),
+        ...(splitVote?.breaks.length && !isWarnedOf ? [brokenThresholdText(splitVote)] : []),
         ...notes,
         ...(search.figures.isLossGrowing ? [GROWING_LOSS] : []),
         ...ownLibraries.flatMap(ownLibraryNotes),
@@ -226,7 +231,7 @@ export function deploymentReportText(
     tableHead: [
       ...subjects,
       '',
-      paint.dim(`  ${cellsText('', ['Median', 'Worst'], width, 'Worst-case fault')}`),
+      paint.dim(`  ${cellsText('', ['Median', 'Worst'], width, 'Fault of the worst run')}`),
     ],
     rows: rows.map((finding) => rowLines(finding, plan, width, paint)),
     method: labelledText('Faults', faultsText(plan, isComplete)),

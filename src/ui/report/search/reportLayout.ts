@@ -1,7 +1,7 @@
 /** Puts a report of `sentinelsim test` together, and shortens it to the available lines. */
 
 import { howToExercise } from '../../../analysis/search/checkAdvice.ts';
-import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
+import type { SavedCounterexample, SavedSplitVote } from '../../../analysis/search/saveCounterexamples.ts';
 import type { SearchSummary } from '../../../analysis/search/search.ts';
 import { isRequested } from '../../../analysis/search/search.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
@@ -22,6 +22,7 @@ export interface ReportContext {
   /** Infinite with `--verbose`. */
   readonly maxLines: number;
   readonly knownFailures?: readonly KnownFailure[];
+  readonly splitVote?: SavedSplitVote | null;
 }
 
 interface ReportParts {
@@ -89,12 +90,12 @@ const MIN_TABLE_LINES = 3;
 /** The description of the method gives way to this many lines of the table. */
 const PASSING_TABLE_LINES = 10;
 const MIN_REPLAY_LINES = 2;
-const MAX_REPLAY_LINES = 4;
+const MAX_REPLAY_LINES = 5;
 
 export function assembleReport(
   search: SearchSummary,
   saved: readonly SavedCounterexample[],
-  { plan, next, maxLines }: ReportContext,
+  { plan, next, maxLines, splitVote }: ReportContext,
   paint: Paint,
   { verdict, tableHead, rows, method }: ReportParts,
 ): string {
@@ -106,6 +107,8 @@ export function assembleReport(
   const commands = [...new Set(listed.map(({ replayArgs }) => shellCommand(replayArgs)))].map((command) => [
     command,
   ]);
+  if (splitVote?.replay && (isVerbose || failed.length === 0))
+    commands.splice(splitVote.breaks.length > 0 ? 0 : commands.length, 0, [splitVote.replay]);
   const head = [...verdict, '', ...tableHead];
   const tailWith = (notes: readonly string[], replayLines: number) => [
     '',

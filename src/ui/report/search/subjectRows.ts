@@ -2,6 +2,8 @@
 
 import { majority } from '../../../../models/sentinel/quorum.ts';
 import type { SearchSummary } from '../../../analysis/search/search.ts';
+import type { SplitVote } from '../../../analysis/search/splitVote.ts';
+import { splitVoteCountText, splitVoteDowntimeText } from '../../../analysis/search/splitVote.ts';
 import { SUBJECT_PROPERTIES } from '../../../analysis/search/subjectFigures.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import { knownViolationOf } from '../../../domain/deployment/versions.ts';
@@ -130,19 +132,44 @@ function settingText(settings: readonly string[]): string {
   return values.length > 2 ? 'varies' : values.join(' / ') || 'not set';
 }
 
+type Row = readonly [label: string, setting: string, mark: Observation[0] | ' ', ...texts: string[]];
+
+function splitVoteRow(splitVote: SplitVote): Row {
+  const { failoverTimeoutMs, breaks, interval, latencyUs, jitterUs } = splitVote;
+  const percents = interval.map((share) => Number((100 * share).toPrecision(2)));
+  const jitter = jitterUs === 0 ? '' : ` and ${jitterUs / 1000} ms jitter`;
+  return [
+    'Split vote',
+    formatExactMs(failoverTimeoutMs),
+    breaks.length > 0 ? '!' : ' ',
+    `${splitVoteDowntimeText(splitVote)}: a retry waits 2 × failover-timeout`,
+    `${splitVoteCountText(splitVote)} at ${latencyUs / 1000} ms latency${jitter} (95 % CI ${percents.join(' to ')} %)`,
+  ];
+}
+
 const LABEL_WIDTH = 23;
 
-export function subjectLines(search: SearchSummary, deployment: Deployment, paint: Paint): string[] {
-  const colours = { '✓': paint.green, '!': paint.yellow, '✗': paint.red, '·': paint.dim };
-  const causes = Object.keys(SUBJECTS) as OutageCause[];
-  const settings = causes.map((cause) => settingText(SUBJECTS[cause].settings(deployment)));
-  const settingWidth = Math.max(...settings.map(({ length }) => length)) + 3;
+export function subjectLines(
+  search: SearchSummary,
+  deployment: Deployment,
+  splitVote: SplitVote | null,
+  paint: Paint,
+): string[] {
+  const colours = { '✓': paint.green, '!': paint.yellow, '✗': paint.red, '·': paint.dim, ' ': String };
+  const rows = Object.entries(SUBJECTS).map(
+    ([cause, { label, settings }]): Row => [
+      label,
+      settingText(settings(deployment)),
+      ...observationOf(cause as OutageCause, search, deployment),
+    ],
+  );
+  if (splitVote !== null) rows.push(splitVoteRow(splitVote));
+  const settingWidth = Math.max(...rows.map(([, setting]) => setting.length)) + 3;
   const indent = 2 + LABEL_WIDTH + settingWidth;
-  return causes.flatMap((cause, index) => {
-    const [mark, text] = observationOf(cause, search, deployment);
-    const head = `${colours[mark](mark)} ${SUBJECTS[cause].label.padEnd(LABEL_WIDTH)}${settings[index]!.padEnd(settingWidth)}`;
-    return wrapKeepingUnits(text, PAGE_WIDTH - indent).map(
-      (line, row) => (row === 0 ? head : ' '.repeat(indent)) + line,
-    );
+  return rows.flatMap(([label, setting, mark, ...texts]) => {
+    const head = `${colours[mark](mark)} ${label.padEnd(LABEL_WIDTH)}${setting.padEnd(settingWidth)}`;
+    return texts
+      .flatMap((text) => wrapKeepingUnits(text, PAGE_WIDTH - indent))
+      .map((line, row) => (row === 0 ? head : ' '.repeat(indent)) + line);
   });
 }

@@ -1,0 +1,155 @@
+/** What a split vote costs and how likely it is. The runs of `test` are too few to meet one reliably. */
+
+import type { Conditions } from '../../../models/network/conditions.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { KnownFailure } from '../../domain/verdict/verdict.ts';
+import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
+import { limitOf, type Requirement } from '../../experiment/requirements/evaluateRequirement.ts';
+import type { ElectionCounts } from '../../experiment/runner/elections.ts';
+import {
+  conditionsBetween,
+  electionFaultsOf,
+  forceSplitVote,
+  monitorsOf,
+  sampleElections,
+} from '../../experiment/runner/elections.ts';
+import type { MasterGroup } from '../../simulation/run/masterGroups.ts';
+import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
+import { asLowerBound, formatDowntime, formatNumber, pluralize } from '../../util/text/format.ts';
+import { judgeRun } from './judgeRun.ts';
+import type { SearchSummary } from './search.ts';
+import type { SearchPlan } from './searchPlan.ts';
+
+export interface SplitVoteRate extends ElectionCounts {
+  /** The 95 % interval of the share of elections that split. */
+  readonly interval: readonly [low: number, high: number];
+}
+
+export interface SplitVote extends SplitVoteRate, Conditions {
+  readonly master: string;
+  readonly failoverTimeoutMs: number;
+  /** Null if no split vote could be forced. The downtime then follows from the settings. */
+  readonly run: ArbitraryRun | null;
+  readonly downtimeMs: number;
+  readonly isLowerBound: boolean;
+  /** The thresholds that it breaks. */
+  readonly breaks: readonly string[];
+}
+
+/** A split vote that breaks a threshold may be this likely without a WARN. */
+const TOLERATED_RATE = 1 / 500;
+const START_UPS = { min: 10, max: 100 };
+/** More than the largest sample tolerates, so that stopping early cannot change the verdict. */
+const CONVINCING_SPLIT_VOTES = 5;
+const Z_95 = 1.96;
+
+/**
+ * Wilson's interval. The elections of one start-up are not independent, so their number is divided by the factor by
+ * which the start-ups differ more than chance explains (the design effect).
+ */
+export function rateOf(startUps: readonly ElectionCounts[]): SplitVoteRate {
+  const sum = (valueOfOne: (each: ElectionCounts) => number) =>
+    startUps.reduce((total, each) => total + valueOfOne(each), 0);
+  const [elections, splitVotes] = [sum((each) => each.elections), sum((each) => each.splitVotes)];
+  if (elections === 0) return { elections, splitVotes, interval: [0, 1] };
+  const share = splitVotes / elections;
+  const squares = sum((each) => (each.splitVotes - share * each.elections) ** 2);
+  const designEffect = squares === 0 ? 1 : squares / (splitVotes * (1 - share) * (1 - 1 / startUps.length));
+  const weight = (Z_95 ** 2 * Math.max(1, designEffect)) / elections;
+  const margin = Math.sqrt(weight * share * (1 - share) + weight ** 2 / 4);
+  const bound = (sign: number) =>
+    Math.min(1, Math.max(0, (share + weight / 2 + sign * margin) / (1 + weight)));
+  return { elections, splitVotes, interval: [bound(-1), bound(1)] };
+}
+
+/** If the verdict depends on it, sampling goes on while the rate may be close to the tolerated one. */
+function estimateRate(samples: Iterator<ElectionCounts, never>, decidesVerdict: boolean): SplitVoteRate {
+  const startUps = Array.from({ length: START_UPS.min }, () => samples.next().value);
+  const isOpen = ({ elections, splitVotes }: SplitVoteRate) =>
+    splitVotes === 0 ? elections > 0 && elections < 1 / TOLERATED_RATE : splitVotes < CONVINCING_SPLIT_VOTES;
+  while (decidesVerdict && startUps.length < START_UPS.max && isOpen(rateOf(startUps)))
+    startUps.push(samples.next().value);
+  return rateOf(startUps);
+}
+
+type Cost = Pick<SplitVote, 'downtimeMs' | 'isLowerBound' | 'breaks'>;
+
+function measuredCost(run: ArbitraryRun, requirements: readonly Requirement[]): Cost {
+  const [downtime, ...verdicts] = judgeRun(run, {
+    questions: ['takes-over'],
+    properties: [],
+    requirements,
+  }).verdicts;
+  return {
+    downtimeMs: downtime!.value ?? 0,
+    isLowerBound: downtime!.isOpen === true,
+    breaks: requirements.flatMap(({ text }, index) => (verdicts[index]!.violation === null ? [] : text)),
+  };
+}
+
+function leastCost(downtimeMs: number, requirements: readonly Requirement[]): Cost {
+  const broken = requirements.filter(({ expectation }) => limitOf(expectation)! < downtimeMs);
+  return { downtimeMs, isLowerBound: true, breaks: broken.map(({ text }) => text) };
+}
+
+/** A split vote only delays the failover, and percentiles are those of the ordinary runs. */
+const limitsTime = ({ expectation, percentile }: Requirement): boolean =>
+  ['downtime', 'failover'].includes(expectation.kind) && percentile === null && limitOf(expectation) !== null;
+
+/** For the master whose second election comes last. Null if no election has several candidates. */
+export function assessSplitVote(
+  base: PreparedRun,
+  requirements: readonly Requirement[],
+  seed: number,
+): SplitVote | null {
+  const { failoverTest: _, ...scenario } = base.scenario;
+  const { deployment } = scenario;
+  const timeoutMsOf = (group: MasterGroup) =>
+    Math.min(...monitorsOf(deployment, group).map((each) => each.failoverTimeoutMs));
+  const retryMsOf = (group: MasterGroup) => group.downAfterMs + 2 * timeoutMsOf(group);
+  const group = masterGroupsOf(deployment)
+    .toSorted((a, b) => retryMsOf(b) - retryMsOf(a))
+    .find((each) => electionFaultsOf(deployment, each).length > 0);
+  if (group === undefined) return null;
+  const faults = electionFaultsOf(deployment, group);
+  const forced = forceSplitVote(scenario, group, faults, seed);
+  const run = forced && { prepared: { path: base.path, isDeployment: false, scenario: forced }, seed };
+  const limits = requirements.filter(limitsTime);
+  const cost = run === null ? leastCost(retryMsOf(group), limits) : measuredCost(run, limits);
+  const rate = estimateRate(sampleElections(scenario, group, faults, seed), cost.breaks.length > 0);
+  if (rate.elections === 0) return null;
+  const conditions = conditionsBetween(scenario, group.sentinels);
+  return { master: group.name, failoverTimeoutMs: timeoutMsOf(group), run, ...cost, ...rate, ...conditions };
+}
+
+/** Null for a scenario with faults of its own, and if even an undisputed election does not restore writes. */
+export function splitVoteOfSearch(
+  { space, questions, requirements, seed }: SearchPlan,
+  { findings, interrupted }: SearchSummary,
+): SplitVote | null {
+  if (interrupted || space.kind === 'clusters' || questions.length === 0) return null;
+  const { base } = space;
+  const hasOwnFaults =
+    space.kind === 'around' &&
+    (space.kinds.length === 0 || (!base.isDeployment && base.scenario.timeline.length > 0));
+  const staysDown = findings.some(
+    ({ check, verdict }) => check.name === 'writes-go-on' && verdict === 'falsified',
+  );
+  return hasOwnFaults || staysDown ? null : assessSplitVote(base, requirements, seed);
+}
+
+export const splitVoteDowntimeText = ({ downtimeMs, isLowerBound }: SplitVote): string =>
+  `${asLowerBound(formatDowntime(downtimeMs), isLowerBound)} of write downtime`;
+
+export const splitVoteCountText = ({ splitVotes, elections }: SplitVote): string =>
+  `${formatNumber(splitVotes)} of ${pluralize(elections, 'election')}`;
+
+/** For a split vote that breaks a threshold. */
+export const brokenThresholdText = (splitVote: SplitVote): string =>
+  `A split vote (${splitVoteCountText(splitVote)}) would break "${splitVote.breaks[0]}".`;
+
+export function splitVoteFailures(splitVote: SplitVote | null): KnownFailure[] {
+  if (!splitVote?.breaks.length || splitVote.splitVotes / splitVote.elections <= TOLERATED_RATE) return [];
+  const text = `${brokenThresholdText(splitVote)} It costs ${splitVoteDowntimeText(splitVote)}, and less with a lower failover-timeout.`;
+  return [{ source: 'run', code: 'split-vote', text }];
+}
