@@ -1,5 +1,5 @@
 /** Restricts a checker to the part of a run in which its property's precondition holds. */
-import { type Simulation } from '../src/simulation/run/simulation.ts';
+import type { Simulation } from '../src/simulation/run/simulation.ts';
 import { eventsThatEnd, preconditionEndUs } from './preconditions.ts';
 import { type CheckContext, type Checker, NOOP_CHECKER, type Property } from './property.ts';
 
@@ -7,7 +7,11 @@ import { type CheckContext, type Checker, NOOP_CHECKER, type Property } from './
  * Creates the property's checker, wrapped so that it receives no events, periodic checks or callbacks once
  * the precondition stops holding.
  */
-export function createGuardedChecker(property: Property, context: CheckContext, simulation: Simulation): Checker {
+export function createGuardedChecker(
+  property: Property,
+  context: CheckContext,
+  simulation: Simulation,
+): Checker {
   if (property.arena === 'always') return property.begin(context);
   const { cluster, zeroUs, lookAt } = context;
   const { world } = cluster;
@@ -20,7 +24,8 @@ export function createGuardedChecker(property: Property, context: CheckContext, 
   // A run that starts from a checkpoint gets its faults later.
   world.bus.on('acting', () => endBy(plannedEndUs()));
   const endingEvents = eventsThatEnd(property.arena, cluster.scenario);
-  if (endingEvents !== null) world.bus.on('announce', ({ event, atUs }) => endingEvents.has(event) && endBy(atUs));
+  if (endingEvents !== null)
+    world.bus.on('announce', ({ event, atUs }) => endingEvents.has(event) && endBy(atUs));
   const preconditionHolds = () => world.nowUs < precondition.endUs;
   const checker = property.begin({
     ...context,

@@ -1,17 +1,20 @@
 /** Simulates one run and evaluates the checks on it, for `test`, `propertiesOf` and the lab. */
 
-import { downtimeMs } from '../../domain/metrics/writeOutage.ts';
 import { lostWritesOf, promotionsOf } from '../../domain/metrics/runMetrics.ts';
-import { type TimelineEntry } from '../../domain/scenario/scenario.ts';
-import { type CaseOutcome } from '../../experiment/runner/caseSampler.ts';
-import { Checkpoints } from '../../experiment/runner/sharedStartUps.ts';
-import { memoize } from '../../util/memoize.ts';
+import { downtimeMs } from '../../domain/metrics/writeOutage.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { TimelineEntry } from '../../domain/scenario/scenario.ts';
 import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
-import { evaluateRequirement, limitOf, type Requirement } from '../../experiment/requirements/evaluateRequirement.ts';
+import {
+  evaluateRequirement,
+  limitOf,
+  type Requirement,
+} from '../../experiment/requirements/evaluateRequirement.ts';
+import type { CaseOutcome } from '../../experiment/runner/caseSampler.ts';
 import { Experiment } from '../../experiment/runner/experiment.ts';
+import { Checkpoints } from '../../experiment/runner/sharedStartUps.ts';
 import { type SingleFaultCase, singleFaultRun } from '../../experiment/runner/singleFaults.ts';
 import { scriptAssumptionsOf } from '../../simulation/containers/containerRuntime.ts';
 import {
@@ -19,6 +22,7 @@ import {
   dependsOnDuration,
   evaluateBuiltInChecks,
 } from '../../simulation/run/builtInChecks.ts';
+import { memoize } from '../../util/memoize.ts';
 import type { PropertyEvaluator, SearchPlan } from './searchPlan.ts';
 
 export interface RunChecks extends Pick<SearchPlan, 'questions' | 'properties' | 'requirements'> {
@@ -42,16 +46,29 @@ interface ObservedExperiment {
 }
 
 function start({ prepared, seed }: ArbitraryRun, checks: RunChecks, stopsEarly: boolean): ObservedExperiment {
-  const scenario = { ...prepared.scenario, expect: checks.requirements.map(({ expectation }) => expectation) };
+  const scenario = {
+    ...prepared.scenario,
+    expect: checks.requirements.map(({ expectation }) => expectation),
+  };
   const experiment = new Experiment({ ...prepared, scenario }, seed);
   const names = checks.properties.map(({ name }) => name);
-  return { experiment, propertyVerdicts: checks.evaluateProperties?.(experiment.simulation, names, stopsEarly) };
+  return {
+    experiment,
+    propertyVerdicts: checks.evaluateProperties?.(experiment.simulation, names, stopsEarly),
+  };
 }
 
-const checkpointsOf = memoize((_: PreparedRun) => memoize((_: RunChecks) => new Checkpoints<ObservedExperiment>()));
+const checkpointsOf = memoize((_: PreparedRun) =>
+  memoize((_: RunChecks) => new Checkpoints<ObservedExperiment>()),
+);
 
 /** Equals {@link start}, but simulates the time before zero only once for all cases that have it in common. */
-function resume(base: PreparedRun, { corner }: SingleFaultCase, run: ArbitraryRun, checks: RunChecks): ObservedExperiment {
+function resume(
+  base: PreparedRun,
+  { corner }: SingleFaultCase,
+  run: ArbitraryRun,
+  checks: RunChecks,
+): ObservedExperiment {
   const { timeline, durationUs, clients } = run.prepared.scenario;
   // An added action would follow the start of a client in the same instant, and not precede it.
   if (clients.some(({ fromUs }) => fromUs >= 0)) return start(run, checks, true);
@@ -65,7 +82,10 @@ function resume(base: PreparedRun, { corner }: SingleFaultCase, run: ArbitraryRu
   return observed;
 }
 
-export function withTimeline({ prepared, seed }: ArbitraryRun, timeline: readonly TimelineEntry[]): ArbitraryRun {
+export function withTimeline(
+  { prepared, seed }: ArbitraryRun,
+  timeline: readonly TimelineEntry[],
+): ArbitraryRun {
   return { prepared: { ...prepared, scenario: { ...prepared.scenario, timeline } }, seed };
 }
 
@@ -108,7 +128,8 @@ function withOutcome(judged: JudgedRun, { requirements }: RunChecks, hasFailedOn
     judged.run.prepared.scenario.clients.some((each) => each.name === name && each.at === null),
   );
   const outcome = {
-    isNearLimit: hasFailedOnce || verdicts.some(({ violation }) => violation !== null) || requirements.some(isNear),
+    isNearLimit:
+      hasFailedOnce || verdicts.some(({ violation }) => violation !== null) || requirements.some(isNear),
     promoted: promotionsOf(document).flatMap(({ to }) => to ?? []),
     downtimeMs: downtimeMs(standalone),
     hasLostWrites: lostWritesOf(document.clients) !== 0,
@@ -160,7 +181,11 @@ const builtInChecksOf = memoize(
 );
 
 /** Judges a case as `test` does without thresholds. */
-export function judgeSingleFault(base: PreparedRun, faultCase: SingleFaultCase, seed = faultCase.seed): SingleFaultResult {
+export function judgeSingleFault(
+  base: PreparedRun,
+  faultCase: SingleFaultCase,
+  seed = faultCase.seed,
+): SingleFaultResult {
   const checks = builtInChecksOf(base);
   const { run, outcome, verdicts, scriptAssumptions } = judgeCase(base, { ...faultCase, seed }, checks);
   const measured = (name: string) => verdicts[checks.questions.indexOf(name)]!.value;

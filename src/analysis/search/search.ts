@@ -3,17 +3,22 @@
  * runs.
  */
 
-import { groupBy } from '../../util/sorted.ts';
-import { allowsSampling } from './judgeRun.ts';
-import { CaseSampler } from '../../experiment/runner/caseSampler.ts';
 import type { TimingDependence } from '../../domain/deployment/timingCorners.ts';
 import { upperBoundOf } from '../../domain/verdict/propertyVerdict.ts';
 import { decideVerdict, type KnownFailure, type Verdict } from '../../domain/verdict/verdict.ts';
 import { Workers } from '../../experiment/pool/workers.ts';
 import { limitOf } from '../../experiment/requirements/evaluateRequirement.ts';
+import { CaseSampler } from '../../experiment/runner/caseSampler.ts';
+import { groupBy } from '../../util/sorted.ts';
 import { CornerTally } from './cornerTally.ts';
+import { allowsSampling } from './judgeRun.ts';
 import { type Check, checksOf, type PropertyEvaluator, type SearchPlan } from './searchPlan.ts';
-import { type Counterexample, createSearchTaskHandler, type SearchTask, type SearchTaskResult } from './searchTasks.ts';
+import {
+  type Counterexample,
+  createSearchTaskHandler,
+  type SearchTask,
+  type SearchTaskResult,
+} from './searchTasks.ts';
 import type { SubjectFigures } from './subjectFigures.ts';
 import { type CheckTally, type RankedValue, type RunOutcome, Tallies } from './tally.ts';
 
@@ -98,7 +103,10 @@ async function* outcomesOf(
   if (space.kind !== 'single' || !options.isAdaptive || !allowsSampling(requirements))
     return yield* play(simulationTasks(options));
   const sampler = new CaseSampler(space.base.scenario.deployment);
-  for (const round of groupBy([...simulationTasks(options)], ({ index }) => space.cases[index]!.round).values()) {
+  for (const round of groupBy(
+    [...simulationTasks(options)],
+    ({ index }) => space.cases[index]!.round,
+  ).values()) {
     const needed = round.filter(({ index }) => sampler.isNeeded(space.cases[index]!));
     for await (const outcome of play(needed)) {
       sampler.add(space.cases[outcome.index]!, outcome.caseOutcome!);

@@ -1,11 +1,18 @@
 /** The worker tasks of a search: simulate and evaluate a run, or shrink a run that violates a check. */
 
-import { caseAt } from '../../experiment/runner/singleFaults.ts';
 import fc from 'fast-check';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
+import { caseAt } from '../../experiment/runner/singleFaults.ts';
 import { fastCheckParameters, generateRun, runArbitraryOf } from './generateRuns.ts';
-import { type JudgedRun, judgeCase, judgeRun, type JudgedCase, type RunChecks, withTimeline } from './judgeRun.ts';
+import {
+  type JudgedCase,
+  type JudgedRun,
+  judgeCase,
+  judgeRun,
+  type RunChecks,
+  withTimeline,
+} from './judgeRun.ts';
 import type { PropertyEvaluator, SearchPlan } from './searchPlan.ts';
 import { simplifyTimeline } from './simplifyTimeline.ts';
 import { subjectFiguresOf } from './subjectFigures.ts';
@@ -60,7 +67,15 @@ function runOutcomeAt(plan: EvaluablePlan, index: number): RunOutcome {
     const figures = plan.questions.length > 0 && {
       figures: subjectFiguresOf(document, run.prepared.scenario),
     };
-    return { index, faults, verdicts, simulatedMs, scriptAssumptions, ...figures, ...(outcome && { caseOutcome: outcome }) };
+    return {
+      index,
+      faults,
+      verdicts,
+      simulatedMs,
+      scriptAssumptions,
+      ...figures,
+      ...(outcome && { caseOutcome: outcome }),
+    };
   } catch (error) {
     throw new Error(`in run ${index + 1} from seed ${plan.seed}: ${(error as Error).message}`, {
       cause: error,

@@ -2,10 +2,10 @@
  * Tallies the verdicts of runs for each check. The totals do not depend on the order in which runs arrive.
  */
 
-import { type CaseOutcome } from '../../experiment/runner/caseSampler.ts';
 import { quantile } from '../../domain/metrics/quantile.ts';
 import type { PropertyVerdict } from '../../domain/verdict/propertyVerdict.ts';
 import { compareMeasured, upperBoundOf } from '../../domain/verdict/propertyVerdict.ts';
+import type { CaseOutcome } from '../../experiment/runner/caseSampler.ts';
 import { addFigures, NO_FIGURES, type SubjectFigures } from './subjectFigures.ts';
 
 export interface RunOutcome {

@@ -47,7 +47,10 @@ export class CaseSampler {
     if (!nodes.includes(master)) return !earlier.filter((each) => each.kind !== 'failover').every(isHarmless);
     // The end of a short fault races with the failover, and so does a container's script.
     if (!isLong(faultCase) || this.#deployment.containerSetup !== undefined) return true;
-    return !this.#agree(earlier.filter((each) => each.kind === kind && isLong(each)), faultCase);
+    return !this.#agree(
+      earlier.filter((each) => each.kind === kind && isLong(each)),
+      faultCase,
+    );
   }
 
   /** True if the runs ended alike, and each replica that can take over did so in one of them. */

@@ -38,5 +38,6 @@ export function shareStartUps(prepared: PreparedRun, modeOf?: (seed: number) => 
   const withoutFaults = { ...prepared, isDeployment: false, scenario: { ...scenario, timeline: [] } };
   const checkpoints = new Checkpoints();
   return (seed) =>
-    checkpoints.at(seed, () => ({ experiment: new Experiment(withoutFaults, seed, modeOf?.(seed)) })).experiment;
+    checkpoints.at(seed, () => ({ experiment: new Experiment(withoutFaults, seed, modeOf?.(seed)) }))
+      .experiment;
 }

@@ -157,7 +157,11 @@ export function singleFaultCases(base: PreparedRun, seed: number): SingleFaultPl
 export function caseAt({ cases }: SingleFaultPlan, index: number, seed: number): SingleFaultCase {
   const planned = cases[index % cases.length]!;
   if (index < cases.length) return planned;
-  return { ...planned, seed: planned.failover?.seed ?? seed, atUs: planned.isAfterFailover ? phaseUs(seed) : 0 };
+  return {
+    ...planned,
+    seed: planned.failover?.seed ?? seed,
+    atUs: planned.isAfterFailover ? phaseUs(seed) : 0,
+  };
 }
 
 /** Puts the failover into a longer settling time, so that a run measures only the fault that follows it. */

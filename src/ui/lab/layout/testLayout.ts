@@ -1,6 +1,5 @@
 /** Judges the default runs of `sentinelsim test` one by one, and sums them up for each single failure. */
 
-import { CaseSampler } from '../../../experiment/runner/caseSampler.ts';
 import { judgeSingleFault, type SingleFaultResult } from '../../../analysis/search/judgeRun.ts';
 import { knownFailuresOf } from '../../../analysis/verdict/knownFailures.ts';
 import { placementAdvice } from '../../../domain/deployment/placementAdvice.ts';
@@ -12,6 +11,7 @@ import {
   type Verdict,
 } from '../../../domain/verdict/verdict.ts';
 import { withTestClients } from '../../../experiment/faults/testClients.ts';
+import { CaseSampler } from '../../../experiment/runner/caseSampler.ts';
 import { type SingleFaultCase, singleFaultCases } from '../../../experiment/runner/singleFaults.ts';
 import { domainLabel } from '../failureDomains.ts';
 
