@@ -17,6 +17,7 @@ import { createLink } from './link.ts';
 import { beginLoad } from './load.ts';
 import { timeLoad } from './loadTiming.ts';
 import { log } from './log.ts';
+import { findRepeatedModule, modulesOf } from './modules.ts';
 import type { RedisDisk, RedisSpec } from './spec.ts';
 import { isReplica, NO_REPLID, type RedisState } from './state.ts';
 import { applyRare } from './stream.ts';
@@ -30,6 +31,7 @@ export function bootServer(spec: RedisSpec, disk: RedisDisk, host: Host): RedisS
   const state = createState(spec, disk, host);
   logStart(host, state.traits, state.config.port, isReplica(state) ? 'S' : 'M');
   log(state, host, '# Server initialized');
+  if (spec.addedModules !== undefined && !loadModules(state, spec.addedModules, host)) return state;
   if (isReplica(state)) state.link.phase = 'connect';
   if (!disk.booted) {
     if (state.config.appendonly) logNewAof(state, host);
@@ -38,6 +40,21 @@ export function bootServer(spec: RedisSpec, disk: RedisDisk, host: Host): RedisS
   disk.booted = true;
   startLoad(state, host);
   return state;
+}
+
+/** Returns false if the server exits. CONFIG REWRITE saves all loaded modules, wherever they were named. */
+function loadModules(state: RedisState, added: readonly string[], host: Host): boolean {
+  const modules = [...modulesOf(state.config), ...added];
+  if (added.length > 0) state.config.unmodelled.loadmodule = modules.join('\n');
+  const repeated = findRepeatedModule(modules);
+  if (repeated === undefined) return true;
+  const message = `Can't load module from ${repeated}: server aborting`;
+  log(state, host, `# ${message}`);
+  host.announce('fatal-config', message);
+  host.announce('exited', '1');
+  state.exited = true;
+  host.exit(1);
+  return false;
 }
 
 function loadDataset(state: RedisState, spec: RedisSpec): void {

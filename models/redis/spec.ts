@@ -20,6 +20,8 @@ export interface RedisSpec {
   readonly configFile: ConfigFile;
   /** Left out where `replicaof` stands in its files. */
   readonly told?: Told | undefined;
+  /** The modules that the command line adds to those of the file. */
+  readonly addedModules?: readonly string[];
   /** Left out for Redis 7.0.15. */
   readonly traits?: ServerTraits;
   readonly machine: Machine;

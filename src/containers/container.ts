@@ -13,8 +13,10 @@ export interface Invocation {
   readonly environment: ReadonlyMap<string, string>;
   readonly folder: string;
   readonly isRoot: boolean;
-  /** The folder whose files the entry point has chowned to the user `redis`, which runs the program. */
-  readonly owned?: string;
+  /** Set if the entry point has switched to the image's user: the folder that it gave to that user, or null. */
+  readonly owned?: string | null;
+  /** Set if the official entry point has taken the program for the server. */
+  readonly isFromEntryPoint?: true;
   /** The user to whom a wrapper such as `gosu` has switched. */
   readonly user?: string;
   /** The program's standard input. */
@@ -91,13 +93,12 @@ export interface Container {
 }
 
 /** A Redis server or Sentinel that a container starts. */
-export interface StartedServer {
+export interface StartedServer extends Pick<Invocation, 'owned' | 'isFromEntryPoint'> {
   /** The command line: the program name as invoked, then the arguments. */
   readonly words: readonly string[];
   readonly folder: string;
   readonly input: string;
   readonly isRoot: boolean;
-  readonly owned?: string;
   /** A snapshot of the container's files when the server started. */
   readonly files: ContainerFiles;
   /** Set if it became PID 1 and no part of the script went on beside it. */
@@ -144,6 +145,8 @@ export interface StartResult {
 export interface TrialResults {
   /** For each server, whether its rewritten configuration file takes effect after a restart. */
   readonly keepsFile: readonly boolean[];
+  /** For each server, whether the lines of a rewrite are still in its file then, even if its role is overridden. */
+  readonly keepsLines: readonly boolean[];
   /** Environment variables that have no effect. */
   readonly unusedVariables: readonly string[];
 }
@@ -194,11 +197,11 @@ export type StartFailure =
 
 /** Describes the server that an invocation starts, with a snapshot of the current files. */
 export function startedServerOf(
-  { words, folder, input, isRoot, owned }: Invocation,
+  { words, folder, input, isRoot, owned, isFromEntryPoint }: Invocation,
   files: ContainerFiles,
 ): StartedServer {
   const snapshot = { ...files, written: new Map(files.written), read: new Set(files.read) };
-  return { words, folder, input, isRoot, ...(owned === undefined ? {} : { owned }), files: snapshot };
+  return { words, folder, input, isRoot, ...(owned === undefined ? {} : { owned }), ...(isFromEntryPoint && { isFromEntryPoint }), files: snapshot };
 }
 
 /** Starts the output of an image's set-up that fails for a limit of the simulation. */

@@ -13,6 +13,7 @@ import { runBitnamiScript } from './bitnami/bitnamiImage.ts';
 import type { Container, Invocation, StartFailure } from './container.ts';
 import { entryOf, FileError, readFile } from './containerFiles.ts';
 import { DEFAULT_PATH } from './image.ts';
+import { runOfficialEntryPoint } from './officialEntryPoint.ts';
 import { CR_LINE_ENDS, encodingOfScript, isLineEnd } from './scriptEncoding.ts';
 import { readOptions } from './shell/common/optionTable.ts';
 import { NotSimulated } from './shell/common/shellErrors.ts';
@@ -103,20 +104,6 @@ const env = withOptions(({ values, all, rest }, call) => {
   }
   return invoke({ ...call, environment }, rest.slice(index));
 });
-
-/**
- * The official images' entry point. It prepends `redis-server` if the first argument is an option or a .conf
- * file. Valkey images also have a program named `redis-server`.
- */
-const officialEntryPoint: Program = (call) => {
-  const words = call.words.slice(1);
-  const first = words[0] ?? '';
-  const command = first.startsWith('-') || first.endsWith('.conf') ? ['redis-server', ...words] : words;
-  const extra = call.environment.get('VALKEY_EXTRA_FLAGS')?.split(/\s+/).filter(Boolean) ?? [];
-  if (!baseName(command[0] ?? '').endsWith('-server')) return invoke(call, command);
-  const serverCall = call.isRoot ? { ...call, isRoot: false, owned: call.folder } : call;
-  return invoke(serverCall, [...command, ...extra]);
-};
 
 /** Runs Redis Stack as a plain server without its modules. */
 const stackServer: Program = (call, container) => {
@@ -240,7 +227,7 @@ const supervisor: Program = (call, container) => {
 const PROGRAMS: ReadonlyMap<string, Program> = new Map<string, Program>([
   ...SERVERS.map((name) => [name, serve] as const),
   ...SHELLS.map((name) => [name, shell] as const),
-  ['docker-entrypoint.sh', officialEntryPoint],
+  ['docker-entrypoint.sh', (call, container) => ({ do: 'call', call: runOfficialEntryPoint(call, container) })],
   ['redis-stack-server', stackServer],
   ['bitnami', bitnamiScript],
   ['supervisord', supervisor],

@@ -16,11 +16,11 @@ const MARKER_COMMENT = '# written by the server';
 const REPLICAOF_LINES = /^\s*(?:replicaof|slaveof)\s.*$/gim;
 
 /**
- * The configuration as rewritten after a failover: a server gets a new `replicaof`, a Sentinel a marker line.
+ * The configuration as rewritten after a failover: with a marker line, and for a server a new `replicaof`.
  */
 function rewrittenConfig(server: StartedServer): string {
   const { kind, text } = startedConfigOf(server);
-  return `${kind === 'redis' ? text.replace(REPLICAOF_LINES, '') : text}\n${kind === 'redis' ? MARKER_REPLICAOF : MARKER_COMMENT}\n`;
+  return `${kind === 'redis' ? text.replace(REPLICAOF_LINES, '') : text}\n${kind === 'redis' ? MARKER_REPLICAOF : ''}\n${MARKER_COMMENT}\n`;
 }
 
 function restartedContainer(container: Container, { servers }: StartResult): Container {
@@ -101,6 +101,7 @@ export function* startupTrials(
   const keepsFile = first.servers.map(
     (server, index) => restart === null || !hasConfig(server) || survivesRestart(restart.servers[index]),
   );
+  const keepsLines = restart?.servers.map((server) => startedConfigOf(server).text.includes(MARKER_COMMENT)) ?? [];
   const fingerprint = fingerprintOf(first);
   // A variable whose value appears in the servers' command lines, their configuration or the script's queries
   // counts as used, even if the value came from elsewhere.
@@ -119,5 +120,5 @@ export function* startupTrials(
     }
     unused = stillUnused;
   }
-  return { keepsFile, unusedVariables: unused };
+  return { keepsFile, keepsLines, unusedVariables: unused };
 }

@@ -110,19 +110,6 @@ export class ProcessLifecycle {
     this.loops.drain(process, target);
   }
 
-  /** True if the machine has servers or containers, and all of them are down. */
-  areAllServersDown(machine: number): boolean {
-    let hasServer = false;
-    const { processes } = this.world.state;
-    for (let process = 0; process < processes.length; process++) {
-      const each = processes[process]!;
-      if (each.machine !== machine || (each.port === 0 && !this.programs[process]!.isContainer)) continue;
-      if (each.status !== 'down') return false;
-      hasServer = true;
-    }
-    return hasServer;
-  }
-
   /** Draws a random duration for one `concern` of a process. It stays the same until the process restarts. */
   private draw({ name, incarnation }: Process, concern: string, range: Range): number {
     return within(bitsOf(this.world.state.seed, `${name}/${incarnation}/${concern}`), range);

@@ -21,6 +21,7 @@ import type { End, Segment } from '../../models/network/connection.ts';
 import type { ConnectFailure, ConnectionId, Host, KeepAlive, Signal } from '../../models/process.ts';
 import type { ScriptEngine } from '../../models/scriptEngine.ts';
 import type { Controller, ControllerTimer } from './controller.ts';
+import { areAllServersDown, attachAtStart, isNameAttached, releaseAfterPowerLoss } from './containerNetwork.ts';
 import { copyState } from './copyState.ts';
 import { EventLoops } from './eventLoops.ts';
 import { dequeue, type EventKind, enqueue, peek, type QueuedEvent } from './eventQueue.ts';
@@ -28,7 +29,7 @@ import { CONTAINER_LOOKUP_FAILURE_US, type Lookup } from './pods/clusterDns.ts';
 import { PodNetwork } from './pods/podNetwork.ts';
 import { ProcessLifecycle } from './processLifecycle.ts';
 import { rememberState } from './rememberState.ts';
-import { canResolveName, NO_ROUTE, type Route, resolveRoute } from './routes.ts';
+import { canResolveName, NO_NEIGHBOUR, NO_ROUTE, type Route, resolveRoute } from './routes.ts';
 import type { TrafficObserver } from './trafficObserver.ts';
 import { dropEndSilently, halfCloseEnd, onDeliver } from './transport/dataTransfer.ts';
 import { setReading } from './transport/flowControl.ts';
@@ -151,9 +152,11 @@ export class World {
     return copy;
   }
 
-  /** Returns the index of the machine with this address, or {@link NO_ROUTE}. */
+  /** Returns the index of the machine with this address, or a negative index of `routes.ts`. */
   private machineAt(address: string): number {
-    return this.machineByAddress.get(address) ?? NO_ROUTE;
+    const owner = this.state.containerNetwork?.owners.get(address);
+    if (owner === undefined) return this.machineByAddress.get(address) ?? NO_ROUTE;
+    return this.state.machines[owner]!.address === address ? owner : NO_NEIGHBOUR;
   }
 
   /**
@@ -178,7 +181,7 @@ export class World {
       (routes !== undefined && !canResolveName(routes, from, this.machineAt(address)))
     )
       return { addresses: [], durationUs: 0 };
-    const failureUs = this.failingLookupUs(hostName, address);
+    const failureUs = this.failingLookupUs(from, hostName, address);
     return { addresses: failureUs === null ? [address] : [], durationUs: failureUs ?? 0 };
   }
 
@@ -199,14 +202,15 @@ export class World {
    * Returns the time that a lookup of this hostname takes to fail, or null if it resolves. A DNS fault from
    * the timeline takes precedence.
    */
-  private failingLookupUs(hostName: string, address: string): number | null {
+  private failingLookupUs(from: number, hostName: string, address: string): number | null {
     const failureUs = this.state.lostNames.get(hostName);
     if (failureUs !== undefined) return failureUs;
     const machine = this.machineAt(address);
+    if (!isNameAttached(this.state, from, machine, hostName)) return CONTAINER_LOOKUP_FAILURE_US;
     // Docker removes the name of a stopped container. A host without power cannot, so connections to it time out.
     return this.plan.containers &&
       !this.state.network.off[machine] &&
-      this.lifecycle.areAllServersDown(machine)
+      areAllServersDown(this, machine)
       ? CONTAINER_LOOKUP_FAILURE_US
       : null;
   }
@@ -277,6 +281,7 @@ export class World {
   start(process: number, concurrentStarts = 1): void {
     const { machine } = this.state.processes[process]!;
     if (this.state.network.off[machine] === true) setPower(this.state.network, machine, true);
+    if (this.state.containerNetwork !== undefined) attachAtStart(this, process);
     this.lifecycle.start(process, concurrentStarts);
   }
 
@@ -339,6 +344,7 @@ export class World {
   /** Cuts a machine's power: all its processes end, and unsynced data is lost. */
   powerOff(machine: number): void {
     setPower(this.state.network, machine, false);
+    releaseAfterPowerLoss(this, machine);
     this.state.processes.forEach((process, index) => {
       if (process.machine === machine) this.lifecycle.losePower(index);
     });

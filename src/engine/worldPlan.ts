@@ -34,6 +34,8 @@ export interface WorldPlan {
   readonly podNetwork?: PodNetworkPlan | undefined;
   /** True if machines are containers, whose hostnames resolve only while they run. */
   readonly containers: boolean;
+  /** Groups of containers, by machine index, that take each other's addresses. The lowest address comes first. */
+  readonly addressPools?: readonly (readonly number[])[];
   readonly programs: readonly Program[];
   readonly network: {
     readonly latencyUs: number;

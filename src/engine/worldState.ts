@@ -71,11 +71,24 @@ export type Stimulus =
 
 export interface MachineState {
   readonly name: string;
-  /** Changes when a pod is replaced. */
+  /** Changes when a pod is replaced or a container starts. */
   address: string;
   /** Wall clock minus monotonic clock, in microseconds. */
   clockOffsetUs: number;
   diskWritable: boolean;
+}
+
+/** What `docker network connect` gave a container. Without `address`, it gets a dynamic one. */
+export interface Attachment {
+  readonly names: readonly string[];
+  readonly address?: string | undefined;
+}
+
+interface ContainerNetworkState extends Pick<PodNetworkState, 'owners' | 'released'> {
+  /** Machine → its attachment, if that is not the deployment's. Null if it is detached. */
+  readonly attachments: Map<number, Attachment | null>;
+  /** All assignments in order of time. Empty until an address changes. */
+  readonly leases: { readonly address: string; readonly machine: number; readonly fromUs: number }[];
 }
 
 export interface WorldState {
@@ -92,6 +105,7 @@ export interface WorldState {
   /** Hostnames that do not resolve → the time that a lookup takes to fail, in microseconds. */
   readonly lostNames: Map<string, number>;
   readonly podNetwork: PodNetworkState | null;
+  readonly containerNetwork?: ContainerNetworkState | undefined;
   /** Controller name → its state. */
   readonly controllers: Map<string, unknown>;
 }
@@ -151,6 +165,15 @@ export function createWorldState(plan: WorldPlan): WorldState {
     names,
     lostNames: new Map(),
     podNetwork: plan.podNetwork === undefined ? null : createPodNetworkState(plan.machines),
+    containerNetwork:
+      plan.containers && plan.podNetwork === undefined
+        ? {
+            owners: new Map(plan.machines.map(({ address }, machine) => [address, machine])),
+            released: new Set(),
+            attachments: new Map(),
+            leases: [],
+          }
+        : undefined,
     controllers: new Map(),
   };
 }

@@ -104,6 +104,7 @@ interface CachedRun {
  */
 class CostSimulator {
   readonly #deployment: Deployment | null;
+  readonly #withContainers: () => Deployment | null;
   /** Nodes that do not start still count for the placement. */
   readonly #configured: Deployment;
   readonly #runs = new Map<string, CachedRun>();
@@ -117,6 +118,7 @@ class CostSimulator {
 
   constructor(context: LintContext) {
     this.#deployment = buildSimulatedDeployment(context);
+    this.#withContainers = lazy(() => buildSimulatedDeployment(context, true));
     this.#configured = deploymentOf(context);
   }
 
@@ -158,10 +160,11 @@ class CostSimulator {
   }
 
   #costWithSeed(fault: FindingFault, attempt: Attempt): SimulatedCost | null {
-    if (this.#deployment === null || fault.group === undefined) return null;
+    const base = OUTAGES[fault.outage].startsContainers ? this.#withContainers() : this.#deployment;
+    if (base === null || fault.group === undefined) return null;
     const master = nameOf(fault.group.master);
     const { schedule, cost: readCost, involvesFailover, modifyDeployment, remedy } = OUTAGES[fault.outage];
-    const timed = inCorner(attempt.isRemedied ? remedy!(this.#deployment) : this.#deployment, attempt.corner);
+    const timed = inCorner(attempt.isRemedied ? remedy!(base) : base, attempt.corner);
     const deployment = withoutNodes(timed, fault.unusableNodes ?? [], [master]);
     const plan = failoverTestPlansOf(deployment).find((each) => each.group.master === master);
     const exists = (name: string) =>
@@ -221,12 +224,13 @@ class CostSimulator {
     { seed, isProof, isRemedied }: Attempt,
   ): CachedRun | null {
     const { nextMaster, nodes } = context;
-    const { isDecided, endsWhenHealthy } = OUTAGES[fault.outage];
+    const { isDecided, endsWhenHealthy, startsContainers } = OUTAGES[fault.outage];
     const variant = OUTAGES[fault.outage].modifyDeployment === undefined ? null : [fault.outage, nodes];
     const cluster = [variant, fault.unusableNodes, deployment.kubernetes?.timing, isRemedied];
     const key = JSON.stringify([client, schedule, cluster, nextMaster, seed]);
     const cached = this.#runs.get(key);
-    const isOverBudget = !isProof && (this.#runCount === MAX_RUNS || this.#events > MAX_EVENTS);
+    const usesBudget = !isProof && !startsContainers;
+    const isOverBudget = usesBudget && (this.#runCount === MAX_RUNS || this.#events > MAX_EVENTS);
     if (cached !== undefined || isOverBudget) return cached ?? null;
     const test = failoverTestScenario(deployment);
     const application = test.clients.find(({ name }) => name === client)!;
@@ -246,7 +250,7 @@ class CostSimulator {
       });
     else if (schedule.outageStartMs === undefined) experiment.run();
     else runUntilWritable(experiment, scenario.clients[0]!, 1000 * schedule.outageStartMs);
-    if (!isProof) {
+    if (usesBudget) {
       this.#runCount++;
       this.#events += simulation.cluster.world.handled;
     }

@@ -65,18 +65,25 @@ export function withoutNodes(
 
 /**
  * Returns the deployment to simulate. Null if it is unclear which nodes would start, or if an application
- * would have no node to connect to.
+ * would have no node to connect to. Without `startsContainers`, nodes keep their addresses and load no modules, so
+ * that these defects do not add to the cost of another.
  */
-export function buildSimulatedDeployment(context: LintContext): Deployment | null {
-  const { draft } = context;
+export function buildSimulatedDeployment(context: LintContext, startsContainers = false): Deployment | null {
+  const { draft, compose } = context;
   const failedNodes = findNodesFailingToStart(context);
   if (failedNodes === null) return null;
   const files = draft.sentinels.map((each) =>
     replacesSharedFile(context, each) ? '' : sentinelConfigKey(context, each),
   );
+  const containerSetup = startsContainers && compose !== null && scriptedContainersOf(compose.origins, draft);
   const full: Deployment = {
     ...deploymentOf(context),
-    redis: draft.redis.map((each) => withLostRewrites(context, each) as RedisNode),
+    ...(containerSetup && { containerSetup }),
+    ...(!startsContainers && { wiring: { ...draft.wiring, dynamicAddresses: new Map() } }),
+    redis: draft.redis.map((each) => {
+      const { addedModules, ...node } = withLostRewrites(context, each);
+      return { ...node, ...(startsContainers && addedModules && { addedModules }) };
+    }),
     sentinels: draft.sentinels.map((each, index) =>
       withSharedId(withLostRewrites(context, each) as SentinelNode, files[index]!, files),
     ),

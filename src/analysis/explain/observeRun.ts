@@ -273,7 +273,7 @@ export function createStateReader(
     toRunMs: (wallUs) => toMs(wallUs - clockOffsetUs - zeroUs),
     nameOf: ({ ip, port }) =>
       ip === '' ? UNRESOLVED_LABEL : (nodeAt(cluster, { host: ip, port }, name) ?? ip),
-    isFormer: ({ ip }) => isFormerAddress(cluster, ip),
+    isFormer: ({ ip, port }) => isFormerAddress(cluster, { host: ip, port }),
     nameOfId: (id) => nameOfId(cluster, id),
   };
 }

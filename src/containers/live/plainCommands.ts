@@ -6,13 +6,6 @@ import { parseDurationUs } from '../shell/durations.ts';
 import { MASK } from './maskedReplies.ts';
 import type { RunningScript } from './stepCache.ts';
 
-/** The words of a command, also if it is given as `sh -c 'redis-cli ping'`. */
-function plainWordsOf({ words }: ScriptStart): readonly string[] {
-  const [shell = '', option, text = ''] = words;
-  const isPlain = words.length === 3 && /^(?:\/bin\/)?sh$/.test(shell) && option === '-c';
-  return isPlain && /^[\w .:-]+$/.test(text.trim()) ? text.trim().split(/ +/) : words;
-}
-
 /** Most commands that a user runs in a container are redis-cli, which the caller runs. */
 function delegatedCliOf({ words, container }: ScriptStart, { input }: Attachment): RunningScript | null {
   if (!/^(?:redis|valkey)-cli$/.test(words[0] ?? '')) return null;
@@ -32,17 +25,10 @@ function delegatedCliOf({ words, container }: ScriptStart, { input }: Attachment
 /** Null if the command needs the shell. */
 export function plainScriptOf(start: ScriptStart): RunningScript | null {
   if (start.attachment !== undefined) return delegatedCliOf(start, start.attachment);
-  const words = plainWordsOf(start);
-  const [name = '', ...args] = words;
+  const [name = '', ...args] = start.words;
   const { environment, image } = start.container;
-  const { server, isAlpine } = imageFromName(image);
-  // Debian's dash forks even for the only command of `-c`.
-  const isChild = words !== start.words && !isAlpine && server !== null;
-  const stepOf = (request: ScriptRequest): ScriptStep => ({
-    request,
-    trapsTerm: false,
-    ...(isChild && { child: 1 }),
-  });
+  const { server } = imageFromName(image);
+  const stepOf = (request: ScriptRequest): ScriptStep => ({ request, trapsTerm: false });
   const durationUs = name === 'sleep' && args.length === 1 ? parseDurationUs(args[0]!) : Number.NaN;
   if (!Number.isNaN(durationUs)) {
     return {

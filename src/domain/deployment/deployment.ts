@@ -42,6 +42,8 @@ export interface RedisNode {
    * how.
    */
   readonly told?: Told;
+  /** The modules that the command line loads. `bundled` stands for those that the image's entry point adds. */
+  readonly addedModules?: readonly string[];
   /** The server product and version. If unset, Redis 7.0.15 is assumed. */
   readonly server?: ServerVersion;
   /** Time from SIGTERM to SIGKILL in a graceful stop (Compose `stop_grace_period`), in ms. */
@@ -100,6 +102,11 @@ export interface Wiring {
    * network cannot connect. An unlisted node is on all networks.
    */
   readonly networks: ReadonlyMap<string, readonly string[]>;
+  /**
+   * Maps a Docker network to the nodes that get its lowest free address at each start, in the order of their first
+   * start. Those of one inner list started together.
+   */
+  readonly dynamicAddresses?: ReadonlyMap<string, readonly (readonly string[])[]>;
 }
 
 /** The default topology: one flat network with one node per machine. */

@@ -100,3 +100,18 @@ export function siteFieldsOf({
 }: Pick<Deployment, 'sites' | 'siteLatencyUs'>): Pick<Deployment, 'sites' | 'siteLatencyUs'> {
   return { ...(sites && { sites }), ...(siteLatencyUs !== undefined && { siteLatencyUs }) };
 }
+
+/**
+ * The groups of nodes that take each other's addresses, as in `Wiring.dynamicAddresses`. A node on a declared host
+ * keeps its address, unless that host runs the whole network. Assumed hosts only group faults.
+ */
+export function addressPoolsOf(deployment: Deployment): string[][][] {
+  const { redis, sentinels, wiring } = deployment;
+  const exists = (node: string) => [...redis, ...sentinels].some(({ name }) => name === node);
+  return [...(wiring.dynamicAddresses?.values() ?? [])].flatMap((order) => {
+    const all = order.flat().filter(exists);
+    const apart = [...groupsOf(deployment).values()].filter((nodes) => !all.every((node) => nodes.includes(node))).flat();
+    const pool = order.map((nodes) => nodes.filter((node) => exists(node) && !apart.includes(node)));
+    return new Set(pool.flat().map((node) => machineOf(node, wiring))).size > 1 ? [pool] : [];
+  });
+}

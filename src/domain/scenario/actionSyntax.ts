@@ -6,7 +6,7 @@ import * as z from 'zod';
 import { HOST_NETWORK } from '../../../models/network/membership.ts';
 import { lazy } from '../../util/memoize.ts';
 import { addError } from '../../util/parsing/problems.ts';
-import { child, childText, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import { child, childText, itemsOf, toPlain, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { durationText } from '../../util/text/durations.ts';
 import type { CliInvocation } from '../redis-cli/cliInvocation.ts';
 import { parseCli } from '../redis-cli/cliOptions.ts';
@@ -42,8 +42,10 @@ interface ActionParameters {
   start: { readonly target: Target };
   pause: { readonly target: Target; readonly forUs: number | null };
   resume: { readonly target: Target };
-  isolate: { readonly target: Target; readonly forUs: number | null };
-  rejoin: { readonly target: Target };
+  /** With `detach`, a container also loses its address and hostnames. */
+  isolate: { readonly target: Target; readonly forUs: number | null; readonly detach?: true };
+  /** With `names`, a detached container gets only these hostnames, and `address` or a dynamic one. */
+  rejoin: { readonly target: Target; readonly names?: readonly string[]; readonly address?: string };
   cut: { readonly groups: TargetPair; readonly forUs: number | null };
   'cut-one-way': { readonly groups: TargetPair; readonly forUs: number | null };
   /** If `groups` is null, all partitions are healed. */
@@ -91,6 +93,27 @@ function onTarget(scope: 'processes' | 'machines'): ActionSyntax<{ readonly targ
   };
 }
 
+/** Takes a target, or a mapping with `node` and further fields. */
+function onMachines(fields: () => z.ZodRawShape): ActionSyntax<{ readonly target: Target }> {
+  const keys = lazy(() => Object.keys(fields()));
+  const ownOf = (value: object) => Object.entries(value).filter(([key]) => keys().includes(key));
+  return {
+    schema: () =>
+      z.union([targetSchema, z.strictObject({ node: targetSchema, ...fields() })], {
+        error: `expected a node, a list of nodes, or { node, ${keys().join(', ')} }`,
+      }),
+    targetKind: 'machines',
+    read: (value, names) => ({
+      target: readTarget(child(value, 'node') ?? value, names, 'machines'),
+      ...(value.kind === 'mapping' && Object.fromEntries(ownOf(toPlain(value) as object))),
+    }),
+    write(params) {
+      const [node, own] = [targetValue(params.target), ownOf(params)];
+      return own.length === 0 ? node : { node, ...Object.fromEntries(own) };
+    },
+  };
+}
+
 const BETWEEN_GROUPS: ActionSyntax<{ readonly groups: TargetPair }> = {
   schema: () => groupPairSchema,
   targetKind: 'pairs',
@@ -119,8 +142,8 @@ const SYNTAX: { readonly [Name in ActionName]: ActionSyntax<ActionParameters[Nam
   start: onTarget('processes'),
   pause: { ...onTarget('processes'), hasDuration: true },
   resume: onTarget('processes'),
-  isolate: { ...onTarget('machines'), hasDuration: true },
-  rejoin: onTarget('machines'),
+  isolate: { ...onMachines(() => ({ detach: z.literal(true) })), hasDuration: true },
+  rejoin: onMachines(() => ({ names: z.array(z.string().min(1)), address: z.ipv4().optional() })),
   cut: { ...BETWEEN_GROUPS, hasDuration: true },
   'cut-one-way': { ...BETWEEN_GROUPS, hasDuration: true },
   heal: {

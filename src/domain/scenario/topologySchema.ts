@@ -55,6 +55,12 @@ const wiringSchema = () =>
       z.record(nameSchema, z.string(), { error: 'expected a mapping from nodes to IP addresses' }),
       'Nodes, each with its fixed IPv4 address.',
     ),
+    dynamicAddresses: optionalKey(
+      z.record(z.string(), z.array(z.union([z.string().min(1), z.array(z.string().min(1))])), {
+        error: 'expected a mapping from networks to lists of nodes',
+      }),
+      'Networks, each with the containers that get its lowest free address at each start. List them in the order of their first start, with a nested list for those that started together. `addresses` then gives only their first address.',
+    ),
   });
 
 const serverSchema = () => z.string().regex(SERVER_NAME, { error: `expected ${EXPECTED_SERVER}` });
@@ -76,6 +82,10 @@ const containerSchema = () =>
       durationSchema,
       'The time from SIGTERM to SIGKILL in a `stop` action.',
       durationText(DEFAULT_STOP_GRACE_MS * 1000),
+    ),
+    addedModules: optionalKey(
+      z.array(z.string().min(1)),
+      "The modules that a server's command line loads. `bundled` stands for those that the official image of its version adds. A server exits if its config file has one of them too.",
     ),
     neverStarts: optionalKey(z.literal(true), 'Set this if the process never runs.'),
     told: optionalKey(

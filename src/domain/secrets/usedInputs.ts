@@ -17,7 +17,7 @@ import {
 
 /** What the shell, redis-cli and the emulated entry points of `src/containers` read. */
 export const IMPLICIT_VARIABLE =
-  /^(?:PATH|HOME|IFS|TZ|TMPDIR|HOSTNAME|(?:REDIS|VALKEY)CLI_AUTH|REDIS_ARGS|VALKEY_EXTRA_FLAGS)$/;
+  /^(?:PATH|HOME|IFS|TZ|TMPDIR|HOSTNAME|(?:REDIS|VALKEY)CLI_AUTH|REDIS_ARGS|VALKEY_EXTRA_FLAGS|SKIP_DROP_PRIVS|SKIP_FIX_PERMS)$/;
 export const BITNAMI_VARIABLE = /^(?:REDIS_|VALKEY_|BITNAMI_|APP_VERSION$|ALLOW_EMPTY_PASSWORD)/;
 const IMPLICIT_FILE =
   /^\/(?:(?:opt\/)?bitnami\/.*\.(?:conf|sh)$|redis-stack\.conf$|etc\/(?:hosts|hostname|resolv\.conf)$|etc\/supervisor|proc\/)|\/supervisord\.conf$/;

@@ -2,7 +2,7 @@
 import { isNumeric, leadsBack } from '../../../models/network/address.ts';
 import { below, bitsAt, bitsOf } from '../../../models/random.ts';
 import { DROPPED, NO_NEIGHBOUR, type Route } from '../routes.ts';
-import { silenceConnections } from '../transport/networkChanges.ts';
+import { releaseAddress, setAddress } from '../addressTable.ts';
 import type { WorldState } from '../worldState.ts';
 import { ClusterDns } from './clusterDns.ts';
 import { type PodNetworkPlan, publishedMachines, type ServicePlan } from './podNetworkPlan.ts';
@@ -88,15 +88,9 @@ function targetPortOf({ ports }: ServicePlan, port: number): number | undefined 
   return ports.find((each) => each.port === port)?.targetPort;
 }
 
-/** Takes its address from a machine. Nothing answers there any more, not even with a reset. */
-export function releaseAddress(state: WorldState, machine: number): void {
-  state.podNetwork!.released.add(state.machines[machine]!.address);
-  silenceConnections(state, machine);
-}
-
 /** Gives a machine an address that no machine has had. */
 export function assignAddress(state: WorldState, machine: number): void {
-  const { owners, released, supersededUs } = state.podNetwork!;
+  const { owners, supersededUs } = state.podNetwork!;
   const target = state.machines[machine]!;
   releaseAddress(state, machine);
   // The same for all seeds, so that the runs share the cached steps of scripts that see the address.
@@ -104,11 +98,9 @@ export function assignAddress(state: WorldState, machine: number): void {
     const address = `10.244.${128 + (Math.floor(slot / 250) % 128)}.${(slot % 250) + 2}`;
     // Only a run with more pods than addresses gives one out again.
     if (owners.has(address) && owners.size < ADDRESS_COUNT) continue;
-    owners.set(address, machine);
-    released.delete(address);
     supersededUs.delete(address);
     supersededUs.set(target.address, state.nowUs);
-    target.address = address;
+    setAddress(state, machine, address);
     return;
   }
 }

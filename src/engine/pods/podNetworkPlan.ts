@@ -36,7 +36,7 @@ export type EndpointStatus = 'ready' | 'unready' | 'absent';
 export interface PodNetworkState {
   /** One for each machine. */
   readonly endpoints: EndpointStatus[];
-  /** Every address that a machine has had → that machine. No address is given out twice. */
+  /** Every address that a machine has had → its last owner. */
   readonly owners: Map<string, number>;
   /** The addresses that lead nowhere, because their pod is gone. */
   readonly released: Set<string>;

@@ -75,11 +75,11 @@ function resumeConnecting(world: WorldState, connection: Connection): void {
  * Drops all further packets of the connections that a machine has left behind at its former address. Each gets
  * paths of its own that stay cut, because the paths between the machines serve the new address.
  */
-export function silenceConnections(world: WorldState, machine: number): void {
+export function silenceConnections(world: WorldState, machine: number, includesOpen = false): void {
   for (const connection of usedSlots(world.connections)) {
     if (connection.ends[1].machine < 0) continue;
     const isLeftBehind = ({ machine: at, peer, open, process }: End) =>
-      at === machine && peer.machine !== machine && (!open || process < 0);
+      at === machine && peer.machine !== machine && (includesOpen || !open || process < 0);
     if (!connection.ends.some(isLeftBehind)) continue;
     for (const end of connection.ends) end.path = { ...end.path!, cuts: 1, clear: false, neighbour: null };
   }

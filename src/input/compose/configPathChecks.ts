@@ -36,13 +36,13 @@ const WRITABLE_PATH = /^\/(?:tmp|var\/tmp|dev|data|bitnami|opt\/bitnami)(?:\/|$)
  * /data.
  */
 export function isWriteDenied(
-  { files, isRoot, owned = '/data' }: StartedServer,
+  { files, isRoot, owned }: StartedServer,
   image: Image,
   path: string,
 ): boolean {
   const mount = mountOf(files, path);
   const isWritable =
-    posix.dirname(path).startsWith(owned) ||
+    posix.dirname(path).startsWith(owned ?? '/data') ||
     WRITABLE_PATH.test(path) ||
     files.written.has(posix.dirname(path));
   const isRootOwned = mount === undefined || mount.isRootOwned === true;

@@ -6,10 +6,11 @@ import type { Wiring } from '../../domain/deployment/deployment.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
 import { readText } from '../../util/parsing/readFiles.ts';
+import { groupBy } from '../../util/sorted.ts';
 import { formatList } from '../../util/text/format.ts';
 import type { ComposeNetwork, ComposeProject } from './composeProject.ts';
 import { ipToNumber, isInSubnet, numberToIp } from './parser/subnets.ts';
-import { HOST_NETWORK, type ServiceInstance, subnetsOf } from './serviceInstances.ts';
+import { HOST_NETWORK, type ServiceInstance, startOrder, subnetsOf } from './serviceInstances.ts';
 
 /** A node and the container that it runs in. */
 export interface PlacedNode extends Listener {
@@ -178,6 +179,37 @@ function addressesOf(
 }
 
 /**
+ * A simulated container has one address: that on the network with the most nodes. A swarm does not hand out the
+ * lowest free address, so overlay networks are left out.
+ */
+function dynamicAddressesOf(
+  project: ComposeProject,
+  placed: readonly PlacedNode[],
+  known: ReadonlyMap<string, string>,
+): Pick<Wiring, 'dynamicAddresses'> {
+  const sizeOf = (network: string) => placed.filter(({ instance }) => instance.addresses.has(network)).length;
+  const byNetwork = groupBy(
+    placed.filter(({ instance }) => ![...instance.addresses.values()].some(({ isFixed }) => isFixed)),
+    ({ instance }) => [...instance.addresses.keys()].sort((a, b) => sizeOf(b) - sizeOf(a))[0],
+  );
+  const dynamicAddresses = new Map<string, string[][]>();
+  for (const [network, members] of byNetwork) {
+    if (network === undefined || project.networks.get(network)?.isOverlay) continue;
+    const numberOf = ({ instance }: PlacedNode) => ipToNumber(instance.addresses.get(network)!.address);
+    const order = startOrder(project.services).flatMap((services) => {
+      const nodes = members
+        .filter(({ instance }) => services.some(({ name }) => name === instance.service.name))
+        .sort((a, b) => numberOf(a) - numberOf(b))
+        .map(({ node }) => node);
+      // An address in a configuration shows in which order they started.
+      return nodes.length > 0 && !nodes.some((node) => known.has(node)) ? [nodes] : nodes.map((node) => [node]);
+    });
+    dynamicAddresses.set(network, order);
+  }
+  return dynamicAddresses.size === 0 ? {} : { dynamicAddresses };
+}
+
+/**
  * Whether an unknown hostname without dots contains a service name or is part of one. It then counts as a
  * typo; other unknown names may be taken for the Docker host.
  */
@@ -260,6 +292,7 @@ export function wiringOf(
       ...localhostPortsOf(project, placed),
       gateway,
       networks: networksOf(placed),
+      ...dynamicAddressesOf(project, placed, addresses),
     },
   };
 }

@@ -27,23 +27,19 @@ import type { NodeOrigin } from './readNodes.ts';
 
 type Entries = (readonly [path: string, entry: FileEntry])[];
 
-/** A script that only calls the server does the same at each start. */
-const PLAIN_CALL = /^(?:set -\w+\s+)*(?:exec\s+)?[\w/-]*-(?:server|sentinel)\b[^;&|`(\n]*$/;
 /** Files that a restart may read although the first start did not, as a replica's template may be. */
 const START_FILE = /\.(?:conf|sh|acl|tmpl|tpl|template)\b/;
 const KERNEL_FOLDER = /^\/(?:sys|proc|dev)\b/;
 /** A mounted folder may be a whole project, so only its top is stored. */
 const MAX_ENTRIES = 200;
 
-/** The text of the container's start script. Null if it has none that matters. */
+/** The text of the container's start script. Null if it has none. */
 function scriptOf(container: Container, { files }: StartedServer): string | null {
   const step = resolveInvocation(
     { ...container, files: { ...files, written: new Map(), read: new Set() } },
     container.call,
   );
-  if (step.do !== 'script') return null;
-  const commands = step.text.replace(/\\\n/g, ' ').replace(/^\s*#.*$/gm, '');
-  return PLAIN_CALL.test(commands.trim()) ? null : step.text;
+  return step.do === 'script' ? step.text : null;
 }
 
 /** Reads the local files that a start may need. The others are stored empty, so that no unrelated text is copied. */

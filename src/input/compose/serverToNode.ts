@@ -10,6 +10,7 @@ import { entryOf, mountOf } from '../../containers/containerFiles.ts';
 import type { Image } from '../../containers/image.ts';
 import { parseServerCommandLine, type ServerCommandLine } from '../../containers/serverCommandLine.ts';
 import { configMountKind, type DiagnosticContext, serverFileView } from '../../containers/serverFiles.ts';
+import { BUNDLED } from '../../domain/deployment/addedModules.ts';
 import type { ConfLine, FileView } from '../../domain/deployment/confFile.ts';
 import { expandIncludes, readConfLines } from '../../domain/deployment/confFile.ts';
 import { applyConfigChanges, type ServerConfig } from '../../domain/deployment/configChanges.ts';
@@ -91,6 +92,13 @@ function toldBy({ sent }: StartedServer, read: RedisConfig, config: RedisConfig)
   return sent.isOwn ? { told: 'at-each-start' } : sent.isSaved ? {} : { told: 'once' };
 }
 
+/** They matter only if the config file has modules too, or can get them. */
+function addedModulesOf(server: StartedServer, { at, configFile }: Omit<NodeInput, 'lines'>, config: RedisConfig): Pick<RedisNode, 'addedModules'> {
+  const addedModules = parseServerCommandLine(server.words, at).options.flatMap(({ text }) => /^loadmodule (.+)/i.exec(text)?.[1] ?? []);
+  if (server.isFromEntryPoint) addedModules.push(BUNDLED);
+  return addedModules.length > 0 && (configFile === 'writable' || config.unmodelled.loadmodule) ? { addedModules } : {};
+}
+
 function redisOf(
   { image, server }: ServerSource,
   { lines, ...rest }: NodeInput,
@@ -104,11 +112,12 @@ function redisOf(
   });
   const config = withSentSettings(read, server);
   const told = toldBy(server, read, config);
+  const modules = addedModulesOf(server, rest, config);
   return {
     kind: 'redis',
     port: config.port,
     announced: config.replicaAnnounceIp,
-    named: (name) => ({ node: { kind: 'redis', name, config, ...rest, ...told }, places }),
+    named: (name) => ({ node: { kind: 'redis', name, config, ...rest, ...told, ...modules }, places }),
   };
 }
 

@@ -38,7 +38,7 @@ export const HOST_NETWORK = 'host';
 const FIRST_SUBNET = 18;
 
 /** Groups services in Docker's start order. Services in one group start concurrently. */
-function startOrder(services: readonly ComposeService[]): readonly (readonly ComposeService[])[] {
+export function startOrder(services: readonly ComposeService[]): readonly (readonly ComposeService[])[] {
   const groups: ComposeService[][] = [];
   let remaining = [...services];
   while (remaining.length > 0) {

@@ -1,9 +1,6 @@
 /** Determines whether a server's user may write to a file or folder of its container. */
-import { posix } from 'node:path';
-import { hostPath, listNames, type Mount, mountOf } from '../../containers/containerFiles.ts';
-import { parseServerCommandLine } from '../../containers/serverCommandLine.ts';
-import { isVersionAtLeast } from '../../domain/deployment/versions.ts';
-import { fileStart } from '../../util/parsing/problems.ts';
+import { hostPath, type Mount, mountOf } from '../../containers/containerFiles.ts';
+import { isSentinelCommand } from '../../containers/serverCommandLine.ts';
 import { isWorldWritable, pathKind, readText } from '../../util/parsing/readFiles.ts';
 import type { NodeOrigin } from '../compose/readNodes.ts';
 import { serviceArgs } from '../compose/serviceArgs.ts';
@@ -30,18 +27,16 @@ export function changesOwners({ image, instance, server }: NodeOrigin): boolean 
 }
 
 /**
- * Whether the server's user may write to a path. The official entrypoint runs the server as `redis` and gives
- * that user everything under the working folder; from 8.0.2 on also a Sentinel's config file, if it is alone
- * in its folder. Everything else belongs to root, or to the host user who created it.
+ * Whether the server's user may write to a path. That user owns the image's folder /data, and what the entry point
+ * has given it. Everything else belongs to root, or to the host user who created it.
  */
 export function isWritableByServer(origin: NodeOrigin, path: string, mount: Mount | undefined): boolean {
-  const { server, image } = origin;
+  const { server } = origin;
   if (server.isRoot || server.owned === undefined) return true;
-  if (isInside(path, server.owned)) return true;
-  const isSentinel = parseServerCommandLine(server.words, fileStart('')).kind === 'sentinel';
-  const chownsConfig = isSentinel && isVersionAtLeast(image.server ?? undefined, '8.0.2');
-  if (chownsConfig && listNames(server.files, posix.dirname(path)).length === 1) return true;
+  if (server.owned !== null && isInside(path, server.owned)) return true;
   const host = mount === undefined ? null : hostPath(mount, path);
+  // A server replaces its file by a rename, but a Sentinel also tests the file itself.
+  if (host === null && isInside(path, '/data') && !isSentinelCommand(server.words)) return true;
   return (host !== null && isWorldWritable(host)) || changesOwners(origin);
 }
 

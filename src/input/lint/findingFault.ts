@@ -25,6 +25,10 @@ export type OutageName =
   | 'container-recreated'
   /** The containers are recreated, and the master no longer has its old IP address. */
   | 'moved'
+  /** All containers restart, and get their addresses in any order. */
+  | 'project-restart'
+  /** Servers restart after a failover has rewritten their config files. */
+  | 'restart-after-rewrite'
   /** The master's machine is isolated, together with an application on it. */
   | 'cut-off'
   /** The master pauses for slightly longer than down-after-milliseconds. */

@@ -20,7 +20,7 @@ export type ContainerSettings = Pick<
   RedisNode | SentinelNode,
   'configFile' | 'server' | 'stopGraceMs' | 'neverStarts'
 > &
-  Pick<RedisNode, 'told'>;
+  Pick<RedisNode, 'told' | 'addedModules'>;
 
 const DEFAULT_SETTINGS: ContainerSettings = { configFile: 'writable', stopGraceMs: DEFAULT_STOP_GRACE_MS };
 
@@ -28,11 +28,13 @@ function readContainer(node: YamlNode): ContainerSettings {
   const image = childText(node, 'image');
   const grace = childText(node, 'stopGrace');
   const told = childText(node, 'told') as Told | undefined;
+  const modules = child(node, 'addedModules');
   return {
     configFile: (childText(node, 'configFile') as FileMount | undefined) ?? DEFAULT_SETTINGS.configFile,
     stopGraceMs: grace === undefined ? DEFAULT_SETTINGS.stopGraceMs : parseDuration(grace)! / 1000,
     ...(image === undefined ? {} : { server: parseServerName(image)! }),
     ...(told === undefined ? {} : { told }),
+    ...(modules && { addedModules: toPlain(modules) as string[] }),
     ...(child(node, 'neverStarts') && { neverStarts: true }),
   };
 }
@@ -110,6 +112,7 @@ export function containersValue(deployment: Deployment): Record<string, unknown>
         ? {}
         : { stopGrace: durationText(stopGraceMs * 1000) }),
       ...(node.kind === 'redis' && node.told !== undefined ? { told: node.told } : {}),
+      ...(node.kind === 'redis' && node.addedModules && { addedModules: node.addedModules }),
       ...(neverStarts && { neverStarts }),
     };
     const key = JSON.stringify(settings);

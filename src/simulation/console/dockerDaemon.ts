@@ -1,10 +1,11 @@
 /** What a user can ask of Docker and the runtime in a running simulation. Each operation advances its time. */
 import { posix } from 'node:path';
 import type { RedisDisk, RedisState } from '../../../models/redis/index.ts';
-import type { ContainerFiles } from '../../containers/containerFiles.ts';
+import { type ContainerFiles, isInside } from '../../containers/containerFiles.ts';
 import type { ContainerDefinition } from '../../domain/deployment/containerSetup.ts';
 import type { Deployment, RedisNode } from '../../domain/deployment/deployment.ts';
 import type { Action } from '../../domain/scenario/actionSyntax.ts';
+import type { Attachment } from '../../engine/worldState.ts';
 import { KILLED_STATUS } from '../../engine/controller.ts';
 import {
   type AnyContainer,
@@ -26,6 +27,8 @@ const WAIT_STEP_US = 50_000;
 /** Duration of a Docker command. */
 const COMMAND_DURATION_US = 100_000;
 const STOP_TIMEOUT_MS = 60_000;
+/** Containers that exit within this time are restarted together. */
+const RESTART_WINDOW_MS = 1000;
 /** The containers have been up for two minutes at time zero, and were checked a second before it. */
 export const INITIAL_UPTIME_US = 120_000_000;
 const INITIAL_CHECK_US = 1_000_000;
@@ -34,6 +37,8 @@ export interface ContainerSpec extends DockerContainer {
   /** The world has it if the container has nodes. */
   readonly definition: ContainerDefinition;
   readonly mounts: HostMounts;
+  /** The mount points of its anonymous volumes. */
+  readonly anonymousVolumes: readonly string[];
   /** False if it does not exist at time zero. */
   readonly isCreated: boolean;
 }
@@ -222,18 +227,46 @@ export class DockerDaemon<Spec extends ContainerSpec> {
     this.advanceOneCommand();
   }
 
-  /** Stops and removes containers. Their files are lost unless they are on a named volume or bind mount. */
-  remove(containers: readonly (Spec & ContainerHandle)[]): void {
+  /** Restarts containers side by side, as Compose does. One that is slow to stop does not hold up the others. */
+  restart(containers: readonly (Spec & ContainerHandle)[], graceMs: number | null): void {
+    const killAtMs = this.nowMs + (graceMs ?? STOP_TIMEOUT_MS);
+    const target = this.#beginStop(containers, 0);
+    if (target.length > 0) this.do({ do: 'stop', target });
+    const hasExited = ({ state }: ContainerHandle) => !state.isRunning;
+    for (let pending = containers; pending.length > 0; ) {
+      if (this.nowMs >= killAtMs) this.kill(pending);
+      this.advanceUntil(() => pending.every(hasExited), RESTART_WINDOW_MS);
+      this.advanceOneCommand();
+      const exited = this.nowMs > killAtMs + STOP_TIMEOUT_MS ? pending : pending.filter(hasExited);
+      pending = pending.filter((each) => !exited.includes(each));
+      this.start(exited);
+    }
+  }
+
+  /** What `docker network connect` gave a container. Null if it is detached, and undefined if it is as created. */
+  attachmentOf({ nodes: [node] }: Spec): Attachment | null | undefined {
+    const { cluster } = this.simulation;
+    return node === undefined ? undefined : cluster.world.state.containerNetwork?.attachments.get(processOf(cluster, node).machine);
+  }
+
+  /** Stops and removes containers. Named volumes and bind mounts stay, and anonymous volumes if it is for a replacement. */
+  remove(containers: readonly (Spec & ContainerHandle)[], keepsVolumes = false): void {
     this.stop(containers, null);
     this.removalCount++;
     for (const container of containers) {
       const { state, runtimeName, definition, mounts } = container;
       state.isRemoved = true;
-      this.#runtime.clearLayer(runtimeName);
+      if (this.attachmentOf(container) !== undefined) {
+        this.do({ do: 'isolate', target: container.nodes, forUs: null, detach: true });
+        this.do({ do: 'rejoin', target: container.nodes });
+      }
+      const kept = keepsVolumes ? container.anonymousVolumes : [];
+      const isKept = (path: string) => sourceOf(mounts, path) !== undefined || kept.some((each) => isInside(path, each));
+      this.#runtime.clearLayer(runtimeName, kept);
       for (const { volume, target } of definition.mounts)
-        if (!mounts.has(target)) this.#runtime.clearVolume(volume);
+        if (!mounts.has(target) && !kept.includes(target)) this.#runtime.clearVolume(volume);
       for (const node of this.deployment.redis.filter(({ name }) => container.nodes.includes(name)))
-        if (sourceOf(mounts, dataFolderOf(node, container)) === undefined) this.#formatDisk(node.name);
+        if (!isKept(dataFolderOf(node, container))) this.#formatDisk(node.name);
     }
   }
 
@@ -250,7 +283,9 @@ export class DockerDaemon<Spec extends ContainerSpec> {
     if (nodes.length > 0) this.#runtime.revertConfig(runtimeName);
   }
 
+  /** Starts containers together, so that they get their addresses in any order. */
   start(containers: readonly (Spec & ContainerHandle)[]): void {
+    const starting: string[] = [];
     for (const container of containers) {
       const { state, nodes, mounts } = container;
       Object.assign(state, { isRemoved: false, isStoppedByHand: false });
@@ -258,8 +293,9 @@ export class DockerDaemon<Spec extends ContainerSpec> {
       Object.assign(state, { restarts: 0, quickRestarts: 0, restartAtUs: null });
       this.storage.createVolumes(mounts.values());
       if (nodes.length === 0) this.#docker.onStart(container);
-      else this.startNodes(nodes);
+      starting.push(...nodes);
     }
+    this.startNodes(starting);
     this.advanceOneCommand();
   }
 

@@ -97,7 +97,7 @@ export interface ContainerRuntime {
   /** Empties a volume, including the data files of servers. */
   clearVolume(volume: string): void;
   /** Discards a container's writable layer, as removing it and creating it again does. */
-  clearLayer(container: string): void;
+  clearLayer(container: string, keptFolders?: readonly string[]): void;
   /** The files that a process in the container sees. They can be read and written as long as the world lasts. */
   filesOf(container: AnyContainer): ContainerFiles;
   /** Makes these files part of the world. The caller then keeps the servers' data files in the containers. */

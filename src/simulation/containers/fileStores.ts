@@ -132,8 +132,8 @@ export class FileStores {
     entries.set(path, entry);
   }
 
-  clear(store: string): void {
-    this.#changed.set(store, new Map());
+  clear(store: string, isKept: (path: string) => boolean): void {
+    this.#changed.set(store, new Map([...this.#store(store)].filter(([path]) => isKept(path))));
   }
 
   /** The entries of a container's layer and of its volumes that are not on the host, by absolute path. */

@@ -187,10 +187,12 @@ export class LiveFiles {
     this.#stores.write(location, entry);
   }
 
-  clear(store: string): void {
+  /** Empties a store, except for the folders `kept`. */
+  clear(store: string, kept: readonly string[] = []): void {
+    const isKept = (path: string) => kept.some((folder) => pathWithin(folder, `/${path}`) !== null);
     this.sync((file) => file.store === store);
-    this.#removeDataIn({ store, path: '' });
-    this.#stores.clear(store);
+    for (const { node, kind, rest } of this.#dataFilesIn({ store, path: '' })) if (!isKept(rest)) this.#diskOf(node)[kind] = null;
+    this.#stores.clear(store, isKept);
   }
 
   /** Puts back the files of the first start that are missing, or that are among the half-written `paths`. */
@@ -245,9 +247,11 @@ export class LiveFiles {
     if (first !== null && this.read(node.container, configPath)?.kind !== 'file')
       this.restoreFirst(node.container, new Set(), (text) => text);
     const text = textIn(view, configPath);
-    if (text === (files.text ?? this.#firstTextOf(node, configPath))) return false;
+    if (text === (files.text ?? this.#firstTextOf(node, configPath))) return files.isUnread === true;
     files.text = text;
-    if (text !== this.#firstTextOf(node, configPath)) return !this.#isRewritten(node, text);
+    const isFirstText = text === this.#firstTextOf(node, configPath);
+    files.isUnread = !isFirstText && !this.#isRewritten(node, text);
+    if (!isFirstText) return files.isUnread;
     // The planned configuration also has what setup jobs sent, which run again with new containers.
     this.revertConfig(node);
     return false;

@@ -89,8 +89,8 @@ export class Runtime implements Controller, ContainerRuntime, ScriptOwner {
     this.#context.files.clear(volumeStore(volume));
   }
 
-  clearLayer(container: string): void {
-    this.#context.files.clear(layerStore(container));
+  clearLayer(container: string, kept?: readonly string[]): void {
+    this.#context.files.clear(layerStore(container), kept);
   }
 
   filesOf(container: AnyContainer): ContainerFiles {

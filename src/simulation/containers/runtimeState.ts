@@ -84,6 +84,8 @@ export interface NodeFiles {
   text: string | null;
   /** The text of its last rewrite since it was handed a configuration. */
   rewritten: string | null;
+  /** True from a change of the file until the node has accepted it. */
+  isUnread?: boolean;
 }
 
 /** The files of the Docker host, which hold bind mounts and named volumes in `rehearse` and `shell`. */

@@ -1,6 +1,6 @@
 /** What happens to the pods of a Kubernetes node, here called a host, that is lost or drained. */
 import type { Workload } from '../../domain/deployment/kubernetes.ts';
-import { releaseAddress } from '../../engine/pods/podNetwork.ts';
+import { releaseAddress } from '../../engine/addressTable.ts';
 import { discardContainer } from './containerLifecycle.ts';
 import type { KubernetesContext } from './kubernetesContext.ts';
 import type { PodPlan } from './kubernetesPlan.ts';

@@ -1,6 +1,7 @@
 /** Takes one pod from its start to its removal, and tells the Services about it. */
 import type { Range } from '../../../models/random.ts';
-import { assignAddress, releaseAddress } from '../../engine/pods/podNetwork.ts';
+import { releaseAddress } from '../../engine/addressTable.ts';
+import { assignAddress } from '../../engine/pods/podNetwork.ts';
 import {
   discardContainer,
   isActive,

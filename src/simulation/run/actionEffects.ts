@@ -22,6 +22,9 @@ import { commandAsBytes, commandAsText, replyAsText } from '../../domain/resp/by
 import type { TargetGroups } from '../../domain/runResult/actions/actionDescriptions.ts';
 import { replyJson } from '../../domain/runResult/replyJson.ts';
 import type { RespJson } from '../../domain/runResult/runDocument.ts';
+import { reconnect } from '../../engine/containerNetwork.ts';
+import type { Attachment } from '../../engine/worldState.ts';
+import { inStartOrder, repeatLookups } from './dynamicAddresses.ts';
 import type { World } from '../../engine/world.ts';
 import { type ContainerRuntime, runtimeOf } from '../containers/containerRuntime.ts';
 import { addressFor, nodeAt } from './addressResolution.ts';
@@ -99,12 +102,15 @@ function replicateFromCurrentMaster(cluster: Cluster, name: string): void {
  */
 export function start(cluster: Cluster, names: NodeNames): void {
   const { world, operators } = cluster;
-  const plain = names.filter((name) => !isScriptedNode(cluster.scenario.deployment, name));
+  const isScripted = (name: string) => isScriptedNode(cluster.scenario.deployment, name);
+  const plain = names.filter((name) => !isScripted(name));
   for (const name of plain) replicateFromCurrentMaster(cluster, name);
   const runtime = runtimeOf(world) as ContainerRuntime | undefined;
-  const unchanged = plain.filter((name) => !runtime?.startDirectly(name));
-  eachProcess(cluster, unchanged, (process) => world.start(process, names.length));
-  for (const name of names) if (!plain.includes(name)) runtimeOf(world).startNode(name);
+  for (const name of inStartOrder(cluster, [...plain, ...names.filter(isScripted)])) {
+    if (isScripted(name)) runtime!.startNode(name);
+    else if (!runtime?.startDirectly(name)) eachProcess(cluster, [name], (process) => world.start(process, names.length));
+  }
+  for (const name of plain) repeatLookups(cluster, name);
   for (const operator of names.flatMap((name) => operators.get(name) ?? [])) world.start(operator);
 }
 
@@ -135,12 +141,18 @@ export function stop(cluster: Cluster, names: NodeNames): void {
   }
 }
 
-export function isolate(cluster: Cluster, names: NodeNames): void {
-  cluster.world.isolate(machinesOf(cluster, names));
+export function isolate(cluster: Cluster, names: NodeNames, detaches = false): void {
+  const { world } = cluster;
+  world.isolate(machinesOf(cluster, names));
+  if (detaches) eachMachine(cluster, names, (machine) => world.state.containerNetwork?.attachments.set(machine, null));
 }
 
-export function rejoin(cluster: Cluster, names: NodeNames): void {
-  cluster.world.rejoin(machinesOf(cluster, names));
+export function rejoin(cluster: Cluster, names: NodeNames, attachment?: Attachment): void {
+  const { world } = cluster;
+  eachMachine(cluster, names, (machine) => {
+    if (world.state.containerNetwork?.attachments.get(machine) === null) reconnect(world, machine, attachment);
+  });
+  world.rejoin(machinesOf(cluster, names));
 }
 
 /** Returns every machine pair from the first group to the second, or all pairs if there are no groups. */
@@ -282,11 +294,11 @@ function callFrom(cluster: Cluster, at: string, cliRequest: CliRequest): CliCall
  * is equivalent to calling from that container's machine.
  */
 function nodeForHostCall(
-  { world, scenario, nameByAddress }: Cluster,
+  { world, scenario }: Cluster,
   { host }: CliRequest,
 ): string | undefined {
   if (isLoopback(host) || (scenario.deployment.containers && !isNumeric(host))) return undefined;
-  return nameByAddress.get(world.state.names.get(host) ?? host);
+  return world.state.machines.find(({ address }) => address === (world.state.names.get(host) ?? host))?.name;
 }
 
 /**
@@ -296,6 +308,6 @@ function nodeForHostCall(
 function withAddress(request: Request, { plan, state }: World): Request {
   if (request.kind !== 'FAILOVER' || request.to === null) return request;
   const { host, port } = request.to;
-  const address = state.machines.find(({ name }) => name === host)?.address ?? plan.aliases.get(host);
+  const address = state.machines.find(({ name }) => name === host)?.address ?? (plan.aliases.has(host) ? state.names.get(host) : undefined) ?? plan.aliases.get(host);
   return address === undefined ? request : { ...request, to: { host: address, port } };
 }

@@ -5,34 +5,43 @@ import { LOOPBACK, leadsBack } from '../../../models/network/address.ts';
 import { listensOn } from '../../../models/tls.ts';
 import type { HostPort } from '../../domain/deployment/addressResolution.ts';
 import { proxyNamed } from '../../domain/deployment/proxy.ts';
+import { containerAt } from '../../engine/addressTable.ts';
 import { NO_ROUTE, type Route } from '../../engine/routes.ts';
 import type { World } from '../../engine/world.ts';
 import type { Cluster } from './cluster.ts';
 
 /**
  * Returns the node that a hostname or address with this port leads to, as seen from the node or client
- * `from`.
+ * `from`. The default time is now.
  */
-export function nodeAt(cluster: Cluster, { host, port }: HostPort, from: string): string | undefined {
-  const { world, nameByAddress } = cluster;
-  const address = world.state.names.get(host) ?? host;
-  if (world.plan.routes === undefined) return nameByAddress.get(address);
+export function nodeAt(cluster: Cluster, { host, port }: HostPort, from: string, atUs = Number.POSITIVE_INFINITY): string | undefined {
+  const { world } = cluster;
+  const { names, machines } = world.state;
+  const container = containerAt(world.state, { host, port }, atUs);
+  const address = container === undefined ? (names.get(host) ?? host) : machines[container.machine]!.address;
+  if (world.plan.routes === undefined) return machines.find((each) => each.address === address)?.name;
   const { programs } = world.plan;
-  const route = destinationOf(world, { host, port }, programs[cluster.processByName.get(from)!]!.machine);
+  const route = destinationOf(world, { host: container ? address : host, port }, programs[cluster.processByName.get(from)!]!.machine);
   const servers = programs.filter((program) => program.machine === route.machine && program.port > 0);
   // If the machine has only one node, any port identifies that node.
   const [only] = servers.length === 1 && !leadsBack(address) ? servers : [];
   return (only ?? servers.find((program) => listensOn(program, route.port)))?.name;
 }
 
-/** True if the host is an address of a pod that had a newer one by this time. Default: now. */
-export function isFormerAddress({ world }: Cluster, host: string, atUs = world.nowUs): boolean {
-  return (world.state.podNetwork?.supersededUs.get(host) ?? Number.POSITIVE_INFINITY) <= atUs;
+/** True if the host is an address that its pod or container had lost by this time. Default: now. */
+export function isFormerAddress({ world }: Cluster, endpoint: HostPort, atUs = world.nowUs): boolean {
+  if (world.state.podNetwork === null) return containerAt(world.state, endpoint, atUs)?.isFormer === true;
+  return (world.state.podNetwork.supersededUs.get(endpoint.host) ?? Number.POSITIVE_INFINITY) <= atUs;
 }
 
-/** Like {@link nodeAt}, but a pod's former address stands for no node. */
+/** True once an address has stood for different containers. */
+export function haveAddressesChanged({ world }: Cluster): boolean {
+  return Boolean(world.state.containerNetwork?.leases.length);
+}
+
+/** Like {@link nodeAt}, but a former address stands for no node. */
 export function presentNodeAt(cluster: Cluster, endpoint: HostPort, from: string): string | undefined {
-  return isFormerAddress(cluster, endpoint.host) ? undefined : nodeAt(cluster, endpoint, from);
+  return isFormerAddress(cluster, endpoint) ? undefined : nodeAt(cluster, endpoint, from);
 }
 
 /** Returns the node at the master address that a Sentinel gives its clients. */
@@ -41,7 +50,7 @@ export function reportedNodeAt(
   { host, ip, port }: HostPort & { readonly ip: string },
   sentinel: string,
 ): string | undefined {
-  return isFormerAddress(cluster, host) ? undefined : nodeAt(cluster, { host: ip, port }, sentinel);
+  return isFormerAddress(cluster, { host, port }) ? undefined : nodeAt(cluster, { host: ip, port }, sentinel);
 }
 
 /** The `address:port` to which a proxy forwarded a client's connection at that time. Undefined without a proxy. */
@@ -72,10 +81,10 @@ export function createEndpointResolver(
   return (recorded, client, atUs = Number.POSITIVE_INFINITY) => {
     const endpoint = forwardedEndpoint(cluster, client, atUs) ?? recorded;
     const key = cluster.world.plan.routes === undefined ? endpoint : `${client} ${endpoint}`;
-    if (!cache.has(key)) {
+    if (!cache.has(key) || haveAddressesChanged(cluster)) {
       const colon = endpoint.lastIndexOf(':');
       const [host, port] = [endpoint.slice(0, colon), Number(endpoint.slice(colon + 1))];
-      cache.set(key, nodeAt(cluster, { host, port }, client));
+      cache.set(key, nodeAt(cluster, { host, port }, client, atUs));
     }
     return cache.get(key);
   };

@@ -50,11 +50,11 @@ const EFFECTS: { readonly [Name in ActionName]: Effect<ActionOf<Name>> } = {
   },
   resume: (cluster, [names = []]) =>
     effects.eachProcess(cluster, names, (process) => cluster.world.resume(process)),
-  isolate(cluster, [names = []], { target }) {
-    effects.isolate(cluster, names);
+  isolate(cluster, [names = []], { target, detach }) {
+    effects.isolate(cluster, names, detach);
     return { end: { as: { do: 'rejoin', target }, act: () => effects.rejoin(cluster, names) } };
   },
-  rejoin: (cluster, [names = []]) => effects.rejoin(cluster, names),
+  rejoin: (cluster, [nodes = []], { names, address }) => effects.rejoin(cluster, nodes, names && { names, address }),
   cut: cutEffect(true),
   'cut-one-way': cutEffect(false),
   heal: (cluster, groups) => effects.heal(cluster, groups),

@@ -38,6 +38,8 @@ import { addRuntime, containerPrograms } from '../containers/containerSupport.ts
 import { addDocker } from '../docker/docker.ts';
 import { addKubelet } from '../kubernetes/kubelet.ts';
 import { podNetworkPlanOf } from '../kubernetes/kubernetesPlan.ts';
+import { drawAddressPools } from './dynamicAddresses.ts';
+import { moduleSpecOf } from '../../domain/deployment/addedModules.ts';
 import { hostFor, type MachineLayout, machineLayoutOf } from './machineLayout.ts';
 import { proxyPrograms } from './proxies.ts';
 import { hasContainer } from './scriptedNodes.ts';
@@ -69,7 +71,7 @@ export interface Cluster {
   readonly processByName: ReadonlyMap<string, number>;
   /** Node name → index of the operator process, which sends commands from that node's machine. */
   readonly operators: ReadonlyMap<string, number>;
-  /** IP address → node name. */
+  /** First IP address → node name. */
   readonly nameByAddress: ReadonlyMap<string, string>;
 }
 
@@ -78,7 +80,7 @@ const READ: Task = { command: 'GET', name: '', timeoutMs: 0 };
 
 function redisProgram(node: RedisNode, machine: number, scenario: Scenario, mode: SimulationMode): Program {
   const spec: RedisSpec = {
-    config: node.config,
+    ...moduleSpecOf(node, hasContainer(scenario.deployment, node.name)),
     configFile: node.configFile,
     // A script that runs again at each start needs no approximation.
     told: hasContainer(scenario.deployment, node.name) ? undefined : node.told,
@@ -293,6 +295,7 @@ export function createCluster(scenario: Scenario, seed: number, mode: Simulation
     routes,
     podNetwork: podNetworkPlanOf(scenario.deployment, machines, seed),
     containers: scenario.deployment.containers && scenario.deployment.keepsNames !== true,
+    addressPools: drawAddressPools(deployment, machineOf, seed),
     programs,
     network: {
       latencyUs: scenario.network.latencyUs ?? DEFAULT_CONDITIONS.latencyUs,

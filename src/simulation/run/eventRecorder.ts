@@ -39,9 +39,11 @@ export interface NodeNaming {
   /** Address or 40-character id → node name. */
   readonly names: ReadonlyMap<string, string>;
   /** Resolves a host and port as seen from node `from`. Set if an address alone does not identify a node. */
-  readonly nodeAt?: (host: string, port: number, from: string) => string | undefined;
-  /** True if the host is an address that its pod had replaced by then. Set for pods. */
-  readonly isFormerAddress?: (host: string, atUs: number) => boolean;
+  readonly nodeAt?: (host: string, port: number, from: string, atUs?: number) => string | undefined;
+  /** True if the result of `nodeAt` depends on the time. */
+  readonly variesInTime?: boolean;
+  /** True if the host is an address that its pod or container had lost by then. */
+  readonly isFormerAddress?: (host: string, atUs: number, port: number) => boolean;
   /**
    * Cache of converted messages, shared by the runs of one scenario. Messages with an id are not cached,
    * since ids differ between runs.
@@ -63,19 +65,21 @@ export function toRunEvents(
 ): { readonly startUp: () => readonly RunEvent[]; readonly events: readonly RunEvent[] } {
   const { nodeAt, cache = new Map<string, string>() } = naming;
   if (cache.size > MAX_CACHE_SIZE) cache.clear();
-  const withNodeNames = (message: string, node: string) => {
+  const withNodeNames = (simulationEvent: SimulationEvent) => {
+    const { message, node } = simulationEvent;
+    if (naming.variesInTime) return replaceAddresses(simulationEvent, naming);
     const key = nodeAt === undefined ? message : `${node} ${message}`;
     const cached = cache.get(key);
     if (cached !== undefined) return cached;
-    const text = replaceAddresses(message, naming, node);
+    const text = replaceAddresses(simulationEvent, naming);
     if (!ID.test(message)) cache.set(key, text);
     return text;
   };
   const textOf = (simulationEvent: SimulationEvent) => {
-    const { event, message, node } = simulationEvent;
+    const { event, message } = simulationEvent;
     if (event === 'next-failover-delay') return String(toMs(Number(message) - zeroUs));
     if (isPodEvent(event)) return message;
-    const text = withFormerAddress(simulationEvent, naming) ?? withNodeNames(message, node);
+    const text = withFormerAddress(simulationEvent, naming) ?? withNodeNames(simulationEvent);
     return MASTER_ADDRESS_EVENTS.has(event) ? text.replace(/:\d+$/, '') : text;
   };
   const toEvent = (simulationEvent: SimulationEvent): RunEvent => {
@@ -106,7 +110,7 @@ const MASTER_ADDRESS_EVENTS: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Converts a message about a replica or Sentinel, or a replica's message about its master, that gives a pod's
+ * Converts a message about a replica or Sentinel, or a replica's message about its master, that gives a
  * former address. That address is kept, because the node is alive elsewhere. Null for any other message.
  */
 function withFormerAddress(
@@ -115,20 +119,20 @@ function withFormerAddress(
 ): string | null {
   const { isFormerAddress, nodeAt } = naming;
   if (isFormerAddress === undefined) return null;
-  const pattern = MASTER_ADDRESS_EVENTS.has(event) ? /(\S+):\d+$/ : /^(?:slave|sentinel) \S+ (\S+) /;
-  const former = pattern.exec(message)?.[1];
-  if (former === undefined || !isFormerAddress(former, atUs)) return null;
+  const pattern = MASTER_ADDRESS_EVENTS.has(event) ? /(\S+):(\d+)$/ : /^(?:slave|sentinel) \S+ (\S+) (\d*)/;
+  const [, former, port] = pattern.exec(message) ?? [];
+  if (former === undefined || !isFormerAddress(former, atUs, Number(port))) return null;
   const others: NodeNaming['nodeAt'] = (host, ...rest) =>
     host === former ? undefined : nodeAt!(host, ...rest);
-  return replaceAddresses(message, { ...naming, nodeAt: others }, node);
+  return replaceAddresses({ message, node, atUs }, { ...naming, nodeAt: others });
 }
 
 /** Replaces each word, and the host of each `host:port`, that is an address or id with its node name. */
-function replaceAddresses(message: string, naming: NodeNaming, from: string): string {
+function replaceAddresses({ message, node, atUs }: Pick<SimulationEvent, 'message' | 'node' | 'atUs'>, naming: NodeNaming): string {
   if (message === '') return message;
   const words = message.split(' ');
   return words
-    .map((word, index) => resolveWord(word, naming) ?? resolveEndpoint(words, index, naming, from))
+    .map((word, index) => resolveWord(word, naming) ?? resolveEndpoint(words, index, naming, node, atUs))
     .join(' ');
 }
 
@@ -149,14 +153,15 @@ function resolveEndpoint(
   index: number,
   { nodeAt }: NodeNaming,
   from: string,
+  atUs: number,
 ): string {
   const word = words[index]!;
   if (nodeAt === undefined) return word;
   const colon = word.lastIndexOf(':');
   if (colon > 0) {
-    const node = nodeAt(word.slice(0, colon), Number(word.slice(colon + 1)), from);
+    const node = nodeAt(word.slice(0, colon), Number(word.slice(colon + 1)), from, atUs);
     return node === undefined ? word : `${node}${word.slice(colon)}`;
   }
   const port = Number(words[index + 1] === 'port' ? words[index + 2] : words[index + 1]);
-  return Number.isNaN(port) ? word : (nodeAt(word, port, from) ?? word);
+  return Number.isNaN(port) ? word : (nodeAt(word, port, from, atUs) ?? word);
 }

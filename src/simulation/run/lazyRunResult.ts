@@ -11,7 +11,7 @@ import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
 import { memoize } from '../../util/memoize.ts';
 import { VERSION } from '../../util/version.ts';
 import { runtimeOf } from '../containers/containerRuntime.ts';
-import { isFormerAddress, nodeAt } from './addressResolution.ts';
+import { haveAddressesChanged, isFormerAddress, nodeAt } from './addressResolution.ts';
 import { findClientLostWrites, writeRecordsOf } from './clientLostWrites.ts';
 import type { Cluster } from './cluster.ts';
 import type { HealthProblem } from './clusterHealth.ts';
@@ -149,7 +149,7 @@ function monitorsByAlias({ aliases, sentinels }: Deployment): boolean {
 /** Returns the mapping from the addresses and ids in event messages to node names. */
 export function nodeNamingOf(cluster: Cluster): NodeNaming {
   const { deployment } = cluster.scenario;
-  const isFlat = cluster.world.plan.routes === undefined;
+  const isFlat = cluster.world.plan.routes === undefined && !haveAddressesChanged(cluster);
   const names = new Map(isFlat ? cluster.nameByAddress : []);
   if (deployment.containerSetup !== undefined) {
     for (const [id, name] of runtimeOf(cluster.world).formerSentinelIds()) names.set(id, name);
@@ -161,9 +161,9 @@ export function nodeNamingOf(cluster: Cluster): NodeNaming {
       if (id !== undefined) names.set(id, name);
   }
   if (isFlat && !monitorsByAlias(deployment)) return { names, cache: messageCacheOf(cluster.scenario) };
-  const naming: NodeNaming = { names, nodeAt: (host, port, from) => nodeAt(cluster, { host, port }, from) };
-  if (deployment.kubernetes === undefined) return naming;
-  return { ...naming, isFormerAddress: (host, atUs) => isFormerAddress(cluster, host, atUs) };
+  const naming: NodeNaming = { names, nodeAt: (host, port, from, atUs) => nodeAt(cluster, { host, port }, from, atUs) };
+  if (deployment.kubernetes === undefined && !haveAddressesChanged(cluster)) return naming;
+  return { ...naming, isFormerAddress: (host, atUs, port) => isFormerAddress(cluster, { host, port }, atUs), variesInTime: haveAddressesChanged(cluster) };
 }
 
 function measureClients(

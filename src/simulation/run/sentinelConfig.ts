@@ -18,7 +18,7 @@ function withAddresses(config: SentinelConfig, addressOf: ReadonlyMap<string, st
 
 /**
  * Returns the configuration that a Sentinel starts with. Versions before 6.2 resolve hostnames only once, at
- * start-up; resolving them in advance is equivalent, because addresses do not change during a run.
+ * start-up.
  */
 export function sentinelConfig(
   { config, server }: SentinelNode,

@@ -225,7 +225,7 @@ export class ServedCluster {
       deadPort: this.#deadPort.port,
       servedPort(host, port) {
         // The port follows its pod, but a client that is given the pod's old address must not reach it.
-        if (isFormerAddress(cluster, host)) return undefined;
+        if (isFormerAddress(cluster, { host, port })) return undefined;
         const route = destinationOf(cluster.world, { host, port }, machineOf(viewer));
         return ports.find(
           ([node]) => listensOn(node.config, route.port) && machineOf(node) === route.machine,

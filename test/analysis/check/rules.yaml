@@ -200,6 +200,10 @@ rules:
     no:
       - "compose.yaml: image: redis:7.2.5 → <<: { image: redis:7.2.5 }"
       - 'compose.yaml: ["./r2:/data"] → ["./r2:/data"] ¶ image: redis:7.2.4'
+  module-loaded-twice:
+    played: "r2 is promoted, then the servers restart"
+    yes: ["compose.yaml: image: redis:7.2.5 → image: redis:8.2¶user: redis"]
+    no: ["compose.yaml: image: redis:7.2.5 → image: redis:8.2¶user: redis¶entrypoint: []"]
   data-folder-shared:
     played: "r2 is promoted, then r3 crashes, and 10 s later r2 restarts"
     yes: ["compose.yaml: ./r2:/data → ./r3:/data"]
@@ -323,6 +327,20 @@ rules:
         "?*/*.conf: 10.9.0.11 → 10.9.0.2",
       ]
     no: ["compose.yaml: 10.9.0.11 → 10.9.0.2", "?*/*.conf: 10.9.0.11 → 10.9.0.2"]
+  saved-addresses:
+    played: "r2 is promoted, then all containers restart in another order"
+    yes:
+      [
+        "compose.yaml: networks: { n: { ipv4_address: 10.9.0.12 } } → networks: [n]",
+        "compose.yaml: networks: { n: { ipv4_address: 10.9.0.13 } } → networks: [n]",
+        "compose.yaml: networks: { n: { ipv4_address: 10.9.0.21 } } → networks: [n]",
+        "compose.yaml: networks: { n: { ipv4_address: 10.9.0.22 } } → networks: [n]",
+      ]
+    no:
+      [
+        "compose.yaml: networks: { n: { ipv4_address: 10.9.0.21 } } → networks: [n]",
+        "compose.yaml: networks: { n: { ipv4_address: 10.9.0.22 } } → networks: [n]",
+      ]
   roles-not-kept:
     played: "r2 is promoted and restarts 20 s later"
     yes:

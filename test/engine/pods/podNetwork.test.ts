@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { assignAddress, releaseAddress } from '../../../src/engine/pods/podNetwork.ts';
+import { releaseAddress } from '../../../src/engine/addressTable.ts';
+import { assignAddress } from '../../../src/engine/pods/podNetwork.ts';
 import { World } from '../../../src/engine/world.ts';
 
 const ZONE = 'shop.svc.cluster.local';

@@ -57,6 +57,8 @@ export interface Outage {
   readonly involvesFailover?: true;
   /** For an outage whose outcome is a race: how many seeds to try for one that shows the problem. */
   readonly seeds?: number;
+  /** Set if it depends on how containers start: their commands run, and their addresses change. */
+  readonly startsContainers?: true;
   /** Set if the run ends once the cluster has recovered. */
   readonly endsWhenHealthy?: true;
   /** Whether the run so far decides the cost. Asked every few seconds. */

@@ -29,6 +29,10 @@ const FAILOVER_DONE_MS = 20_000;
 /** Minimum downtime worth reporting; an ordinary restart causes less. */
 const MIN_DOWNTIME_MS = 2000;
 const LATER_MS = 10_000;
+/** About what `docker compose restart` takes for six containers. */
+const PROJECT_RESTART_MS = 2000;
+/** By then the old master has become a replica. */
+const settledMs = ({ master, nextMaster }: FaultContext) => (nextMaster === master ? 0 : FAILOVER_DONE_MS);
 
 /**
  * Returns a planned failover (`SENTINEL FAILOVER`) at time zero, or nothing if `nextMaster` is the initial
@@ -200,6 +204,39 @@ export const POST_FAILOVER_OUTAGES = {
       const cost = downtimeCost(run, `${formatList(nodes)} restarts with another IP`);
       return cost.withoutWritesMs! < MIN_DOWNTIME_MS ? null : cost;
     },
+  },
+  'project-restart': {
+    startsContainers: true,
+    seeds: 6,
+    schedule(context) {
+      const nodes = [...context.deployment.redis, ...context.deployment.sentinels];
+      const restart = faults.shutdown(nodes.map(({ name }) => name));
+      const atMs = settledMs(context);
+      // A container that ignores SIGTERM can start only after its grace period.
+      const lastMs = atMs + Math.max(...nodes.map(({ stopGraceMs }) => stopGraceMs)) + PROJECT_RESTART_MS;
+      return {
+        timeline: [...failoverIfNeeded(context), ...duringMs(restart, atMs, PROJECT_RESTART_MS), ...endAtMs(restart, lastMs)],
+        lastsMs: lastMs + context.awayMs,
+      };
+    },
+    cost(run, context) {
+      const cause = `${promotionText(context)}all containers restart in another order`;
+      const cost = downtimeCost(run, cause, { fromMs: settledMs(context) });
+      const masters = run.final.filter((view) => 'role' in view && view.role === 'master' && context.servers.includes(view.node));
+      if (masters.length > 1) return { ...cost, text: `${cost.text}, and ${masters.length} masters remain` };
+      return longestWriteOutage(run).isOpen ? cost : null;
+    },
+  },
+  'restart-after-rewrite': {
+    startsContainers: true,
+    schedule: (context) => ({
+      timeline: [...failoverIfNeeded(context), ...quickRestart(context.nodes, FAILOVER_DONE_MS, context.deployment)],
+      lastsMs: FAILOVER_DONE_MS + RECOVERY_MS,
+    }),
+    cost: (run, context) =>
+      run.events.some(({ event, node }) => event === 'fatal-config' && context.nodes.includes(node))
+        ? downtimeCost(run, `${promotionText(context)}the servers restart`)
+        : null,
   },
   'sentinels-restart': {
     involvesFailover: true,

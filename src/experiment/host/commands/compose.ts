@@ -23,7 +23,7 @@ import { printLogs } from './dockerQueries.ts';
 import { mountOptionsOf } from './dockerRun.ts';
 import { changesOf, dockerExec, noteUnknownContents, runInContainer } from './exec.ts';
 import { missingService } from './missingObjects.ts';
-import { startInOrder, waitUntilHealthy } from './startOrder.ts';
+import { startInOrder, stopInOrder, waitUntilHealthy, withDependencies } from './startOrder.ts';
 import { removeVolume } from './volumes.ts';
 
 type Subcommand = (call: CommandCall, host: DockerHost) => CommandResult | Promise<CommandResult>;
@@ -118,20 +118,18 @@ const up: Subcommand = ({ args }, host) => {
   const wanted = containers.filter(
     (container) => requested.has(container.service.name) || host.isActive(container.service),
   );
-  const needed = new Set(
-    hasOption(options, 'no-deps') ? [] : wanted.flatMap(({ service }) => service.dependsOn),
-  );
-  for (const name of needed)
-    for (const other of selectContainers([name], host).containers[0]?.service.dependsOn ?? [])
-      needed.add(other);
-  const all = host.runtime.containers.filter(
-    (container) => wanted.includes(container) || needed.has(container.service.name),
-  );
+  const all = hasOption(options, 'no-deps') ? wanted : withDependencies(wanted, host);
   const kept = all.filter(({ service, index }) => index <= Number(scales.get(service.name) ?? service.count));
   const surplus = all.filter((container) => !kept.includes(container));
   if (surplus.length > 0) host.runtime.remove(surplus.filter(({ state }) => !state.isRemoved));
-  const shouldRecreate = hasOption(options, 'force-recreate', 'V', 'renew-anon-volumes');
-  if (shouldRecreate) host.runtime.remove(kept.filter(({ state }) => !state.isRemoved));
+  const renewsVolumes = hasOption(options, 'V', 'renew-anon-volumes');
+  const forced = renewsVolumes || hasOption(options, 'force-recreate') ? wanted : [];
+  const outdated = kept.filter(
+    (each) =>
+      !each.state.isRemoved &&
+      (forced.includes(each) || host.runtime.attachmentOf(each) === null || (hasOption(options, 'always-recreate-deps') && !wanted.includes(each))),
+  );
+  if (outdated.length > 0) host.runtime.remove(outdated, !renewsVolumes);
   const started = kept.filter((container) => !container.state.isRunning);
   const timeoutS = optionOf(options, 'wait-timeout');
   const error =
@@ -151,6 +149,7 @@ const down: Subcommand = ({ args }, host) => {
   const options = parseOptions(args, 't timeout rmi', true);
   const selected = selectContainers(options.rest, host).containers;
   const containers = selected.filter(({ state }) => !state.isRemoved);
+  stopInOrder(containers, host, graceMsOf(options));
   host.runtime.remove(containers);
   const sources = hasOption(options, 'v', 'volumes')
     ? selected.flatMap(({ mounts }) => [...mounts.values()])
@@ -243,8 +242,8 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   down,
   ps,
   run,
-  stop: serviceCommand('Stopped', (containers, { runtime }, options) =>
-    runtime.stop(containers, graceMsOf(options)),
+  stop: serviceCommand('Stopped', (containers, host, options) =>
+    stopInOrder(containers, host, graceMsOf(options)),
   ),
   start: ({ args }, host) => {
     const { containers, missing } = selectContainers(args, host);
@@ -253,12 +252,11 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
       containers.every((container) => container.service.name !== name || container.state.isRemoved),
     );
     if (removed !== undefined) return errorResult(`service "${removed}" has no container to start`);
-    return each(args, host, 'Started', (existing) => host.runtime.start(existing));
+    const stopped = withDependencies(containers, host).filter(({ state }) => !state.isRemoved && !state.isRunning);
+    const error = startInOrder(stopped, host);
+    return error === null ? each([...containers, ...stopped].map(({ service }) => service.name), host, 'Started', () => {}) : errorResult(error);
   },
-  restart: serviceCommand('Started', (containers, { runtime }, options) => {
-    runtime.stop(containers, graceMsOf(options));
-    runtime.start(containers);
-  }),
+  restart: serviceCommand('Started', (containers, { runtime }, options) => runtime.restart(containers, graceMsOf(options))),
   kill: serviceCommand('Killed', (containers, host, options) => sendSignal(containers, options, host)),
   pause: serviceCommand('Paused', (containers, { runtime }) => {
     for (const container of containers) runtime.pause(container);

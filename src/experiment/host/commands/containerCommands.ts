@@ -84,15 +84,11 @@ function actionOfSignal(signal: string, target: readonly string[], isPod: boolea
   return isPod ? { do: 'command', target, words: ['SHUTDOWN'] } : { do: 'stop', target };
 }
 
-/** Known only for a container that starts its server without a script of its own. */
 function isServerPid1(container: RunningContainer | undefined): boolean {
   if (container === undefined) return false;
   const { service, definition } = container;
   const hasOtherPid1 = ['init', 'pid'].some((key) => child(service.yaml, key) !== undefined);
-  const isDirect = /^(?:docker-entrypoint\.sh )?\w+-(?:server|sentinel)(?: |$)/.test(
-    definition.command.join(' '),
-  );
-  return isDirect && !hasOtherPid1;
+  return definition.firstStart?.calls[0]?.isAlone === true && !hasOtherPid1;
 }
 
 /** Gets a signal's name, and `servers` or a process id, from the shell's `kill`, `pkill` and `killall`. */

@@ -62,7 +62,7 @@ function portsOf({ service }: RunningContainer): string {
 /** Returns a container's current IP address. Empty if the container is not running. */
 export function containerAddressOf(container: RunningContainer, { runtime }: DockerHost): string {
   const [node] = container.nodes;
-  if (!container.state.isRunning) return '';
+  if (!container.state.isRunning || runtime.attachmentOf(container) === null) return '';
   if (node === undefined) return [...container.place.addresses.values()][0]?.address ?? '';
   const { world } = runtime.simulation.cluster;
   return world.state.machines[processOf(runtime.simulation.cluster, node).machine]!.address;

@@ -1,6 +1,7 @@
 /** Brings a Compose project up again after a clean-up, as a reader does before going on with a document. */
 import { namesOutOfSync } from '../../../simulation/run/clusterStartup.ts';
 import type { DockerHost } from '../dockerHost.ts';
+import { inDependencyOrder } from './startOrder.ts';
 
 const SYNC_TIMEOUT_MS = 60_000;
 /** Sentinels find the replicas and each other within one INFO period of 10 s and one hello period of 2 s. */
@@ -23,7 +24,9 @@ export function restartProject(host: DockerHost, isStopEnough = false): boolean 
   const nodes = active.flatMap((container) => container.nodes);
   const sentinels = runtime.deployment.sentinels.map(({ name }) => name);
   for (const container of active) runtime.revertConfig(container);
-  runtime.start(active.filter((container) => !container.nodes.every((node) => sentinels.includes(node))));
+  // One by one, because the files may rely on the addresses of that order.
+  for (const container of inDependencyOrder(active).flat())
+    if (!container.nodes.every((node) => sentinels.includes(node))) runtime.start([container]);
   const isInSync = () => !namesOutOfSync(cluster).some((node) => nodes.includes(node));
   runtime.advanceUntil(isInSync, SYNC_TIMEOUT_MS);
   runtime.start(active);

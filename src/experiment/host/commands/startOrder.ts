@@ -1,5 +1,6 @@
 /** Starts containers in Docker Compose's dependency order and waits for their health checks. */
 import { healthyDependencies } from '../../../input/compose/parser/healthCheck.ts';
+import { startOrder } from '../../../input/compose/serviceInstances.ts';
 import { healthOf, type RunningContainer } from '../containers/runningContainer.ts';
 import type { DockerHost } from '../dockerHost.ts';
 
@@ -32,26 +33,23 @@ export function waitUntilHealthy(
   }
 }
 
-/**
- * Returns the containers that can start now, because no direct or indirect dependency has to become healthy
- * first.
- */
-function startableContainers(
-  containers: readonly RunningContainer[],
-  isHealthy: (service: string) => boolean,
-): readonly RunningContainer[] {
-  const blocked = new Set<string>();
-  for (let size = -1; size < blocked.size; ) {
-    size = blocked.size;
-    for (const { service } of containers) {
-      if (
-        service.dependsOn.some((name) => blocked.has(name)) ||
-        !healthyDependencies(service.yaml).every(isHealthy)
-      )
-        blocked.add(service.name);
-    }
-  }
-  return containers.filter(({ service }) => !blocked.has(service.name));
+/** The containers, and those of all services that they depend on. */
+export function withDependencies(containers: readonly RunningContainer[], { runtime }: DockerHost): RunningContainer[] {
+  const all = new Set(containers);
+  for (const { service } of all)
+    for (const other of runtime.containers) if (service.dependsOn.includes(other.service.name)) all.add(other);
+  return runtime.containers.filter((container) => all.has(container));
+}
+
+/** Groups containers so that each comes after those that it depends on. */
+export function inDependencyOrder(containers: readonly RunningContainer[]): RunningContainer[][] {
+  return startOrder(containers.map(({ service }) => service)).map((services) =>
+    containers.filter(({ service }) => services.includes(service)),
+  );
+}
+
+export function stopInOrder(containers: readonly RunningContainer[], host: DockerHost, graceMs: number | null): void {
+  for (const group of inDependencyOrder(containers).reverse()) host.runtime.stop(group, graceMs);
 }
 
 /**
@@ -69,7 +67,7 @@ export function startInOrder(containers: readonly RunningContainer[], host: Dock
   let pending = containers;
   if (pending.length === 0) runtime.advanceOneCommand();
   while (pending.length > 0) {
-    const next = startableContainers(pending, isHealthy);
+    const next = inDependencyOrder(pending)[0]!.filter(({ service }) => healthyDependencies(service.yaml).every(isHealthy));
     runtime.start(next);
     pending = pending.filter((container) => !next.includes(container));
     const awaited = pending
@@ -84,7 +82,7 @@ export function startInOrder(containers: readonly RunningContainer[], host: Dock
         ? findStartError(running)
         : `container ${unchecked.name} has no healthcheck configured`;
     if (error !== null) return `dependency failed to start: ${error}`;
-    if (pending.length > 0) runtime.advance(POLL_INTERVAL_US);
+    if (next.length === 0) runtime.advance(POLL_INTERVAL_US);
   }
   return null;
 }

@@ -96,6 +96,13 @@ function mountsOf({ mounts, volumes }: ComposeService, { volumeNames }: ComposeP
   return new Map([...named, ...binds]);
 }
 
+/** The official images declare /data as a volume. */
+function anonymousVolumesOf({ mounts, volumes }: ComposeService, image: Image | null): string[] {
+  const own = mounts.filter(({ isRootOwned, target }) => isRootOwned && !volumes.has(target));
+  const hasImageVolume = image?.flavour === 'official' && !mounts.some(({ target }) => target === '/data');
+  return [...own.map(({ target }) => target), ...(hasImageVolume ? ['/data'] : [])];
+}
+
 /** Repeats the loading, which keeps only the containers with a start script. */
 function readContainers({
   path,
@@ -132,6 +139,7 @@ function readContainers({
       image,
       definition: nodes.length > 0 ? findDefinition()! : own,
       mounts: mountsOf(service, project),
+      anonymousVolumes: anonymousVolumesOf(service, image),
       restart: service.restart,
       check: healthCheckOf(image?.healthCheck ?? {}, readHealthCheck(service.yaml)),
       memoryBytes: memoryLimit(service)?.bytes ?? Number.POSITIVE_INFINITY,
