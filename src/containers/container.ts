@@ -201,7 +201,15 @@ export function startedServerOf(
   files: ContainerFiles,
 ): StartedServer {
   const snapshot = { ...files, written: new Map(files.written), read: new Set(files.read) };
-  return { words, folder, input, isRoot, ...(owned === undefined ? {} : { owned }), ...(isFromEntryPoint && { isFromEntryPoint }), files: snapshot };
+  return {
+    words,
+    folder,
+    input,
+    isRoot,
+    ...(owned === undefined ? {} : { owned }),
+    ...(isFromEntryPoint && { isFromEntryPoint }),
+    files: snapshot,
+  };
 }
 
 /** Starts the output of an image's set-up that fails for a limit of the simulation. */

@@ -227,7 +227,10 @@ const supervisor: Program = (call, container) => {
 const PROGRAMS: ReadonlyMap<string, Program> = new Map<string, Program>([
   ...SERVERS.map((name) => [name, serve] as const),
   ...SHELLS.map((name) => [name, shell] as const),
-  ['docker-entrypoint.sh', (call, container) => ({ do: 'call', call: runOfficialEntryPoint(call, container) })],
+  [
+    'docker-entrypoint.sh',
+    (call, container) => ({ do: 'call', call: runOfficialEntryPoint(call, container) }),
+  ],
   ['redis-stack-server', stackServer],
   ['bitnami', bitnamiScript],
   ['supervisord', supervisor],

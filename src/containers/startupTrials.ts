@@ -101,7 +101,8 @@ export function* startupTrials(
   const keepsFile = first.servers.map(
     (server, index) => restart === null || !hasConfig(server) || survivesRestart(restart.servers[index]),
   );
-  const keepsLines = restart?.servers.map((server) => startedConfigOf(server).text.includes(MARKER_COMMENT)) ?? [];
+  const keepsLines =
+    restart?.servers.map((server) => startedConfigOf(server).text.includes(MARKER_COMMENT)) ?? [];
   const fingerprint = fingerprintOf(first);
   // A variable whose value appears in the servers' command lines, their configuration or the script's queries
   // counts as used, even if the value came from elsewhere.

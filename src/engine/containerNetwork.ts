@@ -46,9 +46,12 @@ function isFree(world: NetworkAccess, address: string): boolean {
 function nextAddressOf(world: NetworkAccess, machine: number): string {
   const { plan, state } = world;
   const attachment = state.containerNetwork!.attachments.get(machine);
-  const isUsable = (address: string) => address === state.machines[machine]!.address || isFree(world, address);
+  const isUsable = (address: string) =>
+    address === state.machines[machine]!.address || isFree(world, address);
   const pool = poolOf(plan, machine) ?? (attachment ? [] : [machine]);
-  const wanted = attachment?.address ? [attachment.address] : pool.map((each) => plan.machines[each]!.address);
+  const wanted = attachment?.address
+    ? [attachment.address]
+    : pool.map((each) => plan.machines[each]!.address);
   // A container that has lost its fixed address gets one that no node knows.
   for (let slot = 0; !wanted.some(isUsable); slot++) wanted.push(`10.78.${slot >> 7}.${(slot % 128) + 2}`);
   return wanted.find(isUsable)!;
@@ -62,7 +65,9 @@ function attach(world: NetworkAccess, machine: number): void {
   const [former, address] = [state.machines[machine]!.address, nextAddressOf(world, machine)];
   if (address !== former) {
     if (leases.length === 0)
-      leases.push(...plan.machines.map((each, index) => ({ address: each.address, machine: index, fromUs: 0 })));
+      leases.push(
+        ...plan.machines.map((each, index) => ({ address: each.address, machine: index, fromUs: 0 })),
+      );
     // Names and routes need an address for every machine, so an absent owner is given the one that becomes free.
     const absent = owners.get(address)!;
     const wasReleased = released.has(address);
@@ -105,7 +110,12 @@ export function releaseAfterPowerLoss({ plan, state }: NetworkAccess, machine: n
 }
 
 /** False if `docker network disconnect` has taken the name from its machine, or DNS from the one that asks. */
-export function isNameAttached({ containerNetwork }: WorldState, from: number, to: number, name: string): boolean {
+export function isNameAttached(
+  { containerNetwork }: WorldState,
+  from: number,
+  to: number,
+  name: string,
+): boolean {
   if (!containerNetwork?.attachments.size) return true;
   const [own, other] = [from, to].map((machine) => containerNetwork.attachments.get(machine));
   return to < 0 || (own !== null && other !== null && (other?.names.includes(name) ?? true));

@@ -20,8 +20,13 @@ import {
 import type { End, Segment } from '../../models/network/connection.ts';
 import type { ConnectFailure, ConnectionId, Host, KeepAlive, Signal } from '../../models/process.ts';
 import type { ScriptEngine } from '../../models/scriptEngine.ts';
+import {
+  areAllServersDown,
+  attachAtStart,
+  isNameAttached,
+  releaseAfterPowerLoss,
+} from './containerNetwork.ts';
 import type { Controller, ControllerTimer } from './controller.ts';
-import { areAllServersDown, attachAtStart, isNameAttached, releaseAfterPowerLoss } from './containerNetwork.ts';
 import { copyState } from './copyState.ts';
 import { EventLoops } from './eventLoops.ts';
 import { dequeue, type EventKind, enqueue, peek, type QueuedEvent } from './eventQueue.ts';
@@ -208,9 +213,7 @@ export class World {
     const machine = this.machineAt(address);
     if (!isNameAttached(this.state, from, machine, hostName)) return CONTAINER_LOOKUP_FAILURE_US;
     // Docker removes the name of a stopped container. A host without power cannot, so connections to it time out.
-    return this.plan.containers &&
-      !this.state.network.off[machine] &&
-      areAllServersDown(this, machine)
+    return this.plan.containers && !this.state.network.off[machine] && areAllServersDown(this, machine)
       ? CONTAINER_LOOKUP_FAILURE_US
       : null;
   }

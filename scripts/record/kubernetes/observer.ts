@@ -2,8 +2,8 @@
 import { Resolver } from 'node:dns/promises';
 import { openSync, readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { Connection, errorOf, textsOf } from '../sandbox/connection.ts';
 import { pathOf, watch } from './api.ts';
-import { Connection, errorOf, textsOf } from './connection.ts';
 import { dnsServerOf } from './install.ts';
 import type { Observation, RunPlan } from './plan.ts';
 

@@ -1,9 +1,9 @@
 /** Runs on the node: reads a `RunPlan` from standard input, injects its fault of the master, and prints a `RawRun`. */
 import { execFile } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
+import { cpuWaitMs } from '../sandbox/cpuPressure.ts';
 import { callApi, pathOf } from './api.ts';
 import { install, startWriter } from './install.ts';
 import { Observer } from './observer.ts';
@@ -54,9 +54,6 @@ async function waitUntilCalm(podCount: number, minS: number, maxS: number): Prom
   }
   return false;
 }
-
-/** The time in which any process of the machine has waited for a processor. */
-const cpuWaitMs = () => Number(/total=(\d+)/.exec(readFileSync('/proc/pressure/cpu', 'utf8'))![1]) / 1000;
 
 async function record(): Promise<RawRun> {
   const objects = await install(plan);

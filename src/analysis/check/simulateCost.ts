@@ -25,6 +25,7 @@ import { writeRecordsOf } from '../../simulation/run/clientLostWrites.ts';
 import { failoverTestScenario } from '../../simulation/run/failoverTest.ts';
 import { type FailoverTestPlan, failoverTestPlansOf } from '../../simulation/run/failoverTestPlans.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
+import { lazy } from '../../util/memoize.ts';
 import { formatMs } from '../../util/text/format.ts';
 import { OUTAGES } from './outages/allOutages.ts';
 import type { FaultContext, FaultSchedule } from './outages/outage.ts';

@@ -6,6 +6,7 @@
 import type { Deployment, RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { podsWithNodes } from '../../domain/deployment/podChanges.ts';
+import { scriptedContainersOf } from '../../input/compose/scriptedContainers.ts';
 import {
   configPersistenceOf,
   replacesSharedFile,

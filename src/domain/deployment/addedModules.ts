@@ -26,3 +26,7 @@ export function moduleSpecOf(
     addedModules: [...own, ...bundled],
   };
 }
+
+/** For any advice that would leave a writable config file behind the entry point of Redis 8. */
+export const ENTRY_POINT_CAVEAT =
+  'On Redis 8, run redis-server without the entry point of the image (module-loaded-twice).';

@@ -110,7 +110,9 @@ export function addressPoolsOf(deployment: Deployment): string[][][] {
   const exists = (node: string) => [...redis, ...sentinels].some(({ name }) => name === node);
   return [...(wiring.dynamicAddresses?.values() ?? [])].flatMap((order) => {
     const all = order.flat().filter(exists);
-    const apart = [...groupsOf(deployment).values()].filter((nodes) => !all.every((node) => nodes.includes(node))).flat();
+    const apart = [...groupsOf(deployment).values()]
+      .filter((nodes) => !all.every((node) => nodes.includes(node)))
+      .flat();
     const pool = order.map((nodes) => nodes.filter((node) => exists(node) && !apart.includes(node)));
     return new Set(pool.flat().map((node) => machineOf(node, wiring))).size > 1 ? [pool] : [];
   });

@@ -6,8 +6,10 @@ export const ACTION_SUMMARIES = {
   start: 'Start the process again. This also powers its host on, and ends a `drain`.',
   pause: 'Pause the process (SIGSTOP). Connections stay open, but it does not reply.',
   resume: 'Resume a paused process (SIGCONT).',
-  isolate: 'Take the network link of the targets down. With `{ node, detach: true }`, a container also loses its address and hostnames, as with `docker network disconnect`.',
-  rejoin: 'End `isolate`. With `{ node, names, address }`, a detached container gets only these hostnames, and this address or a dynamic one.',
+  isolate:
+    'Take the network link of the targets down. With `{ node, detach: true }`, a container also loses its address and hostnames, as with `docker network disconnect`.',
+  rejoin:
+    'End `isolate`. With `{ node, names, address }`, a detached container gets only these hostnames, and this address or a dynamic one.',
   cut: 'Partition two groups from each other. Packets are dropped in both directions.',
   'cut-one-way': 'Drop the packets from the first group to the second.',
   heal: 'End the partitions between two groups, or all partitions. This does not end `isolate`.',

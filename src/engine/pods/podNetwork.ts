@@ -1,8 +1,8 @@
 /** The network of a Kubernetes cluster: pod addresses that come and go, cluster IPs, and DNS. */
 import { isNumeric, leadsBack } from '../../../models/network/address.ts';
 import { below, bitsAt, bitsOf } from '../../../models/random.ts';
-import { DROPPED, NO_NEIGHBOUR, type Route } from '../routes.ts';
 import { releaseAddress, setAddress } from '../addressTable.ts';
+import { DROPPED, NO_NEIGHBOUR, type Route } from '../routes.ts';
 import type { WorldState } from '../worldState.ts';
 import { ClusterDns } from './clusterDns.ts';
 import { type PodNetworkPlan, publishedMachines, type ServicePlan } from './podNetworkPlan.ts';

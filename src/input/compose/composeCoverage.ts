@@ -8,7 +8,7 @@ export const COMPOSE_COVERAGE: CoverageTable = coverageTable({
   simulated: {
     'it decides what starts in the container': `image build command entrypoint environment env_file configs secrets
       working_dir privileged profiles extends scale deploy.replicas depends_on healthcheck restart
-      deploy.restart_policy stop_grace_period`,
+      deploy.restart_policy stop_grace_period init`,
     'it decides which nodes reach each other': `container_name hostname network_mode links extra_hosts ports networks
       attachment.aliases attachment.ipv4_address network.name network.external network.ipam`,
     'it decides which files the server can write and keep': `volumes tmpfs user read_only mount.source mount.read_only
@@ -19,7 +19,7 @@ export const COMPOSE_COVERAGE: CoverageTable = coverageTable({
       'labels label_file annotations deploy.labels network.labels volume.labels expose',
     'it only concerns the terminal or the developer': 'attach stdin_open tty develop mount.consistency',
     'images are assumed to be available': 'pull_policy pull_refresh_after',
-    'it only grants more access': `cap_add group_add device_cgroup_rules use_api_socket network.attachable init
+    'it only grants more access': `cap_add group_add device_cgroup_rules use_api_socket network.attachable
       external_links`,
     'it only matters on an overloaded host':
       'cpu_shares mem_swappiness oom_kill_disable oom_score_adj deploy.resources.reservations.cpus',

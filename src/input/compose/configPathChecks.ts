@@ -35,11 +35,7 @@ const WRITABLE_PATH = /^\/(?:tmp|var\/tmp|dev|data|bitnami|opt\/bitnami)(?:\/|$)
  * Whether the server's user lacks write permission for `path`. In the official images that user owns only
  * /data.
  */
-export function isWriteDenied(
-  { files, isRoot, owned }: StartedServer,
-  image: Image,
-  path: string,
-): boolean {
+export function isWriteDenied({ files, isRoot, owned }: StartedServer, image: Image, path: string): boolean {
   const mount = mountOf(files, path);
   const isWritable =
     posix.dirname(path).startsWith(owned ?? '/data') ||

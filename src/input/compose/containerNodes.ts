@@ -109,7 +109,7 @@ export function nodesOf(
           container,
           server,
           keepsFile: keeps,
-keepsLines: start.trialResults?.keepsLines[index],
+          keepsLines: start.trialResults?.keepsLines[index],
           unusedVariables,
           isIntentKnown,
         } satisfies NodeOrigin,

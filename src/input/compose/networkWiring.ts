@@ -202,7 +202,9 @@ function dynamicAddressesOf(
         .sort((a, b) => numberOf(a) - numberOf(b))
         .map(({ node }) => node);
       // An address in a configuration shows in which order they started.
-      return nodes.length > 0 && !nodes.some((node) => known.has(node)) ? [nodes] : nodes.map((node) => [node]);
+      return nodes.length > 0 && !nodes.some((node) => known.has(node))
+        ? [nodes]
+        : nodes.map((node) => [node]);
     });
     dynamicAddresses.set(network, order);
   }

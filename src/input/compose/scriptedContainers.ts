@@ -23,6 +23,8 @@ import type {
   VolumeMount,
 } from '../../domain/deployment/containerSetup.ts';
 import type { DeploymentDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { child } from '../../util/parsing/yamlTree.ts';
+import { isTrue } from './parser/yamlNodes.ts';
 import type { NodeOrigin } from './readNodes.ts';
 
 type Entries = (readonly [path: string, entry: FileEntry])[];
@@ -133,7 +135,7 @@ function setupOf(
     files: storedFilesOf(added),
     folders: storedFoldersOf(added),
     installed: container.installed,
-    command: words,
+    command: isTrue(child(instance.service.yaml, 'init')) ? ['tini', '--', ...words] : words,
     environment: Object.fromEntries(environment),
     workingFolder: folder,
     isRoot,

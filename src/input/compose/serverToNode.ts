@@ -93,10 +93,18 @@ function toldBy({ sent }: StartedServer, read: RedisConfig, config: RedisConfig)
 }
 
 /** They matter only if the config file has modules too, or can get them. */
-function addedModulesOf(server: StartedServer, { at, configFile }: Omit<NodeInput, 'lines'>, config: RedisConfig): Pick<RedisNode, 'addedModules'> {
-  const addedModules = parseServerCommandLine(server.words, at).options.flatMap(({ text }) => /^loadmodule (.+)/i.exec(text)?.[1] ?? []);
+function addedModulesOf(
+  server: StartedServer,
+  { at, configFile }: Omit<NodeInput, 'lines'>,
+  config: RedisConfig,
+): Pick<RedisNode, 'addedModules'> {
+  const addedModules = parseServerCommandLine(server.words, at).options.flatMap(
+    ({ text }) => /^loadmodule (.+)/i.exec(text)?.[1] ?? [],
+  );
   if (server.isFromEntryPoint) addedModules.push(BUNDLED);
-  return addedModules.length > 0 && (configFile === 'writable' || config.unmodelled.loadmodule) ? { addedModules } : {};
+  return addedModules.length > 0 && (configFile === 'writable' || config.unmodelled.loadmodule)
+    ? { addedModules }
+    : {};
 }
 
 function redisOf(

@@ -64,7 +64,14 @@ export function wiringValue({
       order.map((nodes) => nodes.filter(exists)).filter((nodes) => nodes.length > 0),
     ]),
   );
-  const maps = { machines: shared, published, networks: invert(attached), aliases, addresses, dynamicAddresses };
+  const maps = {
+    machines: shared,
+    published,
+    networks: invert(attached),
+    aliases,
+    addresses,
+    dynamicAddresses,
+  };
   const given = Object.entries(maps).filter(([, map]) => map.size > 0);
   if (gateway === FLAT_NETWORK.gateway && given.length === 0) return undefined;
   const value = Object.fromEntries(given.map(([key, map]) => [key, Object.fromEntries(map)]));

@@ -5,8 +5,8 @@ import { type ContainerFiles, isInside } from '../../containers/containerFiles.t
 import type { ContainerDefinition } from '../../domain/deployment/containerSetup.ts';
 import type { Deployment, RedisNode } from '../../domain/deployment/deployment.ts';
 import type { Action } from '../../domain/scenario/actionSyntax.ts';
-import type { Attachment } from '../../engine/worldState.ts';
 import { KILLED_STATUS } from '../../engine/controller.ts';
+import type { Attachment } from '../../engine/worldState.ts';
 import {
   type AnyContainer,
   type ContainerRuntime,
@@ -246,7 +246,9 @@ export class DockerDaemon<Spec extends ContainerSpec> {
   /** What `docker network connect` gave a container. Null if it is detached, and undefined if it is as created. */
   attachmentOf({ nodes: [node] }: Spec): Attachment | null | undefined {
     const { cluster } = this.simulation;
-    return node === undefined ? undefined : cluster.world.state.containerNetwork?.attachments.get(processOf(cluster, node).machine);
+    return node === undefined
+      ? undefined
+      : cluster.world.state.containerNetwork?.attachments.get(processOf(cluster, node).machine);
   }
 
   /** Stops and removes containers. Named volumes and bind mounts stay, and anonymous volumes if it is for a replacement. */
@@ -261,7 +263,8 @@ export class DockerDaemon<Spec extends ContainerSpec> {
         this.do({ do: 'rejoin', target: container.nodes });
       }
       const kept = keepsVolumes ? container.anonymousVolumes : [];
-      const isKept = (path: string) => sourceOf(mounts, path) !== undefined || kept.some((each) => isInside(path, each));
+      const isKept = (path: string) =>
+        sourceOf(mounts, path) !== undefined || kept.some((each) => isInside(path, each));
       this.#runtime.clearLayer(runtimeName, kept);
       for (const { volume, target } of definition.mounts)
         if (!mounts.has(target) && !kept.includes(target)) this.#runtime.clearVolume(volume);

@@ -191,7 +191,8 @@ export class LiveFiles {
   clear(store: string, kept: readonly string[] = []): void {
     const isKept = (path: string) => kept.some((folder) => pathWithin(folder, `/${path}`) !== null);
     this.sync((file) => file.store === store);
-    for (const { node, kind, rest } of this.#dataFilesIn({ store, path: '' })) if (!isKept(rest)) this.#diskOf(node)[kind] = null;
+    for (const { node, kind, rest } of this.#dataFilesIn({ store, path: '' }))
+      if (!isKept(rest)) this.#diskOf(node)[kind] = null;
     this.#stores.clear(store, isKept);
   }
 

@@ -23,12 +23,12 @@ import type { TargetGroups } from '../../domain/runResult/actions/actionDescript
 import { replyJson } from '../../domain/runResult/replyJson.ts';
 import type { RespJson } from '../../domain/runResult/runDocument.ts';
 import { reconnect } from '../../engine/containerNetwork.ts';
-import type { Attachment } from '../../engine/worldState.ts';
-import { inStartOrder, repeatLookups } from './dynamicAddresses.ts';
 import type { World } from '../../engine/world.ts';
+import type { Attachment } from '../../engine/worldState.ts';
 import { type ContainerRuntime, runtimeOf } from '../containers/containerRuntime.ts';
 import { addressFor, nodeAt } from './addressResolution.ts';
 import type { Cluster } from './cluster.ts';
+import { inStartOrder, repeatLookups } from './dynamicAddresses.ts';
 import { masterGroupsOf } from './masterGroups.ts';
 import { currentMaster, processOf } from './nodeRoles.ts';
 import { isScriptedNode } from './scriptedNodes.ts';
@@ -108,7 +108,8 @@ export function start(cluster: Cluster, names: NodeNames): void {
   const runtime = runtimeOf(world) as ContainerRuntime | undefined;
   for (const name of inStartOrder(cluster, [...plain, ...names.filter(isScripted)])) {
     if (isScripted(name)) runtime!.startNode(name);
-    else if (!runtime?.startDirectly(name)) eachProcess(cluster, [name], (process) => world.start(process, names.length));
+    else if (!runtime?.startDirectly(name))
+      eachProcess(cluster, [name], (process) => world.start(process, names.length));
   }
   for (const name of plain) repeatLookups(cluster, name);
   for (const operator of names.flatMap((name) => operators.get(name) ?? [])) world.start(operator);
@@ -144,13 +145,15 @@ export function stop(cluster: Cluster, names: NodeNames): void {
 export function isolate(cluster: Cluster, names: NodeNames, detaches = false): void {
   const { world } = cluster;
   world.isolate(machinesOf(cluster, names));
-  if (detaches) eachMachine(cluster, names, (machine) => world.state.containerNetwork?.attachments.set(machine, null));
+  if (detaches)
+    eachMachine(cluster, names, (machine) => world.state.containerNetwork?.attachments.set(machine, null));
 }
 
 export function rejoin(cluster: Cluster, names: NodeNames, attachment?: Attachment): void {
   const { world } = cluster;
   eachMachine(cluster, names, (machine) => {
-    if (world.state.containerNetwork?.attachments.get(machine) === null) reconnect(world, machine, attachment);
+    if (world.state.containerNetwork?.attachments.get(machine) === null)
+      reconnect(world, machine, attachment);
   });
   world.rejoin(machinesOf(cluster, names));
 }
@@ -293,10 +296,7 @@ function callFrom(cluster: Cluster, at: string, cliRequest: CliRequest): CliCall
  * published ports the host has no simulated machine; it can then reach a container only by IP address, which
  * is equivalent to calling from that container's machine.
  */
-function nodeForHostCall(
-  { world, scenario }: Cluster,
-  { host }: CliRequest,
-): string | undefined {
+function nodeForHostCall({ world, scenario }: Cluster, { host }: CliRequest): string | undefined {
   if (isLoopback(host) || (scenario.deployment.containers && !isNumeric(host))) return undefined;
   return world.state.machines.find(({ address }) => address === (world.state.names.get(host) ?? host))?.name;
 }
@@ -308,6 +308,9 @@ function nodeForHostCall(
 function withAddress(request: Request, { plan, state }: World): Request {
   if (request.kind !== 'FAILOVER' || request.to === null) return request;
   const { host, port } = request.to;
-  const address = state.machines.find(({ name }) => name === host)?.address ?? (plan.aliases.has(host) ? state.names.get(host) : undefined) ?? plan.aliases.get(host);
+  const address =
+    state.machines.find(({ name }) => name === host)?.address ??
+    (plan.aliases.has(host) ? state.names.get(host) : undefined) ??
+    plan.aliases.get(host);
   return address === undefined ? request : { ...request, to: { host: address, port } };
 }

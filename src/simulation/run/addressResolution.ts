@@ -14,14 +14,23 @@ import type { Cluster } from './cluster.ts';
  * Returns the node that a hostname or address with this port leads to, as seen from the node or client
  * `from`. The default time is now.
  */
-export function nodeAt(cluster: Cluster, { host, port }: HostPort, from: string, atUs = Number.POSITIVE_INFINITY): string | undefined {
+export function nodeAt(
+  cluster: Cluster,
+  { host, port }: HostPort,
+  from: string,
+  atUs = Number.POSITIVE_INFINITY,
+): string | undefined {
   const { world } = cluster;
   const { names, machines } = world.state;
   const container = containerAt(world.state, { host, port }, atUs);
   const address = container === undefined ? (names.get(host) ?? host) : machines[container.machine]!.address;
   if (world.plan.routes === undefined) return machines.find((each) => each.address === address)?.name;
   const { programs } = world.plan;
-  const route = destinationOf(world, { host: container ? address : host, port }, programs[cluster.processByName.get(from)!]!.machine);
+  const route = destinationOf(
+    world,
+    { host: container ? address : host, port },
+    programs[cluster.processByName.get(from)!]!.machine,
+  );
   const servers = programs.filter((program) => program.machine === route.machine && program.port > 0);
   // If the machine has only one node, any port identifies that node.
   const [only] = servers.length === 1 && !leadsBack(address) ? servers : [];

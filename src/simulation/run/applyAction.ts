@@ -54,7 +54,8 @@ const EFFECTS: { readonly [Name in ActionName]: Effect<ActionOf<Name>> } = {
     effects.isolate(cluster, names, detach);
     return { end: { as: { do: 'rejoin', target }, act: () => effects.rejoin(cluster, names) } };
   },
-  rejoin: (cluster, [nodes = []], { names, address }) => effects.rejoin(cluster, nodes, names && { names, address }),
+  rejoin: (cluster, [nodes = []], { names, address }) =>
+    effects.rejoin(cluster, nodes, names && { names, address }),
   cut: cutEffect(true),
   'cut-one-way': cutEffect(false),
   heal: (cluster, groups) => effects.heal(cluster, groups),

@@ -18,16 +18,24 @@ function shuffled(names: readonly string[], seed: number, concern: string): stri
 }
 
 /** The value of `WorldPlan.addressPools`. */
-export function drawAddressPools(deployment: Deployment, machineOf: ReadonlyMap<string, number>, seed: number): number[][] {
+export function drawAddressPools(
+  deployment: Deployment,
+  machineOf: ReadonlyMap<string, number>,
+  seed: number,
+): number[][] {
   if (!deployment.containers || deployment.keepsNames || deployment.kubernetes) return [];
   return addressPoolsOf(deployment).map((order) => [
-    ...new Set(order.flatMap((nodes) => shuffled(nodes, seed, 'first-start')).map((node) => machineOf.get(node)!)),
+    ...new Set(
+      order.flatMap((nodes) => shuffled(nodes, seed, 'first-start')).map((node) => machineOf.get(node)!),
+    ),
   ]);
 }
 
 /** Containers that start together race for the free addresses. */
 export function inStartOrder({ world, scenario }: RunningDeployment, names: readonly string[]): string[] {
-  const racing = addressPoolsOf(scenario.deployment).flat(2).filter((name) => names.includes(name));
+  const racing = addressPoolsOf(scenario.deployment)
+    .flat(2)
+    .filter((name) => names.includes(name));
   return [...new Set([...shuffled(racing, world.plan.seed, `start/${world.nowUs}`), ...names])];
 }
 
@@ -45,6 +53,10 @@ export function repeatLookups({ world: { plan, state }, scenario }: RunningDeplo
   if (node?.kind === 'redis' && node.config.replicaAnnounceIp === first) {
     const disk = process.disk as RedisDisk;
     disk.config = { ...(disk.config ?? node.config), replicaAnnounceIp: now! };
-  } else if (node?.kind === 'sentinel' && node.configFile !== 'writable' && resolvesHostnamesOnce(node.server))
+  } else if (
+    node?.kind === 'sentinel' &&
+    node.configFile !== 'writable' &&
+    resolvesHostnamesOnce(node.server)
+  )
     (process.disk as SentinelDisk).saved = sentinelConfig(node, state.names);
 }

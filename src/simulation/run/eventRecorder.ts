@@ -128,7 +128,10 @@ function withFormerAddress(
 }
 
 /** Replaces each word, and the host of each `host:port`, that is an address or id with its node name. */
-function replaceAddresses({ message, node, atUs }: Pick<SimulationEvent, 'message' | 'node' | 'atUs'>, naming: NodeNaming): string {
+function replaceAddresses(
+  { message, node, atUs }: Pick<SimulationEvent, 'message' | 'node' | 'atUs'>,
+  naming: NodeNaming,
+): string {
   if (message === '') return message;
   const words = message.split(' ');
   return words

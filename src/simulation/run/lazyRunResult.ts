@@ -161,9 +161,16 @@ export function nodeNamingOf(cluster: Cluster): NodeNaming {
       if (id !== undefined) names.set(id, name);
   }
   if (isFlat && !monitorsByAlias(deployment)) return { names, cache: messageCacheOf(cluster.scenario) };
-  const naming: NodeNaming = { names, nodeAt: (host, port, from, atUs) => nodeAt(cluster, { host, port }, from, atUs) };
+  const naming: NodeNaming = {
+    names,
+    nodeAt: (host, port, from, atUs) => nodeAt(cluster, { host, port }, from, atUs),
+  };
   if (deployment.kubernetes === undefined && !haveAddressesChanged(cluster)) return naming;
-  return { ...naming, isFormerAddress: (host, atUs, port) => isFormerAddress(cluster, { host, port }, atUs), variesInTime: haveAddressesChanged(cluster) };
+  return {
+    ...naming,
+    isFormerAddress: (host, atUs, port) => isFormerAddress(cluster, { host, port }, atUs),
+    variesInTime: haveAddressesChanged(cluster),
+  };
 }
 
 function measureClients(

@@ -215,14 +215,20 @@ export const POST_FAILOVER_OUTAGES = {
       // A container that ignores SIGTERM can start only after its grace period.
       const lastMs = atMs + Math.max(...nodes.map(({ stopGraceMs }) => stopGraceMs)) + PROJECT_RESTART_MS;
       return {
-        timeline: [...failoverIfNeeded(context), ...duringMs(restart, atMs, PROJECT_RESTART_MS), ...endAtMs(restart, lastMs)],
+        timeline: [
+          ...failoverIfNeeded(context),
+          ...duringMs(restart, atMs, PROJECT_RESTART_MS),
+          ...endAtMs(restart, lastMs),
+        ],
         lastsMs: lastMs + context.awayMs,
       };
     },
     cost(run, context) {
       const cause = `${promotionText(context)}all containers restart in another order`;
       const cost = downtimeCost(run, cause, { fromMs: settledMs(context) });
-      const masters = run.final.filter((view) => 'role' in view && view.role === 'master' && context.servers.includes(view.node));
+      const masters = run.final.filter(
+        (view) => 'role' in view && view.role === 'master' && context.servers.includes(view.node),
+      );
       if (masters.length > 1) return { ...cost, text: `${cost.text}, and ${masters.length} masters remain` };
       return longestWriteOutage(run).isOpen ? cost : null;
     },
@@ -230,7 +236,10 @@ export const POST_FAILOVER_OUTAGES = {
   'restart-after-rewrite': {
     startsContainers: true,
     schedule: (context) => ({
-      timeline: [...failoverIfNeeded(context), ...quickRestart(context.nodes, FAILOVER_DONE_MS, context.deployment)],
+      timeline: [
+        ...failoverIfNeeded(context),
+        ...quickRestart(context.nodes, FAILOVER_DONE_MS, context.deployment),
+      ],
       lastsMs: FAILOVER_DONE_MS + RECOVERY_MS,
     }),
     cost: (run, context) =>

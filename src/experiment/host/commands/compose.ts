@@ -127,7 +127,9 @@ const up: Subcommand = ({ args }, host) => {
   const outdated = kept.filter(
     (each) =>
       !each.state.isRemoved &&
-      (forced.includes(each) || host.runtime.attachmentOf(each) === null || (hasOption(options, 'always-recreate-deps') && !wanted.includes(each))),
+      (forced.includes(each) ||
+        host.runtime.attachmentOf(each) === null ||
+        (hasOption(options, 'always-recreate-deps') && !wanted.includes(each))),
   );
   if (outdated.length > 0) host.runtime.remove(outdated, !renewsVolumes);
   const started = kept.filter((container) => !container.state.isRunning);
@@ -252,11 +254,22 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
       containers.every((container) => container.service.name !== name || container.state.isRemoved),
     );
     if (removed !== undefined) return errorResult(`service "${removed}" has no container to start`);
-    const stopped = withDependencies(containers, host).filter(({ state }) => !state.isRemoved && !state.isRunning);
+    const stopped = withDependencies(containers, host).filter(
+      ({ state }) => !state.isRemoved && !state.isRunning,
+    );
     const error = startInOrder(stopped, host);
-    return error === null ? each([...containers, ...stopped].map(({ service }) => service.name), host, 'Started', () => {}) : errorResult(error);
+    return error === null
+      ? each(
+          [...containers, ...stopped].map(({ service }) => service.name),
+          host,
+          'Started',
+          () => {},
+        )
+      : errorResult(error);
   },
-  restart: serviceCommand('Started', (containers, { runtime }, options) => runtime.restart(containers, graceMsOf(options))),
+  restart: serviceCommand('Started', (containers, { runtime }, options) =>
+    runtime.restart(containers, graceMsOf(options)),
+  ),
   kill: serviceCommand('Killed', (containers, host, options) => sendSignal(containers, options, host)),
   pause: serviceCommand('Paused', (containers, { runtime }) => {
     for (const container of containers) runtime.pause(container);

@@ -69,7 +69,11 @@ const exec: DockerSubcommand = async (call, host) => {
 };
 
 const network: DockerSubcommand = ({ args: [sub = 'ls', ...args] }, host) => {
-  const options = parseOptions(args, sub === 'disconnect' ? '' : 'ip alias driver d subnet gateway f format filter', true);
+  const options = parseOptions(
+    args,
+    sub === 'disconnect' ? '' : 'ip alias driver d subnet gateway f format filter',
+    true,
+  );
   const [name = '', containerName = ''] = options.rest;
   if (sub === 'create') {
     host.createdNetworks.add(name);
@@ -89,22 +93,33 @@ const network: DockerSubcommand = ({ args: [sub = 'ls', ...args] }, host) => {
   const { runtime } = host;
   const { nodes: target, place } = container;
   const shared = [...place.addresses.keys()]
-    .filter((key) => runtime.containers.some((other) => other !== container && other.nodes.length > 0 && other.place.addresses.has(key)))
+    .filter((key) =>
+      runtime.containers.some(
+        (other) => other !== container && other.nodes.length > 0 && other.place.addresses.has(key),
+      ),
+    )
     .map((key) => runtime.project!.networkNames.get(key));
   if (target.length === 0 || (shared.length > 0 && !shared.includes(name))) return successResult();
-  if (shared.length > 1) host.notFollowed(`the networks of ${container.name} are simulated as one`, 'partial');
+  if (shared.length > 1)
+    host.notFollowed(`the networks of ${container.name} are simulated as one`, 'partial');
   const isDetached = runtime.attachmentOf(container) === null;
   if (sub === 'disconnect') {
-    if (isDetached) return errorResult(`Error response from daemon: container ${container.id} is not connected to network ${name}`);
+    if (isDetached)
+      return errorResult(
+        `Error response from daemon: container ${container.id} is not connected to network ${name}`,
+      );
     runtime.do({ do: 'isolate', target, forUs: null, detach: true });
   } else if (isDetached) {
     const address = optionOf(options, 'ip');
-    if (address !== undefined && isIP(address) !== 4) return errorResult(`Error response from daemon: invalid IPv4 address: ${address}`);
+    if (address !== undefined && isIP(address) !== 4)
+      return errorResult(`Error response from daemon: invalid IPv4 address: ${address}`);
     // The service's name, its aliases and a fixed address belonged to the former attachment.
     const names = [container.name, place.hostname, ...valuesOf(options, 'alias')];
     runtime.do({ do: 'rejoin', target, names, ...(address !== undefined && { address }) });
   } else if (container.state.isRunning)
-    return errorResult(`Error response from daemon: endpoint with name ${container.name} already exists in network ${name}`);
+    return errorResult(
+      `Error response from daemon: endpoint with name ${container.name} already exists in network ${name}`,
+    );
   return successResult();
 };
 
@@ -153,12 +168,12 @@ const SUBCOMMANDS: Readonly<Record<string, DockerSubcommand>> = {
   kill,
   start: ({ args }, host) =>
     each(parseOptions(args, '', true).rest, host, (containers) => {
-for (const container of containers) host.runtime.start([container]);
-}),
+      for (const container of containers) host.runtime.start([container]);
+    }),
   restart: ({ args }, host) => {
     const options = parseOptions(args, 't time timeout s signal', true);
     return each(options.rest, host, (containers) => {
-for (const container of containers) host.runtime.restart([container], graceMsOf(options));
+      for (const container of containers) host.runtime.restart([container], graceMsOf(options));
     });
   },
   pause: ({ args }, host) =>

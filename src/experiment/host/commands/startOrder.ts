@@ -34,10 +34,14 @@ export function waitUntilHealthy(
 }
 
 /** The containers, and those of all services that they depend on. */
-export function withDependencies(containers: readonly RunningContainer[], { runtime }: DockerHost): RunningContainer[] {
+export function withDependencies(
+  containers: readonly RunningContainer[],
+  { runtime }: DockerHost,
+): RunningContainer[] {
   const all = new Set(containers);
   for (const { service } of all)
-    for (const other of runtime.containers) if (service.dependsOn.includes(other.service.name)) all.add(other);
+    for (const other of runtime.containers)
+      if (service.dependsOn.includes(other.service.name)) all.add(other);
   return runtime.containers.filter((container) => all.has(container));
 }
 
@@ -48,7 +52,11 @@ export function inDependencyOrder(containers: readonly RunningContainer[]): Runn
   );
 }
 
-export function stopInOrder(containers: readonly RunningContainer[], host: DockerHost, graceMs: number | null): void {
+export function stopInOrder(
+  containers: readonly RunningContainer[],
+  host: DockerHost,
+  graceMs: number | null,
+): void {
   for (const group of inDependencyOrder(containers).reverse()) host.runtime.stop(group, graceMs);
 }
 
@@ -67,7 +75,9 @@ export function startInOrder(containers: readonly RunningContainer[], host: Dock
   let pending = containers;
   if (pending.length === 0) runtime.advanceOneCommand();
   while (pending.length > 0) {
-    const next = inDependencyOrder(pending)[0]!.filter(({ service }) => healthyDependencies(service.yaml).every(isHealthy));
+    const next = inDependencyOrder(pending)[0]!.filter(({ service }) =>
+      healthyDependencies(service.yaml).every(isHealthy),
+    );
     runtime.start(next);
     pending = pending.filter((container) => !next.includes(container));
     const awaited = pending

@@ -3,7 +3,13 @@ import { BUNDLED, moduleSpecOf } from '../../../domain/deployment/addedModules.t
 import type { RedisDraft } from '../../../domain/deployment/deploymentDraft.ts';
 import { formatList } from '../../../util/text/format.ts';
 import { configPersistenceOf } from '../configPersistence.ts';
-import { directivePosition, type LintContext, nameOf, type ReplicationGroup, serversOf } from '../lintContext.ts';
+import {
+  directivePosition,
+  type LintContext,
+  nameOf,
+  type ReplicationGroup,
+  serversOf,
+} from '../lintContext.ts';
 import type { SimulatedHit, SimulatedRule } from '../rule.ts';
 
 /** When the server's file has a module of its command line. Null if it never does. */
@@ -11,13 +17,18 @@ function whenRepeated({ compose }: LintContext, { node }: RedisDraft): 'now' | '
   const { config, addedModules = [] } = moduleSpecOf(node, false);
   if (addedModules.length === 0) return null;
   if (findRepeatedModule([...modulesOf(config), ...addedModules]) !== undefined) return 'now';
-  return node.configFile === 'writable' && compose?.origins.get(node.name)?.keepsLines !== false ? 'after-rewrite' : null;
+  return node.configFile === 'writable' && compose?.origins.get(node.name)?.keepsLines !== false
+    ? 'after-rewrite'
+    : null;
 }
 
 function findInGroup(context: LintContext, group: ReplicationGroup): SimulatedHit[] {
   const failing = serversOf(group).filter((server) => whenRepeated(context, server) === 'now');
   const canFailOver = group.monitors.length > 0 && group.replicas.length > 0;
-  const servers = failing.length > 0 || !canFailOver ? failing : serversOf(group).filter((server) => whenRepeated(context, server));
+  const servers =
+    failing.length > 0 || !canFailOver
+      ? failing
+      : serversOf(group).filter((server) => whenRepeated(context, server));
   const [first] = servers;
   if (first === undefined) return [];
   const isBundled = first.node.addedModules![0] === BUNDLED;
@@ -27,7 +38,9 @@ function findInGroup(context: LintContext, group: ReplicationGroup): SimulatedHi
   const bypass = isInPod ? 'command: [redis-server]' : 'entrypoint: [] and user: redis';
   const common = {
     at: directivePosition(first, 'loadmodule'),
-    ...(isBundled && { fix: `Bypass the entry point with ${bypass}, and load the modules that you need in the config file.` }),
+    ...(isBundled && {
+      fix: `Bypass the entry point with ${bypass}, and load the modules that you need in the config file.`,
+    }),
   };
   if (failing.length > 0) {
     const message = `${source} --loadmodule for a module that the config file loads too, so ${names} cannot start.`;
@@ -38,7 +51,12 @@ function findInGroup(context: LintContext, group: ReplicationGroup): SimulatedHi
     {
       ...common,
       message: `${source} --loadmodule, which a failover saves in the config file${dependsOnHost ? ' if that is writable, as on Docker Desktop' : ''}. No module can be loaded twice, so ${names} cannot start again.`,
-      fault: { outage: 'restart-after-rewrite', group, nodes: servers.map(nameOf), nextMasterCandidates: group.replicas.map(nameOf) },
+      fault: {
+        outage: 'restart-after-rewrite',
+        group,
+        nodes: servers.map(nameOf),
+        nextMasterCandidates: group.replicas.map(nameOf),
+      },
       ...(dependsOnHost && { severity: 'warning' }),
       ...(isInPod && { needsProof: true }),
     },

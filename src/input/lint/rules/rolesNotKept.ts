@@ -1,3 +1,5 @@
+import { ENTRY_POINT_CAVEAT } from '../../../domain/deployment/addedModules.ts';
+import { entryPointOf } from '../../../domain/deployment/entryPointTable.ts';
 import { configPersistenceOf, type RewriteLoss } from '../configPersistence.ts';
 import { nameOf } from '../lintContext.ts';
 import type { SimulatedRule } from '../rule.ts';
@@ -41,7 +43,9 @@ export const rolesNotKept: SimulatedRule = {
           : `A promoted replica that restarts replicates from ${nameOf(master)} again`;
       // The start scripts of Bitnami images rewrite the role on every start, whatever is mounted.
       const isBitnami = context.compose?.origins.get(nameOf(first.server))?.image.flavour === 'bitnami';
-      const fix = isBitnami ? { fix: `Switch to the official image. ${FIX}` } : {};
+      const caveat =
+        entryPointOf(first.server.node.server).modules.length > 0 ? ` ${ENTRY_POINT_CAVEAT}` : '';
+      const fix = { fix: `${isBitnami ? 'Switch to the official image. ' : ''}${FIX}${caveat}` };
       const fault = { outage: 'new-master-restarts', group } as const;
       return [{ at: first.at, message: `${why}. ${effect}.`, ...fix, fault }];
     }),

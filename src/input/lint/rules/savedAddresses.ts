@@ -14,7 +14,9 @@ function findInGroup(context: LintContext, group: ReplicationGroup): SimulatedHi
   const keeper = group.monitors.find(({ sentinel }) => configPersistenceOf(context, sentinel).loss === null);
   const monitor = keeper ?? group.monitors[0];
   // The Sentinels tell a replica its new master by the address that they know.
-  const replica = serversOf(group).find((each) => each.node.told === undefined && configPersistenceOf(context, each).loss === null);
+  const replica = serversOf(group).find(
+    (each) => each.node.told === undefined && configPersistenceOf(context, each).loss === null,
+  );
   if (monitor === undefined || (keeper ?? replica) === undefined) return [];
   const isDynamicIp = ({ node: { name } }: RedisDraft, host: string): boolean => {
     if (!dynamic.includes(name)) return false;
@@ -31,7 +33,11 @@ function findInGroup(context: LintContext, group: ReplicationGroup): SimulatedHi
     {
       at: monitor.at,
       message: `${saver} saves the dynamic IP address of ${server} in its config file. After docker compose restart, that address can belong to another container.`,
-      fault: { outage: 'project-restart', group, ...(!isMasterSaved && { nextMasterCandidates: replicas.map(nameOf) }) },
+      fault: {
+        outage: 'project-restart',
+        group,
+        ...(!isMasterSaved && { nextMasterCandidates: replicas.map(nameOf) }),
+      },
     },
   ];
 }

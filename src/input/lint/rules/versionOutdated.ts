@@ -1,3 +1,4 @@
+import { ENTRY_POINT_CAVEAT } from '../../../domain/deployment/addedModules.ts';
 import { isVersionAtLeast } from '../../../domain/deployment/versions.ts';
 import type { StaticRule } from '../rule.ts';
 import { serverImagesOf } from '../serverImages.ts';
@@ -13,7 +14,7 @@ export const versionOutdated: StaticRule = {
   severity: 'warning',
   when: 'Redis is older than 6.2, or the image is a versioned Bitnami tag.',
   costs: 'No security fixes, or the image cannot be pulled.',
-  fix: 'Use a current official image.',
+  fix: `Use a current official image. ${ENTRY_POINT_CAVEAT}`,
   source: "Redis release notes; bitnami's announcement of August 2025",
   unplayed: 'outside-of-redis',
   find: (context) => {

@@ -1,4 +1,4 @@
-/** Runs in a pod as `writer MASTER SENTINEL...`, like the generic client. Prints `TIME KEY RESULT` for each write. */
+/** Runs in a container as `writer MASTER SENTINEL...`, like the generic client. Prints `TIME KEY RESULT` for each write. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Connection, errorOf, textsOf } from './connection.ts';
 
@@ -19,8 +19,11 @@ async function discover(): Promise<Connection | null> {
   return null;
 }
 
+// As PID 1, it would ignore the signal.
+process.on('SIGTERM', () => process.exit());
 let master: Connection | null = null;
-for (let key = 0; ; key++) {
+// The keys of a restarted writer differ from the earlier ones.
+for (let key = Date.now(); ; key++) {
   const interval = sleep(100);
   if (!master?.isOpen) master = await discover();
   const error = master === null ? 'NOMASTER' : errorOf(await master.ask(`SET ${key} 1`, 1000));
