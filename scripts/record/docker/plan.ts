@@ -69,6 +69,6 @@ export interface Figures {
 export interface DockerRecording extends Figures, Pick<RunPlan, 'fault' | 'dns'> {
   /** The share of the run in which some process of the machine waited for a processor. */
   readonly cpuPressure: number;
-  /** Set if the network got another subnet, as it does before Docker 27 unless the project fixes one. */
-  readonly hasNewSubnet?: true;
+  /** Why the run is not compared with the simulation. */
+  readonly excluded?: string;
 }

@@ -202,8 +202,8 @@ rules:
       - 'compose.yaml: ["./r2:/data"] → ["./r2:/data"] ¶ image: redis:7.2.4'
   module-loaded-twice:
     played: "r2 is promoted, then the servers restart"
-    yes: ["compose.yaml: image: redis:7.2.5 → image: redis:8.2¶user: redis"]
-    no: ["compose.yaml: image: redis:7.2.5 → image: redis:8.2¶user: redis¶entrypoint: []"]
+    yes: ["compose.yaml: image: redis:7.2.5 → image: redis:8.2 ¶ user: redis"]
+    no: ["compose.yaml: image: redis:7.2.5 → image: redis:8.2 ¶ user: redis ¶ entrypoint: []"]
   data-folder-shared:
     played: "r2 is promoted, then r3 crashes, and 10 s later r2 restarts"
     yes: ["compose.yaml: ./r2:/data → ./r3:/data"]

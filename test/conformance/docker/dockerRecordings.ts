@@ -34,12 +34,12 @@ export function prepareProject(path: string): PreparedRun {
   return { ...prepared, scenario: { ...prepared.scenario, clients: [client] } };
 }
 
-/** A run in which the network got another subnet is kept, but not compared: a current engine is simulated. */
+/** Leaves out the runs that are kept but not compared. */
 export function readFixture(file: string): { project: PreparedRun; recordings: DockerRecording[] } {
   const { source, runs } = JSON.parse(readFileSync(file, 'utf8'));
   return {
     project: prepareProject(resolve(FOLDER, '../../../..', source)),
-    recordings: runs.filter(({ hasNewSubnet }: DockerRecording) => !hasNewSubnet),
+    recordings: runs.filter(({ excluded }: DockerRecording) => excluded === undefined),
   };
 }
 
@@ -75,7 +75,9 @@ export async function simulateFault(
   );
   for (const [name, value] of Object.entries(variables)) shell.export(name, value);
   if (dns === 'silent') {
-    const verb = { do: 'names', target, afterUs: SILENT_LOOKUP_US, forUs: 30 * SECOND_US } as const;
+    // For as long as the master is stopped.
+    const forUs = fault === 'stop' ? 30 * SECOND_US : null;
+    const verb = { do: 'names', target, afterUs: SILENT_LOOKUP_US, forUs } as const;
     runtime.simulation.add({ atUs: SECOND_US, verb });
   }
   // The simulated host has no process ids.

@@ -65,8 +65,8 @@ function runFor(seconds: number, ...plan: Parameters<typeof simulationOf>): Simu
   return simulation;
 }
 
-test('only scripts that do more than call the server are stored, without unrelated files', () => {
-  expect(LOADED.containerSetup!.containers.map(({ name }) => name)).toEqual(['r1', 'r3', 's3']);
+test('only containers with a script are stored, without unrelated files', () => {
+  expect(LOADED.containerSetup!.containers.map(({ name }) => name)).toEqual(['r1', 'r2', 'r3', 's3']);
   expect(JSON.stringify(LOADED.containerSetup)).not.toContain('private');
 });
 
