@@ -170,7 +170,7 @@ export async function buildLab(folder: string): Promise<ReadonlySet<string>> {
     entryPoints: [`${PAGE_FOLDER}/main.tsx`],
     plugins: [lazyModuleShims, nodeShims, unusedReaders],
   });
-  const sheets = ['style.css', 'editor/editor.css'].map((file) =>
+  const sheets = ['style.css', 'lesson.css', 'data.css', 'editor/editor.css'].map((file) =>
     readFileSync(`${PAGE_FOLDER}/${file}`, 'utf8'),
   );
   const style = await transform(sheets.join(''), {

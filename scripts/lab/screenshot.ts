@@ -1,8 +1,9 @@
-/** Saves the README's picture of the lab during a failover: `npx tsx scripts/lab/screenshot.ts`. */
+/** Saves the README's picture of the lab during a split brain: `npx tsx scripts/lab/screenshot.ts`. */
 
 import { writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
+import { showLesson } from '../../test/support/labPage.ts';
 import { buildLab } from './build.ts';
 import { palettePng } from './palettePng.ts';
 
@@ -15,10 +16,11 @@ const browser = await chromium.launch({
   args: ['--no-sandbox', '--disable-lcd-text'],
 });
 try {
-  const viewport = { width: 1280, height: 800 };
+  const viewport = { width: 1280, height: 880 };
   const page = await browser.newPage({ viewport, colorScheme: 'light', reducedMotion: 'reduce' });
   await page.goto(pathToFileURL(`${FOLDER}/index.html`).href);
-  await page.click('.beats button:has-text("is promoted to master")');
+  await showLesson(page, 7);
+  for (const button of ['#skip', '#continue', '#continue']) await page.click(button);
   await page.mouse.move(0, 0);
   const image = (await page.screenshot()).toString('base64');
   const pixels = await page.evaluate<string>(`(async () => {

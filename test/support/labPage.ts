@@ -12,3 +12,8 @@ export async function showLesson(page: Page, number: number): Promise<void> {
   await item.click();
   await waitForTitle(page, title);
 }
+
+/** Passes the steps that precede the lesson's question. */
+export async function goToQuestion(page: Page): Promise<void> {
+  while ((await page.locator('.guess').count()) === 0) await page.click('#continue');
+}

@@ -6,7 +6,7 @@ import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { runCli } from '../support/cli.ts';
 import { onlyFaultsArgs } from '../support/fewFaults.ts';
-import { showLesson } from '../support/labPage.ts';
+import { goToQuestion, showLesson } from '../support/labPage.ts';
 import { DESKTOP, layoutProblems, PHONE } from '../support/pageLayout.ts';
 import { findChromium } from '../support/programs.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
@@ -110,6 +110,7 @@ describe.skipIf(chromiumPath === null)('page layout in Chromium', () => {
           expect(await problemsAtBothWidths('.failures')).toEqual([]);
           return;
         }
+        await goToQuestion(page);
         expect.soft(await problemsAtBothWidths(EVENT_LIST)).toEqual([]);
         await page.click('.guess button');
         await page.keyboard.press('End');

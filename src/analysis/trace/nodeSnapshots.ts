@@ -21,7 +21,18 @@ import { createStateReader } from '../explain/observeRun.ts';
 
 export type ProcessStatus = Process['status'];
 
+interface MinReplicas {
+  readonly good: number;
+  readonly connected: number;
+  readonly required: number;
+  /** The lag of the last replica that the master needs. 0 if it is ordinary, or writes are refused already. */
+  readonly lagSec: number;
+  readonly maxLagSec: number;
+}
+
 export interface ServerSnapshot {
+  /** Set on a running master with `min-replicas-to-write`. */
+  readonly minReplicas?: MinReplicas | undefined;
   readonly status: ProcessStatus;
   readonly role: 'master' | 'replica';
   /** The node that this server replicates from. Null if there is none. */
@@ -51,6 +62,8 @@ export interface SentinelSnapshot {
   readonly quorum: number;
   readonly known: number;
   readonly downAfterMs: number;
+  readonly failoverTimeoutMs: number;
+  readonly electionTimeoutMs: number;
   readonly state: MasterView['failoverState'];
   readonly vote: MasterView['vote'];
   readonly votes: number;
@@ -80,6 +93,23 @@ function isReachedBy(cluster: Cluster, master: string | null, { machine }: Proce
   return status === 'running' && isOpen(cluster.world.state.network, from, machine);
 }
 
+/** Replicas acknowledge once a second, and lag is counted in whole seconds. */
+const ORDINARY_LAG_SEC = 2;
+
+function minReplicasOf(
+  { config, replicas, goodReplicas: good }: RedisState,
+  wallUs: number,
+): MinReplicas | undefined {
+  const { minReplicasToWrite: required, minReplicasMaxLagSec: maxLagSec } = config;
+  if (required === 0 || maxLagSec === 0) return undefined;
+  const lags = replicas
+    .filter(({ phase }) => phase === 'online')
+    .map(({ ackSec }) => Math.floor(wallUs / 1e6) - ackSec);
+  const lag = lags.sort((a, b) => a - b)[required - 1] ?? 0;
+  const lagSec = good >= required && lag > Math.min(ORDINARY_LAG_SEC, maxLagSec) ? lag : 0;
+  return { good, connected: replicas.length, required, lagSec, maxLagSec };
+}
+
 export function serverSnapshot(cluster: Cluster, name: string, process: Process): ServerSnapshot {
   const isolation = isolationOf(cluster, process);
   const { status } = process;
@@ -107,6 +137,10 @@ export function serverSnapshot(cluster: Cluster, name: string, process: Process)
     link,
     isMasterReachable: isReachedBy(cluster, master, process),
     refuses: whyWritesRefused(state)?.kind ?? null,
+    minReplicas:
+      role === 'master' && status === 'running'
+        ? minReplicasOf(state, createStateReader(cluster, name, cluster.world.nowUs, 0).wallUs)
+        : undefined,
   };
 }
 
@@ -139,6 +173,8 @@ export function sentinelSnapshots(
         quorum,
         known: view.peers.length + 1,
         downAfterMs,
+        failoverTimeoutMs: view.failoverTimeoutMs,
+        electionTimeoutMs: view.electionTimeoutMs,
         state: view.failoverState,
         vote,
         votes: view.voters.length,

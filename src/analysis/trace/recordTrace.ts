@@ -3,6 +3,7 @@
  * zero.
  */
 
+import type { RedisState } from '../../../models/redis/index.ts';
 import type { RunDocument } from '../../domain/runResult/runDocument.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { assertFitsInLab } from '../../domain/scenario/scenarioLimits.ts';
@@ -20,6 +21,7 @@ import {
   sentinelSnapshots,
   serverSnapshot,
 } from './nodeSnapshots.ts';
+import { type DataSnapshot, ServerData, WriteLog } from './serverData.ts';
 
 /** A time series of snapshots. Each one is valid from `t` until the next entry. */
 export type Track<Snapshot> = { readonly t: number; readonly snapshot: Snapshot }[];
@@ -33,6 +35,7 @@ export interface MonitorHistory {
 export interface Trace {
   readonly document: RunDocument;
   readonly servers: Readonly<Record<string, Track<ServerSnapshot>>>;
+  readonly data: Readonly<Record<string, Track<DataSnapshot>>>;
   /** State history by Sentinel name, then by master name. A null snapshot means that the Sentinel is down. */
   readonly sentinels: Readonly<Record<string, Readonly<Record<string, MonitorHistory>>>>;
   readonly clients: Readonly<Record<string, Track<ClientSnapshot>>>;
@@ -61,7 +64,7 @@ function isSame(a: unknown, b: unknown): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
   const [one, other] = [a, b] as [Record<string, unknown>, Record<string, unknown>];
   for (const key in one) if (!isSame(one[key], other[key])) return false;
-  return true;
+  return Object.keys(one).length === Object.keys(other).length;
 }
 
 /** Runs a scenario exactly as `simulate` does, and records its trace. */
@@ -88,17 +91,20 @@ export function recordTrace(prepared: PreparedRun, seed: number): Trace {
     hasNewEvent = false;
   }
   recorder.sample();
-  const { servers, sentinels, clients } = recorder.finish();
+  const tracks = recorder.finish();
   const names = simulation.cluster.world.state.processes.map(({ name }) => name);
   const nameOf = (host: string, port: number, from: string) =>
     nodeAt(simulation.cluster, { host, port }, from) ?? host;
   const messages = buildMessageTable(log.exchanges, names, simulation.zeroUs, nameOf);
-  return { document: simulation.document(), servers, sentinels, clients, messages };
+  return { document: simulation.document(), ...tracks, messages };
 }
 
 class SnapshotRecorder {
   readonly #simulation: Simulation;
   readonly #servers: Record<string, Track<ServerSnapshot>> = {};
+  readonly #data: Record<string, Track<DataSnapshot>> = {};
+  readonly #serverData = new Map<string, ServerData>();
+  readonly #writeLog = new WriteLog();
   readonly #sentinels: Record<string, Record<string, MonitorHistory>> = {};
   readonly #clients: Record<string, Track<ClientSnapshot>> = {};
   /** Start time of the ongoing silence, for each pair of Sentinel and master. */
@@ -109,7 +115,11 @@ class SnapshotRecorder {
     this.#simulation = simulation;
     this.#serverOf = createEndpointResolver(simulation.cluster);
     const { deployment, clients } = simulation.cluster.scenario;
-    for (const { name } of deployment.redis) this.#servers[name] = [];
+    for (const { name } of deployment.redis) {
+      this.#servers[name] = [];
+      this.#data[name] = [];
+      this.#serverData.set(name, new ServerData());
+    }
     for (const { name, config } of deployment.sentinels)
       this.#sentinels[name] = Object.fromEntries(
         config.masters.map((master) => [master.name, emptyHistory()]),
@@ -122,6 +132,12 @@ class SnapshotRecorder {
     const t = toMs(nowUs);
     for (const [name, track] of Object.entries(this.#servers))
       appendIfChanged(track, t, serverSnapshot(cluster, name, processOf(cluster, name)));
+    this.#writeLog.update(cluster, zeroUs);
+    for (const [name, data] of this.#serverData) {
+      const { status, state } = processOf(cluster, name);
+      const live = status === 'down' || status === 'booting' ? null : (state as RedisState | null);
+      appendIfChanged(this.#data[name]!, t, data.sample(name, live, this.#writeLog));
+    }
     for (const [name, track] of Object.entries(this.#clients))
       appendIfChanged(track, t, clientSnapshot(cluster, name, processOf(cluster, name), this.#serverOf));
     for (const [name, histories] of Object.entries(this.#sentinels)) {
@@ -144,11 +160,11 @@ class SnapshotRecorder {
     else this.#silenceStarts.set(history, since);
   }
 
-  finish(): Pick<Trace, 'servers' | 'sentinels' | 'clients'> {
+  finish(): Pick<Trace, 'servers' | 'data' | 'sentinels' | 'clients'> {
     const t = toMs(this.#simulation.nowUs);
     for (const histories of Object.values(this.#sentinels))
       for (const history of Object.values(histories)) this.#trackSilence(history, null, t);
-    return { servers: this.#servers, sentinels: this.#sentinels, clients: this.#clients };
+    return { servers: this.#servers, data: this.#data, sentinels: this.#sentinels, clients: this.#clients };
   }
 }
 

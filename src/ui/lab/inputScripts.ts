@@ -1,10 +1,12 @@
 /**
  * Wraps lab inputs in scripts, because a page opened from `file://` can load scripts but cannot fetch data.
  */
+
 import { isPodEvent } from '../../../models/events.ts';
 import { stringifyWithMaps } from '../../util/text/jsonWithMaps.ts';
 import { maskJson } from '../../util/text/knownPasswords.ts';
 import type { InputListEntry, InputListKind, PageInput } from './labInput.ts';
+import { isLesson } from './labInput.ts';
 
 /** The scripts of the built lab that any run may need, apart from its inputs. */
 const ON_DEMAND_SCRIPTS = ['libraries.js', 'typed.js', 'rules.js', 'files.js'];
@@ -60,7 +62,7 @@ export function inputScriptsOf(inputs: readonly PageInput[]): ScriptOverrides {
   const list = files.map(({ input: { title }, file }): InputListEntry => ({ title, file }));
   return new Map([
     start,
-    ['lessons.js', inputListScript(list, 'Run')],
+    ['lessons.js', inputListScript(list, isLesson(first) ? 'Lesson' : 'Run')],
     ...files.map(({ input, file }) => [file, inputScript(input)] as const),
   ]);
 }

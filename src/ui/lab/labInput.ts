@@ -7,13 +7,15 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ExplainableRun } from '../../input/runResults/explainableRun.ts';
 import type { ClusterLayout } from './layout/clusterLayout.ts';
 import type { Exercise } from './layout/exercise.ts';
+import type { LessonStep } from './lessonSteps.ts';
+import type { RichText } from './richText.ts';
 import type { ScenarioChange } from './scenarioChanges.ts';
 
 /** A multiple-choice question that the user answers before watching the run. */
 export interface Prediction {
-  readonly choices: readonly { readonly text: string; readonly isTrue: boolean }[];
+  readonly choices: readonly { readonly text: RichText; readonly isTrue: boolean }[];
   /** Explanation shown after the user has chosen. It applies only to the unchanged run. */
-  readonly answer: string;
+  readonly answer: RichText;
 }
 
 /** The index of the chosen answer, or `skipped`. */
@@ -22,7 +24,10 @@ export type QuizChoice = number | 'skipped';
 interface LabInputBase {
   readonly title: string;
   /** Introductory text. A placeholder such as `{down-after}` becomes a button that changes that parameter. */
-  readonly ask: string;
+  readonly ask: RichText;
+  /** Set for a lesson, even if it has none. */
+  readonly steps?: readonly LessonStep[];
+  readonly stepIndex?: number;
   readonly prediction: Prediction | null;
   /** Set in a link that was copied after the question was answered. */
   readonly quizChoice?: QuizChoice | null;
@@ -68,3 +73,5 @@ export interface InputListEntry {
 
 /** Whether the page's list holds lessons or runs. */
 export type InputListKind = 'Lesson' | 'Run';
+
+export const isLesson = (input: PageInput): boolean => 'layout' in input || input.steps !== undefined;

@@ -1,6 +1,6 @@
 /**
- * Loads a lesson: a Markdown file with front matter that names a scenario, then a question, answer choices
- * and an explanation. An exercise has a `goal` and a solution instead.
+ * Loads a lesson: a Markdown file with front matter that names a scenario, then a question, answer choices,
+ * an explanation and steps. An exercise has a `goal` and a solution instead.
  */
 import { dirname } from 'node:path';
 import * as z from 'zod';
@@ -17,9 +17,10 @@ import {
 import { readText } from '../../util/parsing/readFiles.ts';
 import { validateYaml } from '../../util/parsing/validateYaml.ts';
 import { child, childText, readYaml, type YamlNode } from '../../util/parsing/yamlTree.ts';
-import type { LayoutInput, Prediction, SimulatedInput } from './labInput.ts';
+import type { LayoutInput, SimulatedInput } from './labInput.ts';
 import { layoutOfScenario } from './layout/layoutScenario.ts';
-import { isParameterName, PARAMETERS } from './parameters.ts';
+import { type LessonBody, parseLessonBody } from './lessonBody.ts';
+import { type SteppedRun, timeSteps } from './lessonSteps.ts';
 import { parseTimeMs } from './parseTime.ts';
 
 const timeSchema = z
@@ -44,21 +45,18 @@ const frontMatterSchema = z.strictObject({
     .optional(),
 });
 
-/** An answer choice: `- [x] correct` or `- [ ] wrong`. */
-const CHOICE = /^- \[([ x])\] (.+)$/;
-
-interface ParsedLesson {
+interface ParsedLesson extends LessonBody {
   readonly head: YamlNode;
-  readonly title: string;
-  readonly ask: string;
-  readonly prediction: Prediction | null;
-  readonly solution: string;
+}
+
+/** The front matter and the body. Empty if there is no front matter. */
+export function splitFrontMatter(text: string): string[] {
+  return /^---\n([\s\S]*?\n)---\n([\s\S]*)$/.exec(text.replaceAll(/[ \t\r]+$/gm, ''))?.slice(1) ?? [];
 }
 
 function parseLesson(text: string, file: string): ParsedLesson {
   const problems: Problems = [];
-  const [, frontMatterText, body = ''] =
-    /^---\n([\s\S]*?\n)---\n([\s\S]*)$/.exec(text.replaceAll(/[ \t\r]+$/gm, '')) ?? [];
+  const [frontMatterText, markdown = ''] = splitFrontMatter(text);
   if (frontMatterText === undefined) {
     addError(problems, fileStart(file), 'the lesson has no front matter', {
       expected: 'a line scenario: <path> between two --- lines, at the top of the file',
@@ -70,45 +68,24 @@ function parseLesson(text: string, file: string): ParsedLesson {
   if (head !== null) validateYaml(frontMatterSchema, head, problems);
   const firstLine = frontMatterText.split('\n').length + 2;
   const isExercise = head !== null && child(head, 'goal') !== undefined;
-  const [task = '', solution = ''] = isExercise ? body.split(/^## Solution\s*$/im) : [body];
-  const blocks = blocksOf(task);
-  const title = blocks.find((block) => block.startsWith('# '))?.slice(2) ?? '';
-  if (title === '')
+  const body = parseLessonBody('\n'.repeat(firstLine - 1) + markdown, file, isExercise, problems);
+  if (body.title === '')
     addError(problems, { ...fileStart(file), line: firstLine }, 'the lesson has no title', {
       expected: 'a heading, such as # Why does a failover take 6 seconds?',
     });
-  for (const [, name] of body.matchAll(/\{([\w-]+)\}/g))
-    if (!isParameterName(name!))
-      addError(problems, { ...fileStart(file), line: lineOf(text, `{${name}}`) }, 'unknown setting', {
-        found: `{${name}}`,
-        expected: Object.keys(PARAMETERS).join(', '),
-      });
   throwIfErrors(problems);
-  const choicesIndex = blocks.findIndex((block) => CHOICE.test(block.split('\n')[0]!));
-  const introBlocks = blocks
-    .slice(0, choicesIndex < 0 ? undefined : choicesIndex)
-    .filter((block) => !block.startsWith('# '));
-  const prediction =
-    choicesIndex < 0 ? null : predictionOf(blocks[choicesIndex]!, blocks.slice(choicesIndex + 1));
-  return {
-    head: head!,
-    title,
-    ask: introBlocks.map(joinLines).join(' '),
-    prediction,
-    solution: joinLines(solution.trim()),
-  };
+  return { ...body, head: head! };
 }
 
-const blocksOf = (text: string) => text.trim().split(/\n\s*\n/);
-const joinLines = (block: string) => block.replaceAll(/\s*\n\s*/g, ' ');
-const lineOf = (text: string, piece: string) => text.slice(0, text.indexOf(piece)).split('\n').length;
-
-function predictionOf(list: string, after: readonly string[]): Prediction {
-  const choices = list.split('\n').flatMap((line) => {
-    const [, mark, text] = CHOICE.exec(line) ?? [];
-    return text === undefined ? [] : [{ text, isTrue: mark === 'x' }];
-  });
-  return { choices, answer: after.map(joinLines).join(' ') };
+function checkStepsOccur(steps: LessonBody['steps'], run: SteppedRun): void {
+  const problems: Problems = [];
+  for (const [index, { isMissing }] of timeSteps(steps, run).entries())
+    if (isMissing)
+      addError(problems, steps[index]!.position, 'the run does not reach this step', {
+        expected: 'an event or time between the previous step and the end of the run',
+        hint: 'sentinelsim run SCENARIO --json lists the events and their nodes',
+      });
+  throwIfErrors(problems);
 }
 
 function exerciseOf(
@@ -122,7 +99,7 @@ function exerciseOf(
     addError(problems, goal.at, 'the editor cannot show the scenario of this exercise', {
       expected: 'one master, monitored by at least one Sentinel',
     });
-  if (solution === '')
+  if (solution.length === 0)
     addError(problems, goal.at, 'the exercise has no solution', {
       expected: 'a heading ## Solution, followed by text',
     });
@@ -138,10 +115,11 @@ function exerciseOf(
   return { title, ask, layout: layout!, exercise };
 }
 
-/** Reads a lesson file and loads its scenario with `prepare`. */
+/** Reads a lesson file and loads its scenario with `prepare`. With `simulate`, it checks that every step occurs. */
 export function loadLesson(
   file: string,
   prepare: (path: string) => PreparedRun,
+  simulate?: (prepared: PreparedRun, seed: number) => { readonly document: SteppedRun },
 ): SimulatedInput | LayoutInput {
   const opened = readText(file);
   if ('error' in opened) {
@@ -153,20 +131,25 @@ export function loadLesson(
     throw toInputError(problems);
   }
   const lesson = parseLesson(opened.text, file);
-  const { head, title, ask, prediction } = lesson;
+  const { head, title, ask, choices, answer } = lesson;
   const prepared = withoutSecrets(prepare(targetFrom(dirname(file), childText(head, 'scenario')!)));
   const goal = child(head, 'goal');
   if (goal !== undefined) return exerciseOf(lesson, goal, prepared);
   const timeMsOf = (key: string) => parseTimeMs(childText(head, key) ?? '');
   const [from, to] = [timeMsOf('from'), timeMsOf('to')];
+  const seed = Number(childText(head, 'seed') ?? 1);
+  const startAt = timeMsOf('at') ?? -500;
+  const steps = lesson.steps.map((step, index) => (index === 0 ? { ...step, at: step.at ?? startAt } : step));
+  if (simulate !== undefined && steps.length > 0) checkStepsOccur(steps, simulate(prepared, seed).document);
   return {
     title,
     ask,
-    prediction,
+    steps: steps.map(({ text, at }) => ({ text, at })),
+    prediction: choices.length === 0 ? null : { choices, answer },
     prepared,
-    seed: Number(childText(head, 'seed') ?? 1),
+    seed,
     view: from === null || to === null ? null : [from, to],
-    at: timeMsOf('at') ?? -500,
+    at: lesson.steps[0]?.at == null ? startAt : null,
     changes: [],
   };
 }

@@ -166,7 +166,7 @@ function masterViewModel(
 }
 
 /** Shorter gaps between replies are just the normal PING interval. */
-const MIN_SHOWN_SILENCE_MS = 900;
+export const MIN_SHOWN_SILENCE_MS = 900;
 
 export function silenceMsAt({ sentinels }: Trace, name: string, master: string, t: number): number {
   const silences = sentinels[name]?.[master]?.silences ?? [];

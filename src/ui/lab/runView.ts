@@ -56,7 +56,7 @@ export function recordedRunView(recording: ExplainedRecording): RunView {
   const document: RunDocument = { ...run, seed: run.seed ?? 0 };
   const messages = buildMessageTable([], [], 0, () => '');
   return {
-    trace: { document, servers: {}, sentinels: {}, clients: {}, messages },
+    trace: { document, servers: {}, data: {}, sentinels: {}, clients: {}, messages },
     ...analysisWithoutNarration(document, Number.NEGATIVE_INFINITY),
     narration: narrationOf(explanation, Number.NEGATIVE_INFINITY),
     remarks: remarksOf(explanation),

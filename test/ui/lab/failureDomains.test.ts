@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { recordTrace } from '../../../src/analysis/trace/recordTrace.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { columnsOf } from '../../../src/ui/lab/diagramColumns.ts';
-import { talliesAt } from '../../../src/ui/lab/election.ts';
 import { domainStateAt, failureDomainsOf } from '../../../src/ui/lab/failureDomains.ts';
 import { analyzeRun } from '../../../src/ui/lab/runView.ts';
+import { talliesAt } from '../../../src/ui/lab/tallies.ts';
 
 const base = prepare('examples/scenarios/data-centre-down.yaml');
 

@@ -22,10 +22,14 @@ test('there are at least twelve lessons', () => {
 test.each(lessons)(
   '%s asks one question with one correct answer, and its scenario passes its expectations',
   (name) => {
-    const { title, prediction, prepared, seed } = loadLesson(`${FOLDER}/${name}`, prepare) as SimulatedInput;
+    const { title, prediction, prepared, seed } = loadLesson(
+      `${FOLDER}/${name}`,
+      prepare,
+      simulate,
+    ) as SimulatedInput;
     expect(title).toMatch(/\?$/);
     expect(prediction!.choices.filter(({ isTrue }) => isTrue)).toHaveLength(1);
-    expect(prediction!.answer).not.toBe('');
+    expect(prediction!.answer).not.toEqual([]);
     const { expectations } = simulate(prepared, seed).document;
     expect(expectations.filter(({ held }) => !held)).toEqual([]);
   },

@@ -324,7 +324,7 @@ timeline:
     for (let presses = 0; presses < 40 && (await focused()) === null; presses++)
       await page.keyboard.press('Tab');
     const node = await focused();
-    expect(await page.getAttribute(`[data-node=${node}]`, 'aria-label')).toMatch(
+    expect(await page.getAttribute(`[data-node=${node}]`, 'aria-description')).toMatch(
       /reports redis-master as master/,
     );
     await page.keyboard.press('Enter');

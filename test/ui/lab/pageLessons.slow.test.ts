@@ -2,6 +2,7 @@ import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { loadLesson } from '../../../src/ui/lab/lesson.ts';
+import { plainTextOf } from '../../../src/ui/lab/richText.ts';
 import {
   browser,
   describeLab,
@@ -20,8 +21,9 @@ describeLab('lessons in Chromium', () => {
     await page.click('.guess button:has-text("Yes")');
     expect(await textOf(page, '.guess')).toMatch(/^Correct answer: No\. .*majority of all/);
     await page.click('.beats button:has-text("votes for s1")');
-    expect(await textOf(page, '.election')).toMatch(/1 of 3 ✓ quorum 1 ✗ majority 2/);
-    await page.click('.guess button:text-is("Next lesson")');
+    expect(await textOf(page, '.meters')).toMatch(/1 of 3 ✓ quorum 1 ✗ majority 2/);
+    await page.keyboard.press('End');
+    await page.click('.steps button:text-is("Next lesson")');
     await page.waitForSelector('#list:has-text("Lesson 4 of")');
   });
 
@@ -34,7 +36,7 @@ describeLab('lessons in Chromium', () => {
       const { prediction, at } = lesson;
       await showLesson(page, index);
       const shown = `${await textOf(page, '#page')} ${await page.getAttribute('.lanes', 'aria-description')}`;
-      expect(shown, name).not.toContain(prediction!.answer.slice(0, 25));
+      expect(shown, name).not.toContain(plainTextOf(prediction!.answer).slice(0, 25));
       expect(shown, name).not.toMatch(
         /Correct|Next, in|last step|Phases|\d lost write|will be lost|not resume/,
       );

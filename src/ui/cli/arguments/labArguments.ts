@@ -30,6 +30,7 @@ Examples:
   sentinelsim lab run.json                         a run result from run --json or import
   sentinelsim lab example:lessons/02-quorum        one lesson
   sentinelsim lab --export lessons.html            the lessons as one file that you can send
+  sentinelsim lab course/ --export course.html     your own folder of lessons as one file
 
 sentinelsim run --help lists the built-in targets, the settings and the faults.
 Without --export, the lab is served on 127.0.0.1 until you press Ctrl-C.
@@ -50,7 +51,10 @@ function parseExportOption(file: string): string {
 export function registerLab(program: Command, accept: (request: LabRequest) => void): void {
   addFaultOption(addDeploymentOptions(program.command('lab')))
     .description('Watch and edit a failover in the browser')
-    .argument('[target]', 'a deployment, scenario, run result (.json, .jsonl) or lesson (.md)')
+    .argument(
+      '[target]',
+      'a deployment, scenario, run result (.json, .jsonl), lesson (.md) or folder of lessons',
+    )
     .option(
       '--seed <n>',
       'seed to simulate, or to select from a file of several run results',

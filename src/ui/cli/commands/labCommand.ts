@@ -6,6 +6,8 @@ import { reportIgnoredOptions } from '../../../input/load/ignoredOptions.ts';
 import { prepare } from '../../../input/load/prepare.ts';
 import { simulate } from '../../../simulation/run/simulate.ts';
 import { reportIgnoredFlags } from '../../../util/parsing/ignoredFlags.ts';
+import { pluralize } from '../../../util/text/format.ts';
+import { lessonFilesIn, loadCourse } from '../../lab/course.ts';
 import { createLabInput } from '../../lab/createLabInput.ts';
 import type { PageInput } from '../../lab/labInput.ts';
 import { loadLesson } from '../../lab/lesson.ts';
@@ -21,6 +23,14 @@ const EXAMPLE = 'example:redis-ha';
 
 const hasLoadOptions = (request: LabRequest) => loadOptionsToArgs(request).length > 0;
 
+function reportRunFlags(request: LabRequest, where: string): void {
+  const given = (['seed', 'at'] as const).filter((name) => request[name] !== undefined);
+  reportIgnoredFlags(
+    given.map((name) => `--${name}`),
+    where,
+  );
+}
+
 /** Runs the command and returns the exit status. `labFolder` holds the built lab. */
 export async function labCommand(
   request: LabRequest,
@@ -28,21 +38,31 @@ export async function labCommand(
   output: Output,
   interrupted: AbortSignal,
 ): Promise<number> {
-  const { at, seed, port, export: file } = request;
+  const { at, seed, ...forCourse } = request;
+  const { port, export: file } = request;
   // The built lab holds the example with default options. Any other options require loading it again.
   const isDefault = at === undefined && seed === undefined && !hasLoadOptions(request);
   const target = request.target ?? (isDefault ? null : EXAMPLE);
-  const inputs = target === null ? [] : [loadInput(target, request, output)];
-  const positioned = at === undefined ? inputs : inputs.map((input) => ({ ...input, at }));
+  const lessons = target === null || request.file !== undefined ? [] : lessonFilesIn(target);
+  if (lessons.length > 0) reportRunFlags(request, 'on a folder of lessons');
+  const load = (path: string) => ({ ...loadInput(path, request, output), ...(at !== undefined && { at }) });
+  const inputs =
+    lessons.length > 0
+      ? loadCourse(lessons, (path) => loadInput(path, forCourse, output))
+      : target === null
+        ? []
+        : [load(target)];
   if (file === undefined) {
-    await serveLab(positioned, port, labFolder, output, interrupted);
+    await serveLab(inputs, port, labFolder, output, interrupted);
     return 0;
   }
-  exportLab(file, positioned, labFolder, request.target === undefined);
+  exportLab(file, inputs, labFolder, request.target === undefined);
   const content =
     request.target === '-'
       ? 'the piped manifests'
-      : (request.target ?? 'the example deployment and the lessons');
+      : lessons.length > 0
+        ? pluralize(lessons.length, 'lesson')
+        : (request.target ?? 'the example deployment and the lessons');
   printText(
     output,
     `Wrote ${file} with ${content}.\nThe page works offline. You can send it or put it on a web server.`,
@@ -65,16 +85,14 @@ function loadInput(target: string, request: LabRequest, output: Output): PageInp
     return prepared;
   };
   if (!/\.md$/i.test(target)) return createLabInput(load(target), request.seed ?? DEFAULT_SEED);
-  const lesson = loadLesson(target, load);
+  const lesson = loadLesson(target, load, hasLoadOptions(request) ? undefined : simulate);
   if ('layout' in lesson) {
-    const given = (['seed', 'at'] as const).filter((name) => request[name] !== undefined);
-    reportIgnoredFlags(
-      given.map((name) => `--${name}`),
-      'on an exercise',
-    );
+    reportRunFlags(request, 'on an exercise');
     return lesson;
   }
   const { seed = lesson.seed } = request;
-  // The answer is only known to be true of the lesson's own run.
-  return seed === lesson.seed && !hasLoadOptions(request) ? lesson : { ...lesson, seed, prediction: null };
+  // The answer and the steps are only known to be true of the lesson's own run.
+  return seed === lesson.seed && !hasLoadOptions(request)
+    ? lesson
+    : { ...lesson, seed, prediction: null, steps: [] };
 }

@@ -1,6 +1,8 @@
 /** The goals of an exercise, in which the user repairs a layout. */
+
 import { isAccepted } from '../../../domain/verdict/verdict.ts';
 import { formatExactMs, pluralize } from '../../../util/text/format.ts';
+import type { RichText } from '../richText.ts';
 import { type ClusterLayout, usedHostsOf, usedSitesOf } from './clusterLayout.ts';
 import type { LayoutReport } from './testLayout.ts';
 
@@ -11,7 +13,7 @@ export interface Exercise {
   readonly minReplicasToWrite: number | null;
   readonly maxDowntimeMs: number | null;
   /** Shown once the exercise is solved, or on request. */
-  readonly solution: string;
+  readonly solution: RichText;
 }
 
 interface Goal {

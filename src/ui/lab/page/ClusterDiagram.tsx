@@ -1,7 +1,10 @@
 /** The SVG diagram of the cluster at the current playback time. */
+
 import { signal, useComputed } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
+import { pluralize } from '../../../util/text/format.ts';
+import { discardsOf } from '../dataNotes.ts';
 import { domainStateAt } from '../failureDomains.ts';
 import {
   clientViewModel,
@@ -13,6 +16,7 @@ import {
   type Tone,
   trackEntryAt,
 } from '../nodeViewModels.ts';
+import { DataStrips } from './DataStrips.tsx';
 import { DomainFrames } from './DomainFrames.tsx';
 import {
   CLIENT_FONT_SIZE,
@@ -25,6 +29,7 @@ import {
   routeBetween,
   svgPathOf,
 } from './diagramLayout.ts';
+import { highlightedNames } from './lessonProgress.ts';
 import { MessageCanvas } from './MessageCanvas.tsx';
 import { openNodeMenu } from './nodeMenu.tsx';
 import { svgButtonProps } from './Popover.tsx';
@@ -37,7 +42,7 @@ import { isPresentationMode } from './theme.ts';
 const containerSize = signal<Point>([880, 390]);
 
 export function ClusterDiagram(): JSX.Element {
-  const container = useRef<HTMLElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const measure = () => {
       containerSize.value = [container.current!.clientWidth, container.current!.clientHeight];
@@ -58,26 +63,24 @@ export function ClusterDiagram(): JSX.Element {
   );
   const currentLayout = layout.value;
   return (
-    <main
-      class="stage"
-      ref={container}
-      aria-label="Cluster diagram"
-      style={{ minHeight: `${currentLayout?.minHeightPx ?? 250}px` }}
-    >
-      {currentLayout !== null && shownView.value !== null && (
-        <>
-          <MessageCanvas layout={currentLayout} />
-          {/* biome-ignore lint/a11y/noSvgWithoutTitle: a title would show as a tooltip over the whole SVG */}
-          <svg viewBox={`0 0 ${currentLayout.width} ${currentLayout.height}`}>
-            <DomainFrames layout={currentLayout} />
-            <ReplicationLinks layout={currentLayout} />
-            <IsolationOutlines layout={currentLayout} />
-            {[...currentLayout.places.values()].map((place) => (
-              <Node key={place.name} place={place} layout={currentLayout} />
-            ))}
-          </svg>
-        </>
-      )}
+    <main class="diagram" aria-label="Cluster diagram">
+      <div class="stage" ref={container} style={{ minHeight: `${currentLayout?.minHeightPx ?? 250}px` }}>
+        {currentLayout !== null && shownView.value !== null && (
+          <>
+            <MessageCanvas layout={currentLayout} />
+            {/* biome-ignore lint/a11y/noSvgWithoutTitle: a title would show as a tooltip over the whole SVG */}
+            <svg viewBox={`0 0 ${currentLayout.width} ${currentLayout.height}`}>
+              <DomainFrames layout={currentLayout} />
+              <ReplicationLinks layout={currentLayout} />
+              <IsolationOutlines layout={currentLayout} />
+              {[...currentLayout.places.values()].map((place) => (
+                <Node key={place.name} place={place} layout={currentLayout} />
+              ))}
+            </svg>
+          </>
+        )}
+      </div>
+      {shownView.value !== null && <DataStrips widthPx={containerSize.value[0]} />}
     </main>
   );
 }
@@ -159,8 +162,9 @@ function Node({ place, layout }: NodeProps): JSX.Element {
     <g
       class="node"
       transform={`translate(${x} ${y})`}
-      aria-label={[...new Set([shortenNames.value(name), head, detail])].filter(Boolean).join(', ')}
+      aria-description={[...new Set([shortenNames.value(name), head, detail])].filter(Boolean).join(', ')}
       data-node={name}
+      data-highlighted={highlightedNames.value.has(name)}
       {...svgButtonProps((anchor) => openNodeMenu(place, anchor))}
     >
       <circle class="focus" r={kind === 'client' ? 0 : radius + 8} />
@@ -184,6 +188,19 @@ function NodeLabels({
   const name = shortenNames.value(place.name);
   const { head, detail, brief, tone } = viewModel;
   const isNamed = kind === 'client' || (kind === 'server' && fitsInShape(name));
+  const { trace } = shownView.value!;
+  const data = kind === 'server' ? trackEntryAt(trace.data[place.name]!, now.value).snapshot : null;
+  const keyCount = (x: number, y: number) =>
+    data?.keys != null && (
+      <text
+        class="second"
+        x={x}
+        y={y}
+        style={{ fill: TONE_COLOURS[discardsOf(data).length > 0 ? 'bad' : 'plain'] }}
+      >
+        {pluralize(data.keys, 'key')}
+      </text>
+    );
   if (layout.isCompact) {
     const below = kind === 'client' ? 32 : radius + 18;
     const cellWidth = 2 * (place.right - place.x);
@@ -200,6 +217,7 @@ function NodeLabels({
         >
           {isFitting(brief, 400) ? brief : ''}
         </text>
+        {isNamed && isFitting('00,000 keys', 400) && keyCount(0, below + layout.fontSize + 3)}
       </g>
     );
   }
@@ -218,12 +236,22 @@ function NodeLabels({
   const second = isServer && !isNamed ? fitting(400, fullText, detail, brief) : fitting(400, detail, brief);
   return (
     <g class="words">
-      <text x={labelX} y={-4} style={{ fill: head === 'down' && isNamed ? 'var(--bad)' : '' }}>
-        {fitting(600, first, name)}
+      <text
+        x={labelX}
+        y={isServer ? -13 : -4}
+        style={{ fill: head === 'down' && isNamed ? 'var(--bad)' : '' }}
+      >
+        {fitting(
+          600,
+          isolationAt(trace, place.name, now.value) === 0 ? first : `${first}, partitioned`,
+          first,
+          name,
+        )}
       </text>
-      <text class="second" x={labelX} y={16} style={{ fill: TONE_COLOURS[tone] }}>
+      <text class="second" x={labelX} y={isServer ? 5 : 16} style={{ fill: TONE_COLOURS[tone] }}>
         {second}
       </text>
+      {keyCount(labelX, 23)}
     </g>
   );
 }

@@ -32,7 +32,7 @@ export function DomainFrames({ layout }: { readonly layout: Layout }): JSX.Eleme
             class={`domain ${domain.kind}`}
             data-domain={domain.name}
             data-state={state}
-            aria-label={`${text}: ${domain.nodes.join(', ')}`}
+            aria-description={`${text}: ${domain.nodes.join(', ')}`}
             {...svgButtonProps((anchor) => openDomainMenu(domain, anchor))}
           >
             <rect x={x} y={y} width={width} height={height} rx={domain.kind === 'site' ? 12 : 8} />

@@ -1,16 +1,20 @@
 /**
  * The page header: title, introduction with editable parameters, quiz, and the effect of the user's changes.
  */
+
 import type { JSX } from 'preact';
 import { formatRoughTime } from '../../../util/text/format.ts';
 import type { Prediction } from '../labInput.ts';
 import { detectionOutageOf } from '../outcomeSummary.ts';
 import { isParameterName, PARAMETERS, type ParameterName } from '../parameters.ts';
+import { PLACEHOLDER, plainTextOf, type RichText } from '../richText.ts';
 import { describeChange } from '../scenarioChanges.ts';
+import { advance, lessonStep, lessonStepIndex, lessonSteps } from './lessonProgress.ts';
 import { showEditor } from './loadInput.ts';
 import { hasScript } from './loadScript.ts';
 import { NextButton, openInputList, openParameterMenu } from './menus.tsx';
 import { setPlaying } from './playback.ts';
+import { renderRichText } from './renderRichText.tsx';
 import { openShareMenu } from './ShareMenu.tsx';
 import { shortenNames } from './shortNames.ts';
 import {
@@ -37,8 +41,9 @@ import {
 export function Header(): JSX.Element {
   const layout = layoutInput.value;
   const input = isEditorShown.value ? null : labInput.value;
+  const step = lessonStep.value;
   return (
-    <header>
+    <header data-step={step === undefined ? undefined : step.text === null ? 'question' : 'text'}>
       <div class="crumb">
         {inputList.value.length > 0 && (
           <button
@@ -82,34 +87,63 @@ export function Header(): JSX.Element {
       <h1 tabIndex={-1}>
         {input === null ? (layout?.title ?? 'sentinelsim lab') : shortenNames.value(input.title)}
       </h1>
-      {isEditorShown.value && <p class="ask">{layout!.ask}</p>}
+      {isEditorShown.value && <div class="ask prose">{renderRichText(layout!.ask)}</div>}
       {input !== null && (
-        <p class="ask">
-          <TextWithParameters text={shortenNames.value(input.ask)} />
-        </p>
+        <div class="lesson">
+          <div class="ask prose" aria-live={step === undefined ? 'off' : 'polite'} aria-atomic="true">
+            <TextWithParameters text={step?.text ?? input.ask} />
+            {step?.text != null && !isOriginalRun() && (
+              <p class="muted">
+                {step.isMissing ? 'This does not happen in the edited run.' : ORIGINAL_NOTE}
+              </p>
+            )}
+          </div>
+          {input.prediction !== null && step?.text == null && <Quiz prediction={input.prediction} />}
+        </div>
       )}
-      {input?.prediction != null && <Quiz prediction={input.prediction} />}
+      {step !== undefined && <StepButtons />}
       {(input !== null || errorMessage.value !== '') && <StatusLine />}
     </header>
   );
 }
 
+const ORIGINAL_NOTE = 'This refers to the original settings and seed.';
+const isOriginalRun = () => changes.value.length === 0 && seed.value === labInput.value!.seed;
+
+function StepButtons(): JSX.Element {
+  const [index, count] = [lessonStepIndex.value, lessonSteps.value.length];
+  const isAsking = isQuizOpen.value && lessonStep.value!.text === null;
+  return (
+    <nav class="steps" aria-label="Lesson steps">
+      <button type="button" aria-disabled={index === 0} onClick={() => advance(-1)}>
+        Back
+      </button>
+      <span class="muted">
+        Step {index + 1} of {count}
+      </span>
+      {index < count - 1 || isAsking ? (
+        <button type="button" id="continue" aria-disabled={isAsking} onClick={() => advance(1)}>
+          Continue
+        </button>
+      ) : (
+        <NextButton />
+      )}
+    </nav>
+  );
+}
+
+/** Links of earlier releases hold a lesson's text as a string, with `**terms**` in it. */
 const withBoldTerms = (text: string) =>
   text.split(/\*\*(\w[\w -]*)\*\*/).map((part, index) => (index % 2 === 0 ? part : <b key={part}>{part}</b>));
 
-/** Renders text with a button for each `{parameter}` placeholder, and `**terms**` in bold. */
-function TextWithParameters({ text }: { readonly text: string }): JSX.Element {
-  const pieces = text.split(/\{([\w-]+)\}/);
+/** Renders text with a button for each `{parameter}` placeholder. */
+function TextWithParameters({ text }: { readonly text: RichText }): JSX.Element {
+  const renderPiece = (piece: string, index: number) => {
+    if (index % 2 === 0) return typeof text === 'string' ? withBoldTerms(piece) : piece;
+    return isParameterName(piece) ? <ParameterButton name={piece} /> : `{${piece}}`;
+  };
   return (
-    <>
-      {pieces.map((piece, index) =>
-        index % 2 === 0 || !isParameterName(piece) ? (
-          withBoldTerms(piece)
-        ) : (
-          <ParameterButton key={piece} name={piece} />
-        ),
-      )}
-    </>
+    <>{renderRichText(text, (plain) => shortenNames.value(plain).split(PLACEHOLDER).map(renderPiece))}</>
   );
 }
 
@@ -132,44 +166,41 @@ function ParameterButton({ name }: { readonly name: ParameterName }): JSX.Elemen
   );
 }
 
-const focusOnMount = (element: HTMLElement | null) => element?.focus();
+const focusOnMount = (element: HTMLElement | null) => {
+  // Stepping back to the answer must not take the focus from the player.
+  if (element !== null && !document.activeElement?.closest('.steps, footer')) element.focus();
+};
 
 /**
- * The lesson's quiz. Choosing starts playback; the answer replaces the buttons and takes focus, so screen
+ * The lesson's quiz. Choosing starts playback, unless there are steps; the answer replaces the buttons and takes focus, so screen
  * readers announce it.
  */
 function Quiz({ prediction: { choices, answer } }: { readonly prediction: Prediction }): JSX.Element {
   const chosen = quizChoice.value;
-  // The explanation applies only to the lesson's original seed and settings.
-  const isUnchanged = changes.value.length === 0 && seed.value === labInput.value!.seed;
+  const hasSteps = lessonSteps.value.length > 0;
   if (chosen !== null)
     return (
-      <p class="guess" tabIndex={-1} ref={focusOnMount}>
+      <div class="guess prose" tabIndex={-1} ref={focusOnMount}>
         <b>
           {chosen !== 'skipped' && choices[chosen]?.isTrue
             ? 'Correct.'
-            : `Correct answer: ${choices.find(({ isTrue }) => isTrue)?.text ?? ''}.`}
+            : `Correct answer: ${plainTextOf(choices.find(({ isTrue }) => isTrue)?.text ?? '')}.`}
         </b>{' '}
-        {isUnchanged ? (
-          <TextWithParameters text={answer} />
-        ) : (
-          'This refers to the original settings and seed.'
-        )}{' '}
-        <NextButton />
-      </p>
+        {isOriginalRun() ? <TextWithParameters text={answer} /> : ORIGINAL_NOTE} {!hasSteps && <NextButton />}
+      </div>
     );
   return (
     <fieldset class="guess" aria-label="Choose an answer">
       {choices.map(({ text }, index) => (
         <button
           type="button"
-          key={text}
+          key={index}
           onClick={() => {
             quizChoice.value = index;
-            setPlaying(true);
+            setPlaying(!hasSteps);
           }}
         >
-          {text}
+          {renderRichText(text)}
         </button>
       ))}
       <button
@@ -225,8 +256,10 @@ function StatusLine(): JSX.Element {
 /** Shows the write downtime, unless that would give away the quiz answer, and a usage hint. */
 function Hint(): JSX.Element {
   const outage =
-    isQuizOpen.value || originalView.value === null ? null : detectionOutageOf(originalView.value);
-  const hint = labInput.value?.ask.includes('{')
+    isQuizOpen.value || lessonSteps.value.length > 0 || originalView.value === null
+      ? null
+      : detectionOutageOf(originalView.value);
+  const hint = plainTextOf(lessonStep.value?.text ?? labInput.value?.ask ?? '').includes('{')
     ? 'Edit an underlined value, or click a node or host to inject a fault.'
     : 'Click a node or host to inject a fault.';
   return (

@@ -1,11 +1,13 @@
 /** The narration panel: the current step with its reason, the next step, and the list of all steps. */
+
 import { computed } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { formatMs, formatRoughTime, formatTime } from '../../../util/text/format.ts';
 import type { Sentence } from '../narration.ts';
 import { describeUnhealthyNodes } from '../unhealthyNodes.ts';
-import { Election } from './Election.tsx';
+import { lessonSteps } from './lessonProgress.ts';
+import { Meters } from './Meters.tsx';
 import { NextButton } from './menus.tsx';
 import {
   currentStepIndex,
@@ -53,7 +55,7 @@ export function Narration(): JSX.Element {
     <>
       <LiveRegion />
       <CurrentStep />
-      <Election />
+      <Meters />
       <StepList />
     </>
   );
@@ -93,6 +95,7 @@ function CurrentStep(): JSX.Element {
         {next === undefined &&
           !isAnalysisPending.value &&
           quizChoice.value === null &&
+          lessonSteps.value.length === 0 &&
           layoutInput.value === null && <NextButton />}
       </div>
       {step === undefined && isRecorded.value ? (

@@ -1,6 +1,8 @@
 /** The playback toolbar: play and step buttons, current time, speed, and time axis mode. */
+
 import type { JSX } from 'preact';
 import { formatTime } from '../../../util/text/format.ts';
+import { advance, lessonSteps } from './lessonProgress.ts';
 import {
   isPlaying,
   isStretched,
@@ -10,7 +12,6 @@ import {
   type Speed,
   setPlaying,
   speed,
-  stepBy,
 } from './playback.ts';
 
 const ICONS = {
@@ -41,11 +42,12 @@ function selectSpeed(each: Speed): void {
 }
 
 export function PlaybackControls(): JSX.Element {
+  const unit = lessonSteps.value.length > 0 ? 'step' : 'event';
   const isOn = isPlaying.value;
   return (
     <div class="bar">
       <div class="group">
-        <button type="button" class="icon" aria-label="Previous event" onClick={() => stepBy(-1)}>
+        <button type="button" class="icon" aria-label={`Previous ${unit}`} onClick={() => advance(-1)}>
           <Icon name="previous" />
         </button>
         <button
@@ -56,7 +58,7 @@ export function PlaybackControls(): JSX.Element {
         >
           <Icon name={isOn ? 'pause' : 'play'} />
         </button>
-        <button type="button" class="icon" aria-label="Next event" onClick={() => stepBy(1)}>
+        <button type="button" class="icon" aria-label={`Next ${unit}`} onClick={() => advance(1)}>
           <Icon name="next" />
         </button>
       </div>

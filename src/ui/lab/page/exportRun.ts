@@ -1,18 +1,28 @@
 /** Exports the current run as a share link, a scenario file or a run result. */
+
 import { stringifyWithMaps } from '../../../util/text/jsonWithMaps.ts';
 import { runResultJson } from '../embeddedScenario.ts';
 import type { FileSupport } from '../filesBundle.ts';
 import type { LabInput } from '../labInput.ts';
 import { download } from './download.ts';
+import { lessonStepIndex } from './lessonProgress.ts';
 import { loadScript } from './loadScript.ts';
 import { now } from './playback.ts';
+import type { Place } from './savedPlace.ts';
 import { changes, labInput, prepared, quizChoice, seed, shownRun, shownView, whileLoading } from './store.ts';
 
-/** The input that reopens the page as it is now. */
-export function currentInput(): LabInput {
-  const state = { seed: seed.value, changes: changes.value, at: now.value, quizChoice: quizChoice.value };
-  return { ...labInput.value!, ...state };
+export function currentProgress(): Place['progress'] {
+  return {
+    seed: seed.value,
+    changes: changes.value,
+    at: now.value,
+    quizChoice: quizChoice.value,
+    stepIndex: lessonStepIndex.value,
+  };
 }
+
+/** The input that reopens the page as it is now. */
+export const currentInput = (): LabInput => ({ ...labInput.value!, ...currentProgress() });
 
 /** Loaded on demand, because the code that reads and writes files is as large as the page itself. */
 let fileSupport: Promise<FileSupport> | null = null;

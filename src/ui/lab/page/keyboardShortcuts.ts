@@ -1,5 +1,6 @@
 /** The lab's keyboard shortcuts. */
 
+import { advance } from './lessonProgress.ts';
 import { openInputList, openShortcutHelp } from './menus.tsx';
 import { currentPopover } from './Popover.tsx';
 import {
@@ -9,7 +10,6 @@ import {
   nudge,
   seek,
   setPlaying,
-  stepBy,
   visibleRange,
   zoom,
 } from './playback.ts';
@@ -30,8 +30,8 @@ const elementById = (id: string) => document.getElementById(id) ?? document.body
 
 const SHORTCUTS: Readonly<Record<string, () => void>> = {
   ' ': () => setPlaying(!isPlaying.value),
-  ArrowRight: () => stepBy(1),
-  ArrowLeft: () => stepBy(-1),
+  ArrowRight: () => advance(1),
+  ArrowLeft: () => advance(-1),
   '.': () => nudge(0.1),
   ',': () => nudge(-0.1),
   '[': () => changeSpeed(-1),

@@ -5,19 +5,23 @@
 
 import { parseWithMaps } from '../../../util/text/jsonWithMaps.ts';
 import type { InputListEntry, InputListKind, LabInput, LayoutInput, PageInput } from '../labInput.ts';
+import { isLesson } from '../labInput.ts';
 import { PRESETS } from '../layout/presets.ts';
 import { initialTimeOf } from '../runView.ts';
 import { decodeShareLink, NewerLinkError } from '../shareLink.ts';
 import type * as Editor from './editor/main.tsx';
-import { loadFileSupport } from './exportRun.ts';
-import { loadScript } from './loadScript.ts';
+import { currentProgress, loadFileSupport } from './exportRun.ts';
+import { chosenStepIndex, lessonSteps } from './lessonProgress.ts';
+import { hasScript, loadScript } from './loadScript.ts';
 import { seek, setPlaying, visibleRange } from './playback.ts';
+import { type Place, savedPlace, savePlaceOnLeaving } from './savedPlace.ts';
 import {
   endAt,
   errorMessage,
   inputList,
   inputListKind,
   isEditorShown,
+  labInput,
   layoutInput,
   openEditor,
   openInput,
@@ -74,7 +78,8 @@ export async function showInput(input: PageInput, origin: LayoutInput | null = n
       layoutInput.value = origin;
       isEditorShown.value = false;
       visibleRange.value = input.view ?? initialRange();
-      seek(input.at ?? initialTimeOf(shownView.value!));
+      chosenStepIndex.value = input.stepIndex ?? 0;
+      seek(input.at ?? lessonSteps.value[0]?.t ?? initialTimeOf(shownView.value!));
     });
   document.title = `${input.title} · sentinelsim lab`;
 }
@@ -125,6 +130,28 @@ async function linkedInput(): Promise<PageInput | null> {
   return (await loadFileSupport()).withoutSecrets(input);
 }
 
+function currentPlace(): Place | null {
+  const input = layoutInput.value ?? labInput.value;
+  if (input === null || !isLesson(input)) return null;
+  const progress = 'layout' in input ? {} : currentProgress();
+  return { title: input.title, progress, layouts: [...(loadedEditor()?.histories ?? [])] };
+}
+
+/** The lesson that was open before a reload, as the student left it. Otherwise `initial`. */
+async function resumedInput(initial: PageInput): Promise<PageInput> {
+  const place = savedPlace();
+  if (place === null) return initial;
+  await loadScript('lessons.js');
+  if (place.layouts.length > 0 && hasScript('editor.js')) {
+    await loadScript('editor.js');
+    for (const [title, history] of place.layouts) loadedEditor()!.histories.set(title, history);
+  }
+  const found = [initial, ...inputList.value, NEW_LAYOUT].find(({ title }) => title === place.title);
+  return found === undefined
+    ? initial
+    : { ...('file' in found ? await load(found.file) : found), ...place.progress };
+}
+
 /**
  * Shows the input in the URL fragment, or else the one in `start.js`, then loads the list of lessons or runs.
  */
@@ -136,10 +163,11 @@ export async function showInitialInput(): Promise<void> {
     return null;
   });
   try {
-    await showInput(linked ?? (await first));
+    await showInput(await resumedInput(linked ?? (await first)));
   } catch (error) {
     loadError = (error as Error).message;
   }
+  savePlaceOnLeaving(currentPlace);
   if (loadError !== '') errorMessage.value = loadError;
   await loadScript('lessons.js');
 }

@@ -1,4 +1,5 @@
 /** Entry point of the lab page. The same script also runs as the Web Worker that simulates. */
+
 import { type JSX, render } from 'preact';
 import { Assumptions } from './Assumptions.tsx';
 import { ClusterDiagram } from './ClusterDiagram.tsx';
@@ -8,6 +9,7 @@ import { Header } from './Header.tsx';
 import { listenForShortcuts } from './keyboardShortcuts.ts';
 import { LastEvents } from './LastEvents.tsx';
 import { installLabGlobal, showInitialInput } from './loadInput.ts';
+import { Meters } from './Meters.tsx';
 import { openShortcutHelp } from './menus.tsx';
 import { Headline, Narration } from './Narration.tsx';
 import { listenForDrops } from './openFiles.ts';
@@ -62,6 +64,7 @@ function Page(): JSX.Element {
       {hasRun && (
         <footer>
           <PlaybackControls />
+          <Meters />
           <Headline />
           <Timeline />
         </footer>

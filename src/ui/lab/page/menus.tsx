@@ -4,6 +4,7 @@ import { computed } from '@preact/signals';
 import type { JSX } from 'preact';
 import { PARAMETERS, type ParameterName, parameterChoices } from '../parameters.ts';
 import { showEditor, showInputFile } from './loadInput.ts';
+import { hasScript } from './loadScript.ts';
 import { MenuItem, openPopover } from './Popover.tsx';
 import { addChange, inputList, inputListKind, labInput, listIndex, prepared } from './store.ts';
 
@@ -42,6 +43,8 @@ export function openInputList(anchor: Element): void {
 export const nextInput = computed(() => {
   const list = inputList.value;
   const next = list[listIndex.value + 1] ?? (inputListKind.value === 'Run' ? list[0] : undefined);
+  if (next === undefined && !hasScript('editor.js'))
+    return { label: 'Back to the first lesson', show: () => void showInputFile(list[0]!.file) };
   return next === undefined
     ? { label: 'Build your own cluster', show: () => showEditor() }
     : { label: `Next ${inputListKind.value.toLowerCase()}`, show: () => void showInputFile(next.file) };
@@ -58,7 +61,7 @@ export function NextButton(): JSX.Element | null {
 
 export const SHORTCUT_HELP: readonly (readonly [string, string])[] = [
   ['Space', 'play, pause'],
-  ['← →', 'previous, next event'],
+  ['← →', 'previous, next event or lesson step'],
   [', .', 'small step back, forward'],
   ['[ ]', 'slower, faster'],
   ['+ − 0', 'zoom in, out, whole run'],

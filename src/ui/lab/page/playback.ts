@@ -96,7 +96,7 @@ export const revealedSteps = computed(() =>
  * Run time at which playback pauses when the user plays a single narration step; infinite during normal
  * playback.
  */
-let stopAt = Number.POSITIVE_INFINITY;
+export const stopAt = signal(Number.POSITIVE_INFINITY);
 let targetStepIndex = -1;
 let lastFrameAt = 0;
 
@@ -104,17 +104,17 @@ function onFrame(at: number): void {
   if (!isPlaying.value) return;
   const seconds = Math.min(0.05, (at - lastFrameAt) / 1000);
   lastFrameAt = at;
-  const next = Math.min(endAt.value, stopAt, fromScreen(toScreen(now.value) + seconds));
+  const next = Math.min(endAt.value, stopAt.value, fromScreen(toScreen(now.value) + seconds));
   batch(() => {
     now.value = next;
     keepInView();
-    if (next >= endAt.value || next >= stopAt) isPlaying.value = false;
+    if (next >= endAt.value || next >= stopAt.value) isPlaying.value = false;
   });
   requestAnimationFrame(onFrame);
 }
 
 export function setPlaying(on: boolean): void {
-  stopAt = Number.POSITIVE_INFINITY;
+  stopAt.value = Number.POSITIVE_INFINITY;
   targetStepIndex = -1;
   if (on && now.value >= endAt.value) now.value = startAt.value;
   const starts = on && !isPlaying.value;
@@ -132,6 +132,15 @@ export function seek(t: number): void {
   });
 }
 
+/** Plays up to `to`, then pauses. Jumps there if it lies behind, or the user prefers reduced motion. */
+export function playBetween(from: number, to: number): void {
+  const jumps = prefersReducedMotion() || from >= to;
+  seek(jumps ? to : from);
+  if (jumps) return;
+  setPlaying(true);
+  stopAt.value = to;
+}
+
 /** Plays from just before a narration step to just after it, then pauses. */
 export function goToStep(index: number): void {
   const all = narrationSteps.value;
@@ -139,13 +148,7 @@ export function goToStep(index: number): void {
   if (target === undefined) return;
   const [before, after] = [all[index - 1]?.t ?? startAt.value, all[index + 1]?.t ?? endAt.value];
   const end = Math.min(fromScreen(toScreen(target.t) + 0.8), (target.t + after * 2) / 3);
-  if (prefersReducedMotion()) {
-    seek(end);
-    return;
-  }
-  seek(Math.max(fromScreen(toScreen(target.t) - 0.7), (before + target.t) / 2));
-  setPlaying(true);
-  stopAt = end;
+  playBetween(Math.max(fromScreen(toScreen(target.t) - 0.7), (before + target.t) / 2), end);
   targetStepIndex = index;
 }
 

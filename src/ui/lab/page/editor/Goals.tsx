@@ -1,7 +1,9 @@
 /** The goals of an exercise, and its solution. */
+
 import { useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { type Exercise, goalsOf } from '../../layout/exercise.ts';
+import { renderRichText } from '../renderRichText.tsx';
 import { StatusMark } from '../StatusMark.tsx';
 import { layout, type PageServices, report } from './state.ts';
 
@@ -25,10 +27,10 @@ export function Goals({
           </li>
         ))}
       </ul>
-      <p role="status">
+      <div class="prose" role="status">
         {isSolved && <b>Solved. </b>}
-        {showsSolution && exercise.solution}
-      </p>
+        {showsSolution && renderRichText(exercise.solution)}
+      </div>
       <button
         type="button"
         id={showsSolution ? 'next' : 'reveal'}

@@ -16,7 +16,7 @@ export interface PageServices {
 }
 
 /** Kept by title, so that a visit to a run or a lesson loses no work. */
-const histories = new Map<string, readonly ClusterLayout[]>();
+export const histories = new Map<string, readonly ClusterLayout[]>();
 let title = '';
 const history = signal<readonly ClusterLayout[]>([]);
 

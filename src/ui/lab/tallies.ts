@@ -1,15 +1,15 @@
-/** The agreement on ODOWN and the votes for a leader at one instant, as the Sentinels themselves count them. */
+/** Down reports, votes and good replicas at one instant, as the nodes themselves count them. */
 import { majority } from '../../../models/sentinel/quorum.ts';
 import type { SentinelSnapshot } from '../../analysis/trace/nodeSnapshots.ts';
 import type { Trace } from '../../analysis/trace/recordTrace.ts';
-import { focusedMasterAt } from './nodeViewModels.ts';
+import { focusedMasterAt, trackEntryAt } from './nodeViewModels.ts';
 
 export interface Tally {
   readonly label: string;
   readonly count: number;
-  /** The Sentinels that the counting one knows, including itself. */
+  /** The Sentinels or replicas that could be counted. */
   readonly known: number;
-  readonly thresholds: readonly { readonly name: 'quorum' | 'majority'; readonly count: number }[];
+  readonly thresholds: readonly { readonly name: string; readonly count: number }[];
 }
 
 type History = readonly (SentinelSnapshot | null)[];
@@ -40,7 +40,7 @@ function withoutWait(past: History): History {
   return past.slice(0, past.findLastIndex((each) => !(each?.odown && each.state === 'none')) + 1);
 }
 
-/** One tally for each candidate. Before an election, the largest agreement that the master is down, if any. */
+/** One tally for each candidate. Until a second vote is cast, also the largest agreement that the master is down, if any. */
 export function talliesAt(trace: Trace, t: number): Tally[] {
   const master = focusedMasterAt(trace, t);
   const sentinels = Object.entries(trace.sentinels).map(([name, histories]) => ({
@@ -48,10 +48,10 @@ export function talliesAt(trace: Trace, t: number): Tally[] {
     past: (histories[master]?.track ?? []).filter((entry) => entry.t <= t).map(({ snapshot }) => snapshot),
   }));
   const current = sentinels.flatMap(({ name, past }) => votesOf(name, past));
-  if (current.length > 0) return current;
-  const ended = sentinels.flatMap(({ name, past }) => votesOf(name, withoutWait(past)));
-  if (ended.length > 0) return ended;
-  return sentinels
+  const votes =
+    current.length > 0 ? current : sentinels.flatMap(({ name, past }) => votesOf(name, withoutWait(past)));
+  if (votes.length > 1 || votes.some(({ count }) => count > 1)) return votes;
+  const reports = sentinels
     .flatMap(({ past }) => past.at(-1) ?? [])
     .filter(({ sdown }) => sdown)
     .sort((a, b) => b.agree - a.agree)
@@ -62,4 +62,26 @@ export function talliesAt(trace: Trace, t: number): Tally[] {
       known,
       thresholds: [{ name: 'quorum', count: quorum }],
     }));
+  return [...reports, ...votes];
+}
+
+/** How long a sufficient number of good replicas stays in view after it has changed. */
+const CHANGE_SHOWN_MS = 1000;
+
+/** The good replicas of each master on which they are too few, lag, or have just changed. */
+export function replicaTalliesAt({ servers }: Trace, t: number): Tally[] {
+  return Object.entries(servers).flatMap(([name, track]) => {
+    const [current, before] = [t, t - CHANGE_SHOWN_MS].map(
+      (at) => trackEntryAt(track, at).snapshot.minReplicas,
+    );
+    if (current === undefined) return [];
+    const { good, connected, required, lagSec } = current;
+    if (good >= required && lagSec === 0 && good === before?.good) return [];
+    return {
+      label: `Good replicas of ${name}`,
+      count: good,
+      known: Math.max(connected, required),
+      thresholds: [{ name: 'min-replicas-to-write', count: required }],
+    };
+  });
 }

@@ -1,0 +1,141 @@
+/** Parses the Markdown of a lesson into its title, question, steps and solution. */
+import type { ListItem, Nodes, RootContent } from 'mdast';
+import { fromMarkdown } from 'mdast-util-from-markdown';
+import { EVENTS } from '../../../models/events.ts';
+import type { Position } from '../../util/parsing/diagnostic.ts';
+import { addError, fileStart, type Problems } from '../../util/parsing/problems.ts';
+import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
+import type { Prediction } from './labInput.ts';
+import type { LessonStep } from './lessonSteps.ts';
+import { isParameterName, PARAMETERS } from './parameters.ts';
+import { parseTimeMs } from './parseTime.ts';
+import { PLACEHOLDER, plainTextOf, type RichElement, type RichText } from './richText.ts';
+
+export interface LessonBody {
+  title: string;
+  readonly ask: RichText[];
+  readonly choices: Prediction['choices'][number][];
+  readonly answer: RichText[];
+  readonly solution: RichText[];
+  readonly steps: (LessonStep & { readonly position: Position })[];
+}
+
+interface Source {
+  readonly file: string;
+  readonly blocks: readonly RootContent[];
+  readonly problems: Problems;
+}
+
+const TAG_BY_TYPE: Partial<Record<Nodes['type'], RichElement['tag']>> = {
+  paragraph: 'p',
+  strong: 'b',
+  emphasis: 'em',
+  inlineCode: 'code',
+  code: 'pre',
+  listItem: 'li',
+  blockquote: 'blockquote',
+};
+
+function positionOf({ position }: Nodes, { file }: Source, linesBelow = 0): Position {
+  return { ...fileStart(file), line: position!.start.line + linesBelow };
+}
+
+function richTextOf(node: Nodes, source: Source): RichText {
+  if (node.type === 'definition') return [];
+  if (node.type === 'text') {
+    for (const { 0: found, 1: name, index } of node.value.matchAll(PLACEHOLDER)) {
+      if (isParameterName(name!)) continue;
+      const position = positionOf(node, source, node.value.slice(0, index).split('\n').length - 1);
+      addError(source.problems, position, 'unknown setting', {
+        found,
+        expected: Object.keys(PARAMETERS).join(', '),
+      });
+    }
+    return node.value.replaceAll('\n', ' ');
+  }
+  const leafText = 'value' in node ? node.value : 'alt' in node ? node.alt || 'image' : ' ';
+  const content = 'children' in node ? node.children.map((each) => richTextOf(each, source)) : leafText;
+  const link =
+    'identifier' in node
+      ? source.blocks.find((each) => each.type === 'definition' && each.identifier === node.identifier)
+      : node;
+  if (link !== undefined && 'url' in link) return { tag: 'a', href: link.url, content };
+  if (node.type === 'heading') return { tag: 'p', content: { tag: 'b', content } };
+  if (node.type === 'list')
+    return node.ordered ? { tag: 'ol', start: node.start ?? 1, content } : { tag: 'ul', content };
+  const tag = TAG_BY_TYPE[node.type];
+  return tag === undefined ? content : { tag, content };
+}
+
+const inlinesOf = ({ children: [first] }: ListItem) => (first?.type === 'paragraph' ? first.children : []);
+
+/** `- [x] correct` or `- [ ] wrong`. */
+function isChoice(item: ListItem): boolean {
+  const [first] = inlinesOf(item);
+  return first?.type === 'text' && /^\[[ x]\] /i.test(first.value);
+}
+
+function choiceOf(item: ListItem, source: Source): LessonBody['choices'][number] {
+  const [first, ...rest] = inlinesOf(item).map((each) => richTextOf(each, source));
+  const marked = plainTextOf(first!);
+  return { text: [marked.slice('[x] '.length), ...rest], isTrue: marked[1] !== ' ' };
+}
+
+/** Removes a leading "At `+sdown on s1`:" or "At `2s`:" from the item, and returns its meaning. */
+function takeStepTime(item: ListItem, source: Source): LessonStep['at'] {
+  const inlines = inlinesOf(item);
+  const [word, code, rest] = inlines;
+  if (word?.type !== 'text' || !/^at\s$/i.test(word.value) || code?.type !== 'inlineCode') return null;
+  inlines.splice(0, 2);
+  if (rest?.type === 'text') rest.value = rest.value.replace(/^[:,]?\s*/, '');
+  const [event = '', node = null] = code.value.split(/\s+on\s+/);
+  const ms = parseTimeMs(code.value);
+  if (ms === null && !Object.hasOwn(EVENTS, event))
+    addError(source.problems, positionOf(item, source), `unknown event ${event}`, {
+      expected: 'a time or an event, such as 2s, +odown or +sdown on s1',
+      hint: typoSuggestion(event, Object.keys(EVENTS)) || 'sentinelsim explain --glossary lists the events',
+    });
+  return ms ?? { event, node };
+}
+
+export function parseLessonBody(
+  markdown: string,
+  file: string,
+  isExercise: boolean,
+  problems: Problems,
+): LessonBody {
+  const blocks = fromMarkdown(markdown).children;
+  const source: Source = { file, blocks, problems };
+  const body: LessonBody = { title: '', ask: [], choices: [], answer: [], solution: [], steps: [] };
+  const headingOf = (block?: RootContent) =>
+    block?.type === 'heading' ? plainTextOf(richTextOf(block, { ...source, problems: [] })) : '';
+  const isStepList = (index: number) =>
+    !isExercise && blocks[index]?.type === 'list' && /^steps$/i.test(headingOf(blocks[index - 1]));
+  let section = body.ask;
+  let questionIndex = -1;
+  for (const [index, block] of blocks.entries()) {
+    if (block.type === 'definition' || isStepList(index + 1)) continue;
+    if (block.type === 'heading' && block.depth === 1 && body.title === '') body.title = headingOf(block);
+    else if (isExercise && /^solution$/i.test(headingOf(block))) section = body.solution;
+    else if (block.type === 'list' && isStepList(index))
+      for (const item of block.children) {
+        const at = takeStepTime(item, source);
+        const text = item.children.map((each) => richTextOf(each, source));
+        body.steps.push({ at, text, position: positionOf(item, source) });
+      }
+    else if (block.type === 'list' && section === body.ask && isChoice(block.children[0]!)) {
+      body.choices.push(...block.children.filter(isChoice).map((item) => choiceOf(item, source)));
+      questionIndex = body.steps.length;
+      section = body.answer;
+      // Markdown joins a list that begins the explanation to the choices.
+      const children = block.children.filter((item) => !isChoice(item));
+      if (children.length > 0) section.push(richTextOf({ ...block, children }, source));
+    } else {
+      section.push(richTextOf(block, source));
+      if (questionIndex < 0) questionIndex = body.steps.length;
+    }
+  }
+  if (body.steps.length > 0 && questionIndex >= 0)
+    body.steps.splice(questionIndex, 0, { text: null, at: null, position: fileStart(file) });
+  return body;
+}

@@ -1,0 +1,60 @@
+/** The current step of a lesson. It follows the playback position, and choosing a step moves that position. */
+import { batch, computed, signal } from '@preact/signals';
+import { timeSteps } from '../lessonSteps.ts';
+import { plainTextOf } from '../richText.ts';
+import { fromScreen, now, playBetween, stepBy, stopAt, toScreen } from './playback.ts';
+import { endAt, isEditorShown, isQuizOpen, labInput, shownView, startAt } from './store.ts';
+
+/** Event times are rounded, so the state that an event causes may be recorded slightly later. */
+const ROUNDING_MS = 0.02;
+const LEAD_IN_SEC = 1.2;
+
+export const lessonSteps = computed(() =>
+  shownView.value === null || isEditorShown.value
+    ? []
+    : timeSteps(labInput.value?.steps ?? [], shownView.value.trace.document).map((step) => ({
+        ...step,
+        t: Math.min(endAt.value, Math.max(startAt.value, step.t + ROUNDING_MS)),
+      })),
+);
+
+/** Decides between steps that share a time. */
+export const chosenStepIndex = signal(0);
+
+/** The steps after an open question would give away its answer. */
+const openSteps = computed(() =>
+  lessonSteps.value.slice(
+    0,
+    isQuizOpen.value ? lessonSteps.value.findIndex(({ text }) => text === null) + 1 : undefined,
+  ),
+);
+
+export const lessonStepIndex = computed(() => {
+  const steps = openSteps.value;
+  const reached = Math.max(
+    0,
+    steps.findLastIndex(({ t, isMissing }) => t <= now.value && !isMissing),
+  );
+  const chosenAt = steps[chosenStepIndex.value]?.t;
+  return chosenAt === stopAt.value || chosenAt === steps[reached]?.t ? chosenStepIndex.value : reached;
+});
+
+export const lessonStep = computed(() => lessonSteps.value[lessonStepIndex.value]);
+
+/** A step concerns the node of its event, and those that its text names. */
+export const highlightedNames = computed(() => {
+  const { text, node } = lessonStep.value ?? {};
+  return new Set([node, ...(plainTextOf(text ?? '').match(/\w(?:[\w.-]*\w)?/g) ?? [])]);
+});
+
+/** Moves by one step of the lesson, or by one event if it has no steps. */
+export function advance(direction: 1 | -1): void {
+  const index = lessonStepIndex.value + direction;
+  const t = openSteps.value[index]?.t;
+  if (lessonSteps.value.length === 0) stepBy(direction);
+  else if (t !== undefined)
+    batch(() => {
+      chosenStepIndex.value = index;
+      playBetween(Math.max(now.value, fromScreen(toScreen(t) - LEAD_IN_SEC)), t);
+    });
+}
