@@ -13,7 +13,7 @@ const endOf = (parts: readonly StreamPart[]) => Math.max(...parts.map(({ to }) =
 function writesText(parts: readonly StreamPart[]): string {
   const clients = formatList([...new Set(parts.flatMap((part) => part.clients))]);
   const times = formatTimeRange(parts[0]!.from, endOf(parts));
-  return `${pluralize(countOf(parts), 'acknowledged write')} (${clients}, ${times})`;
+  return `${pluralize(countOf(parts), 'acknowledged write')} (sent by ${clients}, ${times})`;
 }
 
 export function discardsOf({ initial, parts }: DataSnapshot): string[] {
@@ -35,11 +35,11 @@ function unreplicatedNotes(servers: ServersData): string[] {
     const copies = servers.filter((each) => each !== server).map(accepted);
     const copiedTo = endOf(copies.flat());
     const later = own.filter(({ to }) => to > copiedTo);
-    if (server.keys === null || later.length === 0) return [];
+    if (later.length === 0) return [];
     const from = Math.max(copiedTo, later[0]!.from);
     return endOf(later) - from < MIN_LEAD_MS
       ? []
-      : `Only ${server.name} has the writes that it acknowledged from ${formatTimeRange(from, endOf(later))}.`;
+      : `Only ${server.name} ${server.keys === null ? 'had' : 'has'} the writes that it acknowledged from ${formatTimeRange(from, endOf(later))}.`;
   });
 }
 

@@ -4,6 +4,8 @@ import { prepare } from '../../../src/input/load/prepare.ts';
 import { replicaTalliesAt, talliesAt } from '../../../src/ui/lab/tallies.ts';
 import { timersAt } from '../../../src/ui/lab/timers.ts';
 
+const MAX_TICK_MS = 100;
+
 const traceOf = (name: string) => recordTrace(prepare(`examples/surprises/${name}.yaml`), 1);
 
 test('each timer reaches its setting within a tick of the event that it causes', () => {
@@ -14,9 +16,9 @@ test('each timer reaches its setting within a tick of the event that it causes',
     ['2 × failover-timeout', '+try-failover', 10_000],
   ] as const) {
     const { t } = trace.document.events.find((each) => each.event === name && each.t > after);
-    const [timer] = timersAt(trace, t - 1);
+    const [timer] = timersAt(trace, t - MAX_TICK_MS);
     expect(timer.setting).toBe(setting);
-    expect(Math.abs(timer.elapsedMs - timer.limitMs)).toBeLessThanOrEqual(100);
+    expect(Math.abs(timer.elapsedMs - timer.limitMs)).toBeLessThanOrEqual(MAX_TICK_MS);
   }
 });
 

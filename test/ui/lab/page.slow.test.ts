@@ -210,7 +210,8 @@ timeline:
     await page.waitForFunction("location.hash.startsWith('#run=')");
     const copy = await open(new URL(page.url()).hash);
     expect(await textOf(copy, 'h1')).toBe(await textOf(page, 'h1'));
-    expect(await textOf(copy, '[data-dial=quorum]')).toBe('3');
+    expect(await textOf(copy, '.steps')).toContain('Step 3 of');
+    expect(await textOf(copy, '.verdict')).toMatch(/quorum\D+3/);
     expect(await secondsShown(copy)).toBeCloseTo(shown, 2);
   });
 

@@ -38,7 +38,7 @@ describeLab('lessons in Chromium', () => {
       const shown = `${await textOf(page, '#page')} ${await page.getAttribute('.lanes', 'aria-description')}`;
       expect(shown, name).not.toContain(plainTextOf(prediction!.answer).slice(0, 25));
       expect(shown, name).not.toMatch(
-        /Correct|Next, in|last step|Phases|\d lost write|will be lost|not resume/,
+        /Correct|Next, in|last event|Phases|\d lost write|will be lost|not resume/,
       );
       // A lesson that opens after a first failover may show the downtime of that one.
       if (at! < 10_000) expect(shown, name).not.toMatch(/downtime \d/);

@@ -55,14 +55,19 @@ export function DataStrips({ widthPx }: { readonly widthPx: number }): JSX.Eleme
     const share =
       ((Math.min(to, ...coveredFrom) - from) / (end - start)) * (hasInitial ? 1 - INITIAL_SHARE : 1);
     return status === 'held'
-      ? label(share, `${short(master)}: ${pluralize(count, 'write')}`, short(master))
+      ? label(
+          share,
+          `${short(master)}: ${pluralize(count, 'write')}`,
+          `${short(master)}: ${formatNumber(count)}`,
+          short(master),
+        )
       : label(share, `${formatNumber(count)} discarded`, formatNumber(count));
   };
   return (
     <section class="data" aria-label="Data of each server">
       <p class="key">
         <span>
-          <span class="wide">Replication streams, oldest first. </span>
+          <span class="wide">Replication streams from {formatTimeRange(start, end)}. </span>
           {parts.length === 0 ? 'No writes stored' : 'Writes accepted by'}
         </span>
         {[...new Set(parts.map(({ master }) => master))].map((master) => (

@@ -101,8 +101,10 @@ export function Header(): JSX.Element {
           {input.prediction !== null && step?.text == null && <Quiz prediction={input.prediction} />}
         </div>
       )}
-      {step !== undefined && <StepButtons />}
-      {(input !== null || errorMessage.value !== '') && <StatusLine />}
+      <div class="actions">
+        {step !== undefined && <StepButtons />}
+        {(input !== null || errorMessage.value !== '') && <StatusLine />}
+      </div>
     </header>
   );
 }

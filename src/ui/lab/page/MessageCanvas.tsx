@@ -77,6 +77,7 @@ function draw(
   context.font = `600 ${isCompact ? 11 : 13}px Inter, system-ui, sans-serif`;
   context.textAlign = 'center';
   context.lineJoin = 'round';
+  const labels: { x: number; y: number; reach: number }[] = [];
   for (const { x, y, radius, hue, isHollow, opacity, text } of dots) {
     context.globalAlpha = opacity;
     context.beginPath();
@@ -89,6 +90,11 @@ function draw(
       context.stroke();
     }
     if (text === '') continue;
+    // In a split vote, labels would cover each other.
+    const reach = context.measureText(text).width / 2 + 4;
+    if (labels.some((each) => Math.abs(each.x - x) < each.reach + reach && Math.abs(each.y - y) < 14))
+      continue;
+    labels.push({ x, y, reach });
     context.lineWidth = 5;
     context.strokeStyle = colours.bg;
     context.strokeText(text, x, y - 9);

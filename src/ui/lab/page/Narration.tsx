@@ -6,7 +6,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { formatMs, formatRoughTime, formatTime } from '../../../util/text/format.ts';
 import type { Sentence } from '../narration.ts';
 import { describeUnhealthyNodes } from '../unhealthyNodes.ts';
-import { lessonSteps } from './lessonProgress.ts';
+import { lessonStep, lessonSteps } from './lessonProgress.ts';
 import { Meters } from './Meters.tsx';
 import { NextButton } from './menus.tsx';
 import {
@@ -116,7 +116,7 @@ function CurrentStep(): JSX.Element {
         </div>
       )}
       {isQuizOpen.value ? (
-        <p class="next">Choose an answer to see what happens.</p>
+        lessonStep.value?.text == null && <p class="next">Choose an answer to see what happens.</p>
       ) : next !== undefined ? (
         <p class="next">
           Next, in {formatMs(next.t - now.value)}: {next.sentences[0].text}
@@ -173,7 +173,7 @@ function ClosingRemarks(): JSX.Element {
   const { remarks, trace } = shownView.value!;
   return (
     <div class="next">
-      <p>This is the last step. The run ends at {formatRoughTime(trace.document.durationMs)}.</p>
+      <p>This is the last event. The run ends at {formatRoughTime(trace.document.durationMs)}.</p>
       {remarks.map((remark) => (
         <p key={remark}>{toSentence(shortenNames.value(remark))}</p>
       ))}
