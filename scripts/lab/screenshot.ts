@@ -16,7 +16,7 @@ const browser = await chromium.launch({
   args: ['--no-sandbox', '--disable-lcd-text'],
 });
 try {
-  const viewport = { width: 1280, height: 880 };
+  const viewport = { width: 1280, height: 900 };
   const page = await browser.newPage({ viewport, colorScheme: 'light', reducedMotion: 'reduce' });
   await page.goto(pathToFileURL(`${FOLDER}/index.html`).href);
   await showLesson(page, 7);

@@ -68,7 +68,7 @@ export function DataStrips({ widthPx }: { readonly widthPx: number }): JSX.Eleme
       <p class="key">
         <span>
           <span class="wide">Replication streams from {formatTimeRange(start, end)}. </span>
-          {parts.length === 0 ? 'No writes stored' : 'Writes accepted by'}
+          {parts.length === 0 ? 'No client writes stored' : 'Writes accepted by'}
         </span>
         {[...new Set(parts.map(({ master }) => master))].map((master) => (
           <span key={master}>
