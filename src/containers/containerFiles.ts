@@ -161,7 +161,10 @@ function mountedEntry(mount: Mount, path: string): FileEntry | null {
   const kind = host === null ? 'missing' : pathKind(host);
   // Docker creates an empty folder for a mount source that does not exist.
   if (kind === 'missing') return path === mount.target ? FOLDER : null;
-  return kind === 'folder' ? FOLDER : { kind: 'file', text: '', executable: true, origin: host };
+  // A copy of a script may have lost its execute bit, which `script-not-executable` reports.
+  return kind === 'folder'
+    ? FOLDER
+    : { kind: 'file', text: '', executable: !host?.endsWith('.conf'), origin: host };
 }
 
 function lowerLayerEntry(files: ContainerFiles, path: string): FileEntry | null {

@@ -7,8 +7,8 @@ import { DEFECTS, HARMLESS_CHANGES, type Mutation } from './mutations.ts';
 import {
   errorOfProperties,
   errorsOfCheck,
-  isRepairedByFix,
   otherVerdictsOf,
+  verdictAfterFix,
   verdictOfTest,
 } from './verdicts.ts';
 
@@ -35,7 +35,7 @@ test.for(matrixOf(HARMLESS_CHANGES, 33))('harmless: %s, as %s', async ([, , path
   expect(errorOfProperties(path)).toBeNull();
 });
 
-test.for(matrixOf(DEFECTS, 11))('fatal: %s, as %s', async ([name, form, path], { annotate }) => {
+test.for(matrixOf(DEFECTS, 11))('fatal: %s, as %s', async ([name, form, path]) => {
   const refusal = DEFECTS[name].refusals?.[form];
   if (refusal !== undefined) {
     await expect(verdictOfTest(path)).rejects.toThrow(refusal);
@@ -44,9 +44,6 @@ test.for(matrixOf(DEFECTS, 11))('fatal: %s, as %s', async ([name, form, path], {
   }
   expect(await verdictOfTest(path)).toMatchObject({ verdict: 'FAIL' });
   expect(errorOfProperties(path)).toMatch(/^[\w-]+: (?!INCONCLUSIVE)/);
-  if (!isRepairedByFix(path)) return;
-  await annotate('repaired by check --fix');
-  expect(await verdictOfTest(path)).toMatchObject({ verdict: 'PASS', violation: undefined });
 });
 
 test.for(matrixOf(DEFECTS, 37).filter(([name, form]) => DEFECTS[name].refusals?.[form] === undefined))(
@@ -56,10 +53,12 @@ test.for(matrixOf(DEFECTS, 37).filter(([name, form]) => DEFECTS[name].refusals?.
   },
 );
 
-// Few defects have an automatic fix, so the sample alone might not reach one.
-test('test passes once check --fix has repaired failover-timeout', async () => {
-  const path = FORMS.Compose(layoutOf(DEFECTS['failover-timeout given in seconds'], 0));
-  expect(isRepairedByFix(path)).toBe(true);
+test.each([
+  ['failover-timeout given in seconds', 'Compose'],
+  ['maxmemory without its unit on one server', 'topology'],
+])('test passes once check --fix has repaired: %s, as %s', async (name, form) => {
+  const path = FORMS[form](layoutOf(DEFECTS[name], 0));
+  expect(await verdictAfterFix(path)).toBe('PASS');
   expect(await verdictOfTest(path)).toMatchObject({ verdict: 'PASS' });
 });
 

@@ -1,9 +1,7 @@
 /** What `test`, `propertiesOf` and `check --fix` make of a deployment, computed in this process. */
-import { writeFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { evaluateProperties } from '../../properties/evaluateProperties.ts';
 import { propertiesOf } from '../../properties/index.ts';
-import { applyFixes } from '../../src/analysis/check/applyFixes.ts';
 import { checkDeployment } from '../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../src/analysis/check/loadLintContext.ts';
 import { search, verdictOfSearch } from '../../src/analysis/search/search.ts';
@@ -56,12 +54,9 @@ export const errorsOfCheck = (path: string) =>
     .filter(isError)
     .map(({ rule }) => rule.id);
 
-/** Writes the fixes of `check --fix`. True if there were errors, and none is left. */
-export function isRepairedByFix(path: string): boolean {
-  const findings = findingsOf(path);
-  if (applyFixes(findings.filter(isError)).length === 0) return false;
-  for (const { file, bytes } of applyFixes(findings)) writeFileSync(file, bytes);
-  return errorsOfCheck(path).length === 0;
+/** The verdict with which `check --fix` has written its fixes. Undefined if it has none. */
+export async function verdictAfterFix(path: string): Promise<string | undefined> {
+  return /^After +(\w+)/m.exec((await runCli(['check', path, '--unsafe-fixes', '--yes'])).out)?.[1];
 }
 
 /** The verdicts of `survive`, and of a study whose requirement is easy to meet. */

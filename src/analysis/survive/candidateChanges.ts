@@ -1,10 +1,12 @@
 /** Single changes to a cluster that may let it survive more failures. */
-import { majority } from '../../../models/sentinel/quorum.ts';
+
 import { applyChange, type Change } from '../../domain/deployment/changes.ts';
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import type { SettingMove } from '../../domain/deployment/tradeOffs.ts';
 import { assignMachines, machineWith } from '../../experiment/faults/machines.ts';
-import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
+import type { RepairId } from '../../input/lint/repairs/repair.ts';
+import { contextOfDeployment, withRepair } from '../../input/lint/repairs/repair.ts';
+import { tableRepairs } from '../../input/lint/repairs/table.ts';
 import { machineName, type Topology } from './failures.ts';
 
 export interface CandidateChange {
@@ -21,50 +23,21 @@ function tryChange(topology: Topology, text: string, setting: Change): Candidate
   return [{ text, topology: { ...topology, deployment: assignMachines(result.deployment) } }];
 }
 
-/** A demoted master can replicate from the new master only if it has `masterauth`. */
-function masterauthChanges(topology: Topology): CandidateChange[] {
-  const configs = topology.deployment.redis.map(({ config }) => config);
-  const withPassword = configs.find(({ requirepass }) => requirepass !== '');
-  if (withPassword === undefined || configs.every(({ masterauth }) => masterauth !== '')) return [];
-  return tryChange(topology, 'Set the same masterauth on all servers', {
-    name: 'masterauth',
-    value: withPassword.requirepass,
-  });
-}
-
-/** The kubelet restarts a crashed master before a failover, and the replicas copy whatever it loads. */
-function persistenceChanges(topology: Topology): CandidateChange[] {
-  const { redis, kubernetes } = topology.deployment;
-  if (kubernetes === undefined || redis.every(({ config }) => config.appendonly)) return [];
-  return tryChange(topology, 'Set appendonly yes on all servers', { name: 'appendonly', value: 'yes' });
-}
-
-/**
- * Fixes for `masterauth`, and for a quorum or `min-replicas-to-write` that does not fit the number of nodes.
- */
+/** `survive` counts failures and not their cost, so only repairs that decide an outcome are tried. */
 function settingChanges(topology: Topology): CandidateChange[] {
   const { deployment } = topology;
-  const [group] = masterGroupsOf(deployment);
-  if (group === undefined) return [];
-  const quorum = majority(group.sentinels.length);
-  const otherQuorum = deployment.sentinels
-    .flatMap(({ config }) => config.masters)
-    .find((master) => master.name === group.name && master.quorum !== quorum)?.quorum;
-  const maxMinReplicas = Math.max(0, group.servers.length - 2);
-  const minReplicas = Math.max(...deployment.redis.map(({ config }) => config.minReplicasToWrite));
-  const set = (setting: SettingMove['setting'], from: number, to: number) =>
-    tryChange(topology, `Set ${setting} to ${to}`, { name: setting, value: String(to) }).map(
-      (change): CandidateChange => ({
-        ...change,
-        move: { setting, direction: to > from ? 'raise' : 'lower' },
-      }),
-    );
-  return [
-    ...masterauthChanges(topology),
-    ...persistenceChanges(topology),
-    ...(otherQuorum === undefined ? [] : set('quorum', otherQuorum, quorum)),
-    ...(minReplicas > maxMinReplicas ? set('min-replicas-to-write', minReplicas, maxMinReplicas) : []),
+  const context = contextOfDeployment(deployment);
+  const ids: RepairId[] = [
+    'resolve-hostnames',
+    'masterauth',
+    'auth-pass',
+    'enable-aof',
+    'majority-quorum',
+    'lower-min-replicas',
   ];
+  return tableRepairs(context, ids)
+    .flatMap(({ plan }) => plan(context) ?? [])
+    .map((repair) => ({ ...repair, topology: { ...topology, deployment: withRepair(deployment, repair)! } }));
 }
 
 /** Moves a node to the machine named `destination`, or to a new machine if that is null. */

@@ -1,7 +1,7 @@
 /** The known failures of the project's own applications: client libraries, and connections to one fixed server. */
 
 import { basename } from 'node:path';
-import { hasDefaultOptions, libraryLabel } from '../../domain/clients/libraryChoice.ts';
+import { hasDefaultOptions, howToStateOptions, libraryLabel } from '../../domain/clients/libraryChoice.ts';
 import { maskPasswordsIn } from '../../domain/clients/maskPasswords.ts';
 import type { PinnedApplication } from '../../domain/deployment/deployment.ts';
 import { totalOutageMs } from '../../domain/metrics/writeOutage.ts';
@@ -53,7 +53,13 @@ export function libraryFailure(application: Application, text: string): KnownFai
   const label = libraryLabel(application.library);
   const options = hasDefaultOptions(application.library) ? 'its default' : 'your';
   const flag = `--client ${shellQuote(maskPasswordsIn(application.text))}`;
-  return { source: 'library', code: label, text: `With ${label} and ${options} options (${flag}), ${text}.` };
+  const { service, library } = application;
+  const hint = service !== undefined && hasDefaultOptions(library) ? ` ${howToStateOptions(service)}` : '';
+  return {
+    source: 'library',
+    code: label,
+    text: `With ${label} and ${options} options (${flag}), ${text}.${hint}`,
+  };
 }
 
 /** The libraries that do not follow a failover promptly, each with its worst fault. */

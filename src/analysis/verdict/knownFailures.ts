@@ -53,3 +53,11 @@ export function untriedMasterFailures(
   const text = `${formatList(untriedMasters)} as the master, because no simulated failover ended there`;
   return notCheckedInRun(deployment, 'untried-master', text);
 }
+
+/** A node or link that never works explains a failure better than other errors, or advice on the placement. */
+export const ROOT_CAUSE_RULES: readonly string[] = [
+  'does-not-start',
+  'tls-one-sided',
+  'network-policy-blocks',
+  'rdb-format-too-new',
+];

@@ -123,3 +123,6 @@ export function isSameOptions(one: Options, other: Options): boolean {
 export function hasDefaultOptions(library: LibraryPlan): boolean {
   return isSameOptions(library.options, frameworkOf(library)?.defaults ?? {});
 }
+
+export const howToStateOptions = (service: string): string =>
+  `State its real options under x-sentinelsim.clientOptions.${service} in the Compose file.`;

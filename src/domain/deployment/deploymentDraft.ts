@@ -3,6 +3,7 @@
  * them.
  */
 
+import type { Position } from '../../util/parsing/diagnostic.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import type { Snapshot } from '../liveState/snapshot.ts';
 import { type HostPort, resolveNode } from './addressResolution.ts';
@@ -49,6 +50,8 @@ export interface DeploymentDraft
   readonly proxies?: readonly ProxyFrontend[];
   /** Set if the pods were made from the values of this Bitnami chart. */
   readonly chart?: 'redis' | 'valkey';
+  /** Where the user's files set a value of that chart, such as `sentinel.quorum`. */
+  readonly findChartValue?: (key: string) => Position | undefined;
   /** Set if the nodes are defined in a scenario. */
   readonly isTopology?: true;
   readonly allowed?: readonly AllowedRule[];

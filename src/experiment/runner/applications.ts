@@ -24,6 +24,8 @@ export interface Application {
   readonly library: LibraryPlan;
   /** True if the user requested the library or the deployment uses it. */
   readonly isOwn: boolean;
+  /** The Compose service that uses it. */
+  readonly service?: string;
 }
 
 /** @throws InputError if the library or an option of this `--client` value is invalid. */
@@ -51,6 +53,7 @@ export function selectApplications(
     text: clientArgumentOf(library),
     library,
     isOwn: service !== undefined,
+    ...(service !== undefined && { service }),
   });
   // Skip services that connect to one fixed server, because they do not use their library's Sentinel support.
   const libraries = all.filter((each) => !pinned.some(({ service }) => service === each.service));

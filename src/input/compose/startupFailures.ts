@@ -40,6 +40,14 @@ function foldedHint(service: ComposeService): string {
   return `replace > with | (YAML joins the lines of a folded block, ${consequence})`;
 }
 
+/** Hint for an argument on a line of its own, which the shell cannot run. Empty if that does not apply. */
+function strayLineHint(service: ComposeService, status: number): string {
+  const [, word] =
+    /[^\\\s][ \t]*\n\s*(--[\w-]+|[\w./-]+\.(?:conf|tmpl|template|tpl)\b)/.exec(commandOf(service)) ?? [];
+  if (word === undefined || (status !== 126 && status !== 127)) return '';
+  return `join ${word} to the line before it (YAML keeps this line break, so the shell runs it as a command)`;
+}
+
 /**
  * Finds a here-document delimiter that is indented and therefore does not end the document. Null if there is
  * none.
@@ -198,7 +206,7 @@ function reportEarlyExit(
     {
       found: commandOf(service),
       source: `${message}\n${commandOf(service)}`,
-      hint: foldedHint(service) || (fix ?? unsetHint(service)),
+      hint: strayLineHint(service, status) || foldedHint(service) || (fix ?? unsetHint(service)),
     },
   );
 }

@@ -88,6 +88,13 @@ const MASTER_DIRECTIVES = [
   ['parallel-syncs', 'sentinel.parallelSyncs'],
 ] as const;
 
+/** The value that sets the last word of a Sentinel's line. */
+export function chartValueFor(line: string): string | undefined {
+  return [...MASTER_DIRECTIVES, ['monitor', 'sentinel.quorum']].find(([name]) =>
+    line.startsWith(`sentinel ${name} `),
+  )?.[1];
+}
+
 export function monitorLine(values: ChartValues, problems: Problems, host: string): readonly ConfLine[] {
   const master = `${masterNameOf(values)} ${host} ${textAt(values, 'master.containerPorts.redis')}`;
   return generatedLine(

@@ -103,6 +103,7 @@ export function readHelmValues(root: YamlNode, file: string, declared?: Declared
   return {
     ...draft,
     chart: values.chart.product,
+    findChartValue: (key) => valueAt({ ...values, values: values.given }, key)?.at,
     redis: draft.redis.map((each) => ({ ...each, places: new Map([...each.places, ...places.redis]) })),
     sentinels: draft.sentinels.map((each) => ({
       ...each,

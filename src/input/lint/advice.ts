@@ -1,12 +1,12 @@
 /** Describes how a fix moves the settings that are trade-offs, and which values `explore` should compare. */
+
 import { majority } from '../../../models/sentinel/quorum.ts';
 import type { RedisDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { MIN_SENTINELS, sentinelPlacementAdvice } from '../../domain/deployment/placementAdvice.ts';
-import { MAX_LAG_SEC, writeFenceEdits } from './edits.ts';
 import type { Monitor } from './lintContext.ts';
 import { deploymentOf, type LintContext, nameOf, type ReplicationGroup } from './lintContext.ts';
-import { announceNameEdits } from './masterListedTwice.ts';
-import type { Advice, Hit } from './rule.ts';
+import { MAX_LAG_SEC, tableRepairs } from './repairs/table.ts';
+import type { Advice } from './rule.ts';
 import { findWriteObstacles } from './writeObstacles.ts';
 
 /** The advice to change a numeric setting. Empty if it already has that value. */
@@ -59,26 +59,18 @@ export function quorumFix(
   };
 }
 
-/** The fix that sets min-replicas-to-write on `servers`. It has no edits if a single failure would then stop writes. */
-export function writeFenceFix(
-  context: LintContext,
-  group: ReplicationGroup,
-  servers: readonly RedisDraft[],
-  fix: string,
-): Pick<Hit, 'fix' | 'edits'> {
-  const obstacle = findWriteObstacles(context, group, { required: () => 1 }).find(
+/** Adds what must change with min-replicas-to-write, so that no single failure stops writes. */
+export function writeFenceFix(context: LintContext, group: ReplicationGroup, fix: string): string {
+  const lost = findWriteObstacles(context, group, { required: () => 1 }).find(
     ({ cause }) => cause === 'min-replicas',
-  );
-  if (obstacle === undefined) {
-    // With this setting, a master that Sentinel lists twice would stop writes.
-    const nameEdits = announceNameEdits(context, group);
-    return { fix, edits: nameEdits === null ? [] : [...writeFenceEdits(servers), ...nameEdits] };
-  }
-  const { kind, name } = obstacle.lost;
-  return {
-    fix:
-      kind === 'server'
-        ? `${fix} Add a second replica too, or a failover blocks writes.`
-        : `${fix} Keep two servers outside the ${kind} ${name} too, or its loss blocks writes.`,
-  };
+  )?.lost;
+  const needs = [
+    ...tableRepairs(context, ['min-replicas'], group)[0]!.needs.flatMap(
+      ({ plan }) => plan(context)?.text ?? [],
+    ),
+    ...(lost === undefined || lost.kind === 'server'
+      ? []
+      : [`Keep two servers outside the ${lost.kind} ${lost.name}`]),
+  ];
+  return needs.length === 0 ? fix : `${fix} So that it does not block writes: ${needs.join('. ')}.`;
 }

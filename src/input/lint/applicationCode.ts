@@ -52,7 +52,7 @@ export function withoutProxyClients(services: readonly ComposeService[]): readon
       mentionsSentinel([...environment].join()) ||
       listSourceFiles(build.context).some((file) => {
         const opened = readText(file);
-        return 'text' in opened && mentionsSentinel(opened.text);
+        return 'text' in opened && !/^services:/m.test(opened.text) && mentionsSentinel(opened.text);
       }),
   );
 }

@@ -3,7 +3,7 @@
  * failover.
  */
 
-import { libraryLabel, planOfUsed } from '../../domain/clients/libraryChoice.ts';
+import { howToStateOptions, libraryLabel, planOfUsed } from '../../domain/clients/libraryChoice.ts';
 import {
   adviceFor,
   evidenceFor,
@@ -73,7 +73,7 @@ export function findClientsWithDefaults(context: LintContext): readonly Simulate
       return [];
     const message = `${name} uses ${libraryLabel(library)}. With its default options, it can keep waiting for minutes after the master's host goes down, long after the failover.`;
     const options = recommendedFirst(adviceFor(library))[0]!;
-    const fix = `Set these options (${evidenceFor(library, options)}): ${formatLibraryOptions(library, options).join(', ')}`;
+    const fix = `Set these options (${evidenceFor(library, options)}): ${formatLibraryOptions(library, options).join(', ')}. ${howToStateOptions(name)}`;
     const fault: FindingFault = {
       outage: 'as-it-comes',
       group: context.groups[0],

@@ -1,4 +1,5 @@
 /** Finds where Redis servers store their data, and whether that storage outlives the container. */
+
 import { join, posix } from 'node:path';
 import { mountOf } from '../../containers/containerFiles.ts';
 import { machineOf } from '../../domain/deployment/addressResolution.ts';
@@ -7,6 +8,7 @@ import type { Position } from '../../util/parsing/diagnostic.ts';
 import { isSpread, placementKey } from '../compose/parser/swarm.ts';
 import type { NodeOrigin } from '../compose/readNodes.ts';
 import { directivePosition, type LintContext } from './lintContext.ts';
+import { podDataFolder } from './podDetails.ts';
 
 export interface DataFolder {
   /**
@@ -58,4 +60,11 @@ export function serverDataFolder({ draft, compose }: LintContext, server: RedisD
 /** Whether a server persists data at all, by AOF or RDB. */
 export function hasPersistence({ node: { config } }: RedisDraft): boolean {
   return config.appendonly || config.save.length > 0;
+}
+
+/** Whether the data is lost when the server's container or pod is replaced. */
+export function lacksDataVolume(context: LintContext, server: RedisDraft): boolean {
+  const origin = context.compose?.origins.get(server.node.name);
+  if (origin !== undefined) return containerDataFolder(origin, server).store === null;
+  return (podDataFolder(context, server)?.kind ?? 'persistent') !== 'persistent';
 }

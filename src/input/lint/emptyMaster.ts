@@ -29,6 +29,7 @@ function findUnsafeStorage(
   const shared = {
     fix: `${capitalize(steps.join(', and '))}.`,
     advice: appendonly ? [] : [ENABLE_AOF],
+    repairs: ['enable-aof', 'data-volumes'],
     needsProof: true,
   } as const;
   const isEmpty = !hasPersistence(master) || folder.kind === 'container';
@@ -67,7 +68,7 @@ export function findEmptyPodMaster(context: LintContext, group: ReplicationGroup
     .filter((hits) => hits.length > 0);
   const spotCheck = (outage: OutageName, event: string): SimulatedHit => ({
     at: container.at,
-    fix: 'Make the start script keep the data directory, and ask the Sentinels for the master.',
+    fix: 'Make the start script keep the data directory, and ask the Sentinels for the master, as in examples/kubernetes.',
     ...suspected[0],
     message: `If ${event}, data from well before that can be lost.`,
     fault: { outage, group, isSpotCheck: true },

@@ -8,17 +8,10 @@ import type { SettingMove } from '../../domain/deployment/tradeOffs.ts';
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import type { FindingFault } from './findingFault.ts';
 import type { LintContext } from './lintContext.ts';
+import type { RepairId } from './repairs/repair.ts';
 import type { BrokenLinks, WriteObstacle } from './writeObstacles.ts';
 
 export type Severity = Diagnostic['severity'];
-
-/** The replacement of one config line by other lines. */
-export interface Edit {
-  readonly at: Position;
-  /** The original line as it was read, trimmed. */
-  readonly original: string;
-  readonly lines: readonly string[];
-}
 
 /** How a fix moves a setting that is a trade-off. */
 export interface Advice extends SettingMove {
@@ -49,8 +42,8 @@ export interface Hit {
   readonly preventsSimulation?: boolean;
   /** Overrides the rule's generic fix. */
   readonly fix?: string;
-  /** The edits that `--fix` applies. */
-  readonly edits?: readonly Edit[];
+  /** Overrides the rule's repairs. */
+  readonly repairs?: readonly RepairId[];
   /** The trade-off settings that the fix moves, the main one first. */
   readonly advice?: readonly Advice[];
 }
@@ -88,6 +81,8 @@ interface RuleMetadata {
   readonly cause?: Cause;
   /** The generic fix, shown unless a hit has its own. Only a rule with a cause may omit it. */
   readonly fix?: string;
+  /** The rows of the table of repairs that `--fix` applies. */
+  readonly repairs?: readonly RepairId[];
   /** The evidence for the rule: Redis functions, documentation, or rule ids from docs/reference/protocol-rules.md. */
   readonly source: string;
 }

@@ -5,10 +5,11 @@ import type { Position } from '../../util/parsing/diagnostic.ts';
 import type { FindingFault, SimulatedCost } from './findingFault.ts';
 import type { LintContext } from './lintContext.ts';
 import { isAllowedAt } from './readAllowed.ts';
+import type { RepairCandidate } from './repairs/repair.ts';
+import { tableRepairs } from './repairs/table.ts';
 import {
   type Advice,
   defaultFixOf,
-  type Edit,
   type Hit,
   type LintRule,
   type Severity,
@@ -28,7 +29,7 @@ export interface LintFinding extends Pick<Hit, 'consequence' | 'allowId' | 'prev
   readonly message: string;
   readonly fix: string;
   readonly repeats: readonly Repeat[];
-  readonly edits: readonly Edit[];
+  readonly repairs: readonly RepairCandidate[];
   readonly advice: readonly Advice[];
   /** The outage to simulate. Null if no run can show the problem. */
   readonly fault: FindingFault | null;
@@ -66,7 +67,12 @@ export function runRules(
       .find(context)
       .filter(holds)
       .map(
-        ({ severity = rule.severity, fix = defaultFixOf(rule), edits = [], ...hit }): LintFinding => ({
+        ({
+          severity = rule.severity,
+          fix = defaultFixOf(rule),
+          repairs = rule.repairs ?? [],
+          ...hit
+        }): LintFinding => ({
           fault: null,
           repeats: [],
           ...hit,
@@ -74,10 +80,7 @@ export function runRules(
           rule,
           severity,
           fix: withCompatibleDirectiveNames(servers, fix),
-          edits: edits.map((edit) => ({
-            ...edit,
-            lines: edit.lines.map((line) => withCompatibleDirectiveNames(servers, line)),
-          })),
+          repairs: tableRepairs(context, repairs, (hit as Partial<SimulatedHit>).fault?.group),
         }),
       ),
   );

@@ -118,7 +118,7 @@ async function dispatch(args: readonly string[], host: CommandHost): Promise<num
   }
   if (request.command === 'check') {
     const { checkCommand } = await import('./commands/checkCommand.ts');
-    return checkCommand(request, output, controller.signal);
+    return checkCommand(request, host.worker, output, controller.signal);
   }
   const { worker } = host;
   if (request.command === 'test') {

@@ -25,23 +25,29 @@ import { requestedApplications } from './arguments/deploymentOptions.ts';
 import { DEFAULT_MAX_FAULTS, type TestRequest } from './arguments/testArguments.ts';
 import { UsageError } from './usageError.ts';
 
+/** The options of `test` that decide its runs. */
+export type TestSettings = Pick<
+  TestRequest,
+  'laws' | 'property' | 'require' | 'faults' | 'maxFaults' | 'client' | 'runs' | 'time' | 'seed' | 'workers'
+>;
+
 const NO_FAULTS = 'none';
 
 /**
  * By default, protocol properties are checked under all faults, including operator commands; a deployment is
  * tested only against accidental faults.
  */
-function defaultFaultKinds(request: TestRequest, possible: readonly FaultKind[]): readonly FaultKind[] {
+function defaultFaultKinds(request: TestSettings, possible: readonly FaultKind[]): readonly FaultKind[] {
   if (checksProperties(request)) return possible;
   return possible.filter((kind) => !FAULT_GROUPS.operator!.includes(kind));
 }
 
 /** Whether the request checks protocol properties instead of the deployment. */
-export function checksProperties({ laws, property }: TestRequest): boolean {
+export function checksProperties({ laws, property }: TestSettings): boolean {
   return laws === true || property.length > 0;
 }
 
-function faultKindsOf(request: TestRequest, possible: readonly FaultKind[]): readonly FaultKind[] {
+function faultKindsOf(request: TestSettings, possible: readonly FaultKind[]): readonly FaultKind[] {
   const { faults } = request;
   if (faults === undefined) return defaultFaultKinds(request, possible);
   if (faults.trim() === NO_FAULTS) return [];
@@ -109,7 +115,7 @@ export function propertiesThatHold(): PropertyInfo[] {
  * a scenario with a timeline runs as written, and any other target gets each single fault in turn.
  */
 function searchSpaceOf(
-  request: TestRequest,
+  request: TestSettings,
   prepared: PreparedRun,
 ): Exclude<SearchPlan['space'], { kind: 'clusters' }> {
   const { faults, maxFaults } = request;
@@ -137,7 +143,7 @@ function searchSpaceOf(
   };
 }
 
-function propertiesToCheck({ property, laws }: TestRequest, { scenario }: PreparedRun): PropertyInfo[] {
+function propertiesToCheck({ property, laws }: TestSettings, { scenario }: PreparedRun): PropertyInfo[] {
   if (property.length > 0)
     return [...new Set(property)].map((name) => ({ ...propertyNamed(name), isRequested: true }));
   return laws ? propertiesThatHold() : subjectProperties(scenario.deployment);
@@ -147,7 +153,7 @@ function propertiesToCheck({ property, laws }: TestRequest, { scenario }: Prepar
  * Builds the search plan.
  * @throws UsageError or InputError if a fault kind, property, client or requirement is invalid.
  */
-export function buildSearchPlan(request: TestRequest, prepared: PreparedRun): SearchPlan {
+export function buildSearchPlan(request: TestSettings, prepared: PreparedRun): SearchPlan {
   const properties = propertiesToCheck(request, prepared);
   const space = searchSpaceOf(request, prepared);
   const { base } = space;

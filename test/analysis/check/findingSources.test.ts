@@ -26,7 +26,7 @@ test('suggests min-slaves-to-write for Redis 3.2, which rejects min-replicas-to-
   const { message, fix } = findingFor(compose('3.2'), 'no-write-fence')!;
   expect(message).toContain('min-slaves-to-write is 0');
   expect(fix).toBe(
-    'Set min-slaves-to-write 1 and min-slaves-max-lag 3 on every server. Add a second replica too, or a failover blocks writes.',
+    'Set min-slaves-to-write 1 and min-slaves-max-lag 3 on every server. So that it does not block writes: Add 1 replica.',
   );
   expect(findingFor(compose('5.0'), 'no-write-fence')!.fix).toContain('min-replicas-to-write 1');
 });

@@ -36,14 +36,6 @@ test('repeats are one finding, and code review tools get each place', () => {
   expect(checkAnnotations(findings, null)[1]).toContain('r3/redis.conf');
 });
 
-test('--fix does not require a replica that a failover would not leave', () => {
-  const findings = findingsOf([
-    'r*/redis.conf: - min-replicas-to-write 1',
-    'r3/redis.conf: - replicaof 10.9.0.11 6379',
-  ]);
-  expect(findings.find(({ rule }) => rule.id === 'no-write-fence')?.edits).toEqual([]);
-});
-
 test.each([
   [false, [], []],
   [true, ['compose.yaml: allow: { → allow: { data-loss-on-restart: cache,'], []],

@@ -11,7 +11,7 @@ export function numberToIp(number: number): string {
   return [24, 16, 8, 0].map((bits) => Math.floor(number / 2 ** bits) % 256).join('.');
 }
 
-function sizeOf(subnet: string): number {
+export function subnetSizeOf(subnet: string): number {
   return 2 ** (32 - Number(subnet.split('/')[1] ?? 32));
 }
 
@@ -21,7 +21,7 @@ function networkAddressOf(address: string, size: number): number {
 }
 
 export function isInSubnet(address: string, subnet: string): boolean {
-  const size = sizeOf(subnet);
+  const size = subnetSizeOf(subnet);
   return networkAddressOf(address, size) === networkAddressOf(subnet.split('/')[0]!, size);
 }
 
@@ -41,7 +41,7 @@ export function checkSubnet(name: string, model: YamlMapping, problems: Problems
   const subnet = textOf(node);
   const match = /^(\d+(?:\.\d+){3})\/(\d+)$/.exec(subnet);
   if (match === null || Number(match[2]) > 32 || child(network, 'external') !== undefined) return;
-  const corrected = `${numberToIp(networkAddressOf(match[1]!, sizeOf(subnet)))}/${match[2]}`;
+  const corrected = `${numberToIp(networkAddressOf(match[1]!, subnetSizeOf(subnet)))}/${match[2]}`;
   if (corrected === subnet) return;
   const dockerMessage = `invalid subnet ${subnet}: it should be ${corrected}`;
   addError(problems, node!.at, `Docker refuses to create the network ${name}: '${dockerMessage}'`, {

@@ -11,6 +11,7 @@ export const addressNotFixed: SimulatedRule = {
   when: 'The files use a dynamic Docker IP, or a hostname that is resolved only once.',
   costs: 'After a restart, the address may belong to another container.',
   fix: 'Give each server a fixed IP (ipv4_address), and use it in every config file.',
+  repairs: ['fixed-addresses'],
   source: 'createSentinelAddr; address management of Docker',
   find: (context) => {
     const { draft, compose } = context;

@@ -69,6 +69,7 @@ export const dataLossOnRestart: SimulatedRule = {
   costs: 'After a quick restart, the replicas resync from stale or empty data.',
   fix: FIX,
   cause: masterRestartedEmpty,
+  repairs: ['enable-aof'],
   source: 'loadDataFromDisk, masterTryPartialResynchronization; R-LOSS-6, R-LOSS-7',
   find: (context) => {
     const find = context.draft.kubernetes === undefined ? findServersWithoutAof : findEmptyPodMaster;

@@ -3,6 +3,7 @@ import { formatExactMs } from '../../../util/text/format.ts';
 import { adviseValue } from '../advice.ts';
 import { sentinelOptionFix } from '../fixNotation.ts';
 import { groupOfMonitor, sentinelOptionPosition } from '../lintContext.ts';
+import { DOWN_AFTER_MS } from '../repairs/table.ts';
 import type { SimulatedRule } from '../rule.ts';
 
 export const downAfterTooShort: SimulatedRule = {
@@ -12,6 +13,7 @@ export const downAfterTooShort: SimulatedRule = {
   costs: 'A slow command, a fork or a busy host causes a false failover.',
   fix: 'Raise down-after-milliseconds to 5000.',
   cause: masterStalls,
+  repairs: ['down-after'],
   source: 'sentinelCheckSubjectivelyDown; S-SDOWN-2',
   find: (context) =>
     context.monitorSets.flatMap(({ name, monitors }) => {
@@ -26,8 +28,8 @@ export const downAfterTooShort: SimulatedRule = {
         {
           at: sentinelOptionPosition(offender, 'down-after-milliseconds'),
           message: `${unitNote}Sentinel marks ${name} as down after only ${formatExactMs(downAfterMs)} without a reply. A slow command or a busy host can cause a false failover.`,
-          ...sentinelOptionFix(context, { name, monitors }, 'down-after-milliseconds', 5000),
-          advice: adviseValue('down-after-milliseconds', downAfterMs, 5000),
+          fix: sentinelOptionFix(context, { name, monitors }, 'down-after-milliseconds', DOWN_AFTER_MS),
+          advice: adviseValue('down-after-milliseconds', downAfterMs, DOWN_AFTER_MS),
           fault: { outage: 'stall', group: groupOfMonitor(context, offender) },
         },
       ];

@@ -2,6 +2,7 @@ import { formatExactMs } from '../../../util/text/format.ts';
 import { adviseValue } from '../advice.ts';
 import { sentinelOptionFix } from '../fixNotation.ts';
 import { groupOfMonitor, sentinelOptionPosition } from '../lintContext.ts';
+import { FAILOVER_TIMEOUT_MS } from '../repairs/table.ts';
 import type { SimulatedRule } from '../rule.ts';
 
 /**
@@ -18,6 +19,7 @@ export const failoverTimeout: SimulatedRule = {
   when: 'failover-timeout is below 1 s, or 60 s or more (default: 180 s).',
   costs: 'Failovers abort, or a failed one is retried late.',
   fix: 'Set failover-timeout to 20000.',
+  repairs: ['failover-timeout'],
   source: 'sentinelFailoverWaitPromotion, sentinelStartFailoverIfNeeded; S-START-2',
   find: (context) =>
     context.monitorSets.flatMap(({ name, monitors }) => {
@@ -33,8 +35,8 @@ export const failoverTimeout: SimulatedRule = {
             failoverTimeoutMs < MIN_TIMEOUT_MS
               ? `failover-timeout of ${name} is only ${formatExactMs(failoverTimeoutMs)}. The leader often aborts the failover before it has confirmed the promotion.`
               : `If a failover of ${name} fails, Sentinel retries only after ${formatExactMs(2 * failoverTimeoutMs)} (twice failover-timeout).`,
-          ...sentinelOptionFix(context, { name, monitors }, 'failover-timeout', 20_000),
-          advice: adviseValue('failover-timeout', failoverTimeoutMs, 20_000),
+          fix: sentinelOptionFix(context, { name, monitors }, 'failover-timeout', FAILOVER_TIMEOUT_MS),
+          advice: adviseValue('failover-timeout', failoverTimeoutMs, FAILOVER_TIMEOUT_MS),
           ...(failoverTimeoutMs < MIN_PROMOTION_MS && { consequence: 'stops-writes' as const }),
           // A long timeout costs nothing unless the first failover attempt fails.
           fault: {

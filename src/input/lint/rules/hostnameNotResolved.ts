@@ -4,24 +4,13 @@ import { CONTAINER_ADDRESS_ADVICE, HOSTNAME_CAVEAT } from '../../../domain/deplo
 import { isPlaceholder, PLACEHOLDER_HINT } from '../../../domain/deployment/hostPlaceholders.ts';
 import { resolvesHostnamesOnce } from '../../../domain/deployment/versions.ts';
 import { formatList } from '../../../util/text/format.ts';
-import { replaceLine } from '../edits.ts';
 import { faultRelyingOnSentinels } from '../findingFault.ts';
 import { hitsFromDiagnostics, oncePerLine } from '../hits.ts';
 import { groupOfSentinels, hostAsWritten, type Monitor, nameOf } from '../lintContext.ts';
-import { announceNameEdits } from '../masterListedTwice.ts';
-import type { Edit, SimulatedRule } from '../rule.ts';
+import type { SimulatedRule } from '../rule.ts';
 import { nodesConfiguredAt } from '../startupFailures.ts';
 
 const CONTAINER_FIX = `${CONTAINER_ADDRESS_ADVICE} Or add sentinel resolve-hostnames yes and announce-hostnames yes, with the master's name as its replica-announce-ip, ${HOSTNAME_CAVEAT}.`;
-
-function resolveHostnamesEdits(monitor: Monitor): readonly Edit[] {
-  const { sentinel, master } = monitor;
-  if (isPlaceholder(hostAsWritten(monitor))) return [];
-  const existing = sentinel.places.get('resolve-hostnames');
-  if (existing !== undefined) return [replaceLine(existing, 'sentinel resolve-hostnames yes')];
-  const line = sentinel.places.get(master.name);
-  return line === undefined ? [] : [replaceLine(line, 'sentinel resolve-hostnames yes', line.text)];
-}
 
 function rejectsHostname(monitor: Monitor): boolean {
   const { node } = monitor.sentinel;
@@ -37,6 +26,7 @@ export const hostnameNotResolved: SimulatedRule = {
   costs: 'Sentinel exits at startup.',
   fix: 'Add sentinel resolve-hostnames yes, or use a fixed IP.',
   cause: hostnameAtStart,
+  repairs: ['resolve-hostnames', 'announce-names'],
   source: 'createSentinelAddr; S-HOST-3',
   find: (context) => {
     const rejecting = context.monitorSets.flatMap(({ monitors }) => monitors).filter(rejectsHostname);
@@ -65,10 +55,6 @@ export const hostnameNotResolved: SimulatedRule = {
         message,
         ...fix,
         fault,
-        edits: [
-          ...rejecting.flatMap(resolveHostnamesEdits),
-          ...context.groups.flatMap((group) => announceNameEdits(context, group) ?? []),
-        ],
       },
     ];
   },

@@ -28,6 +28,7 @@ export const masterNotFound: SimulatedRule = {
   costs: 'Sentinel finds no replicas and cannot fail over.',
   fix: "Monitor the master's fixed IP.",
   cause: wrongMasterAddress,
+  repairs: ['fixed-addresses'],
   source: 'sentinelReconnectInstance',
   find: (context) =>
     oncePerLine(hitsFromDiagnostics(context, 'master-not-found'))

@@ -10,6 +10,7 @@ export const masterWithoutMasterauth: SimulatedRule = {
   costs: 'The old master cannot rejoin after a failover.',
   fix: 'Set the same masterauth on every server.',
   cause: replicaPassword,
+  repairs: ['masterauth'],
   source: 'syncWithMaster; R-RSM-8',
   find: ({ groups }) =>
     groups.flatMap((group) => {

@@ -10,6 +10,7 @@ export const minReplicasMasterOnly: SimulatedRule = {
   when: 'min-replicas-to-write is set on the master, but missing on a replica.',
   costs: 'After a failover, a partitioned master accepts writes that are later lost.',
   fix: 'Set min-replicas-to-write and min-replicas-max-lag on every server.',
+  repairs: ['min-replicas'],
   source: 'refreshGoodSlavesCount; R-MINREP-9',
   find: (context) =>
     context.groups.flatMap((group) => {
@@ -21,7 +22,7 @@ export const minReplicasMasterOnly: SimulatedRule = {
         {
           at: directivePosition(master, 'min-replicas-to-write'),
           message,
-          ...writeFenceFix(context, group, unfenced, defaultFixOf(minReplicasMasterOnly)),
+          fix: writeFenceFix(context, group, defaultFixOf(minReplicasMasterOnly)),
           advice: adviseWriteFence(unfenced[0]!),
           fault: { outage: 'new-master-cut-off', group, nextMasterCandidates: unfenced.map(nameOf) },
         },

@@ -10,6 +10,7 @@ export const minReplicasTooHigh: SimulatedRule = {
   when: 'min-replicas-to-write is at least the number of replicas.',
   costs: 'Losing one replica blocks all writes.',
   fix: 'Set min-replicas-to-write below the number of replicas, or add a replica.',
+  repairs: ['add-replica', 'lower-min-replicas'],
   source: 'refreshGoodSlavesCount; R-MINREP-8',
   find: (context) =>
     context.groups.flatMap((group) => {

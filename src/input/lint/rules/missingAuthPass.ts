@@ -13,6 +13,7 @@ export const missingAuthPass: SimulatedRule = {
   costs: 'Sentinel marks a healthy master as down and cannot fail over.',
   fix: 'Add sentinel auth-pass, and sentinel auth-user for a named ACL user.',
   cause: sentinelPassword,
+  repairs: ['auth-pass'],
   source: 'sentinelSendAuthIfNeeded; S-LINK-12',
   find: ({ groups }) =>
     groups.flatMap((group) => {

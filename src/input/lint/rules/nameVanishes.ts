@@ -13,6 +13,7 @@ export const nameVanishes: SimulatedRule = {
   costs: 'Slow DNS failures keep Sentinel in TILT mode, so no failover happens.',
   fix: CONTAINER_ADDRESS_ADVICE,
   cause: slowDns,
+  repairs: ['fixed-addresses'],
   source: 'sentinelReconnectInstance, sentinelCheckTiltCondition; S-TILT-1',
   find: (context) =>
     context.compose === null

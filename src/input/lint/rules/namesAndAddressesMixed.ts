@@ -5,7 +5,7 @@ import { resolvesHostnamesOnce } from '../../../domain/deployment/versions.ts';
 import { formatExactMs } from '../../../util/text/format.ts';
 import { directivePosition, type LintContext, nameOf, type ReplicationGroup } from '../lintContext.ts';
 import { isReplicaRefused } from '../logins.ts';
-import { announceNameEdits, monitorsListingMasterTwice } from '../masterListedTwice.ts';
+import { monitorsListingMasterTwice } from '../masterListedTwice.ts';
 import type { Hit, StaticRule } from '../rule.ts';
 import { possibleMastersOf, requiredReplicas } from '../writeObstacles.ts';
 
@@ -26,7 +26,7 @@ function findMasterListedTwice(context: LintContext, group: ReplicationGroup): H
     message: `After a failover, Sentinel lists ${name} twice, by hostname and by IP. The next failover can make it a replica of itself, and min-replicas-to-write then blocks writes.`,
     consequence: 'stops-writes',
     fix: `${CONTAINER_ADDRESS_ADVICE} Or set announce-hostnames yes on every Sentinel, and replica-announce-ip ${monitor.master.host} on ${name}.`,
-    edits: announceNameEdits(context, group) ?? [],
+    repairs: ['announce-names'],
   };
 }
 

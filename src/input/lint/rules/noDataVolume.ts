@@ -42,6 +42,7 @@ export const noDataVolume: SimulatedRule = {
   when: 'A server has no volume for its data.',
   costs: 'docker compose down, or the replacement of all pods, loses the data.',
   fix: 'Give each server a named volume.',
+  repairs: ['data-volumes'],
   source: 'VOLUME /data in the Dockerfile of the official image',
   find: (context) => [
     ...context.groups.flatMap((group) => findEmptyDirs(context, group)),

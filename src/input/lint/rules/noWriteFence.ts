@@ -1,10 +1,10 @@
 import { withCompatibleDirectiveNames } from '../../../domain/deployment/versions.ts';
 import { formatExactMs } from '../../../util/text/format.ts';
 import { adviseWriteFence, writeFenceFix } from '../advice.ts';
-import { MAX_LAG_SEC, maxLagEdits } from '../edits.ts';
 import type { FindingFault } from '../findingFault.ts';
 import { fixOnAllNodes } from '../fixNotation.ts';
-import { directivePosition, nameOf, serversOf } from '../lintContext.ts';
+import { directivePosition, nameOf } from '../lintContext.ts';
+import { MAX_LAG_SEC } from '../repairs/table.ts';
 import type { SimulatedRule } from '../rule.ts';
 
 /** Minimum time that a failover takes on top of down-after-milliseconds. */
@@ -21,6 +21,7 @@ export const noWriteFence: SimulatedRule = {
   when: 'min-replicas-to-write is 0, min-replicas-max-lag outlasts a failover, or a replica is writable.',
   costs: 'A partitioned master or a writable replica accepts writes that are later lost.',
   fix: 'Set min-replicas-to-write 1 and min-replicas-max-lag 3 on every server.',
+  repairs: ['min-replicas', 'max-lag'],
   source: 'refreshGoodSlavesCount; R-MINREP-1',
   find: (context) =>
     context.groups.flatMap((group) => {
@@ -35,6 +36,7 @@ export const noWriteFence: SimulatedRule = {
                 at: directivePosition(writable, 'replica-read-only'),
                 message: `${nameOf(writable)} is a writable replica. Writes to it are lost at its next full resync.`,
                 fix: 'Set replica-read-only yes on every server.',
+                repairs: [],
                 fault: { outage: 'astray', group, nodes: [nameOf(writable)] } as const,
               },
             ];
@@ -49,10 +51,9 @@ export const noWriteFence: SimulatedRule = {
           {
             at: directivePosition(master, directive),
             message,
-            ...writeFenceFix(
+            fix: writeFenceFix(
               context,
               group,
-              serversOf(group),
               fixOnAllNodes(['min-replicas-to-write 1', 'min-replicas-max-lag 3'], master, context),
             ),
             advice: adviseWriteFence(master),
@@ -72,7 +73,7 @@ export const noWriteFence: SimulatedRule = {
           at: directivePosition(master, 'min-replicas-max-lag', 'min-replicas-to-write'),
           message,
           fix: fixOnAllNodes(['min-replicas-max-lag 3'], master, context),
-          edits: maxLagEdits(serversOf(group)),
+          repairs: ['max-lag'] as const,
           advice: adviseWriteFence(master),
           fault,
         },

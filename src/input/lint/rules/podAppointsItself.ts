@@ -8,7 +8,7 @@ export const podAppointsItself: SimulatedRule = {
   severity: 'warning',
   when: 'A new pod starts as master although another pod is the master.',
   costs: 'Split brain. The writes to the second master are lost.',
-  fix: 'Make the start script ask the Sentinels for the master. If none answers, let only pod 0 start as master.',
+  fix: 'Make the start script ask the Sentinels for the master. If none answers, let only pod 0 start as master, as in examples/kubernetes.',
   source: 'a run of the start scripts; sentinelRefreshInstanceInfo',
   find: (context) =>
     context.groups.flatMap((group): SimulatedHit[] => {

@@ -29,6 +29,7 @@ export const quorumNeedsAll: SimulatedRule = {
   costs: 'No failover happens while one Sentinel is down.',
   fix: 'Run three Sentinels with quorum 2.',
   cause: majorityLost,
+  repairs: ['majority-quorum'],
   source: 'sentinelGetLeader; S-ELECT-2',
   find: (context) =>
     !areAllNodesKnown(context, 'sentinel')

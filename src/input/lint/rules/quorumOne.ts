@@ -18,6 +18,7 @@ export const quorumOne: SimulatedRule = {
   when: 'The quorum is 1, with several Sentinels.',
   costs: 'One partitioned Sentinel can cause a false failover.',
   fix: 'Set the quorum to a majority of the Sentinels.',
+  repairs: ['majority-quorum'],
   source: 'sentinelCheckObjectivelyDown; S-ODOWN-1',
   find: (context) =>
     context.monitorSets.flatMap(({ name, monitors }) => {

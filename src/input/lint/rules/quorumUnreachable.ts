@@ -37,6 +37,7 @@ export const quorumUnreachable: SimulatedRule = {
   when: 'The quorum exceeds the number of Sentinels.',
   costs: 'No failover is possible.',
   cause: tooFewSentinels,
+  repairs: ['majority-quorum'],
   source: 'sentinelCheckObjectivelyDown; S-ODOWN-1',
   find: (context) =>
     !areAllNodesKnown(context, 'sentinel')

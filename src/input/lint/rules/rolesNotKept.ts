@@ -22,6 +22,7 @@ export const rolesNotKept: SimulatedRule = {
   costs:
     "Restarting a promoted replica causes write downtime. Restarting all servers restores the initial master's stale data.",
   fix: FIX,
+  repairs: ['server-config-volumes'],
   source: 'sentinelSendSlaveOf, configRewriteCommand; R-LOSS-14',
   find: (context) =>
     context.groups.flatMap((group) => {

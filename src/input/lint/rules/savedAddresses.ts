@@ -49,6 +49,7 @@ export const savedAddresses: SimulatedRule = {
   costs: 'A restart of the project can leave two masters, or none that the Sentinels reach.',
   fix: 'Give each server and Sentinel a fixed IP (ipv4_address).',
   cause: savedAddressesOutdated,
+  repairs: ['fixed-addresses'],
   source: 'rewriteConfigSentinelOption; address management of Docker',
   find: (context) =>
     // An address that the user has written down is the same defect, with the same fix.

@@ -17,6 +17,7 @@ export const sentinelConfigNotWritable: SimulatedRule = {
   costs: 'Sentinel exits at startup.',
   fix: 'Mount a writable directory, and copy the config there on first start.',
   cause: sentinelConfigNotWritableCause,
+  repairs: ['sentinel-config-volumes'],
   source: 'sentinelCheckConfigFile; S-PERSIST-8; docker-entrypoint.sh of the official image',
   find: (context) => {
     const files = context.draft.sentinels.map((sentinel) => ({

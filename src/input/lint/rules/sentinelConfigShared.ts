@@ -19,6 +19,7 @@ export const sentinelConfigShared: SimulatedRule = {
   costs: "They ignore each other's hello messages and cannot reach the quorum.",
   fix: 'Give each Sentinel its own config directory, and remove myid from copied files.',
   cause: duplicateId,
+  repairs: ['sentinel-config-volumes'],
   source: 'sentinelFlushConfig, sentinelProcessHelloMessage; S-HELLO-4',
   find: (context) => {
     const { sentinels } = context.draft;

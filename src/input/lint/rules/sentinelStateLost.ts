@@ -10,6 +10,7 @@ export const sentinelStateLost: SimulatedRule = {
   costs: 'A restarted Sentinel monitors the initial master again, under a new ID.',
   fix: 'Mount a directory instead of the file, and create the file only if it is missing.',
   cause: staleSentinels,
+  repairs: ['sentinel-config-volumes'],
   source: 'rewriteConfigOverwriteFile, sentinelFlushConfig; S-PERSIST-1',
   find: (context) => {
     const lossy = context.draft.sentinels

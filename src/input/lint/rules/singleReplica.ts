@@ -7,6 +7,7 @@ export const singleReplica: SimulatedRule = {
   when: 'The master has one replica.',
   costs: 'A failover leaves a single copy of the data.',
   fix: 'Add a second replica.',
+  repairs: ['add-replica'],
   source: 'R-MINREP-8',
   find: (context) =>
     context.groups

@@ -27,6 +27,7 @@ export const singleSentinel: SimulatedRule = {
   when: 'Only one Sentinel monitors the master.',
   costs: 'No failover happens while it is down. Partitioning it can cause a false failover.',
   fix: 'Run three Sentinels on three separate hosts, with quorum 2.',
+  repairs: ['majority-quorum'],
   source: 'Redis documentation, "Fundamental things to know about Sentinel before deploying"',
   find: (context) => {
     const failed = failedServices(context, 'sentinel');

@@ -3,6 +3,7 @@ import { adviseValue } from '../advice.ts';
 import { sentinelOptionFix } from '../fixNotation.ts';
 import { hitsFromDiagnostics, readLineAt } from '../hits.ts';
 import { groupOfMonitor, sentinelOptionPosition } from '../lintContext.ts';
+import { DOWN_AFTER_MS } from '../repairs/table.ts';
 import type { SimulatedRule } from '../rule.ts';
 import type { BrokenLinks } from '../writeObstacles.ts';
 
@@ -16,6 +17,7 @@ export const slowDetection: SimulatedRule = {
   when: 'down-after-milliseconds is 20 s or more (default: 30 s; Bitnami: 60 s).',
   costs: 'A failover takes that long, plus 1 or 2 s.',
   fix: 'Lower down-after-milliseconds to 5000.',
+  repairs: ['down-after'],
   source: 'sentinelCheckSubjectivelyDown; S-SDOWN-2',
   find: (context) => {
     // If a down-after-milliseconds line is invalid, the intended timeout is unknown, so report nothing.
@@ -39,8 +41,8 @@ export const slowDetection: SimulatedRule = {
             idle.length > 0
               ? `${offender.sentinel.node.name} waits ${formatExactMs(downAfterMs)} before it marks ${name} as down, and until then does not count for the quorum.`
               : `Sentinel waits ${formatExactMs(downAfterMs)} before it marks ${name} as down, so a failover after a crash takes at least that long.`,
-          ...sentinelOptionFix(context, { name, monitors }, 'down-after-milliseconds', 5000),
-          advice: adviseValue('down-after-milliseconds', downAfterMs, 5000),
+          fix: sentinelOptionFix(context, { name, monitors }, 'down-after-milliseconds', DOWN_AFTER_MS),
+          advice: adviseValue('down-after-milliseconds', downAfterMs, DOWN_AFTER_MS),
           ...(idle.length > 0 && { consequence: { breaks } }),
           fault: { outage: 'death', group: groupOfMonitor(context, offender) },
         },

@@ -23,6 +23,7 @@ export interface CheckRequest extends LoadOptions, VerboseOption {
   /** Print findings of severity `note` in full. */
   readonly notes?: true;
   readonly fix?: true;
+  readonly unsafeFixes?: true;
   readonly yes?: true;
   readonly watch?: true;
   /** Folder in which to save the simulated scenarios behind the findings. */
@@ -59,7 +60,12 @@ export function registerCheck(program: Command, accept: (request: CheckRequest) 
     .description('Lint the configuration for failover risks')
     .argument('[target]', 'a Compose project, .conf files, manifests (or -), Helm values, a redis:// URL')
     .option('--notes', 'show every finding in full, including notes')
-    .option('--fix', 'show the automatic fixes, and write them after confirmation')
+    .option('--fix', 'test and show the automatic fixes, and write them after confirmation')
+    .addOption(
+      new Option('--unsafe-fixes', '--fix, and also the fixes that need steps on a running cluster').implies({
+        fix: true,
+      }),
+    )
     .option('--yes', 'with --fix, write without asking')
     .option('--save <folder>', 'save the simulated scenarios in this folder')
     .option('--watch', 'check again whenever a file changes')

@@ -4,9 +4,7 @@
  */
 
 import { type FSWatcher, watch } from 'node:fs';
-import { basename, dirname, relative, resolve } from 'node:path';
-import { createInterface } from 'node:readline/promises';
-import { applyFixes } from '../../../analysis/check/applyFixes.ts';
+import { basename, dirname, resolve } from 'node:path';
 import { checkAssumptions } from '../../../analysis/check/checkAssumptions.ts';
 import { checkDeployment } from '../../../analysis/check/findings.ts';
 import { loadLintContext } from '../../../analysis/check/loadLintContext.ts';
@@ -16,28 +14,24 @@ import { notJudgedIn } from '../../../analysis/check/snapshotRules.ts';
 import { NOT_CHECKED_RULE } from '../../../domain/deployment/allowedRules.ts';
 import { verdictOfFindings } from '../../../domain/verdict/verdict.ts';
 import { confKindOf } from '../../../input/conf/singleConfFile.ts';
+import { fixFlagFor } from '../../../input/edit/writeOperation.ts';
 import type { LintContext } from '../../../input/lint/lintContext.ts';
 import type { Severity } from '../../../input/lint/rule.ts';
 import type { LintResult } from '../../../input/lint/runRules.ts';
 import { assertWritableFolder } from '../../../util/files/folders.ts';
-import { replaceFiles } from '../../../util/files/writeFiles.ts';
 import { type Diagnostic, InputError } from '../../../util/parsing/diagnostic.ts';
 import { isPackageFile } from '../../../util/parsing/examples.ts';
 import { CHOICE_RULE, hasErrors, UNSUPPORTED_RULE } from '../../../util/parsing/problems.ts';
 import { pathKind } from '../../../util/parsing/readFiles.ts';
-import { pluralize } from '../../../util/text/format.ts';
-import { shellCommand } from '../../../util/text/shellCommand.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
 import { checkAnnotations, checkJson, checkJunit, checkSarif } from '../../report/check/checkFormats.ts';
 import { type CheckReport, checkText } from '../../report/check/checkText.ts';
-import { diffText } from '../../report/check/diffText.ts';
 import type { TargetArgs } from '../../report/check/tradeOffText.ts';
 import type { CheckRequest } from '../arguments/checkArguments.ts';
-import { EXIT_FAILED, EXIT_OK } from '../exitStatus.ts';
+import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from '../exitStatus.ts';
 import { announceManyNodes } from '../longWork.ts';
 import { type Output, printAnnotations, printDiagnostics, printText, printToStderr } from '../printing.ts';
 import { targetArgs } from '../suggestedCommand.ts';
-import { UsageError } from '../usageError.ts';
 
 interface LintedProject {
   readonly context: LintContext;
@@ -136,10 +130,12 @@ function print(project: LintedProject, request: CheckRequest, output: Output): v
       ...(snapshot && { snapshotAssumptions: snapshot.assumptions }),
       verdict,
       detail: request.verbose ? 'verbose' : request.notes ? 'notes' : 'default',
-      fixable:
-        change.length > 0 || isPackageFile(context.draft.file)
-          ? []
-          : findings.filter((finding) => applyFixes([finding]).length > 0),
+      fixFlags: new Map(
+        (change.length > 0 || isPackageFile(context.draft.file) ? [] : findings).map((each) => [
+          each,
+          fixFlagFor(context, each.repairs),
+        ]),
+      ),
       isFixing: request.fix === true,
       unsupported,
       choices: isDefaultScreen(request) ? choicesOf(context) : [],
@@ -151,49 +147,6 @@ function print(project: LintedProject, request: CheckRequest, output: Output): v
     printText(output, checkText(report, createPaint(output.colour)));
     if (isOnGitHub()) printAnnotations(output.err, checkAnnotations(findings, targetArgs));
   }
-}
-
-async function confirm(question: string): Promise<boolean> {
-  const reader = createInterface({ input: process.stdin, output: process.stderr });
-  try {
-    // Ctrl-C and Ctrl-D close the reader, and mean no.
-    const closed = new Promise<string>((resolve) => reader.once('close', () => resolve('')));
-    const answer = await Promise.race([reader.question(question).catch(() => ''), closed]);
-    return /^y(es)?$/i.test(answer.trim());
-  } finally {
-    reader.close();
-  }
-}
-
-/** Prints the diff of the fixes and writes them if the user confirms. Returns whether files were written. */
-async function offerFixes(
-  { context, found }: LintedProject,
-  { yes }: CheckRequest,
-  output: Output,
-): Promise<boolean> {
-  if (context.draft.snapshot !== undefined)
-    printText(output, '\nThese files are a snapshot. Fixing them does not change the cluster.');
-  const files = applyFixes(found.findings);
-  if (files.length === 0) {
-    printText(output, '\nNo finding has an automatic fix.');
-    return false;
-  }
-  printText(output, `\n${diffText(files, createPaint(output.colour))}`);
-  if (files.some(({ file }) => isPackageFile(file))) {
-    const copy = shellCommand(['cp', '-R', relative('', folderOf(context)), '.']);
-    throw new UsageError(
-      `error: --fix does not change a built-in example\nFix: Copy it, and check the copy: ${copy}`,
-    );
-  }
-  const fileCount = pluralize(files.length, 'file');
-  if (!yes && process.stdin.isTTY !== true) {
-    printText(output, `\nNo files were changed. Add --yes to write ${fileCount}.`);
-    return false;
-  }
-  if (!yes && !(await confirm(`\nWrite ${fileCount}? [y/N] `))) return false;
-  replaceFiles(files.map(({ file, bytes }) => ({ path: file, content: bytes })));
-  printText(output, `\n${fileCount} written.`);
-  return true;
 }
 
 const SEVERITY_ORDER: readonly Severity[] = ['note', 'warning', 'error'];
@@ -248,6 +201,7 @@ function watchAndLint(request: CheckRequest, output: Output, interrupted: AbortS
 
 export async function checkCommand(
   request: CheckRequest,
+  worker: URL,
   output: Output,
   interrupted: AbortSignal,
 ): Promise<number> {
@@ -263,6 +217,11 @@ export async function checkCommand(
     for (const command of saveFindingScenarios(result.found.findings, request.save))
       printToStderr(output, command);
   }
-  const isFixed = request.fix === true && (await offerFixes(result, request, output));
+  const isFixed =
+    request.fix === true &&
+    (await (
+      await import('../offerFixes.ts')
+    ).offerFixes(result.context, request, worker, output, interrupted));
+  if (interrupted.aborted) return EXIT_INTERRUPTED;
   return statusOf(isFixed ? lint(request, output).found : result.found, request);
 }

@@ -1,8 +1,10 @@
 /** `sentinelsim test`: searches for failing runs, saves the counterexamples and prints the results. */
 
 import { catalogue } from '../../../../properties/catalogue.ts';
-import { evaluateProperties } from '../../../../properties/evaluateProperties.ts';
-import { type OwnLibraryResult, searchWithOwnLibraries } from '../../../analysis/search/ownLibraries.ts';
+import type { FailureAdvice } from '../../../analysis/repair/adviseOnFailure.ts';
+import type { TestSetup } from '../../../analysis/repair/trials.ts';
+import { MAX_REPAIR_RUNS } from '../../../analysis/repair/trials.ts';
+import type { OwnLibraryResult } from '../../../analysis/search/ownLibraries.ts';
 import type { SavedSplitVote } from '../../../analysis/search/saveCounterexamples.ts';
 import {
   type SavedCounterexample,
@@ -11,31 +13,26 @@ import {
 } from '../../../analysis/search/saveCounterexamples.ts';
 import { type SearchSummary, search, verdictOfSearch } from '../../../analysis/search/search.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
-import { DEFAULT_RUNS } from '../../../analysis/search/sharedRuns.ts';
-import { splitVoteFailures, splitVoteOfSearch } from '../../../analysis/search/splitVote.ts';
-import { libraryFailure } from '../../../analysis/verdict/clientFailures.ts';
-import { knownFailuresOf, untriedMasterFailures } from '../../../analysis/verdict/knownFailures.ts';
-import { totalCpuMsOf } from '../../../domain/scenario/workload.ts';
 import { loadNotesOf } from '../../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
-import { inProcessMsFor } from '../../../experiment/pool/workers.ts';
 import { prepare } from '../../../input/load/prepare.ts';
 import { assertWritableFolder } from '../../../util/files/folders.ts';
 import { assertWritableFile, writeFile } from '../../../util/files/writeFiles.ts';
-import { LIMITS } from '../../../util/limits.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
 import { verdictLines, withKnownFailures } from '../../report/screen.ts';
+import { adviceLines } from '../../report/search/adviceText.ts';
 import { searchAnnotations, searchJson, searchJunit } from '../../report/search/ciOutputs.ts';
 import { counterexampleLines } from '../../report/search/counterexampleBlock.ts';
-import { deploymentReportText, failureText } from '../../report/search/deploymentReport.ts';
+import { deploymentReportText } from '../../report/search/deploymentReport.ts';
 import { describeProperty } from '../../report/search/describeProperty.ts';
 import { inconclusiveText, speedText } from '../../report/search/reportLayout.ts';
 import { searchReportText } from '../../report/search/testReport.ts';
 import { clientArgs } from '../arguments/deploymentOptions.ts';
 import type { TestRequest } from '../arguments/testArguments.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../exitStatus.ts';
-import { announceLongWork, withTypicalFault } from '../longWork.ts';
+import { announceLongWork } from '../longWork.ts';
+import type { Progress } from '../printing.ts';
 import {
   type Output,
   printAnnotations,
@@ -46,11 +43,15 @@ import {
 } from '../printing.ts';
 import { linesLeftAfter } from '../reportLength.ts';
 import { suggestedArgs } from '../suggestedCommand.ts';
+import type { TestSettings } from '../testPlan.ts';
 import { buildSearchPlan, findCatalogueProperty } from '../testPlan.ts';
-
-function defaultRunCount({ space }: SearchPlan): number {
-  return space.kind === 'single' ? space.cases.length : DEFAULT_RUNS;
-}
+import {
+  defaultRunCount,
+  qualifyResult,
+  searchOptionsOf,
+  testSetupOf,
+  typicalScenarioOf,
+} from '../testSetup.ts';
 
 /** Runs the command and returns the exit status. `interrupted` stops the search early. */
 export async function testCommand(
@@ -71,59 +72,61 @@ export async function testCommand(
   const notes = request.quiet ? [] : loadNotesOf(base.scenario.deployment);
   const warnings = printConfigWarnings(output, notes, request.target, request.verbose, request);
   const maxLines = linesLeftAfter(warnings, request.verbose);
-  const { time: timeMs = null, workers: processes = null } = request;
-  const runs = request.runs ?? (timeMs === null ? defaultRunCount(plan) : LIMITS.runs);
-  const scenarios = [base.isDeployment ? withTypicalFault(base.scenario) : base.scenario];
-  if (timeMs === null) announceLongWork(output, scenarios, runs, processes);
-  const progress = startProgress(output, runs, request.runs === undefined ? timeMs : null);
-  const extent = {
-    runs,
-    isAdaptive: request.runs === undefined && timeMs === null,
-    timeMs,
-    processes,
-    ...(processes === null && { inProcessMs: inProcessMsFor(totalCpuMsOf(scenarios, runs)) }),
-    worker,
-    evaluateProperties,
-    progress: request.quiet ? () => {} : progress.update,
-  };
-  const result = await search(plan, extent, interrupted).finally(progress.clear);
-  const hasPassed = !result.interrupted && verdictOfSearch(result, []) === 'PASS';
-  const ownLibraries = !hasPassed
-    ? []
-    : await searchWithOwnLibraries(
-        plan,
-        { ...extent, runs: result.coveredRuns, timeMs: null },
+  const { runs, timeMs, processes } = searchOptionsOf(request, plan, worker);
+  if (timeMs === null) announceLongWork(output, [typicalScenarioOf(base)], runs, processes);
+  /** Runs one part of the test, with a progress bar of its own. */
+  const withProgress = <Result>(
+    progress: Progress,
+    label: string,
+    work: (setup: TestSetup) => Promise<Result>,
+    settings: TestSettings = request,
+  ) =>
+    work(
+      testSetupOf(
+        settings,
+        worker,
+        (done, note) => request.quiet || progress.update(done, label || note),
         interrupted,
-      ).finally(progress.clear);
-  const libraryFailures = ownLibraries.flatMap(({ application, failure }) =>
-    failure === null ? [] : libraryFailure(application, failureText(failure, plan)),
+      ),
+    ).finally(progress.clear);
+  const progress = startProgress(output, runs, request.runs === undefined ? timeMs : null);
+  const result = await withProgress(progress, '', ({ optionsOf }) =>
+    search(plan, optionsOf(plan), interrupted),
   );
-  const assessed = splitVoteOfSearch(plan, result);
-  const untriedMasters = plan.space.kind === 'single' ? plan.space.untriedMasters : [];
-  // After a failure of the deployment, an error of `check` often names the cause.
-  const knownFailures =
-    hasPassed || (plan.space.kind === 'single' && !result.interrupted)
-      ? knownFailuresOf(base, {
-          failures: [
-            ...libraryFailures,
-            ...splitVoteFailures(assessed),
-            ...untriedMasterFailures(base.scenario.deployment, untriedMasters),
-          ],
-          scriptAssumptions: result.scriptAssumptions,
-        })
-      : [];
+  const tested = { plan, summary: result };
+  const { ownLibraries, assessed, knownFailures } = await withProgress(progress, '', (setup) =>
+    qualifyResult(base, tested, setup),
+  );
+  const { time, ...untimed } = request;
+  const isDefaultTest =
+    plan.space.kind === 'single' && request.require.length === 0 && !request.client?.length;
+  const advice =
+    result.interrupted || verdictOfSearch(result, []) !== 'FAIL'
+      ? undefined
+      : await withProgress(
+          startProgress(output, MAX_REPAIR_RUNS, null, 'up to '),
+          'trying fixes',
+          async (setup) =>
+            (await import('../../../analysis/repair/adviseOnFailure.ts')).adviseOnFailure(
+              base,
+              tested,
+              setup,
+              isDefaultTest,
+            ),
+          time === undefined ? request : { ...untimed, runs: result.runs },
+        );
   const saved = saveCounterexamples(result.findings, plan, request.out);
   const splitVote = assessed && saveSplitVote(assessed, plan, request.out);
   if (request.junit !== undefined)
     writeFile(
       request.junit,
-      searchJunit(result, saved, request.target, knownFailures, request.failOn === 'warning'),
+      searchJunit(result, saved, request.target, knownFailures, request.failOn === 'warning', advice),
       '--junit',
     );
   if (process.env.GITHUB_ACTIONS === 'true')
-    printAnnotations(output.err, searchAnnotations(result, saved, knownFailures));
+    printAnnotations(output.err, searchAnnotations(result, saved, knownFailures, advice));
   if (result.interrupted) printToStderr(output, `Interrupted after ${pluralize(result.runs, 'run')}`);
-  print(request, { plan, result, saved, ownLibraries, knownFailures, splitVote }, maxLines, output);
+  print(request, { plan, result, saved, ownLibraries, knownFailures, splitVote, advice }, maxLines, output);
   if (request.lab) {
     const { openFindingsInLab } = await import('../openInLab.ts');
     await openFindingsInLab(saved, result.findings, plan, labFolder, output, interrupted);
@@ -138,16 +141,20 @@ interface TestOutcome {
   readonly result: SearchSummary;
   readonly saved: readonly SavedCounterexample[];
   readonly splitVote: SavedSplitVote | null;
+  readonly advice: FailureAdvice | undefined;
   readonly ownLibraries: readonly OwnLibraryResult[];
   readonly knownFailures: readonly KnownFailure[];
 }
 
 function print(request: TestRequest, outcome: TestOutcome, maxLines: number, output: Output): void {
-  const { plan, result, saved, ownLibraries, knownFailures, splitVote } = outcome;
+  const { plan, result, saved, ownLibraries, knownFailures, splitVote, advice } = outcome;
   const { target } = request;
   const paint = createPaint(output.colour);
   if (request.json) {
-    printText(output, searchJson(result, saved, target, plan, ownLibraries, knownFailures, splitVote));
+    printText(
+      output,
+      searchJson(result, saved, target, plan, ownLibraries, knownFailures, splitVote, advice),
+    );
     printToStderr(output, speedText(result));
   } else if (request.quiet) {
     const verdict = verdictOfSearch(result, knownFailures);
@@ -155,11 +162,13 @@ function print(request: TestRequest, outcome: TestOutcome, maxLines: number, out
     if (verdict === 'INCONCLUSIVE' || verdict === 'WARN')
       printText(output, verdictLines(verdict, text, paint).join('\n'));
     for (const each of saved.filter(({ finding }) => finding.verdict === 'falsified')) {
-      printText(output, counterexampleLines(each, plan, paint).join('\n'));
+      printText(output, counterexampleLines(each, plan, paint, advice).join('\n'));
     }
+    if (advice !== undefined) printText(output, adviceLines(advice).join('\n'));
   } else if (plan.questions.length > 0) {
-    const next =
-      plan.space.kind === 'single'
+    const next = advice?.fixFlags
+      ? suggestedArgs('check', request, advice.fixFlags)
+      : plan.space.kind === 'single'
         ? suggestedArgs('survive', request, clientArgs(request))
         : continueCommandArgs(request, result);
     const isComplete = result.coveredRuns >= defaultRunCount(plan);
@@ -168,13 +177,20 @@ function print(request: TestRequest, outcome: TestOutcome, maxLines: number, out
       deploymentReportText(
         result,
         saved,
-        { plan, next, maxLines, isComplete, ownLibraries, knownFailures, splitVote },
+        { plan, next, maxLines, isComplete, ownLibraries, knownFailures, splitVote, advice },
         paint,
       ),
     );
   } else {
     const next = continueCommandArgs(request, result);
-    const context = { plan, next, maxLines, knownFailures, skipped: skippedProperties(request, plan) };
+    const context = {
+      plan,
+      next,
+      maxLines,
+      knownFailures,
+      advice,
+      skipped: skippedProperties(request, plan),
+    };
     printText(output, searchReportText(result, saved, context, paint));
   }
 }

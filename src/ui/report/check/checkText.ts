@@ -30,7 +30,7 @@ export interface CheckReport extends LintResult {
   /** Only `default` limits the height and lists notes by rule id alone. */
   readonly detail: 'default' | 'notes' | 'verbose';
   /** The findings that `--fix` can fix. */
-  readonly fixable: readonly LintFinding[];
+  readonly fixFlags: ReadonlyMap<LintFinding, string | null>;
   readonly isFixing: boolean;
   /** Input that sentinelsim cannot interpret, and therefore did not check. */
   readonly unsupported: readonly Diagnostic[];
@@ -90,10 +90,10 @@ function exploreCommands(findings: readonly LintFinding[], target: TargetArgs): 
 
 /** `commands` replace the usual suggestion, which is to run `test`. */
 function footerOf(report: CheckReport, commands: readonly string[] = []): string[] {
-  const { findings, detail, fixable, isFixing, assumptions, changes, targetArgs } = report;
+  const { findings, detail, fixFlags, isFixing, assumptions, changes, targetArgs } = report;
   const next = [
     ...(commands.length > 0 || targetArgs === null ? commands : [sentinelsimCommand('test', targetArgs)]),
-    ...(fixable.length === 0 || isFixing ? [] : ['--fix']),
+    ...(![...fixFlags.values()].some(Boolean) || isFixing ? [] : ['--fix']),
     ...(detail === 'verbose' || findings.length === 0 ? [] : ['--verbose']),
     ...(detail === 'verbose' && findings.some(({ played }) => played !== undefined)
       ? ['--save FOLDER (the simulated scenarios)']
@@ -152,11 +152,11 @@ function overflowLines(findings: readonly LintFinding[], limit: number, paint: P
 
 /** Yields the layouts of the report, from the most detailed to the shortest. */
 function* layoutsOf(report: CheckReport, paint: Paint): Generator<string[]> {
-  const { findings, detail, fixable, targetArgs } = report;
+  const { findings, detail, fixFlags, targetArgs } = report;
   const header = headerLines(report, paint);
   const blocksOf = (shown: readonly LintFinding[], level: FindingStyle['level']) =>
     shown.map((finding) =>
-      findingLines(finding, { level, isFixable: fixable.includes(finding), targetArgs }, paint),
+      findingLines(finding, { level, fixFlag: fixFlags.get(finding) ?? null, targetArgs }, paint),
     );
   if (detail !== 'default') {
     yield withBlankLines([

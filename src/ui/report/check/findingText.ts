@@ -75,20 +75,20 @@ function shorten(lines: readonly string[]): readonly string[] {
 export interface FindingStyle {
   /** `compact` names only the cost of a trade-off. `verbose` adds the source line. */
   readonly level: 'compact' | 'full' | 'verbose';
-  readonly isFixable: boolean;
+  readonly fixFlag: string | null;
   readonly targetArgs: TargetArgs;
 }
 
 export function findingLines(
   finding: LintFinding,
-  { level, isFixable, targetArgs }: FindingStyle,
+  { level, fixFlag, targetArgs }: FindingStyle,
   paint: Paint,
 ): string[] {
   const { at, message, played, fix, advice } = finding;
   const isCompact = level === 'compact';
   const paragraph = (text: string) => (isCompact ? shorten(wrapKeepingUnits(text)) : wrapKeepingUnits(text));
   const source = level === 'verbose' ? quotedLine(readLineAt(at), message) : '';
-  const fixText = `Fix: ${fix}${isFixable ? ' (--fix)' : ''}`;
+  const fixText = `Fix: ${fix}${fixFlag === null ? '' : ` (${fixFlag})`}`;
   const fixLines = (): readonly string[] => {
     if (advice.length === 0) return paragraph(fixText);
     if (isCompact) {

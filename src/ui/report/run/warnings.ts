@@ -1,6 +1,7 @@
 /** The warnings of a run report, and which of the deployment's diagnostics go where. */
 
 import type { NoFailover } from '../../../analysis/explain/explanation.ts';
+import { ROOT_CAUSE_RULES } from '../../../analysis/verdict/knownFailures.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import { ASSUMED_AWAY_RULES } from '../../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
@@ -20,14 +21,6 @@ export function isLoadNote(diagnostic: Diagnostic): boolean {
 function sentenceOf({ message, at, rule }: Diagnostic): string {
   return `${message.replace(` (${rule})`, '').replace(/\.$/, '')} (${at.file}:${at.line}).`;
 }
-
-/** A node or link that never works explains a failure better than other errors, or advice on the placement. */
-export const ROOT_CAUSE_RULES: readonly string[] = [
-  'does-not-start',
-  'tls-one-sided',
-  'network-policy-blocks',
-  'rdb-format-too-new',
-];
 
 function isCaution({ rule = '' }: Diagnostic, tests: readonly MasterVerdict[]): boolean {
   // If no failover happened even with the intended addresses and all Sentinels running, the warnings about

@@ -1,6 +1,7 @@
 /** The machine-readable outputs of `sentinelsim test`: JSON, JUnit XML and GitHub annotations. */
 
 import { findLibrary } from '../../../../models/client/libraries/index.ts';
+import type { FailureAdvice } from '../../../analysis/repair/adviseOnFailure.ts';
 import { adviceOn, howToExercise } from '../../../analysis/search/checkAdvice.ts';
 import type { OwnLibraryResult } from '../../../analysis/search/ownLibraries.ts';
 import type { SavedCounterexample, SavedSplitVote } from '../../../analysis/search/saveCounterexamples.ts';
@@ -12,6 +13,7 @@ import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { formatGitHubAnnotation } from '../../../util/text/escapes.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import { type JunitCase, junitXml } from '../junit.ts';
+import { adviceJson, adviceRows } from './adviceText.ts';
 import { percentileText } from './measuredValues.ts';
 import { inconclusiveText } from './reportLayout.ts';
 
@@ -72,6 +74,7 @@ export function searchJson(
   ownLibraries: readonly OwnLibraryResult[],
   knownFailures: readonly KnownFailure[],
   splitVote: SavedSplitVote | null,
+  advice?: FailureAdvice,
 ): string {
   // Scripts may read `laws` by position, and in 0.2.0 only pods had keeps-data.
   const hasPods = space.kind !== 'clusters' && space.base.scenario.deployment.kubernetes !== undefined;
@@ -95,6 +98,7 @@ export function searchJson(
     ...(search.timingDependence && { timingDependence: search.timingDependence }),
     ...(search.figures.isLossGrowing && { lostWritesGrow: true }),
     ...(splitVote && { splitVote: { ...splitVote, run: undefined } }),
+    ...(advice && { advice: adviceJson(advice) }),
     laws,
     ownLibraries: libraries,
   });
@@ -105,7 +109,14 @@ function failureMessage(finding: SearchFinding): string {
   return finding.atPercentile === null ? (finding.counterexample!.violation ?? '') : percentileText(finding);
 }
 
-function testCase(finding: SearchFinding, saved: SavedCounterexample | undefined): JunitCase {
+const adviceTexts = (advice?: FailureAdvice): string[] =>
+  advice === undefined ? [] : adviceRows(advice).map((row) => row.join(': '));
+
+function testCase(
+  finding: SearchFinding,
+  saved: SavedCounterexample | undefined,
+  advice?: FailureAdvice,
+): JunitCase {
   const { check } = finding;
   const name = check.requirement === null ? `${titleOf(check)} (${check.name})` : check.name;
   if (finding.verdict === 'held') return { name, status: 'passed' };
@@ -118,7 +129,11 @@ function testCase(finding: SearchFinding, saved: SavedCounterexample | undefined
   const details =
     saved === undefined
       ? ''
-      : [commandText(saved), ...adviceOn(check, saved.counterexample.prepared.scenario)].join('\n');
+      : [
+          commandText(saved),
+          ...adviceTexts(advice),
+          ...adviceOn(check, saved.counterexample.prepared.scenario),
+        ].join('\n');
   return { name, status: 'failed', message: failureMessage(finding), details };
 }
 
@@ -129,8 +144,9 @@ export function searchJunit(
   target: string,
   knownFailures: readonly KnownFailure[],
   failsOnWarning: boolean,
+  advice?: FailureAdvice,
 ): string {
-  const cases = search.findings.map((finding) => testCase(finding, findSaved(saved, finding)));
+  const cases = search.findings.map((finding) => testCase(finding, findSaved(saved, finding), advice));
   const warnings = (verdictOfSearch(search, knownFailures) === 'WARN' ? knownFailures : []).map(
     ({ code: name, text: message }): JunitCase =>
       failsOnWarning
@@ -145,6 +161,7 @@ export function searchAnnotations(
   search: SearchSummary,
   saved: readonly SavedCounterexample[],
   knownFailures: readonly KnownFailure[],
+  advice?: FailureAdvice,
 ): string[] {
   const overall = verdictOfSearch(search, knownFailures);
   if (overall === 'WARN')
@@ -167,6 +184,10 @@ export function searchAnnotations(
       const location = file === null ? {} : { file, line: 1 };
       const replay = counterexample === undefined ? '' : `\nReplay: ${commandText(counterexample)}`;
       const title = `sentinelsim test: ${finding.check.name}`;
-      return formatGitHubAnnotation('error', { ...location, title }, `${failureMessage(finding)}${replay}`);
+      return formatGitHubAnnotation(
+        'error',
+        { ...location, title },
+        [failureMessage(finding) + replay, ...adviceTexts(advice)].join('\n'),
+      );
     });
 }

@@ -1,6 +1,8 @@
 /** Formats one counterexample: its faults, their effects and causes, and the commands that reproduce it. */
 
 import type { Finding as Cause } from '../../../analysis/explain/explanation.ts';
+import type { FailureAdvice } from '../../../analysis/repair/adviseOnFailure.ts';
+import { failedChecksOf } from '../../../analysis/repair/trials.ts';
 import { adviceOn } from '../../../analysis/search/checkAdvice.ts';
 import { explainCounterexample } from '../../../analysis/search/counterexampleCauses.ts';
 import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
@@ -143,23 +145,30 @@ function bugNoticeLines({ check, counterexample }: SearchFinding): string[] {
   return block('', check.property?.holds === true && !isKnown ? [SIMULATOR_BUG_NOTICE] : []);
 }
 
-/** The best fix first. Advice on the placement replaces that of the causes, which know only the events. */
+/** Untried fixes, unless one was found. Advice on the placement replaces that of the causes, which know only the events. */
 function fixesOf(
   { finding: { check }, counterexample }: SavedCounterexample,
   causes: readonly Cause[],
+  tried: FailureAdvice | undefined,
 ): string[] {
+  if (tried?.result && !failedChecksOf(tried.result).includes(check.name)) return [];
   const advice = adviceOn(check, counterexample.prepared.scenario);
   const fixes = [...new Set(causes.flatMap(({ toChange }) => toChange.map(capitalizeWord)))];
   return advice.length > 0 && check.name !== 'keeps-data' ? advice : [...fixes, ...advice];
 }
 
 /** The whole block. */
-export function counterexampleLines(saved: SavedCounterexample, plan: SearchPlan, paint: Paint): string[] {
+export function counterexampleLines(
+  saved: SavedCounterexample,
+  plan: SearchPlan,
+  paint: Paint,
+  tried?: FailureAdvice,
+): string[] {
   const { finding, counterexample, replayArgs, explainArgs } = saved;
   const { document, causes } = explainCounterexample(finding.check, counterexample);
   const command = (label: string, args: readonly string[]) =>
     `  ${label.padEnd(LABEL_WIDTH)}${shellCommand(args)}`;
-  const fixes = fixesOf(saved, causes);
+  const fixes = fixesOf(saved, causes, tried);
   return [
     ...titleLines(saved, plan, paint),
     '',
@@ -168,8 +177,8 @@ export function counterexampleLines(saved: SavedCounterexample, plan: SearchPlan
       paint,
     ),
     ...block('Result', counterexample.violation === null ? [] : [counterexample.violation]),
-    ...block('Cause', causes.filter(isMissingFromTimeline).flatMap(causeLines)),
-    ...block('Fix', fixes.length > 1 ? fixes.map((fix) => `- ${fix}`) : fixes),
+    ...block('Why', causes.filter(isMissingFromTimeline).flatMap(causeLines)),
+    ...block('Hint', fixes.length > 1 ? fixes.map((fix) => `- ${fix}`) : fixes),
     ...bugNoticeLines(finding),
     '',
     command('Explain', explainArgs),
@@ -183,6 +192,7 @@ export function briefCounterexampleLines(
   plan: SearchPlan,
   paint: Paint,
   maxLines: number,
+  tried?: FailureAdvice,
 ): string[] {
   const { finding, counterexample } = saved;
   const { document, causes } = explainCounterexample(finding.check, counterexample);
@@ -197,14 +207,14 @@ export function briefCounterexampleLines(
   const notice = firstThatFits(bugNoticeLines(finding));
   const ranked = [...causes.filter(isMissingFromTimeline), ...causes];
   const inHeadline = adviceOn(finding.check, counterexample.prepared.scenario);
-  const fixes = fixesOf(saved, ranked).filter((text) => !inHeadline.includes(text));
-  const fix = firstThatFits(block('Fix', fixes.slice(0, 1)));
+  const fixes = fixesOf(saved, ranked, tried).filter((text) => !inHeadline.includes(text));
+  const fix = firstThatFits(block('Hint', fixes.slice(0, 1)));
   const faults = firstThatFits(formatTimeline(faultLines(saved, plan), paint));
   const result = firstThatFits(
     block('Result', finding.check.property === null ? [] : [counterexample.violation ?? '']),
   );
   const [main] = ranked;
-  const cause = main === undefined ? [] : firstThatFits(block('Cause', [main.title]));
+  const cause = main === undefined ? [] : firstThatFits(block('Why', [main.title]));
   freeLines += faults.length;
   const withFailovers = formatTimeline([...faultLines(saved, plan), ...failoverLines(document)], paint);
   return [...title, ...firstThatFits(withFailovers, faults), ...result, ...cause, ...fix, ...notice];

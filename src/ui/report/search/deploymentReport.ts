@@ -8,15 +8,13 @@ import { verdictOfSearch } from '../../../analysis/search/search.ts';
 import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { brokenThresholdText } from '../../../analysis/search/splitVote.ts';
 import { hasDefaultOptions, libraryLabel } from '../../../domain/clients/libraryChoice.ts';
-import { DATA_LOSS_RULE } from '../../../domain/deployment/allowedRules.ts';
 import { dependsOnFailedLookups } from '../../../domain/deployment/failedLookups.ts';
 import { GROWING_LOSS } from '../../../domain/metrics/growingLoss.ts';
-import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { asLowerBound, capitalize, formatNumber, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
-import { ROOT_CAUSE_RULES } from '../run/warnings.ts';
 import { labelledText, verdictLines, withKnownFailures } from '../screen.ts';
+import { worstCostsOf } from './adviceText.ts';
 import { counterexampleSummary } from './faultSummary.ts';
 import { durationCell, measuredText, percentileText } from './measuredValues.ts';
 import { assembleReport, inconclusiveText, type ReportContext } from './reportLayout.ts';
@@ -118,14 +116,7 @@ export function failureText(finding: SearchFinding, plan: SearchPlan): string {
 function verdictText({ findings, runs }: SearchSummary, plan: SearchPlan, isComplete: boolean): string {
   const failed = findings.find(({ verdict }) => verdict === 'falsified');
   if (failed !== undefined) return `${capitalize(failureText(failed, plan))}.`;
-  const worst = (name: string) => findings.find(({ check }) => check.name === name)?.worst;
-  const [downtime, lost] = [worst('takes-over'), worst('lost-writes')];
-  const costs = [
-    ...(downtime == null
-      ? []
-      : [`${asLowerBound(durationCell(downtime.value), downtime.isOpen)} of write downtime`]),
-    ...(lost == null ? [] : [pluralize(lost.value, 'lost write')]),
-  ];
+  const costs = worstCostsOf({ findings });
   const scope =
     plan.space.kind === 'single' && isComplete && plan.space.untriedMasters.length === 0
       ? 'Recovers from each single fault.'
@@ -153,13 +144,6 @@ function failureNotes([first, second]: readonly SearchFinding[], plan: SearchPla
     adviceOn(check, counterexample!.prepared.scenario);
   if (first!.check.name !== 'keeps-data' || second === undefined) return advice(first!);
   return [...advice(first!), [`Also, ${failureText(second, plan)}.`, ...advice(second)].join(' ')];
-}
-
-function knownErrorNotes(knownFailures: readonly KnownFailure[], hasAdvice: boolean): string[] {
-  const errors = knownFailures.filter(({ source, code }) => source === 'check' && code !== DATA_LOSS_RULE);
-  const error =
-    errors.find(({ code }) => ROOT_CAUSE_RULES.includes(code)) ?? (hasAdvice ? undefined : errors[0]);
-  return error === undefined ? [] : [`${error.text} sentinelsim check shows the fix.`];
 }
 
 /** Without a failure, these say what the test left out. */
@@ -220,7 +204,6 @@ export function deploymentReportText(
       verdict === 'WARN' ? withKnownFailures(text, knownFailures) : text,
       paint,
       [
-        ...(verdict === 'FAIL' ? knownErrorNotes(knownFailures, notes.length > 0) : []),
         ...(splitVote?.breaks.length && !isWarnedOf ? [brokenThresholdText(splitVote)] : []),
         ...notes,
         ...(search.figures.isLossGrowing ? [GROWING_LOSS] : []),

@@ -1,5 +1,6 @@
 /** Puts a report of `sentinelsim test` together, and shortens it to the available lines. */
 
+import type { FailureAdvice } from '../../../analysis/repair/adviseOnFailure.ts';
 import { howToExercise } from '../../../analysis/search/checkAdvice.ts';
 import type { SavedCounterexample, SavedSplitVote } from '../../../analysis/search/saveCounterexamples.ts';
 import type { SearchSummary } from '../../../analysis/search/search.ts';
@@ -13,14 +14,16 @@ import type { Paint } from '../../../util/text/terminalColours.ts';
 import { withLabelColumn } from '../../../util/text/wrap.ts';
 import { footerLines, LABEL_WIDTH, labelledRow, nextRow } from '../footer.ts';
 import { fitBlocks, labelledText } from '../screen.ts';
+import { adviceLines } from './adviceText.ts';
 import { briefCounterexampleLines, counterexampleLines } from './counterexampleBlock.ts';
 
 export interface ReportContext {
   readonly plan: SearchPlan;
-  /** The command to suggest if nothing failed. */
+  /** The command to suggest if nothing failed, or if it writes the fix. */
   readonly next: readonly string[];
   /** Infinite with `--verbose`. */
   readonly maxLines: number;
+  readonly advice?: FailureAdvice | undefined;
   readonly knownFailures?: readonly KnownFailure[];
   readonly splitVote?: SavedSplitVote | null;
 }
@@ -95,7 +98,7 @@ const MAX_REPLAY_LINES = 5;
 export function assembleReport(
   search: SearchSummary,
   saved: readonly SavedCounterexample[],
-  { plan, next, maxLines, splitVote }: ReportContext,
+  { plan, next, maxLines, splitVote, advice }: ReportContext,
   paint: Paint,
   { verdict, tableHead, rows, method }: ReportParts,
 ): string {
@@ -112,6 +115,7 @@ export function assembleReport(
   const head = [...verdict, '', ...tableHead];
   const tailWith = (notes: readonly string[], replayLines: number) => [
     '',
+    ...adviceLines(advice),
     ...withLabelColumn(
       'Replay',
       fitBlocks(commands, replayLines, (count) => `and ${count} more (--verbose)`),
@@ -119,7 +123,7 @@ export function assembleReport(
     ),
     ...notes,
     ...(isVerbose ? labelledText('Speed', speedText(search)) : []),
-    ...footerOf(search, plan, [shellCommand(failed[0]?.explainArgs ?? next)]),
+    ...footerOf(search, plan, [shellCommand(advice?.fixFlags ? next : (failed[0]?.explainArgs ?? next))]),
   ];
   const tailLines = maxLines - head.length - Math.min(rows.flat().length, PASSING_TABLE_LINES);
   const longerTails =
@@ -130,8 +134,8 @@ export function assembleReport(
   const freeLines = maxLines - head.length - tail.length;
   const detailLines = freeLines - Math.min(rows.flat().length, MIN_TABLE_LINES) - 1;
   const blocks = isVerbose
-    ? failed.map((each) => counterexampleLines(each, plan, paint))
-    : failed.slice(0, 1).map((each) => briefCounterexampleLines(each, plan, paint, detailLines));
+    ? failed.map((each) => counterexampleLines(each, plan, paint, advice))
+    : failed.slice(0, 1).map((each) => briefCounterexampleLines(each, plan, paint, detailLines, advice));
   const details = blocks.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines]));
   const table = fitBlocks(
     rows,

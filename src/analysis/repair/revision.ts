@@ -1,0 +1,165 @@
+/** A deployment with some repairs applied. Edited files exist only in memory. */
+
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { settingsOfNode } from '../../domain/deployment/nodeSettings.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { waysToWrite } from '../../input/edit/writeOperation.ts';
+import type { LintContext } from '../../input/lint/lintContext.ts';
+import type { Repair, RepairCandidate, RepairOperation } from '../../input/lint/repairs/repair.ts';
+import {
+  contextOfDeployment,
+  findNodeDraft,
+  isUnsafeRepair,
+  missingSettings,
+  nodeDraftsOf,
+  withRepair,
+} from '../../input/lint/repairs/repair.ts';
+import { PER_NODE_SETTING } from '../../input/lint/repairs/reverts.ts';
+import { lazy } from '../../util/memoize.ts';
+import { unlessInputError } from '../../util/parsing/diagnostic.ts';
+import { currentFileOverrides, withFileOverrides } from '../../util/parsing/readFiles.ts';
+
+/** How a command reads its target. These are called while the edited files are in effect. */
+export interface RevisionSource {
+  readonly loadContext: () => LintContext;
+  /** Null if the target cannot be simulated. */
+  readonly prepare: () => PreparedRun | null;
+  /** With `memory`, files are edited only for repairs that have no other form. That saves loading them. */
+  readonly edits: 'safe' | 'all' | 'memory';
+}
+
+type Files = ReadonlyMap<string, string>;
+
+/** Whether an edit had the effect of the operation, and no other. Nodes that share a file may share the new value. */
+function hasEffect(before: LintContext, after: LintContext, operation: RepairOperation): boolean {
+  const errorsOf = ({ problems }: LintContext) =>
+    problems.filter(({ severity, rule }) => severity === 'error' && rule === 'bad-directive').length;
+  if (errorsOf(after) > errorsOf(before)) return false;
+  const settings = operation.do === 'set' ? operation.settings : [];
+  return (
+    missingSettings(after, settings).length === 0 &&
+    nodeDraftsOf(before).every(({ node }) => {
+      const edited = findNodeDraft(after, node.name)?.node;
+      if (edited === undefined) return false;
+      const [old, now] = [settingsOfNode(node), settingsOfNode(edited)];
+      const mayChange = (name: string) =>
+        // Scripts derive these from addresses, which other operations change.
+        (operation.do !== 'set' &&
+          old.has(name) === now.has(name) &&
+          /announce-ip|replicaof|monitor|bind/.test(name)) ||
+        settings.some(
+          (each) => each.name === name && (each.node === node.name || !PER_NODE_SETTING.test(name)),
+        );
+      return [...old.keys(), ...now.keys()].every(
+        (name) => old.get(name) === now.get(name) || mayChange(name),
+      );
+    })
+  );
+}
+
+/** Two repairs may change the host and the quorum of one `monitor` line. No other setting changes twice. */
+function undoes(repair: Repair, earlier: Repair): boolean {
+  const keysOf = ({ operations }: Repair) =>
+    operations.flatMap((each) =>
+      each.do === 'set' ? each.settings.map(({ node, name }) => `${name} ${node}`) : [],
+    );
+  return (
+    repair.operations.length === 1 &&
+    keysOf(repair).some((key) => !key.startsWith('sentinel monitor') && keysOf(earlier).includes(key))
+  );
+}
+
+export class Revision {
+  readonly source: RevisionSource;
+  readonly context: LintContext;
+  readonly files: Files;
+  readonly repairs: readonly Repair[];
+  readonly #inMemory: readonly Repair[];
+  readonly #loaded: () => PreparedRun | null;
+  readonly #next = new Map<string, Revision | null>();
+
+  constructor(
+    source: RevisionSource,
+    context: LintContext,
+    {
+      files = currentFileOverrides(),
+      repairs = [],
+      inMemory = [],
+      loaded,
+    }: {
+      files?: Files;
+      repairs?: readonly Repair[];
+      inMemory?: readonly Repair[];
+      loaded?: () => PreparedRun | null;
+    } = {},
+  ) {
+    this.source = source;
+    this.context = context;
+    this.files = files;
+    this.repairs = repairs;
+    this.#inMemory = inMemory;
+    this.#loaded = loaded ?? lazy(() => this.read(() => unlessInputError(source.prepare)));
+  }
+
+  read<Result>(read: () => Result): Result {
+    return withFileOverrides(this.files, read);
+  }
+
+  readonly prepared = lazy((): PreparedRun | null => {
+    const loaded = this.#loaded();
+    if (loaded === null) return null;
+    const deployment = this.#inMemory.reduce<Deployment | null>(
+      (each, repair) => each && withRepair(each, repair),
+      loaded.scenario.deployment,
+    );
+    return deployment && { ...loaded, scenario: { ...loaded.scenario, deployment } };
+  });
+
+  /** Applies a repair with those that it needs: all of them, or else null. Returns itself if nothing is to do. */
+  with(candidate: RepairCandidate): Revision | null {
+    if (!this.#next.has(candidate.key)) {
+      const base = candidate.needs.reduce<Revision | null>((each, need) => each?.with(need) ?? null, this);
+      this.#next.set(candidate.key, base === null ? null : base.#apply(candidate));
+    }
+    return this.#next.get(candidate.key)!;
+  }
+
+  /** Leaves out those that cannot be applied. */
+  withAll(candidates: readonly RepairCandidate[]): Revision {
+    return candidates.reduce<Revision>((each, candidate) => each.with(candidate) ?? each, this);
+  }
+
+  #apply({ plan }: RepairCandidate): Revision | null {
+    const { source, files } = this;
+    const repair = this.read(() => plan(this.context));
+    if (repair === null) return this;
+    if (source.edits === 'safe' && isUnsafeRepair(repair)) return null;
+    if (this.repairs.some((earlier) => undoes(repair, earlier))) return null;
+    const repairs = [...this.repairs, repair];
+    const present = source.edits === 'memory' ? this.prepared()?.scenario.deployment : undefined;
+    const deployment = present && withRepair(present, repair);
+    if (deployment)
+      return new Revision(source, contextOfDeployment(deployment, this.context), {
+        files,
+        repairs,
+        inMemory: [...this.#inMemory, repair],
+        loaded: this.#loaded,
+      });
+    if (this.#inMemory.length > 0) return null;
+    const edited = repair.operations.reduce<Revision | null>(
+      (each, operation) => (each === null ? null : each.#write(operation, repairs)),
+      this,
+    );
+    return edited !== null && edited.read(() => plan(edited.context)) === null ? edited : null;
+  }
+
+  #write(operation: RepairOperation, repairs: readonly Repair[]): Revision | null {
+    for (const edits of this.read(() => waysToWrite(this.context, operation))) {
+      const files = new Map([...this.files, ...edits]);
+      const context = withFileOverrides(files, () => unlessInputError(this.source.loadContext));
+      if (context !== null && hasEffect(this.context, context, operation))
+        return new Revision(this.source, context, { files, repairs });
+    }
+    return null;
+  }
+}

@@ -1,0 +1,87 @@
+/** Turns an operation of a repair into edited files. The caller loads them, to see whether they have the effect. */
+
+import type { RedisDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { groupBy } from '../../util/sorted.ts';
+import { containerDataPath } from '../lint/dataFolders.ts';
+import type { LintContext } from '../lint/lintContext.ts';
+import type { RepairCandidate, RepairOperation } from '../lint/repairs/repair.ts';
+import { findNodeDraft, isUnsafeRepair } from '../lint/repairs/repair.ts';
+import { writeAddress, writeConfigVolume, writeCopies, writeVolume } from './composeEdits.ts';
+import { FileEditor } from './fileEditor.ts';
+import { chartPlaceOf } from './places.ts';
+import { WRITER_ORDERS, writeSettings } from './writeSettings.ts';
+
+function writeStructure(
+  editor: FileEditor,
+  context: LintContext,
+  operation: Exclude<RepairOperation, { do: 'set' }>,
+): boolean {
+  const { draft, compose, boxes } = context;
+  if (draft.chart !== undefined)
+    return operation.do === 'add-nodes'
+      ? editor.set(
+          chartPlaceOf(editor, context, 'replica.replicaCount'),
+          draft.redis.length + operation.count,
+        )
+      : operation.do === 'keep-data' &&
+          editor.set(chartPlaceOf(editor, context, 'replica.persistence.enabled'), true);
+  const names =
+    operation.do === 'add-nodes'
+      ? [operation.like]
+      : operation.do === 'fix-addresses'
+        ? [...operation.plan.addresses.keys()]
+        : operation.nodes;
+  if (!names.every((name) => compose?.origins.has(name))) return false;
+  const originOf = (name: string) => compose!.origins.get(name)!;
+  // The last service comes first, because it may inherit from an earlier one.
+  const services = [...groupBy(names, (name) => originOf(name).instance.service.at)].sort(
+    ([a], [b]) => b.line - a.line,
+  );
+  return services.every(([, [name]]) => {
+    const [origin, node] = [originOf(name!), findNodeDraft(context, name!)!];
+    switch (operation.do) {
+      case 'fix-addresses':
+        return writeAddress(editor, origin, operation.plan, operation.plan.addresses.get(name!)!);
+      case 'keep-data':
+        return writeVolume(editor, origin, containerDataPath(origin, node as RedisDraft));
+      case 'keep-config':
+        return writeConfigVolume(editor, origin, node);
+      default:
+        // Where the hosts are declared, a new node would need a new one.
+        return (
+          boxes.size === 0 &&
+          draft.sites === undefined &&
+          writeCopies(editor, context, origin, operation.count)
+        );
+    }
+  });
+}
+
+/** The ways to write the operation, the best first. Each has the edited files by absolute path. */
+export function waysToWrite(context: LintContext, operation: RepairOperation): [string, string][][] {
+  const ways = (operation.do === 'set' ? WRITER_ORDERS : [[]]).flatMap((writers) => {
+    const editor = new FileEditor();
+    const isWritten =
+      operation.do === 'set'
+        ? writeSettings(editor, context, operation.settings, writers)
+        : writeStructure(editor, context, operation);
+    return isWritten ? [editor.overrides()] : [];
+  });
+  return [...new Map(ways.map((way) => [String(way), way])).values()];
+}
+
+/** The flag with which `check` would write one of the repairs, judging without loading or testing the result. */
+export function fixFlagFor(
+  context: LintContext,
+  candidates: readonly RepairCandidate[],
+): '--fix' | '--unsafe-fixes' | null {
+  const writable = candidates
+    .map((candidate) => [...candidate.needs, candidate].flatMap(({ plan }) => plan(context) ?? []))
+    .filter(
+      (repairs) =>
+        repairs.length > 0 &&
+        repairs.every(({ operations }) => operations.every((each) => waysToWrite(context, each).length > 0)),
+    );
+  if (writable.length === 0) return null;
+  return writable.every((repairs) => repairs.some(isUnsafeRepair)) ? '--unsafe-fixes' : '--fix';
+}

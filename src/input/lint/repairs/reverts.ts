@@ -1,0 +1,79 @@
+/** Reverts a setting to its default, or to the value of other nodes. This finds causes for which there is no rule. */
+
+import { settingsOfNode } from '../../../domain/deployment/nodeSettings.ts';
+import { groupBy } from '../../../util/sorted.ts';
+import { type LintContext, nameOf } from '../lintContext.ts';
+import type { NodeDraft, RepairCandidate } from './repair.ts';
+import { repairScopesOf, settingOn, settingsRepair } from './repair.ts';
+import type { RepairStep } from './steps.ts';
+
+/** Removing these would give up what the deployment is for. */
+const NEVER_REMOVED =
+  /^(?:replicaof|requirepass|appendonly|port|dir|aclfile|loadmodule|sentinel monitor .*|tls-.*)$/;
+/** Each node has its own, so the value of another node is no candidate. */
+export const PER_NODE_SETTING =
+  /announce-(?:ip|port)$|^(?:port|bind|dir|unixsocket|sentinel (?:myid|known-.*))$|file(?:name)?$/;
+const SECRET = /pass|masterauth|^user |rename-command/;
+
+function stepsOf(name: string): RepairStep[] {
+  if (name === 'appendonly') return ['enable-aof'];
+  if (
+    /^(?:save|append|aof|rdb|db|databases|maxmemory|min-replicas|stop-writes|replicaof|shutdown|cluster|sentinel monitor)|priority/.test(
+      name,
+    )
+  )
+    return ['review-durability'];
+  return /^(?:bind|protected-mode|requirepass|user |rename-command|tls-|acl|enable-)|announce/.test(name)
+    ? ['review-access']
+    : [];
+}
+
+function revertOf(name: string, nodes: readonly NodeDraft[], model: NodeDraft | null): RepairCandidate {
+  const valueOn = ({ node }: NodeDraft) => settingsOfNode(node).get(name);
+  // The default of protected-mode depends on the image.
+  const value = model !== null ? valueOn(model)! : name === 'protected-mode' ? 'no' : null;
+  const [present, other] = new Set(nodes.map(valueOn));
+  const state =
+    present === undefined ? 'missing' : SECRET.test(name) || other !== undefined ? 'set' : present;
+  const target = SECRET.test(name) && model !== null ? `as on ${nameOf(model)}` : `to ${value}`;
+  const details = {
+    text: value === null ? `Remove ${name} from {nodes}` : `On {nodes}, set ${name} ${target}`,
+    cause: `${name} is ${state === 'set' && model !== null ? 'different' : state} on {nodes}`,
+    steps: stepsOf(name),
+  };
+  return {
+    key: `revert ${name} ${nodes.map(nameOf)} ${model && nameOf(model)}`,
+    needs: [],
+    isTradeOff: true,
+    plan: (context) => settingsRepair(context, settingOn(nodes, name, value), details),
+  };
+}
+
+function revertsAmong(all: readonly NodeDraft[]): { size: number; candidate: RepairCandidate }[] {
+  const names = new Set(all.flatMap(({ node }) => [...settingsOfNode(node).keys()]));
+  return [...names].flatMap((name) => {
+    const valueOn = ({ node }: NodeDraft) => settingsOfNode(node).get(name);
+    const having = all.filter((each) => valueOn(each) !== undefined);
+    const groups = [...groupBy(having, valueOn).values()];
+    const comparable = /^(?:replicaof|sentinel monitor)/.test(name) ? having : all;
+    const models = PER_NODE_SETTING.test(name) ? [] : groups.map(([first]) => first!);
+    const removals = NEVER_REMOVED.test(name) ? [] : groups.length > 1 ? [...groups, having] : groups;
+    return [
+      ...models.map((model) => ({
+        model,
+        nodes: comparable.filter((each) => valueOn(each) !== valueOn(model)),
+      })),
+      ...removals.map((nodes) => ({ model: null, nodes })),
+    ].flatMap(({ nodes, model }) =>
+      nodes.length === 0 ? [] : { size: nodes.length, candidate: revertOf(name, nodes, model) },
+    );
+  });
+}
+
+/** Those that change the fewest nodes come first. */
+export function revertRepairs(context: LintContext): RepairCandidate[] {
+  return repairScopesOf(context)
+    .flatMap(({ servers, sentinels }) => [...revertsAmong(servers), ...revertsAmong(sentinels)])
+    .sort((a, b) => a.size - b.size)
+    .map(({ candidate }) => candidate);
+}

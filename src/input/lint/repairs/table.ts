@@ -1,0 +1,330 @@
+/** The repairs that rules, `test` and `survive` offer. They lead to `examples/recommended`. */
+
+import { isNumeric } from '../../../../models/network/address.ts';
+import { majority } from '../../../../models/sentinel/quorum.ts';
+import { isPlaceholder } from '../../../domain/deployment/hostPlaceholders.ts';
+import { settingsOfNode } from '../../../domain/deployment/nodeSettings.ts';
+import { MIN_SENTINELS } from '../../../domain/deployment/placementAdvice.ts';
+import type { SettingMove } from '../../../domain/deployment/tradeOffs.ts';
+import { resolvesHostnamesOnce } from '../../../domain/deployment/versions.ts';
+import { formatList, pluralize } from '../../../util/text/format.ts';
+import { configPersistenceOf, sharedSentinelIds } from '../configPersistence.ts';
+import { lacksDataVolume } from '../dataFolders.ts';
+import type { ReplicationGroup } from '../lintContext.ts';
+import { areAllNodesKnown, hostAsWritten, type LintContext, type Monitor, nameOf } from '../lintContext.ts';
+import { loginAsReplica, loginAsSentinel } from '../logins.ts';
+import { monitorsListingMasterTwice } from '../masterListedTwice.ts';
+import { requiredReplicas } from '../writeObstacles.ts';
+import { planAddresses } from './addressPlan.ts';
+import type { NodeDraft, Repair, RepairCandidate, RepairId, RepairScope } from './repair.ts';
+import { repairScopesOf, settingOn, settingsRepair } from './repair.ts';
+
+export const DOWN_AFTER_MS = 5000;
+export const FAILOVER_TIMEOUT_MS = 20_000;
+/** With less, one late acknowledgement stops writes. */
+export const MAX_LAG_SEC = 3;
+
+interface RepairRow {
+  readonly plan: (scope: RepairScope) => Repair | null;
+  readonly needs?: readonly RepairId[];
+  readonly isTradeOff?: true;
+}
+
+const perMaster = (
+  monitors: readonly Monitor[],
+  directive: string,
+  valueFor: (master: Monitor['master']) => string,
+) =>
+  monitors.flatMap(({ sentinel, master }) =>
+    settingOn([sentinel], `sentinel ${directive} ${master.name}`, valueFor(master)),
+  );
+
+const moveOf = (setting: SettingMove['setting'], isRaised: boolean): SettingMove => ({
+  setting,
+  direction: isRaised ? 'raise' : 'lower',
+});
+
+/** Null unless the servers that have a password agree on it. */
+function passwordOf({ servers }: RepairScope): string | null {
+  const [password, other] = new Set(
+    servers.flatMap(({ node }) => settingsOfNode(node).get('requirepass') ?? []),
+  );
+  return other === undefined ? (password ?? null) : null;
+}
+
+function timeoutRow(
+  directive: SettingMove['setting'],
+  key: 'downAfterMs' | 'failoverTimeoutMs',
+  ms: number,
+): RepairRow {
+  return {
+    isTradeOff: true,
+    plan({ context, monitors }) {
+      const presentMs = monitors.find(({ master }) => master[key] !== ms)?.master[key] ?? ms;
+      return settingsRepair(
+        context,
+        perMaster(monitors, directive, () => String(ms)),
+        {
+          text: `Set ${directive} to ${ms}`,
+          cause: `${directive} is ${presentMs}`,
+          move: moveOf(directive, presentMs < ms),
+        },
+      );
+    },
+  };
+}
+
+function addNodes(
+  { context }: RepairScope,
+  nodes: readonly NodeDraft[],
+  total: number,
+  noun: string,
+): Repair | null {
+  const [like, count] = [nodes.at(-1), total - nodes.length];
+  if (like === undefined || count <= 0 || !areAllNodesKnown(context, like.node.kind)) return null;
+  return {
+    text: `Add ${pluralize(count, noun)}`,
+    cause: `the master has only ${pluralize(nodes.length, noun)}`,
+    at: like.node.at,
+    operations: [{ do: 'add-nodes', like: nameOf(like), count }],
+    steps: ['new-nodes'],
+  };
+}
+
+function keepInVolumes(what: 'data' | 'config', nodes: readonly NodeDraft[], cause: string): Repair | null {
+  if (nodes.length === 0) return null;
+  const names = nodes.map(nameOf);
+  return {
+    text: `Keep the ${what} of ${formatList(names)} in ${names.length === 1 ? 'a volume' : 'volumes'}`,
+    cause,
+    at: nodes[0]!.node.at,
+    operations: [{ do: `keep-${what}`, nodes: names }],
+    steps: ['recreate'],
+  };
+}
+
+const namesHost = ({ node }: NodeDraft): boolean =>
+  [...settingsOfNode(node)].some(([name, value]) => {
+    const host = value.split(' ')[0]!;
+    return /^sentinel (?:monitor|known-)|announce-ip$/.test(name) && !isNumeric(host) && !isPlaceholder(host);
+  });
+
+/** In the order in which they are applied. */
+const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
+  'resolve-hostnames': {
+    plan({ context, servers, sentinels, monitors }) {
+      const isNeeded =
+        [...servers, ...sentinels].some(namesHost) ||
+        monitors.map(hostAsWritten).some((host) => !isNumeric(host) && !isPlaceholder(host));
+      const nodes = sentinels.filter(({ node }) => isNeeded && !resolvesHostnamesOnce(node.server));
+      return settingsRepair(context, settingOn(nodes, 'sentinel resolve-hostnames', 'yes'), {
+        text: 'Set sentinel resolve-hostnames yes',
+        cause: 'nodes are known by hostname, but resolve-hostnames is off on {nodes}',
+      });
+    },
+  },
+  masterauth: {
+    plan(scope) {
+      const { context, servers } = scope;
+      const password = passwordOf(scope);
+      const refused = servers.filter(
+        (from) =>
+          password !== null &&
+          servers.some((to) => to !== from && loginAsReplica(from.node, to.node) === null),
+      );
+      return settingsRepair(context, settingOn(refused, 'masterauth', password), {
+        text: 'Set the same masterauth on all servers',
+        cause: '{nodes} cannot log in to a new master',
+      });
+    },
+  },
+  'auth-pass': {
+    plan(scope) {
+      const password = passwordOf(scope);
+      const refused = scope.monitors.filter(
+        (each) => password !== null && scope.servers.some(({ node }) => loginAsSentinel(each, node) === null),
+      );
+      return settingsRepair(
+        scope.context,
+        perMaster(refused, 'auth-pass', () => password!),
+        {
+          text: "Give each Sentinel the servers' password with auth-pass",
+          cause: '{nodes} cannot log in to the servers',
+        },
+      );
+    },
+  },
+  'enable-aof': {
+    plan: ({ context, servers }) =>
+      settingsRepair(context, settingOn(servers, 'appendonly', 'yes'), {
+        text: 'Set appendonly yes on all servers',
+        cause: 'the AOF is off on {nodes}',
+        steps: ['enable-aof'],
+      }),
+  },
+  'add-sentinels': { plan: (scope) => addNodes(scope, scope.sentinels, MIN_SENTINELS, 'Sentinel') },
+  'majority-quorum': {
+    needs: ['add-sentinels'],
+    plan({ context, monitors, sentinels, group }) {
+      const quorum = majority(sentinels.length);
+      const present = monitors.find(({ master }) => master.quorum !== quorum)?.master.quorum;
+      if (present === undefined || group === undefined || !areAllNodesKnown(context, 'sentinel')) return null;
+      return settingsRepair(
+        context,
+        perMaster(monitors, 'monitor', ({ host, port }) => `${host} ${port} ${quorum}`),
+        {
+          text: `Set quorum to ${quorum}`,
+          cause: `the quorum is ${present} of ${sentinels.length}`,
+          move: moveOf('quorum', present < quorum),
+        },
+      );
+    },
+  },
+  'add-replica': { plan: (scope) => addNodes(scope, scope.servers.slice(1), 2, 'replica') },
+  'lower-min-replicas': {
+    isTradeOff: true,
+    plan({ context, servers }) {
+      const most = servers.length - 2;
+      const nodes = servers.filter(({ node }) => most >= 0 && node.config.minReplicasToWrite > most);
+      if (!areAllNodesKnown(context, 'redis')) return null;
+      return settingsRepair(context, settingOn(nodes, 'min-replicas-to-write', String(most)), {
+        text: `Set min-replicas-to-write to ${most}`,
+        cause: 'min-replicas-to-write leaves no replica to spare on {nodes}',
+        move: moveOf('min-replicas-to-write', false),
+        steps: most === 0 ? ['review-durability'] : [],
+      });
+    },
+  },
+  'down-after': timeoutRow('down-after-milliseconds', 'downAfterMs', DOWN_AFTER_MS),
+  'failover-timeout': timeoutRow('failover-timeout', 'failoverTimeoutMs', FAILOVER_TIMEOUT_MS),
+  'fixed-addresses': {
+    plan(scope) {
+      const plan = planAddresses(scope);
+      if (plan === null || plan.addresses.size + plan.settings.length === 0) return null;
+      return {
+        text: 'Give the containers fixed IP addresses, and use them in the config',
+        cause:
+          scope.monitors.length > scope.group!.monitors.length
+            ? 'Sentinel reaches no server at the address that it monitors'
+            : 'a container loses its hostname and its IP address when it stops',
+        at: scope.monitors[0]?.at ?? scope.servers[0]!.node.at,
+        operations: [
+          { do: 'fix-addresses', plan },
+          { do: 'set', settings: plan.settings },
+        ],
+        steps: ['recreate', 'new-addresses'],
+      };
+    },
+  },
+  'announce-names': {
+    plan({ context, group }) {
+      const monitors = group === undefined ? [] : monitorsListingMasterTwice(context, group);
+      if (group === undefined || monitors.length === 0) return null;
+      const { host } = monitors[0]!.master;
+      const announced = group.master.node.config.replicaAnnounceIp;
+      const settings = [
+        ...settingOn(
+          monitors.map(({ sentinel }) => sentinel),
+          'sentinel announce-hostnames',
+          'yes',
+        ),
+        ...settingOn([group.master], 'replica-announce-ip', host),
+      ];
+      const isOwn = [
+        '',
+        host,
+        context.compose?.origins.get(nameOf(group.master))?.container.address,
+      ].includes(announced);
+      return settingsRepair(context, settings, {
+        text: `Set announce-hostnames yes on every Sentinel, and replica-announce-ip ${host} on the master`,
+        cause: `after a failover, Sentinel lists ${nameOf(group.master)} twice, by hostname and by IP`,
+        steps: isOwn ? [] : ['review-access'],
+      });
+    },
+  },
+  'min-replicas': {
+    isTradeOff: true,
+    needs: ['add-replica', 'announce-names'],
+    plan({ context, servers }) {
+      const nodes = servers.filter((each) => requiredReplicas(each) === 0);
+      const settings = [
+        ...settingOn(nodes, 'min-replicas-to-write', '1'),
+        ...settingOn(nodes, 'min-replicas-max-lag', String(MAX_LAG_SEC)),
+      ];
+      return settingsRepair(context, settings, {
+        text: `Set min-replicas-to-write 1 and min-replicas-max-lag ${MAX_LAG_SEC}`,
+        cause: 'min-replicas-to-write is off on {nodes}',
+        move: moveOf('min-replicas-to-write', true),
+      });
+    },
+  },
+  'max-lag': {
+    isTradeOff: true,
+    plan({ context, servers }) {
+      const nodes = servers.filter(
+        (each) => requiredReplicas(each) > 0 && each.node.config.minReplicasMaxLagSec > MAX_LAG_SEC,
+      );
+      return settingsRepair(context, settingOn(nodes, 'min-replicas-max-lag', String(MAX_LAG_SEC)), {
+        text: `Set min-replicas-max-lag to ${MAX_LAG_SEC}`,
+        cause: 'min-replicas-max-lag lets a partitioned master accept writes for too long',
+        move: moveOf('min-replicas-max-lag', false),
+      });
+    },
+  },
+  'data-volumes': {
+    plan: ({ context, servers }) =>
+      keepInVolumes(
+        'data',
+        servers.filter((each) => lacksDataVolume(context, each)),
+        'the data is on no lasting volume',
+      ),
+  },
+  'sentinel-config-volumes': {
+    plan({ context, sentinels }) {
+      const shared = sharedSentinelIds(context);
+      const nodes = sentinels.filter(
+        (each) => shared.has(nameOf(each)) || configPersistenceOf(context, each).loss !== null,
+      );
+      return keepInVolumes(
+        'config',
+        nodes,
+        'a Sentinel has no config file of its own in which to save its state',
+      );
+    },
+  },
+  'server-config-volumes': {
+    needs: ['data-volumes'],
+    plan({ context, servers }) {
+      const nodes = servers.filter((each) => configPersistenceOf(context, each).loss !== null);
+      return keepInVolumes('config', nodes, 'a server returns to its first role when it restarts');
+    },
+  },
+};
+
+function candidateOf(id: RepairId, scopeName: string): RepairCandidate {
+  const { plan, needs = [], isTradeOff = false } = REPAIRS[id];
+  return {
+    key: `${id} ${scopeName}`,
+    needs: needs.map((each) => candidateOf(each, scopeName)),
+    isTradeOff,
+    plan(context) {
+      const scope = repairScopesOf(context).find(({ name }) => name === scopeName);
+      return scope === undefined ? null : plan(scope);
+    },
+  };
+}
+
+/** In the table's order. By default, all repairs for all groups. */
+export function tableRepairs(
+  context: LintContext,
+  ids?: readonly RepairId[],
+  group?: ReplicationGroup,
+): RepairCandidate[] {
+  return (Object.keys(REPAIRS) as RepairId[])
+    .filter((id) => ids?.includes(id) ?? true)
+    .flatMap((id) =>
+      repairScopesOf(context)
+        .filter((scope) => group === undefined || (scope.group ?? group) === group)
+        .map(({ name }) => candidateOf(id, name)),
+    );
+}

@@ -1,0 +1,73 @@
+import { appendFileSync, cpSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { verdictOfTest } from '../../mutations/verdicts.ts';
+import { runCli } from '../../support/cli.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
+import { commandProject } from './projects.ts';
+
+function copyOf(example, added = {}) {
+  const path = writeFiles({});
+  cpSync(`examples/${example}`, path, { recursive: true });
+  for (const [file, line] of Object.entries(added)) appendFileSync(`${path}/${file}`, `${line}\n`);
+  return path;
+}
+
+const textOf = async (args) => (await runCli(args)).out.replace(/\s+/g, ' ');
+const runTest = (path, ...flags) => textOf(['test', path, '--runs', '12', '--out', writeFiles({}), ...flags]);
+const fix = (path, ...flags) => textOf(['check', path, '--fix', '--yes', ...flags]);
+
+test('test names a setting that has no repair of its own, with its line', async () => {
+  const path = copyOf('basic', { 'redis-1.conf': 'hz 20\nrename-command SLAVEOF ""' });
+  const line = readFileSync(`${path}/redis-1.conf`, 'utf8').trimEnd().split('\n').length;
+  expect(JSON.parse(await runTest(path, '--json')).advice).toMatchObject({
+    repairs: [{ fix: expect.stringMatching(/^Remove rename-command SLAVEOF from redis-1$/i), line }],
+    failedChecksAfter: [],
+  });
+});
+
+test('test finds a fix for a threshold', async () => {
+  const text = await runTest(
+    'example:basic',
+    '--change',
+    'down-after-milliseconds=30s',
+    '--require',
+    'downtime within 25s',
+  );
+  expect(text).toMatch(/Fix Set down-after-milliseconds to 5000\..* Tried: no check fails/);
+});
+
+test('test says that it found no fix', async () => {
+  expect(await runTest('example:basic', '--require', 'downtime within 1s')).toMatch(
+    /Fix None was found in \d+ runs/,
+  );
+});
+
+test('plain --fix leaves the AOF alone, and says how to get it', async () => {
+  const path = commandProject();
+  expect(await fix(path)).toContain('Add --unsafe-fixes for more');
+  expect(readFileSync(`${path}/compose.yaml`, 'utf8')).not.toMatch(/appendonly|ipv4_address|^volumes/m);
+});
+
+test.each([
+  ['examples/redis-ha', () => copyOf('redis-ha'), /Before FAIL.* After PASS.*docker compose down/],
+  [
+    'a project with one read-only Sentinel and no AOF',
+    () => commandProject({ replicas: 1, sentinels: 1, sentinelCommand: 'redis-sentinel /seed.conf' }),
+    /After PASS.*CONFIG SET appendonly yes.*docker compose cp db:.*docker compose down/,
+  ],
+])('--unsafe-fixes repairs %s, once', async (_, create, expected) => {
+  const path = create();
+  expect(await fix(path, '--unsafe-fixes')).toMatch(expected);
+  expect(await verdictOfTest(path)).toMatchObject({ verdict: 'PASS' });
+  expect(await fix(path, '--unsafe-fixes')).toContain('No finding has an automatic fix');
+});
+
+test('a fix that would stop writes is left out', async () => {
+  const path = commandProject({ options: ' --appendonly yes' });
+  appendFileSync(
+    `${path}/compose.yaml`,
+    'x-sentinelsim:\n  hosts: { a: [db, db-1, sentinel-1], b: [db-2, sentinel-2], c: [sentinel-3] }\n',
+  );
+  expect(await fix(path)).toContain('Left out Set min-replicas-to-write 1');
+  expect(readFileSync(`${path}/compose.yaml`, 'utf8')).not.toContain('min-replicas');
+});

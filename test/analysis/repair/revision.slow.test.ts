@@ -1,0 +1,101 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { lintDeployment } from '../../../src/analysis/check/findings.ts';
+import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
+import { Revision } from '../../../src/analysis/repair/revision.ts';
+import { tableRepairs } from '../../../src/input/lint/repairs/table.ts';
+import { writeFiles } from '../../support/inputFiles.ts';
+import { BITNAMI, commandProject, SENTINEL_CONF } from './projects.ts';
+
+/** The text of the edited files. */
+function edited(path, ids, edits = 'all') {
+  const loadContext = () => loadLintContext(path, {});
+  const base = new Revision({ loadContext, prepare: () => null, edits }, loadContext());
+  return [...base.withAll(tableRepairs(base.context, ids)).files.values()].join('');
+}
+
+const findingOf = (path, id) =>
+  lintDeployment(loadLintContext(path, {})).findings.find(({ rule }) => rule.id === id);
+
+test('a password is copied as its variable', () => {
+  const path = commandProject({
+    options: ' --requirepass $SECRET',
+    files: { '.env': 'SECRET=Xk29fjq7Lm\n' },
+  });
+  const text = edited(path, ['masterauth', 'auth-pass']);
+  expect(text).toContain('redis-server --requirepass $SECRET --masterauth $SECRET\n');
+  expect(text).toContain('auth-pass main $SECRET');
+  expect(text).not.toContain('Xk29fjq7Lm');
+});
+
+test("Bitnami's variables are changed and added", () => {
+  const text = edited(writeFiles({ 'compose.yaml': BITNAMI }), [
+    'majority-quorum',
+    'down-after',
+    'min-replicas',
+  ]);
+  expect(text).toContain(
+    'REDIS_SENTINEL_QUORUM: "2" # all\n      REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS: 5000\n',
+  );
+  expect(text).toContain(
+    'REDIS_REPLICA_IP=db, REDIS_EXTRA_FLAGS=--min-replicas-to-write 1 --min-replicas-max-lag 3]',
+  );
+});
+
+test('Helm values are changed under their parent key', () => {
+  const values =
+    'redis:\n  sentinel:\n    enabled: true\n  replica:\n    replicaCount: 2 # small\n    persistence: { enabled: false }\n';
+  expect(
+    edited(writeFiles({ 'values.yaml': values }), ['down-after', 'min-replicas', 'data-volumes']),
+  ).toBe(`redis:
+  sentinel:
+    enabled: true
+    downAfterMilliseconds: 5000
+  replica:
+    replicaCount: 3 # small
+    persistence: { enabled: true }
+    configuration: |
+      min-replicas-to-write 1
+      min-replicas-max-lag 3
+`);
+});
+
+test('a ConfigMap is changed in place', () => {
+  const sound = readFileSync('examples/kubernetes/redis.yaml', 'utf8');
+  expect(
+    edited(writeFiles({ 'redis.yaml': sound.replace('appendonly yes', 'appendonly no') }), ['enable-aof']),
+  ).toBe(sound);
+});
+
+test('line ends stay', () => {
+  const conf = SENTINEL_CONF.replaceAll('\n', '\r\n');
+  expect(edited(commandProject({ files: { 'sentinel.conf': conf } }), ['down-after'])).toBe(
+    conf.replace('2000', '5000'),
+  );
+});
+
+test('a repair is left out whole if a part of it is unsafe', () => {
+  const path = commandProject({ replicas: 1 });
+  expect(edited(path, ['min-replicas', 'enable-aof', 'fixed-addresses', 'data-volumes'], 'safe')).toBe('');
+  expect(edited(path, ['min-replicas'])).toMatch(/db-2:[^#]*--min-replicas-to-write 1/);
+});
+
+test('advice names what must change with it', () => {
+  expect(findingOf(commandProject({ replicas: 1 }), 'no-write-fence').fix).toMatch(
+    /Add 1 replica.*announce-hostnames/,
+  );
+});
+
+test('an argument on a line of its own is named', () => {
+  const sentinelCommand =
+    '>\n      sh -c "\n        cat\n          /seed.conf > /tmp/s.conf &&\n        redis-sentinel /tmp/s.conf"';
+  expect(findingOf(commandProject({ sentinelCommand }), 'does-not-start')).toMatchObject({
+    message: expect.stringContaining('Permission denied'),
+    fix: expect.stringContaining('/seed.conf to the line before'),
+  });
+});
+
+test('a Sentinel behind a server in the foreground is named', () => {
+  const sentinelCommand = 'sh -c "redis-server --replicaof db 6379; redis-sentinel /seed.conf"';
+  expect(findingOf(commandProject({ sentinelCommand }), 'no-sentinel').message).toContain('foreground');
+});
