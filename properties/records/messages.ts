@@ -9,15 +9,7 @@ export type MessageHandler = (message: Message, end: End, atMs: number) => void;
 
 /** By process index, so that a message without a handler costs almost nothing. */
 const handlersOf = oncePerRun(({ cluster: { world }, zeroUs }) => {
-  const handlers = { sent: [] as MessageHandler[][], read: [] as MessageHandler[][] };
-  const dispatch =
-    (byProcess: readonly MessageHandler[][]) =>
-    (end: End, message: Message, atUs = world.nowUs) => {
-      const own = byProcess[end.process];
-      if (own !== undefined && !end.closing)
-        for (const handler of own) handler(message, end, (atUs - zeroUs) / 1000);
-    };
-  const read = dispatch(handlers.read);
+  const handlers = { sent: [] as MessageHandler[], read: [] as MessageHandler[] };
   // A paused process reads what arrived on connections that the engine has removed since.
   const ends = world.rewindable(world.state.processes.map((process) => [...process.ends]));
   world.traffic = {
@@ -25,10 +17,12 @@ const handlersOf = oncePerRun(({ cluster: { world }, zeroUs }) => {
     arrived(end) {
       if (end.open && end.process >= 0) ends[end.process]![end.id] = end;
     },
-    queued: dispatch(handlers.sent),
+    queued(end, message, atUs = world.nowUs) {
+      if (!end.closing) handlers.sent[end.process]?.(message, end, (atUs - zeroUs) / 1000);
+    },
     read(process, connection, message, atUs) {
       const end = ends[process]![connection];
-      if (end) read(end, message, atUs);
+      if (end && !end.closing) handlers.read[process]?.(message, end, (atUs - zeroUs) / 1000);
     },
   };
   return handlers;
@@ -41,7 +35,14 @@ export function onMessage(
   handler: MessageHandler,
 ): void {
   const byProcess = handlersOf(context)[direction];
-  byProcess[process] = [...(byProcess[process] ?? []), handler];
+  const earlier = byProcess[process];
+  byProcess[process] =
+    earlier === undefined
+      ? handler
+      : (message, end, atMs) => {
+          earlier(message, end, atMs);
+          handler(message, end, atMs);
+        };
 }
 
 /** The end of a failed attempt stays `open`, but never had a peer. */

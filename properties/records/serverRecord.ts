@@ -25,6 +25,7 @@ const WITHOUT_ACK = { ackSec: NEVER, goodSinceMs: Infinity };
 export class ServerRecord extends ProcessRecord {
   readonly writeHandlers: ((isAccepted: boolean, atMs: number) => void)[] = [];
   private readonly replicas = new Map<End, ReplicaRecord>();
+  private newestFirst: readonly End[] | null = null;
   /** The connection of the write that the server is handling. */
   private writer: End | null = null;
   private readMs = NEVER;
@@ -38,7 +39,7 @@ export class ServerRecord extends ProcessRecord {
         end === end.connection.ends[1] &&
         end.peer.process < context.cluster.scenario.deployment.redis.length
       )
-        this.replicas.set(end, { ...WITHOUT_ACK, signOfLifeSec: this.#wallSec(this.nowMs) });
+        this.#setReplica(end, { ...WITHOUT_ACK, signOfLifeSec: this.#wallSec(this.nowMs) });
     onMessage(context, index, 'read', (message, end, atMs) => this.#addRead(message, end, atMs));
     onMessage(context, index, 'sent', (message, end, atMs) => this.#addSent(message, end, atMs));
   }
@@ -64,15 +65,24 @@ export class ServerRecord extends ProcessRecord {
   lagMs(atMs: number): number {
     // Until the server has read the end of a connection, it may count a replica that is gone.
     if (this.process.inbox.some(({ kind }) => kind === 'closed')) return 0;
-    const newestFirst: number[] = [];
-    for (const [end, { signOfLifeSec }] of this.replicas) {
-      if (!isOpen(end)) this.replicas.delete(end);
-      else if (signOfLifeSec >= (newestFirst[0] ?? NEVER)) newestFirst.unshift(signOfLifeSec);
-      else newestFirst.push(signOfLifeSec);
+    // This runs for every write, and the answer changes only with an ACK or the end of a connection.
+    if (this.newestFirst === null || !this.newestFirst.every(isOpen)) {
+      for (const end of this.replicas.keys()) if (!isOpen(end)) this.replicas.delete(end);
+      this.newestFirst = [...this.replicas.keys()].sort(
+        (a, b) => this.#signOfLifeSec(b) - this.#signOfLifeSec(a) || 0,
+      );
     }
-    // This runs for every write, and most clusters have two replicas.
-    if (newestFirst.length > 2) newestFirst.sort((a, b) => b - a || 0);
-    return this.#wallMs(atMs) - 1000 * (newestFirst[this.required - 1] ?? NEVER);
+    const last = this.newestFirst[this.required - 1];
+    return this.#wallMs(atMs) - 1000 * (last === undefined ? NEVER : this.#signOfLifeSec(last));
+  }
+
+  #signOfLifeSec(end: End): number {
+    return this.replicas.get(end)!.signOfLifeSec;
+  }
+
+  #setReplica(end: End, replica: ReplicaRecord): void {
+    this.replicas.set(end, replica);
+    this.newestFirst = null;
   }
 
   #isGood({ ackSec }: ReplicaRecord, atMs: number): boolean {
@@ -89,14 +99,14 @@ export class ServerRecord extends ProcessRecord {
 
   #addRead(message: Message, end: End, atMs: number): void {
     this.writer = message.kind === 'SET' || message.kind === 'RPUSH' || message.kind === 'DEL' ? end : null;
-    this.readMs = this.nowMs;
+    if (this.writer !== null) this.readMs = this.nowMs;
     if (message.kind === 'CONFIG SET') this.disturbedMs = atMs;
     const isAck = message.kind === 'REPLCONF' && message.option === 'ACK';
     const replica = isAck || message.kind === 'newline' ? this.replicas.get(end) : undefined;
     if (replica === undefined) return;
     const nowSec = this.#wallSec(atMs);
     const goodSinceMs = this.#isGood(replica, atMs) ? replica.goodSinceMs : atMs;
-    this.replicas.set(
+    this.#setReplica(
       end,
       isAck
         ? { ackSec: nowSec, signOfLifeSec: nowSec, goodSinceMs }
@@ -106,8 +116,8 @@ export class ServerRecord extends ProcessRecord {
 
   #addSent(message: Message, end: End, atMs: number): void {
     if (message.kind === 'continue')
-      this.replicas.set(end, { ...WITHOUT_ACK, signOfLifeSec: this.#wallSec(atMs) });
-    if (message.kind === 'rdb-end') this.replicas.set(end, { ...WITHOUT_ACK, signOfLifeSec: Infinity });
+      this.#setReplica(end, { ...WITHOUT_ACK, signOfLifeSec: this.#wallSec(atMs) });
+    if (message.kind === 'rdb-end') this.#setReplica(end, { ...WITHOUT_ACK, signOfLifeSec: Infinity });
     // A later reply, as from a server that is loading, may belong to an earlier command.
     if (end !== this.writer || this.nowMs !== this.readMs) return;
     this.writer = null;

@@ -17,7 +17,7 @@ interface RememberedObject {
  */
 export function rememberState(state: object): () => void {
   const objects: RememberedObject[] = [];
-  const arrays: (readonly [unknown[], readonly unknown[]])[] = [];
+  const arrays: { readonly array: unknown[]; readonly items: readonly unknown[] }[] = [];
   const maps: (readonly [Map<unknown, unknown>, ReadonlyMap<unknown, unknown>])[] = [];
   const sets: (readonly [Set<unknown>, ReadonlySet<unknown>])[] = [];
   const reached = new Set([state]);
@@ -27,7 +27,7 @@ export function rememberState(state: object): () => void {
   // The loop also visits what is added to the set meanwhile.
   for (const each of reached) {
     if (Array.isArray(each)) {
-      arrays.push([each, each.slice()]);
+      arrays.push({ array: each, items: each.slice() });
       reach(each);
     } else if (each instanceof Map) {
       maps.push([each, new Map(each)]);
@@ -44,7 +44,7 @@ export function rememberState(state: object): () => void {
   }
   return () => {
     for (const remembered of objects) restoreObject(remembered);
-    for (const [array, items] of arrays) restoreArray(array, items);
+    for (const { array, items } of arrays) restoreArray(array, items);
     for (const [map, entries] of maps) restoreMap(map, entries);
     for (const [set, items] of sets) restoreSet(set, items);
   };
@@ -83,7 +83,9 @@ function restoreArray(array: unknown[], items: readonly unknown[]): void {
 
 function restoreMap(map: Map<unknown, unknown>, entries: ReadonlyMap<unknown, unknown>): void {
   if (map.size > 0) map.clear();
-  for (const [key, value] of entries) map.set(key, value);
+  entries.forEach((value, key) => {
+    map.set(key, value);
+  });
 }
 
 function restoreSet(set: Set<unknown>, items: ReadonlySet<unknown>): void {

@@ -3,7 +3,7 @@ import { EVENTS, type EventName } from '../../models/events.ts';
 import { parseInstance, parseQuorum, parseSwitch, parseVote } from '../domain/runResult/eventPayloads.ts';
 import type { SimulationEvent } from '../engine/world.ts';
 import type { Cluster } from '../simulation/run/cluster.ts';
-import { toRunEvents } from '../simulation/run/eventRecorder.ts';
+import { createEventConverter } from '../simulation/run/eventRecorder.ts';
 import { nodeNamingOf } from '../simulation/run/lazyRunResult.ts';
 import { aFunction, listOf, oneOf } from '../util/parsing/options.ts';
 
@@ -111,8 +111,7 @@ export class EventReader {
   read(raw: SimulationEvent): ClusterEvent {
     if (this.#last?.[0] !== raw) {
       const { event, node, atUs } = raw;
-      const { events, startUp } = toRunEvents([raw], nodeNamingOf(this.#cluster), this.#zeroUs);
-      const { message } = events[0] ?? startUp()[0]!;
+      const { message } = createEventConverter(nodeNamingOf(this.#cluster), this.#zeroUs)(raw);
       const atMs = (atUs - this.#zeroUs) / 1000;
       this.#last = [raw, { event, node, atMs, message, ...this.#payloadOf(raw, message) } as ClusterEvent];
     }

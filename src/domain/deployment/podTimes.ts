@@ -1,4 +1,5 @@
 /** Upper bounds for how long Kubernetes takes over a pod, so that an analysis knows how long to simulate. */
+import { memoize } from '../../util/memoize.ts';
 import type { Kubernetes, Probe, Workload } from './kubernetes.ts';
 
 /** A hook that uses up the grace period gets this much more. */
@@ -44,6 +45,6 @@ export function probeFailureMs({ workloads }: Kubernetes): number {
 }
 
 /** Until every liveness and readiness probe has a new result. */
-export function probeCycleMs({ workloads }: Kubernetes): number {
-  return Math.max(0, ...workloads.flatMap(probesOf).map(({ periodMs, timeoutMs }) => periodMs + timeoutMs));
-}
+export const probeCycleMs = memoize(({ workloads }: Kubernetes): number =>
+  Math.max(0, ...workloads.flatMap(probesOf).map(({ periodMs, timeoutMs }) => periodMs + timeoutMs)),
+);

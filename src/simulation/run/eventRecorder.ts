@@ -54,15 +54,11 @@ export interface NodeNaming {
 const ID = /[0-9a-f]{40}/;
 const MAX_CACHE_SIZE = 5000;
 
-/**
- * Converts simulation events to the events of a run result, with times relative to `zeroUs`. The start-up
- * events are converted lazily, because few callers read them.
- */
-export function toRunEvents(
-  simulationEvents: readonly SimulationEvent[],
+/** Converts a simulation event to an event of a run result, with its time relative to `zeroUs`. */
+export function createEventConverter(
   naming: NodeNaming,
   zeroUs: number,
-): { readonly startUp: () => readonly RunEvent[]; readonly events: readonly RunEvent[] } {
+): (event: SimulationEvent) => RunEvent {
   const { nodeAt, cache = new Map<string, string>() } = naming;
   if (cache.size > MAX_CACHE_SIZE) cache.clear();
   const withNodeNames = (simulationEvent: SimulationEvent) => {
@@ -82,7 +78,7 @@ export function toRunEvents(
     const text = withFormerAddress(simulationEvent, naming) ?? withNodeNames(simulationEvent);
     return MASTER_ADDRESS_EVENTS.has(event) ? text.replace(/:\d+$/, '') : text;
   };
-  const toEvent = (simulationEvent: SimulationEvent): RunEvent => {
+  return (simulationEvent: SimulationEvent): RunEvent => {
     const { atUs, node, event } = simulationEvent;
     return {
       t: toMs(atUs - zeroUs),
@@ -92,13 +88,22 @@ export function toRunEvents(
       message: textOf(simulationEvent),
     };
   };
+}
+
+/** The start-up events are converted lazily, because few callers read them. */
+export function toRunEvents(
+  simulationEvents: readonly SimulationEvent[],
+  naming: NodeNaming,
+  zeroUs: number,
+): { readonly startUp: () => readonly RunEvent[]; readonly events: readonly RunEvent[] } {
+  const convert = createEventConverter(naming, zeroUs);
   const first = simulationEvents.findIndex(({ atUs }) => atUs >= zeroUs);
   const before = first < 0 ? simulationEvents : simulationEvents.slice(0, first);
   const later = first < 0 ? [] : simulationEvents.slice(first);
   const active = new Set(activeStateEvents(before));
   return {
-    startUp: () => before.filter((simulationEvent) => !active.has(simulationEvent)).map(toEvent),
-    events: [...active, ...later].map(toEvent),
+    startUp: () => before.filter((simulationEvent) => !active.has(simulationEvent)).map(convert),
+    events: [...active, ...later].map(convert),
   };
 }
 

@@ -76,7 +76,7 @@ async function dispatch(args: readonly string[], host: CommandHost): Promise<num
     printText(plain, request.text);
     return 0;
   }
-  if (!needsFewRuns(request)) tuneV8ForManyRuns();
+  if (!needsFewRuns(request)) tuneV8ForManyRuns(isBriefTest(request));
   const output = {
     ...plain,
     colour: 'color' in request && wantsColour(host.out, request.color, host.environment),
@@ -177,6 +177,12 @@ function needsFewRuns(request: Request): boolean {
     request.command === 'serve' ||
     (request.command === 'run' && request.runs === 1)
   );
+}
+
+const MAX_BRIEF_RUNS = 500;
+
+function isBriefTest(request: Request): boolean {
+  return request.command === 'test' && request.time === undefined && (request.runs ?? 0) <= MAX_BRIEF_RUNS;
 }
 
 function reportError(error: unknown, plain: Output): number {

@@ -26,10 +26,10 @@ function setCommonFlags(inlinedBytes: number): void {
 
 /**
  * Tunes V8 for many runs. Its young-generation collections (scavenges) are too small to benefit from parallel
- * threads.
+ * threads. Work of a few seconds (`isBrief`) does not repay the compilation of heavily inlined code.
  */
-export function tuneV8ForManyRuns(): void {
-  setCommonFlags(MAX_INLINED_BYTES.usual);
+export function tuneV8ForManyRuns(isBrief = false): void {
+  setCommonFlags(isBrief ? MAX_INLINED_BYTES.small : MAX_INLINED_BYTES.usual);
   setFlagsFromString('--no-parallel-scavenge');
 }
 

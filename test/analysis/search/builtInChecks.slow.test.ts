@@ -50,7 +50,7 @@ describe('built-in checks under single faults', () => {
   it('1 master, 2 replicas, 3 sentinels: survives all faults, and an isolated master loses writes', async () => {
     const { findingOf, text } = await runChecks({ replicas: 2, sentinels: 3 });
     expect(text).toMatch(
-      /^PASS {2}Recovers from each single fault\. Worst case: \d+\.\d s of write downtime, \d+ lost writes/,
+      /^PASS {2}Recovers from each single fault\. Worst of \d+ runs: \d+\.\d s of write downtime, \d+ lost writes/,
     );
     expect(findingOf('takes-over').worst!.value).toBeGreaterThan(5000);
     expect(findingOf('lost-writes').counterexample!.prepared.scenario.timeline.at(-1)!.verb.do).toBe(
