@@ -72,7 +72,7 @@ function estimateRate(samples: Iterator<ElectionCounts, never>, decidesVerdict: 
   return rateOf(startUps);
 }
 
-type Cost = Pick<SplitVote, 'downtimeMs' | 'isLowerBound' | 'breaks'>;
+type Cost = Pick<SplitVote, 'run' | 'downtimeMs' | 'isLowerBound' | 'breaks'>;
 
 function measuredCost(run: ArbitraryRun, requirements: readonly Requirement[]): Cost {
   const [downtime, ...verdicts] = judgeRun(run, {
@@ -81,6 +81,7 @@ function measuredCost(run: ArbitraryRun, requirements: readonly Requirement[]): 
     requirements,
   }).verdicts;
   return {
+    run,
     downtimeMs: downtime!.value ?? 0,
     isLowerBound: downtime!.isOpen === true,
     breaks: requirements.flatMap(({ text }, index) => (verdicts[index]!.violation === null ? [] : text)),
@@ -89,7 +90,7 @@ function measuredCost(run: ArbitraryRun, requirements: readonly Requirement[]): 
 
 function leastCost(downtimeMs: number, requirements: readonly Requirement[]): Cost {
   const broken = requirements.filter(({ expectation }) => limitOf(expectation)! < downtimeMs);
-  return { downtimeMs, isLowerBound: true, breaks: broken.map(({ text }) => text) };
+  return { run: null, downtimeMs, isLowerBound: true, breaks: broken.map(({ text }) => text) };
 }
 
 /** A split vote only delays the failover, and percentiles are those of the ordinary runs. */
@@ -112,14 +113,22 @@ export function assessSplitVote(
     .find((each) => electionFaultsOf(deployment, each).length > 0);
   if (group === undefined) return null;
   const faults = electionFaultsOf(deployment, group);
-  const forced = forceSplitVote(scenario, group, faults, seed);
-  const run = forced && { prepared: { path: base.path, isDeployment: false, scenario: forced }, seed };
   const limits = requirements.filter(limitsTime);
-  const cost = run === null ? leastCost(retryMsOf(group), limits) : measuredCost(run, limits);
+  const costWith = (runSeed: number): Cost => {
+    const forced = forceSplitVote(scenario, group, faults, runSeed);
+    if (forced === null) return leastCost(retryMsOf(group), limits);
+    return measuredCost(
+      { prepared: { path: base.path, isDeployment: false, scenario: forced }, seed: runSeed },
+      limits,
+    );
+  };
+  const first = costWith(seed);
+  // By chance, the second election can split too.
+  const cost = first.isLowerBound ? costWith(seed + 1) : first;
   const rate = estimateRate(sampleElections(scenario, group, faults, seed), cost.breaks.length > 0);
   if (rate.elections === 0) return null;
   const conditions = conditionsBetween(scenario, group.sentinels);
-  return { master: group.name, failoverTimeoutMs: timeoutMsOf(group), run, ...cost, ...rate, ...conditions };
+  return { master: group.name, failoverTimeoutMs: timeoutMsOf(group), ...cost, ...rate, ...conditions };
 }
 
 /** Null for a scenario with faults of its own, and if even an undisputed election does not restore writes. */
