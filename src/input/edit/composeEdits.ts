@@ -2,6 +2,7 @@
 
 import { mountOf } from '../../containers/containerFiles.ts';
 import { parseServerCommandLine } from '../../containers/serverCommandLine.ts';
+import { entryPointOf } from '../../domain/deployment/entryPointTable.ts';
 import { numberedNames } from '../../domain/deployment/placement.ts';
 import { scriptQuote, shellCommand } from '../../util/text/shellCommand.ts';
 import type { NodeOrigin } from '../compose/containerNodes.ts';
@@ -73,7 +74,7 @@ export function writeConfigVolume(editor: FileEditor, origin: NodeOrigin, { node
     args.some((word) => UNREPEATABLE_OPTION.test(word))
   )
     return false;
-  if (node.kind === 'redis' && node.addedModules?.length) return false;
+  if (node.kind === 'redis' && entryPointOf(node.server).modules.length > 0) return false;
   const { configPath, options } = parseServerCommandLine(server.words, service.at);
   const copy = `/data/${service.name}.conf`;
   if (copy === configPathOf(origin) || (service.count > 1 && mountOf(server.files, copy) !== undefined))

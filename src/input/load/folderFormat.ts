@@ -32,3 +32,7 @@ export function isComposeFolder(folder: string, options: LoadOptions): boolean {
   const nodes = unlessInputError(() => readCompose(folder, options))?.nodes;
   return nodes !== undefined && nodes.origins.size + nodes.failed.length > 0;
 }
+
+export function hasDeploymentFiles(folder: string): boolean {
+  return hasComposeFile(folder) || hasPlainFiles(folder) || findManifests(folder).some(definesRedis);
+}

@@ -408,7 +408,6 @@ test('fixes use the old directive names for servers before Redis 5', () => {
   });
   const old = findingFor(files('4.0.9'), 'no-write-fence')!;
   expect(old.fix).toBe('Set min-slaves-to-write 1 and min-slaves-max-lag 3 on every server.');
-  expect(old.edits[0]!.lines).toEqual(['appendonly yes', 'min-slaves-to-write 1', 'min-slaves-max-lag 3']);
   expect(findingFor(files('5.0'), 'no-write-fence')!.fix).toContain('min-replicas-to-write 1');
 });
 

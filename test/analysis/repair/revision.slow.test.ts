@@ -99,3 +99,11 @@ test('a Sentinel behind a server in the foreground is named', () => {
   const sentinelCommand = 'sh -c "redis-server --replicaof db 6379; redis-sentinel /seed.conf"';
   expect(findingOf(commandProject({ sentinelCommand }), 'no-sentinel').message).toContain('foreground');
 });
+
+test('an old server gets the old names of directives', () => {
+  const text = readFileSync(`${commandProject({ sentinels: 0 })}/compose.yaml`, 'utf8');
+  const path = writeFiles({
+    'compose.yaml': text.replaceAll('7.2', '4.0').replaceAll('replicaof', 'slaveof'),
+  });
+  expect(edited(path, ['min-replicas'])).toContain('--min-slaves-to-write 1 --min-slaves-max-lag 3');
+});

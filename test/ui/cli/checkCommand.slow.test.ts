@@ -23,7 +23,12 @@ async function check(folder: string, ...args: readonly string[]) {
   });
   const request = parseArguments(['check', folder, ...args]) as CheckRequest;
   const output = { out: stream('out'), err: stream('err'), colour: false };
-  const status = await checkCommand(request, output, new AbortController().signal);
+  const status = await checkCommand(
+    request,
+    new URL('file:///no-worker'),
+    output,
+    new AbortController().signal,
+  );
   return { status, ...texts };
 }
 

@@ -2,6 +2,7 @@
 
 import { loadOptionsToArgs } from '../../../domain/deployment/loadOptions.ts';
 import { loadNotesOf } from '../../../domain/verdict/notChecked.ts';
+import { hasDeploymentFiles } from '../../../input/load/folderFormat.ts';
 import { reportIgnoredOptions } from '../../../input/load/ignoredOptions.ts';
 import { prepare } from '../../../input/load/prepare.ts';
 import { simulate } from '../../../simulation/run/simulate.ts';
@@ -15,7 +16,7 @@ import { isRunDocument, loadDocumentInput } from '../../lab/runResultInput.ts';
 import type { LabRequest } from '../arguments/labArguments.ts';
 import { exportLab } from '../exportLab.ts';
 import { announceLongWork } from '../longWork.ts';
-import { type Output, printConfigWarnings, printText } from '../printing.ts';
+import { type Output, printConfigWarnings, printText, printToStderr } from '../printing.ts';
 import { serveLab } from '../serveLab.ts';
 
 const DEFAULT_SEED = 1;
@@ -31,6 +32,17 @@ function reportRunFlags(request: LabRequest, where: string): void {
   );
 }
 
+/** A folder with the files of a deployment stands for that deployment, as in every other command. */
+function courseIn(folder: string, output: Output): string[] {
+  const lessons = lessonFilesIn(folder);
+  if (lessons.length === 0 || !hasDeploymentFiles(folder)) return lessons;
+  printToStderr(
+    output,
+    'This folder holds a deployment. To open its lessons as a course, move them to a folder of their own.',
+  );
+  return [];
+}
+
 /** Runs the command and returns the exit status. `labFolder` holds the built lab. */
 export async function labCommand(
   request: LabRequest,
@@ -43,7 +55,7 @@ export async function labCommand(
   // The built lab holds the example with default options. Any other options require loading it again.
   const isDefault = at === undefined && seed === undefined && !hasLoadOptions(request);
   const target = request.target ?? (isDefault ? null : EXAMPLE);
-  const lessons = target === null || request.file !== undefined ? [] : lessonFilesIn(target);
+  const lessons = target === null || request.file !== undefined ? [] : courseIn(target, output);
   if (lessons.length > 0) reportRunFlags(request, 'on a folder of lessons');
   const load = (path: string) => ({ ...loadInput(path, request, output), ...(at !== undefined && { at }) });
   const inputs =
