@@ -43,18 +43,34 @@ function isFree(world: NetworkAccess, address: string): boolean {
   return hasExited(world, owner) && !world.state.network.off[owner];
 }
 
+/** An address that no node has had. */
+function unusedAddress({ containerNetwork }: WorldState): string {
+  const slot = containerNetwork!.owners.size;
+  return `10.78.${slot >> 7}.${(slot % 128) + 2}`;
+}
+
+function poolAddressOf({ plan, state }: NetworkAccess, member: number): string {
+  return state.containerNetwork!.substitutes.get(member) ?? plan.machines[member]!.address;
+}
+
 function nextAddressOf(world: NetworkAccess, machine: number): string {
   const { plan, state } = world;
+  const own = state.machines[machine]!.address;
   const attachment = state.containerNetwork!.attachments.get(machine);
-  const isUsable = (address: string) =>
-    address === state.machines[machine]!.address || isFree(world, address);
-  const pool = poolOf(plan, machine) ?? (attachment ? [] : [machine]);
+  const pool = poolOf(plan, machine);
   const wanted = attachment?.address
     ? [attachment.address]
-    : pool.map((each) => plan.machines[each]!.address);
-  // A container that has lost its fixed address gets one that no node knows.
-  for (let slot = 0; !wanted.some(isUsable); slot++) wanted.push(`10.78.${slot >> 7}.${(slot % 128) + 2}`);
-  return wanted.find(isUsable)!;
+    : (pool ?? [machine]).map((each) => poolAddressOf(world, each));
+  const hasLostFixedAddress = attachment && !attachment.address && plan.fixedAddresses?.includes(machine);
+  if (hasLostFixedAddress) return own === wanted[0] ? unusedAddress(state) : own;
+  return wanted.find((address) => address === own || isFree(world, address)) ?? unusedAddress(state);
+}
+
+/** A container that is not simulated takes the address that a stopped one would get, and leaves its own. */
+export function loseNextAddress(world: NetworkAccess, machine: number): void {
+  const member = poolOf(world.plan, machine)?.find((each) => isFree(world, poolAddressOf(world, each)));
+  if (member !== undefined && hasExited(world, machine))
+    world.state.containerNetwork!.substitutes.set(member, unusedAddress(world.state));
 }
 
 /** Gives a starting container the lowest free address, unless it has a fixed one. */

@@ -36,6 +36,8 @@ export interface WorldPlan {
   readonly containers: boolean;
   /** Groups of containers, by machine index, that take each other's addresses. The lowest address comes first. */
   readonly addressPools?: readonly (readonly number[])[];
+  /** The machines whose address is configured, and so ends with their attachment. */
+  readonly fixedAddresses?: readonly number[];
   readonly programs: readonly Program[];
   readonly network: {
     readonly latencyUs: number;

@@ -87,6 +87,8 @@ export interface Attachment {
 interface ContainerNetworkState extends Pick<PodNetworkState, 'owners' | 'released'> {
   /** Machine → its attachment, if that is not the deployment's. Null if it is detached. */
   readonly attachments: Map<number, Attachment | null>;
+  /** Machine → what replaces its first address in the pool, since a container that is not simulated took that. */
+  readonly substitutes: Map<number, string>;
   /** All assignments in order of time. Empty until an address changes. */
   readonly leases: { readonly address: string; readonly machine: number; readonly fromUs: number }[];
 }
@@ -171,6 +173,7 @@ export function createWorldState(plan: WorldPlan): WorldState {
             owners: new Map(plan.machines.map(({ address }, machine) => [address, machine])),
             released: new Set(),
             attachments: new Map(),
+            substitutes: new Map(),
             leases: [],
           }
         : undefined,

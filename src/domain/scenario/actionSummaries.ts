@@ -3,7 +3,8 @@
 export const ACTION_SUMMARIES = {
   kill: 'Crash the process (SIGKILL). A pod dies as a whole, without hooks, and is replaced only at `start`, or when `for` ends.',
   stop: 'Shut the process down (SIGTERM, then SIGKILL after `stopGrace`). A pod terminates gracefully, and is replaced only at `start`, or when `for` ends.',
-  start: 'Start the process again. This also powers its host on, and ends a `drain`.',
+  start:
+    'Start the process again. This also powers its host on, and ends a `drain`. With `{ node, others: 2 }`, two containers without Redis start too, and compete for the dynamic addresses.',
   pause: 'Pause the process (SIGSTOP). Connections stay open, but it does not reply.',
   resume: 'Resume a paused process (SIGCONT).',
   isolate:

@@ -39,7 +39,8 @@ interface Shutdown {
 interface ActionParameters {
   kill: Shutdown;
   stop: Shutdown;
-  start: { readonly target: Target };
+  /** `others` counts the containers without nodes that start too, and compete for the addresses. */
+  start: { readonly target: Target; readonly others?: number };
   pause: { readonly target: Target; readonly forUs: number | null };
   resume: { readonly target: Target };
   /** With `detach`, a container also loses its address and hostnames. */
@@ -94,7 +95,10 @@ function onTarget(scope: 'processes' | 'machines'): ActionSyntax<{ readonly targ
 }
 
 /** Takes a target, or a mapping with `node` and further fields. */
-function onMachines(fields: () => z.ZodRawShape): ActionSyntax<{ readonly target: Target }> {
+function withFields(
+  scope: 'processes' | 'machines',
+  fields: () => z.ZodRawShape,
+): ActionSyntax<{ readonly target: Target }> {
   const keys = lazy(() => Object.keys(fields()));
   const ownOf = (value: object) => Object.entries(value).filter(([key]) => keys().includes(key));
   return {
@@ -102,9 +106,9 @@ function onMachines(fields: () => z.ZodRawShape): ActionSyntax<{ readonly target
       z.union([targetSchema, z.strictObject({ node: targetSchema, ...fields() })], {
         error: `expected a node, a list of nodes, or { node, ${keys().join(', ')} }`,
       }),
-    targetKind: 'machines',
+    targetKind: scope,
     read: (value, names) => ({
-      target: readTarget(child(value, 'node') ?? value, names, 'machines'),
+      target: readTarget(child(value, 'node') ?? value, names, scope),
       ...(value.kind === 'mapping' && Object.fromEntries(ownOf(toPlain(value) as object))),
     }),
     write(params) {
@@ -139,11 +143,11 @@ const nodeOf = (value: YamlNode, names: ScenarioNames) =>
 const SYNTAX: { readonly [Name in ActionName]: ActionSyntax<ActionParameters[Name]> } = {
   kill: onTarget('processes'),
   stop: onTarget('processes'),
-  start: onTarget('processes'),
+  start: withFields('processes', () => ({ others: countSchema })),
   pause: { ...onTarget('processes'), hasDuration: true },
   resume: onTarget('processes'),
-  isolate: { ...onMachines(() => ({ detach: z.literal(true) })), hasDuration: true },
-  rejoin: onMachines(() => ({ names: z.array(z.string().min(1)), address: z.ipv4().optional() })),
+  isolate: { ...withFields('machines', () => ({ detach: z.literal(true) })), hasDuration: true },
+  rejoin: withFields('machines', () => ({ names: z.array(z.string().min(1)), address: z.ipv4().optional() })),
   cut: { ...BETWEEN_GROUPS, hasDuration: true },
   'cut-one-way': { ...BETWEEN_GROUPS, hasDuration: true },
   heal: {

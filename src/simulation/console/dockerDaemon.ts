@@ -37,6 +37,8 @@ export interface ContainerSpec extends DockerContainer {
   /** The world has it if the container has nodes. */
   readonly definition: ContainerDefinition;
   readonly mounts: HostMounts;
+  /** True if it has no nodes, and takes a dynamic address on a network of theirs. */
+  readonly competesForAddresses: boolean;
   /** The mount points of its anonymous volumes. */
   readonly anonymousVolumes: readonly string[];
   /** False if it does not exist at time zero. */
@@ -289,6 +291,9 @@ export class DockerDaemon<Spec extends ContainerSpec> {
   /** Starts containers together, so that they get their addresses in any order. */
   start(containers: readonly (Spec & ContainerHandle)[]): void {
     const starting: string[] = [];
+    const others = containers.filter(
+      ({ competesForAddresses, state }) => competesForAddresses && !state.isRunning,
+    );
     for (const container of containers) {
       const { state, nodes, mounts } = container;
       Object.assign(state, { isRemoved: false, isStoppedByHand: false });
@@ -298,7 +303,7 @@ export class DockerDaemon<Spec extends ContainerSpec> {
       if (nodes.length === 0) this.#docker.onStart(container);
       starting.push(...nodes);
     }
-    this.startNodes(starting);
+    this.startNodes(starting, others.length);
     this.advanceOneCommand();
   }
 
@@ -310,10 +315,10 @@ export class DockerDaemon<Spec extends ContainerSpec> {
     }
   }
 
-  startNodes(names: readonly string[]): void {
+  startNodes(names: readonly string[], others = 0): void {
     const nodes = names.filter((node) => !this.isUp(node));
     this.#prepareStart(nodes);
-    if (nodes.length > 0) this.do({ do: 'start', target: nodes });
+    if (nodes.length > 0) this.do({ do: 'start', target: nodes, ...(others > 0 && { others }) });
   }
 
   pause(container: Spec & ContainerHandle): void {

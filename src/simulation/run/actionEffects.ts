@@ -14,6 +14,7 @@ import type { Reply, Request } from '../../../models/commands.ts';
 import { isLoopback, isNumeric } from '../../../models/network/address.ts';
 import { type Conditions, pathOf, setConditions } from '../../../models/network/conditions.ts';
 import { parseRequest } from '../../../models/parseRequest.ts';
+import { below, bitsOf } from '../../../models/random.ts';
 import { type RedisDisk, restoreBackup } from '../../../models/redis/index.ts';
 import { servicePortOf } from '../../../models/tls.ts';
 import type { CliInvocation } from '../../domain/redis-cli/cliInvocation.ts';
@@ -22,7 +23,7 @@ import { commandAsBytes, commandAsText, replyAsText } from '../../domain/resp/by
 import type { TargetGroups } from '../../domain/runResult/actions/actionDescriptions.ts';
 import { replyJson } from '../../domain/runResult/replyJson.ts';
 import type { RespJson } from '../../domain/runResult/runDocument.ts';
-import { reconnect } from '../../engine/containerNetwork.ts';
+import { loseNextAddress, reconnect } from '../../engine/containerNetwork.ts';
 import type { World } from '../../engine/world.ts';
 import type { Attachment } from '../../engine/worldState.ts';
 import { type ContainerRuntime, runtimeOf } from '../containers/containerRuntime.ts';
@@ -100,13 +101,20 @@ function replicateFromCurrentMaster(cluster: Cluster, name: string): void {
  * Starts the nodes, and also their operators (the helper processes that send timeline commands from each
  * node's machine), which a power loss ends too.
  */
-export function start(cluster: Cluster, names: NodeNames): void {
+export function start(cluster: Cluster, names: NodeNames, others = 0): void {
   const { world, operators } = cluster;
   const isScripted = (name: string) => isScriptedNode(cluster.scenario.deployment, name);
   const plain = names.filter((name) => !isScripted(name));
   for (const name of plain) replicateFromCurrentMaster(cluster, name);
   const runtime = runtimeOf(world) as ContainerRuntime | undefined;
-  for (const name of inStartOrder(cluster, [...plain, ...names.filter(isScripted)])) {
+  let rivals = others;
+  for (const [index, name] of inStartOrder(cluster, [...plain, ...names.filter(isScripted)]).entries()) {
+    if (
+      below(bitsOf(world.plan.seed, `${name}/rivals/${world.nowUs}`), names.length + others - index) < rivals
+    ) {
+      rivals--;
+      eachMachine(cluster, [name], (machine) => loseNextAddress(world, machine));
+    }
     if (isScripted(name)) runtime!.startNode(name);
     else if (!runtime?.startDirectly(name))
       eachProcess(cluster, [name], (process) => world.start(process, names.length));

@@ -42,7 +42,7 @@ const needsPod = () => {};
 const EFFECTS: { readonly [Name in ActionName]: Effect<ActionOf<Name>> } = {
   kill: (cluster, [names = []]) => effects.kill(cluster, names),
   stop: (cluster, [names = []]) => effects.stop(cluster, names),
-  start: (cluster, [names = []]) => effects.start(cluster, names),
+  start: (cluster, [names = []], { others }) => effects.start(cluster, names, others),
   pause(cluster, [names = []], { target }) {
     effects.eachProcess(cluster, names, (process) => cluster.world.pause(process));
     const resume = () => effects.eachProcess(cluster, names, (process) => cluster.world.resume(process));

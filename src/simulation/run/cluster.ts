@@ -39,7 +39,7 @@ import { addRuntime, containerPrograms } from '../containers/containerSupport.ts
 import { addDocker } from '../docker/docker.ts';
 import { addKubelet } from '../kubernetes/kubelet.ts';
 import { podNetworkPlanOf } from '../kubernetes/kubernetesPlan.ts';
-import { drawAddressPools } from './dynamicAddresses.ts';
+import { addressPlanOf } from './dynamicAddresses.ts';
 import { hostFor, type MachineLayout, machineLayoutOf } from './machineLayout.ts';
 import { proxyPrograms } from './proxies.ts';
 import { hasContainer } from './scriptedNodes.ts';
@@ -295,7 +295,7 @@ export function createCluster(scenario: Scenario, seed: number, mode: Simulation
     routes,
     podNetwork: podNetworkPlanOf(scenario.deployment, machines, seed),
     containers: scenario.deployment.containers && scenario.deployment.keepsNames !== true,
-    addressPools: drawAddressPools(deployment, machineOf, seed),
+    ...addressPlanOf(deployment, machineOf, seed),
     programs,
     network: {
       latencyUs: scenario.network.latencyUs ?? DEFAULT_CONDITIONS.latencyUs,

@@ -1,4 +1,5 @@
 /** The order in which containers get their addresses, and what a node learns of them as it starts. */
+
 import { bitsOf } from '../../../models/random.ts';
 import type { RedisDisk } from '../../../models/redis/index.ts';
 import type { SentinelDisk } from '../../../models/sentinel/index.ts';
@@ -6,6 +7,7 @@ import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { addressPoolsOf } from '../../domain/deployment/placement.ts';
 import { resolvesHostnamesOnce } from '../../domain/deployment/versions.ts';
 import type { World } from '../../engine/world.ts';
+import type { WorldPlan } from '../../engine/worldPlan.ts';
 import { sentinelConfig } from './sentinelConfig.ts';
 
 interface RunningDeployment {
@@ -17,18 +19,20 @@ function shuffled(names: readonly string[], seed: number, concern: string): stri
   return names.toSorted((a, b) => bitsOf(seed, `${a}/${concern}`) - bitsOf(seed, `${b}/${concern}`));
 }
 
-/** The value of `WorldPlan.addressPools`. */
-export function drawAddressPools(
+export function addressPlanOf(
   deployment: Deployment,
   machineOf: ReadonlyMap<string, number>,
   seed: number,
-): number[][] {
-  if (!deployment.containers || deployment.keepsNames || deployment.kubernetes) return [];
-  return addressPoolsOf(deployment).map((order) => [
+): Pick<WorldPlan, 'addressPools' | 'fixedAddresses'> {
+  if (!deployment.containers || deployment.keepsNames || deployment.kubernetes) return {};
+  const addressPools = addressPoolsOf(deployment).map((order) => [
     ...new Set(
       order.flatMap((nodes) => shuffled(nodes, seed, 'first-start')).map((node) => machineOf.get(node)!),
     ),
   ]);
+  const dynamic = [...(deployment.wiring.dynamicAddresses?.values() ?? [])].flat(2);
+  const fixed = [...deployment.addresses.keys()].filter((node) => !dynamic.includes(node));
+  return { addressPools, fixedAddresses: fixed.flatMap((node) => machineOf.get(node) ?? []) };
 }
 
 /** Containers that start together race for the free addresses. */

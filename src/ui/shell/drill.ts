@@ -50,7 +50,7 @@ const DRILL_CASES: readonly DrillCase[] = [
     description: (nodes) =>
       `${formatList(sentinelMajority(nodes))} crashed, and then the master, ${nodes.master}. Too few Sentinels were left for a failover.`,
     fix: (nodes) =>
-      `Start ${formatList(sentinelMajority(nodes))} to restore the Sentinel majority. Then start ${nodes.master}.`,
+      `Start ${nodes.master} first, so that no Sentinel takes its address. Then start ${formatList(sentinelMajority(nodes))} to restore the majority.`,
     faults: (nodes) => [crash(sentinelMajority(nodes)), crash([nodes.master])],
     isApplicable: ({ sentinels }) => sentinels.length > 1,
   },

@@ -7,7 +7,7 @@ import { prepare } from '../../../src/input/load/prepare.ts';
 import { topologyValue } from '../../../src/input/scenarioWriter/writeTopology.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
-function open({ main = {}, top = {}, seed = 1 } = {}) {
+function open({ main = {}, top = {}, more = {}, seed = 1 } = {}) {
   const service = (name, command, rest) => ({
     image: 'redis:7.2',
     container_name: `c-${name}`,
@@ -15,6 +15,7 @@ function open({ main = {}, top = {}, seed = 1 } = {}) {
     ...rest,
   });
   const services = {
+    ...more,
     main: service('main', 'redis-server /etc/main.conf', {
       volumes: ['./main.conf:/etc/main.conf'],
       ...main,
@@ -69,12 +70,13 @@ test('events name the server whose address a Sentinel has taken', async () => {
 });
 
 test.each([
-  ['docker compose restart', 3],
-  ['docker compose down; docker compose up -d', 1],
-])('%s gives the master one of %i addresses', async (commands, count) => {
+  ['docker compose restart', 3, {}],
+  ['docker compose down; docker compose up -d', 1, {}],
+  ['docker compose down; docker compose up -d', 2, { web: { image: 'nginx' } }],
+])('%s gives the master one of %i addresses, beside %j', async (commands, count, more) => {
   const seen = new Set();
   for (let seed = 1; seed <= 12; seed++) {
-    const { run, address } = open({ seed });
+    const { run, address } = open({ seed, more });
     await run(commands);
     seen.add(await address('main'));
   }

@@ -51,7 +51,9 @@ function startAgain(path) {
   if (setup === undefined) return null;
   // Containers without a script run their commands too.
   const definitions = setup.containers.map(({ startsNodesDirectly, ...each }) => each);
-  const deployment = { ...loaded, containerSetup: { ...setup, containers: definitions } };
+  // The order of this start would give them other addresses.
+  const { dynamicAddresses, ...wiring } = loaded.wiring;
+  const deployment = { ...loaded, wiring, containerSetup: { ...setup, containers: definitions } };
   const scenario = {
     ...prepared.scenario,
     deployment,

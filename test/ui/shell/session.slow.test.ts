@@ -99,14 +99,14 @@ test('Tab completes commands, subcommands, containers and events', () => {
 });
 
 test.each([1, 2, 3, 4, 5, 6, 7, 8])(
-  'drill %i: injects a fault that restarting all containers fixes',
+  'drill %i: injects a fault that restarting all containers in order fixes',
   async (seed) => {
     const drill = new Drill(seed);
     const session = newSession(drill);
     expect(drill.isResolved(session)).toBe(false);
     await session.enter('wait 5s');
     expect(drill.isResolved(session)).toBe(false);
-    await session.enter('docker compose restart');
+    await session.enter('docker compose stop; docker compose start');
     for (let i = 0; i < 20 && !drill.isResolved(session); i++) await session.enter('wait 10s');
     expect(drill.isResolved(session)).toBe(true);
     expect(drill.debrief(session)).toMatch(/^Fault +\S.*\nFix +\S.*\nResult +Recovered after /s);

@@ -139,6 +139,11 @@ function readContainers({
       image,
       definition: nodes.length > 0 ? findDefinition()! : own,
       mounts: mountsOf(service, project),
+      competesForAddresses:
+        nodes.length === 0 &&
+        [...place.addresses].some(
+          ([network, { isFixed }]) => !isFixed && deployment.wiring.dynamicAddresses?.has(network),
+        ),
       anonymousVolumes: anonymousVolumesOf(service, image),
       restart: service.restart,
       check: healthCheckOf(image?.healthCheck ?? {}, readHealthCheck(service.yaml)),
