@@ -133,7 +133,7 @@ function sdownReason(view: MasterView): Pick<Step, 'because' | 'rule' | 'numbers
   const former =
     view.formerAddress === undefined
       ? ''
-      : `. The Sentinel still uses the pod's former address ${view.formerAddress}`;
+      : `. The Sentinel still uses the former address ${view.formerAddress}`;
   return {
     because: `no valid reply for ${formatMs(silenceMs)} (down-after-milliseconds is ${formatExactMs(downAfterMs)})${errors}${former}`,
     rule: view.answersWithErrors ? 'S-PING-4' : 'S-SDOWN-5',
