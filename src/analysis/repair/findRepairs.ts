@@ -26,13 +26,15 @@ class RepairSearch {
   readonly #lastRun: number;
   /** In the order of application. */
   readonly #all: readonly RepairCandidate[];
+  readonly #table: readonly RepairCandidate[];
   readonly #unsafe: readonly RepairCandidate[];
   readonly failingRuns: FailingRun[] = [];
 
   constructor(base: Revision, trials: Trials) {
     const { context, source } = base;
+    this.#table = tableRepairs(context);
     const planned = base.read(() =>
-      [...revertRepairs(context), ...tableRepairs(context)].map((candidate) => ({
+      [...revertRepairs(context), ...this.#table].map((candidate) => ({
         candidate,
         repair: candidate.plan(context),
       })),
@@ -76,15 +78,12 @@ class RepairSearch {
     const harmless = this.#all.filter(({ isTradeOff }) => !isTradeOff);
     const onlySets = ({ plan }: RepairCandidate) =>
       this.#base.read(() => plan(this.#base.context))?.operations.every((each) => each.do === 'set') ?? true;
-    const [reverts, others] = [true, false].map((wanted) =>
-      this.#all.filter(({ key }) => key.startsWith('revert') === wanted),
-    );
     const additions = [
       harmless.filter(onlySets),
       harmless,
-      ...[...others!, ...reverts!].map((each) => [each]),
-      [...harmless, ...reverts!],
-      others!,
+      ...[...this.#table, ...this.#all].filter(({ isTradeOff }) => isTradeOff).map((each) => [each]),
+      this.#all,
+      this.#table,
     ];
     let [chosen, count] = [start, (await this.failuresOf(start)).length];
     for (let index = 0; index < additions.length && count > 0 && !this.isOver; index++) {

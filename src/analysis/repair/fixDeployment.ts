@@ -7,6 +7,7 @@ import { tableRepairs } from '../../input/lint/repairs/table.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
 import { memoize } from '../../util/memoize.ts';
 import { titleOf } from '../search/searchPlan.ts';
+import type { FoundRepairs } from './findRepairs.ts';
 import { findRepairs } from './findRepairs.ts';
 import type { Revision } from './revision.ts';
 import { failedChecksOf, regressionsOf, type Trials } from './trials.ts';
@@ -64,6 +65,22 @@ function newFinding(before: Revision, after: Revision, findingsOf: FindingsOf): 
       : undefined;
 }
 
+/** Failing runs are slow, so the whole test runs only if its first failure does not lead to a complete fix. */
+async function findFurtherRepairs(revision: Revision, trials: Trials): Promise<FoundRepairs | null> {
+  const first = await trials.test(revision, true);
+  if (first === null || failedChecksOf(first).length === 0) return null;
+  const found = await findRepairs(revision, first, trials);
+  if (found !== null && failedChecksOf(found.result).length === 0) return found;
+  const whole = (await trials.test(revision))!;
+  return found === null && failedChecksOf(whole).length === failedChecksOf(first).length
+    ? null
+    : findRepairs(revision, whole, trials);
+}
+
+const furtherRepairsOf = memoize((trials: Trials) =>
+  memoize((revision: Revision) => findFurtherRepairs(revision, trials)),
+);
+
 async function fixOnce(base: Revision, findingsOf: FindingsOf, trials: Trials): Promise<FixOutcome> {
   const withheld = new Map<string, FixOutcome['withheld'][number]>();
   for (;;) {
@@ -77,13 +94,11 @@ async function fixOnce(base: Revision, findingsOf: FindingsOf, trials: Trials): 
     let isHarmful = async (each: Revision): Promise<boolean> =>
       newFinding(reference, each, findingsOf) === harm;
     if (harm === undefined) {
-      const tested = await trials.test(linted);
-      const found =
-        tested && failedChecksOf(tested).length > 0 ? await findRepairs(linted, tested, trials) : null;
+      const found = await furtherRepairsOf(trials)(linted);
       const { revision, result } =
         found !== null && newFinding(linted, found.revision, findingsOf) === undefined
           ? found
-          : { revision: linted, result: tested };
+          : { revision: linted, result: await trials.test(linted) };
       const [check] =
         result === null || failedChecksOf(result).length === 0 || trials.isStopped
           ? []
