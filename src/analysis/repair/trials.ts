@@ -71,6 +71,7 @@ export class Trials {
     const options = {
       ...optionsOf(plan),
       stopsAtFirstFailure,
+      skipsShrinking: true,
       progress: (runs: number) => progress(this.runs + runs),
     };
     const result = { plan, summary: await search(plan, options, stop) };

@@ -73,6 +73,7 @@ export interface SearchOptions {
   readonly evaluateProperties: PropertyEvaluator;
   /** Stop at the first run that fails a check. */
   readonly stopsAtFirstFailure?: boolean;
+  readonly skipsShrinking?: boolean;
   /** Called after every task with the number of finished runs and a short status text. */
   readonly progress: (runs: number, note: string) => void;
 }
@@ -195,7 +196,7 @@ export async function search(
       shrinkTasks(verdict, checkIndex, tallies, plan.space.kind === 'single'),
     );
     const counterexamples = new Map<number, Counterexample>();
-    for await (const result of workers.results(tasks, stop)) {
+    for await (const result of workers.results(options.skipsShrinking ? [] : tasks, stop)) {
       if ('found' in result) counterexamples.set(result.found.checkIndex, result.found);
       progress(coveredRuns, `shrinking ${tasks.length - counterexamples.size} of ${tasks.length}`);
     }

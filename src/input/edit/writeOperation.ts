@@ -70,7 +70,17 @@ export function waysToWrite(context: LintContext, operation: RepairOperation): [
   return [...new Map(ways.map((way) => [String(way), way])).values()];
 }
 
-/** The flag with which `check` would write one of the repairs, judging without loading or testing the result. */
+function withFirstNodeOnly(operation: RepairOperation): RepairOperation {
+  if ('settings' in operation) return { ...operation, settings: operation.settings.slice(0, 1) };
+  if ('nodes' in operation) return { ...operation, nodes: operation.nodes.slice(0, 1) };
+  if (!('plan' in operation)) return operation;
+  return {
+    ...operation,
+    plan: { ...operation.plan, addresses: new Map([...operation.plan.addresses].slice(0, 1)) },
+  };
+}
+
+/** The flag with which `check` would write one of the repairs, judging by one node and without a test. */
 export function fixFlagFor(
   context: LintContext,
   candidates: readonly RepairCandidate[],
@@ -80,7 +90,9 @@ export function fixFlagFor(
     .filter(
       (repairs) =>
         repairs.length > 0 &&
-        repairs.every(({ operations }) => operations.every((each) => waysToWrite(context, each).length > 0)),
+        repairs.every(({ operations }) =>
+          operations.every((each) => waysToWrite(context, withFirstNodeOnly(each)).length > 0),
+        ),
     );
   if (writable.length === 0) return null;
   return writable.every((repairs) => repairs.some(isUnsafeRepair)) ? '--unsafe-fixes' : '--fix';

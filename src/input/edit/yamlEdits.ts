@@ -24,7 +24,18 @@ export type TextRange = readonly [start: number, end: number];
 export const replaceRange = (text: string, [start, end]: TextRange, part: string): string =>
   text.slice(0, start) + part + text.slice(end);
 
-const documentsOf = (text: string): Document[] => [...parseAllDocuments(text, { merge: true })];
+/** An edit reads the original text and the latest one several times. */
+let recent: readonly (readonly [string, Document[]])[] = [];
+
+function documentsOf(text: string): Document[] {
+  const entry = recent.find(([each]) => each === text) ?? [
+    text,
+    [...parseAllDocuments(text, { merge: true })],
+  ];
+  recent = [entry, ...recent.filter((each) => each !== entry).slice(0, 3)];
+  return entry[1];
+}
+
 const columnOf = (text: string, offset: number): number => offset - text.lastIndexOf('\n', offset - 1) - 1;
 const lineEndOf = (text: string, offset: number): number => offset + text.slice(offset).search(/$/m);
 

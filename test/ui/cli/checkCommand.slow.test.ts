@@ -52,11 +52,11 @@ describe('text output', () => {
     expect(status).toBe(0);
   });
 
-  test('fits all five warnings of examples/redis-ha on one screen', async () => {
+  test('lists all six warnings of examples/redis-ha on one screen', async () => {
     const { out } = await check('examples/redis-ha');
     expect(out.trimEnd().split('\n').length).toBeLessThanOrEqual(30);
-    expect(out.match(/^ {2}Fix: /gm)).toHaveLength(5);
-    expect(out).toContain('sentinelsim explore examples/redis-ha --vary min-replicas-to-write=0,1');
+    expect(out.match(/ {2}warning {2}/g)).toHaveLength(6);
+    expect(out).toContain('(--unsafe-fixes)');
   });
 
   test('counts the findings that do not fit, and --verbose shows them all', async () => {
