@@ -30,31 +30,26 @@ export interface RevisionSource {
 
 type Files = ReadonlyMap<string, string>;
 
-/** Whether an edit had the effect of the operation, and no other. Nodes that share a file may share the new value. */
-function hasEffect(before: LintContext, after: LintContext, operation: RepairOperation): boolean {
+/** Whether an edit has changed nothing that the operation does not. Nodes that share a file may share the new value. */
+function isConfined(before: LintContext, after: LintContext, operation: RepairOperation): boolean {
   const errorsOf = ({ problems }: LintContext) =>
     problems.filter(({ severity, rule }) => severity === 'error' && rule === 'bad-directive').length;
   if (errorsOf(after) > errorsOf(before)) return false;
   const settings = operation.do === 'set' ? operation.settings : [];
-  return (
-    missingSettings(after, settings).length === 0 &&
-    nodeDraftsOf(before).every(({ node }) => {
-      const edited = findNodeDraft(after, node.name)?.node;
-      if (edited === undefined) return false;
-      const [old, now] = [settingsOfNode(node), settingsOfNode(edited)];
-      const mayChange = (name: string) =>
-        // Scripts derive these from addresses, which other operations change.
-        (operation.do !== 'set' &&
-          old.has(name) === now.has(name) &&
-          /announce-ip|replicaof|monitor|bind/.test(name)) ||
-        settings.some(
-          (each) => each.name === name && (each.node === node.name || !PER_NODE_SETTING.test(name)),
-        );
-      return [...old.keys(), ...now.keys()].every(
-        (name) => old.get(name) === now.get(name) || mayChange(name),
+  return nodeDraftsOf(before).every(({ node }) => {
+    const edited = findNodeDraft(after, node.name)?.node;
+    if (edited === undefined) return false;
+    const [old, now] = [settingsOfNode(node), settingsOfNode(edited)];
+    const mayChange = (name: string) =>
+      // Scripts derive these from addresses, which other operations change.
+      (operation.do !== 'set' &&
+        old.has(name) === now.has(name) &&
+        /announce-ip|replicaof|monitor|bind/.test(name)) ||
+      settings.some(
+        (each) => each.name === name && (each.node === node.name || !PER_NODE_SETTING.test(name)),
       );
-    })
-  );
+    return [...old.keys(), ...now.keys()].every((name) => old.get(name) === now.get(name) || mayChange(name));
+  });
 }
 
 /** Two repairs may change the host and the quorum of one `monitor` line. No other setting changes twice. */
@@ -154,11 +149,17 @@ export class Revision {
   }
 
   #write(operation: RepairOperation, repairs: readonly Repair[]): Revision | null {
+    const missingIn = (context: LintContext) =>
+      operation.do === 'set' ? missingSettings(context, operation.settings).length : 0;
     for (const edits of this.read(() => waysToWrite(this.context, operation))) {
       const files = new Map([...this.files, ...edits]);
       const context = withFileOverrides(files, () => unlessInputError(this.source.loadContext));
-      if (context !== null && hasEffect(this.context, context, operation))
-        return new Revision(this.source, context, { files, repairs });
+      if (context === null || !isConfined(this.context, context, operation)) continue;
+      const edited = new Revision(this.source, context, { files, repairs });
+      if (missingIn(context) === 0) return edited;
+      // Equal lines all have the position of the first, so each load reveals the next.
+      const rest = missingIn(context) < missingIn(this.context) ? edited.#write(operation, repairs) : null;
+      if (rest !== null) return rest;
     }
     return null;
   }
