@@ -3,7 +3,7 @@ import type { ScenarioComparison } from '../../test/conformance/compareScenario.
 import { EXCLUSIONS, isExcluded } from './excludedScenarios.ts';
 import { formatAgreement, summaryTable } from './summaryTable.ts';
 
-export const ACCURACY_PAGES = ['README.md', 'docs/accuracy.md', 'docs/contributing/conformance.md'];
+export const ACCURACY_PAGES = ['docs/accuracy.md', 'docs/contributing/conformance.md'];
 
 function agreementText(comparisons: readonly ScenarioComparison[]): string {
   const measures = comparisons.flatMap((each) => each.measures);
