@@ -56,8 +56,6 @@ export const LIMITS = {
   sleepHours: 3,
   /** Steps of one search for a pattern in a script. */
   patternSteps: 5_000_000,
-  /** down-after-milliseconds in `survive` and `explore`. */
-  measuredDownAfterMinutes: 60,
   rehearsalCpuSec: 30,
   runs: 1_000_000,
   faultsPerRun: 50,

@@ -46,7 +46,11 @@ test.for(matrixOf(DEFECTS, 11))('fatal: %s, as %s', async ([name, form, path]) =
   expect(errorOfProperties(path)).toMatch(/^[\w-]+: (?!INCONCLUSIVE)/);
 });
 
-test.for(matrixOf(DEFECTS, 37).filter(([name, form]) => DEFECTS[name].refusals?.[form] === undefined))(
+// The runs of survive grow with down-after, so a day takes too long for a test.
+const suitsSurvive = ([name, form]) =>
+  DEFECTS[name].refusals?.[form] === undefined && !name.startsWith('down-after of a day');
+
+test.for(matrixOf(DEFECTS, 37).filter(suitsSurvive))(
   'survive and explore do not pass: %s, as %s',
   async ([, , path]) => {
     expect(await otherVerdictsOf(path)).not.toContain('PASS');

@@ -3,9 +3,7 @@
 import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
 import { scriptAssumptionsOf } from '../../simulation/containers/containerRuntime.ts';
-import { LIMITS } from '../../util/limits.ts';
 import { memoize } from '../../util/memoize.ts';
-import { InputError } from '../../util/parsing/diagnostic.ts';
 import type { FaultInjection } from '../faults/studyInjections.ts';
 import { Experiment } from './experiment.ts';
 import { DAY_US, FaultMeasurement, type MeasureOptions } from './faultMeasurement.ts';
@@ -53,26 +51,6 @@ export function replayTimelineOf(
  * Prepares a scenario with a duration of one day, so that the measurement decides when the run ends.
  * Memoized, so that all runs of one scenario share the prepared data.
  */
-const prepareOpenEnded = memoize((scenario: Scenario) => {
-  requireShortDownAfter(scenario);
-  return prepareScenario({ ...scenario, durationUs: DAY_US });
-});
-
-/** Each of hundreds of runs would have to simulate the whole wait. */
-function requireShortDownAfter({ deployment }: Scenario): void {
-  const limitMs = 60_000 * LIMITS.measuredDownAfterMinutes;
-  for (const { at, config } of deployment.sentinels) {
-    const master = config.masters.find(({ downAfterMs }) => downAfterMs > limitMs);
-    if (master === undefined) continue;
-    throw new InputError([
-      {
-        severity: 'error',
-        at,
-        message: 'could not measure write downtime, because down-after-milliseconds is too long to simulate',
-        found: String(master.downAfterMs),
-        expected: `at most ${limitMs}`,
-        hint: 'lower it, because writes stop for that long when the master fails; sentinelsim test takes any value',
-      },
-    ]);
-  }
-}
+const prepareOpenEnded = memoize((scenario: Scenario) =>
+  prepareScenario({ ...scenario, durationUs: DAY_US }),
+);
