@@ -10,6 +10,7 @@ import type { Scenario } from '../../src/domain/scenario/scenario.ts';
 import type { Verdict } from '../../src/domain/verdict/verdict.ts';
 import { checkStatusOf, decideVerdict } from '../../src/domain/verdict/verdict.ts';
 import { withTestClients } from '../../src/experiment/faults/testClients.ts';
+import { CaseSampler } from '../../src/experiment/runner/caseSampler.ts';
 import { singleFaultCases } from '../../src/experiment/runner/singleFaults.ts';
 import { parseScenario, prepare } from '../../src/library/load.ts';
 import { Simulation } from '../../src/library/simulation.ts';
@@ -86,7 +87,13 @@ const soundScenarioOf = (input: Configuration): Scenario =>
 function verdictOfTest(prepared: PreparedRun): Verdict {
   const base = withTestClients(prepared);
   const { cases, untriedMasters } = singleFaultCases(base, 1);
-  const holds = cases.every((each) => judgeSingleFault(base, each).violation === null);
+  const sampler = new CaseSampler(base.scenario.deployment);
+  const holds = cases.every((each) => {
+    if (!sampler.isNeeded(each)) return true;
+    const { outcome, violation } = judgeSingleFault(base, each);
+    sampler.add(each, outcome);
+    return violation === null;
+  });
   const failures = untriedMasterFailures(base.scenario.deployment, untriedMasters);
   return decideVerdict([{ status: checkStatusOf(holds) }], knownFailuresOf(prepared, { failures }));
 }
