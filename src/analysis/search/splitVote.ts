@@ -2,8 +2,10 @@
 
 import type { Conditions } from '../../../models/network/conditions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { Scenario } from '../../domain/scenario/scenario.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import type { ArbitraryRun } from '../../experiment/arbitraries/printableRun.ts';
+import { replicationRootOf } from '../../experiment/faults/testClients.ts';
 import { limitOf, type Requirement } from '../../experiment/requirements/evaluateRequirement.ts';
 import type { ElectionCounts } from '../../experiment/runner/elections.ts';
 import {
@@ -15,6 +17,7 @@ import {
 } from '../../experiment/runner/elections.ts';
 import type { MasterGroup } from '../../simulation/run/masterGroups.ts';
 import { masterGroupsOf } from '../../simulation/run/masterGroups.ts';
+import { memoize } from '../../util/memoize.ts';
 import { asLowerBound, formatDowntime, formatNumber, pluralize } from '../../util/text/format.ts';
 import { judgeRun } from './judgeRun.ts';
 import type { SearchSummary } from './search.ts';
@@ -97,7 +100,18 @@ function leastCost(downtimeMs: number, requirements: readonly Requirement[]): Co
 const limitsTime = ({ expectation, percentile }: Requirement): boolean =>
   ['downtime', 'failover'].includes(expectation.kind) && percentile === null && limitOf(expectation) !== null;
 
-/** For the master whose second election comes last. Null if no election has several candidates. */
+/** False for a threshold on the client of another master. */
+function appliesTo({ servers }: MasterGroup, { expectation }: Requirement, scenario: Scenario): boolean {
+  const client = scenario.clients.find(
+    ({ name }) => expectation.kind === 'downtime' && name === expectation.client,
+  );
+  return client === undefined || servers.includes(replicationRootOf(scenario, client) ?? '');
+}
+
+/**
+ * For the master whose second election comes latest against its thresholds, or else last. Null if no election has
+ * several candidates.
+ */
 export function assessSplitVote(
   base: PreparedRun,
   requirements: readonly Requirement[],
@@ -108,12 +122,19 @@ export function assessSplitVote(
   const timeoutMsOf = (group: MasterGroup) =>
     Math.min(...monitorsOf(deployment, group).map((each) => each.failoverTimeoutMs));
   const retryMsOf = (group: MasterGroup) => group.downAfterMs + 2 * timeoutMsOf(group);
+  const limitsOf = (group: MasterGroup) =>
+    requirements.filter((each) => limitsTime(each) && appliesTo(group, each, scenario));
+  const marginMsOf = memoize(
+    (group: MasterGroup) =>
+      Math.min(Number.MAX_SAFE_INTEGER, ...limitsOf(group).map(({ expectation }) => limitOf(expectation)!)) -
+      retryMsOf(group),
+  );
   const group = masterGroupsOf(deployment)
-    .toSorted((a, b) => retryMsOf(b) - retryMsOf(a))
+    .toSorted((a, b) => marginMsOf(a) - marginMsOf(b))
     .find((each) => electionFaultsOf(deployment, each).length > 0);
   if (group === undefined) return null;
   const faults = electionFaultsOf(deployment, group);
-  const limits = requirements.filter(limitsTime);
+  const limits = limitsOf(group);
   const costWith = (runSeed: number): Cost => {
     const forced = forceSplitVote(scenario, group, faults, runSeed);
     if (forced === null) return leastCost(retryMsOf(group), limits);

@@ -25,11 +25,20 @@ function genericClients({ deployment }: Scenario): ClientPlan[] {
   });
 }
 
+/** The configured master of the servers that a client writes to. */
+export function replicationRootOf(
+  { deployment }: Scenario,
+  { connect, master }: ClientPlan,
+): string | undefined {
+  return replicationRootsOf(deployment).get(
+    serverBehind(deployment, connect) ?? firstMaster(deployment, master),
+  );
+}
+
 /** Generic clients for the masters and proxies that none of `writers` writes to. */
 function missingClients(scenario: Scenario, writers: readonly ClientPlan[]): ClientPlan[] {
-  const { deployment, clients, expect } = scenario;
-  const groupOf = ({ connect, master }: ClientPlan) =>
-    replicationRootsOf(deployment).get(serverBehind(deployment, connect) ?? firstMaster(deployment, master));
+  const { clients, expect } = scenario;
+  const groupOf = (client: ClientPlan) => replicationRootOf(scenario, client);
   // A client in a partition would count towards the scenario's own expectations.
   const wantsNeighbour = clients.length === 0 && expect.length === 0;
   return [

@@ -1,3 +1,5 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { rateOf } from '../../../src/analysis/search/splitVote.ts';
 import { runCli } from '../../support/cli.ts';
@@ -30,6 +32,25 @@ test('a rare one passes, and the headline names the threshold', async () => {
 test('a lower failover-timeout meets the threshold', async () => {
   const result = await resultOf(...SITES, ...LIMIT, '--change', 'failover-timeout=10s');
   expect(result).toMatchObject({ verdict: 'PASS', splitVote: { breaks: [] } });
+});
+
+test('with two masters, it is that of the master whose client has a threshold', async () => {
+  const monitor = (name, timeoutMs) => [
+    `sentinel monitor ${name} ${name}1 6379 2`,
+    `sentinel down-after-milliseconds ${name} 1000`,
+    `sentinel failover-timeout ${name} ${timeoutMs}`,
+  ];
+  const sentinel = ['sentinel resolve-hostnames yes', ...monitor('a', 30_000), ...monitor('b', 20_000)];
+  const redis = { a1: [], a2: ['replicaof a1 6379'], b1: [], b2: ['replicaof b1 6379'] };
+  const topology = { redis, sentinels: { s1: sentinel, s2: sentinel, s3: sentinel } };
+  const clients = [{ name: 'shop', master: 'b', write: '100ms' }];
+  writeFileSync(join(cwd, 'two.yaml'), JSON.stringify({ topology, clients }));
+  const limit = 'downtime within 30s of shop';
+  const { out, err } = await runCli(['test', 'two.yaml', '--runs', '1', '--json', '--require', limit], {
+    cwd,
+  });
+  expect(out, err).not.toBe('');
+  expect(JSON.parse(out).splitVote).toMatchObject({ master: 'b', breaks: [limit] });
 });
 
 test('one Sentinel cannot split a vote', async () => {
