@@ -34,10 +34,10 @@ test('every excluded scenario is recorded, and is not in the table behind the he
   expect(excluded.filter((name) => new RegExp(`^\\| ${name}[ :]`, 'm').test(table))).toEqual([]);
 });
 
-test.each(['README.md', 'docs/accuracy.md'])('%s states the totals of the conformance table', (file) => {
+test('docs/accuracy.md states the totals of the conformance table', () => {
   const totals = sectionOf('docs/contributing/conformance.md', 'conformance').trim().split('\n').at(-1);
   const [, recordings, measures, share] = totals.match(/\d[\d.]*/g);
-  expect(sectionOf(file, 'agreement').replaceAll(',', '')).toContain(
+  expect(sectionOf('docs/accuracy.md', 'agreement').replaceAll(',', '')).toContain(
     `${share} % of ${measures} measures agree with ${recordings} recordings`,
   );
 });

@@ -20,6 +20,8 @@ export interface FoundRepairs {
 /** A confirmation that fails adds its failing runs, and the search begins again. */
 const MAX_CONFIRMATIONS = 5;
 
+const REPEATS = 20;
+
 class RepairSearch {
   readonly #base: Revision;
   readonly #trials: Trials;
@@ -94,6 +96,22 @@ class RepairSearch {
     return chosen;
   }
 
+  /** A change of timing can make a run pass by chance. Returns the same fault with another seed, if that still fails. */
+  async findRecurrence(
+    chosen: readonly RepairCandidate[],
+    remaining: readonly string[],
+  ): Promise<FailingRun | null> {
+    if (!chosen.some(({ isTradeOff }) => isTradeOff)) return null;
+    for (let repeat = 1; repeat <= REPEATS; repeat++) {
+      const { plan, index } = this.failingRuns[repeat % this.failingRuns.length]!;
+      if (plan.space.kind !== 'single') return null;
+      const run = { plan, index: index + repeat * plan.space.cases.length };
+      const failed = await this.#trials.failedChecks(this.revisionOf(chosen), run);
+      if (failed?.some((name) => plan.questions.includes(name) && !remaining.includes(name))) return run;
+    }
+    return null;
+  }
+
   /** Drops the most intrusive first. */
   async minimize(start: readonly RepairCandidate[]): Promise<readonly RepairCandidate[]> {
     const accepted = await this.failuresOf(start);
@@ -120,15 +138,21 @@ export async function findRepairs(
 ): Promise<FoundRepairs | null> {
   const search = new RepairSearch(base, trials);
   const failed = failedChecksOf(before);
-  let [latest, candidates]: [TestResult, readonly RepairCandidate[]] = [before, []];
+  let candidates: readonly RepairCandidate[] = [];
+  search.failingRuns.push(...failingRunsOf(before));
   const unconfirmed = new Set([base]);
   for (let round = 1; ; round++) {
-    search.failingRuns.unshift(...failingRunsOf(latest));
     candidates = await search.minimize(await search.grow(candidates));
     const [revision, remaining] = [search.revisionOf(candidates), await search.failuresOf(candidates)];
-    if (revision === base || failed.every((name) => remaining.includes(name))) return null;
-    const isLast =
-      remaining.length > 0 || unconfirmed.has(revision) || round === MAX_CONFIRMATIONS || search.isOver;
+    if (search.isOver || revision === base || failed.every((name) => remaining.includes(name))) return null;
+    const recurrence = await search.findRecurrence(candidates, remaining);
+    if (recurrence !== null) {
+      if (round === MAX_CONFIRMATIONS) return null;
+      search.failingRuns.unshift(recurrence);
+      candidates = candidates.filter(({ isTradeOff }) => !isTradeOff);
+      continue;
+    }
+    const isLast = remaining.length > 0 || unconfirmed.has(revision) || round === MAX_CONFIRMATIONS;
     const result = await trials.test(revision, !isLast);
     if (result === null || trials.isStopped) return null;
     if (isLast || failedChecksOf(result).length === 0) {
@@ -139,6 +163,6 @@ export async function findRepairs(
       return helps && regressionsOf(before, result).length === 0 ? { candidates, revision, result } : null;
     }
     unconfirmed.add(revision);
-    latest = result;
+    search.failingRuns.unshift(...failingRunsOf(result));
   }
 }

@@ -106,7 +106,8 @@ function setupOf(
 ): ContainerSetup {
   const nodes = [...origins.keys()];
   const { container, server, image, instance } = origins.get(nodes.at(-1)!)!;
-  const { name } = instance;
+  // The projects of several machines may use the same service names.
+  const name = instance.machine === undefined ? instance.name : nodes[0]!;
   const { files } = server;
   const read = entryReader(files, script);
   const mounts = files.mounts.filter(

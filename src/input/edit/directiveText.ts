@@ -115,8 +115,7 @@ export function addDirective(text: string, anchor: string, line: string): string
     const lineBreak = /^\\+n/.exec(after) ?? /\\+n$/.exec(before);
     if (lineBreak !== null) return insert(0, lineBreak[0] + line);
     // These read best before the hostname to which they apply.
-    if (form === 'line' && line.includes('-hostnames '))
-      return insert(start - end, `${line}\n${before}`);
+    if (form === 'line' && line.includes('-hostnames ')) return insert(start - end, `${line}\n${before}`);
     if (form === 'line') return insert(0, `\n${before}${line}`);
     const [rest, quote, file] = ECHO_END.exec(after)!;
     if (after.startsWith('\n')) return insert(0, /^\n */.exec(after)![0] + line);

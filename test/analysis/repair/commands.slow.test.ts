@@ -71,3 +71,9 @@ test('a fix that would stop writes is left out', async () => {
   expect(await fix(path)).toContain('Left out Set min-replicas-to-write 1');
   expect(readFileSync(`${path}/compose.yaml`, 'utf8')).not.toContain('min-replicas');
 });
+
+test('a project for each machine is repaired, although their services have the same names', async () => {
+  const path = writeFiles({});
+  cpSync('test/deployments/file-for-each-machine', path, { recursive: true });
+  expect(await fix(path, '--unsafe-fixes')).toContain('After PASS');
+});

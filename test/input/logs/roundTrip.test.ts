@@ -9,7 +9,9 @@ import { nodeLogOf } from '../../../src/simulation/console/nodeLog.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 
 const example = prepare('examples/redis-ha');
-const { deployment } = example.scenario;
+// An import gives each address one name, so the containers keep theirs.
+const { dynamicAddresses, ...wiring } = example.scenario.deployment.wiring;
+const deployment = { ...example.scenario.deployment, wiring };
 const names = [...deployment.redis, ...deployment.sentinels].map(({ name }) => name);
 const KINDS = ['kill-master', 'kill', 'pause', 'isolate', 'cut', 'failover'] as const;
 
@@ -59,7 +61,7 @@ test('1 master, 2 replicas, 3 Sentinels: importing the logs of a run reproduces 
   let failovers = 0;
   fc.assert(
     fc.property(faultsAndSeed, ({ timeline, seed }) => {
-      const scenario = { ...example.scenario, timeline };
+      const scenario = { ...example.scenario, deployment, timeline };
       const simulation = new Simulation({ ...example, isDeployment: false, scenario }, seed, {
         literalTicks: false,
         keepsLogs: true,

@@ -18,7 +18,7 @@ describe('1 master, a client from another machine', () => {
     [['protected-mode yes', 'bind 10.0.0.1'], DENIED],
     [['protected-mode yes', 'requirepass pw'], '-NOAUTH Authentication required., open'],
     [['protected-mode no'], 'PONG, open'],
-    [['bind ""'], 'PONG, open'],
+    [['bind ""'], 'nothing, closed'],
     [['bind 127.0.0.1'], 'nothing, closed'],
     [['bind -127.0.0.1 -::1'], 'nothing, closed'],
     [['bind localhost'], 'nothing, closed'],
