@@ -12,11 +12,14 @@ import { checkInvariants } from './diagnosis/invariants.ts';
 import { configFindings, unknownWarningFindings } from './diagnosis/leftovers.ts';
 import { answerTo, assumptionsAbout, questionOf } from './diagnosis/question.ts';
 import { replyKnowledge } from './diagnosis/replyFacts.ts';
-import { isSupplied, suppliedBy, withoutRequest } from './diagnosis/requests.ts';
+import type { DraftFinding, OpenPoint } from './diagnosis/requests.ts';
+import { isSupplied, pointText } from './diagnosis/requests.ts';
 import { inTermsOfVersion } from './diagnosis/versions.ts';
 import { evidenceOfDocument } from './evidence.ts';
 import { explainDocument, explanationWith } from './explain.ts';
 import type { Explanation, Finding, ReplyCoverage } from './explanation.ts';
+import { rolePeriodFindings } from './history/rolePeriods.ts';
+import { sentinelPeriodFindings } from './history/sentinelPeriods.ts';
 import { originOf, replyFindings, textFindings } from './liveState/stateFindings.ts';
 import { logFindings } from './logs/logFindings.ts';
 import { coverageOf, isImported, logViewOf } from './logs/logView.ts';
@@ -64,18 +67,18 @@ function withoutRepeatedCauses(findings: readonly Finding[], durationMs: number)
 
 /** Puts the verdict first, and removes each request that is answered. The other findings keep their order. */
 function concluded(
-  all: readonly Finding[],
+  drafts: readonly DraftFinding[],
   durationMs: number,
-  isAnswered: (note: string) => boolean,
+  isAnswered: (point: OpenPoint) => boolean,
 ): Pick<Explanation, 'findings' | 'question'> {
-  const answered = new Set(all.flatMap(({ unknown }) => unknown.filter(isAnswered)));
+  const textOf = (point: OpenPoint) =>
+    typeof point !== 'string' && isAnswered(point) ? point.open : pointText(point);
+  const answered = new Set(drafts.flatMap(({ unknown }) => unknown.filter(isAnswered).map(textOf)));
+  const all = drafts.map((draft) => ({ ...draft, unknown: draft.unknown.map(textOf) }));
   const findings = withoutRepeatedCauses(all, durationMs);
   const ranked = rankFindings(findings, durationMs);
   return {
-    findings: [...ranked.slice(0, 1), ...findings.filter((each) => each !== ranked[0])].map((finding) => ({
-      ...finding,
-      unknown: finding.unknown.map((note) => (answered.has(note) ? withoutRequest(note) : note)),
-    })),
+    findings: [...ranked.slice(0, 1), ...findings.filter((each) => each !== ranked[0])],
     question: questionOf(ranked, answered),
   };
 }
@@ -131,7 +134,8 @@ function diagnoseWith(
     states.flatMap(({ clientErrors = [] }) => clientErrors),
   );
   const knowledge = combined([read, invariants.knowledge]);
-  const causes = [...invariants.findings, ...causeFindings(matches, knowledge)];
+  const periods = view?.isTimed ? [...sentinelPeriodFindings(logs), ...rolePeriodFindings(logs)] : [];
+  const causes = [...invariants.findings, ...periods, ...causeFindings(matches, knowledge)];
   const evidence = view && evidenceOfDocument(view.run);
   const ofLogs = [
     ...causes,
@@ -142,17 +146,16 @@ function diagnoseWith(
     ...ofLogs,
     ...states.flatMap((state) => replyFindings(state, knowledge, view !== null, used)),
   ];
-  const ofText = states.flatMap((state) => textFindings(state, knowledge, ofNodes));
-  const ofSymptoms = [...ofText.filter(({ isMinor }) => !isMinor), ...ofNodes];
   const warnings = unknownWarningsOf(logs, matches);
   const findings = [
-    ...ofSymptoms,
-    ...configFindings(knowledge, ofSymptoms),
-    ...ofText.filter(({ isMinor }) => isMinor),
+    ...ofNodes,
+    ...configFindings(knowledge, ofNodes),
+    ...states.flatMap((state) => textFindings(state, knowledge)),
     ...unknownWarningFindings(warnings.all, warnings.failedStarts),
   ].map((each) => ({ ...each, toChange: each.toChange.map((fix) => inTermsOfVersion(fix, knowledge)) }));
-  const supplied = suppliedBy(states, view?.logs, knowledge);
-  const isAnswered = (note: string) => knowledge.answeredNotes!.includes(note) || isSupplied(note, supplied);
+  const isAnswered = (point: OpenPoint) =>
+    knowledge.answeredNotes!.includes(pointText(point)) ||
+    (typeof point !== 'string' && isSupplied(point, states, view?.logs.nodes ?? [], knowledge));
   const replies = replyCoverageOf(states);
   if (view === null || evidence === null)
     return {

@@ -65,6 +65,8 @@ export type FindingKind =
   | 'waited'
   /** Imported logs show the signature of a known cause. */
   | 'cause'
+  /** Imported logs show a period with no master, two masters, no quorum or a partition. */
+  | 'period'
   /** Imported logs show a master that was marked as down, but not what became of it. */
   | 'master-down'
   /** A Sentinel's log has many failovers of one master. Each has a finding of its own as well. */
@@ -101,7 +103,7 @@ export interface Diagnosis {
   readonly questionId: Question | null;
 }
 
-export interface Finding {
+export interface Finding<Point = string> {
   readonly kind: FindingKind;
   /** The name of the master or client. */
   readonly subject: string;
@@ -128,7 +130,7 @@ export interface Finding {
   /** Only set for imported logs, whose `steps` are what the input shows: what follows from those steps. */
   readonly follows?: readonly string[];
   /** Questions that the available data cannot answer. For logs, each names what would settle it. */
-  readonly unknown: readonly string[];
+  readonly unknown: readonly Point[];
 }
 
 /** The entry in a run report for a master that was not replaced. */

@@ -1,28 +1,29 @@
 /** Ranks findings and steps, so that a short report can show the ones that matter most. */
 import type { Finding, FindingKind, Step } from './explanation.ts';
 
-/** The rank of each kind of finding: if it lasts to the end of the run, and if it ended earlier. */
-const RANKS: Readonly<Record<FindingKind, { readonly open: number; readonly ended: number }>> = {
-  cause: { open: -1, ended: -1 },
-  state: { open: -0.5, ended: -0.5 },
-  'no-failover': { open: 0, ended: 4 },
-  'lost-writes': { open: 1, ended: 1 },
-  waited: { open: 2, ended: 5 },
-  'refused-writes': { open: 2, ended: 5 },
-  pod: { open: 3.5, ended: 5.5 },
-  failover: { open: 3, ended: 3 },
-  attempt: { open: 4, ended: 6 },
-  'master-down': { open: 3.5, ended: 4 },
-  'repeated-failovers': { open: 1, ended: 1 },
-  replication: { open: 4, ended: 7 },
-  observation: { open: 6, ended: 6 },
-};
+type Category = FindingKind | `ended ${FindingKind}` | 'settled state' | 'open symptom' | 'minor';
 
-/** After a failover and an attempt, and before what has ended. */
-const MINOR_RANK = 4.5;
-
-const SETTLED_STATE_RANK = -0.9;
-const OPEN_SYMPTOM_RANK = -0.8;
+/** The most important first. A finding that has ended ranks with its kind, unless it is listed. */
+const ORDER: readonly (readonly Category[])[] = [
+  ['cause'],
+  ['settled state'],
+  ['ended period'],
+  ['open symptom'],
+  ['state'],
+  ['period'],
+  ['no-failover'],
+  ['lost-writes', 'repeated-failovers'],
+  ['waited', 'refused-writes'],
+  ['failover'],
+  ['pod', 'master-down'],
+  ['attempt', 'replication', 'ended no-failover', 'ended master-down'],
+  ['minor'],
+  ['ended waited', 'ended refused-writes'],
+  ['ended pod'],
+  ['observation', 'ended attempt'],
+  ['ended replication'],
+];
+const RANKS = new Map(ORDER.flatMap((row, rank) => row.map((category) => [category, rank])));
 
 const writesOf = ({ numbers }: Step) => numbers.writes ?? 0;
 
@@ -30,17 +31,17 @@ const writesOf = ({ numbers }: Step) => numbers.writes ?? 0;
 export function rankFindings(findings: readonly Finding[], durationMs: number): Finding[] {
   const replaced = new Set(findings.flatMap(({ kind, subject }) => (kind === 'failover' ? [subject] : [])));
   const rankOf = ({ kind, subject, until, isMinor, causes = [], diagnosis, unknown }: Finding) => {
-    if (isMinor) return MINOR_RANK;
+    if (isMinor) return RANKS.get('minor')!;
     // A reply that names its cause says more than a symptom in a log that leaves several.
-    if (kind === 'cause' && diagnosis !== undefined && unknown.length > 0) return OPEN_SYMPTOM_RANK;
-    if (kind === 'state' && causes.length === 1 && unknown.length === 0) return SETTLED_STATE_RANK;
+    if (kind === 'cause' && diagnosis !== undefined && unknown.length > 0) return RANKS.get('open symptom')!;
+    if (kind === 'state' && causes.length === 1 && unknown.length === 0) return RANKS.get('settled state')!;
     // A master that was never replaced explains the other findings, even if it came back.
     const isOpen = until === null || (kind === 'no-failover' && !replaced.has(subject));
-    return RANKS[kind][isOpen ? 'open' : 'ended'];
+    return RANKS.get(isOpen ? kind : `ended ${kind}`) ?? RANKS.get(kind)!;
   };
   const sizeOf = ({ kind, at, until, steps }: Finding) => {
     if (kind === 'lost-writes') return steps.reduce((sum, each) => sum + writesOf(each), 0);
-    return kind === 'failover' || kind === 'cause' ? 0 : (until ?? durationMs) - at;
+    return ['failover', 'cause', 'period'].includes(kind) ? 0 : (until ?? durationMs) - at;
   };
   return findings.toSorted((a, b) => rankOf(a) - rankOf(b) || sizeOf(b) - sizeOf(a));
 }

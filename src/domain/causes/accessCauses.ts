@@ -24,7 +24,6 @@ export const sentinelPassword: Cause = {
     'entry-gets-info',
     'replicas-up',
     'replicas-silent',
-    'sentinel-has-password',
   ],
   isCommon: true,
 };
@@ -108,7 +107,6 @@ export const replicaPassword: Cause = {
     'save-error',
     'busy',
     'not-permitted',
-    'replica-has-password',
   ],
   isCommon: true,
   sideEffects: ['no-good-replica'],
@@ -158,7 +156,6 @@ export const protectedMode: Cause = {
     'not-permitted',
     'replies',
     'entry-gets-info',
-    'unprotected',
     'before-redis-3.2',
   ],
   sideEffects: [

@@ -169,6 +169,7 @@ export const FACTS = {
   logged: lasting(node('the log names it', 'log', 'log of the replica', 'log of a replica')),
   'shut-down': lasting(node('it logs a shutdown', 'log')),
   demoted: lasting(node('a client that is no Sentinel had made it a replica', 'log')),
+  'started-as-replica': lasting(node('it had started as a replica, and still was one', 'log')),
   'log-ends': lasting(node('its log ends before that time, without a shutdown or a crash', 'log')),
   'port-closed': lasting(node('it refused the connections of a replica at that time', 'log of a replica')),
   'failed-over': lasting(group('there was a failover')),
@@ -183,11 +184,9 @@ export const FACTS = {
   'sentinel-lacks-password': defect(
     weak(group('auth-pass is missing or differs from requirepass', 'config')),
   ),
-  'sentinel-has-password': lasting(group('auth-pass equals requirepass', 'config')),
   'replica-lacks-password': defect(
     weak(group('masterauth is missing or differs from requirepass', 'config')),
   ),
-  'replica-has-password': lasting(group('masterauth equals requirepass', 'config')),
   'peer-passwords-differ': defect(
     weak(group('the Sentinels have different values for requirepass', 'config')),
   ),
@@ -197,19 +196,14 @@ export const FACTS = {
   'monitors-loopback': defect(
     lasting(group('sentinel monitor has a loopback address, and replicaof has another', 'config')),
   ),
-  'announces-address': lasting(link('it announces another address than it listens on', 'config')),
   'master-lacks-masterauth': defect(
     lasting(group('the first master has requirepass and no masterauth', 'config')),
   ),
   'configured-priority-zero': defect(weak(group('each replica has replica-priority 0', 'config'))),
   protected: weak(link('it has protected-mode yes and no password', 'config')),
-  unprotected: lasting(link('it has a password or protected-mode no', 'config')),
   'tls-one-sided': defect(weak(group('only TLS is offered, and tls-replication is missing', 'config'))),
   'no-tls': lasting(group('neither the servers nor the Sentinels use TLS', 'config')),
   'command-renamed': defect(weak(group('rename-command hides a command of Sentinel', 'config'))),
-  'id-in-shared-config': defect(
-    weak(group('a file with sentinel myid is said to be that of all Sentinels', 'config')),
-  ),
   'closes-idle': lasting(group('timeout is above 0', 'config')),
   'no-hostnames': lasting(group('the Sentinels use only IP addresses', 'config')),
 } as const satisfies Record<string, FactType>;

@@ -59,7 +59,7 @@ export const duplicateId: Cause = {
   meaning: 'They ignore each other and count as one. A copied or shared sentinel.conf causes this.',
   fix: 'Remove every sentinel myid line, so that each Sentinel generates its own ID.',
   symptoms: ['peers-unknown', 'id-moves', 'no-agreement'],
-  confirmedBy: ['ids-equal', 'id-in-shared-config'],
+  confirmedBy: ['ids-equal'],
   excludedBy: ['before-redis-3.2', 'ids-differ', 'quorum-reachable', 'enough-known'],
   isCommon: true,
   typicalFacts: ['no-peers'],
@@ -121,10 +121,6 @@ export const wrongAnnouncedAddress: Cause = {
     'replicas-give-errors',
   ],
   sideEffects: ['too-few-votes'],
-  likelyIf: [
-    ['announces-address', 'just-discovered', 'no-connection'],
-    ['announces-address', 'just-discovered', 'entry-gets-nothing'],
-  ],
 };
 
 export const wrongMasterAddress: Cause = {

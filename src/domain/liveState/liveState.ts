@@ -100,32 +100,12 @@ export interface ClientError extends SourceLine {
   readonly text: string;
 }
 
-/** A line that neither Redis nor a client library wrote: a sentence of the reporter, or output of another program. */
+/** An error of a program around Redis. */
 export interface Remark extends SourceLine {
   readonly kind:
-    | 'no-good-replica'
-    | 'not-elected'
-    | 'promotion-timeout'
-    | 'tilt'
-    | 'peers-down'
-    | 'peers-unknown'
-    | 'no-odown'
-    | 'master-down'
-    | 'no-failover'
-    | 'no-link'
-    | 'two-masters'
-    | 'flapping'
-    | 'cycle'
     | 'no-permission'
     | 'crash-loop'
-    | 'shared-config'
-    | 'read-only'
-    | 'old-master'
-    | 'no-master'
     | 'operator-finds-no-master'
-    | 'mixed-clusters'
-    | 'data-lost'
-    | 'wrong-address'
     | 'probe-kill'
     | 'no-backend'
     | 'unknown-error';

@@ -9,6 +9,7 @@ import {
   needsNoAuth,
 } from '../../../models/acl/access.ts';
 import { DEFAULT_USER } from '../../../models/acl/user.ts';
+import { peerPassword, replicaPassword, sentinelPassword } from '../../domain/causes/accessCauses.ts';
 import type { RedisNode, SentinelNode } from '../../domain/deployment/deployment.ts';
 import type { RedisDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { formatList } from '../../util/text/format.ts';
@@ -122,6 +123,7 @@ function replicaLoginHits(
       message: `${nameOf(first)} ${why}. ${effect}.${othersText}`,
       fix: 'Give every server the same password, and set it as masterauth on each (with masteruser for a named user).',
       consequence: { breaks: isReplicaRefused },
+      cause: replicaPassword,
       fault,
     },
   ];
@@ -173,6 +175,7 @@ export function findLoginFailures(group: ReplicationGroup): readonly SimulatedHi
         at: monitor.at,
         message: `${nameOf(monitor.sentinel)} ${why}. ${effect}.`,
         consequence: { breaks: isSentinelRefused },
+        cause: sentinelPassword,
         fault: faultRelyingOnReplicas(group, [nameOf(rejecting)]),
       },
     ];
@@ -207,6 +210,7 @@ export function findPeerLoginFailures(context: LintContext): readonly SimulatedH
         at: directivePosition(sentinel, 'sentinel-pass', 'requirepass'),
         message,
         fix,
+        cause: peerPassword,
         consequence: {
           breaks: ({ node: from }, { node: to }) =>
             from.kind === 'sentinel' && to.kind === 'sentinel' && loginAsPeer(from, to) === null,

@@ -1,11 +1,14 @@
 /** Finds nodes that Sentinels cannot reach, or that they mistake for another node. */
 
 import { isProtected, listensLocally } from '../../../models/acl/remoteAccess.ts';
+import { isLoopback } from '../../../models/network/address.ts';
 import { canMeet } from '../../../models/network/membership.ts';
 import type { RedisConfig } from '../../../models/redis/config.ts';
 import type { SentinelConfig } from '../../../models/sentinel/config.ts';
 import { majority } from '../../../models/sentinel/quorum.ts';
 import { servicePortOf } from '../../../models/tls.ts';
+import { bindOrder, nodeUnreachable, protectedMode } from '../../domain/causes/accessCauses.ts';
+import { wrongAnnouncedAddress } from '../../domain/causes/sentinelCauses.ts';
 import {
   type HostPort,
   isReachableAsAnnounced,
@@ -14,6 +17,7 @@ import {
   nodesOnSameMachine,
 } from '../../domain/deployment/addressResolution.ts';
 import type { RedisNode } from '../../domain/deployment/deployment.ts';
+import type { SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import {
   type DeploymentDraft,
   findNodeName,
@@ -44,7 +48,7 @@ interface AccessRestriction {
   readonly applies: (config: RedisConfig | SentinelConfig) => boolean;
 }
 
-const ACCESS_RESTRICTIONS: readonly AccessRestriction[] = [
+export const ACCESS_RESTRICTIONS: readonly AccessRestriction[] = [
   {
     text: 'only local connections (bind 127.0.0.1)',
     directive: 'bind',
@@ -82,6 +86,7 @@ export function findLocalOnlyServers(context: LintContext, group: ReplicationGro
         at: directivePosition(restricted[0]!, directive),
         message,
         fix,
+        cause: directive === 'bind' ? nodeUnreachable : protectedMode,
         consequence: { breaks: remoteLinksTo(restricted.map(nameOf), draft) },
         fault: faultRelyingOnReplicas(group, restricted.map(nameOf)),
       },
@@ -156,6 +161,7 @@ export function findWrongAnnouncements(
       {
         at: directivePosition(server, isOnlyPortWrong ? 'replica-announce-port' : 'replica-announce-ip'),
         message: `As a replica, ${name} announces ${address}, where it is not reachable. Sentinel cannot promote it.`,
+        cause: wrongAnnouncedAddress,
         fix: isOnlyPortWrong
           ? fixOnNode(`replica-announce-port ${listenPort}`, server, context)
           : `Announce an address and port that reach ${name}.`,
@@ -315,5 +321,15 @@ export function findReplicasBehindNat(
       consequence: { breaks: sentinelLinksTo(unreachable) },
       fault: faultRelyingOnReplicas(group, unreachable.map(nameOf)),
     },
+  ];
+}
+
+/** Applies only before Redis 7. */
+export function findLoopbackFirst(sentinel: SentinelDraft): SimulatedHit[] {
+  const { config, name } = sentinel.node;
+  if (!isLoopback(config.bind[0] ?? '') || listensLocally(config)) return [];
+  const message = `${name} has a loopback address first in bind. ${bindOrder.meaning}`;
+  return [
+    { at: directivePosition(sentinel, 'bind'), message, fix: bindOrder.fix, cause: bindOrder, fault: null },
   ];
 }

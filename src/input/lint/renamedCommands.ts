@@ -2,7 +2,9 @@
  * Finds commands that a Sentinel sends under a name that a server does not know, because of `rename-command`
  * (R-NAME-2).
  */
+
 import { commandNames, commandOf } from '../../../models/renaming.ts';
+import { helloBlocked, renamedCommand } from '../../domain/causes/accessCauses.ts';
 import type { RedisDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { formatList } from '../../util/text/format.ts';
 import { directivePosition, type Monitor, nameOf, type ReplicationGroup, serversOf } from './lintContext.ts';
@@ -48,6 +50,7 @@ export function findRenamedCommands(group: ReplicationGroup): readonly Hit[] {
               ...unknownCommands.map((command) => `rename-command ${command}`),
             ),
             message: `${nameOf(sentinel)} sends ${formatList(unknownCommands)} under ${unknownCommands.length === 1 ? 'a name' : 'names'} that ${formatList(affectedServers.map(nameOf))} ${affectedServers.length === 1 ? 'does' : 'do'} not recognize. It cannot promote a replica.`,
+            cause: renamedCommand,
             // A Sentinel uses one name for all servers of a master.
             fix:
               affectedServers.length < servers.length
@@ -65,6 +68,7 @@ export function findRenamedCommands(group: ReplicationGroup): readonly Hit[] {
             at: directivePosition(group.master, `rename-command ${helloCommand}`),
             message: `No server accepts ${helloCommand} from ${nameOf(sentinel)}, so the Sentinels cannot discover each other.`,
             fix: `Do not rename ${helloCommand}.`,
+            cause: helloBlocked,
           },
         ];
       const renamesSubscribe = master.renamedCommands.SUBSCRIBE !== undefined;

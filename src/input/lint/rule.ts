@@ -40,6 +40,8 @@ export interface Hit {
   readonly allowId?: string;
   /** Set if a run would not reproduce the problem, so that other commands must refuse the deployment. */
   readonly preventsSimulation?: boolean;
+  /** Overrides the rule's cause. */
+  readonly cause?: Cause;
   /** Overrides the rule's generic fix. */
   readonly fix?: string;
   /** Overrides the rule's repairs. */

@@ -22,7 +22,7 @@ interface Repeat extends Pick<LintFinding, 'at' | 'message' | 'fix'> {
   readonly subjects: readonly string[];
 }
 
-export interface LintFinding extends Pick<Hit, 'consequence' | 'allowId' | 'preventsSimulation'> {
+export interface LintFinding extends Pick<Hit, 'cause' | 'consequence' | 'allowId' | 'preventsSimulation'> {
   readonly rule: LintRule;
   readonly severity: Severity;
   readonly at: Position;

@@ -20,7 +20,7 @@ const LOGGED_EVENT = /(?<![a-z] [`"'])(?<![a-z])[+-][a-z-]{4,40} (?:master|slave
 export class OtherEvidenceReader {
   private readonly host = new HostOutputReader();
   readonly client = new ClientErrorReader();
-  readonly prose = new RemarkReader();
+  readonly remarks = new RemarkReader();
   private readonly config = new ConfigReader();
 
   /** Returns the numbers of the lines that it has read. `skipped` are those of replies. */
@@ -36,7 +36,7 @@ export class OtherEvidenceReader {
         (bareMessageOf(text) === null && this.client.read(text, file.path, number));
       if (isRead) used.push(number);
       else if (bareMessageOf(text) === null && !LOGGED_EVENT.test(text))
-        this.prose.read(text, file.path, number);
+        this.remarks.read(text, file.path, number);
     }
     return used;
   }

@@ -107,7 +107,7 @@ export function separateReplies(files: readonly LogFile[], hasSnapshot = false):
   )
     return { state: null, logs: files, unread: [] };
   // The reader of logs quotes the unknown errors in its files.
-  const remarks = others.prose
+  const remarks = others.remarks
     .remarks()
     .filter(({ kind, file }) => kind !== 'unknown-error' || logs.every(({ path }) => path !== file));
   const isUsed = (path: string) =>

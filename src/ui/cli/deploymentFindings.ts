@@ -12,9 +12,9 @@ export function deploymentFindings(path: string): RuleFinding[] | null {
   if (!context || context.draft.redis.length + context.draft.sentinels.length === 0) return null;
   return lintDeployment(context)
     .findings.filter(({ severity }) => severity !== 'note')
-    .map(({ rule, severity, message, fix, at }) => ({
+    .map(({ rule, cause = rule.cause, severity, message, fix, at }) => ({
       rule: rule.id,
-      cause: rule.cause,
+      cause,
       isError: severity === 'error',
       message,
       fix,

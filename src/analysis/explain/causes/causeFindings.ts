@@ -2,10 +2,11 @@
 
 import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
 import { groupBy } from '../../../util/sorted.ts';
-import { capitalize, formatList, formatNumber } from '../../../util/text/format.ts';
+import { capitalize, formatNumber } from '../../../util/text/format.ts';
 import type { Knowledge } from '../diagnosis/fact.ts';
 import { namesOf, type SymptomNotes, sentence, shorten, symptomNotes } from '../diagnosis/notes.ts';
 import { type Finding, type Step, step } from '../explanation.ts';
+import { shortList } from '../liveState/stateFinding.ts';
 import type { SignatureMatches } from './matchSignatures.ts';
 import { countOf, lastTimeOf } from './nodeLogs.ts';
 import type { Match, SymptomSignature } from './signature.ts';
@@ -123,11 +124,6 @@ function findingOf({ signature, matches, notes: ofSymptom }: Evaluated): Finding
     ],
     unknown: [...notes.unknown, ...distinct(matches.map(({ unknown }) => unknown)).slice(0, MAX_NAMED)],
   };
-}
-
-function shortList(items: readonly string[]): string {
-  const rest = items.length - MAX_NAMED;
-  return formatList(rest > 1 ? [...items.slice(0, MAX_NAMED), `${formatNumber(rest)} more`] : items);
 }
 
 /** Quotes each kind of line once for each node. Events that differ in an address are different kinds. */

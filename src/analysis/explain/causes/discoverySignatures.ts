@@ -9,6 +9,7 @@ import {
 } from '../../../domain/causes/sentinelCauses.ts';
 import type { InstancePayload } from '../../../domain/runResult/eventPayloads.ts';
 import { groupBy } from '../../../util/sorted.ts';
+import type { SentinelEvent } from '../history/history.ts';
 import {
   addressOf,
   countOf,
@@ -20,7 +21,6 @@ import {
   lastTimeOf,
   linesMatching,
   type NodeLog,
-  type SentinelEvent,
 } from './nodeLogs.ts';
 import type { Match, Signature } from './signature.ts';
 
@@ -135,29 +135,6 @@ function findSilentReplicas(log: NodeLog): Match[] {
     ({ key, master }) => rejecting.has(master) && !down.has(key),
   );
   return findSilent('slave')(log).map((match) => ({ ...match, isMinor }));
-}
-
-/** A Sentinel that discovers replicas has no saved state, so it would also log each peer that it discovers. */
-function findNoPeers(log: NodeLog): Match[] {
-  const sdowns = new Map(lastEventsOf(log, '+sdown', 'master').map((event) => [event.master, event]));
-  return lastEventsOf(log, '+monitor', 'master').flatMap((monitor) => {
-    const { master, line, rest } = monitor;
-    const sdown = sdowns.get(master);
-    if (
-      sdown === undefined ||
-      sdown.line.t < line.t ||
-      Number(rest[1]) < 2 ||
-      hasGap(log, line.t, sdown.line.t)
-    )
-      return [];
-    const isNew = eventsOf(log, '+slave').some(
-      (each) => each.master === master && Math.abs(each.line.t - line.t) < 1000,
-    );
-    const knowsPeers =
-      hasEventSince([log], ['+sentinel', '+odown', '+switch-master'], master, Number.NEGATIVE_INFINITY) ||
-      eventsOf(log, '+sdown', 'sentinel').length > 0;
-    return isNew && !knowsPeers ? [matchOf(monitor, sdown)] : [];
-  });
 }
 
 /** SENTINEL RESET makes Sentinel forget its replicas until the master lists them again. */
@@ -329,12 +306,6 @@ export const DISCOVERY_SIGNATURES: readonly Signature[] = [
     facts: ['just-discovered'],
     shows: '`+slave`, then `+sdown` for it',
     find: findSilentReplicas,
-  },
-  {
-    title: 'the log shows no other Sentinel, although the quorum needs one',
-    symptom: 'peers-unknown',
-    shows: '`+monitor`, `+slave` and `+sdown master` without any `+sentinel`',
-    find: findNoPeers,
   },
   {
     title: 'a Sentinel stays down while a new one appears',

@@ -2,6 +2,7 @@
 
 import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
 import { groupBy } from '../../../util/sorted.ts';
+import type { SentinelEvent } from '../history/history.ts';
 import {
   addressOf,
   countOf,
@@ -10,7 +11,6 @@ import {
   lastEventsOf,
   lastingSdownsOf,
   type NodeLog,
-  type SentinelEvent,
 } from './nodeLogs.ts';
 import type { Match, Signature } from './signature.ts';
 
@@ -49,47 +49,6 @@ function findLostElections(log: NodeLog, all: readonly NodeLog[]): Match[] {
   });
 }
 
-const IF_NO_ODOWN = 'This applies only if the logs go on without +odown';
-
-/** Whether a failover may have got under way since the master was marked as down. ODOWN can precede an SDOWN. */
-function hasProgress(all: readonly NodeLog[], master: string, sdownT: number): boolean {
-  const fromT = sdownT - SDOWN_SPREAD_MS;
-  return (
-    hasEventSince(all, ['+odown', '+try-failover', '+switch-master'], master, fromT) ||
-    all.some((log) => eventsOf(log, '+new-epoch').some(({ line }) => line.lastT >= fromT))
-  );
-}
-
-/** Sentinels ping once a second, so they notice the same failure within about that time. */
-const SDOWN_SPREAD_MS = 2000;
-
-/** Two Sentinels or more that mark the master as down, in logs without ODOWN or an election. */
-function findNoAgreement(log: NodeLog, all: readonly NodeLog[]): Match[] {
-  return lastingSdownsOf(log, 'master').flatMap(({ master, line }) => {
-    const sdowns = all.flatMap((each) =>
-      lastingSdownsOf(each, 'master').filter((other) => other.master === master),
-    );
-    const quorum = eventsOf(log, '+monitor').findLast((each) => each.master === master)?.rest[1];
-    const firstT = Math.min(...sdowns.map((each) => each.line.t));
-    // TILT and peers that are down have signatures of their own.
-    const hasOtherReason = all.some(
-      (each) => each.events.has('+tilt') || lastingSdownsOf(each, 'sentinel').length > 0,
-    );
-    if (sdowns.length < 2 || hasOtherReason || hasProgress(all, master, firstT)) return [];
-    const follows = `${IF_NO_ODOWN}${quorum === undefined ? '' : `. The quorum is ${quorum}`}`;
-    return [{ lines: [line], name: master, follows }];
-  });
-}
-
-/** A Sentinel that marks the master and peers as down, in logs without ODOWN or an election. */
-function findPeersDown(log: NodeLog, all: readonly NodeLog[]): Match[] {
-  return lastingSdownsOf(log, 'master').flatMap(({ master, line }) => {
-    const peers = lastingSdownsOf(log, 'sentinel').filter((peer) => peer.master === master);
-    if (peers.length === 0 || hasProgress(all, master, line.t)) return [];
-    return [{ lines: [line, ...peers.map((peer) => peer.line)], name: master, follows: IF_NO_ODOWN }];
-  });
-}
-
 const MIN_REPEATS = 3;
 
 /** Instances for which an event repeats with no failover in between. */
@@ -108,18 +67,6 @@ function findRepeats(log: NodeLog, event: string, type: 'master' | 'slave'): Mat
 }
 
 export const FAILOVER_SIGNATURES: readonly Signature[] = [
-  {
-    title: 'several Sentinels marked the master as down, and their logs show no agreement',
-    symptom: 'no-agreement',
-    shows: '`+sdown master` on several Sentinels without `+odown`',
-    find: findNoAgreement,
-  },
-  {
-    title: 'a Sentinel marked the master and other Sentinels as down, and the logs show no agreement',
-    symptom: 'too-few-votes',
-    shows: 'lasting `+sdown master` and `+sdown sentinel` without `+odown`',
-    find: findPeersDown,
-  },
   {
     title: 'a Sentinel got too few votes, although the log shows no rival',
     symptom: 'too-few-votes',

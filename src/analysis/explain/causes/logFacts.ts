@@ -10,20 +10,18 @@ import type { SentinelId, Sighting } from '../diagnosis/fact.ts';
 import { combined, type Fact, type Knowledge, type Subject } from '../diagnosis/fact.ts';
 import { factsIf } from '../diagnosis/sentinelFacts.ts';
 import { versionFacts } from '../diagnosis/versions.ts';
+import type { SentinelEvent } from '../history/history.ts';
+import { isSinceStart, MASTER_NAMED, STARTING, spansOf } from '../history/history.ts';
 import type { SignatureMatches } from './matchSignatures.ts';
 import {
   addressOf,
   eventsOf,
-  hasEventSince,
-  hasGap,
   lastEventsOf,
   lastingSdownsOf,
   lastTimeOf,
   linesMatching,
-  MASTER_NAMED,
   type NodeLog,
-  type SentinelEvent,
-  STARTING,
+  quorumOf,
 } from './nodeLogs.ts';
 import { BY_OTHER_CLIENT } from './operatorSignatures.ts';
 import { LOGGED_END, silentRestartsOf } from './processSignatures.ts';
@@ -34,7 +32,6 @@ const SAME_INCIDENT_MS = 60_000;
 const RECONNECT_MS = 2000;
 /** Sentinel marks a master that reports as a replica as down after this time and down-after-milliseconds. */
 const DEMOTION_DELAY_MS = 20_000;
-const READY = /^(?:R|The server is now r)eady to accept/;
 const SHUTDOWN = /^User requested shutdown/;
 
 const placeOf = ({ t, file, line, isStamped }: ImportedLine) => ({
@@ -72,19 +69,6 @@ function loggedCauses(found: readonly SignatureMatches[], subjects: ReadonlyMap<
   );
 }
 
-/** The runs of lines of one process, in which no line is missing. */
-function uninterruptedRunsOf(log: NodeLog): ImportedLine[][] {
-  const runs: ImportedLine[][] = [[]];
-  for (const line of log.lines.filter(({ isStamped }) => isStamped)) {
-    const previous = runs.at(-1)!.at(-1);
-    const isNew = STARTING.test(line.text) || READY.test(line.text);
-    if (previous && (isNew || LOGGED_END.test(previous.text) || hasGap(log, previous.t, line.t)))
-      runs.push([]);
-    runs.at(-1)!.push(line);
-  }
-  return runs.filter((run) => run.length > 1);
-}
-
 function lifecycleFacts(log: NodeLog, subject: Subject): Fact[] {
   const { lines } = log;
   const starts = lines.filter(({ text }) => STARTING.test(text));
@@ -103,21 +87,30 @@ function lifecycleFacts(log: NodeLog, subject: Subject): Fact[] {
     const text = 'starts again, and has logged no shutdown and no crash';
     return { ...subject, ...placeOf(line), kind: 'restarted-silently', text, period };
   });
-  const runs = uninterruptedRunsOf(log).map((run): Fact => {
-    const period = [run[0]!.t + RECONNECT_MS, run.at(-1)!.t] as const;
+  const runs = spansOf(log.history, 'process', 'running').map(({ line, toT }): Fact => {
     const text = 'goes on logging without a restart';
-    return { ...subject, source: placeOf(run.at(-1)!).source, kind: 'kept-running', text, period };
+    return {
+      ...subject,
+      source: placeOf(line).source,
+      kind: 'kept-running',
+      text,
+      period: [line.t + RECONNECT_MS, toT],
+    };
   });
-  const demotions = linesMatching(log, BY_OTHER_CLIENT).flatMap((line, index, changes): Fact[] => {
-    if (!MASTER_NAMED.test(line.text)) return [];
-    const promotion = lines.find(({ t, role }) => t > line.t && role === 'M') ?? changes[index + 1];
-    const fromT = line.t + DEMOTION_DELAY_MS;
-    const period = [
-      fromT,
-      Math.min(promotion?.t ?? Number.POSITIVE_INFINITY, fromT + SAME_INCIDENT_MS),
-    ] as const;
-    const text = 'gets REPLICAOF from a client that is no Sentinel';
-    return [{ ...subject, ...placeOf(line), kind: 'demoted', text, period }];
+  const requests = linesMatching(log, BY_OTHER_CLIENT).filter(({ text }) => MASTER_NAMED.test(text));
+  const demotions = spansOf(log.history, 'role', 'replica').flatMap((role) => {
+    const { line, toT, endedBy } = role;
+    const period = [line.t + DEMOTION_DELAY_MS, endedBy ? toT : toT + SAME_INCIDENT_MS] as const;
+    const isRequested = requests.some(({ t }) => Math.abs(t - line.t) < RECONNECT_MS);
+    const isStart = subject.address !== undefined && isSinceStart(log.history, role);
+    return [
+      ...factsIf({ ...subject, ...placeOf(line), period }, [
+        [isRequested, 'demoted', 'gets REPLICAOF from a client that is no Sentinel'],
+      ]),
+      ...factsIf({ ...subject, source: placeOf(line).source, period: [period[0], toT] }, [
+        [isStart, 'started-as-replica', 'has started as a replica'],
+      ]),
+    ];
   });
   const last = lines.at(-1)!;
   const isOpenEnded =
@@ -130,49 +123,26 @@ function lifecycleFacts(log: NodeLog, subject: Subject): Fact[] {
 }
 
 /** A process that hangs still accepts connections, so a refusal tells the two apart. */
-function closedPortFacts({ node, lines }: NodeLog): Fact[] {
-  const facts: Fact[] = [];
-  let address: string | undefined;
-  for (const line of lines) {
-    address = MASTER_NAMED.exec(line.text)?.[1] ?? address;
-    if (address === undefined || !line.isStamped || !line.text.includes('for SYNC: Connection refused'))
-      continue;
-    const toT = line.t + RECONNECT_MS;
-    const last = facts.at(-1);
-    if (last?.address === address && line.t <= last.period![1])
-      facts[facts.length - 1] = { ...last, period: [last.period![0], toT] };
-    else {
-      const text = `gets "Connection refused" from ${address}`;
-      facts.push({
-        node,
-        address,
-        isSecondHand: true,
-        ...placeOf(line),
-        kind: 'port-closed',
-        text,
-        period: [line.t, toT],
-      });
-    }
-  }
-  return facts;
+function closedPortFacts({ node, history }: NodeLog): Fact[] {
+  return spansOf(history, 'refused-by').map(({ value: address, line, toT, endedBy }) => {
+    const text = `gets "Connection refused" from ${address}`;
+    const period = [line.t, toT + (endedBy ? 0 : RECONNECT_MS)] as const;
+    return { node, address, isSecondHand: true, ...placeOf(line), kind: 'port-closed', text, period };
+  });
 }
 
 /** The Sentinels that one has found since it began to monitor a master. */
 function peerFacts(log: NodeLog): Fact[] {
-  return lastEventsOf(log, '+monitor', 'master').flatMap(({ master, line, rest }) => {
+  return lastEventsOf(log, '+monitor', 'master').flatMap(({ master, line }) => {
     const since = (event: string) =>
       eventsOf(log, event).filter((each) => each.master === master && each.line.t >= line.t);
     if (since('+reset-master').length > 0) return [];
     const count = new Set(since('+sentinel').map(({ key }) => key)).size;
-    const quorum = Number(rest[1]);
-    // A Sentinel does not log the nodes that it has from its file.
-    const isWhole =
-      since('+slave').length > 0 && !log.events.has('+odown') && !hasGap(log, line.t, lastTimeOf(log.lines));
+    const quorum = quorumOf(log, master);
     const text = `has found ${pluralize(count, 'other Sentinel')}, and the quorum is ${quorum}`;
     return factsIf({ node: log.node, name: master, source: placeOf(line).source }, [
       [count > 0 && quorum > 0, 'peers-known', text],
       [count > 1 && count + 1 >= quorum, 'enough-known', text],
-      [isWhole && count > 1 && count + 1 < quorum, 'quorum-above-count', text],
     ]);
   });
 }
@@ -188,15 +158,6 @@ function loggedVersionFacts(log: NodeLog): Fact[] {
   if (stated !== undefined) return versionFacts(subject, stated);
   const [version, range] = line.text.includes('runid') ? ['3.0', 'earlier'] : ['7', 'later'];
   return versionFacts(subject, version).map((fact) => ({ ...fact, text: `${fact.text} or ${range}` }));
-}
-
-/** Redis 2.8 and the Windows port do not mark a line with the role. */
-function rolesOf({ lines }: NodeLog): { readonly wasMaster: boolean; readonly wasReplica: boolean } {
-  const has = (wanted: string) => lines.some(({ role }) => role === wanted);
-  if (has('M') || has('S')) return { wasMaster: has('M'), wasReplica: has('S') };
-  const wasReplica = lines.some(({ text }) => MASTER_NAMED.test(text));
-  const hasServed = lines.some(({ text }) => / asks? for synchronization|^MASTER MODE enabled/.test(text));
-  return { wasMaster: hasServed || (!wasReplica && lines.some(({ text }) => READY.test(text))), wasReplica };
 }
 
 /** Sentinel sees a restart when the server is back, which ends the SDOWN before it. */
@@ -221,13 +182,13 @@ function sightingsOf(log: NodeLog): Sighting[] {
   const events = [...log.events.values()]
     .flat()
     .filter(({ master, event }) => master !== '' && event !== '-monitor');
-  const all = events.flatMap(({ event, payload, type, master, host, port, rest, line }): Mention[] => {
+  const all = events.flatMap(({ event, payload, type, master, host, port, line }): Mention[] => {
     const { to, toPort } = parseSwitch(payload);
     if (event === '+switch-master')
       return [{ line, name: master, role: 'master', address: `${to}:${toPort}` } as const];
     if (type !== 'master' && type !== 'slave') return [];
     const role = type === 'master' ? 'master' : 'replica';
-    const quorum = event === '+monitor' ? Number(rest[1]) || undefined : undefined;
+    const quorum = event === '+monitor' ? quorumOf(log, master) || undefined : undefined;
     const wasConverted = event === '+convert-to-slave' || event === '+fix-slave-config' || undefined;
     return [{ line, name: master, role, address: `${host}:${port}`, quorum, wasConverted } as const];
   });
@@ -261,19 +222,6 @@ function idsOf({ node, lines }: NodeLog): SentinelId[] {
   });
 }
 
-/** What the last lines of a Sentinel's log say of each master. */
-function masterFacts(log: NodeLog): Fact[] {
-  return lastingSdownsOf(log, 'master')
-    .filter(({ master, line }) => !hasEventSince([log], ['+switch-master'], master, line.t))
-    .map(({ master, line }) => ({
-      node: log.node,
-      name: master,
-      ...placeOf(line),
-      kind: 'master-is-down',
-      text: 'marks the master as down, and its log shows no recovery',
-    }));
-}
-
 function failoverFacts(log: NodeLog): Fact[] {
   const at = ({ master, line }: SentinelEvent) => ({
     node: log.node,
@@ -284,6 +232,13 @@ function failoverFacts(log: NodeLog): Fact[] {
     ...eventsOf(log, '+switch-master')
       .slice(-1)
       .map((each): Fact => ({ ...at(each), kind: 'failed-over', text: 'logs a failover' })),
+    ...lastingSdownsOf(log, 'master').map(
+      (each): Fact => ({
+        ...at(each),
+        kind: 'master-is-down',
+        text: 'marks the master as down, and its log shows no recovery',
+      }),
+    ),
     ...lastingSdownsOf(log, 'slave').map(
       (each): Fact => ({
         ...at(each),
@@ -334,19 +289,24 @@ export function logKnowledge(
       const subject = subjects.get(log.node)!;
       if (log.isSentinel)
         return {
-          facts: [...rebootFacts(log), ...masterFacts(log), ...failoverFacts(log), ...peerFacts(log)],
+          facts: [...rebootFacts(log), ...failoverFacts(log), ...peerFacts(log)],
           answers: [],
           sightings: sightingsOf(log),
           ids: idsOf(log),
         };
+      const wasReplica = spansOf(log.history, 'role', 'replica').length > 0;
       // Of two servers, one should be a replica.
       const ofReplica =
-        logs.filter(({ node, isSentinel }) => node !== '' && !isSentinel).length > 1 ||
-        rolesOf(log).wasReplica
+        logs.filter(({ node, isSentinel }) => node !== '' && !isSentinel).length > 1 || wasReplica
           ? [{ node: log.node, question: 'log of a replica' } as const]
           : [];
       // Symptoms concern masters, and the log of a server that never was one would pass for any.
-      if (subject.address === undefined && !rolesOf(log).wasMaster) return { facts: [], answers: ofReplica };
+      if (
+        subject.address === undefined &&
+        (wasReplica || log.history.length === 0) &&
+        spansOf(log.history, 'role', 'master').length === 0
+      )
+        return { facts: [], answers: ofReplica };
       return {
         facts: lifecycleFacts(log, subject),
         answers: [...ofReplica, { ...subject, question: 'log' }],

@@ -1,7 +1,6 @@
 import { groupBy } from '../../../util/sorted.ts';
 import { DISCOVERY_SIGNATURES } from './discoverySignatures.ts';
 import { FAILOVER_SIGNATURES } from './failoverSignatures.ts';
-import { MERGE_SIGNATURES } from './mergeSignatures.ts';
 import type { NodeLog } from './nodeLogs.ts';
 import { OPERATOR_SIGNATURES } from './operatorSignatures.ts';
 import { PROCESS_SIGNATURES } from './processSignatures.ts';
@@ -18,7 +17,6 @@ export const LOG_SIGNATURES: readonly Signature[] = [
   ...PROCESS_SIGNATURES,
   ...SCRIPT_SIGNATURES,
   ...TILT_SIGNATURES,
-  ...MERGE_SIGNATURES,
   ...ROLE_SIGNATURES,
   ...REPLICATION_SIGNATURES,
   ...RESYNC_SIGNATURES,

@@ -3,22 +3,16 @@ import { type InstancePayload, parseInstance, parseSwitch } from '../../../domai
 import type { ImportedLine, ImportedLogs } from '../../../domain/runResult/importedLogs.ts';
 import { EventCompleter } from '../../../input/logs/cutEvents.ts';
 import { groupBy } from '../../../util/sorted.ts';
-
-/** A line such as `+sdown master orders 10.0.0.1 6379`. */
-export interface SentinelEvent extends InstancePayload {
-  readonly event: string;
-  readonly payload: string;
-  readonly line: ImportedLine;
-  /** The name of the master and the instance, which identifies the instance within one log. */
-  readonly key: string;
-}
+import { historyOf, PROMOTED, type SentinelEvent, type Span, spansOf } from '../history/history.ts';
 
 export interface NodeLog {
   /** Empty for lines that belong to no node for certain. */
   readonly node: string;
   readonly isSentinel: boolean;
-  /** The addresses that the input proves or the user gave, as `host:port`. */
+  /** As `host:port`. The report lists those that are assumed. */
   readonly addresses: readonly string[];
+  readonly ids: readonly string[];
+  readonly history: readonly Span[];
   readonly lines: readonly ImportedLine[];
   /** A Sentinel's events by name, in order. */
   readonly events: ReadonlyMap<string, readonly SentinelEvent[]>;
@@ -30,19 +24,18 @@ export function nodeLogsOf({ nodes, lines }: ImportedLogs): NodeLog[] {
   return [...groupBy(lines, ({ node }) => node)].map(([node, own]) => {
     const info = infoByName.get(node);
     const completer = new EventCompleter();
+    const events = own.flatMap((line) => eventOf(line, completer));
+    // In a log that mixes several processes, a missing line proves nothing at any time.
+    const gaps = info?.log?.isMixed ? [[-Infinity, Infinity] as const] : (info?.log?.gaps ?? []);
     return {
       node,
       isSentinel: info?.kind === 'sentinel',
-      addresses: info?.assumption === '' ? info.addresses : [],
+      addresses: info?.addresses ?? [],
+      ids: info?.ids ?? [],
+      history: historyOf(own, events, gaps),
       lines: own,
-      events: groupBy(
-        own.flatMap((line) => eventOf(line, completer)),
-        ({ event }) => event,
-      ),
-      // In a log that mixes several processes, a missing line proves nothing at any time.
-      gaps: info?.log?.isMixed
-        ? [[Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY]]
-        : (info?.log?.gaps ?? []),
+      events: groupBy(events, ({ event }) => event),
+      gaps,
     };
   });
 }
@@ -97,35 +90,40 @@ export function hasEventSince(
   return logs.some((log) => events.some((event) => eventsOf(log, event).some(isLater)));
 }
 
-/** The `+sdown` events that no `-sdown` follows. A folded `-sdown` may stand for any instance. */
+/** The `+sdown` events whose mark is the last known one. A folded `-sdown` may stand for any instance. */
 export function lastingSdownsOf(log: NodeLog, type: InstancePayload['type']): SentinelEvent[] {
-  const ends = eventsOf(log, '-sdown', type);
-  const lastEnds = new Map(ends.map(({ key, line }) => [key, line.lastT]));
-  const foldedT = lastTimeOf(ends.map(({ line }) => line).filter(({ count }) => count > 1));
-  return lastEventsOf(log, '+sdown', type).filter(
-    ({ key, line }) => Math.max(lastEnds.get(key) ?? foldedT, foldedT) < line.lastT,
+  const marks = new Map(spansOf(log.history, 'mark').map(({ event, value }) => [event!.key, value]));
+  const foldedT = lastTimeOf(
+    eventsOf(log, '-sdown', type).flatMap(({ line }) => (line.count > 1 ? line : [])),
   );
+  return lastEventsOf(log, '+sdown', type).filter(
+    ({ key, line }) => marks.get(key) === 'down' && foldedT < line.lastT,
+  );
+}
+
+/** The last quorum of a master that the log shows. NaN if it shows none. */
+export function quorumOf({ history }: NodeLog, master: string): number {
+  return Number(
+    history.findLast(({ aspect, event }) => aspect === 'quorum' && event!.master === master)?.value,
+  );
+}
+
+/** Undefined if several servers have had the address. */
+export function logAt(logs: readonly NodeLog[], address: string): NodeLog | undefined {
+  const [log, other] = logs.filter(({ addresses }) => addresses.includes(address));
+  return other === undefined ? log : undefined;
 }
 
 export function addressOf({ host, port }: InstancePayload): string {
   return `${host}:${port}`;
 }
 
-export const MASTER_NAMED =
-  /^(?:(?:Connecting|Reconnecting) to (?:MASTER|PRIMARY)|REPLICAOF|SLAVE OF) (\S+:\d+)/;
-
 /** The address of the master that a replica last named before this line. */
-export function masterBefore({ lines }: NodeLog, line: ImportedLine): string | undefined {
-  for (let index = lines.lastIndexOf(line); index >= 0; index--) {
-    const address = MASTER_NAMED.exec(lines[index]!.text)?.[1];
-    if (address !== undefined) return address;
-  }
-  return undefined;
+export function masterBefore({ history }: NodeLog, { t }: ImportedLine): string | undefined {
+  return history.findLast(({ aspect, event, line }) => aspect === 'master' && !event && line.t <= t)?.value;
 }
 
 export const SYNCED = /sync: Finished with success|^Successful partial resynchronization/;
-export const PROMOTED = /^(?:MASTER|PRIMARY) MODE enabled/;
-export const STARTING = /^oO0OoO0OoO0Oo |^Server started, Redis version/;
 
 /** The line that shows that a replica's trouble was over after the last of these lines. */
 export function recoveryAfter(log: NodeLog, lines: readonly ImportedLine[]): ImportedLine | undefined {

@@ -1,4 +1,5 @@
 /** The signatures of processes that stop, do not start or cannot use their disk. */
+
 import { httpRequest, intrusion, maxClients } from '../../../domain/causes/accessCauses.ts';
 import {
   cannotListen,
@@ -17,16 +18,9 @@ import {
 } from '../../../domain/causes/processCauses.ts';
 import { rdbVersion } from '../../../domain/causes/replicationCauses.ts';
 import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
+import { STARTING } from '../history/history.ts';
 import { FATAL_CONFIG, fatalErrorsOf } from './fatalConfigErrors.ts';
-import {
-  countOf,
-  hasGap,
-  linesMatching,
-  masterBefore,
-  type NodeLog,
-  STARTING,
-  showsFailover,
-} from './nodeLogs.ts';
+import { countOf, hasGap, linesMatching, masterBefore, type NodeLog, showsFailover } from './nodeLogs.ts';
 import { anyLine, type Match, type Signature } from './signature.ts';
 
 const CRASHED =

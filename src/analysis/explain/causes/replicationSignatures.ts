@@ -9,19 +9,16 @@ import {
   tlsCertificate,
   tlsMismatch,
 } from '../../../domain/causes/accessCauses.ts';
-import { masterLoading, replicationCycle } from '../../../domain/causes/replicationCauses.ts';
+import { masterLoading } from '../../../domain/causes/replicationCauses.ts';
 import { nameNotResolved, wrongMasterAddress } from '../../../domain/causes/sentinelCauses.ts';
-import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
-import { formatList } from '../../../util/text/format.ts';
 import { splitAddress } from '../diagnosis/notes.ts';
+import { PROMOTED, spansOf } from '../history/history.ts';
 import { loopbackNoteOf } from './masterAddresses.ts';
 import {
   countOf,
   lastTimeOf,
   linesMatching,
-  MASTER_NAMED,
   type NodeLog,
-  PROMOTED,
   RETRY_MS,
   SYNCED,
   showsFailover,
@@ -42,14 +39,10 @@ const MIN_REPEATS = 2;
  * With `mayBeCutOff`, one failure is enough if the log ends before it could repeat.
  */
 function lastingFailure(log: NodeLog, pattern: RegExp, mayBeCutOff = false): Match[] {
-  let address: string | undefined;
-  let lines: ImportedLine[] = [];
-  for (const line of log.lines) {
-    const named = MASTER_NAMED.exec(line.text)?.[1] ?? address;
-    if (named !== address && (address !== undefined || !mayBeCutOff)) lines = [];
-    address = named;
-    if (pattern.test(line.text)) lines.push(line);
-  }
+  const masters = spansOf(log.history, 'master');
+  const address = masters.at(-1)?.value;
+  const changeT = masters.findLast(({ value }) => value !== address)?.toT ?? -Infinity;
+  const lines = linesMatching(log, pattern).filter(({ t }) => t >= changeT);
   const recoveredT = lastTimeOf(log.lines.filter(({ text }) => SYNCED.test(text) || PROMOTED.test(text)));
   const lasting = lines.filter(({ lastT }) => lastT > recoveredT);
   const isCutOff = mayBeCutOff && lastTimeOf(log.lines) - lastTimeOf(lasting) < RETRY_MS;
@@ -65,40 +58,6 @@ function withLoopbackNote(match: Match): Match {
 const MASTER_LOADING =
   /^(?:\w+ is currently unable to PSYNC|Error reply to PING|\w+ aborted replication).*: '?-?LOADING /;
 const NO_MASTER_LINK = /-NOMASTERLINK|Can't SYNC while not connected with my master/;
-
-/** Follows the masters of replicas that are refused with NOMASTERLINK at the same time, back to the first. */
-function findCycle(first: NodeLog, all: readonly NodeLog[]): Match[] {
-  const members: NodeLog[] = [];
-  const matches: Match[] = [];
-  let log: NodeLog | undefined = first;
-  while (log !== undefined && !members.includes(log)) {
-    const match: Match | undefined = lastingFailure(log, NO_MASTER_LINK)[0];
-    if (match?.address === undefined) return [];
-    members.push(log);
-    matches.push(match);
-    log = all.find(({ addresses }) => addresses.includes(match.address!));
-  }
-  const fromT = Math.max(...matches.map(({ lines }) => lines[0]!.t));
-  if (log !== first || matches.some(({ lines }) => lastTimeOf(lines) < fromT)) return [];
-  const names = members.map(({ node }) => node).sort();
-  const follows =
-    names.length === 1 ? `${first.node} follows itself` : `${formatList(names)} follow each other`;
-  return [{ ...matches[0]!, follows }];
-}
-
-/** Two servers that wait at the same time may be each other's masters, but a server does not log its own address. */
-function findMasterWithoutLink(log: NodeLog, all: readonly NodeLog[]): Match[] {
-  const waiting = all.flatMap((each) => lastingFailure(each, NO_MASTER_LINK, !showsFailover(all)));
-  const [first, second] = waiting.map(({ address, lines }) => ({ address, node: lines[0]!.node }));
-  const mayBePair =
-    waiting.length === 2 && first!.address !== second!.address && first!.address && second!.address;
-  const follows =
-    mayBePair &&
-    `If ${first!.node} is ${second!.address} and ${second!.node} is ${first!.address}, they follow each other`;
-  return waiting
-    .filter(({ lines }) => lines[0]!.node === log.node)
-    .map((match) => (follows ? { ...match, follows } : withLoopbackNote(match)));
-}
 
 /** A replica that lost a working link sees the same errors in every failover. */
 function neverLinked(log: NodeLog, pattern: RegExp): Match[] {
@@ -175,7 +134,6 @@ export const REPLICATION_SIGNATURES: readonly Signature[] = [
     shows: '`LOADING` from the master that no sync follows',
     find: (log, all) => lastingFailure(log, MASTER_LOADING, !showsFailover(all)),
   },
-  { cause: replicationCycle, shows: '`NOMASTERLINK` on servers that connect to each other', find: findCycle },
   {
     cause: nameNotResolved,
     shows: 'repeated `Unable to connect to MASTER` for a hostname',
@@ -202,7 +160,7 @@ export const REPLICATION_SIGNATURES: readonly Signature[] = [
     title: 'a replica follows a server that is itself a replica without a link',
     symptom: 'master-has-no-link',
     shows: '`NOMASTERLINK` that no sync follows',
-    find: findMasterWithoutLink,
+    find: (log, all) => lastingFailure(log, NO_MASTER_LINK, !showsFailover(all)).map(withLoopbackNote),
   },
   {
     title: 'the master’s address accepts connections of a replica and closes them',

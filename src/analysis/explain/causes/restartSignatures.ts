@@ -1,7 +1,11 @@
 /** The signatures of a master that restarts and stays master. */
+
 import { masterRestarted, masterRestartedEmpty } from '../../../domain/causes/replicationCauses.ts';
 import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
-import { addressOf, eventsOf, hasGap, MASTER_NAMED, type NodeLog, STARTING } from './nodeLogs.ts';
+import type { SentinelEvent } from '../history/history.ts';
+import { holdsAt, MASTER_NAMED, STARTING, spansOf } from '../history/history.ts';
+import type {} from './nodeLogs.ts';
+import { addressOf, eventsOf, hasGap, logAt, type NodeLog } from './nodeLogs.ts';
 import type { Match, Signature } from './signature.ts';
 
 /** Replicas retry every second, so those of a restarted master ask for its data at once. */
@@ -107,6 +111,11 @@ function rewindsOf(log: NodeLog): Rewind[] {
   return rewinds;
 }
 
+function isReplicaAt(all: readonly NodeLog[], event: SentinelEvent): boolean {
+  const history = logAt(all, addressOf(event))?.history ?? [];
+  return spansOf(history, 'role', 'replica').some((role) => holdsAt(role, event.line.t));
+}
+
 export const RESTART_SIGNATURES: readonly Signature[] = [
   {
     cause: masterRestartedEmpty,
@@ -126,14 +135,16 @@ export const RESTART_SIGNATURES: readonly Signature[] = [
     title: 'the master restarted, and no failover had replaced it yet',
     symptom: 'master-restarted',
     shows: '`+reboot master`, or a full resync from the same master to a lower offset',
-    find: (log) => [
-      ...eventsOf(log, '+reboot', 'master').map((event) => ({
-        lines: [event.line],
-        address: addressOf(event),
-        name: event.master,
-        follows:
-          'LOADING is a valid reply to Sentinel, so a restart alone starts no failover. Since Redis 7.0, sentinel master-reboot-down-after-period changes that',
-      })),
+    find: (log, all) => [
+      ...eventsOf(log, '+reboot', 'master')
+        .filter((event) => !isReplicaAt(all, event))
+        .map((event) => ({
+          lines: [event.line],
+          address: addressOf(event),
+          name: event.master,
+          follows:
+            'LOADING is a valid reply to Sentinel, so a restart alone starts no failover. Since Redis 7.0, sentinel master-reboot-down-after-period changes that',
+        })),
       ...rewindsOf(log).filter(({ keysLoaded }) => keysLoaded !== 0),
     ],
   },

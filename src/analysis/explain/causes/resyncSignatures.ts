@@ -5,7 +5,8 @@ import {
 } from '../../../domain/causes/replicationCauses.ts';
 import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
 import { groupBy } from '../../../util/sorted.ts';
-import { countOf, lastTimeOf, linesMatching, masterBefore, type NodeLog, STARTING } from './nodeLogs.ts';
+import { STARTING } from '../history/history.ts';
+import { countOf, lastTimeOf, linesMatching, masterBefore, type NodeLog } from './nodeLogs.ts';
 import { anyLine, type Match, replicaLine, type Signature } from './signature.ts';
 
 /** Full resyncs further apart than this are separate incidents. */

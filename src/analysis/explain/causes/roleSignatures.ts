@@ -1,21 +1,15 @@
-/** The signatures of servers that are given a wrong role or a wrong master. */
 import { isNumeric } from '../../../../models/network/address.ts';
 import { replicationCycle } from '../../../domain/causes/replicationCauses.ts';
 import { promotionUndone, wrongMasterAddress } from '../../../domain/causes/sentinelCauses.ts';
-import { parseSwitch } from '../../../domain/runResult/eventPayloads.ts';
-import { ownAddress } from '../../../input/logs/serverLines.ts';
 import { linkLocalNotesOf } from './masterAddresses.ts';
 import {
   addressOf,
   eventsOf,
   hasEventSince,
-  lastEventsOf,
   lastingSdownsOf,
   linesMatching,
-  MASTER_NAMED,
   type NodeLog,
   recoveryAfter,
-  type SentinelEvent,
 } from './nodeLogs.ts';
 import type { Match, Signature } from './signature.ts';
 
@@ -51,15 +45,6 @@ function findOwnReplica(log: NodeLog): Match[] {
   ];
 }
 
-/** A server that is told to replicate from the address at which it got that command. */
-function findOwnMaster(log: NodeLog): Match[] {
-  const line = linesMatching(log, /^REPLICAOF /).at(-1);
-  const address = line && MASTER_NAMED.exec(line.text)?.[1];
-  if (line === undefined || address !== ownAddress(line.text) || PLACEHOLDER.test(address)) return [];
-  const follows = `${log.node} was told to replicate from its own address`;
-  return [{ lines: [line], address, follows, endedBy: recoveryAfter(log, [line]) }];
-}
-
 /** Another Sentinel demotes the selected replica between its selection and the abort. */
 function findUndonePromotion(log: NodeLog, all: readonly NodeLog[]): Match[] {
   const abort = eventsOf(log, '-failover-abort-slave-timeout').at(-1);
@@ -75,31 +60,6 @@ function findUndonePromotion(log: NodeLog, all: readonly NodeLog[]): Match[] {
   return demotion === undefined
     ? []
     : [{ lines: [selected.line, demotion.line, abort.line], address: addressOf(selected) }];
-}
-
-/** A server that is demoted later than this was probably replaced by a failover that the logs lack. */
-const JUST_PROMOTED_MS = 60_000;
-
-/** A conversion of the server that the last failover promoted. `findOwnReplica` has those that name it twice. */
-function findDemotedMaster(log: NodeLog, all: readonly NodeLog[]): Match[] {
-  const promotions = all.flatMap((each) => eventsOf(each, '+promoted-slave'));
-  const switches = all.flatMap((each) => eventsOf(each, '+switch-master'));
-  return lastEventsOf(log, '+convert-to-slave', 'slave').flatMap((demotion) => {
-    const { key, host, master, masterHost, line } = demotion;
-    const promotion = promotions.find(
-      (each) => each.key === key && each.line.t < line.t && line.t - each.line.t < JUST_PROMOTED_MS,
-    );
-    if (promotion === undefined || PLACEHOLDER.test(host) || masterHost === host) return [];
-    const isLater = (each: SentinelEvent) => each.master === master && each.line.lastT > promotion.line.t;
-    const isReplaced =
-      masterHost !== promotion.masterHost ||
-      promotions.some(isLater) ||
-      switches.some((each) => isLater(each) && parseSwitch(each.payload).to !== host);
-    if (isReplaced) return [];
-    const follows =
-      'That Sentinel had not learned of the failover, or it also lists the new master as a replica, as can happen with hostnames. SENTINEL REPLICAS on it shows such an entry, and SENTINEL RESET removes it';
-    return [{ lines: [line, promotion.line], address: addressOf(demotion), name: master, follows }];
-  });
 }
 
 function findEmptyMaster(log: NodeLog): Match[] {
@@ -138,7 +98,6 @@ export const ROLE_SIGNATURES: readonly Signature[] = [
     shows: '`+convert-to-slave` for the master’s own address',
     find: findOwnReplica,
   },
-  { cause: replicationCycle, shows: '`REPLICAOF` with the address in `laddr`', find: findOwnMaster },
   {
     cause: promotionUndone,
     shows: '`+convert-to-slave` for the selected replica, then `-failover-abort-slave-timeout`',
@@ -150,11 +109,5 @@ export const ROLE_SIGNATURES: readonly Signature[] = [
     cause: wrongMasterAddress,
     shows: 'a lasting `+sdown master` at a link-local IPv6 address',
     find: findLinkLocalMaster,
-  },
-  {
-    title: 'a Sentinel told the server that had just been promoted to be a replica again',
-    symptom: 'master-has-no-link',
-    shows: '`+promoted-slave`, then `+convert-to-slave` for it',
-    find: findDemotedMaster,
   },
 ];

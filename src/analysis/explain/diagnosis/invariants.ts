@@ -95,49 +95,6 @@ function sharedAddresses(all: readonly Sighting[]): Violation[] {
   );
 }
 
-/** A replica belongs to one master. After a failover the old master is a member, so that does not count. */
-function sharedReplicas(all: readonly Sighting[]): Violation[] {
-  const servers = all.filter(
-    (each) => isIdentifying(each, all) && isNumeric(splitAddress(each.address).host),
-  );
-  const views = [...groupBy(servers, ({ node, name }) => `${node} ${name}`).values()];
-  const has = (view: readonly Sighting[], { address }: Sighting, untilT = Number.POSITIVE_INFINITY) =>
-    view.some((each) => each.address === address && (each.t ?? 0) < untilT);
-  /** The first master of a Sentinel, if it and a replica were unknown to the other Sentinel. */
-  const ownMaster = (view: readonly Sighting[], other: readonly Sighting[], untilT: number | undefined) => {
-    const master = view.find(({ role }) => role === 'master');
-    const own = view.filter((each) => has(view, each, untilT) && !has(other, each, untilT));
-    return own.some(({ role }) => role === 'replica') && own.includes(master!) && master!.state !== 'down'
-      ? master
-      : undefined;
-  };
-  return views.flatMap((one, index) =>
-    views.slice(index + 1).flatMap((other): Violation[] => {
-      const isSame = (a: Sighting) => (b: Sighting) =>
-        a.address === b.address && a.name === b.name && a.isReply === b.isReply && overlap(a, b);
-      const pairs = one.flatMap((a) =>
-        other.filter(isSame(a)).map((b) => ({ a, b, t: Math.max(a.t ?? 0, b.t ?? 0) })),
-      );
-      const [shared] = pairs.sort((x, y) => x.t - y.t);
-      if (shared === undefined) return [];
-      const { a, b, t } = shared;
-      const untilT = a.isReply ? undefined : t;
-      const [first, second] = [ownMaster(one, other, untilT), ownMaster(other, one, untilT)];
-      if (first === undefined || second === undefined) return [];
-      const follows = `Two groups named ${a.name}, with the masters ${first.address} and ${second.address} and replicas of their own, share ${a.address}`;
-      return [
-        {
-          cause: clustersMerged,
-          kind: 'groups-overlap',
-          sightings: [first, second, a, b],
-          follows,
-          isCertain: false,
-        },
-      ];
-    }),
-  );
-}
-
 /** The Service and the namespace in the DNS name of a pod. */
 const installationOf = ({ address }: Sighting) => /^[\w-]+-\d+\.([\w-]+\.[\w-]+)\.svc\b/.exec(address)?.[1];
 
@@ -283,7 +240,7 @@ export function checkInvariants(
 ): { readonly knowledge: Knowledge; readonly findings: readonly Finding[] } {
   const violations = [
     ...sharedAddresses(sightings),
-    ...sharedReplicas(sightings).slice(0, 1),
+
     ...firstOfEach(mixedInstallations(sightings), ({ follows }) => follows),
   ].slice(0, MAX_VIOLATIONS);
   const sentinels = distinct(

@@ -1,4 +1,5 @@
 /** Findings for evidence that no symptom has used: defects of the configuration, and warnings without a signature. */
+
 import { KNOWN_CAUSES } from '../../../domain/causes/allCauses.ts';
 import { FACTS } from '../../../domain/causes/facts.ts';
 import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
@@ -6,6 +7,7 @@ import { groupBy } from '../../../util/sorted.ts';
 import { type Finding, step } from '../explanation.ts';
 import type { Knowledge } from './fact.ts';
 import { factStep, ruleStep, sentence, shorten } from './notes.ts';
+import type { DraftFinding } from './requests.ts';
 
 const MAX_QUOTES = 20;
 const DECISIVE_QUOTES = 3;
@@ -15,7 +17,7 @@ const base = { at: 0, until: null, ahead: null, follows: [], toChange: [], unkno
 /** They come after the findings that explain a symptom. */
 export function configFindings(
   { facts, ruleFindings = [] }: Knowledge,
-  others: readonly Finding[],
+  others: readonly DraftFinding[],
 ): Finding[] {
   const named = new Set(others.flatMap(({ causes = [] }) => causes));
   const ofExcerpts = KNOWN_CAUSES.flatMap((cause): Finding[] => {

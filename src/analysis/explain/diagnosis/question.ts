@@ -16,7 +16,7 @@ export function answerTo(
   const question = diagnosis?.questionId;
   // Source code has too many forms to be recognised, unlike the other answers.
   if (kind === 'unread' && question !== 'client settings') return null;
-  if (/\.log$/.test(file) && !/\blogs?\b/.test(question ?? note)) return null;
+  if (/\.log$/.test(file) && !question?.startsWith('log')) return null;
   if (!question) return { facts: [], answers: [], answeredNotes: [note] };
   const subject = {
     node: file,

@@ -249,10 +249,7 @@ export function replyKnowledge(state: LiveState, zeroMs = 0): Knowledge {
     ofHosts(state, zeroMs),
     ofUnreadCommands(state),
     ofClientTimeout(state),
-    configKnowledge(
-      state.configs ?? [],
-      state.remarks?.some(({ kind }) => kind === 'shared-config'),
-    ),
+    configKnowledge(state.configs ?? []),
     {
       // An application's errors have this among their own facts.
       facts:

@@ -1,4 +1,5 @@
 /** What the errors of an application show. */
+
 import { leadsBack } from '../../../../models/network/address.ts';
 import { clientPassword, tlsCertificate, tlsMismatch } from '../../../domain/causes/accessCauses.ts';
 import type { Cause } from '../../../domain/causes/cause.ts';
@@ -12,6 +13,7 @@ import type { SymptomId } from '../../../domain/causes/symptoms.ts';
 import { type ClientError, type LiveState, parseEndpoint } from '../../../domain/liveState/liveState.ts';
 import { APPLICATION } from '../diagnosis/fact.ts';
 import { shorten } from '../diagnosis/notes.ts';
+import { ask } from '../diagnosis/requests.ts';
 import { meaningOfError } from './errorFindings.ts';
 import { certainCause, type StateFinding } from './stateFinding.ts';
 
@@ -66,7 +68,7 @@ function meaningOf(
     return {
       title: 'The application finds or reaches too few Sentinels',
       follows: ['Redisson counts only those that it reaches at the addresses in SENTINEL SENTINELS'],
-      unknown: ['which Sentinels are listed. SENTINEL SENTINELS NAME would settle it'],
+      unknown: [ask('which Sentinels are listed', 'SENTINEL SENTINELS NAME', 'SENTINEL SENTINELS')],
       fixes: [
         'if the application cannot reach a listed address: set sentinel announce-ip and announce-port',
         'if none is listed: run three Sentinels, each with its own sentinel myid',

@@ -2,12 +2,16 @@ import { maxClients, nodeUnreachable, protectedMode } from '../../../domain/caus
 import { maxmemoryReached } from '../../../domain/causes/processCauses.ts';
 import { nameNotResolved } from '../../../domain/causes/sentinelCauses.ts';
 import type { LiveState, NodeState } from '../../../domain/liveState/liveState.ts';
+import { ask } from '../diagnosis/requests.ts';
 import { certainCause, type StateFinding, shownBy } from './stateFinding.ts';
 
 type Meaning = Omit<StateFinding, 'shown' | 'topic' | 'severity'> & Partial<Pick<StateFinding, 'severity'>>;
 
-const OTHER_LOGINS =
-  'whether Sentinels and replicas can log in. SENTINEL MASTER, SENTINEL SENTINELS and INFO replication, with the password, would settle it';
+const OTHER_LOGINS = ask(
+  'whether Sentinels and replicas can log in',
+  'SENTINEL MASTER, SENTINEL SENTINELS and INFO replication, with the password,',
+  'SENTINEL MASTER',
+);
 
 const MEANINGS: readonly (readonly [RegExp, Meaning])[] = [
   [
@@ -63,7 +67,7 @@ const MEANINGS: readonly (readonly [RegExp, Meaning])[] = [
     /^ERR No such (?:master|primary)|^\(nil\)/,
     {
       title: 'Sentinel monitors no master of that name',
-      unknown: ['which names it has. SENTINEL MASTERS would settle it'],
+      unknown: [ask('which names it has', 'SENTINEL MASTERS', 'SENTINEL MASTERS')],
       fixes: ['use the name in the sentinel monitor line. Case matters'],
     },
   ],
@@ -94,7 +98,7 @@ const MEANINGS: readonly (readonly [RegExp, Meaning])[] = [
     /^INPROG/,
     {
       title: 'A failover is already in progress',
-      unknown: ['whether it will succeed. The log of this Sentinel would settle it'],
+      unknown: [ask('whether it will succeed', 'The log of this Sentinel', 'Sentinel log')],
     },
   ],
   [
@@ -124,14 +128,14 @@ const MEANINGS: readonly (readonly [RegExp, Meaning])[] = [
     /^MASTERDOWN/,
     {
       title: 'A replica has no link to its master',
-      unknown: ['why. The log of the replica would settle it'],
+      unknown: [ask('why', 'The log of the replica', 'server log')],
     },
   ],
   [
     /^LOADING/,
     {
       title: 'A server is loading its data',
-      unknown: ['whether it restarted or resyncs. Its log would settle it'],
+      unknown: [ask('whether it restarted or resyncs', 'Its log', 'server log')],
     },
   ],
   [/^BUSY/, { title: 'A script or a module blocks a server', fixes: ['run SCRIPT KILL, or FUNCTION KILL'] }],
@@ -157,21 +161,25 @@ const MEANINGS: readonly (readonly [RegExp, Meaning])[] = [
     {
       title: 'This client cannot connect to a node',
       ...certainCause(nodeUnreachable),
-      unknown: ['whether the other nodes reach it. SENTINEL MASTER, REPLICAS and SENTINELS would settle it'],
+      unknown: [
+        ask('whether the other nodes reach it', 'SENTINEL MASTER, REPLICAS and SENTINELS', 'SENTINEL MASTER'),
+      ],
     },
   ],
   [
     /^Error: (?:Connection timed|Resource)|^\(no output/,
     {
       title: 'This client gets no reply from a node',
-      unknown: ['whether it hangs, or the network drops packets. Its log would settle it'],
+      unknown: [ask('whether it hangs, or the network drops packets', 'Its log', 'server log')],
     },
   ],
   [
     /^Error: |^I\/O error|^Could not /,
     {
       title: 'A node closed the connection of this client',
-      unknown: ['why: it may require TLS, be in protected mode, or have stopped. Its log would settle it'],
+      unknown: [
+        ask('why: it may require TLS, be in protected mode, or have stopped', 'Its log', 'server log'),
+      ],
     },
   ],
 ];

@@ -22,6 +22,7 @@ import {
   linkText,
   RECENT_MS,
 } from '../diagnosis/entries.ts';
+import { ask } from '../diagnosis/requests.ts';
 import { certainCause, namesFor, type StateFinding, shortList, shownBy, type View } from './stateFinding.ts';
 
 /** Whether Sentinel has learnt nothing from a master that is down, which explains why its lists are empty. */
@@ -104,7 +105,11 @@ function downFindings(view: View, master: Fields): StateFinding[] {
         severity: 'warning',
         title: `Sentinel lacks one of its two connections to ${subject}`,
         unknown: [
-          `whether this lasts. SENTINEL MASTER ${argument} after down-after-milliseconds would settle it`,
+          ask(
+            'whether this lasts',
+            `SENTINEL MASTER ${argument} after down-after-milliseconds`,
+            'SENTINEL MASTER',
+          ),
         ],
       },
     ];
@@ -141,7 +146,7 @@ function downFindings(view: View, master: Fields): StateFinding[] {
           ...base.shown,
           ...shownBy(node, `is in the failover state ${master['failover-state'] ?? 'that was cut off'}`),
         ],
-        unknown: ['whether it will succeed. The log of this Sentinel would settle it'],
+        unknown: [ask('whether it will succeed', 'The log of this Sentinel', 'Sentinel log')],
       },
     ];
   const missing = [
@@ -183,7 +188,11 @@ function downFindings(view: View, master: Fields): StateFinding[] {
             ]),
         ...(isAgreed
           ? [
-              `what prevents a failover, if anything. ${capitalize(formatList([...missing, 'the Sentinel logs']))} would settle it`,
+              ask(
+                'what prevents a failover, if anything',
+                `${capitalize(formatList([...missing, 'the Sentinel logs']))}`,
+                'Sentinel log',
+              ),
             ]
           : []),
       ],
@@ -207,7 +216,14 @@ function roleFindings({ node, label, name }: View, master: Fields): StateFinding
       ),
       ...certainCause(masterIsReplica),
       unknown: isChanging
-        ? ['whether a failover is about to end this. A second SENTINEL MASTER in a minute would settle it']
+        ? [
+            ask(
+              'whether a failover is about to end this',
+              'A second SENTINEL MASTER in a minute',
+              'SENTINEL MASTER',
+              2,
+            ),
+          ]
         : [],
     },
   ];

@@ -12,6 +12,7 @@ import {
   linkText,
   sendsHello,
 } from '../diagnosis/entries.ts';
+import { ask } from '../diagnosis/requests.ts';
 import { wasNeverReached } from './masterFindings.ts';
 import { certainCause, type StateFinding, shortList, shownBy, type View } from './stateFinding.ts';
 
@@ -44,7 +45,11 @@ function votesOf({ master, sentinels, isCutOff, argument }: View) {
       isShort: false,
       follows: [],
       unknown: [
-        `whether a majority is left, because the list is incomplete. SENTINEL CKQUORUM ${argument} would settle it`,
+        ask(
+          'whether a majority is left, because the list is incomplete',
+          `SENTINEL CKQUORUM ${argument}`,
+          'SENTINEL CKQUORUM',
+        ),
       ],
     };
   const known = listed + 1;
@@ -58,7 +63,9 @@ function votesOf({ master, sentinels, isCutOff, argument }: View) {
   return {
     isShort: usable < needed,
     follows: [count + margin],
-    unknown: isOpen ? [`whether the quorum is higher. SENTINEL CKQUORUM ${argument} would settle it`] : [],
+    unknown: isOpen
+      ? [ask('whether the quorum is higher', `SENTINEL CKQUORUM ${argument}`, 'SENTINEL CKQUORUM')]
+      : [],
   };
 }
 

@@ -16,6 +16,7 @@ import {
   linkText,
   obstacleOf,
 } from '../diagnosis/entries.ts';
+import { ask } from '../diagnosis/requests.ts';
 import { wasNeverReached } from './masterFindings.ts';
 import { linkDownNotes, MAX_PLAUSIBLE_AGE_MS } from './serverFindings.ts';
 import { certainCause, type StateFinding, shortList, shownBy, type View } from './stateFinding.ts';
@@ -54,7 +55,11 @@ function emptyFindings({ node, label, name, master, replicas, argument }: View):
       unknown:
         count === null
           ? [
-              `whether replica-announced no hides some. num-slaves in SENTINEL MASTER ${argument} would settle it`,
+              ask(
+                'whether replica-announced no hides some',
+                `num-slaves in SENTINEL MASTER ${argument}`,
+                'SENTINEL MASTER',
+              ),
             ]
           : [],
     },

@@ -14,6 +14,7 @@ import { formatMs, formatNumber, pluralize } from '../../../util/text/format.ts'
 import { loopbackNoteOf } from '../causes/masterAddresses.ts';
 import { entryLabel, formatAge } from '../diagnosis/entries.ts';
 import { splitAddress } from '../diagnosis/notes.ts';
+import { ask } from '../diagnosis/requests.ts';
 import { certainCause, type StateFinding, shownBy } from './stateFinding.ts';
 
 /** A replica acknowledges its offset every second. */
@@ -143,7 +144,11 @@ function linkFindings(node: NodeState, downMasters: ReadonlySet<string | null>):
         ),
         follows: ['It does not have the current data until that ends'],
         unknown: [
-          'whether it ends, or starts over in a loop. Its log, or sync_full in two replies to INFO stats on the master, would settle it',
+          ask(
+            'whether it ends, or starts over in a loop',
+            'Its log, or sync_full in two replies to INFO stats on the master,',
+            'server log',
+          ),
         ],
       },
     ];
@@ -172,7 +177,7 @@ const LAG_NOTES = {
   topic: 'replication',
   follows: ['A promotion of this replica would lose the writes that it lacks'],
   fixes: ['if it grows: look for a slow command, a pause, a slow disk or a slow network on the replica'],
-  unknown: ['whether the lag grows. A second INFO replication on the master would settle it'],
+  unknown: [ask('whether the lag grows', 'A second INFO replication on the master', 'INFO', 2)],
 } as const;
 
 function lagFindings(node: NodeState, isLagMeasured: boolean): StateFinding[] {
@@ -200,7 +205,11 @@ function lagFindings(node: NodeState, isLagMeasured: boolean): StateFinding[] {
           `lists ${replica} with state=${line.state}${info.sync_full === undefined ? '' : `, and has sync_full:${info.sync_full}`}`,
         ),
         unknown: [
-          'whether it ends, or starts over in a loop. The log of the master, or sync_full in two replies to INFO stats, would settle it',
+          ask(
+            'whether it ends, or starts over in a loop',
+            'The log of the master, or sync_full in two replies to INFO stats,',
+            'server log',
+          ),
         ],
       });
       continue;
@@ -235,7 +244,7 @@ function downstreamFindings(node: NodeState): StateFinding[] {
       topic: 'replication',
       title: `The master ${name} refuses writes, because no replica is in sync`,
       shown: shownBy(node, 'has min_slaves_good_slaves:0, which appears only with min-replicas-to-write'),
-      unknown: ['why the replicas are missing. INFO replication on each of them would settle it'],
+      unknown: [ask('why the replicas are missing', 'INFO replication on each of them', 'INFO', 2)],
     });
   else if (info.role === 'master' && info.connected_slaves === '0')
     findings.push({
@@ -245,7 +254,12 @@ function downstreamFindings(node: NodeState): StateFinding[] {
       shown: shownBy(node, 'has role:master and connected_slaves:0'),
       follows: ['No other server gets its writes now'],
       unknown: [
-        'whether replicas should follow it, or it should be a replica itself. INFO replication on the other servers would settle it',
+        ask(
+          'whether replicas should follow it, or it should be a replica itself',
+          'INFO replication on the other servers',
+          'INFO',
+          2,
+        ),
       ],
     });
   for (const [address, lines] of groupBy(numberedLines(info, 'slave'), (line) => addressIn(line))) {
@@ -260,7 +274,12 @@ function downstreamFindings(node: NodeState): StateFinding[] {
         'Sentinel takes its replicas from this list, so it knows at most one of them. NAT or a proxy hides their own addresses',
       ],
       unknown: [
-        'whether one line is an old connection of the same replica. INFO replication after repl-timeout would settle it',
+        ask(
+          'whether one line is an old connection of the same replica',
+          'INFO replication after repl-timeout',
+          'INFO',
+          2,
+        ),
       ],
     });
   }

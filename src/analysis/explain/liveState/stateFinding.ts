@@ -11,6 +11,7 @@ import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
 import { formatList, formatNumber } from '../../../util/text/format.ts';
 import type { Symptom } from '../diagnosis/fact.ts';
 import { sentence } from '../diagnosis/notes.ts';
+import type { OpenPoint } from '../diagnosis/requests.ts';
 import type { Diagnosis } from '../explanation.ts';
 
 /** Texts are sentences without a full stop. */
@@ -24,7 +25,7 @@ export interface StateFinding {
   readonly shown: readonly { readonly node: string; readonly text: string }[];
   readonly follows?: readonly string[];
   /** Each names what would settle it. */
-  readonly unknown?: readonly string[];
+  readonly unknown?: readonly OpenPoint[];
   readonly fixes?: readonly string[];
   /** The ids of known causes. Several are candidates. */
   readonly causes?: readonly string[];

@@ -1,8 +1,6 @@
 /** The analysis of what nodes say about themselves. Pasted replies and snapshots share it. */
 
-import { nodeUnreachable } from '../../../domain/causes/accessCauses.ts';
 import { masterMarkedDown } from '../../../domain/causes/clientCauses.ts';
-import { FACTS } from '../../../domain/causes/facts.ts';
 import type { AclDenial, SlowCommand } from '../../../domain/liveState/liveState.ts';
 import {
   addressIn,
@@ -21,8 +19,10 @@ import { entryLabel } from '../diagnosis/entries.ts';
 import type { Knowledge } from '../diagnosis/fact.ts';
 import { symptomNotes } from '../diagnosis/notes.ts';
 import { replyKnowledge } from '../diagnosis/replyFacts.ts';
+import type { DraftFinding, OpenPoint } from '../diagnosis/requests.ts';
+import { ask } from '../diagnosis/requests.ts';
 import type { Diagnosis } from '../explanation.ts';
-import { type Finding, step } from '../explanation.ts';
+import { step } from '../explanation.ts';
 import { clientFindings } from './clientFindings.ts';
 import { errorFindings } from './errorFindings.ts';
 import { masterFindings } from './masterFindings.ts';
@@ -64,7 +64,7 @@ function evaluated(finding: StateFinding, knowledge: Knowledge): StateFinding {
         }
       : { title: `${notes.verdict}. ${finding.title}`, follows: [...follows, ...notes.follows] }),
     ...(isMasterMarkedDown(notes.diagnosis) && {
-      unknown: ['why there is no failover. The log of a Sentinel would settle it'],
+      unknown: [ask('why there is no failover', 'The log of a Sentinel', 'Sentinel log')],
     }),
     fixes: [...fixes, ...notes.fixes],
   };
@@ -179,7 +179,7 @@ function nodeTexts(node: NodeState): string[] {
 }
 
 /** The replies that a paste lacks, and what only they would show. */
-function missingReplies(state: LiveState): string[] {
+function missingReplies(state: LiveState): OpenPoint[] {
   if (state.takenAt !== null)
     return [
       'what happens when a node restarts. sentinelsim check on the real Compose or config files would settle it',
@@ -199,7 +199,11 @@ function missingReplies(state: LiveState): string[] {
   ];
   return [
     ...lacking.map(([question, command]) => `${question}. ${command} would settle it`),
-    'what happened earlier, and what other nodes say. The Sentinel logs, or sentinelsim snapshot redis://HOST:26379, would settle it',
+    ask(
+      'what happened earlier, and what other nodes say',
+      'The Sentinel logs, or sentinelsim snapshot redis://HOST:26379,',
+      'Sentinel log',
+    ),
   ];
 }
 
@@ -251,7 +255,7 @@ function toFinding({
   fixes = [],
   causes,
   diagnosis,
-}: StateFinding): Finding {
+}: StateFinding): DraftFinding {
   return {
     kind: severity === 'note' ? 'observation' : 'state',
     subject: shown[0]?.node ?? '',
@@ -276,7 +280,7 @@ export function replyFindings(
   knowledge: Knowledge,
   hasLogs: boolean,
   others: Diagnosis['facts'],
-): Finding[] {
+): DraftFinding[] {
   const all = stateFindings(state, knowledge);
   const used = new Set(
     others
@@ -303,26 +307,11 @@ export function replyFindings(
   }));
 }
 
-/** `others` are the findings in the rest of the evidence. */
-export function textFindings(
-  { remarks = [] }: LiveState,
-  knowledge: Knowledge,
-  others: readonly Finding[],
-): Finding[] {
-  // A post often has a failed call of redis-cli, which says less than its text.
-  const isFailedCall = ({ causes, diagnosis }: Finding) =>
-    diagnosis === undefined && causes?.[0] === nodeUnreachable.id;
-  const isSymptom = (each: Finding) =>
-    /^(?:observation|replication)$/.test(each.kind)
-      ? Boolean(each.follows?.length) && each.steps.some(({ at }) => at !== null)
-      : !each.isMinor && !isFailedCall(each);
-  const hasSymptom = others.some(isSymptom);
-  const hasCause =
-    others.some(({ kind }) => kind === 'cause') || knowledge.facts.some(({ kind }) => FACTS[kind].isDefect);
-  return merged(remarkFindings(remarks, knowledge, hasSymptom), knowledge).map((each) => ({
+/** The errors of other programs rank below any problem that the nodes themselves show. */
+export function textFindings({ remarks = [] }: LiveState, knowledge: Knowledge): DraftFinding[] {
+  return merged(remarkFindings(remarks), knowledge).map((each) => ({
     ...toFinding(each),
-    ...((hasSymptom || (hasCause && each.symptom === undefined)) &&
-      each.severity === 'warning' && { isMinor: true }),
+    ...(each.severity === 'warning' && { isMinor: true }),
   }));
 }
 

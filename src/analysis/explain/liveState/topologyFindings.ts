@@ -16,6 +16,7 @@ import {
 import { groupBy } from '../../../util/sorted.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import { entryLabel } from '../diagnosis/entries.ts';
+import { ask } from '../diagnosis/requests.ts';
 import {
   certainCause,
   ifSimultaneous,
@@ -103,7 +104,7 @@ function disagreementFindings(views: readonly View[], state: LiveState): StateFi
         ...ifSimultaneous(state, `SENTINEL MASTER ${name}`),
         ...(isOneServer
           ? []
-          : ['which server has the newest writes. INFO replication on both would settle it']),
+          : [ask('which server has the newest writes', 'INFO replication on both', 'INFO', 2)]),
       ],
       fixes: [
         `choose the master and one address for it. On each Sentinel that names another, run SENTINEL REMOVE ${name} and SENTINEL MONITOR`,
@@ -128,7 +129,9 @@ function countFindings(views: readonly View[], state: LiveState): StateFinding[]
         'Each computes the majority from its own count. One has stale entries, or another has not met all',
       ],
       unknown:
-        state.takenAt === null ? [`which it is. SENTINEL SENTINELS ${name} on each would settle it`] : [],
+        state.takenAt === null
+          ? [ask('which it is', `SENTINEL SENTINELS ${name} on each`, 'SENTINEL SENTINELS', 2)]
+          : [],
     },
   ];
 }

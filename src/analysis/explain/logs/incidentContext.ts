@@ -1,6 +1,5 @@
 /** What the logs show around an incident, and what they leave open about its master. */
 import { parseInstance } from '../../../domain/runResult/eventPayloads.ts';
-import type { RunEvent } from '../../../domain/runResult/runDocument.ts';
 import { formatList } from '../../../util/text/format.ts';
 import type { Step } from '../explanation.ts';
 import { eventsOfIncident, type LogIncident } from './episodes.ts';
@@ -14,7 +13,7 @@ const SENTINEL_EVENTS = /^(?:[+-]sdown|[+-]tilt|\+reboot|\+convert-to-slave|shut
 const MAX_NAMES = 3;
 
 /** The steps of an incident, with those of its servers and of the other nodes that its Sentinels monitor. */
-export function incidentSteps(view: LogView, incident: LogIncident, extra: readonly RunEvent[] = []): Step[] {
+export function incidentSteps(view: LogView, incident: LogIncident): Step[] {
   const { master, host, to, startT, endT, episodes } = incident;
   const around = (node: string) => eventsOf(view, node, startT - CONTEXT_MS, endT + CONTEXT_MS);
   const servers = [...new Set([host, to ?? host])]
@@ -27,7 +26,7 @@ export function incidentSteps(view: LogView, incident: LogIncident, extra: reado
       if (!SENTINEL_EVENTS.test(event) || (instance.type === 'master' && event !== '+reboot')) return false;
       return (instance.type === '' || instance.master === master) && (t <= endT || instance.host === host);
     });
-  const events = new Set([...extra, ...eventsOfIncident(incident), ...servers, ...others]);
+  const events = new Set([...eventsOfIncident(incident), ...servers, ...others]);
   return eventSteps(
     view,
     [...events].sort((a, b) => a.t - b.t),

@@ -8,8 +8,9 @@ import type { RunFailover } from '../../../domain/runResult/runDocument.ts';
 import { activeStateEvents } from '../../../domain/runResult/stateSpans.ts';
 import { formatList, formatNumber } from '../../../util/text/format.ts';
 import type { Knowledge } from '../diagnosis/fact.ts';
+import type { DraftFinding } from '../diagnosis/requests.ts';
+import { ask } from '../diagnosis/requests.ts';
 import type { Evidence } from '../evidence.ts';
-import type { Finding } from '../explanation.ts';
 import { failoverFinding } from '../failoverFinding.ts';
 import { type LogIncident, logIncidentsOf } from './episodes.ts';
 import { eventSteps, hostOf } from './eventSteps.ts';
@@ -58,7 +59,7 @@ function failoverFindingOf(
   evidence: Evidence,
   incident: LogIncident,
   untilT: number,
-): Finding {
+): DraftFinding {
   const failover = completeFailover(view, incident);
   if (failover === undefined || (failover.coordinated && !isKnownCoordinated(view, failover)))
     return observedFailoverFinding(view, incident);
@@ -69,7 +70,7 @@ function failoverFindingOf(
 }
 
 /** What the Sentinels logged apart from incidents. Null if incidents are all there is. */
-function otherEventsFinding(view: LogView, hasIncidents: boolean): Finding | null {
+function otherEventsFinding(view: LogView, hasIncidents: boolean): DraftFinding | null {
   const events = view.run.events.filter(({ node }) => view.sentinels.includes(node));
   const stillDown = activeStateEvents(events).filter(
     ({ event, message }) => event === '+sdown' && parseInstance(message).type !== 'master',
@@ -109,7 +110,11 @@ function otherEventsFinding(view: LogView, hasIncidents: boolean): Finding | nul
       ...(hasIncidents
         ? []
         : [
-            'what happened at other times, and what other Sentinels saw. Their logs from before the problem to its end would settle it',
+            ask(
+              'what happened at other times, and what other Sentinels saw',
+              'Their logs from before the problem to its end',
+              'all Sentinel logs',
+            ),
           ]),
     ],
   };
@@ -121,7 +126,7 @@ export function logFindings(
   evidence: Evidence,
   knowledge: Knowledge,
   hasCause: boolean,
-): Finding[] {
+): DraftFinding[] {
   const all = logIncidentsOf(view);
   const half = MAX_INCIDENTS / 2;
   const incidents = all.length > MAX_INCIDENTS ? [...all.slice(0, half), ...all.slice(-half)] : all;

@@ -1,8 +1,10 @@
 /** The finding for a failover that logs show, also if they lack its leader, its start or its end. */
+
 import { parseInstance, parseVote } from '../../../domain/runResult/eventPayloads.ts';
 import type { RunEvent } from '../../../domain/runResult/runDocument.ts';
-import { formatMs, formatRoughTime } from '../../../util/text/format.ts';
-import type { Finding } from '../explanation.ts';
+import { formatRoughTime } from '../../../util/text/format.ts';
+import type { DraftFinding } from '../diagnosis/requests.ts';
+import { ask } from '../diagnosis/requests.ts';
 import { type Episode, eventsOfIncident, isAbort, type LogIncident } from './episodes.ts';
 import { incidentSteps } from './incidentContext.ts';
 import { covers, eventsOf, type LogView, writerOf } from './logView.ts';
@@ -33,7 +35,11 @@ function withoutLeader(view: LogView, incident: LogIncident, events: readonly Ru
     .map((episode) => episode.events.at(-2))
     .find((each) => each?.event === '+config-update-from');
   if (update === undefined) {
-    const unknown = `which Sentinel led the failover. The Sentinel log with +promoted-slave for ${to} would settle it`;
+    const unknown = ask(
+      'which Sentinel led the failover',
+      `The Sentinel log with +promoted-slave for ${to}`,
+      'all Sentinel logs',
+    );
     return { suffix: '', follows: [], unknown: [unknown] };
   }
   const sender = update.message.split(' ')[1]!;
@@ -59,7 +65,11 @@ function withoutLeader(view: LogView, incident: LogIncident, events: readonly Ru
         ? []
         : [`${name} had just begun to monitor ${host}, so the failover may be much older than these lines`],
     unknown: [
-      `who led it, and why ${to} was selected. ${hint}The Sentinel log with +promoted-slave would settle it`,
+      ask(
+        `who led it, and why ${to} was selected`,
+        `${hint}The Sentinel log with +promoted-slave`,
+        'all Sentinel logs',
+      ),
     ],
   };
 }
@@ -75,42 +85,17 @@ function withLeader(view: LogView, { master }: LogIncident, leader: Episode) {
     unknown:
       leader.end !== 'switched'
         ? [
-            `whether ${name} completed the failover and the other Sentinels learned of it. Their logs, or SENTINEL GET-MASTER-ADDR-BY-NAME ${master} on each, would settle it`,
+            ask(
+              `whether ${name} completed the failover and the other Sentinels learned of it`,
+              `Their logs, or SENTINEL GET-MASTER-ADDR-BY-NAME ${master} on each,`,
+              'all Sentinel logs',
+            ),
           ]
         : [],
   };
 }
 
-/** Another leader may have promoted another replica in the same incident. */
-function rivalNotes(view: LogView, { episodes, to }: LogIncident): string[] {
-  return episodes.flatMap(({ node, events }) => {
-    const promoted = events.findLast(({ event }) => event === '+promoted-slave');
-    const other = promoted === undefined ? to : parseInstance(promoted.message).host;
-    return other === to
-      ? []
-      : [`${writerOf(view, node)} promoted ${other} as well, so writes to ${other} may be lost`];
-  });
-}
-
-/** Hello messages spread a new master within seconds. */
-const MIN_STALE_MS = 10_000;
-
-/** The Sentinels whose log never has the new master, and names the old one long after the failover. */
-function staleNotes(view: LogView, { master, host, to, endT }: LogIncident): string[] {
-  return view.sentinels.flatMap((node) => {
-    const events = view.eventsByNode.get(node) ?? [];
-    const last = events.findLast(({ message }) => parseInstance(message).master === master);
-    if (last === undefined || to === host || last.t < endT + MIN_STALE_MS) return [];
-    if (parseInstance(last.message).masterHost !== host || !covers(view, node, endT, last.t)) return [];
-    // The old master may have been promoted again.
-    const isReplaced = view.run.events.some(({ t, event }) => t > endT && event === '+switch-master');
-    return isReplaced || events.some(({ t, event }) => event === '+switch-master' && t >= endT - MIN_STALE_MS)
-      ? []
-      : [`${node} still had ${host} for the master ${formatMs(last.t - endT)} after the failover`];
-  });
-}
-
-export function observedFailoverFinding(view: LogView, incident: LogIncident): Finding {
+export function observedFailoverFinding(view: LogView, incident: LogIncident): DraftFinding {
   const { master, to, startT, endT, episodes } = incident;
   const events = eventsOfIncident(incident);
   const leader = leaderOf(incident);
@@ -134,11 +119,15 @@ export function observedFailoverFinding(view: LogView, incident: LogIncident): F
     steps: incidentSteps(view, incident),
     ahead: null,
     toChange: [],
-    follows: [...rivalNotes(view, incident), ...staleNotes(view, incident), ...follows],
+    follows,
     unknown: [
       ...(to === host
         ? [
-            `whether two servers hide behind ${to}, or Sentinel lists the master as its own replica. SENTINEL REPLICAS ${master} would settle it`,
+            ask(
+              `whether two servers hide behind ${to}, or Sentinel lists the master as its own replica`,
+              `SENTINEL REPLICAS ${master}`,
+              'SENTINEL REPLICAS',
+            ),
           ]
         : []),
       ...unknown,

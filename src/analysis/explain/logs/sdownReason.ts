@@ -1,8 +1,10 @@
 /** Why the master of an incident was marked as down, as far as the evidence tells. */
+
 import { capitalize } from '../../../util/text/format.ts';
 import type { Knowledge } from '../diagnosis/fact.ts';
 import { symptomNotes } from '../diagnosis/notes.ts';
-import { type Finding, type Step, sortSteps } from '../explanation.ts';
+import type { DraftFinding } from '../diagnosis/requests.ts';
+import { type Step, sortSteps } from '../explanation.ts';
 import type { LogIncident } from './episodes.ts';
 import { eventStep } from './eventSteps.ts';
 import type { LogView } from './logView.ts';
@@ -11,11 +13,11 @@ const MAX_LISTED = 3;
 
 /** Adds the reason or the open question to the finding of an incident. A confirmed or likely cause also gets a finding. */
 export function withReasonForSdown(
-  finding: Finding,
+  finding: DraftFinding,
   view: LogView,
   { master, host, episodes }: LogIncident,
   knowledge: Knowledge,
-): Finding[] {
+): DraftFinding[] {
   const down = episodes.flatMap(({ events }) => events).find(({ event }) => /^\+[so]down$/.test(event));
   if (down === undefined) return [finding];
   const address = view.logs.nodes.find(({ name }) => name === host)?.addresses[0] ?? host;
@@ -36,7 +38,7 @@ export function withReasonForSdown(
   }
   if (notes.isToldElsewhere) return [{ diagnosis, ...finding }];
   if (verdict !== null) {
-    const cause: Finding = {
+    const cause: DraftFinding = {
       kind: 'cause',
       subject: host,
       title: `${verdict} (about ${host})`,

@@ -1,9 +1,12 @@
 /** What a server's own log shows of its role and its replication. */
+
 import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
 import type { RunEvent } from '../../../domain/runResult/runDocument.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { RETRY_MS } from '../causes/nodeLogs.ts';
-import { type Finding, type Step, sortSteps, step } from '../explanation.ts';
+import type { DraftFinding } from '../diagnosis/requests.ts';
+import { ask } from '../diagnosis/requests.ts';
+import { type Step, sortSteps, step } from '../explanation.ts';
 import { eventStep, eventSteps, timesText } from './eventSteps.ts';
 import type { LogView } from './logView.ts';
 
@@ -18,8 +21,8 @@ const isConnecting = ({ event }: RunEvent) =>
 const endsConnecting = ({ event }: RunEvent) =>
   /^(?:partial-resync|full-resync-done|role-changed|exited)$/.test(event);
 
-type Texts = Pick<Finding, 'title' | 'until' | 'follows' | 'unknown'> &
-  Partial<Pick<Finding, 'kind' | 'steps'>> & {
+type Texts = Pick<DraftFinding, 'title' | 'until' | 'follows' | 'unknown'> &
+  Partial<Pick<DraftFinding, 'kind' | 'steps'>> & {
     /** Earlier events are only background, and would seem to contradict the title. */
     readonly fromT?: number;
   };
@@ -64,29 +67,15 @@ function promoted(node: string, lines: readonly ImportedLine[]): Texts | null {
     title: `A Sentinel promoted ${node} to master`,
     until: line.t,
     follows: [`the Sentinel whose ID begins with ${BY_SENTINEL.exec(line.text)![1]} led a failover`],
-    unknown: ["why it did, and whether the failover completed. That Sentinel's log would settle it"],
+    unknown: [ask('why it did, and whether the failover completed', "That Sentinel's log", 'Sentinel log')],
   };
-}
-
-/** The master that a server tries to reach at the end of its log. */
-function awaitedMaster(view: LogView, node: string): string | undefined {
-  const last = view.eventsByNode.get(node)?.findLast((each) => isConnecting(each) || endsConnecting(each));
-  return last !== undefined && isConnecting(last) ? last.message : undefined;
-}
-
-function cycleQuestions(view: LogView, node: string): string[] {
-  const master = awaitedMaster(view, node);
-  if (master === undefined || master === node || awaitedMaster(view, master) !== node) return [];
-  return [
-    `whether ${node} and ${master} still follow each other, as at the ends of their logs. ROLE on both would settle it; REPLICAOF NO ONE on the one with the newest data ends it`,
-  ];
 }
 
 /**
  * One finding for each server that has something to tell. If the Sentinels' logs tell of an incident, only
  * servers that add to it get one.
  */
-export function serverFindings(view: LogView, sentinelFindings: readonly Finding[]): Finding[] {
+export function serverFindings(view: LogView, sentinelFindings: readonly DraftFinding[]): DraftFinding[] {
   const linesByNode = groupBy(view.logs.lines, ({ node }) => node);
   const hasFailover = sentinelFindings.some(({ kind }) => kind === 'failover');
   return view.logs.nodes.flatMap(({ name, kind, addresses, log }) => {
@@ -107,12 +96,12 @@ export function serverFindings(view: LogView, sentinelFindings: readonly Finding
       steps: isConnecting(last) ? lastErrorSteps(name, lines, last.t - RETRY_MS) : [],
       unknown: [
         view.sentinels.length === 0
-          ? 'what the Sentinels saw and did. Their logs would settle it'
+          ? ask('what the Sentinels saw and did', 'Their logs', 'all Sentinel logs')
           : `the address of ${name}, which no line gives. --name ADDRESS=${name} would settle it`,
       ].filter(() => view.sentinels.length === 0 || addresses.length === 0),
     };
     const { steps = [], fromT = Number.NEGATIVE_INFINITY, ...rest } = texts ?? summary;
-    const cycle = cycleQuestions(view, name);
+
     const all = sortSteps([...eventSteps(view, events), ...steps]).map(
       (each): Step => (each.at !== null && each.at < fromT ? { ...each, importance: 'low' } : each),
     );
@@ -125,7 +114,6 @@ export function serverFindings(view: LogView, sentinelFindings: readonly Finding
         ahead: null,
         toChange: [],
         ...rest,
-        unknown: cycle.length > 0 ? cycle : rest.unknown,
       },
     ];
   });

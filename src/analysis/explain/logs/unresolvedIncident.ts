@@ -5,56 +5,21 @@ import type { RunEvent } from '../../../domain/runResult/runDocument.ts';
 import { formatMs, formatNumber, pluralize } from '../../../util/text/format.ts';
 import type { Knowledge } from '../diagnosis/fact.ts';
 import { symptomNotes } from '../diagnosis/notes.ts';
-import type { Finding } from '../explanation.ts';
+import type { DraftFinding, OpenPoint } from '../diagnosis/requests.ts';
+import { ask } from '../diagnosis/requests.ts';
 import { attemptProgress } from './attemptProgress.ts';
 import { type Episode, eventsOfIncident, isAbort, isOwnAttempt, type LogIncident } from './episodes.ts';
 import { incidentSteps, writersOf } from './incidentContext.ts';
-import { covers, eventsOf, type LogView, writerOf } from './logView.ts';
+import { covers, type LogView, writerOf } from './logView.ts';
 
-interface Reading extends Pick<Finding, 'kind' | 'title' | 'obstacle' | 'isMinor'> {
+interface Reading extends Pick<DraftFinding, 'kind' | 'title' | 'obstacle'> {
   readonly follows: readonly string[];
-  readonly unknown: readonly string[];
-  /** Events outside the incident on which the reading rests. */
-  readonly evidence?: readonly RunEvent[];
+  readonly unknown: readonly OpenPoint[];
   /** Set if the logs show no quorum: what is unknown about that. */
   readonly noQuorum?: string | undefined;
 }
 
 type Reader = (view: LogView, incident: LogIncident, events: readonly RunEvent[]) => Reading | null;
-
-const DEFAULT_DOWN_AFTER_MS = 30_000;
-/** Sentinel marks an instance as down at one of the first ticks after down-after-milliseconds. */
-const SDOWN_SLACK_MS = 300;
-const MAX_DOWN_AFTER_MS = 120_000;
-
-/** A Sentinel marks the master as down soon after it starts, and has learned nothing from it. */
-const silentFromStart: Reader = (view, { master, host, episodes }, events) => {
-  if (events.some(({ event }) => !/^(?:\+sdown|[+-]monitor|exited)$/.test(event))) return null;
-  const down = episodes[0]!.events[0]!;
-  const before = eventsOf(view, down.node, down.t - MAX_DOWN_AFTER_MS, down.t).filter(
-    (each) => each !== down && parseInstance(each.message).master === master && each.event !== '+set',
-  );
-  const start = before.findLast(({ event }) => event === '+monitor');
-  if (start === undefined || !covers(view, down.node, start.t, down.t)) return null;
-  // Replicas and peers that were saved in its file time out with the master.
-  if (before.slice(before.indexOf(start) + 1).some(({ event }) => event !== '+sdown')) return null;
-  const afterMs = down.t - start.t;
-  const roundMs = Math.floor(afterMs / 1000) * 1000;
-  const isRound = roundMs > 0 && afterMs - roundMs <= SDOWN_SLACK_MS;
-  const setting = `${roundMs}${roundMs === DEFAULT_DOWN_AFTER_MS ? ' (the default)' : ''}`;
-  if (!isRound) return null;
-  return {
-    kind: 'master-down',
-    title: `${down.node} marked ${host}, the master of ${master}, as down ${formatMs(afterMs)} after it began to monitor it`,
-    follows: [
-      `if down-after-milliseconds is ${setting}, ${down.node} never got a valid reply from ${host}. It logs no new replica or Sentinel, which it would learn of through the master`,
-    ],
-    unknown: [],
-    evidence: [start],
-    // Operators start Sentinel with a placeholder for the master, and then replace it.
-    ...(events.some(({ event }) => event === '-monitor') && { isMinor: true }),
-  };
-};
 
 function abortReading(
   view: LogView,
@@ -68,7 +33,11 @@ function abortReading(
         obstacle: `${name} was not elected`,
         follows: [`${name} lacked the votes of a majority of the Sentinels that it knows, or of the quorum`],
         unknown: [
-          `whether the votes were split, or Sentinels were down, unreachable or stale entries. SENTINEL CKQUORUM ${master} and SENTINEL SENTINELS ${master} would settle it`,
+          ask(
+            'whether the votes were split, or Sentinels were down, unreachable or stale entries',
+            `SENTINEL CKQUORUM ${master} and SENTINEL SENTINELS ${master}`,
+            'SENTINEL CKQUORUM',
+          ),
         ],
       };
     case '-failover-abort-no-good-slave':
@@ -145,8 +114,12 @@ function unfinishedReading(view: LogView, master: string, episode: Episode): Rea
   };
 }
 
-function laterQuestion(master: string): string {
-  return `whether a replica was promoted later or by another Sentinel, and if not, why. Only the leader logs that, so the logs of all Sentinels of ${master}, to their end, would settle it`;
+function laterQuestion(master: string): OpenPoint {
+  return ask(
+    'whether a replica was promoted later or by another Sentinel, and if not, why',
+    `Only the leader logs that, so the logs of all Sentinels of ${master}, to their end,`,
+    'all Sentinel logs',
+  );
 }
 
 const recovered: Reader = (view, incident, events) => {
@@ -234,11 +207,11 @@ const stillDown: Reader = (view, incident, events) => {
 
 /** Evaluates why there was no quorum. A cause that fits gets a finding of its own. */
 function withQuorumDiagnosis(
-  finding: Finding,
+  finding: DraftFinding,
   unknown: string,
   { master, episodes, startT }: LogIncident,
   knowledge: Knowledge,
-): Finding[] {
+): DraftFinding[] {
   const symptom = { id: 'no-agreement', observer: episodes[0]!.node, name: master, times: [startT] } as const;
   const { diagnosis, verdict, isToldElsewhere, steps, follows, fixes } = symptomNotes(symptom, knowledge);
   if (isToldElsewhere) return [finding];
@@ -269,18 +242,18 @@ export function unresolvedIncidentFindings(
   view: LogView,
   incident: LogIncident,
   knowledge: Knowledge,
-): Finding[] {
+): DraftFinding[] {
   const events = eventsOfIncident(incident);
-  for (const read of [silentFromStart, attempted, recovered, stillDown]) {
+  for (const read of [attempted, recovered, stillDown]) {
     const reading = read(view, incident, events);
     if (reading === null) continue;
-    const { evidence, noQuorum, ...texts } = reading;
+    const { noQuorum, ...texts } = reading;
     const finding = {
       ...texts,
       subject: incident.master,
       at: incident.startT,
       until: incident.episodes.every(({ end }) => end === 'recovered') ? incident.endT : null,
-      steps: incidentSteps(view, incident, evidence),
+      steps: incidentSteps(view, incident),
       ahead: null,
       toChange: [],
     };

@@ -1,3 +1,4 @@
+import { peerRights } from '../../../domain/causes/accessCauses.ts';
 import { findMissingPeerPermissions, findMissingPermissions } from '../aclRights.ts';
 import { findRenamedCommands } from '../renamedCommands.ts';
 import type { SimulatedRule } from '../rule.ts';
@@ -14,7 +15,7 @@ export const commandRenamed: SimulatedRule = {
       [
         ...findRenamedCommands(group),
         ...findMissingPermissions(group),
-        ...findMissingPeerPermissions(group),
+        ...findMissingPeerPermissions(group).map((hit) => ({ ...hit, cause: peerRights })),
       ].map((hit) => ({
         ...hit,
         fault: { outage: 'no-failover', group } as const,

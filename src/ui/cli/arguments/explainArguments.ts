@@ -30,7 +30,7 @@ export interface ExplainRequest extends LoadOptions, LogOptions, VerboseOption {
 
 const EXAMPLES = `
 Examples:
-  sentinelsim explain sentinel.log redis.log    what real logs show, and the known causes that fit
+  sentinelsim explain sentinel.log redis.log    a timeline, known errors and the next command
   kubectl logs redis-0 | sentinelsim explain -  the same for standard input
   sentinelsim explain example:basic             where the time of the failover went
   sentinelsim explain scenario.yaml --seed 7    what happened in the run with this seed, and why
@@ -45,7 +45,7 @@ Exit status: 0 success, 2 invalid input, 70 internal error.`;
 export function registerExplain(program: Command, accept: (request: ExplainRequest) => void): void {
   const command = addLogOptions(addFaultOption(addDeploymentOptions(program.command('explain'))));
   addVerboseOption(command, 'every step of every finding')
-    .description('Explain a failover, a missing failover or lost writes')
+    .description('Show a timeline, known errors and what to run next')
     .argument(
       '[target...]',
       'logs, redis-cli output, application errors, config files, a snapshot, a deployment, - for standard input; or one scenario or run result',

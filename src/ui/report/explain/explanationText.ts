@@ -67,7 +67,8 @@ function partsByPriority(blocks: readonly Block[]): (readonly [Block, Part])[] {
         : block.notes.findIndex(
             ({ label, text }) => label === 'Unknown:' && text === (block.question ?? text),
           );
-    const noteCount = (firstFix < 0 ? firstUnknown : firstFix) + 1;
+    const noteCount =
+      block.finding.kind === 'period' ? block.notes.length : (firstFix < 0 ? firstUnknown : firstFix) + 1;
     // The evidence for a list of candidates matters more than the fix of the last one.
     const early = hasCandidates
       ? [...block.notes.filter(({ text }) => text === block.question), ...steps.slice(0, 2)]

@@ -6,6 +6,7 @@ import { LOG_SIGNATURES } from '../../../../src/analysis/explain/causes/matchSig
 import { explainRun } from '../../../../src/analysis/explain/explain.ts';
 import { CAUSES_BY_TOPIC, KNOWN_CAUSES } from '../../../../src/domain/causes/allCauses.ts';
 import { prepare } from '../../../../src/input/load/prepare.ts';
+import { explainPastes } from '../diagnosis/explainPastes.ts';
 import { causeFindingsOf, causesIn, simulateWithLogs } from './diagnoseLogs.ts';
 
 const SEEDS = Array.from({ length: Number(process.env.CAUSE_SEEDS ?? 1) }, (_, index) => index + 1);
@@ -83,7 +84,7 @@ describe('simulated logs', () => {
       expect(document.expectations.filter(({ held }) => !held)).toEqual([]);
       const findings = causeFindingsOf(logs);
       expect(
-        findings.flatMap(({ causes }) => causes),
+        explainPastes(logs).findings.flatMap(({ causes }) => causes),
         `seed ${seed}: ${findings.map(({ title }) => title).join('; ')}`,
       ).toContain(id);
       const certain = findings.flatMap(({ causes }) => (causes!.length === 1 ? causes! : []));

@@ -109,7 +109,7 @@ test('the Compose file in a post explains its symptom, next to a file that is no
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const [post, other] = [join(folder, 'post.md'), join(folder, 'web.log')];
   const lines = [
-    'Soon we see `+sdown master mymaster 127.0.0.1 6379` with this file.',
+    logOf('X', '+monitor master mymaster 127.0.0.1 6379 quorum 2', '+sdown master mymaster 127.0.0.1 6379'),
     '```yaml',
     'services:',
     '  cache: { image: "redis:7.0" }',
@@ -120,7 +120,7 @@ test('the Compose file in a post explains its symptom, next to a file that is no
   writeFileSync(other, 'GET /cart 500\n');
   const { out, err } = await runCli(['explain', post, other]);
   expect(out).toMatch(/^Likely cause: the configured address/);
-  expect(out).toContain('post.md:5');
+  expect(out).toContain('post.md:7');
   expect(err).toContain('web.log');
 });
 

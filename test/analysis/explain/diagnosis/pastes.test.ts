@@ -77,7 +77,6 @@ const MASTERS =
   '$ redis-cli -h 10.0.1.1 -p 26379 SENTINEL MASTERS\nname\nm\nip\n10.0.0.1\nport\n6379\nflags\nmaster\nquorum\n2\n';
 const firstOf = (files) => explainPastes(files).findings[0]!;
 const replica = (host, master) => `slave 10.0.0.${host}:6379 10.0.0.${host} 6379 @ m 10.0.0.${master} 6379`;
-const peer = (host) => `sentinel ${String(host).repeat(40)} 10.0.1.${host} 26379 @ m 10.0.0.1 6379`;
 
 test.each([
   ['[Mon Mar  9 14:00:15 2026] Out of memory: Killed process 7 (redis-server)', true],
@@ -142,30 +141,6 @@ test('the order in bind matters only before Redis 7', () => {
   expect(JSON.stringify(explainPastes({ s, config }))).not.toContain('bind-order');
 });
 
-test('two groups with one name may not share a replica', () => {
-  const group = (master, ...hosts) =>
-    log(
-      monitor('m', master),
-      ...hosts.map((host, index) => [`${index}1.000`, `+slave ${replica(host, master)}`]),
-    );
-  expect(causesOf({ a: group(1, 2, 3), b: group(5, 6, 3) })).toEqual(['clusters-merged']);
-  expect(causesOf({ a: group(1, 2, 3), b: group(5, 6, 7) })).toBeUndefined();
-  expect(causesOf({ a: group(1, 2, 3), b: group(2, 1, 3) })).toBeUndefined();
-});
-
-test('Sentinels that join at once come from another cluster, unless they replace others', () => {
-  const events = (at, event, ...hosts) => hosts.map((host) => [at, `${event} ${peer(host)}`]);
-  const joined = [
-    monitor('m', 1),
-    ...events('02.000', '+sentinel', 1, 2),
-    ...events('40.000', '+sentinel', 3, 4, 5),
-  ];
-  expect(causesOf({ s: log(...joined) })).toEqual(['clusters-merged']);
-  expect(causesOf({ s: log(...joined, ...events('44.000', '+sdown', 1, 2)) })).not.toContain(
-    'clusters-merged',
-  );
-});
-
 test('the refusals of a snapshot are not evidence', () => {
   const acl = (command) =>
     `count 1 reason command context toplevel object ${command} username u client-info id=1 `.replaceAll(
@@ -177,10 +152,6 @@ test('the refusals of a snapshot are not evidence', () => {
 });
 
 test.each([
-  ['Sentinel always ends with `-failover-abort-no-good-slave`.', 'SENTINEL REPLICAS'],
-  ["Our sentinels don't see each other.", 'SENTINEL MYID'],
-  ['Both servers are replicas\u00a0of each other.', 'INFO replication'],
-  ['After the upgrade the replica is never promoted.', 'logs of the Sentinels'],
   ['redis-0   1/2   CrashLoopBackOff   7', 'kubectl logs --previous'],
   ['RedisConnectionFailureException: Unable to connect to Redis', 'Caused by'],
   ['redis.FrobError: out of widgets', 'logs of the Sentinels'],
@@ -188,17 +159,9 @@ test.each([
   expect(explainPastes({ post }).question).toContain(question);
 });
 
-test('an ID in a file that all Sentinels share is reported', () => {
-  const config = `sentinel myid ${'a'.repeat(40)}\nsentinel monitor m 10.0.0.1 6379 2\n`;
-  expect(causesOf({ post: `Hello\n### sentinel.conf (same on all hosts)\n${config}` })).toEqual([
-    'duplicate-id',
-  ]);
-  expect(explainPastes({ config }).findings).toEqual([]);
-});
-
-test('a quoted sentence hides its passwords', () => {
+test('a quoted error hides its passwords', () => {
   const json = JSON.stringify(
-    explainPastes({ post: 'There is no failover with redis://:sesame88@cache:6379 as the URL' }),
+    explainPastes({ post: 'ERROR cannot start with redis://:sesame88@cache:6379 as the URL' }),
   );
   expect(json).toContain('as the URL');
   expect(json).not.toContain('sesame88');
@@ -297,4 +260,48 @@ test('the report of two failovers says that each master was shut down', async ()
     expect.arrayContaining(['one', 'two']),
   );
   expect((await runCli(['explain', writeFiles(files)])).out).toMatch(/shut\s+down/);
+});
+
+test('prose gives no finding, and a request for logs', async () => {
+  const folder = writeFiles({ 'note.txt': 'We have no trouble with failover in Redis.' });
+  expect((await runCli(['explain', `${folder}/note.txt`])).out).toMatch(/^No known symptom.*Add the logs/s);
+});
+
+test.each([
+  ['other-1', true],
+  ['sesame77', false],
+  ['<password>', false],
+])('check compares auth-pass %s with requirepass', (password, differs) => {
+  const b = `sentinel monitor m 10.0.0.1 6379 2\nsentinel auth-pass m ${password}\n`;
+  expect(firstOf({ s: SILENT, a: 'requirepass sesame77\n', b }).title.includes('rejects the login')).toBe(
+    differs,
+  );
+});
+
+test('an error of check that explains the symptom comes before any question', async () => {
+  const folder = writeFiles({
+    's.log': log(
+      monitor('m', 1),
+      ['00.010', `+slave ${replica(2, 1)}`],
+      ['05.050', `+sdown ${replica(2, 1)}`],
+    ),
+    'conf/a.conf': 'bind 10.0.0.1\nrequirepass first-1\nmasterauth first-1\n',
+    'conf/b.conf': 'bind 10.0.0.2\nreplicaof 10.0.0.1 6379\nrequirepass second-2\nmasterauth first-1\n',
+    'conf/sentinel.conf': 'sentinel monitor m 10.0.0.1 6379 1\nsentinel auth-pass m first-1\n',
+  });
+  expect((await runCli(['explain', `${folder}/s.log`, `${folder}/conf`])).out).toMatch(
+    /^Likely cause: a server rejects the login/,
+  );
+});
+
+test.each([
+  ['6.2', true],
+  ['7.0', false],
+])('check knows the order in bind of Redis %s', async (version, isReported) => {
+  const folder = writeFiles({
+    'redis.conf': 'bind 10.0.0.1\n',
+    'sentinel.conf': 'bind 127.0.0.1 10.0.1.1\nsentinel monitor m 10.0.0.1 6379 1\n',
+  });
+  const { out } = await runCli(['check', folder, '--json', '--change', `server=redis:${version}`]);
+  expect(out.includes('loopback address first in bind')).toBe(isReported);
 });

@@ -32,6 +32,11 @@ function during({ finding }: Truth, events: readonly RunEvent[]): RunEvent[] {
   return events.filter(({ t }) => t >= finding.at - TOLERANCE_MS && t <= last + TOLERANCE_MS);
 }
 
+const inPeriod = ({ events, finding }: Truth, node: string | null, event: string) =>
+  events(node, event).filter(
+    ({ t }) => t > finding.at + TOLERANCE_MS && t < (finding.until ?? finding.at) - TOLERANCE_MS,
+  );
+
 /** Whether a printed duration is the rounded form of `ms`. */
 function isDuration(text: string, ms: number): boolean {
   const [, min = '0', value = '0', unit] = /^(?:(\d+) min ?)?(?:([\d.]+) (m?s))?$/.exec(text)!;
@@ -91,10 +96,6 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
     (truth, node, to) => promotionsOf(truth, to!).some((each) => each.node !== truth.run.nodeOf(node!)),
   ],
   [
-    /^(\S+) promoted (\S+) as well/,
-    (truth, node, to) => promotionsOf(truth, to!).some((each) => each.node === truth.run.nodeOf(node!)),
-  ],
-  [
     /^a client requested this failover/,
     (truth) =>
       during(truth, truth.events(null, '+promoted-slave')).some(({ node, t }) =>
@@ -112,15 +113,6 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
   [
     /^(\S+) switched the master of \S+ (?:at least )?(\d+) times/,
     (truth, node, count) => during(truth, truth.events(node!, '+switch-master')).length >= Number(count),
-  ],
-  [
-    /^(\S+) still had (\S+) for the master/,
-    (truth, node, host) => {
-      const last = truth
-        .events(node!, '+switch-master')
-        .findLast(({ t }) => t <= (truth.finding.until ?? truth.finding.at) + 10_000);
-      return last === undefined || truth.run.nodeOf(last.message.split(' ')[3]!) === truth.run.nodeOf(host!);
-    },
   ],
   [
     /^(\S+) had just begun to monitor ([^\s,]+)/,
@@ -177,11 +169,6 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
     (truth, nodes, host) => marked(truth, nodes!, host!),
   ],
   [
-    /^if down-after-milliseconds is (\d+).*, (\S+) never got a valid reply/,
-    (truth, ms, node) =>
-      Number(ms) !== truth.run.downAfterMs || during(truth, truth.events(node!, '+slave')).length === 0,
-  ],
-  [
     /^(\S+) did not reach the quorum in the (.+) after its SDOWN/,
     (truth, node, length) =>
       during(truth, truth.events(node!, '+sdown', 'master')).some(({ t }) => {
@@ -215,12 +202,6 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
     (truth, hosts) => namesIn(hosts!).every((host) => truth.events(null, '+sdown', host).length > 0),
   ],
   [
-    /^the log of (\S+) names (\d+) other Sentinels? and marks (\d+) as down\. If it knows no more/,
-    (truth, node, peers, down) =>
-      new Set(truth.events(node!, '+sdown', 'sentinel').map(subjectOf)).size >= Number(down) &&
-      Number(peers) + 1 - Number(down) <= (Number(peers) + 1) / 2,
-  ],
-  [
     /^only a master gets \+odown/,
     (truth) => truth.events(null, '+odown').every(({ message }) => message.startsWith('master ')),
   ],
@@ -228,6 +209,40 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
   [/^The Sentinel logs show no failover and no master that was marked as down$/, isAboutInput],
   // The last step repeats it.
   [/^In its log, /, isAboutInput],
+  [
+    /^Two masters: (.+) both had/,
+    (truth, nodes) =>
+      namesIn(nodes!).every((node) => inPeriod(truth, node, 'replica-connecting').length === 0),
+  ],
+  [
+    / had no running master/,
+    (truth) =>
+      ['partial-resync', 'full-resync-started'].every((event) => inPeriod(truth, null, event).length === 0),
+  ],
+  [
+    /^(\S+) could not reach (?:its quorum|a majority)/,
+    (truth, node) => inPeriod(truth, node!, '+elected-leader').length === 0,
+  ],
+  [
+    /\[([^,\]]+).* marked each other as down/,
+    (truth, node) => truth.events(null, '+sdown', 'sentinel', node!).length > 0,
+  ],
+  [/^(\S+)[^;]* marked [^;]+ as down; /, (truth, node) => truth.events(node!, '+sdown').length > 0],
+  [
+    /^Any writes that only (\S+) had/,
+    (truth, node) => truth.events(node!, 'full-resync-done').some(({ t }) => t > truth.finding.at),
+  ],
+  [
+    /^(\S+) then needed only a partial/,
+    (truth, node) => truth.events(node!, 'partial-resync').some(({ t }) => t > truth.finding.at),
+  ],
+  [
+    /^(\S+) was marked as down but did not restart/,
+    (truth, node) => inPeriod(truth, node!, 'ready').length === 0,
+  ],
+  [/^(\S+) had been the master, and restarted/, (truth, node) => truth.events(node!, 'ready').length > 1],
+  // These state a condition or a possibility.
+  [/^The logs name \d+ Sentinels|^Writes (?:to|that had not) |^They were running, so/, isAboutInput],
 ];
 
 function parseMs(text: string): number {
@@ -286,6 +301,8 @@ const STEPS: readonly (readonly [RegExp, string])[] = [
 
 function isTrueStep(truth: Truth, { at, node, what }: Finding['steps'][number]): boolean {
   if (at === null || node === null) return true;
+  // These are states of the history, which history.slow.test.ts compares with the run.
+  if (truth.finding.kind === 'period' || /^(?:follows|has quorum) /.test(what)) return true;
   const { lines } = truth.run.logs.find((log) => log.node === truth.run.nodeOf(node)) ?? { lines: [] };
   const quote = /^logs "([^"…]*)/.exec(what)?.[1];
   if (quote !== undefined) return lines.some(({ text }) => text.includes(quote));

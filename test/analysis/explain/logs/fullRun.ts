@@ -8,8 +8,13 @@ import { Simulation } from '../../../../src/simulation/run/simulation.ts';
 
 export type FullRun = ReturnType<typeof simulateWithLogs>;
 
-export function simulateWithLogs(prepared: PreparedRun, seed: number) {
+export function simulateWithLogs(
+  prepared: PreparedRun,
+  seed: number,
+  observe?: (simulation: Simulation) => void,
+) {
   const simulation = new Simulation(prepared, seed, { literalTicks: false, keepsLogs: true });
+  observe?.(simulation);
   simulation.runTo();
   const document = simulation.document();
   const { world, nameByAddress } = simulation.cluster;
@@ -40,8 +45,7 @@ export function simulateWithLogs(prepared: PreparedRun, seed: number) {
       host
     );
   };
-  const { downAfterMs } = sentinels[0]!.config.masters[0]!;
-  return { events: eventsWithStartUp(document), zeroMs, downAfterMs, logs, nodeOf };
+  return { events: eventsWithStartUp(document), zeroMs, logs, nodeOf };
 }
 
 const share = fc.integer({ min: 0, max: 1000 }).map((value) => value / 1000);

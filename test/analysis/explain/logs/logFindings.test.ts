@@ -82,14 +82,6 @@ test('a missing +odown counts only where the log is whole', () => {
   expect(findingOf(down, '...', up)).toMatchObject({ follows: [], title: expect.not.stringContaining('24') });
 });
 
-test('+sdown after down-after-milliseconds from the start means no valid reply, unless the master told of a replica', () => {
-  const [start, down] = [`0 +monitor ${MASTER} quorum 2`, `30.05 +sdown ${MASTER}`];
-  expect(findingOf(start, down).follows![0]).toContain(
-    'if down-after-milliseconds is 30000 (the default), s1 never got a valid reply',
-  );
-  expect(findingOf(start, `0.01 +slave ${REPLICA}`, down).follows).toEqual([]);
-});
-
 test('of several aborted attempts, the one that got furthest is told', () => {
   const attempt = (at: number, end: string) => [
     `${at} +try-failover ${MASTER}`,
@@ -115,12 +107,6 @@ test('several masters and several incidents get a finding each', () => {
     'failover shop',
     'failover shop',
   ]);
-});
-
-test('a Sentinel that keeps the old master is named', () => {
-  const stale = logOf([`0 +sdown ${REPLICA}`, `61.2 -sdown ${REPLICA}`]);
-  const [failover] = ownFindings({ 's1.log': logOf(FOLLOWER), 's2.log': stale });
-  expect(failover!.follows).toContain('s2 still had 10.1.0.1 for the master 60.0 s after the failover');
 });
 
 test('the log of a server alone shows its promotion by a Sentinel', () => {

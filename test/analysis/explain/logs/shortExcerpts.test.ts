@@ -50,7 +50,7 @@ const PAIR = logOf(
   'cache-0:',
   '0 Connecting to MASTER 10.1.0.2:6379',
   'cache-1 (since its restart):',
-  '5 Connecting to MASTER 10.1.0.1:6379',
+  '1 Connecting to MASTER 10.1.0.1:6379',
 );
 
 test.each([
@@ -59,7 +59,7 @@ test.each([
   'cache-0   2/2   Running   0   3d   10.1.0.1   worker-a\ncache-1   2/2   Running   4   3d   10.1.0.2   worker-b',
 ])('a list of addresses shows that two replicas follow each other: %s', (legend) => {
   const { findings, logs } = explainTexts({ 'report.txt': `${legend}\n${PAIR}` });
-  expect(findings[0]!.unknown).toEqual([expect.stringContaining('still follow each other')]);
+  expect(findings[0]!.title).toContain('followed each other');
   expect(logs!.assumptions).toContain('cache-0 is 10.1.0.1:6379 (the pasted text says so)');
 });
 
@@ -226,16 +226,6 @@ test('a conflict of addresses is found although the ID is wrapped at different p
   ]);
 });
 
-test('a conversion of the new master is told, unless another failover came first', () => {
-  const promotion = `0 +promoted-slave ${REPLICA}`;
-  const conversion = logOf('X', `9 +convert-to-slave ${REPLICA}`);
-  const failback = '5 +switch-master shop 10.1.0.2 6379 10.1.0.1 6379';
-  expect(causesOf({ s1: logOf('X', promotion), s2: conversion })).toEqual([
-    'master-is-replica|replication-cycle',
-  ]);
-  expect(causesOf({ s1: logOf('X', promotion, failback), s2: conversion })).toEqual([]);
-});
-
 const followsIn = (text: string) =>
   findingsOf(text)
     .flatMap(({ follows = [] }) => follows)
@@ -244,10 +234,12 @@ const followsIn = (text: string) =>
 test('one Sentinel that is down costs the majority of two, but not of three', () => {
   const [first, second] = [PEER, RIVAL].map((id, index) => `sentinel ${id} 10.1.1.${index + 1} 26379 ${AT}`);
   const followsOf = (...before: string[]) =>
-    followsIn(logOf('X', ...before, `1 +sentinel ${first}`, `77.5 +sdown ${first}`));
-  expect(followsOf()).toContain('lacks the majority');
-  expect(followsOf(`0 +sentinel ${second}`)).not.toContain('majority');
-  expect(followsIn(logOf('X', `0 +sdown ${first}`))).not.toContain('majority');
+    followsIn(
+      logOf('X', `0 +monitor ${MASTER} quorum 1`, ...before, `1 +sentinel ${first}`, `77.5 +sdown ${first}`),
+    );
+  expect(followsOf()).toContain('lead no failover');
+  expect(followsOf(`0 +sentinel ${second}`)).not.toContain('lead no failover');
+  expect(followsIn(logOf('X', `0 +sdown ${first}`))).not.toContain('lead no failover');
 });
 
 test.each([
@@ -291,4 +283,70 @@ test('a link-local master address is suspect only without an interface', () => {
 test('a listening address that does not resolve stops the start', () => {
   const text = logOf('X', '0 Creating Server TCP listening socket cache:26379: Name or service not known');
   expect(causesOf({ text })).toEqual(['cannot-listen']);
+});
+
+const serverLogOf = (...parts: readonly string[][]) =>
+  parts.map(([role, ...lines]) => logOf(role!, ...lines)).join('\n');
+const reportOf = (files) =>
+  explainTexts(files)
+    .findings.flatMap(({ title, follows = [] }) => [title, ...follows])
+    .join('\n');
+const peerOf = (id, host) => `sentinel ${id} 10.1.0.${host} 26379 ${AT}`;
+const START = [`0 +monitor ${MASTER} quorum 2`, `0 +slave ${REPLICA}`];
+
+test('the quorum is the one that was set last, also in a period that has ended', () => {
+  const s = logOf(
+    'X',
+    ...START,
+    `1 +sentinel ${peerOf(PEER, 2)}`,
+    `1 +sentinel ${peerOf(RIVAL, 3)}`,
+    `9 +set ${MASTER} quorum 5`,
+    `21.5 +sdown ${MASTER}`,
+    `39 +set ${MASTER} quorum 2`,
+  );
+  expect(reportOf({ s })).toMatch(/^s could not reach its quorum of 5 for shop for at least 30.0 s/);
+});
+
+test('Sentinels that mark each other as down are partitioned if they also disagree about a server', () => {
+  const side = (id, peer, ...more) =>
+    logOf('X', `0 Sentinel ID is ${id}`, `10 +sdown ${peer}`, ...more, `30 -sdown ${peer}`);
+  const a = side(OWN, peerOf(PEER, 2));
+  expect(reportOf({ a, b: side(PEER, peerOf(OWN, 1), `10 +sdown ${MASTER}`) })).toMatch(
+    /^Likely a network partition.* 20.0 s.*are lost/s,
+  );
+  expect(reportOf({ a, b: side(PEER, peerOf(OWN, 1)) })).toMatch(/^\[a\] and \[b\] marked each other/);
+});
+
+test.each([
+  ['MASTER <-> REPLICA sync: Finished with success', 'were lost'],
+  ['Successful partial resynchronization with master.', 'discarded no writes'],
+])('two masters, then "%s"', (sync, loss) => {
+  const report = reportOf({
+    '10.1.0.1.log': serverLogOf(
+      ['M', '0 Ready to accept connections'],
+      ['S', '25 Connecting to MASTER 10.1.0.2:6379', `26 ${sync}`],
+    ),
+    '10.1.0.2.log': serverLogOf(
+      ['S', '0 Connecting to MASTER 10.1.0.1:6379'],
+      ['M', '10 MASTER MODE enabled', '26 DB saved on disk'],
+    ),
+  });
+  expect(report).toMatch(new RegExp(`Two masters.* 15.0 s\\n.*${loss}`));
+});
+
+test('a master that restarts as a replica leaves a cycle and no master', () => {
+  const report = reportOf({
+    s: logOf('X', ...START, `12 +reboot ${MASTER}`),
+    '10.1.0.1.log': serverLogOf(
+      ['M', '0 Ready to accept connections'],
+      ['C', '10 oO0OoO0OoO0Oo Redis is starting'],
+      ['S', '10 Connecting to MASTER 10.1.0.2:6379', '41 Connecting to MASTER 10.1.0.2:6379'],
+    ),
+    '10.1.0.2.log': serverLogOf(
+      ['S', '0 Connecting to MASTER 10.1.0.1:6379'],
+      ['M', '40 MASTER MODE enabled'],
+    ),
+  });
+  expect(report).toMatch(/^Cause: a cycle.*restarted as a replica.*no running master for at least 30.0 s/s);
+  expect(report).not.toContain('no failover had replaced it');
 });
