@@ -1,4 +1,5 @@
 /** The rules of `check` for a snapshot: what its replies show, and those other rules that it settles. */
+
 import { join } from 'node:path';
 import type { Snapshot } from '../../domain/liveState/snapshot.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
@@ -7,7 +8,8 @@ import type { LintFinding } from '../../input/lint/runRules.ts';
 import { SNAPSHOT_FILE } from '../../input/snapshot/snapshotFile.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { capitalizeWord } from '../../util/text/format.ts';
-import { type StateFinding, shortList } from '../explain/liveState/stateFinding.ts';
+import { shortList } from '../explain/diagnosis/notes.ts';
+import type { StateFinding } from '../explain/liveState/stateFinding.ts';
 import { stateFindings } from '../explain/liveState/stateFindings.ts';
 import { LINT_RULES } from './allRules.ts';
 

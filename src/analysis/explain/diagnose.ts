@@ -18,11 +18,11 @@ import { inTermsOfVersion } from './diagnosis/versions.ts';
 import { evidenceOfDocument } from './evidence.ts';
 import { explainDocument, explanationWith } from './explain.ts';
 import type { Explanation, Finding, ReplyCoverage } from './explanation.ts';
-import { rolePeriodFindings } from './history/rolePeriods.ts';
-import { sentinelPeriodFindings } from './history/sentinelPeriods.ts';
 import { originOf, replyFindings, textFindings } from './liveState/stateFindings.ts';
 import { logFindings } from './logs/logFindings.ts';
 import { coverageOf, isImported, logViewOf } from './logs/logView.ts';
+import { rolePeriodFindings } from './periods/rolePeriods.ts';
+import { sentinelPeriodFindings } from './periods/sentinelPeriods.ts';
 import { rankFindings } from './ranking.ts';
 
 export interface IncidentEvidence {

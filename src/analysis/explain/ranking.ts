@@ -1,14 +1,14 @@
 /** Ranks findings and steps, so that a short report can show the ones that matter most. */
 import type { Finding, FindingKind, Step } from './explanation.ts';
 
-type Category = FindingKind | `ended ${FindingKind}` | 'settled state' | 'open symptom' | 'minor';
+type Category = FindingKind | `ended:${FindingKind}` | 'settled:state' | 'open:symptom' | 'minor';
 
 /** The most important first. A finding that has ended ranks with its kind, unless it is listed. */
 const ORDER: readonly (readonly Category[])[] = [
   ['cause'],
-  ['settled state'],
-  ['ended period'],
-  ['open symptom'],
+  ['settled:state'],
+  ['ended:period'],
+  ['open:symptom'],
   ['state'],
   ['period'],
   ['no-failover'],
@@ -16,12 +16,12 @@ const ORDER: readonly (readonly Category[])[] = [
   ['waited', 'refused-writes'],
   ['failover'],
   ['pod', 'master-down'],
-  ['attempt', 'replication', 'ended no-failover', 'ended master-down'],
+  ['attempt', 'replication', 'ended:no-failover', 'ended:master-down'],
   ['minor'],
-  ['ended waited', 'ended refused-writes'],
-  ['ended pod'],
-  ['observation', 'ended attempt'],
-  ['ended replication'],
+  ['ended:waited', 'ended:refused-writes'],
+  ['ended:pod'],
+  ['observation', 'ended:attempt'],
+  ['ended:replication'],
 ];
 const RANKS = new Map(ORDER.flatMap((row, rank) => row.map((category) => [category, rank])));
 
@@ -33,11 +33,11 @@ export function rankFindings(findings: readonly Finding[], durationMs: number): 
   const rankOf = ({ kind, subject, until, isMinor, causes = [], diagnosis, unknown }: Finding) => {
     if (isMinor) return RANKS.get('minor')!;
     // A reply that names its cause says more than a symptom in a log that leaves several.
-    if (kind === 'cause' && diagnosis !== undefined && unknown.length > 0) return RANKS.get('open symptom')!;
-    if (kind === 'state' && causes.length === 1 && unknown.length === 0) return RANKS.get('settled state')!;
+    if (kind === 'cause' && diagnosis !== undefined && unknown.length > 0) return RANKS.get('open:symptom')!;
+    if (kind === 'state' && causes.length === 1 && unknown.length === 0) return RANKS.get('settled:state')!;
     // A master that was never replaced explains the other findings, even if it came back.
     const isOpen = until === null || (kind === 'no-failover' && !replaced.has(subject));
-    return RANKS.get(isOpen ? kind : `ended ${kind}`) ?? RANKS.get(kind)!;
+    return RANKS.get(isOpen ? kind : `ended:${kind}`) ?? RANKS.get(kind)!;
   };
   const sizeOf = ({ kind, at, until, steps }: Finding) => {
     if (kind === 'lost-writes') return steps.reduce((sum, each) => sum + writesOf(each), 0);

@@ -4,9 +4,15 @@ import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { capitalize, formatNumber } from '../../../util/text/format.ts';
 import type { Knowledge } from '../diagnosis/fact.ts';
-import { namesOf, type SymptomNotes, sentence, shorten, symptomNotes } from '../diagnosis/notes.ts';
+import {
+  namesOf,
+  type SymptomNotes,
+  sentence,
+  shorten,
+  shortList,
+  symptomNotes,
+} from '../diagnosis/notes.ts';
 import { type Finding, type Step, step } from '../explanation.ts';
-import { shortList } from '../liveState/stateFinding.ts';
 import type { SignatureMatches } from './matchSignatures.ts';
 import { countOf, lastTimeOf } from './nodeLogs.ts';
 import type { Match, SymptomSignature } from './signature.ts';

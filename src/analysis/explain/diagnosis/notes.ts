@@ -4,7 +4,7 @@ import { type Cause, type CauseNames, withNames } from '../../../domain/causes/c
 import { FACTS } from '../../../domain/causes/facts.ts';
 import { QUESTIONS, type Question } from '../../../domain/causes/questions.ts';
 import { groupBy } from '../../../util/sorted.ts';
-import { formatList } from '../../../util/text/format.ts';
+import { formatList, formatNumber } from '../../../util/text/format.ts';
 import { type Diagnosis, type Step, step } from '../explanation.ts';
 import { type Evaluation, evaluate, typicalAnswer } from './evaluate.ts';
 import type { Fact, Knowledge, RuleFinding, Symptom } from './fact.ts';
@@ -154,4 +154,11 @@ export function symptomNotes(symptom: Symptom, knowledge: Knowledge): SymptomNot
     fixes: causes.map((cause) => sentence(candidateFix(cause, evaluation), names)),
     unknown: [`${open}. ${settle}`],
   };
+}
+
+const MAX_NAMED = 4;
+
+export function shortList(items: readonly string[]): string {
+  const rest = items.length - MAX_NAMED;
+  return formatList(rest > 1 ? [...items.slice(0, MAX_NAMED), `${formatNumber(rest)} more`] : items);
 }

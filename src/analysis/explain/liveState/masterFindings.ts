@@ -22,8 +22,9 @@ import {
   linkText,
   RECENT_MS,
 } from '../diagnosis/entries.ts';
+import { shortList } from '../diagnosis/notes.ts';
 import { ask } from '../diagnosis/requests.ts';
-import { certainCause, namesFor, type StateFinding, shortList, shownBy, type View } from './stateFinding.ts';
+import { certainCause, namesFor, type StateFinding, shownBy, type View } from './stateFinding.ts';
 
 /** Whether Sentinel has learnt nothing from a master that is down, which explains why its lists are empty. */
 export function wasNeverReached(master: Fields | null): boolean {

@@ -12,9 +12,10 @@ import {
   linkText,
   sendsHello,
 } from '../diagnosis/entries.ts';
+import { shortList } from '../diagnosis/notes.ts';
 import { ask } from '../diagnosis/requests.ts';
 import { wasNeverReached } from './masterFindings.ts';
-import { certainCause, type StateFinding, shortList, shownBy, type View } from './stateFinding.ts';
+import { certainCause, type StateFinding, shownBy, type View } from './stateFinding.ts';
 
 export const majorityOf = (voters: number) => Math.floor(voters / 2) + 1;
 

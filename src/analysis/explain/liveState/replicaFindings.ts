@@ -16,10 +16,11 @@ import {
   linkText,
   obstacleOf,
 } from '../diagnosis/entries.ts';
+import { shortList } from '../diagnosis/notes.ts';
 import { ask } from '../diagnosis/requests.ts';
 import { wasNeverReached } from './masterFindings.ts';
 import { linkDownNotes, MAX_PLAUSIBLE_AGE_MS } from './serverFindings.ts';
-import { certainCause, type StateFinding, shortList, shownBy, type View } from './stateFinding.ts';
+import { certainCause, type StateFinding, shownBy, type View } from './stateFinding.ts';
 
 /** Until its first INFO, and while it is unreachable, the entry has defaults or old values. */
 const isCurrent = (entry: Fields) =>

@@ -1,4 +1,5 @@
 /** Settings that differ between nodes that should have the same. */
+
 import {
   type Fields,
   type LiveState,
@@ -9,7 +10,8 @@ import {
 } from '../../../domain/liveState/liveState.ts';
 import { SECRET_SETTINGS, SENTINEL_SETTINGS } from '../../../domain/liveState/replyFields.ts';
 import { groupBy } from '../../../util/sorted.ts';
-import { ifSimultaneous, type StateFinding, shortList, shownBy, viewsOf } from './stateFinding.ts';
+import { shortList } from '../diagnosis/notes.ts';
+import { ifSimultaneous, type StateFinding, shownBy, viewsOf } from './stateFinding.ts';
 import { serverGroups } from './topologyFindings.ts';
 
 /** Settings that belong to one node, and logins, which `loginFindings` compares. */

@@ -8,7 +8,6 @@ import {
   parseEndpoint,
 } from '../../../domain/liveState/liveState.ts';
 import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
-import { formatList, formatNumber } from '../../../util/text/format.ts';
 import type { Symptom } from '../diagnosis/fact.ts';
 import { sentence } from '../diagnosis/notes.ts';
 import type { OpenPoint } from '../diagnosis/requests.ts';
@@ -75,13 +74,6 @@ export function certainCause(cause: Cause, names: CauseNames = {}) {
     follows: [sentence(cause.meaning, names)],
     fixes: [sentence(cause.fix, names)],
   };
-}
-
-const MAX_NAMED = 4;
-
-export function shortList(items: readonly string[]): string {
-  const rest = items.length - MAX_NAMED;
-  return formatList(rest > 1 ? [...items.slice(0, MAX_NAMED), `${formatNumber(rest)} more`] : items);
 }
 
 /** Pasted replies carry no time, so a comparison of two holds only on a condition. */

@@ -17,7 +17,7 @@ import { groupBy } from '../../../util/sorted.ts';
 import { formatList, formatMs, pluralize } from '../../../util/text/format.ts';
 import { entryLabel } from '../diagnosis/entries.ts';
 import type { Knowledge } from '../diagnosis/fact.ts';
-import { symptomNotes } from '../diagnosis/notes.ts';
+import { shortList, symptomNotes } from '../diagnosis/notes.ts';
 import { replyKnowledge } from '../diagnosis/replyFacts.ts';
 import type { DraftFinding, OpenPoint } from '../diagnosis/requests.ts';
 import { ask } from '../diagnosis/requests.ts';
@@ -31,7 +31,7 @@ import { remarkFindings } from './remarkFindings.ts';
 import { replicaFindings } from './replicaFindings.ts';
 import { serverFindings } from './serverFindings.ts';
 import { settingFindings } from './settingFindings.ts';
-import { type StateFinding, shortList, shownBy, type View, viewsOf } from './stateFinding.ts';
+import { type StateFinding, shownBy, type View, viewsOf } from './stateFinding.ts';
 import { addressesOf, latestOf, topologyFindings } from './topologyFindings.ts';
 
 const SEVERITIES = ['error', 'warning', 'note'];

@@ -16,12 +16,12 @@ import {
 import { groupBy } from '../../../util/sorted.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import { entryLabel } from '../diagnosis/entries.ts';
+import { shortList } from '../diagnosis/notes.ts';
 import { ask } from '../diagnosis/requests.ts';
 import {
   certainCause,
   ifSimultaneous,
   type StateFinding,
-  shortList,
   shownBy,
   type View,
   viewsOf,

@@ -4,7 +4,7 @@ import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
 import { formatMs } from '../../../util/text/format.ts';
 import { addressOf } from '../causes/nodeLogs.ts';
 import { type Finding, sortSteps, step } from '../explanation.ts';
-import type { Span } from './history.ts';
+import type { Span } from '../history/history.ts';
 
 export interface Period {
   readonly fromT: number;

@@ -6,7 +6,7 @@ import { formatList } from '../../../util/text/format.ts';
 import { addressOf, logAt, type NodeLog, SYNCED } from '../causes/nodeLogs.ts';
 import { sentence } from '../diagnosis/notes.ts';
 import type { Finding } from '../explanation.ts';
-import { holdsAt, isSinceStart, PROMOTED, type Span, spansOf } from './history.ts';
+import { holdsAt, isSinceStart, PROMOTED, type Span, spansOf } from '../history/history.ts';
 import { lengthOf, MIN_PERIOD_MS, nodesOf, periodFinding, periodsOf, withSlack } from './periods.ts';
 
 /** Says which of the servers had been a master before the restart with which its span began. */

@@ -8,8 +8,8 @@ import { addressOf, eventsOf, logAt, type NodeLog } from '../causes/nodeLogs.ts'
 import { sentence } from '../diagnosis/notes.ts';
 import { USUAL_SENTINELS } from '../diagnosis/viewFacts.ts';
 import type { Finding } from '../explanation.ts';
+import { type Span, spansOf } from '../history/history.ts';
 import { majorityOf } from '../liveState/peerFindings.ts';
-import { type Span, spansOf } from './history.ts';
 import {
   lengthOf,
   MIN_PERIOD_MS,
