@@ -3,6 +3,7 @@
 import type { Deployment } from '../../domain/deployment/deployment.ts';
 import { settingsOfNode } from '../../domain/deployment/nodeSettings.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { changesOtherServices } from '../../input/edit/otherServices.ts';
 import { waysToWrite } from '../../input/edit/writeOperation.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
 import type { Repair, RepairCandidate, RepairOperation } from '../../input/lint/repairs/repair.ts';
@@ -30,7 +31,7 @@ export interface RevisionSource {
 
 type Files = ReadonlyMap<string, string>;
 
-/** Whether an edit has changed nothing that the operation does not. Nodes that share a file may share the new value. */
+/** Whether an edit has changed nothing that the operation does not. Nodes that share a file may share the new value, except a standalone server. */
 function isConfined(before: LintContext, after: LintContext, operation: RepairOperation): boolean {
   const errorsOf = ({ problems }: LintContext) =>
     problems.filter(({ severity, rule }) => severity === 'error' && rule === 'bad-directive').length;
@@ -40,13 +41,18 @@ function isConfined(before: LintContext, after: LintContext, operation: RepairOp
     const edited = findNodeDraft(after, node.name)?.node;
     if (edited === undefined) return false;
     const [old, now] = [settingsOfNode(node), settingsOfNode(edited)];
+    const isStandalone =
+      node.kind === 'redis' &&
+      node.config.replicaof === null &&
+      !before.groups.some(({ master, monitors }) => master.node === node && monitors.length > 0);
     const mayChange = (name: string) =>
       // Scripts derive these from addresses, which other operations change.
       (operation.do !== 'set' &&
         old.has(name) === now.has(name) &&
         /announce-ip|replicaof|monitor|bind/.test(name)) ||
       settings.some(
-        (each) => each.name === name && (each.node === node.name || !PER_NODE_SETTING.test(name)),
+        (each) =>
+          each.name === name && (each.node === node.name || !(isStandalone || PER_NODE_SETTING.test(name))),
       );
     return [...old.keys(), ...now.keys()].every((name) => old.get(name) === now.get(name) || mayChange(name));
   });
@@ -155,6 +161,8 @@ export class Revision {
       const files = new Map([...this.files, ...edits]);
       const context = withFileOverrides(files, () => unlessInputError(this.source.loadContext));
       if (context === null || !isConfined(this.context, context, operation)) continue;
+      const paths = edits.map(([path]) => path);
+      if (changesOtherServices(this.context, context, paths)) continue;
       const edited = new Revision(this.source, context, { files, repairs });
       if (missingIn(context) === 0) return edited;
       // Equal lines all have the position of the first, so each load reveals the next.

@@ -7,8 +7,7 @@ import { numberedNames } from '../../domain/deployment/placement.ts';
 import { scriptQuote, shellCommand } from '../../util/text/shellCommand.ts';
 import type { NodeOrigin } from '../compose/containerNodes.ts';
 import { configPathOf } from '../lint/configPersistence.ts';
-import type { LintContext } from '../lint/lintContext.ts';
-import type {} from '../lint/repairs/addressPlan.ts';
+import { allServicesOf, type LintContext } from '../lint/lintContext.ts';
 import type { AddressPlan, NodeDraft } from '../lint/repairs/repair.ts';
 import { removeDirective } from './directiveText.ts';
 import type { TextPlace } from './fileEditor.ts';
@@ -27,9 +26,13 @@ export function writeAddress(
   const networks = editor.value(place);
   if (Array.isArray(networks)) editor.set(place, Object.fromEntries(networks.map((name) => [name, null])));
   const config = placeBelow(rootOf(place), 'networks', network, 'ipam', 'config');
+  // An IPv6 subnet may be there already.
+  const pools = [editor.value(config) ?? []].flat() as ({ subnet?: string } | null)[];
   return (
     editor.set(placeBelow(place, network, 'ipv4_address'), address) &&
-    (ipam === null || editor.set(config, [ipam]))
+    (ipam === null ||
+      pools.some((each) => each?.subnet === ipam.subnet) ||
+      editor.set(placeBelow(config, pools.length), ipam))
   );
 }
 
@@ -114,9 +117,10 @@ function insertArgument(editor: FileEditor, command: TextPlace, word: string): b
 /** A copy has no published ports or fixed address, and its own data. */
 export function writeCopies(
   editor: FileEditor,
-  { compose }: LintContext,
+  context: LintContext,
   { instance: { service } }: NodeOrigin,
   count: number,
+  dataPath: string | null,
 ): boolean {
   const place = servicePlaceOf(editor, service);
   const { container_name, hostname, ports, networks, volumes, ...rest } = (editor.value(place) ??
@@ -127,7 +131,7 @@ export function writeCopies(
       placeBelow(place, ...('scale' in rest ? ['scale'] : ['deploy', 'replicas'])),
       service.count + count,
     );
-  const taken = [...compose!.project.services, ...compose!.project.inactive].map(({ name }) => name);
+  const taken = allServicesOf(context).map(({ name }) => name);
   const stem = /\d$/.test(service.name) ? service.name.replace(/\d+$/, '') : `${service.name}-`;
   const names = Array.from({ length: taken.length + count }, (_, index) => `${stem}${index + 2}`).filter(
     (name) => !taken.includes(name),
@@ -135,7 +139,7 @@ export function writeCopies(
   return names.slice(0, count).every((name) => {
     const own = (Array.isArray(volumes) ? volumes : []).map((mount) => {
       const target = typeof mount === 'string' ? (mount.split(':')[1] ?? '') : String(mount.target);
-      return /\/data\/?$|^\/bitnami/.test(target)
+      return target.replace(/\/$/, '') === dataPath || /\/data\/?$|^\/bitnami/.test(target)
         ? `${declareVolume(editor, place, `${name}-data`)}:${target}`
         : mount;
     });

@@ -10,6 +10,7 @@ import { writeAddress, writeConfigVolume, writeCopies, writeVolume } from './com
 import { FileEditor } from './fileEditor.ts';
 import { chartPlaceOf } from './places.ts';
 import { WRITER_ORDERS, writeSettings } from './writeSettings.ts';
+import { UneditableYamlError } from './yamlEdits.ts';
 
 function writeStructure(
   editor: FileEditor,
@@ -39,11 +40,12 @@ function writeStructure(
   );
   return services.every(([, [name]]) => {
     const [origin, node] = [originOf(name!), findNodeDraft(context, name!)!];
+    const dataPath = node.node.kind === 'redis' ? containerDataPath(origin, node as RedisDraft) : null;
     switch (operation.do) {
       case 'fix-addresses':
         return writeAddress(editor, origin, operation.plan, operation.plan.addresses.get(name!)!);
       case 'keep-data':
-        return writeVolume(editor, origin, containerDataPath(origin, node as RedisDraft));
+        return writeVolume(editor, origin, dataPath!);
       case 'keep-config':
         return writeConfigVolume(editor, origin, node);
       default:
@@ -51,7 +53,7 @@ function writeStructure(
         return (
           boxes.size === 0 &&
           draft.sites === undefined &&
-          writeCopies(editor, context, origin, operation.count)
+          writeCopies(editor, context, origin, operation.count, dataPath)
         );
     }
   });
@@ -61,11 +63,16 @@ function writeStructure(
 export function waysToWrite(context: LintContext, operation: RepairOperation): [string, string][][] {
   const ways = (operation.do === 'set' ? WRITER_ORDERS : [[]]).flatMap((writers) => {
     const editor = new FileEditor();
-    const isWritten =
-      operation.do === 'set'
-        ? writeSettings(editor, context, operation.settings, writers)
-        : writeStructure(editor, context, operation);
-    return isWritten ? [editor.overrides()] : [];
+    try {
+      const isWritten =
+        operation.do === 'set'
+          ? writeSettings(editor, context, operation.settings, writers)
+          : writeStructure(editor, context, operation);
+      return isWritten ? [editor.overrides()] : [];
+    } catch (error) {
+      if (error instanceof UneditableYamlError) return [];
+      throw error;
+    }
   });
   return [...new Map(ways.map((way) => [String(way), way])).values()];
 }

@@ -30,7 +30,7 @@ let recent: readonly (readonly [string, Document[]])[] = [];
 function documentsOf(text: string): Document[] {
   const entry = recent.find(([each]) => each === text) ?? [
     text,
-    [...parseAllDocuments(text, { merge: true })],
+    [...parseAllDocuments(text, { merge: true, logLevel: 'error' })],
   ];
   recent = [entry, ...recent.filter((each) => each !== entry).slice(0, 3)];
   return entry[1];
@@ -68,9 +68,16 @@ function nodeAt(text: string, [index, ...keys]: YamlPath): Node | undefined {
   return isNode(node) ? node : undefined;
 }
 
+/** Our loader tolerates some YAML that the library does not, such as a merge key with an empty anchor. */
+export class UneditableYamlError extends Error {}
+
 /** The value with aliases and merge keys resolved, and variables as written. */
 export function yamlValueAt(text: string, [index, ...keys]: YamlPath): unknown {
-  return keys.reduce((value, key) => value?.[key], documentsOf(text)[index]?.toJS({ maxAliasCount: -1 }));
+  try {
+    return keys.reduce((value, key) => value?.[key], documentsOf(text)[index]?.toJS({ maxAliasCount: -1 }));
+  } catch (cause) {
+    throw new UneditableYamlError('an alias cannot be resolved', { cause });
+  }
 }
 
 export function yamlRangeAt(text: string, path: YamlPath): TextRange | null {

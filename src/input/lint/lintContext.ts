@@ -56,6 +56,14 @@ export interface ComposeContext {
   readonly failed: readonly string[];
   /** The files that Compose reads, including env files. */
   readonly files: readonly string[];
+  /** Also has the servers that are not judged, because they have nothing to do with the monitored groups. */
+  readonly withUnrelated?: Pick<ComposeContext, 'project' | 'origins'>;
+}
+
+/** Includes the services that are unrelated or inactive. */
+export function allServicesOf({ compose }: LintContext): ComposeService[] {
+  const project = (compose?.withUnrelated ?? compose)?.project;
+  return project === undefined ? [] : [...project.services, ...project.inactive];
 }
 
 export interface LintContext {

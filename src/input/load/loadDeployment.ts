@@ -260,6 +260,7 @@ export function composeDetailsOf({ project, nodes }: ComposeDeployment): Compose
     origins: new Map([...origins].filter(([, { instance }]) => isJudged(instance.service))),
     failed,
     files: project.files,
+    withUnrelated: { project, origins },
   };
 }
 

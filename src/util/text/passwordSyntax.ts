@@ -104,7 +104,7 @@ const AFTER_LEAD = new RegExp(
     `rename-command (?:${WORD} ){1,2}`,
     `${VARIABLE}${ASSIGN}`,
     String.raw`${ACL_USER}[^\n]{0,500}[><]`,
-  ].join('|')})(?:\\\\?["'“‘])?)`,
+  ].join('|')})(?:\\\\?["'“‘])?(?:\\$\\{\\w{1,80}:?-)?)`,
   'iy',
 );
 

@@ -1,8 +1,9 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { lintDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
 import { Revision } from '../../../src/analysis/repair/revision.ts';
+import { revertRepairs } from '../../../src/input/lint/repairs/reverts.ts';
 import { tableRepairs } from '../../../src/input/lint/repairs/table.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { BITNAMI, commandProject, SENTINEL_CONF } from './projects.ts';
@@ -106,4 +107,77 @@ test('an old server gets the old names of directives', () => {
     'compose.yaml': text.replaceAll('7.2', '4.0').replaceAll('replicaof', 'slaveof'),
   });
   expect(edited(path, ['min-replicas'])).toContain('--min-slaves-to-write 1 --min-slaves-max-lag 3');
+});
+
+function changedProject(change, options = {}) {
+  const path = commandProject({ sentinels: 1, ...options });
+  writeFileSync(`${path}/compose.yaml`, change(readFileSync(`${path}/compose.yaml`, 'utf8')));
+  return path;
+}
+
+test.each(['', '    profiles: [extra]\n'])(
+  'a cache that shares the config still accepts writes: %j',
+  (profile) => {
+    const path = changedProject(
+      (text) =>
+        `${text}  cache:\n    image: redis:7.2\n    command: redis-server\n${profile}`.replaceAll(
+          'command: redis-server',
+          'volumes: ["./redis.conf:/redis.conf:ro"]\n    $& /redis.conf',
+        ),
+      { files: { 'redis.conf': 'hz 11\n' } },
+    );
+    const text = edited(path, ['min-replicas']);
+    expect(text.match(/-*min-replicas-to-write/g)).toEqual(Array(3).fill('--min-replicas-to-write'));
+  },
+);
+
+test("a service that extends a server does not get that server's address or data", () => {
+  const path = changedProject((text) => `${text}  tool:\n    extends: db\n    command: sleep 1000\n`);
+  expect(edited(path, ['fixed-addresses', 'data-volumes'])).toBe('');
+});
+
+test('an IPv6 subnet stays', () => {
+  const path = changedProject(
+    (text) => `${text}networks: {default: {ipam: {config: [{subnet: "fd00::/64"}]}}}\n`,
+  );
+  expect(edited(path, ['fixed-addresses']).match(/(?<=subnet: "?)[\w.:]+/g)).toEqual([
+    'fd00::',
+    '172.28.0.0',
+  ]);
+});
+
+test('a file that merges an empty anchor is left alone', () => {
+  expect(
+    edited(
+      changedProject((text) => `x-a: &a\nx-b: {<<: *a}\n${text}`),
+      ['data-volumes'],
+    ),
+  ).toBe('');
+});
+
+test("an ACL user's password is not replaced", () => {
+  const options = ' --requirepass Xk29fjq7Lm --masteruser sync --masterauth Pq81hd02Zs';
+  expect(edited(commandProject({ options }), ['masterauth'])).toBe('');
+});
+
+test('it is unsafe to make more replicas writable', () => {
+  const context = loadLintContext(
+    changedProject((text) => text.replace('db 6379', '$& --replica-read-only no')),
+    {},
+  );
+  const repairs = revertRepairs(context).map(({ plan }) => plan(context));
+  expect(repairs.find((each) => each?.text.endsWith('read-only to no')).steps).toEqual(['review-access']);
+});
+
+test('a new replica does not replace an unrelated server', () => {
+  const path = changedProject((text) => `${text}  db-2:\n    image: redis:6.2\n`, { replicas: 1 });
+  expect(edited(path, ['add-replica'])).toContain('db-2:\n    image: redis:6.2\n  db-3:');
+});
+
+test('a new replica has its own data folder', () => {
+  const path = changedProject(
+    (text) => text.replace('db 6379', '$& --dir /store\n    volumes: ["./store:/store"]'),
+    { replicas: 1 },
+  );
+  expect(edited(path, ['add-replica'])).toContain('db-2-data:/store');
 });

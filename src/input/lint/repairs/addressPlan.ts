@@ -3,6 +3,7 @@
 import type { NodeSetting } from '../../../domain/deployment/nodeSettings.ts';
 import { settingsOfNode } from '../../../domain/deployment/nodeSettings.ts';
 import { ipToNumber, isInSubnet, numberToIp, subnetSizeOf } from '../../compose/parser/subnets.ts';
+import { allServicesOf } from '../lintContext.ts';
 import type { AddressPlan, RepairScope } from './repair.ts';
 import { missingSettings } from './repair.ts';
 
@@ -62,10 +63,9 @@ export function planAddresses(scope: RepairScope): AddressPlan | null {
     networks.every(([, other]) => other.subnet === null || !isInSubnet(`${each}.1`, other.subnet)),
   );
   if (prefix === undefined) return null;
-  const { services, inactive } = compose!.project;
   const taken = [
     gateway,
-    ...[...services, ...inactive].flatMap((each) => each.networks.map(({ address }) => address)),
+    ...allServicesOf(scope.context).flatMap((each) => each.networks.map(({ address }) => address)),
   ];
   const free =
     subnet === null

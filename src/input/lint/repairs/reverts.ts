@@ -14,18 +14,16 @@ const NEVER_REMOVED =
 export const PER_NODE_SETTING =
   /announce-(?:ip|port)$|^(?:port|bind|dir|unixsocket|sentinel (?:myid|known-.*))$|file(?:name)?$/;
 const SECRET = /pass|masterauth|^user |rename-command/;
+/** Timing, buffers and the nodes' own logins. Any other setting may concern data or access. */
+const HARMLESS =
+  /^(?:timeout|hz|tcp-|maxclients|client-output|master(?:auth|user)|repl-(?:timeout|ping|backlog|diskless-sync)|sentinel (?:down-after|failover-timeout|parallel|master-reboot|resolve|auth-|sentinel-|rename|myid|known-|\w+-epoch))/;
+const ACCESS =
+  /^(?:bind|protected-mode|requirepass|user |rename-command|tls-|acl|enable-|unixsocket)|announce|script|read-only/;
 
 function stepsOf(name: string): RepairStep[] {
   if (name === 'appendonly') return ['enable-aof'];
-  if (
-    /^(?:save|append|aof|rdb|db|databases|maxmemory|min-replicas|stop-writes|replicaof|shutdown|cluster|sentinel monitor)|priority/.test(
-      name,
-    )
-  )
-    return ['review-durability'];
-  return /^(?:bind|protected-mode|requirepass|user |rename-command|tls-|acl|enable-)|announce/.test(name)
-    ? ['review-access']
-    : [];
+  if (HARMLESS.test(name)) return [];
+  return [ACCESS.test(name) ? 'review-access' : 'review-durability'];
 }
 
 function revertOf(name: string, nodes: readonly NodeDraft[], model: NodeDraft | null): RepairCandidate {

@@ -52,6 +52,9 @@ function passwordOf({ servers }: RepairScope): string | null {
   return other === undefined ? (password ?? null) : null;
 }
 
+/** Any other user has its own password, which `requirepass` must not replace. */
+const isDefaultUser = (name: string): boolean => name === '' || name === 'default';
+
 function timeoutRow(
   directive: SettingMove['setting'],
   key: 'downAfterMs' | 'failoverTimeoutMs',
@@ -130,6 +133,7 @@ const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
       const refused = servers.filter(
         (from) =>
           password !== null &&
+          isDefaultUser(from.node.config.masteruser) &&
           servers.some((to) => to !== from && loginAsReplica(from.node, to.node) === null),
       );
       return settingsRepair(context, settingOn(refused, 'masterauth', password), {
@@ -142,7 +146,10 @@ const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
     plan(scope) {
       const password = passwordOf(scope);
       const refused = scope.monitors.filter(
-        (each) => password !== null && scope.servers.some(({ node }) => loginAsSentinel(each, node) === null),
+        (each) =>
+          password !== null &&
+          isDefaultUser(each.master.authUser) &&
+          scope.servers.some(({ node }) => loginAsSentinel(each, node) === null),
       );
       return settingsRepair(
         scope.context,
