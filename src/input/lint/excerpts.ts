@@ -34,7 +34,7 @@ function draftOf(excerpts: readonly ConfigExcerpt[], hidesPasswords: boolean): D
         const at = { file, line, column: 1 };
         const words = [
           ...name!.split(' '),
-          ...(hidesPasswords && PASSWORD.test(name!) ? rest.with(-1, '***') : rest),
+          ...(hidesPasswords && rest.at(-1) && PASSWORD.test(name!) ? rest.with(-1, '***') : rest),
         ];
         return { at, text: words.join(' '), words: words.map((text) => ({ text, column: 1 })) };
       });
@@ -91,14 +91,10 @@ export function checkExcerpts(excerpts: readonly ConfigExcerpt[]): ExcerptHit[] 
       // Before Redis 7, a bind line turns protected mode off.
       const isOff = directive !== 'bind' && (hasUsers || nodes.some(({ places }) => places.has('bind')));
       if (!stated[0] || isOff || !stated.every(({ node }) => applies(node.config))) return [];
-      const [at, message] = [
-        directivePosition(stated[0], directive),
-        `${stated[0].node.name} accepts ${text}.`,
-      ];
       return {
         kind: directive === 'bind' ? 'listens-locally' : 'protected',
-        at,
-        message,
+        at: directivePosition(stated[0], directive),
+        message: `${stated[0].node.name} accepts ${text}.`,
         isSentinel: nodes === draft.sentinels,
       };
     }),

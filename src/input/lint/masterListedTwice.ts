@@ -6,7 +6,6 @@
 import { isNumeric } from '../../../models/network/address.ts';
 import { resolvesHostnamesOnce } from '../../domain/deployment/versions.ts';
 import { type LintContext, type Monitor, nameOf, type ReplicationGroup } from './lintContext.ts';
-import type {} from './rule.ts';
 
 export function monitorsListingMasterTwice(
   { compose, draft }: LintContext,

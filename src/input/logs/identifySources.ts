@@ -104,12 +104,14 @@ function identifyServers(
 ): Map<LogSource, Identity> {
   const found = new Map<LogSource, Identity>();
   const seen = new Set<string>();
+  const events = sentinels.flatMap((source) => source.events).sort((a, b) => a.localMs - b.localMs);
   for (const source of servers) {
     // Further logs in one text get numbered names, so a name of the user's means only the first.
     const place = `${source.file} ${source.origin}`;
     const named = seen.has(place) ? [] : userNamedAddresses(source, userNames);
     seen.add(place);
-    const own = [...named, ...[...source.ownAddresses].map(normalizeAddress)];
+    const logged = [...source.ownAddresses].map(normalizeAddress);
+    const own = [...named, ...logged.filter((key) => !wasOfOtherServer(source, key, events))];
     const keys = [...new Set(own.filter((key) => mentioned.data.has(key) || userNames.has(key)))];
     if (keys.length > 0) found.set(source, { keys, assumption: '' });
   }
@@ -121,10 +123,9 @@ function identifyServers(
     const keys = [...mentioned.data].filter(([key, { host }]) => hosts.has(host) && canBe(source, key));
     return hosts.size === 1 && keys.length === 1 ? keys[0]![0] : null;
   });
-  const events = sentinels.flatMap((source) => source.events).sort((a, b) => a.localMs - b.localMs);
   const possible = (keyOf: (source: LogSource) => string | null) => (source: LogSource) => {
     const key = keyOf(source);
-    return key !== null && canBe(source, key) ? key : null;
+    return key !== null && canBe(source, key) && !wasOfOtherServer(source, key, events) ? key : null;
   };
   const promoted = possible((source) => promotedAddress(source, events));
   assume(found, servers, 'it became a master when Sentinel promoted that address', promoted);
@@ -182,6 +183,21 @@ function canBe({ port, lines }: LogSource, key: string): boolean {
   if (key.startsWith(':') || (port !== null && !key.endsWith(`:${port}`))) return false;
   const other = /^(?:(?:Rec|C)onnecting to \w+|REPLICAOF|SLAVE OF|Replica|Slave|Connection with \w+) (\S+)/;
   return !lines.some(({ text }) => normalizeAddress(other.exec(text)?.[1] ?? '') === key);
+}
+
+/** Containers can swap addresses at a restart. One that a server had synced with before names two servers. */
+function wasOfOtherServer({ lines, events }: LogSource, key: string, seen: readonly SourceEvent[]): boolean {
+  const ownMs = lines.find(({ text }) => text.includes(` laddr=${key} `))?.localMs ?? Infinity;
+  const startMs = events.findLast(({ event, localMs }) => event === 'ready' && localMs < ownMs)?.localMs;
+  const before = lines.filter(({ localMs }) => localMs < (startMs ?? -Infinity));
+  const sync = before.findLast(({ text }) => /Finished with success|^Successful partial/.test(text));
+  if (before.some(({ text }) => text.endsWith(` ${key} succeeded`))) return true;
+  if (sync === undefined) return false;
+  const link = before.findLast(({ text, localMs }) => localMs <= sync.localMs && /onnecting to/.test(text));
+  // If it followed a hostname, only the Sentinels log the address of its master.
+  const next = seen.find(({ localMs, message }) => localMs > sync.localMs && message.startsWith('master '));
+  const wasMaster = next && next.localMs < startMs! && addressKey(parseInstance(next.message)) === key;
+  return Boolean(wasMaster || link?.text.endsWith(` ${key}`));
 }
 
 const MAX_PROMOTION_DELAY_MS = 1000;

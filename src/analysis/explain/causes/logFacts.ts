@@ -10,8 +10,7 @@ import type { SentinelId, Sighting } from '../diagnosis/fact.ts';
 import { combined, type Fact, type Knowledge, type Subject } from '../diagnosis/fact.ts';
 import { factsIf } from '../diagnosis/sentinelFacts.ts';
 import { versionFacts } from '../diagnosis/versions.ts';
-import type { SentinelEvent } from '../history/history.ts';
-import { isSinceStart, MASTER_NAMED, STARTING, spansOf } from '../history/history.ts';
+import { isSinceStart, MASTER_NAMED, type SentinelEvent, STARTING, spansOf } from '../history/history.ts';
 import type { SignatureMatches } from './matchSignatures.ts';
 import {
   addressOf,
@@ -89,13 +88,8 @@ function lifecycleFacts(log: NodeLog, subject: Subject): Fact[] {
   });
   const runs = spansOf(log.history, 'process', 'running').map(({ line, toT }): Fact => {
     const text = 'goes on logging without a restart';
-    return {
-      ...subject,
-      source: placeOf(line).source,
-      kind: 'kept-running',
-      text,
-      period: [line.t + RECONNECT_MS, toT],
-    };
+    const period = [line.t + RECONNECT_MS, toT] as const;
+    return { ...subject, source: placeOf(line).source, kind: 'kept-running', text, period };
   });
   const requests = linesMatching(log, BY_OTHER_CLIENT).filter(({ text }) => MASTER_NAMED.test(text));
   const demotions = spansOf(log.history, 'role', 'replica').flatMap((role) => {

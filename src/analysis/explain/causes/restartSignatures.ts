@@ -2,9 +2,7 @@
 
 import { masterRestarted, masterRestartedEmpty } from '../../../domain/causes/replicationCauses.ts';
 import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
-import type { SentinelEvent } from '../history/history.ts';
-import { holdsAt, MASTER_NAMED, STARTING, spansOf } from '../history/history.ts';
-import type {} from './nodeLogs.ts';
+import { holdsAt, MASTER_NAMED, type SentinelEvent, STARTING, spansOf } from '../history/history.ts';
 import { addressOf, eventsOf, hasGap, logAt, type NodeLog } from './nodeLogs.ts';
 import type { Match, Signature } from './signature.ts';
 

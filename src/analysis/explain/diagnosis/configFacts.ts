@@ -1,7 +1,6 @@
 /** The facts in pasted config files: what `check` finds in them, and the settings that bear on a cause. */
 import { isNumeric, leadsBack } from '../../../../models/network/address.ts';
-import type { FactKind } from '../../../domain/causes/facts.ts';
-import { FACTS } from '../../../domain/causes/facts.ts';
+import { FACTS, type FactKind } from '../../../domain/causes/facts.ts';
 import type { ConfigExcerpt, Directive } from '../../../domain/liveState/liveState.ts';
 import { checkExcerpts } from '../../../input/lint/excerpts.ts';
 import type { Fact, Knowledge, Sighting } from './fact.ts';
@@ -40,18 +39,12 @@ export function configKnowledge(excerpts: readonly ConfigExcerpt[]): Knowledge {
   const sentinels = excerpts.filter(({ isSentinel }) => isSentinel);
   const servers = excerpts.filter(({ isSentinel }) => !isSentinel);
   const monitors = settingsOf(sentinels, 'sentinel monitor');
-  const fact = (kind: FactKind, [at]: readonly Setting[], holds = true): Fact[] =>
-    at && holds
-      ? [
-          {
-            node: 'the config',
-            isSentinel: at.excerpt.isSentinel,
-            kind,
-            text: `shows that ${FACTS[kind].text}`,
-            source: { file: at.excerpt.file, line: at.line },
-          },
-        ]
-      : [];
+  const fact = (kind: FactKind, [at]: readonly Setting[], holds = true): Fact[] => {
+    if (!at || !holds) return [];
+    const { file, isSentinel } = at.excerpt;
+    const text = `shows that ${FACTS[kind].text}`;
+    return [{ node: 'the config', isSentinel, kind, text, source: { file, line: at.line } }];
+  };
   const lacks = (among: readonly ConfigExcerpt[], ...names: string[]) =>
     settingsOf(among, ...names).length === 0;
   return {

@@ -240,7 +240,6 @@ export function checkInvariants(
 ): { readonly knowledge: Knowledge; readonly findings: readonly Finding[] } {
   const violations = [
     ...sharedAddresses(sightings),
-
     ...firstOfEach(mixedInstallations(sightings), ({ follows }) => follows),
   ].slice(0, MAX_VIOLATIONS);
   const sentinels = distinct(

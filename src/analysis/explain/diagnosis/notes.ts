@@ -7,8 +7,7 @@ import { groupBy } from '../../../util/sorted.ts';
 import { formatList, formatNumber } from '../../../util/text/format.ts';
 import { type Diagnosis, type Step, step } from '../explanation.ts';
 import { type Evaluation, evaluate, typicalAnswer } from './evaluate.ts';
-import type { Fact, Knowledge, RuleFinding, Symptom } from './fact.ts';
-import { APPLICATION } from './fact.ts';
+import { APPLICATION, type Fact, type Knowledge, type RuleFinding, type Symptom } from './fact.ts';
 
 /** Texts are sentences without a full stop. */
 export interface SymptomNotes {

@@ -10,7 +10,7 @@ type Meaning = Omit<StateFinding, 'shown' | 'topic' | 'severity'> & Partial<Pick
 const OTHER_LOGINS = ask(
   'whether Sentinels and replicas can log in',
   'SENTINEL MASTER, SENTINEL SENTINELS and INFO replication, with the password,',
-  'SENTINEL MASTER',
+  'SENTINEL SENTINELS',
 );
 
 const MEANINGS: readonly (readonly [RegExp, Meaning])[] = [

@@ -110,6 +110,7 @@ function downFindings(view: View, master: Fields): StateFinding[] {
             'whether this lasts',
             `SENTINEL MASTER ${argument} after down-after-milliseconds`,
             'SENTINEL MASTER',
+            2,
           ),
         ],
       },
@@ -191,7 +192,7 @@ function downFindings(view: View, master: Fields): StateFinding[] {
           ? [
               ask(
                 'what prevents a failover, if anything',
-                `${capitalize(formatList([...missing, 'the Sentinel logs']))}`,
+                capitalize(formatList([...missing, 'the Sentinel logs'])),
                 'Sentinel log',
               ),
             ]

@@ -4,12 +4,11 @@
  */
 
 import { parseInstance } from '../../../domain/runResult/eventPayloads.ts';
-import type { RunFailover } from '../../../domain/runResult/runDocument.ts';
+import type { RunEvent, RunFailover } from '../../../domain/runResult/runDocument.ts';
 import { activeStateEvents } from '../../../domain/runResult/stateSpans.ts';
 import { formatList, formatNumber } from '../../../util/text/format.ts';
 import type { Knowledge } from '../diagnosis/fact.ts';
-import type { DraftFinding } from '../diagnosis/requests.ts';
-import { ask } from '../diagnosis/requests.ts';
+import { ask, type DraftFinding } from '../diagnosis/requests.ts';
 import type { Evidence } from '../evidence.ts';
 import { failoverFinding } from '../failoverFinding.ts';
 import { type LogIncident, logIncidentsOf } from './episodes.ts';
@@ -72,8 +71,14 @@ function failoverFindingOf(
 /** What the Sentinels logged apart from incidents. Null if incidents are all there is. */
 function otherEventsFinding(view: LogView, hasIncidents: boolean): DraftFinding | null {
   const events = view.run.events.filter(({ node }) => view.sentinels.includes(node));
+  // A Sentinel that returns at another address gets a new entry, and no -sdown.
+  const moves = events.filter(({ event }) => event === '+sentinel-address-switch');
+  const hasMoved = (down: RunEvent) =>
+    moves.some(
+      ({ t, node, message }) => t > down.t && node === down.node && message.endsWith(` ${hostOf(down)}`),
+    );
   const stillDown = activeStateEvents(events).filter(
-    ({ event, message }) => event === '+sdown' && parseInstance(message).type !== 'master',
+    (each) => each.event === '+sdown' && parseInstance(each.message).type !== 'master' && !hasMoved(each),
   );
   if (view.sentinels.length === 0 || (hasIncidents && stillDown.length === 0)) return null;
   const hosts = [...new Set(stillDown.map(hostOf))];

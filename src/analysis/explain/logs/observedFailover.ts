@@ -3,8 +3,7 @@
 import { parseInstance, parseVote } from '../../../domain/runResult/eventPayloads.ts';
 import type { RunEvent } from '../../../domain/runResult/runDocument.ts';
 import { formatRoughTime } from '../../../util/text/format.ts';
-import type { DraftFinding } from '../diagnosis/requests.ts';
-import { ask } from '../diagnosis/requests.ts';
+import { ask, type DraftFinding } from '../diagnosis/requests.ts';
 import { type Episode, eventsOfIncident, isAbort, type LogIncident } from './episodes.ts';
 import { incidentSteps } from './incidentContext.ts';
 import { covers, eventsOf, type LogView, writerOf } from './logView.ts';

@@ -4,8 +4,7 @@ import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
 import type { RunEvent } from '../../../domain/runResult/runDocument.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { RETRY_MS } from '../causes/nodeLogs.ts';
-import type { DraftFinding } from '../diagnosis/requests.ts';
-import { ask } from '../diagnosis/requests.ts';
+import { ask, type DraftFinding } from '../diagnosis/requests.ts';
 import { type Step, sortSteps, step } from '../explanation.ts';
 import { eventStep, eventSteps, timesText } from './eventSteps.ts';
 import type { LogView } from './logView.ts';
@@ -101,7 +100,6 @@ export function serverFindings(view: LogView, sentinelFindings: readonly DraftFi
       ].filter(() => view.sentinels.length === 0 || addresses.length === 0),
     };
     const { steps = [], fromT = Number.NEGATIVE_INFINITY, ...rest } = texts ?? summary;
-
     const all = sortSteps([...eventSteps(view, events), ...steps]).map(
       (each): Step => (each.at !== null && each.at < fromT ? { ...each, importance: 'low' } : each),
     );

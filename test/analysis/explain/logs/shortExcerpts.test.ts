@@ -350,3 +350,30 @@ test('a master that restarts as a replica leaves a cycle and no master', () => {
   expect(report).toMatch(/^Cause: a cycle.*restarted as a replica.*no running master for at least 30.0 s/s);
   expect(report).not.toContain('no failover had replaced it');
 });
+
+test.each(['10.1.0.1', 'primary'])(
+  'a replica of %s that restarts at its address is not taken for it',
+  (host) => {
+    const request = "(user request from 'id=5 addr=10.1.1.1:4000 laddr=10.1.0.1:6379 fd=9')";
+    const report = reportOf({
+      s: logOf('X', ...START, `15 +sdown ${MASTER}`, '16 +switch-master shop 10.1.0.1 6379 10.1.0.2 6379'),
+      copy: logOf(
+        'S',
+        `0 Connecting to MASTER ${host}:6379`,
+        '5 MASTER <-> REPLICA sync: Finished with success',
+        '30 oO0OoO0OoO0Oo Redis is starting',
+        '30 Ready to accept connections',
+        `40 REPLICAOF 10.1.0.2:6379 enabled ${request}`,
+      ),
+    });
+    expect(report).toContain('10.1.0.2 replaced 10.1.0.1');
+    expect(report).not.toContain('cycle');
+  },
+);
+
+test('a Sentinel that returns at another address is no longer down', () => {
+  const down = [...START, `10 +sdown ${peerOf(PEER, 2)}`];
+  const moved = `20 +sentinel-address-switch ${MASTER} ip 10.1.0.9 port 26379 for ${PEER}`;
+  expect(reportOf({ s: logOf('X', ...down) })).toContain('no recovery');
+  expect(reportOf({ s: logOf('X', ...down, moved) })).not.toContain('no recovery');
+});
