@@ -89,13 +89,13 @@ const lazyModuleShims: Plugin = {
   },
 };
 
-/** The page uses a few functions of modules that also import the file readers. This lets esbuild drop the readers. */
+/** The page uses a few functions of modules that also import the file readers. This lets esbuild drop what it does not use. */
 const unusedReaders: Plugin = {
   name: 'unused-readers',
   setup({ onResolve }) {
     onResolve({ filter: /\.ts$/ }, ({ path, resolveDir }) => {
       const file = resolve(resolveDir, path);
-      return /^src.(input|util.parsing)\b/.test(relative('.', file))
+      return /^src.(analysis|domain|input|util)\b/.test(relative('.', file))
         ? { path: file, sideEffects: false }
         : undefined;
     });

@@ -1,6 +1,7 @@
 /** Chooses what `check --fix` writes: the repairs of the findings, and those that the test then still needs. */
 
 import { NOT_CHECKED_RULE } from '../../domain/deployment/allowedRules.ts';
+import { fixFlagFor } from '../../input/edit/writeOperation.ts';
 import type { LintContext } from '../../input/lint/lintContext.ts';
 import type { Repair, RepairCandidate } from '../../input/lint/repairs/repair.ts';
 import { tableRepairs } from '../../input/lint/repairs/table.ts';
@@ -14,7 +15,7 @@ import { failedChecksOf, regressionsOf, type Trials } from './trials.ts';
 
 export interface FixOutcome {
   readonly revision: Revision;
-  /** The repairs that were left out, because they would make something worse. */
+  /** The repairs that were left out, each with the reason. */
   readonly withheld: readonly { readonly repair: Repair; readonly harm: string }[];
 }
 
@@ -95,8 +96,11 @@ async function fixOnce(base: Revision, findingsOf: FindingsOf, trials: Trials): 
       newFinding(reference, each, findingsOf) === harm;
     if (harm === undefined) {
       const found = await furtherRepairsOf(trials)(linted);
+      const objection = found === null ? undefined : newFinding(linted, found.revision, findingsOf);
+      if (objection !== undefined)
+        withheld.set('search', { repair: found!.revision.repairs.at(-1)!, harm: objection });
       const { revision, result } =
-        found !== null && newFinding(linted, found.revision, findingsOf) === undefined
+        found !== null && objection === undefined
           ? found
           : { revision: linted, result: await trials.test(linted) };
       const [check] =
@@ -117,6 +121,20 @@ async function fixOnce(base: Revision, findingsOf: FindingsOf, trials: Trials): 
   }
 }
 
+/** The repairs that a finding announces, but whose edits did not have the intended effect. */
+function unwritableIn(revision: Revision, findingsOf: FindingsOf): FixOutcome['withheld'] {
+  const { context, source } = revision;
+  return repairsOf(revision, findingsOf(revision)).flatMap((candidate) => {
+    const [flag, repair] = revision.read(
+      () => [fixFlagFor(context, [candidate]), candidate.plan(context)] as const,
+    );
+    const isAnnounced = flag === '--fix' || (flag !== null && source.edits === 'all');
+    return isAnnounced && repair !== null && revision.with(candidate) === null
+      ? { repair, harm: 'these files need an edit by hand' }
+      : [];
+  });
+}
+
 /** A repair that the search chose may lead to further findings. */
 const MAX_PASSES = 4;
 
@@ -133,5 +151,5 @@ export async function fixDeployment(
     outcome = await fixOnce(revision, findingsOf, trials);
     if (outcome.revision === revision) break;
   }
-  return outcome;
+  return { ...outcome, withheld: [...outcome.withheld, ...unwritableIn(outcome.revision, findingsOf)] };
 }

@@ -1,16 +1,25 @@
 /** Turns an operation of a repair into edited files. The caller loads them, to see whether they have the effect. */
 
+import { mountOf } from '../../containers/containerFiles.ts';
 import type { RedisDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { groupBy } from '../../util/sorted.ts';
+import type { NodeOrigin } from '../compose/containerNodes.ts';
+import { configPathOf } from '../lint/configPersistence.ts';
 import { containerDataPath } from '../lint/dataFolders.ts';
 import type { LintContext } from '../lint/lintContext.ts';
-import type { RepairCandidate, RepairOperation } from '../lint/repairs/repair.ts';
+import type { NodeDraft, RepairCandidate, RepairOperation } from '../lint/repairs/repair.ts';
 import { findNodeDraft, isUnsafeRepair } from '../lint/repairs/repair.ts';
 import { writeAddress, writeConfigVolume, writeCopies, writeVolume } from './composeEdits.ts';
 import { FileEditor } from './fileEditor.ts';
 import { chartPlaceOf } from './places.ts';
 import { WRITER_ORDERS, writeSettings } from './writeSettings.ts';
 import { UneditableYamlError } from './yamlEdits.ts';
+
+/** Whether a copy of this server would save its role in the same mounted file. */
+function sharesRole(origin: NodeOrigin, { node }: NodeDraft, dataPath: string | null): boolean {
+  const path = node.kind === 'redis' && node.configFile === 'writable' ? configPathOf(origin) : null;
+  return path !== null && (mountOf(origin.server.files, path)?.target ?? dataPath) !== dataPath;
+}
 
 function writeStructure(
   editor: FileEditor,
@@ -52,6 +61,7 @@ function writeStructure(
         // Where the hosts are declared, a new node would need a new one.
         return (
           boxes.size === 0 &&
+          !sharesRole(origin, node, dataPath) &&
           draft.sites === undefined &&
           writeCopies(editor, context, origin, operation.count, dataPath)
         );
