@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest';
-import { addDirective, addOption, removeDirective, replaceDirective } from '../../../src/input/edit/directiveText.ts';
+import {
+  addDirective,
+  addOption,
+  removeDirective,
+  replaceDirective,
+} from '../../../src/input/edit/directiveText.ts';
 import { appendYaml, setYaml } from '../../../src/input/edit/yamlEdits.ts';
 
 test.each([
@@ -16,7 +21,9 @@ test.each([
 });
 
 test('keeps the variables of the words that stay', () => {
-  expect(replaceDirective('sentinel monitor $NAME $HOST 6379 1', 'sentinel monitor m', 'a 6379 1', 'a 6379 2')).toBe('sentinel monitor $NAME $HOST 6379 2');
+  expect(
+    replaceDirective('sentinel monitor $NAME $HOST 6379 1', 'sentinel monitor m', 'a 6379 1', 'a 6379 2'),
+  ).toBe('sentinel monitor $NAME $HOST 6379 2');
 });
 
 test.each([
@@ -38,7 +45,9 @@ test.each([
 });
 
 test('adds an option to the server of a script, and not to its Sentinel', () => {
-  expect(addOption('redis-server a.conf & redis-server s.conf --sentinel', '--hz 5', false)).toBe('redis-server a.conf --hz 5 & redis-server s.conf --sentinel');
+  expect(addOption('redis-server a.conf & redis-server s.conf --sentinel', '--hz 5', false)).toBe(
+    'redis-server a.conf --hz 5 & redis-server s.conf --sentinel',
+  );
 });
 
 test.each([
@@ -52,5 +61,7 @@ test.each([
 });
 
 test('copies an inherited list before it adds to it', () => {
-  expect(appendYaml('x: &x\n  l: [p]\na:\n  <<: *x\n', [0, 'a', 'l'], ['yes'])).toBe('x: &x\n  l: [p]\na:\n  <<: *x\n  l:\n    - p\n    - "yes"\n');
+  expect(appendYaml('x: &x\n  l: [p]\na:\n  <<: *x\n', [0, 'a', 'l'], ['yes'])).toBe(
+    'x: &x\n  l: [p]\na:\n  <<: *x\n  l:\n    - p\n    - "yes"\n',
+  );
 });
