@@ -37,7 +37,7 @@ const unhealthy = () => project({ services: { s: waitsFor('r1') } });
 const closedPort = () => manifest(withPolicy('ingress: [{ ports: [{ port: 6379 }] }]'));
 
 test.each([
-  [/r1 lacks tls-replication yes/, tls({ ...TLS_ONLY, r1: ['tls-replication no'] })],
+  [/tls-replication is missing on r1/, tls({ ...TLS_ONLY, r1: ['tls-replication no'] })],
   [/s2 connects with TLS, but s1 does not/, tls({ ...TWO_PORTS, s: [] })],
   [
     /r1 does not start, because it uses TLS and has no tls-cert-file/,
@@ -60,7 +60,7 @@ test.each([
   ['only TLS', tls(TLS_ONLY)],
   [
     'a newer replica that is never promoted',
-    () => project({ services: { r3: { image: 'redis:8.8' } }, lines: { r3: ['replica-priority 0'] } }),
+    () => project({ services: { r3: { image: 'redis:7.4' } }, lines: { r3: ['replica-priority 0'] } }),
   ],
 ])('test passes with %s (S-LINK-18)', async (_, input) => {
   expect((await tested(input())).report).toMatch(/^PASS/);

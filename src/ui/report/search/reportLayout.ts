@@ -30,7 +30,7 @@ export interface ReportContext {
 
 interface ReportParts {
   readonly verdict: readonly string[];
-  /** The lines above the rows. They are never cut. */
+  /** The lines above the rows. All but the last give way to a long cause and fix. */
   readonly tableHead: readonly string[];
   /** Most important first. */
   readonly rows: readonly (readonly string[])[];
@@ -112,7 +112,6 @@ export function assembleReport(
   ]);
   if (splitVote?.replay && (isVerbose || failed.length === 0))
     commands.splice(splitVote.breaks.length > 0 ? 0 : commands.length, 0, [splitVote.replay]);
-  const head = [...verdict, '', ...tableHead];
   const tailWith = (notes: readonly string[], replayLines: number) => [
     '',
     ...adviceLines(advice),
@@ -125,6 +124,11 @@ export function assembleReport(
     ...(isVerbose ? labelledText('Speed', speedText(search)) : []),
     ...footerOf(search, plan, [shellCommand(advice?.fixFlags ? next : (failed[0]?.explainArgs ?? next))]),
   ];
+  const failedLines = Math.max(MIN_TABLE_LINES, rows.slice(0, Math.min(2, failed.length)).flat().length + 1);
+  const isCrowded =
+    failed.length > 0 &&
+    verdict.length + 1 + tableHead.length + failedLines + tailWith([], MIN_REPLAY_LINES).length > maxLines;
+  const head = [...verdict, '', ...tableHead.slice(isCrowded ? -1 : 0)];
   const tailLines = maxLines - head.length - Math.min(rows.flat().length, PASSING_TABLE_LINES);
   const longerTails =
     failed.length > 0 ? [] : [tailWith(method, MAX_REPLAY_LINES), tailWith(method, MIN_REPLAY_LINES)];
@@ -132,7 +136,7 @@ export function assembleReport(
     ? tailWith(method, maxLines)
     : (longerTails.find(({ length }) => length <= tailLines) ?? tailWith([], MIN_REPLAY_LINES));
   const freeLines = maxLines - head.length - tail.length;
-  const detailLines = freeLines - Math.min(rows.flat().length, MIN_TABLE_LINES) - 1;
+  const detailLines = freeLines - Math.min(rows.flat().length, isCrowded ? failedLines : MIN_TABLE_LINES) - 1;
   const blocks = isVerbose
     ? failed.map((each) => counterexampleLines(each, plan, paint, advice))
     : failed.slice(0, 1).map((each) => briefCounterexampleLines(each, plan, paint, detailLines, advice));
