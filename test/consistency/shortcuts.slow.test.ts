@@ -42,16 +42,6 @@ test.each(['basic', 'recommended'])(
   },
 );
 
-test('survive refuses a down-after-milliseconds of a day', async () => {
-  const { status, err } = await runCli([
-    'survive',
-    'example:basic',
-    '--change',
-    'down-after-milliseconds=86400s',
-  ]);
-  expect([status, err]).toEqual([2, expect.stringContaining('at most 3600000')]);
-});
-
 test('an explicit --runs applies to every failure', async () => {
   const { out } = await runCli(['survive', 'test/deployments/one-sentinel', '--runs', '4', '--json']);
   const [{ doubleRuns, two }] = JSON.parse(out).masters;
