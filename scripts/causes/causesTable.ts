@@ -26,7 +26,7 @@ function causeRow(cause: Cause): string[] {
   return [
     notSimulated === undefined ? `[\`${id}\`](../../examples/causes/${id}.yaml)` : `\`${id}\``,
     `${capitalize(title)}. ${meaning}${notSimulated === undefined ? '' : ` (No scenario: ${notSimulated}.)`}`,
-    certain.join('; ') || (isCandidate ? 'only as a candidate' : 'not logged'),
+    certain.join('; ') || (isCandidate ? 'only as a candidate' : 'no line of its own'),
     fix,
   ];
 }

@@ -145,8 +145,8 @@ export interface StartResult {
 export interface TrialResults {
   /** For each server, whether its rewritten configuration file takes effect after a restart. */
   readonly keepsFile: readonly boolean[];
-  /** For each server, whether the lines of a rewrite are still in its file then, even if its role is overridden. */
-  readonly keepsLines: readonly boolean[];
+  /** For each server, whether the `loadmodule` lines of a rewrite are still in its file then. */
+  readonly keepsModules: readonly boolean[];
   /** Environment variables that have no effect. */
   readonly unusedVariables: readonly string[];
 }

@@ -3,6 +3,7 @@
  * which variables have no effect.
  */
 import { type ConfLine, parseLines } from '../domain/deployment/confFile.ts';
+import { entryPointOf } from '../domain/deployment/entryPointTable.ts';
 import type { Container, StartedServer, StartResult, TrialResults } from './container.ts';
 import { FileError, writeFile } from './containerFiles.ts';
 import { startedConfigOf } from './startedConfig.ts';
@@ -15,12 +16,29 @@ const MARKER_REPLICAOF = 'replicaof 192.0.2.1 1';
 const MARKER_COMMENT = '# written by the server';
 const REPLICAOF_LINES = /^\s*(?:replicaof|slaveof)\s.*$/gim;
 
-/**
- * The configuration as rewritten after a failover: with a marker line, and for a server a new `replicaof`.
- */
-function rewrittenConfig(server: StartedServer): string {
+/** The lines that a rewrite saves for the modules of the command line. */
+function moduleLinesOf(server: StartedServer, { placement }: Container): string[] {
+  const bundled = server.isFromEntryPoint ? entryPointOf(placement.version ?? undefined).modules : [];
+  return [
+    ...startedConfigOf(server).options.flatMap(({ text }) => (/^loadmodule /i.test(text) ? text : [])),
+    ...bundled.map((path) => `loadmodule ${path}`),
+  ];
+}
+
+/** The configuration as rewritten after a failover, with a marker line. */
+function rewrittenConfig(server: StartedServer, container: Container): string {
   const { kind, text } = startedConfigOf(server);
-  return `${kind === 'redis' ? text.replace(REPLICAOF_LINES, '') : text}\n${kind === 'redis' ? MARKER_REPLICAOF : ''}\n${MARKER_COMMENT}\n`;
+  const lines =
+    kind === 'redis'
+      ? [text.replace(REPLICAOF_LINES, ''), MARKER_REPLICAOF, ...moduleLinesOf(server, container)]
+      : [text];
+  return `${lines.join('\n')}\n${MARKER_COMMENT}\n`;
+}
+
+/** Without modules, the marker decides, because `--change` may choose a version that has some. */
+function keepsModuleLines(restarted: StartedServer, container: Container): boolean {
+  const [lines, saved] = [startedConfigOf(restarted).text.split('\n'), moduleLinesOf(restarted, container)];
+  return (saved.length > 0 ? saved : [MARKER_COMMENT]).some((line) => lines.includes(line));
 }
 
 function restartedContainer(container: Container, { servers }: StartResult): Container {
@@ -29,7 +47,7 @@ function restartedContainer(container: Container, { servers }: StartResult): Con
   for (const server of servers) {
     const { path } = startedConfigOf(server);
     try {
-      if (path !== null) writeFile(files, path, rewrittenConfig(server));
+      if (path !== null) writeFile(files, path, rewrittenConfig(server, container));
     } catch (error) {
       // Ignore a failed write: the real server could not have rewritten the file either.
       if (!(error instanceof FileError)) throw error;
@@ -101,8 +119,7 @@ export function* startupTrials(
   const keepsFile = first.servers.map(
     (server, index) => restart === null || !hasConfig(server) || survivesRestart(restart.servers[index]),
   );
-  const keepsLines =
-    restart?.servers.map((server) => startedConfigOf(server).text.includes(MARKER_COMMENT)) ?? [];
+  const keepsModules = restart?.servers.map((server) => keepsModuleLines(server, container)) ?? [];
   const fingerprint = fingerprintOf(first);
   // A variable whose value appears in the servers' command lines, their configuration or the script's queries
   // counts as used, even if the value came from elsewhere.
@@ -121,5 +138,5 @@ export function* startupTrials(
     }
     unused = stillUnused;
   }
-  return { keepsFile, keepsLines, unusedVariables: unused };
+  return { keepsFile, keepsModules, unusedVariables: unused };
 }

@@ -1,8 +1,11 @@
 /** The user, the permissions and the arguments that the entry point of each official image gives a server. */
+import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { lintDeployment } from '../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../src/analysis/check/loadLintContext.ts';
+import { Revision } from '../../src/analysis/repair/revision.ts';
 import { openHost } from '../../src/experiment/host/openHost.ts';
+import { tableRepairs } from '../../src/input/lint/repairs/table.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
 import { writeFiles } from '../support/inputFiles.ts';
 
@@ -73,6 +76,9 @@ test.each([
   ['redis:8.2', script('exec redis-server /data/r.conf'), false],
   ['redis:8.2', script('exec docker-entrypoint.sh /data/r.conf'), true],
   ['redis:8.2', script('cp /data/r.conf /tmp; exec docker-entrypoint.sh /tmp/r.conf'), false],
+  ['redis:8.2', script('sed -i /^loadmodule/d /data/r.conf; exec docker-entrypoint.sh /data/r.conf'), false],
+  ['redis:8.2', script('sed -i /rejson/d /data/r.conf; exec docker-entrypoint.sh /data/r.conf'), true],
+  ['redis:8.2', script('sed -i "/^#/d" /data/r.conf; exec docker-entrypoint.sh /data/r.conf'), true],
   ['redis:7.4', { command: WITH_MODULE }, true],
   ['redis:7.4', script(`exec ${WITH_MODULE}`), true],
   ['redis:6.2', { command: WITH_MODULE }, false],
@@ -91,4 +97,25 @@ test.each([
 test.each(['recommended', 'redis-ha', 'kubernetes'])('examples/%s can run on Redis 8', (name) => {
   const context = loadLintContext(`examples/${name}`, { change: [{ name: 'server', value: 'redis:8.2' }] });
   expect(context.draft.redis.map(({ node }) => node.addedModules)).toEqual([undefined, undefined, undefined]);
+});
+
+const SAVED_MODULE = { 'a/r.conf': 'loadmodule /usr/local/lib/redis/modules//rejson.so\n' };
+
+test.each([
+  ['remove-saved-modules', { user: '1000' }, {}],
+  ['remove-saved-modules', { user: '1000' }, SAVED_MODULE],
+  ['server-config-volumes', { command: undefined, volumes: [] }, {}],
+  ['server-config-volumes', { command: 'redis-server', volumes: ['./new:/data'] }, {}],
+])('after %s, Redis 8 with %j and %j restarts from its rewritten file', async (id, server, files) => {
+  const folder = project('redis:8.2', { server, files });
+  const loadContext = () => loadLintContext(folder, {});
+  const base = new Revision({ loadContext, prepare: () => null, edits: 'all' }, loadContext());
+  for (const [path, text] of base.withAll(tableRepairs(base.context, [id])).files) writeFileSync(path, text);
+  expect(['module-loaded-twice', 'folder-not-writable'].filter((rule) => finds(folder, rule))).toEqual([]);
+  const { shell, runtime } = openHost(prepare(folder), 1);
+  await shell.runInput(
+    'docker compose exec -T a redis-cli config rewrite; docker compose restart a; sleep 1',
+  );
+  expect(runtime.isUp('a')).toBe(true);
+  expect(prepare(folder).scenario.deployment.redis[0].configFile).toBe('writable');
 });

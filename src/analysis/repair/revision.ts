@@ -50,6 +50,7 @@ function isConfined(before: LintContext, after: LintContext, operation: RepairOp
       (operation.do !== 'set' &&
         old.has(name) === now.has(name) &&
         /announce-ip|replicaof|monitor|bind/.test(name)) ||
+      (operation.do === 'remove-saved-modules' && name === 'loadmodule') ||
       settings.some(
         (each) =>
           each.name === name && (each.node === node.name || !(isStandalone || PER_NODE_SETTING.test(name))),

@@ -89,7 +89,7 @@ export function withTimeline(
   return { prepared: { ...prepared, scenario: { ...prepared.scenario, timeline } }, seed };
 }
 
-/** With `stopsEarly`, the run ends once the cluster has recovered for good. */
+/** With `stopsEarly`, the run ends once the cluster has fully recovered. */
 export function judgeRun(
   run: ArbitraryRun,
   checks: RunChecks,

@@ -29,7 +29,7 @@ export const masterRestartedEmpty: Cause = {
   id: 'master-restarted-empty',
   title: 'the master started again without data, and replicas copied that',
   meaning: 'It was back before a failover redirected them, so the full resync deleted their data too.',
-  fix: 'Restore a backup. Set appendonly yes on a persistent volume, or delay restarts until the failover is done.',
+  fix: 'Restore a backup. Set appendonly yes (with CONFIG SET first) on a persistent volume, or delay restarts until the failover is done.',
   symptoms: ['master-restarted'],
   confirmedBy: ['logged'],
 };
@@ -38,7 +38,7 @@ export const masterRestarted: Cause = {
   id: 'master-restarted',
   title: 'the master started again from its disk, as a master',
   meaning: 'Writes that were not on its disk are lost, also on the replicas that resync from it.',
-  fix: 'Set appendonly yes, and run SENTINEL FAILOVER before a planned restart.',
+  fix: 'Run SENTINEL FAILOVER before a planned restart. If the AOF is off, set appendonly yes (with CONFIG SET first).',
   symptoms: ['master-restarted'],
   confirmedBy: ['logged'],
 };

@@ -29,4 +29,4 @@ export function moduleSpecOf(
 
 /** For any advice that would leave a writable config file behind the entry point of Redis 8. */
 export const ENTRY_POINT_CAVEAT =
-  'On Redis 8, run redis-server without the entry point of the image (module-loaded-twice).';
+  'On Redis 8, delete the saved loadmodule lines before each start (module-loaded-twice).';

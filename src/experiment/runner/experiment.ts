@@ -46,7 +46,7 @@ export class Experiment {
     return simulation;
   }
 
-  /** Runs to the end of the scenario, or until the cluster has recovered for good from its last action. */
+  /** Runs to the end of the scenario, or until the cluster has fully recovered from its last action. */
   runUntilSteady(): Simulation {
     const { simulation } = this;
     const stopWhen = () => isSteady(simulation);

@@ -1,5 +1,5 @@
 /**
- * Decides that a cluster has recovered for good: whatever remains of the run would bring no failover, resync,
+ * Decides that a cluster has fully recovered: whatever remains of the run would bring no failover, resync,
  * write downtime or lost write. Where that is in doubt, the answer is no and the run goes on.
  */
 

@@ -25,8 +25,8 @@ export interface NodeOrigin {
   readonly server: StartedServer;
   /** Whether the node's configuration rewrites survive a restart. Undefined if not tested. */
   readonly keepsFile: boolean | undefined;
-  /** Whether the rewritten lines stay in the file, even if they are overridden. */
-  readonly keepsLines?: boolean | undefined;
+  /** Whether the `loadmodule` lines of a rewrite survive a restart. */
+  readonly keepsModules?: boolean | undefined;
   /** Environment variables of the container that have no effect. */
   readonly unusedVariables: readonly string[];
   /** Whether the node's role and its master can be told from its files, even if it does not start. */
@@ -109,7 +109,7 @@ export function nodesOf(
           container,
           server,
           keepsFile: keeps,
-          keepsLines: start.trialResults?.keepsLines[index],
+          keepsModules: start.trialResults?.keepsModules[index],
           unusedVariables,
           isIntentKnown,
         } satisfies NodeOrigin,

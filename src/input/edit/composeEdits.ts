@@ -1,5 +1,6 @@
 /** Changes the addresses, volumes and services of a Compose file. */
 
+import { posix } from 'node:path';
 import { mountOf } from '../../containers/containerFiles.ts';
 import { parseServerCommandLine } from '../../containers/serverCommandLine.ts';
 import { entryPointOf } from '../../domain/deployment/entryPointTable.ts';
@@ -59,25 +60,48 @@ export function writeVolume(
   ]);
 }
 
+/** Runs `commands` before the entry point of the official image. False if the service does not start its server with that. */
+function writeEntryPoint(
+  editor: FileEditor,
+  { instance: { service }, image }: NodeOrigin,
+  commands: readonly string[],
+): boolean {
+  const [program = ''] = service.command?.words ?? image.command;
+  const hasOwn = service.entrypoint !== null || image.entrypoint.join() !== 'docker-entrypoint.sh';
+  if (hasOwn || !/-(?:server|sentinel)$|^-|\.conf$/.test(program)) return false;
+  const place = servicePlaceOf(editor, service);
+  // With an entry point, Compose no longer uses the command of the image.
+  const command = placeBelow(place, 'command');
+  if (editor.read(command).replace(/^\*.*/, '') === '')
+    editor.set(command, editor.value(command) ?? shellCommand(image.command));
+  const script = [...commands, 'exec docker-entrypoint.sh "$@"'].join(' && ');
+  return editor.set(placeBelow(place, 'entrypoint'), ['sh', '-c', script.replaceAll('$', '$$$$'), 'sh']);
+}
+
+/** The entry point loads its modules again, so the keys of their data types stay readable. */
+function moduleRemovalOf({ node }: NodeDraft, configPath: string): string[] {
+  const [module] = node.kind === 'redis' ? entryPointOf(node.server).modules : [];
+  if (module === undefined) return [];
+  return [`sed -i '\\|^loadmodule ${posix.dirname(module)}|d' ${scriptQuote(configPath)}`];
+}
+
+export function writeModuleRemoval(editor: FileEditor, origin: NodeOrigin, node: NodeDraft): boolean {
+  const commands = node.node.configFile === 'writable' ? moduleRemovalOf(node, configPathOf(origin)!) : [];
+  return commands.length > 0 && writeEntryPoint(editor, origin, commands);
+}
+
 /** Redis saves these options in its file, and refuses to start if it then gets them twice. */
 const UNREPEATABLE_OPTION = /^--(?:user|loadmodule|include)$|^monitor$/;
 
 /** The entry point copies the config to the volume at the first start, and the command uses that copy. */
-export function writeConfigVolume(editor: FileEditor, origin: NodeOrigin, { node }: NodeDraft): boolean {
+export function writeConfigVolume(editor: FileEditor, origin: NodeOrigin, draft: NodeDraft): boolean {
   const {
     instance: { service },
     image,
     server,
   } = origin;
-  const hasOwnEntrypoint = service.entrypoint !== null || image.entrypoint.join() !== 'docker-entrypoint.sh';
-  const [program = '', ...args] = service.command?.words ?? image.command;
-  if (
-    hasOwnEntrypoint ||
-    !/-(?:server|sentinel)$/.test(program) ||
-    args.some((word) => UNREPEATABLE_OPTION.test(word))
-  )
-    return false;
-  if (node.kind === 'redis' && entryPointOf(node.server).modules.length > 0) return false;
+  const { node } = draft;
+  if ((service.command?.words ?? image.command).some((word) => UNREPEATABLE_OPTION.test(word))) return false;
   const { configPath, options } = parseServerCommandLine(server.words, service.at);
   const copy = `/data/${service.name}.conf`;
   if (copy === configPathOf(origin) || (service.count > 1 && mountOf(server.files, copy) !== undefined))
@@ -91,20 +115,29 @@ export function writeConfigVolume(editor: FileEditor, origin: NodeOrigin, { node
     ...(role === undefined ? [] : [`printf ${scriptQuote(`\\n${role.text}\\n`)}`]),
   ];
   const create = sources.length > 1 ? `{ ${sources.join(' && ')}; }` : (sources[0] ?? 'echo');
-  const script = `[ -s ${copy} ] || ${create} > ${copy} && exec docker-entrypoint.sh "$@"`;
+  // The entry point of Redis 8 no longer changes the owner of a mounted folder once that has a config file.
+  const needsOwner =
+    node.kind === 'redis' &&
+    entryPointOf(node.server).chowns === 'known-files' &&
+    server.owned === '/data' &&
+    mountOf(server.files, copy)?.source != null;
+  const firstStart = `${needsOwner ? 'chown -R redis /data; ' : ''}[ -s ${copy} ] || ${create} > ${copy}`;
+  if (!writeEntryPoint(editor, origin, [firstStart, ...moduleRemovalOf(draft, copy)])) return false;
   const command = placeBelow(place, 'command');
-  if (editor.read(command).replace(/^\*.*/, '') === '')
-    editor.set(command, editor.value(command) ?? shellCommand(image.command));
+  const written = editor.value(command);
+  // The command may leave the program to the entry point.
+  if (service.command?.words[0]?.startsWith('-'))
+    editor.set(
+      command,
+      Array.isArray(written) ? [server.words[0], ...written] : `${server.words[0]} ${written}`,
+    );
   const text = removeDirective(editor.read(command), 'replicaof') ?? editor.read(command);
   const isWritten =
     configPath !== null
       ? editor.write(command, text.replace(configPath, copy))
       : editor.write(command, text) && insertArgument(editor, command, copy);
   if (mountOf(server.files, copy) === undefined) writeVolume(editor, origin, '/data');
-  return (
-    isWritten &&
-    editor.set(placeBelow(place, 'entrypoint'), ['sh', '-c', script.replaceAll('$', '$$$$'), 'sh'])
-  );
+  return isWritten;
 }
 
 function insertArgument(editor: FileEditor, command: TextPlace, word: string): boolean {

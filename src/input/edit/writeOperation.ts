@@ -9,7 +9,13 @@ import { containerDataPath } from '../lint/dataFolders.ts';
 import type { LintContext } from '../lint/lintContext.ts';
 import type { NodeDraft, RepairCandidate, RepairOperation } from '../lint/repairs/repair.ts';
 import { findNodeDraft, isUnsafeRepair } from '../lint/repairs/repair.ts';
-import { writeAddress, writeConfigVolume, writeCopies, writeVolume } from './composeEdits.ts';
+import {
+  writeAddress,
+  writeConfigVolume,
+  writeCopies,
+  writeModuleRemoval,
+  writeVolume,
+} from './composeEdits.ts';
 import { FileEditor } from './fileEditor.ts';
 import { chartPlaceOf } from './places.ts';
 import { WRITER_ORDERS, writeSettings } from './writeSettings.ts';
@@ -57,6 +63,8 @@ function writeStructure(
         return writeVolume(editor, origin, dataPath!);
       case 'keep-config':
         return writeConfigVolume(editor, origin, node);
+      case 'remove-saved-modules':
+        return writeModuleRemoval(editor, origin, node);
       default:
         // Where the hosts are declared, a new node would need a new one.
         return (

@@ -39,7 +39,8 @@ export type RepairId =
   | 'max-lag'
   | 'data-volumes'
   | 'sentinel-config-volumes'
-  | 'server-config-volumes';
+  | 'server-config-volumes'
+  | 'remove-saved-modules';
 
 export interface AddressPlan {
   readonly network: string;
@@ -53,7 +54,7 @@ export interface AddressPlan {
 export type RepairOperation =
   | { readonly do: 'set'; readonly settings: readonly NodeSetting[] }
   | { readonly do: 'fix-addresses'; readonly plan: AddressPlan }
-  | { readonly do: 'keep-data' | 'keep-config'; readonly nodes: readonly string[] }
+  | { readonly do: 'keep-data' | 'keep-config' | 'remove-saved-modules'; readonly nodes: readonly string[] }
   | { readonly do: 'add-nodes'; readonly like: string; readonly count: number };
 
 export interface Repair {

@@ -14,6 +14,7 @@ import type { ReplicationGroup } from '../lintContext.ts';
 import { areAllNodesKnown, hostAsWritten, type LintContext, type Monitor, nameOf } from '../lintContext.ts';
 import { loginAsReplica, loginAsSentinel } from '../logins.ts';
 import { monitorsListingMasterTwice } from '../masterListedTwice.ts';
+import { whenModuleRepeats } from '../repeatedModules.ts';
 import { requiredReplicas } from '../writeObstacles.ts';
 import { planAddresses } from './addressPlan.ts';
 import type { NodeDraft, Repair, RepairCandidate, RepairId, RepairScope } from './repair.ts';
@@ -304,6 +305,18 @@ const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
     plan({ context, servers }) {
       const nodes = servers.filter((each) => configPersistenceOf(context, each).loss !== null);
       return keepInVolumes('config', nodes, 'a server returns to its first role when it restarts');
+    },
+  },
+  'remove-saved-modules': {
+    plan({ context, servers }) {
+      const nodes = servers.filter((each) => whenModuleRepeats(context, each) !== null);
+      if (nodes.length === 0) return null;
+      return {
+        text: 'Delete the saved loadmodule lines before each start of a server',
+        cause: 'a failover saves the modules of the entry point in the config, and none can be loaded twice',
+        at: nodes[0]!.node.at,
+        operations: [{ do: 'remove-saved-modules', nodes: nodes.map(nameOf) }],
+      };
     },
   },
 };

@@ -1,6 +1,4 @@
-import { findRepeatedModule, modulesOf } from '../../../../models/redis/modules.ts';
-import { BUNDLED, moduleSpecOf } from '../../../domain/deployment/addedModules.ts';
-import type { RedisDraft } from '../../../domain/deployment/deploymentDraft.ts';
+import { BUNDLED } from '../../../domain/deployment/addedModules.ts';
 import { formatList } from '../../../util/text/format.ts';
 import { configPersistenceOf } from '../configPersistence.ts';
 import {
@@ -10,25 +8,16 @@ import {
   type ReplicationGroup,
   serversOf,
 } from '../lintContext.ts';
+import { whenModuleRepeats } from '../repeatedModules.ts';
 import type { SimulatedHit, SimulatedRule } from '../rule.ts';
 
-/** When the server's file has a module of its command line. Null if it never does. */
-function whenRepeated({ compose }: LintContext, { node }: RedisDraft): 'now' | 'after-rewrite' | null {
-  const { config, addedModules = [] } = moduleSpecOf(node, false);
-  if (addedModules.length === 0) return null;
-  if (findRepeatedModule([...modulesOf(config), ...addedModules]) !== undefined) return 'now';
-  return node.configFile === 'writable' && compose?.origins.get(node.name)?.keepsLines !== false
-    ? 'after-rewrite'
-    : null;
-}
-
 function findInGroup(context: LintContext, group: ReplicationGroup): SimulatedHit[] {
-  const failing = serversOf(group).filter((server) => whenRepeated(context, server) === 'now');
+  const failing = serversOf(group).filter((server) => whenModuleRepeats(context, server) === 'now');
   const canFailOver = group.monitors.length > 0 && group.replicas.length > 0;
   const servers =
     failing.length > 0 || !canFailOver
       ? failing
-      : serversOf(group).filter((server) => whenRepeated(context, server));
+      : serversOf(group).filter((server) => whenModuleRepeats(context, server));
   const [first] = servers;
   if (first === undefined) return [];
   const isBundled = first.node.addedModules![0] === BUNDLED;
@@ -39,7 +28,7 @@ function findInGroup(context: LintContext, group: ReplicationGroup): SimulatedHi
   const common = {
     at: directivePosition(first, 'loadmodule'),
     ...(isBundled && {
-      fix: `Bypass the entry point with ${bypass}, and load the modules that you need in the config file.`,
+      fix: `Delete the saved loadmodule lines before each start. Or bypass the entry point with ${bypass}, and load the modules that you need in the config file.`,
     }),
   };
   if (failing.length > 0) {
@@ -69,6 +58,7 @@ export const moduleLoadedTwice: SimulatedRule = {
   when: 'A server with a writable config file gets --loadmodule, as from the entry point of every Redis 8 image.',
   costs: 'After a failover, no server starts again.',
   fix: 'Load modules only in the config file.',
+  repairs: ['remove-saved-modules'],
   source: 'rewriteConfigLoadmoduleOption; docker-entrypoint.sh of the official image',
   find: (context) => context.groups.flatMap((group) => findInGroup(context, group)),
 };
