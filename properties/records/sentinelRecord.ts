@@ -2,6 +2,7 @@
  * A checker's own account of one Sentinel, from its configuration, its events and its messages. Of the model's state
  * it reads only the run ID, so a mistake in the model's bookkeeping shows as a difference.
  */
+
 import type { Message } from '../../models/commands.ts';
 import type { EventName } from '../../models/events.ts';
 import type { End } from '../../models/network/connection.ts';
@@ -9,6 +10,7 @@ import type { SentinelConfig } from '../../models/sentinel/config.ts';
 import { parseInstance, parseSwitch, parseVote } from '../../src/domain/runResult/eventPayloads.ts';
 import type { SimulationEvent } from '../../src/engine/world.ts';
 import type { ClusterEvent } from '../../src/library/clusterEvents.ts';
+import { haveAddressesChanged } from '../../src/simulation/run/addressResolution.ts';
 import { isScriptedNode } from '../../src/simulation/run/scriptedNodes.ts';
 import type { CheckContext } from '../property.ts';
 import { TICK_MS } from '../tickTolerance.ts';
@@ -87,6 +89,8 @@ export class SentinelRecord extends ProcessRecord {
 
   /** False while the Sentinel is down or starting, and after anything that the record cannot follow. */
   get isKnown(): boolean {
+    // The record has one entry for each node, but Sentinel has one for each address.
+    if (haveAddressesChanged(this.context.cluster)) return false;
     return this.isReliable && this.incarnation === this.process.incarnation && this.process.state !== null;
   }
 
