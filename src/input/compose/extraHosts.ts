@@ -88,3 +88,23 @@ export function sentinelWithExtraHosts(draft: SentinelDraft, hosts: ExtraHosts):
   }));
   return { ...draft, node: { ...draft.node, config: { ...config, masters } } };
 }
+
+/**
+ * A hostname that was replaced in every `sentinel monitor` line is also replaced where a server announces it.
+ * Otherwise Sentinel would list that server twice after a failover, by address and by name.
+ */
+export function announcedAsMonitored(name: string, sentinels: readonly SentinelDraft[]): string {
+  const [address, other] = new Set(
+    sentinels.map(({ node: { config }, places }) => {
+      const master = config.masters.find((each) => places.get(each.name)?.words[3]?.text === name);
+      return config.resolveHostnames && config.announceHostnames ? (master?.host ?? name) : name;
+    }),
+  );
+  return other === undefined ? (address ?? name) : name;
+}
+
+export function redisAsMonitored(draft: RedisDraft, sentinels: readonly SentinelDraft[]): RedisDraft {
+  const { config } = draft.node;
+  const replicaAnnounceIp = announcedAsMonitored(config.replicaAnnounceIp, sentinels);
+  return { ...draft, node: { ...draft.node, config: { ...config, replicaAnnounceIp } } };
+}

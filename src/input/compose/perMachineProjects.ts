@@ -65,6 +65,12 @@ function haveCommonMaster(machines: readonly ComposeDeployment[]): boolean {
   );
 }
 
+/** True for a whole cluster on loopback addresses, which needs no other machine. */
+function isSelfContained(machine: ComposeDeployment): boolean {
+  const { redis, sentinels } = machine.nodes;
+  return redis.length > 1 && sentinels.length > 1 && mastersNamedBy(machine).length === 0;
+}
+
 export function formOneCluster(machines: readonly ComposeDeployment[]): boolean {
   const isHostNetworked = ({ nodes: { origins } }: ComposeDeployment) =>
     [...origins.values()].every(({ instance }) => instance.sharesWith === HOST_NETWORK);
@@ -73,7 +79,11 @@ export function formOneCluster(machines: readonly ComposeDeployment[]): boolean 
   const ports = machines.flatMap((machine) => nodesOf(machine).map(({ node }) => node.config.port));
   const fitOneMachine = new Set(ports).size === ports.length;
   return (
-    machines.length > 1 && !fitOneMachine && machines.every(isHostNetworked) && haveCommonMaster(machines)
+    machines.length > 1 &&
+    !fitOneMachine &&
+    !machines.some(isSelfContained) &&
+    machines.every(isHostNetworked) &&
+    haveCommonMaster(machines)
   );
 }
 

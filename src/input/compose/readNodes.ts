@@ -19,6 +19,8 @@ import { noteScale } from './documentedScale.ts';
 import { overrideHint } from './emulationLimits.ts';
 import { findStackNames } from './externalImageBuilds.ts';
 import {
+  announcedAsMonitored,
+  redisAsMonitored,
   redisWithExtraHosts,
   sentinelWithExtraHosts,
   warnOfDesktopHostnames,
@@ -211,7 +213,12 @@ export function readNodes(
   for (const [index, candidate] of candidates.entries()) {
     collect(candidate, starts[index]!, mended[index] ?? [], project, collected);
   }
-  const { redis, sentinels, origins, placed } = collected;
+  const { sentinels, origins } = collected;
+  const redis = collected.redis.map((each) => redisAsMonitored(each, sentinels));
+  const placed = collected.placed.map((each) => ({
+    ...each,
+    announced: each.announced && announcedAsMonitored(each.announced, sentinels),
+  }));
   warnOfUnpinnedImages(origins, problems);
   warnOfDesktopHostnames(sentinels, problems);
   const hosts = referencedHosts(redis, sentinels, true);

@@ -181,3 +181,16 @@ test('a new replica has its own data folder', () => {
   );
   expect(edited(path, ['add-replica'])).toContain('db-2-data:/store');
 });
+
+test.each([
+  [6390, false],
+  [6391, true],
+])('the announced port %i may be removed: %s', (port, isOffered) => {
+  const announce = `$& --replica-announce-ip 192.168.7.7 --replica-announce-port ${port}\n    ports: ["6390:6379"]`;
+  const context = loadLintContext(
+    changedProject((text) => text.replace('db 6379', announce)),
+    {},
+  );
+  const texts = revertRepairs(context).map(({ plan }) => plan(context)?.text);
+  expect(texts.includes('Remove replica-announce-port from db-1')).toBe(isOffered);
+});

@@ -1,10 +1,13 @@
 /** Reverts a setting to its default, or to the value of other nodes. This finds causes for which there is no rule. */
 
-import { settingsOfNode } from '../../../domain/deployment/nodeSettings.ts';
+import { isReachableAsAnnounced } from '../../../domain/deployment/addressResolution.ts';
+import type { RedisNode } from '../../../domain/deployment/deployment.ts';
+import type { NodeSetting } from '../../../domain/deployment/nodeSettings.ts';
+import { settingsOfNode, withNodeSettings } from '../../../domain/deployment/nodeSettings.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { type LintContext, nameOf } from '../lintContext.ts';
 import type { NodeDraft, RepairCandidate } from './repair.ts';
-import { repairScopesOf, settingOn, settingsRepair } from './repair.ts';
+import { nodeDraftsOf, repairScopesOf, settingOn, settingsRepair } from './repair.ts';
 import type { RepairStep } from './steps.ts';
 
 /** Removing these would give up what the deployment is for. The table has better timeouts than the defaults. */
@@ -26,6 +29,15 @@ function stepsOf(name: string): RepairStep[] {
   return [ACCESS.test(name) ? 'review-access' : 'review-durability'];
 }
 
+/** A server that Sentinel cannot reach is never promoted, which hides a failure instead of repairing it. */
+function makesUnreachable(context: LintContext, settings: readonly NodeSetting[]): boolean {
+  const { draft } = context;
+  const nodes = nodeDraftsOf(context).map(({ node }) => node);
+  const isReachable = (node: RedisNode): boolean =>
+    isReachableAsAnnounced(node, draft.sentinels[0]?.node.name, nodes, draft);
+  return draft.redis.some(({ node }) => isReachable(node) && !isReachable(withNodeSettings(node, settings)));
+}
+
 function revertOf(name: string, nodes: readonly NodeDraft[], model: NodeDraft | null): RepairCandidate {
   const valueOn = ({ node }: NodeDraft) => settingsOfNode(node).get(name);
   // The default of protected-mode depends on the image.
@@ -39,11 +51,13 @@ function revertOf(name: string, nodes: readonly NodeDraft[], model: NodeDraft | 
     cause: `${name} is ${state === 'set' && model !== null ? 'different' : state} on {nodes}`,
     steps: stepsOf(name),
   };
+  const settings = settingOn(nodes, name, value);
   return {
     key: `revert ${name} ${nodes.map(nameOf)} ${model && nameOf(model)}`,
     needs: [],
     isTradeOff: true,
-    plan: (context) => settingsRepair(context, settingOn(nodes, name, value), details),
+    plan: (context) =>
+      makesUnreachable(context, settings) ? null : settingsRepair(context, settings, details),
   };
 }
 
