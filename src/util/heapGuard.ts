@@ -4,8 +4,8 @@ import { EnvironmentError } from './environmentError.ts';
 const MIB = 1_048_576;
 /** The rest is for what is allocated between two checks. A Map of keys doubles its size in one step. */
 const USABLE_SHARE = 0.7;
-/** Garbage is collected above this share. Its distance from the usable share keeps collections rare. */
-const COLLECTION_SHARE = 0.85;
+/** Garbage is collected above this share. From 0.8 on, V8 aborts after a few collections that free little. */
+const COLLECTION_SHARE = 0.78;
 /** V8's `heap_size_limit` includes the young generation, which takes no long-lived data. */
 const YOUNG_GENERATION_BYTES = 48 * MIB;
 
