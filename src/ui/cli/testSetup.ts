@@ -32,6 +32,9 @@ export const DEFAULT_TEST: TestSettings = { property: [], require: [], seed: 1 }
 export const typicalScenarioOf = ({ isDeployment, scenario }: PreparedRun): Scenario =>
   isDeployment ? withTypicalFault(scenario) : scenario;
 
+/** Single faults share their start-ups, which halves their events. Each worker would have to repeat those. */
+const SINGLE_FAULT_SHARE = 0.5;
+
 export function searchOptionsOf(
   settings: TestSettings,
   plan: SearchPlan,
@@ -40,12 +43,13 @@ export function searchOptionsOf(
   const { time: timeMs = null, workers: processes = null } = settings;
   const runs = settings.runs ?? (timeMs === null ? defaultRunCount(plan) : LIMITS.runs);
   const scenarios = plan.space.kind === 'clusters' ? [] : [typicalScenarioOf(plan.space.base)];
+  const cpuMs = totalCpuMsOf(scenarios, runs) * (plan.space.kind === 'single' ? SINGLE_FAULT_SHARE : 1);
   return {
     runs,
     isAdaptive: settings.runs === undefined && timeMs === null,
     timeMs,
     processes,
-    ...(processes === null && { inProcessMs: inProcessMsFor(totalCpuMsOf(scenarios, runs)) }),
+    ...(processes === null && { inProcessMs: inProcessMsFor(cpuMs) }),
     worker,
     evaluateProperties,
   };
