@@ -99,18 +99,23 @@ test.each(['recommended', 'redis-ha', 'kubernetes'])('examples/%s can run on Red
   expect(context.draft.redis.map(({ node }) => node.addedModules)).toEqual([undefined, undefined, undefined]);
 });
 
+function repairedFiles(folder, id) {
+  const loadContext = () => loadLintContext(folder, {});
+  const base = new Revision({ loadContext, prepare: () => null, edits: 'all' }, loadContext());
+  return base.withAll(tableRepairs(base.context, [id])).files;
+}
+
 const SAVED_MODULE = { 'a/r.conf': 'loadmodule /usr/local/lib/redis/modules//rejson.so\n' };
 
 test.each([
   ['remove-saved-modules', { user: '1000' }, {}],
+  ['remove-saved-modules', { user: '1000', command: '/data/r.conf' }, {}],
   ['remove-saved-modules', { user: '1000' }, SAVED_MODULE],
   ['server-config-volumes', { command: undefined, volumes: [] }, {}],
   ['server-config-volumes', { command: 'redis-server', volumes: ['./new:/data'] }, {}],
 ])('after %s, Redis 8 with %j and %j restarts from its rewritten file', async (id, server, files) => {
   const folder = project('redis:8.2', { server, files });
-  const loadContext = () => loadLintContext(folder, {});
-  const base = new Revision({ loadContext, prepare: () => null, edits: 'all' }, loadContext());
-  for (const [path, text] of base.withAll(tableRepairs(base.context, [id])).files) writeFileSync(path, text);
+  for (const [path, text] of repairedFiles(folder, id)) writeFileSync(path, text);
   expect(['module-loaded-twice', 'folder-not-writable'].filter((rule) => finds(folder, rule))).toEqual([]);
   const { shell, runtime } = openHost(prepare(folder), 1);
   await shell.runInput(
@@ -118,4 +123,16 @@ test.each([
   );
   expect(runtime.isUp('a')).toBe(true);
   expect(prepare(folder).scenario.deployment.redis[0].configFile).toBe('writable');
+});
+
+test.each([
+  [
+    'remove-saved-modules',
+    { user: '1000' },
+    { 'a/r.conf': SAVED_MODULE['a/r.conf'].replace('.so', '.so OPTION 1') },
+  ],
+  ['server-config-volumes', { command: undefined, volumes: [], cap_drop: ['ALL'] }, {}],
+  ['sentinel-config-volumes', {}, {}, { user: '1000', volumes: ['./s:/s:ro'] }],
+])('%s is not written where it would harm: %j %j', (id, server, files, sentinel = {}) => {
+  expect(repairedFiles(project('redis:8.2', { server, sentinel, files }), id).size).toBe(0);
 });

@@ -2,9 +2,12 @@
  * Applies and checks `extra_hosts`. Docker writes these entries to the container's /etc/hosts, so they take
  * precedence over Docker's DNS.
  */
+
 import { isLoopback } from '../../../models/network/address.ts';
-import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
+import { addNotChecked } from '../../domain/deployment/coverage.ts';
+import type { DeploymentDraft, RedisDraft, SentinelDraft } from '../../domain/deployment/deploymentDraft.ts';
 import { addWarning, type Problems } from '../../util/parsing/problems.ts';
+import { groupBy } from '../../util/sorted.ts';
 import { formatList } from '../../util/text/format.ts';
 import type { ComposeService } from './composeProject.ts';
 import type { ServiceInstance } from './serviceInstances.ts';
@@ -107,4 +110,25 @@ export function redisAsMonitored(draft: RedisDraft, sentinels: readonly Sentinel
   const { config } = draft.node;
   const replicaAnnounceIp = announcedAsMonitored(config.replicaAnnounceIp, sentinels);
   return { ...draft, node: { ...draft.node, config: { ...config, replicaAnnounceIp } } };
+}
+
+/** With `announce-hostnames`, Sentinel names the new master to each server, which has its own /etc/hosts. */
+export function noteUnmappedHostnames(
+  { redis, sentinels }: Pick<DeploymentDraft, 'redis' | 'sentinels'>,
+  origins: ReadonlyMap<string, { readonly instance: ServiceInstance }>,
+  problems: Problems,
+): void {
+  const addressOn = ({ node }: RedisDraft | SentinelDraft, name: string): string | undefined =>
+    origins.get(node.name)!.instance.service.extraHosts.get(name);
+  for (const [name, owners] of groupBy(redis, ({ node }) => node.config.replicaAnnounceIp)) {
+    const sentinel = sentinels.find((each) => each.node.config.announceHostnames && addressOn(each, name));
+    const isContainer = [...origins.values()].some(({ instance }) => instance.names.includes(name));
+    if (sentinel === undefined || isContainer) continue;
+    const server = redis.find(
+      (each) => owners.some((owner) => owner !== each) && addressOn(each, name) !== addressOn(sentinel, name),
+    );
+    if (server === undefined) continue;
+    const message = `${server.node.name} lacks the extra_hosts entry of ${sentinel.node.name} for ${name}, so it may not reach a new master by that name`;
+    addNotChecked(problems, server.node.at, 'extra_hosts', message);
+  }
 }

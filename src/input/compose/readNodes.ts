@@ -20,6 +20,7 @@ import { overrideHint } from './emulationLimits.ts';
 import { findStackNames } from './externalImageBuilds.ts';
 import {
   announcedAsMonitored,
+  noteUnmappedHostnames,
   redisAsMonitored,
   redisWithExtraHosts,
   sentinelWithExtraHosts,
@@ -221,6 +222,7 @@ export function readNodes(
   }));
   warnOfUnpinnedImages(origins, problems);
   warnOfDesktopHostnames(sentinels, problems);
+  noteUnmappedHostnames(collected, origins, problems);
   const hosts = referencedHosts(redis, sentinels, true);
   const intended = withIntendedAddresses(project, placed, instances, { redis, sentinels }, hosts, problems);
   const readPaths = [...origins.values()].flatMap(({ server }) => [...server.files.read]);

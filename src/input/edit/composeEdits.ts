@@ -5,6 +5,7 @@ import { mountOf } from '../../containers/containerFiles.ts';
 import { parseServerCommandLine } from '../../containers/serverCommandLine.ts';
 import { entryPointOf } from '../../domain/deployment/entryPointTable.ts';
 import { numberedNames } from '../../domain/deployment/placement.ts';
+import { child } from '../../util/parsing/yamlTree.ts';
 import { scriptQuote, shellCommand } from '../../util/text/shellCommand.ts';
 import type { NodeOrigin } from '../compose/containerNodes.ts';
 import { configPathOf } from '../lint/configPersistence.ts';
@@ -63,12 +64,14 @@ export function writeVolume(
 /** Runs `commands` before the entry point of the official image. False if the service does not start its server with that. */
 function writeEntryPoint(
   editor: FileEditor,
-  { instance: { service }, image }: NodeOrigin,
+  { instance: { service }, image, container }: NodeOrigin,
   commands: readonly string[],
 ): boolean {
   const [program = ''] = service.command?.words ?? image.command;
   const hasOwn = service.entrypoint !== null || image.entrypoint.join() !== 'docker-entrypoint.sh';
   if (hasOwn || !/-(?:server|sentinel)$|^-|\.conf$/.test(program)) return false;
+  // Without its capabilities, root cannot write to the server's folder.
+  if (container.call.isRoot && child(service.yaml, 'cap_drop') !== undefined) return false;
   const place = servicePlaceOf(editor, service);
   // With an entry point, Compose no longer uses the command of the image.
   const command = placeBelow(place, 'command');
@@ -78,17 +81,25 @@ function writeEntryPoint(
   return editor.set(placeBelow(place, 'entrypoint'), ['sh', '-c', script.replaceAll('$', '$$$$'), 'sh']);
 }
 
-/** The entry point loads its modules again, so the keys of their data types stay readable. */
-function moduleRemovalOf({ node }: NodeDraft, configPath: string): string[] {
+/**
+ * Deletes the lines that the entry point makes redundant, so none with arguments. `sed` may fail, because a server
+ * cannot have saved any in a folder that is not writable. `configWord` is shell code for the path.
+ */
+function moduleRemovalOf({ node }: NodeDraft, configWord: string): string[] {
   const [module] = node.kind === 'redis' ? entryPointOf(node.server).modules : [];
   if (module === undefined) return [];
-  return [`sed -i '\\|^loadmodule ${posix.dirname(module)}|d' ${scriptQuote(configPath)}`];
+  return [`{ sed -i '\\|^loadmodule ${posix.dirname(module)}[^ ]*$|d' ${configWord} || true; }`];
 }
 
-export function writeModuleRemoval(editor: FileEditor, origin: NodeOrigin, node: NodeDraft): boolean {
-  const commands = node.node.configFile === 'writable' ? moduleRemovalOf(node, configPathOf(origin)!) : [];
+export function writeModuleRemoval(editor: FileEditor, origin: NodeOrigin, draft: NodeDraft): boolean {
+  // The path is taken from the command, where it may be a variable.
+  const configWord = origin.instance.service.command?.words[0]?.endsWith('.conf') ? '"$1"' : '"$2"';
+  const commands = draft.node.configFile === 'writable' ? moduleRemovalOf(draft, configWord) : [];
   return commands.length > 0 && writeEntryPoint(editor, origin, commands);
 }
+
+/** The users who may write to /data of the official images. */
+const DATA_USER = /^(?:root|0|redis|valkey|999)(?::|$)/;
 
 /** Redis saves these options in its file, and refuses to start if it then gets them twice. */
 const UNREPEATABLE_OPTION = /^--(?:user|loadmodule|include)$|^monitor$/;
@@ -107,6 +118,7 @@ export function writeConfigVolume(editor: FileEditor, origin: NodeOrigin, draft:
   if (copy === configPathOf(origin) || (service.count > 1 && mountOf(server.files, copy) !== undefined))
     return false;
   const place = servicePlaceOf(editor, service);
+  if (mountOf(server.files, copy)?.source == null && !DATA_USER.test(service.user ?? 'root')) return false;
   const role = options.findLast(({ text }) => /^(?:replica|slave)of /.test(text));
   const sources = [
     ...(configPath === null

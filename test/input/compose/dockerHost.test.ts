@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
+import { notCheckedOf } from '../../../src/domain/verdict/notChecked.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { runningSentinels } from '../../../src/simulation/run/nodeRoles.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
@@ -59,4 +60,25 @@ test('a whole cluster on loopback is not merged with a project in a sibling fold
       'a',
       'b',
     ]);
+});
+
+test.each([
+  [[], ['not-checked/extra_hosts']],
+  [['docker.lan:host-gateway'], []],
+])('servers with the extra_hosts %j announce a name that the Sentinel has there', (entries, codes) => {
+  const server = (port, role = '') => ({
+    image,
+    command: `redis-server --port ${port} --replica-announce-ip docker.lan${role}`,
+    ports: [`${port}:${port}`],
+    extra_hosts: entries,
+  });
+  const s = { ...sentinel('s'), extra_hosts: ['docker.lan:host-gateway'] };
+  const folder = writeFiles({
+    'compose.yaml': JSON.stringify({
+      services: { a: server(7001), b: server(7002, ' --replicaof a 7001'), s },
+    }),
+    's/s.conf':
+      'sentinel resolve-hostnames yes\nsentinel announce-hostnames yes\nsentinel monitor m docker.lan 7001 1\n',
+  });
+  expect(notCheckedOf(prepare(folder).scenario.deployment).map(({ code }) => code)).toEqual(codes);
 });

@@ -84,7 +84,7 @@ export function instructionsFor(context: LintContext, steps: readonly RepairStep
             'The volume claims of a StatefulSet cannot change. Remove it with kubectl delete statefulset NAME --cascade=orphan, which keeps the pods, and apply the new one.',
           ),
           {
-            text: 'Restart one node at a time, and wait until it is in sync. Run SENTINEL FAILOVER before you restart the master.',
+            text: `Restart one node at a time, and wait until it is in sync. Run SENTINEL FAILOVER before you restart the master.${context.compose === null ? '' : ' A change of the Compose file takes effect only with docker compose up -d --no-deps SERVICE.'}`,
           },
         ];
   return [
