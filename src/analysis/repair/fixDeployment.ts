@@ -7,6 +7,7 @@ import type { Repair, RepairCandidate } from '../../input/lint/repairs/repair.ts
 import { tableRepairs } from '../../input/lint/repairs/table.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
 import { memoize } from '../../util/memoize.ts';
+import { groupBy } from '../../util/sorted.ts';
 import { titleOf } from '../search/searchPlan.ts';
 import type { FoundRepairs } from './findRepairs.ts';
 import { findRepairs } from './findRepairs.ts';
@@ -124,9 +125,12 @@ async function fixOnce(base: Revision, findingsOf: FindingsOf, trials: Trials): 
 /** The repairs that a finding announces, but whose edits did not have the intended effect. */
 function unwritableIn(revision: Revision, findingsOf: FindingsOf): FixOutcome['withheld'] {
   const { context, source } = revision;
+  // Without what it needs, a repair can be bad advice, such as a quorum of 1.
+  const nextRepairOf = ({ needs, plan }: RepairCandidate): Repair | null =>
+    needs.map(nextRepairOf).find((each) => each !== null) ?? plan(context);
   return repairsOf(revision, findingsOf(revision)).flatMap((candidate) => {
     const [flag, repair] = revision.read(
-      () => [fixFlagFor(context, [candidate]), candidate.plan(context)] as const,
+      () => [fixFlagFor(context, [candidate]), nextRepairOf(candidate)] as const,
     );
     const isAnnounced = flag === '--fix' || (flag !== null && source.edits === 'all');
     return isAnnounced && repair !== null && revision.with(candidate) === null
@@ -151,5 +155,7 @@ export async function fixDeployment(
     outcome = await fixOnce(revision, findingsOf, trials);
     if (outcome.revision === revision) break;
   }
-  return { ...outcome, withheld: [...outcome.withheld, ...unwritableIn(outcome.revision, findingsOf)] };
+  const withheld = [...outcome.withheld, ...unwritableIn(outcome.revision, findingsOf)];
+  const byText = groupBy(withheld, ({ repair }) => repair.text);
+  return { ...outcome, withheld: [...byText.values()].map(([first]) => first!) };
 }

@@ -1,5 +1,8 @@
 import { appendFileSync, cpSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { FORMS } from '../../mutations/forms.ts';
+import { soundLayout, targetsOf } from '../../mutations/layout.ts';
+import { DEFECTS } from '../../mutations/mutations.ts';
 import { verdictOfTest } from '../../mutations/verdicts.ts';
 import { runCli } from '../../support/cli.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
@@ -76,4 +79,13 @@ test('a project for each machine is repaired, although their services have the s
   const path = writeFiles({});
   cpSync('test/deployments/file-for-each-machine', path, { recursive: true });
   expect(await fix(path, '--unsafe-fixes')).toContain('After PASS');
+});
+
+test('min-replicas-to-write stays on if a config volume allows another replica', async () => {
+  const { size, plant } = DEFECTS['min-replicas-to-write 1 with one replica'];
+  const layout = soundLayout(size);
+  plant(targetsOf(layout, 0));
+  const text = await fix(FORMS.Compose(layout), '--unsafe-fixes');
+  expect(text).toMatch(/Fixes .*Add 1 replica.*After PASS/);
+  expect(text).not.toMatch(/Fixes .*min-replicas-to-write to 0/);
 });

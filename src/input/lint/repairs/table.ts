@@ -189,20 +189,6 @@ const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
     },
   },
   'add-replica': { plan: (scope) => addNodes(scope, scope.servers.slice(1), 2, 'replica') },
-  'lower-min-replicas': {
-    isTradeOff: true,
-    plan({ context, servers }) {
-      const most = servers.length - 2;
-      const nodes = servers.filter(({ node }) => most >= 0 && node.config.minReplicasToWrite > most);
-      if (!areAllNodesKnown(context, 'redis')) return null;
-      return settingsRepair(context, settingOn(nodes, 'min-replicas-to-write', String(most)), {
-        text: `Set min-replicas-to-write to ${most}`,
-        cause: 'min-replicas-to-write leaves no replica to spare on {nodes}',
-        move: moveOf('min-replicas-to-write', false),
-        steps: most === 0 ? ['review-durability'] : [],
-      });
-    },
-  },
   'down-after': timeoutRow('down-after-milliseconds', 'downAfterMs', DOWN_AFTER_MS),
   'failover-timeout': timeoutRow('failover-timeout', 'failoverTimeoutMs', FAILOVER_TIMEOUT_MS),
   'fixed-addresses': {
@@ -317,6 +303,21 @@ const REPAIRS: Readonly<Record<RepairId, RepairRow>> = {
         at: nodes[0]!.node.at,
         operations: [{ do: 'remove-saved-modules', nodes: nodes.map(nameOf) }],
       };
+    },
+  },
+  // Last, because another replica is the better repair, and a config volume can make that possible.
+  'lower-min-replicas': {
+    isTradeOff: true,
+    plan({ context, servers }) {
+      const most = servers.length - 2;
+      const nodes = servers.filter(({ node }) => most >= 0 && node.config.minReplicasToWrite > most);
+      if (!areAllNodesKnown(context, 'redis')) return null;
+      return settingsRepair(context, settingOn(nodes, 'min-replicas-to-write', String(most)), {
+        text: `Set min-replicas-to-write to ${most}`,
+        cause: 'min-replicas-to-write leaves no replica to spare on {nodes}',
+        move: moveOf('min-replicas-to-write', false),
+        steps: most === 0 ? ['review-durability'] : [],
+      });
     },
   },
 };
