@@ -7,7 +7,7 @@ import type { Repair, RepairCandidate } from '../../input/lint/repairs/repair.ts
 import { tableRepairs } from '../../input/lint/repairs/table.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
 import { memoize } from '../../util/memoize.ts';
-import { groupBy } from '../../util/sorted.ts';
+import { firstOfEach } from '../../util/sorted.ts';
 import { titleOf } from '../search/searchPlan.ts';
 import type { FoundRepairs } from './findRepairs.ts';
 import { findRepairs } from './findRepairs.ts';
@@ -156,6 +156,5 @@ export async function fixDeployment(
     if (outcome.revision === revision) break;
   }
   const withheld = [...outcome.withheld, ...unwritableIn(outcome.revision, findingsOf)];
-  const byText = groupBy(withheld, ({ repair }) => repair.text);
-  return { ...outcome, withheld: [...byText.values()].map(([first]) => first!) };
+  return { ...outcome, withheld: firstOfEach(withheld, ({ repair }) => repair.text) };
 }

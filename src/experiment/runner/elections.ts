@@ -15,7 +15,7 @@ import { createCluster } from '../../simulation/run/cluster.ts';
 import type { MasterGroup } from '../../simulation/run/masterGroups.ts';
 import { processOf } from '../../simulation/run/nodeRoles.ts';
 import { maxOf } from '../../util/extremes.ts';
-import { groupBy } from '../../util/sorted.ts';
+import { firstOfEach } from '../../util/sorted.ts';
 import { SECOND_US } from '../../util/time.ts';
 import type { Fault } from '../faults/catalogue.ts';
 import { longFaultMs } from '../faults/faultDurations.ts';
@@ -61,7 +61,7 @@ export function electionFaultsOf(deployment: Deployment, group: MasterGroup): El
       voters: group.sentinels.filter((name) => !nodes.includes(name)),
     }))
     .filter(({ voters }) => voters.length >= Math.max(2, votesNeeded(group.sentinels.length, quorum)));
-  return [...groupBy(faults, ({ kind, voters }) => `${kind} ${voters}`).values()].map(([first]) => first!);
+  return firstOfEach(faults, ({ kind, voters }) => `${kind} ${voters}`);
 }
 
 /** The worst conditions on the links between these nodes. */

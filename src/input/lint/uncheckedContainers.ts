@@ -9,7 +9,7 @@ import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deployme
 import type { Diagnostic, Position } from '../../util/parsing/diagnostic.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
 import { child, itemsOf } from '../../util/parsing/yamlTree.ts';
-import { groupBy } from '../../util/sorted.ts';
+import { firstOfEach } from '../../util/sorted.ts';
 import type { ComposeService } from '../compose/composeProject.ts';
 import { isWriteDenied } from '../compose/configPathChecks.ts';
 import type { NodeOrigin } from '../compose/containerNodes.ts';
@@ -159,5 +159,5 @@ export function uncheckedContainersOf(context: LintContext): readonly Diagnostic
         );
     }
   }
-  return [...groupBy(problems, ({ notChecked }) => notChecked).values()].map(([first]) => first!);
+  return firstOfEach(problems, ({ notChecked }) => notChecked);
 }

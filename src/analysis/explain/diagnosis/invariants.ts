@@ -5,7 +5,7 @@ import type { Cause } from '../../../domain/causes/cause.ts';
 import type { FactKind } from '../../../domain/causes/facts.ts';
 import { clustersMerged, masterNamesDiffer } from '../../../domain/causes/sentinelCauses.ts';
 import { isMasked } from '../../../domain/liveState/liveState.ts';
-import { groupBy } from '../../../util/sorted.ts';
+import { firstOfEach, groupBy } from '../../../util/sorted.ts';
 import { formatList } from '../../../util/text/format.ts';
 import type { Finding } from '../explanation.ts';
 import type { Fact, Knowledge, SentinelId, Sighting } from './fact.ts';
@@ -24,9 +24,6 @@ interface Violation {
 const MAX_VIOLATIONS = 3;
 
 const distinct = <T>(items: readonly T[]) => [...new Set(items)];
-const firstOfEach = <T>(items: readonly T[], keyOf: (item: T) => string) =>
-  [...groupBy(items, keyOf).values()].map(([first]) => first!);
-
 /** The same address means the same server only if it is neither hidden nor each host's own. */
 function isIdentifying({ address }: Sighting, all: readonly Sighting[]): boolean {
   const { host, port } = splitAddress(address);

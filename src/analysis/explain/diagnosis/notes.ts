@@ -3,7 +3,7 @@
 import { type Cause, type CauseNames, withNames } from '../../../domain/causes/cause.ts';
 import { FACTS } from '../../../domain/causes/facts.ts';
 import { QUESTIONS, type Question } from '../../../domain/causes/questions.ts';
-import { groupBy } from '../../../util/sorted.ts';
+import { firstOfEach, groupBy } from '../../../util/sorted.ts';
 import { formatList, formatNumber } from '../../../util/text/format.ts';
 import { type Diagnosis, type Step, step } from '../explanation.ts';
 import { type Evaluation, evaluate, typicalAnswer } from './evaluate.ts';
@@ -68,11 +68,9 @@ function stepsOf({ facts, ruleFindings }: Evaluation): Step[] {
       ({ kind }) => kind,
     ).values(),
   ].map(([first]) => first!);
-  const firstOfEachRule = [...groupBy(ruleFindings, ({ rule }) => rule).values()].map(([first]) => first!);
+  const firstOfEachRule = firstOfEach(ruleFindings, ({ rule }) => rule);
   return [
-    ...[...groupBy(firstOfEachKind.map(factStep), ({ node, what }) => `${node} ${what}`).values()].map(
-      ([first]) => first!,
-    ),
+    ...firstOfEach(firstOfEachKind.map(factStep), ({ node, what }) => `${node} ${what}`),
     ...firstOfEachRule.map(ruleStep),
   ];
 }
