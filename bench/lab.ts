@@ -9,9 +9,9 @@ import { pathToFileURL } from 'node:url';
 import { brotliCompressSync, gzipSync } from 'node:zlib';
 import { type Browser, type CDPSession, chromium, type Page } from 'playwright-core';
 import { buildLab } from '../scripts/lab/build.ts';
+import { createLabInput } from '../src/commands/lab/createLabInput.ts';
+import { inputScript } from '../src/commands/lab/inputScripts.ts';
 import { prepare } from '../src/input/load/prepare.ts';
-import { createLabInput } from '../src/ui/lab/createLabInput.ts';
-import { inputScript } from '../src/ui/lab/inputScripts.ts';
 import { findChromium } from '../test/support/programs.ts';
 import { removeTemporaryFolders, temporaryFolder } from '../test/support/temporaryFolder.ts';
 

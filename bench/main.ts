@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, cpus, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Command, Option } from 'commander';
-import { integerParser } from '../src/ui/cli/arguments/integerOptions.ts';
+import { integerParser } from '../src/cli/options/integerOptions.ts';
 import { BenchError, buildCheckout, buildCommit } from './comparison/builds.ts';
 import { checkCounts, countsOf } from './comparison/counts.ts';
 import { isCountable, realRunMs, warmInstructions } from './comparison/measure.ts';

@@ -5,7 +5,7 @@ import { setMaxListeners } from 'node:events';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { Command } from 'commander';
-import { integerParser } from '../src/ui/cli/arguments/integerOptions.ts';
+import { integerParser } from '../src/cli/options/integerOptions.ts';
 import { groupBy } from '../src/util/sorted.ts';
 import { disagreementsOf, predict, record, type Trial } from './differential/batch.ts';
 import { configurations } from './differential/configurations.ts';

@@ -4,7 +4,7 @@
  */
 
 import { setMaxListeners } from 'node:events';
-import { UsageError } from '../src/ui/cli/usageError.ts';
+import { UsageError } from '../src/cli/usageError.ts';
 import { formatDiagnostic, InputError } from '../src/util/parsing/diagnostic.ts';
 import { parseRecordArguments } from './record/arguments.ts';
 import { recordAll } from './record/recordAll.ts';

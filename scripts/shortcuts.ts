@@ -1,6 +1,7 @@
 /** Lists what the shortcuts of an analysis change: `npx tsx scripts/shortcuts.ts test|survive|alerts <deployment>...` */
+
+import { tuneV8ForManyRuns } from '../src/cli/v8Flags.ts';
 import { prepare } from '../src/input/load/prepare.ts';
-import { tuneV8ForManyRuns } from '../src/ui/cli/v8Flags.ts';
 import { InputError } from '../src/util/parsing/diagnostic.ts';
 import { compareAlerts, compareSurvive, compareTest } from './shortcuts/differences.ts';
 

@@ -2,23 +2,23 @@
 export type {
   /** @deprecated Use `ExploreOptions`. */
   ExploreOptions as Exploring,
-} from './analysis/study/explore.ts';
+} from './commands/explore/explore.ts';
 export type {
   /** @deprecated Use `JobExecutor`. */
   JobExecutor as Player,
-} from './analysis/study/jobs.ts';
+} from './commands/explore/jobs.ts';
 export {
   /** @deprecated Use `createLocalExecutor`. */
   createLocalExecutor as onCores,
-} from './analysis/study/localExecutor.ts';
+} from './commands/explore/localExecutor.ts';
 export {
   /** @deprecated Use `runJob`. */
   runJob as playJob,
-} from './analysis/study/runJob.ts';
+} from './commands/explore/runJob.ts';
 export type {
   /** @deprecated Use `YearFigureDescription`. */
   YearFigureDescription as YearFigureWords,
-} from './analysis/study/studyResult.ts';
+} from './commands/explore/studyResult.ts';
 export type {
   /** @deprecated Use `DurationDistribution`. */
   DurationDistribution as Length,

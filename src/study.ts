@@ -3,17 +3,17 @@
  * downtime and lost writes, as `sentinelsim explore` does.
  */
 
-export { type StudyOptions, studyOf } from './analysis/study/defineStudy.ts';
-export { type ExploreOptions, explore } from './analysis/study/explore.ts';
-export type { Job, JobExecutor, JobResult } from './analysis/study/jobs.ts';
-export { createLocalExecutor } from './analysis/study/localExecutor.ts';
-export { runJob } from './analysis/study/runJob.ts';
+export { type StudyOptions, studyOf } from './commands/explore/defineStudy.ts';
+export { type ExploreOptions, explore } from './commands/explore/explore.ts';
+export type { Job, JobExecutor, JobResult } from './commands/explore/jobs.ts';
+export { createLocalExecutor } from './commands/explore/localExecutor.ts';
+export { runJob } from './commands/explore/runJob.ts';
 export type {
   Study,
   StudyRequirement as RequiredOfStudy,
   Variant,
-} from './analysis/study/studyDefinition.ts';
-export type * from './analysis/study/studyResult.ts';
+} from './commands/explore/studyDefinition.ts';
+export type * from './commands/explore/studyResult.ts';
 export * from './deprecatedStudy.ts';
 export type { DurationDistribution } from './experiment/faults/durationDistributions.ts';
 export type { RateScope, StudyFaultKind, YearlyFault } from './experiment/faults/yearlyRates.ts';

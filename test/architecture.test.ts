@@ -7,7 +7,8 @@ import { expect, test } from 'vitest';
 /** From top to bottom. */
 const LAYERS = [
   'src/testing',
-  'src/ui',
+  'src/commands',
+  'src/cli',
   'properties',
   'src/library',
   'src/analysis',

@@ -7,14 +7,14 @@ import {
   type AlertRunResult,
   createRunSimulator,
   evaluateRun,
-} from '../../src/analysis/alerts/alertWorker.ts';
-import { buildFaultRuns } from '../../src/analysis/alerts/faultRuns.ts';
-import { type AlertFault, listAlertFaults } from '../../src/analysis/alerts/faults.ts';
-import { metricsUsedBy } from '../../src/analysis/alerts/firings.ts';
-import { loadAlertInputs } from '../../src/analysis/alerts/inputFiles.ts';
-import { defaultPrometheusSetup } from '../../src/analysis/alerts/prometheusSetup.ts';
-import type { RuleSet } from '../../src/analysis/alerts/rules/rule.ts';
-import { type AlertVerdicts, assessAlerts } from '../../src/analysis/alerts/verdicts.ts';
+} from '../../src/commands/alerts/alertWorker.ts';
+import { buildFaultRuns } from '../../src/commands/alerts/faultRuns.ts';
+import { type AlertFault, listAlertFaults } from '../../src/commands/alerts/faults.ts';
+import { metricsUsedBy } from '../../src/commands/alerts/firings.ts';
+import { loadAlertInputs } from '../../src/commands/alerts/inputFiles.ts';
+import { defaultPrometheusSetup } from '../../src/commands/alerts/prometheusSetup.ts';
+import type { RuleSet } from '../../src/commands/alerts/rules/rule.ts';
+import { type AlertVerdicts, assessAlerts } from '../../src/commands/alerts/verdicts.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
 
 export interface EvaluatedCollection {

@@ -34,10 +34,10 @@ export async function bundleModules(packages: Set<string>): Promise<void> {
   await bundle(packages, {
     entryPoints: {
       ...Object.fromEntries(LIBRARY_ENTRY_POINTS.map((path) => [path, `${path}.ts`])),
-      cli: 'src/ui/cli/start.ts',
-      worker: 'src/ui/cli/worker.ts',
+      cli: 'src/start.ts',
+      worker: 'src/worker.ts',
       shell: 'src/containers/firstStart/thread.ts',
-      rehearse: 'src/analysis/rehearse/thread.ts',
+      rehearse: 'src/commands/rehearse/thread.ts',
     },
     outdir: 'dist',
     chunkNames: 'chunks/[name]-[hash]',

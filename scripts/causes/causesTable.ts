@@ -1,6 +1,6 @@
 /** Formats the known causes and their signatures for docs/reference/causes.md. */
-import { LOG_SIGNATURES } from '../../src/analysis/explain/causes/matchSignatures.ts';
-import { candidatesOf } from '../../src/analysis/explain/diagnosis/evaluate.ts';
+import { LOG_SIGNATURES } from '../../src/analysis/incidents/causes/matchSignatures.ts';
+import { candidatesOf } from '../../src/analysis/incidents/diagnosis/evaluate.ts';
 import { CAUSES_BY_TOPIC, KNOWN_CAUSES } from '../../src/domain/causes/allCauses.ts';
 import { type Cause, withNames } from '../../src/domain/causes/cause.ts';
 import { FACTS, type FactKind } from '../../src/domain/causes/facts.ts';

@@ -1,7 +1,7 @@
 /** Generates docs/reference/commands.md from the definitions of the commands. */
 import type { Command, Option } from 'commander';
-import { COMMAND_GROUPS } from '../../src/ui/cli/arguments/helpOverview.ts';
-import { defineCommands } from '../../src/ui/cli/arguments/parseArguments.ts';
+import { COMMAND_GROUPS } from '../../src/cli/options/helpOverview.ts';
+import { defineCommands } from '../../src/cli/parseArguments.ts';
 import { formatList } from '../../src/util/text/format.ts';
 
 export const CLI_REFERENCE_FILE = new URL('../../docs/reference/commands.md', import.meta.url);

@@ -1,8 +1,8 @@
 /** Renders a table of scenarios for docs/contributing/conformance.md. */
 
-import type { ComparedMeasure } from '../../src/analysis/compare/compareRuns.ts';
+import type { ComparedMeasure } from '../../src/commands/compare/compareRuns.ts';
+import { shareText } from '../../src/commands/compare/report/comparisonText.ts';
 import { median } from '../../src/domain/metrics/quantile.ts';
-import { shareText } from '../../src/ui/report/compare/comparisonText.ts';
 import type { ScenarioComparison } from '../../test/conformance/compareScenario.ts';
 
 const HEAD = `| scenario | recordings | first switch, recorded | simulated | client gap, recorded | simulated | lost writes, recorded | simulated | measures | agree |

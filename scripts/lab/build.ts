@@ -5,16 +5,16 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { type BuildOptions, build, type Plugin, transform } from 'esbuild';
+import { createLabInput } from '../../src/commands/lab/createLabInput.ts';
+import { inputListScript, inputScript } from '../../src/commands/lab/inputScripts.ts';
+import type { InputListEntry } from '../../src/commands/lab/labInput.ts';
+import { loadLesson } from '../../src/commands/lab/lesson.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
-import { createLabInput } from '../../src/ui/lab/createLabInput.ts';
-import { inputListScript, inputScript } from '../../src/ui/lab/inputScripts.ts';
-import type { InputListEntry } from '../../src/ui/lab/labInput.ts';
-import { loadLesson } from '../../src/ui/lab/lesson.ts';
 import { collectPackages, noticesText } from '../bundle/notices.ts';
 import { shellExpressions } from '../bundle/shell.ts';
 import { parseRuleCatalogue } from '../rules/catalogue.ts';
 
-const PAGE_FOLDER = 'src/ui/lab/page';
+const PAGE_FOLDER = 'src/commands/lab/page';
 const BUILD_DEFAULTS: BuildOptions = {
   bundle: true,
   minify: true,
@@ -27,7 +27,7 @@ const BUILD_DEFAULTS: BuildOptions = {
   legalComments: 'none',
 };
 
-const SHIMS_FOLDER = 'src/ui/lab/shims';
+const SHIMS_FOLDER = 'src/commands/lab/shims';
 
 /** Replaces the Node modules that the file loaders import with browser shims. */
 export const nodeShims: Plugin = {
@@ -60,7 +60,7 @@ const LAZY_MODULES: Readonly<Record<string, string>> = {
   'src/simulation/kubernetes/kubelet.ts': 'containers',
   'src/simulation/kubernetes/kubernetesPlan.ts': 'containers',
   'src/simulation/run/podActions.ts': 'containers',
-  'src/ui/lab/podHistories.ts': 'containers',
+  'src/commands/lab/podHistories.ts': 'containers',
   'models/redis/configCommands.ts': 'operatorCommands',
   'models/redis/copyOnWrite.ts': 'operatorCommands',
   'models/redis/failover.ts': 'operatorCommands',
@@ -184,22 +184,22 @@ export async function buildLab(folder: string): Promise<ReadonlySet<string>> {
   await writeEditor(folder);
   writeFileSync(
     `${folder}/libraries.js`,
-    await lazyModuleScript('src/ui/lab/librariesBundle.ts', 'sentinelsimLibraries'),
+    await lazyModuleScript('src/commands/lab/librariesBundle.ts', 'sentinelsimLibraries'),
   );
   writeFileSync(
     `${folder}/typed.js`,
-    await lazyModuleScript('src/ui/lab/operatorCommandsBundle.ts', 'sentinelsimTyped'),
+    await lazyModuleScript('src/commands/lab/operatorCommandsBundle.ts', 'sentinelsimTyped'),
   );
   writeFileSync(
     `${folder}/containers.js`,
-    await lazyModuleScript('src/ui/lab/containersBundle.ts', 'sentinelsimContainers'),
+    await lazyModuleScript('src/commands/lab/containersBundle.ts', 'sentinelsimContainers'),
   );
   const { liveShell, justBash } = await shellExpressions(labPackages);
   writeFileSync(`${folder}/shell.js`, codeScript(`globalThis.sentinelsimShell = ${liveShell};`));
   writeFileSync(`${folder}/just-bash.js`, codeScript(`globalThis.sentinelsimJustBash = ${justBash};`));
   writeFileSync(`${folder}/rules.js`, rulesScript());
   const files = await bundle({
-    entryPoints: ['src/ui/lab/filesBundle.ts'],
+    entryPoints: ['src/commands/lab/filesBundle.ts'],
     globalName: 'sentinelsimFiles',
     plugins: [nodeShims],
   });

@@ -1,6 +1,6 @@
 /** Parses the command line of `npm run record`. */
-import { integerParser } from '../../src/ui/cli/arguments/integerOptions.ts';
-import { createQuietProgram } from '../../src/ui/cli/arguments/quietProgram.ts';
+import { integerParser } from '../../src/cli/options/integerOptions.ts';
+import { createQuietProgram } from '../../src/cli/options/quietProgram.ts';
 
 export interface RecordRequest {
   readonly path: string;

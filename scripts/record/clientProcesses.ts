@@ -5,7 +5,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { ApplicationSpec } from '../../models/client/libraries/application.ts';
 import type { ClientSpec, WriteRecord } from '../../models/client/state.ts';
-import { UsageError } from '../../src/ui/cli/usageError.ts';
+import { UsageError } from '../../src/cli/usageError.ts';
 import { launchGoRedis } from './libraries/goRedis.ts';
 import { launchLettuce, launchRedisson } from './libraries/java.ts';
 import { type Command, type Launcher, nodeCommand } from './libraries/launcher.ts';

@@ -4,10 +4,10 @@
  */
 import { spawnSync } from 'node:child_process';
 import { closeSync, openSync, writeSync } from 'node:fs';
+import { UsageError } from '../../src/cli/usageError.ts';
 import type { RunDocument } from '../../src/domain/runResult/runDocument.ts';
 import type { Scenario } from '../../src/domain/scenario/scenario.ts';
 import { loadScenarioOrDeployment } from '../../src/input/load/loadScenario.ts';
-import { UsageError } from '../../src/ui/cli/usageError.ts';
 import type { RecordRequest } from './arguments.ts';
 import { hasLoopbackAddresses } from './loopbackNetwork.ts';
 import { canCreateNamespaces } from './namespaceNetwork.ts';

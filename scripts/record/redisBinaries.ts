@@ -1,8 +1,8 @@
 /** The Redis and Sentinel executables to record, and their version. */
 import { spawnSync } from 'node:child_process';
+import { UsageError } from '../../src/cli/usageError.ts';
 import type { Deployment } from '../../src/domain/deployment/deployment.ts';
 import { formatVersion, type ServerVersion } from '../../src/domain/deployment/serverVersion.ts';
-import { UsageError } from '../../src/ui/cli/usageError.ts';
 
 export interface RedisBinaries {
   readonly server: string;

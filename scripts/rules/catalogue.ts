@@ -1,5 +1,5 @@
 /** Parses the protocol rules and quirks in docs/reference/protocol-rules.md. */
-import type { Rule } from '../../src/ui/report/explain/ruleGlossary.ts';
+import type { Rule } from '../../src/commands/explain/report/ruleGlossary.ts';
 import { findRuleIds } from './ruleIds.ts';
 
 /** Surprising behaviour that follows from the rules, with its number in the list of quirks. */

@@ -1,26 +1,26 @@
 /** What the shortcuts of `test`, `survive` and `alerts` change on a deployment. Each difference is a line of text. */
 
 import { evaluateProperties, subjectProperties } from '../../properties/evaluateProperties.ts';
-import { type AlertRunResult, createAlertWorker } from '../../src/analysis/alerts/alertWorker.ts';
-import { buildFaultRuns } from '../../src/analysis/alerts/faultRuns.ts';
-import { listAlertFaults } from '../../src/analysis/alerts/faults.ts';
-import { loadAlertInputs } from '../../src/analysis/alerts/inputFiles.ts';
-import { defaultPrometheusSetup } from '../../src/analysis/alerts/prometheusSetup.ts';
-import { sampleFaults } from '../../src/analysis/alerts/sampleFaults.ts';
-import { assessAlerts } from '../../src/analysis/alerts/verdicts.ts';
 import { judgeCase, judgeRun } from '../../src/analysis/search/judgeRun.ts';
 import { checksOf } from '../../src/analysis/search/searchPlan.ts';
-import { FailureRunner } from '../../src/analysis/survive/failureRunner.ts';
-import { enumerateFailures, topologiesOf } from '../../src/analysis/survive/failures.ts';
-import { createSurviveTaskHandler, type FailureTask } from '../../src/analysis/survive/failureTask.ts';
-import { isSurvived } from '../../src/analysis/survive/survivalSummary.ts';
+import { type AlertRunResult, createAlertWorker } from '../../src/commands/alerts/alertWorker.ts';
+import { buildFaultRuns } from '../../src/commands/alerts/faultRuns.ts';
+import { listAlertFaults } from '../../src/commands/alerts/faults.ts';
+import { loadAlertInputs } from '../../src/commands/alerts/inputFiles.ts';
+import { defaultPrometheusSetup } from '../../src/commands/alerts/prometheusSetup.ts';
+import { sampleFaults } from '../../src/commands/alerts/sampleFaults.ts';
+import { assessAlerts } from '../../src/commands/alerts/verdicts.ts';
+import { DEFAULT_POD_RUNS } from '../../src/commands/survive/arguments.ts';
+import { FailureRunner } from '../../src/commands/survive/failureRunner.ts';
+import { enumerateFailures, topologiesOf } from '../../src/commands/survive/failures.ts';
+import { createSurviveTaskHandler, type FailureTask } from '../../src/commands/survive/failureTask.ts';
+import { isSurvived } from '../../src/commands/survive/survivalSummary.ts';
 import type { PreparedRun } from '../../src/domain/scenario/preparedRun.ts';
 import { withTestClients } from '../../src/experiment/faults/testClients.ts';
 import { Workers } from '../../src/experiment/pool/workers.ts';
 import { CaseSampler } from '../../src/experiment/runner/caseSampler.ts';
 import { singleFaultCases } from '../../src/experiment/runner/singleFaults.ts';
 import { builtInChecksFor } from '../../src/simulation/run/builtInChecks.ts';
-import { DEFAULT_POD_RUNS } from '../../src/ui/cli/arguments/surviveArguments.ts';
 import { distFile } from '../../src/util/distFile.ts';
 import { SECOND_US } from '../../src/util/time.ts';
 

@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { copyState } from '../../src/engine/copyState.ts';
 import { createQueue, dequeue, enqueue } from '../../src/engine/eventQueue.ts';
 import { runningRedis } from '../../src/simulation/run/nodeRoles.ts';
-import { ask, serve, smallCluster } from '../simulation/serve/servedTestCluster.ts';
+import { ask, serve, smallCluster } from '../commands/serve/servedTestCluster.ts';
 
 test('`events` of a queue and of its copy lists the pending events, the next one last', () => {
   const queue = createQueue();

@@ -2,8 +2,8 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { loadDocumentInput } from '../../src/commands/lab/runResultInput.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
-import { loadDocumentInput } from '../../src/ui/lab/runResultInput.ts';
 import { runCli } from '../support/cli.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 

@@ -1,6 +1,6 @@
 /** Compares the simulation with all recordings of real clusters; see docs/contributing/conformance.md. */
 import { expect, test } from 'vitest';
-import { fisherExact } from '../../src/analysis/compare/exactTests.ts';
+import { fisherExact } from '../../src/commands/compare/exactTests.ts';
 import { SCENARIOS } from './compareScenario.ts';
 import { LIBRARY_SCENARIOS } from './recordings.ts';
 import { comparisonOf, defineMeasureTests, defineOrderTests, defineOutageTests } from './scenarioTests.ts';

@@ -1,6 +1,6 @@
 /** The per-scenario conformance tests, shared by the quick sample and the slow full comparison. */
 import { describe, expect, test } from 'vitest';
-import { agreeingShare, MIN_AGREEING_SHARE } from '../../src/analysis/compare/compareRuns.ts';
+import { agreeingShare, MIN_AGREEING_SHARE } from '../../src/commands/compare/compareRuns.ts';
 import { compareOutages, mediansAgree } from './compareOutages.ts';
 import { compareScenario, recordedSequences, type ScenarioComparison } from './compareScenario.ts';
 import { orderViolations, type SentinelRole, sharedOrder } from './failoverOrder.ts';

@@ -1,12 +1,12 @@
 /** Compares the failover times that a study simulates for a master crash with recordings of real clusters. */
 import { describe, expect, test } from 'vitest';
-import { PERMANENT_CRASH } from '../../src/analysis/study/faultCases.ts';
-import { sampleRun } from '../../src/analysis/study/runJob.ts';
+import { PERMANENT_CRASH } from '../../src/commands/explore/faultCases.ts';
+import { sampleRun } from '../../src/commands/explore/runJob.ts';
 import { maxMasterSetting } from '../../src/domain/deployment/deployment.ts';
 import { failoverTimeMs, promotionsOf } from '../../src/domain/metrics/runMetrics.ts';
 import { failoversOf } from '../../src/domain/runResult/failovers.ts';
 import { measureFault } from '../../src/experiment/runner/measureFault.ts';
-import { exampleStudy } from '../analysis/study/exampleStudy.ts';
+import { exampleStudy } from '../commands/explore/exampleStudy.ts';
 import { RECORDED_CLUSTERS, readRecordings, SEEDS, scenarioOf } from './recordings.ts';
 import { formatUncoveredRow, formatUncoveredTime, listedRows } from './uncovered.ts';
 

@@ -2,10 +2,10 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { openHost } from '../../src/experiment/host/openHost.ts';
+import { openHost } from '../../src/commands/rehearse/host/openHost.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
 import { scriptQuote } from '../../src/util/text/shellCommand.ts';
-import { freePort, hasRedis } from '../simulation/console/realRedisHarness.ts';
+import { freePort, hasRedis } from '../commands/rehearse/console/realRedisHarness.ts';
 import { composeProject, manifests } from '../simulation/containers/clusters.ts';
 import { writeFiles } from '../support/inputFiles.ts';
 import { CLI_SNIPPETS, SHELL_SNIPPETS } from './snippets.ts';

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { lintDeployment } from '../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../src/analysis/check/loadLintContext.ts';
 import { Revision } from '../../src/analysis/repair/revision.ts';
-import { openHost } from '../../src/experiment/host/openHost.ts';
+import { openHost } from '../../src/commands/rehearse/host/openHost.ts';
 import { tableRepairs } from '../../src/input/lint/repairs/table.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
 import { writeFiles } from '../support/inputFiles.ts';

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
-const FOLDER = 'test/ui/cli/savedOutputs';
+const FOLDER = 'test/cli/savedOutputs';
 const sections = readFileSync('docs/reference/json.md', 'utf8').split(/^## /m);
 const sectionOf = (heading) => sections.find((each) => each.startsWith(`${heading}\n`)) ?? '';
 

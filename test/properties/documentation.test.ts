@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { catalogue } from '../../properties/catalogue.ts';
 import { PRECONDITIONS } from '../../properties/preconditions.ts';
 import type { Property } from '../../properties/property.ts';
-import { describeProperty } from '../../src/ui/report/search/describeProperty.ts';
+import { describeProperty } from '../../src/commands/test/report/describeProperty.ts';
 
 const PAGE = 'docs/reference/properties.md';
 const BEGIN = '<!-- catalogue -->\n';

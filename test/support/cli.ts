@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process';
 import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
-import { runCommandLine } from '../../src/ui/cli/main.ts';
+import { runCommandLine } from '../../src/main.ts';
 import { onIgnoredFlags } from '../../src/util/parsing/ignoredFlags.ts';
 import { forgetPasswords } from '../../src/util/text/knownPasswords.ts';
 

@@ -1,9 +1,9 @@
 /** Helpers for the layouts of the lab's editor. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { ClusterLayout } from '../../src/commands/lab/layout/clusterLayout.ts';
+import { LAYOUT_FILE, layoutScenarioText } from '../../src/commands/lab/layout/layoutScenario.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
-import type { ClusterLayout } from '../../src/ui/lab/layout/clusterLayout.ts';
-import { LAYOUT_FILE, layoutScenarioText } from '../../src/ui/lab/layout/layoutScenario.ts';
 import { temporaryFolder } from './temporaryFolder.ts';
 
 export function withSettings(

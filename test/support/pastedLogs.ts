@@ -1,5 +1,5 @@
 /** Imports and explains logs that are given as text. */
-import { diagnose } from '../../src/analysis/explain/diagnose.ts';
+import { diagnose } from '../../src/analysis/incidents/diagnose.ts';
 import { importLogs } from '../../src/input/logs/importLogs.ts';
 import { explainableRun, runDocumentSchema } from '../../src/input/runResults/explainableRun.ts';
 

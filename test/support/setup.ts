@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check';
 import { afterAll } from 'vitest';
-import { tuneV8ForManyRuns } from '../../src/ui/cli/v8Flags.ts';
+import { tuneV8ForManyRuns } from '../../src/cli/v8Flags.ts';
 import { forgetPasswords } from '../../src/util/text/knownPasswords.ts';
 import { removeTemporaryFolders } from './temporaryFolder.ts';
 

@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { loadDocumentInput } from '../../src/commands/lab/runResultInput.ts';
+import { recordedRunView } from '../../src/commands/lab/runView.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
 import { applicationFaults, drawableKinds } from '../../src/testing/faults/applicationFaults.ts';
 import { CounterexampleError, forAllFaults, withCluster } from '../../src/testing/index.ts';
-import { loadDocumentInput } from '../../src/ui/lab/runResultInput.ts';
-import { recordedRunView } from '../../src/ui/lab/runView.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
 import { ioredis } from './clients.ts';
 

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { join, resolve } from 'node:path';
 import type { ApplicationSpec } from '../../../models/client/libraries/application.ts';
-import { UsageError } from '../../../src/ui/cli/usageError.ts';
+import { UsageError } from '../../../src/cli/usageError.ts';
 import { installationOf, type Launcher, programPath } from './launcher.ts';
 
 export const launchGoRedis: Launcher = (spec, folder) => {

@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import type { ApplicationSpec } from '../../../models/client/libraries/application.ts';
-import { UsageError } from '../../../src/ui/cli/usageError.ts';
+import { UsageError } from '../../../src/cli/usageError.ts';
 import { installationOf, type Launcher, programPath } from './launcher.ts';
 
 /** Several JVMs start beside the cluster, so each should use little CPU. */

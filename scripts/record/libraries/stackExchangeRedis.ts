@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { join, resolve } from 'node:path';
-import { UsageError } from '../../../src/ui/cli/usageError.ts';
+import { UsageError } from '../../../src/cli/usageError.ts';
 import { installationOf, type Launcher, programPath } from './launcher.ts';
 
 const builtFolders = new Set<string>();

@@ -8,9 +8,9 @@ import type { LintFinding } from '../../input/lint/runRules.ts';
 import { SNAPSHOT_FILE } from '../../input/snapshot/snapshotFile.ts';
 import { fileStart } from '../../util/parsing/problems.ts';
 import { capitalizeWord } from '../../util/text/format.ts';
-import { shortList } from '../explain/diagnosis/notes.ts';
-import type { StateFinding } from '../explain/liveState/stateFinding.ts';
-import { stateFindings } from '../explain/liveState/stateFindings.ts';
+import { shortList } from '../incidents/diagnosis/notes.ts';
+import type { StateFinding } from '../incidents/liveState/stateFinding.ts';
+import { stateFindings } from '../incidents/liveState/stateFindings.ts';
 import { LINT_RULES } from './allRules.ts';
 
 const MAX_SHOWN = 4;

@@ -44,7 +44,7 @@ export class ProcessPool<Task, Result> {
   /** Maps each process to its current task, or to null if the process is idle. */
   readonly #processes = new Map<ChildProcess, PendingTask<Task, Result> | null>();
 
-  /** @param module of the worker processes (the bundle of `src/ui/cli/worker.ts`) */
+  /** @param module of the worker processes (the bundle of `src/worker.ts`) */
   constructor(module: URL, setup: WorkerSetup, maxProcesses: number) {
     this.#module = module;
     this.#setup = setup;

@@ -4,8 +4,8 @@
  */
 import { explainDocument } from '../../analysis/explain/explain.ts';
 import type { Finding } from '../../analysis/explain/explanation.ts';
+import { summaryLines } from '../../cli/explanation/explanationText.ts';
 import { lossTextsOf } from '../../domain/runResult/outcomeTexts.ts';
-import { summaryLines } from '../../ui/report/explain/explanationText.ts';
 import { formatList, formatMs, formatNumber, pluralize } from '../../util/text/format.ts';
 import { createPaint } from '../../util/text/terminalColours.ts';
 import type { ConnectionLog } from '../runtime/connectionLog.ts';

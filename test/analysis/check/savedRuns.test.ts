@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { checkDeployment } from '../../../src/analysis/check/findings.ts';
 import { loadLintContext } from '../../../src/analysis/check/loadLintContext.ts';
+import { saveFindingScenarios } from '../../../src/commands/check/saveFindingScenarios.ts';
 import { downtimeMs } from '../../../src/domain/metrics/writeOutage.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { saveFindingScenarios } from '../../../src/ui/cli/saveFindingScenarios.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 import { RULE_TABLE, withChanges } from './ruleTable.ts';
 

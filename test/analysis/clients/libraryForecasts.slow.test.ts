@@ -1,11 +1,11 @@
 /** Tests the per-library failover forecasts that `sentinelsim run` prints. */
 import { describe, expect, it } from 'vitest';
 import { type Forecast, forecastsOf } from '../../../src/analysis/clients/libraryForecasts.ts';
+import { clientLibrarySection } from '../../../src/commands/run/report/clientLibraryTable.ts';
+import { sectionLines } from '../../../src/commands/run/report/screenLayout.ts';
 import { parseApplication, selectApplications } from '../../../src/experiment/runner/applications.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { clientLibrarySection } from '../../../src/ui/report/run/clientLibraryTable.ts';
-import { sectionLines } from '../../../src/ui/report/run/screenLayout.ts';
 import { createPaint } from '../../../src/util/text/terminalColours.ts';
 
 function forecastsFor(path: string, ...applicationSpecs: readonly string[]) {

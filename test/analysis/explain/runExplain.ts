@@ -1,7 +1,8 @@
 /** Runs the explain command in this process and collects its output. */
+
+import { parseArguments } from '../../../src/cli/parseArguments.ts';
+import { explainCommand } from '../../../src/commands/explain/command.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
-import { parseArguments } from '../../../src/ui/cli/arguments/parseArguments.ts';
-import { explainCommand } from '../../../src/ui/cli/commands/explainCommand.ts';
 
 export function runExplain(...args: string[]): { out: string; err: string } {
   let out = '';

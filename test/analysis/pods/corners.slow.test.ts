@@ -7,6 +7,7 @@ import { CornerTally } from '../../../src/analysis/search/cornerTally.ts';
 import { generateRun } from '../../../src/analysis/search/generateRuns.ts';
 import { judgeSingleFault } from '../../../src/analysis/search/judgeRun.ts';
 import { originOfTarget } from '../../../src/analysis/search/saveCounterexamples.ts';
+import { footerLines } from '../../../src/cli/footer.ts';
 import { cornerChangesOf, cornersOf } from '../../../src/domain/deployment/timingCorners.ts';
 import { assumptionsOf } from '../../../src/experiment/assumptions.ts';
 import { withTestClients } from '../../../src/experiment/faults/testClients.ts';
@@ -14,7 +15,6 @@ import { singleFaultCases } from '../../../src/experiment/runner/singleFaults.ts
 import { parseScenario } from '../../../src/input/load/loadScenario.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { counterexampleText } from '../../../src/input/scenarioWriter/counterexampleFile.ts';
-import { footerLines } from '../../../src/ui/report/footer.ts';
 import { edited, manifestFile } from '../../input/kubernetes/manifests.ts';
 import { runCli } from '../../support/cli.ts';
 import { WAITS_BETWEEN_PODS } from '../check/podRuleTable.ts';

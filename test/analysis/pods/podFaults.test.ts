@@ -1,18 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import { listAlertFaults, withFault } from '../../../src/analysis/alerts/faults.ts';
-import { simulateMonitoredRun, withExporters } from '../../../src/analysis/alerts/monitoredRun.ts';
-import { defaultPrometheusSetup } from '../../../src/analysis/alerts/prometheusSetup.ts';
 import { simulateEverydayFaults } from '../../../src/analysis/pods/everydayFaults.ts';
-import { readFaults } from '../../../src/analysis/study/readFaults.ts';
+import { everydayFailures } from '../../../src/analysis/verdict/podFailures.ts';
+import { assumptionItems } from '../../../src/cli/footer.ts';
+import { listAlertFaults, withFault } from '../../../src/commands/alerts/faults.ts';
+import { simulateMonitoredRun, withExporters } from '../../../src/commands/alerts/monitoredRun.ts';
+import { defaultPrometheusSetup } from '../../../src/commands/alerts/prometheusSetup.ts';
+import { readFaults } from '../../../src/commands/explore/readFaults.ts';
 import {
   enumerateFailures,
   failureInjectionOf,
   topologiesOf,
-} from '../../../src/analysis/survive/failures.ts';
-import { survivalScenarioOf } from '../../../src/analysis/survive/failureTask.ts';
-import { namePodFailures } from '../../../src/analysis/survive/podFailureNames.ts';
-import { isRunSurvived } from '../../../src/analysis/survive/survivalSummary.ts';
-import { everydayFailures } from '../../../src/analysis/verdict/podFailures.ts';
+} from '../../../src/commands/survive/failures.ts';
+import { survivalScenarioOf } from '../../../src/commands/survive/failureTask.ts';
+import { namePodFailures } from '../../../src/commands/survive/podFailureNames.ts';
+import { isRunSurvived } from '../../../src/commands/survive/survivalSummary.ts';
+import { faultSummary } from '../../../src/commands/test/report/faultSummary.ts';
 import { applyChange } from '../../../src/domain/deployment/changes.ts';
 import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
 import { FAULT_KINDS, faultKindsFor } from '../../../src/experiment/arbitraries/faultKinds.ts';
@@ -24,8 +26,6 @@ import { evaluateBuiltInChecks } from '../../../src/simulation/run/builtInChecks
 import { failoverTestScenario } from '../../../src/simulation/run/failoverTest.ts';
 import { failoverTestPlansOf } from '../../../src/simulation/run/failoverTestPlans.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { assumptionItems } from '../../../src/ui/report/footer.ts';
-import { faultSummary } from '../../../src/ui/report/search/faultSummary.ts';
 import type { Problems } from '../../../src/util/parsing/problems.ts';
 import { readYaml } from '../../../src/util/parsing/yamlTree.ts';
 import { MANIFEST } from '../../simulation/kubernetes/podRuns.ts';

@@ -7,10 +7,10 @@ import {
   type Figures,
   variablesOf,
 } from '../../../scripts/record/docker/plan.ts';
+import { openHost } from '../../../src/commands/rehearse/host/openHost.ts';
 import { lostWritesOf, promotionsOf } from '../../../src/domain/metrics/runMetrics.ts';
 import { downtimeMs } from '../../../src/domain/metrics/writeOutage.ts';
 import type { PreparedRun } from '../../../src/domain/scenario/preparedRun.ts';
-import { openHost } from '../../../src/experiment/host/openHost.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { masterGroupsOf } from '../../../src/simulation/run/masterGroups.ts';
 import { SECOND_US } from '../../../src/util/time.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { phasesOf } from '../../../src/domain/metrics/failoverPhases.ts';
 import { failoversOf } from '../../../src/domain/runResult/failovers.ts';
 import type { RunEvent } from '../../../src/domain/runResult/runDocument.ts';
-import { loadRecording } from '../../ui/report/recordings.ts';
+import { loadRecording } from '../../commands/run/report/recordings.ts';
 
 const SENTINELS = ['s1', 's2', 's3'];
 const MASTER = 'master mymaster r1 6379';

@@ -5,11 +5,11 @@ import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import type { Job, JobResult } from '../../../src/analysis/study/jobs.ts';
-import { runJob } from '../../../src/analysis/study/runJob.ts';
-import { fixedJobsOf } from '../../../src/analysis/study/shards.ts';
+import type { Job, JobResult } from '../../../src/commands/explore/jobs.ts';
+import { runJob } from '../../../src/commands/explore/runJob.ts';
+import { fixedJobsOf } from '../../../src/commands/explore/shards.ts';
 import { ProcessPool } from '../../../src/experiment/pool/processPool.ts';
-import { exampleStudy } from '../../analysis/study/exampleStudy.ts';
+import { exampleStudy } from '../../commands/explore/exampleStudy.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const childrenFile = (pid: number) => `/proc/${pid}/task/${pid}/children`;

@@ -2,25 +2,25 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { createAlertWorker } from '../../../src/analysis/alerts/alertWorker.ts';
-import { buildFaultRuns } from '../../../src/analysis/alerts/faultRuns.ts';
-import { listAlertFaults } from '../../../src/analysis/alerts/faults.ts';
-import { loadAlertInputs } from '../../../src/analysis/alerts/inputFiles.ts';
-import { defaultPrometheusSetup } from '../../../src/analysis/alerts/prometheusSetup.ts';
+import { createAlertWorker } from '../../../src/commands/alerts/alertWorker.ts';
+import { buildFaultRuns } from '../../../src/commands/alerts/faultRuns.ts';
+import { listAlertFaults } from '../../../src/commands/alerts/faults.ts';
+import { loadAlertInputs } from '../../../src/commands/alerts/inputFiles.ts';
+import { defaultPrometheusSetup } from '../../../src/commands/alerts/prometheusSetup.ts';
+import { createCompareTask } from '../../../src/commands/compare/command.ts';
+import { createRunTask } from '../../../src/commands/run/command.ts';
 import {
   enumerateFailures,
   failureInjectionOf,
   topologiesOf,
-} from '../../../src/analysis/survive/failures.ts';
+} from '../../../src/commands/survive/failures.ts';
 import {
   createSurviveTaskHandler,
   serializeScenario,
   survivalScenarioOf,
-} from '../../../src/analysis/survive/failureTask.ts';
+} from '../../../src/commands/survive/failureTask.ts';
 import { inProcessMsFor, Workers } from '../../../src/experiment/pool/workers.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
-import { createCompareTask } from '../../../src/ui/cli/commands/compareCommand.ts';
-import { createRunTask } from '../../../src/ui/cli/commands/runCommand.ts';
 
 const WORKER = pathToFileURL(resolve('dist/worker.js'));
 const prepared = prepare('examples/redis-ha');

@@ -5,7 +5,7 @@ import { parseApplication } from '../../../src/experiment/runner/applications.ts
 import { measureFault, replayTimelineOf } from '../../../src/experiment/runner/measureFault.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
-import { exampleStudy } from '../../analysis/study/exampleStudy.ts';
+import { exampleStudy } from '../../commands/explore/exampleStudy.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
 const { scenario } = exampleStudy(['down-after-milliseconds=5000']).variants[0]!;

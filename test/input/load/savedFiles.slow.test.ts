@@ -3,9 +3,9 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { loadAlertInputs } from '../../../src/analysis/alerts/inputFiles.ts';
-import { parseMarkdownRunbook } from '../../../src/analysis/rehearse/parser/parseMarkdown.ts';
-import { readResults } from '../../../src/analysis/study/readResults.ts';
+import { loadAlertInputs } from '../../../src/commands/alerts/inputFiles.ts';
+import { readResults } from '../../../src/commands/explore/readResults.ts';
+import { parseMarkdownRunbook } from '../../../src/commands/rehearse/parser/parseMarkdown.ts';
 import { readDotEnv } from '../../../src/input/compose/parser/dotEnv.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
 import { loadScenario } from '../../../src/input/load/loadScenario.ts';

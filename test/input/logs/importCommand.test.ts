@@ -1,11 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { parseArguments } from '../../../src/cli/parseArguments.ts';
+import { UsageError } from '../../../src/cli/usageError.ts';
+import type { ImportRequest } from '../../../src/commands/explain/import/arguments.ts';
+import { importCommand } from '../../../src/commands/explain/import/command.ts';
 import type { RunDocument } from '../../../src/domain/runResult/runDocument.ts';
-import type { ImportRequest } from '../../../src/ui/cli/arguments/importArguments.ts';
-import { parseArguments } from '../../../src/ui/cli/arguments/parseArguments.ts';
-import { importCommand } from '../../../src/ui/cli/commands/importCommand.ts';
-import { UsageError } from '../../../src/ui/cli/usageError.ts';
 import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
 
 const FOLDER = 'test/input/logs/fixtures/one-host';

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { unixUs } from '../../../models/calendar.ts';
+import { nodeLogOf } from '../../../src/commands/rehearse/console/nodeLog.ts';
 import type { RunEvent } from '../../../src/domain/runResult/runDocument.ts';
 import { faultsAround } from '../../../src/experiment/arbitraries/faultTimelines.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { importLogs } from '../../../src/input/logs/importLogs.ts';
-import { nodeLogOf } from '../../../src/simulation/console/nodeLog.ts';
 import { Simulation } from '../../../src/simulation/run/simulation.ts';
 
 const example = prepare('examples/redis-ha');

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { stateFindings } from '../../../src/analysis/explain/liveState/stateFindings.ts';
+import { stateFindings } from '../../../src/analysis/incidents/liveState/stateFindings.ts';
 import { looksLikeReplies, separateReplies } from '../../../src/input/replies/pastedReplies.ts';
 import { hasProgram } from '../../support/programs.ts';
 import { type RealCluster, startCluster, startNode, stopAllNodes, until } from '../../support/realNodes.ts';

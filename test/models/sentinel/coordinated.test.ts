@@ -4,7 +4,7 @@ import { catalogue } from '../../../properties/catalogue.ts';
 import { checkRun } from '../../../properties/checkRun.ts';
 import { createEventContext } from '../../../src/analysis/explain/eventContext.ts';
 import { explainRun } from '../../../src/analysis/explain/explain.ts';
-import { runNotesOf } from '../../../src/ui/report/run/runNotes.ts';
+import { runNotesOf } from '../../../src/commands/run/report/runNotes.ts';
 import {
   eventsNamed,
   finalViewOf,

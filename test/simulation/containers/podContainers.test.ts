@@ -1,9 +1,9 @@
 /** The container runtime below the kubelet: volumes, sidecars, commands and snapshots. */
 import { expect, test } from 'vitest';
 import type { RedisDisk } from '../../../models/redis/index.ts';
+import { logOf } from '../../../src/commands/rehearse/console/nodeLog.ts';
 import { readFile } from '../../../src/containers/containerFiles.ts';
 import { loadDeployment } from '../../../src/input/load/loadDeployment.ts';
-import { logOf } from '../../../src/simulation/console/nodeLog.ts';
 import { runtimeOf } from '../../../src/simulation/containers/containerRuntime.ts';
 import { currentMaster, processOf } from '../../../src/simulation/run/nodeRoles.ts';
 import { eventsNamed } from '../../support/simulateTimeline.ts';

@@ -5,8 +5,8 @@ import fc from 'fast-check';
 import { fromMarkdown } from 'mdast-util-from-markdown';
 import { SaxesParser } from 'saxes';
 import { expect, test } from 'vitest';
-import { printText } from '../../../src/ui/cli/printing.ts';
-import { junitXml } from '../../../src/ui/report/junit.ts';
+import { junitXml } from '../../../src/cli/junit.ts';
+import { printText } from '../../../src/cli/printing.ts';
 import { html } from '../../../src/util/html/markup.ts';
 import {
   csvCell,

@@ -1,0 +1,175 @@
+/** Explains an incident of a real cluster from all its evidence: logs, replies and configuration. */
+
+import type { BareAnswer, LiveState } from '../../domain/liveState/liveState.ts';
+import type { ExplainableRun } from '../../input/runResults/explainableRun.ts';
+import { evidenceOfDocument } from '../explain/evidence.ts';
+import { explainDocument, explanationWith } from '../explain/explain.ts';
+import type { Explanation, Finding, ReplyCoverage } from '../explain/explanation.ts';
+import { rankFindings } from '../explain/ranking.ts';
+import { causeFindings } from './causes/causeFindings.ts';
+import { logKnowledge, unknownWarningsOf } from './causes/logFacts.ts';
+import { matchSignatures } from './causes/matchSignatures.ts';
+import { nodeLogsOf } from './causes/nodeLogs.ts';
+import { combined, type Knowledge, type RuleFinding } from './diagnosis/fact.ts';
+import { checkInvariants } from './diagnosis/invariants.ts';
+import { configFindings, unknownWarningFindings } from './diagnosis/leftovers.ts';
+import { answerTo, assumptionsAbout, questionOf } from './diagnosis/question.ts';
+import { replyKnowledge } from './diagnosis/replyFacts.ts';
+import { type DraftFinding, isSupplied, type OpenPoint, pointText } from './diagnosis/requests.ts';
+import { inTermsOfVersion } from './diagnosis/versions.ts';
+import { originOf, replyFindings, textFindings } from './liveState/stateFindings.ts';
+import { logFindings } from './logs/logFindings.ts';
+import { coverageOf, isImported, logViewOf } from './logs/logView.ts';
+import { rolePeriodFindings } from './periods/rolePeriods.ts';
+import { sentinelPeriodFindings } from './periods/sentinelPeriods.ts';
+
+export interface IncidentEvidence {
+  /** Imported logs. */
+  readonly run?: ExplainableRun | undefined;
+  /** Pasted replies, and a snapshot. */
+  readonly states?: readonly LiveState[];
+  /** What `check` finds in the deployment. Absent if none was given. */
+  readonly ruleFindings?: readonly RuleFinding[] | undefined;
+}
+
+/** Separate from `explainDocument`, because the reasoning about logs would not fit the size budget of the lab's page. */
+export function diagnose(run: ExplainableRun): Explanation {
+  return isImported(run) ? diagnoseIncident({ run }) : explainDocument(run);
+}
+
+function replyCoverageOf(states: readonly LiveState[]): ReplyCoverage {
+  return {
+    takenAt: states.at(-1)?.takenAt ?? null,
+    nodes: states.flatMap(({ nodes }) =>
+      nodes.flatMap(({ name, failure }) => (failure === undefined ? [name] : [])),
+    ),
+    assumptions: states.flatMap(({ assumptions }) => assumptions),
+  };
+}
+
+/** Drops a symptom whose cause an earlier finding has named, and moves one back that this cause may explain. */
+function withoutRepeatedCauses(findings: readonly Finding[], durationMs: number): Finding[] {
+  const named = new Set<string>();
+  const repeats = new Set<Finding>();
+  for (const finding of rankFindings(findings, durationMs)) {
+    const { causes = [], diagnosis, isMinor, unknown } = finding;
+    const isSymptom = diagnosis !== undefined || (finding.kind === 'cause' && unknown.length > 0);
+    if (isSymptom && causes.some((id) => named.has(id))) repeats.add(finding);
+    else if (causes.length === 1 && !isMinor && unknown.length === 0) named.add(causes[0]!);
+  }
+  return findings.flatMap((each) => {
+    if (!repeats.has(each)) return [each];
+    return each.kind === 'cause' && each.causes!.length === 1 ? [] : [{ ...each, isMinor: true }];
+  });
+}
+
+/** Puts the verdict first, and removes each request that is answered. The other findings keep their order. */
+function concluded(
+  drafts: readonly DraftFinding[],
+  durationMs: number,
+  isAnswered: (point: OpenPoint) => boolean,
+): Pick<Explanation, 'findings' | 'question'> {
+  const textOf = (point: OpenPoint) =>
+    typeof point !== 'string' && isAnswered(point) ? point.open : pointText(point);
+  const answered = new Set(drafts.flatMap(({ unknown }) => unknown.filter(isAnswered).map(textOf)));
+  const all = drafts.map((draft) => ({ ...draft, unknown: draft.unknown.map(textOf) }));
+  const findings = withoutRepeatedCauses(all, durationMs);
+  const ranked = rankFindings(findings, durationMs);
+  return {
+    findings: [...ranked.slice(0, 1), ...findings.filter((each) => each !== ranked[0])],
+    question: questionOf(ranked, answered),
+  };
+}
+
+function withoutFiles(evidence: IncidentEvidence, files: readonly BareAnswer[]): IncidentEvidence {
+  const states = (evidence.states ?? []).map((state) => ({
+    ...state,
+    nodes: state.nodes.filter(({ sources }) => files.every(({ file }) => file !== sources?.error?.file)),
+  }));
+  return { ...evidence, states };
+}
+
+/** Each costs a diagnosis, and no symptom has more questions. */
+const MAX_BARE_ANSWERS = 8;
+
+/** A file that does not say what it answers is taken to answer the question that is asked without it. */
+export function diagnoseIncident(evidence: IncidentEvidence): Explanation {
+  const answers: Knowledge[] = [];
+  const assumptions: string[] = [];
+  const bare = (evidence.states ?? [])
+    .flatMap(({ bareAnswers = [] }) => bareAnswers)
+    .slice(-MAX_BARE_ANSWERS);
+  for (const [index, each] of bare.entries()) {
+    const answer = answerTo(diagnoseWith(withoutFiles(evidence, bare.slice(index)), answers), each);
+    if (answer !== null) answers.push(answer);
+    assumptions.push(...assumptionsAbout(each, answer));
+  }
+  const explanation = diagnoseWith(evidence, answers);
+  const { replies } = explanation;
+  return {
+    ...explanation,
+    ...(replies && { replies: { ...replies, assumptions: [...assumptions, ...replies.assumptions] } }),
+  };
+}
+
+function diagnoseWith(
+  { run, states = [], ruleFindings }: IncidentEvidence,
+  answers: readonly Knowledge[],
+): Explanation {
+  const view = run === undefined ? null : logViewOf(run);
+  const logs = view === null ? [] : nodeLogsOf(view.logs);
+  const matches = matchSignatures(logs);
+  const read = combined([
+    ...answers,
+    ...(view === null ? [] : [logKnowledge(view.logs, logs, matches)]),
+    ...states.map((state) => replyKnowledge(state, view?.logs.zeroLocalMs)),
+    ...(ruleFindings === undefined
+      ? []
+      : [{ facts: [], answers: [{ node: '', question: 'config' } as const], ruleFindings }]),
+  ]);
+  const invariants = checkInvariants(
+    read,
+    states.flatMap(({ clientErrors = [] }) => clientErrors),
+  );
+  const knowledge = combined([read, invariants.knowledge]);
+  const periods = view?.isTimed ? [...sentinelPeriodFindings(logs), ...rolePeriodFindings(logs)] : [];
+  const causes = [...invariants.findings, ...periods, ...causeFindings(matches, knowledge)];
+  const evidence = view && evidenceOfDocument(view.run);
+  const ofLogs = [
+    ...causes,
+    ...(view && evidence ? logFindings(view, evidence, knowledge, causes.length > 0) : []),
+  ];
+  const used = ofLogs.flatMap(({ diagnosis }) => diagnosis?.facts ?? []);
+  const ofNodes = [
+    ...ofLogs,
+    ...states.flatMap((state) => replyFindings(state, knowledge, view !== null, used)),
+  ];
+  const warnings = unknownWarningsOf(logs, matches);
+  const findings = [
+    ...ofNodes,
+    ...configFindings(knowledge, ofNodes),
+    ...states.flatMap((state) => textFindings(state, knowledge)),
+    ...unknownWarningFindings(warnings.all, warnings.failedStarts),
+  ].map((each) => ({ ...each, toChange: each.toChange.map((fix) => inTermsOfVersion(fix, knowledge)) }));
+  const isAnswered = (point: OpenPoint) =>
+    knowledge.answeredNotes!.includes(pointText(point)) ||
+    (typeof point !== 'string' && isSupplied(point, states, view?.logs.nodes ?? [], knowledge));
+  const replies = replyCoverageOf(states);
+  if (view === null || evidence === null)
+    return {
+      schema: 'sentinelsim/explanation/1',
+      ...originOf(replies.takenAt),
+      about: '',
+      seed: null,
+      durationMs: 0,
+      basis: 'document',
+      ...concluded(findings, 0, isAnswered),
+      replies,
+    };
+  return {
+    ...explanationWith(evidence, []),
+    ...concluded(findings, view.run.durationMs, isAnswered),
+    logs: coverageOf(view),
+    ...(states.length > 0 && { replies }),
+  };
+}

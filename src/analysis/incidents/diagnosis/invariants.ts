@@ -1,0 +1,257 @@
+/** What must hold across all nodes, whichever log, reply or config file tells of them. */
+
+import { isNumeric, leadsBack } from '../../../../models/network/address.ts';
+import type { Cause } from '../../../domain/causes/cause.ts';
+import type { FactKind } from '../../../domain/causes/facts.ts';
+import { clustersMerged, masterNamesDiffer } from '../../../domain/causes/sentinelCauses.ts';
+import { isMasked } from '../../../domain/liveState/liveState.ts';
+import { firstOfEach, groupBy } from '../../../util/sorted.ts';
+import { formatList } from '../../../util/text/format.ts';
+import type { Finding } from '../../explain/explanation.ts';
+import type { Fact, Knowledge, SentinelId, Sighting } from './fact.ts';
+import { factStep, sentence, splitAddress } from './notes.ts';
+import { USUAL_SENTINELS, viewFacts } from './viewFacts.ts';
+
+interface Violation {
+  readonly cause: Cause;
+  readonly kind: FactKind;
+  readonly sightings: readonly Sighting[];
+  readonly follows: string;
+  /** False if an innocent reading remains. */
+  readonly isCertain: boolean;
+}
+
+const MAX_VIOLATIONS = 3;
+
+const distinct = <T>(items: readonly T[]) => [...new Set(items)];
+/** The same address means the same server only if it is neither hidden nor each host's own. */
+function isIdentifying({ address }: Sighting, all: readonly Sighting[]): boolean {
+  const { host, port } = splitAddress(address);
+  if (isMasked(host) || port === '0') return false;
+  return (
+    !leadsBack(host) ||
+    all.some((each) => each.role === 'replica' && leadsBack(splitAddress(each.address).host))
+  );
+}
+
+const overlap = ({ period: a }: Sighting, { period: b }: Sighting) =>
+  a === undefined || b === undefined || (a[0] <= b[1] && b[0] <= a[1]);
+
+/** An address belongs to one master name. */
+function sharedAddresses(all: readonly Sighting[]): Violation[] {
+  const servers = all.filter((each) => isIdentifying(each, all));
+  const violations = [...groupBy(servers, ({ address }) => address)].flatMap(
+    ([address, group]): Violation[] => {
+      const seen = firstOfEach(
+        group,
+        ({ node, name, role, wasConverted }) => `${node} ${name} ${role} ${wasConverted}`,
+      );
+      const pairs = seen.flatMap((a) =>
+        seen.flatMap((b) => (a.name !== b.name && overlap(a, b) ? [[a, b] as const] : [])),
+      );
+      const [a, b] =
+        pairs.find(([one, other]) => one.wasConverted && other.role === 'master') ?? pairs[0] ?? [];
+      if (a === undefined || b === undefined) return [];
+      const mastersOf = ({ name }: Sighting) =>
+        servers.filter((each) => each.name === name && each.role === 'master');
+      const [own, others] = [mastersOf(a), mastersOf(b)];
+      if (own[0] !== undefined && own[0].address === others[0]?.address) {
+        // One Sentinel that monitors a master under two names still counts all its peers.
+        if (own.some(({ node }) => others.some((each) => each.node === node))) return [];
+        const follows = `${own[0].address} is ${a.name} for ${own[0].node}, and ${b.name} for ${others[0].node}`;
+        return [
+          {
+            cause: masterNamesDiffer,
+            kind: 'names-differ',
+            sightings: [own[0], others[0]],
+            follows,
+            isCertain: true,
+          },
+        ];
+      }
+      const follows = a.wasConverted
+        ? `A Sentinel of ${a.name} told ${address}, the ${b.role} of ${b.name}, to replicate from the master of ${a.name}. A full resync then replaces the data of ${b.name} on it and on its replicas`
+        : `${address} is a member of both ${a.name} and ${b.name}`;
+      return [
+        {
+          cause: clustersMerged,
+          kind: 'groups-overlap',
+          sightings: [a, b],
+          follows,
+          isCertain: a.wasConverted === true,
+        },
+      ];
+    },
+  );
+  return firstOfEach(
+    violations.sort((x, y) => Number(y.isCertain) - Number(x.isCertain)),
+    ({ sightings }) =>
+      distinct(sightings.map(({ name }) => name))
+        .sort()
+        .join(),
+  );
+}
+
+/** The Service and the namespace in the DNS name of a pod. */
+const installationOf = ({ address }: Sighting) => /^[\w-]+-\d+\.([\w-]+\.[\w-]+)\.svc\b/.exec(address)?.[1];
+
+/** The servers of a group come from one installation. */
+function mixedInstallations(all: readonly Sighting[]): Violation[] {
+  const pods = all.filter((each) => installationOf(each) !== undefined);
+  return [...groupBy(pods, ({ node, name }) => `${node} ${name}`).values()].flatMap((members) => {
+    const sightings = firstOfEach(members, (each) => installationOf(each)!.split('.')[1]!);
+    if (sightings.length < 2) return [];
+    const follows = `${members[0]!.name} has servers from ${formatList(sightings.map((each) => installationOf(each)!))}. That is right only if the group is meant to span these namespaces`;
+    return [{ cause: clustersMerged, kind: 'groups-overlap', sightings, follows, isCertain: false }];
+  });
+}
+
+function factsOf({ cause, kind, sightings }: Violation): Fact[] {
+  return sightings.map(({ node, name, role, address, wasConverted, t, source }) => ({
+    node,
+    name,
+    kind,
+    cause,
+    text: wasConverted
+      ? `tells ${address} to become a replica of the master of ${name}`
+      : `has ${address} as ${role === 'master' ? 'the' : 'a'} ${role} of ${name}`,
+    t,
+    source,
+  }));
+}
+
+function findingOf(violation: Violation): Finding {
+  const { cause, sightings, follows, isCertain } = violation;
+  const names = formatList(distinct(sightings.map(({ name }) => name)));
+  return {
+    kind: 'cause',
+    subject: sightings[0]!.node,
+    title: `${isCertain ? 'Cause' : 'Likely cause'}: ${cause.title} (${names})`,
+    at: sightings[0]!.t ?? 0,
+    until: null,
+    steps: factsOf(violation)
+      .map(factStep)
+      .sort((a, b) => (a.at ?? 0) - (b.at ?? 0)),
+    ahead: null,
+    causes: [cause.id],
+    follows: [follows, sentence(cause.meaning)],
+    toChange: [sentence(cause.fix)],
+    unknown: [],
+  };
+}
+
+/** Sentinels have different IDs. A log and a reply may be of one Sentinel, so only two of a kind are compared. */
+function idFacts(ids: readonly SentinelId[], sightings: readonly Sighting[]): Fact[] {
+  const own = firstOfEach(ids, ({ node, id }) => `${node} ${id}`);
+  const twins = [
+    ...groupBy(
+      own.filter(({ isLogged }) => !isLogged),
+      ({ id, isConfig }) => `${id} ${isConfig}`,
+    ).values(),
+  ].find((group) => group.length > 1);
+  if (twins !== undefined)
+    return [{ ...twins[0]!, kind: 'ids-equal', text: `has the same Sentinel ID as ${twins[1]!.node}` }];
+  // A Sentinel that lost its file has several IDs in its log.
+  const latest = own.filter((each) => each === own.findLast(({ node }) => node === each.node));
+  const count = Math.max(
+    ...[...groupBy(latest, ({ isLogged, isConfig }) => `${isLogged} ${isConfig}`).values()].map(
+      (group) => distinct(group.map(({ id }) => id)).length,
+    ),
+  );
+  const quorum = Math.max(...sightings.map((each) => each.quorum ?? 0));
+  const subject = { node: 'the input', text: `shows ${count} Sentinels with different IDs` };
+  return [
+    ...(count >= USUAL_SENTINELS ? [{ ...subject, kind: 'ids-differ' } as const] : []),
+    ...(count >= Math.max(quorum, 2) && (quorum > 0 || count >= USUAL_SENTINELS)
+      ? [{ ...subject, kind: 'enough-sentinels' } as const]
+      : []),
+  ];
+}
+
+/** What the Sentinels' masters say about the names and addresses in the errors of an application. */
+function namingFacts(
+  sightings: readonly Sighting[],
+  asked: readonly { name?: string | undefined; address?: string | undefined }[],
+): Fact[] {
+  const masters = sightings.filter(({ role }) => role === 'master');
+  const names = distinct(masters.map(({ name }) => name));
+  const current = masters.filter(({ isReply }) => isReply);
+  const at = ({ node, source }: Sighting) => ({ node, source });
+  if (masters[0] === undefined) return [];
+  const text = `monitors ${formatList(names)}`;
+  const count = Math.max(
+    ...[true, undefined].map(
+      (isReply) =>
+        distinct(
+          masters
+            .filter((each) => each.isReply === isReply && (isReply || each.period))
+            .map(({ node }) => node),
+        ).length,
+    ),
+  );
+  return [
+    ...(names.length === 1 && count >= USUAL_SENTINELS
+      ? [
+          {
+            node: 'the input',
+            kind: 'names-equal',
+            text: `shows ${count} Sentinels with the name ${names[0]}`,
+          } as const,
+        ]
+      : []),
+    ...distinct(asked.flatMap(({ name }) => name ?? [])).map(
+      (name): Fact => ({
+        ...at(masters[0]!),
+        name,
+        kind: names.includes(name) ? 'name-known' : 'name-unknown',
+        text,
+      }),
+    ),
+    ...current.slice(0, 1).flatMap((first) =>
+      distinct(asked.flatMap(({ address }) => address ?? [])).flatMap((address): Fact[] => {
+        const isMaster = current.some((each) => each.address === address);
+        // A hostname and an IP address may lead to one server.
+        const isComparable = current.every(
+          (each) => isNumeric(splitAddress(each.address).host) === isNumeric(splitAddress(address).host),
+        );
+        if (!isMaster && !isComparable) return [];
+        const kind = isMaster ? 'is-named-master' : 'is-other-than-master';
+        return [
+          {
+            ...at(first),
+            address,
+            isSecondHand: true,
+            kind,
+            text: `names ${isMaster ? address : first.address} as the master`,
+          },
+        ];
+      }),
+    ),
+  ];
+}
+
+/** `asked` are the errors of an application. */
+export function checkInvariants(
+  { sightings = [], ids = [] }: Knowledge,
+  asked: Parameters<typeof namingFacts>[1],
+): { readonly knowledge: Knowledge; readonly findings: readonly Finding[] } {
+  const violations = [
+    ...sharedAddresses(sightings),
+    ...firstOfEach(mixedInstallations(sightings), ({ follows }) => follows),
+  ].slice(0, MAX_VIOLATIONS);
+  const sentinels = distinct(
+    sightings.filter(({ isReply, role }) => isReply && role === 'master').map(({ node }) => node),
+  );
+  return {
+    knowledge: {
+      facts: [
+        ...violations.flatMap(factsOf),
+        ...idFacts(ids, sightings),
+        ...viewFacts(sightings),
+        ...namingFacts(sightings, asked),
+      ],
+      answers: sentinels.length > 1 ? [{ node: '', question: 'SENTINEL MASTERS' }] : [],
+    },
+    findings: violations.map(findingOf),
+  };
+}

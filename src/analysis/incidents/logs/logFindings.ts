@@ -1,0 +1,160 @@
+/**
+ * Explains imported logs. They are a partial view: a finding has what they show, what follows from it, and
+ * what is unknown. A missing line counts only where a log is known to be whole.
+ */
+
+import { parseInstance } from '../../../domain/runResult/eventPayloads.ts';
+import type { RunEvent, RunFailover } from '../../../domain/runResult/runDocument.ts';
+import { activeStateEvents } from '../../../domain/runResult/stateSpans.ts';
+import { formatList, formatNumber } from '../../../util/text/format.ts';
+import type { Evidence } from '../../explain/evidence.ts';
+import { failoverFinding } from '../../explain/failoverFinding.ts';
+import type { Knowledge } from '../diagnosis/fact.ts';
+import { ask, type DraftFinding } from '../diagnosis/requests.ts';
+import { type LogIncident, logIncidentsOf } from './episodes.ts';
+import { eventSteps, hostOf } from './eventSteps.ts';
+import { pingAdvice } from './incidentContext.ts';
+import { covers, isKnownCoordinated, type LogView } from './logView.ts';
+import { memberNotes } from './memberNotes.ts';
+import { leaderOf, observedFailoverFinding } from './observedFailover.ts';
+import { repeatedFailoverFindings } from './repeatedFailovers.ts';
+import { withReasonForSdown } from './sdownReason.ts';
+import { serverFindings } from './serverFindings.ts';
+import { unresolvedIncidentFindings } from './unresolvedIncident.ts';
+
+/** Of a log with more incidents, the first and the last are explained. */
+const MAX_INCIDENTS = 200;
+/** The detailed story reads all events for each failover. */
+const MAX_DETAILED_FAILOVERS = 30;
+const MAX_LISTED_NODES = 4;
+
+/** The leader's record of a failover, if every Sentinel's log covers it from its start to its end. */
+function completeFailover(view: LogView, incident: LogIncident): RunFailover | undefined {
+  const { run, logs, sentinels } = view;
+  if (run.failovers.length > MAX_DETAILED_FAILOVERS) return undefined;
+  const leader = leaderOf(incident);
+  const isAllThere = logs.nodes.every(
+    ({ kind, log, ids }) => kind === 'server' || (log !== null && ids.length > 0),
+  );
+  if (leader === undefined || !isAllThere || !view.isTimed || incident.to === incident.host) return undefined;
+  const switched = new Map(
+    incident.episodes.flatMap(({ node, end, endT }) => (end === 'switched' ? [[node, endT]] : [])),
+  );
+  const isCovered = (node: string) =>
+    switched.has(node) && covers(view, node, incident.startT - 1, switched.get(node)!);
+  if (!sentinels.every(isCovered)) return undefined;
+  const isForced = leader.events.some(({ event }) => event === 'user-failover');
+  return run.failovers.find(
+    ({ leader: node, master, switchAt, sdownAt }) =>
+      node === leader.node &&
+      master === incident.master &&
+      switchAt === leader.endT &&
+      (sdownAt !== null || isForced),
+  );
+}
+
+function failoverFindingOf(
+  view: LogView,
+  evidence: Evidence,
+  incident: LogIncident,
+  untilT: number,
+): DraftFinding {
+  const failover = completeFailover(view, incident);
+  if (failover === undefined || (failover.coordinated && !isKnownCoordinated(view, failover)))
+    return observedFailoverFinding(view, incident);
+  const unknown = [
+    `why ${failover.to} was selected. The replica-priority of each replica would narrow it down`,
+  ];
+  return { ...failoverFinding(evidence, failover, untilT), follows: [], unknown };
+}
+
+/** What the Sentinels logged apart from incidents. Null if incidents are all there is. */
+function otherEventsFinding(view: LogView, hasIncidents: boolean): DraftFinding | null {
+  const events = view.run.events.filter(({ node }) => view.sentinels.includes(node));
+  // A Sentinel that returns at another address gets a new entry, and no -sdown.
+  const moves = events.filter(({ event }) => event === '+sentinel-address-switch');
+  const hasMoved = (down: RunEvent) =>
+    moves.some(
+      ({ t, node, message }) => t > down.t && node === down.node && message.endsWith(` ${hostOf(down)}`),
+    );
+  const stillDown = activeStateEvents(events).filter(
+    (each) => each.event === '+sdown' && parseInstance(each.message).type !== 'master' && !hasMoved(each),
+  );
+  if (view.sentinels.length === 0 || (hasIncidents && stillDown.length === 0)) return null;
+  const hosts = [...new Set(stillDown.map(hostOf))];
+  const listed = formatList(
+    hosts.length > MAX_LISTED_NODES ? [...hosts.slice(0, MAX_LISTED_NODES), 'others'] : hosts,
+  );
+  // After an incident, the node that is still down is usually the old master.
+  const addressed = hasIncidents
+    ? undefined
+    : hosts.find((host) =>
+        view.logs.nodes.some(({ name, addresses }) => name === host && addresses.length > 0),
+      );
+  const down = `a Sentinel marked ${listed} as down, and its log shows no recovery`;
+  const nothing = 'The Sentinel logs show no failover and no master that was marked as down';
+  const notes = hasIncidents ? { follows: [], unknown: [] } : memberNotes(events, stillDown);
+  const steps = eventSteps(view, hasIncidents ? stillDown : events);
+  return {
+    kind: 'observation',
+    subject: events.map(({ message }) => parseInstance(message).master).find((master) => master !== '') ?? '',
+    title: hasIncidents ? `Also, ${down}` : `${nothing}${hosts.length === 0 ? '' : `; ${down}`}`,
+    at: steps[0]?.at ?? 0,
+    until: null,
+    steps,
+    ahead: null,
+    toChange: [],
+    follows: notes.follows,
+    unknown: [
+      ...notes.unknown,
+      ...(hosts.length === 0
+        ? []
+        : [
+            `whether ${listed} ${hosts.length === 1 ? 'is' : 'are'} down, unreachable or gone. ${addressed === undefined ? 'SENTINEL REPLICAS and SENTINEL SENTINELS show the present state' : pingAdvice(view, addressed)}`,
+          ]),
+      ...(hasIncidents
+        ? []
+        : [
+            ask(
+              'what happened at other times, and what other Sentinels saw',
+              'Their logs from before the problem to its end',
+              'all Sentinel logs',
+            ),
+          ]),
+    ],
+  };
+}
+
+/** `hasCause` says that a known cause was found, so that the absence of a failover is no news. */
+export function logFindings(
+  view: LogView,
+  evidence: Evidence,
+  knowledge: Knowledge,
+  hasCause: boolean,
+): DraftFinding[] {
+  const all = logIncidentsOf(view);
+  const half = MAX_INCIDENTS / 2;
+  const incidents = all.length > MAX_INCIDENTS ? [...all.slice(0, half), ...all.slice(-half)] : all;
+  const findings = incidents.flatMap((incident) => {
+    const next = all.find(
+      ({ master, to, startT }) => master === incident.master && to !== null && startT > incident.startT,
+    );
+    const [finding, ...causes] =
+      incident.to === null
+        ? unresolvedIncidentFindings(view, incident, knowledge)
+        : [failoverFindingOf(view, evidence, incident, next?.startT ?? view.run.durationMs)];
+    return finding === undefined
+      ? []
+      : [...causes, ...withReasonForSdown(finding, view, incident, knowledge)];
+  });
+  const omitted = `what happened in ${formatNumber(all.length - MAX_INCIDENTS)} incidents in the middle of the logs. --from and --to select them`;
+  if (all.length > MAX_INCIDENTS && findings[0] !== undefined)
+    findings[0] = { ...findings[0], unknown: [...findings[0].unknown, omitted] };
+  const other = otherEventsFinding(view, findings.length > 0);
+  return [
+    ...repeatedFailoverFindings(view, all),
+    ...findings,
+    ...serverFindings(view, findings),
+    ...(other === null || (hasCause && other.steps.length === 0) ? [] : [other]),
+  ];
+}

@@ -1,0 +1,79 @@
+/** Why the master of an incident was marked as down, as far as the evidence tells. */
+
+import { capitalize } from '../../../util/text/format.ts';
+import { type Step, sortSteps } from '../../explain/explanation.ts';
+import type { Knowledge } from '../diagnosis/fact.ts';
+import { symptomNotes } from '../diagnosis/notes.ts';
+import type { DraftFinding } from '../diagnosis/requests.ts';
+import type { LogIncident } from './episodes.ts';
+import { eventStep } from './eventSteps.ts';
+import type { LogView } from './logView.ts';
+
+const MAX_LISTED = 3;
+
+/** Adds the reason or the open question to the finding of an incident. A confirmed or likely cause also gets a finding. */
+export function withReasonForSdown(
+  finding: DraftFinding,
+  view: LogView,
+  { master, host, episodes }: LogIncident,
+  knowledge: Knowledge,
+): DraftFinding[] {
+  const down = episodes.flatMap(({ events }) => events).find(({ event }) => /^\+[so]down$/.test(event));
+  if (down === undefined) return [finding];
+  const address = view.logs.nodes.find(({ name }) => name === host)?.addresses[0] ?? host;
+  const notes = symptomNotes(
+    { id: 'master-down', observer: down.node, address, name: master, times: [down.t] },
+    knowledge,
+  );
+  const { diagnosis, verdict, steps, follows, fixes, candidateTitles } = notes;
+  // A shutdown that a failover makes up for is routine, so it is a step and no finding.
+  if (diagnosis.facts.some(({ kind }) => kind === 'shut-down') && diagnosis.isConfirmed) {
+    const shutdowns = steps.filter(({ what }) => what.startsWith('begins to shut down'));
+    const isRepeated = ({ at, node, what }: Step) =>
+      what.includes('shut down') && shutdowns.some((each) => each.at === at && each.node === node);
+    const own = finding.steps.filter((each) => !isRepeated(each));
+    const because = 'another program stopped it, which is no crash';
+    const all = sortSteps([...shutdowns.map((each) => ({ ...each, because })), ...own]);
+    return [{ diagnosis, ...finding, steps: all }];
+  }
+  if (notes.isToldElsewhere) return [{ diagnosis, ...finding }];
+  if (verdict !== null) {
+    const cause: DraftFinding = {
+      kind: 'cause',
+      subject: host,
+      title: `${verdict} (about ${host})`,
+      at: down.t,
+      until: finding.until,
+      steps: [eventStep(view, down)!, ...steps],
+      ahead: null,
+      causes: diagnosis.candidates,
+      diagnosis,
+      follows,
+      toChange: fixes,
+      unknown: [],
+      // Why no failover followed matters more.
+      ...(finding.kind !== 'failover' && finding.until === null && { isMinor: true }),
+    };
+    return [cause, finding];
+  }
+  const remaining =
+    candidateTitles.length === 0 || (candidateTitles.length > MAX_LISTED && diagnosis.question !== null)
+      ? ''
+      : `. ${capitalize(candidateTitles.join('; or '))}; or it gave Sentinel only errors`;
+  const request = diagnosis.question === null ? '' : `. To settle it, add ${diagnosis.question}`;
+  const why = `why ${host} was marked as down${remaining}${request}`;
+  const unknown = finding.kind === 'failover' ? [why, ...finding.unknown] : [...finding.unknown, why];
+  const hasEnded = ['log-ends', 'port-closed'].every((kind) =>
+    diagnosis.facts.some((each) => each.kind === kind),
+  );
+  const ending = `${host} refused connections and logged no shutdown, so it was probably killed, unless its log is cut off`;
+  return [
+    {
+      diagnosis,
+      ...finding,
+      steps: [...finding.steps, ...steps.filter(({ at }) => at === null)],
+      ...(hasEnded && { follows: [ending, ...(finding.follows ?? [])] }),
+      unknown,
+    },
+  ];
+}

@@ -1,0 +1,85 @@
+/** The cause and the fix of a failed test, as text and as JSON. */
+
+import type { FailureAdvice } from '../analysis/repair/adviseOnFailure.ts';
+import { failedChecksOf } from '../analysis/repair/trials.ts';
+import type { SearchSummary } from '../analysis/search/search.ts';
+import { titleOf } from '../analysis/search/searchPlan.ts';
+import { fileText } from '../commands/check/report/findingText.ts';
+import { durationCell } from '../commands/test/report/measuredValues.ts';
+import { briefTradeOff } from '../domain/deployment/tradeOffs.ts';
+import type { Position } from '../util/parsing/diagnostic.ts';
+import { asLowerBound, formatList, pluralize } from '../util/text/format.ts';
+import { labelledText } from './screen.ts';
+
+const placeText = ({ file, line }: Position): string =>
+  file === '' ? '' : file.startsWith('--') ? ` (${file})` : ` (${fileText(file)}:${line})`;
+
+/** The worst write downtime and lost writes. */
+export function worstCostsOf({ findings }: Pick<SearchSummary, 'findings'>): string[] {
+  const worst = (name: string) => findings.find(({ check }) => check.name === name)?.worst;
+  const [downtime, lost] = [worst('takes-over'), worst('lost-writes')];
+  return [
+    ...(downtime == null
+      ? []
+      : [`${asLowerBound(durationCell(downtime.value), downtime.isOpen)} of write downtime`]),
+    ...(lost == null ? [] : [pluralize(lost.value, 'lost write')]),
+  ];
+}
+
+export const failedTitlesOf = ({ findings }: SearchSummary): string[] =>
+  findings.flatMap(({ check, verdict }) => (verdict === 'falsified' ? `"${titleOf(check)}"` : []));
+
+function fixText({ repairs, result, searchRuns, suspect, example }: FailureAdvice): string {
+  const hint =
+    example === 'kubernetes'
+      ? 'A start script must keep the data and ask the Sentinels for the master, as in examples/kubernetes.'
+      : 'Compare with examples/recommended.';
+  const untried =
+    suspect === null
+      ? hint
+      : `Not tried: ${suspect.fix.replace(/ If this Redis is a cache.*/, '')} See examples/${example}.`;
+  if (result === null) return `None was found in ${pluralize(searchRuns, 'run')}. ${untried}`;
+  const remaining = failedTitlesOf(result.summary);
+  const steps = repairs.flatMap((each) => each.steps ?? []);
+  return [
+    ...repairs.map(
+      ({ text, steps }) =>
+        `${text}${steps?.includes('enable-aof') ? ' (on running ones, with CONFIG SET first)' : ''}.`,
+    ),
+    ...new Set(repairs.flatMap(({ move }) => (move === undefined ? [] : briefTradeOff(move)))),
+    ...(steps.some((each) => each === 'recreate' || each === 'review-durability')
+      ? ['Back up the data first.']
+      : []),
+    remaining.length === 0
+      ? `Tried: no check fails in ${pluralize(result.summary.runs, 'run')}.`
+      : `Tried: it helps, but none was found for ${formatList(remaining)}. ${untried}`,
+  ].join(' ');
+}
+
+/** Pairs of a label and its text. */
+export function adviceRows(advice: FailureAdvice): (readonly [string, string])[] {
+  const { repairs, suspect } = advice;
+  const causes = [
+    ...repairs.map(({ cause, at }) => `${cause}${placeText(at)}`),
+    ...(suspect === null ? [] : [`${suspect.message.split(/\.(?: |$)/)[0]}${placeText(suspect.at)}`]),
+  ];
+  return [...(causes.length === 0 ? [] : [['Cause', causes.join('; ')] as const]), ['Fix', fixText(advice)]];
+}
+
+export const adviceLines = (advice: FailureAdvice | undefined): string[] =>
+  advice === undefined ? [] : adviceRows(advice).flatMap(([label, text]) => labelledText(label, text));
+
+export function adviceJson({ repairs, result, searchRuns, fixFlags }: FailureAdvice): object {
+  return {
+    repairs: repairs.map(({ text, cause, at, steps = [] }) => ({
+      fix: text,
+      cause,
+      file: fileText(at.file),
+      line: at.line,
+      isUnsafe: steps.length > 0,
+    })),
+    failedChecksAfter: result && failedChecksOf(result),
+    searchRuns,
+    fixFlags,
+  };
+}

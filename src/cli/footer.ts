@@ -1,0 +1,176 @@
+/** The rows that end every report: the placement, what was assumed, and what to run next. */
+
+import type { Range } from '../../models/random.ts';
+import { formatVersion, SIMULATED_VERSION } from '../domain/deployment/serverVersion.ts';
+import type { TimingDependence } from '../domain/deployment/timingCorners.ts';
+import { seriesOf } from '../domain/deployment/versions.ts';
+import type { AssumedClient, Assumptions } from '../experiment/assumptions.ts';
+import { formatExactMs, formatList, formatNumber, pluralize } from '../util/text/format.ts';
+import { PAGE_WIDTH, withLabelColumn, wrap, wrapItems } from '../util/text/wrap.ts';
+
+/** The column at which the text of a labelled row begins. */
+export const LABEL_WIDTH = 9;
+
+function serverText({ servers }: Assumptions): string {
+  const names = servers.map((server) =>
+    server.version.length === 0 ? `${formatVersion(seriesOf(server))} (latest)` : formatVersion(server),
+  );
+  return names.length === 0 ? formatVersion(SIMULATED_VERSION) : formatList([...new Set(names)]);
+}
+
+function rateText(writesPerSecond: number): string {
+  return `${writesPerSecond < 10 ? Number(writesPerSecond.toPrecision(2)) : formatNumber(Math.round(writesPerSecond))} writes/s`;
+}
+
+function clientText({ library, hasOptions, timeoutMs, writesPerSecond }: AssumedClient): string {
+  const timeout = timeoutMs === null ? 'no timeout' : `${formatExactMs(timeoutMs)} timeout`;
+  const kind =
+    library === null
+      ? `generic client, ${timeout}`
+      : `${library}, ${hasOptions ? 'given' : 'default'} options`;
+  return writesPerSecond === null ? kind : `${kind}, ${rateText(writesPerSecond)}`;
+}
+
+const MAX_LISTED_CLIENTS = 3;
+
+function clientItems(clients: readonly AssumedClient[]): string[] {
+  const texts = [...new Set(clients.map(clientText))];
+  if (texts.length <= MAX_LISTED_CLIENTS) return texts;
+  return [`${texts.length} kinds of client`, ...new Set(clients.flatMap(({ library }) => library ?? []))];
+}
+
+function passwordItems(clients: readonly AssumedClient[]): string[] {
+  const kinds = clients.flatMap(({ assumedPasswords = [] }) => assumedPasswords);
+  if (kinds.length === 0) return [];
+  const what = !kinds.includes('server')
+    ? 'Sentinel password'
+    : kinds.includes('sentinel')
+      ? 'passwords'
+      : 'password';
+  return [`clients have the deployment's ${what}`];
+}
+
+function rangesText(ranges: readonly Range[]): string {
+  const texts = ranges.map(({ min, max }) =>
+    min === max ? `${min / 1000} s` : `${min / 1000} to ${max / 1000} s`,
+  );
+  return [...new Set(texts)].join(' or ');
+}
+
+/** Each begins with the name by which `--change` and `--vary` set it. */
+function podTimingItems({ podTimings }: Assumptions): string[] {
+  if (podTimings === undefined) return [];
+  const oldAddresses = podTimings.flatMap(({ oldAddress = 'either' }) =>
+    oldAddress === 'either' ? ['silent', 'unreachable'] : [oldAddress],
+  );
+  return [
+    `pod-start ${rangesText(podTimings.map(({ podStartMs }) => podStartMs))}`,
+    `dns-cache ${rangesText(podTimings.map(({ dnsCacheMs }) => dnsCacheMs))}`,
+    `old-address ${[...new Set(oldAddresses)].join(' or ')}`,
+  ];
+}
+
+export function hostNoun({ podTimings }: Assumptions): string {
+  return podTimings === undefined ? 'host' : 'Kubernetes node';
+}
+
+const MAX_PLACEMENT_LINES = 3;
+
+/** One item for each site, or else for each host. `+` joins the nodes of a host. */
+function placementItems({ placement }: Assumptions): string[] {
+  if (placement === undefined) return [];
+  const { hosts, siteLatencyMs } = placement;
+  const groups = new Map<string, string[]>();
+  for (const { name, site, nodes } of hosts)
+    groups.set(site ?? name, [...(groups.get(site ?? name) ?? []), nodes.join(' + ')]);
+  return [
+    ...[...groups].map(([name, members]) => `${name}: ${members.join(', ')}`),
+    ...(siteLatencyMs === null ? [] : [`site-latency ${formatExactMs(siteLatencyMs)}`]),
+  ];
+}
+
+function placementRow(assumptions: Assumptions): string[] {
+  const hasSites = assumptions.placement?.hosts.some(({ site }) => site !== null);
+  return cappedRow(hasSites ? 'Sites' : 'Hosts', placementItems(assumptions), MAX_PLACEMENT_LINES, 'more');
+}
+
+/** The assumptions and the placement as short phrases, for Markdown and HTML reports. */
+export function assumptionItems(assumptions: Assumptions): string[] {
+  return [...setupItems(assumptions), ...placementItems(assumptions)];
+}
+
+function setupItems(assumptions: Assumptions): string[] {
+  const { clients, hosts } = assumptions;
+  return [
+    serverText(assumptions),
+    ...clientItems(clients),
+    ...passwordItems(clients),
+    ...(hosts === null
+      ? []
+      : [pluralize(hosts.count, hostNoun(assumptions)) + (hosts.isAssumed ? ' (assumed)' : ' (as given)')]),
+    ...podTimingItems(assumptions),
+  ];
+}
+
+/** A row with a label in front, wrapped between its items. Empty if there are no items. */
+export function labelledRow(label: string, items: readonly string[]): string[] {
+  return withLabelColumn(label, wrapItems(items, PAGE_WIDTH - LABEL_WIDTH), LABEL_WIDTH);
+}
+
+/** A labelled row of as many items as fit `maxLines`, and a count of the rest. */
+export function cappedRow(
+  label: string,
+  items: readonly string[],
+  maxLines = 2,
+  rest = 'more (--verbose)',
+): string[] {
+  const rowWith = (count: number) =>
+    labelledRow(label, [
+      ...items.slice(0, count),
+      ...(count < items.length ? [`${formatNumber(items.length - count)} ${rest}`] : []),
+    ]);
+  if (rowWith(items.length).length <= maxLines) return rowWith(items.length);
+  let count = 1;
+  while (rowWith(count + 1).length <= maxLines) count++;
+  return rowWith(count);
+}
+
+function dependenceRow({ failures, measure }: TimingDependence): string[] {
+  const sentences = failures.map(
+    ({ corner, changes, subjects }) =>
+      `The problem with ${formatList(subjects)} occurs in the ${corner} cluster (${changes.join(', ')}), but not in the ${corner === 'fastest' ? 'slowest' : 'fastest'}.`,
+  );
+  const text = `${sentences.join(' ')} Measure yours, and set it with --change:`;
+  const commands = measure.map(({ name, command }) => `${name}  ${command}`);
+  return withLabelColumn('Depends', [...wrap(text, PAGE_WIDTH - LABEL_WIDTH), ...commands], LABEL_WIDTH);
+}
+
+export interface Footer {
+  readonly assumptions: Assumptions;
+  /** What only this command assumes, such as its seeds. */
+  readonly alsoAssumes?: readonly string[];
+  /** Set if the outcome depends on times that the user has not set. */
+  readonly dependence?: TimingDependence | null;
+  /** Commands or flags to try next. None is broken across lines, so that each can be pasted. */
+  readonly next: readonly string[];
+}
+
+export function footerLines({ assumptions, alsoAssumes = [], dependence, next }: Footer): string[] {
+  return [
+    ...(dependence ? dependenceRow(dependence) : []),
+    ...placementRow(assumptions),
+    ...labelledRow('Assumes', [...setupItems(assumptions), ...alsoAssumes]),
+    ...nextRow(next),
+  ];
+}
+
+/** The last row alone, for a command that simulates nothing. */
+export function nextRow(next: readonly string[]): string[] {
+  const lines: string[] = [];
+  for (const item of next) {
+    const joined = `${lines.at(-1)} · ${item}`;
+    if (lines.length > 0 && joined.length <= PAGE_WIDTH - LABEL_WIDTH) lines[lines.length - 1] = joined;
+    else lines.push(item);
+  }
+  return withLabelColumn('Next', lines, LABEL_WIDTH);
+}

@@ -1,0 +1,73 @@
+/**
+ * Says at the start that a command will take minutes or more memory than it has. The estimate comes from the
+ * input alone, so the same command on the same machine always prints the same.
+ */
+import { availableParallelism } from 'node:os';
+import type { Scenario } from '../domain/scenario/scenario.ts';
+import { totalCpuMsOf, workloadOf } from '../domain/scenario/workload.ts';
+import { maxOf } from '../util/extremes.ts';
+import { fitsInHeap, largerHeapAdvice } from '../util/heapGuard.ts';
+import { formatNumber, pluralize } from '../util/text/format.ts';
+import { type Output, printToStderr } from './printing.ts';
+
+/** Below a minute, because a slow or busy machine takes several times the estimate. */
+const LONG_MS = 30_000;
+/** A run of `test`, `survive` or `explore` lasts about this long. */
+const TYPICAL_FAULT_US = 50_000_000;
+const TYPICAL_POD_FAULT_US = 150_000_000;
+
+/** Stands for the runs of an analysis that injects its own faults. */
+export function withTypicalFault(scenario: Scenario): Scenario {
+  const hasPods = scenario.deployment.kubernetes !== undefined;
+  return { ...scenario, durationUs: hasPods ? TYPICAL_POD_FAULT_US : TYPICAL_FAULT_US };
+}
+
+/** With this many nodes, even a few short runs can take minutes. */
+const MANY_NODES = 400;
+
+export function announceManyNodes(output: Output, nodes: number, work = 'checking'): void {
+  if (nodes >= MANY_NODES)
+    printToStderr(output, `note: ${work} ${pluralize(nodes, 'node')} may take minutes.`);
+}
+
+function roughDuration(ms: number): string {
+  const minutes = Math.max(1, Math.round(ms / 60_000));
+  if (minutes < 90) return pluralize(minutes, 'minute');
+  const hours = Math.round(minutes / 60);
+  return hours < 48 ? pluralize(hours, 'hour') : pluralize(Math.round(hours / 24), 'day');
+}
+
+/**
+ * @param runs in all, spread evenly over the scenarios
+ * @param workers null for one process per core
+ * @param bound `up to ` if the command may need fewer runs
+ */
+export function announceLongWork(
+  output: Output,
+  scenarios: readonly Scenario[],
+  runs: number,
+  workers: number | null = null,
+  bound: '' | 'up to ' = '',
+): void {
+  const cores = Math.min(runs, workers ?? Number.POSITIVE_INFINITY, availableParallelism());
+  const ms = totalCpuMsOf(scenarios, runs) / cores;
+  if (ms >= LONG_MS) {
+    const work =
+      runs === 1
+        ? 'this is a long run'
+        : `this is long work (${bound}${pluralize(runs, 'run')} on ${pluralize(cores, 'core')})`;
+    printToStderr(output, `note: ${work}; it may take ${bound}roughly ${roughDuration(ms)}.`);
+  } else {
+    const nodes = maxOf(
+      scenarios.map(({ deployment }) => deployment.redis.length + deployment.sentinels.length),
+    );
+    announceManyNodes(output, nodes, 'simulating');
+  }
+  const bytes = maxOf(scenarios.map((scenario) => workloadOf(scenario).heapBytes));
+  if (fitsInHeap(bytes)) return;
+  const megabytes = formatNumber(100 * Math.ceil(bytes / 1e8));
+  printToStderr(
+    output,
+    `note: a run this long may need roughly ${megabytes} MB, more than Node's heap has room for.\nFix: Set ${largerHeapAdvice(2 * bytes)}.`,
+  );
+}

@@ -1,0 +1,64 @@
+/** The layout of `--help`: what most users need comes first. */
+import { type Command, Help, type Option } from 'commander';
+import { EXAMPLE_DEPLOYMENTS } from '../../util/parsing/examples.ts';
+import { alignColumns } from '../../util/text/columns.ts';
+
+export const COMMAND_GROUPS: Readonly<Record<string, readonly string[]>> = {
+  'Commands:': ['run', 'check', 'test', 'explore', 'explain', 'lab'],
+  'More commands:': [
+    'survive',
+    'alerts',
+    'rehearse',
+    'shell',
+    'serve',
+    'snapshot',
+    'import',
+    'compare',
+    'worker',
+  ],
+};
+
+const EXAMPLES = [
+  ['sentinelsim run example:basic --fault "pause @master for 8s"', 'one fault'],
+  ['sentinelsim test example:basic --change sentinels=5 --change sites=2', 'every single fault'],
+  ['sentinelsim explore example:basic --vary down-after-milliseconds=2s', 'compare settings'],
+  ['sentinelsim run --help', 'all settings and faults'],
+];
+
+const EXIT_STATUSES = '0 passed, 1 failed, 2 invalid input, 70 internal error, 130 interrupted';
+
+function indented(rows: readonly (readonly string[])[]): string[] {
+  return alignColumns(rows, 2).map((line) => `  ${line}`);
+}
+
+/** Commander's own layout repeats each command's arguments, and does not fit 30 lines. */
+export function helpOverview(program: Command, help: Help): string {
+  const nameWidth = Math.max(...program.commands.map((command) => command.name().length));
+  const commandRow = (name: string) => [
+    name.padEnd(nameWidth),
+    help.subcommandDescription(program.commands.find((command) => command.name() === name)!),
+  ];
+  return [
+    program.description(),
+    `Usage: ${program.name()} <command> [target] [options]`,
+    `Target: your files, or ${Object.keys(EXAMPLE_DEPLOYMENTS)
+      .map((name) => `example:${name}`)
+      .join(', ')}`,
+    ...Object.entries(COMMAND_GROUPS).flatMap(([heading, names]) => [
+      heading,
+      ...indented(names.map(commandRow)),
+      '',
+    ]),
+    ...indented(help.visibleOptions(program).map(({ flags, description }) => [flags, description])),
+    'Examples:',
+    ...indented(EXAMPLES),
+    `Exit status: ${EXIT_STATUSES}.`,
+    '',
+  ].join('\n');
+}
+
+/** Lists a command's alias flags, whose descriptions start with "same as", after all its other options. */
+export function optionsWithAliasesLast(command: Command): Option[] {
+  const isAlias = ({ description }: Option) => Number(description.startsWith('same as --'));
+  return new Help().visibleOptions(command).toSorted((a, b) => isAlias(a) - isAlias(b));
+}

@@ -1,0 +1,36 @@
+/** Sections that the help of several commands shares. */
+import { SETTINGS } from '../../domain/deployment/settingTable.ts';
+import { FAULT_NAMES, FAULTS } from '../../domain/scenario/faultTable.ts';
+import { EXAMPLE_DEPLOYMENTS } from '../../util/parsing/examples.ts';
+import { groupBy } from '../../util/sorted.ts';
+import { PAGE_WIDTH, withLabelColumn, wrapItems } from '../../util/text/wrap.ts';
+
+export const TARGETS_HELP = `Built-in targets, which need no files:
+${Object.entries(EXAMPLE_DEPLOYMENTS)
+  .flatMap(([name, about]) => withLabelColumn(`  example:${name}`, about.split('\n'), 23))
+  .join('\n')}
+  example:partition    a scenario; example:scenarios and example:studies list more files`;
+
+/** `flags` names the options that take the settings. */
+export const settingsHelp = (flags = '--change') => `Settings for ${flags}:
+${[...groupBy(Object.entries(SETTINGS), ([, { group }]) => group)]
+  .map(
+    ([group, rows]) =>
+      `  ${group.padEnd(12)}${rows.map(([name, { example }]) => `${name}=${example}`).join('  ')}`,
+  )
+  .join('\n')}
+  other       any directive of redis.conf
+A setting applies to all nodes. By default each host runs one server and one Sentinel.`;
+
+export const FAULT_HELP = `Faults for --fault: "KIND TARGET [at TIME] [for TIME]". Without "for", the fault never ends.
+${withLabelColumn(
+  '  KIND',
+  wrapItems(
+    FAULT_NAMES.map((name) => `${name} (${FAULTS[name].summary})`),
+    PAGE_WIDTH - 10,
+  ),
+  10,
+).join('\n')}
+  TARGET  @master, @replicas, @sentinels, a node, host-1, site-1, or several with commas
+  "partition redis-1 from redis-2,redis-3" cuts only those links.
+  Any timeline entry works too: "command: [redis-2, CONFIG, SET, replica-priority, 0]"`;

@@ -1,0 +1,53 @@
+/** A commander program that neither prints nor exits. */
+import { Command, CommanderError } from 'commander';
+import { formatList } from '../../util/text/format.ts';
+import { PAGE_WIDTH } from '../../util/text/wrap.ts';
+import { UsageError } from '../usageError.ts';
+
+export interface QuietProgram {
+  /** Subcommands added to this program inherit its output and exit handling. */
+  readonly program: Command;
+  /**
+   * Parses the arguments after the program name and runs the matching action.
+   * @returns the help or version text, if either was requested.
+   * @throws UsageError for invalid arguments; its message points to the command in `help`.
+   */
+  readonly parse: (args: readonly string[], help: string) => string;
+}
+
+/**
+ * If an unknown option belongs to other commands, names those commands instead of suggesting a similar
+ * option.
+ */
+function withOwningCommands(errorText: string, { commands }: Command): string {
+  const [, option] = /^error: unknown option '(--[\w-]+)/.exec(errorText) ?? [];
+  const owners = commands.filter(({ options }) => options.some(({ long }) => long === option));
+  if (option === undefined || owners.length === 0) return errorText;
+  const names = formatList(owners.map((command) => command.name()));
+  return `error: this command has no ${option} option; it belongs to ${names}`;
+}
+
+export function createQuietProgram(name: string): QuietProgram {
+  let text = '';
+  let errorText = '';
+  const program = new Command(name).exitOverride().configureOutput({
+    writeOut: (part) => {
+      text += part;
+    },
+    writeErr: (part) => {
+      errorText += part;
+    },
+    getOutHelpWidth: () => Math.min(process.stdout.columns || PAGE_WIDTH, PAGE_WIDTH),
+  });
+  const parse = (args: readonly string[], help: string) => {
+    try {
+      program.parse(args, { from: 'user' });
+    } catch (error) {
+      if (!(error instanceof CommanderError)) throw error;
+      if (error.exitCode !== 0)
+        throw new UsageError(`${withOwningCommands(errorText.trimEnd(), program)}\nSee ${help}.`);
+    }
+    return text;
+  };
+  return { program, parse };
+}

@@ -1,0 +1,172 @@
+/**
+ * Builds the search plan of `sentinelsim test` from its options: which faults to inject, what to check, and
+ * how many runs to try.
+ */
+
+import { catalogue } from '../../properties/catalogue.ts';
+import { subjectProperties, toSearchProperty } from '../../properties/evaluateProperties.ts';
+import type { Property as CataloguedProperty } from '../../properties/property.ts';
+import type { PropertyInfo, SearchPlan } from '../analysis/search/searchPlan.ts';
+import { DEFAULT_MAX_FAULTS, type TestRequest } from '../commands/test/arguments.ts';
+import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
+import {
+  FAULT_GROUPS,
+  type FaultKind,
+  faultKindsFor,
+  POD_KINDS,
+} from '../experiment/arbitraries/faultKinds.ts';
+import { withTestClients, withWritingClient } from '../experiment/faults/testClients.ts';
+import { collectRequirements } from '../experiment/requirements/requirements.ts';
+import { withClientLibraries } from '../experiment/runner/applications.ts';
+import { singleFaultCases } from '../experiment/runner/singleFaults.ts';
+import { builtInChecksFor } from '../simulation/run/builtInChecks.ts';
+import { typoSuggestion } from '../util/parsing/typoSuggestion.ts';
+import { PAGE_WIDTH, withLabelColumn, wrap } from '../util/text/wrap.ts';
+import { requestedApplications } from './options/deploymentOptions.ts';
+import { UsageError } from './usageError.ts';
+
+/** The options of `test` that decide its runs. */
+export type TestSettings = Pick<
+  TestRequest,
+  'laws' | 'property' | 'require' | 'faults' | 'maxFaults' | 'client' | 'runs' | 'time' | 'seed' | 'workers'
+>;
+
+const NO_FAULTS = 'none';
+
+/**
+ * By default, protocol properties are checked under all faults, including operator commands; a deployment is
+ * tested only against accidental faults.
+ */
+function defaultFaultKinds(request: TestSettings, possible: readonly FaultKind[]): readonly FaultKind[] {
+  if (checksProperties(request)) return possible;
+  return possible.filter((kind) => !FAULT_GROUPS.operator!.includes(kind));
+}
+
+/** Whether the request checks protocol properties instead of the deployment. */
+export function checksProperties({ laws, property }: TestSettings): boolean {
+  return laws === true || property.length > 0;
+}
+
+function faultKindsOf(request: TestSettings, possible: readonly FaultKind[]): readonly FaultKind[] {
+  const { faults } = request;
+  if (faults === undefined) return defaultFaultKinds(request, possible);
+  if (faults.trim() === NO_FAULTS) return [];
+  const words = faults.split(',').map((word) => word.trim());
+  return [...new Set(words.flatMap((word) => parseFaultName(word, possible)))];
+}
+
+function parseFaultName(word: string, possible: readonly FaultKind[]): readonly FaultKind[] {
+  if (Object.hasOwn(FAULT_GROUPS, word)) return FAULT_GROUPS[word]!.filter((kind) => possible.includes(kind));
+  const kind = possible.find((name) => name === word);
+  if (kind !== undefined) return [kind];
+  const known = [...Object.keys(FAULT_GROUPS), ...possible];
+  if (POD_KINDS.some((name) => name === word))
+    throw invalidOptionError(
+      '--faults',
+      `${word} needs Kubernetes pods, and this deployment has none`,
+      [...known, NO_FAULTS],
+      '',
+    );
+  const found =
+    word === NO_FAULTS
+      ? 'none cannot be combined with other faults'
+      : `unknown fault ${word === '' ? '(empty)' : word}`;
+  throw invalidOptionError('--faults', found, [...known, NO_FAULTS], typoSuggestion(word, known));
+}
+
+/** Builds a UsageError in the found/expected/try layout of file diagnostics. */
+function invalidOptionError(
+  option: string,
+  found: string,
+  expected: readonly string[],
+  hint: string,
+): UsageError {
+  const lines = [
+    `error: ${option}: ${found}`,
+    ...withLabelColumn('  expected', wrap(`one of ${expected.join(', ')}`, PAGE_WIDTH - 12), 12),
+    ...(hint === '' ? [] : [`  try       ${hint}`]),
+  ];
+  return new UsageError(lines.join('\n'));
+}
+
+/** Looks up a property by name and returns the fields that a search needs. */
+export function propertyNamed(name: string): PropertyInfo {
+  return toSearchProperty(findCatalogueProperty(name));
+}
+
+/**
+ * Looks up a property in the catalogue.
+ * @throws UsageError if the name is unknown.
+ */
+export function findCatalogueProperty(name: string): CataloguedProperty {
+  const property = catalogue.find((each) => each.name === name);
+  if (property !== undefined) return property;
+  const names = catalogue.map((each) => each.name);
+  throw invalidOptionError('--property', `unknown property ${name}`, names, typoSuggestion(name, names));
+}
+
+/** Returns the properties that real Sentinel satisfies. */
+export function propertiesThatHold(): PropertyInfo[] {
+  return catalogue.filter(({ holds }) => holds).map(toSearchProperty);
+}
+
+/**
+ * Chooses the search space. Faults are random if `--faults`, `--max-faults` or a property is given. Otherwise
+ * a scenario with a timeline runs as written, and any other target gets each single fault in turn.
+ */
+function searchSpaceOf(
+  request: TestSettings,
+  prepared: PreparedRun,
+): Exclude<SearchPlan['space'], { kind: 'clusters' }> {
+  const { faults, maxFaults } = request;
+  const hasProperties = checksProperties(request);
+  const hasTimeline = !prepared.isDeployment && prepared.scenario.timeline.length > 0;
+  const withClients = hasTimeline ? withWritingClient : withTestClients;
+  const keepsClients = hasProperties && prepared.scenario.clients.length > 0;
+  const base = withClientLibraries(
+    keepsClients ? prepared : withClients(prepared),
+    requestedApplications(request, prepared),
+  );
+  const hasOwnClients = base === prepared;
+  if (!hasProperties && faults === undefined && maxFaults === undefined) {
+    return hasTimeline
+      ? { kind: 'around', base, kinds: [], maxFaults: 0, hasOwnClients }
+      : { kind: 'single', base, ...singleFaultCases(base, request.seed) };
+  }
+  const faultLimit = maxFaults ?? (hasProperties ? DEFAULT_MAX_FAULTS : 1);
+  return {
+    kind: 'around',
+    base,
+    kinds: faultKindsOf(request, faultKindsFor(base.scenario.deployment)),
+    maxFaults: faultLimit,
+    hasOwnClients,
+  };
+}
+
+function propertiesToCheck({ property, laws }: TestSettings, { scenario }: PreparedRun): PropertyInfo[] {
+  if (property.length > 0)
+    return [...new Set(property)].map((name) => ({ ...propertyNamed(name), isRequested: true }));
+  return laws ? propertiesThatHold() : subjectProperties(scenario.deployment);
+}
+
+/**
+ * Builds the search plan.
+ * @throws UsageError or InputError if a fault kind, property, client or requirement is invalid.
+ */
+export function buildSearchPlan(request: TestSettings, prepared: PreparedRun): SearchPlan {
+  const properties = propertiesToCheck(request, prepared);
+  const space = searchSpaceOf(request, prepared);
+  const { base } = space;
+  return {
+    space,
+    seed: request.seed,
+    questions: checksProperties(request)
+      ? []
+      : builtInChecksFor(base.scenario.deployment).map(({ name }) => name),
+    properties,
+    requirements:
+      checksProperties(request) && request.require.length === 0
+        ? []
+        : collectRequirements(base, request.require),
+  };
+}

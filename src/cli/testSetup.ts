@@ -1,0 +1,111 @@
+/** How `test` and `check --fix` run the test, and what qualifies its verdict. */
+
+import { evaluateProperties } from '../../properties/evaluateProperties.ts';
+import type { TestResult, TestSetup } from '../analysis/repair/trials.ts';
+import type { OwnLibraryResult } from '../analysis/search/ownLibraries.ts';
+import { searchWithOwnLibraries } from '../analysis/search/ownLibraries.ts';
+import type { SearchOptions } from '../analysis/search/search.ts';
+import { verdictOfSearch } from '../analysis/search/search.ts';
+import type { SearchPlan } from '../analysis/search/searchPlan.ts';
+import { DEFAULT_RUNS } from '../analysis/search/sharedRuns.ts';
+import { splitVoteFailures, splitVoteOfSearch } from '../analysis/search/splitVote.ts';
+import { libraryFailure } from '../analysis/verdict/clientFailures.ts';
+import { knownFailuresOf, untriedMasterFailures } from '../analysis/verdict/knownFailures.ts';
+import { failureText } from '../commands/test/report/deploymentReport.ts';
+import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
+import type { Scenario } from '../domain/scenario/scenario.ts';
+import { totalCpuMsOf } from '../domain/scenario/workload.ts';
+import type { KnownFailure } from '../domain/verdict/verdict.ts';
+import { inProcessMsFor } from '../experiment/pool/workers.ts';
+import { LIMITS } from '../util/limits.ts';
+import { currentFileOverrides, withFileOverrides } from '../util/parsing/readFiles.ts';
+import { withTypicalFault } from './longWork.ts';
+import type { TestSettings } from './testPlan.ts';
+import { buildSearchPlan } from './testPlan.ts';
+
+export function defaultRunCount({ space }: SearchPlan): number {
+  return space.kind === 'single' ? space.cases.length : DEFAULT_RUNS;
+}
+
+export const DEFAULT_TEST: TestSettings = { property: [], require: [], seed: 1 };
+
+export const typicalScenarioOf = ({ isDeployment, scenario }: PreparedRun): Scenario =>
+  isDeployment ? withTypicalFault(scenario) : scenario;
+
+/** Single faults share their start-ups, which halves their events. Each worker would have to repeat those. */
+const SINGLE_FAULT_SHARE = 0.5;
+
+export function searchOptionsOf(
+  settings: TestSettings,
+  plan: SearchPlan,
+  worker: URL,
+): Omit<SearchOptions, 'progress'> {
+  const { time: timeMs = null, workers: processes = null } = settings;
+  const runs = settings.runs ?? (timeMs === null ? defaultRunCount(plan) : LIMITS.runs);
+  const scenarios = plan.space.kind === 'clusters' ? [] : [typicalScenarioOf(plan.space.base)];
+  const cpuMs = totalCpuMsOf(scenarios, runs) * (plan.space.kind === 'single' ? SINGLE_FAULT_SHARE : 1);
+  return {
+    runs,
+    isAdaptive: settings.runs === undefined && timeMs === null,
+    timeMs,
+    processes,
+    ...(processes === null && { inProcessMs: inProcessMsFor(cpuMs) }),
+    worker,
+    evaluateProperties,
+  };
+}
+
+export function testSetupOf(
+  settings: TestSettings,
+  worker: URL,
+  progress: TestSetup['progress'],
+  stop: AbortSignal,
+): TestSetup {
+  return {
+    planOf: (prepared) => buildSearchPlan(settings, prepared),
+    optionsOf: (plan) => ({ ...searchOptionsOf(settings, plan, worker), progress }),
+    progress,
+    stop,
+  };
+}
+
+interface Qualifications {
+  readonly ownLibraries: readonly OwnLibraryResult[];
+  readonly assessed: ReturnType<typeof splitVoteOfSearch>;
+  readonly knownFailures: readonly KnownFailure[];
+}
+
+/** `files` are the edited files, if the deployment was loaded from memory. */
+export async function qualifyResult(
+  base: PreparedRun,
+  { plan, summary }: TestResult,
+  { optionsOf, stop }: TestSetup,
+  files = currentFileOverrides(),
+): Promise<Qualifications> {
+  const hasPassed = !summary.interrupted && verdictOfSearch(summary, []) === 'PASS';
+  const ownLibraries = hasPassed
+    ? await searchWithOwnLibraries(
+        plan,
+        { ...optionsOf(plan), runs: summary.coveredRuns, timeMs: null },
+        stop,
+      )
+    : [];
+  const assessed = splitVoteOfSearch(plan, summary);
+  const failures = [
+    ...ownLibraries.flatMap(({ application, failure }) =>
+      failure === null ? [] : libraryFailure(application, failureText(failure, plan)),
+    ),
+    ...splitVoteFailures(assessed),
+    ...untriedMasterFailures(
+      base.scenario.deployment,
+      plan.space.kind === 'single' ? plan.space.untriedMasters : [],
+    ),
+  ];
+  const knownFailures =
+    hasPassed || (plan.space.kind === 'single' && !summary.interrupted)
+      ? withFileOverrides(files, () =>
+          knownFailuresOf(base, { failures, scriptAssumptions: summary.scriptAssumptions }),
+        )
+      : [];
+  return { ownLibraries, assessed, knownFailures };
+}

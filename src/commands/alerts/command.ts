@@ -1,0 +1,301 @@
+/**
+ * `sentinelsim alerts`: simulates a scenario, or each fault of a deployment, and reports which alerts fire.
+ */
+
+import { knownFailuresOf } from '../../analysis/verdict/knownFailures.ts';
+import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from '../../cli/exitStatus.ts';
+import type { Footer } from '../../cli/footer.ts';
+import { announceLongWork } from '../../cli/longWork.ts';
+import {
+  type Output,
+  printDiagnostics,
+  printText,
+  printToStderr,
+  printWarnings,
+  startProgress,
+} from '../../cli/printing.ts';
+import { linesLeftAfter, MAX_WARNING_LINES } from '../../cli/reportLength.ts';
+import { fitBlocks } from '../../cli/screen.ts';
+import { suggestedCommand } from '../../cli/suggestedCommand.ts';
+import { UsageError } from '../../cli/usageError.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { exceededLimitOf } from '../../domain/scenario/scenarioLimits.ts';
+import { totalCpuMsOf } from '../../domain/scenario/workload.ts';
+import type { KnownFailure } from '../../domain/verdict/verdict.ts';
+import { verdictFields } from '../../domain/verdict/verdict.ts';
+import { assumptionsOfRun } from '../../experiment/assumptions.ts';
+import { inProcessMsFor, Workers } from '../../experiment/pool/workers.ts';
+import { prepare } from '../../input/load/prepare.ts';
+import { openFileWriter } from '../../util/files/fileWriter.ts';
+import { assertWritableFile } from '../../util/files/writeFiles.ts';
+import { formatDiagnostic } from '../../util/parsing/diagnostic.ts';
+import { addError, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
+import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
+import { pluralize } from '../../util/text/format.ts';
+import { createPaint } from '../../util/text/terminalColours.ts';
+import { PAGE_WIDTH } from '../../util/text/wrap.ts';
+import { wrapAnywhere } from '../../util/text/wrapAnywhere.ts';
+import { warnOfAbsentSeries } from './absentSeries.ts';
+import { summarizeAlertTimes } from './alertTimes.ts';
+import { type AlertJob, type AlertRun, type AlertRunResult, createAlertWorker } from './alertWorker.ts';
+import type { AlertsRequest } from './arguments.ts';
+import { metricsText } from './exposition.ts';
+import { buildFaultRuns } from './faultRuns.ts';
+import { type AlertFault, displayNameOf, listAlertFaults } from './faults.ts';
+import { loadAlertInputs } from './inputFiles.ts';
+import { ALERT_TAIL_MS, withExporters } from './monitoredRun.ts';
+import { resolvePrometheusSetup } from './prometheus/targets.ts';
+import type { PrometheusSetup } from './prometheusSetup.ts';
+import type { AlertView } from './report/alertScreen.ts';
+import { faultAlertsText } from './report/faultAlertsText.ts';
+import { alertNames, scenarioAlertsText } from './report/scenarioAlertsText.ts';
+import type { RuleSet } from './rules/rule.ts';
+import { sampleFaults } from './sampleFaults.ts';
+import { hasSidecarExporter } from './sidecarExporters.ts';
+import { alertingVerdictOf, assessAlerts, type FaultResults } from './verdicts.ts';
+
+/** Base duration of each fault. The longest `for` clause of the rules is added to it. */
+const BASE_FAULT_SEC = 180;
+
+/**
+ * How many times the alert rules are evaluated over each run of a scenario, each time at a different random
+ * phase, because alert times depend on when Prometheus evaluates.
+ */
+const EVALUATIONS_PER_RUN = 4;
+
+/** Roughly the part of the runs that is left without `--runs`. */
+const ADAPTIVE_SHARE = 0.6;
+
+function singleTarget(others: readonly string[]): string {
+  if (others.length === 1) return others[0]!;
+  const found = others.length === 0 ? 'none' : `${others.length}: ${others.join(', ')}`;
+  throw new UsageError(
+    `error: expected one deployment or scenario besides the rule files, but found ${found}\nSee sentinelsim alerts --help.`,
+  );
+}
+
+/** Returns a fault duration that is long enough for the rule with the longest `for` clause. */
+function faultDurationSec({ groups }: RuleSet): number {
+  const waits = groups.flatMap(({ rules }) => rules.map(({ forMs }) => forMs));
+  return BASE_FAULT_SEC + Math.ceil(Math.max(0, ...waits) / 1000);
+}
+
+function faultsFor(request: AlertsRequest, prepared: PreparedRun, forSec: number): AlertFault[] {
+  const faults = listAlertFaults(prepared.scenario.deployment, forSec * 1_000_000);
+  const except = (request.except ?? []).map(displayNameOf);
+  const names = faults.filter(({ isHarmless }) => !isHarmless).map(({ name }) => displayNameOf(name));
+  const unknownName = except.find((name) => !names.includes(name));
+  if (unknownName !== undefined) {
+    const hint = typoSuggestion(unknownName, names);
+    throw new UsageError(
+      `error: --except: unknown fault ${unknownName}${hint === '' ? '' : `; ${hint}`}\nFaults: ${names.join(', ')}`,
+    );
+  }
+  return faults.filter(({ name }) => !except.includes(displayNameOf(name)));
+}
+
+/** Returns one run for a scenario, or one run per fault for a deployment. */
+function runsFor(
+  prepared: PreparedRun,
+  faults: readonly AlertFault[],
+  installation: PrometheusSetup,
+  forSec: number,
+): AlertRun[] {
+  if (prepared.isDeployment) return buildFaultRuns(prepared, faults, installation, forSec);
+  return [
+    { prepared: withExporters(prepared, installation, ALERT_TAIL_MS), application: 0, isHealthy: false },
+  ];
+}
+
+/** On a deployment, the rule with the longest `for` clause determines the duration of every run. */
+function assertAlertRunsWithinLimits({ runs, groups }: AlertJob, isDeployment: boolean): void {
+  const exceeded = isDeployment
+    ? runs.map(({ prepared }) => exceededLimitOf(prepared.scenario)).find(Boolean)
+    : null;
+  if (!exceeded) return;
+  const longest = groups.flatMap(({ rules }) => rules).reduce((a, b) => (b.forMs > a.forMs ? b : a));
+  const problems: Problems = [];
+  addError(problems, longest.at, `to outlast the for clause of ${longest.name}, ${exceeded.message}`, {
+    expected: exceeded.expected,
+    hint: 'shorten the for clause, or leave this rule out',
+  });
+  throwIfErrors(problems);
+}
+
+function writeMetrics(
+  path: string,
+  { runs, installation, seed }: AlertJob,
+  faults: readonly AlertFault[],
+): void {
+  const file = openFileWriter(path, '--metrics');
+  try {
+    for (const piece of metricsText(runs, faults, installation, seed)) file.write(piece);
+    file.commit();
+  } finally {
+    file.close();
+  }
+}
+
+/** Keeps the found, expected and try rows, which locate the problem within a PromQL expression. */
+function briefWarningLines(warnings: Problems): string[] {
+  const blocks = warnings.map((warning) =>
+    formatDiagnostic(warning)
+      .split('\n')
+      .flatMap((line) => (line.length <= PAGE_WIDTH ? line : wrapAnywhere(line, PAGE_WIDTH))),
+  );
+  return fitBlocks(
+    blocks,
+    MAX_WARNING_LINES,
+    (count) => `--verbose shows ${pluralize(count, 'more warning')}.`,
+  );
+}
+
+function exporterItems({ scenario: { deployment } }: PreparedRun): string[] {
+  if (deployment.kubernetes === undefined) return [];
+  const isSidecar = deployment.redis.some(({ name }) => hasSidecarExporter(deployment, name));
+  return [isSidecar ? 'exporters in the pods (from your files)' : 'exporters outside the pods'];
+}
+
+function footerOf(
+  request: AlertsRequest,
+  target: string,
+  prepared: PreparedRun,
+  byFault: FaultResults,
+): Footer {
+  const { runs, seed, verbose } = request;
+  const { isDeployment } = prepared;
+  const fewest = Math.min(runs, ...byFault.map(([, { length }]) => length));
+  const seeds = runs === 1 ? `seed ${seed}` : `seeds ${seed} to ${seed + runs - 1}`;
+  return {
+    assumptions: assumptionsOfRun(prepared),
+    alsoAssumes: [
+      `${fewest < runs ? `${fewest} or ` : ''}${pluralize(runs, 'run')}${isDeployment ? ' per fault' : ''}, ${seeds}`,
+      ...exporterItems(prepared),
+    ],
+    next: [
+      ...(verbose ? [] : [isDeployment ? '--verbose (faults per alert)' : '--verbose (complete lists)']),
+      suggestedCommand(isDeployment ? 'survive' : 'run', { ...request, target }),
+    ],
+  };
+}
+
+/** The text to print and the exit status. */
+type Report = readonly [text: string, status: number];
+
+function scenarioReport(
+  { json, runs }: AlertsRequest,
+  results: readonly AlertRunResult[],
+  view: AlertView,
+): Report {
+  const book = view.ruleSet;
+  const alerts = summarizeAlertTimes(
+    results.flatMap(({ fired, firedAtOtherPhases }) => [fired, ...firedAtOtherPhases]),
+  );
+  const silent = alertNames(book).filter((name) => alerts.every(({ alert }) => alert !== name));
+  const { unjudged } = book;
+  const text = json ? JSON.stringify({ alerts, silent, unjudged }) : scenarioAlertsText(alerts, runs, view);
+  return [text, EXIT_OK];
+}
+
+function faultsReport(
+  { json }: AlertsRequest,
+  results: FaultResults,
+  view: AlertView,
+  knownFailures: readonly KnownFailure[],
+): Report {
+  const book = view.ruleSet;
+  const verdicts = assessAlerts(results, book);
+  const verdict = alertingVerdictOf(verdicts, knownFailures);
+  const { useful, ...rest } = verdicts;
+  const text = json
+    ? JSON.stringify({
+        ...verdictFields(verdict, knownFailures),
+        ...rest,
+        useful: Object.fromEntries(useful),
+        unjudged: book.unjudged,
+      })
+    : faultAlertsText(verdicts, view, knownFailures);
+  return [text, verdict === 'FAIL' ? EXIT_FAILED : EXIT_OK];
+}
+
+/** Runs the command and returns the exit status. */
+export async function alertsCommand(
+  request: AlertsRequest,
+  worker: URL,
+  output: Output,
+  interrupted: AbortSignal,
+): Promise<number> {
+  const { runs, seed, metrics } = request;
+  const warnings: Problems = [];
+  const { book, config, others } = loadAlertInputs(request.files, warnings);
+  const target = singleTarget(others);
+  const prepared = prepare(target, request);
+  const { isDeployment, scenario } = prepared;
+  const installation = resolvePrometheusSetup(config, prepared, warnings);
+  warnOfAbsentSeries(book, installation, scenario.deployment, warnings);
+  const hasAlerts = alertNames(book).length > 0;
+  const isVerbose = request.verbose === true;
+  const isComplete = isVerbose || request.json === true || !hasAlerts;
+  if (isComplete) printDiagnostics(output, warnings);
+  const warningLines = isComplete ? [] : printWarnings(output, briefWarningLines(warnings));
+  if (!hasAlerts) {
+    throw new UsageError('error: found no alert rule that can be evaluated. Pass a Prometheus rule file.');
+  }
+  const forSec = faultDurationSec(book);
+  const faults = isDeployment ? faultsFor(request, prepared, forSec) : [];
+  const job: AlertJob = {
+    runs: runsFor(prepared, faults, installation, forSec),
+    ...{ installation, groups: book.groups, seed, phaseCount: isDeployment ? 1 : EVALUATIONS_PER_RUN },
+  };
+  assertAlertRunsWithinLimits(job, isDeployment);
+  assertWritableFile(metrics, '--metrics');
+  const scenarios = job.runs.map((run) => run.prepared.scenario);
+  const maxRuns = runs * job.runs.length;
+  const isAdaptive = isDeployment && request.hasDefaultRuns === true;
+  const bound = isAdaptive ? 'up to ' : '';
+  announceLongWork(output, scenarios, maxRuns, null, bound);
+  if (metrics !== undefined) writeMetrics(metrics, job, faults);
+  const inProcessMs = inProcessMsFor(totalCpuMsOf(scenarios, maxRuns) * (isAdaptive ? ADAPTIVE_SHARE : 1));
+  const workers = new Workers(
+    createAlertWorker(job),
+    { name: 'alerts', data: job },
+    worker,
+    null,
+    inProcessMs,
+  );
+  const progress = startProgress(output, maxRuns, null, bound);
+  const results: AlertRunResult[] = [];
+  const runTasks = async (tasks: Iterable<number>): Promise<AlertRunResult[]> => {
+    const { length } = results;
+    for await (const result of workers.results(tasks, interrupted)) progress.update(results.push(result));
+    return results.slice(length);
+  };
+  let byFault: FaultResults = [];
+  try {
+    if (isDeployment) byFault = await sampleFaults(faults, job, { runs, isAdaptive }, runTasks);
+    else await runTasks(Array(runs).keys());
+  } finally {
+    progress.clear();
+    workers.close();
+  }
+  if (interrupted.aborted) {
+    printToStderr(output, `Interrupted after ${results.length} of ${bound}${maxRuns} runs.`);
+    return EXIT_INTERRUPTED;
+  }
+  const view: AlertView = {
+    ...{ ruleSet: book, setup: installation, isVerbose },
+    footer: footerOf(request, target, prepared, byFault),
+    maxLines: linesLeftAfter(warningLines),
+    paint: createPaint(output.colour),
+  };
+  const [text, status] = isDeployment
+    ? faultsReport(
+        request,
+        byFault,
+        view,
+        knownFailuresOf(prepared, { scriptAssumptions: results.flatMap((each) => each.scriptAssumptions) }),
+      )
+    : scenarioReport(request, results, view);
+  printText(output, text);
+  return status;
+}

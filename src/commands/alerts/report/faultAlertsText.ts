@@ -1,0 +1,100 @@
+/** Formats the `alerts` report for a deployment. Faults that raised no alert in some runs come first. */
+
+import { withKnownFailures } from '../../../cli/screen.ts';
+import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
+import { alignColumns } from '../../../util/text/columns.ts';
+import { escapeLine } from '../../../util/text/escapes.ts';
+import { formatDowntime, pluralize } from '../../../util/text/format.ts';
+import { PAGE_WIDTH } from '../../../util/text/wrap.ts';
+import { wrapAnywhere } from '../../../util/text/wrapAnywhere.ts';
+import { displayNameOf } from '../faults.ts';
+import { type AlertVerdicts, alertingVerdictOf, type FaultVerdict, isAlerted } from '../verdicts.ts';
+import { type AlertView, alertScreenText } from './alertScreen.ts';
+import { alertUsefulnessLists } from './alertUsefulnessText.ts';
+
+function headline(undetectedCount: number, { faults }: AlertVerdicts, skippedCount: number): string {
+  if (faults.length === 0) return 'No fault was simulated, because --except lists all of them.';
+  const total = pluralize(faults.length, 'fault');
+  if (undetectedCount > 0 && skippedCount > 0) {
+    return `${undetectedCount} of ${total} can occur without an evaluated alert firing (${pluralize(skippedCount, 'rule')} skipped).`;
+  }
+  if (undetectedCount > 0) return `${undetectedCount} of ${total} can occur without any alert firing.`;
+  const slowestSec = Math.max(...faults.map(({ firstS }) => firstS![2]));
+  return `An alert fires for ${faults.length} of ${total}, within ${slowestSec} s.`;
+}
+
+function downtimeText({ waitMs, isOpen }: FaultVerdict): string {
+  if (waitMs === null) return '';
+  if (isOpen) return 'until repaired';
+  if (waitMs === 0) return 'none';
+  return formatDowntime(waitMs);
+}
+
+function cellsOf(verdict: FaultVerdict, verdicts: AlertVerdicts): readonly string[] {
+  const { fault, told, first, firstS } = verdict;
+  const start = [displayNameOf(fault.name), fault.text, downtimeText(verdict)];
+  if (first === null || firstS === null) return [...start, 'never', 'none'];
+  const when = isAlerted(verdict, verdicts)
+    ? `${firstS[1]} s / ${firstS[2]} s`
+    : `in ${told} of ${verdicts.runs} runs`;
+  return [...start, when, first];
+}
+
+const HEADER = ['Fault', 'What happens', 'Write downtime', 'Time to alert', 'First alert'];
+
+/** Returns the lines of each row. No name is cut: an alert that does not fit moves to the next line. */
+function tableRows(table: readonly (readonly string[])[]): string[][] {
+  const starts = alignColumns(
+    table.map((cells) => cells.slice(0, -1)),
+    2,
+  );
+  const alertColumn = Math.max(...starts.map((start) => start.length)) + 2;
+  return table.map((cells, index) => {
+    const [start, alert] = [starts[index]!, escapeLine(cells.at(-1)!)];
+    if (alertColumn + alert.length <= PAGE_WIDTH) return [`${start.padEnd(alertColumn)}${alert}`];
+    const alertLines = wrapAnywhere(alert, PAGE_WIDTH - 2).map((line) => line.padStart(PAGE_WIDTH));
+    return [...wrapAnywhere(start, PAGE_WIDTH), ...alertLines];
+  });
+}
+
+/** Long fault or alert names take the place of the descriptions, which `--verbose` then lists. */
+function compactTableRows(table: readonly (readonly string[])[]): string[][] {
+  const rows = tableRows(table);
+  return rows.every((lines) => lines.length === 1)
+    ? rows
+    : tableRows(table.map(([name = '', , ...rest]) => [name, ...rest]));
+}
+
+export function faultAlertsText(
+  verdicts: AlertVerdicts,
+  view: AlertView,
+  knownFailures: readonly KnownFailure[],
+): string {
+  const { faults } = verdicts;
+  const verdict = alertingVerdictOf(verdicts, knownFailures);
+  const undetected = faults.filter((each) => !isAlerted(each, verdicts));
+  const order = [...undetected, ...faults.filter((each) => isAlerted(each, verdicts))];
+  const [tableHead = [], ...rows] = compactTableRows([
+    HEADER,
+    ...order.map((each) => cellsOf(each, verdicts)),
+  ]);
+  const descriptions = order.map(
+    ({ fault: { name, text, nodes }, simulatedRuns }) =>
+      `${displayNameOf(name)}: ${text} (${nodes.join(', ')}), ${pluralize(simulatedRuns, 'run')}`,
+  );
+  return alertScreenText(
+    {
+      verdict,
+      headline: withKnownFailures(
+        headline(undetected.length, verdicts, view.ruleSet.unjudged.length),
+        verdict === 'WARN' ? knownFailures : [],
+      ),
+      tableHead,
+      rows: rows.map((lines, index) => (index < undetected.length ? lines.map(view.paint.red) : lines)),
+      rowNoun: 'fault',
+      legend: 'Time to alert is the median / maximum of the runs. Write downtime is the maximum.',
+      lists: [...alertUsefulnessLists(verdicts), { label: 'Faults', names: [], details: descriptions }],
+    },
+    view,
+  );
+}

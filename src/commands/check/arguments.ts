@@ -1,0 +1,96 @@
+/** The argument specification of `sentinelsim check`. */
+import { type Command, Option } from 'commander';
+import {
+  addDeploymentOptions,
+  addVerboseOption,
+  type VerboseOption,
+  withTarget,
+} from '../../cli/options/deploymentOptions.ts';
+import { UsageError } from '../../cli/usageError.ts';
+import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
+
+export const FORMATS = ['text', 'json', 'sarif', 'github', 'junit'] as const;
+export const FAIL_ON = ['error', 'warning', 'note', 'never'] as const;
+
+export interface CheckRequest extends LoadOptions, VerboseOption {
+  readonly command: 'check';
+  readonly target: string;
+  readonly format: (typeof FORMATS)[number];
+  /** Lowest severity that makes the exit status 1. */
+  readonly failOn: (typeof FAIL_ON)[number];
+  /** Set unless `--fail-on` was given. What is not checked then does not change the exit status. */
+  readonly hasDefaultFailOn?: true;
+  /** Print findings of severity `note` in full. */
+  readonly notes?: true;
+  readonly fix?: true;
+  readonly unsafeFixes?: true;
+  readonly yes?: true;
+  readonly watch?: true;
+  /** Folder in which to save the simulated scenarios behind the findings. */
+  readonly save?: string;
+  /** False when `--no-color` was given. */
+  readonly color: boolean;
+}
+
+const EXAMPLES = `
+Examples:
+  sentinelsim check .                     list the findings, most severe first
+  sentinelsim check sentinel.conf         only the rules that this file settles
+  sentinelsim check . --fix               show the fixes, and ask before writing them
+  sentinelsim check . --fail-on error     fail only on errors, as in a commit hook
+  sentinelsim check . --format sarif > check.sarif
+  sentinelsim check example:basic --change sites=2   run --help lists the targets and settings
+
+To suppress a rule, list it in the Compose file, or put a comment on or above the line:
+  x-sentinelsim: { allow: [one-machine] }
+  # sentinelsim: allow no-write-fence, this is a cache
+
+Exit status: 0 passed; 1 a finding reached --fail-on; 2 invalid input; 70 internal error.
+A not-checked finding changes it only if --fail-on is given.`;
+
+interface CheckOptions extends Partial<Omit<CheckRequest, 'command'>> {
+  readonly json?: true;
+}
+
+export function registerCheck(program: Command, accept: (request: CheckRequest) => void): void {
+  addVerboseOption(
+    addDeploymentOptions(program.command('check')),
+    'every finding in full, with its source line',
+  )
+    .description('Lint the configuration for failover risks')
+    .argument('[target]', 'a Compose project, .conf files, manifests (or -), Helm values, a redis:// URL')
+    .option('--notes', 'show every finding in full, including notes')
+    .option('--fix', 'test and show the automatic fixes, and write them after confirmation')
+    .addOption(
+      new Option('--unsafe-fixes', '--fix, and also the fixes that need steps on a running cluster').implies({
+        fix: true,
+      }),
+    )
+    .option('--yes', 'with --fix, write without asking')
+    .option('--save <folder>', 'save the simulated scenarios in this folder')
+    .option('--watch', 'check again whenever a file changes')
+    .option('--json', 'same as --format json')
+    .addOption(new Option('--format <format>', 'output format').choices(FORMATS).default('text'))
+    .addOption(
+      new Option('--fail-on <severity>', 'lowest severity that fails the check')
+        .choices(FAIL_ON)
+        .default('warning'),
+    )
+    .option('--no-color', 'disable colour (same as NO_COLOR)')
+    .addHelpText('after', EXAMPLES)
+    .action((target: string | undefined, { json, ...options }: CheckOptions, command: Command) => {
+      const format = json ? 'json' : options.format;
+      if (options.fix && format !== 'text')
+        throw new UsageError('error: --fix cannot be combined with --format or --json');
+      if (options.fix && options.change !== undefined)
+        throw new UsageError('error: --fix cannot be combined with --change');
+      if (options.yes && !options.fix) throw new UsageError('error: --yes requires --fix');
+      if (options.watch && options.fix) throw new UsageError('error: --fix cannot be combined with --watch');
+      accept({
+        ...withTarget(target, options, 'sentinelsim check --help'),
+        command: 'check',
+        format,
+        ...(command.getOptionValueSource('failOn') === 'default' && { hasDefaultFailOn: true }),
+      } as CheckRequest);
+    });
+}

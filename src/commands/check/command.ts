@@ -1,0 +1,233 @@
+/**
+ * `sentinelsim check`: lints a deployment, prints the findings, applies fixes, and lints again on changes
+ * with `--watch`.
+ */
+
+import { type FSWatcher, watch } from 'node:fs';
+import { basename, dirname, resolve } from 'node:path';
+import { checkAssumptions } from '../../analysis/check/checkAssumptions.ts';
+import { checkDeployment } from '../../analysis/check/findings.ts';
+import { loadLintContext } from '../../analysis/check/loadLintContext.ts';
+import { timingDependenceOfFindings } from '../../analysis/check/simulateCost.ts';
+import { checkSingleFile, type SingleFileScope } from '../../analysis/check/singleFile.ts';
+import { notJudgedIn } from '../../analysis/check/snapshotRules.ts';
+import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from '../../cli/exitStatus.ts';
+import { announceManyNodes } from '../../cli/longWork.ts';
+import {
+  type Output,
+  printAnnotations,
+  printDiagnostics,
+  printText,
+  printToStderr,
+} from '../../cli/printing.ts';
+import { targetArgs } from '../../cli/suggestedCommand.ts';
+import { NOT_CHECKED_RULE } from '../../domain/deployment/allowedRules.ts';
+import { verdictOfFindings } from '../../domain/verdict/verdict.ts';
+import { confKindOf } from '../../input/conf/singleConfFile.ts';
+import { fixFlagFor } from '../../input/edit/writeOperation.ts';
+import type { LintContext } from '../../input/lint/lintContext.ts';
+import type { Severity } from '../../input/lint/rule.ts';
+import type { LintResult } from '../../input/lint/runRules.ts';
+import { assertWritableFolder } from '../../util/files/folders.ts';
+import { type Diagnostic, InputError } from '../../util/parsing/diagnostic.ts';
+import { isPackageFile } from '../../util/parsing/examples.ts';
+import { CHOICE_RULE, hasErrors, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
+import { pathKind } from '../../util/parsing/readFiles.ts';
+import { createPaint } from '../../util/text/terminalColours.ts';
+import type { CheckRequest } from './arguments.ts';
+import { checkAnnotations, checkJson, checkJunit, checkSarif } from './report/checkFormats.ts';
+import { type CheckReport, checkText } from './report/checkText.ts';
+import type { TargetArgs } from './report/tradeOffText.ts';
+
+interface LintedProject {
+  readonly context: LintContext;
+  readonly found: LintResult;
+  /** Diagnostics for uninterpretable input that have not been printed yet. */
+  readonly unsupported: readonly Diagnostic[];
+  /** Only set if the target is a single config file. */
+  readonly scope?: SingleFileScope;
+}
+
+const isDefaultScreen = ({ format, notes, verbose }: CheckRequest) => format === 'text' && !notes && !verbose;
+const isUnsupported = ({ rule, severity }: Diagnostic) => rule === UNSUPPORTED_RULE && severity === 'error';
+const isOnGitHub = () => process.env.GITHUB_ACTIONS === 'true';
+
+/** What was read. For pods, that includes warnings that no rule reports, such as a value that is not simulated. */
+function choicesOf({ problems, draft }: LintContext): readonly Diagnostic[] {
+  const isUnreported = ({ rule, severity, notChecked }: Diagnostic) =>
+    rule === undefined && severity === 'warning' && notChecked === undefined;
+  return problems.filter(
+    (each) => each.rule === CHOICE_RULE || (draft.kubernetes !== undefined && isUnreported(each)),
+  );
+}
+
+/**
+ * Lints the target. Input that sentinelsim cannot interpret is printed as a diagnostic and is not a finding.
+ */
+function lint(request: CheckRequest, output: Output): LintedProject {
+  const kind = confKindOf(request.target);
+  const single = kind === null ? null : checkSingleFile(request.target, kind, request);
+  const context = single?.context ?? loadLintContext(request.target, request);
+  announceManyNodes(output, context.draft.redis.length + context.draft.sentinels.length);
+  const unknown = context.problems.filter(isUnsupported);
+  if (unknown.length > 0 && context.groups.length === 0 && single === null) throw new InputError(unknown);
+  // The default screen has a fixed height, so it summarizes these diagnostics itself.
+  if (!isDefaultScreen(request)) printDiagnostics(output, [...choicesOf(context), ...unknown]);
+  // It also lists findings of severity `note` by rule id only, but annotations on GitHub need their details.
+  const areNotesCollapsed = isDefaultScreen(request) && !isOnGitHub();
+  return {
+    context,
+    ...(single && { scope: single.scope }),
+    found:
+      single?.found ?? checkDeployment(context, ({ severity }) => !areNotesCollapsed || severity !== 'note'),
+    unsupported: isDefaultScreen(request) ? unknown : [],
+  };
+}
+
+function folderOf({ draft }: LintContext): string {
+  return pathKind(draft.file) === 'folder' ? draft.file : dirname(draft.file);
+}
+
+/** The arguments with which other commands load this deployment. Null if they would reject it. */
+function targetArgsOf({ context, found, scope }: LintedProject, request: CheckRequest): TargetArgs {
+  return scope !== undefined ||
+    hasErrors([...context.problems]) ||
+    found.findings.some((each) => each.preventsSimulation)
+    ? null
+    : targetArgs(request);
+}
+
+function print(project: LintedProject, request: CheckRequest, output: Output): void {
+  const { context, found, unsupported, scope } = project;
+  const { findings } = found;
+  const { target, format, change = [] } = request;
+  const targetArgs = targetArgsOf(project, request);
+  const verdict = verdictOfFindings(findings, context.problems.some(isUnsupported));
+  const { snapshot } = context.draft;
+  const coverage =
+    snapshot === undefined ? scope : { notJudged: notJudgedIn(snapshot), isSnapshot: true as const };
+  // These formats have no place for it.
+  if (coverage && (format === 'sarif' || format === 'github'))
+    printToStderr(
+      output,
+      `Not judged from ${snapshot ? 'a snapshot' : 'one file'}: ${coverage.notJudged.join(', ')}`,
+    );
+  if (format === 'json')
+    printText(
+      output,
+      checkJson(
+        target,
+        verdict,
+        folderOf(context),
+        findings,
+        targetArgs,
+        coverage,
+        timingDependenceOfFindings(context, findings),
+      ),
+    );
+  else if (format === 'sarif') printText(output, checkSarif(findings, targetArgs));
+  else if (format === 'junit') printText(output, checkJunit(target, findings, coverage));
+  else if (format === 'github') printAnnotations(output.out, checkAnnotations(findings, targetArgs));
+  else {
+    const report: CheckReport = {
+      ...found,
+      name: basename(scope || context.draft.isTopology ? target : resolve(folderOf(context))),
+      ...(scope && { scope }),
+      ...(snapshot && { snapshotAssumptions: snapshot.assumptions }),
+      verdict,
+      detail: request.verbose ? 'verbose' : request.notes ? 'notes' : 'default',
+      fixFlags: new Map(
+        (change.length > 0 || isPackageFile(context.draft.file) ? [] : findings).map((each) => [
+          each,
+          fixFlagFor(context, each.repairs),
+        ]),
+      ),
+      isFixing: request.fix === true,
+      unsupported,
+      choices: isDefaultScreen(request) ? choicesOf(context) : [],
+      assumptions: scope ? null : checkAssumptions(context, findings),
+      dependence: timingDependenceOfFindings(context, findings),
+      changes: change,
+      targetArgs,
+    };
+    printText(output, checkText(report, createPaint(output.colour)));
+    if (isOnGitHub()) printAnnotations(output.err, checkAnnotations(findings, targetArgs));
+  }
+}
+
+const SEVERITY_ORDER: readonly Severity[] = ['note', 'warning', 'error'];
+
+function statusOf({ findings }: LintResult, { failOn, hasDefaultFailOn }: CheckRequest): number {
+  if (failOn === 'never') return EXIT_OK;
+  const isFailing = ({ severity }: { severity: Severity }) =>
+    SEVERITY_ORDER.indexOf(severity) >= SEVERITY_ORDER.indexOf(failOn);
+  const counted = findings.filter(({ rule }) => !hasDefaultFailOn || rule.id !== NOT_CHECKED_RULE);
+  return counted.some(isFailing) ? EXIT_FAILED : EXIT_OK;
+}
+
+/** Debounce delay, because editors save a file in several steps. */
+const DEBOUNCE_MS = 100;
+
+/** Lints again whenever anything changes in a folder that holds an input file, until interrupted. */
+function watchAndLint(request: CheckRequest, output: Output, interrupted: AbortSignal): Promise<void> {
+  let watchers: FSWatcher[] = [];
+  let timer: NodeJS.Timeout | undefined;
+  const scheduleLint = () => {
+    clearTimeout(timer);
+    timer = setTimeout(lintAndWatch, DEBOUNCE_MS);
+  };
+  const lintAndWatch = () => {
+    for (const watcher of watchers) watcher.close();
+    let files: readonly string[] = [request.target];
+    if (output.out.isTTY) output.out.write('\x1b[2J\x1b[H');
+    try {
+      const result = lint(request, output);
+      const { draft, compose } = result.context;
+      const lines = [...draft.redis, ...draft.sentinels].flatMap(({ places }) => [...places.values()]);
+      files = [draft.file, ...(compose?.files ?? []), ...lines.map(({ at }) => at.file)];
+      print(result, request, output);
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      printDiagnostics(output, error.diagnostics);
+    }
+    const folders = new Set(files.map((file) => (pathKind(file) === 'folder' ? file : dirname(file))));
+    watchers = [...folders]
+      .filter((folder) => pathKind(folder) === 'folder')
+      .map((folder) => watch(folder, scheduleLint).on('error', scheduleLint));
+  };
+  lintAndWatch();
+  return new Promise((done) => {
+    interrupted.addEventListener('abort', () => {
+      clearTimeout(timer);
+      for (const watcher of watchers) watcher.close();
+      done();
+    });
+  });
+}
+
+export async function checkCommand(
+  request: CheckRequest,
+  worker: URL,
+  output: Output,
+  interrupted: AbortSignal,
+): Promise<number> {
+  if (request.watch) {
+    await watchAndLint(request, output, interrupted);
+    return EXIT_OK;
+  }
+  if (request.save !== undefined) assertWritableFolder(request.save, '--save', { mayLackParents: true });
+  const result = lint(request, output);
+  print(result, request, output);
+  if (request.save !== undefined) {
+    const { saveFindingScenarios } = await import('./saveFindingScenarios.ts');
+    for (const command of saveFindingScenarios(result.found.findings, request.save))
+      printToStderr(output, command);
+  }
+  const isFixed =
+    request.fix === true &&
+    (await (
+      await import('./report/offerFixes.ts')
+    ).offerFixes(result.context, request, worker, output, interrupted));
+  if (interrupted.aborted) return EXIT_INTERRUPTED;
+  return statusOf(isFixed ? lint(request, output).found : result.found, request);
+}

@@ -1,0 +1,194 @@
+/** The text output of `sentinelsim check`. The default screen shows as many findings in full as fit. */
+
+import type { SingleFileScope } from '../../../analysis/check/singleFile.ts';
+import { LIVE_RULES } from '../../../analysis/check/snapshotRules.ts';
+import { cappedRow, footerLines, labelledRow, nextRow } from '../../../cli/footer.ts';
+import { SCREEN_LINES, verdictLines } from '../../../cli/screen.ts';
+import { NOT_CHECKED_RULE } from '../../../domain/deployment/allowedRules.ts';
+import type { Change } from '../../../domain/deployment/changes.ts';
+import type { TimingDependence } from '../../../domain/deployment/timingCorners.ts';
+import { effectsOf } from '../../../domain/deployment/tradeOffs.ts';
+import type { Verdict } from '../../../domain/verdict/verdict.ts';
+import type { Assumptions } from '../../../experiment/assumptions.ts';
+import type { LintFinding, LintResult } from '../../../input/lint/runRules.ts';
+import type { Diagnostic } from '../../../util/parsing/diagnostic.ts';
+import { formatList, pluralize } from '../../../util/text/format.ts';
+import { sentinelsimCommand } from '../../../util/text/shellCommand.ts';
+import type { Paint } from '../../../util/text/terminalColours.ts';
+import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
+import { type FindingStyle, findingLines, headingLines, positionText, truncate } from './findingText.ts';
+import { singleFileFooter } from './singleFileFooter.ts';
+import { exploreCommand, type TargetArgs } from './tradeOffText.ts';
+
+/** Findings that do not fit in full get one line each, up to this many. The rest are counted. */
+const MAX_LISTED = 6;
+const MAX_EXPLORE_COMMANDS = 2;
+
+export interface CheckReport extends LintResult {
+  readonly name: string;
+  readonly verdict: Verdict;
+  /** Only `default` limits the height and lists notes by rule id alone. */
+  readonly detail: 'default' | 'notes' | 'verbose';
+  /** The findings that `--fix` can fix. */
+  readonly fixFlags: ReadonlyMap<LintFinding, string | null>;
+  readonly isFixing: boolean;
+  /** Input that sentinelsim cannot interpret, and therefore did not check. */
+  readonly unsupported: readonly Diagnostic[];
+  /** Which deployment of the folder, or which profiles, were checked. */
+  readonly choices?: readonly Diagnostic[];
+  /** Null if the deployment cannot be simulated. */
+  readonly assumptions: Assumptions | null;
+  readonly dependence?: TimingDependence | null;
+  readonly changes: readonly Change[];
+  readonly targetArgs: TargetArgs;
+  /** Only set for a single config file. */
+  readonly scope?: SingleFileScope;
+  /** Only set for a snapshot. */
+  readonly snapshotAssumptions?: readonly string[];
+}
+
+const isNote = ({ severity }: LintFinding) => severity === 'note';
+
+function severityCounts(findings: readonly LintFinding[]): string[] {
+  return (['error', 'warning', 'note'] as const).flatMap((severity) => {
+    const { length } = findings.filter((finding) => finding.severity === severity);
+    return length === 0 ? [] : [pluralize(length, severity)];
+  });
+}
+
+function headerLines(
+  { name, verdict, findings, allowed, unsupported, choices = [] }: CheckReport,
+  paint: Paint,
+): string[] {
+  const counts = formatList(severityCounts(findings));
+  const summary = findings.every(isNote)
+    ? `No errors or warnings in ${name}${findings.length === 0 ? '' : `, ${counts}`}`
+    : `${counts} in ${name}`;
+  const unchecked = findings.find(({ rule }) => rule.id === NOT_CHECKED_RULE);
+  const text = `${summary}${allowed === 0 ? '' : ` (${allowed} allowed)`}.${unchecked === undefined ? '' : ` Not checked: ${positionText(unchecked.at)}.`}`;
+  const [first] = unsupported;
+  const others = unsupported.length > 1 ? ` (and ${unsupported.length - 1} more; see --verbose)` : '';
+  const skipped = first === undefined ? '' : `Not checked: ${positionText(first.at)}: ${first.message}`;
+  return [
+    ...verdictLines(verdict, text, paint),
+    ...choices.flatMap(({ at, message }) => wrap(`${at.file}: ${message}.`, PAGE_WIDTH)),
+    ...wrap(truncate(skipped, 2 * PAGE_WIDTH) + others, PAGE_WIDTH),
+  ];
+}
+
+/** One `explore` command for each pair of outcomes that the findings trade against each other. */
+function exploreCommands(findings: readonly LintFinding[], target: TargetArgs): string[] {
+  const commands = new Map<string, string>();
+  for (const finding of findings) {
+    const command = exploreCommand(finding, target);
+    if (command === null) continue;
+    const outcomes = Object.values(effectsOf(finding.advice[0]!)).sort().join();
+    if (!commands.has(outcomes)) commands.set(outcomes, command);
+  }
+  return [...commands.values()].slice(0, MAX_EXPLORE_COMMANDS);
+}
+
+/** `commands` replace the usual suggestion, which is to run `test`. */
+function footerOf(report: CheckReport, commands: readonly string[] = []): string[] {
+  const { findings, detail, fixFlags, isFixing, assumptions, changes, targetArgs } = report;
+  const next = [
+    ...(commands.length > 0 || targetArgs === null ? commands : [sentinelsimCommand('test', targetArgs)]),
+    ...(![...fixFlags.values()].some(Boolean) || isFixing ? [] : ['--fix']),
+    ...(detail === 'verbose' || findings.length === 0 ? [] : ['--verbose']),
+    ...(detail === 'verbose' && findings.some(({ played }) => played !== undefined)
+      ? ['--save FOLDER (the simulated scenarios)']
+      : []),
+  ];
+  if (report.scope !== undefined)
+    return singleFileFooter(report.scope, detail !== 'default' || findings.every(isNote), next);
+  const snapshotRows = snapshotRowsOf(report);
+  if (assumptions === null) return [...snapshotRows, ...nextRow(next)];
+  const seed = findings.find(({ played }) => played !== undefined)?.played?.seed;
+  const alsoAssumes = [
+    ...(seed === undefined ? [] : [`seed ${seed}`]),
+    ...changes.map(({ name, value }) => `${name}=${value}`),
+  ];
+  return [
+    ...snapshotRows,
+    ...footerLines({ assumptions, alsoAssumes, dependence: report.dependence ?? null, next }),
+  ];
+}
+
+function snapshotRowsOf({ snapshotAssumptions, detail }: CheckReport): string[] {
+  if (snapshotAssumptions === undefined) return [];
+  const items = ['rules about restarts, mounts and logins are not judged', ...snapshotAssumptions];
+  return detail === 'default' ? cappedRow('Snapshot', items, 4) : labelledRow('Snapshot', items);
+}
+
+function notesRow(findings: readonly LintFinding[]): string[] {
+  return labelledRow('Notes', [...new Set(findings.filter(isNote).map(({ rule }) => rule.id))]);
+}
+
+function withBlankLines(sections: readonly (readonly string[])[]): string[] {
+  return sections
+    .filter((lines) => lines.length > 0)
+    .flatMap((lines, index) => (index === 0 ? lines : ['', ...lines]));
+}
+
+/** All findings in the replies of a snapshot have one position, so their first sentence stands in its place. */
+function listedLines(finding: LintFinding, paint: Paint): string[] {
+  const { rule, severity, message } = finding;
+  if (!LIVE_RULES.includes(rule)) return headingLines(finding, paint);
+  return [truncate(`${severity}  ${rule.id}  ${message.split('. ')[0]}`, PAGE_WIDTH)];
+}
+
+/** Lists findings by their headings, and counts those that exceed the limit. */
+function overflowLines(findings: readonly LintFinding[], limit: number, paint: Paint): string[] {
+  if (findings.length === 0) return [];
+  const unlisted = findings.slice(limit);
+  const shown = findings.length === 1 ? 'this finding' : 'these findings';
+  return [
+    ...findings.slice(0, limit).flatMap((finding) => listedLines(finding, paint)),
+    unlisted.length === 0
+      ? `--verbose shows ${shown} in full.`
+      : `Not listed: ${formatList(severityCounts(unlisted))}. --verbose shows all findings in full.`,
+  ];
+}
+
+/** Yields the layouts of the report, from the most detailed to the shortest. */
+function* layoutsOf(report: CheckReport, paint: Paint): Generator<string[]> {
+  const { findings, detail, fixFlags, targetArgs } = report;
+  const header = headerLines(report, paint);
+  const blocksOf = (shown: readonly LintFinding[], level: FindingStyle['level']) =>
+    shown.map((finding) =>
+      findingLines(finding, { level, fixFlag: fixFlags.get(finding) ?? null, targetArgs }, paint),
+    );
+  if (detail !== 'default') {
+    yield withBlankLines([
+      header,
+      ...blocksOf(findings, detail === 'verbose' ? detail : 'full'),
+      footerOf(report),
+    ]);
+    return;
+  }
+  const severe = findings.filter((finding) => !isNote(finding));
+  const notes = notesRow(findings);
+  yield withBlankLines([header, ...blocksOf(severe, 'full'), [...notes, ...footerOf(report)]]);
+  const blocks = blocksOf(severe, 'compact');
+  const footerFor = (count: number) => footerOf(report, exploreCommands(severe.slice(0, count), targetArgs));
+  const footer = footerFor(severe.length);
+  yield withBlankLines([header, ...blocks, [...notes, ...footer]]);
+  yield withBlankLines([header, blocks.flat(), [...notes, ...footer]]);
+  yield withBlankLines([header, blocks.flat(), footer]);
+  const partial = (count: number, limit: number) =>
+    withBlankLines([
+      header,
+      ...blocks.slice(0, count),
+      overflowLines(severe.slice(count), limit, paint),
+      footerFor(count),
+    ]);
+  for (let count = Math.min(severe.length - 1, SCREEN_LINES); count > 1; count--)
+    yield partial(count, MAX_LISTED);
+  for (let limit = MAX_LISTED; limit >= 0; limit--) yield partial(1, limit);
+}
+
+export function checkText(report: CheckReport, paint: Paint): string {
+  let lines: string[] = [];
+  for (lines of layoutsOf(report, paint)) if (lines.length <= SCREEN_LINES) break;
+  return lines.join('\n');
+}

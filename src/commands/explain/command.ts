@@ -1,0 +1,157 @@
+/** `sentinelsim explain`: explains logs, a run result, a scenario or a deployment, or looks up an event or a rule. */
+
+import { isatty } from 'node:tty';
+import { explainRun } from '../../analysis/explain/explain.ts';
+import type { Explanation } from '../../analysis/explain/explanation.ts';
+import { diagnose, diagnoseIncident } from '../../analysis/incidents/diagnose.ts';
+import { eventDescription, eventNames, glossaryText } from '../../cli/explanation/eventGlossary.ts';
+import { announceLongWork } from '../../cli/longWork.ts';
+import { type Output, printText, printToStderr, printWarnings } from '../../cli/printing.ts';
+import { linesLeftAfter } from '../../cli/reportLength.ts';
+import { SCREEN_LINES } from '../../cli/screen.ts';
+import { UsageError } from '../../cli/usageError.ts';
+import { loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
+import { assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
+import { reportIgnoredOptions } from '../../input/load/ignoredOptions.ts';
+import { incidentFilesIn } from '../../input/load/incidentFiles.ts';
+import { separateReplies } from '../../input/replies/pastedReplies.ts';
+import { explainableRun, runDocumentSchema } from '../../input/runResults/explainableRun.ts';
+import { readRunDocument } from '../../input/runResults/readRunDocument.ts';
+import { pathKind } from '../../util/parsing/readFiles.ts';
+import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
+import { formatList } from '../../util/text/format.ts';
+import { sentinelsimCommand } from '../../util/text/shellCommand.ts';
+import { createPaint } from '../../util/text/terminalColours.ts';
+import { PAGE_WIDTH } from '../../util/text/wrap.ts';
+import type { ExplainRequest } from './arguments.ts';
+import { quotedDeploymentFindings } from './deploymentFindings.ts';
+import { type ExplainInput, inMemoryRunResult, type Prepare, readExplainInput } from './explainInput.ts';
+import { importWarningLines, importWithOptions } from './importWithOptions.ts';
+import { type ExplainedInput, explainScreen } from './report/explainScreen.ts';
+import { explanationJson } from './report/explanationJson.ts';
+import { asRuleId, findRules, loadRules, ruleDescription, rulesText } from './report/ruleGlossary.ts';
+
+const DEFAULT_SEED = 1;
+
+export interface ExplainOutcome {
+  /** What `--lab` opens. Null after a look-up. */
+  readonly labTarget: string | null;
+}
+
+export function explainCommand(request: ExplainRequest, prepare: Prepare, output: Output): ExplainOutcome {
+  const { target, glossary, seed, json } = request;
+  if (target === undefined) {
+    const word = typeof glossary === 'string' ? glossary : '';
+    const id = asRuleId(word);
+    if (id === null) printEvents(word, json, output);
+    else printRules(id, json, output);
+    return { labTarget: null };
+  }
+  if (target === '-' && isatty(0)) printToStderr(output, 'Paste the logs or replies, then press Ctrl-D.');
+  const input = readExplainInput(target, request, prepare);
+  if (input.kind === 'incident') return explainIncident(input, request, output);
+  if (input.kind === 'run-result') {
+    reportIgnoredOptions(request, 'a run result', target);
+    const { run, of } = readRunDocument(input.path, seed ?? null);
+    const runCount = seed === undefined ? of : 1;
+    // The text report says this in its footer.
+    if (json && runCount > 1) printToStderr(output, `${target} contains ${of} runs. This is the first.`);
+    printExplanation(diagnose(run), { runCount }, request, output);
+    return { labTarget: input.path };
+  }
+  const { prepared } = input;
+  assertWithinLimits(prepared);
+  announceLongWork(output, [prepared.scenario], 1);
+  const targetArgs = [target, ...loadOptionsToArgs(request)];
+  printExplanation(explainRun(prepared, seed ?? DEFAULT_SEED), { prepared, targetArgs }, request, output);
+  const [log] = pathKind(target) === 'folder' ? incidentFilesIn(target, 1) : [];
+  if (log !== undefined)
+    printToStderr(
+      output,
+      `This is a simulation. To explain real logs, name them: ${sentinelsimCommand('explain', [log])}`,
+    );
+  return { labTarget: target };
+}
+
+function explainIncident(
+  {
+    files,
+    skipped,
+    snapshot,
+    ruleFindings = quotedDeploymentFindings(files),
+  }: Extract<ExplainInput, { kind: 'incident' }>,
+  request: ExplainRequest,
+  output: Output,
+): ExplainOutcome {
+  const { state: pasted, logs, unread } = separateReplies(files, snapshot !== undefined);
+  const states = [pasted ?? [], snapshot ?? []].flat();
+  const unused = [...skipped, ...unread];
+  const skippedLines =
+    unused.length === 0 ? [] : [`warning: no log or reply was found in ${formatList(unused)}`];
+  if (logs.length === 0) {
+    if (request.lab) throw new UsageError('error: --lab needs logs. Replies show only one moment.');
+    printExplanation(
+      diagnoseIncident({ states, ruleFindings }),
+      { runCount: 1 },
+      request,
+      output,
+      linesLeftAfter(skippedLines),
+    );
+    printWarnings(output, skippedLines);
+    return { labTarget: null };
+  }
+  const { imported, warnings } = importWithOptions(logs, request);
+  const { document } = imported;
+  // A last line that begins with "Fix:" would read as the fix of the incident.
+  const inline = warnings.map((each) =>
+    each.hint.startsWith('--') ? { ...each, message: `${each.message}. Pass ${each.hint}`, hint: '' } : each,
+  );
+  const warningLines = [...skippedLines, ...importWarningLines(inline, request)];
+  const explanation = diagnoseIncident({
+    run: explainableRun(runDocumentSchema.parse(document)),
+    states,
+    ruleFindings,
+  });
+  printExplanation(explanation, { runCount: 1 }, request, output, linesLeftAfter(warningLines));
+  printWarnings(output, warningLines);
+  return { labTarget: request.lab ? inMemoryRunResult(JSON.stringify(document)) : null };
+}
+
+function printExplanation(
+  explanation: Explanation,
+  input: ExplainedInput,
+  { json, verbose }: ExplainRequest,
+  output: Output,
+  maxLines = SCREEN_LINES,
+): void {
+  const options = { maxLines, isVerbose: verbose === true, paint: createPaint(output.colour) };
+  printText(output, json ? explanationJson(explanation) : explainScreen(explanation, input, options));
+}
+
+function lookUpError(message: string, word: string, candidates: readonly string[]): UsageError {
+  const hint = typoSuggestion(word, candidates);
+  return new UsageError(`error: ${message}${hint === '' ? '' : `; ${hint}`}`);
+}
+
+function printEvents(word: string, json: true | undefined, output: Output): void {
+  const text = glossaryText(PAGE_WIDTH, word, createPaint(output.colour).bold);
+  if (text === '') {
+    const events = eventNames().map((name) => name.replace(/^[+-]/, ''));
+    const ruleIds = loadRules().map(({ id }) => id);
+    throw lookUpError(`no event or rule matches ${word}`, word, [...events, ...ruleIds]);
+  }
+  const shown = eventNames().filter((name) => text.includes(`  ${name} `));
+  const meanings = Object.fromEntries(shown.map((name) => [name, eventDescription(name)]));
+  printText(output, json ? JSON.stringify(meanings) : text);
+}
+
+function printRules(id: string, json: true | undefined, output: Output): void {
+  const all = loadRules();
+  const rules = findRules(all, id);
+  if (rules.length === 0) {
+    const candidates = all.flatMap((rule) => [rule.id, rule.id.replace(/-\d+$/, '')]);
+    throw lookUpError(`unknown rule ID ${id}`, id, candidates);
+  }
+  const meanings = Object.fromEntries(rules.map((rule) => [rule.id, ruleDescription(rule)]));
+  printText(output, json ? JSON.stringify(meanings) : rulesText(rules, createPaint(output.colour)));
+}

@@ -1,0 +1,14 @@
+/** The output of `explain --json`. */
+
+import type { Explanation } from '../../../analysis/explain/explanation.ts';
+import { withRenamedKey } from '../../../cli/withRenamedKey.ts';
+
+export function explanationJson(explanation: Explanation): string {
+  const findings = explanation.findings.map((finding) => ({
+    ...finding,
+    lasting: finding.lasting && withRenamedKey(finding.lasting, 'fix', 'mend'),
+    // The schema had this key before `ahead`, and programs still read it.
+    nextAttemptAt: finding.ahead?.moments.attempt ?? null,
+  }));
+  return JSON.stringify({ ...explanation, findings });
+}

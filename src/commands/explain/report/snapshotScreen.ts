@@ -1,0 +1,33 @@
+/** The screen of `snapshot`: what was saved, then what `explain` says about it. */
+import type { Explanation } from '../../../analysis/explain/explanation.ts';
+import { cappedRow, labelledRow, nextRow } from '../../../cli/footer.ts';
+import { SCREEN_LINES } from '../../../cli/screen.ts';
+import type { Snapshot } from '../../../domain/liveState/snapshot.ts';
+import { pluralize } from '../../../util/text/format.ts';
+import { sentinelsimCommand } from '../../../util/text/shellCommand.ts';
+import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
+import { explainScreen, type ScreenOptions } from './explainScreen.ts';
+
+export function snapshotScreen(
+  { nodes, files }: Snapshot,
+  explanation: Explanation,
+  folder: string,
+  options: ScreenOptions,
+): string {
+  const answered = nodes.filter(({ failure }) => failure === undefined);
+  const count = (kind: string) => answered.filter((node) => node.kind === kind).length;
+  const isPartial = nodes.some(({ failure, errors }) => failure !== undefined || errors.length > 0);
+  const silent =
+    answered.length === nodes.length
+      ? ''
+      : `, and ${pluralize(nodes.length - answered.length, 'node')} did not`;
+  const verdict = `Saved a ${isPartial ? 'partial ' : ''}snapshot in ${folder}: ${pluralize(count('server'), 'server')} and ${pluralize(count('sentinel'), 'Sentinel')} answered${silent}.`;
+  const head = [...wrap(verdict, PAGE_WIDTH), ''];
+  const names = files.map(({ name, node }) => `${name} is ${node}`);
+  const foot = [
+    ...(options.isVerbose ? labelledRow('Files', names) : cappedRow('Files', names)),
+    ...nextRow(['check', 'run'].map((command) => sentinelsimCommand(command, [folder]))),
+  ];
+  const maxLines = SCREEN_LINES - head.length - foot.length;
+  return [...head, explainScreen(explanation, { runCount: 1 }, { ...options, maxLines }), ...foot].join('\n');
+}

@@ -1,0 +1,23 @@
+/** `sentinelsim snapshot`: saves a running cluster as a folder, and reports what its nodes show. */
+import { diagnoseIncident } from '../../../analysis/incidents/diagnose.ts';
+import { type Output, printText } from '../../../cli/printing.ts';
+import { assertSnapshotDestination, writeSnapshotFolder } from '../../../input/snapshot/snapshotFolder.ts';
+import { createPaint } from '../../../util/text/terminalColours.ts';
+import { explanationJson } from '../report/explanationJson.ts';
+import { snapshotScreen } from '../report/snapshotScreen.ts';
+import type { SnapshotRequest } from './arguments.ts';
+import { takeSnapshot } from './takeSnapshot.ts';
+
+export async function snapshotCommand(request: SnapshotRequest, output: Output): Promise<number> {
+  const { url, out, json, verbose } = request;
+  assertSnapshotDestination(out, '--out');
+  const taken = await takeSnapshot(url, request);
+  writeSnapshotFolder(out, taken, '--out');
+  const explanation = diagnoseIncident({ states: [taken.snapshot] });
+  const options = { isVerbose: verbose === true, paint: createPaint(output.colour) };
+  printText(
+    output,
+    json ? explanationJson(explanation) : snapshotScreen(taken.snapshot, explanation, out, options),
+  );
+  return 0;
+}

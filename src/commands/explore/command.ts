@@ -1,0 +1,281 @@
+/**
+ * `sentinelsim explore`: runs a study, which compares variants of a configuration by their yearly downtime
+ * and lost writes, and prints its result.
+ */
+
+import { buildIdOf } from '../../cli/buildId.ts';
+import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from '../../cli/exitStatus.ts';
+import { announceLongWork, withTypicalFault } from '../../cli/longWork.ts';
+import { clientArgs } from '../../cli/options/deploymentOptions.ts';
+import {
+  type Output,
+  printConfigWarnings,
+  printCsv,
+  printText,
+  printToStderr,
+  printWarnings,
+  startProgress,
+} from '../../cli/printing.ts';
+import { linesLeftAfter, MAX_WARNING_LINES, screenLinesOf } from '../../cli/reportLength.ts';
+import { startProgressTable } from '../../cli/tableProgress.ts';
+import { maskPasswordsIn } from '../../domain/clients/maskPasswords.ts';
+import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
+import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
+import { PRESETS } from '../../experiment/faults/yearlyRates.ts';
+import { assertWritableFolder } from '../../util/files/folders.ts';
+import { assertWritableFile, writeFile } from '../../util/files/writeFiles.ts';
+import { fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
+import { pluralize } from '../../util/text/format.ts';
+import { maskPasswords } from '../../util/text/knownPasswords.ts';
+import { sentinelsimCommand } from '../../util/text/shellCommand.ts';
+import { createPaint } from '../../util/text/terminalColours.ts';
+import { DEFAULT_RUNS, type ExploreRequest } from './arguments.ts';
+import { CLIENT, parseDimension } from './dimensions.ts';
+import { explore, maxRunsOf } from './explore.ts';
+import { planStudy, type StudyRunOptions } from './planStudy.ts';
+import type { RequestedFaults } from './readFaults.ts';
+import { studyCsv } from './report/csv.ts';
+import { studyMarkdown } from './report/markdown.ts';
+import { interimTableLines, studyText } from './report/text.ts';
+import { shardCommand } from './shard/command.ts';
+import type { Study } from './studyDefinition.ts';
+import { openExecutor } from './studyExecutor.ts';
+import { readFaultFile, readStudyFile, type StudyRequest } from './studyFile.ts';
+import type { Answer } from './studyResult.ts';
+import { assertStudySize, variantCountOf } from './studySize.ts';
+
+/** Adds the load options of the command line to those that a study file gives for a deployment. */
+function withLoadOptions(
+  own: LoadOptions,
+  { file = [], profile = [], set = [], hosts = new Map(), change = [] }: LoadOptions,
+) {
+  return {
+    ...own,
+    file: [...(own.file ?? []), ...file],
+    profile: [...(own.profile ?? []), ...profile],
+    set: [...(own.set ?? []), ...set],
+    hosts: new Map([...(own.hosts ?? []), ...hosts]),
+    change: [...(own.change ?? []), ...change],
+  };
+}
+
+/** Combines the study file, if any, with the command-line options, which extend or override it. */
+function questionOf(request: ExploreRequest): StudyRequest {
+  const problems: Problems = [];
+  const { targets, faults, client = [], require, vary } = request;
+  const clients = [...new Set(client)];
+  const dimensions = vary.map((text) => parseDimension(text, problems)).filter((each) => each !== null);
+  throwIfErrors(problems);
+  if (clients.length > 1) {
+    const at = fileStart('--client');
+    dimensions.push(clients.map((value) => ({ name: CLIENT, value, nameAt: at, valueAt: at })));
+  }
+  const fromFile = targets.length === 1 ? readStudyFile(targets[0]!) : null;
+  const base: StudyRequest = fromFile ?? {
+    question: null,
+    sources: targets.map((path) => ({ path, reading: {} })),
+    dimensions: [],
+    namedVariants: [],
+    faults: null,
+    require: [],
+    application: null,
+  };
+  return {
+    ...base,
+    sources: base.sources.map(({ path, reading }) => ({ path, reading: withLoadOptions(reading, request) })),
+    dimensions: [...base.dimensions, ...dimensions],
+    require: [...base.require, ...require],
+    ...(faults === undefined ? {} : { podFaults: undefined, ...requestedFaults(faults) }),
+    application: clients[0] === undefined ? base.application : { text: clients[0], isStored: false },
+  };
+}
+
+function requestedFaults(presetOrFile: string): RequestedFaults {
+  const preset = PRESETS[presetOrFile];
+  return preset === undefined ? readFaultFile(presetOrFile) : { faults: preset };
+}
+
+const isSharded = ({ shard, from }: ExploreRequest) => shard !== undefined || from !== undefined;
+
+function reproduceCommand(request: ExploreRequest): string {
+  const { targets, vary, require, faults, runs, seed } = request;
+  return sentinelsimCommand('explore', [
+    ...targets,
+    ...loadOptionsToArgs(request),
+    ...clientArgs(request),
+    ...vary.flatMap((text) => ['--vary', maskPasswordsIn(maskPasswords(text))]),
+    ...require.flatMap((text) => ['--require', text]),
+    ...(faults === undefined ? [] : ['--faults', faults]),
+    ...(runs === DEFAULT_RUNS ? [] : ['--runs', String(runs)]),
+    ...(seed === 1 ? [] : ['--seed', String(seed)]),
+    ...(isSharded(request) ? ['--shard', '1/1'] : []),
+  ]);
+}
+
+/** Planning starts the cluster of every variant once, so a large grid is announced before it is planned. */
+const MANY_VARIANTS = 200;
+
+function announceManyVariants(question: StudyRequest, extent: StudyRunOptions, output: Output): boolean {
+  assertStudySize(question, extent);
+  const count = variantCountOf(question);
+  if (count < MANY_VARIANTS) return false;
+  const runs = extent.timeMs === null ? ` of up to ${pluralize(extent.runs, 'run')} each` : '';
+  printToStderr(
+    output,
+    `note: ${pluralize(count, 'variant')}${runs} can take minutes to hours. Fewer values are faster.`,
+  );
+  return true;
+}
+
+/** Says nothing if the user has set the time, or if other machines do the work. */
+function announceLongStudy(
+  { variants, runs, timeMs }: Study,
+  { shard, from, on, workers }: ExploreRequest,
+  output: Output,
+): void {
+  if (timeMs !== null || from !== undefined || on !== undefined) return;
+  const scenarios = variants.map(({ scenario }) => withTypicalFault(scenario));
+  announceLongWork(
+    output,
+    scenarios,
+    Math.ceil((runs * variants.length) / (shard?.of ?? 1)),
+    workers,
+    'up to ',
+  );
+}
+
+async function runStudy(
+  study: Study,
+  request: ExploreRequest,
+  worker: URL,
+  output: Output,
+  stop: AbortSignal,
+): Promise<Answer> {
+  const executor = await openExecutor(study, request, 'results.jsonl', worker, output, stop);
+  const progress = startProgress(output, maxRunsOf(study), study.timeMs, 'up to ');
+  const table = startProgressTable(output, progress);
+  let last: Answer | null = null;
+  try {
+    for await (const answer of explore(study, {
+      player: executor,
+      stop,
+      progress: progress.update,
+      folder: request.out,
+    })) {
+      if (answer.end === 'underway') table.show(interimTableLines(answer, createPaint(output.colour)));
+      last = answer;
+    }
+  } finally {
+    table.clear();
+    await executor.close();
+  }
+  return last!;
+}
+
+/** After this many lines, the warnings of further deployments are only counted. */
+const ENOUGH_WARNING_LINES = MAX_WARNING_LINES - 2;
+
+/** Prints the diagnostics of each deployment, and returns what it printed. */
+function printDeploymentWarnings(
+  { variants }: Study,
+  { sources }: StudyRequest,
+  { verbose }: ExploreRequest,
+  output: Output,
+): string[] {
+  const printed: string[] = [];
+  const noted = sources.flatMap((source) => {
+    const variant = variants.find(({ path }) => path === source.path);
+    const notes = variant === undefined ? [] : loadNotesOf(variant.scenario.deployment);
+    return notes.length === 0 ? [] : [{ ...source, notes }];
+  });
+  for (const [index, { path, reading, notes }] of noted.entries()) {
+    if (!verbose && screenLinesOf(printed) >= ENOUGH_WARNING_LINES) {
+      const rest = pluralize(noted.length - index, 'more deployment');
+      printed.push(...printWarnings(output, [`--verbose shows the warnings of ${rest}`]));
+      break;
+    }
+    printed.push(...printConfigWarnings(output, notes, path, verbose, reading));
+  }
+  return printed;
+}
+
+function formatAnswer(
+  answer: Answer,
+  { json, csv, md, verbose }: ExploreRequest,
+  { colour }: Output,
+  maxLines: number,
+): string {
+  if (json) return JSON.stringify(answer);
+  if (csv) return studyCsv(answer);
+  return md
+    ? studyMarkdown(answer)
+    : studyText(answer, createPaint(colour), { isVerbose: verbose === true, maxLines });
+}
+
+/**
+ * Writes the HTML report. Its worst runs link to the lab at `labUrl`, or else to a lab embedded in the
+ * report.
+ */
+async function writeHtmlReport(
+  file: string,
+  answer: Answer,
+  labUrl: string | undefined,
+  labFolder: URL,
+): Promise<void> {
+  const { studyPage } = await import('./report/studyPage.ts');
+  const { hostedLabLinks, embeddedLabLinks } = await import('../lab/reportLabLinks.ts');
+  const { links, lab } =
+    labUrl === undefined ? embeddedLabLinks(answer, labFolder) : await hostedLabLinks(answer, labUrl);
+  writeFile(file, studyPage(answer, links, lab), '--html');
+}
+
+/**
+ * Runs the command and returns the exit status. `interrupted` stops the study early and prints the partial
+ * result.
+ */
+export async function exploreCommand(
+  request: ExploreRequest,
+  worker: URL,
+  labFolder: URL,
+  output: Output,
+  interrupted: AbortSignal,
+): Promise<number> {
+  assertWritableFolder(request.out, '--out');
+  const { seed, runs } = request;
+  const timeMs = request.time ?? request.for ?? null;
+  const build = buildIdOf(worker);
+  const extent = {
+    seed,
+    runs,
+    timeMs,
+    isFixed: isSharded(request),
+    build,
+    command: reproduceCommand(request),
+  };
+  const question = questionOf(request);
+  if (request.shard === undefined || request.shard.of === 1) assertWritableFile(request.html, '--html');
+  const isAnnounced = announceManyVariants(question, extent, output);
+  const study = planStudy(question, extent);
+  if (!isAnnounced) announceLongStudy(study, request, output);
+  const warningLines = request.quiet ? [] : printDeploymentWarnings(study, question, request, output);
+  if (request.shard !== undefined && request.shard.of > 1)
+    return shardCommand(study, request.shard, request, worker, output, interrupted);
+  const answer = await runStudy(study, request, worker, output, interrupted);
+  if (request.html !== undefined) await writeHtmlReport(request.html, answer, request.labSite, labFolder);
+  const print = request.csv && !request.json ? printCsv : printText;
+  print(
+    output,
+    formatAnswer(
+      answer,
+      request,
+      output,
+      linesLeftAfter(warningLines) - (request.from === undefined ? 0 : 1),
+    ),
+  );
+  if (interrupted.aborted) return EXIT_INTERRUPTED;
+  if (request.lab) {
+    const { openWorstRunsInLab } = await import('../lab/openInLab.ts');
+    await openWorstRunsInLab(answer, labFolder, output, interrupted);
+  }
+  return answer.recommended === null ? EXIT_FAILED : EXIT_OK;
+}

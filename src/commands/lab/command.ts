@@ -1,0 +1,110 @@
+/** `sentinelsim lab`: loads the target, then serves or exports the lab page for it. */
+
+import { announceLongWork } from '../../cli/longWork.ts';
+import { type Output, printConfigWarnings, printText, printToStderr } from '../../cli/printing.ts';
+import { loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
+import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
+import { hasDeploymentFiles } from '../../input/load/folderFormat.ts';
+import { reportIgnoredOptions } from '../../input/load/ignoredOptions.ts';
+import { prepare } from '../../input/load/prepare.ts';
+import { simulate } from '../../simulation/run/simulate.ts';
+import { reportIgnoredFlags } from '../../util/parsing/ignoredFlags.ts';
+import { pluralize } from '../../util/text/format.ts';
+import type { LabRequest } from './arguments.ts';
+import { lessonFilesIn, loadCourse } from './course.ts';
+import { createLabInput } from './createLabInput.ts';
+import { exportLab } from './exportLab.ts';
+import type { PageInput } from './labInput.ts';
+import { loadLesson } from './lesson.ts';
+import { isRunDocument, loadDocumentInput } from './runResultInput.ts';
+import { serveLab } from './serveLab.ts';
+
+const DEFAULT_SEED = 1;
+const EXAMPLE = 'example:redis-ha';
+
+const hasLoadOptions = (request: LabRequest) => loadOptionsToArgs(request).length > 0;
+
+function reportRunFlags(request: LabRequest, where: string): void {
+  const given = (['seed', 'at'] as const).filter((name) => request[name] !== undefined);
+  reportIgnoredFlags(
+    given.map((name) => `--${name}`),
+    where,
+  );
+}
+
+/** A folder with the files of a deployment stands for that deployment, as in every other command. */
+function courseIn(folder: string, output: Output): string[] {
+  const lessons = lessonFilesIn(folder);
+  if (lessons.length === 0 || !hasDeploymentFiles(folder)) return lessons;
+  printToStderr(
+    output,
+    'This folder holds a deployment. To open its lessons as a course, move them to a folder of their own.',
+  );
+  return [];
+}
+
+/** Runs the command and returns the exit status. `labFolder` holds the built lab. */
+export async function labCommand(
+  request: LabRequest,
+  labFolder: URL,
+  output: Output,
+  interrupted: AbortSignal,
+): Promise<number> {
+  const { at, seed, ...forCourse } = request;
+  const { port, export: file } = request;
+  // The built lab holds the example with default options. Any other options require loading it again.
+  const isDefault = at === undefined && seed === undefined && !hasLoadOptions(request);
+  const target = request.target ?? (isDefault ? null : EXAMPLE);
+  const lessons = target === null || request.file !== undefined ? [] : courseIn(target, output);
+  if (lessons.length > 0) reportRunFlags(request, 'on a folder of lessons');
+  const load = (path: string) => ({ ...loadInput(path, request, output), ...(at !== undefined && { at }) });
+  const inputs =
+    lessons.length > 0
+      ? loadCourse(lessons, (path) => loadInput(path, forCourse, output))
+      : target === null
+        ? []
+        : [load(target)];
+  if (file === undefined) {
+    await serveLab(inputs, port, labFolder, output, interrupted);
+    return 0;
+  }
+  exportLab(file, inputs, labFolder, request.target === undefined);
+  const content =
+    request.target === '-'
+      ? 'the piped manifests'
+      : lessons.length > 0
+        ? pluralize(lessons.length, 'lesson')
+        : (request.target ?? 'the example deployment and the lessons');
+  printText(
+    output,
+    `Wrote ${file} with ${content}.\nThe page works offline. You can send it or put it on a web server.`,
+  );
+  return 0;
+}
+
+/** Loads Markdown as a lesson and JSON as a run result. Any other target is loaded as `run` loads it. */
+function loadInput(target: string, request: LabRequest, output: Output): PageInput {
+  if (isRunDocument(target)) {
+    reportIgnoredOptions(request, 'a run result', target);
+    return loadDocumentInput(target, request.seed ?? null, ({ prepared, seed }) => {
+      announceLongWork(output, [prepared.scenario], 1);
+      return simulate(prepared, seed).document.events;
+    });
+  }
+  const load = (path: string) => {
+    const prepared = prepare(path, request);
+    printConfigWarnings(output, loadNotesOf(prepared.scenario.deployment), path, true, request);
+    return prepared;
+  };
+  if (!/\.md$/i.test(target)) return createLabInput(load(target), request.seed ?? DEFAULT_SEED);
+  const lesson = loadLesson(target, load, hasLoadOptions(request) ? undefined : simulate);
+  if ('layout' in lesson) {
+    reportRunFlags(request, 'on an exercise');
+    return lesson;
+  }
+  const { seed = lesson.seed } = request;
+  // The answer and the steps are only known to be true of the lesson's own run.
+  return seed === lesson.seed && !hasLoadOptions(request)
+    ? lesson
+    : { ...lesson, seed, prediction: null, steps: [] };
+}

@@ -1,0 +1,90 @@
+/**
+ * Everything that the page shows of one run: its trace (every message and node state over time) and its
+ * analysis. Both are computed in the Web Worker.
+ */
+
+import { explainDocument, explainRun } from '../../analysis/explain/explain.ts';
+import type { Explanation } from '../../analysis/explain/explanation.ts';
+import { buildMessageTable } from '../../analysis/trace/messageTable.ts';
+import { TRACE_LEAD_MS, type Trace } from '../../analysis/trace/recordTrace.ts';
+import { assumptionItems } from '../../cli/footer.ts';
+import { type FailoverPhases, phasesOf } from '../../domain/metrics/failoverPhases.ts';
+import { type RunMetrics, runMetricsOf } from '../../domain/metrics/runMetrics.ts';
+import { mayBeFault } from '../../domain/runResult/actions/classifyActions.ts';
+import type { RunDocument } from '../../domain/runResult/runDocument.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { assumptionsOfRun } from '../../experiment/assumptions.ts';
+import type { ExplainableRun } from '../../input/runResults/explainableRun.ts';
+import { type NarrationStep, narrationOf, remarksOf } from './narration.ts';
+import { type PodHistory, podHistoriesOf } from './podHistories.ts';
+
+export interface RunAnalysis {
+  readonly narration: readonly NarrationStep[];
+  readonly remarks: readonly string[];
+  /** What the simulation assumed, as short phrases. Empty for a recorded run. */
+  readonly assumptions: readonly string[];
+  readonly pods: readonly PodHistory[];
+  readonly figures: RunMetrics;
+  /** Phases of the first failover that promoted a replica. Null if there is none. */
+  readonly phases: FailoverPhases | null;
+}
+
+export interface RunView extends RunAnalysis {
+  readonly trace: Trace;
+}
+
+export function analyzeRun(prepared: PreparedRun, seed: number, document: RunDocument): RunAnalysis {
+  const explanation = explainRun(prepared, seed);
+  return {
+    ...analysisWithoutNarration(document),
+    assumptions: [...assumptionItems(assumptionsOfRun(prepared)), `seed ${seed}`],
+    pods: podHistoriesOf(document, prepared.scenario.deployment),
+    narration: narrationOf(explanation, -TRACE_LEAD_MS, {
+      scenario: prepared.scenario,
+      actions: document.actions,
+    }),
+    remarks: remarksOf(explanation),
+  };
+}
+
+/** Imported logs come with their explanation, because the page does not have the code that explains them. */
+type ExplainedRecording = ExplainableRun & { readonly explanation?: Explanation };
+
+/** Builds the view of a recorded run. Its trace has no snapshots and no messages. */
+export function recordedRunView(recording: ExplainedRecording): RunView {
+  const { settings: _, played: __, explanation = explainDocument(recording), ...run } = recording;
+  const document: RunDocument = { ...run, seed: run.seed ?? 0 };
+  const messages = buildMessageTable([], [], 0, () => '');
+  return {
+    trace: { document, servers: {}, data: {}, sentinels: {}, clients: {}, messages },
+    ...analysisWithoutNarration(document, Number.NEGATIVE_INFINITY),
+    narration: narrationOf(explanation, Number.NEGATIVE_INFINITY),
+    remarks: remarksOf(explanation),
+  };
+}
+
+const LEAD_IN_MS = 500;
+
+/**
+ * Returns the default playback position: just before the cause of the first failover, or else before the
+ * first fault.
+ */
+export function initialTimeOf({ phases, trace }: RunView): number {
+  const { actions } = trace.document;
+  const firstAt =
+    phases?.startAt ?? actions.find((action) => action.t >= -TRACE_LEAD_MS && mayBeFault(action))?.t ?? 0;
+  return firstAt - LEAD_IN_MS;
+}
+
+/** Returns the part of the analysis that needs no explanation of the run: metrics and failover phases. */
+export function analysisWithoutNarration(document: RunDocument, fromMs = -TRACE_LEAD_MS): RunAnalysis {
+  const failover = document.failovers.find(({ promotedAt }) => promotedAt !== null && promotedAt >= fromMs);
+  return {
+    narration: [],
+    remarks: [],
+    assumptions: [],
+    pods: [],
+    figures: runMetricsOf(document),
+    phases: failover === undefined ? null : phasesOf(failover, document.events, document.actions),
+  };
+}

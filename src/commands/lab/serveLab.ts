@@ -1,0 +1,72 @@
+/** Serves the lab on the loopback interface until interrupted. */
+
+import { readFileSync } from 'node:fs';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import { type Output, printText } from '../../cli/printing.ts';
+import { hasLocalHostHeader, listenOnLoopback } from '../../util/loopback.ts';
+import { inputScriptsOf, type ScriptOverrides } from './inputScripts.ts';
+import type { PageInput } from './labInput.ts';
+
+const HOST = '127.0.0.1';
+const CONTENT_TYPES: Readonly<Record<string, string>> = {
+  html: 'text/html; charset=utf-8',
+  js: 'text/javascript; charset=utf-8',
+};
+/** Allowed request paths. Nothing but the lab's own files is served from disk. */
+const ALLOWED_PATH = /^(?:(?:lessons|runs)\/)?[a-z0-9-]+\.(html|js)$/;
+
+/** `labFolder` holds the built lab. Without inputs, the page shows the built-in example and the lessons. */
+export async function serveLab(
+  inputs: readonly PageInput[],
+  port: number,
+  labFolder: URL,
+  output: Output,
+  interrupted: AbortSignal,
+): Promise<void> {
+  if (interrupted.aborted) return;
+  const scripts = inputScriptsOf(inputs);
+  const server = createServer((request, response) => respond(request, response, labFolder, scripts));
+  const boundPort = await listenOnLoopback(server, port);
+  const stopped = untilInterrupted(interrupted);
+  printText(output, `http://${HOST}:${boundPort}/   Press Ctrl-C to stop.`);
+  await stopped;
+  server.closeAllConnections();
+  server.close();
+}
+
+/** A command that does not handle Ctrl-C while it simulates still ends with its own status from here on. */
+function untilInterrupted(interrupted: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    if (interrupted.aborted) resolve();
+    interrupted.addEventListener('abort', () => resolve(), { once: true });
+    process.once('SIGINT', () => resolve());
+  });
+}
+
+function respond(
+  request: IncomingMessage,
+  response: ServerResponse,
+  labFolder: URL,
+  scripts: ScriptOverrides,
+): void {
+  const isLocal = hasLocalHostHeader(request);
+  const path = (request.url ?? '/').replace(/^\/+|\?.*/g, '') || 'index.html';
+  const [, extension] = ALLOWED_PATH.exec(path) ?? [];
+  const body =
+    !isLocal || extension === undefined ? null : (scripts.get(path) ?? readLabFile(labFolder, path));
+  if (body === null) {
+    response.writeHead(404, { 'content-type': 'text/plain' }).end('Not found.\n');
+    return;
+  }
+  response
+    .writeHead(200, { 'content-type': CONTENT_TYPES[extension!], 'cache-control': 'no-store' })
+    .end(body);
+}
+
+function readLabFile(labFolder: URL, path: string): Buffer | null {
+  try {
+    return readFileSync(new URL(path, labFolder));
+  } catch {
+    return null;
+  }
+}

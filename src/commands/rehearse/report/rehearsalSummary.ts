@@ -1,0 +1,141 @@
+/**
+ * Parts shared by the report formats of a rehearsal (a runbook run against a simulated cluster): headline,
+ * failed steps by severity, and status symbols.
+ */
+
+import { basename } from 'node:path';
+import { assumptionItems } from '../../../cli/footer.ts';
+import { withKnownFailures } from '../../../cli/screen.ts';
+import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
+import { checkStatusOf, decideVerdict, type Verdict } from '../../../domain/verdict/verdict.ts';
+import { formatList, formatNumber, pluralize } from '../../../util/text/format.ts';
+import type { CheckedStatement } from '../checklist/answerChecklist.ts';
+import { FINDING_KINDS } from '../evaluation/errorFindings.ts';
+import type { RehearsalReport, StepReport } from '../rehearse.ts';
+
+const severityRankOf = ({ findings }: StepReport): number =>
+  Math.min(...findings.map(({ kind }) => FINDING_KINDS.indexOf(kind)), FINDING_KINDS.length);
+
+/** Returns the steps that do not do what the runbook says, most severe first. */
+export function failedSteps({ steps }: RehearsalReport): readonly StepReport[] {
+  const failed = steps.filter(({ verdict }) => verdict === 'wrong');
+  return failed.sort((a, b) => severityRankOf(a) - severityRankOf(b) || a.n - b.n);
+}
+
+export function failedChecklistItems({ checklist }: RehearsalReport): readonly CheckedStatement[] {
+  return checklist.filter(({ holds }) => holds === false);
+}
+
+/** Whether no step, checklist item or claim got a verdict. */
+export function isUnjudged({ steps, checklist, claims }: RehearsalReport): boolean {
+  return (
+    steps.every(({ verdict }) => verdict === 'skip') &&
+    checklist.every(({ holds }) => holds === null) &&
+    claims.length === 0
+  );
+}
+
+function stepCountText(report: RehearsalReport): string {
+  const { steps } = report;
+  const failed = failedSteps(report).length;
+  const skipped = steps.filter(({ verdict }) => verdict === 'skip').length;
+  const executed = steps.length - skipped;
+  const skipNote = skipped === 0 ? '' : ` (${formatNumber(skipped)} skipped)`;
+  if (executed === 0) return `No step was run${skipNote}`;
+  const [count, outcome] = failed === 0 ? [executed, 'passed'] : [failed, 'failed'];
+  return `${formatNumber(count)} of ${pluralize(executed, 'step')} ${outcome}${skipNote}`;
+}
+
+function statementFailureTexts(report: RehearsalReport): string[] {
+  const { checklist, claims } = report;
+  const failed = failedChecklistItems(report).length;
+  return [
+    ...(failed === 0
+      ? []
+      : [`${formatNumber(failed)} of ${pluralize(checklist.length, 'checklist item')} failed`]),
+    ...(claims.length === 0 ? [] : [`${pluralize(claims.length, 'claim is', 'claims are')} false`]),
+  ];
+}
+
+/** Only steps can fail a rehearsal. A false checklist item or claim is a failure outside that question. */
+export function rehearsalVerdictOf(report: RehearsalReport): Verdict {
+  const checks = report.steps.map(({ verdict }) => ({
+    status: checkStatusOf(verdict === 'skip' ? null : verdict === 'ok'),
+  }));
+  const statements = [...failedChecklistItems(report), ...report.claims];
+  return decideVerdict(checks, [
+    ...statements.map(({ text }): KnownFailure => ({ source: 'run', code: 'false-statement', text })),
+    ...report.notChecked,
+  ]);
+}
+
+export function headlineSentence(report: RehearsalReport): string {
+  const steps = stepCountText(report);
+  const statements = statementFailureTexts(report);
+  const sentence =
+    failedSteps(report).length === 0 && statements.length > 0
+      ? `${steps}, but ${formatList(statements)}.`
+      : `${formatList([steps, ...statements])}.`;
+  return withKnownFailures(sentence, rehearsalVerdictOf(report) === 'WARN' ? report.notChecked : []);
+}
+
+/** The headline for Markdown and HTML. */
+export function headlineText(report: RehearsalReport): string {
+  return `${rehearsalVerdictOf(report)}: ${headlineSentence(report)}`;
+}
+
+/** Sentences that a reader needs to interpret the headline. */
+export function headlineNotes(report: RehearsalReport): string[] {
+  const { file, steps, lacksArguments, hasSentinels } = report;
+  const isStatusSurprising = failedSteps(report).length === 0 && statementFailureTexts(report).length > 0;
+  return [
+    ...(isStatusSurprising ? ['The exit status is 0, because only a failed step changes it.'] : []),
+    ...(isUnjudged(report) ? ['Nothing was judged, so the exit status is 2.'] : []),
+    ...(steps.length === 0 ? ['The document contains no shell or redis-cli commands.'] : []),
+    ...(lacksArguments ? [`${basename(file)} reads arguments, but got none. Pass them after "--".`] : []),
+    ...(hasSentinels ? [] : ['The deployment has no Sentinel, so no automatic failover can happen.']),
+  ];
+}
+
+/** What a rehearsal assumes besides the common assumptions. */
+export function rehearsalAssumptions({ seed, needsFastDns }: RehearsalReport): string[] {
+  return [`seed ${seed}`, ...(needsFastDns ? ['DNS lookups fail fast'] : [])];
+}
+
+/** The `Assumes` row as a sentence, for Markdown and HTML. */
+export function assumptionsSentence(report: RehearsalReport): string {
+  if (report.assumptions === null) return 'No command was run.';
+  const items = [...assumptionItems(report.assumptions), ...rehearsalAssumptions(report)];
+  return `All commands ran in a simulation. Assumes: ${items.join(' · ')}.`;
+}
+
+/** Returns a checklist item or claim without its Markdown emphasis. */
+export function plainStatement({ text }: CheckedStatement): string {
+  return text.replace(/\*\*|`/g, '');
+}
+
+/** Returns the trimmed text of a runbook line. */
+export function runbookLineOf({ text }: RehearsalReport, line: number): string {
+  return (text.split('\n')[line - 1] ?? '').trim();
+}
+
+/** Returns a step's findings without duplicate messages. */
+export function distinctFindings({ findings }: StepReport): StepReport['findings'] {
+  return findings.filter(
+    (finding, index) => findings.findIndex(({ what }) => what === finding.what) === index,
+  );
+}
+
+/** Describes everything that went wrong in a step, or else what it did, or why it was skipped. */
+export function stepResultText(step: StepReport): string {
+  if (step.verdict === 'skip') return `skipped: ${step.what}`;
+  const findings = distinctFindings(step).map(({ what }) => what);
+  return (findings.length > 0 ? findings : [step.what]).join('; ');
+}
+
+export const VERDICT_SYMBOLS = { ok: '✓', wrong: '✗', skip: '·' } as const;
+
+export function symbolOf(isTrue: boolean | null): string {
+  if (isTrue === null) return '?';
+  return isTrue ? VERDICT_SYMBOLS.ok : VERDICT_SYMBOLS.wrong;
+}

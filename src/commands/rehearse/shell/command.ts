@@ -1,0 +1,169 @@
+/**
+ * `sentinelsim shell`: reads commands from an interactive prompt or from a pipe and runs them on a simulated
+ * cluster.
+ */
+
+import { dirname, resolve } from 'node:path';
+import { createInterface, type Interface } from 'node:readline';
+import { Readable } from 'node:stream';
+import { footerLines } from '../../../cli/footer.ts';
+import { announceLongWork } from '../../../cli/longWork.ts';
+import { type Output, printChunk } from '../../../cli/printing.ts';
+import { suggestedCommand } from '../../../cli/suggestedCommand.ts';
+import type { PreparedRun } from '../../../domain/scenario/preparedRun.ts';
+import { assumptionsOf } from '../../../experiment/assumptions.ts';
+import { prepare } from '../../../input/load/prepare.ts';
+import { counterexampleText, originOfRun } from '../../../input/scenarioWriter/counterexampleFile.ts';
+import { EnvironmentError } from '../../../util/environmentError.ts';
+import { writeFile } from '../../../util/files/writeFiles.ts';
+import { StreamDecoder } from '../../../util/parsing/decodeText.ts';
+import { escapeLine } from '../../../util/text/escapes.ts';
+import { pluralize } from '../../../util/text/format.ts';
+import { maskPasswords } from '../../../util/text/knownPasswords.ts';
+import { sentinelsimCommand } from '../../../util/text/shellCommand.ts';
+import { createPaint } from '../../../util/text/terminalColours.ts';
+import type { DockerHost } from '../host/dockerHost.ts';
+import { openHost } from '../host/openHost.ts';
+import type { ShellRequest } from './arguments.ts';
+import { BUILTIN_COMMANDS } from './builtinCommands.ts';
+import { completionsOf } from './completion.ts';
+import { Drill } from './drill.ts';
+import { Session } from './session.ts';
+
+const DEFAULT_SEED = 1;
+const DRILL_SEED_RANGE = 1_000_000;
+
+export async function shellCommand(
+  request: ShellRequest,
+  input: NodeJS.ReadStream,
+  output: Output,
+): Promise<number> {
+  const isTerminal = input.isTTY === true && output.out.isTTY === true;
+  const { target } = request;
+  const seed = request.seed ?? (request.drill ? Math.floor(Math.random() * DRILL_SEED_RANGE) : DEFAULT_SEED);
+  const drill = request.drill ? new Drill(seed) : null;
+  const prepared = prepare(target, { ...request, sentinelsOptional: true });
+  const session = new Session({
+    open: () => openHost(prepared, seed),
+    seed,
+    paint: createPaint(output.colour),
+    save: (host, file) => saveSession(host, prepared, file, seed),
+    commands: BUILTIN_COMMANDS,
+    onWait: (scenario) => announceLongWork(output, [scenario], 1),
+    ...(drill === null ? {} : { drill }),
+  });
+  await printChunk(output, greeting(session, drill !== null));
+  const lines = createInterface({
+    input: input.isTTY === true ? input : Readable.from(decodeStream(input)),
+    ...(isTerminal
+      ? { output: process.stdout, completer: (line: string) => completionsOf(line, session) }
+      : {}),
+    terminal: isTerminal,
+  });
+  await (isTerminal
+    ? runInteractive(session, drill, lines, output)
+    : runPiped(session, drill, lines, output));
+  lines.close();
+  // An open pipe would keep the process alive after `exit`.
+  if (input.isTTY !== true) input.destroy();
+  if (drill !== null) {
+    const reproduceCommand = suggestedCommand('shell', { ...request, target }, [
+      '--drill',
+      '--seed',
+      `${seed}`,
+    ]);
+    const footer = footerLines({
+      assumptions: { ...assumptionsOf(prepared.scenario), hosts: null },
+      alsoAssumes: [`seed ${seed}`],
+      next: [reproduceCommand],
+    });
+    await printChunk(output, `\n${drill.debrief(session)}\n${footer.join('\n')}\n`);
+  }
+  return 0;
+}
+
+/** Decodes piped commands like a file. */
+async function* decodeStream(input: AsyncIterable<Uint8Array | string>): AsyncGenerator<string> {
+  const decoder = new StreamDecoder();
+  try {
+    for await (const chunk of input) yield decoder.write(Buffer.from(chunk));
+  } catch (error) {
+    // After `exit`, the shell itself closes the pipe.
+    if ((error as NodeJS.ErrnoException).code !== 'ERR_STREAM_PREMATURE_CLOSE') throw error;
+  }
+  yield decoder.end();
+}
+
+function greeting({ host }: Session, isDrill: boolean): string {
+  const { name, redis, sentinels } = host.runtime.deployment;
+  const heading = `${escapeLine(name)}: ${pluralize(redis.length, 'server')} and ${pluralize(sentinels.length, 'Sentinel')}, simulated`;
+  const instructions = isDrill
+    ? 'A fault was injected. Find it and fix it while the clock runs. Type exit to give up.'
+    : 'Type docker, docker compose or redis-cli commands, or help. Time advances only while a command runs.';
+  return `${heading}\n${instructions}\n`;
+}
+
+/**
+ * Runs the prompt on a terminal. In a drill, the time that the user takes to type also passes in the
+ * simulation.
+ */
+async function runInteractive(
+  session: Session,
+  drill: Drill | null,
+  lines: Interface,
+  output: Output,
+): Promise<void> {
+  let promptedAtMs = performance.now();
+  const showPrompt = () => {
+    promptedAtMs = performance.now();
+    lines.setPrompt(session.prompt);
+    lines.prompt();
+  };
+  lines.on('SIGINT', () => {
+    output.out.write('\n');
+    showPrompt();
+  });
+  showPrompt();
+  for await (const line of lines) {
+    if (drill !== null) session.advance(Math.round((performance.now() - promptedAtMs) * 1000));
+    await printChunk(output, await session.enter(line));
+    if (session.hasExited || drill?.isResolved(session) === true) return;
+    showPrompt();
+  }
+  output.out.write('\n');
+}
+
+/** Runs lines from a pipe, echoing each one after the prompt. */
+async function runPiped(
+  session: Session,
+  drill: Drill | null,
+  lines: Interface,
+  output: Output,
+): Promise<void> {
+  for await (const line of lines) {
+    await printChunk(output, `${session.prompt}${maskPasswords(line)}\n`);
+    await printChunk(output, await session.enter(line));
+    if (session.hasExited || drill?.isResolved(session) === true) return;
+  }
+}
+
+function saveSession({ runtime }: DockerHost, prepared: PreparedRun, file: string, seed: number): string {
+  const { simulation } = runtime;
+  const origin = originOfRun(prepared);
+  const reproduceCommand = sentinelsimCommand('run', [file, '--seed', `${seed}`]);
+  const scenario = { ...simulation.prepared.scenario, durationUs: Math.ceil(simulation.nowUs) };
+  const about = 'saved from a sentinelsim shell session';
+  const text = counterexampleText(scenario, origin, dirname(resolve(file)), {
+    name: prepared.scenario.name,
+    about,
+    expect: [],
+    head: [reproduceCommand],
+  });
+  try {
+    writeFile(file, text);
+  } catch (error) {
+    if (!(error instanceof EnvironmentError)) throw error;
+    return `${error.message.replace(/^error/, 'save')}\n`;
+  }
+  return `Saved. Reproduce with: ${reproduceCommand}\n`;
+}

@@ -1,0 +1,347 @@
+/** `sentinelsim run`: simulates one or more seeds and prints the results. */
+
+import { explainRun, whyNoFailover } from '../../analysis/explain/explain.ts';
+import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
+import { furtherEvidenceOf, overallVerdictOf } from '../../analysis/verdict/runVerdict.ts';
+import { briefDiagnosticLines } from '../../cli/briefDiagnostics.ts';
+import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../cli/exitStatus.ts';
+import { announceLongWork } from '../../cli/longWork.ts';
+import { type ClientOption, clientArgs, requestedApplications } from '../../cli/options/deploymentOptions.ts';
+import {
+  type Output,
+  printChunk,
+  printDiagnostics,
+  printRunResult,
+  printText,
+  printToStderr,
+  printWarnings,
+  speedText,
+} from '../../cli/printing.ts';
+import { linesLeftAfter, MAX_WARNING_LINES } from '../../cli/reportLength.ts';
+import { runSeeds } from '../../cli/runSeeds.ts';
+import { EXIT_CLOSED_PIPE, isStdoutClosed } from '../../cli/standardStreams.ts';
+import { suggestedCommand } from '../../cli/suggestedCommand.ts';
+import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
+import { GROWING_LOSS, isLossGrowing } from '../../domain/metrics/growingLoss.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import { assertFitsInLab, assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
+import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
+import { isAccepted, type Verdict, verdictFields } from '../../domain/verdict/verdict.ts';
+import { assumptionsOfRun } from '../../experiment/assumptions.ts';
+import { withClientLibraries } from '../../experiment/runner/applications.ts';
+import { prepare } from '../../input/load/prepare.ts';
+import { runChecksOf, unmetChecksOf } from '../../simulation/run/runChecks.ts';
+import { type RunResult, simulate, simulateLazily } from '../../simulation/run/simulate.ts';
+import { type FileWriter, openFileWriter } from '../../util/files/fileWriter.ts';
+import { assertWritableFile } from '../../util/files/writeFiles.ts';
+import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
+import { maskJson } from '../../util/text/knownPasswords.ts';
+import { embeddedScenarioJson, runResultJson } from '../lab/embeddedScenario.ts';
+import { analyseRun } from './analyseRun.ts';
+import type { RunRequest } from './arguments.ts';
+import { cornerFields, podFailures, runDependenceOf } from './report/cornerTexts.ts';
+import { testOutcomeOf } from './report/masterOutcome.ts';
+import { reportParagraphs } from './report/runReport.ts';
+import { runScreenText } from './report/runScreen.ts';
+import { notableSeeds, type RunSummary, runsSummaryText, summarizeRun } from './report/runsSummary.ts';
+import { unmetMark } from './report/unmetChecks.ts';
+import { dataLossAdvice, scopeTexts } from './report/verdict.ts';
+import { cautionsOf, configWarningsOf, isLoadNote } from './report/warnings.ts';
+
+/** Runs the command and returns the exit status. `interrupted` stops a batch of runs early. */
+export async function runCommand(
+  request: RunRequest,
+  worker: URL,
+  labFolder: URL,
+  output: Output,
+  interrupted: AbortSignal,
+): Promise<number> {
+  const prepared = prepareRun(request);
+  assertWithinLimits(prepared);
+  if (request.lab) assertFitsInLab(prepared);
+  if (request.trace !== undefined) {
+    const { traceLines } = await import('../../analysis/trace/traceLines.ts');
+    for (const line of traceLines(prepared, request.seed)) {
+      if (isStdoutClosed()) break;
+      await printChunk(output, `${line}\n`);
+    }
+    return EXIT_OK;
+  }
+  assertWritableFile(request.out, '--out');
+  const file = request.out === undefined ? null : openFileWriter(request.out, '--out');
+  announceLongWork(output, [prepared.scenario], request.runs);
+  let outcome: RunOutcome;
+  try {
+    outcome =
+      request.runs === 1
+        ? {
+            status: await runOnce(request, prepared, output, file),
+            notableSeeds: new Map([[request.seed, '']]),
+          }
+        : await runMany(request, prepared, worker, output, file, interrupted);
+  } finally {
+    file?.close();
+    if (!request.quiet) printLoadNotes(request, loadNotesOf(prepared.scenario.deployment), output);
+  }
+  if (request.lab) {
+    const { openSeedsInLab } = await import('../lab/openInLab.ts');
+    await openSeedsInLab(prepared, outcome.notableSeeds, labFolder, output, interrupted);
+  }
+  return outcome.status;
+}
+
+/** With `--fault`, the requested libraries write in the run itself, instead of in the faults of the client table. */
+function prepareRun(request: RunRequest): PreparedRun {
+  const prepared = prepare(request.target, { ...request, sentinelsOptional: true });
+  return request.fault === undefined
+    ? prepared
+    : withClientLibraries(prepared, requestedApplications(request, prepared));
+}
+
+interface RunOutcome {
+  readonly status: number;
+  /**
+   * The seeds that the output mentions, each with its description. The description is empty for a single run.
+   */
+  readonly notableSeeds: ReadonlyMap<number, string>;
+}
+
+/** Returns a shell command that reproduces one run. */
+export function replayCommand(
+  { target, ...options }: LoadOptions & ClientOption & { readonly target: string },
+  seed: number,
+): string {
+  return suggestedCommand('run', { ...options, target }, [...clientArgs(options), '--seed', String(seed)]);
+}
+
+function judgedRunJson(
+  { document, tests }: Pick<RunResult, 'document' | 'tests'>,
+  context: VerdictContext,
+  scenarioJson: string,
+  corners: object = {},
+): string {
+  const verdict = overallVerdictOf(runChecksOf(document, tests), context);
+  const judged = { ...document, ...verdictFields(verdict, context.knownFailures ?? []), ...corners };
+  return runResultJson(judged, scenarioJson);
+}
+
+async function runOnce(
+  request: RunRequest,
+  prepared: PreparedRun,
+  output: Output,
+  file: FileWriter | null,
+): Promise<number> {
+  const requested = request.fault === undefined ? requestedApplications(request, prepared) : [];
+  const startedAt = performance.now();
+  const result = simulate(prepared, request.seed);
+  const speed = speedText(result.simulatedMs, performance.now() - startedAt, '');
+  const { document, tests } = result;
+  const evidence = await furtherEvidenceOf(prepared, result, requested, true);
+  const corners = cornerFields(prepared.scenario.deployment, evidence);
+  const text =
+    file !== null || request.json
+      ? judgedRunJson(result, evidence, embeddedScenarioJson(prepared), corners)
+      : '';
+  file?.write(`${text}\n`);
+  file?.commit();
+  const checks = runChecksOf(document, tests);
+  const verdict = overallVerdictOf(checks, evidence);
+  const failures = [
+    ...failingWarnings(verdict, evidence, request),
+    ...unmetChecksOf(checks).map((check) => `${unmetMark(check)} ${check.text}`),
+    ...podFailures(evidence).map((failure) => `✗ ${failure}`),
+  ];
+  const replay = replayCommand(request, request.seed);
+  if (request.json) {
+    await printRunResult(output, `${text}\n`);
+    printPodFailures(podFailures(evidence), output);
+  } else if (!request.quiet) {
+    const context = { ...analyseRun(request, prepared, result, requested, evidence), replay, speed };
+    if (request.verbose) {
+      let separator = '';
+      for (const paragraph of reportParagraphs(document, context, output)) {
+        printText(output, separator + paragraph);
+        separator = '\n';
+      }
+    } else printText(output, runScreenText(document, context, output, reportLineLimit(prepared)));
+  } else if (failures.length > 0) {
+    printText(output, [...failures, replay].join('\n'));
+  }
+  return exitStatusOf(verdict, request);
+}
+
+/** Says why the exit status is 1, where `--quiet` hides the headline. */
+function failingWarnings(
+  verdict: Verdict | null,
+  { knownFailures = [] }: VerdictContext,
+  request: RunRequest,
+): string[] {
+  return verdict === 'WARN' && request.failOn === 'warning'
+    ? knownFailures.map(({ text }) => `! ${text}`)
+    : [];
+}
+
+/** These failures come from further runs, so no run result shows why the exit status is 1. */
+function printPodFailures(failures: readonly string[], output: Output): void {
+  for (const failure of failures) printToStderr(output, `✗ ${failure}`);
+}
+
+function briefLoadNoteLines(notes: readonly Diagnostic[]): string[] {
+  return briefDiagnosticLines(notes.filter(isLoadNote), MAX_WARNING_LINES - 1);
+}
+
+/** The lines of the default screen that the load notes on stderr leave free. */
+function reportLineLimit({ scenario }: PreparedRun): number {
+  return linesLeftAfter(briefLoadNoteLines(loadNotesOf(scenario.deployment)));
+}
+
+/** Prints the diagnostics that the report does not have among its warnings. */
+function printLoadNotes({ json, verbose }: RunRequest, notes: readonly Diagnostic[], output: Output): void {
+  if (json) printDiagnostics(output, notes);
+  else if (verbose) printDiagnostics(output, notes.filter(isLoadNote));
+  else printWarnings(output, briefLoadNoteLines(notes));
+}
+
+interface RunTaskOptions {
+  readonly prepared: PreparedRun;
+  /** Whether to serialize each run result as JSON. */
+  readonly wantsJson: boolean;
+  readonly context: VerdictContext;
+}
+
+interface RunTaskResult {
+  readonly summary: RunSummary;
+  readonly simulatedMs: number;
+  /** The run result as JSON. Null if not requested. */
+  readonly text: string | null;
+}
+
+/** Returns a function that simulates one seed and summarizes the run. */
+export function createRunTask({
+  prepared,
+  wantsJson,
+  context,
+}: RunTaskOptions): (seed: number) => RunTaskResult {
+  const scenarioJson = wantsJson ? embeddedScenarioJson(prepared) : '';
+  return (seed) => {
+    const { document, tests, simulatedMs } = simulateLazily(prepared, seed);
+    const text = wantsJson
+      ? judgedRunJson({ document: document.toPlain(), tests }, context, scenarioJson)
+      : null;
+    return { summary: summarizeRun(document, tests), simulatedMs, text };
+  };
+}
+
+interface Batch extends Required<VerdictContext> {
+  readonly first: RunResult;
+  readonly runs: readonly RunSummary[];
+  readonly verdict: Verdict | null;
+}
+
+/** The paragraphs of a summary that no seed changes: permanent obstacles to a failover, and lint warnings. */
+function seedIndependentTexts(
+  { seed, verbose }: RunRequest,
+  prepared: PreparedRun,
+  { first: { document, tests }, runs, everydayFaults, verdict }: Batch,
+) {
+  const { deployment } = prepared.scenario;
+  const hasFailures = runs.some(({ unmet }) => unmet.length > 0);
+  const needsReasons = hasFailures && tests.length > 0 && deployment.sentinels.length > 0;
+  const reasons = needsReasons
+    ? whyNoFailover(explainRun(prepared, seed)).filter(({ lasting }) => lasting)
+    : [];
+  const blockers = tests
+    .filter(({ name, isWatched }) => !isWatched || reasons.some(({ master }) => master === name))
+    .map((test) => testOutcomeOf(document, test, reasons))
+    .flatMap(({ text, details }) => [text, ...details]);
+  return {
+    details: [
+      ...scopeTexts(verdict, { tests, everydayFaults }),
+      ...blockers,
+      ...(isLossGrowing(document, deployment) ? [GROWING_LOSS] : []),
+      ...dataLossAdvice({ deployment, tests, everydayFaults }),
+      ...cautionsOf(deployment, tests),
+    ],
+    warnings: configWarningsOf(deployment, tests, reasons, verbose === true),
+  };
+}
+
+async function runMany(
+  request: RunRequest,
+  prepared: PreparedRun,
+  worker: URL,
+  output: Output,
+  file: FileWriter | null,
+  interrupted: AbortSignal,
+): Promise<RunOutcome> {
+  const first = simulate(prepared, request.seed);
+  const { everydayFaults, cornerTests, knownFailures } = await furtherEvidenceOf(prepared, first, [], false);
+  const context = { everydayFaults, cornerTests, knownFailures };
+  const data = { prepared, wantsJson: request.json || file !== null, context };
+  const work = { name: 'run', data, perform: createRunTask, scenarios: [prepared.scenario] };
+  const runs: RunSummary[] = [];
+  const startedAt = performance.now();
+  let simulatedMs = 0;
+  if (request.json) await printChunk(output, '{"schema":"sentinelsim/runs/1","runs":[');
+  for await (const run of runSeeds(work, request, worker, output, interrupted)) {
+    file?.write(`${run.text}\n`);
+    if (request.json && runs.length > 0) await printChunk(output, ',');
+    if (request.json) await printRunResult(output, run.text!);
+    runs.push(run.summary);
+    simulatedMs += run.simulatedMs;
+    if (file === null && isStdoutClosed()) break;
+  }
+  // After an interruption the file has the runs that finished, each on a complete line.
+  if (runs.length > 0) file?.commit();
+  const speed = speedText(simulatedMs, performance.now() - startedAt, '');
+  const checks = [...runChecksOf(first.document, first.tests), ...runs.flatMap(({ unmet }) => unmet)];
+  const verdict = overallVerdictOf(checks, context);
+  const fields = {
+    ...verdictFields(interrupted.aborted ? null : verdict, knownFailures),
+    ...cornerFields(prepared.scenario.deployment, context),
+  };
+  if (request.json) await printChunk(output, `],${maskJson(JSON.stringify(fields)).slice(1)}\n`);
+  else
+    printSummary(request, prepared, output, { ...context, first, runs, verdict }, speed, interrupted.aborted);
+  if (request.json || request.quiet) printPodFailures(podFailures(context), output);
+  if (interrupted.aborted) {
+    printToStderr(output, `interrupted after ${runs.length} of ${request.runs} runs`);
+    return { status: EXIT_INTERRUPTED, notableSeeds: new Map() };
+  }
+  // Runs that were skipped because nobody reads them might have failed.
+  const status =
+    isAccepted(verdict) && runs.length < request.runs ? EXIT_CLOSED_PIPE : exitStatusOf(verdict, request);
+  return { status, notableSeeds: notableSeeds(runs) };
+}
+
+function printSummary(
+  request: RunRequest,
+  prepared: PreparedRun,
+  output: Output,
+  batch: Batch,
+  speed: string,
+  isInterrupted: boolean,
+): void {
+  const { runs } = batch;
+  if (request.quiet) {
+    for (const text of failingWarnings(batch.verdict, batch, request)) printText(output, text);
+    for (const { unmet, seed } of runs.filter((run) => run.unmet.length > 0)) {
+      const texts = unmet.map(({ text }) => text).join(', ');
+      printText(output, `${unmetMark(unmet[0]!)} ${texts}   ${replayCommand(request, seed)}`);
+    }
+    return;
+  }
+  const context = {
+    ...batch,
+    ...seedIndependentTexts(request, prepared, batch),
+    scenario: prepared.scenario.name,
+    isInterrupted,
+    replay: (seed: number) => replayCommand(request, seed),
+    speed,
+    assumptions: assumptionsOfRun(prepared),
+    dependence: runDependenceOf(prepared.scenario.deployment, batch),
+  };
+  const maxLines = reportLineLimit(prepared) - Number(isInterrupted);
+  const options = { colour: output.colour, isVerbose: request.verbose === true, maxLines };
+  printText(output, runsSummaryText(runs, context, options));
+}

@@ -1,0 +1,40 @@
+/** What the reports of a run need besides its run result. */
+
+import type { Forecasts } from '../../../analysis/clients/libraryForecasts.ts';
+import type { NoFailover } from '../../../analysis/explain/explanation.ts';
+import type { CornerTest } from '../../../analysis/pods/cornerTests.ts';
+import type { EverydayFault } from '../../../analysis/pods/everydayFaults.ts';
+import type { Footer } from '../../../cli/footer.ts';
+import type { Deployment } from '../../../domain/deployment/deployment.ts';
+import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
+import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
+
+export interface ReportContext {
+  readonly deployment?: Deployment;
+  /** Result of the built-in failover test for each master. Empty if it did not run. */
+  readonly tests: readonly MasterVerdict[];
+  /** A container crash and a deletion of each master. Empty without pods. */
+  readonly everydayFaults?: readonly EverydayFault[];
+  /** The failover test in the fastest and the slowest cluster. */
+  readonly cornerTests?: readonly CornerTest[];
+  readonly knownFailures?: readonly KnownFailure[];
+  /** The number of keys that the master has before the run. */
+  readonly datasetKeys?: number;
+  /** The command that reproduces the run. */
+  readonly replay: string;
+  /** Such as `60 s simulated in 2.1 ms, 28,000 × real time`. Empty to omit it. */
+  readonly speed: string;
+  /** Why no replica was promoted, as determined by `explain`. */
+  readonly noFailover: readonly NoFailover[];
+  /** By client name: what the client was waiting for during each of its outages. */
+  readonly waits?: ReadonlyMap<string, readonly string[]>;
+  /** Simulates the client libraries. Slow, so the verbose report calls it after it has printed the verdict. */
+  readonly applications?: () => Forecasts | null;
+  /** Warnings about client libraries and DNS, which take further simulations. Also called lazily. */
+  readonly furtherWarnings?: () => readonly string[];
+  readonly footer?: Footer;
+}
+
+export interface ReportOptions {
+  readonly colour: boolean;
+}

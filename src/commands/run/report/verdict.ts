@@ -1,0 +1,194 @@
+/** The first paragraph of a run report: the verdict, what happened, and what qualifies that result. */
+
+import type { NoFailover } from '../../../analysis/explain/explanation.ts';
+import { pinnedApplicationFailures } from '../../../analysis/verdict/clientFailures.ts';
+import { everydayDegradations } from '../../../analysis/verdict/podFailures.ts';
+import type { VerdictContext } from '../../../analysis/verdict/runVerdict.ts';
+import { overallVerdictOf } from '../../../analysis/verdict/runVerdict.ts';
+import {
+  clampLines,
+  VERDICT_WIDTH,
+  verdictIndent,
+  verdictLines,
+  withKnownFailures,
+} from '../../../cli/screen.ts';
+import { allowsDataLoss, howToAllowDataLoss } from '../../../domain/deployment/allowedRules.ts';
+import { GROWING_LOSS, isLossGrowing } from '../../../domain/metrics/growingLoss.ts';
+import { failoverTimeMs, promotionsOf } from '../../../domain/metrics/runMetrics.ts';
+import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
+import type { CheckStatus, KnownFailure, Verdict } from '../../../domain/verdict/verdict.ts';
+import { isAccepted } from '../../../domain/verdict/verdict.ts';
+import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
+import { type RunCheck, runChecksOf } from '../../../simulation/run/runChecks.ts';
+import { capitalize, formatDowntime, pluralize } from '../../../util/text/format.ts';
+import type { Paint } from '../../../util/text/terminalColours.ts';
+import { podFailureText } from './cornerTexts.ts';
+import { costTexts } from './keyFigures.ts';
+import { fixText, hasFailed, type Outcome, testOutcomeOf } from './masterOutcome.ts';
+import { proxyTexts } from './proxyOutcome.ts';
+import type { ReportContext } from './reportContext.ts';
+import { hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
+import { cautionsOf } from './warnings.ts';
+
+const MAX_HEADLINE_LINES = 5;
+
+interface Headline {
+  readonly verdict: Verdict | null;
+  readonly sentence: string;
+  readonly details: readonly string[];
+  /** Failures that the runs showed beside their checks. Those that the sentence does not state follow the details. */
+  readonly cautions: readonly KnownFailure[];
+}
+
+/** The verdict, followed by its details. Unless `isVerbose` is set, a very long verdict is shortened. */
+export function verdictSection(
+  { verdict, sentence, details, cautions }: Headline,
+  { knownFailures = [] }: VerdictContext,
+  paint: Paint,
+  isVerbose: boolean,
+): Section {
+  const named = verdict === 'WARN' ? knownFailures : [];
+  const headline = verdictLines(verdict, withKnownFailures(sentence, named), paint);
+  const indent = Math.max(VERDICT_WIDTH, verdictIndent(verdict));
+  const unstated = cautions
+    .filter(({ text }) => text !== named[0]?.text)
+    .map(({ text }) => `Caution: ${text}`);
+  return {
+    entries: [
+      { lines: isVerbose ? headline : clampLines(headline, MAX_HEADLINE_LINES, indent), rank: RANK.always },
+      ...[...details, ...unstated].map((text, index) => ({
+        lines: hangingLines(' '.repeat(indent), text),
+        rank: index < 2 ? RANK.failure : RANK.high,
+      })),
+    ],
+    moreLine: moreLineFor('detail', indent),
+  };
+}
+
+/** Says what would exercise the expectations that had nothing to measure. */
+export function unexercisedTexts(checks: readonly RunCheck[]): string[] {
+  return [...new Set(checks.flatMap(({ needs }) => needs ?? []))].map(
+    (needs) => `The measurement needs ${needs}.`,
+  );
+}
+
+/** Says how to allow the loss of earlier data, if that fails a run whose failover works. */
+export function dataLossAdvice({
+  deployment,
+  tests,
+  everydayFaults = [],
+}: Pick<ReportContext, 'deployment' | 'tests' | 'everydayFaults'>): string[] {
+  const isLost =
+    tests.some(({ missing, heir }) => missing > 0 && heir !== null) ||
+    everydayFaults.some(({ runs }) => runs.some(({ hasLostData }) => hasLostData));
+  return isLost && deployment !== undefined && !allowsDataLoss(deployment)
+    ? [howToAllowDataLoss(deployment)]
+    : [];
+}
+
+/** A deployment that passes so few faults may still fail `test`. */
+export function scopeTexts(
+  verdict: Verdict | null,
+  { tests, everydayFaults = [] }: Pick<ReportContext, 'tests' | 'everydayFaults'>,
+): string[] {
+  if (tests.length === 0 || !isAccepted(verdict)) return [];
+  const faults = pluralize(tests.length + everydayFaults.length, 'fault was', 'faults were');
+  return [`Only ${faults} tried. sentinelsim test tries each fault on each node.`];
+}
+
+export function runVerdictSection(
+  document: RunDocument,
+  context: ReportContext,
+  paint: Paint,
+  isVerbose: boolean,
+): Section {
+  const { tests, noFailover, deployment, everydayFaults = [] } = context;
+  const checks = runChecksOf(document, tests);
+  const verdict = overallVerdictOf(checks, context);
+  const outcome = outcomeOf(document, tests, noFailover);
+  const podFailure = podFailureText(context);
+  const sentences =
+    verdict === null
+      ? [outcome.text, ...costTexts(document)]
+      : [
+          ...expectationsText(document, tests),
+          ...(podFailure === null ? [] : [capitalize(podFailure)]),
+          outcome.text,
+        ];
+  const details = [
+    ...scopeTexts(verdict, context),
+    ...unexercisedTexts(checks),
+    ...outcome.details,
+    ...(deployment !== undefined && isLossGrowing(document, deployment) ? [GROWING_LOSS] : []),
+    ...dataLossAdvice(context),
+    ...cautionsOf(deployment, tests, verdict === 'WARN' ? context.knownFailures?.[0] : undefined),
+    ...proxyTexts(document, tests, deployment?.proxies ?? []),
+  ];
+  const cautions = [
+    ...everydayDegradations(everydayFaults),
+    ...pinnedApplicationFailures(document, tests, deployment?.pinned ?? []),
+  ];
+  return verdictSection(
+    { verdict, sentence: sentences.join(' '), details, cautions },
+    context,
+    paint,
+    isVerbose,
+  );
+}
+
+function expectationsText(document: RunDocument, tests: readonly MasterVerdict[]): string[] {
+  const checks = runChecksOf(document, []);
+  const total = pluralize(checks.length, 'expectation');
+  const count = (wanted: CheckStatus) => checks.filter(({ status }) => status === wanted).length;
+  if (count('failed') > 0) return [`${count('failed')} of ${total} failed.`];
+  if (count('unexercised') > 0) return [`${count('unexercised')} of ${total} could not be measured.`];
+  if (tests.length > 0) return [];
+  return [`The run meets its ${checks.length === 1 ? 'expectation' : total}.`];
+}
+
+function outcomeOf(
+  document: RunDocument,
+  tests: readonly MasterVerdict[],
+  noFailover: readonly NoFailover[],
+): Outcome {
+  if (tests.length === 0) return scenarioOutcome(document, noFailover);
+  if (tests.length === 1) return testOutcomeOf(document, tests[0]!, noFailover);
+  const severity = (test: MasterVerdict) => Number(test.heir === null) + Number(hasFailed(test));
+  const details = tests
+    .toSorted((a, b) => severity(b) - severity(a))
+    .map((test) => {
+      const { text, details: fixes } = testOutcomeOf(document, test, noFailover);
+      return [`${test.name}: ${text}`, ...fixes].join(' ');
+    });
+  const failed = tests.filter(hasFailed).length;
+  const slowest = formatDowntime(Math.max(...tests.map(({ tookMs }) => tookMs ?? 0)));
+  const text =
+    failed > 0
+      ? `${failed} of ${tests.length} masters failed the failover test.`
+      : `${tests.length} of ${tests.length} masters passed the failover test. The slowest failover took ${slowest}.`;
+  return { text, details };
+}
+
+/** The reason without the times of the outage, which the story and the verbose report have. */
+function noFailoverText({ master, text, because }: NoFailover, showMaster: boolean): string {
+  if (because === '' || text.startsWith(because)) return text;
+  return `No failover${showMaster ? ` of ${master}` : ''}: ${because}.`;
+}
+
+function scenarioOutcome(document: RunDocument, noFailover: readonly NoFailover[]): Outcome {
+  const promotions = promotionsOf(document);
+  // Of several attempts for one master, the last one tells how the run ended.
+  const reasons = [...new Map(noFailover.map((reason) => [reason.master, reason])).values()];
+  const texts = reasons.flatMap((reason) => [
+    noFailoverText(reason, reasons.length > 1),
+    ...(reason.lasting ? [fixText(reason.lasting)] : []),
+  ]);
+  const [first] = promotions;
+  if (first === undefined) return { text: texts[0] ?? 'No failover.', details: texts.slice(1) };
+  const slowest = formatDowntime(Math.max(...promotions.map((each) => failoverTimeMs(each, document))));
+  const text =
+    promotions.length === 1
+      ? `Failover in ${slowest}: ${first.to} replaced ${first.from}.`
+      : `${promotions.length} failovers, the slowest in ${slowest}.`;
+  return { text, details: texts };
+}

@@ -1,0 +1,125 @@
+/** `sentinelsim survive`: simulates every single and double failure and prints the results. */
+
+import { knownFailuresOf } from '../../analysis/verdict/knownFailures.ts';
+import { applicationFailuresOf } from '../../analysis/verdict/runVerdict.ts';
+import { trySingleFaults } from '../../analysis/verdict/singleFaultEvidence.ts';
+import { EXIT_INTERRUPTED, exitStatusOf } from '../../cli/exitStatus.ts';
+import { announceLongWork, withTypicalFault } from '../../cli/longWork.ts';
+import { clientArgs, requestedApplications } from '../../cli/options/deploymentOptions.ts';
+import {
+  type Output,
+  printConfigWarnings,
+  printText,
+  printToStderr,
+  startProgress,
+} from '../../cli/printing.ts';
+import { linesLeftAfter } from '../../cli/reportLength.ts';
+import { suggestedCommand } from '../../cli/suggestedCommand.ts';
+import { totalCpuMsOf } from '../../domain/scenario/workload.ts';
+import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
+import type { KnownFailure } from '../../domain/verdict/verdict.ts';
+import { inProcessMsFor, Workers } from '../../experiment/pool/workers.ts';
+import { prepare } from '../../input/load/prepare.ts';
+import { assertWritableFile, writeFile } from '../../util/files/writeFiles.ts';
+import { fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
+import { createPaint } from '../../util/text/terminalColours.ts';
+import { reportUnwritable } from '../explore/planStudy.ts';
+import { DEFAULT_POD_RUNS, type SurviveRequest } from './arguments.ts';
+import { enumerateFailures, topologiesOf } from './failures.ts';
+import { createSurviveTaskHandler, survivalScenarioOf } from './failureTask.ts';
+import { surviveJson } from './report/json.ts';
+import { survivePage } from './report/page.ts';
+import { surviveText, surviveVerdictLines } from './report/text.ts';
+import {
+  type SingleFailureStage,
+  type Survival,
+  survivalVerdictOf,
+  surviveSingleFailures,
+} from './survive.ts';
+
+/** Roughly the part of the estimated work that is left without `--runs`. */
+const ADAPTIVE_SHARE = 0.35;
+
+/**
+ * Runs the command and returns the exit status. If interrupted it prints no table, because a partial one
+ * would mislead.
+ */
+export async function surviveCommand(
+  request: SurviveRequest,
+  worker: URL,
+  output: Output,
+  interrupted: AbortSignal,
+): Promise<number> {
+  const prepared = prepare(request.target, request);
+  const { scenario } = prepared;
+  const topologies = topologiesOf(scenario.deployment);
+  const problems: Problems = [];
+  const { name } = scenario.deployment;
+  for (const topology of topologies)
+    reportUnwritable(
+      { name, scenario: survivalScenarioOf(topology, scenario) },
+      fileStart(request.target),
+      problems,
+    );
+  throwIfErrors(problems);
+
+  const { seed, json } = request;
+  const isAdaptive = request.hasDefaultRuns === true;
+  const runs = isAdaptive && scenario.deployment.kubernetes !== undefined ? DEFAULT_POD_RUNS : request.runs;
+  const requested = requestedApplications(request, prepared);
+  const clients = requested.length === 0 ? [{}] : requested.map(({ library }) => ({ library }));
+  assertWritableFile(request.html, '--html');
+  const runsPerFailure = clients.length * runs;
+  const failureCounts = topologies.map((topology) => enumerateFailures(topology).length);
+  const runCount = runsPerFailure * failureCounts.reduce((sum, count) => sum + count, 0);
+  const scenarios = topologies.map((topology) => withTypicalFault(survivalScenarioOf(topology, scenario)));
+  const bound = isAdaptive ? 'up to ' : '';
+  announceLongWork(output, scenarios, runCount, null, bound);
+  const inProcessMs = inProcessMsFor(totalCpuMsOf(scenarios, runCount) * (isAdaptive ? ADAPTIVE_SHARE : 1));
+  const setup = { name: 'survive', data: null };
+  const workers = new Workers(createSurviveTaskHandler(), setup, worker, null, inProcessMs);
+  const bar = startProgress(output, runCount, null, bound);
+  let done = 0;
+  const progress = (finishedRuns: number) => {
+    done += finishedRuns;
+    bar.update(done, 'then possible improvements');
+  };
+  const survivals: Survival[] = [];
+  const paint = createPaint(output.colour);
+  let knownFailures: KnownFailure[] = [];
+  try {
+    const options = { seed, runs, isAdaptive, workers, stop: interrupted, progress };
+    const stages: SingleFailureStage[] = [];
+    for (const client of clients)
+      stages.push(...(await surviveSingleFailures(prepared, { ...options, ...client })));
+    if (!interrupted.aborted && survivalVerdictOf(stages, []) === 'PASS') {
+      const tried = await trySingleFaults(prepared, seed, interrupted, requested);
+      knownFailures = knownFailuresOf(prepared, {
+        failures: [...tried.failures, ...applicationFailuresOf(prepared, seed, requested.length > 0)],
+        scriptAssumptions: [tried, ...stages].flatMap(({ scriptAssumptions }) => scriptAssumptions),
+      });
+    }
+    if (!interrupted.aborted) {
+      bar.printAbove([...surviveVerdictLines(stages, knownFailures, paint, ['Double failures follow.']), '']);
+      for (const stage of stages) survivals.push(await stage.finish());
+    }
+  } finally {
+    bar.clear();
+    workers.close();
+  }
+  if (interrupted.aborted) {
+    const hint = runs > 1 ? ` --runs ${runs > 5 && !isAdaptive ? 5 : 1} is faster.` : '';
+    printToStderr(output, `Interrupted before every failure was simulated.${hint}`);
+    return EXIT_INTERRUPTED;
+  }
+  if (request.html !== undefined) writeFile(request.html, survivePage(survivals, knownFailures), '--html');
+  if (json) printText(output, surviveJson(survivals, knownFailures));
+  else {
+    const { target, verbose } = request;
+    const warnings = printConfigWarnings(output, loadNotesOf(scenario.deployment), target, verbose, request);
+    const maxLines = linesLeftAfter(warnings, verbose);
+    const next = suggestedCommand('test', request, clientArgs(request));
+    printText(output, surviveText(survivals, { next, maxLines, knownFailures }, paint));
+  }
+  return exitStatusOf(survivalVerdictOf(survivals, knownFailures), request);
+}

@@ -1,0 +1,51 @@
+/** Formats the result of `sentinelsim survive` as one JSON document. */
+
+import { withRenamedKey } from '../../../cli/withRenamedKey.ts';
+import { withMaskedPasswords } from '../../../domain/clients/maskPasswords.ts';
+import { type KnownFailure, verdictFields } from '../../../domain/verdict/verdict.ts';
+import { masterGroupsOf } from '../../../simulation/run/masterGroups.ts';
+import type { SurvivalRow } from '../survivalRows.ts';
+import { type Survival, survivalVerdictOf } from '../survive.ts';
+
+function rowJson({ what, isSurvived, why, summary, failures }: SurvivalRow) {
+  return {
+    what,
+    isSurvived,
+    why,
+    ...withRenamedKey(summary, 'splitBrainRuns', 'inVain'),
+    losses: failures.map(({ parts, form }) => ({
+      form,
+      parts: parts.map(({ kind, name }) => ({ kind, name })),
+    })),
+  };
+}
+
+function survivalJson({ topology, scenario, one, two, doubleRuns, lines, change }: Survival) {
+  const [group] = masterGroupsOf(topology.deployment);
+  const { library } = scenario.clients[0]!;
+  return {
+    master: group?.name ?? null,
+    client: library === undefined ? null : withMaskedPasswords(library),
+    machines: [...topology.deployment.boxes.values()],
+    one,
+    two,
+    doubleRuns,
+    lines: lines.map(rowJson),
+    change,
+  };
+}
+
+export function surviveJson(
+  survivals: readonly Survival[],
+  knownFailures: readonly KnownFailure[] = [],
+): string {
+  const { topology, runs, seed } = survivals[0]!;
+  return JSON.stringify({
+    schema: 'sentinelsim/survival/1',
+    ...verdictFields(survivalVerdictOf(survivals, knownFailures), knownFailures),
+    deployment: topology.deployment.name,
+    runs,
+    seed,
+    masters: survivals.map(survivalJson),
+  });
+}

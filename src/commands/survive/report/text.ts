@@ -1,0 +1,142 @@
+/** Formats the result of `sentinelsim survive` as a table for a terminal. */
+
+import { footerLines, labelledRow } from '../../../cli/footer.ts';
+import { labelledText, verdictLines, withKnownFailures } from '../../../cli/screen.ts';
+import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
+import { pluralize } from '../../../util/text/format.ts';
+import type { Paint } from '../../../util/text/terminalColours.ts';
+import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
+import { compareScores, type Scores, type Survival, survivalVerdictOf, totalScores } from '../survive.ts';
+import {
+  hasPods,
+  hostItems,
+  RESULT_COLUMNS,
+  scoresText,
+  suggestionText,
+  survivalLabel,
+  surviveAssumptions,
+  verdictNotes,
+} from './descriptions.ts';
+import { type TableRow, tableRowsOf } from './tableRows.ts';
+
+const MARK_WIDTH = 2;
+const GAP = 2;
+
+/** The column of runs, which is the last, fits only if the others wrap more often. */
+const WIDTHS = { brief: [39, 13, 15, 12, 11], verbose: [34, 13, 14, 11, 11, 5] };
+
+function formatCells(cells: readonly string[], widths: readonly number[]): string[] {
+  const wrapped = widths.map((width, index) => wrap(cells[index] ?? '', width));
+  const height = Math.max(...wrapped.map((lines) => lines.length));
+  return Array.from({ length: height }, (_, line) =>
+    wrapped
+      .map((lines, index) => (lines[line] ?? '').padEnd(widths[index]! + GAP))
+      .join('')
+      .trimEnd(),
+  );
+}
+
+/** Rows with the same reason state it once, after the last of them. */
+function reasonLines(rows: readonly TableRow[], index: number): string[] {
+  const { why, isSingle } = rows[index]!;
+  const isSame = (row?: TableRow) => row?.why === why && row.isSingle === isSingle;
+  if (why === null || isSame(rows[index + 1])) return [];
+  const count = index - rows.slice(0, index).findLastIndex((row) => !isSame(row));
+  const scope = count === 1 ? '' : count === 2 ? 'Both: ' : `All ${count}: `;
+  return wrap(scope + why, PAGE_WIDTH - MARK_WIDTH - GAP);
+}
+
+function rowsLines(
+  rows: readonly TableRow[],
+  survival: Survival,
+  widths: readonly number[],
+  paint: Paint,
+): string[] {
+  return rows.flatMap((row, index) => {
+    const titles = row.isSingle
+      ? ['Single failure', ...RESULT_COLUMNS.map(({ title }) => title), 'Runs']
+      : ['Double failure'];
+    const head = row.isSingle === rows[index - 1]?.isSingle ? [] : formatCells(titles, widths);
+    const mark = row.isSurvived ? paint.green('✓') : paint.red('✗');
+    const cells = formatCells(
+      [row.name, ...RESULT_COLUMNS.map(({ cell }) => cell(row, survival)), String(row.summary.runs)],
+      widths,
+    );
+    return [
+      ...head.map((text) => `  ${paint.dim(text)}`),
+      ...cells.map((text, line) => `${line === 0 ? mark : ' '} ${text}`),
+      ...reasonLines(rows, index).map((text) => `    ${paint.dim(text)}`),
+    ];
+  });
+}
+
+/** The leading rows that fit, and at least the first. */
+function fitRows(rows: readonly TableRow[], survival: Survival, maxLines: number, paint: Paint): string[] {
+  const widths = Number.isFinite(maxLines) ? WIDTHS.brief : WIDTHS.verbose;
+  for (let count = Math.min(rows.length, Math.max(1, maxLines)); ; count--) {
+    const more =
+      count === rows.length ? [] : [`  and ${pluralize(rows.length - count, 'more row')} (--verbose)`];
+    const lines = [...rowsLines(rows.slice(0, count), survival, widths, paint), ...more];
+    if (lines.length <= maxLines || count <= 1) return lines;
+  }
+}
+
+function tableLines(survival: Survival, maxLines: number, paint: Paint): string[] {
+  const isVerbose = maxLines === Number.POSITIVE_INFINITY;
+  const isInFooter = survival.assumptions.placement?.hosts.every(({ site }) => site === null) === true;
+  const suggestion = suggestionText(survival);
+  const tail = [
+    '',
+    ...(suggestion === null ? [] : labelledText('Improve', suggestion)),
+    ...(isVerbose && !isInFooter
+      ? labelledRow(hasPods(survival) ? 'Nodes' : 'Hosts', hostItems(survival))
+      : []),
+  ];
+  return [...fitRows(tableRowsOf(survival, isVerbose), survival, maxLines - tail.length, paint), ...tail];
+}
+
+const TEST_NOTE =
+  'Each lasts a day. The test command adds short faults, restarts and a client on the master’s host, which can cost more.';
+
+const POD_NOTE =
+  'Each lasts a day, unless Kubernetes repairs it. The test command adds short faults and saves a scenario of each that fails.';
+
+export interface SurviveReportContext {
+  /** The command to suggest. */
+  readonly next: string;
+  /** Infinite with `--verbose`. */
+  readonly maxLines: number;
+  readonly knownFailures?: readonly KnownFailure[];
+}
+
+export function surviveVerdictLines(
+  scores: readonly Scores[],
+  knownFailures: readonly KnownFailure[],
+  paint: Paint,
+  notes: readonly string[] = [],
+): string[] {
+  const text = withKnownFailures(scoresText(totalScores(scores)), knownFailures);
+  return verdictLines(survivalVerdictOf(scores, knownFailures), text, paint, notes);
+}
+
+/** With several masters or client libraries, the default report has the table of the worst one. */
+export function surviveText(
+  survivals: readonly Survival[],
+  { next, maxLines, knownFailures = [] }: SurviveReportContext,
+  paint: Paint,
+): string {
+  const verdict = surviveVerdictLines(survivals, knownFailures, paint, verdictNotes(survivals));
+  const tail = [
+    ...labelledText('Faults', survivals.some(hasPods) ? POD_NOTE : TEST_NOTE),
+    ...footerLines({ ...surviveAssumptions(survivals), next: [next] }),
+  ];
+  const isVerbose = maxLines === Number.POSITIVE_INFINITY;
+  const shown = isVerbose ? survivals : survivals.toSorted((a, b) => compareScores(b, a)).slice(0, 1);
+  const tables = shown.flatMap((survival) => {
+    const scope = isVerbose ? '' : ` (the worst of ${survivals.length}; --verbose shows all)`;
+    const title = `${survivalLabel(survival, survivals)}${scope}: ${scoresText(survival)}`;
+    const head = ['', ...(survivals.length === 1 ? [] : wrap(title, PAGE_WIDTH))];
+    return [...head, ...tableLines(survival, maxLines - verdict.length - head.length - tail.length, paint)];
+  });
+  return [...verdict, ...tables, ...tail].join('\n');
+}

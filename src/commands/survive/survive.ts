@@ -1,0 +1,291 @@
+/**
+ * The `survive` analysis: simulates every single and double failure, and looks for a change that would help.
+ */
+
+import { explainRun, whyNoFailover } from '../../analysis/explain/explain.ts';
+import type { NoFailover } from '../../analysis/explain/explanation.ts';
+import type { Deployment } from '../../domain/deployment/deployment.ts';
+import { describeTradeOff, type SettingMove } from '../../domain/deployment/tradeOffs.ts';
+import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
+import type { Scenario } from '../../domain/scenario/scenario.ts';
+import {
+  checkStatusOf,
+  decideVerdict,
+  type KnownFailure,
+  type Verdict,
+} from '../../domain/verdict/verdict.ts';
+import { type Assumptions, assumptionsOf } from '../../experiment/assumptions.ts';
+import { measureFault, replayTimelineOf } from '../../experiment/runner/measureFault.ts';
+import { loginAsReplica } from '../../input/lint/logins.ts';
+import { firstMaster } from '../../simulation/run/masterGroups.ts';
+import { type CandidateChange, changeGeneratorsFor } from './candidateChanges.ts';
+import { FailureRunner, type SurviveOptions } from './failureRunner.ts';
+import {
+  enumerateFailures,
+  type Failure,
+  failureInjectionOf,
+  type Topology,
+  topologiesOf,
+} from './failures.ts';
+import { survivalScenarioOf } from './failureTask.ts';
+import { explainPodFailure } from './podReasons.ts';
+import { type FailureResult, groupIntoRows, type SurvivalRow } from './survivalRows.ts';
+import { hasFatalLoss, isRunSurvived, isSurvived } from './survivalSummary.ts';
+
+/** The number of failures of one size (single or double), and how many of them the cluster survives. */
+export interface Score {
+  readonly survived: number;
+  readonly all: number;
+}
+
+export interface Scores {
+  readonly one: Score;
+  readonly two: Score;
+}
+
+export interface SuggestedChange extends Scores {
+  readonly text: string;
+  /** The trade-off settings that the change moves. */
+  readonly advice: readonly SettingMove[];
+  readonly tradeOff: string | null;
+  /** The scores without the change, at the same number of runs per failure. */
+  readonly before: Scores;
+  readonly runs: number;
+}
+
+export interface Survival extends Scores {
+  readonly topology: Topology;
+  /** The cluster, client and data set on which the failures were simulated. */
+  readonly scenario: Scenario;
+  /** Those of the whole deployment, whose hosts may also run other masters. */
+  readonly assumptions: Assumptions;
+  /** Runs per single failure, with consecutive seeds starting at `seed`. */
+  readonly runs: number;
+  /** The runs of all double failures together. Each has at least one, and at most `runs`. */
+  readonly doubleRuns: number;
+  readonly seed: number;
+  readonly lines: readonly SurvivalRow[];
+  /** The cheapest single change that lets the cluster survive more failures. Null if no candidate does. */
+  readonly change: SuggestedChange | null;
+  /**
+   * True if a server uses RDB without AOF. Runs are too short to reach a save point, so a restart can lose
+   * all data in the simulation, where a real server would keep its last snapshot.
+   */
+  readonly hasRdbOnlyServer: boolean;
+}
+
+function scoresOf(results: readonly FailureResult[]): Scores {
+  const score = (size: number): Score => {
+    const matching = results.filter(({ failure }) => failure.parts.length === size);
+    return { survived: matching.filter(({ summary }) => isSurvived(summary)).length, all: matching.length };
+  };
+  return { one: score(1), two: score(2) };
+}
+
+/** The scores of several masters or client libraries together. */
+export function totalScores(all: readonly Scores[]): Scores {
+  const total = (size: keyof Scores): Score => ({
+    survived: all.reduce((sum, each) => sum + each[size].survived, 0),
+    all: all.reduce((sum, each) => sum + each[size].all, 0),
+  });
+  return { one: total('one'), two: total('two') };
+}
+
+const fatalCount = ({ survived, all }: Score) => all - survived;
+
+/**
+ * Negative if `a` is better: fewer fatal single failures, or equally many and fewer fatal double failures.
+ */
+export function compareScores(a: Scores, b: Scores): number {
+  return fatalCount(a.one) - fatalCount(b.one) || fatalCount(a.two) - fatalCount(b.two);
+}
+
+/** Finds the cheapest kind of change that helps, and the most effective change of that kind. */
+async function findBestChange(
+  topology: Topology,
+  runner: FailureRunner,
+  { runs: maxRuns, stop }: SurviveOptions,
+): Promise<SuggestedChange | null> {
+  const evaluate = async (
+    candidateTopology: Topology,
+    failures: readonly Failure[],
+    runsPerFailure: number,
+  ) =>
+    scoresOf(await runner.run(candidateTopology, failures, { runs: runsPerFailure, stopsAtFatalRun: true }));
+  const survivesAll = ({ one, two }: Scores) => fatalCount(one) + fatalCount(two) === 0;
+  const reducedRuns = Math.min(maxRuns, RUNS_PER_CHANGE);
+  const runs = survivesAll(await evaluate(topology, enumerateFailures(topology), reducedRuns))
+    ? maxRuns
+    : reducedRuns;
+  const current = await evaluate(topology, enumerateFailures(topology), runs);
+  if (survivesAll(current)) return null;
+  // Screening pass: one run per failure, without link failures.
+  const screen = (candidateTopology: Topology) =>
+    evaluate(candidateTopology, enumerateFailures(candidateTopology).filter(isWithoutLinks), 1);
+  const before = await screen(topology);
+  for (const changesOf of changeGeneratorsFor(topology)) {
+    const promising: { readonly candidate: CandidateChange; readonly scores: Scores }[] = [];
+    for (const candidate of changesOf(topology).slice(0, MAX_CANDIDATES)) {
+      const scores = await screen(candidate.topology);
+      if (stop.aborted) return null;
+      if (compareScores(scores, before) < 0) promising.push({ candidate, scores });
+    }
+    promising.sort((a, b) => compareScores(a.scores, b.scores));
+    for (const { candidate } of promising.slice(0, MAX_FULLY_EVALUATED)) {
+      const scores = await evaluate(candidate.topology, enumerateFailures(candidate.topology), runs);
+      if (stop.aborted) return null;
+      if (compareScores(scores, current) >= 0) continue;
+      const { text, move } = candidate;
+      const tradeOff = move === undefined ? null : describeTradeOff(move);
+      return { text, advice: move === undefined ? [] : [move], tradeOff, ...scores, before: current, runs };
+    }
+  }
+  return null;
+}
+
+const isWithoutLinks = ({ parts }: Failure) => parts.every(({ kind }) => kind !== 'link');
+
+/**
+ * Runs per failure when evaluating a candidate change. Few are needed, because improvements show early. If
+ * the unchanged cluster survives every failure in this many runs, the full number of runs is used instead.
+ */
+const RUNS_PER_CHANGE = 5;
+const MAX_CANDIDATES = 24;
+const MAX_FULLY_EVALUATED = 2;
+
+/** Explains why one run of a failure had no failover. Null if there was a failover. */
+function findNoFailoverReason(failure: Failure, base: Scenario, seed: number): NoFailover | null {
+  const injections = [failureInjectionOf(failure, base.deployment)];
+  const scenario = { ...base, ...replayTimelineOf(base, injections, seed) };
+  const [reason] = whyNoFailover(explainRun({ scenario, isDeployment: false, path: '' }, seed));
+  return reason === undefined || reason.master === '' ? null : reason;
+}
+
+/**
+ * Describes a flaw in the configuration that prevents failover for every seed, with its fix. Null if there is
+ * none.
+ */
+function describePermanentBlocker(
+  results: readonly FailureResult[],
+  base: Scenario,
+  seed: number,
+): string | null {
+  const kind = base.deployment.kubernetes === undefined ? 'process' : 'pod';
+  const crash = results.find(
+    ({ failure: { parts }, isMasterLost }) => isMasterLost && parts.length === 1 && parts[0]!.kind === kind,
+  );
+  if (crash === undefined || crash.summary.stopped < crash.summary.runs) return null;
+  const blocker = findNoFailoverReason(crash.failure, base, seed)?.lasting ?? null;
+  return blocker && `${blocker.why} (${blocker.at.file}:${blocker.at.line}). ${blocker.fix}`;
+}
+
+/** Explains why a returning old master cannot replicate from the new master. Null if it can. */
+function describeAuthLockout(deployment: Deployment): string | null {
+  const master = firstMaster(deployment);
+  const old = deployment.redis.find(({ name }) => name === master)!;
+  const others = deployment.redis.filter((node) => node !== old);
+  return others.length > 0 && others.every((node) => loginAsReplica(old, node) === null)
+    ? `${master} cannot rejoin as a replica, because no other server accepts its masterauth.`
+    : null;
+}
+
+/** True if a run of the failure is not survived with the scenario's client library, but is without it. */
+function isCausedByLibrary(failure: Failure, base: Scenario, seed: number): boolean {
+  const { library, ...generic } = base.clients[0]!;
+  const survives = (scenario: Scenario) =>
+    isRunSurvived(
+      measureFault(scenario, [failureInjectionOf(failure, base.deployment)], seed),
+      base.deployment,
+    );
+  return library !== undefined && !survives(base) && survives({ ...base, clients: [generic] });
+}
+
+/**
+ * Fills in a row's missing reason for its outage: a wrong `masterauth`, or why one of its runs had no
+ * failover.
+ */
+function withReason(row: SurvivalRow, base: Scenario, seed: number, runs: number): SurvivalRow {
+  const { why, summary, failures, isMasterLost } = row;
+  if (why === null && hasFatalLoss(summary)) {
+    const state = summary.emptied > 0 ? 'empty' : 'with older data';
+    return { ...row, why: `A server that restarted ${state} ends up as the master, and the others copy it.` };
+  }
+  const podReason = why === null && !row.isSurvived ? explainPodFailure(row, base, seed, runs) : null;
+  if (podReason !== null) return { ...row, why: podReason };
+  if (why === null && summary.stuck > 0 && isMasterLost)
+    return { ...row, why: describeAuthLockout(base.deployment) };
+  if (why !== null || summary.stopped === 0) return row;
+  const reason = isMasterLost ? findNoFailoverReason(failures[0]!, base, seed) : null;
+  if (reason !== null) return { ...row, why: `No failover with seed ${seed}: ${reason.because}.` };
+  return isCausedByLibrary(failures[0]!, base, seed)
+    ? { ...row, why: 'The client library does not resume writing, although the generic client does.' }
+    : row;
+}
+
+/** Only single failures decide. Hardly any cluster survives every double failure. */
+export function survivalVerdictOf(
+  survivals: readonly Scores[],
+  knownFailures: readonly KnownFailure[],
+): Verdict {
+  const checks = survivals.map(({ one }) => ({ status: checkStatusOf(fatalCount(one) === 0) }));
+  return decideVerdict(checks, knownFailures);
+}
+
+/** An analysis of one master that has reached its verdict. */
+export interface SingleFailureStage extends Scores {
+  readonly scriptAssumptions: readonly string[];
+  /** Goes on with the double failures and the search for a change. */
+  finish(): Promise<Survival>;
+}
+
+const isSingle = ({ parts }: Failure) => parts.length === 1;
+
+/** Analyzes each master separately. The results are partial if `stop` is aborted. */
+export async function surviveSingleFailures(
+  { scenario }: PreparedRun,
+  options: SurviveOptions,
+): Promise<SingleFailureStage[]> {
+  const stages: SingleFailureStage[] = [];
+  for (const topology of topologiesOf(scenario.deployment)) {
+    const runner = new FailureRunner(scenario, options);
+    const results = await runner.run(topology, enumerateFailures(topology).filter(isSingle), options);
+    stages.push({
+      ...scoresOf(results),
+      scriptAssumptions: [...runner.scriptAssumptions],
+      finish: () => survivalOf(topology, scenario, runner, options),
+    });
+  }
+  return stages;
+}
+
+async function survivalOf(
+  topology: Topology,
+  scenario: Scenario,
+  runner: FailureRunner,
+  options: SurviveOptions,
+): Promise<Survival> {
+  const { seed, runs } = options;
+  const results = await runner.run(topology, enumerateFailures(topology), { runs });
+  const scores = scoresOf(results);
+  const base = survivalScenarioOf(topology, scenario, options.library);
+  const { deployment } = topology;
+  const blocker = describePermanentBlocker(results, base, seed);
+  const withBlocker = results.map((each) =>
+    blocker !== null && each.isMasterLost && each.summary.stopped > 0 ? { ...each, why: blocker } : each,
+  );
+  return {
+    topology,
+    scenario: base,
+    assumptions: assumptionsOf({ ...base, deployment: scenario.deployment }),
+    runs,
+    doubleRuns: results.reduce(
+      (sum, { failure, summary }) => sum + (isSingle(failure) ? 0 : summary.runs),
+      0,
+    ),
+    seed,
+    ...scores,
+    lines: groupIntoRows(withBlocker, topology).map((row) => withReason(row, base, seed, runs)),
+    change: await findBestChange(topology, runner, options),
+    hasRdbOnlyServer: deployment.redis.some(({ config }) => !config.appendonly && config.save.length > 0),
+  };
+}

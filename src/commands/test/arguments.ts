@@ -1,0 +1,152 @@
+/** The argument specification of `sentinelsim test`. */
+
+import { type Command, InvalidArgumentError } from 'commander';
+import type { FailOnOption } from '../../cli/exitStatus.ts';
+import {
+  addClientOption,
+  addDeploymentOptions,
+  addVerboseOption,
+  type ClientOption,
+  collectRepeated,
+  failOnOption,
+  labOptionConflict,
+  type VerboseOption,
+  withTarget,
+} from '../../cli/options/deploymentOptions.ts';
+import { settingsHelp, TARGETS_HELP } from '../../cli/options/helpTopics.ts';
+import { integerParser, parseFirstSeed, parseRunCount } from '../../cli/options/integerOptions.ts';
+import { UsageError } from '../../cli/usageError.ts';
+import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
+import { LIMITS } from '../../util/limits.ts';
+import { describeInvalidDuration, parseDuration } from '../../util/text/durations.ts';
+
+export interface TestRequest extends LoadOptions, FailOnOption, ClientOption, VerboseOption {
+  readonly command: 'test';
+  readonly target: string;
+  /** Only describe the properties named by `--property`; run nothing. */
+  readonly about?: true;
+  /** Check all protocol properties that real Sentinel satisfies. */
+  readonly laws?: true;
+  /** Names of the protocol properties to check. */
+  readonly property: readonly string[];
+  /** The user's requirements, such as `downtime within 15s`. */
+  readonly require: readonly string[];
+  /** Comma-separated fault kinds, not yet parsed. If absent, the default kinds are used. */
+  readonly faults?: string;
+  /** Maximum number of faults injected in one run. */
+  readonly maxFaults?: number;
+  readonly runs?: number;
+  /** Time limit in ms, after which no new run starts. */
+  readonly time?: number;
+  readonly seed: number;
+  /** Number of worker processes. Defaults to one per core. */
+  readonly workers?: number;
+  readonly json?: true;
+  /** Open the counterexamples and worst runs in the lab afterwards. */
+  readonly lab?: true;
+  readonly junit?: string;
+  /** Output folder for counterexamples. */
+  readonly out: string;
+  readonly quiet?: true;
+  /** False when `--no-color` was given. */
+  readonly color: boolean;
+}
+
+export const DEFAULT_MAX_FAULTS = 5;
+
+const EXAMPLES = `
+By default each run injects one fault, with each promotable server as the master: a node crashes,
+restarts, pauses or shuts down, a host or site is down or partitioned, or SENTINEL FAILOVER is sent.
+Pods also get deletions, drains and rolling updates. The test fails if no failover happens, writes
+stay down, earlier data is lost, the cluster does not recover, or a threshold is exceeded.
+
+Thresholds for --require:
+  downtime within 15s        longest time without an acknowledged write
+  lostWrites atMost 0        acknowledged writes that the final master does not have
+  failover within 10s        checked in every run with an ODOWN or a failover attempt
+  p99 downtime within 15s    in 99 % of the runs; also for failover, lostWrites and failovers
+
+--faults takes crash, pause, partition, operator, or single kinds. An unknown name lists them all.
+To see one particular fault, use sentinelsim run --fault.
+
+${TARGETS_HELP}
+
+${settingsHelp()}
+
+Examples:
+  sentinelsim test example:basic --change sentinels=5 --change quorum=3 --change sites=2
+  sentinelsim test . --require "downtime within 15s" --require "lostWrites atMost 200"
+  sentinelsim test . --client ioredis               with your client library
+  sentinelsim test . --max-faults 3 --time 60s      several random faults in each run
+  sentinelsim test . --property no-lost-write       the smallest scenario that loses a write
+  sentinelsim test scenario.yaml --faults none      the scenario as written, with many seeds
+
+Exit status: 0 passed, 1 failed or inconclusive, 2 bad input, 70 internal error, 130 interrupted.`;
+
+/** Parses a positive duration into milliseconds. */
+export function parseTimeLimitMs(text: string): number {
+  const us = parseDuration(text);
+  if (us === null || us <= 0) {
+    throw new InvalidArgumentError(
+      us === null ? `${describeInvalidDuration(text)}.` : 'Expected a duration above zero.',
+    );
+  }
+  return us / 1000;
+}
+
+export function registerTest(program: Command, accept: (request: TestRequest) => void): void {
+  addVerboseOption(
+    addClientOption(addDeploymentOptions(program.command('test'))),
+    'every check and every failure in full',
+  )
+    .description('Inject faults one at a time and fail on a threshold (for CI)')
+    .argument('[target]', 'a deployment, the redis:// URL of a Sentinel, or a scenario file')
+    .option('--require <text>', 'a threshold, such as "downtime within 15s" (repeatable)', collectRepeated)
+    .option('--faults <kinds>', 'inject random faults of these comma-separated kinds, or none')
+    .option(
+      '--max-faults <n>',
+      'inject up to this many random faults in each run',
+      integerParser(1, LIMITS.faultsPerRun),
+    )
+    .option('--runs <n>', 'number of runs (default: enough to try each fault; otherwise 200)', parseRunCount)
+    .option('--time <duration>', 'start no new run after this time, such as 60s', parseTimeLimitMs)
+    .option('--seed <n>', 'seed of the first run', parseFirstSeed, 1)
+    .option(
+      '--workers <n>',
+      'worker processes; the result is the same (default: one per core)',
+      integerParser(1, LIMITS.workers),
+    )
+    .option('--all-properties', 'check the protocol properties, which tests the simulator itself')
+    .option('--laws', 'same as --all-properties')
+    .option('--property <name>', 'check only this protocol property (repeatable)', collectRepeated)
+    .option('--about', 'describe the --property instead of checking it')
+    .option('--json', 'print the result as JSON')
+    .option('--lab', 'then open the failing and worst runs in the browser')
+    .option('--junit <file>', 'also write a JUnit report')
+    .option('--out <folder>', 'folder for the failing and worst runs', 'found')
+    .option('--quiet', 'print only failures')
+    .addOption(failOnOption())
+    .option('--no-color', 'disable colour (same as NO_COLOR)')
+    .addHelpText('after', EXAMPLES)
+    .action(
+      (
+        target: string | undefined,
+        { allProperties, ...options }: Partial<TestRequest> & { allProperties?: true },
+      ) => {
+        const { about, property = [], require = [] } = options;
+        const conflict = labOptionConflict(options);
+        if (conflict !== null) throw new UsageError(`error: ${conflict}`);
+        if (about && property.length === 0) throw new UsageError('error: --about needs a --property');
+        const targetOptions = about
+          ? { ...options, target: '' }
+          : withTarget(target, options, 'sentinelsim test --help');
+        accept({
+          ...targetOptions,
+          ...(allProperties && { laws: true }),
+          command: 'test',
+          property,
+          require,
+        } as TestRequest);
+      },
+    );
+}

@@ -1,0 +1,221 @@
+/** `sentinelsim test`: searches for failing runs, saves the counterexamples and prints the results. */
+
+import { catalogue } from '../../../properties/catalogue.ts';
+import type { FailureAdvice } from '../../analysis/repair/adviseOnFailure.ts';
+import type { TestSetup } from '../../analysis/repair/trials.ts';
+import { MAX_REPAIR_RUNS } from '../../analysis/repair/trials.ts';
+import type { OwnLibraryResult } from '../../analysis/search/ownLibraries.ts';
+import type { SavedSplitVote } from '../../analysis/search/saveCounterexamples.ts';
+import {
+  type SavedCounterexample,
+  saveCounterexamples,
+  saveSplitVote,
+} from '../../analysis/search/saveCounterexamples.ts';
+import { type SearchSummary, search, verdictOfSearch } from '../../analysis/search/search.ts';
+import type { SearchPlan } from '../../analysis/search/searchPlan.ts';
+import { adviceLines } from '../../cli/adviceText.ts';
+import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../cli/exitStatus.ts';
+import { announceLongWork } from '../../cli/longWork.ts';
+import { clientArgs } from '../../cli/options/deploymentOptions.ts';
+import type { Progress } from '../../cli/printing.ts';
+import {
+  type Output,
+  printAnnotations,
+  printConfigWarnings,
+  printText,
+  printToStderr,
+  startProgress,
+} from '../../cli/printing.ts';
+import { linesLeftAfter } from '../../cli/reportLength.ts';
+import { verdictLines, withKnownFailures } from '../../cli/screen.ts';
+import { suggestedArgs } from '../../cli/suggestedCommand.ts';
+import type { TestSettings } from '../../cli/testPlan.ts';
+import { buildSearchPlan, findCatalogueProperty } from '../../cli/testPlan.ts';
+import {
+  defaultRunCount,
+  qualifyResult,
+  searchOptionsOf,
+  testSetupOf,
+  typicalScenarioOf,
+} from '../../cli/testSetup.ts';
+import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
+import type { KnownFailure } from '../../domain/verdict/verdict.ts';
+import { prepare } from '../../input/load/prepare.ts';
+import { assertWritableFolder } from '../../util/files/folders.ts';
+import { assertWritableFile, writeFile } from '../../util/files/writeFiles.ts';
+import { pluralize } from '../../util/text/format.ts';
+import { createPaint } from '../../util/text/terminalColours.ts';
+import type { TestRequest } from './arguments.ts';
+import { searchAnnotations, searchJson, searchJunit } from './report/ciOutputs.ts';
+import { counterexampleLines } from './report/counterexampleBlock.ts';
+import { deploymentReportText } from './report/deploymentReport.ts';
+import { describeProperty } from './report/describeProperty.ts';
+import { inconclusiveText, speedText } from './report/reportLayout.ts';
+import { searchReportText } from './report/testReport.ts';
+
+/** Runs the command and returns the exit status. `interrupted` stops the search early. */
+export async function testCommand(
+  request: TestRequest,
+  worker: URL,
+  labFolder: URL,
+  output: Output,
+  interrupted: AbortSignal,
+): Promise<number> {
+  if (request.about) {
+    for (const name of request.property) printText(output, describeProperty(findCatalogueProperty(name)));
+    return EXIT_OK;
+  }
+  const base = prepare(request.target, request);
+  const plan = buildSearchPlan(request, base);
+  assertWritableFolder(request.out, '--out');
+  assertWritableFile(request.junit, '--junit');
+  const notes = request.quiet ? [] : loadNotesOf(base.scenario.deployment);
+  const warnings = printConfigWarnings(output, notes, request.target, request.verbose, request);
+  const maxLines = linesLeftAfter(warnings, request.verbose);
+  const { runs, timeMs, processes } = searchOptionsOf(request, plan, worker);
+  if (timeMs === null) announceLongWork(output, [typicalScenarioOf(base)], runs, processes);
+  /** Runs one part of the test, with a progress bar of its own. */
+  const withProgress = <Result>(
+    progress: Progress,
+    label: string,
+    work: (setup: TestSetup) => Promise<Result>,
+    settings: TestSettings = request,
+  ) =>
+    work(
+      testSetupOf(
+        settings,
+        worker,
+        (done, note) => request.quiet || progress.update(done, label || note),
+        interrupted,
+      ),
+    ).finally(progress.clear);
+  const progress = startProgress(output, runs, request.runs === undefined ? timeMs : null);
+  const result = await withProgress(progress, '', ({ optionsOf }) =>
+    search(plan, optionsOf(plan), interrupted),
+  );
+  const tested = { plan, summary: result };
+  const { ownLibraries, assessed, knownFailures } = await withProgress(progress, '', (setup) =>
+    qualifyResult(base, tested, setup),
+  );
+  const { time, ...untimed } = request;
+  const isDefaultTest =
+    plan.space.kind === 'single' && request.require.length === 0 && !request.client?.length;
+  const advice =
+    result.interrupted || verdictOfSearch(result, []) !== 'FAIL'
+      ? undefined
+      : await withProgress(
+          startProgress(output, MAX_REPAIR_RUNS, null, 'up to '),
+          'trying fixes',
+          async (setup) =>
+            (await import('../../analysis/repair/adviseOnFailure.ts')).adviseOnFailure(
+              base,
+              tested,
+              setup,
+              isDefaultTest,
+            ),
+          time === undefined ? request : { ...untimed, runs: result.runs },
+        );
+  const saved = saveCounterexamples(result.findings, plan, request.out);
+  const splitVote = assessed && saveSplitVote(assessed, plan, request.out);
+  if (request.junit !== undefined)
+    writeFile(
+      request.junit,
+      searchJunit(result, saved, request.target, knownFailures, request.failOn === 'warning', advice),
+      '--junit',
+    );
+  if (process.env.GITHUB_ACTIONS === 'true')
+    printAnnotations(output.err, searchAnnotations(result, saved, knownFailures, advice));
+  if (result.interrupted) printToStderr(output, `Interrupted after ${pluralize(result.runs, 'run')}`);
+  print(request, { plan, result, saved, ownLibraries, knownFailures, splitVote, advice }, maxLines, output);
+  if (request.lab) {
+    const { openFindingsInLab } = await import('../lab/openInLab.ts');
+    await openFindingsInLab(saved, result.findings, plan, labFolder, output, interrupted);
+  }
+  return result.interrupted
+    ? EXIT_INTERRUPTED
+    : exitStatusOf(verdictOfSearch(result, knownFailures), request);
+}
+
+interface TestOutcome {
+  readonly plan: SearchPlan;
+  readonly result: SearchSummary;
+  readonly saved: readonly SavedCounterexample[];
+  readonly splitVote: SavedSplitVote | null;
+  readonly advice: FailureAdvice | undefined;
+  readonly ownLibraries: readonly OwnLibraryResult[];
+  readonly knownFailures: readonly KnownFailure[];
+}
+
+function print(request: TestRequest, outcome: TestOutcome, maxLines: number, output: Output): void {
+  const { plan, result, saved, ownLibraries, knownFailures, splitVote, advice } = outcome;
+  const { target } = request;
+  const paint = createPaint(output.colour);
+  if (request.json) {
+    printText(
+      output,
+      searchJson(result, saved, target, plan, ownLibraries, knownFailures, splitVote, advice),
+    );
+    printToStderr(output, speedText(result));
+  } else if (request.quiet) {
+    const verdict = verdictOfSearch(result, knownFailures);
+    const text = verdict === 'INCONCLUSIVE' ? inconclusiveText(result) : withKnownFailures('', knownFailures);
+    if (verdict === 'INCONCLUSIVE' || verdict === 'WARN')
+      printText(output, verdictLines(verdict, text, paint).join('\n'));
+    for (const each of saved.filter(({ finding }) => finding.verdict === 'falsified')) {
+      printText(output, counterexampleLines(each, plan, paint, advice).join('\n'));
+    }
+    if (advice !== undefined) printText(output, adviceLines(advice).join('\n'));
+  } else if (plan.questions.length > 0) {
+    const next = advice?.fixFlags
+      ? suggestedArgs('check', request, advice.fixFlags)
+      : plan.space.kind === 'single'
+        ? suggestedArgs('survive', request, clientArgs(request))
+        : continueCommandArgs(request, result);
+    const isComplete = result.coveredRuns >= defaultRunCount(plan);
+    printText(
+      output,
+      deploymentReportText(
+        result,
+        saved,
+        { plan, next, maxLines, isComplete, ownLibraries, knownFailures, splitVote, advice },
+        paint,
+      ),
+    );
+  } else {
+    const next = continueCommandArgs(request, result);
+    const context = {
+      plan,
+      next,
+      maxLines,
+      knownFailures,
+      advice,
+      skipped: skippedProperties(request, plan),
+    };
+    printText(output, searchReportText(result, saved, context, paint));
+  }
+}
+
+/**
+ * Lists the properties that `--laws` skips because real Sentinel does not satisfy them. Empty unless `--laws`
+ * is used without `--property`.
+ */
+function skippedProperties(request: TestRequest, { properties }: SearchPlan): string[] {
+  if (request.property.length > 0 || properties.length === 0) return [];
+  return catalogue.filter(({ holds }) => !holds).map(({ name }) => name);
+}
+
+/** Returns a command that continues the search on the next seeds for one minute. */
+function continueCommandArgs(request: TestRequest, result: SearchSummary): string[] {
+  return suggestedArgs('test', request, [
+    ...clientArgs(request),
+    ...(request.laws ? ['--all-properties'] : []),
+    ...request.property.flatMap((name) => ['--property', name]),
+    ...request.require.flatMap((text) => ['--require', text]),
+    ...(request.faults === undefined ? [] : ['--faults', request.faults]),
+    ...(request.maxFaults === undefined ? [] : ['--max-faults', String(request.maxFaults)]),
+    '--seed',
+    String(request.seed + result.runs),
+    '--time',
+    '60s',
+  ]);
+}

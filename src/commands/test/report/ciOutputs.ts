@@ -1,0 +1,193 @@
+/** The machine-readable outputs of `sentinelsim test`: JSON, JUnit XML and GitHub annotations. */
+
+import { findLibrary } from '../../../../models/client/libraries/index.ts';
+import type { FailureAdvice } from '../../../analysis/repair/adviseOnFailure.ts';
+import { adviceOn, howToExercise } from '../../../analysis/search/checkAdvice.ts';
+import type { OwnLibraryResult } from '../../../analysis/search/ownLibraries.ts';
+import type { SavedCounterexample, SavedSplitVote } from '../../../analysis/search/saveCounterexamples.ts';
+import type { SearchFinding, SearchSummary } from '../../../analysis/search/search.ts';
+import { isRequested, verdictOfSearch } from '../../../analysis/search/search.ts';
+import { type SearchPlan, titleOf } from '../../../analysis/search/searchPlan.ts';
+import { adviceJson, adviceRows } from '../../../cli/adviceText.ts';
+import { type JunitCase, junitXml } from '../../../cli/junit.ts';
+import { entryValue } from '../../../domain/scenario/timelineSyntax.ts';
+import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
+import { formatGitHubAnnotation } from '../../../util/text/escapes.ts';
+import { shellCommand } from '../../../util/text/shellCommand.ts';
+import { percentileText } from './measuredValues.ts';
+import { inconclusiveText } from './reportLayout.ts';
+
+function findSaved(
+  saved: readonly SavedCounterexample[],
+  finding: SearchFinding,
+): SavedCounterexample | undefined {
+  return saved.find((each) => each.finding === finding);
+}
+
+/** The command that reproduces the violation, on one line. */
+function commandText({ replayArgs }: SavedCounterexample): string {
+  return shellCommand(replayArgs);
+}
+
+function tightestJson({ tally, check }: SearchFinding) {
+  if (tally.tightest === null) return null;
+  const { index, boundMs, observedMs } = tally.tightest;
+  return { index, boundMs, observedMs, formula: check.property?.formula ?? null };
+}
+
+function findingJson(finding: SearchFinding, saved: SavedCounterexample | undefined) {
+  const { check, verdict, tally, atPercentile, median, worst } = finding;
+  const counterexample = saved?.counterexample;
+  return {
+    name: check.name,
+    title: titleOf(check),
+    kind: check.property !== null ? 'property' : check.requirement !== null ? 'requirement' : 'question',
+    statement: check.statement,
+    expectedToHold: check.property?.holds ?? true,
+    verdict,
+    witnesses: tally.witnesses,
+    violations: tally.violations,
+    tightest: tightestJson(finding),
+    median,
+    worst,
+    percentile: atPercentile === null ? null : { percent: check.requirement!.percentile, ...atPercentile },
+    counterexample:
+      counterexample === undefined
+        ? null
+        : {
+            file: saved!.file,
+            seed: counterexample.seed,
+            violation: counterexample.violation,
+            shrinks: counterexample.shrinks,
+            timeline: counterexample.prepared.scenario.timeline.map(entryValue),
+            replay: commandText(saved!),
+          },
+  };
+}
+
+/** One JSON document, without machine-dependent values such as timings. */
+export function searchJson(
+  search: SearchSummary,
+  saved: readonly SavedCounterexample[],
+  target: string,
+  { seed, space }: SearchPlan,
+  ownLibraries: readonly OwnLibraryResult[],
+  knownFailures: readonly KnownFailure[],
+  splitVote: SavedSplitVote | null,
+  advice?: FailureAdvice,
+): string {
+  // Scripts may read `laws` by position, and in 0.2.0 only pods had keeps-data.
+  const hasPods = space.kind !== 'clusters' && space.base.scenario.deployment.kubernetes !== undefined;
+  const rank = ({ check }: SearchFinding) => Number(!hasPods && check.name === 'keeps-data');
+  const laws = search.findings
+    .toSorted((a, b) => rank(a) - rank(b))
+    .map((finding) => findingJson(finding, findSaved(saved, finding)));
+  const libraries = ownLibraries.map(({ application, failure }) => ({
+    library: findLibrary(application.library.like)!.library,
+    version: findLibrary(application.library.like)!.version,
+    failedCheck: failure?.check.name ?? null,
+  }));
+  return JSON.stringify({
+    schema: 'sentinelsim/test/1',
+    target,
+    seed,
+    runs: search.runs,
+    verdict: verdictOfSearch(search, knownFailures),
+    knownFailures,
+    ...(space.kind === 'single' && { untriedMasters: space.untriedMasters }),
+    ...(search.timingDependence && { timingDependence: search.timingDependence }),
+    ...(search.figures.isLossGrowing && { lostWritesGrow: true }),
+    ...(splitVote && { splitVote: { ...splitVote, run: undefined } }),
+    ...(advice && { advice: adviceJson(advice) }),
+    laws,
+    ownLibraries: libraries,
+  });
+}
+
+/** One line that explains why a check failed. */
+function failureMessage(finding: SearchFinding): string {
+  return finding.atPercentile === null ? (finding.counterexample!.violation ?? '') : percentileText(finding);
+}
+
+const adviceTexts = (advice?: FailureAdvice): string[] =>
+  advice === undefined ? [] : adviceRows(advice).map((row) => row.join(': '));
+
+function testCase(
+  finding: SearchFinding,
+  saved: SavedCounterexample | undefined,
+  advice?: FailureAdvice,
+): JunitCase {
+  const { check } = finding;
+  const name = check.requirement === null ? `${titleOf(check)} (${check.name})` : check.name;
+  if (finding.verdict === 'held') return { name, status: 'passed' };
+  if (finding.verdict === 'not tested') {
+    const message = 'no run exercised this check';
+    return isRequested(check)
+      ? { name, status: 'failed', message, details: howToExercise(check) }
+      : { name, status: 'skipped', message };
+  }
+  const details =
+    saved === undefined
+      ? ''
+      : [
+          commandText(saved),
+          ...adviceTexts(advice),
+          ...adviceOn(check, saved.counterexample.prepared.scenario),
+        ].join('\n');
+  return { name, status: 'failed', message: failureMessage(finding), details };
+}
+
+/** A JUnit report with one test case per check, and one for each reason of a WARN. */
+export function searchJunit(
+  search: SearchSummary,
+  saved: readonly SavedCounterexample[],
+  target: string,
+  knownFailures: readonly KnownFailure[],
+  failsOnWarning: boolean,
+  advice?: FailureAdvice,
+): string {
+  const cases = search.findings.map((finding) => testCase(finding, findSaved(saved, finding), advice));
+  const warnings = (verdictOfSearch(search, knownFailures) === 'WARN' ? knownFailures : []).map(
+    ({ code: name, text: message }): JunitCase =>
+      failsOnWarning
+        ? { name, status: 'failed', message, details: '' }
+        : { name, status: 'skipped', message },
+  );
+  return junitXml('sentinelsim test', target, [...cases, ...warnings]);
+}
+
+/** One `::error` line for GitHub Actions per failed check, or one `::warning` for each reason of a WARN. */
+export function searchAnnotations(
+  search: SearchSummary,
+  saved: readonly SavedCounterexample[],
+  knownFailures: readonly KnownFailure[],
+  advice?: FailureAdvice,
+): string[] {
+  const overall = verdictOfSearch(search, knownFailures);
+  if (overall === 'WARN')
+    return knownFailures.map(({ code, text, at }) =>
+      formatGitHubAnnotation(
+        'warning',
+        { ...(at && { file: at.file, line: at.line }), title: `sentinelsim test: ${code}` },
+        text,
+      ),
+    );
+  if (overall === 'INCONCLUSIVE')
+    return [
+      formatGitHubAnnotation('error', { title: 'sentinelsim test: inconclusive' }, inconclusiveText(search)),
+    ];
+  return search.findings
+    .filter(({ verdict }) => verdict === 'falsified')
+    .map((finding) => {
+      const counterexample = findSaved(saved, finding);
+      const file = counterexample?.file ?? null;
+      const location = file === null ? {} : { file, line: 1 };
+      const replay = counterexample === undefined ? '' : `\nReplay: ${commandText(counterexample)}`;
+      const title = `sentinelsim test: ${finding.check.name}`;
+      return formatGitHubAnnotation(
+        'error',
+        { ...location, title },
+        [failureMessage(finding) + replay, ...adviceTexts(advice)].join('\n'),
+      );
+    });
+}

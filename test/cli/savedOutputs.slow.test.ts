@@ -1,0 +1,69 @@
+/** Runs every command on the examples, at fixed seeds, and compares all output with a saved copy. */
+import { cpSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, expect, test } from 'vitest';
+import { runCli } from '../support/cli.ts';
+import { expectGoldenFile } from '../support/golden.ts';
+import { temporaryFolder } from '../support/temporaryFolder.ts';
+
+const EXAMPLE = 'examples/redis-ha';
+const SCENARIO = 'examples/scenarios/master-kill.yaml';
+const SHELL_INPUT = 'docker ps\nsleep 20\ndocker stop odoo19_redis_master\nsleep 10\nexit\n';
+const LOGS = readdirSync('test/input/logs/fixtures/three-hosts')
+  .filter((name) => name.endsWith('.log'))
+  .sort()
+  .map((name) => `logs/${name}`);
+
+/** Each of these is saved as text and as JSON. */
+const WITH_JSON = {
+  run: `run ${EXAMPLE} --seed 1`,
+  'run-scenario': `run ${SCENARIO} --seed 2`,
+  check: `check ${EXAMPLE}`,
+  'check-invalid': 'check examples/redis-ha-as-written',
+  test: `test ${EXAMPLE} --runs 40 --workers 1`,
+  survive: `survive ${EXAMPLE} --runs 1`,
+  explore: `explore ${EXAMPLE} --vary down-after-milliseconds=2s --runs 1 --workers 1`,
+  alerts: `alerts examples/alerts/six-triggers.yml ${EXAMPLE} --runs 1`,
+  explain: 'explain examples/scenarios/sentinels-lost-quorum.yaml',
+  compare: `compare runs.jsonl ${SCENARIO} --runs 10 --seed 11`,
+  import: `import ${LOGS.join(' ')}`,
+  rehearse: `rehearse ${EXAMPLE}/RUNBOOK.md`,
+};
+
+const CALLS = [
+  ...Object.entries(WITH_JSON).flatMap(([name, line]) => [
+    [name, line],
+    [`${name}-json`, `${line} --json`],
+  ]),
+  ['run-many', `run ${EXAMPLE} --runs 5`],
+  ['run-invalid', 'run examples/redis-ha-as-written'],
+  ['shell-drill', `shell ${EXAMPLE} --drill --seed 1`],
+  ['help', '--help'],
+  ['lab-help', 'lab --help'],
+  ['worker-help', 'worker --help'],
+];
+
+function withoutTimings(text) {
+  return text
+    .replace(/\s+([\d,]+ s simulated) in .*? real time/g, ' $1')
+    .replace(/[\d,.]+ runs\/s per core.*/g, '<speed>');
+}
+
+let folder = '';
+
+async function call(line) {
+  const { status, out, err } = await runCli(line.split(' '), { cwd: folder, input: SHELL_INPUT });
+  return { status, text: `$ sentinelsim ${line}\n${out}--- stderr\n${err}--- exit ${status}\n` };
+}
+
+beforeAll(async () => {
+  folder = temporaryFolder();
+  cpSync('examples', join(folder, 'examples'), { recursive: true });
+  cpSync('test/input/logs/fixtures/three-hosts', join(folder, 'logs'), { recursive: true });
+  expect((await call(`run ${SCENARIO} --runs 3 --out runs.jsonl`)).status).toBe(0);
+});
+
+test.each(CALLS)('the output of %s equals the saved one', async (name, line) => {
+  const saved = new URL(`./savedOutputs/${name}.txt`, import.meta.url);
+  expectGoldenFile(saved, withoutTimings((await call(line)).text));
+});

@@ -1,0 +1,20 @@
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { runCli } from '../support/cli.ts';
+import { temporaryFolder } from '../support/temporaryFolder.ts';
+
+test.each(['run', 'test --runs 5', 'survive --runs 1'])(
+  '%s does not pass a restart that it could not simulate',
+  async (command) => {
+    const cwd = temporaryFolder();
+    cpSync('examples/recommended', cwd, { recursive: true });
+    const script = join(cwd, 'redis/start-server.sh');
+    const onRestart = 'if [ -f seen ]; then sort --debug redis.conf; fi; touch seen';
+    writeFileSync(script, readFileSync(script, 'utf8').replace(/^exec /m, `${onRestart}\n$&`));
+    const { status, out } = await runCli([...command.split(' '), '.'], { cwd });
+    expect(out).toMatch(/^WARN {2}Not checked: a command of redis-1 is not simulated/);
+    expect(out.match(/--debug/g)).toHaveLength(1);
+    expect(status).toBe(0);
+  },
+);

@@ -1,0 +1,88 @@
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { expect, test } from 'vitest';
+import { parseArguments } from '../../../src/cli/parseArguments.ts';
+import type { ExploreRequest } from '../../../src/commands/explore/arguments.ts';
+import { exploreCommand } from '../../../src/commands/explore/command.ts';
+import { studyPage } from '../../../src/commands/explore/report/studyPage.ts';
+import type { Answer } from '../../../src/commands/explore/studyResult.ts';
+import { embeddedLabLinks } from '../../../src/commands/lab/reportLabLinks.ts';
+import { PRESETS } from '../../../src/experiment/faults/yearlyRates.ts';
+import { temporaryFolder } from '../../support/temporaryFolder.ts';
+
+const folder = temporaryFolder();
+const labFolder = pathToFileURL(join(folder, 'lab/'));
+mkdirSync(labFolder);
+for (const name of ['index.html', 'libraries.js', 'typed.js', 'rules.js', 'files.js'])
+  writeFileSync(new URL(name, labFolder), name);
+
+/** Runs `explore` in this process and returns its stdout. */
+async function runExplore(args: readonly string[]): Promise<string> {
+  const printed: string[] = [];
+  const silent = { isTTY: false, write: () => true, once: () => {} };
+  const out = { ...silent, write: (text: string) => printed.push(text) > 0 };
+  const request = parseArguments(['explore', ...args]) as ExploreRequest;
+  const worker = pathToFileURL(join(folder, 'none.mjs'));
+  const output = { out, err: silent, colour: false };
+  await exploreCommand(request, worker, labFolder, output, new AbortController().signal);
+  return printed.join('');
+}
+
+test('1 master, 2 replicas, 3 Sentinels: --html writes the printed result as a report, with the lab embedded for the worst run', async () => {
+  const [page, faults] = [join(folder, 'report.html'), join(folder, 'faults.yaml')];
+  const disabledFaults = [
+    'crash',
+    'reboot',
+    'lost',
+    'cut',
+    'isolated',
+    'zone',
+    'loss',
+    'upgrade',
+    'disk',
+    'all',
+  ];
+  writeFileSync(faults, disabledFaults.map((name) => `${name}: 0\n`).join(''));
+  const vary = ['--vary', 'down-after-milliseconds=5s', '--runs', '8', '--workers', '1'];
+  const outputArgs = ['--json', '--html', page, '--out', join(folder, 'found')];
+  const printed = await runExplore(['examples/redis-ha', ...vary, '--faults', faults, ...outputArgs]);
+  const answer: Answer = JSON.parse(printed);
+  const { links, lab } = embeddedLabLinks(answer, labFolder);
+  expect([...links]).toEqual([[answer.variants[0]!.worst!.file, '#lab=1']]);
+  expect(readFileSync(page, 'utf8')).toBe(studyPage(answer, links, lab));
+});
+
+test('two deployments keep their own worst runs and cached results in one --out folder', async () => {
+  const [other, out, faults] = [join(folder, 'other'), join(folder, 'shared'), join(folder, 'pauses.yaml')];
+  cpSync('examples/redis-ha', other, { recursive: true });
+  const disabled = PRESETS['cloud-vm']!.filter(({ name }) => name !== 'stall').map(
+    ({ name }) => `${name}: 0\n`,
+  );
+  writeFileSync(faults, `${disabled.join('')}pause: { length: 3s }\n`);
+  const worstFileOf = async (...target: string[]) => {
+    const options = [
+      '--vary',
+      'quorum=2',
+      '--faults',
+      faults,
+      '--time',
+      '1m',
+      '--runs',
+      '1',
+      '--workers',
+      '1',
+    ];
+    const { variants }: Answer = JSON.parse(
+      await runExplore([...target, ...options, '--json', '--out', out]),
+    );
+    return variants[0]!.worst!.file!;
+  };
+  const first = await worstFileOf('examples/redis-ha');
+  const [saved, cached] = [first, join(out, 'results.jsonl')].map((file) => readFileSync(file, 'utf8'));
+  expect(first).toBe(join(out, 'worst-2.yaml'));
+  expect(await worstFileOf(other, '--change', 'parallel-syncs=2')).toBe(join(out, 'worst-2-other.yaml'));
+  expect(readFileSync(first, 'utf8')).toBe(saved);
+  expect(readFileSync(join(out, 'results.jsonl'), 'utf8').startsWith(cached!)).toBe(true);
+  expect(await worstFileOf('examples/redis-ha')).toBe(first);
+});

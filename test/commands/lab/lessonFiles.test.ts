@@ -1,0 +1,47 @@
+import { writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { expect, test } from 'vitest';
+import { lessonFilesIn, loadCourse } from '../../../src/commands/lab/course.ts';
+import type { SimulatedInput } from '../../../src/commands/lab/labInput.ts';
+import { loadLesson } from '../../../src/commands/lab/lesson.ts';
+import { plainTextOf } from '../../../src/commands/lab/richText.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { temporaryFolder } from '../../support/temporaryFolder.ts';
+
+const HEAD = '---\nscenario: example:master-kill\n---\n# Why?\n';
+
+function load(body: string) {
+  const file = join(temporaryFolder(), 'mine.md');
+  writeFileSync(file, HEAD + body);
+  return loadLesson(file, prepare, simulate) as SimulatedInput;
+}
+
+test('the question keeps its place between the steps', () => {
+  const { steps } = load(
+    '## Steps\n1. One\n\nWho?\n\n- [x] s1\n\n## Steps\n1. At `+sdown on s2`: Two `{tag}`',
+  );
+  expect(steps.map(({ at, text }) => [at, text && plainTextOf(text)])).toEqual([
+    [-500, 'One'],
+    [null, null],
+    [{ event: '+sdown', node: 's2' }, 'Two {tag}'],
+  ]);
+});
+
+test.each([
+  ['+odwn', /mine\.md:7:1: error: unknown event[\s\S]+\+odown/],
+  ['+sdown on s9', /mine\.md:7:1: error: the run does not reach/],
+  ['1s', /mine\.md:7:1: error: the run does not reach/],
+])('a step at %s after one at 2s is refused', (at, message) => {
+  expect(() => load(`## Steps\n1. At \`2s\`: One\n2. At \`${at}\`: Two`)).toThrow(message);
+});
+
+test('a course has the lessons of a folder in numeric order, and refuses equal titles', () => {
+  const folder = temporaryFolder();
+  writeFileSync(join(folder, 'README.md'), '# Notes');
+  expect(lessonFilesIn(folder)).toEqual([]);
+  for (const name of ['10-b.md', '2-a.md']) writeFileSync(join(folder, name), HEAD);
+  const files = lessonFilesIn(folder);
+  expect(files.map((file) => basename(file))).toEqual(['2-a.md', '10-b.md']);
+  expect(() => loadCourse(files, (file) => loadLesson(file, prepare))).toThrow(/10-b\.md.*same title/);
+});

@@ -1,0 +1,41 @@
+/** Executes `sentinelsim run` in this process and collects its output. */
+import { expect } from 'vitest';
+import { parseArguments } from '../../../src/cli/parseArguments.ts';
+import type { RunRequest } from '../../../src/commands/run/arguments.ts';
+import { runCommand } from '../../../src/commands/run/command.ts';
+
+const NO_WORKER = new URL('file:///nowhere');
+
+export async function outcomeOf(
+  commandLine: string,
+  signal = new AbortController().signal,
+  onOut = (_text: string) => {},
+) {
+  const printed = { out: '', err: '' };
+  const sink = (key: 'out' | 'err') => ({
+    write: (text: string) => {
+      printed[key] += text;
+      if (key === 'out') onOut(text);
+      return true;
+    },
+    once: () => {},
+  });
+  const output = { out: sink('out'), err: sink('err'), colour: false };
+  const request = parseArguments(['run', ...commandLine.split(' ')]) as RunRequest;
+  const status = await runCommand(request, NO_WORKER, NO_WORKER, output, signal);
+  return { ...printed, status };
+}
+
+/** Checks a default screen: its verdict agrees with the exit status, and it fits 30 lines of 100 columns. */
+export function expectOneScreen(
+  { out, err, status }: Awaited<ReturnType<typeof outcomeOf>>,
+  hasChecks = true,
+): void {
+  const lines = (out + err).trimEnd().split('\n');
+  expect(lines.length, out + err).toBeLessThanOrEqual(30);
+  // Commands and paths are never broken.
+  expect(lines.filter((line) => line.length > 100 && !/sentinelsim |^ *\S+$/.test(line))).toEqual([]);
+  if (hasChecks) expect(out).toMatch(status === 0 ? /^(?:PASS|WARN) {2}/ : /^FAIL {2}/);
+  expect(out).toMatch(/\nAssumes .*\n( {9}.*\n)*Next .*\n( {9}.*\n)*$/);
+  expect(out).not.toMatch(/\b[SR]-[A-Z]+-\d|real time/);
+}

@@ -1,0 +1,248 @@
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join, relative, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { parseArguments } from '../../../src/cli/parseArguments.ts';
+import type { TestRequest } from '../../../src/commands/test/arguments.ts';
+import { testCommand } from '../../../src/commands/test/command.ts';
+import { prepare } from '../../../src/input/load/prepare.ts';
+import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { temporaryFolder } from '../../support/temporaryFolder.ts';
+
+const folder = temporaryFolder();
+const out = join(folder, 'out');
+const worker = resolve('dist/worker.js');
+const DEPLOYMENT = 'examples/redis-ha';
+
+beforeEach(() => rmSync(out, { recursive: true, force: true }));
+
+interface RunOptions {
+  readonly environment?: Readonly<Record<string, string>>;
+  readonly signal?: AbortSignal;
+  readonly isTTY?: boolean;
+  /** Called with everything written to stderr. */
+  readonly onError?: (text: string) => void;
+}
+
+/** Runs `sentinelsim test` with a space-separated line or a list of arguments. */
+async function outcomeOf(line: string | readonly string[], options: RunOptions = {}) {
+  const { environment = {}, signal = new AbortController().signal, isTTY = false, onError } = options;
+  const args = typeof line === 'string' ? line.split(' ') : line;
+  const printed = { out: '', err: '' };
+  const sink = (key: 'out' | 'err') => ({
+    isTTY,
+    write: (text: string) => {
+      printed[key] += text;
+      if (key === 'err') onError?.(text);
+      return true;
+    },
+    once: () => {},
+  });
+  const allArgs = args.includes('--out') ? args : [...args, '--out', out];
+  const request = parseArguments(['test', ...allArgs]) as TestRequest;
+  for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
+  const output = { out: sink('out'), err: sink('err'), colour: false };
+  const status = await testCommand(
+    request,
+    pathToFileURL(worker),
+    pathToFileURL(worker),
+    output,
+    signal,
+  ).finally(vi.unstubAllEnvs);
+  return { ...printed, status };
+}
+
+it('1 master, 2 replicas, 3 sentinels: output and saved files are identical with one and three workers', async () => {
+  const line = `${DEPLOYMENT} --runs 27 --property odown-needs-quorum --property one-writable-master --json`;
+  const one = await outcomeOf(`${line} --workers 1`);
+  const [file] = readdirSync(out);
+  const saved = readFileSync(join(out, file!), 'utf8');
+  const three = await outcomeOf(`${line} --workers 3`);
+  expect(three.out).toBe(one.out);
+  expect(readFileSync(join(out, file!), 'utf8')).toBe(saved);
+  expect(JSON.parse(one.out)).toMatchObject({ schema: 'sentinelsim/test/1', seed: 1, runs: 27 });
+});
+
+it('1 master, 2 replicas, 3 sentinels: saves a counterexample, and the replay command reproduces it', async () => {
+  const junit = join(folder, 'report.xml');
+  const args = [DEPLOYMENT, '--runs', '16', '--faults', 'crash', '--require', 'failover within 1s'];
+  const {
+    out: text,
+    err,
+    status,
+  } = await outcomeOf([...args, '--junit', junit], {
+    environment: { GITHUB_ACTIONS: 'true' },
+  });
+  expect(status).toBe(1);
+  expect(err).toMatch(
+    /^::error file=\S+\.yaml,line=1,title=sentinelsim test%3A failover within 1s::observed /m,
+  );
+  expect(readFileSync(junit, 'utf8')).toContain('<failure message="observed ');
+  const [, file, seed] = /^Replay +sentinelsim run (\S+) --seed (\d+)$/m.exec(text)!;
+  const [expectation] = simulate(prepare(file!), Number(seed)).document.expectations;
+  expect(expectation).toMatchObject({ expect: 'failover within 1s', held: false });
+  expect(text).toMatch(new RegExp(`observed\\s+${expectation!.observed.split(' ')[0]}`));
+  // The counterexample is shrunk to one crash at a whole second.
+  expect(prepare(file!).scenario.timeline.map(({ atUs }) => atUs % 1_000_000)).toEqual([0]);
+});
+
+it('a counterexample of a scenario file keeps its content, and fails again with --faults none', async () => {
+  const scenario = join(folder, 'mine.yaml');
+  const from = relative(folder, DEPLOYMENT);
+  writeFileSync(
+    scenario,
+    `# kept\nname: mine\ndeployment: ${from}\nduration: 60s\nclients:\n  - { name: web, write: 100ms, password: odoo19_redis_pass }\n`,
+  );
+  const args = [scenario, '--runs', '16', '--faults', 'isolate', '--property', 'one-writable-master'];
+  const { out: text, status } = await outcomeOf(args);
+  expect(status).toBe(1);
+  const file = join(out, 'counterexample-one-writable-master.yaml');
+  expect(readFileSync(file, 'utf8')).toContain('# kept');
+  expect(readFileSync(file, 'utf8')).toContain('name: web');
+  const [, seed] = /--faults none --runs 1 --seed (\d+)$/m.exec(text)!;
+  const rerun = await outcomeOf(
+    `${file} --property one-writable-master --faults none --runs 1 --seed ${seed}`,
+  );
+  expect(rerun.status).toBe(1);
+  expect(rerun.out).toContain('both accept writes');
+});
+
+it('a failed percentile requirement yields a counterexample that exceeds the limit', async () => {
+  const args = [DEPLOYMENT, '--runs', '24', '--faults', 'crash', '--require', 'p90 downtime within 2s'];
+  const { out: text, status } = await outcomeOf(args);
+  expect(status).toBe(1);
+  expect(text).toMatch(/p90 is \S+ s, threshold 2 s/);
+  const [, file, seed] = /^Replay +sentinelsim run (\S+) --seed (\d+)$/m.exec(text)!;
+  expect(simulate(prepare(file!), Number(seed)).document.expectations[0]!.held).toBe(false);
+});
+
+it('an interrupted search keeps its finished runs and counterexamples, and exits 130', async () => {
+  const controller = new AbortController();
+  const {
+    out: text,
+    err,
+    status,
+  } = await outcomeOf(`${DEPLOYMENT} --runs 4000 --property one-writable-master --workers 2`, {
+    signal: controller.signal,
+    isTTY: true,
+    onError: (chunk) => {
+      if (chunk.includes('1 failed')) controller.abort();
+    },
+  });
+  expect(status).toBe(130);
+  expect(err).toMatch(/Interrupted after \d+ runs/);
+  expect(text).toContain('not shrunk');
+  expect(text).toMatch(/sentinelsim test \S+ --property one-writable-master .* --seed \d+$/m);
+  expect(readdirSync(out)).toEqual(['counterexample-one-writable-master.yaml']);
+});
+
+it('a search interrupted before it starts reports that nothing was run', async () => {
+  const {
+    out: text,
+    err,
+    status,
+  } = await outcomeOf(`${DEPLOYMENT} --runs 5`, {
+    signal: AbortSignal.abort(),
+  });
+  expect(status).toBe(130);
+  expect(err).toContain('Interrupted after 0 runs');
+  expect(text).toContain('No run finished');
+});
+
+it('the progress bar appears only on a terminal, and never with --quiet', async () => {
+  const line = 'example:basic --runs 40 --property sdown-within --workers 1';
+  expect((await outcomeOf(line, { isTTY: true })).err).toMatch(/█.* of 40 runs, \d+ s left/);
+  expect((await outcomeOf(line)).err).not.toContain('runs');
+  const quiet = await outcomeOf(`${line} --quiet`, { isTTY: true });
+  expect(quiet).toEqual({ out: '', err: '', status: 0 });
+});
+
+it('--quiet prints nothing for a passing deployment, but still saves its worst runs', async () => {
+  const { out: text, status } = await outcomeOf('example:basic --runs 5 --quiet');
+  expect({ text, status }).toEqual({ text: '', status: 0 });
+  expect(readdirSync(out)).toContain('worst-takes-over.yaml');
+});
+
+it('--laws ends with a command that continues the search on the next seeds', async () => {
+  const { out: text } = await outcomeOf(`${DEPLOYMENT} --runs 2 --laws`);
+  expect(text).toMatch(/Next +sentinelsim test examples\/redis-ha --all-properties --seed 3 --time 60s\n$/);
+});
+
+it('--about describes a property and needs no deployment', async () => {
+  const { out: text, status } = await outcomeOf('--property epochs-grow --about');
+  expect(status).toBe(0);
+  expect(text).toMatch(/^epochs-grow\n/);
+});
+
+it('config warnings are summarized in one line on stderr', async () => {
+  const { err } = await outcomeOf(`${DEPLOYMENT} --runs 1 --property epochs-grow`);
+  expect(err).toMatch(/^Config warnings: .*min-replicas-master-only/m);
+});
+
+it('the saved runs of two deployments do not overwrite each other', async () => {
+  const fileOf = async (target: string) => {
+    const { laws } = JSON.parse((await outcomeOf(`${target} --runs 1 --json`)).out);
+    return laws[0].counterexample.file;
+  };
+  const first = await fileOf(DEPLOYMENT);
+  const text = readFileSync(first, 'utf8');
+  expect(first).toBe(join(out, 'worst-takes-over.yaml'));
+  expect(await fileOf('examples/ci')).toBe(join(out, 'worst-takes-over-ci.yaml'));
+  expect(await fileOf('examples/ci')).toBe(join(out, 'worst-takes-over-ci.yaml'));
+  expect(readFileSync(first, 'utf8')).toBe(text);
+  expect(await fileOf(`${DEPLOYMENT}/docker-compose.yml`)).toBe(first);
+});
+
+it.each([
+  ['ioredis', /^WARN +With ioredis 6\.2 and its default options .*, writes stop/],
+  ['redis', /^PASS .*\n +Your project uses node-redis \S+\. With its default options this test passes too/],
+])('says under the verdict how the test ends with the detected library %s', async (name, verdict) => {
+  const project = join(folder, `uses-${name}`);
+  cpSync('examples/ci', project, { recursive: true });
+  const compose = join(project, 'docker-compose.yml');
+  writeFileSync(
+    compose,
+    readFileSync(compose, 'utf8').replace(/^services:\n/m, '$&  app:\n    build: ./app\n'),
+  );
+  mkdirSync(join(project, 'app'));
+  writeFileSync(join(project, 'app/Dockerfile'), 'FROM node:22\nCOPY . .\nCMD ["node", "main.js"]\n');
+  writeFileSync(join(project, 'app/package.json'), JSON.stringify({ dependencies: { [name]: '*' } }));
+  const { out: text, status } = await outcomeOf(`${project} --runs 5`);
+  expect(status).toBe(0);
+  expect(text).toMatch(verdict);
+});
+
+describe('invalid input is rejected before anything is run or written', () => {
+  it.each([
+    ['--property no-lost-writ', /unknown property no-lost-writ\n[\s\S]*try {7}did you mean no-lost-write\?/],
+    ['--faults crsh', /unknown fault crsh\n[\s\S]*try {7}did you mean crash\?/],
+    ['--faults crash,,pause', /unknown fault \(empty\)/],
+    ['--faults none,pause', /none cannot be combined/],
+    ['--time 5', /5 has no unit/],
+    ['--time 0s', /above zero/],
+    ['--runs 0', /whole number from 1/],
+    ['--workers 0', /whole number from 1/],
+    ['--seed -1', /whole number from 0/],
+    ['--junit /nowhere/x.xml', /cannot write --junit \/nowhere\/x\.xml/],
+    ['--out /nowhere/x/y', /cannot write --out \/nowhere\/x\/y/],
+    ['--out package.json', /cannot write --out package\.json: it is a file/],
+  ])('%s', async (options, message) => {
+    const junit = join(folder, 'never.xml');
+    const more = options.startsWith('--junit') ? '' : ` --junit ${junit}`;
+    const outcome = outcomeOf(`${DEPLOYMENT} ${options}${more}`);
+    await expect(outcome).rejects.toThrow(message);
+    expect(existsSync(junit)).toBe(false);
+    expect(existsSync(out)).toBe(false);
+  });
+
+  it('an invalid requirement, with the column of the error', async () => {
+    await expect(outcomeOf([DEPLOYMENT, '--require', 'failover within 4'])).rejects.toMatchObject({
+      diagnostics: [{ at: { file: '--require "failover within 4"', line: 1, column: 17 } }],
+    });
+  });
+
+  it('a deployment that Redis would reject', async () => {
+    await expect(outcomeOf('examples/redis-ha-as-written')).rejects.toThrow(/./);
+    expect(existsSync(out)).toBe(false);
+  });
+});
