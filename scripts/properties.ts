@@ -9,12 +9,16 @@ import { evaluateProperties } from '../properties/evaluateProperties.ts';
 import { saveCounterexamples } from '../src/analysis/search/saveCounterexamples.ts';
 import { search } from '../src/analysis/search/search.ts';
 import type { SearchPlan } from '../src/analysis/search/searchPlan.ts';
-import { integerParser, parseFirstSeed, parseRunCount } from '../src/cli/options/integerOptions.ts';
+import {
+  integerParser,
+  parseFirstSeed,
+  parseRunCount,
+  parseTimeLimitMs,
+} from '../src/cli/options/integerOptions.ts';
 import { printText, printToStderr, startProgress, wantsColour } from '../src/cli/printing.ts';
 import { propertiesThatHold, propertyNamed } from '../src/cli/testPlan.ts';
 import { UsageError } from '../src/cli/usageError.ts';
 import { tuneV8ForManyRuns } from '../src/cli/v8Flags.ts';
-import { parseTimeLimitMs } from '../src/commands/test/arguments.ts';
 import { searchReportText } from '../src/commands/test/report/testReport.ts';
 import { EnvironmentError } from '../src/util/environmentError.ts';
 import { assertWritableFolder } from '../src/util/files/folders.ts';

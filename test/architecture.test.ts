@@ -41,8 +41,9 @@ const sources = ['src', 'properties', 'models'].flatMap((root) =>
     .map((file) => `${root}/${file.replaceAll('\\', '/')}`),
 );
 
-const specifiersIn = (file) =>
-  ts.preProcessFile(readFileSync(file, 'utf8')).importedFiles.map(({ fileName }) => fileName);
+const textOf = (file) => readFileSync(file, 'utf8');
+
+const specifiersIn = (file) => ts.preProcessFile(textOf(file)).importedFiles.map(({ fileName }) => fileName);
 
 const imports = sources.flatMap((from) =>
   specifiersIn(from)
@@ -98,12 +99,12 @@ test('sibling folders form no import cycle', () => {
   expect(cyclic).toEqual([]);
 });
 
-test('an analysis imports no other analysis than explain and verdict, and verdict and repair may import any', () => {
+test('an analysis imports no other analysis than explain, incidents and verdict, and verdict and repair may import any', () => {
   const analysisOf = (file) => /^src\/analysis\/([^/]+)\//.exec(file)?.[1];
   const crossing = imports.filter(
     ({ from, to }) =>
       ![undefined, 'verdict', 'repair'].includes(analysisOf(from)) &&
-      ![undefined, 'explain', 'verdict', analysisOf(from)].includes(analysisOf(to)),
+      ![undefined, 'explain', 'incidents', 'verdict', analysisOf(from)].includes(analysisOf(to)),
   );
   expect(crossing.map(asText)).toEqual([]);
 });
@@ -120,10 +121,43 @@ test('models/ imports no package', () => {
   expect(specifiers.filter((specifier) => !specifier.startsWith('.'))).toEqual([]);
 });
 
-test('only src/ui prints, or lays text out for a terminal', () => {
-  const prints = /\bprocess\.std(out|err)\b|\/util\/text\/(wrap|paint)\.ts'/;
-  const below = sources.filter((file) => !file.startsWith('src/ui/'));
-  expect(below.filter((file) => prints.test(readFileSync(file, 'utf8')))).toEqual([]);
+const commandOf = (file) => /^src\/commands\/([^/]+)\//.exec(file)?.[1];
+
+test('only main.ts, worker.ts and the study entry point import a command', () => {
+  const isAllowed = ({ from, to }) =>
+    ['src/study.ts', 'src/deprecatedStudy.ts'].includes(from)
+      ? commandOf(to) === 'explore'
+      : ['src/main.ts', 'src/worker.ts'].includes(from) && to === `src/commands/${commandOf(to)}/index.ts`;
+  const entering = imports.filter(({ from, to }) => commandOf(to) && !commandOf(from));
+  expect(entering.filter((each) => !isAllowed(each)).map(asText)).toEqual([]);
+  expect(new Set(entering.map(({ to }) => commandOf(to)))).toEqual(new Set(foldersIn('src/commands')));
+});
+
+test('a command imports no other command than lab', () => {
+  const crossing = imports.filter(
+    ({ from, to }) => commandOf(from) && ![undefined, 'lab', commandOf(from)].includes(commandOf(to)),
+  );
+  expect(crossing.map(asText)).toEqual([]);
+});
+
+test('only cli, a command.ts and a report/ print, or lay text out for a terminal', () => {
+  const mayPrint = /^src\/(main\.ts|cli\/|commands\/.*\/(command\.ts|report\/))/;
+  const prints = /\bprocess\.std(out|err)\b|\/util\/text\/wrap\.ts'|\/cli\/(printing|standardStreams)\.ts'/;
+  expect(sources.filter((file) => !mayPrint.test(file) && prints.test(textOf(file)))).toEqual([]);
+});
+
+/** Lower it when a file stops asking. Wording that differs on pods belongs in the fault's row. */
+const MAX_FILES_TESTING_FOR_PODS = 105;
+
+test('no further file outside the Kubernetes folders tests deployment.kubernetes', () => {
+  const readsIt = (node) =>
+    ((ts.isPropertyAccessExpression(node) || ts.isBindingElement(node)) &&
+      (node.propertyName ?? node.name).text === 'kubernetes') ||
+    ts.forEachChild(node, readsIt);
+  const testing = sources
+    .filter((file) => !/\/(kubernetes|helm|pods|kubectl)\//.test(file) && textOf(file).includes('kubernetes'))
+    .filter((file) => readsIt(ts.createSourceFile(file, textOf(file), ts.ScriptTarget.Latest)));
+  expect(testing.length).toBeLessThanOrEqual(MAX_FILES_TESTING_FOR_PODS);
 });
 
 test('test/ mirrors the source tree', () => {

@@ -1,5 +1,5 @@
 /** Bundles the library, the command line, its worker process and its threads for Node. */
-import { rmSync } from 'node:fs';
+import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { type BuildOptions, build } from 'esbuild';
 import { LIBRARY_ENTRY_POINTS } from './entryPoints.ts';
 import { collectPackages } from './notices.ts';
@@ -28,6 +28,14 @@ async function bundle(packages: Set<string>, options: BuildOptions): Promise<voi
   for (const file of Object.keys(metafile.outputs)) if (file.endsWith('.map')) reduceSourceMap(file);
 }
 
+/** A command's `thread.ts` becomes `dist/NAME.js`. */
+function commandThreads(): Record<string, string> {
+  const entries = readdirSync('src/commands').map(
+    (name) => [name, `src/commands/${name}/thread.ts`] as const,
+  );
+  return Object.fromEntries(entries.filter(([, file]) => existsSync(file)));
+}
+
 export async function bundleModules(packages: Set<string>): Promise<void> {
   // Chunk names contain a hash of their content, so old chunks would pile up.
   rmSync('dist/chunks', { recursive: true, force: true });
@@ -37,7 +45,7 @@ export async function bundleModules(packages: Set<string>): Promise<void> {
       cli: 'src/start.ts',
       worker: 'src/worker.ts',
       shell: 'src/containers/firstStart/thread.ts',
-      rehearse: 'src/commands/rehearse/thread.ts',
+      ...commandThreads(),
     },
     outdir: 'dist',
     chunkNames: 'chunks/[name]-[hash]',

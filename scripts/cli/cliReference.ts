@@ -1,7 +1,8 @@
 /** Generates docs/reference/commands.md from the definitions of the commands. */
+
 import type { Command, Option } from 'commander';
-import { COMMAND_GROUPS } from '../../src/cli/options/helpOverview.ts';
 import { defineCommands } from '../../src/cli/parseArguments.ts';
+import { COMMANDS } from '../../src/main.ts';
 import { formatList } from '../../src/util/text/format.ts';
 
 export const CLI_REFERENCE_FILE = new URL('../../docs/reference/commands.md', import.meta.url);
@@ -76,10 +77,7 @@ function commandSection(command: Command, isShared: (row: readonly string[]) => 
 }
 
 export function cliReference(): string {
-  const { program } = defineCommands(() => {}, []);
-  const commands = Object.values(COMMAND_GROUPS)
-    .flat()
-    .map((name) => program.commands.find((command) => command.name() === name)!);
+  const { commands } = defineCommands(COMMANDS).program;
   const uses = new Map<string, { readonly row: string[]; readonly names: string[] }>();
   for (const command of commands) {
     for (const option of listedOptions(command)) {

@@ -4,11 +4,11 @@ import type { FailureAdvice } from '../analysis/repair/adviseOnFailure.ts';
 import { failedChecksOf } from '../analysis/repair/trials.ts';
 import type { SearchSummary } from '../analysis/search/search.ts';
 import { titleOf } from '../analysis/search/searchPlan.ts';
-import { fileText } from '../commands/check/report/findingText.ts';
-import { durationCell } from '../commands/test/report/measuredValues.ts';
 import { briefTradeOff } from '../domain/deployment/tradeOffs.ts';
 import type { Position } from '../util/parsing/diagnostic.ts';
 import { asLowerBound, formatList, pluralize } from '../util/text/format.ts';
+import { durationCell } from './measuredValues.ts';
+import { fileText } from './positionText.ts';
 import { labelledText } from './screen.ts';
 
 const placeText = ({ file, line }: Position): string =>

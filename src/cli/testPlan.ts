@@ -7,7 +7,6 @@ import { catalogue } from '../../properties/catalogue.ts';
 import { subjectProperties, toSearchProperty } from '../../properties/evaluateProperties.ts';
 import type { Property as CataloguedProperty } from '../../properties/property.ts';
 import type { PropertyInfo, SearchPlan } from '../analysis/search/searchPlan.ts';
-import { DEFAULT_MAX_FAULTS, type TestRequest } from '../commands/test/arguments.ts';
 import type { PreparedRun } from '../domain/scenario/preparedRun.ts';
 import {
   FAULT_GROUPS,
@@ -22,14 +21,31 @@ import { singleFaultCases } from '../experiment/runner/singleFaults.ts';
 import { builtInChecksFor } from '../simulation/run/builtInChecks.ts';
 import { typoSuggestion } from '../util/parsing/typoSuggestion.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap } from '../util/text/wrap.ts';
+import type { ClientOption } from './options/deploymentOptions.ts';
 import { requestedApplications } from './options/deploymentOptions.ts';
 import { UsageError } from './usageError.ts';
 
 /** The options of `test` that decide its runs. */
-export type TestSettings = Pick<
-  TestRequest,
-  'laws' | 'property' | 'require' | 'faults' | 'maxFaults' | 'client' | 'runs' | 'time' | 'seed' | 'workers'
->;
+export interface TestSettings extends ClientOption {
+  /** Check all protocol properties that real Sentinel satisfies. */
+  readonly laws?: true;
+  /** Names of the protocol properties to check. */
+  readonly property: readonly string[];
+  /** The user's requirements, such as `downtime within 15s`. */
+  readonly require: readonly string[];
+  /** Comma-separated fault kinds, not yet parsed. If absent, the default kinds are used. */
+  readonly faults?: string;
+  /** Maximum number of faults injected in one run. */
+  readonly maxFaults?: number;
+  readonly runs?: number;
+  /** Time limit in ms, after which no new run starts. */
+  readonly time?: number;
+  readonly seed: number;
+  /** Number of worker processes. Defaults to one per core. */
+  readonly workers?: number;
+}
+
+const DEFAULT_MAX_FAULTS = 5;
 
 const NO_FAULTS = 'none';
 

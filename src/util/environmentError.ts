@@ -3,8 +3,11 @@
  * prints the message and exits with status 2.
  */
 export class EnvironmentError extends Error {
-  override readonly name = 'EnvironmentError';
+  override readonly name: string = 'EnvironmentError';
 }
+
+/** Ctrl-C ended a wait for another program. */
+export class InterruptedError extends EnvironmentError {}
 
 const SYSTEM_ERROR_TEXTS: Readonly<Record<string, string>> = {
   EACCES: 'permission denied',

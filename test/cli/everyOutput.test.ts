@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import { defineCommands } from '../../src/cli/parseArguments.ts';
+import { COMMANDS } from '../../src/main.ts';
 import { CALLS } from './everyOutput.ts';
 
 /** The options that choose another format, or write a file. */
 const OUTPUT_OPTION = /^--(?:csv|md|html|junit|export|metrics|save|trace|fix|format|shard)$/;
 
 test('the search for passwords covers every command, and each of its formats', () => {
-  const uncovered = defineCommands(() => {}, []).program.commands.flatMap((command) => {
+  const uncovered = defineCommands(COMMANDS).program.commands.flatMap((command) => {
     const words = CALLS[command.name()]?.join(' ').split(' ');
     if (words === undefined) return [command.name()];
     return command.options

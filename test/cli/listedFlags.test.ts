@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { parseArguments, type TextRequest } from '../../src/cli/parseArguments.ts';
+import type { TextRequest } from '../../src/cli/parseArguments.ts';
+import { parseArguments } from '../../src/main.ts';
 import { LISTED_FLAGS } from './listedFlags.ts';
 
 test.each(LISTED_FLAGS)('$command accepts $flag, which changes the request', ({ plain, args }) => {

@@ -1,5 +1,7 @@
 /** Builds a valid command line for every flag that a command's `--help` lists. */
+
 import { defineCommands } from '../../src/cli/parseArguments.ts';
+import { COMMANDS } from '../../src/main.ts';
 
 const LOG_TIME = '23 Nov 2026 21:14:40.000';
 
@@ -114,7 +116,7 @@ export interface ListedFlag {
   readonly args: readonly string[];
 }
 
-export const LISTED_FLAGS: readonly ListedFlag[] = defineCommands(() => {}, []).program.commands.flatMap(
+export const LISTED_FLAGS: readonly ListedFlag[] = defineCommands(COMMANDS).program.commands.flatMap(
   (definition) => {
     const command = definition.name();
     return definition.options

@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import { parseArguments } from '../../src/cli/parseArguments.ts';
+import { parseArguments } from '../../src/main.ts';
 import { onIgnoredFlags } from '../../src/util/parsing/ignoredFlags.ts';
 
 afterEach(() => onIgnoredFlags(null));

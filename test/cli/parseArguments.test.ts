@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { defineCommands, parseArguments, type TextRequest } from '../../src/cli/parseArguments.ts';
+import { defineCommands, type TextRequest } from '../../src/cli/parseArguments.ts';
 import { speedText, wantsColour } from '../../src/cli/printing.ts';
+import { COMMANDS, parseArguments } from '../../src/main.ts';
 
 const run = {
   command: 'run',
@@ -39,7 +40,7 @@ describe('argument parsing', () => {
   it('groups every command in a help text that fits one screen', () => {
     const lines = (parseArguments(['--help']) as TextRequest).text.trimEnd().split('\n');
     const listed = lines.flatMap((line) => /^ {2}([a-z]+) {2}/.exec(line)?.[1] ?? []);
-    const { commands } = defineCommands(() => {}, []).program;
+    const { commands } = defineCommands(COMMANDS).program;
     expect(listed.slice(0, 6)).toEqual(['run', 'check', 'test', 'explore', 'explain', 'lab']);
     expect(listed.sort()).toEqual(commands.map((command) => command.name()).sort());
     expect(lines.length).toBeLessThanOrEqual(30);

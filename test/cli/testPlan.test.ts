@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { parseArguments } from '../../src/cli/parseArguments.ts';
 import { buildSearchPlan } from '../../src/cli/testPlan.ts';
 import type { TestRequest } from '../../src/commands/test/arguments.ts';
 import { FAULT_KINDS } from '../../src/experiment/arbitraries/faultKinds.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
+import { parseArguments } from '../../src/main.ts';
 
 const base = prepare('examples/redis-ha');
 

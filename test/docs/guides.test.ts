@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parseArguments } from '../../src/cli/parseArguments.ts';
 import { splitCommandLine } from '../../src/input/compose/parser/commandLine.ts';
+import { parseArguments } from '../../src/main.ts';
 
 const readme = readFileSync('README.md', 'utf8');
 const guides = readdirSync('docs')

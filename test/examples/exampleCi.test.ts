@@ -5,9 +5,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { parseArguments } from '../../src/cli/parseArguments.ts';
 import { splitCommandLine } from '../../src/input/compose/parser/commandLine.ts';
 import { prepare } from '../../src/input/load/prepare.ts';
+import { parseArguments } from '../../src/main.ts';
 
 const FOLDER = 'examples/ci';
 const workflow = parse(readFileSync(`${FOLDER}/.github/workflows/failover.yml`, 'utf8'));

@@ -3,21 +3,6 @@ import { type Command, Help, type Option } from 'commander';
 import { EXAMPLE_DEPLOYMENTS } from '../../util/parsing/examples.ts';
 import { alignColumns } from '../../util/text/columns.ts';
 
-export const COMMAND_GROUPS: Readonly<Record<string, readonly string[]>> = {
-  'Commands:': ['run', 'check', 'test', 'explore', 'explain', 'lab'],
-  'More commands:': [
-    'survive',
-    'alerts',
-    'rehearse',
-    'shell',
-    'serve',
-    'snapshot',
-    'import',
-    'compare',
-    'worker',
-  ],
-};
-
 const EXAMPLES = [
   ['sentinelsim run example:basic --fault "pause @master for 8s"', 'one fault'],
   ['sentinelsim test example:basic --change sentinels=5 --change sites=2', 'every single fault'],
@@ -32,19 +17,20 @@ function indented(rows: readonly (readonly string[])[]): string[] {
 }
 
 /** Commander's own layout repeats each command's arguments, and does not fit 30 lines. */
-export function helpOverview(program: Command, help: Help): string {
+export function helpOverview(program: Command, help: Help, primary: readonly string[]): string {
   const nameWidth = Math.max(...program.commands.map((command) => command.name().length));
   const commandRow = (name: string) => [
     name.padEnd(nameWidth),
     help.subcommandDescription(program.commands.find((command) => command.name() === name)!),
   ];
+  const others = program.commands.map((command) => command.name()).filter((name) => !primary.includes(name));
   return [
     program.description(),
     `Usage: ${program.name()} <command> [target] [options]`,
     `Target: your files, or ${Object.keys(EXAMPLE_DEPLOYMENTS)
       .map((name) => `example:${name}`)
       .join(', ')}`,
-    ...Object.entries(COMMAND_GROUPS).flatMap(([heading, names]) => [
+    ...Object.entries({ 'Commands:': primary, 'More commands:': others }).flatMap(([heading, names]) => [
       heading,
       ...indented(names.map(commandRow)),
       '',

@@ -3,6 +3,7 @@
 import type { Command } from 'commander';
 import { InvalidArgumentError } from 'commander';
 import { LIMITS } from '../../util/limits.ts';
+import { describeInvalidDuration, parseDuration } from '../../util/text/durations.ts';
 
 export const MAX_PORT = 65_535;
 export const MAX_SEED = Number.MAX_SAFE_INTEGER;
@@ -25,4 +26,15 @@ export const parseFirstSeed = integerParser(0, MAX_SEED - LIMITS.runs);
 
 export function defaultRunsField(command: Command): { readonly hasDefaultRuns?: true } {
   return command.getOptionValueSource('runs') === 'default' ? { hasDefaultRuns: true } : {};
+}
+
+/** Parses a positive duration into milliseconds. */
+export function parseTimeLimitMs(text: string): number {
+  const us = parseDuration(text);
+  if (us === null || us <= 0) {
+    throw new InvalidArgumentError(
+      us === null ? `${describeInvalidDuration(text)}.` : 'Expected a duration above zero.',
+    );
+  }
+  return us / 1000;
 }

@@ -6,57 +6,30 @@ import { SERVER_DIRECTIVE_COVERAGE } from '../../domain/deployment/directiveCove
 import { reportIgnoredFlags } from '../../util/parsing/ignoredFlags.ts';
 
 /** With `flag`, the flags of `ignores` have no effect, or all but those of `keeps`. */
-type Override = { readonly flag: string; readonly when?: (value: never) => boolean } & (
+export type FlagOverride = { readonly flag: string; readonly when?: (value: never) => boolean } & (
   | { readonly ignores: readonly string[] }
   | { readonly keeps: readonly string[] }
 );
 
-const JSON_HAS_ALL: Override = {
+export const JSON_HAS_ALL: FlagOverride = {
   flag: '--json',
   ignores: ['--verbose', '--all', '--notes', '--format', '--csv', '--md'],
 };
-const QUIET: Override = { flag: '--quiet', ignores: ['--verbose'] };
-
-const OVERRIDES: Readonly<Record<string, readonly Override[]>> = {
-  run: [JSON_HAS_ALL, QUIET, { flag: '--trace', ignores: ['--out', '--verbose', '--client'] }],
-  check: [
-    JSON_HAS_ALL,
-    { flag: '--format', when: (format: string) => format !== 'text', ignores: ['--verbose', '--notes'] },
-  ],
-  test: [
-    QUIET,
-    { flag: '--about', keeps: ['--property'] },
-    { flag: '--faults', when: (kinds: string) => kinds === 'none', ignores: ['--max-faults'] },
-  ],
-  explore: [
-    { flag: '--json', ignores: ['--csv', '--md'] },
-    { flag: '--csv', ignores: ['--md'] },
-    { flag: '--on', ignores: ['--workers'] },
-    {
-      flag: '--shard',
-      when: ({ of }: { of: number }) => of > 1,
-      ignores: ['--json', '--csv', '--md', '--html', '--lab'],
-    },
-  ],
-  explain: [{ flag: '--glossary', keeps: ['--json'] }],
-  rehearse: [
-    { flag: '--json', ignores: ['--md', '--verbose', '--quiet'] },
-    { flag: '--md', ignores: ['--verbose', '--quiet'] },
-    QUIET,
-  ],
-  alerts: [JSON_HAS_ALL],
-  compare: [JSON_HAS_ALL],
-};
+export const QUIET: FlagOverride = { flag: '--quiet', ignores: ['--verbose'] };
 
 /** Flag → the flag that it needs. */
 const NEEDS: Readonly<Record<string, string>> = { '--lab-site': '--html' };
 
-function report(command: Command, texts: ReadonlyMap<string, ReadonlySet<unknown>>): void {
+function report(
+  command: Command,
+  overrides: readonly FlagOverride[],
+  texts: ReadonlyMap<string, ReadonlySet<unknown>>,
+): void {
   const parsed = (flag: string): unknown =>
     command.getOptionValue(command.options.find(({ long }) => long === flag)!.attributeName());
   const given = new Set(texts.keys());
   given.delete('--no-color');
-  for (const rule of OVERRIDES[command.name()] ?? []) {
+  for (const rule of overrides) {
     if (!given.has(rule.flag) || rule.when?.(parsed(rule.flag) as never) === false) continue;
     const ignored = [...given].filter((flag) =>
       'ignores' in rule ? rule.ignores.includes(flag) : flag !== rule.flag && !rule.keeps.includes(flag),
@@ -82,11 +55,11 @@ function report(command: Command, texts: ReadonlyMap<string, ReadonlySet<unknown
 }
 
 /** Reports them once the command has accepted its arguments. */
-export function watchOverriddenFlags(command: Command): void {
+export function watchOverriddenFlags(command: Command, overrides: readonly FlagOverride[]): void {
   const texts = new Map<string, Set<unknown>>();
   for (const option of command.options)
     command.on(`option:${option.name()}`, (text: unknown) =>
       texts.set(option.long!, (texts.get(option.long!) ?? new Set()).add(text)),
     );
-  command.hook('postAction', () => report(command, texts));
+  command.hook('postAction', () => report(command, overrides, texts));
 }

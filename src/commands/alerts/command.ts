@@ -3,11 +3,11 @@
  */
 
 import { knownFailuresOf } from '../../analysis/verdict/knownFailures.ts';
+import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from '../../cli/exitStatus.ts';
 import type { Footer } from '../../cli/footer.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
 import {
-  type Output,
   printDiagnostics,
   printText,
   printToStderr,
@@ -221,9 +221,7 @@ function faultsReport(
 /** Runs the command and returns the exit status. */
 export async function alertsCommand(
   request: AlertsRequest,
-  worker: URL,
-  output: Output,
-  interrupted: AbortSignal,
+  { worker, output, interrupted }: CommandHost,
 ): Promise<number> {
   const { runs, seed, metrics } = request;
   const warnings: Problems = [];

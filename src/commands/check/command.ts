@@ -11,6 +11,7 @@ import { loadLintContext } from '../../analysis/check/loadLintContext.ts';
 import { timingDependenceOfFindings } from '../../analysis/check/simulateCost.ts';
 import { checkSingleFile, type SingleFileScope } from '../../analysis/check/singleFile.ts';
 import { notJudgedIn } from '../../analysis/check/snapshotRules.ts';
+import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from '../../cli/exitStatus.ts';
 import { announceManyNodes } from '../../cli/longWork.ts';
 import {
@@ -207,9 +208,7 @@ function watchAndLint(request: CheckRequest, output: Output, interrupted: AbortS
 
 export async function checkCommand(
   request: CheckRequest,
-  worker: URL,
-  output: Output,
-  interrupted: AbortSignal,
+  { worker, output, interrupted }: CommandHost,
 ): Promise<number> {
   if (request.watch) {
     await watchAndLint(request, output, interrupted);

@@ -1,8 +1,9 @@
 /** `sentinelsim compare`: compares recordings of a real cluster with simulated runs of the same scenario. */
 
+import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from '../../cli/exitStatus.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
-import { type Output, printBriefDiagnostics, printText, printToStderr } from '../../cli/printing.ts';
+import { printBriefDiagnostics, printText, printToStderr } from '../../cli/printing.ts';
 import { runSeeds } from '../../cli/runSeeds.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { assumptionsOfRun } from '../../experiment/assumptions.ts';
@@ -20,9 +21,7 @@ import { comparisonText } from './report/comparisonText.ts';
 /** Runs the command and returns the exit status. `interrupted` stops the work early. */
 export async function compareCommand(
   request: CompareRequest,
-  worker: URL,
-  output: Output,
-  interrupted: AbortSignal,
+  { worker, output, interrupted }: CommandHost,
 ): Promise<number> {
   const prepared = prepare(request.scenario);
   const { scenario } = prepared;

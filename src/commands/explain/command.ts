@@ -4,6 +4,7 @@ import { isatty } from 'node:tty';
 import { explainRun } from '../../analysis/explain/explain.ts';
 import type { Explanation } from '../../analysis/explain/explanation.ts';
 import { diagnose, diagnoseIncident } from '../../analysis/incidents/diagnose.ts';
+import type { CommandHost } from '../../cli/command.ts';
 import { eventDescription, eventNames, glossaryText } from '../../cli/explanation/eventGlossary.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
 import { type Output, printText, printToStderr, printWarnings } from '../../cli/printing.ts';
@@ -14,6 +15,7 @@ import { loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
 import { assertWithinLimits } from '../../domain/scenario/scenarioLimits.ts';
 import { reportIgnoredOptions } from '../../input/load/ignoredOptions.ts';
 import { incidentFilesIn } from '../../input/load/incidentFiles.ts';
+import { prepare } from '../../input/load/prepare.ts';
 import { separateReplies } from '../../input/replies/pastedReplies.ts';
 import { explainableRun, runDocumentSchema } from '../../input/runResults/explainableRun.ts';
 import { readRunDocument } from '../../input/runResults/readRunDocument.ts';
@@ -25,7 +27,7 @@ import { createPaint } from '../../util/text/terminalColours.ts';
 import { PAGE_WIDTH } from '../../util/text/wrap.ts';
 import type { ExplainRequest } from './arguments.ts';
 import { quotedDeploymentFindings } from './deploymentFindings.ts';
-import { type ExplainInput, inMemoryRunResult, type Prepare, readExplainInput } from './explainInput.ts';
+import { type ExplainInput, inMemoryRunResult, readExplainInput } from './explainInput.ts';
 import { importWarningLines, importWithOptions } from './importWithOptions.ts';
 import { type ExplainedInput, explainScreen } from './report/explainScreen.ts';
 import { explanationJson } from './report/explanationJson.ts';
@@ -33,12 +35,20 @@ import { asRuleId, findRules, loadRules, ruleDescription, rulesText } from './re
 
 const DEFAULT_SEED = 1;
 
-export interface ExplainOutcome {
+interface ExplainOutcome {
   /** What `--lab` opens. Null after a look-up. */
   readonly labTarget: string | null;
 }
 
-export function explainCommand(request: ExplainRequest, prepare: Prepare, output: Output): ExplainOutcome {
+export async function explainCommand(request: ExplainRequest, host: CommandHost): Promise<number> {
+  const { labTarget } = explainTarget(request, host.output);
+  const { lab, ...options } = request;
+  if (!lab || labTarget === null) return 0;
+  const { labCommand } = await import('../lab/command.ts');
+  return labCommand({ ...options, target: labTarget, command: 'lab', port: 0 }, host);
+}
+
+export function explainTarget(request: ExplainRequest, output: Output): ExplainOutcome {
   const { target, glossary, seed, json } = request;
   if (target === undefined) {
     const word = typeof glossary === 'string' ? glossary : '';

@@ -12,11 +12,15 @@ import {
   withTarget,
 } from '../../cli/options/deploymentOptions.ts';
 import { settingsHelp, TARGETS_HELP } from '../../cli/options/helpTopics.ts';
-import { integerParser, parseFirstSeed, parseRunCount } from '../../cli/options/integerOptions.ts';
+import {
+  integerParser,
+  parseFirstSeed,
+  parseRunCount,
+  parseTimeLimitMs,
+} from '../../cli/options/integerOptions.ts';
 import { UsageError } from '../../cli/usageError.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { LIMITS } from '../../util/limits.ts';
-import { parseTimeLimitMs } from '../test/arguments.ts';
 import { parseQueueAddress, type QueueAddress } from './queue/address.ts';
 import type { Shard } from './shards.ts';
 

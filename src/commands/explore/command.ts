@@ -4,10 +4,12 @@
  */
 
 import { buildIdOf } from '../../cli/buildId.ts';
+import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_FAILED, EXIT_INTERRUPTED, EXIT_OK } from '../../cli/exitStatus.ts';
 import { announceLongWork, withTypicalFault } from '../../cli/longWork.ts';
 import { clientArgs } from '../../cli/options/deploymentOptions.ts';
 import {
+  createWarnOnce,
   type Output,
   printConfigWarnings,
   printCsv,
@@ -151,7 +153,7 @@ async function runStudy(
   output: Output,
   stop: AbortSignal,
 ): Promise<Answer> {
-  const executor = await openExecutor(study, request, 'results.jsonl', worker, output, stop);
+  const executor = await openExecutor(study, request, 'results.jsonl', worker, createWarnOnce(output), stop);
   const progress = startProgress(output, maxRunsOf(study), study.timeMs, 'up to ');
   const table = startProgressTable(output, progress);
   let last: Answer | null = null;
@@ -223,9 +225,10 @@ async function writeHtmlReport(
   labFolder: URL,
 ): Promise<void> {
   const { studyPage } = await import('./report/studyPage.ts');
-  const { hostedLabLinks, embeddedLabLinks } = await import('../lab/reportLabLinks.ts');
+  const { hostedLabLinks, embeddedLabLinks } = await import('../lab/report/labLinks.ts');
+  const inputs = (await import('./labInputs.ts')).worstRunInputs(answer);
   const { links, lab } =
-    labUrl === undefined ? embeddedLabLinks(answer, labFolder) : await hostedLabLinks(answer, labUrl);
+    labUrl === undefined ? embeddedLabLinks(inputs, labFolder) : await hostedLabLinks(inputs, labUrl);
   writeFile(file, studyPage(answer, links, lab), '--html');
 }
 
@@ -235,10 +238,7 @@ async function writeHtmlReport(
  */
 export async function exploreCommand(
   request: ExploreRequest,
-  worker: URL,
-  labFolder: URL,
-  output: Output,
-  interrupted: AbortSignal,
+  { worker, labFolder, output, interrupted }: CommandHost,
 ): Promise<number> {
   assertWritableFolder(request.out, '--out');
   const { seed, runs } = request;
@@ -274,8 +274,9 @@ export async function exploreCommand(
   );
   if (interrupted.aborted) return EXIT_INTERRUPTED;
   if (request.lab) {
-    const { openWorstRunsInLab } = await import('../lab/openInLab.ts');
-    await openWorstRunsInLab(answer, labFolder, output, interrupted);
+    const { worstRunInputs } = await import('./labInputs.ts');
+    const { openInLab } = await import('../lab/report/serveLab.ts');
+    await openInLab([...worstRunInputs(answer).values()], labFolder, output, interrupted);
   }
   return answer.recommended === null ? EXIT_FAILED : EXIT_OK;
 }

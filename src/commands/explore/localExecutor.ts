@@ -3,7 +3,7 @@ import { Workers } from '../../experiment/pool/workers.ts';
 import type { Job, JobExecutor, JobResult } from './jobs.ts';
 import { runJob } from './runJob.ts';
 
-/** Creates the task handler of a `study` worker process (`src/worker.ts`). */
+/** Creates the task handler of an `explore` worker process (`src/worker.ts`). */
 export const createStudyTaskHandler = () => runJob;
 
 /**
@@ -18,7 +18,7 @@ export function createLocalExecutor(
 ): JobExecutor {
   const workers = new Workers<Job, JobResult>(
     runJob,
-    { name: 'study', data: null },
+    { name: 'explore', data: null },
     worker,
     maxProcesses,
     inProcessMs,

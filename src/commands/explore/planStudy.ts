@@ -2,19 +2,11 @@
 
 import { libraryLabel } from '../../domain/clients/libraryChoice.ts';
 import { SITE_LATENCY } from '../../domain/deployment/placementChanges.ts';
-import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { reportUnwritable } from '../../experiment/runner/reportUnwritable.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import { configuredMastersOf } from '../../simulation/run/masterGroups.ts';
-import { Simulation } from '../../simulation/run/simulation.ts';
-import type { Position } from '../../util/parsing/diagnostic.ts';
-import {
-  addError,
-  fileStart,
-  type Problems,
-  throwIfErrors,
-  uniqueDiagnostics,
-} from '../../util/parsing/problems.ts';
+import { fileStart, type Problems, throwIfErrors, uniqueDiagnostics } from '../../util/parsing/problems.ts';
 import { formatList, pluralize } from '../../util/text/format.ts';
 import { passwordNumbering, settingOf, standardName } from './dimensions.ts';
 import { planVariants } from './planVariants.ts';
@@ -105,27 +97,6 @@ function withSuggestions(request: StudyRequest): {
   const { scenario } = sources[0]!.prepared ?? prepare(sources[0]!.path, sources[0]!.reading);
   const suggestions = suggestDimensions(scenario.deployment);
   return { request: { ...request, dimensions: suggestions.dimensions }, because: suggestions.because };
-}
-
-/**
- * Reports an error if the cluster accepts no writes even without a fault, because simulating faults would
- * show nothing.
- */
-export function reportUnwritable(
-  { name, scenario }: Pick<Variant, 'name' | 'scenario'>,
-  at: Position,
-  problems: Problems,
-): void {
-  const simulation = new Simulation(prepareScenario(scenario), 1);
-  simulation.runTo(0);
-  const [client] = simulation.document().clients;
-  if (client === undefined || client.acked > 0) return;
-  const found = Object.keys(client.refused).join(', ');
-  addError(problems, at, `${name}: no write succeeds, even without a fault`, {
-    found: found === '' ? 'no acknowledged write' : found,
-    expected: 'a deployment that accepts writes',
-    hint: found.includes('NOREPLICAS') ? 'set min-replicas-to-write to 0 for it' : '',
-  });
 }
 
 /**

@@ -5,7 +5,6 @@
 
 import { join } from 'node:path';
 import { withTypicalFault } from '../../cli/longWork.ts';
-import { createWarnOnce, type Output } from '../../cli/printing.ts';
 import { UsageError } from '../../cli/usageError.ts';
 import { totalCpuMsOf } from '../../domain/scenario/workload.ts';
 import { inProcessMsFor } from '../../experiment/pool/workers.ts';
@@ -26,7 +25,11 @@ import type { Study } from './studyDefinition.ts';
  * Reads shard result files, and warns about runs of this study that none of them contains.
  * @throws UsageError if no result belongs to this study.
  */
-function readShardResults(study: Study, files: readonly string[], output: Output): CachedResults {
+function readShardResults(
+  study: Study,
+  files: readonly string[],
+  warn: (text: string) => void,
+): CachedResults {
   const results = readResults(files);
   const jobs = fixedJobsOf(study);
   const missing = findMissingJobs(results, jobs);
@@ -38,9 +41,7 @@ function readShardResults(study: Study, files: readonly string[], output: Output
       `error: --from: these files contain no result of this study${reason}\n` +
         'Fix: Run every part with the same options, files and version of sentinelsim.',
     );
-  createWarnOnce(output)(
-    `Simulating ${pluralize(countRuns(missing), 'run')} missing from the --from files.${reason}`,
-  );
+  warn(`Simulating ${pluralize(countRuns(missing), 'run')} missing from the --from files.${reason}`);
   return results;
 }
 
@@ -55,15 +56,15 @@ export async function openExecutor(
   { out, workers, on, from }: ExploreRequest,
   name: string,
   worker: URL,
-  output: Output,
+  warn: (text: string) => void,
   stop: AbortSignal,
 ): Promise<JobExecutor> {
-  const shardResults = from === undefined ? new Map() : readShardResults(study, from, output);
+  const shardResults = from === undefined ? new Map() : readShardResults(study, from, warn);
   makeFolder(out, '--out');
   assertWritableFile(join(out, name));
   const executor =
     on === undefined
       ? createLocalExecutor(worker, workers ?? null, workers === undefined ? inProcessMsOf(study) : 0)
-      : await createQueueExecutor(on, study.build, createWarnOnce(output), stop);
+      : await createQueueExecutor(on, study.build, warn, stop);
   return withResultCache(executor, join(out, name), shardResults, study.build);
 }

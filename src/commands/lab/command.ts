@@ -1,5 +1,6 @@
 /** `sentinelsim lab`: loads the target, then serves or exports the lab page for it. */
 
+import type { CommandHost } from '../../cli/command.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
 import { type Output, printConfigWarnings, printText, printToStderr } from '../../cli/printing.ts';
 import { loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
@@ -13,11 +14,11 @@ import { pluralize } from '../../util/text/format.ts';
 import type { LabRequest } from './arguments.ts';
 import { lessonFilesIn, loadCourse } from './course.ts';
 import { createLabInput } from './createLabInput.ts';
-import { exportLab } from './exportLab.ts';
 import type { PageInput } from './labInput.ts';
 import { loadLesson } from './lesson.ts';
+import { exportLab } from './report/exportLab.ts';
+import { serveLab } from './report/serveLab.ts';
 import { isRunDocument, loadDocumentInput } from './runResultInput.ts';
-import { serveLab } from './serveLab.ts';
 
 const DEFAULT_SEED = 1;
 const EXAMPLE = 'example:redis-ha';
@@ -43,12 +44,10 @@ function courseIn(folder: string, output: Output): string[] {
   return [];
 }
 
-/** Runs the command and returns the exit status. `labFolder` holds the built lab. */
+/** Runs the command and returns the exit status. */
 export async function labCommand(
   request: LabRequest,
-  labFolder: URL,
-  output: Output,
-  interrupted: AbortSignal,
+  { labFolder, output, interrupted }: CommandHost,
 ): Promise<number> {
   const { at, seed, ...forCourse } = request;
   const { port, export: file } = request;

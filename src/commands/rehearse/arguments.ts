@@ -39,22 +39,10 @@ Examples:
 Exit status: 0 no step fails, 1 a step fails, 2 invalid input or nothing could be judged.
 Checklist items and claims in the text are reported, but do not change the exit status.`;
 
-/**
- * Splits the arguments of `rehearse` at `--` into those for sentinelsim (`own`) and those for the script
- * (`given`).
- */
-export function splitScriptArguments(args: readonly string[]): {
-  readonly own: readonly string[];
-  readonly given: readonly string[];
-} {
-  const at = args[0] === 'rehearse' ? args.indexOf('--') : -1;
-  return at < 0 ? { own: args, given: [] } : { own: args.slice(0, at), given: args.slice(at + 1) };
-}
-
 export function registerRehearse(
   program: Command,
-  given: readonly string[],
   accept: (request: RehearseRequest) => void,
+  given: readonly string[],
 ): void {
   addVerboseOption(addDeploymentOptions(program.command('rehearse')), 'every step and checklist item')
     .description('Test a runbook or script against a simulated cluster')

@@ -1,6 +1,7 @@
 /** `sentinelsim rehearse`: runs a runbook or script against a simulated cluster and prints the result. */
 
-import { type Output, printText } from '../../cli/printing.ts';
+import type { CommandHost } from '../../cli/command.ts';
+import { printText } from '../../cli/printing.ts';
 import { suggestedCommand } from '../../cli/suggestedCommand.ts';
 import { assertWritableFile, writeFile } from '../../util/files/writeFiles.ts';
 import { createPaint } from '../../util/text/terminalColours.ts';
@@ -13,7 +14,7 @@ import { isUnjudged, rehearsalVerdictOf } from './report/rehearsalSummary.ts';
 import { rehearsalText } from './report/rehearsalText.ts';
 
 /** Runs the command and returns the exit status. */
-export async function rehearseCommand(request: RehearseRequest, output: Output): Promise<number> {
+export async function rehearseCommand(request: RehearseRequest, { output }: CommandHost): Promise<number> {
   const {
     target: file,
     given,

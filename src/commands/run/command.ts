@@ -4,6 +4,7 @@ import { explainRun, whyNoFailover } from '../../analysis/explain/explain.ts';
 import type { VerdictContext } from '../../analysis/verdict/runVerdict.ts';
 import { furtherEvidenceOf, overallVerdictOf } from '../../analysis/verdict/runVerdict.ts';
 import { briefDiagnosticLines } from '../../cli/briefDiagnostics.ts';
+import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../cli/exitStatus.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
 import { type ClientOption, clientArgs, requestedApplications } from '../../cli/options/deploymentOptions.ts';
@@ -51,10 +52,7 @@ import { cautionsOf, configWarningsOf, isLoadNote } from './report/warnings.ts';
 /** Runs the command and returns the exit status. `interrupted` stops a batch of runs early. */
 export async function runCommand(
   request: RunRequest,
-  worker: URL,
-  labFolder: URL,
-  output: Output,
-  interrupted: AbortSignal,
+  { worker, labFolder, output, interrupted }: CommandHost,
 ): Promise<number> {
   const prepared = prepareRun(request);
   assertWithinLimits(prepared);
@@ -84,8 +82,9 @@ export async function runCommand(
     if (!request.quiet) printLoadNotes(request, loadNotesOf(prepared.scenario.deployment), output);
   }
   if (request.lab) {
-    const { openSeedsInLab } = await import('../lab/openInLab.ts');
-    await openSeedsInLab(prepared, outcome.notableSeeds, labFolder, output, interrupted);
+    const { seedInputs } = await import('./labInputs.ts');
+    const { openInLab } = await import('../lab/report/serveLab.ts');
+    await openInLab(seedInputs(prepared, outcome.notableSeeds), labFolder, output, interrupted);
   }
   return outcome.status;
 }

@@ -1,8 +1,9 @@
 /** `sentinelsim serve`: serves a simulated cluster on loopback ports until it is interrupted. */
 
+import type { CommandHost } from '../../cli/command.ts';
 import { EventFeed } from '../../cli/eventFeed.ts';
 import { MAX_PORT } from '../../cli/options/integerOptions.ts';
-import { type Output, printConfigWarnings, printText, printToStderr } from '../../cli/printing.ts';
+import { printConfigWarnings, printText, printToStderr } from '../../cli/printing.ts';
 import { UsageError } from '../../cli/usageError.ts';
 import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
 import { prepare } from '../../input/load/prepare.ts';
@@ -16,8 +17,7 @@ const PRINT_EVERY_MS = 250;
 
 export async function serveCommand(
   request: ServeRequest,
-  output: Output,
-  interrupted: AbortSignal,
+  { output, interrupted }: CommandHost,
 ): Promise<number> {
   const stopped = new Promise((resolve) => {
     if (interrupted.aborted) resolve(null);

@@ -3,27 +3,22 @@
 import { knownFailuresOf } from '../../analysis/verdict/knownFailures.ts';
 import { applicationFailuresOf } from '../../analysis/verdict/runVerdict.ts';
 import { trySingleFaults } from '../../analysis/verdict/singleFaultEvidence.ts';
+import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_INTERRUPTED, exitStatusOf } from '../../cli/exitStatus.ts';
 import { announceLongWork, withTypicalFault } from '../../cli/longWork.ts';
 import { clientArgs, requestedApplications } from '../../cli/options/deploymentOptions.ts';
-import {
-  type Output,
-  printConfigWarnings,
-  printText,
-  printToStderr,
-  startProgress,
-} from '../../cli/printing.ts';
+import { printConfigWarnings, printText, printToStderr, startProgress } from '../../cli/printing.ts';
 import { linesLeftAfter } from '../../cli/reportLength.ts';
 import { suggestedCommand } from '../../cli/suggestedCommand.ts';
 import { totalCpuMsOf } from '../../domain/scenario/workload.ts';
 import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { inProcessMsFor, Workers } from '../../experiment/pool/workers.ts';
+import { reportUnwritable } from '../../experiment/runner/reportUnwritable.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import { assertWritableFile, writeFile } from '../../util/files/writeFiles.ts';
 import { fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { createPaint } from '../../util/text/terminalColours.ts';
-import { reportUnwritable } from '../explore/planStudy.ts';
 import { DEFAULT_POD_RUNS, type SurviveRequest } from './arguments.ts';
 import { enumerateFailures, topologiesOf } from './failures.ts';
 import { createSurviveTaskHandler, survivalScenarioOf } from './failureTask.ts';
@@ -46,9 +41,7 @@ const ADAPTIVE_SHARE = 0.35;
  */
 export async function surviveCommand(
   request: SurviveRequest,
-  worker: URL,
-  output: Output,
-  interrupted: AbortSignal,
+  { worker, output, interrupted }: CommandHost,
 ): Promise<number> {
   const prepared = prepare(request.target, request);
   const { scenario } = prepared;

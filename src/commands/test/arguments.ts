@@ -1,12 +1,11 @@
 /** The argument specification of `sentinelsim test`. */
 
-import { type Command, InvalidArgumentError } from 'commander';
+import type { Command } from 'commander';
 import type { FailOnOption } from '../../cli/exitStatus.ts';
 import {
   addClientOption,
   addDeploymentOptions,
   addVerboseOption,
-  type ClientOption,
   collectRepeated,
   failOnOption,
   labOptionConflict,
@@ -14,33 +13,22 @@ import {
   withTarget,
 } from '../../cli/options/deploymentOptions.ts';
 import { settingsHelp, TARGETS_HELP } from '../../cli/options/helpTopics.ts';
-import { integerParser, parseFirstSeed, parseRunCount } from '../../cli/options/integerOptions.ts';
+import {
+  integerParser,
+  parseFirstSeed,
+  parseRunCount,
+  parseTimeLimitMs,
+} from '../../cli/options/integerOptions.ts';
+import type { TestSettings } from '../../cli/testPlan.ts';
 import { UsageError } from '../../cli/usageError.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
 import { LIMITS } from '../../util/limits.ts';
-import { describeInvalidDuration, parseDuration } from '../../util/text/durations.ts';
 
-export interface TestRequest extends LoadOptions, FailOnOption, ClientOption, VerboseOption {
+export interface TestRequest extends LoadOptions, FailOnOption, TestSettings, VerboseOption {
   readonly command: 'test';
   readonly target: string;
   /** Only describe the properties named by `--property`; run nothing. */
   readonly about?: true;
-  /** Check all protocol properties that real Sentinel satisfies. */
-  readonly laws?: true;
-  /** Names of the protocol properties to check. */
-  readonly property: readonly string[];
-  /** The user's requirements, such as `downtime within 15s`. */
-  readonly require: readonly string[];
-  /** Comma-separated fault kinds, not yet parsed. If absent, the default kinds are used. */
-  readonly faults?: string;
-  /** Maximum number of faults injected in one run. */
-  readonly maxFaults?: number;
-  readonly runs?: number;
-  /** Time limit in ms, after which no new run starts. */
-  readonly time?: number;
-  readonly seed: number;
-  /** Number of worker processes. Defaults to one per core. */
-  readonly workers?: number;
   readonly json?: true;
   /** Open the counterexamples and worst runs in the lab afterwards. */
   readonly lab?: true;
@@ -51,8 +39,6 @@ export interface TestRequest extends LoadOptions, FailOnOption, ClientOption, Ve
   /** False when `--no-color` was given. */
   readonly color: boolean;
 }
-
-export const DEFAULT_MAX_FAULTS = 5;
 
 const EXAMPLES = `
 By default each run injects one fault, with each promotable server as the master: a node crashes,
@@ -82,17 +68,6 @@ Examples:
   sentinelsim test scenario.yaml --faults none      the scenario as written, with many seeds
 
 Exit status: 0 passed, 1 failed or inconclusive, 2 bad input, 70 internal error, 130 interrupted.`;
-
-/** Parses a positive duration into milliseconds. */
-export function parseTimeLimitMs(text: string): number {
-  const us = parseDuration(text);
-  if (us === null || us <= 0) {
-    throw new InvalidArgumentError(
-      us === null ? `${describeInvalidDuration(text)}.` : 'Expected a duration above zero.',
-    );
-  }
-  return us / 1000;
-}
 
 export function registerTest(program: Command, accept: (request: TestRequest) => void): void {
   addVerboseOption(

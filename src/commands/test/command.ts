@@ -14,6 +14,7 @@ import {
 import { type SearchSummary, search, verdictOfSearch } from '../../analysis/search/search.ts';
 import type { SearchPlan } from '../../analysis/search/searchPlan.ts';
 import { adviceLines } from '../../cli/adviceText.ts';
+import type { CommandHost } from '../../cli/command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK, exitStatusOf } from '../../cli/exitStatus.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
 import { clientArgs } from '../../cli/options/deploymentOptions.ts';
@@ -56,10 +57,7 @@ import { searchReportText } from './report/testReport.ts';
 /** Runs the command and returns the exit status. `interrupted` stops the search early. */
 export async function testCommand(
   request: TestRequest,
-  worker: URL,
-  labFolder: URL,
-  output: Output,
-  interrupted: AbortSignal,
+  { worker, labFolder, output, interrupted }: CommandHost,
 ): Promise<number> {
   if (request.about) {
     for (const name of request.property) printText(output, describeProperty(findCatalogueProperty(name)));
@@ -128,8 +126,9 @@ export async function testCommand(
   if (result.interrupted) printToStderr(output, `Interrupted after ${pluralize(result.runs, 'run')}`);
   print(request, { plan, result, saved, ownLibraries, knownFailures, splitVote, advice }, maxLines, output);
   if (request.lab) {
-    const { openFindingsInLab } = await import('../lab/openInLab.ts');
-    await openFindingsInLab(saved, result.findings, plan, labFolder, output, interrupted);
+    const { findingInputs } = await import('./labInputs.ts');
+    const { openInLab } = await import('../lab/report/serveLab.ts');
+    await openInLab(findingInputs(saved, result.findings, plan), labFolder, output, interrupted);
   }
   return result.interrupted
     ? EXIT_INTERRUPTED

@@ -1,8 +1,7 @@
 /** Runs the explain command in this process and collects its output. */
 
-import { parseArguments } from '../../../src/cli/parseArguments.ts';
-import { explainCommand } from '../../../src/commands/explain/command.ts';
-import { prepare } from '../../../src/input/load/prepare.ts';
+import { explainTarget } from '../../../src/commands/explain/command.ts';
+import { parseArguments } from '../../../src/main.ts';
 
 export function runExplain(...args: string[]): { out: string; err: string } {
   let out = '';
@@ -25,6 +24,6 @@ export function runExplain(...args: string[]): { out: string; err: string } {
   };
   const request = parseArguments(['explain', ...args]);
   if (request.command !== 'explain') throw new Error('not understood');
-  explainCommand(request, prepare, output);
+  explainTarget(request, output);
   return { out, err };
 }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { simulateEverydayFaults } from '../../../src/analysis/pods/everydayFaults.ts';
 import { everydayFailures } from '../../../src/analysis/verdict/podFailures.ts';
+import { faultSummary } from '../../../src/cli/faultSummary.ts';
 import { assumptionItems } from '../../../src/cli/footer.ts';
 import { listAlertFaults, withFault } from '../../../src/commands/alerts/faults.ts';
 import { simulateMonitoredRun, withExporters } from '../../../src/commands/alerts/monitoredRun.ts';
@@ -14,7 +15,6 @@ import {
 import { survivalScenarioOf } from '../../../src/commands/survive/failureTask.ts';
 import { namePodFailures } from '../../../src/commands/survive/podFailureNames.ts';
 import { isRunSurvived } from '../../../src/commands/survive/survivalSummary.ts';
-import { faultSummary } from '../../../src/commands/test/report/faultSummary.ts';
 import { applyChange } from '../../../src/domain/deployment/changes.ts';
 import type { Deployment } from '../../../src/domain/deployment/deployment.ts';
 import { FAULT_KINDS, faultKindsFor } from '../../../src/experiment/arbitraries/faultKinds.ts';

@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { parseArguments } from '../../../src/cli/parseArguments.ts';
 import type { AlertsRequest } from '../../../src/commands/alerts/arguments.ts';
 import { alertsCommand } from '../../../src/commands/alerts/command.ts';
 import { downtimeMs } from '../../../src/domain/metrics/writeOutage.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
+import { parseArguments } from '../../../src/main.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
@@ -39,7 +39,11 @@ async function alerts(args: readonly string[], files: Record<string, string> = {
   const resolvedArgs = args.map((arg) => (arg === 'rules.yml' || arg in files ? join(folder, arg) : arg));
   const request = parseArguments(['alerts', ...resolvedArgs]) as AlertsRequest;
   const output = { out: stream('out'), err: stream('err'), colour: false };
-  const status = await alertsCommand(request, new URL('file:///none'), output, new AbortController().signal);
+  const status = await alertsCommand(request, {
+    worker: new URL('file:///none'),
+    output,
+    interrupted: new AbortController().signal,
+  });
   return { status, ...captured };
 }
 

@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { parseArguments } from '../../../src/cli/parseArguments.ts';
 import type { CheckRequest } from '../../../src/commands/check/arguments.ts';
 import { checkCommand } from '../../../src/commands/check/command.ts';
+import { parseArguments } from '../../../src/main.ts';
 import { withChanges } from '../../analysis/check/ruleTable.ts';
 import { writeFiles } from '../../support/inputFiles.ts';
 
@@ -23,12 +23,11 @@ async function check(folder: string, ...args: readonly string[]) {
   });
   const request = parseArguments(['check', folder, ...args]) as CheckRequest;
   const output = { out: stream('out'), err: stream('err'), colour: false };
-  const status = await checkCommand(
-    request,
-    new URL('file:///no-worker'),
+  const status = await checkCommand(request, {
+    worker: new URL('file:///no-worker'),
     output,
-    new AbortController().signal,
-  );
+    interrupted: new AbortController().signal,
+  });
   return { status, ...texts };
 }
 

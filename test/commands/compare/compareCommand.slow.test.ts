@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { parseArguments } from '../../../src/cli/parseArguments.ts';
 import { UsageError } from '../../../src/cli/usageError.ts';
 import type { CompareRequest } from '../../../src/commands/compare/arguments.ts';
 import { compareCommand } from '../../../src/commands/compare/command.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
+import { parseArguments } from '../../../src/main.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { InputError } from '../../../src/util/parsing/diagnostic.ts';
 import { readRecordings, scenarioText } from '../../conformance/recordings.ts';
@@ -36,7 +36,10 @@ async function compare(files: readonly string[], changes: Partial<CompareRequest
   const request = parseArguments(['compare', ...files, scenario, '--runs', '20']) as CompareRequest;
   const output = { out: sink('out'), err: sink('err'), colour: false };
   const signal = new AbortController().signal;
-  const status = await compareCommand({ ...request, ...changes }, NO_WORKER, output, signal);
+  const status = await compareCommand(
+    { ...request, ...changes },
+    { worker: NO_WORKER, output, interrupted: signal },
+  );
   return { status, ...printed };
 }
 

@@ -2,13 +2,14 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { parseArguments } from '../../../src/cli/parseArguments.ts';
 import type { ExploreRequest } from '../../../src/commands/explore/arguments.ts';
 import { exploreCommand } from '../../../src/commands/explore/command.ts';
+import { worstRunInputs } from '../../../src/commands/explore/labInputs.ts';
 import { studyPage } from '../../../src/commands/explore/report/studyPage.ts';
 import type { Answer } from '../../../src/commands/explore/studyResult.ts';
-import { embeddedLabLinks } from '../../../src/commands/lab/reportLabLinks.ts';
+import { embeddedLabLinks } from '../../../src/commands/lab/report/labLinks.ts';
 import { PRESETS } from '../../../src/experiment/faults/yearlyRates.ts';
+import { parseArguments } from '../../../src/main.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const folder = temporaryFolder();
@@ -25,7 +26,7 @@ async function runExplore(args: readonly string[]): Promise<string> {
   const request = parseArguments(['explore', ...args]) as ExploreRequest;
   const worker = pathToFileURL(join(folder, 'none.mjs'));
   const output = { out, err: silent, colour: false };
-  await exploreCommand(request, worker, labFolder, output, new AbortController().signal);
+  await exploreCommand(request, { worker, labFolder, output, interrupted: new AbortController().signal });
   return printed.join('');
 }
 
@@ -48,7 +49,7 @@ test('1 master, 2 replicas, 3 Sentinels: --html writes the printed result as a r
   const outputArgs = ['--json', '--html', page, '--out', join(folder, 'found')];
   const printed = await runExplore(['examples/redis-ha', ...vary, '--faults', faults, ...outputArgs]);
   const answer: Answer = JSON.parse(printed);
-  const { links, lab } = embeddedLabLinks(answer, labFolder);
+  const { links, lab } = embeddedLabLinks(worstRunInputs(answer), labFolder);
   expect([...links]).toEqual([[answer.variants[0]!.worst!.file, '#lab=1']]);
   expect(readFileSync(page, 'utf8')).toBe(studyPage(answer, links, lab));
 });

@@ -3,12 +3,12 @@ import { get } from 'node:http';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { parseArguments } from '../../../src/cli/parseArguments.ts';
 import type { Output } from '../../../src/cli/printing.ts';
 import { labCommand } from '../../../src/commands/lab/command.ts';
 import { createLabInput } from '../../../src/commands/lab/createLabInput.ts';
-import { serveLab } from '../../../src/commands/lab/serveLab.ts';
+import { serveLab } from '../../../src/commands/lab/report/serveLab.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
+import { parseArguments } from '../../../src/main.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 function createLabFolder(): URL {
@@ -58,7 +58,9 @@ async function startServer(serve: Serve): Promise<{ address: string; end(): Prom
 
 test('lab serves the page and the deployment to localhost only, until interrupted', async () => {
   const request = { command: 'lab', target: 'examples/redis-ha', seed: 3, at: 5100, port: 0 } as const;
-  const { address, end } = await startServer((...rest) => labCommand(request, createLabFolder(), ...rest));
+  const { address, end } = await startServer((output, interrupted) =>
+    labCommand(request, { labFolder: createLabFolder(), output, interrupted }),
+  );
   expect(await httpGet(address)).toEqual({ status: 200, text: 'the page' });
   const { text } = await httpGet(`${address}start.js`);
   expect(text).toContain('redis-replica-1');

@@ -1,8 +1,8 @@
 /** Executes `sentinelsim run` in this process and collects its output. */
 import { expect } from 'vitest';
-import { parseArguments } from '../../../src/cli/parseArguments.ts';
 import type { RunRequest } from '../../../src/commands/run/arguments.ts';
 import { runCommand } from '../../../src/commands/run/command.ts';
+import { parseArguments } from '../../../src/main.ts';
 
 const NO_WORKER = new URL('file:///nowhere');
 
@@ -22,7 +22,12 @@ export async function outcomeOf(
   });
   const output = { out: sink('out'), err: sink('err'), colour: false };
   const request = parseArguments(['run', ...commandLine.split(' ')]) as RunRequest;
-  const status = await runCommand(request, NO_WORKER, NO_WORKER, output, signal);
+  const status = await runCommand(request, {
+    worker: NO_WORKER,
+    labFolder: NO_WORKER,
+    output,
+    interrupted: signal,
+  });
   return { ...printed, status };
 }
 

@@ -2,10 +2,10 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, write
 import { join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { parseArguments } from '../../../src/cli/parseArguments.ts';
 import type { TestRequest } from '../../../src/commands/test/arguments.ts';
 import { testCommand } from '../../../src/commands/test/command.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
+import { parseArguments } from '../../../src/main.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
@@ -42,13 +42,12 @@ async function outcomeOf(line: string | readonly string[], options: RunOptions =
   const request = parseArguments(['test', ...allArgs]) as TestRequest;
   for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
   const output = { out: sink('out'), err: sink('err'), colour: false };
-  const status = await testCommand(
-    request,
-    pathToFileURL(worker),
-    pathToFileURL(worker),
+  const status = await testCommand(request, {
+    worker: pathToFileURL(worker),
+    labFolder: pathToFileURL(worker),
     output,
-    signal,
-  ).finally(vi.unstubAllEnvs);
+    interrupted: signal,
+  }).finally(vi.unstubAllEnvs);
   return { ...printed, status };
 }
 

@@ -63,7 +63,7 @@ describe.skipIf(!existsSync(childrenFile(process.pid)))('a study in two processe
 
 test('an error in a worker process reaches the caller, and the next task still runs', async () => {
   const worker = pathToFileURL(resolve('dist/worker.js'));
-  const pool = new ProcessPool<Job, JobResult>(worker, { name: 'study', data: null }, 1);
+  const pool = new ProcessPool<Job, JobResult>(worker, { name: 'explore', data: null }, 1);
   const [job] = fixedJobsOf(exampleStudy(['down-after-milliseconds=5s'], {}, 1));
   await expect(pool.run({ ...job!, cluster: '{' })).rejects.toThrow('JSON');
   expect(await pool.run(job!)).toEqual(runJob(job!));

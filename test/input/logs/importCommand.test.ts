@@ -1,11 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { parseArguments } from '../../../src/cli/parseArguments.ts';
 import { UsageError } from '../../../src/cli/usageError.ts';
 import type { ImportRequest } from '../../../src/commands/explain/import/arguments.ts';
 import { importCommand } from '../../../src/commands/explain/import/command.ts';
 import type { RunDocument } from '../../../src/domain/runResult/runDocument.ts';
+import { parseArguments } from '../../../src/main.ts';
 import { diagnosticsOf, writeFiles } from '../../support/inputFiles.ts';
 
 const FOLDER = 'test/input/logs/fixtures/one-host';
@@ -21,7 +21,7 @@ function runImport(...args: string[]) {
     once: () => {},
   });
   const request = parseArguments(['import', ...args]) as ImportRequest;
-  const status = importCommand(request, { out: sink('out'), err: sink('err'), colour: false });
+  const status = importCommand(request, { output: { out: sink('out'), err: sink('err'), colour: false } });
   return { status, ...output };
 }
 

@@ -3,6 +3,7 @@
 import type { SingleFileScope } from '../../../analysis/check/singleFile.ts';
 import { LIVE_RULES } from '../../../analysis/check/snapshotRules.ts';
 import { cappedRow, footerLines, labelledRow, nextRow } from '../../../cli/footer.ts';
+import { positionText } from '../../../cli/positionText.ts';
 import { SCREEN_LINES, verdictLines } from '../../../cli/screen.ts';
 import { NOT_CHECKED_RULE } from '../../../domain/deployment/allowedRules.ts';
 import type { Change } from '../../../domain/deployment/changes.ts';
@@ -16,7 +17,7 @@ import { formatList, pluralize } from '../../../util/text/format.ts';
 import { sentinelsimCommand } from '../../../util/text/shellCommand.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
-import { type FindingStyle, findingLines, headingLines, positionText, truncate } from './findingText.ts';
+import { type FindingStyle, findingLines, headingLines, truncate } from './findingText.ts';
 import { singleFileFooter } from './singleFileFooter.ts';
 import { exploreCommand, type TargetArgs } from './tradeOffText.ts';
 

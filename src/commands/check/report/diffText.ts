@@ -1,9 +1,9 @@
 /** The changes that `check --fix` offers. */
 
 import { structuredPatch } from 'diff';
+import { fileText } from '../../../cli/positionText.ts';
 import { maskKnownPasswords } from '../../../util/text/knownPasswords.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
-import { fileText } from './findingText.ts';
 
 export interface ChangedFile {
   readonly file: string;

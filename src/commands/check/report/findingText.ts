@@ -1,14 +1,13 @@
 /** One finding of `sentinelsim check` as text: its position, message, simulated cost, fix and trade-off. */
 
 import { dirname, relative } from 'node:path';
+import { positionText } from '../../../cli/positionText.ts';
 import { briefTradeOff, describeTradeOff } from '../../../domain/deployment/tradeOffs.ts';
 import { quotedLine } from '../../../domain/secrets/quotedLine.ts';
 import { readLineAt } from '../../../input/lint/hits.ts';
 import type { Severity } from '../../../input/lint/rule.ts';
 import type { LintFinding } from '../../../input/lint/runRules.ts';
-import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { escapeLine } from '../../../util/text/escapes.ts';
-import { exampleNameOf } from '../../../util/text/exampleNames.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 import { exploreCommand, type TargetArgs } from './tradeOffText.ts';
@@ -22,16 +21,6 @@ const COLOURS = { error: 'red', warning: 'yellow', note: 'dim' } as const satisf
   Severity,
   keyof Paint
 >;
-
-/** Returns a path that an editor or terminal can open from the working directory. */
-export function fileText(file: string): string {
-  const relativePath = exampleNameOf(file) ?? relative('', file);
-  return escapeLine(relativePath === '' || relativePath.startsWith('..') ? file : relativePath);
-}
-
-export function positionText({ file, line, column }: Position): string {
-  return file.startsWith('--') ? file : `${fileText(file)}:${line}:${column}`;
-}
 
 /** A sentence with the other places of a finding, relative to its own file. Empty if it has none. */
 export function repeatsText({ at, repeats }: LintFinding): string {

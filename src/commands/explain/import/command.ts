@@ -2,7 +2,8 @@
  * `sentinelsim import`: converts Redis and Sentinel logs to a run result, and prints a summary and warnings.
  */
 
-import { type Output, printText, printToStderr, printWarnings } from '../../../cli/printing.ts';
+import type { CommandHost } from '../../../cli/command.ts';
+import { printText, printToStderr, printWarnings } from '../../../cli/printing.ts';
 import { linesLeftAfter } from '../../../cli/reportLength.ts';
 import { readLogFiles } from '../../../input/logs/readFiles.ts';
 import { assertWritableFile, writeFile } from '../../../util/files/writeFiles.ts';
@@ -12,7 +13,7 @@ import { importSummaryText } from '../report/importSummary.ts';
 import type { ImportRequest } from './arguments.ts';
 
 /** Runs the command and returns the exit status. Nothing is written until all input has been read. */
-export function importCommand(request: ImportRequest, output: Output): number {
+export function importCommand(request: ImportRequest, { output }: CommandHost): number {
   assertWritableFile(request.out, '--out');
   const { imported, warnings } = importWithOptions(readLogFiles(request.logs), request);
   const text = JSON.stringify(imported.document);

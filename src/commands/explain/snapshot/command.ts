@@ -1,14 +1,16 @@
 /** `sentinelsim snapshot`: saves a running cluster as a folder, and reports what its nodes show. */
+
 import { diagnoseIncident } from '../../../analysis/incidents/diagnose.ts';
-import { type Output, printText } from '../../../cli/printing.ts';
+import type { CommandHost } from '../../../cli/command.ts';
+import { printText } from '../../../cli/printing.ts';
+import { takeSnapshot } from '../../../cli/takeSnapshot.ts';
 import { assertSnapshotDestination, writeSnapshotFolder } from '../../../input/snapshot/snapshotFolder.ts';
 import { createPaint } from '../../../util/text/terminalColours.ts';
 import { explanationJson } from '../report/explanationJson.ts';
 import { snapshotScreen } from '../report/snapshotScreen.ts';
 import type { SnapshotRequest } from './arguments.ts';
-import { takeSnapshot } from './takeSnapshot.ts';
 
-export async function snapshotCommand(request: SnapshotRequest, output: Output): Promise<number> {
+export async function snapshotCommand(request: SnapshotRequest, { output }: CommandHost): Promise<number> {
   const { url, out, json, verbose } = request;
   assertSnapshotDestination(out, '--out');
   const taken = await takeSnapshot(url, request);

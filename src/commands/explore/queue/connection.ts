@@ -4,11 +4,12 @@
  * other through `CLIENT LIST`, if the server allows it. The queue works without.
  */
 import type * as BullMq from 'bullmq';
+import { InterruptedError } from '../../../util/environmentError.ts';
 import { VERSION } from '../../../util/version.ts';
 import type { Job, JobResult } from '../jobs.ts';
 import type { QueueAddress } from './address.ts';
 import { importQueueLibraries } from './libraries.ts';
-import { QueueError, QueueInterruptedError } from './queueError.ts';
+import { QueueError } from './queueError.ts';
 import { checkRequirements, isLoginFailure, isRefusal, withFix } from './requirements.ts';
 
 /**
@@ -125,7 +126,7 @@ export async function connectToQueue(
     ...(role === 'study' ? [connectTimeout()] : []),
   ]).catch((error: Error) => {
     close();
-    if (stop.aborted) throw new QueueInterruptedError(`Interrupted while connecting to ${address.text}.`);
+    if (stop.aborted) throw new InterruptedError(`Interrupted while connecting to ${address.text}.`);
     throw new QueueError(`${address.text}: ${withFix(error)}`);
   });
   stop.removeEventListener('abort', close);

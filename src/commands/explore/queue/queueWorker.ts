@@ -39,7 +39,7 @@ export async function runQueueWorker(
 ): Promise<number> {
   const { worker, processes, stop, onReady, log } = options;
   const { bullmq, name, connection, close } = await connectToQueue('worker', address, build, log, stop);
-  const pool = new ProcessPool<Job, JobResult>(worker, { name: 'study', data: null }, processes);
+  const pool = new ProcessPool<Job, JobResult>(worker, { name: 'explore', data: null }, processes);
   let runs = 0;
   const execute = async (job: Job): Promise<JobReply> => {
     try {

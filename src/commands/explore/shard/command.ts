@@ -2,9 +2,10 @@
  * `sentinelsim explore --shard`: runs one shard of a study and writes its results to a file that `--from` can
  * merge.
  */
+
 import { join } from 'node:path';
 import { EXIT_INTERRUPTED, EXIT_OK } from '../../../cli/exitStatus.ts';
-import { type Output, printText, startProgress } from '../../../cli/printing.ts';
+import { createWarnOnce, type Output, printText, startProgress } from '../../../cli/printing.ts';
 import { pluralize } from '../../../util/text/format.ts';
 import type { ExploreRequest } from '../arguments.ts';
 import { countRuns, fixedJobsOf, jobsOfShard, runShard, type Shard } from '../shards.ts';
@@ -21,7 +22,7 @@ export async function shardCommand(
 ): Promise<number> {
   const name = `part-${part.part}-of-${part.of}.jsonl`;
   const jobs = jobsOfShard(fixedJobsOf(study), part);
-  const executor = await openExecutor(study, request, name, worker, output, stop);
+  const executor = await openExecutor(study, request, name, worker, createWarnOnce(output), stop);
   const progress = startProgress(output, countRuns(jobs));
   try {
     const runs = await runShard(jobs, executor, stop, progress.update);

@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path';
 import type { ComposeProject } from '../../../input/compose/composeProject.ts';
 import type { DockerHost } from '../host/dockerHost.ts';
 import type { ServerRun } from '../host/hostSetting.ts';
-import { optionOf, valuesOf } from '../host/shell/command.ts';
+import { optionOf, valuesOf } from '../host/shell/hostCommand.ts';
 import { type LoadedDeployment, loadForRehearsal } from './loadForRehearsal.ts';
 
 const OVERLAY_NAME = 'docker-run.sentinelsim.yaml';

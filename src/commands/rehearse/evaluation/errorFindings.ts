@@ -2,7 +2,7 @@
 
 import { findLookalike } from '../../../util/parsing/lookalikes.ts';
 import type { CommandRecord } from '../host/dockerHost.ts';
-import { INTERRUPTED_EXIT_CODE } from '../host/shell/command.ts';
+import { INTERRUPTED_EXIT_CODE } from '../host/shell/hostCommand.ts';
 import type { Runbook } from '../parser/runbook.ts';
 import type { LineResult, StepRun } from '../stepRun.ts';
 import { EXPECTS_ERROR } from './claimPatterns.ts';

@@ -4,7 +4,7 @@
  */
 import type { CliCall } from '../../../../models/client/redisCli.ts';
 import type { DockerHost } from './dockerHost.ts';
-import type { CommandResult } from './shell/command.ts';
+import type { CommandResult } from './shell/hostCommand.ts';
 
 /** A job that takes longer would have overlapped with the commands after it. */
 const INSTANT_MS = 2_000;

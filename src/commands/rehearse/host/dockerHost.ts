@@ -15,7 +15,12 @@ import { EditedFiles } from './containers/editedFiles.ts';
 import type { RunningContainer } from './containers/runningContainer.ts';
 import type { Gap, GapReach } from './gaps.ts';
 import type { HostSetting, ServerRun } from './hostSetting.ts';
-import { type CommandCall, type CommandResult, type ShellCommand, successResult } from './shell/command.ts';
+import {
+  type CommandCall,
+  type CommandResult,
+  type ShellCommand,
+  successResult,
+} from './shell/hostCommand.ts';
 import type { HostSession } from './shell/hostSession.ts';
 
 /** An executed command that changed or queried the cluster. */

@@ -1,6 +1,6 @@
 /** What a simulated Docker host is told beyond its deployment. A rehearsal derives it from the document. */
 import type { ComposeProject } from '../../../input/compose/composeProject.ts';
-import type { ParsedOptions } from './shell/command.ts';
+import type { ParsedOptions } from './shell/hostCommand.ts';
 
 export interface HostSetting {
   /** The folder whose files the host can read. Default: the deployment's folder. */

@@ -6,6 +6,7 @@
 import { dirname, resolve } from 'node:path';
 import { createInterface, type Interface } from 'node:readline';
 import { Readable } from 'node:stream';
+import type { CommandHost } from '../../../cli/command.ts';
 import { footerLines } from '../../../cli/footer.ts';
 import { announceLongWork } from '../../../cli/longWork.ts';
 import { type Output, printChunk } from '../../../cli/printing.ts';
@@ -35,9 +36,9 @@ const DRILL_SEED_RANGE = 1_000_000;
 
 export async function shellCommand(
   request: ShellRequest,
-  input: NodeJS.ReadStream,
-  output: Output,
+  { input: openInput, output }: CommandHost,
 ): Promise<number> {
+  const input = openInput();
   const isTerminal = input.isTTY === true && output.out.isTTY === true;
   const { target } = request;
   const seed = request.seed ?? (request.drill ? Math.floor(Math.random() * DRILL_SEED_RANGE) : DEFAULT_SEED);

@@ -15,12 +15,10 @@ import {
   formatNumber,
   formatRoughTime,
 } from '../../../util/text/format.ts';
-import { PAGE_WIDTH, withLabelColumn, wrap } from '../../../util/text/wrap.ts';
 import { SECOND_US } from '../../../util/time.ts';
 import type { DockerHost } from '../host/dockerHost.ts';
+import { debriefText } from './report/debriefText.ts';
 import type { Session } from './session.ts';
-
-const LABEL_WIDTH = 18;
 
 interface DrillCase {
   /** Describes the fault, for the debrief. */
@@ -134,9 +132,6 @@ export class Drill {
       ...host.runtime.simulation.document().clients.flatMap(clientImpactRows),
       ['Commands entered', formatNumber(lines.length)],
     ];
-    return rows
-      .flatMap(([label, text]) => withLabelColumn(label, wrap(text, PAGE_WIDTH - LABEL_WIDTH), LABEL_WIDTH))
-      .map((line) => `${line}\n`)
-      .join('');
+    return debriefText(rows);
   }
 }

@@ -10,11 +10,11 @@ import { isRequested, verdictOfSearch } from '../../../analysis/search/search.ts
 import { type SearchPlan, titleOf } from '../../../analysis/search/searchPlan.ts';
 import { adviceJson, adviceRows } from '../../../cli/adviceText.ts';
 import { type JunitCase, junitXml } from '../../../cli/junit.ts';
+import { percentileText } from '../../../cli/measuredValues.ts';
 import { entryValue } from '../../../domain/scenario/timelineSyntax.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
 import { formatGitHubAnnotation } from '../../../util/text/escapes.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
-import { percentileText } from './measuredValues.ts';
 import { inconclusiveText } from './reportLayout.ts';
 
 function findSaved(

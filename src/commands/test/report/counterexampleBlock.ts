@@ -8,6 +8,13 @@ import { explainCounterexample } from '../../../analysis/search/counterexampleCa
 import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
 import type { SearchFinding } from '../../../analysis/search/search.ts';
 import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
+import {
+  countFaults,
+  earlierFailoverOf,
+  podEntryText,
+  withoutPreparation,
+} from '../../../cli/faultSummary.ts';
+import { percentileText } from '../../../cli/measuredValues.ts';
 import { knownViolationOf } from '../../../domain/deployment/versions.ts';
 import { phasesOf } from '../../../domain/metrics/failoverPhases.ts';
 import { isRepair, toRecordedAction } from '../../../domain/runResult/actions/classifyActions.ts';
@@ -17,8 +24,6 @@ import { capitalizeWord, formatNumber, formatTime, pluralize } from '../../../ut
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap } from '../../../util/text/wrap.ts';
-import { countFaults, earlierFailoverOf, podEntryText, withoutPreparation } from './faultSummary.ts';
-import { percentileText } from './measuredValues.ts';
 
 const LABEL_WIDTH = 9;
 const TIME_WIDTH = 11;

@@ -8,6 +8,8 @@ import { verdictOfSearch } from '../../../analysis/search/search.ts';
 import type { Check, SearchPlan } from '../../../analysis/search/searchPlan.ts';
 import { brokenThresholdText } from '../../../analysis/search/splitVote.ts';
 import { worstCostsOf } from '../../../cli/adviceText.ts';
+import { counterexampleSummary, failureText } from '../../../cli/faultSummary.ts';
+import { durationCell, measuredText } from '../../../cli/measuredValues.ts';
 import { labelledText, verdictLines, withKnownFailures } from '../../../cli/screen.ts';
 import { hasDefaultOptions, libraryLabel } from '../../../domain/clients/libraryChoice.ts';
 import { dependsOnFailedLookups } from '../../../domain/deployment/failedLookups.ts';
@@ -15,8 +17,6 @@ import { GROWING_LOSS } from '../../../domain/metrics/growingLoss.ts';
 import { asLowerBound, capitalize, formatNumber, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
-import { counterexampleSummary } from './faultSummary.ts';
-import { durationCell, measuredText, percentileText } from './measuredValues.ts';
 import { assembleReport, inconclusiveText, type ReportContext } from './reportLayout.ts';
 import { subjectLines } from './subjectRows.ts';
 
@@ -100,17 +100,6 @@ function rowLines(finding: SearchFinding, plan: SearchPlan, width: number, paint
       : [`${mark} ${cellsText(label, figures, width, head)}`]),
     ...rest.map((line) => ' '.repeat(faultColumn) + line),
   ];
-}
-
-/** What went wrong and under which fault, without a capital or a full stop. */
-export function failureText(finding: SearchFinding, plan: SearchPlan): string {
-  const { check, counterexample, atPercentile } = finding;
-  const fault = counterexampleSummary(counterexample!, plan);
-  if (atPercentile !== null) return `"${check.name}" is not met: ${percentileText(finding)}`;
-  if (check.requirement !== null || check.property !== null)
-    return `"${check.name}" is not met when ${fault}: ${counterexample!.violation}`;
-  // A built-in check's violation is `what: detail`.
-  return counterexample!.violation!.replace(/:|$/, (end) => ` when ${fault}${end}`);
 }
 
 function verdictText({ findings, runs }: SearchSummary, plan: SearchPlan, isComplete: boolean): string {

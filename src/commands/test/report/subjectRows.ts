@@ -5,6 +5,7 @@ import type { SearchSummary } from '../../../analysis/search/search.ts';
 import type { SplitVote } from '../../../analysis/search/splitVote.ts';
 import { splitVoteCountText, splitVoteDowntimeText } from '../../../analysis/search/splitVote.ts';
 import { SUBJECT_PROPERTIES } from '../../../analysis/search/subjectFigures.ts';
+import { durationCell } from '../../../cli/measuredValues.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import { knownViolationOf } from '../../../domain/deployment/versions.ts';
 import type { OutageCause } from '../../../simulation/run/builtInChecks.ts';
@@ -12,7 +13,6 @@ import { configuredMastersOf, masterGroupsOf } from '../../../simulation/run/mas
 import { formatExactMs, formatList, pluralize } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrapKeepingUnits } from '../../../util/text/wrap.ts';
-import { durationCell } from './measuredValues.ts';
 
 type Observation = readonly [mark: '✓' | '!' | '✗' | '·', text: string];
 

@@ -3,6 +3,7 @@
 import type { SavedCounterexample } from '../../../analysis/search/saveCounterexamples.ts';
 import type { SearchFinding, SearchSummary } from '../../../analysis/search/search.ts';
 import { verdictOfSearch } from '../../../analysis/search/search.ts';
+import { measuredText, percentileText } from '../../../cli/measuredValues.ts';
 import { labelledText, verdictLines, withKnownFailures } from '../../../cli/screen.ts';
 import {
   asLowerBound,
@@ -14,7 +15,6 @@ import {
 } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap, wrapItems } from '../../../util/text/wrap.ts';
-import { measuredText, percentileText } from './measuredValues.ts';
 import { assembleReport, inconclusiveText, type ReportContext } from './reportLayout.ts';
 
 const MARKS: Readonly<Record<SearchFinding['verdict'], string>> = {

@@ -12,7 +12,7 @@ import { processOf } from '../../../../simulation/run/nodeRoles.ts';
 import { forwardedNode } from '../containers/portForwards.ts';
 import type { RunningContainer } from '../containers/runningContainer.ts';
 import type { DockerHost } from '../dockerHost.ts';
-import type { CommandCall, CommandResult } from '../shell/command.ts';
+import type { CommandCall, CommandResult } from '../shell/hostCommand.ts';
 
 /** The host and port that a redis-cli command line connects to. Null if it ends before it connects. */
 export function cliTargetOf(args: readonly string[]): Pick<CliOptions, 'host' | 'port'> | null {

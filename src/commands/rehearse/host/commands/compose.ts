@@ -13,7 +13,7 @@ import {
   parseOptions,
   successResult,
   valuesOf,
-} from '../shell/command.ts';
+} from '../shell/hostCommand.ts';
 import { composeTargetOf } from './composeFiles.ts';
 import { findFlagError } from './composeFlags.ts';
 import { containerFieldsOf, containerStateOf, containerStatusOf } from './containerFields.ts';

@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import { DEFAULT_NAMES } from '../../../../input/compose/parser/findFiles.ts';
 import type { DockerHost } from '../dockerHost.ts';
-import { type CommandCall, type ParsedOptions, valuesOf } from '../shell/command.ts';
+import { type CommandCall, type ParsedOptions, valuesOf } from '../shell/hostCommand.ts';
 
 export type ComposeTarget =
   | { readonly kind: 'own' }

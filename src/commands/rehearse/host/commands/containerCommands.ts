@@ -5,7 +5,7 @@ import type { Action } from '../../../../domain/scenario/actionSyntax.ts';
 import { child } from '../../../../util/parsing/yamlTree.ts';
 import type { RunningContainer } from '../containers/runningContainer.ts';
 import type { DockerHost } from '../dockerHost.ts';
-import { errorResult, type ShellCommand, successResult } from '../shell/command.ts';
+import { errorResult, type ShellCommand, successResult } from '../shell/hostCommand.ts';
 import { cliFromHost, cliTargetOf, proxyIn, refusedCli } from './cliRouting.ts';
 import { ping } from './ping.ts';
 

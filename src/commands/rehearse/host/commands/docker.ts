@@ -14,7 +14,7 @@ import {
   parseOptions,
   successResult,
   valuesOf,
-} from '../shell/command.ts';
+} from '../shell/hostCommand.ts';
 import { cp } from './dockerCopy.ts';
 import { renderTemplateRows } from './dockerFormat.ts';
 import { type DockerSubcommand, findContainer, inspect, logs, ps } from './dockerQueries.ts';

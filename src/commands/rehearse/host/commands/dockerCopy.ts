@@ -1,7 +1,7 @@
 /** `docker cp`, between the files of the host and those of a container. */
 import { posix } from 'node:path';
 import { type ContainerFiles, copyPath, entryOf, FileError } from '../../../../containers/containerFiles.ts';
-import { errorResult, parseOptions, successResult } from '../shell/command.ts';
+import { errorResult, parseOptions, successResult } from '../shell/hostCommand.ts';
 import { type DockerSubcommand, findContainer } from './dockerQueries.ts';
 import { missingContainer } from './missingObjects.ts';
 

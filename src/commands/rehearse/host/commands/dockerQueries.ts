@@ -12,7 +12,7 @@ import {
   type ParsedOptions,
   parseOptions,
   successResult,
-} from '../shell/command.ts';
+} from '../shell/hostCommand.ts';
 import { containerFieldsOf, containerStateOf, healthDetailsOf, restartPolicyOf } from './containerFields.ts';
 import { fillTemplate, formatColumns, renderTemplateRows, resolveConditionals } from './dockerFormat.ts';
 import { missingContainer, missingObject } from './missingObjects.ts';

@@ -12,7 +12,7 @@ import {
   parseOptions,
   successResult,
   valuesOf,
-} from '../shell/command.ts';
+} from '../shell/hostCommand.ts';
 import type { DockerSubcommand } from './dockerQueries.ts';
 import { changesOf, runInContainer } from './exec.ts';
 import { missingNetwork } from './missingObjects.ts';

@@ -22,7 +22,7 @@ import {
   type ParsedOptions,
   successResult,
   valuesOf,
-} from '../shell/command.ts';
+} from '../shell/hostCommand.ts';
 import { standIn } from '../shell/standIn.ts';
 import { type CommandPlace, containerCommands } from './containerCommands.ts';
 

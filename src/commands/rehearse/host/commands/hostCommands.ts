@@ -4,7 +4,7 @@ import { operatorCredentials } from '../../../../domain/deployment/credentials.t
 import { scriptCommand } from '../../../../util/text/shellCommand.ts';
 import type { DockerHost } from '../dockerHost.ts';
 import { type GapReach, UNSIMULATED_PROGRAMS } from '../gaps.ts';
-import { parseOptions, type ShellCommand, successResult } from '../shell/command.ts';
+import { parseOptions, type ShellCommand, successResult } from '../shell/hostCommand.ts';
 import { standIn } from '../shell/standIn.ts';
 import { cliFromHost, routeFromHost } from './cliRouting.ts';
 import { compose } from './compose.ts';

@@ -8,7 +8,7 @@ import {
   INTERRUPTED_EXIT_CODE,
   optionOf,
   parseOptions,
-} from '../shell/command.ts';
+} from '../shell/hostCommand.ts';
 import { Makefile } from './makefile.ts';
 
 export const MAKEFILE_NAMES = ['GNUmakefile', 'makefile', 'Makefile'];

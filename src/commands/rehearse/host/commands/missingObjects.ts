@@ -3,7 +3,7 @@
  * error only if nothing suggests that the name exists on the real host.
  */
 import type { DockerHost } from '../dockerHost.ts';
-import { type CommandResult, errorResult } from '../shell/command.ts';
+import { type CommandResult, errorResult } from '../shell/hostCommand.ts';
 
 /** Names that stand for a value of the reader's, and container ids from the author's machine. */
 const EXAMPLE_NAME =

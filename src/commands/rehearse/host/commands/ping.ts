@@ -1,7 +1,13 @@
 import { nodeAt } from '../../../../simulation/run/addressResolution.ts';
 import { secondsToUs } from '../containers/dockerRuntime.ts';
 import type { DockerHost } from '../dockerHost.ts';
-import { errorResult, optionOf, parseOptions, type ShellCommand, successResult } from '../shell/command.ts';
+import {
+  errorResult,
+  optionOf,
+  parseOptions,
+  type ShellCommand,
+  successResult,
+} from '../shell/hostCommand.ts';
 
 /** Simulates `ping`. Without `-c` it ends after 3 s, as if the user had pressed Ctrl-C. */
 export const ping =

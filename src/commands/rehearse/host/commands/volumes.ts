@@ -8,7 +8,7 @@ import {
   optionOf,
   parseOptions,
   successResult,
-} from '../shell/command.ts';
+} from '../shell/hostCommand.ts';
 import { formatColumns, renderTemplateRows } from './dockerFormat.ts';
 import type { DockerSubcommand } from './dockerQueries.ts';
 

@@ -1,6 +1,6 @@
 /** What `rehearse` and `shell` can do with the host's shell. */
 import type { LineOutput, LinePlan } from '../../../../containers/shell/interpreter/lineObserver.ts';
-import type { CommandResult } from './command.ts';
+import type { CommandResult } from './hostCommand.ts';
 
 export interface ScriptResult extends CommandResult {
   /** One entry for each call of `onLine`. */

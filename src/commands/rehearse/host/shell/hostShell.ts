@@ -16,8 +16,8 @@ import type {
 import { LIMITS } from '../../../../util/limits.ts';
 import { type BackgroundJob, runInBackground } from '../backgroundJobs.ts';
 import type { DockerHost } from '../dockerHost.ts';
-import { type CommandResult, type ShellCommand, successResult } from './command.ts';
 import { hostClockMs } from './hostClock.ts';
+import { type CommandResult, type ShellCommand, successResult } from './hostCommand.ts';
 import type { HostSession, ScriptResult } from './hostSession.ts';
 import { commandCallOf, toolOf } from './hostTools.ts';
 import { loopGuard } from './loopGuard.ts';

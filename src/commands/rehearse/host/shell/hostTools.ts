@@ -3,7 +3,7 @@ import type { Invocation } from '../../../../containers/container.ts';
 import { createProcessFileSystem } from '../../../../containers/shell/interpreter/processFileSystem.ts';
 import type { ShellProcess, Tool } from '../../../../containers/shell/scriptHost.ts';
 import { invocationOf } from '../../../../containers/shell/tools/processTools.ts';
-import type { CommandCall, ShellCommand } from './command.ts';
+import type { CommandCall, ShellCommand } from './hostCommand.ts';
 
 export function commandCallOf(call: Invocation, process: ShellProcess): CommandCall {
   const { isPiped, hasInput, isCondition } = process.use;

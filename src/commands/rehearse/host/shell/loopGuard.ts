@@ -1,7 +1,7 @@
 /** Ends the loops of the host's scripts that would not end by themselves. */
 import { type LoopRun, loopKindOf } from '../../../../containers/shell/interpreter/commandUse.ts';
 import type { DockerHost } from '../dockerHost.ts';
-import { errorResult } from './command.ts';
+import { errorResult } from './hostCommand.ts';
 
 /** A user watches an endless loop for this many iterations, or until the cluster has settled. */
 const WATCHED_ITERATIONS = { min: 5, max: 20 };

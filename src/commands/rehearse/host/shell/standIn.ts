@@ -1,6 +1,6 @@
 import type { DockerHost } from '../dockerHost.ts';
 import { reachOfProgram } from '../gaps.ts';
-import type { ShellCommand } from './command.ts';
+import type { ShellCommand } from './hostCommand.ts';
 
 const SOURCE_DOWNLOAD =
   /^(?:wget|curl) .*\.(?:tar\.\w+|tgz|zip)\b|^git clone .*\/(?:redis|valkey)(?:\.git)?(?:\s|$)/;

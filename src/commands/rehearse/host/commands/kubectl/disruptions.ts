@@ -2,7 +2,7 @@
 import type { Workload } from '../../../../../domain/deployment/kubernetes.ts';
 import { podsOf } from '../../../../../domain/deployment/pods.ts';
 import { kubeletOf } from '../../../../../simulation/kubernetes/kubelet.ts';
-import { hasOption, optionOf, successResult } from '../../shell/command.ts';
+import { hasOption, optionOf, successResult } from '../../shell/hostCommand.ts';
 import {
   KubectlError,
   type KubectlRequest,

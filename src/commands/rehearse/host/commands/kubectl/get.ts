@@ -4,7 +4,7 @@ import { operatorCredentials } from '../../../../../domain/deployment/credential
 import { podEventText } from '../../../../../domain/runResult/podEvents.ts';
 import { kubeletOf } from '../../../../../simulation/kubernetes/kubelet.ts';
 import { INITIAL_UPTIME_US } from '../../../console/dockerDaemon.ts';
-import { type CommandResult, hasOption, optionOf, successResult } from '../../shell/command.ts';
+import { type CommandResult, hasOption, optionOf, successResult } from '../../shell/hostCommand.ts';
 import { formatColumns } from '../dockerFormat.ts';
 import { evaluatePath, renderJsonPath } from './jsonPath.ts';
 import { type KubectlRequest, type Subcommand, Unsimulated } from './request.ts';

@@ -6,7 +6,7 @@ import {
   errorResult,
   optionOf,
   parseOptions,
-} from '../../shell/command.ts';
+} from '../../shell/hostCommand.ts';
 import { deletePods, drain, rollout, uncordon, wait } from './disruptions.ts';
 import { describe, get } from './get.ts';
 import { exec, logs, portForward } from './podAccess.ts';

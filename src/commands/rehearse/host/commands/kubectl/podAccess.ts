@@ -3,7 +3,7 @@
 import { agentNameOf, runtimeOf } from '../../../../../simulation/containers/containerRuntime.ts';
 import { logOf } from '../../../console/nodeLog.ts';
 import { portForwardsOf } from '../../containers/portForwards.ts';
-import { combineResults, hasOption, optionOf, successResult } from '../../shell/command.ts';
+import { combineResults, hasOption, optionOf, successResult } from '../../shell/hostCommand.ts';
 import { runInContainer } from '../exec.ts';
 import { KubectlError, type KubectlRequest, type Subcommand, Unsimulated } from './request.ts';
 import {

@@ -2,7 +2,12 @@
 import type { Kubernetes } from '../../../../../domain/deployment/kubernetes.ts';
 import { parseGoDurationMs } from '../../../../../util/parsing/goDuration.ts';
 import type { DockerHost } from '../../dockerHost.ts';
-import { type CommandCall, type CommandResult, optionOf, type ParsedOptions } from '../../shell/command.ts';
+import {
+  type CommandCall,
+  type CommandResult,
+  optionOf,
+  type ParsedOptions,
+} from '../../shell/hostCommand.ts';
 
 export interface KubectlRequest {
   readonly host: DockerHost;

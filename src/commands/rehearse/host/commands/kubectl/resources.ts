@@ -6,7 +6,7 @@ import type { Pod, Workload } from '../../../../../domain/deployment/kubernetes.
 import { podsOf } from '../../../../../domain/deployment/pods.ts';
 import { kubeletOf } from '../../../../../simulation/kubernetes/kubelet.ts';
 import type { PodStatus } from '../../../../../simulation/kubernetes/podStatus.ts';
-import { hasOption, optionOf } from '../../shell/command.ts';
+import { hasOption, optionOf } from '../../shell/hostCommand.ts';
 import { matchesLabels } from './labelSelector.ts';
 import { KubectlError, type KubectlRequest, NotFoundError, Unsimulated } from './request.ts';
 

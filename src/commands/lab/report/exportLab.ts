@@ -1,9 +1,9 @@
 /** Implements `lab --export`: writes the lab as one HTML file that needs no server and no other file. */
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { writeFile } from '../../util/files/writeFiles.ts';
-import { CONTAINER_SCRIPTS, EDITOR_SCRIPTS, inputScriptsOf, scriptsNeededBy } from './inputScripts.ts';
-import type { PageInput } from './labInput.ts';
+import { writeFile } from '../../../util/files/writeFiles.ts';
+import { CONTAINER_SCRIPTS, EDITOR_SCRIPTS, inputScriptsOf, scriptsNeededBy } from '../inputScripts.ts';
+import type { PageInput } from '../labInput.ts';
 
 function selfContainedPage(inputs: readonly PageInput[], labFolder: URL, withLessons: boolean): string {
   const read = (name: string) => readFileSync(new URL(name, labFolder), 'utf8');

@@ -2,10 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
-import { type Output, printText } from '../../cli/printing.ts';
-import { hasLocalHostHeader, listenOnLoopback } from '../../util/loopback.ts';
-import { inputScriptsOf, type ScriptOverrides } from './inputScripts.ts';
-import type { PageInput } from './labInput.ts';
+import { type Output, printText } from '../../../cli/printing.ts';
+import { hasLocalHostHeader, listenOnLoopback } from '../../../util/loopback.ts';
+import { inputScriptsOf, type ScriptOverrides } from '../inputScripts.ts';
+import type { PageInput } from '../labInput.ts';
 
 const HOST = '127.0.0.1';
 const CONTENT_TYPES: Readonly<Record<string, string>> = {
@@ -32,6 +32,16 @@ export async function serveLab(
   await stopped;
   server.closeAllConnections();
   server.close();
+}
+
+/** Implements `--lab`: serves the runs of a report, if it has any, on a free port. */
+export async function openInLab(
+  inputs: readonly PageInput[],
+  labFolder: URL,
+  output: Output,
+  interrupted: AbortSignal,
+): Promise<void> {
+  if (inputs.length > 0) await serveLab(inputs, 0, labFolder, output, interrupted);
 }
 
 /** A command that does not handle Ctrl-C while it simulates still ends with its own status from here on. */

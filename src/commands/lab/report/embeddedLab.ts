@@ -3,7 +3,7 @@
  * compressed until a link opens it.
  */
 import { gzipSync } from 'node:zlib';
-import { html, type Markup } from '../../util/html/markup.ts';
+import { html, type Markup } from '../../../util/html/markup.ts';
 
 /** Link to an embedded run. Runs are numbered from 1. */
 export const runLink = (runNumber: number) => `#lab=${runNumber}`;

@@ -1,15 +1,9 @@
 /** Formats the measured values and percentiles of requirements. */
 
-import type { SearchFinding } from '../../../analysis/search/search.ts';
-import type { Expectation } from '../../../domain/scenario/scenario.ts';
-import { limitOf } from '../../../experiment/requirements/evaluateRequirement.ts';
-import {
-  asLowerBound,
-  formatDowntime,
-  formatExactMs,
-  formatMs,
-  formatNumber,
-} from '../../../util/text/format.ts';
+import type { SearchFinding } from '../analysis/search/search.ts';
+import type { Expectation } from '../domain/scenario/scenario.ts';
+import { limitOf } from '../experiment/requirements/evaluateRequirement.ts';
+import { asLowerBound, formatDowntime, formatExactMs, formatMs, formatNumber } from '../util/text/format.ts';
 
 function isTime({ kind }: Expectation): boolean {
   return kind === 'downtime' || kind === 'failover';

@@ -1,29 +1,30 @@
 /** Takes a snapshot for `snapshot`, and for the commands that get a URL as their target. */
+
 import { createHash } from 'node:crypto';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createSecureContext } from 'node:tls';
-import type { Request } from '../../../cli/parseArguments.ts';
-import { type Output, printToStderr } from '../../../cli/printing.ts';
-import { UsageError } from '../../../cli/usageError.ts';
-import { slug } from '../../../input/scenarioWriter/counterexampleFile.ts';
-import { askCluster } from '../../../input/snapshot/askCluster.ts';
+import { slug } from '../input/scenarioWriter/counterexampleFile.ts';
+import { askCluster } from '../input/snapshot/askCluster.ts';
 import {
   type ClusterUrl,
   isClusterUrl,
   loginsFrom,
   parseClusterUrl,
   type TlsOptions,
-} from '../../../input/snapshot/connectionOptions.ts';
+} from '../input/snapshot/connectionOptions.ts';
 import {
   assertSnapshotDestination,
   type SnapshotFolder,
   snapshotFolderOf,
   writeSnapshotFolder,
-} from '../../../input/snapshot/snapshotFolder.ts';
-import { requireText } from '../../../util/parsing/readFiles.ts';
-import { COMMANDS_WITH_URL, URL_OPTION_NAMES, type UrlOptions } from './arguments.ts';
+} from '../input/snapshot/snapshotFolder.ts';
+import { requireText } from '../util/parsing/readFiles.ts';
+import type { Command, CommandRequest } from './command.ts';
+import { URL_OPTION_NAMES, type UrlOptions } from './options/urlOptions.ts';
+import { type Output, printToStderr } from './printing.ts';
+import { UsageError } from './usageError.ts';
 
 const DEFAULT_TIMEOUT_MS = 5000;
 
@@ -72,19 +73,15 @@ export async function takeSnapshot(text: string, options: UrlOptions): Promise<S
   return snapshotFolderOf(state);
 }
 
-/** The folder in which the command saves scenarios. They refer to the snapshot, so it goes there too. */
-function scenarioFolderOf(request: Request): { readonly path: string; readonly option: string } | null {
-  if (request.command === 'test' || request.command === 'explore')
-    return { path: request.out, option: '--out' };
-  return request.command === 'check' && request.save !== undefined
-    ? { path: request.save, option: '--save' }
-    : null;
-}
-
-async function saveSnapshot(url: string, request: Request, output: Output): Promise<string> {
+async function saveSnapshot(
+  url: string,
+  command: Command,
+  request: CommandRequest,
+  output: Output,
+): Promise<string> {
   const taken = await takeSnapshot(url, request as UrlOptions);
   const { host, port } = parseUrl(url);
-  const parent = scenarioFolderOf(request);
+  const parent = command.scenarioFolder?.(request) ?? null;
   // A later snapshot with other settings must not change what a saved scenario replays.
   const digest = createHash('sha256')
     .update(JSON.stringify([[...taken.texts], taken.snapshot.files]))
@@ -102,19 +99,22 @@ async function saveSnapshot(url: string, request: Request, output: Output): Prom
 }
 
 /** The request with a snapshot folder in the place of each URL. Nothing after this sees a URL or its password. */
-export async function withSnapshots(request: Request, output: Output): Promise<Request> {
-  if (!COMMANDS_WITH_URL.includes(request.command))
+export async function withSnapshots(
+  command: Command,
+  request: CommandRequest,
+  output: Output,
+): Promise<CommandRequest> {
+  if (!command.takesUrl)
     throw new UsageError(
-      `error: ${request.command} takes no URL\nFix: Save the cluster with sentinelsim snapshot URL --out FOLDER, and pass the folder.`,
+      `error: ${command.name} takes no URL\nFix: Save the cluster with sentinelsim snapshot URL --out FOLDER, and pass the folder.`,
     );
-  if (request.command === 'check' && (request.fix || request.watch))
-    throw new UsageError('error: --fix and --watch need files, not a URL');
-  const resolve = (target: string) => (isClusterUrl(target) ? saveSnapshot(target, request, output) : target);
+  const flags = command.flagsNeedingFiles?.(request);
+  if (flags) throw new UsageError(`error: ${flags} need files, not a URL`);
+  const resolve = (target: string) =>
+    isClusterUrl(target) ? saveSnapshot(target, command, request, output) : target;
   const rest = Object.fromEntries(
     Object.entries(request).filter(([key]) => !(URL_OPTION_NAMES as readonly string[]).includes(key)),
-  ) as Request;
-  if (rest.command === 'explore') return { ...rest, targets: await Promise.all(rest.targets.map(resolve)) };
-  return 'target' in rest && rest.target !== undefined
-    ? { ...rest, target: await resolve(rest.target) }
-    : rest;
+  ) as CommandRequest;
+  if (rest.targets !== undefined) return { ...rest, targets: await Promise.all(rest.targets.map(resolve)) };
+  return rest.target === undefined ? rest : { ...rest, target: await resolve(rest.target) };
 }

@@ -1,18 +1,20 @@
 /** Describes the faults of a run in a few words, for the table and the verdict of `sentinelsim test`. */
 
-import type { SearchPlan } from '../../../analysis/search/searchPlan.ts';
-import type { Counterexample } from '../../../analysis/search/searchTasks.ts';
-import { placementOf } from '../../../domain/deployment/placement.ts';
-import { isRepair, toRecordedAction } from '../../../domain/runResult/actions/classifyActions.ts';
+import type { SearchFinding } from '../analysis/search/search.ts';
+import type { SearchPlan } from '../analysis/search/searchPlan.ts';
+import type { Counterexample } from '../analysis/search/searchTasks.ts';
+import { placementOf } from '../domain/deployment/placement.ts';
+import { isRepair, toRecordedAction } from '../domain/runResult/actions/classifyActions.ts';
 import {
   partitionedHostText,
   podActionText,
   podRepairText,
-} from '../../../domain/runResult/actions/podActionText.ts';
-import { plainFaultText } from '../../../domain/runResult/actions/timelineEntryText.ts';
-import { isEndedByStart } from '../../../domain/scenario/actionMeaning.ts';
-import { actionDurationUs, type Scenario, type TimelineEntry } from '../../../domain/scenario/scenario.ts';
-import { formatExactMs, pluralize } from '../../../util/text/format.ts';
+} from '../domain/runResult/actions/podActionText.ts';
+import { plainFaultText } from '../domain/runResult/actions/timelineEntryText.ts';
+import { isEndedByStart } from '../domain/scenario/actionMeaning.ts';
+import { actionDurationUs, type Scenario, type TimelineEntry } from '../domain/scenario/scenario.ts';
+import { formatExactMs, pluralize } from '../util/text/format.ts';
+import { percentileText } from './measuredValues.ts';
 
 const HOST_STATES: Readonly<Record<string, string>> = { 'power-off': 'is down', isolate: 'is partitioned' };
 
@@ -94,4 +96,15 @@ export function counterexampleSummary(counterexample: Counterexample, plan: Sear
   const failover = earlierFailoverOf(counterexample, plan);
   const fault = faultSummary(withoutPreparation(counterexample, plan));
   return failover === null ? fault : `${fault} (after a failover to ${failover.promoted})`;
+}
+
+/** What went wrong and under which fault, without a capital or a full stop. */
+export function failureText(finding: SearchFinding, plan: SearchPlan): string {
+  const { check, counterexample, atPercentile } = finding;
+  const fault = counterexampleSummary(counterexample!, plan);
+  if (atPercentile !== null) return `"${check.name}" is not met: ${percentileText(finding)}`;
+  if (check.requirement !== null || check.property !== null)
+    return `"${check.name}" is not met when ${fault}: ${counterexample!.violation}`;
+  // A built-in check's violation is `what: detail`.
+  return counterexample!.violation!.replace(/:|$/, (end) => ` when ${fault}${end}`);
 }

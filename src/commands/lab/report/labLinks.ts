@@ -1,14 +1,14 @@
 /**
- * Builds the links from an HTML study report to the lab, which is either hosted elsewhere or embedded in the
+ * Builds the links from an HTML report to the lab, which is either hosted elsewhere or embedded in the
  * report.
  */
+
 import { readFileSync } from 'node:fs';
-import type { Markup } from '../../util/html/markup.ts';
-import type { Answer } from '../explore/studyResult.ts';
+import type { Markup } from '../../../util/html/markup.ts';
+import { inputScriptsOf, scriptsNeededBy } from '../inputScripts.ts';
+import type { LabInput } from '../labInput.ts';
+import { encodeShareLink } from '../shareLink.ts';
 import { embedLab, runLink } from './embeddedLab.ts';
-import { inputScriptsOf, scriptsNeededBy } from './inputScripts.ts';
-import { worstRunInputs } from './openInLab.ts';
-import { encodeShareLink } from './shareLink.ts';
 
 interface LabLinks {
   /** Maps a run's scenario file to the URL that opens it in the lab. */
@@ -17,16 +17,17 @@ interface LabLinks {
 }
 
 /** Links to the lab hosted at `labUrl`. Each link encodes its whole run. */
-export async function hostedLabLinks(answer: Answer, labUrl: string): Promise<LabLinks> {
+export async function hostedLabLinks(
+  inputs: ReadonlyMap<string, LabInput>,
+  labUrl: string,
+): Promise<LabLinks> {
   const links = new Map<string, string>();
-  for (const [file, input] of worstRunInputs(answer))
-    links.set(file, labUrl + (await encodeShareLink(input)));
+  for (const [file, input] of inputs) links.set(file, labUrl + (await encodeShareLink(input)));
   return { links, lab: null };
 }
 
 /** Embeds the lab, without its lessons, in the report and links to it. `labFolder` holds the built lab. */
-export function embeddedLabLinks(answer: Answer, labFolder: URL): LabLinks {
-  const inputs = worstRunInputs(answer);
+export function embeddedLabLinks(inputs: ReadonlyMap<string, LabInput>, labFolder: URL): LabLinks {
   if (inputs.size === 0) return { links: new Map(), lab: null };
   const files = ['index.html', ...scriptsNeededBy([...inputs.values()])].map(
     (name) => [name, readFileSync(new URL(name, labFolder), 'utf8')] as const,

@@ -1,0 +1,49 @@
+import { isClusterUrl } from '../input/snapshot/connectionOptions.ts';
+import { resolveExample } from '../util/parsing/examples.ts';
+import { isStream } from '../util/parsing/streamPaths.ts';
+import type { Command, CommandRequest } from './command.ts';
+import { URL_OPTION_NAMES } from './options/urlOptions.ts';
+import type { Output } from './printing.ts';
+import { UsageError } from './usageError.ts';
+
+/** The keys of all requests that name input files. */
+const INPUT_KEYS = [
+  'target',
+  'targets',
+  'moreTargets',
+  'file',
+  'files',
+  'deployment',
+  'scenario',
+  'recordings',
+  'logs',
+  'faults',
+];
+
+function resolved(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(resolved);
+  return typeof value === 'string' ? resolveExample(value) : value;
+}
+
+/** Replaces each `example:` target by its path. Output shows the name again. */
+function withExamplePaths(request: CommandRequest): CommandRequest {
+  const inputs = Object.entries(request).filter(([key]) => INPUT_KEYS.includes(key));
+  return { ...request, ...Object.fromEntries(inputs.map(([key, value]) => [key, resolved(value)])) };
+}
+
+/** Makes every target readable as a file: a built-in example, a pipe, or the URL of a running cluster. */
+export async function resolveTargets(
+  command: Command,
+  parsed: CommandRequest,
+  output: Output,
+): Promise<CommandRequest> {
+  const request = withExamplePaths(parsed);
+  const { target = '', targets = [target], file = [] } = request;
+  const streams = (command.deploymentPaths?.(request) ?? [...targets, ...file]).filter(isStream);
+  if (streams.length > 0) (await import('./streamTargets.ts')).readStreamTargets(command, request, streams);
+  if (targets.some(isClusterUrl))
+    return (await import('./takeSnapshot.ts')).withSnapshots(command, request, output);
+  const option = command.takesUrl && URL_OPTION_NAMES.find((name) => name in request);
+  if (option) throw new UsageError(`error: --${option} applies only to a redis:// or rediss:// URL`);
+  return request;
+}

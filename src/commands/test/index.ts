@@ -1,0 +1,20 @@
+import type { Command } from '../../cli/command.ts';
+import { QUIET } from '../../cli/options/overriddenFlags.ts';
+import { registerTest, type TestRequest } from './arguments.ts';
+
+export const TEST: Command<TestRequest> = {
+  name: 'test',
+  register: registerTest,
+  run: async (request, host) => (await import('./command.ts')).testCommand(request, host),
+  isPrimary: true,
+  takesUrl: true,
+  stopsGracefully: () => true,
+  scenarioFolder: ({ out }) => ({ path: out, option: '--out' }),
+  runCount: ({ time, runs = 0 }) => (time === undefined && runs <= 500 ? 'hundreds' : 'thousands'),
+  workerTask: async () => (await import('../../../properties/evaluateProperties.ts')).createSearchTask,
+  flagOverrides: [
+    QUIET,
+    { flag: '--about', keeps: ['--property'] },
+    { flag: '--faults', when: (kinds: string) => kinds === 'none', ignores: ['--max-faults'] },
+  ],
+};
