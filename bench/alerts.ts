@@ -23,7 +23,7 @@ const FAULT_SEC = 240;
 const { groups } = loadAlertInputs(
   ['examples/alerts/redis-sentinel.yml', 'examples/alerts/six-triggers.yml'],
   [],
-).book;
+).ruleSet;
 const rules = groups.flatMap((group) => group.rules);
 const benchmarkRules = Array.from({ length: RULES }, (_, index) => {
   const rule = rules[index % rules.length]!;

@@ -5,14 +5,14 @@ import { isCategory } from './commands.ts';
 import { blankUser, type Permissions, type User } from './user.ts';
 
 /** What depends on the server: its version, and `acl-pubsub-default`. */
-export interface Surroundings {
+export interface AclContext {
   /** The default for a new user. */
   readonly channels: readonly string[];
   /** Whether the server knows a command or category. Null for Redis 7.0.15. */
   knows(word: string): boolean | null;
 }
 
-const USUAL: Surroundings = { channels: [], knows: () => null };
+const USUAL: AclContext = { channels: [], knows: () => null };
 
 export const UNKNOWN_COMMAND = 'Unknown command or category name in ACL';
 const SYNTAX = 'Syntax error';
@@ -185,7 +185,7 @@ function joinSelectors(words: readonly string[]): { readonly rule: string; reado
 }
 
 /** True if every command and category in the rule exists. */
-function isUnderstood(rule: string, { knows }: Surroundings): boolean {
+function isUnderstood(rule: string, { knows }: AclContext): boolean {
   const parts = rule.startsWith('(') ? rule.slice(1, -1).split(/\s+/) : [rule];
   return parts
     .map((part) => part.toLowerCase())
@@ -197,7 +197,7 @@ function isUnderstood(rule: string, { knows }: Surroundings): boolean {
 export function readUser(
   name: string,
   rules: readonly string[],
-  around: Surroundings = USUAL,
+  around: AclContext = USUAL,
 ): User | { readonly error: string; readonly word: number } {
   const blank = blankUser(name, around.channels);
   let user = blank;

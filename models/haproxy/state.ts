@@ -25,7 +25,7 @@ export interface Server {
 }
 
 /** A client's connection, and the one to a server that it is forwarded to. */
-export interface Session {
+export interface ProxySession {
   readonly client: ConnectionId;
   /** The index in `HaproxyState.servers`. */
   server: number;
@@ -49,7 +49,7 @@ export interface HaproxyState {
   readonly config: HaproxyConfig;
   /** The servers of all backends, in order. */
   readonly servers: Server[];
-  sessions: Session[];
+  sessions: ProxySession[];
   lastChosen: number;
   /** On the disk, so that observers can tell after a restart which server acknowledged a write. */
   readonly forwardings: Forwarding[];

@@ -25,7 +25,7 @@ import {
 import { createTickCursor } from './ticks.ts';
 
 const RUN_ID_LENGTH = 40;
-const UNRECOGNIZED = 'Unrecognized sentinel configuration statement.';
+const UNKNOWN_STATEMENT = 'Unrecognized sentinel configuration statement.';
 const INVALID_PORT = 'Invalid port number.';
 const UNRESOLVED = "Can't resolve instance hostname.";
 const NO_FILE = 'Sentinel needs config file on disk to save state. Exiting...';
@@ -95,7 +95,7 @@ function blankState(
  * (S-HOST-3).
  */
 function refuseAddress(state: SentinelState, host: Host, hostname: string, port: number): Refusal {
-  if (hostname === '') return UNRECOGNIZED;
+  if (hostname === '') return UNKNOWN_STATEMENT;
   if (!isValidPort(port)) return INVALID_PORT;
   return createAddress(state, host, hostname, port, true) === null ? UNRESOLVED : null;
 }
@@ -103,7 +103,7 @@ function refuseAddress(state: SentinelState, host: Host, hostname: string, port:
 /** The `monitor` line. */
 function loadMonitor(state: SentinelState, host: Host, given: MonitoredMaster): Refusal {
   const { name, host: hostname, port, quorum } = given;
-  if (hostname === '') return UNRECOGNIZED;
+  if (hostname === '') return UNKNOWN_STATEMENT;
   if (quorum <= 0) return 'Quorum must be 1 or greater.';
   const refusal = refuseAddress(state, host, hostname, port);
   if (refusal !== null) return refusal;

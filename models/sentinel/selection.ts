@@ -6,7 +6,7 @@ import { FIT_FOR_DOWN_AFTERS } from './periods.ts';
 import { type Instance, linkOf, masterOf, type SentinelState } from './state.ts';
 
 /** The fields by which replicas are ranked. */
-export type Candidate = Pick<Instance, 'slavePriority' | 'slaveReplOffset' | 'runId'>;
+export type ReplicaCandidate = Pick<Instance, 'slavePriority' | 'slaveReplOffset' | 'runId'>;
 
 function compareRunIds(a: string, b: string): number {
   const [left, right] = [a.toLowerCase(), b.toLowerCase()];
@@ -17,21 +17,21 @@ function compareRunIds(a: string, b: string): number {
 }
 
 /** Negative when `a` is the better one: priority, then offset, then run id, unknown last (S-SELECT-3). */
-export function compareCandidates(a: Candidate, b: Candidate): number {
+export function compareCandidates(a: ReplicaCandidate, b: ReplicaCandidate): number {
   if (a.slavePriority !== b.slavePriority) return a.slavePriority - b.slavePriority;
   if (a.slaveReplOffset !== b.slaveReplOffset) return a.slaveReplOffset > b.slaveReplOffset ? -1 : 1;
   return compareRunIds(a.runId, b.runId);
 }
 
 /** Why a replica may not be promoted: the first test of S-SELECT-2 that it fails. */
-export interface Unfitness {
+export interface Ineligibility {
   readonly test: 'down' | 'disconnected' | 'silent' | 'priority-0' | 'old-info' | 'link-down';
   /** The measured duration and its limit. 0 if the reason has no duration. */
   readonly forMs: number;
   readonly limitMs: number;
 }
 
-function unfit(test: Unfitness['test'], forMs = 0, limitMs = 0): Unfitness {
+function ineligible(test: Ineligibility['test'], forMs = 0, limitMs = 0): Ineligibility {
   return { test, forMs, limitMs };
 }
 
@@ -42,21 +42,21 @@ function linkDownLimitMs(master: Instance, nowUs: number): number {
 }
 
 /** Null if the replica is eligible. Applies the filters of S-SELECT-2 in order, and no others (S-SELECT-4). */
-export function unfitness(state: SentinelState, replica: Instance, nowUs: number): Unfitness | null {
+export function ineligibility(state: SentinelState, replica: Instance, nowUs: number): Ineligibility | null {
   const { pingMs, infoMs } = state.periods;
   const link = linkOf(state, replica);
-  if ((replica.flags & (S_DOWN | O_DOWN)) !== 0) return unfit('down');
-  if (link.disconnected) return unfit('disconnected');
+  if ((replica.flags & (S_DOWN | O_DOWN)) !== 0) return ineligible('down');
+  if (link.disconnected) return ineligible('disconnected');
   const silentMs = (nowUs - link.lastAvailUs) / 1000;
-  if (silentMs > 5 * pingMs) return unfit('silent', silentMs, 5 * pingMs);
-  if (replica.slavePriority === 0) return unfit('priority-0');
+  if (silentMs > 5 * pingMs) return ineligible('silent', silentMs, 5 * pingMs);
+  if (replica.slavePriority === 0) return ineligible('priority-0');
   const master = masterOf(state, replica);
   const infoMaxMs = (master.flags & S_DOWN) !== 0 ? 5 * pingMs : 3 * infoMs;
   const infoAgeMs = (nowUs - replica.infoRefreshUs) / 1000;
-  if (infoAgeMs > infoMaxMs) return unfit('old-info', infoAgeMs, infoMaxMs);
+  if (infoAgeMs > infoMaxMs) return ineligible('old-info', infoAgeMs, infoMaxMs);
   const linkMaxMs = linkDownLimitMs(master, nowUs);
   return replica.masterLinkDownMs > linkMaxMs
-    ? unfit('link-down', replica.masterLinkDownMs, linkMaxMs)
+    ? ineligible('link-down', replica.masterLinkDownMs, linkMaxMs)
     : null;
 }
 
@@ -66,7 +66,7 @@ export function selectSlave(state: SentinelState, host: Host, master: Instance):
   let best: Instance | null = null;
   for (const id of master.replicaIds) {
     const replica = state.instances[id]!;
-    if (unfitness(state, replica, nowUs) !== null) continue;
+    if (ineligibility(state, replica, nowUs) !== null) continue;
     if (best === null || compareCandidates(replica, best) < 0) best = replica;
   }
   return best;

@@ -37,7 +37,7 @@ function tableText(collections: readonly EvaluatedCollection[]): string {
       rowOf(`fires during ${text}`, ({ verdicts }) => formatNames(verdicts.falseAlarms.during[text])),
     ),
     rowOf('never fires', ({ verdicts }) => formatNames(verdicts.never)),
-    rowOf('skipped', ({ book }) => formatNames(book.unjudged.map(({ name }) => name))),
+    rowOf('skipped', ({ ruleSet }) => formatNames(ruleSet.unjudged.map(({ name }) => name))),
   ].join('\n');
 }
 

@@ -19,7 +19,7 @@ import { prepare } from '../../src/input/load/prepare.ts';
 
 export interface EvaluatedCollection {
   readonly name: string;
-  readonly book: RuleSet;
+  readonly ruleSet: RuleSet;
   readonly verdicts: AlertVerdicts;
 }
 
@@ -36,26 +36,26 @@ export function evaluateCollections(specs: readonly string[], runs: number): Eva
   const installation = defaultPrometheusSetup(deployment);
   const faults = listAlertFaults(deployment, FAULT_SEC * 1_000_000);
   const faultRuns = buildFaultRuns(prepared, faults, installation, FAULT_SEC);
-  const books = specs.map((each) => loadAlertInputs([each.split('=')[1]!], []).book);
+  const ruleSets = specs.map((each) => loadAlertInputs([each.split('=')[1]!], []).ruleSet);
   const runTask = createRunSimulator(
     { runs: faultRuns, installation, seed: 1 },
-    metricsUsedBy(books.flatMap(({ groups }) => groups)),
+    metricsUsedBy(ruleSets.flatMap(({ groups }) => groups)),
   );
-  const observations = books.map(() => faults.map((): AlertRunResult[] => []));
+  const observations = ruleSets.map(() => faults.map((): AlertRunResult[] => []));
   for (let task = 0; task < runs * faults.length; task++) {
     const scraped = runTask(task);
-    for (const [index, { groups }] of books.entries()) {
+    for (const [index, { groups }] of ruleSets.entries()) {
       observations[index]![task % faults.length]!.push(
         evaluateRun(groups, scraped, installation.evaluateEveryMs),
       );
     }
   }
   return specs.map((each, index) => {
-    const book = books[index]!;
+    const ruleSet = ruleSets[index]!;
     const observationsByFault = faults.map((fault, faultIndex): [AlertFault, AlertRunResult[]] => [
       fault,
       observations[index]![faultIndex]!,
     ]);
-    return { name: each.split('=')[0]!, book, verdicts: assessAlerts(observationsByFault, book) };
+    return { name: each.split('=')[0]!, ruleSet, verdicts: assessAlerts(observationsByFault, ruleSet) };
   });
 }

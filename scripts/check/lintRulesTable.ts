@@ -38,7 +38,7 @@ function notSimulatedRows(): string {
   return Object.entries(NOT_SIMULATED_REASONS)
     .map(([reason, text]) => {
       const ids = LINT_RULES.flatMap((rule) =>
-        'unplayed' in rule && rule.unplayed === reason ? `\`${rule.id}\`` : [],
+        'notSimulated' in rule && rule.notSimulated === reason ? `\`${rule.id}\`` : [],
       );
       return `| ${text} | ${ids.join(', ')} |`;
     })

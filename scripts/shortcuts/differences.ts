@@ -111,18 +111,18 @@ export async function compareSurvive({ scenario }: PreparedRun): Promise<Compari
 /** With the example's rules, and without the routine operations, which always get all runs. */
 export async function compareAlerts(prepared: PreparedRun): Promise<Comparison> {
   const { deployment } = prepared.scenario;
-  const { book } = loadAlertInputs(['examples/alerts/redis-sentinel.yml'], []);
+  const { ruleSet } = loadAlertInputs(['examples/alerts/redis-sentinel.yml'], []);
   const installation = defaultPrometheusSetup(deployment);
   const faults = listAlertFaults(deployment, ALERT_FAULT_SEC * SECOND_US).filter(
     ({ isHarmless, timeline }) => !isHarmless || timeline.length === 0,
   );
   const runs = buildFaultRuns(prepared, faults, installation, ALERT_FAULT_SEC);
-  const job = { runs, installation, groups: book.groups, seed: 1, phaseCount: 1 };
+  const job = { runs, installation, groups: ruleSet.groups, seed: 1, phaseCount: 1 };
   const perform = cached<number, AlertRunResult>(createAlertWorker(job));
   const verdictsOf = async (isAdaptive: boolean) =>
     assessAlerts(
       await sampleFaults(faults, job, { runs: RUNS, isAdaptive }, async (tasks) => tasks.map(perform)),
-      book,
+      ruleSet,
     ).faults;
   const [full, sampled] = [await verdictsOf(false), await verdictsOf(true)];
   const differences = full.flatMap(({ fault, told }, index) =>

@@ -7,7 +7,7 @@ import type { HealthCheckSettings } from './healthCheck.ts';
 export const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
 /** The family of the base image, which decides how Redis runs in it. */
-export type ImageFlavour =
+export type ImageVendor =
   /**
    * redis, valkey/valkey and redis/redis-stack-server; the first two start through `docker-entrypoint.sh`.
    */
@@ -46,7 +46,7 @@ export interface Image {
    * The image name as written, such as `redis:7.2-alpine`; for a build, the base image of the final stage.
    */
   readonly name: string;
-  readonly flavour: ImageFlavour;
+  readonly vendor: ImageVendor;
   /** The server in the image. Null if the image has no known Redis-compatible server. */
   readonly server: ServerVersion | null;
   /** Whether the image is Alpine, where `sh` is BusyBox ash; in Debian it is dash. */

@@ -1,4 +1,4 @@
-/** Builds an image's file layer: the base folders of its flavour, plus the files that its build copies. */
+/** Builds an image's file layer: the base folders of its vendor, plus the files that its build copies. */
 import { basename, join, posix } from 'node:path';
 import { listFolder, pathKind } from '../util/parsing/readFiles.ts';
 import { bitnamiFiles } from './bitnami/bitnamiImage.ts';
@@ -65,10 +65,10 @@ function baseLayer(image: Image): Layer {
   const paths = [
     ...FOLDERS,
     ...(image.isAlpine ? [] : ['/usr/local/etc', '/usr/local/sbin']),
-    ...(image.flavour === 'official' ? ['/data'] : []),
+    ...(image.vendor === 'official' ? ['/data'] : []),
     ...(image.name.includes('redis-stack') ? ['/opt/redis-stack/etc', '/var/lib/redis-stack'] : []),
   ];
-  const bitnami = image.flavour === 'bitnami' ? bitnamiFiles(image) : [];
+  const bitnami = image.vendor === 'bitnami' ? bitnamiFiles(image) : [];
   const packaged = packagedFiles(runStepsText(image), image.server);
   return new Map([...paths.map((path) => [path, FOLDER] as const), ...bitnami, ...packaged]);
 }

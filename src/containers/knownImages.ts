@@ -2,10 +2,10 @@
 
 import type { ServerVersion } from '../domain/deployment/serverVersion.ts';
 import { bitnamiImage } from './bitnami/bitnamiImage.ts';
-import type { Image, ImageFlavour } from './image.ts';
+import type { Image, ImageVendor } from './image.ts';
 
 interface ImageDefaults {
-  readonly flavour: ImageFlavour;
+  readonly vendor: ImageVendor;
   readonly product: ServerVersion['product'] | null;
   readonly workingFolder: string;
   readonly user: string;
@@ -15,7 +15,7 @@ interface ImageDefaults {
 
 function officialDefaults(product: ServerVersion['product'], command = `${product}-server`): ImageDefaults {
   const entrypoint = ['docker-entrypoint.sh'];
-  return { flavour: 'official', product, workingFolder: '/data', user: '', entrypoint, command: [command] };
+  return { vendor: 'official', product, workingFolder: '/data', user: '', entrypoint, command: [command] };
 }
 
 /** Redis Stack has a default command but no entry point. */
@@ -25,7 +25,7 @@ const REDIS_STACK: ImageDefaults = {
   command: ['redis-stack-server'],
 };
 const OTHER: ImageDefaults = {
-  flavour: 'other',
+  vendor: 'other',
   product: null,
   workingFolder: '/',
   user: '',

@@ -16,7 +16,7 @@ import { reserveEndpoints } from './patches/reservedEndpoints.ts';
 import { simulatedContext } from './runtime/context.ts';
 import { failOnModelGaps } from './runtime/modelGaps.ts';
 import { checkNodeInternals } from './runtime/nodeInternals.ts';
-import { type Outcome, TestRun } from './runtime/testRun.ts';
+import { type BodyOutcome, TestRun } from './runtime/testRun.ts';
 import { contextOn, createTestCluster, inject, SPARE_HOSTS, type TestCluster } from './testCluster.ts';
 
 export interface ClusterOptions {
@@ -42,7 +42,7 @@ export async function runTest<Value>(
   prepared: PreparedRun,
   { seed = 1, apps, timeline, timeLimit, allowUnsimulated }: ClusterOptions,
   body: Body<Value>,
-): Promise<{ readonly run: TestRun; readonly outcome: Outcome<Awaited<Value>> }> {
+): Promise<{ readonly run: TestRun; readonly outcome: BodyOutcome<Awaited<Value>> }> {
   checkNodeInternals();
   const external = new ExternalSimulation(prepared, seed, {
     hosts: [HOME_HOST, ...(apps ?? [])],

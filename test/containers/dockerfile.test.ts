@@ -56,7 +56,7 @@ describe('the image built from a Dockerfile', () => {
     const { image } = build(text, {}, { args: new Map([['PORT', '7001']]) });
     expect(image).toMatchObject({
       name: 'redis:6.2.1-alpine',
-      flavour: 'official',
+      vendor: 'official',
       server: { product: 'redis', version: [6, 2, 1] },
       isAlpine: true,
     });

@@ -12,15 +12,15 @@ test.each([
   ['bitnami/redis:7.4', 'bitnami', 'redis', [7, 4]],
   ['docker.io/bitnamilegacy/redis-sentinel:latest', 'bitnami', 'redis', []],
   ['bitnami/valkey-sentinel:8.0', 'bitnami', 'valkey', [8, 0]],
-] as const)('%s is recognised as a Redis or Valkey image', (name, flavour, product, version) => {
-  expect(imageFromName(name)).toMatchObject({ name, flavour, server: { product, version } });
+] as const)('%s is recognised as a Redis or Valkey image', (name, vendor, product, version) => {
+  expect(imageFromName(name)).toMatchObject({ name, vendor, server: { product, version } });
 });
 
 test.each(['oliver006/redis_exporter', 'rediscommander/redis-commander:latest', 'alpine:3.20', ''])(
   '%j has no known Redis server',
   (name) => {
     expect(imageFromName(name)).toMatchObject({
-      flavour: 'other',
+      vendor: 'other',
       server: null,
       entrypoint: [],
       command: [],

@@ -11,7 +11,7 @@ import { STANDALONE_PLACEMENT } from './standalonePlacement.ts';
 
 const IMAGE: Image = {
   name: 'redis:7.2',
-  flavour: 'official',
+  vendor: 'official',
   server: { product: 'redis', version: [7, 2] },
   isAlpine: false,
   environment: new Map(),

@@ -98,7 +98,7 @@ const selection = mutantsOf('sentinel/selection.ts', [
   },
   {
     id: 'priority-zero-promoted',
-    find: "if (replica.slavePriority === 0) return unfit('priority-0');",
+    find: "if (replica.slavePriority === 0) return ineligible('priority-0');",
     replace: '',
     rule: 'S-SELECT-2',
     wrong: 'a replica of priority 0 may be chosen',
@@ -112,7 +112,7 @@ const selection = mutantsOf('sentinel/selection.ts', [
   },
   {
     id: 'old-info-accepted',
-    find: "if (infoAgeMs > infoMaxMs) return unfit('old-info', infoAgeMs, infoMaxMs);",
+    find: "if (infoAgeMs > infoMaxMs) return ineligible('old-info', infoAgeMs, infoMaxMs);",
     replace: '',
     rule: 'S-SELECT-2',
     wrong: 'a replica may be chosen on old INFO',
@@ -126,7 +126,7 @@ const selection = mutantsOf('sentinel/selection.ts', [
   },
   {
     id: 'silent-replica-accepted',
-    find: "if (silentMs > 5 * pingMs) return unfit('silent', silentMs, 5 * pingMs);",
+    find: "if (silentMs > 5 * pingMs) return ineligible('silent', silentMs, 5 * pingMs);",
     replace: '',
     rule: 'S-SELECT-2',
     wrong: 'a replica without a valid reply for 5 s may be chosen',
@@ -140,7 +140,7 @@ const selection = mutantsOf('sentinel/selection.ts', [
   },
   {
     id: 'disconnected-replica-accepted',
-    find: "if (link.disconnected) return unfit('disconnected');",
+    find: "if (link.disconnected) return ineligible('disconnected');",
     replace: '',
     rule: 'S-SELECT-2',
     wrong: 'a disconnected replica may be chosen',

@@ -12,7 +12,7 @@ export const proxyStopsWrites: StaticRule = {
   costs: 'Applications behind the proxy cannot write.',
   fix: "List every server in the backend, with a tcp-check that sends the servers' password, if any, and expects role:master.",
   source: 'A simulation',
-  unplayed: 'until-somebody-comes',
+  notSimulated: 'needs-manual-recovery',
   find: (context) => {
     const prepared = context.prepareProxyTest?.();
     if (!prepared) return hitsFromDiagnostics(context, PROXY_RULE);

@@ -16,8 +16,8 @@ import { prepareScenario } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 import { machineWith } from '../../experiment/faults/machines.ts';
 import { hasRecentAck } from '../../experiment/runner/clientProbes.ts';
-import { runUntilHealthy } from '../../experiment/runner/everydayFaultRun.ts';
 import { Experiment } from '../../experiment/runner/experiment.ts';
+import { runUntilHealthy } from '../../experiment/runner/podRestartRun.ts';
 import type { FindingFault, SimulatedCost } from '../../input/lint/findingFault.ts';
 import { deploymentOf, type LintContext, nameOf } from '../../input/lint/lintContext.ts';
 import type { LintFinding } from '../../input/lint/runRules.ts';
@@ -76,7 +76,7 @@ function faultContextOf(
   if (nextMaster === undefined) return null;
   return {
     ...group,
-    awayMs: backAt - crashAt,
+    downMs: backAt - crashAt,
     nodes: fault.nodes ?? [master],
     nextMaster,
     hostOf,

@@ -22,7 +22,7 @@ export const slowerThanPromised: SimulatedRule = {
     const promisedUs = node?.kind === 'scalar' ? parseDuration(node.text) : null;
     if (node === undefined || promisedUs === null) return [];
     return context.groups.flatMap((group) => {
-      const fault: FindingFault = { outage: 'death', group };
+      const fault: FindingFault = { outage: 'crash', group };
       const downtimeMs = simulateCost(context, fault)?.withoutWritesMs;
       if (downtimeMs === undefined || downtimeMs * 1000 <= promisedUs) return [];
       const message = `A crash of ${nameOf(group.master)} causes more write downtime than the ${formatExactMs(promisedUs / 1000)} that x-sentinelsim.promise allows.`;

@@ -43,7 +43,7 @@ function liveRule(id: string, topic: StateFinding['topic'], when: string): LintR
     costs: 'It depends on the finding.',
     fix: 'sentinelsim explain on the snapshot shows the replies.',
     source: 'INFO, CONFIG GET and the SENTINEL commands',
-    unplayed: 'until-somebody-comes',
+    notSimulated: 'needs-manual-recovery',
     find: ({ draft: { snapshot, file } }) =>
       (snapshot === undefined ? [] : stateFindings(snapshot))
         .filter((each) => each.topic === topic)

@@ -4,7 +4,7 @@
  */
 
 import { findLibrary } from '../../../models/client/libraries/index.ts';
-import type { Advice } from '../../domain/clients/libraryProfile.ts';
+import type { LibraryAdvice } from '../../domain/clients/libraryProfile.ts';
 import { adviceFor, evidenceFor, recommendedFirst } from '../../domain/clients/optionFixes.ts';
 import { sentinelLoginProblem } from '../../domain/scenario/clientCredentials.ts';
 import { clientFixesOf } from '../../domain/scenario/clientFixes.ts';
@@ -35,7 +35,7 @@ export interface Forecast extends Application {
   /** Why the Sentinels turn the client away, as a clause. Null if they do not. */
   readonly loginProblem: string | null;
   /** What the fix rests on or, without a fix, the model of this version. */
-  readonly evidence: Advice['evidence'];
+  readonly evidence: LibraryAdvice['evidence'];
 }
 
 /** A client that writes to the new master within this time after the failover needs no fix. */

@@ -8,7 +8,11 @@ import { saysMasterDown } from '../../../models/sentinel/objectiveDown.ts';
 import { infoPeriodMs } from '../../../models/sentinel/pacing.ts';
 import { votesNeeded } from '../../../models/sentinel/quorum.ts';
 import { type DemotionWait, demotionWait } from '../../../models/sentinel/roles.ts';
-import { type Candidate, type Unfitness, unfitness } from '../../../models/sentinel/selection.ts';
+import {
+  type Ineligibility,
+  ineligibility,
+  type ReplicaCandidate,
+} from '../../../models/sentinel/selection.ts';
 import { nextAttemptUs } from '../../../models/sentinel/starting.ts';
 import { type Address, type Instance, linkOf, type SentinelState } from '../../../models/sentinel/state.ts';
 import { type DownReason, downReason, silentSinceUs } from '../../../models/sentinel/subjectiveDown.ts';
@@ -25,10 +29,10 @@ export interface PeerView {
   readonly vote: { readonly candidate: string; readonly epoch: number } | null;
 }
 
-export interface ReplicaView extends Candidate {
+export interface ReplicaView extends ReplicaCandidate {
   readonly name: string;
   /** Why the replica cannot be promoted now. Null if it is eligible. */
-  readonly unfitness: Unfitness | null;
+  readonly ineligibility: Ineligibility | null;
   readonly infoPeriodMs: number;
   /** The time of the last INFO reply, or null if there has been none. */
   readonly lastInfoAt: number | null;
@@ -116,7 +120,7 @@ function replicaView(state: SentinelState, replica: Instance, reader: SentinelSt
     slavePriority,
     slaveReplOffset,
     runId,
-    unfitness: unfitness(state, replica, reader.wallUs),
+    ineligibility: ineligibility(state, replica, reader.wallUs),
     infoPeriodMs: infoPeriodMs(state, replica),
     lastInfoAt: infoRefreshUs === 0 ? null : reader.toRunMs(infoRefreshUs),
     roleReported: replica.roleReported === SLAVE ? 'replica' : 'master',

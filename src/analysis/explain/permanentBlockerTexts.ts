@@ -126,7 +126,7 @@ const BLOCKER_TEXTS: Readonly<Record<PermanentBlocker, BlockerText>> = {
     why: () => 'a majority requires votes from known Sentinels that do not exist',
     fix: () => 'Remove the known-sentinel lines of the Sentinels that do not exist.',
   },
-  'one-id': {
+  'duplicate-id': {
     cause: duplicateId,
     nodeKind: 'sentinel',
     line: 'myid',
@@ -191,7 +191,7 @@ const BLOCKER_TEXTS: Readonly<Record<PermanentBlocker, BlockerText>> = {
     why: ({ record: { host, port } }) => `the Sentinels cannot reach the master at ${host}:${port}`,
     fix: ({ group }) => `Check bind, protected-mode and the network of ${group.master}.`,
   },
-  nowhere: {
+  'wrong-master-address': {
     cause: wrongMasterAddress,
     nodeKind: 'sentinel',
     why: ({ record: { host, port } }) =>
@@ -211,7 +211,7 @@ const BLOCKER_TEXTS: Readonly<Record<PermanentBlocker, BlockerText>> = {
     fix: ({ deployment, group: { master, sentinels }, record: { quorum } }) =>
       `Add a replica on another host with ${withCompatibleDirectiveNames([deployment.redis.find(({ name }) => name === master)?.server], 'replicaof')} ${master}${quorum > sentinels.length ? `, and run ${spellCount(Math.max(MIN_SENTINELS, quorum))} Sentinels` : ''}.`,
   },
-  'replicas-astray': {
+  'wrong-master-address-on-replicas': {
     cause: wrongMasterAddress,
     nodeKind: 'replica',
     line: 'replicaof',
@@ -274,7 +274,7 @@ const BLOCKER_TEXTS: Readonly<Record<PermanentBlocker, BlockerText>> = {
     line: 'replica-priority',
     why: () => 'every replica has replica-priority 0, which excludes it from promotion',
   },
-  disobeyed: {
+  'renamed-command': {
     cause: renamedCommand,
     nodeKind: 'replica',
     why: () => 'no replica accepts SLAVEOF under the name that the Sentinels use',

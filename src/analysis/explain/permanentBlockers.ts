@@ -29,7 +29,7 @@ export type PermanentBlocker =
   | 'few-sentinels'
   /** Known Sentinels that do not exist raise the number of votes needed for a majority. */
   | 'stale-sentinels'
-  | 'one-id'
+  | 'duplicate-id'
   | 'undiscovered-sentinels'
   /** Protected mode makes the Sentinels refuse connections from other machines, including each other's. */
   | 'sentinels-protected'
@@ -47,11 +47,11 @@ export type PermanentBlocker =
   | 'user-refused'
   | 'unreachable'
   /** The Sentinels monitor an address at which no server listens. */
-  | 'nowhere'
+  | 'wrong-master-address'
   | 'watches-replica'
   | 'no-replica'
   /** Replicas exist, but their `replicaof` address leads to no server. */
-  | 'replicas-astray'
+  | 'wrong-master-address-on-replicas'
   /** The replicas do not have the master's password. */
   | 'replicas-locked-out'
   | 'replicas-unknown'
@@ -63,7 +63,7 @@ export type PermanentBlocker =
   | 'replicas-behind-host'
   | 'replicas-refuse'
   | 'priority-0'
-  | 'disobeyed'
+  | 'renamed-command'
   /** The Sentinels' ACL user may not run all commands of a promotion. */
   | 'rights-missing';
 
@@ -114,7 +114,9 @@ export function isCausedByConfiguration(
 
 /** Returns the reason why a master has no replica. */
 function noReplicaBlocker({ context }: Evidence): PermanentBlocker {
-  return orphanedReplicasOf(context.deployment!).length > 0 ? 'replicas-astray' : 'no-replica';
+  return orphanedReplicasOf(context.deployment!).length > 0
+    ? 'wrong-master-address-on-replicas'
+    : 'no-replica';
 }
 
 /**
@@ -128,7 +130,7 @@ export function findQuorumBlocker(
 ): PermanentBlocker | null {
   const group = groupOf(evidence, incident.master);
   if (group === undefined) return null;
-  if (monitorsUnusedAddress(evidence, group, incident.host)) return 'nowhere';
+  if (monitorsUnusedAddress(evidence, group, incident.host)) return 'wrong-master-address';
   if (group.servers.length === 1) return noReplicaBlocker(evidence);
   if (view.quorum > group.sentinels.length) return 'few-sentinels';
   const faultAt = incident.actions[0]?.t ?? incident.from;
@@ -145,16 +147,16 @@ export function findQuorumBlocker(
   const accessBlocker = findSentinelAccessBlocker(evidence, group, view.quorum);
   if (accessBlocker !== null) return accessBlocker;
   if (view.peers.length + 1 >= view.quorum) return null;
-  return shareOneId(evidence, group) ? 'one-id' : 'undiscovered-sentinels';
+  return shareOneId(evidence, group) ? 'duplicate-id' : 'undiscovered-sentinels';
 }
 
 /**
- * Returns `nowhere` if the Sentinels monitor an address without a server, so that later attempts fail too.
+ * Returns `wrong-master-address` if the Sentinels monitor an address without a server, so that later attempts fail too.
  * Otherwise null.
  */
 export function findAddressBlocker(evidence: Evidence, { master, host }: Incident): PermanentBlocker | null {
   const group = groupOf(evidence, master);
-  return group !== undefined && monitorsUnusedAddress(evidence, group, host) ? 'nowhere' : null;
+  return group !== undefined && monitorsUnusedAddress(evidence, group, host) ? 'wrong-master-address' : null;
 }
 
 /**
@@ -215,9 +217,9 @@ export function findAttemptBlocker(evidence: Evidence, attempt: RunFailover): Pe
   const { master, from, outcome, leader, abortedAt } = attempt;
   const group = groupOf(evidence, master);
   if (group === undefined || abortedAt === null) return null;
-  if (monitorsUnusedAddress(evidence, group, from)) return 'nowhere';
+  if (monitorsUnusedAddress(evidence, group, from)) return 'wrong-master-address';
   if (outcome === 'replica-timeout') {
-    if (isSlaveofRenamed(evidence, group)) return 'disobeyed';
+    if (isSlaveofRenamed(evidence, group)) return 'renamed-command';
     return lacksRightsEverywhere(evidence, group) ? 'rights-missing' : null;
   }
   if (outcome === 'not-elected') {

@@ -1,5 +1,5 @@
 /** Describes why Sentinel selected or rejected a replica for promotion. */
-import { compareCandidates, type Unfitness } from '../../../models/sentinel/selection.ts';
+import { compareCandidates, type Ineligibility } from '../../../models/sentinel/selection.ts';
 import { formatExactMs, formatList, formatMs, formatNumber, pluralize } from '../../util/text/format.ts';
 import type { Step } from './explanation.ts';
 import type { ReplicaView } from './masterView.ts';
@@ -7,12 +7,12 @@ import type { ReplicaView } from './masterView.ts';
 type Reason = Pick<Step, 'because' | 'rule' | 'numbers' | 'importance'>;
 
 interface IneligibilityText {
-  because(unfitness: Unfitness, replica: ReplicaView): string;
+  because(ineligibility: Ineligibility, replica: ReplicaView): string;
   /** Returns the fix that would make the named replicas eligible. */
   fix(names: string): string;
 }
 
-const INELIGIBILITY_TEXTS: Readonly<Record<Unfitness['test'], IneligibilityText>> = {
+const INELIGIBILITY_TEXTS: Readonly<Record<Ineligibility['test'], IneligibilityText>> = {
   down: {
     because: () => 'the leader has marked it as down (SDOWN)',
     fix: (names) => `bring ${names} back online`,
@@ -47,9 +47,10 @@ const INELIGIBILITY_TEXTS: Readonly<Record<Unfitness['test'], IneligibilityText>
 
 /** Returns the fixes that would make these replicas eligible, one for each failed check. */
 export function eligibilityFixes(replicas: readonly ReplicaView[]): string[] {
-  const byTest = new Map<Unfitness['test'], string[]>();
-  for (const { unfitness, name } of replicas) {
-    if (unfitness !== null) byTest.set(unfitness.test, [...(byTest.get(unfitness.test) ?? []), name]);
+  const byTest = new Map<Ineligibility['test'], string[]>();
+  for (const { ineligibility, name } of replicas) {
+    if (ineligibility !== null)
+      byTest.set(ineligibility.test, [...(byTest.get(ineligibility.test) ?? []), name]);
   }
   return [...byTest].map(([test, names]) => INELIGIBILITY_TEXTS[test].fix(formatList(names)));
 }
@@ -59,12 +60,12 @@ export function eligibilityFixes(replicas: readonly ReplicaView[]): string[] {
  * replica.
  */
 export function whyRejected(replica: ReplicaView, chosen: ReplicaView | undefined): Reason | null {
-  const { unfitness } = replica;
-  if (unfitness !== null) {
-    const { forMs, limitMs, test } = unfitness;
+  const { ineligibility } = replica;
+  if (ineligibility !== null) {
+    const { forMs, limitMs, test } = ineligibility;
     const numbers: Step['numbers'] = limitMs === 0 ? {} : { forMs, limitMs };
     return {
-      because: INELIGIBILITY_TEXTS[test].because(unfitness, replica),
+      because: INELIGIBILITY_TEXTS[test].because(ineligibility, replica),
       rule: 'S-SELECT-2',
       numbers,
       importance: 'high',
@@ -102,7 +103,7 @@ function whyRankedLower(replica: ReplicaView, other: ReplicaView): string {
 
 /** Describes why the selected replica ranks first. */
 export function whyChosen(chosen: ReplicaView, all: readonly ReplicaView[]): string {
-  const rivals = all.filter((replica) => replica !== chosen && replica.unfitness === null);
+  const rivals = all.filter((replica) => replica !== chosen && replica.ineligibility === null);
   if (rivals.length === 0)
     return all.length === 1 ? 'it is the only known replica' : 'it is the only eligible replica';
   if (rivals.every(({ slavePriority }) => slavePriority > chosen.slavePriority)) {

@@ -110,7 +110,7 @@ function undetectedInDocument(
   const because = isShort
     ? `${host} was unavailable for ${formatMs(outageMs)}${until === null ? ', until the end of the run' : ''}, and down-after-milliseconds is ${formatExactMs(downAfter)}`
     : '';
-  const numbers = { awayMs: outageMs, ...(downAfter === null ? {} : { downAfterMs: downAfter }) };
+  const numbers = { downMs: outageMs, ...(downAfter === null ? {} : { downAfterMs: downAfter }) };
   const reason = isShort ? 'silent' : 'unknown';
   const summary = isShort ? because : 'no Sentinel marked the master as down';
   const details = { because, rule: 'S-SDOWN-5', numbers };

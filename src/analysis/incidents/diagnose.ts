@@ -7,14 +7,14 @@ import { explainDocument, explanationWith } from '../explain/explain.ts';
 import type { Explanation, Finding, ReplyCoverage } from '../explain/explanation.ts';
 import { rankFindings } from '../explain/ranking.ts';
 import { causeFindings } from './causes/causeFindings.ts';
-import { logKnowledge, unknownWarningsOf } from './causes/logFacts.ts';
+import { logFacts, unknownWarningsOf } from './causes/logFacts.ts';
 import { matchSignatures } from './causes/matchSignatures.ts';
 import { nodeLogsOf } from './causes/nodeLogs.ts';
-import { combined, type Knowledge, type RuleFinding } from './diagnosis/fact.ts';
+import { combined, type Facts, type RuleFinding } from './diagnosis/fact.ts';
 import { checkInvariants } from './diagnosis/invariants.ts';
 import { configFindings, unknownWarningFindings } from './diagnosis/leftovers.ts';
 import { answerTo, assumptionsAbout, questionOf } from './diagnosis/question.ts';
-import { replyKnowledge } from './diagnosis/replyFacts.ts';
+import { replyFacts } from './diagnosis/replyFacts.ts';
 import { type DraftFinding, isSupplied, type OpenPoint, pointText } from './diagnosis/requests.ts';
 import { inTermsOfVersion } from './diagnosis/versions.ts';
 import { originOf, replyFindings, textFindings } from './liveState/stateFindings.ts';
@@ -94,7 +94,7 @@ const MAX_BARE_ANSWERS = 8;
 
 /** A file that does not say what it answers is taken to answer the question that is asked without it. */
 export function diagnoseIncident(evidence: IncidentEvidence): Explanation {
-  const answers: Knowledge[] = [];
+  const answers: Facts[] = [];
   const assumptions: string[] = [];
   const bare = (evidence.states ?? [])
     .flatMap(({ bareAnswers = [] }) => bareAnswers)
@@ -114,15 +114,15 @@ export function diagnoseIncident(evidence: IncidentEvidence): Explanation {
 
 function diagnoseWith(
   { run, states = [], ruleFindings }: IncidentEvidence,
-  answers: readonly Knowledge[],
+  answers: readonly Facts[],
 ): Explanation {
   const view = run === undefined ? null : logViewOf(run);
   const logs = view === null ? [] : nodeLogsOf(view.logs);
   const matches = matchSignatures(logs);
   const read = combined([
     ...answers,
-    ...(view === null ? [] : [logKnowledge(view.logs, logs, matches)]),
-    ...states.map((state) => replyKnowledge(state, view?.logs.zeroLocalMs)),
+    ...(view === null ? [] : [logFacts(view.logs, logs, matches)]),
+    ...states.map((state) => replyFacts(state, view?.logs.zeroLocalMs)),
     ...(ruleFindings === undefined
       ? []
       : [{ facts: [], answers: [{ node: '', question: 'config' } as const], ruleFindings }]),
@@ -131,29 +131,29 @@ function diagnoseWith(
     read,
     states.flatMap(({ clientErrors = [] }) => clientErrors),
   );
-  const knowledge = combined([read, invariants.knowledge]);
+  const allFacts = combined([read, invariants.allFacts]);
   const periods = view?.isTimed ? [...sentinelPeriodFindings(logs), ...rolePeriodFindings(logs)] : [];
-  const causes = [...invariants.findings, ...periods, ...causeFindings(matches, knowledge)];
+  const causes = [...invariants.findings, ...periods, ...causeFindings(matches, allFacts)];
   const evidence = view && evidenceOfDocument(view.run);
   const ofLogs = [
     ...causes,
-    ...(view && evidence ? logFindings(view, evidence, knowledge, causes.length > 0) : []),
+    ...(view && evidence ? logFindings(view, evidence, allFacts, causes.length > 0) : []),
   ];
   const used = ofLogs.flatMap(({ diagnosis }) => diagnosis?.facts ?? []);
   const ofNodes = [
     ...ofLogs,
-    ...states.flatMap((state) => replyFindings(state, knowledge, view !== null, used)),
+    ...states.flatMap((state) => replyFindings(state, allFacts, view !== null, used)),
   ];
   const warnings = unknownWarningsOf(logs, matches);
   const findings = [
     ...ofNodes,
-    ...configFindings(knowledge, ofNodes),
-    ...states.flatMap((state) => textFindings(state, knowledge)),
+    ...configFindings(allFacts, ofNodes),
+    ...states.flatMap((state) => textFindings(state, allFacts)),
     ...unknownWarningFindings(warnings.all, warnings.failedStarts),
-  ].map((each) => ({ ...each, toChange: each.toChange.map((fix) => inTermsOfVersion(fix, knowledge)) }));
+  ].map((each) => ({ ...each, toChange: each.toChange.map((fix) => inTermsOfVersion(fix, allFacts)) }));
   const isAnswered = (point: OpenPoint) =>
-    knowledge.answeredNotes!.includes(pointText(point)) ||
-    (typeof point !== 'string' && isSupplied(point, states, view?.logs.nodes ?? [], knowledge));
+    allFacts.answeredNotes!.includes(pointText(point)) ||
+    (typeof point !== 'string' && isSupplied(point, states, view?.logs.nodes ?? [], allFacts));
   const replies = replyCoverageOf(states);
   if (view === null || evidence === null)
     return {

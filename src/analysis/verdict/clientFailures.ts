@@ -42,7 +42,7 @@ function failureText({ outcomes, slowFaults, loginProblem }: Forecast): string {
   if (loginProblem !== null) return `the client ${loginProblem}`;
   const fault = slowFaults.find((name) => outcomes[name].end !== 'writes') ?? slowFaults[0]!;
   const outcome = outcomes[fault];
-  const effect = outcome.isMisled
+  const effect = outcome.wroteToOldMaster
     ? 'writes go to the old master and are lost'
     : `writes stop for ${clientOutcomeText({ ...outcome, lost: 0 }).replace('>', 'over')}`;
   return `${effect} when ${FAULT_CLAUSES[fault]}`;

@@ -2,18 +2,18 @@
 
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { pluralize } from '../../util/text/format.ts';
-import type { EverydayFault, EverydayRun } from '../pods/everydayFaults.ts';
+import type { PodRestart, PodRestartRun } from '../pods/podRestarts.ts';
 
-type RunTest = (run: EverydayRun) => boolean;
+type RunTest = (run: PodRestartRun) => boolean;
 
 /** Empty if all runs match, and null if none does. */
-export function shareOfRunsText(runs: readonly EverydayRun[], matches: RunTest): string | null {
+export function shareOfRunsText(runs: readonly PodRestartRun[], matches: RunTest): string | null {
   const { length } = runs.filter(matches);
   if (length === 0) return null;
   return length === runs.length ? '' : ` in ${length} of ${runs.length} runs`;
 }
 
-export function podFaultText({ kind, master }: EverydayFault): string {
+export function podFaultText({ kind, master }: PodRestart): string {
   return kind === 'crash-container' ? `a container crash of ${master}` : `deleting pod ${master}`;
 }
 
@@ -24,7 +24,7 @@ const DATA_LOSS: readonly [string, RunTest] = [
 const OUTAGE: readonly [string, RunTest] = ['stops writes until repaired', (run) => !run.isWriting];
 
 /** What fails the run, as clauses such as `deleting pod redis-0 stops writes until repaired in 2 of 5 runs`. */
-export function everydayFailures(faults: readonly EverydayFault[]): string[] {
+export function podRestartFailures(faults: readonly PodRestart[]): string[] {
   return faults.flatMap((fault) =>
     (fault.isLossAllowed ? [OUTAGE] : [DATA_LOSS, OUTAGE]).flatMap(([effect, matches]) => {
       const share = shareOfRunsText(fault.runs, matches);
@@ -34,7 +34,7 @@ export function everydayFailures(faults: readonly EverydayFault[]): string[] {
 }
 
 /** Says what stays broken although writes resume. */
-export function everydayDegradations(faults: readonly EverydayFault[]): KnownFailure[] {
+export function podRestartDegradations(faults: readonly PodRestart[]): KnownFailure[] {
   const isDegraded: RunTest = ({ problem, isWriting }) => problem !== null && isWriting;
   return faults.flatMap((fault) => {
     const run = fault.runs.find(isDegraded);

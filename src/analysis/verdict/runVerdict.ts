@@ -9,12 +9,12 @@ import { runChecksOf, runVerdictOf } from '../../simulation/run/runChecks.ts';
 import { type RunResult, simulate } from '../../simulation/run/simulate.ts';
 import { type Forecasts, forecastsOf } from '../clients/libraryForecasts.ts';
 import { type CornerTest, simulateCornerTests } from '../pods/cornerTests.ts';
-import { type EverydayFault, everydayChecksOf, simulateEverydayFaults } from '../pods/everydayFaults.ts';
+import { type PodRestart, podRestartChecksOf, simulatePodRestarts } from '../pods/podRestarts.ts';
 import { libraryFailuresOf, pinnedApplicationFailures } from './clientFailures.ts';
-import { everydayDegradations } from './podFailures.ts';
+import { podRestartDegradations } from './podFailures.ts';
 
 export interface FurtherEvidence {
-  readonly everydayFaults: readonly EverydayFault[];
+  readonly podRestarts: readonly PodRestart[];
   readonly cornerTests: readonly CornerTest[];
   /** Of the requested libraries, or else of the project's own. */
   readonly forecasts: Forecasts | null;
@@ -26,10 +26,10 @@ export type VerdictContext = Partial<Omit<FurtherEvidence, 'forecasts'>>;
 /** The verdict of the command: on the checks of its runs, and on what further runs have shown. */
 export function overallVerdictOf(
   checks: readonly CheckOutcome[],
-  { everydayFaults = [], cornerTests = [], knownFailures = [] }: VerdictContext,
+  { podRestarts = [], cornerTests = [], knownFailures = [] }: VerdictContext,
 ): Verdict | null {
   const inCorners = cornerTests.flatMap(({ unmet }) => unmet);
-  return runVerdictOf([...checks, ...everydayChecksOf(everydayFaults), ...inCorners], knownFailures);
+  return runVerdictOf([...checks, ...podRestartChecksOf(podRestarts), ...inCorners], knownFailures);
 }
 
 function ownForecastsOf(prepared: PreparedRun, result: RunResult, requested: readonly Application[]) {
@@ -60,12 +60,12 @@ export async function furtherEvidenceOf(
 ): Promise<FurtherEvidence> {
   const { document, tests } = result;
   const { deployment } = prepared.scenario;
-  const everydayFaults = simulateEverydayFaults(prepared, document.seed);
+  const podRestarts = simulatePodRestarts(prepared, document.seed);
   const cornerTests = simulateCornerTests(prepared, result);
   const forecasts = ownForecastsOf(prepared, result, requested);
-  const verdict = overallVerdictOf(runChecksOf(document, tests), { everydayFaults, cornerTests });
+  const verdict = overallVerdictOf(runChecksOf(document, tests), { podRestarts, cornerTests });
   if (verdict === null || (isOnlyRun && verdict !== 'PASS'))
-    return { everydayFaults, cornerTests, forecasts, knownFailures: [] };
+    return { podRestarts, cornerTests, forecasts, knownFailures: [] };
   // A scenario's own topology has only the settings that its timeline needs, so it mostly omits persistence.
   const isTopology = !prepared.isDeployment && deployment.redis.every(({ lines }) => lines === undefined);
   // The rules of `check` load on demand, because a run that fails needs none.
@@ -73,13 +73,13 @@ export async function furtherEvidenceOf(
   const knownFailures = knownFailuresOf(prepared, {
     failures: [
       ...libraryFailuresOf(forecasts),
-      ...everydayDegradations(everydayFaults),
+      ...podRestartDegradations(podRestarts),
       ...pinnedApplicationFailures(document, tests, deployment.pinned ?? []),
     ],
     scriptAssumptions: [
       ...document.unmodelled.filter(isScriptAssumption),
-      ...everydayFaults.flatMap(({ runs }) => runs.flatMap((run) => run.scriptAssumptions ?? [])),
+      ...podRestarts.flatMap(({ runs }) => runs.flatMap((run) => run.scriptAssumptions ?? [])),
     ],
   }).filter(({ code }) => !isTopology || code !== DATA_LOSS_RULE);
-  return { everydayFaults, cornerTests, forecasts, knownFailures };
+  return { podRestarts, cornerTests, forecasts, knownFailures };
 }

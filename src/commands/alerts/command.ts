@@ -187,12 +187,12 @@ function scenarioReport(
   results: readonly AlertRunResult[],
   view: AlertView,
 ): Report {
-  const book = view.ruleSet;
+  const { ruleSet } = view;
   const alerts = summarizeAlertTimes(
     results.flatMap(({ fired, firedAtOtherPhases }) => [fired, ...firedAtOtherPhases]),
   );
-  const silent = alertNames(book).filter((name) => alerts.every(({ alert }) => alert !== name));
-  const { unjudged } = book;
+  const silent = alertNames(ruleSet).filter((name) => alerts.every(({ alert }) => alert !== name));
+  const { unjudged } = ruleSet;
   const text = json ? JSON.stringify({ alerts, silent, unjudged }) : scenarioAlertsText(alerts, runs, view);
   return [text, EXIT_OK];
 }
@@ -203,8 +203,8 @@ function faultsReport(
   view: AlertView,
   knownFailures: readonly KnownFailure[],
 ): Report {
-  const book = view.ruleSet;
-  const verdicts = assessAlerts(results, book);
+  const { ruleSet } = view;
+  const verdicts = assessAlerts(results, ruleSet);
   const verdict = alertingVerdictOf(verdicts, knownFailures);
   const { useful, ...rest } = verdicts;
   const text = json
@@ -212,7 +212,7 @@ function faultsReport(
         ...verdictFields(verdict, knownFailures),
         ...rest,
         useful: Object.fromEntries(useful),
-        unjudged: book.unjudged,
+        unjudged: ruleSet.unjudged,
       })
     : faultAlertsText(verdicts, view, knownFailures);
   return [text, verdict === 'FAIL' ? EXIT_FAILED : EXIT_OK];
@@ -225,13 +225,13 @@ export async function alertsCommand(
 ): Promise<number> {
   const { runs, seed, metrics } = request;
   const warnings: Problems = [];
-  const { book, config, others } = loadAlertInputs(request.files, warnings);
+  const { ruleSet, config, others } = loadAlertInputs(request.files, warnings);
   const target = singleTarget(others);
   const prepared = prepare(target, request);
   const { isDeployment, scenario } = prepared;
   const installation = resolvePrometheusSetup(config, prepared, warnings);
-  warnOfAbsentSeries(book, installation, scenario.deployment, warnings);
-  const hasAlerts = alertNames(book).length > 0;
+  warnOfAbsentSeries(ruleSet, installation, scenario.deployment, warnings);
+  const hasAlerts = alertNames(ruleSet).length > 0;
   const isVerbose = request.verbose === true;
   const isComplete = isVerbose || request.json === true || !hasAlerts;
   if (isComplete) printDiagnostics(output, warnings);
@@ -239,11 +239,11 @@ export async function alertsCommand(
   if (!hasAlerts) {
     throw new UsageError('error: found no alert rule that can be evaluated. Pass a Prometheus rule file.');
   }
-  const forSec = faultDurationSec(book);
+  const forSec = faultDurationSec(ruleSet);
   const faults = isDeployment ? faultsFor(request, prepared, forSec) : [];
   const job: AlertJob = {
     runs: runsFor(prepared, faults, installation, forSec),
-    ...{ installation, groups: book.groups, seed, phaseCount: isDeployment ? 1 : EVALUATIONS_PER_RUN },
+    ...{ installation, groups: ruleSet.groups, seed, phaseCount: isDeployment ? 1 : EVALUATIONS_PER_RUN },
   };
   assertAlertRunsWithinLimits(job, isDeployment);
   assertWritableFile(metrics, '--metrics');
@@ -281,7 +281,7 @@ export async function alertsCommand(
     return EXIT_INTERRUPTED;
   }
   const view: AlertView = {
-    ...{ ruleSet: book, setup: installation, isVerbose },
+    ...{ ruleSet, setup: installation, isVerbose },
     footer: footerOf(request, target, prepared, byFault),
     maxLines: linesLeftAfter(warningLines),
     paint: createPaint(output.colour),

@@ -17,14 +17,14 @@ type ClassifiedFile =
       readonly kind: 'rules';
       readonly hasWorkloads: boolean;
       readonly path: string;
-      readonly books: readonly RuleSet[];
+      readonly ruleSets: readonly RuleSet[];
     }
   | { readonly kind: 'config'; readonly path: string; readonly config: PrometheusConfig }
   /** `parseProblems`: the YAML errors of the file, if any. */
   | { readonly kind: 'other'; readonly path: string; readonly parseProblems: Problems };
 
 export interface AlertInputs {
-  readonly book: RuleSet;
+  readonly ruleSet: RuleSet;
   /** The prometheus.yml that was passed or found next to the other files. Null if there is none. */
   readonly config: PrometheusConfig | null;
   /** Paths that are neither rule files nor a prometheus.yml. */
@@ -37,12 +37,12 @@ function classifyFile(path: string, problems: Problems): ClassifiedFile {
   const parseProblems: Problems = [];
   const documents = readYamlDocuments(text, path, parseProblems);
   // A Kubernetes manifest may have several rule documents among others.
-  const books = documents.filter(isRuleFile).map((document) => readRules(document, text, problems));
+  const ruleSets = documents.filter(isRuleFile).map((document) => readRules(document, text, problems));
   const [root = null] = documents;
   const hasWorkloads = documents.some((document) =>
     /^(?:StatefulSet|Deployment)$/.test(childText(document, 'kind') ?? ''),
   );
-  if (books.length > 0) return { kind: 'rules', path, books, hasWorkloads };
+  if (ruleSets.length > 0) return { kind: 'rules', path, ruleSets, hasWorkloads };
   if (root !== null && isPrometheusConfig(root)) {
     return { kind: 'config', path, config: readPrometheusConfig(root, path, problems) };
   }
@@ -71,10 +71,10 @@ export function loadAlertInputs(paths: readonly string[], problems: Problems): A
   const classified = paths.map((path) => classifyFile(path, problems));
   const [explicitConfig = null] = classified.flatMap((each) => (each.kind === 'config' ? each.config : []));
   const config = explicitConfig ?? findConfigNear(paths, problems);
-  const explicitRules = classified.flatMap((each) => (each.kind === 'rules' ? each.books : []));
+  const explicitRules = classified.flatMap((each) => (each.kind === 'rules' ? each.ruleSets : []));
   const files = explicitRules.length > 0 || config === null ? [] : findRuleFiles(config, problems);
   const configured = files.map((path) => classifyFile(path, problems));
-  const configuredRules = configured.flatMap((each) => (each.kind === 'rules' ? each.books : []));
+  const configuredRules = configured.flatMap((each) => (each.kind === 'rules' ? each.ruleSets : []));
   // Prometheus does not start with a malformed rule file, so its rules must not just be missing.
   problems.push(...configured.flatMap((each) => (each.kind === 'other' ? each.parseProblems : [])));
   const others = classified.flatMap((each) => (each.kind === 'other' ? each : []));
@@ -87,7 +87,7 @@ export function loadAlertInputs(paths: readonly string[], problems: Problems): A
   const ruleSet = mergeSupportedRules([...explicitRules, ...configuredRules], problems);
   throwIfErrors(problems);
   return {
-    book: ruleSet,
+    ruleSet,
     config,
     others: targets.map(({ path }) => path),
   };

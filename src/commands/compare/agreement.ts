@@ -18,7 +18,7 @@ export type Unit = 'ms' | 'count' | 'lost';
 const MIN_SHIFT_TOLERANCE: Record<Unit, number> = { ms: 100, lost: 3, count: 0 };
 
 /** The values of a measure, one for each run in which the measure occurs, and the total number of runs. */
-export interface Sample {
+export interface MeasureSample {
   readonly values: readonly number[];
   readonly runs: number;
 }
@@ -41,7 +41,7 @@ function ascending(values: readonly number[]): number[] {
 /**
  * Tests whether a measure occurs equally often and has the same distribution in recorded and simulated runs.
  */
-export function evaluateAgreement(unit: Unit, recorded: Sample, simulated: Sample): Agreement {
+export function evaluateAgreement(unit: Unit, recorded: MeasureSample, simulated: MeasureSample): Agreement {
   const recordedCount = recorded.values.length;
   const simulatedCount = simulated.values.length;
   const fisherP = fisherExact(recordedCount, recorded.runs, simulatedCount, simulated.runs);

@@ -1,6 +1,6 @@
 /** Compares recorded runs with simulated runs, measure by measure. */
 import { checkStatusOf, decideVerdict, type Verdict } from '../../domain/verdict/verdict.ts';
-import { type Agreement, evaluateAgreement, type Sample, type Unit } from './agreement.ts';
+import { type Agreement, evaluateAgreement, type MeasureSample, type Unit } from './agreement.ts';
 import { measuresOf, recordableEventFilter } from './measures.ts';
 import type { ObservedRun } from './observedRun.ts';
 
@@ -8,8 +8,8 @@ export interface ComparedMeasure {
   readonly subject: string;
   readonly part: string;
   readonly unit: Unit;
-  readonly recorded: Sample;
-  readonly simulated: Sample;
+  readonly recorded: MeasureSample;
+  readonly simulated: MeasureSample;
   readonly agreement: Agreement;
 }
 

@@ -33,7 +33,7 @@ export interface ObservedRun {
 }
 
 /** Which optional kinds of data the recordings contain. */
-export interface Coverage {
+export interface RecordingCoverage {
   readonly clients: boolean;
   readonly finalViews: boolean;
   /** Events from the logs of the Redis servers. */
@@ -44,7 +44,10 @@ export interface Coverage {
  * Returns the kinds of data that at least one recording contains. `servers` holds the names of the Redis
  * nodes.
  */
-export function coverageOf(recordings: readonly ObservedRun[], servers: ReadonlySet<string>): Coverage {
+export function coverageOf(
+  recordings: readonly ObservedRun[],
+  servers: ReadonlySet<string>,
+): RecordingCoverage {
   return {
     clients: recordings.some(({ clients }) => clients.length > 0),
     finalViews: recordings.some(({ finalFacts }) => finalFacts.length > 0),
@@ -55,7 +58,7 @@ export function coverageOf(recordings: readonly ObservedRun[], servers: Readonly
 /** Removes from a run the kinds of data that the recordings lack. */
 export function restrictToCoverage(
   run: ObservedRun,
-  coverage: Coverage,
+  coverage: RecordingCoverage,
   servers: ReadonlySet<string>,
 ): ObservedRun {
   return {

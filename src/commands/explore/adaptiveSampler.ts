@@ -9,7 +9,7 @@ import { PERMANENT_CRASH } from './faultCases.ts';
 import type { Job, JobResult } from './jobs.ts';
 import { createJob, type FaultCase, serializeFaultCase } from './runJob.ts';
 import type { Sample } from './sample.ts';
-import { type Candidate, runCountOf, SIGNIFICANCE_LEVEL, StudyStatistics } from './statistics.ts';
+import { runCountOf, type SampledVariant, SIGNIFICANCE_LEVEL, StudyStatistics } from './statistics.ts';
 
 /**
  * The variants are compared after each batch of runs (an interim analysis). Repeated tests raise the chance
@@ -39,7 +39,7 @@ const RUNS_PER_JOB = 16;
 
 interface PlannedJob {
   readonly job: Job;
-  readonly runner: Candidate;
+  readonly runner: SampledVariant;
   readonly trial: number;
 }
 
@@ -86,7 +86,7 @@ export class AdaptiveSampler extends StudyStatistics {
     );
   }
 
-  #initialJobs(candidate: Candidate): PlannedJob[] {
+  #initialJobs(candidate: SampledVariant): PlannedJob[] {
     return this.faultCases.flatMap((faultCase, index) =>
       this.#jobs(candidate, index, this.#initialRounds(faultCase)),
     );
@@ -103,8 +103,8 @@ export class AdaptiveSampler extends StudyStatistics {
    * Plans all jobs up front, without using any result: the initial rounds, then the remaining runs by fault
    * rate.
    */
-  #fixedJobs(candidate: Candidate): PlannedJob[] {
-    const maxPerCase = (getValue: (candidate: Candidate, index: number) => number) =>
+  #fixedJobs(candidate: SampledVariant): PlannedJob[] {
+    const maxPerCase = (getValue: (candidate: SampledVariant, index: number) => number) =>
       this.faultCases.map((_, index) => Math.max(...this.candidates.map((each) => getValue(each, index))));
     const roundSizes = maxPerCase(({ samples }, index) => samples[index]?.runsPerRound ?? 1);
     const rates = maxPerCase(({ rates }, index) =>
@@ -133,7 +133,7 @@ export class AdaptiveSampler extends StudyStatistics {
     return hasPercentile && runs > 2 * CRASH_ROUNDS_FOR_P99 ? CRASH_ROUNDS_FOR_P99 : INITIAL_CRASH_ROUNDS;
   }
 
-  #jobs(candidate: Candidate, caseIndex: number, rounds: number): PlannedJob[] {
+  #jobs(candidate: SampledVariant, caseIndex: number, rounds: number): PlannedJob[] {
     const sample = candidate.samples[caseIndex];
     if (sample == null || rounds === 0) return [];
     const { runsPerRound, runs } = sample;
@@ -167,7 +167,7 @@ export class AdaptiveSampler extends StudyStatistics {
   }
 
   /** The variant that a recommendation must improve on. Null if requirements decide instead. */
-  get #baseline(): Candidate | null {
+  get #baseline(): SampledVariant | null {
     return this.study.requirements.length === 0 ? this.current : null;
   }
 
@@ -175,7 +175,7 @@ export class AdaptiveSampler extends StudyStatistics {
     return SIGNIFICANCE_LEVEL / INTERIM_ANALYSES / this.candidates.length;
   }
 
-  #eliminateVariants(best: Candidate): void {
+  #eliminateVariants(best: SampledVariant): void {
     const baseline = this.#baseline;
     for (const candidate of this.candidates) {
       if (candidate === best || candidate === baseline) candidate.isEliminated = false;
@@ -188,7 +188,7 @@ export class AdaptiveSampler extends StudyStatistics {
     }
   }
 
-  #losesTo(candidate: Candidate, best: Candidate): boolean {
+  #losesTo(candidate: SampledVariant, best: SampledVariant): boolean {
     return (
       this.requirementResults(candidate).some(({ verdict }) => verdict === 'missed') ||
       this.difference(candidate, best, 'price', this.#alpha).low > 0 ||
@@ -200,7 +200,7 @@ export class AdaptiveSampler extends StudyStatistics {
    * The differences from the baseline in each figure that must not get worse, as fractions of the larger
    * value, so that the figures are comparable.
    */
-  #relativeDifferences(candidate: Candidate, baseline: Candidate): Rounds[][] {
+  #relativeDifferences(candidate: SampledVariant, baseline: SampledVariant): Rounds[][] {
     return this.pairedFigures(candidate, baseline).map(({ figure, value, currentValue }) => {
       const scale = Math.max(value, currentValue) || 1;
       return this.differences(candidate, baseline, figure).map((rounds) =>
@@ -209,7 +209,7 @@ export class AdaptiveSampler extends StudyStatistics {
     });
   }
 
-  #weightedCosts({ samples, rates }: Candidate): Rounds[] {
+  #weightedCosts({ samples, rates }: SampledVariant): Rounds[] {
     return this.faultCases.map((faultCase, index) =>
       this.isCompared(faultCase)
         ? (samples[index]?.rounds.price ?? []).map((each) => rates[index]! * each)
@@ -223,8 +223,8 @@ export class AdaptiveSampler extends StudyStatistics {
    * 30 % by fault rate, to find effects that were not observed yet.
    */
   #allocateRounds(
-    best: Candidate,
-    active: readonly Candidate[],
+    best: SampledVariant,
+    active: readonly SampledVariant[],
     runs: number,
     isUndecided: boolean,
   ): number[] {

@@ -11,7 +11,7 @@ import { FIGURE_BY_REQUIREMENT, quantileEstimate } from './evaluateRequirement.t
 import { yearlyRate } from './faultCases.ts';
 import { YEAR_FIGURES } from './sample.ts';
 import { cellOf, titleOf } from './settingValues.ts';
-import { type Candidate, runCountOf, type StudyStatistics } from './statistics.ts';
+import { runCountOf, type SampledVariant, type StudyStatistics } from './statistics.ts';
 import type {
   Answer,
   Estimate,
@@ -81,7 +81,7 @@ function estimateFigures(estimate: Estimator): YearFigures {
   return Object.fromEntries(YEAR_FIGURES.map((figure) => [figure, estimate(figure)])) as YearFigures;
 }
 
-function outagesOf(stats: StudyStatistics, candidate: Candidate): Outages | null {
+function outagesOf(stats: StudyStatistics, candidate: SampledVariant): Outages | null {
   const downtimes = stats.crashSample(candidate)?.downtimes ?? [];
   const [median, p99] = [quantileEstimate(downtimes, 50), quantileEstimate(downtimes, 99)];
   if (median === null || p99 === null) return null;
@@ -94,7 +94,7 @@ function outagesOf(stats: StudyStatistics, candidate: Candidate): Outages | null
   return { runs: ascending.length, ms, median, p99 };
 }
 
-function sharesOf(stats: StudyStatistics, candidate: Candidate): FaultShare[] {
+function sharesOf(stats: StudyStatistics, candidate: SampledVariant): FaultShare[] {
   return stats.study.faults.map(({ name }) => ({
     fault: name,
     runs: stats.faultCases.reduce(
@@ -131,7 +131,7 @@ function describeFault(stats: StudyStatistics, fault: YearlyFault): StudyFault {
 export interface AnswerContext {
   readonly end: Answer['end'];
   /** Returns the worst run of a variant. Null if there is none, or the study is still running. */
-  worstRunOf(candidate: Candidate): WorstRun | null;
+  worstRunOf(candidate: SampledVariant): WorstRun | null;
 }
 
 export function buildStudyResult(stats: StudyStatistics, { end, worstRunOf }: AnswerContext): Answer {

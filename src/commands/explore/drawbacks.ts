@@ -2,13 +2,13 @@
 import { formatNumber } from '../../util/text/format.ts';
 import { downtimeText } from './changeTexts.ts';
 import { quantileEstimate } from './evaluateRequirement.ts';
-import type { Candidate, StudyStatistics } from './statistics.ts';
+import type { SampledVariant, StudyStatistics } from './statistics.ts';
 
 /** The pause and partition figures come from few runs, so only a difference of this factor counts. */
 const CLEAR_FACTOR = 1.25;
 
 /** One clause for each figure in which `chosen` does worse than `other`. */
-export function drawbacksOf(stats: StudyStatistics, chosen: Candidate, other: Candidate): string[] {
+export function drawbacksOf(stats: StudyStatistics, chosen: SampledVariant, other: SampledVariant): string[] {
   const clauses: string[] = [];
   const [crash, otherCrash] = [chosen, other].map((candidate) =>
     quantileEstimate(stats.crashSample(candidate)?.downtimes ?? [], 50),

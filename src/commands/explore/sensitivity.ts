@@ -2,7 +2,7 @@
 
 import { SCOPE_NOUNS } from '../../experiment/faults/yearlyRates.ts';
 import { formatYearlyCount } from '../../util/text/formatEstimates.ts';
-import { type Candidate, StudyStatistics } from './statistics.ts';
+import { type SampledVariant, StudyStatistics } from './statistics.ts';
 
 /** The factors that are tried on each rate, smallest change first. */
 const RATE_FACTORS = [1.25, 1.5, 2, 3, 5, 10, 20, 50, 100].flatMap((factor) => [factor, 1 / factor]);
@@ -22,8 +22,8 @@ const firstTradeOff = (stats: StudyStatistics) =>
 /** Null if no single rate changes the recommendation when it is up to 100 times higher or lower. */
 export function sensitivityText(
   stats: StudyStatistics,
-  best: Candidate,
-  nameOf: (candidate: Candidate) => string,
+  best: SampledVariant,
+  nameOf: (candidate: SampledVariant) => string,
 ): string | null {
   const faults = stats.study.faults.filter(({ isApart }) => !isApart);
   const isKept =

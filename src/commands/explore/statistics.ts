@@ -44,7 +44,7 @@ const UNOBSERVED_EVENT_COST: Readonly<Record<Metric, number>> = {
 const MAX_RELATIVE_ERROR = 0.1;
 
 /** A variant with its samples so far. */
-export interface Candidate {
+export interface SampledVariant {
   readonly variant: Variant;
   readonly cluster: string;
   /** One sample per fault case. Null if the case has no target in this variant. */
@@ -60,23 +60,23 @@ export interface Candidate {
   singleFaults?: SingleFaultFigures;
 }
 
-export function runCountOf({ samples }: Candidate): number {
+export function runCountOf({ samples }: SampledVariant): number {
   return samples.reduce((sum, sample) => sum + (sample?.runs ?? 0), 0);
 }
 
 export class StudyStatistics {
   readonly study: Study;
   readonly faultCases: readonly FaultCase[];
-  readonly candidates: readonly Candidate[];
+  readonly candidates: readonly SampledVariant[];
 
   /** @param candidates samples that exist already */
-  constructor(study: Study, candidates?: readonly Candidate[]) {
+  constructor(study: Study, candidates?: readonly SampledVariant[]) {
     this.study = study;
     this.faultCases = faultCasesOf(study.faults);
     this.candidates = candidates ?? study.variants.map((variant) => this.#createCandidate(variant));
   }
 
-  #createCandidate(variant: Variant): Candidate {
+  #createCandidate(variant: Variant): SampledVariant {
     const { isRead } = this.study;
     const load = { writeMs: variant.scenario.clients[0]!.writeUs! / 1000, readsFromReplicas: isRead };
     const samples = this.faultCases.map((faultCase) =>
@@ -87,19 +87,19 @@ export class StudyStatistics {
   }
 
   /** Null if the current configuration cannot be simulated. */
-  get current(): Candidate | null {
+  get current(): SampledVariant | null {
     return this.candidates.find(({ variant }) => variant.isCurrent) ?? null;
   }
 
   /** Null for the current configuration itself, and if there is nothing to compare with yet. */
-  comparison(candidate: Candidate): Comparison | null {
+  comparison(candidate: SampledVariant): Comparison | null {
     const { current } = this;
     if (current === null || candidate.variant.isCurrent || !this.hasRunAllFaults) return null;
     return compareWithCurrent(this.pairedFigures(candidate, current));
   }
 
   /** The figures in which a recommended variant must be no worse than the current configuration. */
-  protected pairedFigures(candidate: Candidate, current: Candidate): PairedFigure[] {
+  protected pairedFigures(candidate: SampledVariant, current: SampledVariant): PairedFigure[] {
     const figures: ComparedFigure[] = ['withoutWrites', 'lost', 'needless', 'emptied'];
     if (this.study.isRead) figures.push('withoutReplicas');
     return figures.map((figure) => ({
@@ -123,7 +123,7 @@ export class StudyStatistics {
 
   /** Estimates a yearly metric over the fault cases that `isIncluded` selects. */
   yearly(
-    candidate: Candidate,
+    candidate: SampledVariant,
     metric: Metric,
     isIncluded: (faultCase: FaultCase) => boolean = this.isCompared,
   ): Estimate {
@@ -138,7 +138,10 @@ export class StudyStatistics {
   }
 
   /** Upper bound on the yearly number of events that no run has shown. */
-  #unobservedBound({ samples, rates }: Candidate, isIncluded: (faultCase: FaultCase) => boolean): number {
+  #unobservedBound(
+    { samples, rates }: SampledVariant,
+    isIncluded: (faultCase: FaultCase) => boolean,
+  ): number {
     const bounds = this.faultCases.flatMap((faultCase, index) => {
       const rounds = samples[index]?.rounds.price.length ?? 0;
       const rate = rates[index]!;
@@ -150,7 +153,7 @@ export class StudyStatistics {
   }
 
   #weightedSamples(
-    candidate: Candidate,
+    candidate: SampledVariant,
     metric: Metric,
     isIncluded: (faultCase: FaultCase) => boolean,
   ): WeightedSample[] {
@@ -165,8 +168,8 @@ export class StudyStatistics {
 
   /** Estimates `candidate` minus `other`, from the rounds that both have run with the same seeds. */
   difference(
-    candidate: Candidate,
-    other: Candidate,
+    candidate: SampledVariant,
+    other: SampledVariant,
     metric: Metric,
     alpha = SIGNIFICANCE_LEVEL,
     isIncluded: (faultCase: FaultCase) => boolean = this.isCompared,
@@ -175,8 +178,8 @@ export class StudyStatistics {
   }
 
   protected differences(
-    candidate: Candidate,
-    other: Candidate,
+    candidate: SampledVariant,
+    other: SampledVariant,
     metric: Metric,
     isIncluded = this.isCompared,
   ): Rounds[] {
@@ -195,7 +198,7 @@ export class StudyStatistics {
     });
   }
 
-  requirementResults(candidate: Candidate): readonly RequirementResult[] {
+  requirementResults(candidate: SampledVariant): readonly RequirementResult[] {
     const yearly = (metric: Metric) => this.yearly(candidate, metric);
     return this.study.requirements.map((requirement) =>
       evaluateStudyRequirement(requirement, this.crashSample(candidate), yearly),
@@ -203,7 +206,7 @@ export class StudyStatistics {
   }
 
   /** The sample of the permanent master crash. */
-  crashSample({ samples }: Candidate): Sample | null {
+  crashSample({ samples }: SampledVariant): Sample | null {
     return samples[this.faultCases.indexOf(PERMANENT_CRASH)]!;
   }
 
@@ -213,7 +216,7 @@ export class StudyStatistics {
   }
 
   /** True if every included fault case has a run. A missing fault would make the yearly figures too low. */
-  #hasRunsFor({ samples }: Candidate, isIncluded: (faultCase: FaultCase) => boolean): boolean {
+  #hasRunsFor({ samples }: SampledVariant, isIncluded: (faultCase: FaultCase) => boolean): boolean {
     return samples.every(
       (sample, index) => sample === null || sample.runs > 0 || !isIncluded(this.faultCases[index]!),
     );
@@ -225,13 +228,13 @@ export class StudyStatistics {
    * that, the cheapest that is not known to miss one; the current configuration wins if it costs at most
    * negligibly more. Null if all variants miss a requirement, or some fault has no run yet.
    */
-  get best(): Candidate | null {
+  get best(): SampledVariant | null {
     if (!this.hasRunAllFaults) return null;
     if (this.study.requirements.length === 0 && this.current !== null) {
       const better = this.candidates.filter((candidate) => this.comparison(candidate)?.standing === 'better');
       return better.length === 0 ? this.current : this.#cheapest(better);
     }
-    const rank = (candidate: Candidate) => {
+    const rank = (candidate: SampledVariant) => {
       const verdicts = this.requirementResults(candidate).map(({ verdict }) => verdict);
       return verdicts.includes('missed') ? 2 : verdicts.includes('open') ? 1 : 0;
     };
@@ -247,21 +250,21 @@ export class StudyStatistics {
   /**
    * True if the cost estimate is precise enough. This is the stopping rule for a study with a single variant.
    */
-  protected isPrecise(candidate: Candidate): boolean {
+  protected isPrecise(candidate: SampledVariant): boolean {
     const { value, low, high } = this.yearly(candidate, 'price');
     return high !== null && high - low <= 2 * MAX_RELATIVE_ERROR * value;
   }
 
-  #cheapest(candidates: readonly Candidate[]): Candidate {
+  #cheapest(candidates: readonly SampledVariant[]): SampledVariant {
     return candidates.reduce((a, b) => (this.#cost(b) < this.#cost(a) ? b : a));
   }
 
-  #cost(candidate: Candidate): number {
+  #cost(candidate: SampledVariant): number {
     return this.yearly(candidate, 'price').value;
   }
 
   /** True if `candidate` costs at most negligibly more than `other`, so that more runs would not matter. */
-  protected isEquivalent(candidate: Candidate, other: Candidate): boolean {
+  protected isEquivalent(candidate: SampledVariant, other: SampledVariant): boolean {
     const { high } = this.difference(candidate, other, 'price');
     return high !== null && high <= Math.max(NEGLIGIBLE_MS, NEGLIGIBLE_FRACTION * this.#cost(other));
   }

@@ -7,27 +7,27 @@ import { standardName } from './dimensions.ts';
 import { drawbacksOf } from './drawbacks.ts';
 import { sensitivityText } from './sensitivity.ts';
 import { adviceOf, cellOf, titleOf, valuesOf } from './settingValues.ts';
-import { type Candidate, runCountOf, type StudyStatistics } from './statistics.ts';
+import { runCountOf, type SampledVariant, type StudyStatistics } from './statistics.ts';
 import { goalText } from './studyRequirements.ts';
 import type { Answer, Decision, Estimate } from './studyResult.ts';
 
 type Summary = Pick<Answer, 'sentences' | 'decision' | 'advice' | 'goal' | 'decides' | 'turns'>;
 
-function nameOf({ study }: StudyStatistics, { variant }: Candidate): string {
+function nameOf({ study }: StudyStatistics, { variant }: SampledVariant): string {
   return variant.isCurrent ? 'the current configuration' : `“${titleOf(variant, study.varied)}”`;
 }
 
 const tradeOffsOf = (stats: StudyStatistics) =>
   stats.candidates.filter((candidate) => stats.comparison(candidate)?.standing === 'trade-off');
 
-function decisionOf(stats: StudyStatistics, best: Candidate): Decision {
+function decisionOf(stats: StudyStatistics, best: SampledVariant): Decision {
   if (stats.study.requirements.length > 0) return 'requirement';
   if (!best.variant.isCurrent) return 'change';
   return tradeOffsOf(stats).length > 0 ? 'trade-off' : 'keep';
 }
 
 /** What to do, e.g. `set quorum to 2`. Settings that already have the variant's value are left out. */
-function actionText(stats: StudyStatistics, best: Candidate): string {
+function actionText(stats: StudyStatistics, best: SampledVariant): string {
   const { variant } = best;
   const current = stats.current?.variant;
   if (variant.isCurrent) return 'keep the current configuration';
@@ -42,7 +42,7 @@ function actionText(stats: StudyStatistics, best: Candidate): string {
 }
 
 /** Names the fault that contributes most to the difference in combined cost. */
-function mainCauseText(stats: StudyStatistics, candidate: Candidate, current: Candidate): string[] {
+function mainCauseText(stats: StudyStatistics, candidate: SampledVariant, current: SampledVariant): string[] {
   const [largest] = stats.study.faults
     .filter(({ isApart }) => !isApart)
     .map((fault) => {
@@ -68,7 +68,7 @@ const RELATIONS = {
 } as const;
 
 /** Compares the only alternative with the current configuration, or with the first deployment. */
-function pairText(stats: StudyStatistics, candidate: Candidate): string[] {
+function pairText(stats: StudyStatistics, candidate: SampledVariant): string[] {
   const { standing, changes } = stats.comparison(candidate)!;
   const name = nameOf(stats, candidate);
   const firstName = stats.study.isComparison
@@ -81,7 +81,7 @@ function pairText(stats: StudyStatistics, candidate: Candidate): string[] {
   ];
 }
 
-function requirementText(stats: StudyStatistics, best: Candidate): string[] {
+function requirementText(stats: StudyStatistics, best: SampledVariant): string[] {
   const { requirements } = stats.study;
   const what =
     requirements.length === 1 ? `“${requirements[0]!.text}”` : `all ${requirements.length} requirements`;
@@ -96,7 +96,7 @@ function requirementText(stats: StudyStatistics, best: Candidate): string[] {
 }
 
 /** The first sentence starts in lower case, so that it can follow "So far". */
-function decisionText(stats: StudyStatistics, best: Candidate, decision: Decision): string[] {
+function decisionText(stats: StudyStatistics, best: SampledVariant, decision: Decision): string[] {
   const { study, candidates, current } = stats;
   const others = candidates.filter(({ variant }) => !variant.isCurrent);
   if (decision === 'requirement') return requirementText(stats, best);
@@ -124,7 +124,7 @@ function decisionText(stats: StudyStatistics, best: Candidate, decision: Decisio
 }
 
 /** What a change makes worse, or what keeping the current configuration gives up. */
-function drawbackText(stats: StudyStatistics, best: Candidate, decision: Decision): string[] {
+function drawbackText(stats: StudyStatistics, best: SampledVariant, decision: Decision): string[] {
   const { current, candidates } = stats;
   if (current === null) return [];
   if (!best.variant.isCurrent) {
@@ -146,7 +146,7 @@ function yearlyCountText({ value, high }: Estimate, what: string): string {
   return high === null || high <= 0 ? `no ${what}` : `fewer than ${formatYearlyCount(high)} ${what}`;
 }
 
-function costText(stats: StudyStatistics, best: Candidate): string {
+function costText(stats: StudyStatistics, best: SampledVariant): string {
   const emptied = stats.yearly(best, 'emptied');
   const readDowntime = formatYearlyDuration(stats.yearly(best, 'withoutReplicas').value);
   return `${nameOf(stats, best)} has ${formatList([
@@ -169,7 +169,7 @@ function inconclusiveText(stats: StudyStatistics, end: Answer['end']): string {
 }
 
 /** By how much a variant misses its requirements. `factor` is the largest ratio of value to limit. */
-function shortfallOf(stats: StudyStatistics, candidate: Candidate) {
+function shortfallOf(stats: StudyStatistics, candidate: SampledVariant) {
   const missed = stats.requirementResults(candidate).flatMap(({ verdict, observed }, index) => {
     const { text, expectation } = stats.study.requirements[index]!;
     return verdict === 'missed'
@@ -200,7 +200,7 @@ function unmetRequirementsText(stats: StudyStatistics): string[] {
 }
 
 /** The requirement that rules out a cheaper variant. Null if there is none. */
-function decidingRequirement(stats: StudyStatistics, best: Candidate): string | null {
+function decidingRequirement(stats: StudyStatistics, best: SampledVariant): string | null {
   const price = stats.yearly(best, 'price').value;
   const cheaper = stats.candidates.filter((candidate) => stats.yearly(candidate, 'price').value < price);
   for (const candidate of cheaper) {
@@ -214,7 +214,7 @@ function decidingRequirement(stats: StudyStatistics, best: Candidate): string | 
  * A limit on a figure that the trade-offs change, preferably one that they make worse. The variant with the
  * lowest value meets it.
  */
-function goalOf(stats: StudyStatistics, current: Candidate): string {
+function goalOf(stats: StudyStatistics, current: SampledVariant): string {
   const tradeOffs = tradeOffsOf(stats);
   const changes = tradeOffs.flatMap((candidate) => stats.comparison(candidate)!.changes);
   const figures = ['lost', 'needless', 'withoutWrites'] as const;
@@ -227,7 +227,11 @@ function goalOf(stats: StudyStatistics, current: Candidate): string {
   return goalText(figure, 1.1 * Math.min(...bounds));
 }
 
-export function summarizeStudy(stats: StudyStatistics, best: Candidate | null, end: Answer['end']): Summary {
+export function summarizeStudy(
+  stats: StudyStatistics,
+  best: SampledVariant | null,
+  end: Answer['end'],
+): Summary {
   const undecided = { decision: 'none', advice: [], goal: null, decides: null, turns: null } as const;
   if (!stats.hasRunAllFaults)
     return {

@@ -12,7 +12,7 @@ import { sentinelsimCommand } from '../../util/text/shellCommand.ts';
 import { downtimeText } from './changeTexts.ts';
 import type { FaultCase } from './runJob.ts';
 import { sampleRun } from './runJob.ts';
-import type { Candidate, StudyStatistics } from './statistics.ts';
+import type { SampledVariant, StudyStatistics } from './statistics.ts';
 import type { WorstRun } from './studyResult.ts';
 
 interface WorstCase {
@@ -22,7 +22,7 @@ interface WorstCase {
 }
 
 /** Considers only the faults that count in the comparison. Null if no run had a cost. */
-function findWorstCase(stats: StudyStatistics, { samples }: Candidate): WorstCase | null {
+function findWorstCase(stats: StudyStatistics, { samples }: SampledVariant): WorstCase | null {
   let worst: (WorstCase & { readonly price: number }) | null = null;
   for (const [index, faultCase] of stats.faultCases.entries()) {
     const sampleWorst = samples[index]?.worst ?? null;
@@ -48,7 +48,7 @@ function costText(
 }
 
 /** Long names that differ only at their ends have the same slug, so later ones get their position appended. */
-function fileNameOf({ candidates }: StudyStatistics, candidate: Candidate): string {
+function fileNameOf({ candidates }: StudyStatistics, candidate: SampledVariant): string {
   const slugs = candidates.map(({ variant }) => slug(variant.name));
   const index = candidates.indexOf(candidate);
   const own = slugs[index]!;
@@ -58,7 +58,7 @@ function fileNameOf({ candidates }: StudyStatistics, candidate: Candidate): stri
 /** Describes the worst run, and writes its scenario file into `folder` unless that is null. */
 export function saveWorstRun(
   stats: StudyStatistics,
-  candidate: Candidate,
+  candidate: SampledVariant,
   folder: string | null,
 ): WorstRun | null {
   const worst = findWorstCase(stats, candidate);

@@ -35,7 +35,7 @@ export function analyseRun(
   prepared: PreparedRun,
   result: RunResult,
   requested: readonly Application[],
-  { everydayFaults, cornerTests, forecasts, knownFailures }: FurtherEvidence,
+  { podRestarts, cornerTests, forecasts, knownFailures }: FurtherEvidence,
 ): Omit<ReportContext, 'replay' | 'speed'> {
   const { deployment, clients } = prepared.scenario;
   const isReplaced = hasFailover(result);
@@ -59,7 +59,7 @@ export function analyseRun(
   return {
     deployment,
     tests: result.tests,
-    everydayFaults,
+    podRestarts,
     cornerTests,
     knownFailures,
     datasetKeys: prepared.scenario.dataset.keys,
@@ -75,7 +75,7 @@ export function analyseRun(
         libraryWarning(),
         isReplaced ? slowDnsWarning(deployment) : null,
       ].filter((text) => text !== null),
-    footer: footerOf(request, prepared, canCompareLibraries ? own : [], { everydayFaults, cornerTests }),
+    footer: footerOf(request, prepared, canCompareLibraries ? own : [], { podRestarts, cornerTests }),
   };
 }
 

@@ -241,7 +241,7 @@ interface Batch extends Required<VerdictContext> {
 function seedIndependentTexts(
   { seed, verbose }: RunRequest,
   prepared: PreparedRun,
-  { first: { document, tests }, runs, everydayFaults, verdict }: Batch,
+  { first: { document, tests }, runs, podRestarts, verdict }: Batch,
 ) {
   const { deployment } = prepared.scenario;
   const hasFailures = runs.some(({ unmet }) => unmet.length > 0);
@@ -255,10 +255,10 @@ function seedIndependentTexts(
     .flatMap(({ text, details }) => [text, ...details]);
   return {
     details: [
-      ...scopeTexts(verdict, { tests, everydayFaults }),
+      ...scopeTexts(verdict, { tests, podRestarts }),
       ...blockers,
       ...(isLossGrowing(document, deployment) ? [GROWING_LOSS] : []),
-      ...dataLossAdvice({ deployment, tests, everydayFaults }),
+      ...dataLossAdvice({ deployment, tests, podRestarts }),
       ...cautionsOf(deployment, tests),
     ],
     warnings: configWarningsOf(deployment, tests, reasons, verbose === true),
@@ -274,8 +274,8 @@ async function runMany(
   interrupted: AbortSignal,
 ): Promise<RunOutcome> {
   const first = simulate(prepared, request.seed);
-  const { everydayFaults, cornerTests, knownFailures } = await furtherEvidenceOf(prepared, first, [], false);
-  const context = { everydayFaults, cornerTests, knownFailures };
+  const { podRestarts, cornerTests, knownFailures } = await furtherEvidenceOf(prepared, first, [], false);
+  const context = { podRestarts, cornerTests, knownFailures };
   const data = { prepared, wantsJson: request.json || file !== null, context };
   const work = { name: 'run', data, perform: createRunTask, scenarios: [prepared.scenario] };
   const runs: RunSummary[] = [];

@@ -34,7 +34,7 @@ export function bitnamiImage(name: string): Image | null {
   const scripts = `/opt/bitnami/scripts/${app.name}`;
   return {
     name,
-    flavour: 'bitnami',
+    vendor: 'bitnami',
     server: { product: app.product, version: version === '' ? [] : version.split('.').map(Number) },
     isAlpine: false,
     environment: new Map([

@@ -2,7 +2,7 @@
 import { servicePortOf } from '../../../models/tls.ts';
 import type { Container, StartResult } from '../container.ts';
 import { type RunningRedis, type RunningServer, runningServerOf } from './runningServer.ts';
-import type { ContainerState, StartupScheduler } from './startupScheduler.ts';
+import type { StartingContainer, StartupScheduler } from './startupScheduler.ts';
 
 interface Endpoint {
   readonly host: string;
@@ -54,9 +54,9 @@ function masterFor(server: RunningServer, scheduler: StartupScheduler): RunningS
  * picks the new master. `run` starts a container.
  */
 export async function findsNewMaster(
-  state: ContainerState,
+  state: StartingContainer,
   scheduler: StartupScheduler,
-  run: (container: Container, state: ContainerState) => Promise<StartResult>,
+  run: (container: Container, state: StartingContainer) => Promise<StartResult>,
 ): Promise<boolean> {
   const [ownServer] = state.servers;
   if (!state.hasUsedCli || state.servers.length !== 1 || ownServer === undefined) return false;

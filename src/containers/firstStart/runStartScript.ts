@@ -9,7 +9,7 @@ import { launcherOf } from '../shell/interpreter/shellProcess.ts';
 import { TOOLS } from '../shell/tools/toolTable.ts';
 import { isDaemon, startAsMainProcess } from '../startedConfig.ts';
 import { StartupHost } from './startupHost.ts';
-import type { ContainerState, StartupScheduler } from './startupScheduler.ts';
+import type { StartingContainer, StartupScheduler } from './startupScheduler.ts';
 
 const LIMIT_EXCEEDED = /too many|increase executionLimits|maximum .* exceeded|limit exceeded/i;
 
@@ -46,7 +46,7 @@ function unknownProgramOf({ exitCode, stderr }: ExecResult): { readonly unknown?
 /** Starts a container whose command is a script, or whose image needs a shell for its build. */
 export async function runStartScript(
   unbuilt: Container,
-  state: ContainerState,
+  state: StartingContainer,
   scheduler: StartupScheduler,
 ): Promise<StartResult> {
   const image = unbuilt.build.length > 0 ? await finishBuild(unbuilt) : unbuilt.files.image;
@@ -71,7 +71,7 @@ export async function runStartScript(
 function resultOf(
   exit: ExecResult | null,
   host: StartupHost,
-  state: ContainerState,
+  state: StartingContainer,
   script: string,
 ): StartResult {
   const { servers } = host;

@@ -4,10 +4,14 @@ import { startupTrials } from '../startupTrials.ts';
 import { findsNewMaster } from './masterDiscovery.ts';
 import { hasCompleted } from './podStartup.ts';
 import { runStartScript } from './runStartScript.ts';
-import { type ContainerState, type CreateWorld, StartupScheduler } from './startupScheduler.ts';
+import { type CreateWorld, type StartingContainer, StartupScheduler } from './startupScheduler.ts';
 
 /** Catches all errors: if the worker thread died, the main thread would keep waiting for it. */
-function run(container: Container, state: ContainerState, scheduler: StartupScheduler): Promise<StartResult> {
+function run(
+  container: Container,
+  state: StartingContainer,
+  scheduler: StartupScheduler,
+): Promise<StartResult> {
   return runStartScript(container, state, scheduler).catch(() => failedStart({ why: 'endless' }));
 }
 
@@ -15,7 +19,7 @@ function run(container: Container, state: ContainerState, scheduler: StartupSche
 const MAX_RESTARTS = 10;
 
 /** The kubelet restarts a container at once, and then whatever it failed on. */
-async function startInPod(state: ContainerState, scheduler: StartupScheduler): Promise<StartResult> {
+async function startInPod(state: StartingContainer, scheduler: StartupScheduler): Promise<StartResult> {
   const { container } = state;
   let start = await run(container, state, scheduler);
   for (let restarts = 0; restarts < MAX_RESTARTS; restarts++) {
@@ -30,7 +34,10 @@ async function startInPod(state: ContainerState, scheduler: StartupScheduler): P
   return start;
 }
 
-async function startWithRestarts(state: ContainerState, scheduler: StartupScheduler): Promise<StartResult> {
+async function startWithRestarts(
+  state: StartingContainer,
+  scheduler: StartupScheduler,
+): Promise<StartResult> {
   const { container } = state;
   if (container.pod !== undefined) return startInPod(state, scheduler);
   let start = await run(container, state, scheduler);
@@ -48,7 +55,7 @@ async function startWithRestarts(state: ContainerState, scheduler: StartupSchedu
 /** Adds what the commands of all scripts have changed. */
 function withSentSettings(
   start: StartResult,
-  state: ContainerState,
+  state: StartingContainer,
   { running }: StartupScheduler,
 ): StartResult {
   const { name } = state.container.placement;

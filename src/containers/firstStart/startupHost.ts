@@ -16,7 +16,7 @@ import type { Query, QueryOutcome, ScriptHost, ShellProcess } from '../shell/scr
 import { isDaemon } from '../startedConfig.ts';
 import type { RunningServer } from './runningServer.ts';
 import { answerStartupQuery } from './startupQueries.ts';
-import type { ContainerState, StartupScheduler } from './startupScheduler.ts';
+import type { StartingContainer, StartupScheduler } from './startupScheduler.ts';
 
 /** Limits for a script that never ends. A typical one needs a few hundred statements. */
 const MAX_STATEMENTS = 10_000;
@@ -55,7 +55,7 @@ export class StartupHost implements ScriptHost {
   /** What the script had printed, if it was stopped for running too long. */
   outputOfLoop: ExecResult | null = null;
   elapsedUs = 0;
-  readonly #state: ContainerState;
+  readonly #state: StartingContainer;
   readonly #scheduler: StartupScheduler;
   #signalBlocked = () => {};
   #statements = 0;
@@ -75,7 +75,7 @@ export class StartupHost implements ScriptHost {
   /** Those that stop at their next sleep, with the loop's note if it needs one. */
   readonly #supervising = new Map<Job | undefined, string | null>();
 
-  constructor(container: Container, state: ContainerState, scheduler: StartupScheduler) {
+  constructor(container: Container, state: StartingContainer, scheduler: StartupScheduler) {
     this.container = container;
     this.#state = state;
     this.#scheduler = scheduler;

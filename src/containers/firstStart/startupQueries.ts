@@ -9,14 +9,14 @@ import { formatCliReply } from '../../domain/redis-cli/replyText.ts';
 import type { Container, SkippedCall } from '../container.ts';
 import type { Query, QueryOutcome } from '../shell/scriptHost.ts';
 import { type RunningServer, rewriteConfigFile } from './runningServer.ts';
-import type { ContainerState, StartupScheduler } from './startupScheduler.ts';
+import type { StartingContainer, StartupScheduler } from './startupScheduler.ts';
 import type { ServerView } from './startupWorld.ts';
 
 /** The start script that opens a connection. */
 export interface ScriptClient {
   readonly container: Container;
   readonly scheduler: StartupScheduler;
-  readonly state: ContainerState;
+  readonly state: StartingContainer;
   skip(call: SkippedCall): void;
   /** A server of the script's own container has shut down. */
   onShutdown(server: RunningServer): void;

@@ -25,7 +25,7 @@ const DEPENDENT_START_DELAY_S = 0.5;
 const SETTLING_S = 12;
 
 /** A container and its startup progress. */
-export interface ContainerState {
+export interface StartingContainer {
   readonly container: Container;
   phase: 'created' | 'running' | 'settled';
   failure: StartFailure | null;
@@ -64,8 +64,8 @@ export type CreateWorld = (network: StartupNetwork) => StartupWorld;
 
 export class StartupScheduler implements StartupNetwork {
   readonly containers: readonly Container[];
-  readonly states: readonly ContainerState[];
-  readonly pods: PodStartup<ContainerState>;
+  readonly states: readonly StartingContainer[];
+  readonly pods: PodStartup<StartingContainer>;
   #tasks: Task[] = [];
   /** Callbacks of exited containers that restart once another server has started. */
   #restartWaiters: ((hasChanged: boolean) => void)[] = [];
@@ -96,9 +96,9 @@ export class StartupScheduler implements StartupNetwork {
    * Starts each container once its dependencies are met. `start` resolves when the container runs a server or
    * has exited.
    */
-  async startAll(start: (state: ContainerState) => Promise<StartResult>): Promise<void> {
+  async startAll(start: (state: StartingContainer) => Promise<StartResult>): Promise<void> {
     const pending = new Set(this.states);
-    const schedule = (state: ContainerState, afterS: number) => {
+    const schedule = (state: StartingContainer, afterS: number) => {
       pending.delete(state);
       const resume = () => this.#start(state, start);
       this.#tasks.push({ atS: this.#nowS + afterS, isQuery: false, resume });
@@ -158,7 +158,10 @@ export class StartupScheduler implements StartupNetwork {
     return this.#world;
   }
 
-  async #start(state: ContainerState, start: (state: ContainerState) => Promise<StartResult>): Promise<void> {
+  async #start(
+    state: StartingContainer,
+    start: (state: StartingContainer) => Promise<StartResult>,
+  ): Promise<void> {
     state.phase = 'running';
     this.pods.update();
     const { servers, failure } = await start(state);
@@ -223,13 +226,13 @@ export class StartupScheduler implements StartupNetwork {
   }
 
   /** Resets a container's state before its script runs or reruns. */
-  resetForRun(state: ContainerState): void {
+  resetForRun(state: StartingContainer): void {
     state.lastQuery = null;
     state.queryCounts.clear();
     if (!this.isFinished) state.servers = [];
   }
 
-  addServer(state: ContainerState, server: StartedServer): void {
+  addServer(state: StartingContainer, server: StartedServer): void {
     if (this.isFinished) return;
     const running = runningServerOf(server, state.container, this.#nowS);
     if (running === null) return;
@@ -250,7 +253,7 @@ export class StartupScheduler implements StartupNetwork {
   }
 
   /** Counts a query and returns true once the same address has been queried too often to expect progress. */
-  shouldGiveUp({ queryCounts }: ContainerState, host: string, port: number): boolean {
+  shouldGiveUp({ queryCounts }: StartingContainer, host: string, port: number): boolean {
     const hostPort = `${host}:${port}`;
     const times = (queryCounts.get(hostPort) ?? 0) + 1;
     queryCounts.set(hostPort, times);
@@ -266,13 +269,17 @@ export class StartupScheduler implements StartupNetwork {
     return this.states.flatMap(({ servers }) => servers);
   }
 
-  #targetInCluster(from: Container, host: string, port: number): [readonly ContainerState[], number] | null {
+  #targetInCluster(
+    from: Container,
+    host: string,
+    port: number,
+  ): [readonly StartingContainer[], number] | null {
     const address = LOOPBACK.test(host) ? from.address : (from.hosts.get(host)?.[0] ?? host);
     return this.pods.targetOf(from, address, port);
   }
 
   /** Resolves a host and port to the target containers and the port inside them. */
-  #resolveTarget(from: Container, name: string, port: number): [readonly ContainerState[], number] {
+  #resolveTarget(from: Container, name: string, port: number): [readonly StartingContainer[], number] {
     if (from.pod !== undefined) return this.#targetInCluster(from, name, port) ?? [[], port];
     const { placement, hosts, hostname } = from;
     const host = placement.extraHosts.get(name) ?? name;
@@ -283,7 +290,7 @@ export class StartupScheduler implements StartupNetwork {
         ? other.machine === placement.machine
         : other.addresses.some((address) => targetAddresses.includes(address)),
     );
-    const listens = (state: ContainerState) => state.servers.some(({ config }) => listensOn(config, port));
+    const listens = (state: StartingContainer) => state.servers.some(({ config }) => listensOn(config, port));
     const isDockerHost = isOwn
       ? placement.machine === HOST_NETWORK
       : targets.length === 0 && !hosts.has(host);

@@ -383,7 +383,7 @@ export class LiveHost implements ScriptHost {
     }
     const { isMain, container } = this.#start;
     const image = imageFromName(container.image);
-    const isAsPublished = image.flavour === 'official' && container.installed === '' && !isMain;
+    const isAsPublished = image.vendor === 'official' && container.installed === '' && !isMain;
     if (program === undefined || !isAsPublished || hasProgram(image, program)) await this.#abort(reason);
   }
 

@@ -51,7 +51,7 @@ export class LiveScript implements RunningScript {
   async #run({ container, isMain }: ScriptStart): Promise<ExecResult> {
     const host = this.#host;
     // The set-up of Bitnami's images announces the container's address.
-    if (isMain && imageFromName(container.image).flavour === 'bitnami')
+    if (isMain && imageFromName(container.image).vendor === 'bitnami')
       host.container = { ...host.container, address: await host.ownAddress() };
     const { call } = host.container;
     const step = await host.withFiles(() => resolveInvocation(host.container, call));

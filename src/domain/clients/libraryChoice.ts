@@ -77,8 +77,11 @@ export function chooseLibrary(text: string, origin: NameOrigin): LibraryChoice |
   if (alias !== undefined) {
     if (predates(alias.framework, version, 'library')) return null;
     if (predates(alias.framework, version, 'defaults')) return { like: likeOf(library, usedVersion) };
-    const brought = alias.framework.libraryVersion?.(version) ?? null;
-    return { like: likeOf(library, version === null ? (usedVersion ?? brought) : brought), framework: name };
+    const bundledVersion = alias.framework.libraryVersion?.(version) ?? null;
+    return {
+      like: likeOf(library, version === null ? (usedVersion ?? bundledVersion) : bundledVersion),
+      framework: name,
+    };
   }
   const bareVersion = origin === 'file' ? findLibrary(library)!.version : usedVersion;
   return { like: likeOf(library, version ?? bareVersion) };

@@ -5,7 +5,7 @@ import type { LibraryPlan } from './libraryPlan.ts';
 export type Options = LibraryPlan['options'];
 
 /** The options that make one version of a library leave an unresponsive master. */
-export interface Advice {
+export interface LibraryAdvice {
   /** The options worth trying, smallest change first. Only a simulation can tell which of them help. */
   readonly candidates: readonly Options[];
   /** The candidate that docs/reference/clients.md recommends, if it is not the first. */
@@ -53,7 +53,7 @@ export interface Framework extends OptionForm {
   /** The library options that the framework sets by itself. */
   readonly defaults?: Options;
   /** Replaces the library's advice, if the framework cannot pass on all options. */
-  advice?(version: string): Advice;
+  advice?(version: string): LibraryAdvice;
 }
 
 export type Ecosystem = 'npm' | 'pypi' | 'go' | 'maven' | 'nuget' | 'rubygems';
@@ -63,7 +63,7 @@ export interface LibraryProfile extends OptionForm {
   /** The packages that have the library's version. Maven's are `group:artifact`; Go's have no `/v9`. */
   readonly packages: readonly string[];
   /** Returns the advice for a key of the model's `versions`. */
-  advice(version: string): Advice;
+  advice(version: string): LibraryAdvice;
   /** The drawback of setting each option, by the option's dotted path. */
   readonly costs: Readonly<Record<string, string>>;
   /** By the name that `--client` and `like` accept, such as `spring-boot`. */

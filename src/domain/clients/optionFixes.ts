@@ -2,10 +2,10 @@
 
 import { findLibrary } from '../../../models/client/libraries/index.ts';
 import { frameworkOf, isSameOptions, type LibraryChoice } from './libraryChoice.ts';
-import type { Advice, OptionForm, Options } from './libraryProfile.ts';
+import type { LibraryAdvice, OptionForm, Options } from './libraryProfile.ts';
 import { PROFILES } from './profiles.ts';
 
-export function adviceFor(choice: LibraryChoice): Advice {
+export function adviceFor(choice: LibraryChoice): LibraryAdvice {
   const { library, version } = findLibrary(choice.like)!;
   return frameworkOf(choice)?.advice?.(version) ?? PROFILES[library]!.advice(version);
 }
@@ -21,7 +21,7 @@ export function formatLibraryOptions(choice: LibraryChoice, options: Options): s
 }
 
 /** What the prediction for a set of options rests on. Only the recommended ones of a modelled version are recorded. */
-export function evidenceFor(choice: LibraryChoice, options: Options): Advice['evidence'] {
+export function evidenceFor(choice: LibraryChoice, options: Options): LibraryAdvice['evidence'] {
   const advice = adviceFor(choice);
   const isRecommended = isSameOptions(options, recommendedFirst(advice)[0] ?? {});
   // A framework without advice of its own was not run, only its library.
@@ -31,7 +31,7 @@ export function evidenceFor(choice: LibraryChoice, options: Options): Advice['ev
 }
 
 /** Returns the recommended options first, then the alternatives, in case the recommendation does not help. */
-export function recommendedFirst({ candidates, recommended }: Advice): readonly Options[] {
+export function recommendedFirst({ candidates, recommended }: LibraryAdvice): readonly Options[] {
   return recommended === undefined
     ? candidates
     : [recommended, ...candidates.filter((each) => each !== recommended)];

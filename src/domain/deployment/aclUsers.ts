@@ -1,7 +1,7 @@
 /** Parses `user` lines and ACL files into a server's users, with Redis's error messages. */
 
 import { posix } from 'node:path';
-import { readUser, type Surroundings, UNKNOWN_COMMAND } from '../../../models/acl/rules.ts';
+import { type AclContext, readUser, UNKNOWN_COMMAND } from '../../../models/acl/rules.ts';
 import { DEFAULT_USER, openUser, type User } from '../../../models/acl/user.ts';
 import type { RedisConfig } from '../../../models/redis/config.ts';
 import { SENTINEL_COMMANDS } from '../../../models/sentinel/commands/names.ts';
@@ -26,7 +26,7 @@ const HINTS: Readonly<Record<string, string>> = {
 
 /** State shared while parsing the users of one server. */
 interface ParseContext {
-  readonly ruleContext: Surroundings;
+  readonly ruleContext: AclContext;
   /** Maps `user <name>` to the line that declares the user. */
   readonly userLines: Map<string, ConfLine>;
   readonly problems: Problems;

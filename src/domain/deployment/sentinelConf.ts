@@ -23,7 +23,7 @@ import {
   type DraftSentinel,
   NO_SUCH_MASTER,
   setForMaster,
-  UNRECOGNIZED,
+  UNKNOWN_STATEMENT,
   UNRESOLVED,
 } from './sentinelMasters.ts';
 import type { ServerVersion } from './serverVersion.ts';
@@ -42,7 +42,7 @@ const RESOLVE_HINT = 'add the line: sentinel resolve-hostnames yes';
 function hintFor(line: ConfLine, error: string, draft: DraftSentinel): string {
   const word = line.words[1]?.text ?? '';
   if (line.words.some(({ text }) => text.startsWith('#'))) return TRAILING_COMMENT_HINT;
-  if (error === UNRECOGNIZED) {
+  if (error === UNKNOWN_STATEMENT) {
     if (word.toLowerCase() === 'can-failover')
       return 'remove the line (Sentinel no longer supports this directive)';
     if (!SENTINEL_DIRECTIVES.includes(word.toLowerCase())) return typoSuggestion(word, SENTINEL_DIRECTIVES);
@@ -197,7 +197,7 @@ function supportedLines(
     addError(
       problems,
       { ...line.at, column: directive!.column },
-      `Sentinel refuses the line: '${UNRECOGNIZED}'`,
+      `Sentinel refuses the line: '${UNKNOWN_STATEMENT}'`,
       {
         found: line.text,
         expected: `${introducedIn('sentinel.conf', name)} or later, which supports ${name}`,

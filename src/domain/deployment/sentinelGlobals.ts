@@ -4,7 +4,7 @@ import {
   type DirectiveRefusal,
   type DraftSentinel,
   MASTER_DIRECTIVES,
-  UNRECOGNIZED,
+  UNKNOWN_STATEMENT,
 } from './sentinelMasters.ts';
 
 type Setter = (draft: DraftSentinel, value: string) => DirectiveRefusal | null;
@@ -66,7 +66,7 @@ export const SENTINEL_DIRECTIVES: readonly string[] = [
 export function setGlobal(draft: DraftSentinel, words: readonly string[]): DirectiveRefusal | null {
   const [directive = '', value] = words;
   if (value === undefined || words.length !== 2) {
-    return { error: UNRECOGNIZED, word: 1, expected: `sentinel ${directive.toLowerCase()} <value>` };
+    return { error: UNKNOWN_STATEMENT, word: 1, expected: `sentinel ${directive.toLowerCase()} <value>` };
   }
   return GLOBAL_DIRECTIVES.get(directive.toLowerCase())!(draft, value);
 }

@@ -30,7 +30,7 @@ export type DraftSentinel = { -readonly [K in keyof SentinelConfig]: SentinelCon
 
 export const NO_SUCH_MASTER = 'No such master with specified name.';
 export const UNRESOLVED = "Can't resolve instance hostname.";
-export const UNRECOGNIZED = 'Unrecognized sentinel configuration statement.';
+export const UNKNOWN_STATEMENT = 'Unrecognized sentinel configuration statement.';
 
 /** Parses the leading digits of a string like C's `atoi`; 0 if there are none. */
 export function atoi(text: string): number {
@@ -58,7 +58,7 @@ function checkAddress(
 /** Applies `monitor <name> <host> <port> <quorum>`. */
 export function applyMonitor(draft: DraftSentinel, words: readonly string[]): DirectiveRefusal | null {
   if (words.length !== 5) {
-    return { error: UNRECOGNIZED, word: 1, expected: 'sentinel monitor <name> <host> <port> <quorum>' };
+    return { error: UNKNOWN_STATEMENT, word: 1, expected: 'sentinel monitor <name> <host> <port> <quorum>' };
   }
   const [, name, host, port, quorum] = words as [string, string, string, string, string];
   if (atoi(quorum) <= 0) {
@@ -227,10 +227,10 @@ export function setForMaster(draft: DraftSentinel, words: readonly string[]): Di
   const [word, name, ...args] = words;
   const directive = DIRECTIVES.get(word?.toLowerCase() ?? '');
   if (directive === undefined) {
-    return { error: UNRECOGNIZED, word: 1, expected: 'a sentinel directive' };
+    return { error: UNKNOWN_STATEMENT, word: 1, expected: 'a sentinel directive' };
   }
   if (name === undefined || !directive.args.includes(args.length)) {
-    return { error: UNRECOGNIZED, word: 1, expected: `sentinel ${word} ${directive.usage}` };
+    return { error: UNKNOWN_STATEMENT, word: 1, expected: `sentinel ${word} ${directive.usage}` };
   }
   const master = draft.masters.find((known) => known.name === name);
   if (master === undefined) {

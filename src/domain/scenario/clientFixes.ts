@@ -1,6 +1,6 @@
 /** The changes to a client that may shorten its waits. */
 import { mergeOptions } from '../clients/libraryChoice.ts';
-import type { Advice } from '../clients/libraryProfile.ts';
+import type { LibraryAdvice } from '../clients/libraryProfile.ts';
 import { adviceFor, evidenceFor, formatLibraryOptions, recommendedFirst } from '../clients/optionFixes.ts';
 import type { ClientPlan } from './scenario.ts';
 
@@ -9,7 +9,7 @@ interface ClientFix {
   /** The client with the change applied. */
   readonly client: ClientPlan;
   /** Absent for the generic client, which stands for no real library. */
-  readonly evidence?: Advice['evidence'];
+  readonly evidence?: LibraryAdvice['evidence'];
 }
 
 /**

@@ -71,14 +71,14 @@ function probeCountOf({ deployment, durationUs }: Scenario): number {
     );
 }
 
-export interface Workload {
+export interface SimulationWork {
   /** The events that the engine handles. */
   readonly events: number;
   readonly cpuMs: number;
   readonly heapBytes: number;
 }
 
-export function workloadOf(scenario: Scenario): Workload {
+export function workloadOf(scenario: Scenario): SimulationWork {
   const { clients, deployment, settleUs, durationUs } = scenario;
   const total = (key: 'writeUs' | 'readsUs') =>
     clients.reduce((sum, client) => sum + requestCountOf(client, client[key], scenario), 0);

@@ -1,7 +1,7 @@
 /** Removes the comments of stored scripts and configurations. Line numbers stay. */
 import { assignmentsIn, type ContainerText, isCode, isEnvFile, isShellScript } from './containerTexts.ts';
 import { lowerWordsOf, redisWords } from './publicWords.ts';
-import { callOf, innerScriptsOf, outlineOf, replaceSpans, type Span } from './scriptOutline.ts';
+import { callOf, innerScriptsOf, outlineOf, replaceSpans, type TextSpan } from './scriptOutline.ts';
 
 const COMMENT_LINE = /(?<=^[ \t]{0,200})#.*/gm;
 const ALWAYS_KEPT = /^#!\s*\/.*|^#\s*sentinelsim: allow [\w./-]*\w/;
@@ -73,14 +73,14 @@ export function commentRemover(
         (head) => removeUnread(head) || (head === comment ? '' : '#'),
       );
     return replaceSpans(script, [
-      ...outline.comments.map((span): [Span, string] => [
+      ...outline.comments.map((span): [TextSpan, string] => [
         span,
         (readsItself ? removeUnread : remove)(span.text),
       ]),
-      ...innerScriptsOf(script, outline).map((span): [Span, string] => [span, inScript(span.text)]),
+      ...innerScriptsOf(script, outline).map((span): [TextSpan, string] => [span, inScript(span.text)]),
       ...outline.literals
         .filter(({ text }) => text.includes('\n'))
-        .map((span): [Span, string] => [span, span.text.replace(COMMENT_LINE, inLiteral)]),
+        .map((span): [TextSpan, string] => [span, span.text.replace(COMMENT_LINE, inLiteral)]),
     ]);
   }
 

@@ -1,5 +1,5 @@
 /** Finds the arguments that a script's own function does not read. */
-import { outlineOf, type Span } from './scriptOutline.ts';
+import { outlineOf, type TextSpan } from './scriptOutline.ts';
 
 const DEFINITION = /(?<![\w.-])[\w.-]+(?=[ \t]*\([ \t]*\))|(?<=\bfunction )[\w.-]+/g;
 const READS_ALL = /\$\{?[@*#!]|\b(?:shift|getopts|eval|source)\b|[\s;]\.\s|\bfor \w+\s*(?:;|do\b)/;
@@ -35,7 +35,7 @@ export function isWrapper(body: string): boolean {
   return rest !== body && !READS_ALL.test(rest) && !/\$\{?[1-9]|=\(/.test(rest);
 }
 
-export function unreadArguments(body: string, args: readonly Span[]): readonly Span[] {
+export function unreadArguments(body: string, args: readonly TextSpan[]): readonly TextSpan[] {
   if (READS_ALL.test(body)) return [];
   const read = [...body.matchAll(/\$(?:([1-9])|\{(\d+))/g)].map((match) => Number(match[1] ?? match[2]) - 1);
   if (read.length === 0) return args;

@@ -3,24 +3,24 @@
  * accepts every dialect, and goes on after a syntax error.
  */
 
-export interface Span {
+export interface TextSpan {
   readonly start: number;
   readonly text: string;
 }
 
 export interface OutlinedCommand {
   /** Without redirections. */
-  readonly words: Span[];
+  readonly words: TextSpan[];
   /** Its here-documents and here-strings. */
-  readonly inputs: Span[];
+  readonly inputs: TextSpan[];
   readonly pipedFrom: OutlinedCommand | null;
 }
 
 export interface ScriptOutline {
   readonly commands: OutlinedCommand[];
-  readonly comments: Span[];
+  readonly comments: TextSpan[];
   /** What is within quotes and here-documents. */
-  readonly literals: Span[];
+  readonly literals: TextSpan[];
 }
 
 const MAX_DEPTH = 64;
@@ -35,7 +35,7 @@ export function outlineOf(script: string): ScriptOutline {
     at += found.length;
     return found;
   };
-  const spanOf = (read: () => unknown): Span => {
+  const spanOf = (read: () => unknown): TextSpan => {
     const start = at;
     read();
     return { start, text: script.slice(start, at) };
@@ -103,7 +103,7 @@ export function outlineOf(script: string): ScriptOutline {
 }
 
 /** Of spans that overlap, the first one that changes is replaced. */
-export function replaceSpans(text: string, edits: readonly (readonly [Span, string])[]): string {
+export function replaceSpans(text: string, edits: readonly (readonly [TextSpan, string])[]): string {
   let [result, copied] = ['', 0];
   for (const [span, replacement] of [...edits].sort(([a], [b]) => a.start - b.start)) {
     if (span.start < copied || replacement === span.text) continue;
@@ -117,7 +117,7 @@ const BEFORE_PROGRAM =
   /^(?:[!{]|if|then|elif|else|while|until|do|time|command|setsid|exec|env|nohup|nice|sudo|timeout|\d+s?|\w+\+?=.*)$/s;
 
 /** The program and its arguments, without keywords, assignments and plain wrappers. */
-export function callOf({ words }: OutlinedCommand): readonly Span[] {
+export function callOf({ words }: OutlinedCommand): readonly TextSpan[] {
   const endingAt = (index: number) => `${words[index - 1]?.text} ${words[index]?.text}`;
   const takesName = (index: number) =>
     / (?:gosu|su-exec|function)$|^(?:sudo -u|env -u|timeout -[sk]|nice -n)$/.test(endingAt(index));
@@ -132,7 +132,7 @@ export function callOf({ words }: OutlinedCommand): readonly Span[] {
 }
 
 /** The scripts within a script: those of `sh -c` and `trap`, and those that it writes. */
-export function innerScriptsOf(script: string, { literals }: ScriptOutline): Span[] {
+export function innerScriptsOf(script: string, { literals }: ScriptOutline): TextSpan[] {
   return literals.filter(
     ({ start, text }) =>
       !/\\["$`]/.test(text) &&

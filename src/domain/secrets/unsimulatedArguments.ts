@@ -14,7 +14,7 @@ import {
   type OutlinedCommand,
   outlineOf,
   replaceSpans,
-  type Span,
+  type TextSpan,
 } from './scriptOutline.ts';
 import {
   BITNAMI_VARIABLE,
@@ -103,7 +103,7 @@ function usageIn(texts: readonly ContainerText[], hasBitnami: boolean): Usage {
 const isOtherProgram = (each: ContainerText): boolean =>
   each.kind === 'file' && /^#!.*\b(?:python|perl|ruby|node|php|expect)/.test(each.text);
 
-function textsWrittenBy(command: OutlinedCommand | null): readonly Span[] {
+function textsWrittenBy(command: OutlinedCommand | null): readonly TextSpan[] {
   if (command === null) return [];
   const call = callOf(command);
   const line = call.map(({ text }) => text).join(' ');
@@ -115,7 +115,7 @@ function textsWrittenBy(command: OutlinedCommand | null): readonly Span[] {
 
 function withoutArguments(script: string, usage: Usage): string {
   const outline = outlineOf(script);
-  const edits = outline.commands.flatMap((command): [Span, string][] => {
+  const edits = outline.commands.flatMap((command): [TextSpan, string][] => {
     const call = callOf(command);
     const isWrapped = isWrapper(usage.bodyOf(call[0]?.text) ?? '');
     const [program, ...args] = isWrapped ? callOf({ ...command, words: call.slice(1) }) : call;
@@ -142,7 +142,7 @@ function withoutArguments(script: string, usage: Usage): string {
     return unread.map((span) => [span, omitted(span.text, span.text.endsWith('\n') ? '' : '"')]);
   });
   // New quotes would end those around the inner script.
-  const inner = innerScriptsOf(script, outline).flatMap((span): [Span, string][] => {
+  const inner = innerScriptsOf(script, outline).flatMap((span): [TextSpan, string][] => {
     const text = withoutArguments(span.text, usage);
     return script[span.start - 1] === '"' && text.includes('"') ? [] : [[span, text]];
   });

@@ -7,7 +7,7 @@ import { DEFAULT_CLIENT, DEFAULT_VALUE_BYTES } from '../../domain/scenario/defau
 import type { ClientPlan, Scenario } from '../../domain/scenario/scenario.ts';
 
 /** The values that define the clients, independent of the deployment. */
-export interface Workload {
+export interface ClientWorkload {
   readonly writeMs: number;
   readonly timeoutMs: number;
   readonly subscribe: boolean;
@@ -19,7 +19,7 @@ export interface Workload {
   readonly keys: number;
 }
 
-export const workloadArbitrary: fc.Arbitrary<Workload> = fc.record({
+export const workloadArbitrary: fc.Arbitrary<ClientWorkload> = fc.record({
   writeMs: fc.constantFrom(200, 100, 50),
   timeoutMs: fc.constantFrom(1000, 250, 3000),
   subscribe: fc.boolean(),
@@ -33,7 +33,7 @@ export const workloadArbitrary: fc.Arbitrary<Workload> = fc.record({
  * One client that finds the master through Sentinel, and optionally one that always connects to the first
  * server.
  */
-export function buildClients(deployment: Deployment, load: Workload): ClientPlan[] {
+export function buildClients(deployment: Deployment, load: ClientWorkload): ClientPlan[] {
   const first = deployment.redis[0]!;
   const last = deployment.sentinels.at(-1)?.name;
   const app: ClientPlan = {
@@ -57,6 +57,6 @@ export function buildClients(deployment: Deployment, load: Workload): ClientPlan
   return load.pinned ? [app, pinned] : [app];
 }
 
-export function datasetOf({ keys }: Workload): Scenario['dataset'] {
+export function datasetOf({ keys }: ClientWorkload): Scenario['dataset'] {
   return { keys, valueBytes: DEFAULT_VALUE_BYTES };
 }

@@ -57,7 +57,7 @@ export interface ClientOutcome {
   /** Number of acknowledged writes that the final master does not have. */
   readonly lost: number;
   /** True if some lost writes were acknowledged after the fault, except by a library that always returns to the old master. */
-  readonly isMisled: boolean;
+  readonly wroteToOldMaster: boolean;
 }
 
 export interface ClientExperimentSetup {
@@ -86,7 +86,7 @@ export interface ObservedClient {
 const STEP_US = 250_000;
 /** An acknowledgement counts as recent for this long. */
 const RECENT_ACK_US = 1_000_000;
-const CLIENT_DOWN: ClientOutcome = { end: 'gone', waitMs: 0, lost: 0, isMisled: false };
+const CLIENT_DOWN: ClientOutcome = { end: 'gone', waitMs: 0, lost: 0, wroteToOldMaster: false };
 const NO_MASTER: ClientOutcome = { ...CLIENT_DOWN, end: 'masterless' };
 
 /**
@@ -127,8 +127,13 @@ export function measureClientOutcomes(
  * True if the client wrote to the new master in time and lost no write that was acknowledged after the fault.
  * A client also passes if no option could help it: it ran on the failed machine, or no failover happened.
  */
-export function hasRecoveredPromptly({ end, waitMs, isMisled }: ClientOutcome, promptMs: number): boolean {
-  return end === 'gone' || end === 'masterless' || (end === 'writes' && waitMs <= promptMs && !isMisled);
+export function hasRecoveredPromptly(
+  { end, waitMs, wroteToOldMaster }: ClientOutcome,
+  promptMs: number,
+): boolean {
+  return (
+    end === 'gone' || end === 'masterless' || (end === 'writes' && waitMs <= promptMs && !wroteToOldMaster)
+  );
 }
 
 /**
@@ -198,7 +203,9 @@ function measureWrites(
   return {
     waitMs: longestOutageMs.bridgingLoneAck(gapsOf(record.ackedAtUs, zeroUs, zeroUs, nowUs)),
     lost: lostAtUs.length,
-    isMisled: lostAtUs.some((atUs) => atUs > zeroUs && (returnUs === null || atUs < zeroUs + returnUs)),
+    wroteToOldMaster: lostAtUs.some(
+      (atUs) => atUs > zeroUs && (returnUs === null || atUs < zeroUs + returnUs),
+    ),
   };
 }
 

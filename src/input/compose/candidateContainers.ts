@@ -18,7 +18,7 @@ import type { ServiceInstance } from './serviceInstances.ts';
 import { runSetupJobs } from './setupJobs.ts';
 import { warnOfBuildError } from './startupFailures.ts';
 
-export interface Candidate {
+export interface ContainerCandidate {
   readonly instance: ServiceInstance;
   readonly image: Image;
   readonly container: Container;
@@ -69,10 +69,10 @@ export function candidateOf(
   instance: ServiceInstance,
   instances: readonly ServiceInstance[],
   builds: ImageBuilds,
-  { hasOverride, isThorough }: { readonly hasOverride: boolean; readonly isThorough: boolean },
+  { hasOverride, collectsAllErrors }: { readonly hasOverride: boolean; readonly collectsAllErrors: boolean },
   unknownImageServices: ComposeService[],
   problems: Problems,
-): Candidate | null {
+): ContainerCandidate | null {
   const { service } = instance;
   const imageProblems: Problems = [];
   const image = imageOf(service, builds, imageProblems);
@@ -82,7 +82,7 @@ export function candidateOf(
   }
   const container = containerOf(instance, instances, image);
   if (reportMissingProgram(service, image, container.call.words, problems)) return null;
-  if (image.flavour === 'other' && /^(?:-.*)?$/.test(container.call.words[0] ?? '')) {
+  if (image.vendor === 'other' && /^(?:-.*)?$/.test(container.call.words[0] ?? '')) {
     unknownImageServices.push(service);
     return null;
   }
@@ -101,7 +101,7 @@ export function candidateOf(
   return {
     instance,
     image,
-    container: isThorough
+    container: collectsAllErrors
       ? withVariableTrials(container, instance, image)
       : withRestartTrial(container, instance, instances),
   };
@@ -109,10 +109,10 @@ export function candidateOf(
 
 /** Runs the services that only write the files of servers, and returns the other candidates. */
 export function withoutSetupJobs(
-  candidates: readonly Candidate[],
+  candidates: readonly ContainerCandidate[],
   instances: readonly ServiceInstance[],
   builds: ImageBuilds,
-): readonly Candidate[] {
+): readonly ContainerCandidate[] {
   const findJobs = (service: ComposeService) =>
     instances.flatMap((instance) => {
       const other = instance.service;

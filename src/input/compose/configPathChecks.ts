@@ -86,7 +86,7 @@ export function reportUnusablePaths(
   whyMayExist: (path: string) => string | null,
   problems: Problems,
 ): void {
-  if (image.flavour === 'other') return;
+  if (image.vendor === 'other') return;
   const mayExist = (path: string) => entryOf(server.files, path) === null && whyMayExist(path) !== null;
   let { folder } = server;
   const linesFor = (name: string) =>

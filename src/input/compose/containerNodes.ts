@@ -7,7 +7,7 @@ import type { RedisDraft, SentinelDraft } from '../../domain/deployment/deployme
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { hasErrors, type Problems } from '../../util/parsing/problems.ts';
 import { child, entriesOf } from '../../util/parsing/yamlTree.ts';
-import type { Candidate } from './candidateContainers.ts';
+import type { ContainerCandidate } from './candidateContainers.ts';
 import type { ComposeProject, ComposeService } from './composeProject.ts';
 import { withSkippedTool } from './emulationLimits.ts';
 import { whyPathMayExist } from './imageContents.ts';
@@ -39,9 +39,9 @@ export interface NodeOrigin {
  */
 function variableLocator(
   { yaml }: ComposeService,
-  { flavour, server }: Image,
+  { vendor, server }: Image,
 ): DiagnosticContext['variableAt'] {
-  if (flavour !== 'bitnami' || server === null) return () => undefined;
+  if (vendor !== 'bitnami' || server === null) return () => undefined;
   const entries = new Map(entriesOf(child(yaml, 'environment')));
   return (line) => entries.get(bitnamiVariableFor(line, server.product) ?? '')?.keyAt;
 }
@@ -52,14 +52,14 @@ function variableLocator(
  */
 function isFileRead(
   { words }: StartedServer,
-  { flavour }: Image,
+  { vendor }: Image,
   { at }: ComposeService,
   places: RedisDraft['places'],
 ): boolean {
   const { configPath } = parseServerCommandLine(words, at);
   return (
     configPath === null ||
-    flavour === 'bitnami' ||
+    vendor === 'bitnami' ||
     [...places.values()].some((line) => line.at.file !== at.file)
   );
 }
@@ -73,7 +73,7 @@ function showsIntent({ node }: RedisDraft | SentinelDraft, problems: Problems): 
 }
 
 export function nodesOf(
-  { instance, image, container }: Candidate,
+  { instance, image, container }: ContainerCandidate,
   start: StartResult,
   project: ComposeProject,
   problems: Problems,

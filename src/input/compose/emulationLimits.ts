@@ -50,7 +50,7 @@ export function limitBehindExit(
       ? unknown
       : named.find(
           (name) =>
-            mayHaveProgram(source, name) && (source.image.flavour !== 'other' || !IS_TRACKED.test(name)),
+            mayHaveProgram(source, name) && (source.image.vendor !== 'other' || !IS_TRACKED.test(name)),
         );
   if (program !== undefined)
     return `its start command calls ${program}, which the simulated shell does not have`;

@@ -37,10 +37,10 @@ export function mayHaveProgram({ service, image }: ServiceImage, program: string
 
 export function baseImageMayHave(image: Image, program: string): boolean {
   return (
-    image.flavour === 'other' ||
+    image.vendor === 'other' ||
     // Redis Stack is built on Ubuntu, with more programs than a slim image.
     image.name.includes('redis-stack') ||
-    isInBaseImage(program, image.isAlpine, image.flavour === 'bitnami')
+    isInBaseImage(program, image.isAlpine, image.vendor === 'bitnami')
   );
 }
 
@@ -136,7 +136,7 @@ export function whyPathMayExist(source: ServiceImage, files: ContainerFiles, pat
   if (step !== null) return `${path} may come from the build step ${step}, which is not simulated`;
   const isPlainSystem =
     /^(?:docker\.io\/)?(?:library\/)?(?:alpine|debian|ubuntu|centos|busybox)(?:[:@]|$)/.test(image.name);
-  return image.flavour === 'other' && !isPlainSystem
+  return image.vendor === 'other' && !isPlainSystem
     ? `${path} may be in the image ${image.name}, whose files are unknown`
     : null;
 }

@@ -48,7 +48,7 @@ export function* referencedTexts(
   }
 }
 
-export function mayStartServer(original: Container, service: ComposeService, { flavour }: Image): boolean {
+export function mayStartServer(original: Container, service: ComposeService, { vendor }: Image): boolean {
   const image = copiedLayer(original.files.image, original.build);
   // Following a Bitnami command writes its config file, which the real start must not find.
   const container: Container = { ...original, files: { ...original.files, image, written: new Map() } };
@@ -57,7 +57,7 @@ export function mayStartServer(original: Container, service: ComposeService, { f
   // A RUN step of the Dockerfile may create the script or install the program, so a command that seems to be
   // missing may still start a server.
   const mayComeFromBuild =
-    original.build.length > 0 && (flavour !== 'other' || SERVER_MENTION.test(original.installed));
+    original.build.length > 0 && (vendor !== 'other' || SERVER_MENTION.test(original.installed));
   if (step.do === 'fail') {
     if (mayComeFromBuild) return true;
     const [program = ''] = container.call.words;
@@ -68,7 +68,7 @@ export function mayStartServer(original: Container, service: ComposeService, { f
   }
   // Other images also have a docker-entrypoint.sh, so that name counts only in the official image.
   const mentionsServer = (text: string) =>
-    SERVER_MENTION.test(text) || (flavour === 'official' && text.includes('docker-entrypoint.sh'));
+    SERVER_MENTION.test(text) || (vendor === 'official' && text.includes('docker-entrypoint.sh'));
   for (const text of referencedTexts(container, step.call, [step.text, ...step.call.words])) {
     if (mentionsServer(text)) return true;
   }

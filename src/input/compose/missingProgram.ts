@@ -18,11 +18,11 @@ const KNOWN_PROGRAM =
 /** Returns true if an error was reported. `args` is the entry point followed by the command. */
 export function reportMissingProgram(
   { name, image: imageName, command, entrypoint, at }: ComposeService,
-  { flavour, server, steps }: Image,
+  { vendor, server, steps }: Image,
   args: readonly string[],
   problems: Problems,
 ): boolean {
-  if (flavour !== 'official' || steps.length > 0) return false;
+  if (vendor !== 'official' || steps.length > 0) return false;
   const commandArgs = args[0] === 'docker-entrypoint.sh' ? args.slice(1) : args;
   const [program = ''] = commandArgs;
   if (!SERVER_LIKE_PROGRAM.test(program) || KNOWN_PROGRAM.test(program)) return false;

@@ -51,12 +51,12 @@ function profileSets({ project: { inactive } }: ComposeDeployment): readonly (re
   ];
 }
 
-const WHOLE = 3;
+const COMPLETE = 3;
 
-function wholenessOf(deployment: ComposeDeployment): number {
+function completenessOf(deployment: ComposeDeployment): number {
   if (!isComplete(deployment)) return 0;
   if (!monitorsAnyServer(deployment)) return 1;
-  return hasMonitoredReplica(deployment) ? WHOLE : 2;
+  return hasMonitoredReplica(deployment) ? COMPLETE : 2;
 }
 
 /**
@@ -71,25 +71,25 @@ export function withBestProfiles(
   read: (profiles: readonly string[]) => ComposeDeployment | null,
   isStored: boolean,
 ): ComposeDeployment | null {
-  let best = { deployment: first, profiles: [] as readonly string[], wholeness: wholenessOf(first) };
+  let best = { deployment: first, profiles: [] as readonly string[], completeness: completenessOf(first) };
   // COMPOSE_PROFILES is the user's own choice, and errors may be the reason why a replica is missing.
   const isSettled =
     isStored || profilesOf(first.project.services).length > 0 || hasErrors(first.nodes.problems);
-  if (best.wholeness > 0 && (isSettled || !first.project.inactive.some(mayRunServer))) return null;
+  if (best.completeness > 0 && (isSettled || !first.project.inactive.some(mayRunServer))) return null;
   let failing: ComposeDeployment | null = null;
   for (const profiles of profileSets(first)) {
-    if (best.wholeness >= (isStored ? 1 : WHOLE)) break;
+    if (best.completeness >= (isStored ? 1 : COMPLETE)) break;
     const deployment = read(profiles);
     if (deployment === null) continue;
-    const wholeness = wholenessOf(deployment);
+    const completeness = completenessOf(deployment);
     const isFailing = hasErrors(deployment.nodes.problems);
     // Profiles that exclude each other fail together, for example on a port that both publish.
-    const isClash = isFailing && profiles.length > 1 && best.wholeness > 0;
-    if (wholeness > best.wholeness && !isClash) best = { deployment, profiles, wholeness };
+    const isClash = isFailing && profiles.length > 1 && best.completeness > 0;
+    if (completeness > best.completeness && !isClash) best = { deployment, profiles, completeness };
     if (isFailing && profiles.length === 1 && !hasErrors(first.nodes.problems)) failing ??= deployment;
   }
-  const { deployment, profiles, wholeness } = best;
-  if (deployment === first) return wholeness === 0 ? failing : null;
+  const { deployment, profiles, completeness } = best;
+  if (deployment === first) return completeness === 0 ? failing : null;
   const flags = profiles.map((profile) => `--profile ${profile}`).join(' ');
   const text = `the simulation assumes docker compose ${flags} up`;
   addNote(deployment.nodes.problems, fileStart(deployment.project.file), text, { rule: CHOICE_RULE });

@@ -55,9 +55,9 @@ function parseProject(
 
 function emulateStartup(
   { project, overrides, problems }: ParsedProject,
-  isThorough = false,
+  collectsAllErrors = false,
 ): ComposeDeployment {
-  return { project, nodes: readNodes(project, overrides, problems, isThorough) };
+  return { project, nodes: readNodes(project, overrides, problems, collectsAllErrors) };
 }
 
 /** Whether two projects attach to a network of the same Docker name. */
@@ -85,14 +85,18 @@ function withNearbyFile(
   path: string,
   options: LoadOptions,
   first: ComposeDeployment,
-  isThorough = false,
+  collectsAllErrors = false,
 ): ComposeDeployment | null {
   const { file, folder } = first.project;
   for (const nearbyFile of findNearbyComposeFiles(file)) {
     if (!options.isStored && isUnrelated(nearbyFile, first)) continue;
     const both = unlessInputError(() =>
       isOverlayOf(nearbyFile, file)
-        ? readWithProfiles(path, { ...options, file: [...(options.file ?? []), nearbyFile] }, isThorough)
+        ? readWithProfiles(
+            path,
+            { ...options, file: [...(options.file ?? []), nearbyFile] },
+            collectsAllErrors,
+          )
         : emulateStartup(parseProject(path, options, { siblingFiles: [nearbyFile] })),
     );
     // Accept Sentinels that only fail because hostname resolution is off: they are still the intended ones.
@@ -110,9 +114,9 @@ function withNearbyFile(
 export function readMachineFolders(
   folder: string,
   options: LoadOptions,
-  isThorough: boolean,
+  collectsAllErrors: boolean,
 ): ComposeDeployment | null {
-  const read = (file: string) => emulateStartup(parseProject(file, options, {}), isThorough);
+  const read = (file: string) => emulateStartup(parseProject(file, options, {}), collectsAllErrors);
   const files = findMachineFiles(folder);
   const machines = files.flatMap((file) => unlessInputError(() => read(file)) ?? []);
   if (!formOneCluster(machines.filter(({ nodes }) => nodes.origins.size > 0))) return null;
@@ -128,7 +132,7 @@ export function readMachineFolders(
 export function readWithSiblingMachines(
   path: string,
   options: LoadOptions,
-  isThorough: boolean,
+  collectsAllErrors: boolean,
 ): ComposeDeployment | null {
   const folder = pathKind(path) === 'folder' ? path : dirname(path);
   const defaultFile = findDefaultComposeFile(folder);
@@ -136,7 +140,7 @@ export function readWithSiblingMachines(
     defaultFile === undefined || (folder !== path && resolve(defaultFile) !== resolve(path));
   if (isStandalone || (options.file ?? []).length > 0 || !usesHostNetwork(defaultFile)) return null;
   const root = dirname(resolve(folder));
-  const all = readMachineFolders(relative('', root) || '.', options, isThorough);
+  const all = readMachineFolders(relative('', root) || '.', options, collectsAllErrors);
   if (all === null || !all.project.files.some((file) => resolve(file) === resolve(defaultFile))) return null;
   const text = `this file describes one of several hosts. The other hosts are read from the sibling folders`;
   addNote(all.nodes.problems, fileStart(defaultFile), text);
@@ -162,9 +166,12 @@ export function readSplitProject(folder: string, options: LoadOptions): ComposeD
   return first === null || isComplete(first) ? null : withNearbyFile(file!, options, first);
 }
 
-function readWithProfiles(path: string, options: LoadOptions, isThorough: boolean): ComposeDeployment {
+function readWithProfiles(path: string, options: LoadOptions, collectsAllErrors: boolean): ComposeDeployment {
   const read = (profiles: readonly string[]) =>
-    emulateStartup(parseProject(path, options, { profiles, isTolerant: isThorough }), isThorough);
+    emulateStartup(
+      parseProject(path, options, { profiles, isTolerant: collectsAllErrors }),
+      collectsAllErrors,
+    );
   const { profile = [], isStored = false } = options;
   const first = read(profile);
   assertProfilesExist(profile, first.project);
@@ -176,19 +183,23 @@ function completed(
   path: string,
   options: LoadOptions,
   first: ComposeDeployment,
-  isThorough = false,
+  collectsAllErrors = false,
 ): ComposeDeployment {
   // If there are errors, the missing nodes probably failed to start, so do not look in other files.
   if (isComplete(first) || hasErrors(first.nodes.problems)) return first;
-  return withNearbyFile(path, options, first, isThorough) ?? first;
+  return withNearbyFile(path, options, first, collectsAllErrors) ?? first;
 }
 
 /**
- * Reads a compose deployment. With `isThorough`, reading continues after errors, and each container's startup
+ * Reads a compose deployment. With `collectsAllErrors`, reading continues after errors, and each container's startup
  * is emulated several times to find variables without effect and configuration that a restart loses.
  */
-export function readCompose(path: string, options: LoadOptions, isThorough = false): ComposeDeployment {
-  return completed(path, options, readWithProfiles(path, options, isThorough), isThorough);
+export function readCompose(
+  path: string,
+  options: LoadOptions,
+  collectsAllErrors = false,
+): ComposeDeployment {
+  return completed(path, options, readWithProfiles(path, options, collectsAllErrors), collectsAllErrors);
 }
 
 /** Like {@link readCompose}, for a search. It finds the file with the Sentinels anyway, so only that is completed. */

@@ -12,7 +12,7 @@ import { addLimit, hasErrors, type Problems } from '../../util/parsing/problems.
 import { child } from '../../util/parsing/yamlTree.ts';
 import { reportUnavailableBindAddress } from './bindAddressCheck.ts';
 import { warnOfUnpinnedImages } from './bitnamiLatestWarning.ts';
-import { type Candidate, candidateOf, withoutSetupJobs } from './candidateContainers.ts';
+import { type ContainerCandidate, candidateOf, withoutSetupJobs } from './candidateContainers.ts';
 import type { ComposeProject, ComposeService } from './composeProject.ts';
 import { type NodeOrigin, nodesOf } from './containerNodes.ts';
 import { noteScale } from './documentedScale.ts';
@@ -87,12 +87,12 @@ interface CollectedNodes {
 }
 
 /** Whether the container only sends commands to servers, so that it needs none of its own. */
-function isJob({ onlyConfigures }: Candidate, { failure, configures }: StartResult): boolean {
+function isJob({ onlyConfigures }: ContainerCandidate, { failure, configures }: StartResult): boolean {
   return onlyConfigures === true || (failure?.why === 'ended' && failure.status === 0 && configures === true);
 }
 
 function collect(
-  candidate: Candidate,
+  candidate: ContainerCandidate,
   start: StartResult,
   intended: readonly StartedServer[],
   project: ComposeProject,
@@ -164,7 +164,7 @@ export function readNodes(
   project: ComposeProject,
   overrides: CommandOverrides,
   problems: Problems,
-  isThorough: boolean,
+  collectsAllErrors: boolean,
 ): ComposeNodes {
   const services = project.services
     .filter(({ name }) => overrides.get(name) !== null)
@@ -184,7 +184,7 @@ export function readNodes(
       instance,
       instances,
       builds,
-      { hasOverride, isThorough },
+      { hasOverride, collectsAllErrors },
       unknownImageServices,
       candidateProblems,
     );
@@ -201,7 +201,7 @@ export function readNodes(
   );
   const containers = candidates.map(({ container }) => container);
   const starts = startContainers(containers);
-  const mended = isThorough ? intendedServers(containers, starts) : [];
+  const mended = collectsAllErrors ? intendedServers(containers, starts) : [];
   const collected: CollectedNodes = {
     redis: [],
     sentinels: [],

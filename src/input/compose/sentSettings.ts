@@ -4,10 +4,10 @@ import type { StartResult } from '../../containers/container.ts';
 import { changedSettings } from '../../domain/deployment/configChanges.ts';
 import { addNotChecked } from '../../domain/deployment/coverage.ts';
 import { addNote, addWarning, type Problems } from '../../util/parsing/problems.ts';
-import type { Candidate } from './candidateContainers.ts';
+import type { ContainerCandidate } from './candidateContainers.ts';
 
 export function reportSentSettings(
-  { instance: { service }, onlyConfigures }: Candidate,
+  { instance: { service }, onlyConfigures }: ContainerCandidate,
   { servers, failure, skipped = [], configures }: StartResult,
   problems: Problems,
 ): void {

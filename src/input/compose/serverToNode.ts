@@ -115,7 +115,7 @@ function redisOf(
   const { config: read, places } = readAsIntended(lines, problems, (each, found) => {
     const config = defaultRedisConfig();
     // The official images are built with protected mode off.
-    config.protectedMode = image.flavour !== 'official';
+    config.protectedMode = image.vendor !== 'official';
     return { config, places: applyRedisLines(config, each, found, rest.server) };
   });
   const config = withSentSettings(read, server);
@@ -175,7 +175,7 @@ function sentinelOf(
  * the path is neither among the container's known files nor mounted.
  */
 function isInImage({ image, server }: ServerSource, { configPath }: ServerCommandLine): boolean {
-  if (image.flavour !== 'other' || image.steps.length > 0 || configPath === null) return false;
+  if (image.vendor !== 'other' || image.steps.length > 0 || configPath === null) return false;
   const path = posix.resolve(server.folder, configPath);
   return (
     configPath !== '-' && entryOf(server.files, path) === null && mountOf(server.files, path) === undefined

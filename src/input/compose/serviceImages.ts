@@ -59,7 +59,7 @@ export function imageOf(service: ComposeService, builds: ImageBuilds, problems: 
   }
   if (definition !== undefined) return readBuild(definition, problems);
   const known = imageFromName(image);
-  if (known.flavour !== 'other' || !(looksLikeServer(service) || ROLE_WORD.test(`${name} ${image}`)))
+  if (known.vendor !== 'other' || !(looksLikeServer(service) || ROLE_WORD.test(`${name} ${image}`)))
     return known;
   const manualBuild = builds.findManual(image);
   const built = manualBuild === undefined ? null : readBuild(manualBuild, []);

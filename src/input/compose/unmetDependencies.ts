@@ -101,7 +101,7 @@ function outcomeOf(name: string, isHealth: boolean, project: StartedProject): Ou
   const own = readHealthCheck(instance.service.yaml);
   const check = healthCheckOf(image.healthCheck ?? {}, own);
   if (check === null)
-    return image.flavour === 'other' && own.words === undefined
+    return image.vendor === 'other' && own.words === undefined
       ? 'unknown'
       : { why: 'it has no health check' };
   if (/\s/.test(check.words[0]!)) return { why: 'its health check has a whole command line after CMD' };

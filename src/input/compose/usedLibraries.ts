@@ -38,8 +38,12 @@ function usageOf(library: string, profile: LibraryProfile, project: Dependencies
   const isDirect = packages.some(project.has);
   const found = frameworkIn(profile, project, isDirect);
   if (!isDirect && (found === undefined || packages.some(project.excludes))) return [];
-  const brought = found?.bringsLibrary ? found.framework.libraryVersion?.(found.version) : null;
-  const version = newestIn(firstRange(packages, project), findLibrary(library)!.versions, brought ?? null);
+  const bundledVersion = found?.bringsLibrary ? found.framework.libraryVersion?.(found.version) : null;
+  const version = newestIn(
+    firstRange(packages, project),
+    findLibrary(library)!.versions,
+    bundledVersion ?? null,
+  );
   const hasForm = found !== undefined && !predates(found.framework, found.version, 'defaults');
   return [
     { library, ...(version === null ? {} : { version }), ...(hasForm ? { framework: found.name } : {}) },

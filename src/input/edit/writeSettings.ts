@@ -164,13 +164,13 @@ const inCommand: Writer = (request) => {
 };
 
 const variableFor = ({ image }: NodeOrigin, name: string): string | null =>
-  image.flavour === 'bitnami' && image.server !== null
+  image.vendor === 'bitnami' && image.server !== null
     ? bitnamiVariableFor(`${name} `, image.server.product)
     : null;
 
 const inBitnamiVariables: Writer = (request) => {
   const { editor, origin, draft, name } = request;
-  if (origin?.image.flavour !== 'bitnami' || !/bitnami/.test(configPathOf(origin) ?? '')) return false;
+  if (origin?.image.vendor !== 'bitnami' || !/bitnami/.test(configPathOf(origin) ?? '')) return false;
   const { service } = origin.instance;
   const place = servicePlaceOf(editor, service);
   const value = request.value === null ? '' : valueFor(request, place);

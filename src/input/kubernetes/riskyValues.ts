@@ -95,7 +95,7 @@ const exceedsNode = (amounts: Field, overrides?: Field): boolean =>
 function containersOf({
   object,
   parent,
-}: FieldUse): readonly { container: YamlNode; user: string; flavour: string }[] {
+}: FieldUse): readonly { container: YamlNode; user: string; vendor: string }[] {
   const spec = podSpecOf(object);
   const all = [...listAt(spec, 'initContainers'), ...listAt(spec, 'containers')];
   const own = all.filter((each) => field(each, 'securityContext') === parent);
@@ -103,7 +103,7 @@ function containersOf({
     container,
     user:
       textAt(container, 'securityContext', 'runAsUser') ?? textAt(spec, 'securityContext', 'runAsUser') ?? '',
-    flavour: imageFromName(textAt(container, 'image') ?? '').flavour,
+    vendor: imageFromName(textAt(container, 'image') ?? '').vendor,
   }));
 }
 
@@ -132,8 +132,8 @@ function mayBeUnreadable(use: FieldUse): boolean {
     entriesOf(each).some(([, { value }]) => value === use.parent),
   );
   return containersOf(use).some(
-    ({ container, user, flavour }) =>
-      (!isRoot(user) || flavour === 'bitnami' || field(container, 'command') === undefined) &&
+    ({ container, user, vendor }) =>
+      (!isRoot(user) || vendor === 'bitnami' || field(container, 'command') === undefined) &&
       listAt(container, 'volumeMounts').some((each) => textAt(each, 'name') === textAt(volume, 'name')),
   );
 }
@@ -218,8 +218,8 @@ export const RISKY_VALUES: Readonly<Record<string, IsRisky>> = {
         !mentions(field(use.value, 'add'), new RegExp(name)),
     ) &&
     containersOf(use).some(
-      ({ container, user, flavour }) =>
-        isRoot(user) && flavour === 'official' && field(container, 'command') === undefined,
+      ({ container, user, vendor }) =>
+        isRoot(user) && vendor === 'official' && field(container, 'command') === undefined,
     ),
   seccompProfile: ifMentions(/^Localhost$/),
   appArmorProfile: ifMentions(/^Localhost$/),

@@ -44,7 +44,7 @@ export function reportMissingConfig(
   if (path === null || kind === 'file') return false;
   const { image, definition, commandAt } = container;
   const mount = definition.mounts.find(({ target }) => `${path}/`.startsWith(`${target}/`));
-  if (mount === undefined && image.flavour === 'other') {
+  if (mount === undefined && image.vendor === 'other') {
     addLimit(problems, commandAt, subjectOf(container), `${path} exists only inside its image`, {
       found: image.name,
       hint: `mount a copy from a ConfigMap; ${SNAPSHOT_HINT}`,

@@ -6,18 +6,22 @@ import { MIN_SENTINELS, sentinelPlacementAdvice } from '../../domain/deployment/
 import type { Monitor } from './lintContext.ts';
 import { deploymentOf, type LintContext, nameOf, type ReplicationGroup } from './lintContext.ts';
 import { MAX_LAG_SEC, tableRepairs } from './repairs/table.ts';
-import type { Advice } from './rule.ts';
+import type { SettingAdvice } from './rule.ts';
 import { findWriteObstacles } from './writeObstacles.ts';
 
 /** The advice to change a numeric setting. Empty if it already has that value. */
-export function adviseValue(setting: Advice['setting'], from: number, to: number): readonly Advice[] {
+export function adviseValue(
+  setting: SettingAdvice['setting'],
+  from: number,
+  to: number,
+): readonly SettingAdvice[] {
   if (from === to) return [];
   const vary = [`${setting}=${Math.min(from, to)},${Math.max(from, to)}`];
   return [{ setting, direction: to > from ? 'raise' : 'lower', vary }];
 }
 
 /** The advice to make a server refuse writes while it has no replica. */
-export function adviseWriteFence({ node: { config } }: RedisDraft): readonly Advice[] {
+export function adviseWriteFence({ node: { config } }: RedisDraft): readonly SettingAdvice[] {
   const lagAdvice = adviseValue('min-replicas-max-lag', config.minReplicasMaxLagSec, MAX_LAG_SEC);
   if (config.minReplicasToWrite === 0)
     return [
@@ -30,10 +34,14 @@ export function adviseWriteFence({ node: { config } }: RedisDraft): readonly Adv
     : lagAdvice;
 }
 
-export const ENABLE_AOF: Advice = { setting: 'appendonly', direction: 'raise', vary: ['appendonly=no,yes'] };
+export const ENABLE_AOF: SettingAdvice = {
+  setting: 'appendonly',
+  direction: 'raise',
+  vary: ['appendonly=no,yes'],
+};
 
 /** No fault of `explore` fills the memory, so there is nothing to compare. */
-export function adviseEviction(policy: string): Advice {
+export function adviseEviction(policy: string): SettingAdvice {
   return { setting: 'maxmemory-policy', direction: policy === 'noeviction' ? 'lower' : 'raise', vary: [] };
 }
 
@@ -42,7 +50,7 @@ export function quorumFix(
   context: LintContext,
   { master }: Monitor,
   peers: readonly Monitor[],
-): { readonly fix: string; readonly advice: readonly Advice[] } {
+): { readonly fix: string; readonly advice: readonly SettingAdvice[] } {
   const sentinelCount = peers.length;
   const quorum = majority(Math.max(sentinelCount, MIN_SENTINELS));
   const advice = adviseValue('quorum', master.quorum, quorum);

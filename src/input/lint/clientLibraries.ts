@@ -75,7 +75,7 @@ export function findClientsWithDefaults(context: LintContext): readonly Simulate
     const options = recommendedFirst(adviceFor(library))[0]!;
     const fix = `Set these options (${evidenceFor(library, options)}): ${formatLibraryOptions(library, options).join(', ')}. ${howToStateOptions(name)}`;
     const fault: FindingFault = {
-      outage: 'as-it-comes',
+      outage: 'default-client',
       group: context.groups[0],
       application: name,
       library,

@@ -24,7 +24,7 @@ export interface DataFolder {
 export function containerDataPath({ server, image }: NodeOrigin, { node }: RedisDraft): string {
   const dir = node.config.unmodelled.dir ?? '';
   const workingFolder =
-    image.flavour === 'bitnami' ? `/bitnami/${image.server?.product ?? 'redis'}/data` : server.folder;
+    image.vendor === 'bitnami' ? `/bitnami/${image.server?.product ?? 'redis'}/data` : server.folder;
   return posix.resolve(workingFolder, dir);
 }
 

@@ -58,7 +58,7 @@ export function findUnwritableFolder(origin: NodeOrigin, folder: string): Unwrit
   const { server, image } = origin;
   const mount = mountOf(server.files, folder);
   // A new volume inherits the owner of the image's folder, and /data belongs to the server's user.
-  if (mount?.isRootOwned && mount.target === '/data' && image.flavour === 'official') return null;
+  if (mount?.isRootOwned && mount.target === '/data' && image.vendor === 'official') return null;
   if (mount === undefined || (mount.source === null && !mount.isRootOwned) || mount.readOnly) return null;
   const isMissing = mount.source !== null && pathKind(mount.source) === 'missing';
   const isWritable =

@@ -6,17 +6,17 @@ import { nameOf, type ReplicationGroup, serversOf } from './lintContext.ts';
 
 export type OutageName =
   /** The master does not start. */
-  | 'never-there'
+  | 'master-does-not-start'
   /** The machine that hosts all nodes reboots. */
   | 'reboot'
   /** Nodes crash and are restarted later. */
-  | 'death'
-  /** Like `death`, but reported only if no failover happens. */
+  | 'crash'
+  /** Like `crash`, but reported only if no failover happens. */
   | 'no-failover'
   /** All servers crash, and the replicas return after the first failover attempt has failed. */
   | 'late-replicas'
   /** The old master returns after a failover, and the new master rejects it. */
-  | 'no-return'
+  | 'old-master-rejected'
   /** The master crashes and restarts before the Sentinels notice. */
   | 'restart'
   /** The master restarts after the crash of another server that saves to the same folder. */
@@ -30,25 +30,25 @@ export type OutageName =
   /** Servers restart after a failover has rewritten their config files. */
   | 'restart-after-rewrite'
   /** The master's machine is isolated, together with an application on it. */
-  | 'cut-off'
+  | 'master-partitioned'
   /** The master pauses for slightly longer than down-after-milliseconds. */
   | 'stall'
   /** A single Sentinel cannot reach a healthy master. */
-  | 'one-blind'
+  | 'one-sentinel-partitioned'
   /** The master crashes, and every DNS lookup of its hostname is slow to fail. */
-  | 'name-gone'
+  | 'slow-dns'
   /** A client sends FLUSHALL to the master. */
   | 'emptied'
   /** A client sends SENTINEL REMOVE to the Sentinels, and then the master crashes. */
-  | 'forgotten'
+  | 'sentinel-remove'
   /** A replica is promoted and restarts soon afterwards. */
   | 'new-master-restarts'
   /** Like `new-master-restarts`, but measures lost writes instead of downtime. */
   | 'new-master-forgets'
   /** A replica is promoted and then isolated, together with an application on its machine. */
-  | 'new-master-cut-off'
+  | 'new-master-partitioned'
   /** The master crashes, and the promoted replica crashes too before the old master returns. */
-  | 'new-master-dies'
+  | 'new-master-crashes'
   /** A replica is promoted, and then Sentinels restart. */
   | 'sentinels-restart'
   /** The master crashes, and an application keeps connecting only to that server. */
@@ -56,9 +56,9 @@ export type OutageName =
   /** The master crashes together with the only Sentinel that an application knows. */
   | 'no-answer'
   /** The master drops all packets, and an application has a long command timeout. */
-  | 'silence'
+  | 'long-client-timeout'
   /** The master's machine goes down, and an application uses its client library's default options. */
-  | 'as-it-comes'
+  | 'default-client'
   /** The master's container crashes, and the kubelet restarts it. */
   | 'container-crash'
   /** The master's pod is deleted. */
@@ -68,17 +68,17 @@ export type OutageName =
   /** The master's pod is killed, and replaced after the failover. */
   | 'late-replacement'
   /** A replica's pod is replaced while it can reach no other pod. */
-  | 'lonely-start'
+  | 'partitioned-start'
   /** The master's pod is deleted, and its hook causes a failover that loses writes. */
   | 'hand-over-loses-writes'
   /** The master's pod is deleted, and its hook causes no failover. */
   | 'hand-over-fails'
   /** A rolling update causes write downtime that a longer wait between the pods avoids. */
-  | 'hasty-rollout'
+  | 'fast-rollout'
   /** The master hangs, and its liveness probe fails. */
   | 'probed-hang'
   /** An application writes to a replica. */
-  | 'astray';
+  | 'writes-to-replica';
 
 export interface FindingFault {
   readonly outage: OutageName;

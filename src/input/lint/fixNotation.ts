@@ -18,14 +18,14 @@ export function sentinelOptionFix(
   const line = `sentinel ${directive} ${name} ${value}`;
   if (context.draft.chart !== undefined) return `Set ${chartValueFor(line)}: ${value}.`;
   const image = context.compose?.origins.get(nameOf(monitors[0].sentinel))?.image;
-  const variable = image?.flavour === 'bitnami' ? bitnamiVariableFor(line, image.server!.product) : null;
+  const variable = image?.vendor === 'bitnami' ? bitnamiVariableFor(line, image.server!.product) : null;
   return `Set ${variable === null ? line : `${variable}=${value}`} on every Sentinel.`;
 }
 
 /** Phrases a fix that adds a redis.conf line to one server. */
 export function fixOnNode(line: string, server: RedisDraft, context: LintContext): string {
   const image = context.compose?.origins.get(nameOf(server))?.image;
-  const variable = image?.flavour === 'bitnami' ? bitnamiVariableFor(line, image.server!.product) : null;
+  const variable = image?.vendor === 'bitnami' ? bitnamiVariableFor(line, image.server!.product) : null;
   const [, value] = line.split(' ');
   return `Set ${variable === null ? line : `${variable}=${value}`} on ${nameOf(server)}.`;
 }
@@ -34,7 +34,7 @@ export function fixOnNode(line: string, server: RedisDraft, context: LintContext
 export function fixOnAllNodes(lines: readonly string[], server: RedisDraft, context: LintContext): string {
   if (context.draft.chart !== undefined) return `Add ${lines.join(' and ')} under replica.configuration.`;
   const image = context.compose?.origins.get(nameOf(server))?.image;
-  if (image?.flavour !== 'bitnami') return `Set ${lines.join(' and ')} on every server.`;
+  if (image?.vendor !== 'bitnami') return `Set ${lines.join(' and ')} on every server.`;
   const flags = lines.map((line) => `--${line}`).join(' ');
   return `Set ${image.server!.product.toUpperCase()}_EXTRA_FLAGS="${flags}" on every server.`;
 }

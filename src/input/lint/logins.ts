@@ -154,7 +154,7 @@ export function findLoginFailures(group: ReplicationGroup): readonly SimulatedHi
     return next === undefined
       ? []
       : replicaLoginHits([server], next, `It cannot sync if ${nameOf(next)} is promoted`, {
-          outage: 'no-return',
+          outage: 'old-master-rejected',
           group,
           nextMasterCandidates: [nameOf(next)],
         });

@@ -67,7 +67,7 @@ export function findOomKillRisk({ compose }: LintContext, group: ReplicationGrou
       at: limit.at,
       message,
       fix: `Set maxmemory ${Math.round((limit.bytes * 0.6) / 1_048_576)}mb on every server.`,
-      fault: { outage: 'death', group, nodes },
+      fault: { outage: 'crash', group, nodes },
     },
   ];
 }

@@ -69,6 +69,9 @@ export function outcomeOf(
   return {
     ...(broken.some((each) => each.to.node.kind === 'redis') && { severity: 'error' }),
     consequence: { breaks: (one, other) => broken.some((each) => each.from === one && each.to === other) },
-    fault: from === group.master ? { outage: 'no-return', group, nextMasterCandidates: [nameOf(to)] } : fault,
+    fault:
+      from === group.master
+        ? { outage: 'old-master-rejected', group, nextMasterCandidates: [nameOf(to)] }
+        : fault,
   };
 }

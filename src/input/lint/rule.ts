@@ -14,7 +14,7 @@ import type { BrokenLinks, WriteObstacle } from './writeObstacles.ts';
 export type Severity = Diagnostic['severity'];
 
 /** How a fix moves a setting that is a trade-off. */
-export interface Advice extends SettingMove {
+export interface SettingAdvice extends SettingMove {
   /** The `--vary` arguments that compare both sides. Empty if a simulated year cannot show the difference. */
   readonly vary: readonly string[];
 }
@@ -47,7 +47,7 @@ export interface Hit {
   /** Overrides the rule's repairs. */
   readonly repairs?: readonly RepairId[];
   /** The trade-off settings that the fix moves, the main one first. */
-  readonly advice?: readonly Advice[];
+  readonly advice?: readonly SettingAdvice[];
 }
 
 /** A hit with the outage to simulate. `fault` is null if no run can show this particular hit. */
@@ -59,16 +59,16 @@ export interface SimulatedHit extends Hit {
   readonly alternativeOf?: object;
 }
 
-/** The reasons why a rule's cost is not simulated. A rule's `unplayed` field names one of them. */
+/** The reasons why a rule's cost is not simulated. A rule's `notSimulated` field names one of them. */
 export const NOT_SIMULATED_REASONS = {
   harmless: 'It causes no write downtime and no lost writes.',
-  'said-elsewhere': 'Another rule reports the effect of the missing setting.',
+  'other-rule': 'Another rule reports the effect of the missing setting.',
   'depends-on-the-line': 'It depends on the line, and other rules report the effect.',
   'not-simulated': 'The simulator has no model of it.',
-  'needs-an-intruder': 'It requires an attacker.',
-  'until-somebody-comes': 'It lasts until manual recovery.',
+  'needs-attacker': 'It requires an attacker.',
+  'needs-manual-recovery': 'It lasts until manual recovery.',
   'at-the-start': 'It ends about a minute after startup.',
-  'hangs-on-writes': 'It depends on the write volume.',
+  'depends-on-load': 'It depends on the write volume.',
   'outside-of-redis': 'It occurs in Docker, a registry or an external network.',
 } as const;
 
@@ -95,7 +95,7 @@ export interface SimulatedRule extends RuleMetadata {
 }
 
 export interface StaticRule extends RuleMetadata {
-  readonly unplayed: keyof typeof NOT_SIMULATED_REASONS;
+  readonly notSimulated: keyof typeof NOT_SIMULATED_REASONS;
   readonly find: (context: LintContext) => readonly Hit[];
 }
 

@@ -8,10 +8,10 @@ import { isAllowedAt } from './readAllowed.ts';
 import type { RepairCandidate } from './repairs/repair.ts';
 import { tableRepairs } from './repairs/table.ts';
 import {
-  type Advice,
   defaultFixOf,
   type Hit,
   type LintRule,
+  type SettingAdvice,
   type Severity,
   type SimulatedHit,
 } from './rule.ts';
@@ -30,7 +30,7 @@ export interface LintFinding extends Pick<Hit, 'cause' | 'consequence' | 'allowI
   readonly fix: string;
   readonly repeats: readonly Repeat[];
   readonly repairs: readonly RepairCandidate[];
-  readonly advice: readonly Advice[];
+  readonly advice: readonly SettingAdvice[];
   /** The outage to simulate. Null if no run can show the problem. */
   readonly fault: FindingFault | null;
   /** The simulated cost of `fault`. The name matches the key in the JSON output. */
@@ -60,7 +60,7 @@ export function runRules(
     return true;
   };
   // The manifests decide the number of nodes, so `explore` cannot vary it.
-  const canVary = ({ vary }: Advice) =>
+  const canVary = ({ vary }: SettingAdvice) =>
     context.draft.kubernetes === undefined || !vary.some((each) => /^(?:sentinels|replicas)=/.test(each));
   const all = rules.flatMap((rule) =>
     rule

@@ -30,7 +30,7 @@ import { settingWithoutEffect } from './rules/settingWithoutEffect.ts';
 import { slowDetection } from './rules/slowDetection.ts';
 
 function partOf(rule: LintRule, find: (context: LintContext) => readonly Hit[]): LintRule {
-  return { ...rule, unplayed: 'said-elsewhere', find };
+  return { ...rule, notSimulated: 'other-rule', find };
 }
 
 /** The same hits without what they say about the deployment as a whole. */

@@ -69,6 +69,6 @@ export function faultForMissingNodes(
   );
   if (group === undefined) return faultRelyingOnSentinels(context.groups[0], names);
   return names.includes(nameOf(group.master))
-    ? { outage: 'never-there', group }
+    ? { outage: 'master-does-not-start', group }
     : faultRelyingOnReplicas(group, names);
 }

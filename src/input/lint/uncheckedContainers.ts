@@ -46,9 +46,9 @@ function dataFolderRiskOf(origin: NodeOrigin, draft: RedisDraft): StorageRisk | 
   if (mount?.readOnly) return ['mount.read_only', mount.at, 'is mounted read-only'];
   if (mount === undefined && isTrue(child(yaml, 'read_only')))
     return ['read_only', child(yaml, 'read_only')!.at, 'has no mount, and the container is read-only'];
-  if (image.flavour === 'other' || (mount !== undefined && !mount.isRootOwned) || changesOwners(origin))
+  if (image.vendor === 'other' || (mount !== undefined && !mount.isRootOwned) || changesOwners(origin))
     return null;
-  if (!OWNERS[image.flavour].test(service.user ?? '') && !/^\/(?:var\/)?tmp(?:\/|$)/.test(folder))
+  if (!OWNERS[image.vendor].test(service.user ?? '') && !/^\/(?:var\/)?tmp(?:\/|$)/.test(folder))
     return ['user', child(yaml, 'user')!.at, 'may belong to another user'];
   return mount === undefined && isWriteDenied(server, image, posix.join(folder, 'file'))
     ? ['dir', directivePosition(draft, 'dir'), 'belongs to root, but the server runs as another user']

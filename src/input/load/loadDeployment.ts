@@ -105,7 +105,7 @@ export function isDeployment(root: YamlNode): boolean {
  * Reads a folder without a compose file: Helm values if it has them, otherwise one configuration file per
  * node.
  */
-function readPlainFolder(folder: string, options: LoadOptions, isThorough: boolean): DeploymentSource {
+function readPlainFolder(folder: string, options: LoadOptions, collectsAllErrors: boolean): DeploymentSource {
   const problems: Problems = [];
   const values = valuesFileOf(folder, options.file ?? [], problems);
   if (values !== undefined) return readHelm(values, options, problems);
@@ -133,7 +133,8 @@ function readPlainFolder(folder: string, options: LoadOptions, isThorough: boole
   // Addresses cannot be resolved to nodes while a file is missing. A rejected line leaves the rest readable.
   const isRejectedLine = ({ rule = '' }: Problems[number]) =>
     ['bad-directive', 'hostname-not-resolved'].includes(rule);
-  if (!isThorough || hasErrors(problems.filter((each) => !isRejectedLine(each)))) throwIfErrors(problems);
+  if (!collectsAllErrors || hasErrors(problems.filter((each) => !isRejectedLine(each))))
+    throwIfErrors(problems);
   return { name: basename(resolve(folder)), draft, containers: false };
 }
 
@@ -165,10 +166,10 @@ function singleProjectSource(compose: ComposeDeployment, options: LoadOptions): 
 }
 
 /** A folder stands for its manifests only if its other files are no deployment with Sentinels. */
-function readAnyFormat(path: string, options: LoadOptions, isThorough: boolean): DeploymentSource {
+function readAnyFormat(path: string, options: LoadOptions, collectsAllErrors: boolean): DeploymentSource {
   const isFolder = pathKind(path) === 'folder';
   const manifests = isFolder && isComposeFolder(path, options) ? [] : findManifests(path);
-  const readOther = () => readOtherFormat(path, options, isThorough);
+  const readOther = () => readOtherFormat(path, options, collectsAllErrors);
   if (manifests.length === 0 || (isFolder && !manifests.some(definesRedis) && hasPlainFiles(path)))
     return readOther();
   const other = isFolder ? unlessInputError(readOther) : null;
@@ -194,38 +195,38 @@ function noteUnreadManifests(folder: string, { kubernetes, chart, problems }: De
   if (unread !== undefined) addNote(problems, fileStart(unread.file), text, { rule: CHOICE_RULE });
 }
 
-function readOtherFormat(path: string, options: LoadOptions, isThorough: boolean): DeploymentSource {
+function readOtherFormat(path: string, options: LoadOptions, collectsAllErrors: boolean): DeploymentSource {
   const isFolder = pathKind(path) === 'folder';
   if (isFolder && !isComposeFolder(path, options)) {
-    const machines = readMachineFolders(path, options, isThorough);
+    const machines = readMachineFolders(path, options, collectsAllErrors);
     if (machines !== null) return composeSource(machines, false);
     const subprojects = readSplitProject(path, options);
     return subprojects === null
-      ? readPlainFolder(path, options, isThorough)
+      ? readPlainFolder(path, options, collectsAllErrors)
       : singleProjectSource(subprojects, options);
   }
-  const machines = readWithSiblingMachines(path, options, isThorough);
+  const machines = readWithSiblingMachines(path, options, collectsAllErrors);
   if (machines !== null) return composeSource(machines, false);
   if (!isFolder && areHelmValues([path, ...(options.file ?? [])])) return readHelm(path, options);
   if (!isFolder) rejectOtherValues(path);
-  return singleProjectSource(readCompose(path, options, isThorough), options);
+  return singleProjectSource(readCompose(path, options, collectsAllErrors), options);
 }
 
 /**
- * Reads a deployment's files without validating the result. `check` sets `isThorough` to collect as many
+ * Reads a deployment's files without validating the result. `check` sets `collectsAllErrors` to collect as many
  * problems as possible.
  */
 export function readDeploymentSource(
   path: string,
   options: LoadOptions,
-  isThorough = false,
+  collectsAllErrors = false,
 ): DeploymentSource {
   rejectWrongPath(path);
   // `allow` applies to every format, and adds to what the files allow.
   const { set: settings = [] } = options;
   const set = settings.filter((each) => !isAllowSetting(each));
   const read = (target: string, reading: LoadOptions) =>
-    readAnyFormat(target, { ...reading, set }, isThorough);
+    readAnyFormat(target, { ...reading, set }, collectsAllErrors);
   const choose = pathKind(path) === 'folder' ? readFolder : readFileWithBase;
   const source = (options.file ?? []).length === 0 ? choose(path, options, read) : read(path, options);
   rememberDeployment(source.name, source.draft);

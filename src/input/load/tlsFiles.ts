@@ -67,7 +67,7 @@ function identityOf(
         : path;
     const mount = mountOf(files, path);
     if (mount === undefined)
-      return entry === null && origin.image.flavour !== 'other' && origin.image.steps.length === 0
+      return entry === null && origin.image.vendor !== 'other' && origin.image.steps.length === 0
         ? null
         : path;
     // Certificates are often generated, or kept out of the repository. Then all of them are absent.

@@ -18,7 +18,7 @@ import { SECRET_SETTINGS } from '../../domain/liveState/replyFields.ts';
 import { EnvironmentError } from '../../util/environmentError.ts';
 import { LIMITS } from '../../util/limits.ts';
 import { formatNumber } from '../../util/text/format.ts';
-import { type Answer, askNode } from './askNode.ts';
+import { type AskedNode, askNode } from './askNode.ts';
 import { type ConnectionOptions, mappedEndpoint } from './connectionOptions.ts';
 
 const PARALLEL_CONNECTIONS = 32;
@@ -50,7 +50,7 @@ function mentionsBy(node: NodeState): Mention[] {
   ].filter(({ address }) => parseEndpoint(address) !== null);
 }
 
-const failed = (kind: Answer['kind'], failure: string): Answer => ({
+const failed = (kind: AskedNode['kind'], failure: string): AskedNode => ({
   kind,
   info: {},
   config: null,
@@ -70,7 +70,7 @@ function routeTo(address: string, options: ConnectionOptions): Endpoint | null {
 
 /** Behind port forwarding, or at an address that was reused, another process can answer. */
 function isStranger(
-  { kind, info, masters, errors }: Answer,
+  { kind, info, masters, errors }: AskedNode,
   { kind: expected, entry }: Mention,
   names: ReadonlySet<string>,
 ): boolean {
@@ -89,7 +89,7 @@ async function visit(
   mention: Mention,
   names: ReadonlySet<string>,
   options: ConnectionOptions,
-): Promise<Answer> {
+): Promise<AskedNode> {
   const { address, kind } = mention;
   const route = routeTo(address, options);
   if (route === null)
@@ -120,7 +120,7 @@ const START_HINTS: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-function checkStart({ failure, kind, info, masters, errors }: Answer, address: string): void {
+function checkStart({ failure, kind, info, masters, errors }: AskedNode, address: string): void {
   const refuse = (reason: string, fix: string) => new EnvironmentError(`error: ${reason}\nFix: ${fix}`);
   if (failure !== undefined) {
     const hint =
@@ -199,7 +199,7 @@ function isEntryOf(first: NodeState, { address, kind, entry }: Mention): boolean
 }
 
 /** One process can have several addresses. */
-function addNode(nodes: NodeState[], answer: Answer, mention: Mention): void {
+function addNode(nodes: NodeState[], answer: AskedNode, mention: Mention): void {
   const { address } = mention;
   const index = nodes.findIndex((node, place) =>
     answer.failure === undefined

@@ -25,7 +25,7 @@ import { type Send, withConnection } from './connection.ts';
 import type { ConnectionOptions } from './connectionOptions.ts';
 
 /** Its `config` still has the passwords. */
-export type Answer = Omit<NodeState, 'name' | 'addresses'>;
+export type AskedNode = Omit<NodeState, 'name' | 'addresses'>;
 
 const MAX_TEXT_LENGTH = 300;
 /** A node's text ends up in config files and reports. */
@@ -107,7 +107,10 @@ async function askSentinel(ask: Ask, info: Fields): Promise<MonitoredMaster[]> {
 const MAX_LOG_ENTRIES = 32;
 
 /** A user who may not read these logs still gets a whole snapshot, so a refusal is not reported. */
-async function askLogs(send: Send, { kind, info }: Answer): Promise<Pick<Answer, 'slowlog' | 'aclLog'>> {
+async function askLogs(
+  send: Send,
+  { kind, info }: AskedNode,
+): Promise<Pick<AskedNode, 'slowlog' | 'aclLog'>> {
   const listOf = async (...command: string[]) => {
     const result = await send(...command, String(MAX_LOG_ENTRIES));
     return 'reply' in result && Array.isArray(result.reply)
@@ -148,8 +151,8 @@ export async function askNode(
   kind: 'sentinel' | 'server',
   options: ConnectionOptions,
   onlyInfo = false,
-): Promise<Answer> {
-  let answer: Answer = { kind, info: {}, config: null, masters: [], errors: [] };
+): Promise<AskedNode> {
+  let answer: AskedNode = { kind, info: {}, config: null, masters: [], errors: [] };
   const errors: ErrorReply[] = [];
   let isWhole = false;
   const failure = await withConnection(endpoint, options, async (send) => {

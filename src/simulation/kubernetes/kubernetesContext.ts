@@ -5,12 +5,12 @@ import type { World } from '../../engine/world.ts';
 import { type ContainerRuntime, KUBELET, runtimeOf } from '../containers/containerRuntime.ts';
 import type { ContainerPlan, KubernetesPlan, PodPlan } from './kubernetesPlan.ts';
 import {
-  type ContainerState,
   type ContainerTimerKind,
   createKubernetesState,
   type HostState,
   type KubeletTimer,
   type KubernetesState,
+  type PodContainerState,
   type PodState,
 } from './kubernetesState.ts';
 
@@ -40,7 +40,7 @@ export class KubernetesContext {
     return this.state.pods.get(name)!;
   }
 
-  container({ container }: ContainerPlan): ContainerState {
+  container({ container }: ContainerPlan): PodContainerState {
     return this.state.containers.get(container)!;
   }
 

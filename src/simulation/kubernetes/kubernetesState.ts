@@ -3,7 +3,7 @@ import type { KubernetesPlan, ProbeKind } from './kubernetesPlan.ts';
 
 export type HookKind = 'postStart' | 'preStop';
 
-export interface ContainerState {
+export interface PodContainerState {
   /** `starting`: a timer will start it. `ended`: it will not run again in this pod. */
   status: 'waiting' | 'starting' | 'running' | 'stopping' | 'ended';
   /** Changes whenever the container ends. Timers and commands with another token are stale. */
@@ -81,7 +81,7 @@ export interface Check {
 
 export interface KubernetesState {
   readonly pods: Map<string, PodState>;
-  readonly containers: Map<string, ContainerState>;
+  readonly containers: Map<string, PodContainerState>;
   readonly hosts: Map<string, HostState>;
   /** By the id that the container runtime gave the command. */
   readonly checks: Map<number, Check>;
@@ -103,7 +103,7 @@ export type KubeletTimer =
   | { readonly kind: 'process-killed'; readonly process: number }
   | { readonly kind: ContainerTimerKind; readonly container: string; readonly token: number };
 
-export function newContainerState(token: number): ContainerState {
+export function newContainerState(token: number): PodContainerState {
   return {
     status: 'waiting',
     token,

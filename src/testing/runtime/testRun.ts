@@ -26,7 +26,7 @@ const LOAD_STEP_US = 100_000;
 
 const SCRIPT_COMMAND = /^(EVAL|SCRIPT)/i;
 
-export type Outcome<Value> = { readonly value: Value } | { readonly error: unknown };
+export type BodyOutcome<Value> = { readonly value: Value } | { readonly error: unknown };
 
 export class TestRun implements RunningTest, LoopOwner {
   readonly external: ExternalSimulation;
@@ -42,7 +42,7 @@ export class TestRun implements RunningTest, LoopOwner {
   readonly awaitedEvents = new Set<{ readonly text: string }>();
   isOver = false;
   #watch: RealWorkWatch | null = null;
-  #settle: (outcome: Outcome<never>) => void = () => {};
+  #settle: (outcome: BodyOutcome<never>) => void = () => {};
   readonly #outsideWork = new OutsideWork(this);
   readonly #cleanUps: (() => void)[] = [];
   #needsScriptEngine = false;
@@ -64,11 +64,11 @@ export class TestRun implements RunningTest, LoopOwner {
   }
 
   /** Runs `body` until it ends or the run fails. What it leaves open is never called again. */
-  execute<Value>(context: SimulatedContext, body: () => Value): Promise<Outcome<Awaited<Value>>> {
+  execute<Value>(context: SimulatedContext, body: () => Value): Promise<BodyOutcome<Awaited<Value>>> {
     return new Promise((resolve) => {
       this.#settle = resolve;
       this.#watch = new RealWorkWatch(this);
-      const finish = (outcome: Outcome<Awaited<Value>>) => this.loop.queue(() => this.#end(outcome));
+      const finish = (outcome: BodyOutcome<Awaited<Value>>) => this.loop.queue(() => this.#end(outcome));
       runInContext(context, async () => {
         try {
           // Ends in a later turn, by when Node has reported the last unhandled rejections.
@@ -85,7 +85,7 @@ export class TestRun implements RunningTest, LoopOwner {
     this.#end({ error });
   }
 
-  #end(outcome: Outcome<unknown>): void {
+  #end(outcome: BodyOutcome<unknown>): void {
     if (this.isOver) return;
     this.isOver = true;
     this.loop.stop();
@@ -93,7 +93,7 @@ export class TestRun implements RunningTest, LoopOwner {
     this.#watch!.stop();
     this.#outsideWork.stop();
     for (const cleanUp of this.#cleanUps.splice(0)) cleanUp();
-    this.#settle(outcome as Outcome<never>);
+    this.#settle(outcome as BodyOutcome<never>);
   }
 
   atEnd(cleanUp: () => void): void {

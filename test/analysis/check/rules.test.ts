@@ -33,7 +33,7 @@ const COMPOSE_RULES = LINT_RULES.filter(({ id }) => !isOnlyForPods(id));
 
 test('every rule has a simulated cost or a reason for having none', () => {
   const withoutCost = COMPOSE_RULES.filter(({ id }) => RULE_TABLE.rules[id]!.played === undefined);
-  expect(withoutCost).toEqual(COMPOSE_RULES.filter((rule) => 'unplayed' in rule));
+  expect(withoutCost).toEqual(COMPOSE_RULES.filter((rule) => 'notSimulated' in rule));
 });
 
 test('every rule has a row in rules.yaml or podRuleTable.ts', () => {

@@ -115,7 +115,7 @@ export const PERMANENT_BLOCKER_CASES: Readonly<
     'quorum is 2, but only one Sentinel monitors mymaster',
   ],
   'stale-sentinels': [{ sentinel: NONEXISTENT_SENTINELS }, {}, 'known Sentinels that do not exist'],
-  'one-id': [{ sentinel: [`sentinel myid ${'1'.repeat(40)}`] }, {}, 'the same ID'],
+  'duplicate-id': [{ sentinel: [`sentinel myid ${'1'.repeat(40)}`] }, {}, 'the same ID'],
   'undiscovered-sentinels': [
     { redis: everywhere('rename-command PUBLISH ""') },
     {},
@@ -162,10 +162,10 @@ export const PERMANENT_BLOCKER_CASES: Readonly<
     'log in as user watchman',
   ],
   unreachable: [{ redis: everywhere('bind 127.0.0.1') }, {}, 'cannot reach the master at r1:6379'],
-  nowhere: [{ host: '127.0.0.1' }, {}, 'monitor 127.0.0.1:6379'],
+  'wrong-master-address': [{ host: '127.0.0.1' }, {}, 'monitor 127.0.0.1:6379'],
   'watches-replica': [{ monitoredNode: 'r2' }, {}, 'it is a replica'],
   'no-replica': [{ replicas: 0 }, { replicas: 1 }, 'r1 has no replica'],
-  'replicas-astray': [
+  'wrong-master-address-on-replicas': [
     { redis: onReplicas('replicaof r9 6379') },
     {},
     'r2 points to r9:6379 and finds no master there',
@@ -213,7 +213,7 @@ export const PERMANENT_BLOCKER_CASES: Readonly<
     { ...WITHOUT_FAILOVER_RIGHT, server: 'valkey:9.0.1' },
     'ACL user lacks +failover',
   ],
-  disobeyed: [{ redis: onReplicas('rename-command SLAVEOF ""') }, {}, 'no replica accepts SLAVEOF'],
+  'renamed-command': [{ redis: onReplicas('rename-command SLAVEOF ""') }, {}, 'no replica accepts SLAVEOF'],
 };
 
 const kill = (at: string, ...nodes: string[]) => nodes.map((node) => ({ at, kill: node }));

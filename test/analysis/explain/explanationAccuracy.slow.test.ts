@@ -91,7 +91,7 @@ it('S-SELECT-2, S-SELECT-3: the leader selects the best of the replicas reported
     fc.property(obstacle, seed, (name, n) => {
       const { observations, document } = observeRun(OBSTACLE_SCENARIOS[name]!(), n);
       for (const { event, view, t } of observations) {
-        const fit = view.replicas.filter(({ unfitness }) => unfitness === null);
+        const fit = view.replicas.filter(({ ineligibility }) => ineligibility === null);
         if (event === '-failover-abort-no-good-slave') expect(fit).toEqual([]);
         if (event !== '+selected-slave') continue;
         const [best] = fit.sort(compareCandidates);

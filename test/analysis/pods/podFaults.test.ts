@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { simulateEverydayFaults } from '../../../src/analysis/pods/everydayFaults.ts';
-import { everydayFailures } from '../../../src/analysis/verdict/podFailures.ts';
+import { simulatePodRestarts } from '../../../src/analysis/pods/podRestarts.ts';
+import { podRestartFailures } from '../../../src/analysis/verdict/podFailures.ts';
 import { faultSummary } from '../../../src/cli/faultSummary.ts';
 import { assumptionItems } from '../../../src/cli/footer.ts';
 import { listAlertFaults, withFault } from '../../../src/commands/alerts/faults.ts';
@@ -63,7 +63,7 @@ describe('run', () => {
   });
 
   it('fails pods that lose their data in a container crash', () => {
-    expect(everydayFailures(simulateEverydayFaults(snapshotsOnly, 1))).toContain(
+    expect(podRestartFailures(simulatePodRestarts(snapshotsOnly, 1))).toContain(
       'a container crash of db-0 loses data that was written before',
     );
   });

@@ -44,13 +44,16 @@ describe('prometheus.yml', () => {
   it('yields the targets, intervals, labels and rule files', () => {
     const folder = writeTempFiles({ 'prometheus.yml': CONFIG, 'rules/redis.yml': RULES });
     const problems: Diagnostic[] = [];
-    const { config, book } = loadAlertInputs([join(folder, 'prometheus.yml'), 'examples/redis-ha'], problems);
+    const { config, ruleSet } = loadAlertInputs(
+      [join(folder, 'prometheus.yml'), 'examples/redis-ha'],
+      problems,
+    );
     const { targets, evaluateEveryMs } = resolvePrometheusSetup(
       config!,
       prepare('examples/redis-ha'),
       problems,
     );
-    expect(book.groups.map(({ name }) => name)).toEqual(['a']);
+    expect(ruleSet.groups.map(({ name }) => name)).toEqual(['a']);
     expect(evaluateEveryMs).toBe(60_000);
     expect(targets.map(({ node, labels, everyMs, timeoutMs }) => [node, labels, everyMs, timeoutMs])).toEqual(
       [
@@ -73,9 +76,9 @@ describe('prometheus.yml', () => {
       'own.yml': RULES,
       'rules/redis.yml': 'groups: []',
     });
-    const { config, book } = loadAlertInputs([join(folder, 'own.yml'), 'examples/redis-ha'], []);
+    const { config, ruleSet } = loadAlertInputs([join(folder, 'own.yml'), 'examples/redis-ha'], []);
     expect(config?.path).toBe(join(folder, 'prometheus.yml'));
-    expect(book.groups).toHaveLength(1);
+    expect(ruleSet.groups).toHaveLength(1);
   });
 
   it.each([

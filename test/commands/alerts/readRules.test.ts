@@ -13,8 +13,8 @@ function read(...rules: readonly string[]) {
     return path;
   });
   const problems: Diagnostic[] = [];
-  const { book } = loadAlertInputs(paths, problems);
-  return { book, problems: problems.map(({ message }) => message) };
+  const { ruleSet } = loadAlertInputs(paths, problems);
+  return { ruleSet, problems: problems.map(({ message }) => message) };
 }
 
 const down = "alert: Down, expr: 'redis_up == 0'";
@@ -37,7 +37,7 @@ describe('rule files', () => {
     `${down}, annotations: { a: '{{ range $i, $e := query "up" }}{{ $e.Labels.job | toUpper }}{{ end }}' }`,
     `${down}, labels: { severity: '{{ with .Labels.job }}{{ . }}{{ end }}' }, keep_firing_for: 5m`,
   ])('%s is accepted', (rule) => {
-    expect(read(rule)).toMatchObject({ problems: [], book: { unjudged: [] } });
+    expect(read(rule)).toMatchObject({ problems: [], ruleSet: { unjudged: [] } });
   });
 
   it.each([
@@ -52,34 +52,34 @@ describe('rule files', () => {
     ['{__name__=~"redis_cpu.*"} > 1', 'may match metrics that are not modelled'],
     ['{__name__=~"redis_(up|cpu_sys_seconds_total)"} > 1', 'no CPU usage'],
   ])('%s is skipped with a reason', (expr, why) => {
-    const { book, problems } = read(`alert: A, expr: '${expr}'`, down);
-    expect(book.unjudged).toEqual([{ name: 'A', why: expect.stringContaining(why) }]);
+    const { ruleSet, problems } = read(`alert: A, expr: '${expr}'`, down);
+    expect(ruleSet.unjudged).toEqual([{ name: 'A', why: expect.stringContaining(why) }]);
     expect(problems).toEqual([expect.stringContaining(why)]);
   });
 
   it.each(['redis_pubsub_clients', 'redis_db_keys_cached', 'redis_sentinel_master_of_a_later_release'])(
     '%s is not modelled, and is not taken for a typo',
     (metric) => {
-      const { book } = read(`alert: A, expr: '${metric} > 0'`);
-      expect(book.unjudged).toEqual([{ name: 'A', why: `${metric} is not modelled` }]);
+      const { ruleSet } = read(`alert: A, expr: '${metric} > 0'`);
+      expect(ruleSet.unjudged).toEqual([{ name: 'A', why: `${metric} is not modelled` }]);
     },
   );
 
   it('skips the rules that depend on a skipped recording rule', () => {
-    const { book } = read(
+    const { ruleSet } = read(
       "alert: A, expr: 'absent(b)'",
       "record: b, expr: 'c'",
       "record: c, expr: 'node_load1'",
     );
-    expect(book.groups).toEqual([]);
-    expect(book.unjudged[0]).toEqual({ name: 'A', why: 'it needs the skipped rule b' });
+    expect(ruleSet.groups).toEqual([]);
+    expect(ruleSet.unjudged[0]).toEqual({ name: 'A', why: 'it needs the skipped rule b' });
   });
 
   it('an alert may use a metric that another file records', () => {
-    const { book } = read(
+    const { ruleSet } = read(
       "alert: A, expr: 'redis:down > 0'",
       "record: 'redis:down', expr: 'count(redis_up == 0)'",
     );
-    expect(book).toMatchObject({ unjudged: [], groups: [{ rules: [{ name: 'A' }] }, { name: 'a' }] });
+    expect(ruleSet).toMatchObject({ unjudged: [], groups: [{ rules: [{ name: 'A' }] }, { name: 'a' }] });
   });
 });

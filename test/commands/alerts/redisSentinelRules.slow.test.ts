@@ -15,7 +15,7 @@ import {
 } from '../../../src/commands/survive/failures.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 
-const { book } = loadAlertInputs(['examples/alerts/redis-sentinel.yml'], []);
+const { ruleSet } = loadAlertInputs(['examples/alerts/redis-sentinel.yml'], []);
 const WITHIN_SEC = 60;
 /** Base seed; each failure is simulated with a different one. */
 const SEED = Number(process.env.FC_SEED ?? 1);
@@ -26,7 +26,13 @@ function simulateFaults(faults: readonly AlertFault[], forSec: number): AlertRun
   const withHosts = { ...prepared, scenario: { ...prepared.scenario, deployment } };
   const setup = defaultPrometheusSetup(deployment);
   return buildFaultRuns(withHosts, faults, setup, forSec).map((run, index) => {
-    const data = { runs: [run], installation: setup, groups: book.groups, seed: SEED + index, phaseCount: 1 };
+    const data = {
+      runs: [run],
+      installation: setup,
+      groups: ruleSet.groups,
+      seed: SEED + index,
+      phaseCount: 1,
+    };
     return createAlertWorker(data)(0);
   });
 }

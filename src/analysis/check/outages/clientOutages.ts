@@ -41,9 +41,9 @@ function slowClientCost(run: RunDocument, { application }: FaultContext, cause: 
 }
 
 export const CLIENT_OUTAGES = {
-  silence: {
-    schedule: ({ master, hostOf, awayMs, timeoutMs }) => {
-      const forMs = Math.max(awayMs, timeoutMs);
+  'long-client-timeout': {
+    schedule: ({ master, hostOf, downMs, timeoutMs }) => {
+      const forMs = Math.max(downMs, timeoutMs);
       return {
         timeline: duringMs(faults.isolate(hostOf(master)), 0, forMs),
         lastsMs: forMs + 10_000,
@@ -54,7 +54,7 @@ export const CLIENT_OUTAGES = {
     cost: (run, context) =>
       slowClientCost(run, context, `${hostText(context.master, context.deployment)} is partitioned`),
   },
-  'as-it-comes': {
+  'default-client': {
     schedule: ({ master, hostOf, library }) => ({
       timeline: beginAtMs(faults.powerOff(hostOf(master)), 0),
       lastsMs: LIBRARY_TIMEOUT_MS,
@@ -65,9 +65,9 @@ export const CLIENT_OUTAGES = {
       slowClientCost(run, context, `${hostText(context.master, context.deployment)} goes down`),
   },
   'no-answer': {
-    schedule: ({ nodes, master, awayMs }) => ({
-      timeline: crashAndRestart([...nodes, master], 0, awayMs),
-      lastsMs: awayMs + 10_000,
+    schedule: ({ nodes, master, downMs }) => ({
+      timeline: crashAndRestart([...nodes, master], 0, downMs),
+      lastsMs: downMs + 10_000,
       outageStartMs: 0,
       client: { discover: nodes },
     }),
@@ -76,7 +76,7 @@ export const CLIENT_OUTAGES = {
       return slowClientCost(
         run,
         context,
-        `${crashesText(lost, context.deployment)} and ${restartsText(lost, context.awayMs, context.deployment)}`,
+        `${crashesText(lost, context.deployment)} and ${restartsText(lost, context.downMs, context.deployment)}`,
       );
     },
   },
@@ -93,7 +93,7 @@ export const CLIENT_OUTAGES = {
       };
     },
   },
-  astray: {
+  'writes-to-replica': {
     schedule: ({ nodes: [replica = ''] }) => ({
       timeline: [],
       lastsMs: REPLICA_WRITES_MS,

@@ -30,15 +30,15 @@ const ATTEMPT_MS = 5000;
 const RESYNC_MS = 10_000;
 
 export const INITIAL_MASTER_OUTAGES = {
-  'never-there': {
+  'master-does-not-start': {
     schedule: () => ({ timeline: [], lastsMs: RECOVERY_MS }),
     cost: (run, { master }) => downtimeCost(run, `${master} does not start`),
   },
   reboot: {
     schedule: (context) => crashSchedule({ ...context, nodes: [...context.servers, ...context.sentinels] }),
-    cost: (run, { awayMs }) => downtimeCost(run, `all nodes are down for ${formatExactMs(awayMs)}`),
+    cost: (run, { downMs }) => downtimeCost(run, `all nodes are down for ${formatExactMs(downMs)}`),
   },
-  death: {
+  crash: {
     involvesFailover: true,
     schedule: crashSchedule,
     cost: (run, context) =>
@@ -46,7 +46,7 @@ export const INITIAL_MASTER_OUTAGES = {
         ? masterCrashCost(run, context)
         : downtimeCost(
             run,
-            `${crashesText(context.nodes, context.deployment)} and ${restartsText(context.nodes, context.awayMs, context.deployment)}`,
+            `${crashesText(context.nodes, context.deployment)} and ${restartsText(context.nodes, context.downMs, context.deployment)}`,
           ),
   },
   'no-failover': {
@@ -72,9 +72,9 @@ export const INITIAL_MASTER_OUTAGES = {
       );
     },
   },
-  'no-return': {
+  'old-master-rejected': {
     schedule: (context) => withoutEarlyStop(crashSchedule(context)),
-    cost: (run, { master, servers, nodes, awayMs, nextMaster, deployment }) => {
+    cost: (run, { master, servers, nodes, downMs, nextMaster, deployment }) => {
       const [first] = promotionsOf(run);
       if (first === undefined || (nextMaster !== master && first.to !== nextMaster)) return null;
       const unsynced = run.final
@@ -84,7 +84,7 @@ export const INITIAL_MASTER_OUTAGES = {
       if (unsynced.length === 0) return null;
       const description = `${formatList(unsynced)} ${unsynced.length === 1 ? 'has' : 'have'} still not synced`;
       return {
-        text: `${crashesText(nodes, deployment)} and ${restartsText(nodes, awayMs, deployment)}: ${formatExactMs(RECOVERY_MS)} later ${description} with the new master`,
+        text: `${crashesText(nodes, deployment)} and ${restartsText(nodes, downMs, deployment)}: ${formatExactMs(RECOVERY_MS)} later ${description} with the new master`,
       };
     },
   },
@@ -95,16 +95,16 @@ export const INITIAL_MASTER_OUTAGES = {
     }),
     cost: (run, { master, deployment }) => lostWritesCost(run, `${master} ${quickRestartText(deployment)}`),
   },
-  'cut-off': {
-    schedule: ({ master, hostOf, awayMs }) => ({
-      timeline: duringMs(faults.isolate(hostOf(master)), 0, awayMs),
-      lastsMs: awayMs + 20_000,
+  'master-partitioned': {
+    schedule: ({ master, hostOf, downMs }) => ({
+      timeline: duringMs(faults.isolate(hostOf(master)), 0, downMs),
+      lastsMs: downMs + 20_000,
       client: { at: master },
     }),
-    cost: (run, { master, awayMs, deployment }) =>
+    cost: (run, { master, downMs, deployment }) =>
       lostWritesCost(
         run,
-        `${hostText(master, deployment)}, with a client on it, is partitioned for ${formatExactMs(awayMs)}`,
+        `${hostText(master, deployment)}, with a client on it, is partitioned for ${formatExactMs(downMs)}`,
       ),
   },
   stall: {
@@ -121,10 +121,10 @@ export const INITIAL_MASTER_OUTAGES = {
       );
     },
   },
-  'one-blind': {
-    schedule: ({ master, nodes, awayMs }) => ({
-      timeline: duringMs(faults.partition([nodes, [master]]), 0, awayMs),
-      lastsMs: awayMs,
+  'one-sentinel-partitioned': {
+    schedule: ({ master, nodes, downMs }) => ({
+      timeline: duringMs(faults.partition([nodes, [master]]), 0, downMs),
+      lastsMs: downMs,
     }),
     cost: (run, { master, nodes }) => {
       const [first] = promotionsOf(run);
@@ -134,14 +134,14 @@ export const INITIAL_MASTER_OUTAGES = {
       };
     },
   },
-  'name-gone': {
+  'slow-dns': {
     involvesFailover: true,
     schedule: (context) => {
       const { timeline, ...others } = crashSchedule(context);
       const dns = faults.dnsFailure([context.master], 1000 * LOOKUP_MS);
       return {
         ...others,
-        timeline: [...beginAtMs(dns, 0), ...timeline, ...endAtMs(dns, context.awayMs)],
+        timeline: [...beginAtMs(dns, 0), ...timeline, ...endAtMs(dns, context.downMs)],
       };
     },
     cost: (run, context) =>
@@ -154,7 +154,7 @@ export const INITIAL_MASTER_OUTAGES = {
     }),
     cost: (run, { master }) => lostWritesCost(run, `a client sends FLUSHALL to ${master}`),
   },
-  forgotten: {
+  'sentinel-remove': {
     involvesFailover: true,
     schedule: (context) => {
       const { timeline, ...others } = crashSchedule({ ...context, nodes: [context.master] });

@@ -23,7 +23,7 @@ export interface FaultContext {
   readonly sentinels: readonly string[];
   readonly downAfterMs: number;
   /** How long a failed node stays down: long enough for a failover. */
-  readonly awayMs: number;
+  readonly downMs: number;
   /** The nodes that fail. */
   readonly nodes: readonly string[];
   /** The replica to promote, for outages that need a particular one; otherwise the initial master. */
@@ -113,9 +113,9 @@ export const hostText = (node: string, { kubernetes }: Deployment) =>
 
 export const wholeSecondsText = (ms: number) => `${Math.floor(ms / 1000)} s`;
 
-export function crashSchedule({ nodes, master, awayMs }: FaultContext): FaultSchedule {
-  const timeline = crashAndRestart(nodes, 0, awayMs);
-  const lastsMs = awayMs + RECOVERY_MS;
+export function crashSchedule({ nodes, master, downMs }: FaultContext): FaultSchedule {
+  const timeline = crashAndRestart(nodes, 0, downMs);
+  const lastsMs = downMs + RECOVERY_MS;
   return nodes.includes(master) ? { timeline, lastsMs, outageStartMs: 0 } : { timeline, lastsMs };
 }
 
@@ -167,13 +167,13 @@ export function downtimeCost(
  */
 export function masterCrashCost(
   run: RunDocument,
-  { nodes, awayMs, deployment }: FaultContext,
+  { nodes, downMs, deployment }: FaultContext,
   prefix = '',
 ): OutageCost {
   const isWithoutFailover = promotionsOf(run).length === 0;
   return downtimeCost(
     run,
-    `${prefix}${crashesText(nodes, deployment)}${isWithoutFailover ? ` and ${restartsText(nodes, awayMs, deployment)}` : ''}`,
+    `${prefix}${crashesText(nodes, deployment)}${isWithoutFailover ? ` and ${restartsText(nodes, downMs, deployment)}` : ''}`,
     {
       isWithoutFailover,
     },

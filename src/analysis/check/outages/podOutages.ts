@@ -7,7 +7,7 @@ import { hasLostEarlierWrites } from '../../../domain/metrics/earlierWrites.ts';
 import { promotionsOf } from '../../../domain/metrics/runMetrics.ts';
 import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import * as faults from '../../../experiment/faults/catalogue.ts';
-import { EVERYDAY_FAULT_RUNS, everydayFaultMs } from '../../../experiment/runner/everydayFaultRun.ts';
+import { POD_RESTART_RUNS, podRestartMs } from '../../../experiment/runner/podRestartRun.ts';
 import { ADVISED_MIN_READY_MS } from '../../../input/lint/rules/rollingUpdateTooFast.ts';
 import { formatMs } from '../../../util/text/format.ts';
 import {
@@ -105,16 +105,16 @@ const hasSwitched = (run: RunDocument) =>
   hasSettled(run, /^\+switch-master$/) && hasSettled(run, /^pod-removed$/);
 
 /** The fault, the time and the seeds are those of `run`, so that `check` finds every loss that it shows. */
-function everydayFault(
+function podRestart(
   faultOn: (target: readonly string[]) => faults.Fault,
   describe: (master: string) => string,
 ): Outage {
   return {
-    seeds: EVERYDAY_FAULT_RUNS,
+    seeds: POD_RESTART_RUNS,
     endsWhenHealthy: true,
     schedule: ({ master, deployment }) => {
       const fault = faultOn([master]);
-      return { timeline: beginAtMs(fault, 0), lastsMs: everydayFaultMs(fault, deployment) };
+      return { timeline: beginAtMs(fault, 0), lastsMs: podRestartMs(fault, deployment) };
     },
     cost: (run, { master }) =>
       hasLostEarlierWrites(run.clients, 0) ? lostWritesCost(run, describe(master)) : null,
@@ -122,8 +122,8 @@ function everydayFault(
 }
 
 export const POD_OUTAGES = {
-  'container-crash': everydayFault(faults.containerCrash, (master) => `the container of ${master} crashes`),
-  'pod-deletion': everydayFault(faults.podDeletion, (master) => `the pod ${master} is deleted`),
+  'container-crash': podRestart(faults.containerCrash, (master) => `the container of ${master} crashes`),
+  'pod-deletion': podRestart(faults.podDeletion, (master) => `the pod ${master} is deleted`),
   'quick-replacement': {
     isDecided: (run) => hasSettled(run, /^full-resync-done$/),
     modifyDeployment: withQuickPods,
@@ -137,22 +137,22 @@ export const POD_OUTAGES = {
         : null,
   },
   'late-replacement': {
-    isDecided: (run, { master, awayMs }) => hasStarted(run, master, awayMs),
+    isDecided: (run, { master, downMs }) => hasStarted(run, master, downMs),
     modifyDeployment: withQuickPods,
-    schedule: ({ master, awayMs }) => ({
-      timeline: crashAndRestart([master], 0, awayMs),
-      lastsMs: awayMs + RESTART_MS,
+    schedule: ({ master, downMs }) => ({
+      timeline: crashAndRestart([master], 0, downMs),
+      lastsMs: downMs + RESTART_MS,
       client: RARE_WRITES,
     }),
-    cost(run, { master, awayMs }) {
-      const hasFailedOver = promotionsOf(run).some(({ promotedAt }) => promotedAt! < awayMs);
-      const time = hasFailedOver ? timeAsMaster(run, master, awayMs) : null;
+    cost(run, { master, downMs }) {
+      const hasFailedOver = promotionsOf(run).some(({ promotedAt }) => promotedAt! < downMs);
+      const time = hasFailedOver ? timeAsMaster(run, master, downMs) : null;
       return time === null
         ? null
         : { text: `the pod ${master} is replaced after a failover: it is a second master for ${time}` };
     },
   },
-  'lonely-start': {
+  'partitioned-start': {
     isDecided: (run, { nodes }) => hasStarted(run, nodes[0]!, FAULT_AT_MS),
     modifyDeployment: withQuickPods,
     schedule: ({ nodes, servers, sentinels }) => {
@@ -184,13 +184,13 @@ export const POD_OUTAGES = {
     cost: (run, context) =>
       hasHandedOver(run, context) ? null : downtimeCost(run, `the pod ${context.master} is deleted`),
   },
-  'hasty-rollout': {
+  'fast-rollout': {
     endsWhenHealthy: true,
     modifyDeployment: (deployment) => withOldAddress(deployment, 'silent'),
     remedy: withPatientRollout,
     schedule: ({ master, deployment }) => {
       const fault = faults.rollingUpdate([master]);
-      return { timeline: beginAtMs(fault, 0), lastsMs: everydayFaultMs(fault, deployment) };
+      return { timeline: beginAtMs(fault, 0), lastsMs: podRestartMs(fault, deployment) };
     },
     cost: (run) => downtimeCost(run, 'a rolling update'),
   },

@@ -111,14 +111,14 @@ export const POST_FAILOVER_OUTAGES = {
         ? lostWritesCost(run, `${context.nextMaster} is promoted, ${quickRestartText(context.deployment)}`)
         : null,
   },
-  'new-master-cut-off': {
+  'new-master-partitioned': {
     involvesFailover: true,
     schedule: (context) => ({
       timeline: [
         ...failoverIfNeeded(context),
-        ...duringMs(faults.isolate(context.hostOf(context.nextMaster)), FAILOVER_DONE_MS, context.awayMs),
+        ...duringMs(faults.isolate(context.hostOf(context.nextMaster)), FAILOVER_DONE_MS, context.downMs),
       ],
-      lastsMs: FAILOVER_DONE_MS + context.awayMs + 20_000,
+      lastsMs: FAILOVER_DONE_MS + context.downMs + 20_000,
       client: {
         at: context.nextMaster,
         fromUs: 1000 * (FAILOVER_DONE_MS - 2000),
@@ -128,24 +128,24 @@ export const POST_FAILOVER_OUTAGES = {
       isIntendedMaster(run, context)
         ? lostWritesCost(
             run,
-            `${context.nextMaster} is promoted, then its ${context.deployment.kubernetes === undefined ? 'host' : 'node'}, with a client on it, is partitioned for ${formatExactMs(context.awayMs)}`,
+            `${context.nextMaster} is promoted, then its ${context.deployment.kubernetes === undefined ? 'host' : 'node'}, with a client on it, is partitioned for ${formatExactMs(context.downMs)}`,
           )
         : null,
   },
-  'new-master-dies': {
+  'new-master-crashes': {
     involvesFailover: true,
-    schedule: ({ master, nextMaster, awayMs }) => ({
+    schedule: ({ master, nextMaster, downMs }) => ({
       timeline: [
         ...beginAtMs(faults.crash([master]), 0),
-        ...beginAtMs(faults.crash([nextMaster]), awayMs),
-        ...endAtMs(faults.crash([master]), awayMs + LATER_MS),
+        ...beginAtMs(faults.crash([nextMaster]), downMs),
+        ...endAtMs(faults.crash([master]), downMs + LATER_MS),
       ],
-      lastsMs: awayMs + LATER_MS + 2 * RECOVERY_MS,
+      lastsMs: downMs + LATER_MS + 2 * RECOVERY_MS,
     }),
     cost(run, context) {
-      const { master, nextMaster, awayMs } = context;
+      const { master, nextMaster, downMs } = context;
       if (!isIntendedMaster(run, context)) return null;
-      const cause = `${master} is down for ${formatExactMs(awayMs + LATER_MS)}, and the promoted ${crashesText([nextMaster], context.deployment)} ${formatExactMs(awayMs)} into that time`;
+      const cause = `${master} is down for ${formatExactMs(downMs + LATER_MS)}, and the promoted ${crashesText([nextMaster], context.deployment)} ${formatExactMs(downMs)} into that time`;
       return lostWritesCost(run, cause) ?? downtimeCost(run, cause);
     },
   },
@@ -220,7 +220,7 @@ export const POST_FAILOVER_OUTAGES = {
           ...duringMs(restart, atMs, PROJECT_RESTART_MS),
           ...endAtMs(restart, lastMs),
         ],
-        lastsMs: lastMs + context.awayMs,
+        lastsMs: lastMs + context.downMs,
       };
     },
     cost(run, context) {

@@ -4,7 +4,7 @@ import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { capitalize, formatNumber } from '../../../util/text/format.ts';
 import { type Finding, type Step, step } from '../../explain/explanation.ts';
-import type { Knowledge } from '../diagnosis/fact.ts';
+import type { Facts } from '../diagnosis/fact.ts';
 import {
   namesOf,
   type SymptomNotes,
@@ -30,16 +30,12 @@ interface Evaluated extends SignatureMatches {
 }
 
 /** Evaluates each match of a symptom. Matches with the same result make one finding. */
-function evaluated(
-  signature: SymptomSignature,
-  matches: readonly Match[],
-  knowledge: Knowledge,
-): Evaluated[] {
+function evaluated(signature: SymptomSignature, matches: readonly Match[], allFacts: Facts): Evaluated[] {
   const all = matches.map((match) => {
     const { lines, address, name } = match;
     const times = lines.slice(-MAX_TIMES).flatMap(({ t, lastT }) => [t, lastT]);
     const symptom = { id: signature.symptom, observer: lines[0]!.node, address, name, times };
-    return { match, notes: symptomNotes({ ...symptom, facts: signature.facts }, knowledge) };
+    return { match, notes: symptomNotes({ ...symptom, facts: signature.facts }, allFacts) };
   });
   // A cause that the logs or an invariant show has a finding of its own.
   const open = all.filter(({ notes }) => !notes.isToldElsewhere);
@@ -53,7 +49,7 @@ function evaluated(
 }
 
 /** Certain causes come first, then likely ones, then open symptoms, then minor ones and those that were over. */
-export function causeFindings(found: readonly SignatureMatches[], knowledge: Knowledge): Finding[] {
+export function causeFindings(found: readonly SignatureMatches[], allFacts: Facts): Finding[] {
   const rankOf = ({ signature, matches, notes }: Evaluated) => {
     if (signature.isMinor || matches.every(({ isMinor }) => isMinor) || hasEnded(matches)) return MINOR_RANK;
     if (notes === undefined) return isOpen(matches) ? 2 : 0;
@@ -61,7 +57,7 @@ export function causeFindings(found: readonly SignatureMatches[], knowledge: Kno
   };
   return found
     .flatMap(({ signature, matches }): Evaluated[] =>
-      'cause' in signature ? [{ signature, matches }] : evaluated(signature, matches, knowledge),
+      'cause' in signature ? [{ signature, matches }] : evaluated(signature, matches, allFacts),
     )
     .sort((a, b) => rankOf(a) - rankOf(b))
     .map((each) => ({ ...findingOf(each), ...(rankOf(each) === MINOR_RANK ? { isMinor: true } : {}) }));

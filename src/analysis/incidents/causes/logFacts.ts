@@ -6,8 +6,8 @@ import type { ImportedLine, ImportedLogs } from '../../../domain/runResult/impor
 import { shapeOf } from '../../../input/logs/lineBuffer.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { pluralize } from '../../../util/text/format.ts';
-import type { SentinelId, Sighting } from '../diagnosis/fact.ts';
-import { combined, type Fact, type Knowledge, type Subject } from '../diagnosis/fact.ts';
+import type { MemberEntry, SentinelId } from '../diagnosis/fact.ts';
+import { combined, type Fact, type Facts, type Subject } from '../diagnosis/fact.ts';
 import { factsIf } from '../diagnosis/sentinelFacts.ts';
 import { versionFacts } from '../diagnosis/versions.ts';
 import { isSinceStart, MASTER_NAMED, type SentinelEvent, STARTING, spansOf } from '../history/history.ts';
@@ -167,10 +167,10 @@ function rebootFacts(log: NodeLog): Fact[] {
   });
 }
 
-type Mention = Omit<Sighting, 'node'> & { readonly line: ImportedLine };
+type Mention = Omit<MemberEntry, 'node'> & { readonly line: ImportedLine };
 
 /** An entry lasts to the end of the log, or until Sentinel forgets the members of that master. */
-function sightingsOf(log: NodeLog): Sighting[] {
+function memberEntriesOf(log: NodeLog): MemberEntry[] {
   const endT = lastTimeOf(log.lines);
   const resets = ['-monitor', '+monitor', '+reset-master'].flatMap((event) => eventsOf(log, event));
   const events = [...log.events.values()]
@@ -193,15 +193,15 @@ function sightingsOf(log: NodeLog): Sighting[] {
       keyOf,
     ).values(),
   ].map((group) => {
-    const { line, ...sighting } = group[0]!;
+    const { line, ...memberEntry } = group[0]!;
     const lastT = group.at(-1)!.line.lastT;
     const forgotten = resets.filter(
-      (each) => each.line.t > lastT && (each.master === sighting.name || each.event === '+monitor'),
+      (each) => each.line.t > lastT && (each.master === memberEntry.name || each.event === '+monitor'),
     );
     const untilT = forgotten.reduce((first, each) => Math.min(first, each.line.t), endT);
     // A Sentinel logs nothing while nothing changes.
     return {
-      ...sighting,
+      ...memberEntry,
       node: log.node,
       ...placeOf(line),
       period: [line.t, untilT + (forgotten.length === 0 ? SAME_INCIDENT_MS : 0)],
@@ -264,11 +264,11 @@ export function unknownWarningsOf(logs: readonly NodeLog[], found: readonly Sign
   return { all: logs.flatMap(({ lines }) => lines.filter(isUnknown)), failedStarts };
 }
 
-export function logKnowledge(
+export function logFacts(
   imported: ImportedLogs,
   logs: readonly NodeLog[],
   found: readonly SignatureMatches[],
-): Knowledge {
+): Facts {
   const subjects = new Map(logs.map((log) => [log.node, subjectOf(log, imported)]));
   return combined([
     {
@@ -279,13 +279,13 @@ export function logKnowledge(
       ],
       answers: [],
     },
-    ...logs.map((log): Knowledge => {
+    ...logs.map((log): Facts => {
       const subject = subjects.get(log.node)!;
       if (log.isSentinel)
         return {
           facts: [...rebootFacts(log), ...failoverFacts(log), ...peerFacts(log)],
           answers: [],
-          sightings: sightingsOf(log),
+          memberEntries: memberEntriesOf(log),
           ids: idsOf(log),
         };
       const wasReplica = spansOf(log.history, 'role', 'replica').length > 0;

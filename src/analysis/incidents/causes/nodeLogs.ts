@@ -3,7 +3,7 @@ import { type InstancePayload, parseInstance, parseSwitch } from '../../../domai
 import type { ImportedLine, ImportedLogs } from '../../../domain/runResult/importedLogs.ts';
 import { EventCompleter } from '../../../input/logs/cutEvents.ts';
 import { groupBy } from '../../../util/sorted.ts';
-import { historyOf, PROMOTED, type SentinelEvent, type Span, spansOf } from '../history/history.ts';
+import { historyOf, type LoggedSpan, PROMOTED, type SentinelEvent, spansOf } from '../history/history.ts';
 
 export interface NodeLog {
   /** Empty for lines that belong to no node for certain. */
@@ -12,7 +12,7 @@ export interface NodeLog {
   /** As `host:port`. The report lists those that are assumed. */
   readonly addresses: readonly string[];
   readonly ids: readonly string[];
-  readonly history: readonly Span[];
+  readonly history: readonly LoggedSpan[];
   readonly lines: readonly ImportedLine[];
   /** A Sentinel's events by name, in order. */
   readonly events: ReadonlyMap<string, readonly SentinelEvent[]>;

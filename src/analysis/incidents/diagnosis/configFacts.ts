@@ -3,7 +3,7 @@ import { isNumeric, leadsBack } from '../../../../models/network/address.ts';
 import { FACTS, type FactKind } from '../../../domain/causes/facts.ts';
 import type { ConfigExcerpt, Directive } from '../../../domain/liveState/liveState.ts';
 import { checkExcerpts } from '../../../input/lint/excerpts.ts';
-import type { Fact, Knowledge, Sighting } from './fact.ts';
+import type { Fact, Facts, MemberEntry } from './fact.ts';
 import { sentence } from './notes.ts';
 
 interface Setting extends Directive {
@@ -18,7 +18,7 @@ function settingsOf(excerpts: readonly ConfigExcerpt[], ...names: readonly strin
   );
 }
 
-function sightingsOf(sentinels: readonly ConfigExcerpt[]): Sighting[] {
+function memberEntriesOf(sentinels: readonly ConfigExcerpt[]): MemberEntry[] {
   return settingsOf(sentinels, 'sentinel monitor').map(
     ({ words: [, name, host, port, quorum], excerpt, line }) => ({
       node: `the config at ${excerpt.file}:${excerpt.directives[0]!.line}`,
@@ -35,7 +35,7 @@ function sightingsOf(sentinels: readonly ConfigExcerpt[]): Sighting[] {
   );
 }
 
-export function configKnowledge(excerpts: readonly ConfigExcerpt[]): Knowledge {
+export function configFacts(excerpts: readonly ConfigExcerpt[]): Facts {
   const sentinels = excerpts.filter(({ isSentinel }) => isSentinel);
   const servers = excerpts.filter(({ isSentinel }) => !isSentinel);
   const monitors = settingsOf(sentinels, 'sentinel monitor');
@@ -83,7 +83,7 @@ export function configKnowledge(excerpts: readonly ConfigExcerpt[]): Knowledge {
     ],
     answers: servers.length > 0 && sentinels.length > 0 ? [{ node: '', question: 'config' }] : [],
     configs: excerpts.map(({ isSentinel }) => (isSentinel ? 'sentinel' : 'server')),
-    sightings: sightingsOf(sentinels),
+    memberEntries: memberEntriesOf(sentinels),
     // The same file may be pasted twice, so only two files count.
     ids: settingsOf(sentinels, 'sentinel myid').map(({ excerpt: { file }, line, words }) => ({
       node: file,

@@ -5,7 +5,7 @@ import type { Cause } from '../../../domain/causes/cause.ts';
 import { FACTS, type FactKind } from '../../../domain/causes/facts.ts';
 import type { Question } from '../../../domain/causes/questions.ts';
 import { SYMPTOMS, type SymptomId, type SymptomType } from '../../../domain/causes/symptoms.ts';
-import type { Fact, Knowledge, RuleFinding, Symptom } from './fact.ts';
+import type { Fact, Facts, RuleFinding, Symptom } from './fact.ts';
 import { factsAbout, isAnswered } from './relevance.ts';
 
 export interface Evaluation {
@@ -39,19 +39,19 @@ function explains({ symptoms = [], sideEffects = [] }: Cause, id: SymptomId): bo
   return symptoms.includes(id) || sideEffects.includes(id);
 }
 
-export function evaluate(symptom: Symptom, knowledge: Knowledge): Evaluation {
-  const facts = factsAbout(symptom, knowledge);
+export function evaluate(symptom: Symptom, allFacts: Facts): Evaluation {
+  const facts = factsAbout(symptom, allFacts);
   const sources = sourcesOf(symptom.id);
   const link = facts.find(({ kind }) => kind in sources);
-  if (link === undefined) return weigh(symptom, facts, knowledge);
-  const source = evaluate({ ...symptom, id: sources[link.kind]! }, knowledge);
+  if (link === undefined) return weigh(symptom, facts, allFacts);
+  const source = evaluate({ ...symptom, id: sources[link.kind]! }, allFacts);
   return { ...source, facts: [link, ...source.facts] };
 }
 
-function weigh(symptom: Symptom, facts: readonly Fact[], knowledge: Knowledge): Evaluation {
+function weigh(symptom: Symptom, facts: readonly Fact[], allFacts: Facts): Evaluation {
   const { id, facts: own = [] } = symptom;
   const kinds = [...own, ...facts.map(({ kind }) => kind)];
-  const rulesOf = (cause: Cause) => (knowledge.ruleFindings ?? []).filter((each) => each.cause === cause);
+  const rulesOf = (cause: Cause) => (allFacts.ruleFindings ?? []).filter((each) => each.cause === cause);
   const possible = KNOWN_CAUSES.filter(
     (cause) =>
       [id, ...Object.values(sourcesOf(id))].some((each) => explains(cause, each)) &&
@@ -108,7 +108,7 @@ function weigh(symptom: Symptom, facts: readonly Fact[], knowledge: Knowledge): 
       kinds.includes('before-redis-6')
     );
   const open = SYMPTOMS[id].questions.filter(
-    (question) => isAvailable(question) && !isAnswered(question, symptom, knowledge),
+    (question) => isAvailable(question) && !isAnswered(question, symptom, allFacts),
   );
   const linking = (Object.keys(sourcesOf(id)) as FactKind[]).map((kind) => FACTS[kind].answers);
   // Which symptom this one results from decides which causes apply at all.

@@ -40,7 +40,7 @@ export interface Fact extends Subject {
 }
 
 /** A question that the input answers, whether or not the answer gives a fact. */
-export interface Answer extends Subject {
+export interface AnsweredQuestion extends Subject {
   readonly question: Question;
 }
 
@@ -56,7 +56,7 @@ export interface RuleFinding {
 }
 
 /** A member of a group, as one Sentinel has it. */
-export interface Sighting extends Pick<Fact, 'node' | 't' | 'source' | 'period'> {
+export interface MemberEntry extends Pick<Fact, 'node' | 't' | 'source' | 'period'> {
   readonly name: string;
   readonly role: 'master' | 'replica';
   readonly address: string;
@@ -77,11 +77,11 @@ export interface SentinelId extends Pick<Fact, 'node' | 'source'> {
   readonly isConfig?: true;
 }
 
-export interface Knowledge {
-  readonly sightings?: readonly Sighting[];
+export interface Facts {
+  readonly memberEntries?: readonly MemberEntry[];
   readonly ids?: readonly SentinelId[];
   readonly facts: readonly Fact[];
-  readonly answers: readonly Answer[];
+  readonly answers: readonly AnsweredQuestion[];
   /** The kind of each pasted config file. */
   readonly configs?: readonly ('sentinel' | 'server')[];
   /** The notes of findings whose request a file is taken to answer. */
@@ -89,10 +89,10 @@ export interface Knowledge {
   readonly ruleFindings?: readonly RuleFinding[];
 }
 
-export function combined(parts: readonly Knowledge[]): Knowledge {
+export function combined(parts: readonly Facts[]): Facts {
   return {
     facts: parts.flatMap(({ facts }) => facts),
-    sightings: parts.flatMap(({ sightings = [] }) => sightings),
+    memberEntries: parts.flatMap(({ memberEntries = [] }) => memberEntries),
     ids: parts.flatMap(({ ids = [] }) => ids),
     answers: parts.flatMap(({ answers }) => answers),
     configs: parts.flatMap(({ configs = [] }) => configs),

@@ -8,14 +8,14 @@ import { isMasked } from '../../../domain/liveState/liveState.ts';
 import { firstOfEach, groupBy } from '../../../util/sorted.ts';
 import { formatList } from '../../../util/text/format.ts';
 import type { Finding } from '../../explain/explanation.ts';
-import type { Fact, Knowledge, SentinelId, Sighting } from './fact.ts';
+import type { Fact, Facts, MemberEntry, SentinelId } from './fact.ts';
 import { factStep, sentence, splitAddress } from './notes.ts';
 import { USUAL_SENTINELS, viewFacts } from './viewFacts.ts';
 
 interface Violation {
   readonly cause: Cause;
   readonly kind: FactKind;
-  readonly sightings: readonly Sighting[];
+  readonly memberEntries: readonly MemberEntry[];
   readonly follows: string;
   /** False if an innocent reading remains. */
   readonly isCertain: boolean;
@@ -25,7 +25,7 @@ const MAX_VIOLATIONS = 3;
 
 const distinct = <T>(items: readonly T[]) => [...new Set(items)];
 /** The same address means the same server only if it is neither hidden nor each host's own. */
-function isIdentifying({ address }: Sighting, all: readonly Sighting[]): boolean {
+function isIdentifying({ address }: MemberEntry, all: readonly MemberEntry[]): boolean {
   const { host, port } = splitAddress(address);
   if (isMasked(host) || port === '0') return false;
   return (
@@ -34,11 +34,11 @@ function isIdentifying({ address }: Sighting, all: readonly Sighting[]): boolean
   );
 }
 
-const overlap = ({ period: a }: Sighting, { period: b }: Sighting) =>
+const overlap = ({ period: a }: MemberEntry, { period: b }: MemberEntry) =>
   a === undefined || b === undefined || (a[0] <= b[1] && b[0] <= a[1]);
 
 /** An address belongs to one master name. */
-function sharedAddresses(all: readonly Sighting[]): Violation[] {
+function sharedAddresses(all: readonly MemberEntry[]): Violation[] {
   const servers = all.filter((each) => isIdentifying(each, all));
   const violations = [...groupBy(servers, ({ address }) => address)].flatMap(
     ([address, group]): Violation[] => {
@@ -52,7 +52,7 @@ function sharedAddresses(all: readonly Sighting[]): Violation[] {
       const [a, b] =
         pairs.find(([one, other]) => one.wasConverted && other.role === 'master') ?? pairs[0] ?? [];
       if (a === undefined || b === undefined) return [];
-      const mastersOf = ({ name }: Sighting) =>
+      const mastersOf = ({ name }: MemberEntry) =>
         servers.filter((each) => each.name === name && each.role === 'master');
       const [own, others] = [mastersOf(a), mastersOf(b)];
       if (own[0] !== undefined && own[0].address === others[0]?.address) {
@@ -63,7 +63,7 @@ function sharedAddresses(all: readonly Sighting[]): Violation[] {
           {
             cause: masterNamesDiffer,
             kind: 'names-differ',
-            sightings: [own[0], others[0]],
+            memberEntries: [own[0], others[0]],
             follows,
             isCertain: true,
           },
@@ -76,7 +76,7 @@ function sharedAddresses(all: readonly Sighting[]): Violation[] {
         {
           cause: clustersMerged,
           kind: 'groups-overlap',
-          sightings: [a, b],
+          memberEntries: [a, b],
           follows,
           isCertain: a.wasConverted === true,
         },
@@ -85,29 +85,30 @@ function sharedAddresses(all: readonly Sighting[]): Violation[] {
   );
   return firstOfEach(
     violations.sort((x, y) => Number(y.isCertain) - Number(x.isCertain)),
-    ({ sightings }) =>
-      distinct(sightings.map(({ name }) => name))
+    ({ memberEntries }) =>
+      distinct(memberEntries.map(({ name }) => name))
         .sort()
         .join(),
   );
 }
 
 /** The Service and the namespace in the DNS name of a pod. */
-const installationOf = ({ address }: Sighting) => /^[\w-]+-\d+\.([\w-]+\.[\w-]+)\.svc\b/.exec(address)?.[1];
+const installationOf = ({ address }: MemberEntry) =>
+  /^[\w-]+-\d+\.([\w-]+\.[\w-]+)\.svc\b/.exec(address)?.[1];
 
 /** The servers of a group come from one installation. */
-function mixedInstallations(all: readonly Sighting[]): Violation[] {
+function mixedInstallations(all: readonly MemberEntry[]): Violation[] {
   const pods = all.filter((each) => installationOf(each) !== undefined);
   return [...groupBy(pods, ({ node, name }) => `${node} ${name}`).values()].flatMap((members) => {
-    const sightings = firstOfEach(members, (each) => installationOf(each)!.split('.')[1]!);
-    if (sightings.length < 2) return [];
-    const follows = `${members[0]!.name} has servers from ${formatList(sightings.map((each) => installationOf(each)!))}. That is right only if the group is meant to span these namespaces`;
-    return [{ cause: clustersMerged, kind: 'groups-overlap', sightings, follows, isCertain: false }];
+    const memberEntries = firstOfEach(members, (each) => installationOf(each)!.split('.')[1]!);
+    if (memberEntries.length < 2) return [];
+    const follows = `${members[0]!.name} has servers from ${formatList(memberEntries.map((each) => installationOf(each)!))}. That is right only if the group is meant to span these namespaces`;
+    return [{ cause: clustersMerged, kind: 'groups-overlap', memberEntries, follows, isCertain: false }];
   });
 }
 
-function factsOf({ cause, kind, sightings }: Violation): Fact[] {
-  return sightings.map(({ node, name, role, address, wasConverted, t, source }) => ({
+function factsOf({ cause, kind, memberEntries }: Violation): Fact[] {
+  return memberEntries.map(({ node, name, role, address, wasConverted, t, source }) => ({
     node,
     name,
     kind,
@@ -121,13 +122,13 @@ function factsOf({ cause, kind, sightings }: Violation): Fact[] {
 }
 
 function findingOf(violation: Violation): Finding {
-  const { cause, sightings, follows, isCertain } = violation;
-  const names = formatList(distinct(sightings.map(({ name }) => name)));
+  const { cause, memberEntries, follows, isCertain } = violation;
+  const names = formatList(distinct(memberEntries.map(({ name }) => name)));
   return {
     kind: 'cause',
-    subject: sightings[0]!.node,
+    subject: memberEntries[0]!.node,
     title: `${isCertain ? 'Cause' : 'Likely cause'}: ${cause.title} (${names})`,
-    at: sightings[0]!.t ?? 0,
+    at: memberEntries[0]!.t ?? 0,
     until: null,
     steps: factsOf(violation)
       .map(factStep)
@@ -141,7 +142,7 @@ function findingOf(violation: Violation): Finding {
 }
 
 /** Sentinels have different IDs. A log and a reply may be of one Sentinel, so only two of a kind are compared. */
-function idFacts(ids: readonly SentinelId[], sightings: readonly Sighting[]): Fact[] {
+function idFacts(ids: readonly SentinelId[], memberEntries: readonly MemberEntry[]): Fact[] {
   const own = firstOfEach(ids, ({ node, id }) => `${node} ${id}`);
   const twins = [
     ...groupBy(
@@ -158,7 +159,7 @@ function idFacts(ids: readonly SentinelId[], sightings: readonly Sighting[]): Fa
       (group) => distinct(group.map(({ id }) => id)).length,
     ),
   );
-  const quorum = Math.max(...sightings.map((each) => each.quorum ?? 0));
+  const quorum = Math.max(...memberEntries.map((each) => each.quorum ?? 0));
   const subject = { node: 'the input', text: `shows ${count} Sentinels with different IDs` };
   return [
     ...(count >= USUAL_SENTINELS ? [{ ...subject, kind: 'ids-differ' } as const] : []),
@@ -170,13 +171,13 @@ function idFacts(ids: readonly SentinelId[], sightings: readonly Sighting[]): Fa
 
 /** What the Sentinels' masters say about the names and addresses in the errors of an application. */
 function namingFacts(
-  sightings: readonly Sighting[],
+  memberEntries: readonly MemberEntry[],
   asked: readonly { name?: string | undefined; address?: string | undefined }[],
 ): Fact[] {
-  const masters = sightings.filter(({ role }) => role === 'master');
+  const masters = memberEntries.filter(({ role }) => role === 'master');
   const names = distinct(masters.map(({ name }) => name));
   const current = masters.filter(({ isReply }) => isReply);
-  const at = ({ node, source }: Sighting) => ({ node, source });
+  const at = ({ node, source }: MemberEntry) => ({ node, source });
   if (masters[0] === undefined) return [];
   const text = `monitors ${formatList(names)}`;
   const count = Math.max(
@@ -232,23 +233,23 @@ function namingFacts(
 
 /** `asked` are the errors of an application. */
 export function checkInvariants(
-  { sightings = [], ids = [] }: Knowledge,
+  { memberEntries = [], ids = [] }: Facts,
   asked: Parameters<typeof namingFacts>[1],
-): { readonly knowledge: Knowledge; readonly findings: readonly Finding[] } {
+): { readonly allFacts: Facts; readonly findings: readonly Finding[] } {
   const violations = [
-    ...sharedAddresses(sightings),
-    ...firstOfEach(mixedInstallations(sightings), ({ follows }) => follows),
+    ...sharedAddresses(memberEntries),
+    ...firstOfEach(mixedInstallations(memberEntries), ({ follows }) => follows),
   ].slice(0, MAX_VIOLATIONS);
   const sentinels = distinct(
-    sightings.filter(({ isReply, role }) => isReply && role === 'master').map(({ node }) => node),
+    memberEntries.filter(({ isReply, role }) => isReply && role === 'master').map(({ node }) => node),
   );
   return {
-    knowledge: {
+    allFacts: {
       facts: [
         ...violations.flatMap(factsOf),
-        ...idFacts(ids, sightings),
-        ...viewFacts(sightings),
-        ...namingFacts(sightings, asked),
+        ...idFacts(ids, memberEntries),
+        ...viewFacts(memberEntries),
+        ...namingFacts(memberEntries, asked),
       ],
       answers: sentinels.length > 1 ? [{ node: '', question: 'SENTINEL MASTERS' }] : [],
     },

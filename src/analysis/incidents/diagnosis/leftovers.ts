@@ -5,7 +5,7 @@ import { FACTS } from '../../../domain/causes/facts.ts';
 import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
 import { groupBy } from '../../../util/sorted.ts';
 import { type Finding, step } from '../../explain/explanation.ts';
-import type { Knowledge } from './fact.ts';
+import type { Facts } from './fact.ts';
 import { factStep, ruleStep, sentence, shorten } from './notes.ts';
 import type { DraftFinding } from './requests.ts';
 
@@ -16,7 +16,7 @@ const base = { at: 0, until: null, ahead: null, follows: [], toChange: [], unkno
 
 /** They come after the findings that explain a symptom. */
 export function configFindings(
-  { facts, ruleFindings = [] }: Knowledge,
+  { facts, ruleFindings = [] }: Facts,
   others: readonly DraftFinding[],
 ): Finding[] {
   const named = new Set(others.flatMap(({ causes = [] }) => causes));

@@ -7,7 +7,7 @@ import { firstOfEach, groupBy } from '../../../util/sorted.ts';
 import { formatList, formatNumber } from '../../../util/text/format.ts';
 import { type Diagnosis, type Step, step } from '../../explain/explanation.ts';
 import { type Evaluation, evaluate, typicalAnswer } from './evaluate.ts';
-import { APPLICATION, type Fact, type Knowledge, type RuleFinding, type Symptom } from './fact.ts';
+import { APPLICATION, type Fact, type Facts, type RuleFinding, type Symptom } from './fact.ts';
 
 /** Texts are sentences without a full stop. */
 export interface SymptomNotes {
@@ -93,24 +93,24 @@ function othersNotes(others: readonly Cause[]): string[] {
 }
 
 /** Asks only for the kind of config file that is still missing. */
-function requestFor(question: Question, { configs = [] }: Knowledge): string {
+function requestFor(question: Question, { configs = [] }: Facts): string {
   if (question !== 'config' || configs.length === 0) return QUESTIONS[question];
   return `the config files of the ${configs.includes('server') ? 'Sentinels' : 'servers'}`;
 }
 
-export function symptomNotes(symptom: Symptom, knowledge: Knowledge): SymptomNotes {
-  const evaluation = evaluate(symptom, knowledge);
+export function symptomNotes(symptom: Symptom, allFacts: Facts): SymptomNotes {
+  const evaluation = evaluate(symptom, allFacts);
   const { causes, others, certainty, question, facts, ruleFindings } = evaluation;
   const isConfirmed = certainty === 'confirmed';
   // The application cannot answer a command, but PING tests the way from its host.
   const observer = symptom.observer === APPLICATION && question !== 'PING' ? 'a Sentinel' : symptom.observer;
-  const [onlyName, otherName] = new Set(knowledge.sightings?.map(({ name }) => name));
+  const [onlyName, otherName] = new Set(allFacts.memberEntries?.map(({ name }) => name));
   const names = namesOf({
     ...symptom,
     observer,
     name: symptom.name || (otherName === undefined ? onlyName : ''),
   });
-  const request = question === null ? null : sentence(requestFor(question, knowledge), names);
+  const request = question === null ? null : sentence(requestFor(question, allFacts), names);
   const base = {
     candidateTitles: causes.map(({ title }) => title),
     isToldElsewhere: isConfirmed && facts.some(({ cause }) => cause !== undefined),

@@ -2,13 +2,13 @@
 import { FACTS, type FactKind } from '../../../domain/causes/facts.ts';
 import type { BareAnswer } from '../../../domain/liveState/liveState.ts';
 import type { Explanation, Finding } from '../../explain/explanation.ts';
-import type { Knowledge } from './fact.ts';
+import type { Facts } from './fact.ts';
 
 /** What a file adds as the answer to the question of a report. Null if it cannot be that answer. */
 export function answerTo(
   { findings, question: note }: Explanation,
   { file, kind }: BareAnswer,
-): Knowledge | null {
+): Facts | null {
   if (!note) return null;
   const diagnosis = findings
     .map((each) => each.diagnosis)
@@ -29,7 +29,7 @@ export function answerTo(
   return { facts, answers: [{ ...subject, question }] };
 }
 
-export function assumptionsAbout({ file, kind }: BareAnswer, answer: Knowledge | null): string[] {
+export function assumptionsAbout({ file, kind }: BareAnswer, answer: Facts | null): string[] {
   if (answer === null) return kind === 'empty' ? [`${file} is empty and answers no question`] : [];
   const question = answer.answers[0]?.question ?? 'an earlier question';
   return [`${file} is the ${kind === 'empty' ? 'empty ' : ''}answer to ${question}`];

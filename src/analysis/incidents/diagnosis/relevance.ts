@@ -4,7 +4,7 @@ import { FACTS, type FactKind, type FactType } from '../../../domain/causes/fact
 import type { Question } from '../../../domain/causes/questions.ts';
 import { SYMPTOMS, type SymptomType } from '../../../domain/causes/symptoms.ts';
 import { parseEndpoint } from '../../../domain/liveState/liveState.ts';
-import type { Answer, Fact, Knowledge, Subject, Symptom } from './fact.ts';
+import type { AnsweredQuestion, Fact, Facts, Subject, Symptom } from './fact.ts';
 
 /** Time zones differ by multiples of a quarter of an hour. */
 const ZONE_STEP_MS = 900_000;
@@ -45,7 +45,7 @@ function isAbout(subject: Subject, scope: FactType['scope'], symptom: Symptom): 
   return scope === 'node' && isLocal && own.port === parseEndpoint(address)?.port;
 }
 
-export function factsAbout(symptom: Symptom, { facts, sightings = [] }: Knowledge): Fact[] {
+export function factsAbout(symptom: Symptom, { facts, memberEntries = [] }: Facts): Fact[] {
   const { isEvent, endedBy, questions }: SymptomType = SYMPTOMS[symptom.id];
   const related = facts.filter(
     (fact) =>
@@ -57,7 +57,7 @@ export function factsAbout(symptom: Symptom, { facts, sightings = [] }: Knowledg
     symptom.times !== undefined && (isEvent === true || related.some(({ kind }) => kind === endedBy));
   // A loopback address in bind is right for those who use a loopback address.
   const addresses =
-    symptom.address === undefined ? sightings.map(({ address }) => address) : [symptom.address];
+    symptom.address === undefined ? memberEntries.map(({ address }) => address) : [symptom.address];
   const isLocal =
     addresses.length > 0 && addresses.every((each) => leadsBack(parseEndpoint(each)?.host ?? ''));
   return related.filter(({ kind }) => {
@@ -72,9 +72,13 @@ export function factsAbout(symptom: Symptom, { facts, sightings = [] }: Knowledg
 const TO_NODE: readonly Question[] = ['PING', 'INFO', 'ROLE', 'SLOWLOG', 'ACL LOG', 'log'];
 
 /** A hostname or a forwarded port may lead to the node. Its reply then proves nothing, but is not asked for again. */
-function mayBeAlias({ address, question }: Answer, symptom: Symptom, { sightings = [] }: Knowledge): boolean {
+function mayBeAlias(
+  { address, question }: AnsweredQuestion,
+  symptom: Symptom,
+  { memberEntries = [] }: Facts,
+): boolean {
   const [own, wanted] = [address, symptom.address].map((each) => parseEndpoint(each ?? ''));
-  if (!own || sightings.some((each) => each.address === address)) return false;
+  if (!own || memberEntries.some((each) => each.address === address)) return false;
   if (!wanted) return true;
   // PING tests the way from another host.
   if (leadsBack(own.host) && !leadsBack(wanted.host)) return question !== 'PING';
@@ -84,8 +88,8 @@ function mayBeAlias({ address, question }: Answer, symptom: Symptom, { sightings
   );
 }
 
-export function isAnswered(question: Question, symptom: Symptom, knowledge: Knowledge): boolean {
-  const { answers } = knowledge;
+export function isAnswered(question: Question, symptom: Symptom, allFacts: Facts): boolean {
+  const { answers } = allFacts;
   if (question === 'log of the replica')
     return (
       symptom.times !== undefined ||
@@ -103,6 +107,6 @@ export function isAnswered(question: Question, symptom: Symptom, knowledge: Know
   return answers.some(
     (answer) =>
       answer.question === question &&
-      (isAbout(answer, scope, symptom) || (isToNode && mayBeAlias(answer, symptom, knowledge))),
+      (isAbout(answer, scope, symptom) || (isToNode && mayBeAlias(answer, symptom, allFacts))),
   );
 }

@@ -10,9 +10,9 @@ import {
   upstreamOf,
 } from '../../../domain/liveState/liveState.ts';
 import { formatMs } from '../../../util/text/format.ts';
-import { configKnowledge } from './configFacts.ts';
-import { type Answer, combined, type Fact, type Knowledge, type Subject } from './fact.ts';
-import { type Conditional, factsIf, sentinelKnowledge } from './sentinelFacts.ts';
+import { configFacts } from './configFacts.ts';
+import { type AnsweredQuestion, combined, type Fact, type Facts, type Subject } from './fact.ts';
+import { type Conditional, factsIf, sentinelFacts } from './sentinelFacts.ts';
 import { versionFacts } from './versions.ts';
 
 const ERROR_FACTS: readonly (readonly [RegExp, FactKind])[] = [
@@ -186,7 +186,7 @@ function asksFor(question: Question, command: string): boolean {
   return `${command} `.startsWith(`${question.replace(/ (?:for a client|of a Sentinel)$/, '')} `);
 }
 
-function ofUnreadCommands({ unreadCommands = [] }: LiveState): Knowledge {
+function ofUnreadCommands({ unreadCommands = [] }: LiveState): Facts {
   const answers = unreadCommands.flatMap(({ command, address }) =>
     (Object.keys(QUESTIONS) as Question[])
       .filter((question) => asksFor(question, command))
@@ -195,7 +195,7 @@ function ofUnreadCommands({ unreadCommands = [] }: LiveState): Knowledge {
   return { facts: [], answers };
 }
 
-function ofClientTimeout({ shortTimeout }: LiveState): Knowledge {
+function ofClientTimeout({ shortTimeout }: LiveState): Facts {
   if (shortTimeout === undefined) return { facts: [], answers: [] };
   const { setting, ...source } = shortTimeout;
   return {
@@ -210,7 +210,7 @@ function periodOfKill(time: string, zeroMs: number): readonly [number, number] {
   return [t - STALL_SLACK_MS, t + KILL_NOTICED_MS];
 }
 
-function ofHosts({ lookups = [], kernelLog }: LiveState, zeroMs: number): Knowledge {
+function ofHosts({ lookups = [], kernelLog }: LiveState, zeroMs: number): Facts {
   const kills =
     kernelLog?.oomKills.filter(({ process }) => /^$|redis|valkey|keydb|sentinel/i.test(process)) ?? [];
   const facts: Fact[] = [
@@ -236,7 +236,7 @@ function ofHosts({ lookups = [], kernelLog }: LiveState, zeroMs: number): Knowle
       [kernelLog?.isConclusive === true && kills.length === 0, 'no-oom-kill', 'reports no OOM kill of Redis'],
     ]),
   ];
-  const answers: Answer[] = [
+  const answers: AnsweredQuestion[] = [
     ...(lookups.length === 0 ? [] : [{ node: '', question: 'getent' } as const]),
     ...(kernelLog === undefined ? [] : [{ node: '', question: 'dmesg' } as const]),
   ];
@@ -244,12 +244,12 @@ function ofHosts({ lookups = [], kernelLog }: LiveState, zeroMs: number): Knowle
 }
 
 /** `zeroMs` is time zero of the logs that came with the replies, as Unix ms. */
-export function replyKnowledge(state: LiveState, zeroMs = 0): Knowledge {
+export function replyFacts(state: LiveState, zeroMs = 0): Facts {
   return combined([
     ofHosts(state, zeroMs),
     ofUnreadCommands(state),
     ofClientTimeout(state),
-    configKnowledge(state.configs ?? []),
+    configFacts(state.configs ?? []),
     {
       // An application's errors have this among their own facts.
       facts:
@@ -283,7 +283,7 @@ export function replyKnowledge(state: LiveState, zeroMs = 0): Knowledge {
       ),
     },
     ...state.nodes.flatMap((node) => [
-      ...node.masters.map((view) => sentinelKnowledge(node, view, state)),
+      ...node.masters.map((view) => sentinelFacts(node, view, state)),
       ...subjectsOf(node).map((subject) => ({
         facts: [
           ...factsIf({ ...subject, source: node.sources?.error }, ofConnection(node, state)),

@@ -2,7 +2,7 @@
 import type { LiveState } from '../../../domain/liveState/liveState.ts';
 import type { ImportedNodeInfo } from '../../../domain/runResult/importedLogs.ts';
 import type { Finding } from '../../explain/explanation.ts';
-import type { Knowledge } from './fact.ts';
+import type { Facts } from './fact.ts';
 
 interface Request {
   readonly open: string;
@@ -28,7 +28,7 @@ export function isSupplied(
   { needs, count }: Request,
   states: readonly LiveState[],
   nodes: readonly ImportedNodeInfo[],
-  { answers }: Knowledge,
+  { answers }: Facts,
 ): boolean {
   const ofKind = nodes.filter(({ kind }) => (kind === 'server') === (needs === 'server log'));
   const logCount = ofKind.filter(({ log }) => log !== null).length;

@@ -25,7 +25,7 @@ import {
   sendsHello,
   wasNeverHeard,
 } from './entries.ts';
-import type { Fact, Knowledge, Sighting } from './fact.ts';
+import type { Fact, Facts, MemberEntry } from './fact.ts';
 
 /** A fact that holds if its condition does. */
 export type Conditional = readonly [holds: boolean, kind: FactKind, text: string];
@@ -142,7 +142,7 @@ function ofQuorum({ master, quorumCheck }: MonitoredMaster): Conditional[] {
   ];
 }
 
-function stateOf(entry: Fields | null): Sighting['state'] {
+function stateOf(entry: Fields | null): MemberEntry['state'] {
   if (entry?.flags === undefined) return undefined;
   if (isDown(entry)) return 'down';
   return isUnreachable(entry) || (numberIn(entry, 'last-ok-ping-reply') ?? 0) > RECENT_MS / 2
@@ -150,7 +150,7 @@ function stateOf(entry: Fields | null): Sighting['state'] {
     : 'up';
 }
 
-export function sentinelKnowledge(node: NodeState, view: MonitoredMaster, state: LiveState): Knowledge {
+export function sentinelFacts(node: NodeState, view: MonitoredMaster, state: LiveState): Facts {
   const { name, master, replicas, sentinels, quorumCheck } = view;
   const from = (reply: string) => ({ node: node.name, name, source: node.sources?.[reply] });
   const entries = (reply: string, list: readonly Fields[] | null) =>
@@ -167,8 +167,8 @@ export function sentinelKnowledge(node: NodeState, view: MonitoredMaster, state:
     ['SENTINEL SENTINELS', sentinels !== null],
     ['SENTINEL CKQUORUM', quorumCheck !== null],
   ];
-  const sightings = (reply: string, role: Sighting['role'], list: readonly (Fields | null)[]) =>
-    list.flatMap((entry): Sighting[] => {
+  const memberEntries = (reply: string, role: MemberEntry['role'], list: readonly (Fields | null)[]) =>
+    list.flatMap((entry): MemberEntry[] => {
       const address = addressIn(entry);
       const quorum = numberIn(entry, 'quorum') ?? undefined;
       const downAfterMs = numberIn(entry, 'down-after-milliseconds') ?? undefined;
@@ -177,9 +177,9 @@ export function sentinelKnowledge(node: NodeState, view: MonitoredMaster, state:
         : [{ ...from(reply), role, address, quorum, downAfterMs, state: stateOf(entry), isReply: true }];
     });
   return {
-    sightings: [
-      ...sightings('masters', 'master', [master]),
-      ...sightings('replicas', 'replica', replicas ?? []),
+    memberEntries: [
+      ...memberEntries('masters', 'master', [master]),
+      ...memberEntries('replicas', 'replica', replicas ?? []),
     ],
     facts: [
       ...entries('masters', master && [master]),

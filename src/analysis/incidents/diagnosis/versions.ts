@@ -1,5 +1,5 @@
 /** What the version of a node rules out, and what it calls its settings. */
-import type { Fact, Knowledge } from './fact.ts';
+import type { Fact, Facts } from './fact.ts';
 import { factsIf } from './sentinelFacts.ts';
 
 export function versionFacts(subject: Omit<Fact, 'kind' | 'text'>, version: string | undefined): Fact[] {
@@ -14,7 +14,7 @@ export function versionFacts(subject: Omit<Fact, 'kind' | 'text'>, version: stri
 }
 
 /** Redis 5 introduced the names with "replica". Later versions still accept the old ones. */
-export function inTermsOfVersion(fix: string, { facts }: Knowledge): string {
+export function inTermsOfVersion(fix: string, { facts }: Facts): string {
   if (!facts.some(({ kind }) => kind === 'before-redis-5')) return fix;
   return fix
     .replaceAll('REPLICAOF', 'SLAVEOF')

@@ -1,15 +1,15 @@
 /** The facts in how several Sentinels see one master. */
 import { groupBy } from '../../../util/sorted.ts';
 import { formatMs } from '../../../util/text/format.ts';
-import type { Fact, Sighting } from './fact.ts';
+import type { Fact, MemberEntry } from './fact.ts';
 import { factsIf } from './sentinelFacts.ts';
 
 /** The Sentinels of a group are at least this many, so fewer do not speak for all. */
 export const USUAL_SENTINELS = 3;
 
-function compare(views: readonly Sighting[]): Fact[] {
+function compare(views: readonly MemberEntry[]): Fact[] {
   const { name, address, quorum = Number.POSITIVE_INFINITY } = views[0]!;
-  const countOf = (state: Sighting['state']) => views.filter((each) => each.state === state).length;
+  const countOf = (state: MemberEntry['state']) => views.filter((each) => each.state === state).length;
   const [down, up] = [countOf('down'), countOf('up')];
   const timesMs = views.flatMap(({ downAfterMs }) => downAfterMs ?? []).sort((a, b) => a - b);
   const [shortestMs = 0] = timesMs;
@@ -31,8 +31,10 @@ function compare(views: readonly Sighting[]): Fact[] {
   ]);
 }
 
-export function viewFacts(sightings: readonly Sighting[]): Fact[] {
-  const masters = sightings.filter(({ role, downAfterMs }) => role === 'master' && downAfterMs !== undefined);
+export function viewFacts(memberEntries: readonly MemberEntry[]): Fact[] {
+  const masters = memberEntries.filter(
+    ({ role, downAfterMs }) => role === 'master' && downAfterMs !== undefined,
+  );
   // A Sentinel that was asked twice has its place in the input after its name.
   const latest = new Map(masters.map((each) => [`${each.node.replace(/ \(.*/, '')} ${each.name}`, each]));
   return [

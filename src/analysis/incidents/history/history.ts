@@ -20,7 +20,7 @@ const DROPS_LINK = /^Connection with |^Caching the disconnected/;
 const SETTINGS = ['quorum', 'down-after-milliseconds', 'failover-timeout', 'parallel-syncs'] as const;
 
 /** A state of the node that wrote `line`. */
-export interface Span {
+export interface LoggedSpan {
   /**
    * `process` is running or stopped, `role` master or replica, and Sentinel's `mark` of an instance down or up.
    * `master` is the address that a node follows or monitors, and `refused-by` one that refuses a replica's connections.
@@ -38,13 +38,13 @@ export interface Span {
 }
 
 class Fold {
-  readonly spans: Span[] = [];
-  readonly open = new Map<string, Span>();
+  readonly spans: LoggedSpan[] = [];
+  readonly open = new Map<string, LoggedSpan>();
   /** Includes the marks from before a gap or a restart. */
   readonly downMarks = new Map<string, SentinelEvent>();
   lastT = Number.NEGATIVE_INFINITY;
 
-  set(aspect: Span['aspect'], value: string, line: ImportedLine, event?: SentinelEvent): void {
+  set(aspect: LoggedSpan['aspect'], value: string, line: ImportedLine, event?: SentinelEvent): void {
     const key = event === undefined ? aspect : `${aspect} ${aspect === 'mark' ? event.key : event.master}`;
     if (this.open.get(key)?.value === value) return;
     this.end(key, line);
@@ -58,7 +58,7 @@ class Fold {
     this.open.delete(key);
   }
 
-  endAll(endedBy?: ImportedLine, applies = (_: Span) => true): void {
+  endAll(endedBy?: ImportedLine, applies = (_: LoggedSpan) => true): void {
     for (const [key, span] of this.open) if (applies(span)) this.end(key, endedBy);
   }
 }
@@ -91,7 +91,7 @@ function readEvent(fold: Fold, event: SentinelEvent): void {
     fold.set('master', `${parseSwitch(payload).to}:${parseSwitch(payload).toPort}`, line, event);
     return;
   }
-  const isOfGroup = (span: Span) => span.event?.master === master;
+  const isOfGroup = (span: LoggedSpan) => span.event?.master === master;
   if (name === '+monitor') fold.endAll(undefined, isOfGroup);
   if (event.masterHost !== '') fold.set('master', `${event.masterHost}:${event.masterPort}`, line, event);
   if (name === '-monitor') fold.endAll(line, isOfGroup);
@@ -112,7 +112,7 @@ export function historyOf(
   lines: readonly ImportedLine[],
   events: readonly SentinelEvent[],
   gaps: readonly (readonly [number, number])[],
-): Span[] {
+): LoggedSpan[] {
   const fold = new Fold();
   const eventByLine = new Map(events.map((event) => [event.line, event]));
   const isTimed = lines.some(({ isStamped }) => isStamped);
@@ -136,13 +136,17 @@ export function historyOf(
   return fold.spans;
 }
 
-export function spansOf(history: readonly Span[], aspect: Span['aspect'], value?: string): Span[] {
+export function spansOf(
+  history: readonly LoggedSpan[],
+  aspect: LoggedSpan['aspect'],
+  value?: string,
+): LoggedSpan[] {
   return history.filter((span) => span.aspect === aspect && (value ?? span.value) === span.value);
 }
 
-export const holdsAt = ({ line, toT }: Span, t: number): boolean => line.t <= t && t <= toT;
+export const holdsAt = ({ line, toT }: LoggedSpan, t: number): boolean => line.t <= t && t <= toT;
 
 /** Whether a server has had a role since its process started. */
-export function isSinceStart(history: readonly Span[], role: Span): boolean {
+export function isSinceStart(history: readonly LoggedSpan[], role: LoggedSpan): boolean {
   return STARTING.test(history[history.indexOf(role) - 1]!.line.text);
 }

@@ -69,18 +69,18 @@ function emptyFindings({ node, label, name, master, replicas, argument }: View):
 
 function fitnessFindings(view: View, replicas: readonly Fields[]): StateFinding[] {
   const { node, label, name, argument } = view;
-  const unfit = replicas.filter((entry) => obstacleOf(entry, view) !== null);
+  const ineligible = replicas.filter((entry) => obstacleOf(entry, view) !== null);
   const unreachable = replicas.filter(isUnreachable);
   const isWhole = isComplete(view, replicas, 'num-slaves');
-  const isNoneFit = unfit.length > 0 && unfit.length === replicas.length;
-  if (!isNoneFit && unreachable.length === 0) return [];
+  const isNoneEligible = ineligible.length > 0 && ineligible.length === replicas.length;
+  if (!isNoneEligible && unreachable.length === 0) return [];
   const textOf = (entry: Fields) =>
     ({
       unreachable: linkText(entry),
       priority: `${entryLabel(entry)} with slave-priority 0`,
       outdated: linkDownText(entry),
     })[obstacleOf(entry, view)!];
-  const obstacles = new Set(unfit.map((entry) => obstacleOf(entry, view)));
+  const obstacles = new Set(ineligible.map((entry) => obstacleOf(entry, view)));
   const others = [
     ...(obstacles.has('priority') ? [priorityZero] : []),
     ...(obstacles.has('outdated') ? [replicasOutdated] : []),
@@ -89,7 +89,7 @@ function fitnessFindings(view: View, replicas: readonly Fields[]): StateFinding[
   const reach = first && {
     symptom: { id: 'replica-silent', observer: 'that Sentinel', address: entryLabel(first), name } as const,
   };
-  if (!isNoneFit)
+  if (!isNoneEligible)
     return [
       {
         severity: 'warning',
@@ -97,7 +97,7 @@ function fitnessFindings(view: View, replicas: readonly Fields[]): StateFinding[
         title: `Sentinel cannot use ${unreachable.length === 1 ? 'a replica' : 'some replicas'} of ${label}`,
         shown: shownBy(node, ...unreachable.map((entry) => `lists ${linkText(entry)}`)),
         follows: [
-          `Nothing in this reply rules out ${shortList(replicas.filter((entry) => !unfit.includes(entry)).map(entryLabel))}`,
+          `Nothing in this reply rules out ${shortList(replicas.filter((entry) => !ineligible.includes(entry)).map(entryLabel))}`,
         ],
         ...reach,
       },
@@ -107,7 +107,7 @@ function fitnessFindings(view: View, replicas: readonly Fields[]): StateFinding[
       severity: isWhole ? 'error' : 'warning',
       topic: 'sentinels',
       title: `No ${isWhole ? '' : 'listed '}replica of ${label} is fit for promotion`,
-      shown: shownBy(node, ...unfit.map((entry) => `lists ${textOf(entry)}`)),
+      shown: shownBy(node, ...ineligible.map((entry) => `lists ${textOf(entry)}`)),
       follows: [
         `${isWhole ? 'A' : 'Unless there is another replica, a'} failover that this Sentinel leads ends with -failover-abort-no-good-slave`,
       ],

@@ -17,9 +17,9 @@ import { groupBy } from '../../../util/sorted.ts';
 import { formatList, formatMs, pluralize } from '../../../util/text/format.ts';
 import { type Diagnosis, step } from '../../explain/explanation.ts';
 import { entryLabel } from '../diagnosis/entries.ts';
-import type { Knowledge } from '../diagnosis/fact.ts';
+import type { Facts } from '../diagnosis/fact.ts';
 import { shortList, symptomNotes } from '../diagnosis/notes.ts';
-import { replyKnowledge } from '../diagnosis/replyFacts.ts';
+import { replyFacts } from '../diagnosis/replyFacts.ts';
 import { ask, type DraftFinding, type OpenPoint } from '../diagnosis/requests.ts';
 import { clientFindings } from './clientFindings.ts';
 import { errorFindings } from './errorFindings.ts';
@@ -40,10 +40,10 @@ const DECISIVE_STEPS = 3;
 const isMasterMarkedDown = (diagnosis: Diagnosis | undefined) =>
   diagnosis?.isConfirmed === true && diagnosis.candidates[0] === masterMarkedDown.id;
 
-function evaluated(finding: StateFinding, knowledge: Knowledge): StateFinding {
+function evaluated(finding: StateFinding, allFacts: Facts): StateFinding {
   const { symptom, shown, follows = [], unknown = [], fixes = [] } = finding;
   if (symptom === undefined) return finding;
-  const notes = symptomNotes(symptom, knowledge);
+  const notes = symptomNotes(symptom, allFacts);
   const others = notes.steps
     .map(({ node, what }) => ({ node: node ?? '', text: what }))
     .filter(({ node }) => shown.every((each) => each.node !== node));
@@ -69,10 +69,7 @@ function evaluated(finding: StateFinding, knowledge: Knowledge): StateFinding {
 }
 
 /** The problems that the replies show, the most severe first. */
-export function stateFindings(
-  state: LiveState,
-  knowledge: Knowledge = replyKnowledge(state),
-): StateFinding[] {
+export function stateFindings(state: LiveState, allFacts: Facts = replyFacts(state)): StateFinding[] {
   const latest = latestOf(state);
   const answered = new Set(
     state.nodes.flatMap((node) => (node.info.role === undefined ? [] : addressesOf(node, state))),
@@ -95,10 +92,10 @@ export function stateFindings(
     ...clientFindings(state),
     ...settingFindings(latest),
   ];
-  return merged(all, knowledge);
+  return merged(all, allFacts);
 }
 
-function merged(all: StateFinding[], knowledge: Knowledge): StateFinding[] {
+function merged(all: StateFinding[], allFacts: Facts): StateFinding[] {
   const rankOf = ({ severity }: StateFinding) => SEVERITIES.indexOf(severity);
   const sorted = all.sort((a, b) => rankOf(a) - rankOf(b));
   return [...groupBy(sorted, ({ title }) => title).values()]
@@ -111,7 +108,7 @@ function merged(all: StateFinding[], knowledge: Knowledge): StateFinding[] {
         ).values(),
       ].map(([first]) => first!),
     }))
-    .map((finding) => evaluated(finding, knowledge));
+    .map((finding) => evaluated(finding, allFacts));
 }
 
 function viewText({ label, master, replicas, sentinels, quorumCheck, isCutOff }: View): string {
@@ -275,11 +272,11 @@ function toFinding({
 /** The problems, and then what the nodes report. `hasLogs` says that logs came with the replies, and `others` are the facts that their findings used. */
 export function replyFindings(
   state: LiveState,
-  knowledge: Knowledge,
+  allFacts: Facts,
   hasLogs: boolean,
   others: Diagnosis['facts'],
 ): DraftFinding[] {
-  const all = stateFindings(state, knowledge);
+  const all = stateFindings(state, allFacts);
   const used = new Set(
     others
       .concat(all.flatMap(({ diagnosis }) => diagnosis?.facts ?? []))
@@ -294,7 +291,7 @@ export function replyFindings(
       return source !== undefined && used.has(`${source.file}:${source.line}`);
     });
   const isLastingLinkFailure = ({ symptom }: StateFinding) =>
-    symptom?.id === 'no-link' && !knowledge.facts.some(({ kind }) => kind === 'master-is-down');
+    symptom?.id === 'no-link' && !allFacts.facts.some(({ kind }) => kind === 'master-is-down');
   const problems = all.filter((each) => !isAnswer(each));
   const summary = summaryOf(state, problems.length > 0 || hasLogs);
   return [...problems, ...(summary.shown.length === 0 ? [] : [summary])].map((each) => ({
@@ -306,8 +303,8 @@ export function replyFindings(
 }
 
 /** The errors of other programs rank below any problem that the nodes themselves show. */
-export function textFindings({ remarks = [] }: LiveState, knowledge: Knowledge): DraftFinding[] {
-  return merged(remarkFindings(remarks), knowledge).map((each) => ({
+export function textFindings({ remarks = [] }: LiveState, allFacts: Facts): DraftFinding[] {
+  return merged(remarkFindings(remarks), allFacts).map((each) => ({
     ...toFinding(each),
     ...(each.severity === 'warning' && { isMinor: true }),
   }));

@@ -9,7 +9,7 @@ import { activeStateEvents } from '../../../domain/runResult/stateSpans.ts';
 import { formatList, formatNumber } from '../../../util/text/format.ts';
 import type { Evidence } from '../../explain/evidence.ts';
 import { failoverFinding } from '../../explain/failoverFinding.ts';
-import type { Knowledge } from '../diagnosis/fact.ts';
+import type { Facts } from '../diagnosis/fact.ts';
 import { ask, type DraftFinding } from '../diagnosis/requests.ts';
 import { type LogIncident, logIncidentsOf } from './episodes.ts';
 import { eventSteps, hostOf } from './eventSteps.ts';
@@ -129,7 +129,7 @@ function otherEventsFinding(view: LogView, hasIncidents: boolean): DraftFinding 
 export function logFindings(
   view: LogView,
   evidence: Evidence,
-  knowledge: Knowledge,
+  allFacts: Facts,
   hasCause: boolean,
 ): DraftFinding[] {
   const all = logIncidentsOf(view);
@@ -141,11 +141,9 @@ export function logFindings(
     );
     const [finding, ...causes] =
       incident.to === null
-        ? unresolvedIncidentFindings(view, incident, knowledge)
+        ? unresolvedIncidentFindings(view, incident, allFacts)
         : [failoverFindingOf(view, evidence, incident, next?.startT ?? view.run.durationMs)];
-    return finding === undefined
-      ? []
-      : [...causes, ...withReasonForSdown(finding, view, incident, knowledge)];
+    return finding === undefined ? [] : [...causes, ...withReasonForSdown(finding, view, incident, allFacts)];
   });
   const omitted = `what happened in ${formatNumber(all.length - MAX_INCIDENTS)} incidents in the middle of the logs. --from and --to select them`;
   if (all.length > MAX_INCIDENTS && findings[0] !== undefined)

@@ -2,7 +2,7 @@
 
 import { capitalize } from '../../../util/text/format.ts';
 import { type Step, sortSteps } from '../../explain/explanation.ts';
-import type { Knowledge } from '../diagnosis/fact.ts';
+import type { Facts } from '../diagnosis/fact.ts';
 import { symptomNotes } from '../diagnosis/notes.ts';
 import type { DraftFinding } from '../diagnosis/requests.ts';
 import type { LogIncident } from './episodes.ts';
@@ -16,14 +16,14 @@ export function withReasonForSdown(
   finding: DraftFinding,
   view: LogView,
   { master, host, episodes }: LogIncident,
-  knowledge: Knowledge,
+  allFacts: Facts,
 ): DraftFinding[] {
   const down = episodes.flatMap(({ events }) => events).find(({ event }) => /^\+[so]down$/.test(event));
   if (down === undefined) return [finding];
   const address = view.logs.nodes.find(({ name }) => name === host)?.addresses[0] ?? host;
   const notes = symptomNotes(
     { id: 'master-down', observer: down.node, address, name: master, times: [down.t] },
-    knowledge,
+    allFacts,
   );
   const { diagnosis, verdict, steps, follows, fixes, candidateTitles } = notes;
   // A shutdown that a failover makes up for is routine, so it is a step and no finding.

@@ -3,7 +3,7 @@
 import { parseInstance, parseSwitch, parseVote } from '../../../domain/runResult/eventPayloads.ts';
 import type { RunEvent } from '../../../domain/runResult/runDocument.ts';
 import { formatMs, formatNumber, pluralize } from '../../../util/text/format.ts';
-import type { Knowledge } from '../diagnosis/fact.ts';
+import type { Facts } from '../diagnosis/fact.ts';
 import { symptomNotes } from '../diagnosis/notes.ts';
 import { ask, type DraftFinding, type OpenPoint } from '../diagnosis/requests.ts';
 import { attemptProgress } from './attemptProgress.ts';
@@ -209,10 +209,10 @@ function withQuorumDiagnosis(
   finding: DraftFinding,
   unknown: string,
   { master, episodes, startT }: LogIncident,
-  knowledge: Knowledge,
+  allFacts: Facts,
 ): DraftFinding[] {
   const symptom = { id: 'no-agreement', observer: episodes[0]!.node, name: master, times: [startT] } as const;
-  const { diagnosis, verdict, isToldElsewhere, steps, follows, fixes } = symptomNotes(symptom, knowledge);
+  const { diagnosis, verdict, isToldElsewhere, steps, follows, fixes } = symptomNotes(symptom, allFacts);
   if (isToldElsewhere) return [finding];
   const diagnosed = {
     ...finding,
@@ -240,7 +240,7 @@ function withQuorumDiagnosis(
 export function unresolvedIncidentFindings(
   view: LogView,
   incident: LogIncident,
-  knowledge: Knowledge,
+  allFacts: Facts,
 ): DraftFinding[] {
   const events = eventsOfIncident(incident);
   for (const read of [attempted, recovered, stillDown]) {
@@ -256,7 +256,7 @@ export function unresolvedIncidentFindings(
       ahead: null,
       toChange: [],
     };
-    return noQuorum === undefined ? [finding] : withQuorumDiagnosis(finding, noQuorum, incident, knowledge);
+    return noQuorum === undefined ? [finding] : withQuorumDiagnosis(finding, noQuorum, incident, allFacts);
   }
   return [];
 }

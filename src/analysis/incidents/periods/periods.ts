@@ -4,13 +4,13 @@ import type { ImportedLine } from '../../../domain/runResult/importedLogs.ts';
 import { formatMs } from '../../../util/text/format.ts';
 import { type Finding, sortSteps, step } from '../../explain/explanation.ts';
 import { addressOf } from '../causes/nodeLogs.ts';
-import type { Span } from '../history/history.ts';
+import type { LoggedSpan } from '../history/history.ts';
 
 export interface Period {
   readonly fromT: number;
   toT: number;
   /** The last of the largest sets of spans that met the condition. */
-  spans: readonly Span[];
+  spans: readonly LoggedSpan[];
   /** Absent if a log breaks off first. */
   endedBy?: ImportedLine | undefined;
 }
@@ -20,13 +20,16 @@ export const MIN_PERIOD_MS = 2000;
 const MAX_PERIODS = 10;
 
 /** `select` returns those of the spans of one instant that meet the condition, or none. Keeps the last periods. */
-export function periodsOf(spans: readonly Span[], select: (now: Span[]) => readonly Span[]): Period[] {
+export function periodsOf(
+  spans: readonly LoggedSpan[],
+  select: (now: LoggedSpan[]) => readonly LoggedSpan[],
+): Period[] {
   const changes = spans
     .flatMap((span) => [span.line.t, span.toT].map((t) => ({ t, span })))
     .sort((a, b) => a.t - b.t);
-  const now = new Set<Span>();
+  const now = new Set<LoggedSpan>();
   const periods: Period[] = [];
-  let previous: readonly Span[] = [];
+  let previous: readonly LoggedSpan[] = [];
   for (const [index, { t, span }] of changes.entries()) {
     if (!now.delete(span)) now.add(span);
     if (changes[index + 1]?.t === t) continue;
@@ -46,7 +49,7 @@ export function periodsOf(spans: readonly Span[], select: (now: Span[]) => reado
     .slice(-MAX_PERIODS);
 }
 
-export const nodesOf = (spans: readonly Span[]): string[] =>
+export const nodesOf = (spans: readonly LoggedSpan[]): string[] =>
   [...new Set(spans.map(({ line }) => line.node))].sort();
 
 /** A lower bound, because the states before and after a period may be unknown. */
@@ -55,12 +58,12 @@ export function lengthOf({ fromT, toT, endedBy }: Period): string {
 }
 
 /** A node logs nothing while nothing changes, so the last lines of several logs count as simultaneous. */
-export const withSlack = (span: Span): Span =>
+export const withSlack = (span: LoggedSpan): LoggedSpan =>
   span.endedBy ? span : { ...span, toT: span.toT + MIN_PERIOD_MS };
 
-function stateText({ aspect, value, event }: Span): string {
+function stateText({ aspect, value, event }: LoggedSpan): string {
   if (aspect === 'mark') return `marks ${addressOf(event!)} as ${value}`;
-  const verbs: Partial<Record<Span['aspect'], string>> = {
+  const verbs: Partial<Record<LoggedSpan['aspect'], string>> = {
     process: 'is',
     role: 'is a',
     master: 'follows',

@@ -6,11 +6,11 @@ import { formatList } from '../../../util/text/format.ts';
 import type { Finding } from '../../explain/explanation.ts';
 import { addressOf, logAt, type NodeLog, SYNCED } from '../causes/nodeLogs.ts';
 import { sentence } from '../diagnosis/notes.ts';
-import { holdsAt, isSinceStart, PROMOTED, type Span, spansOf } from '../history/history.ts';
+import { holdsAt, isSinceStart, type LoggedSpan, PROMOTED, spansOf } from '../history/history.ts';
 import { lengthOf, MIN_PERIOD_MS, nodesOf, periodFinding, periodsOf, withSlack } from './periods.ts';
 
 /** Says which of the servers had been a master before the restart with which its span began. */
-function restartNotes(logs: readonly NodeLog[], spans: readonly Span[]): string[] {
+function restartNotes(logs: readonly NodeLog[], spans: readonly LoggedSpan[]): string[] {
   return spans.flatMap(({ line }) => {
     const { history } = logs.find(({ node }) => node === line.node)!;
     const [before, role] = spansOf(history, 'role')
@@ -24,11 +24,11 @@ function restartNotes(logs: readonly NodeLog[], spans: readonly Span[]): string[
   });
 }
 
-function cycles(logs: readonly NodeLog[], history: readonly Span[]): Finding[] {
+function cycles(logs: readonly NodeLog[], history: readonly LoggedSpan[]): Finding[] {
   const links = spansOf(history, 'master').filter(({ event }) => !event);
-  const select = (now: Span[]) =>
+  const select = (now: LoggedSpan[]) =>
     now.filter((first) => {
-      let link: Span | undefined = first;
+      let link: LoggedSpan | undefined = first;
       return now.some(() => {
         const next = link && logAt(logs, link.value)?.node;
         link = now.find(({ line }) => line.node === next);
@@ -50,7 +50,7 @@ function cycles(logs: readonly NodeLog[], history: readonly Span[]): Finding[] {
 /** `members` are the addresses of the servers of one group. It takes a log for each. */
 function withoutMaster(
   logs: readonly NodeLog[],
-  history: readonly Span[],
+  history: readonly LoggedSpan[],
   name: string,
   members: readonly string[],
 ): Finding[] {
@@ -59,11 +59,11 @@ function withoutMaster(
     .map(({ node }) => node);
   const nodes = members.map((address) => logAt(logs, address)?.node);
   if (members.length < 2 || nodes.filter((node) => !node).length !== unplaced.length) return [];
-  const isOwn = ({ aspect, value }: Span) => aspect === 'role' || value === 'stopped';
+  const isOwn = ({ aspect, value }: LoggedSpan) => aspect === 'role' || value === 'stopped';
   const relevant = history.filter((span) =>
     isOwn(span) ? [...nodes, ...unplaced].includes(span.line.node) : span.aspect === 'refused-by',
   );
-  const select = (now: Span[]) => {
+  const select = (now: LoggedSpan[]) => {
     if (now.some(({ value }) => value === 'master')) return [];
     const spare = now.filter(({ line, value }) => value === 'replica' && unplaced.includes(line.node));
     // Where a server's own log says nothing, a replica may find its port closed.
@@ -94,12 +94,12 @@ function withoutMaster(
 }
 
 /** `sinceT` is when the two servers were first known to belong together. Each is a master before it is set up. */
-function twoMasters(pair: readonly NodeLog[], history: readonly Span[], sinceT: number): Finding[] {
+function twoMasters(pair: readonly NodeLog[], history: readonly LoggedSpan[], sinceT: number): Finding[] {
   const roles = pair.flatMap((log) => spansOf(log.history, 'role', 'master'));
   return periodsOf(roles, (now) => (now.length > 1 ? now : []))
     .filter(({ fromT, toT }) => toT - Math.max(fromT, sinceT) >= MIN_PERIOD_MS)
     .map((period) => {
-      const [older, newer] = period.spans as [Span, Span];
+      const [older, newer] = period.spans as [LoggedSpan, LoggedSpan];
       const demoted = pair.find((log) =>
         spansOf(log.history, 'role', 'replica').some(
           ({ line }) => Math.abs(line.t - period.toT) < MIN_PERIOD_MS,

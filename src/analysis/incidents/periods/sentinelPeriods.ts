@@ -8,7 +8,7 @@ import type { Finding } from '../../explain/explanation.ts';
 import { addressOf, eventsOf, logAt, type NodeLog } from '../causes/nodeLogs.ts';
 import { sentence } from '../diagnosis/notes.ts';
 import { USUAL_SENTINELS } from '../diagnosis/viewFacts.ts';
-import { type Span, spansOf } from '../history/history.ts';
+import { type LoggedSpan, spansOf } from '../history/history.ts';
 import { majorityOf } from '../liveState/peerFindings.ts';
 import {
   lengthOf,
@@ -20,12 +20,12 @@ import {
   withSlack,
 } from './periods.ts';
 
-const overlaps = ({ line, toT }: Span, period: Period) => line.t <= period.toT && toT >= period.fromT;
+const overlaps = ({ line, toT }: LoggedSpan, period: Period) => line.t <= period.toT && toT >= period.fromT;
 
-function partitions(logs: readonly NodeLog[], marks: readonly Span[]): Finding[] {
+function partitions(logs: readonly NodeLog[], marks: readonly LoggedSpan[]): Finding[] {
   const nodeById = new Map(logs.flatMap(({ node, ids }) => ids.map((id) => [id, node])));
-  const targetOf = ({ event }: Span) => nodeById.get(event!.name);
-  const select = (now: Span[]) =>
+  const targetOf = ({ event }: LoggedSpan) => nodeById.get(event!.name);
+  const select = (now: LoggedSpan[]) =>
     now.filter((a) => now.some((b) => a !== b && targetOf(a) === b.line.node && targetOf(b) === a.line.node));
   return periodsOf(marks.filter(targetOf), select).map((period) => {
     const nodes = nodesOf(period.spans);
@@ -65,7 +65,7 @@ function withoutQuorum(
   log: NodeLog,
   logs: readonly NodeLog[],
   name: string,
-  spans: readonly Span[],
+  spans: readonly LoggedSpan[],
 ): Finding[] {
   const logged = (event: string, from = logs) =>
     from.flatMap((each) => eventsOf(each, event)).filter(({ master }) => master === name);
@@ -74,14 +74,14 @@ function withoutQuorum(
   // Without their discovery, the logs name only the Sentinels that failed.
   if (log.gaps.length > 0 || ['+monitor', '+sentinel'].some((event) => logged(event, [log]).length === 0))
     return [];
-  const select = (now: Span[]) => {
+  const select = (now: LoggedSpan[]) => {
     const [quorum] = spansOf(now, 'quorum');
     const down = now.filter(({ event }) => event!.type === 'sentinel');
     if (quorum === undefined || (down.length === 0 && count < USUAL_SENTINELS)) return [];
     return count - down.length < Math.max(Number(quorum.value), majorityOf(count)) ? [quorum, ...down] : [];
   };
   return periodsOf(spans, select).flatMap((period) => {
-    const isWithin = ({ line }: Pick<Span, 'line'>) => line.t > period.fromT && line.t < period.toT;
+    const isWithin = ({ line }: Pick<LoggedSpan, 'line'>) => line.t > period.fromT && line.t < period.toT;
     if (logged('+elected-leader', [log]).some(isWithin)) return [];
     const quorum = Number(period.spans[0]!.value);
     const upCount = count + 1 - period.spans.length;

@@ -5,7 +5,7 @@
 import type { Aggregation } from './expression.ts';
 import { type Labels, labelsKey, NAME_LABEL, omitLabels, pickLabels } from './labels.ts';
 import { average, maximum, minimum, quantile, sum, variance } from './statistics.ts';
-import type { Sample, Vector } from './vector.ts';
+import type { MetricSample, Vector } from './vector.ts';
 
 const REDUCERS: Readonly<Record<string, (values: readonly number[], parameter: number) => number>> = {
   sum,
@@ -20,7 +20,7 @@ const REDUCERS: Readonly<Record<string, (values: readonly number[], parameter: n
 };
 
 /** Sort orders of `topk` and `bottomk`, which select series and keep all their labels. */
-const SORT_ORDERS: Readonly<Record<string, (one: Sample, other: Sample) => number>> = {
+const SORT_ORDERS: Readonly<Record<string, (one: MetricSample, other: MetricSample) => number>> = {
   topk: (one, other) => other.value - one.value,
   bottomk: (one, other) => one.value - other.value,
 };
@@ -36,7 +36,7 @@ export function aggregate(
   vector: Vector,
   parameter: number,
 ): Vector {
-  const groups = new Map<string, { readonly labels: Labels; readonly samples: Sample[] }>();
+  const groups = new Map<string, { readonly labels: Labels; readonly samples: MetricSample[] }>();
   for (const sample of vector) {
     const labels = isWithout
       ? omitLabels(sample.labels, [...names, NAME_LABEL])

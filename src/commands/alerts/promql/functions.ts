@@ -4,7 +4,7 @@ import { dropMetricName, type Labels, NAME_LABEL } from './labels.ts';
 import { extrapolatedChange, lastChange, linearRegression } from './rates.ts';
 import { currentSampleIndex, type Samples, type SeriesStore, samplesWithin } from './seriesStore.ts';
 import { average, maximum, minimum, quantile, sum, variance } from './statistics.ts';
-import type { Sample, Vector } from './vector.ts';
+import type { MetricSample, Vector } from './vector.ts';
 
 /** The context of one rule evaluation. `atMs` is relative to time zero of the run. */
 export interface EvaluationContext {
@@ -58,7 +58,7 @@ function mapRanges(
   nameOf: (labels: Labels) => Labels = dropMetricName,
 ): Vector {
   const span = { untilMs: atMs - selector.offsetMs, rangeMs: selector.rangeMs! };
-  return store.select(selector).flatMap((series): Sample[] => {
+  return store.select(selector).flatMap((series): MetricSample[] => {
     const samples = samplesWithin(series, span.untilMs, span.rangeMs);
     const value = samples.values.length === 0 ? null : compute(samples, span);
     return value === null ? [] : [{ labels: nameOf(series.labels), value }];
@@ -201,7 +201,7 @@ const FUNCTIONS: Readonly<Record<string, FunctionDefinition>> = {
         const vector = evaluate(of, context) as Vector;
         return vector.map(({ labels }) => ({ labels: dropMetricName(labels), value: timeOf(atMs) }));
       }
-      return store.select(of).flatMap((series): Sample[] => {
+      return store.select(of).flatMap((series): MetricSample[] => {
         const index = currentSampleIndex(series, atMs - of.offsetMs);
         return index < 0
           ? []

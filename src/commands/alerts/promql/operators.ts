@@ -1,7 +1,7 @@
 /** PromQL binary operators on scalars and vectors: arithmetic, comparison and set operators. */
 import type { Binary, VectorMatching } from './expression.ts';
 import { dropMetricName, type Labels, labelsKey, NAME_LABEL, omitLabels, pickLabels } from './labels.ts';
-import { EvaluationError, type Sample, type Vector } from './vector.ts';
+import { EvaluationError, type MetricSample, type Vector } from './vector.ts';
 
 type Operation = (left: number, right: number) => number;
 
@@ -96,14 +96,14 @@ function applySetOperator({ operator, matching }: Binary, left: Vector, right: V
 function applyVectorMatching(binary: Binary, left: Vector, right: Vector): Vector {
   const { matching } = binary;
   const [many, one] = matching.many === 'right' ? [right, left] : [left, right];
-  const partners = new Map<string, Sample>();
+  const partners = new Map<string, MetricSample>();
   for (const sample of one) {
     const key = matchKey(sample.labels, matching);
     if (partners.has(key)) throw new EvaluationError('duplicate series on the "one" side of the match');
     partners.set(key, sample);
   }
   const usedKeys = new Set<string>();
-  const result: Sample[] = [];
+  const result: MetricSample[] = [];
   for (const sample of many) {
     const key = matchKey(sample.labels, matching);
     const partner = partners.get(key);

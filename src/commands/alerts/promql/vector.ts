@@ -1,12 +1,12 @@
 /** PromQL instant vectors: one value per label set. */
 import { type Labels, labelsKey } from './labels.ts';
 
-export interface Sample {
+export interface MetricSample {
   readonly labels: Labels;
   readonly value: number;
 }
 
-export type Vector = readonly Sample[];
+export type Vector = readonly MetricSample[];
 
 /** An evaluation error. Prometheus skips the rule for that one evaluation. */
 export class EvaluationError extends Error {}

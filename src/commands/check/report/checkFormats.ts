@@ -15,7 +15,7 @@ import { repeatsText } from './findingText.ts';
 import { type TargetArgs, tradeOffText } from './tradeOffText.ts';
 
 /** The rules that one file or a snapshot does not settle. */
-export interface Coverage {
+export interface RuleCoverage {
   readonly notJudged: readonly string[];
   readonly isSnapshot?: true;
 }
@@ -64,7 +64,7 @@ export function checkJson(
   folder: string,
   findings: readonly LintFinding[],
   targetArgs: TargetArgs,
-  scope?: Coverage,
+  scope?: RuleCoverage,
   timingDependence: TimingDependence | null = null,
 ): string {
   // The "file" may be a command-line option such as `--set`.
@@ -155,7 +155,7 @@ export function checkAnnotations(findings: readonly LintFinding[], targetArgs: T
 }
 
 /** Formats one JUnit test case per rule. Rules with only notes pass. */
-export function checkJunit(target: string, findings: readonly LintFinding[], scope?: Coverage): string {
+export function checkJunit(target: string, findings: readonly LintFinding[], scope?: RuleCoverage): string {
   const cases = [...(scope?.isSnapshot ? LIVE_RULES : []), ...LINT_RULES].map(({ id }): JunitCase => {
     if (scope?.notJudged.includes(id))
       return {

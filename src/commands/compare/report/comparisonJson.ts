@@ -2,9 +2,9 @@
 
 import { median } from '../../../domain/metrics/quantile.ts';
 import { maxOf, minOf } from '../../../util/extremes.ts';
-import type { Sample } from '../agreement.ts';
+import type { MeasureSample } from '../agreement.ts';
 import { type ComparedMeasure, comparisonVerdictOf } from '../compareRuns.ts';
-import type { Coverage } from '../observedRun.ts';
+import type { RecordingCoverage } from '../observedRun.ts';
 
 /** Top-level fields of the JSON output. */
 export interface ComparisonHeader {
@@ -12,7 +12,7 @@ export interface ComparisonHeader {
   readonly recordings: number;
   readonly runs: number;
   readonly seed: number;
-  readonly coverage: Coverage;
+  readonly coverage: RecordingCoverage;
   /** Percentage of the measures that must agree. */
   readonly least: number;
 }
@@ -36,7 +36,7 @@ export function comparisonJson(measures: readonly ComparedMeasure[], header: Com
   });
 }
 
-function summarizeSample({ values, runs }: Sample): object {
+function summarizeSample({ values, runs }: MeasureSample): object {
   const occurs = { runs, occurs: values.length };
   if (values.length === 0) return { ...occurs, median: null, least: null, most: null };
   return { ...occurs, median: median(values), least: minOf(values), most: maxOf(values) };

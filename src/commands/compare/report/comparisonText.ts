@@ -9,7 +9,7 @@ import { sentinelsimCommand } from '../../../util/text/shellCommand.ts';
 import { createPaint, type Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrap, wrapItems } from '../../../util/text/wrap.ts';
 import { type ComparedMeasure, comparisonVerdictOf } from '../compareRuns.ts';
-import type { Coverage } from '../observedRun.ts';
+import type { RecordingCoverage } from '../observedRun.ts';
 import type { ComparisonHeader } from './comparisonJson.ts';
 import { measureTable } from './measureTable.ts';
 
@@ -75,7 +75,7 @@ function kindLines(measures: readonly ComparedMeasure[], withNames: boolean): st
   });
 }
 
-function caveatLines({ clients, redisEvents, finalViews }: Coverage, recordings: number): string[] {
+function caveatLines({ clients, redisEvents, finalViews }: RecordingCoverage, recordings: number): string[] {
   const missing = [
     ...(clients ? [] : ['clients']),
     ...(redisEvents ? [] : ['Redis server logs']),

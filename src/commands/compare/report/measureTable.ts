@@ -6,7 +6,7 @@ import { alignColumns } from '../../../util/text/columns.ts';
 import { formatNumber, formatTime } from '../../../util/text/format.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
-import type { Sample, Unit } from '../agreement.ts';
+import type { MeasureSample, Unit } from '../agreement.ts';
 import type { ComparedMeasure } from '../compareRuns.ts';
 
 const INDENT = '  ';
@@ -31,7 +31,7 @@ function formatValue(value: number, unit: Unit): string {
 }
 
 /** A measure's median, its range if it varies, and the runs in which it occurs. */
-function sampleCells({ values, runs }: Sample, unit: Unit): string[] {
+function sampleCells({ values, runs }: MeasureSample, unit: Unit): string[] {
   const occurrence = `${values.length}/${runs}`;
   if (values.length === 0) return ['never', occurrence];
   const [min, max] = [minOf(values), maxOf(values)].map((value) => formatValue(value, unit));

@@ -19,7 +19,7 @@ import { downtimeText } from '../changeTexts.ts';
 import type { Answer, Estimate, Outages, StudyRequirement, VariantAnswer } from '../studyResult.ts';
 import { groupByPosition, labelMarkup, numbersNote } from './chartLabels.ts';
 import { dataTable } from './dataTable.ts';
-import { STYLE_COLORS, type VariantStyle, variantStylesOf } from './variantStyles.ts';
+import { STYLE_COLOURS, type VariantStyle, variantStylesOf } from './variantStyles.ts';
 
 interface Curve {
   readonly variant: VariantAnswer;
@@ -124,8 +124,8 @@ function drawChart(answer: Answer, curves: readonly Curve[], frame: ChartFrame):
     .reverse()
     .map(({ style, crash }) => {
       const isPlain = style === 'name';
-      const color = isPlain ? 'var(--muted)' : STYLE_COLORS[style];
-      return html`<path d="${curvePath(crash, frame, xAxis)}" fill="none" stroke="${color}" stroke-width="${isPlain ? 1.25 : 2.5}" stroke-linejoin="round"/>`;
+      const colour = isPlain ? 'var(--muted)' : STYLE_COLOURS[style];
+      return html`<path d="${curvePath(crash, frame, xAxis)}" fill="none" stroke="${colour}" stroke-width="${isPlain ? 1.25 : 2.5}" stroke-linejoin="round"/>`;
     })}${groups.map((group) => {
     const variants = group.map(({ variant }) => variant);
     return labelMarkup(

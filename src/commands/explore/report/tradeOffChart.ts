@@ -18,7 +18,7 @@ import { groupByPosition, labelMarkup, labelSpotsAround, numbersNote } from './c
 import { type ChartMetric, findTradeOffMetrics, requirementFor, type ValueRange } from './chartMetrics.ts';
 import { dataTable } from './dataTable.ts';
 import { regionLabelSpots, regionMarkup, requirementRegionOf } from './requirementRegion.ts';
-import { STYLE_COLORS, type VariantStyle, variantStylesOf } from './variantStyles.ts';
+import { STYLE_COLOURS, type VariantStyle, variantStylesOf } from './variantStyles.ts';
 
 interface Point {
   readonly variant: VariantAnswer;
@@ -93,9 +93,9 @@ function markBoxes(
 
 function markMarkup(mark: Mark, style: VariantStyle, isFaint: boolean): Markup {
   const { variant, x, y, left, right, top, bottom } = mark;
-  const color = STYLE_COLORS[style];
+  const colour = STYLE_COLOURS[style];
   const radius = style === 'good' ? 8 : 5.5;
-  return html`<path d="M${left} ${y}H${right}M${x} ${bottom}V${top}" stroke="${color}" stroke-width="1.5" fill="none"${isFaint ? html` opacity=".25"` : null}/><circle cx="${x}" cy="${y}" r="${radius}" fill="${color}" stroke="var(--bg)" stroke-width="2"><title>${variant.title}</title></circle>`;
+  return html`<path d="M${left} ${y}H${right}M${x} ${bottom}V${top}" stroke="${colour}" stroke-width="1.5" fill="none"${isFaint ? html` opacity=".25"` : null}/><circle cx="${x}" cy="${y}" r="${radius}" fill="${colour}" stroke="var(--bg)" stroke-width="2"><title>${variant.title}</title></circle>`;
 }
 
 /**

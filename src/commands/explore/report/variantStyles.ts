@@ -6,7 +6,7 @@ import type { Answer, VariantAnswer } from '../studyResult.ts';
 
 export type VariantStyle = 'good' | 'bad' | 'name';
 
-export const STYLE_COLORS: Readonly<Record<VariantStyle, string>> = {
+export const STYLE_COLOURS: Readonly<Record<VariantStyle, string>> = {
   good: 'var(--good)',
   bad: 'var(--bad)',
   name: 'var(--ink)',

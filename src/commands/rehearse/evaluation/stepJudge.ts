@@ -55,7 +55,7 @@ export class StepJudge {
     const gaps = lineResults.flatMap((result) => result.gaps).filter(({ reach }) => reach !== 'detail');
     const essential = gaps.find(({ reach }) => reach !== 'output' && reach !== 'data' && reach !== 'partial');
     if (essential !== undefined) return essential.reason;
-    const known = lineResults.map((result) => ({ result, ...this.uncertainty.knowledgeOf(result) }));
+    const known = lineResults.map((result) => ({ result, ...this.uncertainty.mergeFacts(result) }));
     const hasEvidence = known.some(
       ({ result, unknownInput, testsReply }) =>
         result.records.length > 0 || (testsReply && unknownInput === undefined && result.gaps.length === 0),
@@ -78,8 +78,8 @@ export class StepJudge {
         ? shellProblemIn(run.stderr)
         : undefined;
     const isRelevant = (result: LineResult) =>
-      result.records.length > 0 || uncertainty.knowledgeOf(result).testsReply;
-    const textOf = (result: LineResult) => uncertainty.knowledgeOf(result).text;
+      result.records.length > 0 || uncertainty.mergeFacts(result).testsReply;
+    const textOf = (result: LineResult) => uncertainty.mergeFacts(result).text;
     const isChecked = run.lineResults.some((result) => isRelevant(result) || sleeps(result));
     const candidates = isChecked
       ? this.#evaluator.findingsOf(run, context, { kind: this.#kind, isRelevant, textOf })

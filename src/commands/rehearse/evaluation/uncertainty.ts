@@ -19,7 +19,7 @@ import { isDisruption } from './clusterContext.ts';
 import type { FindingBasis, StepFinding } from './errorFindings.ts';
 
 /** What is known about one executed statement. */
-export interface LineKnowledge {
+export interface LineFacts {
   /** The statement, with the functions that it calls. */
   readonly text: string;
   /** Why a value that it reads is unknown. */
@@ -64,7 +64,7 @@ export class Uncertainty {
   /** Variable → why its value is unknown. */
   readonly #unknownVariables = new Map<string, string>();
   readonly #replyVariables = new Set<string>();
-  readonly #knowledge = new Map<LineResult, LineKnowledge>();
+  readonly #knowledge = new Map<LineResult, LineFacts>();
   /** The gaps that were open when each statement ended. */
   readonly #openAfter = new Map<LineResult, readonly OpenGap[]>();
   #open: readonly OpenGap[] = [];
@@ -145,7 +145,7 @@ export class Uncertainty {
       this.#open = this.#open.filter(({ reach, step }) => reach === 'setup' || step === null);
   }
 
-  knowledgeOf(result: LineResult): LineKnowledge {
+  mergeFacts(result: LineResult): LineFacts {
     return this.#knowledge.get(result)!;
   }
 
@@ -163,7 +163,7 @@ export class Uncertainty {
     );
     const scope = own.length > 0 ? own : lineResults;
     for (const result of scope) {
-      const { unknownInput, doubtfulInput, shellProblem } = this.knowledgeOf(result);
+      const { unknownInput, doubtfulInput, shellProblem } = this.mergeFacts(result);
       const gap = result.gaps.find(
         ({ isUsed, recordCount }) =>
           basis === 'output' || (isUsed && recordCount <= (record?.index ?? recordCount)),

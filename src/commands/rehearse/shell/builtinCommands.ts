@@ -7,7 +7,7 @@ import { exceededLimitOf } from '../../../domain/scenario/scenarioLimits.ts';
 import { typoSuggestion } from '../../../util/parsing/typoSuggestion.ts';
 import { parseDuration } from '../../../util/text/durations.ts';
 import { formatExactMs, formatTime } from '../../../util/text/format.ts';
-import type { BuiltinCommand, Session } from './session.ts';
+import type { BuiltinCommand, PromptSession } from './session.ts';
 
 /** Simulated time after which `when` stops waiting for its event. */
 const MAX_WAIT_MS = 600_000;
@@ -18,7 +18,7 @@ function parseDurationUs(text: string | undefined): number | null {
     : parseDuration(/^\d+$/.test(text) ? `${text}s` : text);
 }
 
-function wait(session: Session, [text]: readonly string[]): string {
+function wait(session: PromptSession, [text]: readonly string[]): string {
   const us = parseDurationUs(text);
   if (us === null) return 'wait: expected a duration, such as wait 10s\n';
   const { scenario } = session.host.runtime.simulation.cluster;
@@ -35,7 +35,7 @@ function findEventName(text: string): string | undefined {
   return [text, `+${text}`, `-${text}`].find((name) => names.includes(name));
 }
 
-function when(session: Session, [text = '', node]: readonly string[]): string {
+function when(session: PromptSession, [text = '', node]: readonly string[]): string {
   const event = findEventName(text);
   if (event === undefined) {
     const hint = typoSuggestion(text, eventNames());
@@ -56,7 +56,7 @@ function when(session: Session, [text = '', node]: readonly string[]): string {
   return `No ${event} event occurred within ${formatExactMs(MAX_WAIT_MS)}.\n`;
 }
 
-async function back(session: Session, [text]: readonly string[]): Promise<string> {
+async function back(session: PromptSession, [text]: readonly string[]): Promise<string> {
   const us = parseDurationUs(text);
   if (us === null) return 'back: expected a duration, such as back 5s\n';
   if (session.options.drill !== undefined) return 'back is not available in a drill.\n';
@@ -67,7 +67,7 @@ async function back(session: Session, [text]: readonly string[]): Promise<string
     : `Rewound to ${at}, just before: ${interruptedLine}\n`;
 }
 
-function why(session: Session): string {
+function why(session: PromptSession): string {
   const { seed, paint } = session.options;
   const { prepared, nowUs } = session.host.runtime.simulation;
   const scenario = { ...prepared.scenario, durationUs: nowUs };

@@ -29,7 +29,7 @@ import type { ShellRequest } from './arguments.ts';
 import { BUILTIN_COMMANDS } from './builtinCommands.ts';
 import { completionsOf } from './completion.ts';
 import { Drill } from './drill.ts';
-import { Session } from './session.ts';
+import { PromptSession } from './session.ts';
 
 const DEFAULT_SEED = 1;
 const DRILL_SEED_RANGE = 1_000_000;
@@ -44,7 +44,7 @@ export async function shellCommand(
   const seed = request.seed ?? (request.drill ? Math.floor(Math.random() * DRILL_SEED_RANGE) : DEFAULT_SEED);
   const drill = request.drill ? new Drill(seed) : null;
   const prepared = prepare(target, { ...request, sentinelsOptional: true });
-  const session = new Session({
+  const session = new PromptSession({
     open: () => openHost(prepared, seed),
     seed,
     paint: createPaint(output.colour),
@@ -95,7 +95,7 @@ async function* decodeStream(input: AsyncIterable<Uint8Array | string>): AsyncGe
   yield decoder.end();
 }
 
-function greeting({ host }: Session, isDrill: boolean): string {
+function greeting({ host }: PromptSession, isDrill: boolean): string {
   const { name, redis, sentinels } = host.runtime.deployment;
   const heading = `${escapeLine(name)}: ${pluralize(redis.length, 'server')} and ${pluralize(sentinels.length, 'Sentinel')}, simulated`;
   const instructions = isDrill
@@ -109,7 +109,7 @@ function greeting({ host }: Session, isDrill: boolean): string {
  * simulation.
  */
 async function runInteractive(
-  session: Session,
+  session: PromptSession,
   drill: Drill | null,
   lines: Interface,
   output: Output,
@@ -136,7 +136,7 @@ async function runInteractive(
 
 /** Runs lines from a pipe, echoing each one after the prompt. */
 async function runPiped(
-  session: Session,
+  session: PromptSession,
   drill: Drill | null,
   lines: Interface,
   output: Output,

@@ -1,7 +1,7 @@
 /** Tab completion for `sentinelsim shell`: commands, subcommands, events, and container and node names. */
 import { eventNames } from '../../../cli/explanation/eventGlossary.ts';
 import { BUILTIN_COMMANDS } from './builtinCommands.ts';
-import type { Session } from './session.ts';
+import type { PromptSession } from './session.ts';
 
 const COMMANDS = [
   'docker',
@@ -39,7 +39,7 @@ const ARGUMENT_COMPLETIONS: readonly (readonly [RegExp, readonly string[]])[] = 
   ],
 ];
 
-function candidatesAfter(before: string, { host: { runtime } }: Session): readonly string[] {
+function candidatesAfter(before: string, { host: { runtime } }: PromptSession): readonly string[] {
   if (before === '') return [...Object.keys(BUILTIN_COMMANDS), ...COMMANDS];
   if (/^when $/.test(before)) return eventNames();
   const next = ARGUMENT_COMPLETIONS.find(([pattern]) => pattern.test(before));
@@ -50,7 +50,7 @@ function candidatesAfter(before: string, { host: { runtime } }: Session): readon
 }
 
 /** Completer for Node's readline: returns the completions of the last word, and that word. */
-export function completionsOf(line: string, session: Session): [string[], string] {
+export function completionsOf(line: string, session: PromptSession): [string[], string] {
   const last = /\S*$/.exec(line)![0];
   const before = line.slice(0, line.length - last.length);
   const matches = candidatesAfter(before, session).filter((word) => word.startsWith(last));

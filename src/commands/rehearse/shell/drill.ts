@@ -18,7 +18,7 @@ import {
 import { SECOND_US } from '../../../util/time.ts';
 import type { DockerHost } from '../host/dockerHost.ts';
 import { debriefText } from './report/debriefText.ts';
-import type { Session } from './session.ts';
+import type { PromptSession } from './session.ts';
 
 interface DrillCase {
   /** Describes the fault, for the debrief. */
@@ -116,12 +116,12 @@ export class Drill {
     while (isHealthy(simulation.cluster) && simulation.nowUs < latestUs && simulation.step());
   }
 
-  isResolved({ host }: Session): boolean {
+  isResolved({ host }: PromptSession): boolean {
     return isHealthy(host.runtime.simulation.cluster);
   }
 
   /** Formats the debrief: the fault, its fix, the time taken and the impact on clients. */
-  debrief(session: Session): string {
+  debrief(session: PromptSession): string {
     const { lines, host, nowUs } = session;
     const isResolved = this.isResolved(session);
     const took = formatMs(nowUs / 1000);

@@ -18,7 +18,7 @@ import { hintFor } from './unknownNameHints.ts';
 export interface BuiltinCommand {
   readonly usage: string;
   readonly about: string;
-  run(session: Session, args: readonly string[]): string | Promise<string>;
+  run(session: PromptSession, args: readonly string[]): string | Promise<string>;
 }
 
 export interface SessionOptions {
@@ -44,7 +44,7 @@ interface HistoryEntry {
   readonly toUs: number;
 }
 
-export class Session {
+export class PromptSession {
   readonly options: SessionOptions;
   host: DockerHost;
   eventFeed: EventFeed;

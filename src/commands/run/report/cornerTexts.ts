@@ -1,18 +1,18 @@
 /** Reports what `run` finds in the fastest and the slowest cluster. */
 
-import { hasFailed } from '../../../analysis/pods/everydayFaults.ts';
-import { everydayFailures, podFaultText } from '../../../analysis/verdict/podFailures.ts';
+import { hasFailed } from '../../../analysis/pods/podRestarts.ts';
+import { podFaultText, podRestartFailures } from '../../../analysis/verdict/podFailures.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import { type TimingDependence, timingDependenceOf } from '../../../domain/deployment/timingCorners.ts';
 import { formatList } from '../../../util/text/format.ts';
 import type { ReportContext } from './reportContext.ts';
 
-export type PodRuns = Pick<ReportContext, 'everydayFaults' | 'cornerTests'>;
+export type PodRuns = Pick<ReportContext, 'podRestarts' | 'cornerTests'>;
 
 /** What fails in the further runs of pods, as clauses. */
-export function podFailures({ everydayFaults = [], cornerTests = [] }: PodRuns): string[] {
+export function podFailures({ podRestarts = [], cornerTests = [] }: PodRuns): string[] {
   return [
-    ...everydayFailures(everydayFaults),
+    ...podRestartFailures(podRestarts),
     ...cornerTests.flatMap(({ corner, changes, newlyUnmet: [check] }) =>
       check === undefined
         ? []
@@ -27,7 +27,7 @@ export function podFailureText(runs: PodRuns): string | null {
   return failures.length === 0 ? null : `${formatList(failures)}.`;
 }
 
-export function podRunAssumptions({ everydayFaults: [first] = [], cornerTests = [] }: PodRuns): string[] {
+export function podRunAssumptions({ podRestarts: [first] = [], cornerTests = [] }: PodRuns): string[] {
   return [
     ...(first === undefined ? [] : [`${first.runs.length} runs each of container crash and pod deletion`]),
     ...(cornerTests.length === 0 ? [] : ['fastest and slowest cluster included']),
@@ -36,14 +36,14 @@ export function podRunAssumptions({ everydayFaults: [first] = [], cornerTests = 
 
 export function runDependenceOf(
   deployment: Deployment,
-  { everydayFaults = [], cornerTests = [] }: PodRuns,
+  { podRestarts = [], cornerTests = [] }: PodRuns,
 ): TimingDependence | null {
   return timingDependenceOf(deployment, [
     {
       subject: 'the failover test',
       failsIn: cornerTests.flatMap(({ corner, unmet }) => (unmet.length > 0 ? corner : [])),
     },
-    ...everydayFaults.map((fault) => ({
+    ...podRestarts.map((fault) => ({
       subject: podFaultText(fault),
       failsIn: fault.runs.flatMap((run) => (hasFailed(run, fault) ? (run.corner ?? []) : [])),
     })),
@@ -52,7 +52,7 @@ export function runDependenceOf(
 
 /** The keys that `--json` adds. None if no corner was tried. */
 export function cornerFields(deployment: Deployment, runs: PodRuns): object {
-  const { everydayFaults = [], cornerTests = [] } = runs;
+  const { podRestarts = [], cornerTests = [] } = runs;
   if (cornerTests.length === 0) return {};
   const corners = cornerTests.map(({ corner, changes, seed, downtimeMs, lostWrites, unmet }) => ({
     corner: corner.speed,
@@ -60,7 +60,7 @@ export function cornerFields(deployment: Deployment, runs: PodRuns): object {
     seed,
     runs: [
       { fault: 'failover-test', passed: unmet.length === 0, downtimeMs, lostWrites },
-      ...everydayFaults.map((fault) => {
+      ...podRestarts.map((fault) => {
         const run = fault.runs.find((each) => each.corner === corner)!;
         const figures = { downtimeMs: run.downtimeMs, lostWrites: run.lostWrites };
         return { fault: fault.kind, master: fault.master, passed: !hasFailed(run, fault), ...figures };

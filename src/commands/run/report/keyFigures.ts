@@ -6,7 +6,7 @@ import type { RunClient, RunDocument } from '../../../domain/runResult/runDocume
 import type { MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
 import { asLowerBound, formatDowntime, formatNumber, pluralize } from '../../../util/text/format.ts';
 import { writesNothing } from './clientResults.ts';
-import { everydayFigures } from './everydayFaultTexts.ts';
+import { podRestartFigures } from './podRestartTexts.ts';
 import type { ReportContext } from './reportContext.ts';
 import { hangingLines } from './screenLayout.ts';
 
@@ -20,7 +20,7 @@ type Figure = readonly [label: string, text: string];
 /** `hasLibraries`: a table of client libraries follows, so the figures must say which client they are for. */
 export function keyFigureLines(
   document: RunDocument,
-  { tests, everydayFaults = [], datasetKeys = 0 }: ReportContext,
+  { tests, podRestarts = [], datasetKeys = 0 }: ReportContext,
   hasLibraries: boolean,
 ): string[] {
   const writers = document.clients.filter((client) => !writesNothing(client));
@@ -35,7 +35,7 @@ export function keyFigureLines(
     ...receiversFigure(document),
     ...splitBrain,
     ...testFigure(tests),
-    ...everydayFigures(everydayFaults),
+    ...podRestartFigures(podRestarts),
   ];
   return figureLines(figures);
 }

@@ -5,7 +5,7 @@ import type { RunDocument } from '../../../domain/runResult/runDocument.ts';
 import { isDownUntilRestart, type MasterVerdict } from '../../../simulation/run/failoverTestVerdicts.ts';
 import { formatDowntime, formatExactMs, pluralize } from '../../../util/text/format.ts';
 
-export interface Outcome {
+export interface MasterOutcome {
   readonly text: string;
   /** Paragraphs that follow the text, such as a fix. */
   readonly details: readonly string[];
@@ -27,7 +27,7 @@ export function testOutcomeOf(
   run: RunDocument,
   test: MasterVerdict,
   noFailover: readonly NoFailover[],
-): Outcome {
+): MasterOutcome {
   const { master, heir, tookMs, steps } = test;
   if (heir === null || tookMs === null) {
     const { text, details } = noFailoverOutcome(test, noFailover);
@@ -45,7 +45,7 @@ export function testOutcomeOf(
   return { text: [summary, ...problems].join(' '), details: [] };
 }
 
-function noFailoverOutcome(test: MasterVerdict, noFailover: readonly NoFailover[]): Outcome {
+function noFailoverOutcome(test: MasterVerdict, noFailover: readonly NoFailover[]): MasterOutcome {
   const { name, master, crashAt, backAt } = test;
   const impossible = `No failover is possible when ${test.isPod ? `pod ${master} is killed` : `${master} crashes`}`;
   if (!test.isWatched) {

@@ -3,7 +3,7 @@
 import type { Forecasts } from '../../../analysis/clients/libraryForecasts.ts';
 import type { NoFailover } from '../../../analysis/explain/explanation.ts';
 import type { CornerTest } from '../../../analysis/pods/cornerTests.ts';
-import type { EverydayFault } from '../../../analysis/pods/everydayFaults.ts';
+import type { PodRestart } from '../../../analysis/pods/podRestarts.ts';
 import type { Footer } from '../../../cli/footer.ts';
 import type { Deployment } from '../../../domain/deployment/deployment.ts';
 import type { KnownFailure } from '../../../domain/verdict/verdict.ts';
@@ -14,7 +14,7 @@ export interface ReportContext {
   /** Result of the built-in failover test for each master. Empty if it did not run. */
   readonly tests: readonly MasterVerdict[];
   /** A container crash and a deletion of each master. Empty without pods. */
-  readonly everydayFaults?: readonly EverydayFault[];
+  readonly podRestarts?: readonly PodRestart[];
   /** The failover test in the fastest and the slowest cluster. */
   readonly cornerTests?: readonly CornerTest[];
   readonly knownFailures?: readonly KnownFailure[];

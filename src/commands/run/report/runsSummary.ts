@@ -1,7 +1,7 @@
 /** Summarizes many runs of one scenario: distributions, outcomes and the worst seeds. */
 
 import { lookUp } from '../../../../models/lookUp.ts';
-import { everydayDegradations } from '../../../analysis/verdict/podFailures.ts';
+import { podRestartDegradations } from '../../../analysis/verdict/podFailures.ts';
 import type { VerdictContext } from '../../../analysis/verdict/runVerdict.ts';
 import { footerLines } from '../../../cli/footer.ts';
 import type { TimingDependence } from '../../../domain/deployment/timingCorners.ts';
@@ -38,8 +38,8 @@ import { createPaint, type Paint } from '../../../util/text/terminalColours.ts';
 import { PAGE_WIDTH, withLabelColumn, wrapItems } from '../../../util/text/wrap.ts';
 import { lossReasonText } from './clientResults.ts';
 import { podFailureText, podRunAssumptions } from './cornerTexts.ts';
-import { everydayFigures } from './everydayFaultTexts.ts';
 import { figureLines } from './keyFigures.ts';
+import { podRestartFigures } from './podRestartTexts.ts';
 import type { ReportOptions } from './reportContext.ts';
 import { fitSections, fixedSection, moreLineFor, RANK, type Section } from './screenLayout.ts';
 import { unmetCheckLines } from './unmetChecks.ts';
@@ -113,7 +113,7 @@ export function runsSummaryText(
     return `Interrupted before the first run of ${escapeLine(context.scenario)} finished.`;
   const seeds = runs.length === 1 ? `seed ${first.seed}` : `seeds ${first.seed} to ${runs.at(-1)!.seed}`;
   const worst = worstRunOf(runs);
-  const { everydayFaults = [] } = context;
+  const { podRestarts = [] } = context;
   const footer = {
     assumptions: context.assumptions,
     alsoAssumes: [seeds, ...podRunAssumptions(context)],
@@ -126,14 +126,14 @@ export function runsSummaryText(
         verdict: context.isInterrupted ? null : context.verdict,
         sentence: headlineText(runs, context),
         details: [...unexercisedTexts(runs.flatMap(({ unmet }) => unmet)), ...context.details],
-        cautions: everydayDegradations(everydayFaults),
+        cautions: podRestartDegradations(podRestarts),
       },
       context,
       paint,
       isVerbose,
     ),
     fixedSection(distributionLines(runs, paint)),
-    fixedSection(figureLines(everydayFigures(everydayFaults))),
+    fixedSection(figureLines(podRestartFigures(podRestarts))),
     talliesSection(runs, isVerbose),
     failuresSection(runs, context, paint),
     warningsSection('Warnings', context.warnings, paint),

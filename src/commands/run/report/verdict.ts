@@ -2,7 +2,7 @@
 
 import type { NoFailover } from '../../../analysis/explain/explanation.ts';
 import { pinnedApplicationFailures } from '../../../analysis/verdict/clientFailures.ts';
-import { everydayDegradations } from '../../../analysis/verdict/podFailures.ts';
+import { podRestartDegradations } from '../../../analysis/verdict/podFailures.ts';
 import type { VerdictContext } from '../../../analysis/verdict/runVerdict.ts';
 import { overallVerdictOf } from '../../../analysis/verdict/runVerdict.ts';
 import {
@@ -24,7 +24,7 @@ import { capitalize, formatDowntime, pluralize } from '../../../util/text/format
 import type { Paint } from '../../../util/text/terminalColours.ts';
 import { podFailureText } from './cornerTexts.ts';
 import { costTexts } from './keyFigures.ts';
-import { fixText, hasFailed, type Outcome, testOutcomeOf } from './masterOutcome.ts';
+import { fixText, hasFailed, type MasterOutcome, testOutcomeOf } from './masterOutcome.ts';
 import { proxyTexts } from './proxyOutcome.ts';
 import type { ReportContext } from './reportContext.ts';
 import { hangingLines, moreLineFor, RANK, type Section } from './screenLayout.ts';
@@ -76,11 +76,11 @@ export function unexercisedTexts(checks: readonly RunCheck[]): string[] {
 export function dataLossAdvice({
   deployment,
   tests,
-  everydayFaults = [],
-}: Pick<ReportContext, 'deployment' | 'tests' | 'everydayFaults'>): string[] {
+  podRestarts = [],
+}: Pick<ReportContext, 'deployment' | 'tests' | 'podRestarts'>): string[] {
   const isLost =
     tests.some(({ missing, heir }) => missing > 0 && heir !== null) ||
-    everydayFaults.some(({ runs }) => runs.some(({ hasLostData }) => hasLostData));
+    podRestarts.some(({ runs }) => runs.some(({ hasLostData }) => hasLostData));
   return isLost && deployment !== undefined && !allowsDataLoss(deployment)
     ? [howToAllowDataLoss(deployment)]
     : [];
@@ -89,10 +89,10 @@ export function dataLossAdvice({
 /** A deployment that passes so few faults may still fail `test`. */
 export function scopeTexts(
   verdict: Verdict | null,
-  { tests, everydayFaults = [] }: Pick<ReportContext, 'tests' | 'everydayFaults'>,
+  { tests, podRestarts = [] }: Pick<ReportContext, 'tests' | 'podRestarts'>,
 ): string[] {
   if (tests.length === 0 || !isAccepted(verdict)) return [];
-  const faults = pluralize(tests.length + everydayFaults.length, 'fault was', 'faults were');
+  const faults = pluralize(tests.length + podRestarts.length, 'fault was', 'faults were');
   return [`Only ${faults} tried. sentinelsim test tries each fault on each node.`];
 }
 
@@ -102,7 +102,7 @@ export function runVerdictSection(
   paint: Paint,
   isVerbose: boolean,
 ): Section {
-  const { tests, noFailover, deployment, everydayFaults = [] } = context;
+  const { tests, noFailover, deployment, podRestarts = [] } = context;
   const checks = runChecksOf(document, tests);
   const verdict = overallVerdictOf(checks, context);
   const outcome = outcomeOf(document, tests, noFailover);
@@ -125,7 +125,7 @@ export function runVerdictSection(
     ...proxyTexts(document, tests, deployment?.proxies ?? []),
   ];
   const cautions = [
-    ...everydayDegradations(everydayFaults),
+    ...podRestartDegradations(podRestarts),
     ...pinnedApplicationFailures(document, tests, deployment?.pinned ?? []),
   ];
   return verdictSection(
@@ -150,7 +150,7 @@ function outcomeOf(
   document: RunDocument,
   tests: readonly MasterVerdict[],
   noFailover: readonly NoFailover[],
-): Outcome {
+): MasterOutcome {
   if (tests.length === 0) return scenarioOutcome(document, noFailover);
   if (tests.length === 1) return testOutcomeOf(document, tests[0]!, noFailover);
   const severity = (test: MasterVerdict) => Number(test.heir === null) + Number(hasFailed(test));
@@ -175,7 +175,7 @@ function noFailoverText({ master, text, because }: NoFailover, showMaster: boole
   return `No failover${showMaster ? ` of ${master}` : ''}: ${because}.`;
 }
 
-function scenarioOutcome(document: RunDocument, noFailover: readonly NoFailover[]): Outcome {
+function scenarioOutcome(document: RunDocument, noFailover: readonly NoFailover[]): MasterOutcome {
   const promotions = promotionsOf(document);
   // Of several attempts for one master, the last one tells how the run ended.
   const reasons = [...new Map(noFailover.map((reason) => [reason.master, reason])).values()];

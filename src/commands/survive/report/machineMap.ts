@@ -88,19 +88,19 @@ const widthOf = (nodes: Nodes) =>
   2 * PADDING + GLYPH_WIDTH + CHAR_WIDTH * Math.max(...nodes.map(({ length }) => length));
 const heightOf = (nodes: Nodes) => LINE_HEIGHT * nodes.length + PADDING;
 
-const colorOf = (isSurvived: boolean) => (isSurvived ? 'var(--good)' : 'var(--bad)');
+const colourOf = (isSurvived: boolean) => (isSurvived ? 'var(--good)' : 'var(--bad)');
 
 function pairLine(one: MachinePosition, other: MachinePosition, isSurvived: boolean): Markup {
-  const color = colorOf(isSurvived);
+  const colour = colourOf(isSurvived);
   const [x, y] = [(one.x + other.x) / 2, (one.y + other.y) / 2];
-  return html`<line x1="${roundPixels(one.x)}" y1="${roundPixels(one.y)}" x2="${roundPixels(other.x)}" y2="${roundPixels(other.y)}" stroke="${color}" stroke-width="${isSurvived ? 2 : 1.5}"${isSurvived ? null : html` stroke-dasharray="3 5"`}/>${svgText(x, y + 5, isSurvived ? '✓' : '✗', 'middle', `halo large ${isSurvived ? 'good' : 'bad'}`)}`;
+  return html`<line x1="${roundPixels(one.x)}" y1="${roundPixels(one.y)}" x2="${roundPixels(other.x)}" y2="${roundPixels(other.y)}" stroke="${colour}" stroke-width="${isSurvived ? 2 : 1.5}"${isSurvived ? null : html` stroke-dasharray="3 5"`}/>${svgText(x, y + 5, isSurvived ? '✓' : '✗', 'middle', `halo large ${isSurvived ? 'good' : 'bad'}`)}`;
 }
 
 /** A master is a filled circle, a replica is a ring, and a Sentinel is an eye. */
-function glyph(x: number, y: number, role: 'master' | 'replica' | 'sentinel', color: string): Markup {
+function glyph(x: number, y: number, role: 'master' | 'replica' | 'sentinel', colour: string): Markup {
   if (role === 'sentinel')
-    return html`<ellipse cx="${x}" cy="${y}" rx="8" ry="5" fill="none" stroke="${color}" stroke-width="1.5"/><circle cx="${x}" cy="${y}" r="2" fill="${color}"/>`;
-  return html`<circle cx="${x}" cy="${y}" r="5.5" fill="${role === 'master' ? color : 'none'}" stroke="${color}" stroke-width="1.5"/>`;
+    return html`<ellipse cx="${x}" cy="${y}" rx="8" ry="5" fill="none" stroke="${colour}" stroke-width="1.5"/><circle cx="${x}" cy="${y}" r="2" fill="${colour}"/>`;
+  return html`<circle cx="${x}" cy="${y}" r="5.5" fill="${role === 'master' ? colour : 'none'}" stroke="${colour}" stroke-width="1.5"/>`;
 }
 
 function machineMarkup(
@@ -113,14 +113,14 @@ function machineMarkup(
   const [width, height] = [widthOf(nodes), heightOf(nodes)];
   const [left, top] = [roundPixels(x - width / 2), roundPixels(y - height / 2)];
   const isSurvived = survives('machine', nodes);
-  return html`<rect x="${left}" y="${top}" width="${roundPixels(width)}" height="${height}" rx="10" fill="var(--bg)" stroke="${colorOf(isSurvived)}" stroke-width="2"${isSurvived ? null : html` stroke-dasharray="3 5"`}/>${nodes.map(
+  return html`<rect x="${left}" y="${top}" width="${roundPixels(width)}" height="${height}" rx="10" fill="var(--bg)" stroke="${colourOf(isSurvived)}" stroke-width="2"${isSurvived ? null : html` stroke-dasharray="3 5"`}/>${nodes.map(
     (name, index) => {
       const isServer = deployment.redis.some((node) => node.name === name);
       const role = name === master ? 'master' : isServer ? 'replica' : 'sentinel';
       const middle = roundPixels(top + PADDING / 2 + LINE_HEIGHT * (index + 0.5));
       const isProcessSurvived = survives('process', [name]);
-      const color = isProcessSurvived ? 'var(--ink)' : 'var(--bad)';
-      return html`${glyph(left + PADDING + 6, middle, role, color)}${svgText(left + PADDING + GLYPH_WIDTH, middle + 4.5, name, 'start', isProcessSurvived ? 'name' : 'bad')}`;
+      const colour = isProcessSurvived ? 'var(--ink)' : 'var(--bad)';
+      return html`${glyph(left + PADDING + 6, middle, role, colour)}${svgText(left + PADDING + GLYPH_WIDTH, middle + 4.5, name, 'start', isProcessSurvived ? 'name' : 'bad')}`;
     },
   )}`;
 }

@@ -25,7 +25,7 @@ const MARKS: Readonly<Record<SearchFinding['verdict'], string>> = {
 const NAME_WIDTH = 33;
 const RUNS_WIDTH = 12;
 
-function colorOf(verdict: SearchFinding['verdict'], paint: Paint): (text: string) => string {
+function colourOf(verdict: SearchFinding['verdict'], paint: Paint): (text: string) => string {
   if (verdict === 'held') return paint.green;
   return verdict === 'falsified' ? paint.red : paint.dim;
 }
@@ -63,7 +63,7 @@ function findingLines(finding: SearchFinding, seed: number, paint: Paint): strin
   const figures = `${runs.padStart(RUNS_WIDTH)}   `;
   const indent = 2 + NAME_WIDTH + figures.length;
   const [head = '', ...rest] = wrapItems(detailTexts(finding, seed), PAGE_WIDTH - indent);
-  const mark = colorOf(verdict, paint)(MARKS[verdict]);
+  const mark = colourOf(verdict, paint)(MARKS[verdict]);
   const names = wrap(check.name, check.name.length < NAME_WIDTH ? NAME_WIDTH : PAGE_WIDTH - 2);
   const lines = [...names.slice(0, -1)];
   const last = names.at(-1)!;

@@ -8,7 +8,7 @@ import { onStatement } from './interpreter.ts';
 const MAX_STATEMENTS = 50_000;
 const FIRST_JOB_PID = 100;
 
-/** Surroundings without a network, servers or time. A background job runs to its end at once. */
+/** AclContext without a network, servers or time. A background job runs to its end at once. */
 export function offlineHost(container: Container, unsimulated: ScriptHost['unsimulated']): ScriptHost {
   const statuses: number[] = [];
   let statements = 0;

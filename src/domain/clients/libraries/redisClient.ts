@@ -1,5 +1,5 @@
 /** Ruby's redis-client, alone and in Sidekiq: how it is detected, and the advice for it. */
-import type { Advice, Framework, LibraryProfile, Options } from '../libraryProfile.ts';
+import type { Framework, LibraryAdvice, LibraryProfile, Options } from '../libraryProfile.ts';
 import { HOSTS, multilineItems } from './snippetParts.ts';
 
 function rubyValue(value: unknown): string {
@@ -21,7 +21,7 @@ const sidekiq: Framework = {
   packages: ['sidekiq'],
   since: { library: '7', defaults: '7.3' },
   defaults: { timeout: 3, reconnect_attempts: 1 },
-  advice: (): Advice => ({
+  advice: (): LibraryAdvice => ({
     candidates: [{ timeout: 1 }, { network_timeout: 1 }],
     isSticky: false,
     evidence: 'recorded',

@@ -2,7 +2,7 @@
 
 import { traitsOf } from '../../../../models/client/libraries/redisPy/versions.ts';
 import { matchesVersion } from '../../../../models/client/libraries/versions.ts';
-import type { Advice, Framework, LibraryProfile, Options } from '../libraryProfile.ts';
+import type { Framework, LibraryAdvice, LibraryProfile, Options } from '../libraryProfile.ts';
 import { pythonImports, pythonKeywordArgs } from './pythonSource.ts';
 import { HOSTS, multilineItems } from './snippetParts.ts';
 
@@ -20,7 +20,7 @@ const KEEPALIVE = { TCP_KEEPIDLE: 5, TCP_KEEPINTVL: 1, TCP_KEEPCNT: 3 };
 /** The versions whose recommended options are in test/conformance/fixtures/redis-py-*.json. */
 const RECORDED = ['4.3', '4.6', '5.2', '6.2', '6.4', '7.1', '7.4', '8.1'];
 
-type Candidates = Pick<Advice, 'candidates' | 'byCommand'>;
+type Candidates = Pick<LibraryAdvice, 'candidates' | 'byCommand'>;
 
 /** The last candidate of each list is for a client that has `sentinel_kwargs`, which then inherits nothing. */
 function candidatesBefore6(): Candidates {

@@ -9,7 +9,7 @@ export const aclTooWide: StaticRule = {
   costs: "Sentinel's password gives access to all data.",
   fix: 'Create a restricted ACL user for Sentinel.',
   source: 'What a Sentinel sends to servers: sentinelSendPeriodicCommands, sentinelSendSlaveOf',
-  unplayed: 'needs-an-intruder',
+  notSimulated: 'needs-attacker',
   find: ({ groups }) =>
     groups.flatMap((group) => {
       const monitor = findUnrestrictedSentinel(group);

@@ -14,7 +14,7 @@ export const backlogSmall: StaticRule = {
   costs: 'A short disconnection causes a full resync.',
   cause: backlogTooSmall,
   source: 'addReplyReplicationBacklog; R-BKLG-5',
-  unplayed: 'hangs-on-writes',
+  notSimulated: 'depends-on-load',
   find: ({ groups }) =>
     groups.flatMap(({ master }) => {
       const { replBacklogSizeBytes: bytes } = master.node.config;

@@ -29,7 +29,7 @@ export const clientTimeout: SimulatedRule = {
         {
           at: timeout.at,
           message,
-          fault: { outage: 'silence', group, application: service.name, timeoutMs: timeout.ms },
+          fault: { outage: 'long-client-timeout', group, application: service.name, timeoutMs: timeout.ms },
         },
       ];
     });

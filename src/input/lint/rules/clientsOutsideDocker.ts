@@ -12,7 +12,7 @@ export const clientsOutsideDocker: StaticRule = {
   costs: 'External clients cannot reach the master.',
   fix: "Announce the host's address and published ports, or do not publish the Sentinel port.",
   source: 'Redis documentation, "Sentinel, Docker, NAT, and possible issues"',
-  unplayed: 'outside-of-redis',
+  notSimulated: 'outside-of-redis',
   find: ({ groups, draft, compose }) =>
     groups.flatMap(({ monitors, master }) => {
       const exposed = monitors.find(({ sentinel, master: { host, port } }) => {

@@ -29,7 +29,7 @@ export const defaultPassword: StaticRule = {
   costs: 'Access to the files, or to the port, gives access to the data.',
   fix: 'Move the password to a secret, and keep it out of version control.',
   source: 'ACLLoadFromFile, ACLCreateDefaultUser',
-  unplayed: 'needs-an-intruder',
+  notSimulated: 'needs-attacker',
   find: (context) => {
     for (const server of context.draft.redis) {
       const { users, requirepass } = server.node.config;

@@ -10,7 +10,7 @@ export const deprecatedDirective: StaticRule = {
   costs: 'A future version may drop the alias.',
   fix: 'Use the current name.',
   source: 'The table of directives of Redis 7, where the old names are aliases',
-  unplayed: 'harmless',
+  notSimulated: 'harmless',
   find: ({ draft }) => {
     for (const { node, places } of draft.redis) {
       for (const { at, words } of places.values()) {

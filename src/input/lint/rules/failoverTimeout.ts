@@ -40,7 +40,7 @@ export const failoverTimeout: SimulatedRule = {
           ...(failoverTimeoutMs < MIN_PROMOTION_MS && { consequence: 'stops-writes' as const }),
           // A long timeout costs nothing unless the first failover attempt fails.
           fault: {
-            outage: failoverTimeoutMs < MIN_TIMEOUT_MS ? 'death' : 'late-replicas',
+            outage: failoverTimeoutMs < MIN_TIMEOUT_MS ? 'crash' : 'late-replicas',
             group: groupOfMonitor(context, offender),
           },
         },

@@ -8,6 +8,6 @@ export const healthcheckWrong: StaticRule = {
   costs: 'Docker reports the wrong health status.',
   fix: 'Use redis-cli -p PORT ping | grep -q PONG, with the password and --tls if required.',
   source: 'redis-cli: its exit status is 0 for errors, too',
-  unplayed: 'outside-of-redis',
+  notSimulated: 'outside-of-redis',
   find: ({ draft, compose }) => findBadHealthChecks([...draft.redis, ...draft.sentinels], compose),
 };

@@ -9,7 +9,7 @@ export const invalidManifest: StaticRule = {
   costs: 'The object is not created, or the field has no effect.',
   fix: 'Correct the field, and verify it with kubectl apply --dry-run=server.',
   source: 'The types of k8s.io/api 0.37',
-  unplayed: 'depends-on-the-line',
+  notSimulated: 'depends-on-the-line',
   find: (context) =>
     hitsFromDiagnostics(context, INVALID_MANIFEST_RULE).map(({ code, ...hit }) => ({
       ...hit,

@@ -9,7 +9,7 @@ export const invisibleCharacter: StaticRule = {
   costs: 'A password or name differs from the one you see, or lines are ignored.',
   fix: 'Type the line again in a plain text editor.',
   source: 'loadServerConfig, sdssplitargs; the .env parser of Compose',
-  unplayed: 'depends-on-the-line',
+  notSimulated: 'depends-on-the-line',
   find: (context) =>
     oncePerLine(
       hitsFromDiagnostics({ ...context, problems: [...lookalikeWarnings(context.problems)] }, LOOKALIKE_RULE),

@@ -25,7 +25,7 @@ export const masterWithoutMasterauth: SimulatedRule = {
           at: directivePosition(master, 'requirepass', 'aclfile'),
           message,
           consequence: { breaks: (from, to) => from === master && isReplicaRefused(from, to) },
-          fault: { outage: 'no-return', group },
+          fault: { outage: 'old-master-rejected', group },
         },
       ];
     }),

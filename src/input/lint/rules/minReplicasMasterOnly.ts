@@ -24,7 +24,7 @@ export const minReplicasMasterOnly: SimulatedRule = {
           message,
           fix: writeFenceFix(context, group, defaultFixOf(minReplicasMasterOnly)),
           advice: adviseWriteFence(unfenced[0]!),
-          fault: { outage: 'new-master-cut-off', group, nextMasterCandidates: unfenced.map(nameOf) },
+          fault: { outage: 'new-master-partitioned', group, nextMasterCandidates: unfenced.map(nameOf) },
         },
       ];
     }),

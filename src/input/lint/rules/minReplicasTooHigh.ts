@@ -34,7 +34,7 @@ export const minReplicasTooHigh: SimulatedRule = {
               : `${cause}. Writes are refused while ${length === 1 ? 'that' : 'any'} replica is down${isSetOnAllReplicas ? ', and after a failover until the old master is back' : ''}.`,
           advice: adviseValue('min-replicas-to-write', required, length - 1),
           fault:
-            server === master ? { outage: 'death', group, nodes: replicas.slice(0, 1).map(nameOf) } : null,
+            server === master ? { outage: 'crash', group, nodes: replicas.slice(0, 1).map(nameOf) } : null,
         },
       ];
     }),

@@ -35,6 +35,6 @@ export const nameVanishes: SimulatedRule = {
               ? 'If DNS lookups fail slowly, they block Sentinel and no failover happens'
               : 'Slow DNS then prevents a failover. After one, Sentinel lists that server twice and may not restart';
           const message = `The hostname ${host} does not resolve while ${host === nameOf(master) ? 'its container' : nameOf(master)} is stopped. ${effect}.`;
-          return [{ at: firstByHostname.at, message, fault: { outage: 'name-gone', group } }];
+          return [{ at: firstByHostname.at, message, fault: { outage: 'slow-dns', group } }];
         }),
 };

@@ -38,7 +38,7 @@ export const namesAndAddressesMixed: StaticRule = {
   fix: 'Use fixed IPs everywhere.',
   cause: masterNamedDifferently,
   source: 'sentinelRefreshInstanceInfo; S-ROLE-6',
-  unplayed: 'depends-on-the-line',
+  notSimulated: 'depends-on-the-line',
   find: (context) =>
     context.groups.flatMap((group) => {
       const listedTwice = findMasterListedTwice(context, group);

@@ -9,7 +9,7 @@ export const noAntiAffinity: StaticRule = {
   costs: 'The loss of one Kubernetes node can stop every copy, or most Sentinels.',
   fix: "Add a required podAntiAffinity on the pods' own labels, with topologyKey: kubernetes.io/hostname.",
   source: 'Kubernetes documentation, "Assigning Pods to Nodes"',
-  unplayed: 'until-somebody-comes',
+  notSimulated: 'needs-manual-recovery',
   find: (context) => {
     const nodes = [...context.groups.flatMap(serversOf), ...context.draft.sentinels];
     const workloads = new Set(nodes.flatMap((node) => podOf(context, node)?.workload ?? []));

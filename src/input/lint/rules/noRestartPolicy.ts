@@ -10,7 +10,7 @@ export const noRestartPolicy: StaticRule = {
   costs: 'It stays down after a crash or reboot.',
   fix: 'Set restart: unless-stopped, together with appendonly yes, on every server.',
   source: 'Docker documentation, "Start containers automatically"',
-  unplayed: 'until-somebody-comes',
+  notSimulated: 'needs-manual-recovery',
   find: ({ groups, compose }) =>
     groups
       .flatMap(({ master }) => {

@@ -37,13 +37,13 @@ export const noWriteFence: SimulatedRule = {
                 message: `${nameOf(writable)} is a writable replica. Writes to it are lost at its next full resync.`,
                 fix: 'Set replica-read-only yes on every server.',
                 repairs: [],
-                fault: { outage: 'astray', group, nodes: [nameOf(writable)] } as const,
+                fault: { outage: 'writes-to-replica', group, nodes: [nameOf(writable)] } as const,
               },
             ];
       // If every server is a replica, no master accepts writes.
       const hasMaster = context.draft.redis.some(({ node }) => node.config.replicaof === null);
       if (replicas.length === 0 || !hasMaster) return writableReplicaHits;
-      const fault: FindingFault = { outage: 'cut-off', group };
+      const fault: FindingFault = { outage: 'master-partitioned', group };
       if (minReplicasToWrite === 0 || minReplicasMaxLagSec === 0) {
         const directive = minReplicasToWrite === 0 ? 'min-replicas-to-write' : 'min-replicas-max-lag';
         const message = `${withCompatibleDirectiveNames([master.node.server], directive)} is 0, so ${nameOf(master)} keeps accepting writes while it is partitioned. They are lost when it is demoted.`;

@@ -27,7 +27,7 @@ export const notChecked: StaticRule = {
   costs: 'Unknown. No command gives a plain PASS.',
   fix: 'Remove it, or verify it yourself and allow the item.',
   source: 'docs/reference/not-checked.md',
-  unplayed: 'not-simulated',
+  notSimulated: 'not-simulated',
   find: (context) =>
     uncheckedNotesOf(context).map(({ at, message, hint, notChecked: item }) => {
       const allowId = notCheckedId(item!);

@@ -9,7 +9,7 @@ export const oldReportsCount: StaticRule = {
   costs: 'After one outage, a single partitioned Sentinel can cause a false failover.',
   fix: 'Run the Sentinels on Valkey 9.0, or restart them one at a time after each outage of the master.',
   source: 'sentinelAskPrimaryStateToOtherSentinels; S-ASK-2',
-  unplayed: 'hangs-on-writes',
+  notSimulated: 'depends-on-load',
   find: ({ draft }) =>
     draft.sentinels
       .filter(

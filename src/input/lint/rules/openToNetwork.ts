@@ -38,7 +38,7 @@ export const openToNetwork: SimulatedRule = {
     const names = exposed.map(nameOf);
     const fault: FindingFault =
       first.node.kind === 'sentinel'
-        ? { outage: 'forgotten', group: groups[0], nodes: names }
+        ? { outage: 'sentinel-remove', group: groups[0], nodes: names }
         : { outage: 'emptied', group: groups.find(({ master }) => names.includes(nameOf(master))) };
     if (isPublished) return [{ at: publishedPortPosition(compose, first), message, fault }];
     return [

@@ -38,7 +38,7 @@ export const podAppointsItself: SimulatedRule = {
               ? 'If no Sentinel answers, let only pod 0 start as master, and make the others exit so that they try again.'
               : 'Add min-replicas-to-write 1 under replica.configuration, so that such a master refuses writes.',
           fault: {
-            outage: 'lonely-start',
+            outage: 'partitioned-start',
             group,
             nodes: nodesOnSameMachine(nameOf(last), context.draft.wiring).toSorted(),
           },

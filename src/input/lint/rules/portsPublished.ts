@@ -11,7 +11,7 @@ export const portsPublished: StaticRule = {
   costs: 'A leaked password gives remote access.',
   fix: 'Publish the port on 127.0.0.1 only, unless other hosts need it.',
   source: 'Redis documentation, "Security"',
-  unplayed: 'needs-an-intruder',
+  notSimulated: 'needs-attacker',
   find: ({ draft, compose }) => {
     const exposed = [...draft.redis, ...draft.sentinels].filter(
       (each) => exposureOf(compose, each) === 'everybody' && !needsNoAuth(each.node.config),

@@ -32,7 +32,7 @@ export const quorumOne: SimulatedRule = {
           message,
           ...quorumFix(context, offender, monitors),
           fault: {
-            outage: 'one-blind',
+            outage: 'one-sentinel-partitioned',
             group: groupOfMonitor(context, offender),
             nodes: [nameOf(offender.sentinel)],
           },

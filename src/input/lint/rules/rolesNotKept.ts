@@ -43,7 +43,7 @@ export const rolesNotKept: SimulatedRule = {
           ? `After a failover, ${nameOf(master)} restarts as a second master`
           : `A promoted replica that restarts replicates from ${nameOf(master)} again`;
       // The start scripts of Bitnami images rewrite the role on every start, whatever is mounted.
-      const isBitnami = context.compose?.origins.get(nameOf(first.server))?.image.flavour === 'bitnami';
+      const isBitnami = context.compose?.origins.get(nameOf(first.server))?.image.vendor === 'bitnami';
       const caveat =
         entryPointOf(first.server.node.server).modules.length > 0 ? ` ${ENTRY_POINT_CAVEAT}` : '';
       const fix = { fix: `${isBitnami ? 'Switch to the official image. ' : ''}${FIX}${caveat}` };

@@ -8,6 +8,6 @@ export const rolesOutdated: StaticRule = {
   costs: 'Clients find no master for down-after-milliseconds plus 20 s after startup.',
   fix: 'Monitor the initial master, and remove the lines that Sentinel generated.',
   source: 'sentinelCheckSubjectivelyDown; S-SDOWN-5',
-  unplayed: 'at-the-start',
+  notSimulated: 'at-the-start',
   find: (context) => oncePerLine(hitsFromDiagnostics(context, 'roles-outdated')),
 };

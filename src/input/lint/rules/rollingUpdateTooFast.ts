@@ -27,7 +27,7 @@ export const rollingUpdateTooFast: SimulatedRule = {
         at,
         message: `A rolling update of ${name} goes on ${when} a new pod is ready. It can replace ${nameOf(group.master)} before the Sentinels have reconnected to the other pods, which delays the failover.`,
         ...(context.draft.chart && { fix: `${settingText('replica.')}.` }),
-        fault: { outage: 'hasty-rollout', group },
+        fault: { outage: 'fast-rollout', group },
         needsProof: true,
       };
     }),

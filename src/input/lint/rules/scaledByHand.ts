@@ -30,6 +30,6 @@ export const scaledByHand: StaticRule = {
   costs: 'A plain docker compose up scales them down, which disables failover.',
   fix: 'Set deploy: { replicas: 3 } on the Sentinel service.',
   source: 'Docker documentation, "docker compose up"',
-  unplayed: 'outside-of-redis',
+  notSimulated: 'outside-of-redis',
   find: (context) => context.monitorSets.flatMap((monitorSet) => hitOf(context, monitorSet) ?? []),
 };

@@ -9,7 +9,7 @@ export const settingWithoutEffect: StaticRule = {
   costs: 'The intended setting does not apply.',
   fix: 'Remove the setting, or move it to where it is read.',
   source: 'The start script, simulated with another value',
-  unplayed: 'said-elsewhere',
+  notSimulated: 'other-rule',
   find: (context) => [
     ...oncePerLine(hitsFromDiagnostics(context, 'setting-without-effect')),
     ...(context.compose === null

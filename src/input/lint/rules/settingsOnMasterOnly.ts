@@ -3,7 +3,7 @@ import { formatList } from '../../../util/text/format.ts';
 import { adviseEviction, ENABLE_AOF } from '../advice.ts';
 import type { FindingFault } from '../findingFault.ts';
 import { directivePosition, nameOf } from '../lintContext.ts';
-import type { Advice, SimulatedRule } from '../rule.ts';
+import type { SettingAdvice, SimulatedRule } from '../rule.ts';
 
 interface Setting {
   readonly directive: string;
@@ -11,7 +11,7 @@ interface Setting {
   readonly isAboutRestarts?: true;
   readonly isMissing: (master: RedisConfig, replica: RedisConfig) => boolean;
   /** Set if copying the master's value to the replicas is a trade-off. */
-  readonly advise?: (master: RedisConfig) => Advice;
+  readonly advise?: (master: RedisConfig) => SettingAdvice;
 }
 
 const SETTINGS: readonly Setting[] = [

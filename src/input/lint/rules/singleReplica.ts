@@ -20,7 +20,7 @@ export const singleReplica: SimulatedRule = {
         return {
           at: replica!.node.at,
           message: `${nameOf(replica!)} is the only replica. After a failover, the data has no second copy until ${nameOf(master)} is back.`,
-          fault: { outage: 'new-master-dies', group, nextMasterCandidates: [nameOf(replica!)] },
+          fault: { outage: 'new-master-crashes', group, nextMasterCandidates: [nameOf(replica!)] },
         };
       }),
 };

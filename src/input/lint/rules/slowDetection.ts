@@ -44,7 +44,7 @@ export const slowDetection: SimulatedRule = {
           fix: sentinelOptionFix(context, { name, monitors }, 'down-after-milliseconds', DOWN_AFTER_MS),
           advice: adviseValue('down-after-milliseconds', downAfterMs, DOWN_AFTER_MS),
           ...(idle.length > 0 && { consequence: { breaks } }),
-          fault: { outage: 'death', group: groupOfMonitor(context, offender) },
+          fault: { outage: 'crash', group: groupOfMonitor(context, offender) },
         },
       ];
     });

@@ -65,7 +65,7 @@ export const staleAddresses: StaticRule = {
   cause: savedAddressesOutdated,
   source:
     'sentinelProcessHelloMessage, sentinelRefreshInstanceInfo; Kubernetes documentation, "StatefulSets"',
-  unplayed: 'until-somebody-comes',
+  notSimulated: 'needs-manual-recovery',
   find: (context) =>
     context.groups.flatMap((group) => [
       ...findStaleReplicas(context, group),

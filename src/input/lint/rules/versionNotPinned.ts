@@ -8,7 +8,7 @@ export const versionNotPinned: StaticRule = {
   costs: "A pull can change one node's major version.",
   fix: 'Pin at least the minor version, such as redis:7.2.',
   source: 'Docker Hub tags latest and alpine',
-  unplayed: 'outside-of-redis',
+  notSimulated: 'outside-of-redis',
   find: (context) => {
     const unpinned = serverImagesOf(context).filter(
       ({ image }) =>

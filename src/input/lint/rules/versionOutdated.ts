@@ -16,7 +16,7 @@ export const versionOutdated: StaticRule = {
   costs: 'No security fixes, or the image cannot be pulled.',
   fix: `Use a current official image. ${ENTRY_POINT_CAVEAT}`,
   source: "Redis release notes; bitnami's announcement of August 2025",
-  unplayed: 'outside-of-redis',
+  notSimulated: 'outside-of-redis',
   find: (context) => {
     for (const { image, at } of serverImagesOf(context)) {
       if (image.server === null) continue;

@@ -3,7 +3,7 @@ import { openHost } from '../../../../src/commands/rehearse/host/openHost.ts';
 import { BUILTIN_COMMANDS } from '../../../../src/commands/rehearse/shell/builtinCommands.ts';
 import { completionsOf } from '../../../../src/commands/rehearse/shell/completion.ts';
 import { Drill } from '../../../../src/commands/rehearse/shell/drill.ts';
-import { Session } from '../../../../src/commands/rehearse/shell/session.ts';
+import { PromptSession } from '../../../../src/commands/rehearse/shell/session.ts';
 import { prepare } from '../../../../src/input/load/prepare.ts';
 import { createPaint } from '../../../../src/util/text/terminalColours.ts';
 
@@ -12,8 +12,8 @@ const MASTER = 'odoo19_redis_master';
 const QUERY_MASTER =
   'docker exec odoo19_redis_sentinel_1 redis-cli -p 26379 SENTINEL get-master-addr-by-name mymaster';
 
-function newSession(drill?: Drill): Session {
-  return new Session({
+function newSession(drill?: Drill): PromptSession {
+  return new PromptSession({
     open: () => openHost(prepare(PATH), 1),
     seed: 1,
     paint: createPaint(false),

@@ -4,9 +4,9 @@ import { visibleRange } from '../playback.ts';
 import { shortenNames } from '../shortNames.ts';
 import { shortenToWidth, textWidth } from '../textWidth.ts';
 import { type Axis, FONT_SIZE, LABEL_GAP, type Row } from './axis.ts';
-import type { Span } from './timelineLanes.ts';
+import type { LaneSpan } from './timelineLanes.ts';
 
-const FILLS: Readonly<Partial<Record<Span['look'], string>>> = {
+const FILLS: Readonly<Partial<Record<LaneSpan['look'], string>>> = {
   good: 'var(--good)',
   'good hatched': 'url(#hatch-good)',
   'good soft': 'var(--good-soft)',
@@ -40,7 +40,7 @@ export function HatchPatterns(): JSX.Element {
 }
 
 interface ShapeProps {
-  readonly look: Span['look'];
+  readonly look: LaneSpan['look'];
   readonly left: number;
   readonly right: number;
   readonly y: number;
@@ -67,17 +67,17 @@ export function SpanShape({ look, left, right, y, height, rise = [0, 1] }: Shape
 }
 
 interface Caption {
-  readonly look: Span['look'];
+  readonly look: LaneSpan['look'];
   readonly text: string;
   readonly x: number;
   readonly width: number;
 }
 
 const CAPTION_PADDING = 4;
-const isSolid = (look: Span['look']) => FILLS[look]?.startsWith('var') ?? false;
+const isSolid = (look: LaneSpan['look']) => FILLS[look]?.startsWith('var') ?? false;
 
 /** Places the captions that fit their spans. Where two would overlap, the span drawn on top keeps its caption. */
-function captionsOf(spans: readonly Span[], axis: Axis): Caption[] {
+function captionsOf(spans: readonly LaneSpan[], axis: Axis): Caption[] {
   const captions: Caption[] = [];
   for (const { from, to, look, text: fullText } of spans.toReversed()) {
     const text = shortenNames.value(fullText);

@@ -1,9 +1,9 @@
 /** Explains the colours and hatching that occur in the timeline. */
 import type { JSX } from 'preact';
 import { SpanShape } from './LaneRow.tsx';
-import type { Lane, Span } from './timelineLanes.ts';
+import type { Lane, LaneSpan } from './timelineLanes.ts';
 
-const ENTRIES: readonly (readonly [Lane['kind'], Span['look'], string])[] = [
+const ENTRIES: readonly (readonly [Lane['kind'], LaneSpan['look'], string])[] = [
   ['master', 'good', 'master'],
   ['master', 'bad', 'partitioned master'],
   ['master', 'good hatched', 'paused or rejects writes'],

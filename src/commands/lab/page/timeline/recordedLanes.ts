@@ -5,14 +5,14 @@
 import { parseSwitch } from '../../../../domain/runResult/eventPayloads.ts';
 import type { RunDocument } from '../../../../domain/runResult/runDocument.ts';
 import { type DownSpan, downSpans } from '../../../../domain/runResult/stateSpans.ts';
-import { type Lane, type Span, sentinelLabel, writesLanes } from './timelineLanes.ts';
+import { type Lane, type LaneSpan, sentinelLabel, writesLanes } from './timelineLanes.ts';
 
 /**
  * Shows which node the Sentinels report as master. A span starts at the first +switch-master of each
  * failover.
  */
 function reportedMasterLanes({ events, durationMs }: RunDocument, startAt: number): Lane[] {
-  const spans = new Map<string, Span[]>();
+  const spans = new Map<string, LaneSpan[]>();
   for (const { t, event, message } of events) {
     if (event !== '+switch-master') continue;
     const { master, from, to } = parseSwitch(message);
@@ -32,7 +32,7 @@ function reportedMasterLanes({ events, durationMs }: RunDocument, startAt: numbe
   }));
 }
 
-function downSpan({ from, until, began }: DownSpan, end: number, text: string): Span {
+function downSpan({ from, until, began }: DownSpan, end: number, text: string): LaneSpan {
   const isOdown = began.event === '+odown';
   return { from, to: until ?? end, look: isOdown ? 'bad' : 'bad hatched', text: isOdown ? '' : text };
 }

@@ -13,7 +13,7 @@ import { formatList, formatMs, formatRoughTime, pluralize } from '../../../../ut
 import { describeDomainAction } from '../../failureDomains.ts';
 import type { RunView } from '../../runView.ts';
 
-export interface Span {
+export interface LaneSpan {
   readonly from: number;
   readonly to: number;
   readonly look:
@@ -37,7 +37,7 @@ export interface Span {
 export interface Lane {
   readonly label: string;
   readonly kind: 'master' | 'opinion' | 'pod' | 'writes' | 'phases';
-  readonly spans: readonly Span[];
+  readonly spans: readonly LaneSpan[];
 }
 
 export interface ActionMarker {
@@ -74,8 +74,8 @@ function toIntervals<Snapshot>(
   return track.map(({ t, snapshot }, index) => ({ from: t, to: track[index + 1]?.t ?? end, snapshot }));
 }
 
-function mergeAdjacent(spans: readonly Span[]): Span[] {
-  const result: Span[] = [];
+function mergeAdjacent(spans: readonly LaneSpan[]): LaneSpan[] {
+  const result: LaneSpan[] = [];
   for (const each of spans) {
     const last = result.at(-1);
     if (last !== undefined && last.to === each.from && last.look === each.look && last.text === each.text)
@@ -89,7 +89,7 @@ function masterLanes({ servers, document }: Trace): Lane[] {
   const isMaster = ({ status, role }: ServerSnapshot) =>
     status !== 'down' && status !== 'booting' && role === 'master';
   const all = Object.entries(servers).flatMap(([name, track]) => {
-    const spans = toIntervals(track, document.durationMs).flatMap(({ from, to, snapshot }): Span[] => {
+    const spans = toIntervals(track, document.durationMs).flatMap(({ from, to, snapshot }): LaneSpan[] => {
       if (!isMaster(snapshot)) return [];
       if (snapshot.refuses !== null || snapshot.status === 'stopped')
         return [
@@ -109,8 +109,8 @@ function masterLanes({ servers, document }: Trace): Lane[] {
 }
 
 /** Groups of spans that do not overlap in time share a lane. */
-function packMasterLanes(all: readonly (readonly Span[])[]): Lane[] {
-  const lanes: Span[][] = [];
+function packMasterLanes(all: readonly (readonly LaneSpan[])[]): Lane[] {
+  const lanes: LaneSpan[][] = [];
   for (const spans of all) {
     const free = lanes.find((lane) => !lane.some((a) => spans.some((b) => a.from < b.to && b.from < a.to)));
     if (free === undefined) lanes.push([...spans]);
@@ -119,14 +119,14 @@ function packMasterLanes(all: readonly (readonly Span[])[]): Lane[] {
   return lanes.map((spans) => ({ label: 'Master', kind: 'master', spans }));
 }
 
-function sentinelSpans({ track, silences }: MonitorHistory, end: number): Span[] {
+function sentinelSpans({ track, silences }: MonitorHistory, end: number): LaneSpan[] {
   const states = toIntervals(track, end);
-  const downSpans = states.flatMap(({ from, to, snapshot }): Span[] => {
+  const downSpans = states.flatMap(({ from, to, snapshot }): LaneSpan[] => {
     if (snapshot === null) return [{ from, to, look: 'gone', text: '' }];
     if (!snapshot.sdown) return [];
     return [{ from, to, look: snapshot.odown ? 'bad' : 'bad hatched', text: '' }];
   });
-  const wedges = silences.flatMap(([from, to]): Span[] => {
+  const wedges = silences.flatMap(([from, to]): LaneSpan[] => {
     const sdownAt =
       states.find(({ from: at, snapshot }) => snapshot?.sdown && at >= from && at <= to)?.from ?? to;
     return [{ from, to: sdownAt, look: 'wedge', text: '' }];
@@ -157,8 +157,8 @@ function podLanes({ pods }: RunView): Lane[] {
   }));
 }
 
-function writeSpans({ gaps, lost }: RunClient, startAt: number, end: number): Span[] {
-  const spans: Span[] = [];
+function writeSpans({ gaps, lost }: RunClient, startAt: number, end: number): LaneSpan[] {
+  const spans: LaneSpan[] = [];
   let from = startAt;
   for (const [gapFrom, gapTo] of gaps) {
     if (gapFrom > from) spans.push({ from, to: gapFrom, look: 'good soft', text: '' });
@@ -177,7 +177,7 @@ function writeSpans({ gaps, lost }: RunClient, startAt: number, end: number): Sp
   return [...spans, { from: lost.first!, to: Math.max(lost.last!, lost.first! + 1), look: 'lost', text }];
 }
 
-function phaseSpans({ phases }: RunView): Span[] {
+function phaseSpans({ phases }: RunView): LaneSpan[] {
   if (phases === null) return [];
   let at = phases.startAt;
   return phases.phases.map(({ name, ms }) => {
@@ -192,7 +192,7 @@ export function writesLanes(
   { clients, durationMs }: Pick<Trace['document'], 'clients' | 'durationMs'>,
   startOf: (client: string) => number,
   label: string,
-  lookOf: (span: Span) => Span['look'],
+  lookOf: (span: LaneSpan) => LaneSpan['look'],
 ): Lane[] {
   return clients.map((client) => ({
     label: clients.length > 1 ? `${label}: ${client.name}` : label,

@@ -99,7 +99,7 @@ function mountsOf({ mounts, volumes }: ComposeService, { volumeNames }: ComposeP
 /** The official images declare /data as a volume. */
 function anonymousVolumesOf({ mounts, volumes }: ComposeService, image: Image | null): string[] {
   const own = mounts.filter(({ isRootOwned, target }) => isRootOwned && !volumes.has(target));
-  const hasImageVolume = image?.flavour === 'official' && !mounts.some(({ target }) => target === '/data');
+  const hasImageVolume = image?.vendor === 'official' && !mounts.some(({ target }) => target === '/data');
   return [...own.map(({ target }) => target), ...(hasImageVolume ? ['/data'] : [])];
 }
 

@@ -10,12 +10,12 @@ import { hasRecentAck } from './clientProbes.ts';
 import type { Experiment } from './experiment.ts';
 
 /** The new pod races with down-after, so one run would hide the other outcome. */
-export const EVERYDAY_FAULT_RUNS = 5;
+export const POD_RESTART_RUNS = 5;
 /** Time for a start script to retry, and for the returning server to be demoted and to resync. */
 const RECOVERY_MS = 180_000;
 
 /** The longest duration of a run. */
-export function everydayFaultMs(fault: Fault, deployment: Deployment): number {
+export function podRestartMs(fault: Fault, deployment: Deployment): number {
   const retryMs =
     maxMasterSetting(deployment, 'downAfterMs') + 2 * maxMasterSetting(deployment, 'failoverTimeoutMs');
   return podRepairMs(fault, deployment) + retryMs + RECOVERY_MS;

@@ -14,17 +14,13 @@ import type { Scenario, Target } from '../../domain/scenario/scenario.ts';
 import { type CheckOutcome, checkStatusOf } from '../../domain/verdict/verdict.ts';
 import { containerCrash, type Fault, podDeletion } from '../../experiment/faults/catalogue.ts';
 import { beginAt } from '../../experiment/faults/schedule.ts';
-import {
-  EVERYDAY_FAULT_RUNS,
-  everydayFaultMs,
-  runUntilHealthy,
-} from '../../experiment/runner/everydayFaultRun.ts';
 import { Experiment } from '../../experiment/runner/experiment.ts';
+import { POD_RESTART_RUNS, podRestartMs, runUntilHealthy } from '../../experiment/runner/podRestartRun.ts';
 import { scriptAssumptionsOf } from '../../simulation/containers/containerRuntime.ts';
 import { failoverTestPlansOf } from '../../simulation/run/failoverTestPlans.ts';
 import { describeUnhealthyState } from '../../simulation/run/finalState.ts';
 
-export interface EverydayRun {
+export interface PodRestartRun {
   readonly seed: number;
   /** Null if the seed drew the times of the cluster. */
   readonly corner: Corner | null;
@@ -44,33 +40,30 @@ export interface EverydayRun {
   readonly scriptAssumptions?: readonly string[];
 }
 
-export interface EverydayFault {
+export interface PodRestart {
   /** The name of the timeline action. */
   readonly kind: 'crash-container' | 'delete-pod';
   readonly master: string;
-  readonly runs: readonly EverydayRun[];
+  readonly runs: readonly PodRestartRun[];
   readonly isLossAllowed: boolean;
 }
 
-export function hasFailed(
-  { isWriting, hasLostData }: EverydayRun,
-  { isLossAllowed }: EverydayFault,
-): boolean {
+export function hasFailed({ isWriting, hasLostData }: PodRestartRun, { isLossAllowed }: PodRestart): boolean {
   return !isWriting || (hasLostData && !isLossAllowed);
 }
 
-export function everydayChecksOf(faults: readonly EverydayFault[]): CheckOutcome[] {
+export function podRestartChecksOf(faults: readonly PodRestart[]): CheckOutcome[] {
   return faults.flatMap((fault) =>
     fault.runs.map((run) => ({ status: checkStatusOf(!hasFailed(run, fault)) })),
   );
 }
 
-const FAULTS: readonly (readonly [EverydayFault['kind'], (target: Target) => Fault])[] = [
+const FAULTS: readonly (readonly [PodRestart['kind'], (target: Target) => Fault])[] = [
   ['crash-container', containerCrash],
   ['delete-pod', podDeletion],
 ];
 
-function simulateFault(scenario: Scenario, seed: number, corner: Corner | null): EverydayRun {
+function simulateFault(scenario: Scenario, seed: number, corner: Corner | null): PodRestartRun {
   const deployment = inCorner(scenario.deployment, corner);
   const experiment = new Experiment(prepareScenario({ ...scenario, deployment }), seed);
   const isWriting = runUntilHealthy(experiment, scenario.clients[0]!);
@@ -93,10 +86,7 @@ function simulateFault(scenario: Scenario, seed: number, corner: Corner | null):
 }
 
 /** Both faults for each master, with consecutive seeds and in the corners. Empty unless the input is a deployment of pods. */
-export function simulateEverydayFaults(
-  { scenario, isDeployment }: PreparedRun,
-  seed: number,
-): EverydayFault[] {
+export function simulatePodRestarts({ scenario, isDeployment }: PreparedRun, seed: number): PodRestart[] {
   const { deployment, clients } = scenario;
   if (!isDeployment || deployment.kubernetes === undefined) return [];
   return failoverTestPlansOf(deployment).flatMap(({ group: { master }, client }) =>
@@ -106,12 +96,10 @@ export function simulateEverydayFaults(
         ...scenario,
         clients: clients.filter(({ name }) => name === client),
         timeline: beginAt(fault, 0),
-        durationUs: 1000 * everydayFaultMs(fault, deployment),
+        durationUs: 1000 * podRestartMs(fault, deployment),
       };
       const runs = [
-        ...Array.from({ length: EVERYDAY_FAULT_RUNS }, (_, index) =>
-          simulateFault(faulty, seed + index, null),
-        ),
+        ...Array.from({ length: POD_RESTART_RUNS }, (_, index) => simulateFault(faulty, seed + index, null)),
         ...cornersOf(deployment).map((corner) => simulateFault(faulty, seed, corner)),
       ];
       return { kind, master, runs, isLossAllowed: allowsDataLoss(deployment) };

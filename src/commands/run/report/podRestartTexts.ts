@@ -1,10 +1,10 @@
 /** Reports what a container crash and a pod deletion do to a master, beside the built-in failover test. */
 
-import type { EverydayFault, EverydayRun } from '../../../analysis/pods/everydayFaults.ts';
+import type { PodRestart, PodRestartRun } from '../../../analysis/pods/podRestarts.ts';
 import { shareOfRunsText } from '../../../analysis/verdict/podFailures.ts';
 import { formatDowntime, formatNumber } from '../../../util/text/format.ts';
 
-const LABELS: Readonly<Record<EverydayFault['kind'], string>> = {
+const LABELS: Readonly<Record<PodRestart['kind'], string>> = {
   'crash-container': 'Container crash',
   'delete-pod': 'Pod deletion',
 };
@@ -12,14 +12,14 @@ const LABELS: Readonly<Record<EverydayFault['kind'], string>> = {
 /** Shorter overlaps are part of every failover. */
 const MIN_SPLIT_BRAIN_MS = 1000;
 
-function failoverText(runs: readonly EverydayRun[]): string {
+function failoverText(runs: readonly PodRestartRun[]): string {
   const timesMs = runs.flatMap(({ failoverMs }) => failoverMs ?? []);
   if (timesMs.length === 0) return 'no failover';
   const share = shareOfRunsText(runs, ({ failoverMs }) => failoverMs !== null);
   return `failover within ${formatDowntime(Math.max(...timesMs))}${share}`;
 }
 
-function lossText(runs: readonly EverydayRun[]): string {
+function lossText(runs: readonly PodRestartRun[]): string {
   const share = shareOfRunsText(runs, ({ hasLostData }) => hasLostData);
   if (share !== null) return `earlier data lost${share}`;
   const counts = runs.flatMap(({ lostWrites }) => lostWrites ?? []);
@@ -30,7 +30,7 @@ function lossText(runs: readonly EverydayRun[]): string {
     : `up to ${formatNumber(most)} lost ${most === 1 ? 'write' : 'writes'}`;
 }
 
-function summaryText({ runs }: EverydayFault): string {
+function summaryText({ runs }: PodRestart): string {
   const stopped = shareOfRunsText(runs, ({ isWriting }) => !isWriting);
   const splitMs = Math.max(...runs.map(({ splitBrainMs }) => splitBrainMs));
   return [
@@ -44,7 +44,7 @@ function summaryText({ runs }: EverydayFault): string {
 }
 
 /** One key figure for each fault. */
-export function everydayFigures(faults: readonly EverydayFault[]): (readonly [string, string])[] {
+export function podRestartFigures(faults: readonly PodRestart[]): (readonly [string, string])[] {
   const hasSeveralMasters = new Set(faults.map(({ master }) => master)).size > 1;
   return faults.map((fault) => [
     LABELS[fault.kind],
