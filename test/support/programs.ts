@@ -25,6 +25,9 @@ export const REDIS_8 = process.env.REDIS_8 ?? '/opt/redis8/bin/redis-server';
 
 export const HELM = process.env.HELM ?? '/opt/helm/bin/helm';
 
+/** The Compose client, which reads projects without an engine. */
+export const COMPOSE = process.env.COMPOSE ?? '/opt/compose/bin/docker-compose';
+
 /** Null if Chromium is not installed. */
 export function findChromium(): string | null {
   const path = CHROMIUM_PATHS.find((each) => existsSync(each)) ?? null;

@@ -30,6 +30,7 @@ import type { LintContext } from '../../input/lint/lintContext.ts';
 import type { Severity } from '../../input/lint/rule.ts';
 import type { LintResult } from '../../input/lint/runRules.ts';
 import { assertWritableFolder } from '../../util/files/folders.ts';
+import { withFirstReads } from '../../util/firstReads.ts';
 import { type Diagnostic, InputError } from '../../util/parsing/diagnostic.ts';
 import { isPackageFile } from '../../util/parsing/examples.ts';
 import { CHOICE_RULE, hasErrors, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
@@ -215,18 +216,21 @@ export async function checkCommand(
     return EXIT_OK;
   }
   if (request.save !== undefined) assertWritableFolder(request.save, '--save', { mayLackParents: true });
-  const result = lint(request, output);
-  print(result, request, output);
-  if (request.save !== undefined) {
-    const { saveFindingScenarios } = await import('./saveFindingScenarios.ts');
-    for (const command of saveFindingScenarios(result.found.findings, request.save))
-      printToStderr(output, command);
-  }
-  const isFixed =
-    request.fix === true &&
-    (await (
-      await import('./report/offerFixes.ts')
-    ).offerFixes(result.context, request, worker, output, interrupted));
+  const { found, isFixed } = await withFirstReads(async () => {
+    const result = lint(request, output);
+    print(result, request, output);
+    if (request.save !== undefined) {
+      const { saveFindingScenarios } = await import('./saveFindingScenarios.ts');
+      for (const command of saveFindingScenarios(result.found.findings, request.save))
+        printToStderr(output, command);
+    }
+    const isFixed =
+      request.fix === true &&
+      (await (
+        await import('./report/offerFixes.ts')
+      ).offerFixes(result.context, request, worker, output, interrupted));
+    return { found: result.found, isFixed };
+  });
   if (interrupted.aborted) return EXIT_INTERRUPTED;
-  return statusOf(isFixed ? lint(request, output).found : result.found, request);
+  return statusOf(isFixed ? lint(request, output).found : found, request);
 }

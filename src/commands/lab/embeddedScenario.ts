@@ -28,7 +28,7 @@ export const CURRENT_SOURCE = `sentinelsim ${VERSION}`;
 const SOURCES_WITHOUT_TLS = ['sentinelsim 0.1.0', 'sentinelsim 0.2.0', 'sentinelsim 0.3.0'];
 
 /** The releases whose embedded scenarios {@link withCurrentDefaults} brings up to date. */
-const READABLE_SOURCES = [...SOURCES_WITHOUT_TLS, CURRENT_SOURCE];
+const READABLE_SOURCES = [...SOURCES_WITHOUT_TLS, 'sentinelsim 0.4.0', CURRENT_SOURCE];
 
 /** Returns the embedded scenario. Null if there is none, or if an unknown version wrote it. */
 export function embeddedScenarioOf({ source, played }: ExplainableRun): PreparedRun | null {

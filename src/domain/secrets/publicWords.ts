@@ -33,11 +33,14 @@ export const isPlainSetting = (value: string): boolean =>
 
 /** Keys whose values are quoted from the input, or are secret. */
 const SKIPPED_KEYS = ['notes', 'pinned', 'libraries', 'at', 'lines', 'digests', 'renamedCommands'];
+/** The keys whose lines are the path of a module and its arguments. */
+export const MODULE_KEYS: readonly string[] = ['loadmodule', 'addedModules'];
 /** Settings that work the same with any value. */
 const FREE_TEXT_KEYS = ['unmodelled'];
 
 /** The names, addresses and settings in a deployment or a part of it, with their keys. */
 export function settingTextsOf(value: unknown, key = ''): string[] {
+  if (typeof value === 'string' && MODULE_KEYS.includes(key)) return value.match(/^\S+/gm) ?? [];
   if (typeof value === 'string' || typeof value === 'number')
     return isSecretName(key) || /^[><#!]/.test(String(value)) ? [] : [String(value)];
   if (typeof value !== 'object' || value === null || SKIPPED_KEYS.includes(key)) return [];

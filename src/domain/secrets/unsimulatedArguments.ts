@@ -40,6 +40,9 @@ export const SIMULATED_COMMANDS: ReadonlySet<string> = new Set(
   wait wc which whoami xargs yes yum`.split(/\s+/),
 );
 
+export const isShellWord = (word: string): boolean =>
+  SIMULATED_COMMANDS.has(word) || /^(?:if|then|elif|else|fi|while|until|do|done|esac|function)$/.test(word);
+
 const STAND_IN = 'omitted';
 /** Expansions that run a command, assign or may fail. */
 const HAS_EFFECT = /\$\(|`|\$\{\w+:?[=?]/;

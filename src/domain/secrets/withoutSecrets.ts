@@ -9,6 +9,7 @@ import { type CommandNames, commandNames, type Renaming } from '../../../models/
 import { stringifyWithMaps } from '../../util/text/jsonWithMaps.ts';
 import { maskKnownSecrets } from '../../util/text/knownPasswords.ts';
 import type { Containers } from './containerTexts.ts';
+import { moduleArgumentReplacer } from './moduleArguments.ts';
 import {
   isSecretName,
   type Redact,
@@ -161,7 +162,9 @@ export function replaceSecrets<Value>(
 export function withoutSecrets<Value>(value: Value): Value {
   const deployments = deploymentsWithContainers(value);
   const standIns = standInsOf(secretsOf(value), stringifyWithMaps(deployments));
-  const replaceNames = commandNameReplacer(value, standIns);
+  const replaceCommandNames = commandNameReplacer(value, standIns);
+  const replaceArguments = moduleArgumentReplacer(value, standIns);
+  const replaceNames = (text: string) => replaceArguments(replaceCommandNames(text));
   const stored = new Map(deployments.map((each) => [each, storedContainersOf(each, standIns, replaceNames)]));
   const replacers = [...stored.values()].map(({ replaceValues }) => replaceValues);
   const standInOf = (token: string) => {

@@ -111,7 +111,20 @@ export interface ComposeNetwork {
   readonly isOverlay: boolean;
 }
 
+/** What `docker compose` must be given to read a project as it was read here. */
+export interface ComposeInvocation {
+  readonly name: string;
+  readonly files: readonly string[];
+  /** The files that gave values to variables. A later one wins. */
+  readonly envFiles: readonly string[];
+  readonly profiles: readonly string[];
+  /** Whether the files use `$PWD`, which was taken to be the folder of the first. */
+  readonly usesWorkingFolder: boolean;
+}
+
 export interface ComposeProject {
+  /** Several if projects run side by side, or one on each machine. */
+  readonly invocations: readonly ComposeInvocation[];
   readonly name: string;
   /** The first compose file. */
   readonly file: string;

@@ -109,7 +109,7 @@ export function noteScale(service: ComposeService, problems: Problems): void {
   if (scale === undefined) return;
   const option = `--scale ${name}=${scale.count}`;
   if (count === scale.count) {
-    addNote(problems, scale.at, `the simulation assumes docker compose up ${option}`, {
+    addNote(problems, scale.at, `the simulation assumes a start with ${option}`, {
       hint: `change the count with an override file (-f) that contains services: { ${name}: { scale: 1 } }`,
     });
   } else {

@@ -169,6 +169,7 @@ export function mergeMachines(
       ...project,
       name: basename(resolve(root)),
       folder: root,
+      invocations: machines.flatMap((machine) => machine.project.invocations),
       files: machines.flatMap((machine) => machine.project.files),
       services: machines.flatMap((machine) => machine.project.services),
       inactive: machines.flatMap((machine) => machine.project.inactive),

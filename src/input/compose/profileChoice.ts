@@ -91,7 +91,7 @@ export function withBestProfiles(
   const { deployment, profiles, completeness } = best;
   if (deployment === first) return completeness === 0 ? failing : null;
   const flags = profiles.map((profile) => `--profile ${profile}`).join(' ');
-  const text = `the simulation assumes docker compose ${flags} up`;
+  const text = `the simulation assumes a start with ${flags}`;
   addNote(deployment.nodes.problems, fileStart(deployment.project.file), text, { rule: CHOICE_RULE });
   return { ...deployment, chosenProfiles: profiles };
 }

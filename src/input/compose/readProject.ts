@@ -5,7 +5,7 @@ import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { addError, hasErrors, type Problems, uniqueDiagnostics } from '../../util/parsing/problems.ts';
 import { child, entriesOf, itemsOf, type YamlMapping } from '../../util/parsing/yamlTree.ts';
 import { asWarning, isInApplication, leavesNodesReadable, withVariablesMerged } from './applicationErrors.ts';
-import type { ComposeNetwork, ComposeProject, ComposeService } from './composeProject.ts';
+import type { ComposeInvocation, ComposeNetwork, ComposeProject, ComposeService } from './composeProject.ts';
 import { findScaleHints, withScale } from './documentedScale.ts';
 import { validateComposeSchema } from './parser/composeSchema.ts';
 import { checkCycles } from './parser/dependencyCycles.ts';
@@ -139,6 +139,23 @@ function envFilesOf(model: YamlMapping): readonly string[] {
   );
 }
 
+/** A sibling file with the folder and name of the main project is a part of it, and may refer to its services. */
+function withSiblings(main: ComposeInvocation, siblingFiles: readonly string[]): ComposeInvocation[] {
+  const siblings = siblingFiles.map((file) => {
+    const { variables, envFiles } = findProjectFiles([file], []);
+    const name = projectName([file], dirname(file), variables, createLoadState([]));
+    return { ...main, name, files: [file], envFiles };
+  });
+  const parts = siblings.filter(
+    ({ name, files }) =>
+      name === main.name && resolve(dirname(files[0]!)) === resolve(dirname(main.files[0]!)),
+  );
+  return [
+    { ...main, files: [...parts, main].flatMap(({ files }) => files) },
+    ...siblings.filter((each) => !parts.includes(each)),
+  ];
+}
+
 const isError = ({ severity }: Diagnostic) => severity === 'error';
 
 function readFiles(
@@ -150,7 +167,14 @@ function readFiles(
   if (file === undefined) return null;
   const folder = dirname(file);
   const state = createLoadState(problems);
-  const variables = variablesOf(projectFiles, folder, state);
+  const values = variablesOf(projectFiles, folder, state);
+  let usesWorkingFolder = false;
+  const variables: Variables = {
+    get(variable) {
+      usesWorkingFolder ||= variable === 'PWD';
+      return values.get(variable);
+    },
+  };
   const named = projectFiles.files.map((each) => ({ file: each, namedAt: null }));
   const mainModel = loadFiles(named, { folder, variables }, state);
   if (mainModel === null) return null;
@@ -197,7 +221,10 @@ function readFiles(
     for (const [index, each] of problems.entries())
       if (isError(each) && isOutside(each)) problems[index] = asWarning(each);
   }
+  const { files, envFiles } = projectFiles;
+  const invocation = { name, files, envFiles, profiles: options.profiles ?? [], usesWorkingFolder };
   return {
+    invocations: withSiblings(invocation, options.siblingFiles ?? []),
     name,
     file,
     files: [

@@ -31,7 +31,7 @@ export interface ImageBuilds {
   readonly findManual: ReturnType<typeof manualBuildFinder>;
 }
 
-function withDefaultTag(image: string): string {
+export function withDefaultTag(image: string): string {
   return /:[^/]*$/.test(image) ? image : `${image}:latest`;
 }
 

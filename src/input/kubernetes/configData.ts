@@ -11,6 +11,7 @@ import {
 } from '../../util/parsing/problems.ts';
 import { entriesOf, type YamlScalar } from '../../util/parsing/yamlTree.ts';
 import { rememberPasswords, rememberPasswordsIn, rememberValue } from '../../util/text/knownPasswords.ts';
+import { shellCommand } from '../../util/text/shellCommand.ts';
 import { isPasswordKey } from './expectedKeys.ts';
 import { type Field, field, isTrueAt, textAt } from './fields.ts';
 import { findObject, type KubernetesObject, type Manifests } from './objects.ts';
@@ -107,7 +108,7 @@ export function referencedData(
       found: name,
       hint:
         elsewhere === undefined
-          ? `pass the folder with all manifests, or add the output of kubectl get configmap ${name} -o yaml`
+          ? `pass the folder with all manifests, or add the output of ${shellCommand(['kubectl', 'get', 'configmap', name, ...(namespace === 'default' ? [] : ['-n', namespace]), '-o', 'yaml'])}`
           : `move it from the namespace ${elsewhere.namespace}`,
       rule: UNSUPPORTED_RULE,
     });

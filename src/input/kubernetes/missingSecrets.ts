@@ -2,6 +2,7 @@
  * Keeps the placeholder of a missing Secret from causing a finding. The Secret is assumed to hold the password that
  * the other manifests expect. If no such assumption works, the user is asked for it.
  */
+
 import { type Accounts, logIn, needsNoAuth } from '../../../models/acl/access.ts';
 import { sha256 } from '../../../models/acl/sha256.ts';
 import { DEFAULT_USER } from '../../../models/acl/user.ts';
@@ -14,6 +15,7 @@ import {
   toInputError,
   UNSUPPORTED_RULE,
 } from '../../util/parsing/problems.ts';
+import { shellQuote } from '../../util/text/shellCommand.ts';
 import { MISSING_SECRET_VALUE } from './configData.ts';
 import type { AssumedSecret } from './objects.ts';
 
@@ -98,6 +100,8 @@ const missingIn = ({ problems }: DeploymentDraft) =>
   problems.filter(({ code }) => code === 'missing-secret' || code === 'missing-settings');
 
 function askForSecrets(draft: DeploymentDraft): never {
+  const namespace = draft.kubernetes?.workloads[0]?.namespace ?? 'default';
+  const scope = namespace === 'default' ? '' : ` -n ${shellQuote(namespace)}`;
   const errors: Problems = [];
   for (const { at, found } of new Map(missingIn(draft).map((each) => [each.found, each])).values())
     addError(
@@ -105,7 +109,7 @@ function askForSecrets(draft: DeploymentDraft): never {
       at,
       `the Secret ${found} is not in these manifests, and the pods cannot be simulated without it`,
       {
-        hint: `add it with -f <(kubectl get secret ${found} -o yaml), or a copy with made-up passwords`,
+        hint: `add it with -f <(kubectl get secret ${shellQuote(found)} -o yaml${scope}), or a copy with made-up passwords`,
         rule: UNSUPPORTED_RULE,
       },
     );

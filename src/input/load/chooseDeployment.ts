@@ -16,7 +16,7 @@ import {
 } from '../../util/parsing/problems.ts';
 import { listFolder, pathKind } from '../../util/parsing/readFiles.ts';
 import { formatList, formatNumber } from '../../util/text/format.ts';
-import { sentinelsimCommand } from '../../util/text/shellCommand.ts';
+import { sentinelsimCommand, shellCommand } from '../../util/text/shellCommand.ts';
 import { definesSentinels, monitorsAnyServer } from '../compose/completeness.ts';
 import { findDefaultComposeFile } from '../compose/parser/findFiles.ts';
 import type { ComposeDeployment } from '../compose/readNodes.ts';
@@ -61,7 +61,7 @@ function unrenderedError(chart: string): InputError {
     return unrenderedError(join(chart, '../..'));
   const problems: Problems = [];
   addError(problems, fileStart(chart), 'this Helm chart has templates, which sentinelsim does not render', {
-    hint: `run helm template ${basename(resolve(chart))} ${chart} > manifests.yaml, and pass that file`,
+    hint: `run ${shellCommand(['helm', 'template', basename(resolve(chart)), chart])} > manifests.yaml, and pass that file`,
   });
   return toInputError(problems);
 }

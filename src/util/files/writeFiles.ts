@@ -2,6 +2,7 @@
  * Writes every file that sentinelsim produces. A file is replaced by renaming a complete temporary file, so a
  * failure or an interruption leaves the old one. Every error is an EnvironmentError that names the path.
  */
+
 import {
   closeSync,
   fchmodSync,
@@ -14,6 +15,7 @@ import {
 } from 'node:fs';
 import { dirname } from 'node:path';
 import { EnvironmentError, isSystemError } from '../environmentError.ts';
+import { firstReadOf } from '../firstReads.ts';
 import { withExampleNames } from '../text/exampleNames.ts';
 import { type Content, createTemporaryFile, writeAll, writeToPath } from './descriptors.ts';
 import { type Destination, destinationOf, labelOf, writing } from './destination.ts';
@@ -125,6 +127,12 @@ export function writeFile(path: string, content: Content, option?: string): void
   }
 }
 
+function assertUnchanged(path: string): void {
+  const first = firstReadOf(path);
+  if (first !== undefined && !writing(path, () => readFileSync(path)).equals(first))
+    throw new EnvironmentError(`${path} has changed since it was read\nFix: Run the command again.`);
+}
+
 /** Changes all of these existing files, or none. The error says which it was. */
 export function replaceFiles(files: readonly { readonly path: string; readonly content: Content }[]): void {
   const staged: (StagedWrite & { readonly path: string; readonly before: Uint8Array })[] = [];
@@ -135,6 +143,7 @@ export function replaceFiles(files: readonly { readonly path: string; readonly c
         const destination = destinationOf(path, path);
         staged.push({ path, before: readFileSync(path), ...stage(destination, content) });
       });
+    for (const { path } of staged) assertUnchanged(path);
     for (const { path, commit } of staged) {
       writing(path, commit);
       committed++;

@@ -2,8 +2,10 @@
  * The one reader of input files. `readText` is for files that sentinelsim interprets, and `readVerbatim` for
  * files that another program reads. Failures are returned as messages for the user and never thrown.
  */
+
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
+import { firstReadOf, rememberRead } from '../firstReads.ts';
 import { LIMITS } from '../limits.ts';
 import { encodeVerbatim } from '../text/rawBytes.ts';
 import { decodeForEditing, decodeText, decodeVerbatim, type EditableText } from './decodeText.ts';
@@ -185,6 +187,8 @@ export function readForEditing(file: string): EditableText | null {
 export function readBytes(file: string, maxBytes: number): BytesReadResult {
   const text = overrideOf(file);
   if (text !== undefined) return { bytes: encodeVerbatim(text) };
+  const bytes = firstReadOf(file);
+  if (bytes !== undefined && bytes.length <= maxBytes) return { bytes };
   try {
     const stat = statSync(file);
     if (stat.isDirectory()) return { error: `cannot read the file: Is a directory`, hint: 'pass a file' };
@@ -197,7 +201,7 @@ export function readBytes(file: string, maxBytes: number): BytesReadResult {
       const hint = `use a file of at most ${Math.floor(maxBytes / MIB)} MiB`;
       return { error: `the file is too large: ${stat.size} bytes`, hint, isRefused: true };
     }
-    return { bytes: readFileSync(file) };
+    return { bytes: rememberRead(file, readFileSync(file)) };
   } catch (error) {
     return { error: `cannot read the file: ${errnoMessage(error)}`, hint: similarFileHint(file) };
   }

@@ -52,11 +52,11 @@ test('plain --fix leaves the AOF alone, and says how to get it', async () => {
 });
 
 test.each([
-  ['examples/redis-ha', () => copyOf('redis-ha'), /Before FAIL.* After PASS.*docker compose down/],
+  ['examples/redis-ha', () => copyOf('redis-ha'), /Before FAIL.* After PASS.*docker compose -f \S+ down/],
   [
     'a project with one read-only Sentinel and no AOF',
     () => commandProject({ replicas: 1, sentinels: 1, sentinelCommand: 'redis-sentinel /seed.conf' }),
-    /After PASS.*CONFIG SET appendonly yes.*docker compose cp db:.*docker compose down/,
+    /After PASS.*CONFIG SET appendonly yes.*docker compose -f \S+ cp db:.* down/,
   ],
 ])('--unsafe-fixes repairs %s, once', async (_, create, expected) => {
   const path = create();

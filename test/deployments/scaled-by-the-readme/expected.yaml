@@ -2,4 +2,4 @@ master: cache
 replicas: [copy]
 sentinels: [watcher-1, watcher-2, watcher-3]
 failsOver: true
-told: "the simulation assumes docker compose up --scale watcher=3"
+told: "the simulation assumes a start with --scale watcher=3"

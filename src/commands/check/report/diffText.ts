@@ -1,7 +1,12 @@
 /** The changes that `check --fix` offers. */
 
 import { structuredPatch } from 'diff';
+import type { Revision } from '../../../analysis/repair/revision.ts';
 import { fileText } from '../../../cli/positionText.ts';
+import type { Redact } from '../../../domain/secrets/redactCommands.ts';
+import { storedWordFilter } from '../../../domain/secrets/storedWords.ts';
+import { allServicesOf, deploymentOf } from '../../../input/lint/lintContext.ts';
+import { child, toPlain } from '../../../util/parsing/yamlTree.ts';
 import { maskKnownPasswords } from '../../../util/text/knownPasswords.ts';
 import type { Paint } from '../../../util/text/terminalColours.ts';
 
@@ -20,10 +25,30 @@ function sideOf(text: string): { compared: string; shown: string[] } {
   return { compared: `${(lines.length === shown.length ? lines : shown).join('\n')}\n`, shown };
 }
 
-function fileDiffLines({ file, before, after }: ChangedFile, paint: Paint): string[] {
+type DiffSide = Pick<Revision, 'context' | 'prepared'>;
+
+/** The keys of a Compose service that hold only names, paths and numbers. */
+const PUBLIC_KEYS = `image container_name hostname networks network_mode ports expose volumes depends_on links
+  extra_hosts profiles restart user working_dir env_file configs secrets cap_add cap_drop`.split(/\s+/);
+
+function secretFilterOf(sides: readonly DiffSide[]): Redact {
+  const names = sides.flatMap(({ context }) =>
+    allServicesOf(context).map(({ name, yaml, build }) => [
+      name,
+      build?.context,
+      PUBLIC_KEYS.flatMap((key) => child(yaml, key) ?? []).map((node) => JSON.stringify(toPlain(node))),
+    ]),
+  );
+  const deployments = sides.map(
+    ({ context, prepared }) => prepared()?.scenario.deployment ?? deploymentOf(context),
+  );
+  return storedWordFilter(deployments, names);
+}
+
+function fileDiffLines({ file, before, after }: ChangedFile, filter: Redact, paint: Paint): string[] {
   const [old, now] = [sideOf(before), sideOf(after)];
   const marked = (sign: string, lines: readonly string[], first: number, count: number) =>
-    lines.slice(first - 1, first - 1 + count).map((line) => `${sign} ${line}`.trimEnd());
+    lines.slice(first - 1, first - 1 + count).map((line) => `${sign} ${filter(line)}`.trimEnd());
   // Unchanged lines may hold the secrets of other services, so none is shown.
   const { hunks } = structuredPatch('', '', old.compared, now.compared, '', '', { context: 0 });
   return [
@@ -36,6 +61,8 @@ function fileDiffLines({ file, before, after }: ChangedFile, paint: Paint): stri
   ];
 }
 
-export function diffText(files: readonly ChangedFile[], paint: Paint): string {
-  return files.flatMap((file) => fileDiffLines(file, paint)).join('\n');
+/** `sides` are the deployment before and after the changes. */
+export function diffText(files: readonly ChangedFile[], sides: readonly DiffSide[], paint: Paint): string {
+  const filter = secretFilterOf(sides);
+  return files.flatMap((file) => fileDiffLines(file, filter, paint)).join('\n');
 }

@@ -50,9 +50,10 @@ async function confirm(question: string): Promise<boolean> {
 const listLines = (marker: string, text: string): string[] =>
   withLabelColumn(marker, wrap(text, PAGE_WIDTH - 5), 5);
 
-function instructionLines({ context }: Revision, { repairs }: Revision): string[] {
+function instructionLines({ context }: Revision, { context: repaired, repairs }: Revision): string[] {
   const instructions = instructionsFor(
     context,
+    repaired,
     repairs.flatMap(({ steps = [] }) => steps),
   );
   return [
@@ -137,7 +138,9 @@ export async function offerFixes(
     })
     .filter(({ before, after }) => before !== after);
   print(
-    files.length === 0 ? ['No finding has an automatic fix.'] : [diffText(files, createPaint(output.colour))],
+    files.length === 0
+      ? ['No finding has an automatic fix.']
+      : [diffText(files, [base, revision], createPaint(output.colour))],
   );
   print([
     ...withLabelColumn(

@@ -2,7 +2,7 @@
 import { basename, dirname, join, resolve } from 'node:path';
 import { addError, addNote, fileStart, type Problems } from '../../../util/parsing/problems.ts';
 import { listFolder, pathKind, readText } from '../../../util/parsing/readFiles.ts';
-import { readDotEnv } from './dotEnv.ts';
+import { findDotEnvExample, readDotEnv } from './dotEnv.ts';
 import { resolveComposePath } from './paths.ts';
 import type { Variables } from './variableSubstitution.ts';
 
@@ -19,6 +19,13 @@ export interface ProjectFiles {
   readonly files: readonly string[];
   /** The variables from `.env`. */
   readonly variables: Variables;
+  /** The files that they come from. A later one wins. */
+  readonly envFiles: readonly string[];
+}
+
+function envFilesIn(folder: string): readonly string[] {
+  const example = findDotEnvExample(join(folder, '.env'));
+  return existingFiles(folder, [basename(example ?? '.env')]);
 }
 
 function existingFiles(folder: string, names: readonly string[]): readonly string[] {
@@ -139,9 +146,14 @@ export function findProjectFiles(given: readonly string[], problems: Problems): 
     ? withMoreFiles(defaultFiles(folder, variables, problems), more)
     : expandGivenFiles(given, folder, variables);
   const projectFolder = dirname(files[0] ?? first);
-  if (files.length === 0 || resolve(projectFolder) === resolve(folder)) return { files, variables };
+  if (files.length === 0 || resolve(projectFolder) === resolve(folder))
+    return { files, variables, envFiles: envFilesIn(folder) };
   const inProject = readDotEnv(join(projectFolder, '.env'), variables, problems);
-  return { files, variables: { get: (name) => variables.get(name) ?? inProject.get(name) } };
+  return {
+    files,
+    variables: { get: (name) => variables.get(name) ?? inProject.get(name) },
+    envFiles: [projectFolder, folder].flatMap(envFilesIn),
+  };
 }
 
 /** Whether a folder has a compose file, whatever its name. */

@@ -1,4 +1,6 @@
+import { composeCommand, invocationOf } from '../../compose/composeCommand.ts';
 import { attachFault, hitsFromDiagnostics, oncePerLine } from '../hits.ts';
+import type { LintContext } from '../lintContext.ts';
 import type { SimulatedHit, SimulatedRule } from '../rule.ts';
 import { faultForMissingNodes, findNodesFailingToStart } from '../startupFailures.ts';
 
@@ -8,12 +10,13 @@ import { faultForMissingNodes, findNodesFailingToStart } from '../startupFailure
  */
 const NAMES_CULPRIT = /\bstarts?\b|refuses|cannot be built|finds no settings/;
 
-function asComposeFileError(hit: SimulatedHit): SimulatedHit {
+function asComposeFileError(hit: SimulatedHit, { compose }: LintContext): SimulatedHit {
+  const command = compose && composeCommand(invocationOf(compose.project, hit), ['config']);
   const message = hit.message.replace(/^(?:The|This|There|No|A) /, (word) => word.toLowerCase());
   return {
     ...hit,
     message: `The deployment does not start: ${message}`,
-    fix: hit.fix ?? 'Correct the file, and verify it with docker compose config.',
+    fix: hit.fix ?? `Correct the file${command === null ? '' : `, and verify it with ${command}`}.`,
   };
 }
 
@@ -31,6 +34,6 @@ export const doesNotStart: SimulatedRule = {
     ).map((hit) =>
       context.draft.kubernetes !== undefined || NAMES_CULPRIT.test(hit.message)
         ? hit
-        : asComposeFileError(hit),
+        : asComposeFileError(hit, context),
     ),
 };

@@ -2,6 +2,7 @@ import { posix } from 'node:path';
 import { entryOf } from '../../../containers/containerFiles.ts';
 import type { Position } from '../../../util/parsing/diagnostic.ts';
 import { formatList } from '../../../util/text/format.ts';
+import { shellQuote } from '../../../util/text/shellCommand.ts';
 import { canExecute } from '../../compose/configPathChecks.ts';
 import type { NodeOrigin } from '../../compose/readNodes.ts';
 import type { SimulatedHit, SimulatedRule } from '../rule.ts';
@@ -48,7 +49,7 @@ export const scriptNotExecutable: SimulatedRule = {
       return {
         at: users[0]!.at,
         message: `${file} is not executable, so Docker cannot start ${formatList(names)}.`,
-        fix: `Run chmod +x ${file}`,
+        fix: `Run chmod +x ${shellQuote(file)}`,
         fault: fault && { ...fault, unusableNodes: names },
       };
     });

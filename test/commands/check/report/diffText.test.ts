@@ -8,5 +8,5 @@ test.each([
   ['hz 5\n', `hz 5\n--masterauth \${KEY:-sunshine}\n`, `+ --masterauth \${KEY:-******}`],
 ])('masks a password that is an ordinary word: %j', (before, after, lines) => {
   rememberPasswords(['winter', 'sunshine']);
-  expect(diffText([{ file: 'f', before, after }], createPaint(false))).toBe(`f\n  line 2\n${lines}`);
+  expect(diffText([{ file: 'f', before, after }], [], createPaint(false))).toBe(`f\n  line 2\n${lines}`);
 });

@@ -1,0 +1,69 @@
+/** Modules are not simulated, and their arguments may be keys or passwords. */
+import { lowerWordsOf, MODULE_KEYS, redisWords } from './publicWords.ts';
+import type { Redact } from './redactCommands.ts';
+import { STAND_IN, type StandIns } from './standIns.ts';
+import { isShellWord } from './unsimulatedArguments.ts';
+import { valueReplacer } from './valueReplacer.ts';
+
+/** The keys of scripts, commands and messages, which may repeat an argument. */
+const TEXT_KEYS = [
+  'text',
+  'command',
+  'words',
+  'args',
+  'input',
+  'installed',
+  'environment',
+  'notes',
+  'message',
+  'reply',
+];
+/** The arguments end at the next option, line or shell command. */
+const LOAD_IN_TEXT =
+  /\b(?:loadmodule|module load(?:ex)?)[ \t]+\S{0,500}(?:\.so|\$)\S*(.*?)(?=$|\\n|; | --| [&|>])/gim;
+const MIN_LENGTH = 4;
+
+interface Found {
+  readonly argumentLists: string[];
+  /** Keys, names, paths and settings. Replacing one of them would change the run. */
+  readonly names: Set<string>;
+}
+
+function collect(value: unknown, found: Found, key = '', isText = false): Found {
+  if (typeof value === 'string') {
+    if (MODULE_KEYS.includes(key)) found.argumentLists.push(value.replace(/^\S+/gm, ''));
+    else if (!isText) found.names.add(value);
+    else
+      for (const [, list] of value.matchAll(LOAD_IN_TEXT))
+        found.argumentLists.push(list!.replace(/\$\S*/g, ''));
+  } else if (Array.isArray(value)) {
+    const isCommand = isText && typeof value[0] === 'string';
+    for (const each of isCommand ? [value.join(' ')] : value) collect(each, found, key, isText);
+  } else if (typeof value === 'object' && value !== null)
+    for (const [name, each] of value instanceof Map ? value : Object.entries(value)) {
+      found.names.add(name);
+      collect(each, found, name, isText || TEXT_KEYS.includes(name));
+    }
+  return found;
+}
+
+const isOrdinary = (argument: string): boolean =>
+  argument.length < MIN_LENGTH ||
+  isShellWord(argument) ||
+  lowerWordsOf(argument.replace(STAND_IN, '')).every((word) => redisWords().has(word)) ||
+  /^\d{1,5}$/.test(argument);
+
+/** An argument is replaced wherever it stands, because a script may take it from a variable or a file. */
+export function moduleArgumentReplacer(value: unknown, standIns: StandIns): Redact {
+  const { argumentLists, names } = collect(value, { argumentLists: [], names: new Set() });
+  const lists = argumentLists.join(' ');
+  // The parts are for a script that escapes an argument, or joins it from several values.
+  const candidates = new Set([/[\s"']+/, /[^\p{L}\d_.+-]+/u].flatMap((separator) => lists.split(separator)));
+  const allNames = [...names].join('\n');
+  const isName = (argument: string) => valueReplacer(new Map([[argument, '']]))(allNames) !== allNames;
+  const secrets = [...candidates].filter(
+    (each) => !isOrdinary(each) && !each.endsWith('\\') && !isName(each),
+  );
+  for (const secret of secrets) standIns.add(secret, '_');
+  return valueReplacer(new Map(secrets.map((secret) => [secret, standIns.replacements.get(secret)!])));
+}

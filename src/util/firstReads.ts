@@ -1,0 +1,21 @@
+/** Lets a command that edits files work on one state of them, and notice if another program has saved one since. */
+import { resolve } from 'node:path';
+
+let bytesByPath: Map<string, Uint8Array> | null = null;
+
+/** During `work`, a file is read from disk only once, and `replaceFiles` refuses one that has changed since. */
+export async function withFirstReads<Result>(work: () => Promise<Result>): Promise<Result> {
+  bytesByPath = new Map();
+  try {
+    return await work();
+  } finally {
+    bytesByPath = null;
+  }
+}
+
+export const firstReadOf = (path: string): Uint8Array | undefined => bytesByPath?.get(resolve(path));
+
+export function rememberRead(path: string, bytes: Uint8Array): Uint8Array {
+  bytesByPath?.set(resolve(path), bytes);
+  return bytes;
+}
