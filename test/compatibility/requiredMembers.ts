@@ -1,10 +1,13 @@
-/** Lists the required members of every object type that a program can reach from a package's exports. */
+/** Lists the members of every object type and union that a program can reach from a package's exports. */
 import ts from 'typescript';
 
-/** Maps a type's name, or its path from a named type, to its required members. */
-export type RequiredMembers = Record<string, string[]>;
+/** Maps a type's name, or its path from a named type, to its members. */
+type Members = Record<string, string[]>;
 
-export function requiredMembersOf(entryFiles: string[], options: ts.CompilerOptions): RequiredMembers {
+export function exportedMembersOf(
+  entryFiles: string[],
+  options: ts.CompilerOptions,
+): { required: Members; unions: Members } {
   const program = ts.createProgram(entryFiles, options);
   const checker = program.getTypeChecker();
   const isOwn = (symbol?: ts.Symbol) =>
@@ -19,7 +22,21 @@ export function requiredMembersOf(entryFiles: string[], options: ts.CompilerOpti
       .find((each) => each.isStringLiteral())?.value ?? membersOf(type)[0]?.name;
 
   const pending = new Map<ts.Type, string>();
+  const unions: Members = {};
+  const labelOf = (type: ts.Type) =>
+    type.flags & ts.TypeFlags.StructuredType
+      ? `{${
+          membersOf(type)
+            .map((member) => checker.getTypeOfSymbol(member))
+            .find((each) => each.isStringLiteral())?.value ?? ''
+        }}`
+      : type.isStringLiteral()
+        ? type.value
+        : `<${checker.typeToString(type)}>`;
   const add = (type: ts.Type, path: string) => {
+    // Each use is listed, because a union may shrink to one member, or lose its name.
+    const labels = (type.isUnion() ? type.types : [type]).map((each) => labelOf(each).replace(/\s|^$/g, '_'));
+    unions[path] = [...new Set([...(unions[path] ?? []), ...labels])].sort();
     const symbol = type.aliasSymbol ?? type.getSymbol();
     const isGeneric = (type.aliasTypeArguments ?? (type as ts.TypeReference).typeArguments)?.length;
     const isNamed = isOwn(symbol) && symbol!.flags & ts.SymbolFlags.Type && isPublic(symbol!) && !isGeneric;
@@ -37,7 +54,7 @@ export function requiredMembersOf(entryFiles: string[], options: ts.CompilerOpti
     if (symbol.flags & ts.SymbolFlags.Value) add(checker.getTypeOfSymbol(symbol), `typeof ${name}`);
   }
 
-  const result: RequiredMembers = {};
+  const result: Members = {};
   const record = (name: string, type: ts.Type) => {
     // Programs do not build instances of classes, nor the package's constants.
     const isBuilt = !((type.getSymbol()?.flags ?? 0) & (ts.SymbolFlags.Class | ts.SymbolFlags.ObjectLiteral));
@@ -64,11 +81,15 @@ export function requiredMembersOf(entryFiles: string[], options: ts.CompilerOpti
   // A renamed type is still compared under its deprecated name.
   for (const [name, symbol] of exported)
     if (symbol.flags & ts.SymbolFlags.Type) record(name, checker.getDeclaredTypeOfSymbol(symbol));
-  return result;
+  return { required: result, unions };
 }
 
-export function gainedMembers(released: RequiredMembers, current: RequiredMembers): string[] {
+export function gainedMembers(released: Members, current: Members): string[] {
   return Object.entries(released).flatMap(([type, members]) =>
     (current[type] ?? []).filter((name) => !members.includes(name)).map((name) => `${type}.${name}`),
   );
+}
+
+export function lostMembers(released: Members, current: Members): string[] {
+  return gainedMembers(current, released);
 }

@@ -2,7 +2,13 @@
 
 import type { CommandHost } from '../../cli/command.ts';
 import { announceLongWork } from '../../cli/longWork.ts';
-import { type Output, printConfigWarnings, printText, printToStderr } from '../../cli/printing.ts';
+import {
+  type Output,
+  printConfigWarnings,
+  printDiagnostics,
+  printText,
+  printToStderr,
+} from '../../cli/printing.ts';
 import { loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
 import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
 import { hasDeploymentFiles } from '../../input/load/folderFormat.ts';
@@ -10,6 +16,7 @@ import { reportIgnoredOptions } from '../../input/load/ignoredOptions.ts';
 import { prepare } from '../../input/load/prepare.ts';
 import { simulate } from '../../simulation/run/simulate.ts';
 import { reportIgnoredFlags } from '../../util/parsing/ignoredFlags.ts';
+import type { Problems } from '../../util/parsing/problems.ts';
 import { pluralize } from '../../util/text/format.ts';
 import type { LabRequest } from './arguments.ts';
 import { lessonFilesIn, loadCourse } from './course.ts';
@@ -96,7 +103,9 @@ function loadInput(target: string, request: LabRequest, output: Output): PageInp
     return prepared;
   };
   if (!/\.md$/i.test(target)) return createLabInput(load(target), request.seed ?? DEFAULT_SEED);
-  const lesson = loadLesson(target, load, hasLoadOptions(request) ? undefined : simulate);
+  const warnings: Problems = [];
+  const lesson = loadLesson(target, load, hasLoadOptions(request) ? undefined : simulate, warnings);
+  printDiagnostics(output, warnings);
   if ('layout' in lesson) {
     reportRunFlags(request, 'on an exercise');
     return lesson;

@@ -7,6 +7,7 @@ import { stringifyWithMaps } from '../../util/text/jsonWithMaps.ts';
 import { maskJson } from '../../util/text/knownPasswords.ts';
 import type { InputListEntry, InputListKind, PageInput } from './labInput.ts';
 import { isLesson } from './labInput.ts';
+import { storedInputOf } from './storedInput.ts';
 
 /** The scripts of the built lab that any run may need, apart from its inputs. */
 const ON_DEMAND_SCRIPTS = ['libraries.js', 'typed.js', 'rules.js', 'files.js'];
@@ -33,7 +34,8 @@ export function scriptsNeededBy(inputs: readonly PageInput[]): string[] {
 }
 
 /** Returns a script that passes one input to the page. */
-export function inputScript(input: PageInput): string {
+export function inputScript(original: PageInput): string {
+  const input = storedInputOf(original);
   // The scenario has stand-ins already, and a mask would change the settings that came from a Secret.
   const masked = maskJson(stringifyWithMaps({ ...input, prepared: undefined }));
   const json =

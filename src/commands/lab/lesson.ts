@@ -9,6 +9,7 @@ import { withoutSecrets } from '../../domain/secrets/withoutSecrets.ts';
 import { targetFrom } from '../../util/parsing/examples.ts';
 import {
   addError,
+  addWarning,
   fileStart,
   type Problems,
   throwIfErrors,
@@ -54,8 +55,7 @@ export function splitFrontMatter(text: string): string[] {
   return /^---\n([\s\S]*?\n)---\n([\s\S]*)$/.exec(text.replaceAll(/[ \t\r]+$/gm, ''))?.slice(1) ?? [];
 }
 
-function parseLesson(text: string, file: string): ParsedLesson {
-  const problems: Problems = [];
+function parseLesson(text: string, file: string, problems: Problems): ParsedLesson {
   const [frontMatterText, markdown = ''] = splitFrontMatter(text);
   if (frontMatterText === undefined) {
     addError(problems, fileStart(file), 'the lesson has no front matter', {
@@ -77,15 +77,20 @@ function parseLesson(text: string, file: string): ParsedLesson {
   return { ...body, head: head! };
 }
 
-function checkStepsOccur(steps: LessonBody['steps'], run: SteppedRun): void {
-  const problems: Problems = [];
-  for (const [index, { isMissing }] of timeSteps(steps, run).entries())
-    if (isMissing)
-      addError(problems, steps[index]!.position, 'the run does not reach this step', {
-        expected: 'an event or time between the previous step and the end of the run',
-        hint: 'sentinelsim run SCENARIO --json lists the events and their nodes',
-      });
-  throwIfErrors(problems);
+function withUnreachedAsText(
+  steps: LessonBody['steps'],
+  run: SteppedRun,
+  warnings: Problems,
+): LessonBody['steps'] {
+  const timed = timeSteps(steps, run);
+  return steps.map((step, index) => {
+    if (!timed[index]!.isMissing) return step;
+    addWarning(warnings, step.position, 'the run does not reach this step, so it is shown as text', {
+      expected: 'an event or time between the previous step and the end of the run',
+      hint: 'sentinelsim run SCENARIO --json lists the events and their nodes',
+    });
+    return { ...step, at: null, text: step.wholeText };
+  });
 }
 
 function exerciseOf(
@@ -120,6 +125,7 @@ export function loadLesson(
   file: string,
   prepare: (path: string) => PreparedRun,
   simulate?: (prepared: PreparedRun, seed: number) => { readonly document: SteppedRun },
+  warnings: Problems = [],
 ): SimulatedInput | LayoutInput {
   const opened = readText(file);
   if ('error' in opened) {
@@ -130,7 +136,7 @@ export function loadLesson(
     });
     throw toInputError(problems);
   }
-  const lesson = parseLesson(opened.text, file);
+  const lesson = parseLesson(opened.text, file, warnings);
   const { head, title, ask, choices, answer } = lesson;
   const prepared = withoutSecrets(prepare(targetFrom(dirname(file), childText(head, 'scenario')!)));
   const goal = child(head, 'goal');
@@ -139,12 +145,16 @@ export function loadLesson(
   const [from, to] = [timeMsOf('from'), timeMsOf('to')];
   const seed = Number(childText(head, 'seed') ?? 1);
   const startAt = timeMsOf('at') ?? -500;
-  const steps = lesson.steps.map((step, index) => (index === 0 ? { ...step, at: step.at ?? startAt } : step));
-  if (simulate !== undefined && steps.length > 0) checkStepsOccur(steps, simulate(prepared, seed).document);
+  const withStart = (all: LessonBody['steps']) =>
+    all.map((step, index) => (index === 0 ? { ...step, at: step.at ?? startAt } : step));
+  const steps =
+    simulate === undefined || lesson.steps.length === 0
+      ? lesson.steps
+      : withUnreachedAsText(withStart(lesson.steps), simulate(prepared, seed).document, warnings);
   return {
     title,
     ask,
-    steps: steps.map(({ text, at }) => ({ text, at })),
+    steps: withStart(steps).map(({ text, at }) => ({ text, at })),
     prediction: choices.length === 0 ? null : { choices, answer },
     prepared,
     seed,

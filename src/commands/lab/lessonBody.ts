@@ -3,7 +3,7 @@ import type { ListItem, Nodes, RootContent } from 'mdast';
 import { fromMarkdown } from 'mdast-util-from-markdown';
 import { EVENTS } from '../../../models/events.ts';
 import type { Position } from '../../util/parsing/diagnostic.ts';
-import { addError, fileStart, type Problems } from '../../util/parsing/problems.ts';
+import { addError, addWarning, fileStart, type Problems } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import type { Prediction } from './labInput.ts';
 import type { LessonStep } from './lessonSteps.ts';
@@ -17,7 +17,13 @@ export interface LessonBody {
   readonly choices: Prediction['choices'][number][];
   readonly answer: RichText[];
   readonly solution: RichText[];
-  readonly steps: (LessonStep & { readonly position: Position })[];
+  readonly steps: ParsedStep[];
+}
+
+interface ParsedStep extends LessonStep {
+  readonly position: Position;
+  /** The text with its leading time or event. */
+  readonly wholeText: LessonStep['text'];
 }
 
 interface Source {
@@ -86,15 +92,22 @@ function takeStepTime(item: ListItem, source: Source): LessonStep['at'] {
   const inlines = inlinesOf(item);
   const [word, code, rest] = inlines;
   if (word?.type !== 'text' || !/^at\s$/i.test(word.value) || code?.type !== 'inlineCode') return null;
-  inlines.splice(0, 2);
-  if (rest?.type === 'text') rest.value = rest.value.replace(/^[:,]?\s*/, '');
   const [event = '', node = null] = code.value.split(/\s+on\s+/);
   const ms = parseTimeMs(code.value);
-  if (ms === null && !Object.hasOwn(EVENTS, event))
-    addError(source.problems, positionOf(item, source), `unknown event ${event}`, {
-      expected: 'a time or an event, such as 2s, +odown or +sdown on s1',
-      hint: typoSuggestion(event, Object.keys(EVENTS)) || 'sentinelsim explain --glossary lists the events',
-    });
+  if (ms === null && !Object.hasOwn(EVENTS, event)) {
+    addWarning(
+      source.problems,
+      positionOf(item, source),
+      `unknown event ${event}, so this step is shown as text`,
+      {
+        expected: 'a time or an event, such as 2s, +odown or +sdown on s1',
+        hint: typoSuggestion(event, Object.keys(EVENTS)) || 'sentinelsim explain --glossary lists the events',
+      },
+    );
+    return null;
+  }
+  inlines.splice(0, 2);
+  if (rest?.type === 'text') rest.value = rest.value.replace(/^[:,]?\s*/, '');
   return ms ?? { event, node };
 }
 
@@ -109,8 +122,11 @@ export function parseLessonBody(
   const body: LessonBody = { title: '', ask: [], choices: [], answer: [], solution: [], steps: [] };
   const headingOf = (block?: RootContent) =>
     block?.type === 'heading' ? plainTextOf(richTextOf(block, { ...source, problems: [] })) : '';
-  const isStepList = (index: number) =>
-    !isExercise && blocks[index]?.type === 'list' && /^steps$/i.test(headingOf(blocks[index - 1]));
+  const isStepList = (index: number, block = blocks[index]) =>
+    !isExercise &&
+    block?.type === 'list' &&
+    !isChoice(block.children[0]!) &&
+    /^steps$/i.test(headingOf(blocks[index - 1]));
   let section = body.ask;
   let questionIndex = -1;
   for (const [index, block] of blocks.entries()) {
@@ -119,9 +135,10 @@ export function parseLessonBody(
     else if (isExercise && /^solution$/i.test(headingOf(block))) section = body.solution;
     else if (block.type === 'list' && isStepList(index))
       for (const item of block.children) {
+        const wholeText = item.children.map((each) => richTextOf(each, { ...source, problems: [] }));
         const at = takeStepTime(item, source);
         const text = item.children.map((each) => richTextOf(each, source));
-        body.steps.push({ at, text, position: positionOf(item, source) });
+        body.steps.push({ at, text, wholeText, position: positionOf(item, source) });
       }
     else if (block.type === 'list' && section === body.ask && isChoice(block.children[0]!)) {
       body.choices.push(...block.children.filter(isChoice).map((item) => choiceOf(item, source)));
@@ -136,6 +153,6 @@ export function parseLessonBody(
     }
   }
   if (body.steps.length > 0 && questionIndex >= 0)
-    body.steps.splice(questionIndex, 0, { text: null, at: null, position: fileStart(file) });
+    body.steps.splice(questionIndex, 0, { text: null, wholeText: null, at: null, position: fileStart(file) });
   return body;
 }

@@ -1,13 +1,10 @@
 /** Encodes a whole lab input in a URL fragment (deflate, then base64url), and decodes it again. */
 
-import { parseWithMaps, stringifyWithMaps } from '../../util/text/jsonWithMaps.ts';
+import { stringifyWithMaps } from '../../util/text/jsonWithMaps.ts';
 import type { PageInput } from './labInput.ts';
+import { parseStoredInput, storedInputOf } from './storedInput.ts';
 
 const PREFIX = '#run=';
-/** The format of a link to a layout. A link without one has version 1. */
-const LAYOUT_VERSION = 1;
-
-export class NewerLinkError extends Error {}
 
 async function pipeBytes(
   stream: CompressionStream | DecompressionStream,
@@ -18,8 +15,10 @@ async function pipeBytes(
 }
 
 export async function encodeShareLink(input: PageInput): Promise<string> {
-  const versioned = 'layout' in input ? { layoutVersion: LAYOUT_VERSION, ...input } : input;
-  const bytes = await pipeBytes(new CompressionStream('deflate-raw'), stringifyWithMaps(versioned));
+  const bytes = await pipeBytes(
+    new CompressionStream('deflate-raw'),
+    stringifyWithMaps(storedInputOf(input)),
+  );
   const binary = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
   return PREFIX + btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
@@ -30,12 +29,7 @@ export async function decodeShareLink(hash: string): Promise<PageInput | null> {
   const binary = atob(hash.slice(PREFIX.length).replaceAll('-', '+').replaceAll('_', '/'));
   const bytes = Uint8Array.from(binary, (char) => char.charCodeAt(0));
   const text = new TextDecoder().decode(await pipeBytes(new DecompressionStream('deflate-raw'), bytes));
-  const { layoutVersion = 1, ...input } = parseWithMaps<PageInput & { layoutVersion?: number }>(text);
-  if (layoutVersion > LAYOUT_VERSION)
-    throw new NewerLinkError(
-      'error: this link is from a newer version of sentinelsim\n  Open it in that version, or ask the sender for the scenario file.',
-    );
-  return input;
+  return parseStoredInput(text);
 }
 
 const LOOPBACK_HOST = /^(?:(?:.+\.)?localhost\.?|127(?:\.\d+){3}|0\.0\.0\.0|\[::1?\])$/;

@@ -39,5 +39,11 @@ export function whyNotChecked(table: CoverageTable, name: string): string | null
  * the part and the risk, and quotes no value that may be a secret.
  */
 export function addNotChecked(problems: Problems, at: Position, item: string, message: string): void {
-  addNote(problems, at, message, { notChecked: item });
+  addNote(problems, at, message, {
+    notChecked: item,
+    ...(item === SCRIPT_ITEM && { code: 'script-not-simulated' }),
+  });
 }
+
+/** The item of a script that is simulated only in part. */
+export const SCRIPT_ITEM = 'script';

@@ -4,12 +4,11 @@ import { memoize } from '../../util/memoize.ts';
 import type { Diagnostic } from '../../util/parsing/diagnostic.ts';
 import { withExampleNames } from '../../util/text/exampleNames.ts';
 import { allowsNotChecked, notCheckedId } from '../deployment/allowedRules.ts';
+import { SCRIPT_ITEM } from '../deployment/coverage.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import { uncheckedDirectivesOf } from '../deployment/uncheckedDirectives.ts';
 import type { KnownFailure } from './verdict.ts';
 
-/** The item of a script that is simulated only in part. */
-const SCRIPT_ITEM = 'script';
 export const UNSIMULATED_SCRIPT = 'script-not-simulated';
 
 /**

@@ -44,6 +44,8 @@ export type DiagnosticCode =
   | 'monitors-nothing'
   /** The node is simulated as down, so the deployment still loads. For `check` it is an error. */
   | 'never-starts'
+  /** The deployment was loaded without a part of a script that may change it. */
+  | 'script-not-simulated'
   /** An IP address that no node has. It may belong to a host outside the files. */
   | 'unknown-address';
 
@@ -64,7 +66,7 @@ export interface Diagnostic {
   readonly rule?: string;
   /** Set for a part of the input that may matter and is not simulated: its name, such as `loadmodule`. */
   readonly notChecked?: string;
-  /** For internal use; the values may change. */
+  /** Later releases may add values. */
   readonly code?: DiagnosticCode;
 }
 

@@ -3,12 +3,13 @@
  * `file://`.
  */
 
-import { parseWithMaps } from '../../../util/text/jsonWithMaps.ts';
+import { modulesOf } from '../../../../models/redis/modules.ts';
 import type { InputListEntry, InputListKind, LabInput, LayoutInput, PageInput } from '../labInput.ts';
 import { isLesson } from '../labInput.ts';
 import { PRESETS } from '../layout/presets.ts';
 import { initialTimeOf } from '../runView.ts';
-import { decodeShareLink, NewerLinkError } from '../shareLink.ts';
+import { decodeShareLink } from '../shareLink.ts';
+import { NewerLinkError, parseStoredInput } from '../storedInput.ts';
 import type * as Editor from './editor/main.tsx';
 import { currentProgress, loadFileSupport } from './exportRun.ts';
 import { chosenStepIndex, lessonSteps } from './lessonProgress.ts';
@@ -58,7 +59,7 @@ async function load(file: string): Promise<PageInput> {
     text = received;
   };
   await whileLoading(loadScript(file));
-  return parseWithMaps<PageInput>(text);
+  return parseStoredInput(text);
 }
 
 export const loadedEditor = () => (globalThis as { sentinelsimEditor?: typeof Editor }).sentinelsimEditor;
@@ -122,12 +123,14 @@ export const showLayoutRun = (run: LabInput) => void navigate(run, layoutInput.v
 const BROKEN_LINK =
   'error: this link is incomplete or damaged\n  Mail and chat programs often truncate long links. Ask the sender for the scenario file.';
 
-/** A link of 0.2.0 has all variables and files of its containers, which must not be shared again. */
+/** An older link may have secrets of its containers and modules, which must not be shared again. */
 async function linkedInput(): Promise<PageInput | null> {
   const input = await decodeShareLink(location.hash);
-  if (input === null || 'layout' in input || input.prepared?.scenario.deployment.containerSetup === undefined)
-    return input;
-  return (await loadFileSupport()).withoutSecrets(input);
+  if (input === null || 'layout' in input || input.prepared === null) return input;
+  const { containerSetup, redis } = input.prepared.scenario.deployment;
+  const mayHaveSecrets =
+    containerSetup !== undefined || redis.some(({ config }) => modulesOf(config).length > 0);
+  return mayHaveSecrets ? (await loadFileSupport()).withoutSecrets(input) : input;
 }
 
 function currentPlace(): Place | null {
