@@ -41,7 +41,8 @@ function configsOf(commands, option) {
     .filter((command) => / down\)?$/.test(command))
     .map((command) => {
       const script = `docker() { shift; "$COMPOSE" "$@"; }; ${command.replace(/down(?=\)?$)/, `config ${option}`)}`;
-      const env = { COMPOSE, PATH: process.env.PATH, HOME: process.cwd() };
+      // The sample image-from-a-variable needs WATCH_IMAGE from the shell, before and after its repair.
+      const env = { COMPOSE, WATCH_IMAGE: 'redis', PATH: process.env.PATH, HOME: process.cwd() };
       const { status, stdout, stderr } = spawnSync('bash', ['-c', script], { encoding: 'utf8', env });
       expect(status, `${command}\n${stderr}`).toBe(0);
       return stdout.trim();

@@ -7,14 +7,15 @@ import { loadLesson } from '../../../src/commands/lab/lesson.ts';
 import { plainTextOf } from '../../../src/commands/lab/richText.ts';
 import { prepare } from '../../../src/input/load/prepare.ts';
 import { simulate } from '../../../src/simulation/run/simulate.ts';
+import { formatDiagnostic } from '../../../src/util/parsing/diagnostic.ts';
 import { temporaryFolder } from '../../support/temporaryFolder.ts';
 
 const HEAD = '---\nscenario: example:master-kill\n---\n# Why?\n';
 
-function load(body: string) {
+function load(body: string, warnings = []) {
   const file = join(temporaryFolder(), 'mine.md');
   writeFileSync(file, HEAD + body);
-  return loadLesson(file, prepare, simulate) as SimulatedInput;
+  return loadLesson(file, prepare, simulate, warnings) as SimulatedInput;
 }
 
 test('the question keeps its place between the steps', () => {
@@ -29,11 +30,18 @@ test('the question keeps its place between the steps', () => {
 });
 
 test.each([
-  ['+odwn', /mine\.md:7:1: error: unknown event[\s\S]+\+odown/],
-  ['+sdown on s9', /mine\.md:7:1: error: the run does not reach/],
-  ['1s', /mine\.md:7:1: error: the run does not reach/],
-])('a step at %s after one at 2s is refused', (at, message) => {
-  expect(() => load(`## Steps\n1. At \`2s\`: One\n2. At \`${at}\`: Two`)).toThrow(message);
+  ['+odwn', /mine\.md:7:1: warning: unknown event[\s\S]+\+odown/],
+  ['+sdown on s9', /mine\.md:7:1: warning: the run does not reach/],
+  ['1s', /mine\.md:7:1: warning: the run does not reach/],
+])('a step at %s after one at 2s is text, with a warning', (at, message) => {
+  const warnings = [];
+  const { steps } = load(`## Steps\n1. At \`2s\`: One\n2. At \`${at}\`: Two`, warnings);
+  expect([steps[1].at, plainTextOf(steps[1].text)]).toEqual([null, `At ${at}: Two`]);
+  expect(warnings.map((each) => formatDiagnostic(each))).toEqual([expect.stringMatching(message)]);
+});
+
+test('choices under the heading Steps are a question', () => {
+  expect(load('## Steps\n\n- [x] two\n- [ ] three').prediction.choices).toHaveLength(2);
 });
 
 test('a course has the lessons of a folder in numeric order, and refuses equal titles', () => {

@@ -57,7 +57,7 @@ function buildSteps(compose: ComposeContext): Instruction[] {
   return [...images].flatMap((image) => {
     const build =
       fromServices.get(withDefaultTag(image)) ??
-      (imageFromName(image).flavour === 'other' ? findManual(image) : undefined);
+      (imageFromName(image).vendor === 'other' ? findManual(image) : undefined);
     return build === undefined
       ? []
       : { text: `Build the image ${image} again, as ${build.at.file} describes.` };
