@@ -227,6 +227,8 @@ export type StreamCommand =
   | { readonly kind: 'WORDS'; readonly words: readonly string[]; readonly database: number }
   /** `sharded`: SPUBLISH. */
   | { readonly kind: 'PUBLISH'; readonly channel: string; readonly payload: Payload; readonly sharded?: true }
+  /** Many writes of the `load` setting at once. It can be divided at any byte. */
+  | { readonly kind: 'BULK'; readonly bytes: number }
   | { readonly kind: 'SELECT' }
   | { readonly kind: 'PING' }
   | { readonly kind: 'GETACK' }
@@ -236,6 +238,8 @@ export type StreamCommand =
 export interface StreamItem {
   readonly command: StreamCommand;
   readonly bytes: number;
+  /** On the first command of a transaction, of which a replica applies all or nothing: the length of the whole. */
+  readonly transactionBytes?: number;
 }
 
 export type { Collection, Value } from './values.ts';
@@ -246,6 +250,9 @@ export interface Snapshot {
   /** Anonymous keys loaded before the run (`dataset`), and the bytes of one value. */
   readonly populatedKeys: number;
   readonly populatedValueBytes: number;
+  /** As in `Keyspace`. */
+  readonly storedValueBytes?: number | undefined;
+  readonly bulkBytes?: number | undefined;
   /** Key → when it expires, in milliseconds since 1970; left out where none does. */
   readonly expires?: ReadonlyMap<string, number>;
   /** The exact times of those `expires` that a number rounds. */
@@ -260,7 +267,14 @@ export type Replication =
   /** A bare newline: "still here". */
   | { readonly kind: 'newline' }
   /** The first byte of an RDB payload; `totalBytes` is 0 for the EOF-marked form (R-FULL-5). */
-  | { readonly kind: 'rdb-begin'; readonly eofMarked: boolean; readonly totalBytes: number }
+  | {
+      readonly kind: 'rdb-begin';
+      readonly eofMarked: boolean;
+      readonly totalBytes: number;
+      /** What will follow, for a replica that loads from the socket. */
+      readonly snapshot?: Snapshot;
+      readonly format?: number | undefined;
+    }
   /** The last byte of an RDB payload, with its content. */
   | { readonly kind: 'rdb-end'; readonly snapshot: Snapshot; readonly format?: number | undefined };
 

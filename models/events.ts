@@ -139,6 +139,15 @@ export const EVENT_TOPICS = {
     'master-lost-replica': logLine('warning', 'the master lost its link to a replica'),
     'master-timeout': logLine('warning', 'the master sent no data within repl-timeout'),
     'replica-timeout': logLine('warning', 'a replica sent no acknowledgement within repl-timeout'),
+    'replica-buffer-overrun': logLine(
+      'warning',
+      'a replica is disconnected, because it exceeds client-output-buffer-limit',
+    ),
+    'replica-dropped': logLine('verbose', 'the master has lost or disconnected this replica, for this cause'),
+    'full-resync-needed': logLine(
+      'verbose',
+      'the master decides that this replica needs a full resync, for this cause',
+    ),
     'partial-resync': logLine('notice', 'the replica resumes replication from its last offset'),
     'partial-resync-refused': logLine(
       'notice',

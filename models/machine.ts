@@ -26,7 +26,9 @@ export interface Machine {
   readonly cachedLoadBytesPerSecond: number;
   /** What a sleep lasts longer than asked for: the timer slack of Linux, 50 us, and the wake-up (key-load-delay sleeps for each key). */
   readonly sleepOvershootUs: number;
-  /** Bandwidth of a replica link for bulk transfer, bytes a second. */
+  /** Freeing one key of the initial data before a full resync. Default: no time. */
+  readonly flushUsPerKey?: number;
+  /** Bandwidth of a replica link, bytes a second. The network may allow less. */
   readonly linkBytesPerSecond: number;
 }
 
@@ -45,4 +47,13 @@ export const DEFAULT_MACHINE: Machine = {
   cachedLoadBytesPerSecond: 60_000_000,
   sleepOvershootUs: 100,
   linkBytesPerSecond: 125_000_000,
+};
+
+/** For JSON values of 100 B to 100 kB, from scripts/snapshotSpeeds.ts. The defaults above are for values of a few bytes. */
+export const MACHINE_WITH_DATA: Machine = {
+  ...DEFAULT_MACHINE,
+  rdbBytesPerSecond: 47_000_000,
+  loadBytesPerSecond: 85_000_000,
+  cachedLoadBytes: 0,
+  flushUsPerKey: 1,
 };

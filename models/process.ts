@@ -36,6 +36,14 @@ export type Signal = 'TERM' | 'INT';
  */
 export type OutputFlow = 'flowing' | 'blocked' | 'waiting';
 
+/** How fast the other end takes data now. */
+export interface Throughput {
+  /** It is stopped, busy for long, or cannot be reached. */
+  readonly isBlocked: boolean;
+  readonly linkBytesPerSecond: number;
+  readonly readBytesPerSecond: number;
+}
+
 /** The effects a process may ask for, and the clocks it may read. Valid only during the call it is passed to. */
 export interface Host {
   /** Monotonic time in microseconds. Grows within a stimulus only by {@link stall}. */
@@ -65,6 +73,10 @@ export interface Host {
    */
   abandon(connection: ConnectionId, count?: number): void;
   outputFlow(connection: ConnectionId): OutputFlow;
+  /** Undefined if the connection has ended. */
+  throughput?(connection: ConnectionId): Throughput | undefined;
+  /** Tells the sender how fast this process reads, as TCP's receive window does. `Infinity` ends the limit. */
+  limitReading?(connection: ConnectionId, bytesPerSecond: number): void;
   /** Numeric address of the other end. */
   peerAddress(connection: ConnectionId): string;
   /** Numeric address of this end: the machine's, or that of its loopback device. */

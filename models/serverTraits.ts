@@ -48,6 +48,14 @@ export interface ServerTraits {
   readonly keepsResolvedAddresses?: boolean;
   /** `SENTINEL SET auth-pass` and `auth-user` leave open connections as they are. */
   readonly keepsConnectionsOnNewAuth?: boolean;
+  /** Each replica has its own copy of the stream, so output buffers and backlog are independent. */
+  readonly copiesStreamPerReplica?: boolean;
+  /** A master does not take the replication ID from its RDB. */
+  readonly forgetsHistoryOnRestart?: boolean;
+  /** A replica gives up its history when a full resync begins, and with `swapdb` serves nothing while it loads. */
+  readonly forgetsHistoryBeforeSync?: boolean;
+  /** A replica applies the stream although it cannot save. */
+  readonly ignoresReplicaDiskErrors?: boolean;
 }
 
 /** The traits of a process whose version is not given. */

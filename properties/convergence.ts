@@ -10,10 +10,14 @@ import { instancesOf, runningSentinels, runningServers } from './clusterQueries.
 import { defineProperty, type PropertyScope } from './defineProperty.ts';
 import { haveWritableConfigs, isUnattended } from './preconditions.ts';
 
-/** Latency, jitter and loss of every network path, as one comparable string. */
+/** Latency, jitter, loss and bandwidth of every network path, as one comparable string. */
 function networkConditionsText({ cluster }: PropertyScope): string {
   const { paths } = cluster.world.network;
-  return paths.map((path) => `${path.latencyUs} ${path.jitterUs} ${path.lossPerMillion}`).join();
+  return paths
+    .map(
+      (path) => `${path.latencyUs} ${path.jitterUs} ${path.lossPerMillion} ${path.bandwidthBytesPerSecond}`,
+    )
+    .join();
 }
 
 /**

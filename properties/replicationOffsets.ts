@@ -17,7 +17,7 @@ function isIdle({ busyUntilUs, inbox }: Process, nowUs: number): boolean {
 function isFullyDelivered({ peer }: End, { replicas }: RedisState, nowUs: number): boolean {
   if (peer.retransmission !== null || peer.lastArrivalUs >= nowUs) return false;
   const entry = replicas.find(({ connection }) => connection === peer.id);
-  return entry?.phase === 'online' && !entry.heldUntilAck;
+  return entry?.phase === 'online' && !entry.heldUntilAck && entry.bufferBytes === 0;
 }
 
 function checkOffset(scope: PropertyScope): void {

@@ -1,13 +1,16 @@
 /** The network between machines: latency, jitter and loss per direction, cuts and isolations. */
+
 import { below, bitsAt, bitsOf } from '../random.ts';
 import { smallInteger } from '../smallInteger.ts';
 import { createNeighbour, cycleEndUs, isCycling, type Neighbour, nextProbeUs } from './neighbour.ts';
+import { bandwidthOf } from './throughput.ts';
 
 /** Conditions of one direction between two machines. */
 export interface Path {
   latencyUs: number;
   jitterUs: number;
   lossPerMillion: number;
+  bandwidthBytesPerSecond?: number;
   /** The number of partitions that block this path. */
   cuts: number;
   /** Set from the isolation of one machine until its address is resolved again. */
@@ -42,6 +45,7 @@ export interface Conditions {
   readonly latencyUs: number;
   readonly jitterUs: number;
   readonly lossPerMillion: number;
+  readonly bandwidthBytesPerSecond?: number;
 }
 
 /** A machine talks to itself over the loopback device. */
@@ -58,6 +62,7 @@ export function createNetwork(names: readonly string[], conditions: Conditions, 
         latencyUs: local ? LOOPBACK_LATENCY_US : smallInteger(conditions.latencyUs),
         jitterUs: local ? 0 : smallInteger(conditions.jitterUs),
         lossPerMillion: local ? 0 : smallInteger(conditions.lossPerMillion),
+        bandwidthBytesPerSecond: Math.max(bandwidthOf(conditions), local ? bandwidthOf({}) : 0),
         cuts: 0,
         neighbour: null,
         hasMet: local,
@@ -117,6 +122,7 @@ export function setConditions(network: Network, from: number, to: number, change
   path.latencyUs = smallInteger(change.latencyUs ?? path.latencyUs);
   path.jitterUs = smallInteger(change.jitterUs ?? path.jitterUs);
   path.lossPerMillion = smallInteger(change.lossPerMillion ?? path.lossPerMillion);
+  path.bandwidthBytesPerSecond = change.bandwidthBytesPerSecond ?? bandwidthOf(path);
   updateClear(network, from, to);
 }
 

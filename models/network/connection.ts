@@ -59,6 +59,8 @@ export interface End {
   closing: boolean;
   /** This end has sent its FIN, but still reads. */
   isHalfClosed: boolean;
+  /** How fast its process reads. Default: without a limit. */
+  readBytesPerSecond?: number | undefined;
 }
 
 export interface Connection {
@@ -101,6 +103,7 @@ function createEnd(connection: Connection, machine: number, path: Path | null): 
     outgoing: null,
     closing: false,
     isHalfClosed: false,
+    readBytesPerSecond: undefined,
   };
 }
 

@@ -1,5 +1,7 @@
 /** The replication backlog: a window over the stream, in whole commands (R-BKLG-1 to R-BKLG-3). */
+
 import type { StreamItem } from '../commands.ts';
+import { bulkItem } from './bytes.ts';
 
 export interface Backlog {
   items: StreamItem[];
@@ -19,19 +21,25 @@ export function createBacklog(firstOffset: number): Backlog {
   return { items: [], head: 0, histlen: 0, firstOffset };
 }
 
-export function appendToBacklog(backlog: Backlog, item: StreamItem, sizeBytes: number): void {
+export function appendToBacklog(backlog: Backlog, item: StreamItem): void {
   backlog.items.push(item);
   backlog.histlen += item.bytes;
-  if (backlog.histlen > sizeBytes + BLOCK_BYTES) dropOldestBlock(backlog, sizeBytes);
 }
 
-function dropOldestBlock(backlog: Backlog, sizeBytes: number): void {
+export function trimBacklog(backlog: Backlog, sizeBytes: number): void {
+  if (backlog.histlen <= sizeBytes + BLOCK_BYTES) return;
   while (backlog.head < backlog.items.length) {
-    const bytes = backlog.items[backlog.head]!.bytes;
-    if (backlog.histlen - bytes <= sizeBytes) break;
+    const { command, bytes } = backlog.items[backlog.head]!;
+    const excessBytes = backlog.histlen - sizeBytes;
+    if (bytes >= excessBytes && command.kind !== 'BULK') break;
+    const droppedBytes = Math.min(bytes, excessBytes);
+    backlog.histlen -= droppedBytes;
+    backlog.firstOffset += droppedBytes;
+    if (droppedBytes < bytes) {
+      backlog.items[backlog.head] = bulkItem(bytes - droppedBytes);
+      break;
+    }
     backlog.head++;
-    backlog.histlen -= bytes;
-    backlog.firstOffset += bytes;
   }
   if (backlog.head * 2 >= backlog.items.length) {
     backlog.items.splice(0, backlog.head);
@@ -39,7 +47,7 @@ function dropOldestBlock(backlog: Backlog, sizeBytes: number): void {
   }
 }
 
-/** The commands from offset `from` on; `from` is a command's first byte, or the next byte to come. */
+/** The commands from offset `from` on; `from` is a command's first byte, any byte of bulk writes, or the next byte to come. */
 export function itemsFrom(backlog: Backlog, from: number): StreamItem[] {
   let offset = backlog.firstOffset + backlog.histlen;
   let index = backlog.items.length;
@@ -47,5 +55,7 @@ export function itemsFrom(backlog: Backlog, from: number): StreamItem[] {
     index--;
     offset -= backlog.items[index]!.bytes;
   }
-  return backlog.items.slice(index);
+  const items = backlog.items.slice(index);
+  if (items[0]?.command.kind === 'BULK') items[0] = bulkItem(items[0].bytes - (from - offset));
+  return items;
 }

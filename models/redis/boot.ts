@@ -12,7 +12,7 @@ import { createBacklog } from './backlog.ts';
 import { loopsPerSecond, tickMs, unixSeconds } from './clock.ts';
 import { cloneRedisConfig, type RedisConfig } from './config.ts';
 import { noCounts } from './counts.ts';
-import { createKeyspace, loadSnapshot, populate, snapshotSize, takeSnapshot } from './keyspace.ts';
+import { createKeyspace, loadSnapshot, populate, snapshotSize, takeSnapshot, writesIn } from './keyspace.ts';
 import { createLink } from './link.ts';
 import { beginLoad } from './load.ts';
 import { timeLoad } from './loadTiming.ts';
@@ -59,7 +59,7 @@ function loadModules(state: RedisState, added: readonly string[], host: Host): b
 
 function loadDataset(state: RedisState, spec: RedisSpec): void {
   if (isReplica(state)) return;
-  populate(state.keyspace, spec.dataset.keys, spec.dataset.valueBytes);
+  populate(state.keyspace, spec.dataset.keys, spec.dataset.valueBytes, spec.dataset.storedValueBytes);
   if (state.config.appendonly) state.disk.aof = createAof(takeSnapshot(state.keyspace));
 }
 
@@ -70,7 +70,8 @@ function startLoad(state: RedisState, host: Host): void {
     disk.aof ??= createAof(takeSnapshot(state.keyspace));
     const { base, commands, commandBytes } = disk.aof;
     disk.aof.writtenWallUs = disk.aof.writtenWallUs.map((us) => Math.min(us, host.wallUs));
-    loadFile(state, host, base, { bytes: commandBytes, keys: commands.length });
+    const keys = commands.reduce((sum, command) => sum + writesIn(command, base), 0);
+    loadFile(state, host, base, { bytes: commandBytes, keys });
   } else if (disk.rdb !== null) {
     loadFile(state, host, disk.rdb.snapshot, null);
   } else {
@@ -130,6 +131,7 @@ function logLoaded(state: RedisState, host: Host): void {
 function restoreHistory(state: RedisState): void {
   const repl = state.disk.rdb?.repl;
   if (repl === null || repl === undefined) return;
+  if (!isReplica(state) && state.traits.forgetsHistoryOnRestart) return;
   state.offset = repl.offset;
   if (isReplica(state)) {
     state.replId = repl.replId;

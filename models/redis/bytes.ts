@@ -72,6 +72,8 @@ export function commandBytes(command: StreamCommand): number {
       return keysBytes(4, [command.key]);
     case 'WORDS':
       return wordsBytes(command.words);
+    case 'BULK':
+      return command.bytes;
     case 'FLUSHALL':
       return 18;
     case 'SELECT':
@@ -83,6 +85,10 @@ export function commandBytes(command: StreamCommand): number {
     case 'DEBUG POPULATE':
       return 4 + bulkBytes(5) + bulkBytes(8) + bulkBytes(digits(command.keys));
   }
+}
+
+export function bulkItem(bytes: number): StreamItem {
+  return streamItem({ kind: 'BULK', bytes });
 }
 
 export function selectItem(database: number): StreamItem {

@@ -1,12 +1,14 @@
 /** The child process that writes an RDB or rewrites the AOF: one at a time (R-FULL-3). */
+
 import type { Snapshot } from '../commands.ts';
 import type { Host } from '../process.ts';
-import { dropGathered, installRewrite } from './aof.ts';
+import { dropGathered, installRewrite, waitForRewrite } from './aof.ts';
 import { durationUs, fsync, stall, unixSeconds } from './clock.ts';
 import { tellCopied } from './copyOnWrite.ts';
 import { memoryBytes, takeSnapshot } from './keyspace.ts';
 import { childPid, log, logChild } from './log.ts';
 import type { Child } from './persistenceState.ts';
+import { createTransfer } from './rdbTransfer.ts';
 import { writeRdb } from './spec.ts';
 import { isReplica, type RedisState } from './state.ts';
 
@@ -21,21 +23,20 @@ export function forkChild(state: RedisState, host: Host, kind: Child['kind'], fo
   const snapshot = takeSnapshot(keyspace);
   const forkUs = Math.round((machine.forkUsPerGiB * memoryBytes(keyspace)) / GIB);
   stall(state, host, Math.max(forkUs, machine.forkMinUs));
-  const rate =
-    kind === 'rdb-socket'
-      ? Math.min(machine.rdbBytesPerSecond, machine.linkBytesPerSecond)
-      : machine.rdbBytesPerSecond;
+  const startUs = host.nowUs + childOverheadUs(state, kind);
   const child: Child = {
     kind,
     forSync,
     snapshot,
     repl: replicationInfo(state),
-    doneUs: host.nowUs + childOverheadUs(state, kind) + durationUs(snapshot.rdbBytes, rate),
+    doneUs: startUs + durationUs(snapshot.rdbBytes, machine.rdbBytesPerSecond),
     killed: false,
     sent: false,
     dirtyAtFork: state.persistence.dirty,
     aofCommandsAtFork: state.disk.aof?.commands.length ?? 0,
   };
+  if (kind === 'rdb-socket')
+    child.transfer = createTransfer(snapshot.rdbBytes, machine.rdbBytesPerSecond, startUs);
   state.forks++;
   state.child = child;
   state.rescheduleNeeded = true;
@@ -167,4 +168,11 @@ export function killChild(state: RedisState, host: Host): void {
   child.doneUs = Math.min(child.doneUs, host.nowUs);
   child.sent = true;
   state.rescheduleNeeded = true;
+}
+
+/** R-AOF-6: the old AOF stays the durable one until this rewrite is done. */
+export function beginInitialRewrite(state: RedisState, host: Host): void {
+  waitForRewrite(state);
+  if (state.child === null) startRewrite(state, host);
+  else state.persistence.rewriteScheduled = true;
 }

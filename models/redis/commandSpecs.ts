@@ -37,6 +37,7 @@ function parseSpec(line: string): CommandSpec {
       denyOom: flagWords.includes('denyoom'),
       mayReplicate: MAY_REPLICATE.test(name),
       stale: flagWords.includes('stale'),
+      noAsyncLoading: flagWords.includes('no_async_loading'),
       loading: flagWords.includes('loading'),
       noAuth: flagWords.includes('no_auth'),
       pubsub: WHILE_SUBSCRIBED.test(name),

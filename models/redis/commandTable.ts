@@ -13,6 +13,8 @@ export interface CommandFlags {
   /** Allowed with a broken link and `replica-serve-stale-data no`. */
   readonly stale: boolean;
   readonly loading: boolean;
+  /** Refused even while `swapdb` serves the old data. */
+  readonly noAsyncLoading: boolean;
   readonly noAuth: boolean;
   /** Allowed for a subscriber. */
   readonly pubsub: boolean;
@@ -29,6 +31,7 @@ function flags(...set: readonly (keyof CommandFlags)[]): CommandFlags {
     mayReplicate: set.includes('mayReplicate'),
     stale: set.includes('stale'),
     loading: set.includes('loading'),
+    noAsyncLoading: set.includes('noAsyncLoading'),
     noAuth: set.includes('noAuth'),
     pubsub: set.includes('pubsub'),
     noMulti: set.includes('noMulti'),
@@ -65,7 +68,7 @@ const TABLE: Readonly<Record<RequestKind, CommandFlags>> = {
   EXEC: ALWAYS,
   DISCARD: ALWAYS,
   // Not while loading (R-PROMOTE-2).
-  REPLICAOF: flags('stale', 'versioned'),
+  REPLICAOF: flags('noAsyncLoading', 'stale', 'versioned'),
   'CONFIG GET': ALWAYS_VERSIONED,
   'CONFIG SET': ALWAYS_VERSIONED,
   'CONFIG REWRITE': ALWAYS,
@@ -74,16 +77,16 @@ const TABLE: Readonly<Record<RequestKind, CommandFlags>> = {
   'CLIENT PAUSE': ALWAYS_VERSIONED,
   'CLIENT UNPAUSE': ALWAYS_VERSIONED,
   'SCRIPT KILL': NOTHING,
-  SAVE: flags('noMulti'),
-  BGSAVE: NOTHING,
-  BGREWRITEAOF: NOTHING,
+  SAVE: flags('noAsyncLoading', 'noMulti'),
+  BGSAVE: flags('noAsyncLoading'),
+  BGREWRITEAOF: flags('noAsyncLoading'),
   'DEBUG SLEEP': ALWAYS,
   'DEBUG POPULATE': ALWAYS,
   SHUTDOWN: flags('stale', 'loading', 'noMulti', 'versioned'),
   FAILOVER: flags('stale'),
   REPLCONF: ALWAYS,
-  PSYNC: flags('noMulti'),
-  SYNC: flags('noMulti'),
+  PSYNC: flags('noAsyncLoading', 'noMulti'),
+  SYNC: flags('noAsyncLoading', 'noMulti'),
   'IS-MASTER-DOWN-BY-ADDR': UNKNOWN,
   SENTINEL: UNKNOWN,
   UNKNOWN,

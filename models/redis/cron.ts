@@ -1,4 +1,5 @@
 /** serverCron and the wake-ups: only the ticks that can act are asked for, unless the cron is literal (R-CLK-2). */
+
 import { entryOf } from '../connectionTable.ts';
 import type { Host } from '../process.ts';
 import { retryAofWrite } from './aof.ts';
@@ -14,7 +15,9 @@ import { expirePause } from './pause.ts';
 import type { Load } from './persistenceState.ts';
 import { replicationCron } from './replicationCron.ts';
 import { shutdownTick } from './shutdown.ts';
+import { socketLoadDueUs } from './socketLoad.ts';
 import { isReplica, type RedisState } from './state.ts';
+import { flushDueUs } from './streamFlow.ts';
 import { checkOutputBuffers } from './subscriberOutput.ts';
 
 /** A failed BGSAVE is tried again after this many seconds. */
@@ -89,7 +92,7 @@ export function reschedule(state: RedisState, host: Host): void {
   state.rescheduleNeeded = false;
   if (state.exited) return;
   if (state.load !== null) {
-    host.wakeAt(loadDueUs(state, host, state.load));
+    host.wakeAt(socketLoadDueUs(state, host, loadDueUs(state, host, state.load)));
     return;
   }
   passTicks(state, host.nowUs);
@@ -100,11 +103,11 @@ export function reschedule(state: RedisState, host: Host): void {
   host.wakeAt(Math.min(tickDueUs(state), transferDueUs(state)));
 }
 
-/** The end of an RDB transfer is no matter of ticks. */
+/** Transfers proceed independently of ticks. */
 function transferDueUs(state: RedisState): number {
   let dueUs = Number.POSITIVE_INFINITY;
   if (state.child?.kind === 'rdb-socket' && !state.child.sent) dueUs = state.child.doneUs;
-  for (const replica of state.replicas) dueUs = Math.min(dueUs, replica.bulkEndUs);
+  for (const replica of state.replicas) dueUs = Math.min(dueUs, replica.bulkEndUs, flushDueUs(replica));
   return dueUs;
 }
 
@@ -135,6 +138,7 @@ function tickDeadlineUs(state: RedisState, host: Host): number {
 }
 
 function childDeadlineUs(state: RedisState, host: Host): number {
+  if (state.child?.kind === 'rdb-socket' && !state.child.sent) return Number.POSITIVE_INFINITY;
   if (state.child !== null) return state.child.doneUs;
   const rewriteUs = rewriteDue(state) ? state.persistence.rewriteNotBeforeUs : Number.POSITIVE_INFINITY;
   const saveUs = savePointDueSec(state) * SECOND_US - (host.wallUs - host.nowUs);

@@ -73,12 +73,7 @@ function replicaAt(state: RedisState, ip: string, port: number): Replica | null 
 export function progressFailover(state: RedisState, host: Host): void {
   const failover = state.failover;
   const expired = host.nowUs >= failover.deadlineUs;
-  if (failover.phase === 'in-progress') {
-    // Real servers never time out in this phase (S-COORD-7). For older versions that is not modelled.
-    if (expired && !failover.force && !state.traits.coordinatedFailover)
-      abortFailover(state, host, TIMED_OUT);
-    return;
-  }
+  // TIMEOUT covers only the wait for the replica (R-FO-2, S-COORD-7).
   if (failover.phase !== 'waiting-for-sync') return;
   const target = caughtUpTarget(state);
   if (target !== null) {

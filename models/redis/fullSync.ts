@@ -1,12 +1,15 @@
 /** The master side of a full synchronisation (R-FULL-1 to R-FULL-9). */
+
 import type { Host } from '../process.ts';
-import { forkChild, reapChild } from './child.ts';
-import { durationUs, unixSeconds } from './clock.ts';
+import { forkChild, killChild, reapChild } from './child.ts';
+import { unixSeconds } from './clock.ts';
 import { tellCopied } from './copyOnWrite.ts';
 import { childPid, log, replicaName } from './log.ts';
 import type { Child } from './persistenceState.ts';
-import { dropReplica, putOnline, releaseStream } from './replicas.ts';
+import { beginStep, createTransfer, endStep, isStalled } from './rdbTransfer.ts';
+import { dropReplica, putOnline } from './replicas.ts';
 import type { RedisState, Replica } from './state.ts';
+import { flushBehindRdb } from './streamFlow.ts';
 
 /** A replica must have everything: joins a running fork, starts one, or waits for replicationCron (R-FULL-3). */
 export function requestFullSync(state: RedisState, host: Host, replica: Replica): void {
@@ -64,24 +67,56 @@ function startSync(state: RedisState, host: Host): void {
   const offset = state.offset;
   log(state, host, `* Starting BGSAVE for SYNC with target: ${diskless ? 'replicas sockets' : 'disk'}`);
   host.announce('bgsave-for-sync', '');
-  forkChild(state, host, diskless ? 'rdb-socket' : 'rdb-disk', true);
+  const child = forkChild(state, host, diskless ? 'rdb-socket' : 'rdb-disk', true);
   const begun = diskless ? 'Background RDB transfer' : 'Background saving';
   log(state, host, `* ${begun} started by pid ${childPid(state)}`);
   for (const replica of state.replicas) {
     if (replica.phase !== 'wait-start') continue;
     enterFork(state, host, replica, offset);
-    if (diskless) host.send(replica.connection, { kind: 'rdb-begin', eofMarked: true, totalBytes: 0 });
+    if (diskless) beginRdb(state, host, replica, child);
+  }
+  if (diskless) child.doneUs = beginStep(state, host, child.transfer!, replicasInFork(state));
+}
+
+function beginRdb(state: RedisState, host: Host, replica: Replica, { kind, snapshot }: Child): void {
+  const eofMarked = kind === 'rdb-socket';
+  const totalBytes = eofMarked ? 0 : snapshot.rdbBytes;
+  host.send(replica.connection, {
+    kind: 'rdb-begin',
+    eofMarked,
+    totalBytes,
+    snapshot,
+    format: state.traits.rdb?.sends,
+  });
+}
+
+/** A newline stands for the bytes of a step, because the content comes with the last byte. */
+function signalProgress(host: Host, replica: Replica): void {
+  host.send(replica.connection, { kind: 'newline' });
+}
+
+function replicasInFork({ replicas }: RedisState): Replica[] {
+  return replicas.filter(({ phase }) => phase === 'wait-end');
+}
+
+/** A step of a socket child's transfer is over (R-FULL-12). */
+export function continueSocketTransfer(state: RedisState, host: Host, child: Child): void {
+  const receivers = replicasInFork(state);
+  if (endStep(state, host, child.transfer!, receivers)) endSocketTransfer(state, host, child);
+  else if (receivers.length > 0) {
+    child.doneUs = beginStep(state, host, child.transfer!, receivers);
+    if (!isStalled(child.transfer)) for (const replica of receivers) signalProgress(host, replica);
+  } else {
+    log(state, host, '# Diskless rdb transfer, last replica dropped, killing fork child.');
+    killChild(state, host);
   }
 }
 
-/** The last byte of a socket child's RDB leaves. */
-export function endSocketTransfer(state: RedisState, host: Host, child: Child): void {
+function endSocketTransfer(state: RedisState, host: Host, child: Child): void {
   child.sent = true;
   if (host.isLogRead) tellCopied(state, host, child);
   const message = { kind: 'rdb-end', snapshot: child.snapshot, format: state.traits.rdb?.sends } as const;
-  for (const replica of state.replicas) {
-    if (replica.phase === 'wait-end') host.send(replica.connection, message);
-  }
+  for (const replica of replicasInFork(state)) host.send(replica.connection, message);
 }
 
 /** The child is reaped: at a tick, or at the first ACK after a socket transfer (R-FULL-9). */
@@ -98,7 +133,7 @@ export function finishChild(state: RedisState, host: Host, child: Child): void {
 /** A child that failed costs the replica its connection (R-FULL-6). */
 function finishReplica(state: RedisState, host: Host, child: Child, replica: Replica, ok: boolean): void {
   if (!ok) {
-    dropReplica(state, host, replica);
+    dropReplica(state, host, replica, 'save-failed');
   } else if (child.kind === 'rdb-socket') {
     const name = replicaName(replica);
     log(
@@ -114,27 +149,33 @@ function finishReplica(state: RedisState, host: Host, child: Child, replica: Rep
     log(state, host, `* Synchronization with replica ${name} succeeded`);
     putOnline(state, host, replica);
   } else {
-    const totalBytes = child.snapshot.rdbBytes;
     replica.phase = 'send-bulk';
-    replica.bulkEndUs = host.nowUs + durationUs(totalBytes, state.machine.linkBytesPerSecond);
+    replica.transfer = createTransfer(child.snapshot.rdbBytes, state.machine.linkBytesPerSecond, host.nowUs);
+    replica.bulkEndUs = beginStep(state, host, replica.transfer, [replica]);
     replica.bulk = child.snapshot;
-    host.send(replica.connection, { kind: 'rdb-begin', eofMarked: false, totalBytes });
+    beginRdb(state, host, replica, child);
   }
 }
 
-/** Disk-based transfers whose last byte leaves now: the replica is online before it has loaded (R-FULL-9). */
-export function endBulkTransfers(state: RedisState, host: Host): void {
+/** Disk-based transfers. With the last byte the replica is online, before it has loaded (R-FULL-9). */
+export function continueDiskTransfers(state: RedisState, host: Host): void {
   for (const replica of state.replicas) {
     if (replica.phase !== 'send-bulk' || replica.bulkEndUs > host.nowUs) continue;
+    if (!endStep(state, host, replica.transfer!, [replica])) {
+      replica.bulkEndUs = beginStep(state, host, replica.transfer!, [replica]);
+      if (!isStalled(replica.transfer)) signalProgress(host, replica);
+      continue;
+    }
     host.send(replica.connection, {
       kind: 'rdb-end',
       snapshot: replica.bulk!,
       format: state.traits.rdb?.sends,
     });
     replica.bulk = null;
+    replica.transfer = undefined;
     replica.bulkEndUs = Number.POSITIVE_INFINITY;
     putOnline(state, host, replica);
-    releaseStream(host, replica);
+    flushBehindRdb(state, host, replica);
     log(state, host, `* Synchronization with replica ${replicaName(replica)} succeeded`);
   }
 }

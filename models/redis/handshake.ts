@@ -8,7 +8,7 @@ import { unixSeconds } from './clock.ts';
 import { abortFailover } from './failover.ts';
 import { retryLater } from './link.ts';
 import { log } from './log.ts';
-import { dropAllReplicas } from './replicas.ts';
+import { dropAllReplicas, forgetHistory } from './replicas.ts';
 import { capabilitiesOf } from './secondConnection.ts';
 import type { RedisState } from './state.ts';
 
@@ -132,6 +132,7 @@ function onFullResync(state: RedisState, host: Host, replId: string, offset: num
   log(state, host, `* Full resync from master: ${replId}:${offset}`);
   if (link.cached !== null) log(state, host, '* Discarding previously cached master state.');
   host.announce('full-resync-started', '');
+  if (state.traits.forgetsHistoryBeforeSync) forgetHistory(state, host);
 }
 
 /** The stream goes on; another id means that the master was promoted since (R-RSM-5). */

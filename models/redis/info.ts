@@ -31,7 +31,7 @@ export function buildInfo(state: RedisState, host: Host): NodeInfo {
     run_id: state.runId,
     tcp_port: config.port,
     uptime_in_seconds: Math.floor((host.nowUs - state.startedUs) / SECOND_US),
-    loading: state.load !== null,
+    loading: state.load !== null && state.load.oldData !== 'served',
     rdb_bgsave_in_progress: state.child !== null && state.child.kind !== 'aof',
     rdb_changes_since_last_save: persistence.dirty,
     rdb_last_save_time: persistence.lastSaveSec,

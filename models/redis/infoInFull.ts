@@ -114,8 +114,8 @@ function persistence(state: RedisState): string {
   const isSaving = child !== null && child.kind !== 'aof';
   const isRewriting = child?.kind === 'aof';
   const copied = child === null ? 0 : copiedBytes(state, child);
-  return `loading:${flag(load !== null)}
-async_loading:0
+  return `loading:${flag(load !== null && load.oldData !== 'served')}
+async_loading:${flag(load?.oldData === 'served')}
 current_cow_peak:${copied}
 current_cow_size:${copied}
 current_cow_size_age:0

@@ -1,5 +1,5 @@
 /** The data set: a Map that snapshots share until the next write, and anonymous populated keys that are only counted. */
-import type { Snapshot } from '../commands.ts';
+import type { Snapshot, StreamCommand } from '../commands.ts';
 import type { Value } from '../values.ts';
 
 export interface Expiry {
@@ -28,6 +28,10 @@ export interface Keyspace extends ExpiryIndex {
   owned: Set<string>;
   populatedKeys: number;
   populatedValueBytes: number;
+  /** Of a populated value in an RDB. Default: that of a value of DEBUG POPULATE. */
+  storedValueBytes?: number | undefined;
+  /** All bulk writes that have gone into this data. */
+  bulkBytes?: number | undefined;
   /** The exact times of those `expires` that a number rounds: Redis accepts any 64-bit time. */
   exactExpires: Map<string, bigint>;
   /** The hashes with fields that expire, each at or before the first of these times. Null until there is one. */
@@ -43,7 +47,7 @@ export const DATABASE_MARK = '\uffff';
 const RDB_FIXED_BYTES = 120;
 /** Type, key length, value length and a short key. */
 const RDB_POPULATED_KEY_BYTES = 14;
-/** Populated values are mostly zero bytes, which LZF squeezes (R-FULL-7: 36 MB for a million values of 100 B). */
+/** The values of DEBUG POPULATE are mostly zero bytes, which LZF squeezes (R-FULL-7: 36 MB for a million values of 100 B). */
 const RDB_POPULATED_VALUE_MAX_BYTES = 22;
 /** Memory of one key beside its value, from the same sample (177 MB). */
 const KEY_OVERHEAD_BYTES = 77;
@@ -60,6 +64,8 @@ export function createKeyspace(): Keyspace {
     owned: new Set(),
     populatedKeys: 0,
     populatedValueBytes: 0,
+    storedValueBytes: undefined,
+    bulkBytes: undefined,
     expires: new Map(),
     exactExpires: new Map(),
     expiryQueue: null,
@@ -137,10 +143,33 @@ export function populatedKey(index: number): string {
 }
 
 /** DEBUG POPULATE: existing keys are left alone. */
-export function populate(keyspace: Keyspace, keys: number, valueBytes: number): void {
+export function populate(
+  keyspace: Keyspace,
+  keys: number,
+  valueBytes: number,
+  storedValueBytes?: number,
+): void {
   if (keys <= keyspace.populatedKeys) return;
   keyspace.populatedKeys = keys;
   keyspace.populatedValueBytes = valueBytes;
+  keyspace.storedValueBytes = storedValueBytes;
+}
+
+/** Of the one key that bulk writes create where there is no data. */
+const BULK_VALUE_BYTES = 100;
+/** A SET in the stream, without its value. */
+const SET_OVERHEAD_BYTES = 38;
+
+/** Bulk writes overwrite populated keys, so the data keeps its size. */
+export function applyBulk(keyspace: Keyspace, bytes: number): void {
+  populate(keyspace, 1, BULK_VALUE_BYTES, BULK_VALUE_BYTES);
+  keyspace.bulkBytes = (keyspace.bulkBytes ?? 0) + bytes;
+}
+
+/** The number of writes that a command stands for. */
+export function writesIn(command: StreamCommand, data: Keyspace | Snapshot): number {
+  if (command.kind !== 'BULK') return 1;
+  return Math.ceil(command.bytes / (SET_OVERHEAD_BYTES + (data.populatedValueBytes || BULK_VALUE_BYTES)));
 }
 
 /** The value of a key, also of a populated one (`key:<n>` holds `value:<n>`). */
@@ -172,6 +201,8 @@ export function takeSnapshot(keyspace: Keyspace): Snapshot {
     keys: keyspace.map,
     populatedKeys: keyspace.populatedKeys,
     populatedValueBytes: keyspace.populatedValueBytes,
+    storedValueBytes: keyspace.storedValueBytes,
+    bulkBytes: keyspace.bulkBytes,
     rdbBytes: rdbBytes(keyspace),
     ...(expires.size > 0 && { expires: new Map(expires) }),
     ...(exactExpires.size > 0 && { exactExpires: new Map(exactExpires) }),
@@ -185,6 +216,8 @@ export function loadSnapshot(keyspace: Keyspace, snapshot: Snapshot): void {
   keyspace.shared = true;
   keyspace.populatedKeys = snapshot.populatedKeys;
   keyspace.populatedValueBytes = snapshot.populatedValueBytes;
+  keyspace.storedValueBytes = snapshot.storedValueBytes;
+  keyspace.bulkBytes = snapshot.bulkBytes;
   keyspace.owned.clear();
   keyspace.expires = new Map(snapshot.expires);
   keyspace.exactExpires = new Map(snapshot.exactExpires);
@@ -200,8 +233,10 @@ export function snapshotSize(snapshot: Snapshot): number {
   return snapshot.keys.size + snapshot.populatedKeys;
 }
 
-function rdbBytes(keyspace: Keyspace): number {
-  const populatedValue = Math.min(keyspace.populatedValueBytes, RDB_POPULATED_VALUE_MAX_BYTES);
+/** The size of a snapshot of this data. */
+export function rdbBytes(keyspace: Keyspace): number {
+  const populatedValue =
+    keyspace.storedValueBytes ?? Math.min(keyspace.populatedValueBytes, RDB_POPULATED_VALUE_MAX_BYTES);
   let bytes = RDB_FIXED_BYTES + keyspace.populatedKeys * (RDB_POPULATED_KEY_BYTES + populatedValue);
   keyspace.map.forEach((value, key) => {
     bytes += 3 + key.length + valueBytes(value);

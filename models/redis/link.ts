@@ -127,6 +127,7 @@ export function linkClosed(state: RedisState, host: Host): void {
   const link = state.link;
   if (holdsRdb(state)) {
     link.lostWhileLoading = true;
+    state.rescheduleNeeded = true;
     return;
   }
   link.connection = null;

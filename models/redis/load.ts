@@ -1,24 +1,25 @@
 /** Loading a data set, at start-up or after a full sync: the process is inside the loader (R-CLK-5, R-FULL-8, R-LOAD-1). */
+
 import type { Snapshot } from '../commands.ts';
 import type { Host } from '../process.ts';
-import { stopAof, waitForRewrite } from './aof.ts';
+import { stopAof } from './aof.ts';
 import { createBacklog } from './backlog.ts';
-import { startRewrite } from './child.ts';
+import { beginInitialRewrite } from './child.ts';
 import { delayTick, fsync, passTicks, stall, unixSeconds } from './clock.ts';
 import { signalFlush } from './data/signals.ts';
 import { linkUp } from './handshake.ts';
 import { clearKeyspace, keyspaceSize, loadSnapshot, snapshotSize } from './keyspace.ts';
 import { loseMaster, reconnectAfterFailure, retryLater } from './link.ts';
-import { ticksMadeUpFor, timeLoad } from './loadTiming.ts';
+import { ticksMadeUpFor, timeSyncLoad } from './loadTiming.ts';
 import { log } from './log.ts';
 import type { Load, LoadTiming } from './persistenceState.ts';
-import { dropAllReplicas } from './replicas.ts';
+import { forgetHistory } from './replicas.ts';
 import { writeRdb } from './spec.ts';
 import { NO_REPLID, type RedisState } from './state.ts';
 import { handleStream, sendAck } from './stream.ts';
 
 /** A shorter load is not worth a state of its own: the server is just busy. */
-const NOTICEABLE_US = 10_000;
+export const NOTICEABLE_US = 10_000;
 
 /** Starts a load; true when it is over at once. */
 export function beginLoad(
@@ -83,6 +84,7 @@ export function keepsRdb(state: RedisState, host: Host): boolean {
 
 /** The whole RDB has arrived. If a thread has saved it, the next replicationCron notices (R-FULL-11). */
 export function onRdbReceived(state: RedisState, host: Host, snapshot: Snapshot): void {
+  host.limitReading?.(state.link.connection!, 0);
   if (state.traits.savesRdbInThread && !loadsFromSocket(state)) state.link.receivedRdb = snapshot;
   else loadRdb(state, host, snapshot);
 }
@@ -90,8 +92,8 @@ export function onRdbReceived(state: RedisState, host: Host, snapshot: Snapshot)
 /** Redis retries at once. Here the next attempt waits for replicationCron, which bounds the number of events. */
 export function rejectRdb(state: RedisState, host: Host, format: number): void {
   if (!state.traits.rdb!.checksBeforeFlush && state.config.replDisklessLoad !== 'swapdb') {
-    forgetHistory(state, host);
-    flushKeys(state);
+    stopPersistence(state, host);
+    discardData(state, host);
   }
   const reason = `Can't handle RDB format version ${format}`;
   log(state, host, `# ${reason}`);
@@ -99,44 +101,50 @@ export function rejectRdb(state: RedisState, host: Host, format: number): void {
   retryLater(state, host);
 }
 
-function flushKeys(state: RedisState): void {
+function stopPersistence(state: RedisState, host: Host): void {
+  stopAof(state, host);
+  if (state.child?.kind === 'rdb-disk') state.child = null;
+}
+
+function discardData(state: RedisState, host: Host, action = 'Flushing old data'): void {
+  log(state, host, `* MASTER <-> REPLICA sync: ${action}`);
+  forgetHistory(state, host);
   if (state.areKeysObserved) signalFlush(state);
   clearKeyspace(state.keyspace);
 }
 
-function forgetHistory(state: RedisState, host: Host): void {
-  log(state, host, '* MASTER <-> REPLICA sync: Flushing old data');
-  stopAof(state, host);
-  if (state.child?.kind === 'rdb-disk') state.child = null;
-  state.link.cached = null;
-  dropAllReplicas(state, host);
-  state.backlog = null;
-}
-
-/** R-FULL-8, steps 1 to 5. */
+/** R-FULL-8, steps 1 to 5; R-FULL-14. */
 export function loadRdb(state: RedisState, host: Host, snapshot: Snapshot): void {
-  state.link.receivedRdb = null;
-  forgetHistory(state, host);
-  if (!loadsFromSocket(state)) {
+  const { link, config, traits } = state;
+  const swaps = config.replDisklessLoad === 'swapdb';
+  const usesFile = !loadsFromSocket(state);
+  const timing = timeSyncLoad(state, snapshot);
+  link.receivedRdb = null;
+  stopPersistence(state, host);
+  if (!swaps) discardData(state, host);
+  if (usesFile) {
     fsync(state, host);
-    writeRdb(state.disk, { snapshot, repl: { replId: state.link.replId, offset: state.link.offset } });
+    writeRdb(state.disk, { snapshot, repl: { replId: link.replId, offset: link.offset } });
   }
-  flushKeys(state);
   log(state, host, '* MASTER <-> REPLICA sync: Loading DB in memory');
   log(state, host, '* Loading RDB produced by version 7.0.15');
-  const timing = timeLoad(state, { bytes: snapshot.rdbBytes, keys: snapshotSize(snapshot) }, null);
-  if (beginLoad(state, host, 'sync', snapshot, timing)) finishSyncLoad(state, host, snapshot);
+  if (beginLoad(state, host, 'sync', snapshot, timing)) finishSyncLoad(state, host, snapshot, swaps);
+  else if (swaps)
+    state.load!.oldData =
+      link.replId === state.replId && !traits.forgetsHistoryBeforeSync ? 'served' : 'kept';
 }
 
 /** Without a file: the old `dump.rdb` stays (R-FULL-8). */
-function loadsFromSocket({ config, keyspace }: RedisState): boolean {
+export function loadsFromSocket({ config, keyspace }: RedisState): boolean {
   if (config.replDisklessLoad === 'on-empty-db') return keyspaceSize(keyspace) === 0;
   return config.replDisklessLoad === 'swapdb';
 }
 
 /** R-FULL-8, steps 6 to 8. */
-export function finishSyncLoad(state: RedisState, host: Host, snapshot: Snapshot): void {
+export function finishSyncLoad(state: RedisState, host: Host, snapshot: Snapshot, swaps: boolean): void {
   const link = state.link;
+  if (swaps) discardData(state, host, 'Swapping active DB with loaded DB');
+  host.limitReading?.(link.connection!, Number.POSITIVE_INFINITY);
   loadSnapshot(state.keyspace, snapshot);
   state.replId = link.replId;
   state.replId2 = NO_REPLID;
@@ -151,13 +159,6 @@ export function finishSyncLoad(state: RedisState, host: Host, snapshot: Snapshot
   if (link.eofMarked) sendAck(state, host, state.offset);
   if (state.config.appendonly) beginInitialRewrite(state, host);
   readOn(state, host);
-}
-
-/** R-AOF-6: the old AOF stays the durable one until this rewrite is done. */
-function beginInitialRewrite(state: RedisState, host: Host): void {
-  waitForRewrite(state);
-  if (state.child === null) startRewrite(state, host);
-  else state.persistence.rewriteScheduled = true;
 }
 
 /** What had come from the master during the load, and perhaps the end of the link. */

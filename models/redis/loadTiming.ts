@@ -2,7 +2,10 @@
  * How long a load takes, and when the loader serves its sockets meanwhile: with every `loading-process-events-interval-bytes` of an
  * RDB, at the end of the RDB part of an AOF, and with every 1024 commands of the rest (R-CLK-5, R-LOAD-3).
  */
+
+import type { Snapshot } from '../commands.ts';
 import { durationUs } from './clock.ts';
+import { snapshotSize } from './keyspace.ts';
 import type { Load, LoadTiming } from './persistenceState.ts';
 import type { RedisState } from './state.ts';
 
@@ -11,14 +14,16 @@ const COMMANDS_BETWEEN_CALLBACKS = 1024;
 const OPENING_US = 100;
 const NEVER = Number.POSITIVE_INFINITY;
 
+type Server = Pick<RedisState, 'config' | 'machine'>;
+
 interface Part {
   readonly bytes: number;
   readonly keys: number;
 }
 
 /** An RDB, or an AOF with `tail` commands behind its RDB part. */
-export function timeLoad(state: RedisState, rdb: Part, tail: Part | null): LoadTiming {
-  const rdbUs = partUs(state, rdb);
+export function timeLoad(state: Server, rdb: Part, tail: Part | null, flushUs = 0): LoadTiming {
+  const rdbUs = flushUs + partUs(state, rdb);
   const tailUs = tail === null ? 0 : partUs(state, tail);
   const interval = state.config.loadingProcessEventsIntervalBytes;
   const isServed = interval > 0 && rdb.bytes > interval;
@@ -30,11 +35,23 @@ export function timeLoad(state: RedisState, rdb: Part, tail: Part | null): LoadT
   };
 }
 
+/** The time to free the old data in a full resync, unless a thread does it. */
+export function flushDurationUs({ config, machine }: Server, populatedKeys: number): number {
+  if (config.replicaLazyFlush || config.replDisklessLoad === 'swapdb') return 0;
+  return Math.round(populatedKeys * (machine.flushUsPerKey ?? 0));
+}
+
+/** Call it while the replica still has its old data. */
+export function timeSyncLoad(state: RedisState, snapshot: Snapshot): LoadTiming {
+  const rdb = { bytes: snapshot.rdbBytes, keys: snapshotSize(snapshot) };
+  return timeLoad(state, rdb, null, flushDurationUs(state, state.keyspace.populatedKeys));
+}
+
 function tailPeriodUs(tailUs: number, commands: number): number {
   return commands === 0 ? 1 : Math.max(1, Math.floor((tailUs * COMMANDS_BETWEEN_CALLBACKS) / commands));
 }
 
-function partUs({ machine, config }: RedisState, { bytes, keys }: Part): number {
+function partUs({ machine, config }: Server, { bytes, keys }: Part): number {
   if (keys === 0) return 0;
   const cachedBytes = Math.min(bytes, machine.cachedLoadBytes);
   return (

@@ -9,9 +9,10 @@ export function isOverLimit(
   limit: RedisConfig['outputBufferLimits']['pubsub'],
   output: BufferedOutput,
   host: Host,
+  bytes = output.bufferBytes,
 ): boolean {
-  if (limit.hardBytes !== 0 && output.bufferBytes >= limit.hardBytes) return true;
-  if (limit.softBytes === 0 || output.bufferBytes < limit.softBytes) {
+  if (limit.hardBytes !== 0 && bytes >= limit.hardBytes) return true;
+  if (limit.softBytes === 0 || bytes < limit.softBytes) {
     output.overSoftSec = 0;
     return false;
   }

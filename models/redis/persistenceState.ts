@@ -1,6 +1,8 @@
 /** What a server knows about saving and loading its data. */
+
 import type { Request, Snapshot, StreamCommand } from '../commands.ts';
 import type { ConnectionId } from '../process.ts';
+import type { RdbTransfer } from './flowState.ts';
 
 /** The one child process (R-FULL-3). */
 export interface Child {
@@ -9,12 +11,13 @@ export interface Child {
   forSync: boolean;
   snapshot: Snapshot;
   repl: { replId: string; offset: number } | null;
-  /** When it exits; it is reaped at a tick. */
+  /** When it exits; it is reaped at a tick. For a socket child that still sends, the next step of its transfer. */
   doneUs: number;
   /** SIGUSR1 has ended it: no failure, but nothing comes of it. */
   killed: boolean;
   /** A socket child's last bytes have left. */
   sent: boolean;
+  transfer?: RdbTransfer;
   dirtyAtFork: number;
   /** Commands in the AOF when the rewrite began. */
   aofCommandsAtFork: number;
@@ -34,12 +37,15 @@ export interface LoadTiming {
 export interface Load {
   kind: 'boot' | 'sync';
   startedUs: number;
+  /** Infinity while a load from the socket waits for the end of the RDB. */
   endUs: number;
-  readonly timing: LoadTiming;
+  timing: LoadTiming;
   /** Clients' input since the last callback. */
   input: { connection: ConnectionId; message: Request }[];
   /** Second of the last newline to the master (R-ACK-4). */
   newlineSec: number;
+  /** With `swapdb`, the old data stays until the load has succeeded, and may be read meanwhile (R-FULL-14). */
+  oldData?: 'kept' | 'served';
   snapshot: Snapshot;
 }
 

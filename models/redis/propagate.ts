@@ -1,15 +1,17 @@
 /** What a command leaves behind: the dirty count, the append-only file and the replication stream. */
+
 import type { StreamCommand, StreamItem } from '../commands.ts';
 import type { Host } from '../process.ts';
 import { appendToAof } from './aof.ts';
 import { EXEC_BYTES, GETACK_ITEM, MULTI_BYTES, selectItem, streamItem } from './bytes.ts';
 import { fsync } from './clock.ts';
+import { writesIn } from './keyspace.ts';
 import { feedStream } from './replicas.ts';
 import { isReplica, type RedisState } from './state.ts';
 
 /** A write of a client was applied: AOF and stream leave together with the reply (R-ACKW-1). */
 export function propagateWrite(state: RedisState, host: Host, command: StreamCommand, database = 0): void {
-  countDirty(state);
+  countDirty(state, command);
   const wantsAof = state.persistence.aof !== 'off';
   const wantsStream = state.backlog !== null && !isReplica(state);
   if (!wantsAof && !wantsStream) return;
@@ -23,9 +25,10 @@ export function propagateMessage(state: RedisState, host: Host, command: StreamC
   if (state.backlog !== null && !isReplica(state)) feedItem(state, host, streamItem(command), 0);
 }
 
-/** One more modification since the last save (R-RDB-1). */
-export function countDirty(state: RedisState): void {
-  if (++state.persistence.dirty >= state.persistence.dirtyMark) state.rescheduleNeeded = true;
+/** Counts the modifications since the last save (R-RDB-1). */
+export function countDirty(state: RedisState, command: StreamCommand): void {
+  state.persistence.dirty += writesIn(command, state.keyspace);
+  if (state.persistence.dirty >= state.persistence.dirtyMark) state.rescheduleNeeded = true;
 }
 
 function feedItem(state: RedisState, host: Host, item: StreamItem, database: number): void {
@@ -66,7 +69,14 @@ export function atomically<Result>(state: RedisState, host: Host, body: () => Re
 function wrapped(batch: StreamItem[]): StreamItem[] {
   const [first, last] = [batch[0]!.command.kind === 'SELECT' ? 1 : 0, batch.length - 1];
   if (last > first) {
-    batch[first] = { command: batch[first]!.command, bytes: batch[first]!.bytes + MULTI_BYTES };
+    const transactionBytes = batch
+      .slice(first)
+      .reduce((sum, { bytes }) => sum + bytes, MULTI_BYTES + EXEC_BYTES);
+    batch[first] = {
+      command: batch[first]!.command,
+      bytes: batch[first]!.bytes + MULTI_BYTES,
+      transactionBytes,
+    };
     batch[last] = { command: batch[last]!.command, bytes: batch[last]!.bytes + EXEC_BYTES };
   }
   return batch;

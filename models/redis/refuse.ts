@@ -48,8 +48,8 @@ export function refuse(
   if (refusal !== null) return refusal;
   if (isInSubscribedMode(client) && !flags.pubsub) return notWhileSubscribed(request);
   if (!flags.stale && staleNow(state)) return MASTERDOWN;
-  if (state.load !== null && !flags.loading) return LOADING;
-  return null;
+  if (state.load === null || flags.loading) return null;
+  return state.load.oldData === 'served' && !flags.noAsyncLoading ? null : LOADING;
 }
 
 /** The built-in clients make their keys up, so only other requests are matched against key patterns. */

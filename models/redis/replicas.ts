@@ -3,72 +3,62 @@
 import type { StreamItem } from '../commands.ts';
 import { deleteEntry } from '../connectionTable.ts';
 import type { Host } from '../process.ts';
-import { appendToBacklog } from './backlog.ts';
+import { appendToBacklog, trimBacklog } from './backlog.ts';
+import { killChild } from './child.ts';
 import { unixSeconds } from './clock.ts';
 import { log, replicaName } from './log.ts';
 import { isOverLimit } from './outputLimit.ts';
 import { isReplica, type RedisState, type Replica } from './state.ts';
+import { flushStream, outputBufferBytes, sendStream } from './streamFlow.ts';
 
 /** Appends to the backlog, and to the stream of each replica whose snapshot has begun. Needs a backlog (R-OFF-3). */
 export function feedStream(state: RedisState, host: Host, items: readonly StreamItem[]): void {
   const backlog = state.backlog;
   if (backlog === null) return;
-  const size = state.config.replBacklogSizeBytes;
   let bytes = 0;
   for (let i = 0; i < items.length; i++) {
     const item = items[i]!;
-    appendToBacklog(backlog, item, size);
+    appendToBacklog(backlog, item);
     bytes += item.bytes;
   }
   state.offset += bytes;
   const replicas = state.replicas;
-  if (replicas.length === 0) return;
-  const message = { kind: 'stream', items } as const;
   for (let i = replicas.length - 1; i >= 0; i--) {
     const replica = replicas[i]!;
-    if (replica.phase === 'online' && !replica.heldUntilAck) host.send(replica.connection, message);
-    else if (replica.phase !== 'wait-start') holdBack(state, host, replica, items, bytes);
+    if (replica.phase === 'wait-start') continue;
+    sendStream(state, host, replica, items, bytes);
+    if (replica.bufferBytes > 0) enforceOutputLimit(state, host, replica);
   }
+  if (backlog.histlen > state.config.replBacklogSizeBytes) trimBacklog(backlog, backlogLimitBytes(state));
 }
 
-/**
- * Buffers the stream during a full resync (R-FULL-4), up to the output limit (R-OBUF-1). With a second
- * connection, only what exceeds the replica's own buffer waits here (R-DUAL-2, R-DUAL-3).
- */
-function holdBack(
-  state: RedisState,
-  host: Host,
-  replica: Replica,
-  items: readonly StreamItem[],
-  bytes: number,
-): void {
-  if (replica.buffer.length === 0 && bytes <= replica.roomBytes) {
-    replica.roomBytes -= bytes;
-    host.send(replica.connection, { kind: 'stream', items });
-    return;
-  }
-  for (const item of items) replica.buffer.push(item);
-  replica.bufferBytes += bytes;
-  if (!overOutputLimit(state, host, replica)) return;
-  const client = `addr=${replicaName(replica)} flags=S omem=${replica.bufferBytes} cmd=psync`;
-  log(state, host, `# Client ${client} scheduled to be closed ASAP for overcoming of output buffer limits.`);
-  dropReplica(state, host, replica);
+/** R-BKLG-7: a shared buffer keeps what any replica has yet to get. */
+function backlogLimitBytes({ config, traits, replicas }: RedisState): number {
+  let bytes = config.replBacklogSizeBytes;
+  if (!traits.copiesStreamPerReplica)
+    for (const replica of replicas) bytes = Math.max(bytes, outputBufferBytes(replica));
+  return bytes;
 }
 
-/** R-OBUF-1. A hard limit below the size of the backlog counts as that size. */
-export function overOutputLimit({ config }: RedisState, host: Host, replica: Replica): boolean {
+/** R-OBUF-1. With a shared buffer, a hard limit below the size of the backlog counts as that size. */
+export function enforceOutputLimit(state: RedisState, host: Host, replica: Replica): void {
+  const { config, traits } = state;
   const limit = config.outputBufferLimits.replica;
-  const hardBytes = limit.hardBytes === 0 ? 0 : Math.max(limit.hardBytes, config.replBacklogSizeBytes);
-  return isOverLimit({ ...limit, hardBytes }, replica, host);
+  const isRaised = limit.hardBytes > 0 && !traits.copiesStreamPerReplica;
+  const hardBytes = isRaised ? Math.max(limit.hardBytes, config.replBacklogSizeBytes) : limit.hardBytes;
+  const bytes = outputBufferBytes(replica);
+  if (!isOverLimit({ ...limit, hardBytes }, replica, host, bytes)) return;
+  const client = `addr=${replicaName(replica)} flags=S omem=${bytes} cmd=psync`;
+  log(state, host, `# Client ${client} scheduled to be closed ASAP for overcoming of output buffer limits.`);
+  const cause = hardBytes > 0 && bytes >= hardBytes ? 'hard-limit' : 'soft-limit';
+  host.announce('replica-buffer-overrun', `${replicaName(replica)} ${cause}`);
+  dropReplica(state, host, replica, cause);
 }
 
-/** Sends what was held back. */
-export function releaseStream(host: Host, replica: Replica): void {
+/** Begins to send what was held back. */
+export function releaseStream(state: RedisState, host: Host, replica: Replica): void {
   replica.heldUntilAck = false;
-  if (replica.buffer.length > 0) host.send(replica.connection, { kind: 'stream', items: replica.buffer });
-  replica.buffer = [];
-  replica.bufferBytes = 0;
-  replica.overSoftSec = 0;
+  flushStream(state, host, replica);
 }
 
 /** From now on the replica counts towards min-replicas-to-write (R-FULL-9, R-PSYNC-3). */
@@ -78,8 +68,15 @@ export function putOnline(state: RedisState, host: Host, replica: Replica): void
   refreshGoodReplicas(state, host);
 }
 
+type DropCause = 'closed' | 'timeout' | 'hard-limit' | 'soft-limit' | 'save-failed' | 'new-history';
+
 /** R-MREP-1: removes a replica, whoever ended its connection. */
-export function dropReplica(state: RedisState, host: Host, replica: Replica): void {
+export function dropReplica(
+  state: RedisState,
+  host: Host,
+  replica: Replica,
+  cause: DropCause = 'closed',
+): void {
   const index = state.replicas.indexOf(replica);
   if (index < 0) return;
   state.replicas.splice(index, 1);
@@ -87,13 +84,22 @@ export function dropReplica(state: RedisState, host: Host, replica: Replica): vo
   host.close(replica.connection);
   log(state, host, `# Connection with replica ${replicaName(replica)} lost.`);
   host.announce('master-lost-replica', '');
+  host.announce('replica-dropped', `${replicaName(replica)} ${cause}`);
+  if (state.backlog !== null) trimBacklog(state.backlog, backlogLimitBytes(state));
+  if (replica.phase === 'wait-end' && isSaveUnneeded(state, host)) killChild(state, host);
   if (state.replicas.length === 0) state.noReplicasSinceSec = unixSeconds(host);
   refreshGoodReplicas(state, host);
 }
 
+/** R-FULL-12: without save points, a snapshot on disk serves only the replicas that wait for it. */
+function isSaveUnneeded({ child, config, replicas }: RedisState, host: Host): boolean {
+  const isSaving = child?.kind === 'rdb-disk' && host.nowUs < child.doneUs;
+  return isSaving && config.save.length === 0 && replicas.every(({ phase }) => phase !== 'wait-end');
+}
+
 /** `disconnectSlaves`. */
 export function dropAllReplicas(state: RedisState, host: Host): void {
-  while (state.replicas.length > 0) dropReplica(state, host, state.replicas[0]!);
+  while (state.replicas.length > 0) dropReplica(state, host, state.replicas[0]!, 'new-history');
 }
 
 /** R-MINREP-1, R-MINREP-2: recounts; does nothing while either option is 0. */
@@ -125,4 +131,11 @@ export function refreshFence(state: RedisState, host: Host): void {
     fenced ? 'writes-refused' : 'writes-accepted',
     `good replicas: ${state.goodReplicas} of ${minReplicasToWrite}`,
   );
+}
+
+/** After this, no partial resync is possible, with the master or for replicas. */
+export function forgetHistory(state: RedisState, host: Host): void {
+  state.link.cached = null;
+  dropAllReplicas(state, host);
+  state.backlog = null;
 }

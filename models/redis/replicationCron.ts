@@ -1,16 +1,19 @@
 /** replicationCron: once a second, in Redis's order (R-CLK-3, R-CLK-4). */
+
 import type { Host } from '../process.ts';
 import { drawHexId } from '../random.ts';
 import { PING_ITEM } from './bytes.ts';
-import { unixSeconds } from './clock.ts';
+import { SECOND_US, unixSeconds } from './clock.ts';
 import { progressFailover } from './failover.ts';
 import { startPendingSync } from './fullSync.ts';
 import { attemptConnection, checkLinkTimeouts } from './link.ts';
 import { log, replicaName } from './log.ts';
 import { writesPaused } from './pause.ts';
-import { dropReplica, feedStream, overOutputLimit, refreshGoodReplicas } from './replicas.ts';
-import { isReplica, NO_REPLID, type RedisState } from './state.ts';
+import { isStalled, transferTo } from './rdbTransfer.ts';
+import { dropReplica, enforceOutputLimit, feedStream, refreshGoodReplicas } from './replicas.ts';
+import { isReplica, NO_REPLID, type RedisState, type Replica } from './state.ts';
 import { sendAck } from './stream.ts';
+import { throughputTo } from './streamFlow.ts';
 
 export function replicationCron(state: RedisState, host: Host): void {
   if (state.failover.phase !== 'none') progressFailover(state, host);
@@ -36,10 +39,11 @@ function pingReplicas(state: RedisState, host: Host): void {
   feedStream(state, host, [PING_ITEM]);
 }
 
-/** Newlines before the RDB (R-FULL-5); during a transfer they stand for its bytes, which come as one message. */
+/** R-FULL-5. A stalled transfer is silent, so its other replicas time out too. */
 function sendKeepalives(state: RedisState, host: Host): void {
   for (const replica of state.replicas) {
-    if (replica.phase !== 'online') host.send(replica.connection, { kind: 'newline' });
+    if (replica.phase !== 'online' && !isStalled(transferTo(state, replica)))
+      host.send(replica.connection, { kind: 'newline' });
   }
 }
 
@@ -48,14 +52,30 @@ function dropSilentReplicas(state: RedisState, host: Host): void {
   if (state.replicas.length === 0) return;
   const now = unixSeconds(host);
   for (const replica of state.replicas.slice()) {
-    if (replica.phase === 'online' && now - replica.ackSec > state.config.replTimeoutSec) {
-      log(state, host, `# Disconnecting timedout replica (streaming sync): ${replicaName(replica)}`);
+    const isOnline = replica.phase === 'online';
+    if (
+      isOnline ? now - replica.ackSec > state.config.replTimeoutSec : hasBlockedFork(state, host, replica)
+    ) {
+      log(
+        state,
+        host,
+        `# Disconnecting timedout replica (${isOnline ? 'streaming' : 'full'} sync): ${replicaName(replica)}`,
+      );
       host.announce('replica-timeout', '');
-      dropReplica(state, host, replica);
-    } else if (replica.bufferBytes > 0 && overOutputLimit(state, host, replica)) {
-      dropReplica(state, host, replica);
-    }
+      dropReplica(state, host, replica, 'timeout');
+    } else if (replica.bufferBytes > 0) enforceOutputLimit(state, host, replica);
   }
+}
+
+/** R-FULL-12. A transfer from disk has no such timeout. */
+function hasBlockedFork(state: RedisState, host: Host, replica: Replica): boolean {
+  const transfer = transferTo(state, replica);
+  if (replica.phase !== 'wait-end' || transfer === undefined || !isStalled(transfer)) return false;
+  const progressSec = Math.floor((transfer.progressUs + host.wallUs - host.nowUs) / SECOND_US);
+  return (
+    unixSeconds(host) - progressSec > state.config.replTimeoutSec &&
+    throughputTo(state, host, replica).isBlocked
+  );
 }
 
 /** R-BKLG-4: a master without replicas forgets its history. */

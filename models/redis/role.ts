@@ -1,8 +1,10 @@
 /** Promotion and demotion (R-DEMOTE-1, R-PROMOTE-1, R-RSM-7, R-RSM-10). */
+
 import { errorReply, OK, type Reply } from '../commands.ts';
 import { formatClientListLine } from '../connection/clientListLine.ts';
 import type { Host } from '../process.ts';
 import { drawHexId } from '../random.ts';
+import { beginInitialRewrite } from './child.ts';
 import { clientListEntry } from './clientList.ts';
 import { unixSeconds } from './clock.ts';
 import { attemptConnection, cacheMaster, closeLink } from './link.ts';
@@ -66,6 +68,8 @@ export function becomeMaster(state: RedisState, host: Host): void {
     `# Setting secondary replication ID to ${state.replId2}, valid up to offset: ${state.secondOffset}. New replication ID is ${state.replId}`,
   );
   dropAllReplicas(state, host);
+  // A load that failed has left the AOF off.
+  if (state.config.appendonly && state.persistence.aof === 'off') beginInitialRewrite(state, host);
   state.selectNext = true;
   state.noReplicasSinceSec = unixSeconds(host);
   state.rescheduleNeeded = true;

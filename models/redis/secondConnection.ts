@@ -2,7 +2,9 @@
  * A full resync over two connections: the RDB on one, and the stream on the other from the fork on (R-DUAL-1 to
  * R-DUAL-6). One simulated connection stands for both, because either side closes both when one fails (R-DUAL-5).
  */
+
 import type { Request } from '../commands.ts';
+import { SOCKET_BUFFER_BYTES } from '../network/throughput.ts';
 import type { ServerTraits } from '../serverTraits.ts';
 import type { RedisConfig } from './config.ts';
 
@@ -28,9 +30,6 @@ const BASIC_CAPABILITIES: Capabilities = {
   option: 'capa',
   capabilities: ['eof', 'psync2'],
 };
-
-/** Linux's largest send buffer by default (`tcp_wmem`). Both sockets together held 4 to 6 MB on loopback. */
-const SOCKET_BUFFER_BYTES = 4_194_304;
 
 /** R-DUAL-1. */
 function enabledKind({ traits, config }: Server): SecondConnection | null {

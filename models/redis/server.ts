@@ -11,7 +11,7 @@ import { delayTick, passTicks, unixSeconds } from './clock.ts';
 import { reschedule, serverCron, tickDueUs } from './cron.ts';
 import { handleRequest, servePending } from './dispatch.ts';
 import { progressFailover } from './failover.ts';
-import { endBulkTransfers, endSocketTransfer } from './fullSync.ts';
+import { continueDiskTransfers, continueSocketTransfer } from './fullSync.ts';
 import { handleHandshake, linkConnected } from './handshake.ts';
 import { holdsRdb, linkClosed, linkFailed } from './link.ts';
 import {
@@ -27,13 +27,21 @@ import { releaseHeld } from './pause.ts';
 import type { Load } from './persistenceState.ts';
 import { serveReadyKeys } from './readyKeys.ts';
 import { onSignal, shutdownTick } from './shutdown.ts';
+import {
+  abortSocketLoad,
+  awaitsRdb,
+  beginSocketLoad,
+  hasSocketLoadFailed,
+  receiveWhileLoading,
+} from './socketLoad.ts';
 import { formatDisk, losePower, type RedisDisk, type RedisSpec } from './spec.ts';
 import type { Client, RedisState } from './state.ts';
 import { handleStream } from './stream.ts';
+import { flushDueUs, flushStream } from './streamFlow.ts';
 import { settleWaiters } from './wait.ts';
 
 /** What Redis does before it sleeps: waiting clients, failover, held clients, and the next wake-up. */
-function endPass(state: RedisState, host: Host): void {
+export function endPass(state: RedisState, host: Host): void {
   if (state.exited) return;
   if (state.readyKeys.size > 0) serveReadyKeys(state, host);
   if (state.waiting.length > 0) settleWaiters(state, host);
@@ -55,7 +63,8 @@ function receive(state: RedisState, host: Host, connection: ConnectionId, messag
 
 function receiveFromMaster(state: RedisState, host: Host, message: Message): void {
   const link = state.link;
-  if (holdsRdb(state)) link.unread.push(message);
+  if (awaitsRdb(state)) receiveWhileLoading(state, host, message);
+  else if (holdsRdb(state)) link.unread.push(message);
   else if (link.phase === 'connected') handleStream(state, host, message);
   else if (link.phase === 'transfer') receiveTransfer(state, host, message);
   else handleHandshake(state, host, message);
@@ -67,8 +76,11 @@ function receiveTransfer(state: RedisState, host: Host, message: Message): void 
   if (message.kind === 'stream') state.link.unread.push(message);
   if (message.kind !== 'rdb-begin' && message.kind !== 'rdb-end') return;
   if (!keepsRdb(state, host)) return;
-  if (message.kind === 'rdb-begin') state.link.eofMarked = message.eofMarked;
-  else if (canLoadRdb(state.traits.rdb, message.format)) onRdbReceived(state, host, message.snapshot);
+  if (message.kind === 'rdb-begin') {
+    state.link.eofMarked = message.eofMarked;
+    if (message.snapshot && canLoadRdb(state.traits.rdb, message.format))
+      beginSocketLoad(state, host, message.snapshot);
+  } else if (canLoadRdb(state.traits.rdb, message.format)) onRdbReceived(state, host, message.snapshot);
   else rejectRdb(state, host, message.format!);
 }
 
@@ -93,7 +105,9 @@ function continueLoad(state: RedisState, host: Host, load: Load): void {
   if (over) {
     leaveLoad(state, host, load);
     if (load.kind === 'boot') finishBootLoad(state, host);
-    else finishSyncLoad(state, host, load.snapshot);
+    else finishSyncLoad(state, host, load.snapshot, load.oldData !== undefined);
+  } else if (hasSocketLoadFailed(state, host)) {
+    abortSocketLoad(state, host, load);
   } else {
     sendNewline(state, host, load);
     if (state.shutdown.phase === 'requested' && shutdownTick(state, host)) return;
@@ -115,9 +129,11 @@ function wake(state: RedisState, host: Host): void {
   } else {
     const child = state.child;
     if (child?.kind === 'rdb-socket' && !child.sent && host.nowUs >= child.doneUs) {
-      endSocketTransfer(state, host, child);
+      continueSocketTransfer(state, host, child);
     }
-    endBulkTransfers(state, host);
+    continueDiskTransfers(state, host);
+    for (const replica of state.replicas)
+      if (host.nowUs >= flushDueUs(replica)) flushStream(state, host, replica);
     if (host.nowUs >= tickDueUs(state)) serverCron(state, host);
   }
   endPass(state, host);
@@ -159,6 +175,7 @@ export const redisBehaviour: Behaviour<RedisSpec, RedisState, RedisDisk> = {
       state.cron.resumedLoops = state.cron.loops;
     } else {
       delayLoad(state.load, host.nowUs - stoppedAtUs);
+      if (awaitsRdb(state)) state.link.ioSec = unixSeconds(host);
     }
     state.rescheduleNeeded = true;
     endPass(state, host);

@@ -26,7 +26,12 @@ export interface RedisSpec {
   readonly traits?: ServerTraits;
   readonly machine: Machine;
   /** Loaded at the first boot of a master, before anything else. */
-  readonly dataset: { readonly keys: number; readonly valueBytes: number };
+  readonly dataset: {
+    readonly keys: number;
+    readonly valueBytes: number;
+    /** Of a value in an RDB. Default: that of a value of DEBUG POPULATE. */
+    readonly storedValueBytes?: number;
+  };
   /** Runs every 100 ms tick instead of only those that can act. */
   readonly literalCron: boolean;
 }

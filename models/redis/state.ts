@@ -14,8 +14,10 @@ import type { RedisConfig } from './config.ts';
 import type { Counts, SlowCommand } from './counts.ts';
 import type { Keyspace } from './keyspace.ts';
 import type { Child, Load, Persistence } from './persistenceState.ts';
+import type { RdbTransfer } from './flowState.ts';
 import type { SecondConnection, SecondConnectionOffer } from './secondConnection.ts';
 import type { ConfigFile, RedisDisk } from './spec.ts';
+import type { StreamFlow } from './flowState.ts';
 
 export const NO_REPLID = '0000000000000000000000000000000000000000';
 
@@ -82,14 +84,16 @@ export interface Replica extends BufferedOutput {
   secondConnection: SecondConnection | null;
   /** How much more of the stream it takes before it has loaded the RDB (R-DUAL-3). */
   roomBytes: number;
-  /** The stream since the fork, until it may be sent. */
+  /** The stream that has not been sent: since the fork, or because the connection is full. */
   buffer: StreamItem[];
   /** Offset of the +FULLRESYNC. */
   syncOffset: number;
-  /** When the last byte of a disk-based RDB leaves; Infinity: not sending. */
+  /** The next step in the transfer of a disk-based RDB; Infinity: not sending. */
   bulkEndUs: number;
   /** The RDB being sent from disk. */
   bulk: Snapshot | null;
+  transfer?: RdbTransfer | undefined;
+  flow?: StreamFlow;
 }
 
 /** The messages that a subscriber has not taken yet. */

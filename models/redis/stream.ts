@@ -7,7 +7,7 @@ import { saveAfterFlush } from './child.ts';
 import { unixSeconds } from './clock.ts';
 import { replayWrite } from './data/execution.ts';
 import { signalFlush } from './data/signals.ts';
-import { clearKeyspace, deleteKeys, populate, writeText } from './keyspace.ts';
+import { applyBulk, clearKeyspace, deleteKeys, populate, writeText } from './keyspace.ts';
 import { noteUse } from './keyUsage.ts';
 import { popLeft, pushRight } from './lists.ts';
 import { log } from './log.ts';
@@ -24,6 +24,7 @@ const WRITES: ReadonlySet<StreamCommand['kind']> = new Set([
   'LPOP',
   'FLUSHALL',
   'WORDS',
+  'BULK',
   'DEBUG POPULATE',
 ]);
 
@@ -66,7 +67,7 @@ function applyItem(state: RedisState, host: Host, item: StreamItem): void {
     if (isNoted) noteUse(state, host, command.key);
   } else if (!applyRare(state, host, command)) return;
   if (command.kind === 'FLUSHALL') saveAfterFlush(state, host);
-  countDirty(state);
+  countDirty(state, command);
   appendToAof(state, host, command, item.bytes);
 }
 
@@ -86,6 +87,9 @@ export function applyRare(state: RedisState, host: Host, command: StreamCommand)
       return areKeysObserved
         ? replayWrite(state, host, command)
         : typeof popLeft(keyspace, command.key) === 'string';
+    case 'BULK':
+      applyBulk(keyspace, command.bytes);
+      return true;
     case 'WORDS':
       return replayWrite(state, host, command);
     case 'FLUSHALL':
@@ -106,6 +110,7 @@ export function applyRare(state: RedisState, host: Host, command: StreamCommand)
 /** R-RDB-3: a replica that cannot write to its disk aborts on the next write of its master, before it executes it. */
 function mayWrite(state: RedisState, host: Host): boolean {
   if (state.config.replicaIgnoreDiskWriteErrors || writeDenial(state) === null) return true;
+  if (state.traits.ignoresReplicaDiskErrors) return true;
   if (!state.exited) {
     log(state, host, '# Replica was unable to write command to disk.');
     host.announce('disk-error', 'Replica was unable to write command to disk.');

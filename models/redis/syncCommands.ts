@@ -1,4 +1,5 @@
 /** REPLCONF, PSYNC and SYNC: a client becomes a replica (R-PSYNC-2, R-PSYNC-3, R-BKLG-2). */
+
 import { refuseByLimits } from '../acl/access.ts';
 import { errorReply, OK, type Reply, type Request } from '../commands.ts';
 import type { Host } from '../process.ts';
@@ -8,10 +9,11 @@ import { unixSeconds } from './clock.ts';
 import { finishChild, requestFullSync } from './fullSync.ts';
 import { log, replicaName } from './log.ts';
 import { decidePsync, refusalText } from './psync.ts';
-import { putOnline, releaseStream } from './replicas.ts';
+import { enforceOutputLimit, putOnline, releaseStream } from './replicas.ts';
 import { becomeMaster, logRole } from './role.ts';
 import { acceptedOffer } from './secondConnection.ts';
 import { type Client, isReplica, NO_REPLID, type RedisState, type Replica } from './state.ts';
+import { sendStream } from './streamFlow.ts';
 
 const FAILING_OVER = errorReply("NOMASTERLINK Can't SYNC while failing over");
 const NO_MASTER_LINK = errorReply("NOMASTERLINK Can't SYNC while not connected with my master");
@@ -50,7 +52,7 @@ function acknowledge(state: RedisState, host: Host, replica: Replica, offset: nu
     finishChild(state, host, child);
   }
   if (replica.phase === 'wait-load') putOnline(state, host, replica);
-  if (replica.heldUntilAck && replica.phase === 'online') releaseStream(host, replica);
+  if (replica.heldUntilAck && replica.phase === 'online') releaseStream(state, host, replica);
 }
 
 /**
@@ -101,6 +103,7 @@ export function psync(
   }
   client.replica = replica;
   state.syncFull++;
+  host.announce('full-resync-needed', `${replicaName(replica)} ${replId === '?' ? 'no-history' : verdict}`);
   state.replicas.push(replica);
   if (state.replicas.length === 1 && state.backlog === null) beginHistory(state, host);
   requestFullSync(state, host, replica);
@@ -147,8 +150,9 @@ function continueReplica(
     host,
     `* Partial resynchronization request from ${replicaName(replica)} accepted. Sending ${bytes} bytes of backlog starting from offset ${offset}.`,
   );
-  if (items.length > 0) host.send(client.connection, { kind: 'stream', items });
   putOnline(state, host, replica);
+  if (items.length > 0) sendStream(state, host, replica, items, bytes);
+  if (state.traits.copiesStreamPerReplica) enforceOutputLimit(state, host, replica);
 }
 
 /** The first replica of a server without a backlog: a new history begins (R-BKLG-2). */

@@ -1,8 +1,10 @@
 /** The parts of docs/reference/scenarios.md that the schema lacks. The examples use the names of the page's first scenario. */
+
 import type { ActionName } from '../../src/domain/scenario/actionSyntax.ts';
 import type { ExpectationName } from '../../src/domain/scenario/expectationSchemas.ts';
 import type { FaultName } from '../../src/domain/scenario/faultTable.ts';
 import type { Role } from '../../src/domain/scenario/targets.ts';
+import { WORKLOAD_SETTINGS } from '../../src/domain/scenario/workloadSettings.ts';
 import type { ExtensionKey } from '../../src/input/compose/sentinelsimExtension.ts';
 
 export const ACTION_EXAMPLES: Readonly<Record<ActionName | FaultName, string>> = {
@@ -64,6 +66,12 @@ export const EXTENSION_KEYS: Readonly<Record<ExtensionKey, readonly [type: strin
   hosts: ['mapping', '[Hosts](../inputs.md#hosts), each with its nodes.'],
   sites: ['mapping', 'Data centres or availability zones, each with its hosts or nodes.'],
   siteLatency: ['duration', 'The one-way delay between sites.'],
+  data: ['size', WORKLOAD_SETTINGS.data.meaning],
+  load: ['rate', WORKLOAD_SETTINGS.load.meaning],
+  bandwidth: ['rate', WORKLOAD_SETTINGS.bandwidth.meaning],
+  compression: ['number', WORKLOAD_SETTINGS.compression.meaning],
+  savingSpeed: ['rate', WORKLOAD_SETTINGS.savingSpeed.meaning],
+  loadingSpeed: ['rate', WORKLOAD_SETTINGS.loadingSpeed.meaning],
   boxes: ['mapping', 'Hosts and sites in one mapping. An entry that contains another one is a site.'],
   clientOptions: [
     'mapping',

@@ -7,14 +7,21 @@ import type { Message } from '../../models/commands.ts';
 import type { EventName } from '../../models/events.ts';
 import { isNumeric, LOOPBACK } from '../../models/network/address.ts';
 import type { End } from '../../models/network/connection.ts';
-import type { ConnectionId, Host, KeepAlive, OutputFlow, Transport } from '../../models/process.ts';
+import type {
+  ConnectionId,
+  Host,
+  KeepAlive,
+  OutputFlow,
+  Throughput,
+  Transport,
+} from '../../models/process.ts';
 import { createStream, type RandomStream } from '../../models/random.ts';
 import type { ScriptEngine } from '../../models/scriptEngine.ts';
 import type { Lookup } from './pods/clusterDns.ts';
 import { applyNetworkIsolation, type Route } from './routes.ts';
 import type { TrafficObserver } from './trafficObserver.ts';
 import { closeEnd, transmit } from './transport/dataTransfer.ts';
-import { discardUnsent, outputFlowOf } from './transport/flowControl.ts';
+import { discardUnsent, outputFlowOf, throughputOf } from './transport/flowControl.ts';
 import { openConnection } from './transport/handshake.ts';
 import type { WorldPlan } from './worldPlan.ts';
 import type { MachineState, Process, WorldState } from './worldState.ts';
@@ -173,6 +180,16 @@ export class WorldHost implements Host {
   outputFlow(id: ConnectionId): OutputFlow {
     const end = this.endOf(id);
     return end === null ? 'flowing' : outputFlowOf(this.world.state, end);
+  }
+
+  throughput(id: ConnectionId): Throughput | undefined {
+    const end = this.endOf(id);
+    return end === null ? undefined : throughputOf(this.world.state, end);
+  }
+
+  limitReading(id: ConnectionId, bytesPerSecond: number): void {
+    const end = this.endOf(id);
+    if (end !== null) end.readBytesPerSecond = bytesPerSecond;
   }
 
   peerAddress(id: ConnectionId): string {

@@ -42,6 +42,7 @@ export interface WorldPlan {
   readonly network: {
     readonly latencyUs: number;
     readonly jitterUs: number;
+    readonly bandwidthBytesPerSecond?: number;
     readonly lossPerMillion: number;
   };
 }

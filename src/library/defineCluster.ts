@@ -49,6 +49,10 @@ export interface ClusterDefinition {
   readonly sites?: number;
   /** Such as `redis:8.2` or `valkey:9.0`. */
   readonly server?: string;
+  /** The size of the initial data, such as `'2gb'`. Default: none. */
+  readonly data?: string;
+  /** The write traffic of other clients, such as `'5mb/s'`. Default: none. */
+  readonly load?: string;
   /** Any other name of `--change`, such as `{ appendonly: 'no', latency: '20ms' }`. */
   readonly settings?: Readonly<Record<string, string | number | boolean>>;
 }
@@ -86,6 +90,8 @@ const OPTIONS: OptionChecks<ClusterDefinition> = {
   hosts: aWholeNumber(1),
   sites: aWholeNumber(1),
   server: aString,
+  data: aString,
+  load: aString,
   settings: recordOf(aScalar),
 };
 

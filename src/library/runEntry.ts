@@ -18,7 +18,13 @@ interface Values {
   heal: Sides | 'all' | true;
   command: readonly [Nodes, ...Word[]];
   'redis-cli': readonly Word[] | { at: string; words?: readonly Word[]; input?: string; within?: Duration };
-  network: { latency?: Duration; jitter?: Duration; loss?: number | `${number}%`; between?: Sides };
+  network: {
+    latency?: Duration;
+    jitter?: Duration;
+    bandwidth?: string;
+    loss?: number | `${number}%`;
+    between?: Sides;
+  };
   clock: { node: Nodes; by: Duration };
   restore: Nodes | { node: Nodes; backup?: number };
   disk: { node: Nodes; full: boolean };

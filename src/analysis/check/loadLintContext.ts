@@ -4,6 +4,7 @@ import { checkStructure } from '../../domain/deployment/checkStructure.ts';
 import { FLAT_NETWORK } from '../../domain/deployment/deployment.ts';
 import { readPlacement } from '../../domain/deployment/hostGroups.ts';
 import type { LoadOptions } from '../../domain/deployment/loadOptions.ts';
+import { readWorkload } from '../../domain/scenario/workloadSettings.ts';
 import { findManifests } from '../../input/kubernetes/manifestFiles.ts';
 import { createLintContext, type LintContext } from '../../input/lint/lintContext.ts';
 import {
@@ -92,7 +93,7 @@ function contextFromFiles({ draft: rawDraft, placement, compose }: DeploymentSou
   const names = [...redis, ...sentinels].map(({ node }) => node.name);
   const { boxes, ...siteFields } = readPlacement(placement, names, draft);
   return createLintContext(
-    { ...draft, ...siteFields },
+    { ...draft, ...siteFields, ...readWorkload(placement, problems) },
     boxes,
     compose === undefined ? null : composeDetailsOf(compose),
   );

@@ -1,4 +1,5 @@
 /** Lists the variants of a study: the grid, the named variants, and the current configuration. */
+
 import { TIMING_NAMES } from '../../domain/deployment/kubernetesTiming.ts';
 import { SITE_LATENCY } from '../../domain/deployment/placementChanges.ts';
 import { isLibraryOption } from '../../domain/scenario/conditionSettings.ts';
@@ -6,6 +7,7 @@ import { withNodeNames } from '../../domain/scenario/networkConditions.ts';
 import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import { withData } from '../../domain/scenario/runConditions.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { workloadSettingNamed } from '../../domain/scenario/workloadSettings.ts';
 import { APP_CLIENT_NAME } from '../../experiment/faults/studyInjections.ts';
 import { serializeCluster } from '../../experiment/pool/serializeCluster.ts';
 import {
@@ -17,7 +19,7 @@ import {
 import { prepare } from '../../input/load/prepare.ts';
 import { failoverTestScenario } from '../../simulation/run/failoverTest.ts';
 import type { Problems } from '../../util/parsing/problems.ts';
-import { CLIENT, DATA, LATENCY, type RequestedSetting, settingOf } from './dimensions.ts';
+import { CLIENT, LATENCY, type RequestedSetting, settingOf } from './dimensions.ts';
 import type { Variant } from './studyDefinition.ts';
 import type { DeploymentSource, StudyRequest } from './studyFile.ts';
 import { buildVariant, combinations, type VariantBase, variantNameOf } from './variants.ts';
@@ -99,7 +101,7 @@ function gridOf(base: VariantBase, label: string | null, { dimensions }: StudyRe
 }
 
 /**
- * The data size, the latency, the times of pods and the client are conditions that no configuration file states. The current
+ * The workload, the latency, the times of pods and the client are conditions that no configuration file states. The current
  * configuration takes the first value given for each, so that it is compared under the same conditions.
  */
 function conditionsOf({ scenario }: VariantBase, { dimensions }: StudyRequest): RequestedSetting[] {
@@ -108,7 +110,10 @@ function conditionsOf({ scenario }: VariantBase, { dimensions }: StudyRequest): 
     const isClient = first!.name === CLIENT && (!hasLibrary || others.length === 0);
     // Of several times of pods, none is more current than the assumed range.
     const isTiming = TIMING_NAMES.includes(first!.name) && others.length === 0;
-    return isClient || isTiming || [DATA, LATENCY, 'jitter', 'loss', SITE_LATENCY].includes(first!.name)
+    return isClient ||
+      isTiming ||
+      workloadSettingNamed(first!.name) ||
+      [LATENCY, 'jitter', 'loss', SITE_LATENCY].includes(first!.name)
       ? [first!]
       : [];
   });

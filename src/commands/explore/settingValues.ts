@@ -9,6 +9,8 @@ import { SERVER } from '../../domain/deployment/serverChange.ts';
 import { SIMULATED_VERSION, serverName } from '../../domain/deployment/serverVersion.ts';
 import { DEFAULT_CONDITIONS } from '../../domain/scenario/defaults.ts';
 import type { Scenario } from '../../domain/scenario/scenario.ts';
+import { effectiveWorkloadOf } from '../../domain/scenario/snapshotCosts.ts';
+import { workloadSettingNamed } from '../../domain/scenario/workloadSettings.ts';
 import { isSecretName } from '../../domain/secrets/redactCommands.ts';
 import { configuredMastersOf } from '../../simulation/run/masterGroups.ts';
 import { durationText } from '../../util/text/durations.ts';
@@ -49,6 +51,8 @@ function nodeValuesOf(scenario: Scenario, name: string): readonly unknown[] {
   if (name === 'jitter') return [durationText(network.jitterUs ?? DEFAULT_CONDITIONS.jitterUs)];
   if (name === 'loss') return [`${(network.lossPerMillion ?? DEFAULT_CONDITIONS.lossPerMillion) / 10_000}%`];
   if (name === DATA) return [dataBytesOf(scenario)];
+  const setting = workloadSettingNamed(name);
+  if (setting !== undefined) return [setting.format(effectiveWorkloadOf(scenario)[setting.field])];
   if (name === CLIENT) return [library?.like ?? 'generic'];
   return redis.flatMap(({ config }) => getDirectives(config, name).map(([, value]) => value));
 }

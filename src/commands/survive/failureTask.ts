@@ -32,7 +32,7 @@ export function survivalScenarioOf(
   base: Scenario,
   library?: LibraryPlan,
 ): Scenario {
-  const { dataset } = base;
+  const { dataset, workload } = base;
   const test = failoverTestScenario(deployment);
   // The modelled libraries find their master through Sentinels.
   const withLibrary = library === undefined || deployment.sentinels.length === 0 ? {} : { library };
@@ -49,6 +49,7 @@ export function survivalScenarioOf(
     ...test,
     network: withNodeNames(base.network, base.deployment),
     dataset,
+    ...(workload && { workload }),
     clients,
     timeline: [],
   };

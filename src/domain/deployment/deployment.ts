@@ -132,8 +132,20 @@ export interface UsedLibrary {
 /** Maps the name of a host or site to its nodes. */
 export type NodeGroups = ReadonlyMap<string, readonly string[]>;
 
+/** The write traffic of clients that are not simulated one by one, and what the data costs to save and load. */
+export interface Workload {
+  /** In bytes of the replication stream, for each master. */
+  readonly loadBytesPerSecond?: number;
+  /** The size of a value, divided by its size in a snapshot. */
+  readonly compressionRatio?: number;
+  /** Both in bytes of the snapshot. */
+  readonly savingBytesPerSecond?: number;
+  readonly loadingBytesPerSecond?: number;
+}
+
 /** The settings of `--change` that no config file states. They apply to every scenario of the deployment. */
-export interface RunConditions {
+export interface RunConditions extends Workload {
+  readonly bandwidthBytesPerSecond?: number;
   readonly latencyUs?: number;
   readonly jitterUs?: number;
   readonly lossPerMillion?: number;

@@ -13,7 +13,7 @@ export const SERVER_DIRECTIVE_COVERAGE: CoverageTable = coverageTable({
       dual-channel-replication-enabled min-replicas-to-write min-replicas-max-lag rdb-version-check`,
     'the model of persistence reads it': `save stop-writes-on-bgsave-error rdb-del-sync-files appendonly appendfsync
       no-appendfsync-on-rewrite auto-aof-rewrite-percentage auto-aof-rewrite-min-size replica-ignore-disk-write-errors
-      loading-process-events-interval-bytes shutdown-timeout shutdown-on-sigterm`,
+      loading-process-events-interval-bytes shutdown-timeout shutdown-on-sigterm rdbcompression`,
     'the model of connections reads it': `port bind protected-mode timeout requirepass aclfile acl-pubsub-default
       tls-port tls-replication tls-auth-clients tls-cert-file tls-key-file tls-ca-cert-file tls-ca-cert-dir`,
     'the model of the server reads it': `hz slowlog-max-len replica-ignore-maxmemory enable-protected-configs
@@ -42,7 +42,7 @@ export const SERVER_DIRECTIVE_COVERAGE: CoverageTable = coverageTable({
       active-defrag-max-scan-fields jemalloc-bg-thread vset-force-single-threaded-execution hash-seed
       stream-idmp-duration stream-idmp-maxsize tls-session-caching tls-session-cache-size tls-session-cache-timeout
       tls-prefer-server-ciphers`,
-    'it chooses an encoding, and a server reads them all': `rdbchecksum rdbcompression aof-use-rdb-preamble
+    'it chooses an encoding, and a server reads them all': `rdbchecksum aof-use-rdb-preamble
       aof-timestamp-enabled hash-max-listpack-entries hash-max-listpack-value list-max-listpack-size list-compress-depth
       set-max-intset-entries set-max-listpack-entries set-max-listpack-value zset-max-listpack-entries
       zset-max-listpack-value hll-sparse-max-bytes stream-node-max-bytes stream-node-max-entries array-slice-size

@@ -51,6 +51,16 @@ export const FEATURES = {
     '7.0',
     'Defaults: `repl-diskless-sync yes`, `shutdown-timeout 10`, `acl-pubsub-default resetchannels`, `DEBUG` refused',
   ),
+  sharedReplicationBuffer: sinceRedis(
+    '7.0',
+    'Replicas and backlog share one buffer, and a hard output limit below `repl-backlog-size` counts as that size',
+  ),
+  masterRestoresHistory: sinceRedis('7.0', 'A master that restarts from its RDB accepts partial resyncs'),
+  keepsHistoryDuringSync: sinceRedis(
+    '7.0',
+    'A replica keeps its offset until it replaces its data, and with `swapdb` serves reads while it loads',
+  ),
+  replicaExitsOnDiskError: sinceRedis('7.0', 'A replica that cannot save exits at the next write'),
   protectedModeDespiteBind: sinceRedis('7.0', 'A `bind` line does not turn protected mode off'),
   dottedModuleDirectives: sinceRedis('7.0', 'An unknown directive with a dot is left to modules'),
   clientSetInfo: sinceRedis('7.2', 'Servers and Sentinels have `CLIENT SETINFO`'),

@@ -91,6 +91,10 @@ export function traitsOf(server: ServerVersion = SIMULATED_VERSION): ServerTrait
     ...(!serverHas(server, 'forgetsReplacedSentinels') && { keepsReplacedSentinels: true }),
     ...(!serverHas(server, 'resolvesOnReconnect') && { keepsResolvedAddresses: true }),
     ...(!serverHas(server, 'reconnectsOnNewAuth') && { keepsConnectionsOnNewAuth: true }),
+    ...(!serverHas(server, 'sharedReplicationBuffer') && { copiesStreamPerReplica: true }),
+    ...(!serverHas(server, 'masterRestoresHistory') && { forgetsHistoryOnRestart: true }),
+    ...(!serverHas(server, 'keepsHistoryDuringSync') && { forgetsHistoryBeforeSync: true }),
+    ...(!serverHas(server, 'replicaExitsOnDiskError') && { ignoresReplicaDiskErrors: true }),
   };
 }
 

@@ -163,6 +163,8 @@ export interface RunDocument {
   readonly actions: readonly RunAction[];
   readonly failovers: readonly RunFailover[];
   readonly clients: readonly RunClient[];
+  /** One entry for each master. Only with the `load` setting. */
+  readonly load?: readonly RunLoad[] | undefined;
   readonly final: readonly FinalView[];
   readonly expectations: readonly RunExpectation[];
   /** Features that the scenario or deployment uses and the simulation does not model. */
@@ -183,4 +185,18 @@ export function eventsWithStartUp<Event extends Pick<RunEvent, 't'>>({
   readonly events: readonly Event[];
 }): Event[] {
   return [...startUp, ...events].sort((a, b) => a.t - b.t);
+}
+
+/** What became of the `load` of one master, in bytes of the replication stream. */
+export interface RunLoad {
+  /** Its name for the Sentinels, or else the first master's node. */
+  readonly master: string;
+  readonly bytesPerSecond: number;
+  readonly acceptedBytes: number;
+  /** Refused, or not written because the master was down, paused or busy. */
+  readonly refusedBytes: number;
+  /** Accepted, but missing from the master at the end. Null unless there is exactly one, with its data loaded. */
+  readonly lostBytes: number | null;
+  /** The time in which the load writes `lostBytes`. */
+  readonly lostSeconds: number | null;
 }

@@ -1,8 +1,8 @@
-/** Reads the settings that no config file states: the network, the size of the data and the client library. */
+/** Reads the settings that no config file states: the network, the workload and the client library. */
+
 import { findLibrary } from '../../../models/client/libraries/index.ts';
 import { isOption, type Option, type OptionTable } from '../../../models/client/libraries/options.ts';
 import { lookUp } from '../../../models/lookUp.ts';
-import { parseMemory } from '../../../models/redis/directiveValues.ts';
 import { fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { readYaml, toPlain, type YamlEntry } from '../../util/parsing/yamlTree.ts';
 import { parseDuration } from '../../util/text/durations.ts';
@@ -13,12 +13,11 @@ import type { RunConditions } from '../deployment/deployment.ts';
 import { readLibrary } from './clientLibrary.ts';
 import { lossPerMillion } from './networkConditions.ts';
 import type { LibraryPlan } from './scenario.ts';
+import { workloadSettingNamed } from './workloadSettings.ts';
 
 type ConditionResult = { readonly conditions: RunConditions } | { readonly refusal: ChangeRefusal };
 
 const reject = (message: string, expected: string): ConditionResult => ({ refusal: { message, expected } });
-
-const MAX_DATA_BYTES = 1e12;
 
 function readDelay(name: 'latency' | 'jitter', value: string): ConditionResult {
   const us = parseDuration(value);
@@ -34,12 +33,6 @@ const READERS: Readonly<Record<string, (value: string, origin: NameOrigin) => Co
     /^\d*\.?\d+(?:e-\d+|%)?$/.test(value) && lossPerMillion(value) <= 1_000_000
       ? { conditions: { lossPerMillion: lossPerMillion(value) } }
       : reject('invalid packet loss', 'a probability from 0 to 1, or a percentage such as 2%'),
-  data(value) {
-    const size = parseMemory(value, 0, MAX_DATA_BYTES);
-    return 'error' in size
-      ? reject('invalid data size', 'a size, such as 500mb or 2gb')
-      : { conditions: { dataBytes: size.value } };
-  },
   client: (value, origin) => ({ conditions: { library: parseLibrary(value, origin).library } }),
 };
 
@@ -49,6 +42,13 @@ export function readCondition(
   library: LibraryPlan | undefined,
   origin: NameOrigin,
 ): ConditionResult | undefined {
+  const setting = workloadSettingNamed(change.name);
+  if (setting !== undefined) {
+    const value = setting.parse(change.value);
+    return value === null
+      ? reject(`invalid ${setting.noun}`, setting.expected)
+      : { conditions: { [setting.field]: value } };
+  }
   return lookUp(READERS, change.name)?.(change.value, origin) ?? (library && readOption(library, change));
 }
 

@@ -7,7 +7,11 @@ export const DEFAULT_SETTLE_US: Range = { min: 15_000_000, max: 25_000_000 };
 export const AFTER_LAST_ENTRY_US = 30_000_000;
 export const MIN_DURATION_US = 60_000_000;
 export const DEFAULT_VALUE_BYTES = 100;
-export const DEFAULT_CONDITIONS: Required<LinkConditions> = { latencyUs: 50, jitterUs: 0, lossPerMillion: 0 };
+export const DEFAULT_CONDITIONS: Required<Omit<LinkConditions, 'bandwidthBytesPerSecond'>> = {
+  latencyUs: 50,
+  jitterUs: 0,
+  lossPerMillion: 0,
+};
 
 export const DEFAULT_CLIENT: Omit<ClientPlan, 'name'> = {
   at: null,

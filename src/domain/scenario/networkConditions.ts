@@ -1,8 +1,10 @@
 /** Parses and serializes the network conditions of a scenario file. */
+
 import { child, itemsOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import { durationText, parseDuration } from '../../util/text/durations.ts';
 import type { Deployment } from '../deployment/deployment.ts';
 import { groupsOf } from '../deployment/placement.ts';
+import { parseSpeed, rateText } from './byteRates.ts';
 import { readGroups, type ScenarioNames } from './targets.ts';
 
 /** Network conditions between two groups of nodes, per direction. Times are in microseconds. */
@@ -11,6 +13,8 @@ export interface LinkConditions {
   readonly jitterUs?: number;
   /** Packet loss, in segments per million. */
   readonly lossPerMillion?: number;
+  /** Limits replication only. */
+  readonly bandwidthBytesPerSecond?: number;
 }
 
 /** Overrides the conditions between two groups of nodes, in both directions. */
@@ -32,15 +36,17 @@ export function lossPerMillion(text: string): number {
   return Math.round(part * 1_000_000);
 }
 
-/** Parses latency, jitter and loss. Keys that the file omits stay unset. */
+/** Parses latency, jitter, loss and bandwidth. Keys that the file omits stay unset. */
 export function readConditions(node: YamlNode): LinkConditions {
   const latencyUs = readDurationUs(child(node, 'latency'));
   const jitterUs = readDurationUs(child(node, 'jitter'));
   const loss = child(node, 'loss');
+  const bandwidth = child(node, 'bandwidth');
   return {
     ...(latencyUs === null ? {} : { latencyUs }),
     ...(jitterUs === null ? {} : { jitterUs }),
     ...(loss?.kind === 'scalar' ? { lossPerMillion: lossPerMillion(loss.text) } : {}),
+    ...(bandwidth?.kind === 'scalar' ? { bandwidthBytesPerSecond: parseSpeed(bandwidth.text)! } : {}),
   };
 }
 
@@ -64,11 +70,13 @@ export function conditionsValue({
   latencyUs,
   jitterUs,
   lossPerMillion: loss,
+  bandwidthBytesPerSecond: bandwidth,
 }: LinkConditions): Record<string, unknown> {
   return {
     ...(latencyUs === undefined ? {} : { latency: durationText(latencyUs) }),
     ...(jitterUs === undefined ? {} : { jitter: durationText(jitterUs) }),
     ...(loss === undefined ? {} : { loss: loss / 1_000_000 }),
+    ...(bandwidth === undefined ? {} : { bandwidth: rateText(bandwidth) }),
   };
 }
 

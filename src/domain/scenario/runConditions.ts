@@ -10,9 +10,13 @@ export function withData(scenario: Scenario, bytes: number): Scenario {
 
 export function withConditions(scenario: Scenario, conditions: RunConditions | undefined): Scenario {
   if (conditions === undefined) return scenario;
-  const { dataBytes, library, ...network } = conditions;
+  const { dataBytes, library, latencyUs, jitterUs, lossPerMillion, bandwidthBytesPerSecond, ...workload } =
+    conditions;
+  const link = Object.entries({ latencyUs, jitterUs, lossPerMillion, bandwidthBytesPerSecond });
+  const network = Object.fromEntries(link.filter(([, value]) => value !== undefined));
   return {
     ...(dataBytes === undefined ? scenario : withData(scenario, dataBytes)),
+    ...(Object.keys(workload).length > 0 && { workload: { ...scenario.workload, ...workload } }),
     network: { ...scenario.network, ...network },
     // The modelled libraries find their master through Sentinels.
     clients: scenario.clients.map((client) =>

@@ -28,6 +28,7 @@ import {
   durationSchema,
   groupPairSchema,
   optionalKey,
+  workloadField,
 } from './valueSchemas.ts';
 
 const overrideSchema = lazy(() => z.strictObject({ between: groupPairSchema, ...conditionFields }));
@@ -38,6 +39,7 @@ const networkSchema = () =>
     latency: withDefault(conditionFields.latency, durationText(DEFAULT_CONDITIONS.latencyUs)),
     jitter: withDefault(conditionFields.jitter, durationText(DEFAULT_CONDITIONS.jitterUs)),
     loss: withDefault(conditionFields.loss, DEFAULT_CONDITIONS.lossPerMillion / 1_000_000),
+    bandwidth: conditionFields.bandwidth,
     pairs: optionalKey(z.array(overrideSchema()), 'The same as `overrides`, applied before it.'),
     overrides: optionalKey(
       z.array(overrideSchema()),
@@ -109,9 +111,14 @@ const commonFields = lazy(() => ({
     'Also write the test data of the built-in failover test and evaluate its eight steps. This adds no timeline entries.',
     false,
   ),
-  network: optionalKey(networkSchema(), 'Latency, jitter and packet loss.'),
+  network: optionalKey(networkSchema(), 'Latency, jitter, packet loss and bandwidth.'),
   kubernetes: optionalKey(kubernetesSchema(), 'What no Kubernetes manifest states. Only for pods.'),
   dataset: optionalKey(datasetSchema(), 'The initial data. Default: no keys.'),
+  data: workloadField('data'),
+  load: workloadField('load'),
+  compression: workloadField('compression'),
+  savingSpeed: workloadField('savingSpeed'),
+  loadingSpeed: workloadField('loadingSpeed'),
   settle: optionalKey(
     durationRangeSchema,
     'How long the Sentinels run before time zero. The seed picks a value from a range.',

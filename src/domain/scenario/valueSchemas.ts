@@ -10,6 +10,7 @@ import {
   parseDurationRange,
   SIGNED_DURATION_PATTERN,
 } from '../../util/text/durations.ts';
+import { WORKLOAD_SETTINGS, type WorkloadKey } from './workloadSettings.ts';
 
 /** An optional key with the description and default that editors and docs/reference/scenarios.md show. */
 export function optionalKey<Schema extends z.ZodType>(
@@ -110,10 +111,20 @@ export const busySchema = z
   .string(BUSY_ERROR)
   .regex(/^([1-8]?\d|9[0-5])%(\.\.([1-8]?\d|9[0-5])%)?$/, BUSY_ERROR);
 
+export function workloadField(key: WorkloadKey): z.ZodOptional<z.ZodType<string | number>> {
+  const { expected, meaning, parse } = WORKLOAD_SETTINGS[key];
+  const error = { error: `expected ${expected}` };
+  return optionalKey(
+    z.union([z.string(), z.number()], error).refine((value) => parse(String(value)) !== null, error),
+    meaning,
+  );
+}
+
 export const conditionFields = {
   latency: optionalKey(durationSchema, 'The one-way delay of a packet.'),
   jitter: optionalKey(durationSchema, 'The maximum random delay that is added to the latency.'),
   loss: optionalKey(lossSchema, 'The share of packets that is lost.'),
+  bandwidth: workloadField('bandwidth'),
 };
 
 export const countSchema = z

@@ -1,7 +1,10 @@
 /** Data that waits at the sender, because the receiver does not take it. */
+
 import type { End, Segment } from '../../../models/network/connection.ts';
-import type { OutputFlow } from '../../../models/process.ts';
+import { tcpBytesPerSecond } from '../../../models/network/throughput.ts';
+import type { OutputFlow, Throughput } from '../../../models/process.ts';
 import type { WorldState } from '../worldState.ts';
+import { isPathOpen } from './connectionEnds.ts';
 import { transmit } from './dataTransfer.ts';
 
 /** While an end does not read, what its peer sends is held, the FIN included. */
@@ -23,6 +26,21 @@ export function outputFlowOf(
     (held?.length ?? 0) + (retransmission?.segments.length ?? 0) > 0 ||
     (isStopped && receiver.inbox.some((each) => each.kind === 'messages' && each.connection === peer.id));
   return isWaiting ? 'waiting' : 'blocked';
+}
+
+/** A receiver that is busy for less, as with an fsync, catches up before the sender's next step. */
+const LONG_BUSY_US = 50_000;
+
+export function throughputOf(world: WorldState, end: End): Throughput {
+  const { peer } = end;
+  const receiver = world.processes[peer.process];
+  const isCut = end.retransmission !== null || !isPathOpen(world, end) || !isPathOpen(world, peer);
+  const isStuck = receiver?.status === 'stopped' || (receiver?.busyUntilUs ?? 0) > world.nowUs + LONG_BUSY_US;
+  return {
+    isBlocked: end.held !== null || isCut || isStuck,
+    linkBytesPerSecond: tcpBytesPerSecond(end.path!),
+    readBytesPerSecond: peer.readBytesPerSecond ?? Number.POSITIVE_INFINITY,
+  };
 }
 
 /** Removes the last `count` messages from `segments`, and returns how many it lacked. */

@@ -69,7 +69,7 @@ export function conditionsBetween(scenario: Scenario, nodes: readonly string[]):
   const cluster = createCluster(scenario, 0, { literalTicks: false });
   const machines = nodes.map((name) => processOf(cluster, name).machine);
   const paths = machines.flatMap((from) => machines.map((to) => pathOf(cluster.world.network, from, to)));
-  const worst = (key: keyof Conditions) => maxOf(paths.map((path) => path[key]));
+  const worst = (key: 'latencyUs' | 'jitterUs' | 'lossPerMillion') => maxOf(paths.map((path) => path[key]));
   return {
     latencyUs: worst('latencyUs'),
     jitterUs: worst('jitterUs'),
@@ -163,6 +163,7 @@ export function* sampleElections(
     ...scenario,
     deployment: withShortWait(scenario, group),
     dataset: { ...scenario.dataset, keys: 0 },
+    workload: {},
     clients: [],
     timeline: [],
     durationUs: 1000 * group.downAfterMs + DECIDED_US,

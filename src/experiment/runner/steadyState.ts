@@ -4,12 +4,14 @@
  */
 
 import { writeKey } from '../../../models/client/state.ts';
+import { tcpBytesPerSecond } from '../../../models/network/throughput.ts';
 import { hasKey, type RedisState, redisView } from '../../../models/redis/index.ts';
 import { memoryBytes } from '../../../models/redis/keyspace.ts';
 import { MASTER, SENTINEL, SLAVE } from '../../../models/sentinel/flags.ts';
 import { type Instance, linkOf, masterOf, type SentinelState } from '../../../models/sentinel/state.ts';
 import { gapsOf } from '../../domain/runResult/measureClient.ts';
 import type { ClientPlan } from '../../domain/scenario/scenario.ts';
+import type { ControllerTimer } from '../../engine/controller.ts';
 import { type EventKind, pendingEvents } from '../../engine/eventQueue.ts';
 import type { World } from '../../engine/world.ts';
 import type { WorldState } from '../../engine/worldState.ts';
@@ -24,6 +26,7 @@ import {
   runningSentinels,
 } from '../../simulation/run/nodeRoles.ts';
 import type { Simulation } from '../../simulation/run/simulation.ts';
+import { WRITE_LOAD } from '../../simulation/run/writeLoad.ts';
 import { SECOND_US } from '../../util/time.ts';
 import { isLeavingOldMaster } from './clientProbes.ts';
 import { arePeriodicChecksSteady } from './periodicChecks.ts';
@@ -34,6 +37,7 @@ const WRITING_US = 2 * SECOND_US;
 const MAX_WRITE_INTERVAL_US = 200_000;
 /** With more latency or shorter timeouts, a healthy node can miss a deadline now and then. */
 const MAX_LATENCY_US = 20_000;
+const MIN_SPARE_BYTES_PER_SECOND = 100_000;
 const MIN_DOWN_AFTER_MS = 1000;
 const MIN_REPLICATION_SLACK_SEC = 3;
 /** The fork of a larger server takes long enough to delay writes noticeably. */
@@ -53,7 +57,8 @@ export function isSteady(simulation: Simulation): boolean {
     runningRedis(cluster).every(({ state }) => isServerSteady(state, growthBytes)) &&
     (deployment.kubernetes === undefined ? areNodesSteady(simulation) : arePodsSteady(simulation)) &&
     clients.every((client) => isClientSteady(simulation, client)) &&
-    arePathsReliable(cluster.world.state)
+    arePathsReliable(cluster.world.state) &&
+    doPathsCarryLoad(cluster)
   );
 }
 
@@ -120,7 +125,11 @@ function reachesItsMasters(sentinel: SentinelState): boolean {
 }
 
 function hasOnlyRoutineEvents({ queue }: WorldState): boolean {
-  return pendingEvents(queue).every(({ kind }) => ROUTINE_EVENTS.has(kind));
+  return pendingEvents(queue).every(
+    ({ kind, payload }) =>
+      ROUTINE_EVENTS.has(kind) ||
+      (kind === 'controller' && (payload as ControllerTimer).controller === WRITE_LOAD),
+  );
 }
 
 /** A container's script that waits for a reply has no timer, but may still act. */
@@ -132,6 +141,12 @@ function hasScriptConnection({ plan, state }: World): boolean {
 
 function arePathsReliable({ network }: WorldState): boolean {
   return network.paths.every((path) => path.clear && path.jitterUs === 0 && path.latencyUs <= MAX_LATENCY_US);
+}
+
+/** Clients and Sentinels add to the stream, so a link needs some room beside the load. */
+function doPathsCarryLoad({ scenario, world }: Cluster): boolean {
+  const neededBytesPerSecond = (scenario.workload?.loadBytesPerSecond ?? 0) + MIN_SPARE_BYTES_PER_SECOND;
+  return world.network.paths.every((path) => tcpBytesPerSecond(path) > neededBytesPerSecond);
 }
 
 /** False while data may still arrive from the time of the fault, or a process has yet to notice a dead connection. */
@@ -158,6 +173,7 @@ function isServerSteady(server: RedisState, growthBytes: number): boolean {
   return (
     link !== 'down' &&
     !loading &&
+    server.replicas.every(({ bufferBytes }) => bufferBytes === 0) &&
     server.failover.phase === 'none' &&
     server.shutdown.phase === 'none' &&
     memoryBytes(server.keyspace) + growthBytes < limitBytes &&

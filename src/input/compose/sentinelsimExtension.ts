@@ -4,13 +4,24 @@
  */
 
 import type { Setting } from '../../domain/deployment/loadOptions.ts';
+import { WORKLOAD_KEYS } from '../../domain/scenario/workloadSettings.ts';
 import { addError, type Problems, UNSUPPORTED_RULE } from '../../util/parsing/problems.ts';
 import { typoSuggestion } from '../../util/parsing/typoSuggestion.ts';
 import { child, entriesOf, type YamlNode } from '../../util/parsing/yamlTree.ts';
 import type { CommandArgs } from './composeProject.ts';
 import { readCommandArgs } from './parser/commandLine.ts';
 
-const KEYS = ['allow', 'boxes', 'clientOptions', 'hosts', 'promise', 'run', 'siteLatency', 'sites'] as const;
+const KEYS = [
+  'allow',
+  'boxes',
+  'clientOptions',
+  'hosts',
+  'promise',
+  'run',
+  'siteLatency',
+  'sites',
+  ...WORKLOAD_KEYS,
+] as const;
 export type ExtensionKey = (typeof KEYS)[number];
 
 const SET_OPTION_POSITION = { file: '--set', line: 1, column: 1 };

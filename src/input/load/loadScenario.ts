@@ -22,6 +22,7 @@ import { exceededLimitOf } from '../../domain/scenario/scenarioLimits.ts';
 import { outlineSchema } from '../../domain/scenario/schema.ts';
 import type { ScenarioNames } from '../../domain/scenario/targets.ts';
 import { readTimeline } from '../../domain/scenario/timelineSyntax.ts';
+import { readWorkload } from '../../domain/scenario/workloadSettings.ts';
 import { passwordReferences } from '../../domain/secrets/passwordReferences.ts';
 import { replaceSecrets, secretsOf } from '../../domain/secrets/withoutSecrets.ts';
 import { normalizeText } from '../../util/parsing/decodeText.ts';
@@ -118,6 +119,23 @@ function readDeployment(root: YamlNode, name: string, problems: Problems): Deplo
     expected: 'deployment: <path>, or topology: with redis and sentinels',
   });
   return null;
+}
+
+/** What a scenario states replaces what its deployment's `x-sentinelsim` does. */
+function withOwnWorkload(deployment: Deployment, root: YamlNode, problems: Problems): Deployment {
+  const [data, dataset] = [child(root, 'data'), child(root, 'dataset')];
+  if (data && dataset)
+    addError(problems, data.at, 'a scenario cannot have both data and dataset', {
+      expected: 'data or dataset',
+    });
+  const conditions = {
+    ...deployment.conditions,
+    ...readWorkload(root, problems).conditions,
+    ...readWorkload(child(root, 'network'), problems).conditions,
+  };
+  if (Object.keys(conditions).length === 0) return deployment;
+  if (dataset && !child(child(child(root, 'deployment'), 'change'), 'data')) delete conditions.dataBytes;
+  return { ...deployment, conditions };
 }
 
 function endOf(entry: TimelineEntry): number {
@@ -221,7 +239,9 @@ function readScenario(
   // Without a deployment every target would be unknown, so report only the errors found so far.
   if (written === null) throw toInputError(problems);
   // Changes come first, so that the timeline is checked against the nodes and sites that result.
-  const deployment = hasErrors(problems) ? written : applyChanges(written, options);
+  const deployment = hasErrors(problems)
+    ? written
+    : applyChanges(withOwnWorkload(written, valid!, problems), options);
   const known = problems.length;
   const scenario = withResolvedPasswords(
     withConditions(readSections(valid!, name, deployment, problems), deployment.conditions),

@@ -132,6 +132,15 @@ const importedLogsSchema = z.object({
   assumptions: z.array(z.string()),
 });
 
+const loadSchema = z.object({
+  master: z.string(),
+  bytesPerSecond: z.number(),
+  acceptedBytes: z.number(),
+  refusedBytes: z.number(),
+  lostBytes: z.number().nullable(),
+  lostSeconds: z.number().nullable(),
+});
+
 /** A lenient schema for run results of any origin. Only `schema` and `events` are required. */
 export const runDocumentSchema = z.object({
   schema: z.literal('sentinelsim/run/1'),
@@ -144,6 +153,7 @@ export const runDocumentSchema = z.object({
   events: z.array(eventSchema),
   actions: z.array(actionSchema).default([]),
   clients: z.array(clientSchema).default([]),
+  load: z.array(loadSchema).optional(),
   final: z.array(finalSchema).default([]),
   topology: topologySchema.optional(),
   played: z.unknown().optional(),
@@ -178,6 +188,7 @@ export function explainableRun(raw: RawRun): ExplainableRun {
     actions: raw.actions.filter((action) => action.do !== 'end').map(actionOf),
     failovers: failoversOf(events, sentinels),
     clients: raw.clients.map(clientOf),
+    ...(raw.load && { load: raw.load }),
     final,
     expectations: [],
     unmodelled: [],

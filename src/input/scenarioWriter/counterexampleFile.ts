@@ -19,6 +19,7 @@ import type { PreparedRun } from '../../domain/scenario/preparedRun.ts';
 import type { ClientPlan, NetworkPlan, PerSentinel, Scenario } from '../../domain/scenario/scenario.ts';
 import { targetValue } from '../../domain/scenario/targets.ts';
 import { entryValue } from '../../domain/scenario/timelineSyntax.ts';
+import { workloadEntries } from '../../domain/scenario/workloadSettings.ts';
 import { secretsOf, withoutSecrets } from '../../domain/secrets/withoutSecrets.ts';
 import { targetFrom } from '../../util/parsing/examples.ts';
 import { requireText } from '../../util/parsing/readFiles.ts';
@@ -243,6 +244,7 @@ function baseDocument(scenario: Scenario, origin: CounterexampleOrigin, folder: 
   if (Object.keys(network).length > 0) document.set('network', document.createNode(network, { flow: true }));
   if (scenario.dataset.keys > 0)
     document.set('dataset', document.createNode(scenario.dataset, { flow: true }));
+  for (const [key, text] of workloadEntries(scenario.workload)) document.set(key, text);
   if (scenario.failoverTest) document.set('failoverTest', true);
   const clients = scenario.clients.map((client) =>
     origin.kind === 'arbitrary' ? withSentinelLogin(client, scenario.deployment) : client,

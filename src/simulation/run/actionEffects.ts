@@ -13,6 +13,7 @@ import { type CliCall, type CliRequest, failedCall } from '../../../models/clien
 import type { Reply, Request } from '../../../models/commands.ts';
 import { isLoopback, isNumeric } from '../../../models/network/address.ts';
 import { type Conditions, pathOf, setConditions } from '../../../models/network/conditions.ts';
+import { bandwidthOf } from '../../../models/network/throughput.ts';
 import { parseRequest } from '../../../models/parseRequest.ts';
 import { below, bitsOf } from '../../../models/random.ts';
 import { type RedisDisk, restoreBackup } from '../../../models/redis/index.ts';
@@ -200,8 +201,13 @@ export function changeConditions(
   );
   const unique = new Map(both.map((path) => [path.join(), path]));
   const before = [...unique.values()].map(([from, to]) => {
-    const { latencyUs, jitterUs, lossPerMillion } = pathOf(network, from, to);
-    return { from, to, conditions: { latencyUs, jitterUs, lossPerMillion } };
+    const path = pathOf(network, from, to);
+    const { latencyUs, jitterUs, lossPerMillion } = path;
+    return {
+      from,
+      to,
+      conditions: { latencyUs, jitterUs, lossPerMillion, bandwidthBytesPerSecond: bandwidthOf(path) },
+    };
   });
   for (const { from, to } of before) setConditions(network, from, to, conditions);
   return () => {

@@ -10,6 +10,7 @@ import { DEFAULT_MACHINE, type Machine } from '../../../models/machine.ts';
 import { LOOPBACK } from '../../../models/network/address.ts';
 import { setConditions } from '../../../models/network/conditions.ts';
 import { HOST_NETWORK } from '../../../models/network/membership.ts';
+import { bandwidthOf } from '../../../models/network/throughput.ts';
 import { below, bitsOf } from '../../../models/random.ts';
 import { type RedisSpec, redisBehaviour } from '../../../models/redis/index.ts';
 import { type SentinelSpec, sentinelBehaviour } from '../../../models/sentinel/index.ts';
@@ -31,6 +32,7 @@ import {
 } from '../../domain/scenario/clientCredentials.ts';
 import { DEFAULT_CONDITIONS } from '../../domain/scenario/defaults.ts';
 import type { ClientPlan, LibraryPlan, Scenario } from '../../domain/scenario/scenario.ts';
+import { serverMachineOf, storedValueBytesOf } from '../../domain/scenario/snapshotCosts.ts';
 import { assertSupportedTask } from '../../domain/scenario/supportedTasks.ts';
 import { World } from '../../engine/world.ts';
 import type { Program } from '../../engine/worldPlan.ts';
@@ -85,8 +87,8 @@ function redisProgram(node: RedisNode, machine: number, scenario: Scenario, mode
     // A script that runs again at each start needs no approximation.
     told: hasContainer(scenario.deployment, node.name) ? undefined : node.told,
     traits: serverTraitsOf(node),
-    machine: DEFAULT_MACHINE,
-    dataset: scenario.dataset,
+    machine: serverMachineOf(scenario),
+    dataset: { ...scenario.dataset, storedValueBytes: storedValueBytesOf(scenario, node.config) },
     literalCron: mode.literalTicks,
   };
   return nodeProgram(node, machine, redisBehaviour, spec);
@@ -301,6 +303,7 @@ export function createCluster(scenario: Scenario, seed: number, mode: Simulation
       latencyUs: scenario.network.latencyUs ?? DEFAULT_CONDITIONS.latencyUs,
       jitterUs: scenario.network.jitterUs ?? DEFAULT_CONDITIONS.jitterUs,
       lossPerMillion: scenario.network.lossPerMillion ?? DEFAULT_CONDITIONS.lossPerMillion,
+      bandwidthBytesPerSecond: bandwidthOf(scenario.network),
     },
   });
   if (mode.keepsLogs === true) world.logs = [];

@@ -22,6 +22,7 @@ import { processOf } from './nodeRoles.ts';
 import { finalViews } from './nodeViews.ts';
 import { clientStartUs, type SimulationContext } from './simulationContext.ts';
 import type { Timeline } from './timeline.ts';
+import { measureWriteLoad } from './writeLoad.ts';
 
 /** The run result of a simulation up to now. Each part is computed when it is first read. */
 export class LazyDocument implements RunDocument {
@@ -95,6 +96,10 @@ export class LazyDocument implements RunDocument {
     return this.#clients;
   }
 
+  get load(): RunDocument['load'] {
+    return measureWriteLoad(this.#context.cluster);
+  }
+
   get final(): RunDocument['final'] {
     this.#final ??= finalViews(this.#context.cluster);
     return this.#final;
@@ -129,6 +134,7 @@ export class LazyDocument implements RunDocument {
       actions: this.actions,
       failovers: this.failovers,
       clients: this.clients,
+      ...(this.load && { load: this.load }),
       final: this.final,
       expectations: this.expectations,
       unmodelled: this.unmodelled,

@@ -22,6 +22,7 @@ import { LazyDocument } from './lazyRunResult.ts';
 import { nodeViewsOf } from './nodeViews.ts';
 import { clientStartUs, type SimulationContext } from './simulationContext.ts';
 import { Timeline } from './timeline.ts';
+import { startWriteLoad } from './writeLoad.ts';
 
 const DEFAULT_MODE: SimulationMode = { literalTicks: false };
 
@@ -59,6 +60,7 @@ export class Simulation implements SimulationContext {
     if (outOfSync.length > 0) this.at(0, () => this.#reportOutOfSync(outOfSync));
     this.timeline = new Timeline(this);
     this.#startClients();
+    startWriteLoad(this);
     this.test = isDeployment || scenario.failoverTest ? new FailoverTest(this) : null;
   }
 

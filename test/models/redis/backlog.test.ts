@@ -1,11 +1,16 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { StreamItem } from '../../../models/commands.ts';
-import { appendToBacklog, createBacklog, itemsFrom } from '../../../models/redis/backlog.ts';
+import { appendToBacklog, createBacklog, itemsFrom, trimBacklog } from '../../../models/redis/backlog.ts';
 import { group, RedisLab } from '../../support/redisLab.ts';
 
 const BLOCK_BYTES = 16_384;
 const item = (bytes: number): StreamItem => ({ command: { kind: 'PING' }, bytes });
+
+function append(backlog, item, sizeBytes) {
+  appendToBacklog(backlog, item);
+  trimBacklog(backlog, sizeBytes);
+}
 
 describe('the window over the stream', () => {
   const plan = fc.record({
@@ -22,7 +27,7 @@ describe('the window over the stream', () => {
         let end = first - 1;
         for (const bytes of lengths) {
           everything.push(item(bytes));
-          appendToBacklog(backlog, everything.at(-1)!, sizeBytes);
+          append(backlog, everything.at(-1)!, sizeBytes);
           end += bytes;
           expect(backlog.firstOffset).toBe(end - backlog.histlen + 1);
         }
@@ -40,7 +45,7 @@ describe('the window over the stream', () => {
         const backlog = createBacklog(first);
         let total = 0;
         for (const bytes of lengths) {
-          appendToBacklog(backlog, item(bytes), sizeBytes);
+          append(backlog, item(bytes), sizeBytes);
           total += bytes;
           expect(backlog.histlen).toBeLessThanOrEqual(sizeBytes + BLOCK_BYTES);
           expect(backlog.histlen).toBeGreaterThan(Math.min(total - 1, sizeBytes));
@@ -52,7 +57,7 @@ describe('the window over the stream', () => {
 
   test('a command without which exactly the size would be left stays (R-BKLG-3)', () => {
     const backlog = createBacklog(1);
-    for (const bytes of [1000, 17_000, 5000]) appendToBacklog(backlog, item(bytes), 5000);
+    for (const bytes of [1000, 17_000, 5000]) append(backlog, item(bytes), 5000);
     expect(backlog).toMatchObject({ histlen: 22_000, firstOffset: 1001 });
   });
 
@@ -67,7 +72,7 @@ describe('the window over the stream', () => {
           for (const bytes of lengths) {
             const each = item(bytes);
             starts.push({ offset, at: each });
-            appendToBacklog(backlog, each, 20_000);
+            append(backlog, each, 20_000);
             offset += bytes;
           }
           for (const [index, start] of starts.entries()) {

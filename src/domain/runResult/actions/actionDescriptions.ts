@@ -1,9 +1,11 @@
 /** How each timeline action is described: in a run result, to a person, and as a fault or a repair. */
+
 import { durationText } from '../../../util/text/durations.ts';
 import { formatList } from '../../../util/text/format.ts';
 import { shellCommand } from '../../../util/text/shellCommand.ts';
 import type { ActionMeaning } from '../../scenario/actionMeaning.ts';
 import type { Action, ActionName, ActionOf, PodActionName } from '../../scenario/actionSyntax.ts';
+import { rateText } from '../../scenario/byteRates.ts';
 import type { LinkConditions } from '../../scenario/networkConditions.ts';
 import type { RunAction } from '../runDocument.ts';
 
@@ -247,11 +249,17 @@ export const ACTION_DESCRIPTIONS: { readonly [Name in ActionName]: ActionDescrip
   }),
 };
 
-function conditionsText({ latencyUs, jitterUs, lossPerMillion }: LinkConditions): string {
+function conditionsText({
+  latencyUs,
+  jitterUs,
+  lossPerMillion,
+  bandwidthBytesPerSecond,
+}: LinkConditions): string {
   const parts: string[] = [];
   if (latencyUs !== undefined) parts.push(`latency ${durationText(latencyUs)}`);
   if (jitterUs !== undefined) parts.push(`jitter ${durationText(jitterUs)}`);
   if (lossPerMillion !== undefined) parts.push(`loss ${lossPerMillion / 10_000} %`);
+  if (bandwidthBytesPerSecond !== undefined) parts.push(`bandwidth ${rateText(bandwidthBytesPerSecond)}`);
   return parts.join(', ');
 }
 

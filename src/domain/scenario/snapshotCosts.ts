@@ -1,0 +1,78 @@
+/** The sizes and speeds that follow from a scenario's data and workload. */
+import { DEFAULT_MACHINE, MACHINE_WITH_DATA, type Machine } from '../../../models/machine.ts';
+import { bandwidthOf, tcpBytesPerSecond } from '../../../models/network/throughput.ts';
+import { durationUs } from '../../../models/redis/clock.ts';
+import { compressedBytes } from '../../../models/redis/compression.ts';
+import type { RedisConfig } from '../../../models/redis/config.ts';
+import { createKeyspace, populate, rdbBytes } from '../../../models/redis/keyspace.ts';
+import { flushDurationUs, timeLoad } from '../../../models/redis/loadTiming.ts';
+import { SECOND_US } from '../../util/time.ts';
+import type { Workload } from '../deployment/deployment.ts';
+import { DEFAULT_CONDITIONS } from './defaults.ts';
+import type { LinkConditions, Scenario } from './scenario.ts';
+
+/** All conditions that a link can have during the run. */
+function linksOf({ network, timeline, deployment }: Scenario): LinkConditions[] {
+  const changes = timeline.flatMap(({ verb }) => (verb.do === 'network' ? [verb.conditions] : []));
+  const sites = deployment.siteLatencyUs === undefined ? [] : [{ latencyUs: deployment.siteLatencyUs }];
+  return [{}, ...sites, ...network.overrides, ...changes].map((link) => ({ ...network, ...link }));
+}
+
+export function serverMachineOf(scenario: Scenario): Machine {
+  const { dataset, workload = {} } = scenario;
+  const base =
+    dataset.keys > 0 || Object.values(workload).some(Boolean) ? MACHINE_WITH_DATA : DEFAULT_MACHINE;
+  return {
+    ...base,
+    rdbBytesPerSecond: workload.savingBytesPerSecond ?? base.rdbBytesPerSecond,
+    loadBytesPerSecond: workload.loadingBytesPerSecond ?? base.loadBytesPerSecond,
+    linkBytesPerSecond: Math.max(base.linkBytesPerSecond, ...linksOf(scenario).map(bandwidthOf)),
+  };
+}
+
+/** The size of one value of the initial data in a snapshot of this server. */
+export function storedValueBytesOf({ dataset, workload }: Scenario, config: RedisConfig): number {
+  const isOff = config.unmodelled.rdbcompression?.toLowerCase() === 'no';
+  return compressedBytes(dataset.valueBytes, isOff ? 1 : workload?.compressionRatio);
+}
+
+/** Each setting as stated, or else its default. */
+export function effectiveWorkloadOf(
+  scenario: Scenario,
+): Record<keyof Workload | 'dataBytes' | 'bandwidthBytesPerSecond', number> {
+  const { keys, valueBytes } = scenario.dataset;
+  const machine = serverMachineOf(scenario);
+  return {
+    dataBytes: keys * valueBytes,
+    bandwidthBytesPerSecond: bandwidthOf(scenario.network),
+    loadBytesPerSecond: 0,
+    compressionRatio: Math.round((10 * valueBytes) / compressedBytes(valueBytes)) / 10 || 1,
+    savingBytesPerSecond: machine.rdbBytesPerSecond,
+    loadingBytesPerSecond: machine.loadBytesPerSecond,
+    ...scenario.workload,
+  };
+}
+
+/** From PSYNC to the end of the load, for the slowest server and link. Catching up with `load` comes after it. */
+export function estimateFullSyncUs(scenario: Scenario): number {
+  const { keys, valueBytes } = scenario.dataset;
+  const machine = serverMachineOf(scenario);
+  const linkBytesPerSecond = Math.min(
+    ...linksOf(scenario).map((link) => tcpBytesPerSecond({ ...DEFAULT_CONDITIONS, ...link })),
+  );
+  const timesUs = scenario.deployment.redis.map(({ config }) => {
+    const keyspace = createKeyspace();
+    populate(keyspace, keys, valueBytes, storedValueBytesOf(scenario, config));
+    const bytes = rdbBytes(keyspace);
+    const [saveUs, sendUs] = [
+      durationUs(bytes, machine.rdbBytesPerSecond),
+      durationUs(bytes, linkBytesPerSecond),
+    ];
+    const transferUs = config.replDisklessSync
+      ? config.replDisklessSyncDelaySec * SECOND_US + Math.max(saveUs, sendUs)
+      : saveUs + sendUs;
+    const server = { config, machine };
+    return transferUs + timeLoad(server, { bytes, keys }, null, flushDurationUs(server, keys)).lastingUs;
+  });
+  return Math.max(...timesUs);
+}

@@ -1,0 +1,100 @@
+/** The settings for data and traffic, as `--change`, scenarios and `x-sentinelsim` state them. */
+import { addError, type Problems } from '../../util/parsing/problems.ts';
+import { child, type YamlNode } from '../../util/parsing/yamlTree.ts';
+import type { RunConditions, Workload } from '../deployment/deployment.ts';
+import { EXPECTED_SPEED, parseRate, parseSize, parseSpeed, rateText } from './byteRates.ts';
+
+interface WorkloadSetting {
+  /** Its name in `--change` and `--vary`. */
+  readonly name: string;
+  readonly field: keyof Workload | 'dataBytes' | 'bandwidthBytesPerSecond';
+  readonly noun: string;
+  readonly expected: string;
+  readonly meaning: string;
+  readonly parse: (text: string) => number | null;
+  readonly format: (value: number) => string;
+}
+
+const SPEED = { expected: EXPECTED_SPEED, parse: parseSpeed, format: rateText };
+
+/** By their keys in a file. */
+export const WORKLOAD_SETTINGS = {
+  data: {
+    name: 'data',
+    field: 'dataBytes',
+    noun: 'data size',
+    expected: 'a size, such as 500mb or 2gb',
+    meaning: 'The size of the initial data, such as `2gb`, in values of 100 bytes.',
+    parse: parseSize,
+    format: String,
+  },
+  load: {
+    name: 'load',
+    field: 'loadBytesPerSecond',
+    noun: 'load',
+    expected: 'bytes per second up to 16gb/s, such as 500kb/s or 5mb/s',
+    meaning: 'The write traffic of other clients, in bytes of the replication stream, such as `5mb/s`.',
+    parse: parseRate,
+    format: rateText,
+  },
+  compression: {
+    name: 'compression',
+    field: 'compressionRatio',
+    noun: 'compression ratio',
+    expected: 'a ratio from 1 (none) to 999, such as 2.5',
+    meaning: 'How many times smaller a value is in a snapshot. `1` is no compression.',
+    parse: (text) => (/^[1-9]\d{0,2}(\.\d+)?$/.test(text) ? Number(text) : null),
+    format: String,
+  },
+  savingSpeed: {
+    ...SPEED,
+    name: 'saving-speed',
+    field: 'savingBytesPerSecond',
+    noun: 'saving speed',
+    meaning: 'How fast a server writes a snapshot, such as `100mb/s`.',
+  },
+  loadingSpeed: {
+    ...SPEED,
+    name: 'loading-speed',
+    field: 'loadingBytesPerSecond',
+    noun: 'loading speed',
+    meaning: 'How fast a server loads a snapshot or an AOF, such as `200mb/s`.',
+  },
+  bandwidth: {
+    ...SPEED,
+    name: 'bandwidth',
+    field: 'bandwidthBytesPerSecond',
+    noun: 'bandwidth',
+    meaning: 'The most that the link to one replica carries, in bytes, such as `10mb/s`.',
+  },
+} as const satisfies Record<string, WorkloadSetting>;
+
+export type WorkloadKey = keyof typeof WORKLOAD_SETTINGS;
+export const WORKLOAD_KEYS = Object.keys(WORKLOAD_SETTINGS) as WorkloadKey[];
+
+export function workloadSettingNamed(name: string): WorkloadSetting | undefined {
+  return Object.values(WORKLOAD_SETTINGS).find((setting) => setting.name === name);
+}
+
+/** `owner` is a scenario or `x-sentinelsim`. */
+export function readWorkload(
+  owner: YamlNode | undefined,
+  problems: Problems,
+): { conditions?: RunConditions } {
+  const entries = Object.entries(WORKLOAD_SETTINGS).flatMap(([key, { field, noun, expected, parse }]) => {
+    const node = child(owner, key);
+    if (node === undefined) return [];
+    const found = node.kind === 'scalar' ? node.text : `a ${node.kind}`;
+    const value = parse(found);
+    if (value === null) addError(problems, node.at, `invalid ${noun}`, { found, expected });
+    return value === null ? [] : [[field, value] as const];
+  });
+  return entries.length === 0 ? {} : { conditions: Object.fromEntries(entries) };
+}
+
+/** The keys and values that {@link readWorkload} reads. */
+export function workloadEntries(conditions: RunConditions = {}): [key: string, text: string][] {
+  return Object.entries(WORKLOAD_SETTINGS).flatMap(([key, { field, format }]) =>
+    conditions[field] === undefined ? [] : [[key, format(conditions[field])]],
+  );
+}

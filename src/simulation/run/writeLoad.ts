@@ -1,0 +1,123 @@
+/** The `load` setting: ten times a second, each master gets the writes of that interval at once (R-FLOW-5). */
+
+import { writeInBulk } from '../../../models/redis/bulkWrites.ts';
+import type { RedisState } from '../../../models/redis/index.ts';
+import { FLOW_STEP_US } from '../../../models/redis/streamFlow.ts';
+import { announced } from '../../../models/sentinel/address.ts';
+import { currentMasterAddress } from '../../../models/sentinel/masterAddress.ts';
+import type { RunLoad } from '../../domain/runResult/runDocument.ts';
+import { DEFAULT_CLIENT } from '../../domain/scenario/defaults.ts';
+import { SECOND_US } from '../../util/time.ts';
+import { reportedNodeAt } from './addressResolution.ts';
+import type { Cluster } from './cluster.ts';
+import { configuredMastersOf, masterGroupsOf } from './masterGroups.ts';
+import { processOf, rootsByServer, runningSentinels, singleMaster } from './nodeRoles.ts';
+import type { SimulationContext } from './simulationContext.ts';
+
+/** The name of its controller. */
+export const WRITE_LOAD = 'write-load';
+
+/** The load of one master and its replicas. */
+interface Writer {
+  readonly firstMaster: string;
+  /** Null if no Sentinel monitors it. */
+  readonly masterName: string | null;
+  target: string | null;
+  steps: number;
+  acceptedBytes: number;
+  refusedBytes: number;
+}
+
+const rateOf = ({ scenario }: Cluster): number => scenario.workload?.loadBytesPerSecond ?? 0;
+
+function writersOf(cluster: Cluster): Writer[] {
+  const { deployment } = cluster.scenario;
+  return cluster.world.controllerState(WRITE_LOAD, () =>
+    configuredMastersOf(deployment).map((firstMaster) => ({
+      firstMaster,
+      masterName:
+        masterGroupsOf(deployment).find(({ servers }) => servers.includes(firstMaster))?.name ?? null,
+      target: firstMaster,
+      steps: 0,
+      acceptedBytes: 0,
+      refusedBytes: 0,
+    })),
+  );
+}
+
+/** The load begins when clients do by default. */
+export function startWriteLoad({ cluster, zeroUs, sentinelsStartUs }: SimulationContext): void {
+  if (rateOf(cluster) === 0) return;
+  const startUs = Math.max(sentinelsStartUs, zeroUs + DEFAULT_CLIENT.fromUs);
+  cluster.world.addController(WRITE_LOAD, (world) => {
+    const own = { ...cluster, world };
+    return {
+      onTimer: (index) =>
+        world.setTimer(WRITE_LOAD, step(own, writersOf(own)[index as number]!, startUs), index),
+    };
+  });
+  // In the middle of each interval, so that a fault at a round time does not meet a step in flight.
+  for (const index of writersOf(cluster).keys())
+    cluster.world.setTimer(WRITE_LOAD, startUs + FLOW_STEP_US / 2, index);
+}
+
+/** Returns the time of the next step. */
+function step(cluster: Cluster, writer: Writer, startUs: number): number {
+  const nextUs = startUs + (writer.steps + 1.5) * FLOW_STEP_US;
+  const target = targetOf(cluster, writer);
+  const busyUntilUs = target === null ? 0 : processOf(cluster, target).busyUntilUs;
+  const isBusy = busyUntilUs > cluster.world.nowUs;
+  if (isBusy && busyUntilUs < nextUs) return busyUntilUs;
+  const offeredBytes = Math.floor((++writer.steps * rateOf(cluster)) / (SECOND_US / FLOW_STEP_US));
+  const bytes = offeredBytes - writer.acceptedBytes - writer.refusedBytes;
+  let isAccepted = false;
+  // A new master gets no writes from before it was reported.
+  if (target !== null && target === writer.target && !isBusy && bytes > 0) {
+    cluster.world.interact<RedisState>(cluster.processByName.get(target)!, (state, host) => {
+      isAccepted = writeInBulk(state, host, bytes);
+    });
+  }
+  writer[isAccepted ? 'acceptedBytes' : 'refusedBytes'] += bytes;
+  writer.target = target;
+  return nextUs;
+}
+
+/** The server that most running Sentinels report. Without any, clients keep their connections. */
+function targetOf(cluster: Cluster, { firstMaster, masterName, target }: Writer): string | null {
+  if (masterName === null) return singleMaster(cluster, firstMaster) ?? target;
+  const votes = new Map<string | null, number>([[target, 0]]);
+  const roots = rootsByServer(cluster);
+  for (const { name, state } of runningSentinels(cluster)) {
+    const id = state.masterIds.find((each) => state.instances[each]!.name === masterName);
+    if (id === undefined) continue;
+    const address = currentMasterAddress(state, state.instances[id]!);
+    const node = reportedNodeAt(
+      cluster,
+      { host: announced(state, address), ip: address.ip, port: address.port },
+      name,
+    );
+    const server = node !== undefined && roots.get(node) === firstMaster ? node : null;
+    votes.set(server, (votes.get(server) ?? 0) + 1);
+  }
+  return [...votes].reduce((most, each) => (each[1] > most[1] ? each : most))[0];
+}
+
+/** Undefined without a load. */
+export function measureWriteLoad(cluster: Cluster): RunLoad[] | undefined {
+  const bytesPerSecond = rateOf(cluster);
+  if (bytesPerSecond === 0) return undefined;
+  return writersOf(cluster).map(({ firstMaster, masterName, acceptedBytes, refusedBytes }) => {
+    const master = singleMaster(cluster, firstMaster);
+    const data = master === null ? null : (processOf(cluster, master).state as RedisState).keyspace;
+    const lostBytes = data && Math.max(0, acceptedBytes - (data.bulkBytes ?? 0));
+    const lostSeconds = lostBytes && Math.round((1000 * lostBytes) / bytesPerSecond) / 1000;
+    return {
+      master: masterName ?? firstMaster,
+      bytesPerSecond,
+      acceptedBytes,
+      refusedBytes,
+      lostBytes,
+      lostSeconds,
+    };
+  });
+}
