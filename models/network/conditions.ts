@@ -3,7 +3,7 @@
 import { below, bitsAt, bitsOf } from '../random.ts';
 import { smallInteger } from '../smallInteger.ts';
 import { createNeighbour, cycleEndUs, isCycling, type Neighbour, nextProbeUs } from './neighbour.ts';
-import { bandwidthOf } from './throughput.ts';
+import { bandwidthOf, type Conditions } from './throughput.ts';
 
 /** Conditions of one direction between two machines. */
 export interface Path {
@@ -41,12 +41,7 @@ export interface Network {
   nextIsolation: number;
 }
 
-export interface Conditions {
-  readonly latencyUs: number;
-  readonly jitterUs: number;
-  readonly lossPerMillion: number;
-  readonly bandwidthBytesPerSecond?: number;
-}
+export type { Conditions };
 
 /** A machine talks to itself over the loopback device. */
 const LOOPBACK_LATENCY_US = 15;

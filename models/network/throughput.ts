@@ -1,6 +1,12 @@
 /** What one TCP connection can carry (R-FLOW-1, R-FLOW-2). */
 import { DEFAULT_MACHINE } from '../machine.ts';
-import type { Conditions } from './conditions.ts';
+
+export interface Conditions {
+  readonly latencyUs: number;
+  readonly jitterUs: number;
+  readonly lossPerMillion: number;
+  readonly bandwidthBytesPerSecond?: number;
+}
 
 /** Linux's largest send buffer by default (`tcp_wmem`). Both sockets together held 4 to 6 MB on loopback. */
 export const SOCKET_BUFFER_BYTES = 4_194_304;

@@ -24,4 +24,3 @@ export interface RdbTransfer {
   /** When bytes last left. */
   progressUs: number;
 }
-

@@ -48,7 +48,7 @@ const RDB_FIXED_BYTES = 120;
 /** Type, key length, value length and a short key. */
 const RDB_POPULATED_KEY_BYTES = 14;
 /** The values of DEBUG POPULATE are mostly zero bytes, which LZF squeezes (R-FULL-7: 36 MB for a million values of 100 B). */
-const RDB_POPULATED_VALUE_MAX_BYTES = 22;
+export const RDB_POPULATED_VALUE_MAX_BYTES = 22;
 /** Memory of one key beside its value, from the same sample (177 MB). */
 const KEY_OVERHEAD_BYTES = 77;
 /** Of `key:123456`, which is part of it. */

@@ -1,8 +1,9 @@
 /** The progress of an RDB on its way to replicas, which all get it at the pace of the slowest (R-FULL-12). */
-import { type RdbTransfer } from './flowState.ts';
+
 import { SOCKET_BUFFER_BYTES } from '../network/throughput.ts';
 import type { Host } from '../process.ts';
 import { durationUs, SECOND_US } from './clock.ts';
+import type { RdbTransfer } from './flowState.ts';
 import type { RedisState, Replica } from './state.ts';
 import { BURST_BYTES, FLOW_STEP_US, fairShare, flowOf, throughputTo } from './streamFlow.ts';
 

@@ -12,12 +12,11 @@ import type { ServerTraits } from '../serverTraits.ts';
 import type { Backlog } from './backlog.ts';
 import type { RedisConfig } from './config.ts';
 import type { Counts, SlowCommand } from './counts.ts';
+import type { RdbTransfer, StreamFlow } from './flowState.ts';
 import type { Keyspace } from './keyspace.ts';
 import type { Child, Load, Persistence } from './persistenceState.ts';
-import type { RdbTransfer } from './flowState.ts';
 import type { SecondConnection, SecondConnectionOffer } from './secondConnection.ts';
 import type { ConfigFile, RedisDisk } from './spec.ts';
-import type { StreamFlow } from './flowState.ts';
 
 export const NO_REPLID = '0000000000000000000000000000000000000000';
 

@@ -1,10 +1,11 @@
 /** Back-pressure: what the connection to a replica does not take waits on the master (R-FLOW-1, R-FLOW-2). */
-import { type StreamFlow } from './flowState.ts';
+
 import type { StreamItem } from '../commands.ts';
 import { SOCKET_BUFFER_BYTES } from '../network/throughput.ts';
 import type { Host, Throughput } from '../process.ts';
 import { bulkItem } from './bytes.ts';
 import { SECOND_US } from './clock.ts';
+import type { StreamFlow } from './flowState.ts';
 import type { RedisState, Replica } from './state.ts';
 
 /** Bulk writes come at this interval, and a full connection is tried again after it. */
