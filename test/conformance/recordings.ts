@@ -3,8 +3,9 @@
  * record` includes its scenario; for an older fixture, the scenario is rebuilt from the recorded topology and
  * actions.
  */
-import { RDB_POPULATED_VALUE_MAX_BYTES } from '../../models/redis/keyspace.ts';
+
 import { readdirSync, readFileSync } from 'node:fs';
+import { RDB_POPULATED_VALUE_MAX_BYTES } from '../../models/redis/keyspace.ts';
 import type { RunDocument, RunEvent } from '../../src/domain/runResult/runDocument.ts';
 import type { Scenario } from '../../src/domain/scenario/scenario.ts';
 import { parseScenario } from '../../src/input/load/loadScenario.ts';
@@ -174,9 +175,9 @@ export function scenarioText(recording: Recording): string {
 export function scenarioOf(name: string): Scenario {
   const fixture = readFixture(name);
   const text = 'recordings' in fixture ? JSON.stringify(fixture.scenario) : scenarioText(fixture[0]!);
-const scenario = parseScenario(text, `${name}.yaml`);
-if (scenario.dataset.keys === 0) return scenario;
-// The recorder creates the data with DEBUG POPULATE, whose values are mostly zero bytes.
-const compressionRatio = Math.max(1, scenario.dataset.valueBytes / RDB_POPULATED_VALUE_MAX_BYTES);
-return { ...scenario, workload: { compressionRatio, ...scenario.workload } };
+  const scenario = parseScenario(text, `${name}.yaml`);
+  if (scenario.dataset.keys === 0) return scenario;
+  // The recorder creates the data with DEBUG POPULATE, whose values are mostly zero bytes.
+  const compressionRatio = Math.max(1, scenario.dataset.valueBytes / RDB_POPULATED_VALUE_MAX_BYTES);
+  return { ...scenario, workload: { compressionRatio, ...scenario.workload } };
 }
