@@ -1,8 +1,10 @@
 /** Files that earlier releases wrote must keep opening. Each folder of `fixtures` is the output of that release. */
+
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { loadDocumentInput } from '../../src/commands/lab/runResultInput.ts';
+import { decodeShareLink, encodeShareLink } from '../../src/commands/lab/shareLink.ts';
 import { simulate } from '../../src/simulation/run/simulate.ts';
 import { runCli } from '../support/cli.ts';
 import { temporaryFolder } from '../support/temporaryFolder.ts';
@@ -16,7 +18,7 @@ async function json(args, status = 0) {
   return JSON.parse(result.out);
 }
 
-describe.each(['507a323', 'd069b8ea'])('stored by %s', (release) => {
+describe.each(['507a323', 'd069b8ea', '9d72ddfb'])('stored by %s', (release) => {
   const file = (name) => join(FIXTURES, release, name);
 
   test('a scenario runs, and its result has every key of the stored one', async () => {
@@ -55,6 +57,7 @@ test.each([
   ['d069b8ea', '0.1.0'],
   ['3be7f8dc', '0.2.0'],
   ['7a4169c9', '0.3.0'],
+  ['9d72ddfb', '0.4.0'],
 ])('the scenario in a run result of %s gives the stored events again in the lab', (release, version) => {
   const file = join(FIXTURES, release, 'run.json');
   const { prepared, seed, ask } = loadDocumentInput(file, null);
@@ -93,4 +96,16 @@ describe('TLS behind HAProxy, stored by 7a4169c9', () => {
     expect(clients).toHaveLength(2);
     expect(clients.filter(({ hasOpenOutage }) => hasOpenOutage)).toEqual([]);
   });
+});
+
+// The counts are those that the release itself simulates.
+test.each([
+  ['7a4169c9/tls.link', [1, 51, 586]],
+  ['9d72ddfb/tls.link', [1, 51, 586]],
+  ['9d72ddfb/sentinels-without-tls.link', [0, 39, 319]],
+])('%s shows its run, also if it is copied again', async (name, counts) => {
+  const input = await decodeShareLink(readFileSync(join(FIXTURES, name), 'utf8').trim());
+  const { failovers, events, clients } = simulate(input.prepared, input.seed).document;
+  expect([failovers.length, events.length, clients[0].acked]).toEqual(counts);
+  expect(await decodeShareLink(await encodeShareLink(input))).toEqual(input);
 });

@@ -10,7 +10,7 @@ import type { ExplainableRun } from '../../input/runResults/explainableRun.ts';
 import { parseWithMaps, stringifyWithMaps } from '../../util/text/jsonWithMaps.ts';
 import { maskJson } from '../../util/text/knownPasswords.ts';
 import { VERSION } from '../../util/version.ts';
-import { isNewerRelease, migrate } from './migration.ts';
+import { isKnownRelease, migrate } from './migration.ts';
 
 export function embeddedScenarioJson(prepared: PreparedRun): string {
   return stringifyWithMaps(withoutSecrets(prepared));
@@ -23,9 +23,9 @@ export function runResultJson(document: RunDocument, scenarioJson: string): stri
 
 export const CURRENT_SOURCE = `sentinelsim ${VERSION}`;
 
-/** Returns the embedded scenario. Null if there is none, or if a newer release or another program wrote it. */
+/** Returns the embedded scenario. Null if there is none, or if an unknown version wrote it. */
 export function embeddedScenarioOf({ source, played }: ExplainableRun): PreparedRun | null {
   const version = /^sentinelsim (\d+\.\d+\.\d+)$/.exec(source)?.[1];
-  if (played === undefined || version === undefined || isNewerRelease(version)) return null;
+  if (played === undefined || version === undefined || !isKnownRelease(version)) return null;
   return migrate(parseWithMaps<PreparedRun>(JSON.stringify(played)), version);
 }

@@ -12,6 +12,9 @@ const isBefore = (version: string, other: string): boolean =>
 
 export const isNewerRelease = (version: string): boolean => isBefore(VERSION, version);
 
+export const isKnownRelease = (version: string): boolean =>
+  !isBefore(version, '0.1.0') && !isNewerRelease(version);
+
 /** Links have had a version since 0.5.0. Earlier ones show by their content whether TLS was simulated. */
 function predatesTls({ notes, sentinels }: Deployment, version: string | undefined): boolean {
   if (version !== undefined) return isBefore(version, '0.4.0');

@@ -13,7 +13,7 @@ const COMMENT = /^((?:[^"']|"[^"]*"|'[^']*')*?)(?<!\S)#.*/;
 const TOKEN = /\\+[nrt]|\$+\{\w+(?::?[-?+])?|\$+[A-Z_][A-Z\d_]*\b|([^\s"'=:,;[\]{}()\\]+)/g;
 const SMALL_VALUE = /^(?:[a-z]{1,2}|\d{1,3}|\d{1,5}(?:[kmg]i?b?|m?s|h))$/;
 /** Words of paths and commands that a deployment without scripts does not store. */
-const COMMON_WORD = /^(?:usr|etc|opt|tmp|var|lib|bin|dev|null|conf|cli|cmd|shell|modules)$/;
+const COMMON_WORD = /^(?:usr|etc|opt|tmp|var|lib|bin|dev|null|conf|cli|cmd|shell|modules|after|from|run)$/;
 
 function valuesIn(value: unknown): string[] {
   if (typeof value !== 'object' || value === null) return [String(value)];

@@ -30,21 +30,25 @@ function invocationsOf(compose: ComposeContext): ComposeInvocation[] {
   return [...new Set(project.services.map((service) => invocationOf(project, service)))];
 }
 
-/** Without `--build`, an image keeps the old config. Without `--scale`, Compose removes containers. */
-function startCommands(compose: ComposeContext, verb: readonly string[], service?: string): string[] {
+const scaleOptions = ({ name, count }: ComposeService): string[] => ['--scale', `${name}=${count}`];
+
+/**
+ * Without `--build`, an image keeps the old config. Without `--scale`, Compose removes containers.
+ * `endingsOf` gives the last arguments of each command.
+ */
+function startCommands(
+  compose: ComposeContext,
+  verb: readonly string[],
+  endingsOf = (scaled: readonly ComposeService[]): string[][] => [scaled.flatMap(scaleOptions)],
+): string[] {
   const project = projectOf(compose);
-  return invocationsOf(compose).map((invocation) => {
+  return invocationsOf(compose).flatMap((invocation) => {
     const isOwn = (each: ComposeService) => invocationOf(project, each) === invocation;
     const isBuilt = nodeServicesOf(compose).some((each) => isOwn(each) && each.build !== null);
-    const scales = project.services
-      .filter((each) => isOwn(each) && each.scale?.count === each.count)
-      .flatMap(({ name, count }) => ['--scale', `${name}=${count}`]);
-    return composeCommand(invocation, [
-      ...verb,
-      ...(isBuilt ? ['--build'] : []),
-      ...scales,
-      ...(service ? [service] : []),
-    ]);
+    const scaled = project.services.filter((each) => isOwn(each) && each.scale?.count === each.count);
+    return endingsOf(scaled).map((ending) =>
+      composeCommand(invocation, [...verb, ...(isBuilt ? ['--build'] : []), ...ending]),
+    );
   });
 }
 
@@ -85,8 +89,11 @@ export function prepareProject(compose: ComposeContext): Instruction[] {
 
 export function updateServices(compose: ComposeContext): Instruction {
   return {
-    text: 'A restart does not apply a change of a Compose file or an image. For that, use in its place:',
-    commands: startCommands(compose, ['up', '-d', '--no-deps'], 'SERVICE'),
+    text: 'A restart does not apply a change of a Compose file or an image. For that, recreate the service:',
+    commands: startCommands(compose, ['up', '-d', '--no-deps'], (scaled) => [
+      ...scaled.map((each) => [...scaleOptions(each), each.name]),
+      ['SERVICE'],
+    ]),
   };
 }
 
