@@ -10,6 +10,7 @@ import { groupBy } from '../src/util/sorted.ts';
 import { disagreementsOf, predict, record, type Trial } from './differential/batch.ts';
 import { configurations } from './differential/configurations.ts';
 import { faults } from './differential/faults.ts';
+import { load } from './differential/load.ts';
 import { canCreateNamespaces } from './record/namespaceNetwork.ts';
 import { requestRealTimePriority } from './record/recordAll.ts';
 import { findBinaries } from './record/redisBinaries.ts';
@@ -20,6 +21,7 @@ interface Options {
   readonly seed: number;
   readonly faults: number;
   readonly configurations: number;
+  readonly load: number;
   readonly parallel: number;
   readonly minutes: number;
   readonly predictAgain?: true;
@@ -34,6 +36,7 @@ const command = new Command('npm run differential --')
   .option('--seed <n>', 'the seed of the first input of each kind', count, 1)
   .option('--faults <n>', 'the number of scenarios', count, 40)
   .option('--configurations <n>', 'the number of configurations', count, 60)
+  .option('--load <n>', 'the number of scenarios with data and a write load', count, 30)
   .option('--parallel <n>', 'clusters side by side', integerParser(1, 8), 8)
   .option('--minutes <n>', 'start no recording after this time; 0 only predicts', count, 120)
   .option('--predict-again', 'compare with the present code instead of the stored predictions')
@@ -78,13 +81,13 @@ async function main(): Promise<number> {
     ...findBinaries(path, path.replace(/server$/, 'sentinel')),
     wrapper: LIMITS,
   }));
-  const batches = (['configurations', 'faults'] as const).map((kind) => ({
+  const batches = (['configurations', 'faults', 'load'] as const).map((kind) => ({
     kind,
     trials: Array.from({ length: options[kind] }, (_, index): Trial => {
       const seed = options.seed + index;
       const programs = servers[seed % servers.length]!;
       const folder = join(options.out, `${kind}-${seed}-${programs.version.replace(' ', '-')}`);
-      return { generator: { faults, configurations }[kind], seed, programs, folder };
+      return { generator: { faults, configurations, load }[kind], seed, programs, folder };
     }),
   }));
   const trials = batches.flatMap((batch) => batch.trials);

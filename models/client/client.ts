@@ -74,9 +74,25 @@ function replyTimeoutUs({ task, timeoutUs }: ClientState): number | null {
   return task.timeoutMs === 0 ? null : task.timeoutMs * 1000 + timeoutUs;
 }
 
+/** The server waits as long as the client's timeout, and its reply then gets that time again. */
+function sendWait(state: ClientState, host: Host, wait: NonNullable<ClientState['wait']>): void {
+  const { timeoutUs } = state;
+  host.send(state.connection, {
+    kind: 'WAIT',
+    replicas: wait.replicas,
+    timeoutMs: Math.ceil((timeoutUs ?? 0) / 1000),
+  });
+  wait.isPending = true;
+  state.replyDeadlineUs = timeoutUs === null ? NEVER : host.nowUs + 2 * timeoutUs;
+}
+
 function onReply(state: ClientState, host: Host, reply: Message): void {
+  const { wait } = state;
   if (reply.kind === 'error') onErrorReply(state, host, reply);
   else if (receivedKindOf(state.task) !== null) onDataReply(state, host, reply);
+  else if (wait?.isPending === false) sendWait(state, host, wait);
+  else if (wait && reply.kind === 'integer' && reply.value < wait.replicas)
+    failWrite(state, host, 'UNCONFIRMED');
   else {
     state.ackedSequences.push(state.sequence);
     state.ackedAtUs.push(host.nowUs);
@@ -111,6 +127,7 @@ function endWrite(state: ClientState, host: Host): void {
   state.nextWriteUs = Math.max(state.nextWriteUs, host.nowUs);
   state.startedUs = -1;
   state.awaitingReply = false;
+  if (state.wait) state.wait.isPending = false;
   state.replyDeadlineUs = NEVER;
   state.sequence++;
 }

@@ -38,6 +38,8 @@ export interface ClientSpec {
   readonly writeUs: number | null;
   /** The reply timeout. Null if the client waits forever. */
   readonly timeoutUs: number | null;
+  /** A write counts only if WAIT reports this many replicas. Default: 0, which sends no WAIT. */
+  readonly waitReplicas?: number;
   readonly subscribe: boolean;
   readonly user: string | null;
   readonly password: string | null;
@@ -148,6 +150,8 @@ export interface ClientState extends WriteRecord {
   startedUs: number;
   /** True after the write is sent and until its reply arrives. */
   awaitingReply: boolean;
+  /** Absent for a client that sends no WAIT. */
+  readonly wait?: { readonly replicas: number; isPending: boolean };
   replyDeadlineUs: number;
   nextWriteUs: number;
   /** One +switch-master subscription per Sentinel; 0 if not connected. */
@@ -182,6 +186,7 @@ export function createClientState(spec: ClientSpec, host: Host, reader: Reader |
     question: { kind: 'SENTINEL', words: ['GET-MASTER-ADDR-BY-NAME', spec.masterName] },
     startedUs: -1,
     awaitingReply: false,
+    ...(spec.waitReplicas ? { wait: { replicas: spec.waitReplicas, isPending: false } } : {}),
     replyDeadlineUs: Number.POSITIVE_INFINITY,
     nextWriteUs: spec.writeUs === null ? Number.POSITIVE_INFINITY : nowUs + spec.firstWriteUs,
     sequence: 0,

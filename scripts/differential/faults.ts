@@ -12,25 +12,15 @@ import type { FaultKind } from '../../src/experiment/arbitraries/faultKinds.ts';
 import { faultsAround } from '../../src/experiment/arbitraries/faultTimelines.ts';
 import { deploymentOf } from '../../src/experiment/arbitraries/topologies.ts';
 import { topologyValue } from '../../src/input/scenarioWriter/writeTopology.ts';
-import { prepare } from '../../src/library/load.ts';
-import { simulate } from '../../src/library/simulation.ts';
 import { healthProblemsOf } from '../../src/simulation/run/clusterHealth.ts';
 import { SECOND_US } from '../../src/util/time.ts';
 import { singleMasterOf } from '../record/finalViews.ts';
-import { recordRun } from '../record/recordRun.ts';
-import { addressesOf, type Disagreement, type InputGenerator, serverNameOf } from './generator.ts';
+import type { RedisBinaries } from '../record/redisBinaries.ts';
+import { addressesOf, serverNameOf } from './generator.ts';
+import { type Measures, scenarioGenerator } from './measures.ts';
 
-interface Measures {
-  readonly failovers: number;
-  readonly master: string | null;
-  readonly hasConverged: boolean;
-  readonly lostWrites: number | null;
-  readonly downtimeMs: number;
-}
-
-const SEEDS = 100;
 /** How far a real figure may lie outside the simulated range: three writes, and five write intervals. */
-const MARGINS: Readonly<Partial<Record<keyof Measures, number>>> = { lostWrites: 3, downtimeMs: 500 };
+const MARGINS = { lostWrites: () => 3, downtimeMs: () => 500 };
 
 const KINDS: readonly FaultKind[] = [
   'kill-master',
@@ -128,47 +118,13 @@ function measuresOf(run: RunDocument, deployment: Deployment): Measures {
   };
 }
 
-function compareMeasure(
-  kind: keyof Measures,
-  simulated: readonly Measures[],
-  real: Measures,
-): Disagreement[] {
-  const values = [...new Set(simulated.map((each) => each[kind]))];
-  const [value, margin] = [real[kind], MARGINS[kind]];
-  const numbers = values.filter((each) => typeof each === 'number');
-  const [min, max] = [Math.min(...numbers), Math.max(...numbers)];
-  const isRange = margin !== undefined && numbers.length > 0;
-  const agrees =
-    isRange && typeof value === 'number'
-      ? value >= min - margin && value <= max + margin
-      : values.includes(value);
-  const expected = isRange ? `${min} to ${max}` : values.map(String).join(' or ');
-  return agrees ? [] : [{ kind, text: `real ${value}, simulated ${expected}` }];
+async function draw(seed: number, programs: RedisBinaries): Promise<object> {
+  const scenarios = deployments.chain((deployment) =>
+    fc
+      .oneof(overlappingFaults(deployment), distantFaults(deployment))
+      .map((timeline) => scenarioValue(deployment, timeline, serverNameOf(programs))),
+  );
+  return fc.sample(scenarios, { seed: bitsOf(seed, 'faults'), numRuns: 1, unbiased: true })[0]!;
 }
 
-export const faults: InputGenerator<object, readonly Measures[], { measures: Measures; run: RunDocument }> = {
-  async draw(seed, programs) {
-    const scenarios = deployments.chain((deployment) =>
-      fc
-        .oneof(overlappingFaults(deployment), distantFaults(deployment))
-        .map((timeline) => scenarioValue(deployment, timeline, serverNameOf(programs))),
-    );
-    return fc.sample(scenarios, { seed: bitsOf(seed, 'faults'), numRuns: 1, unbiased: true })[0]!;
-  },
-  scenarioOf: (input) => input,
-  async predict(file) {
-    const prepared = prepare(file);
-    return Array.from({ length: SEEDS }, (_, index) =>
-      measuresOf(simulate(prepared, index + 1).document, prepared.scenario.deployment),
-    );
-  },
-  async observe(file, _, setup) {
-    const { scenario } = prepare(file);
-    const run = await recordRun({ ...setup, scenario }, 1, setup.slot);
-    return { measures: measuresOf(run, scenario.deployment), run };
-  },
-  compare: (simulated, { measures }) =>
-    (Object.keys(measures) as (keyof Measures)[]).flatMap((kind) =>
-      compareMeasure(kind, simulated, measures),
-    ),
-};
+export const faults = scenarioGenerator(draw, measuresOf, MARGINS);

@@ -16,7 +16,7 @@ export function openLoopback(slot: number, machines: readonly PlannedMachine[]):
     ]),
   );
   const unsupported = async () => {
-    throw new Error('nothing can be cut without network namespaces');
+    throw new Error('nothing can be cut or limited without network namespaces');
   };
   return {
     hasNamespaces: false,
@@ -25,6 +25,7 @@ export function openLoopback(slot: number, machines: readonly PlannedMachine[]):
     isolate: unsupported,
     rejoin: unsupported,
     block: unsupported,
+    limitReplication: unsupported,
     close: async () => {},
   };
 }

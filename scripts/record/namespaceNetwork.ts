@@ -5,11 +5,15 @@
  * its cable. Machines isolated together move to a separate bridge, like pulling the cable between two
  * switches.
  */
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
 import { IpBatch, runIpCommands } from './ipBatch.ts';
 import type { Network, Path } from './network.ts';
 import type { PlannedMachine } from './recordingPlan.ts';
 
 const DEAD_LINK_ADDRESS = '02:de:ad:00:00:00';
+/** `tc` counts headers, and `bandwidth` does not. */
+const FRAME_BYTES_PER_PAYLOAD_BYTE = 1514 / 1448;
 const SHARED_SUBNET = '10.77.';
 
 /** True if this process can create network namespaces, bridges and veth pairs. */
@@ -123,6 +127,21 @@ class NamespaceNetwork implements Network {
     }
     const inOrder = [...lines].sort(([, one], [, other]) => one.length - other.length);
     await Promise.all(inOrder.map(([namespace, batch]) => this.#programs.get(namespace)!.run(batch)));
+  }
+
+  async limitReplication(ports: ReadonlyMap<string, number>, bytesPerSecond: number): Promise<void> {
+    const rate = Math.round(bytesPerSecond * FRAME_BYTES_PER_PAYLOAD_BYTE);
+    const lines = [...ports.keys()].flatMap((machine) => {
+      const device = `dev ${this.#machine(machine).port}`;
+      return [
+        `qdisc add ${device} root handle 1: htb`,
+        `class add ${device} parent 1: classid 1:1 htb rate ${rate}bps quantum 65536`,
+        ...[...new Set(ports.values())].map(
+          (port) => `filter add ${device} parent 1: protocol ip u32 match ip sport ${port} 0xffff flowid 1:1`,
+        ),
+      ];
+    });
+    for (const line of lines) await promisify(execFile)('tc', ['-n', this.#hub, ...line.split(' ')]);
   }
 
   /** Deletes the namespaces, which also removes their interfaces. */

@@ -10,6 +10,8 @@ export interface Network {
   rejoin(machines: readonly string[]): Promise<void>;
   /** Starts or stops dropping the packets on these paths. */
   block(paths: readonly Path[], blocked: boolean): Promise<void>;
+  /** Limits what each server receives from the others. `ports` has the port of each server's machine. */
+  limitReplication(ports: ReadonlyMap<string, number>, bytesPerSecond: number): Promise<void>;
   close(): Promise<void>;
 }
 

@@ -2,6 +2,7 @@
  * Records one run of a scenario on real processes: starts the cluster, lets it settle, runs the timeline and
  * returns a run result.
  */
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,6 +10,7 @@ import { bulkStringsOf } from '../../models/client/discovery.ts';
 import { type WriteRecord, writeKey } from '../../models/client/state.ts';
 import type { Reply } from '../../models/commands.ts';
 import type { FinalView, RunDocument } from '../../src/domain/runResult/runDocument.ts';
+import { DEFAULT_CLIENT } from '../../src/domain/scenario/defaults.ts';
 import type { Scenario } from '../../src/domain/scenario/scenario.ts';
 import { ClientProcesses } from './clientProcesses.ts';
 import { nowUs, waitUntil } from './clock.ts';
@@ -26,6 +28,7 @@ import { startDataNodes, startSentinels } from './start.ts';
 import { TargetResolver } from './targetResolver.ts';
 import { TimelineRunner } from './timelineRunner.ts';
 import { buildRecordedDocument, type ObservedClient } from './toRunResult.ts';
+import { writeLoad } from './writeLoad.ts';
 
 /** The settings that all runs of a recording share. */
 export interface RecordingContext {
@@ -93,6 +96,9 @@ async function runSession(session: Session): Promise<RunDocument> {
   const { context, plan, network, names, servers, clients, folder } = session;
   const { scenario } = plan;
   clients.launch(plan, network, folder);
+  const { bandwidthBytesPerSecond: bandwidth } = scenario.network;
+  const ports = scenario.deployment.redis.map(({ name, config }) => [name, config.port] as const);
+  if (bandwidth !== undefined) await network.limitReplication(new Map(ports), bandwidth);
   await startDataNodes(plan, servers, context.interrupted);
   await startSentinels(plan, servers, context.interrupted);
   const zeroUs = Math.ceil((nowUs() + plan.settleUs) / 1000) * 1000;
@@ -110,7 +116,13 @@ async function runSession(session: Session): Promise<RunDocument> {
   const timeline = new TimelineRunner({ servers, network, names, roles, addresses }, zeroUs);
   const entries = scenario.timeline.filter(({ atUs }) => atUs <= scenario.durationUs);
   // Timeline entries with negative times run before time zero.
-  await Promise.all([timeline.run(entries, context.interrupted), logStart(session, zeroUs)]);
+  await Promise.all([
+    timeline.run(entries, context.interrupted),
+    logStart(session, zeroUs),
+    waitUntil(zeroUs + DEFAULT_CLIENT.fromUs, context.interrupted).then(() =>
+      writeLoad(scenario, servers, roles, endUs, context.interrupted),
+    ),
+  ]);
   await waitUntil(endUs, context.interrupted);
   if (timeline.latenessUs > LATENESS_WARNING_US) {
     const lateMs = Math.round(timeline.latenessUs / 1000);

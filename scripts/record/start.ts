@@ -1,9 +1,12 @@
 /** Starts a real cluster in the same order as src/simulation/run/clusterStartup.ts starts a simulated one. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { infoFields, sendRequest, sendRequests } from './controlSocket.ts';
 import type { RecordingPlan } from './recordingPlan.ts';
 import type { ServerProcesses } from './serverProcesses.ts';
+import { sampleValue } from './writeLoad.ts';
 
+const SET_KEYS = "for i = 0, ARGV[1] - 1 do redis.call('SET', 'key:' .. i, ARGV[2]) end";
 const POLL_MS = 100;
 const STARTUP_TIMEOUT_MS = 60_000;
 
@@ -65,7 +68,7 @@ async function hasInfoField(
 
 /**
  * Creates the data set with DEBUG POPULATE. Its keys do not count towards save points, and reach the AOF only
- * through a rewrite.
+ * through a rewrite. Its values are mostly zeros, so a scenario with `load` or `compression` gets a script's.
  */
 async function loadDataset(
   plan: RecordingPlan,
@@ -77,11 +80,9 @@ async function loadDataset(
   const node = servers.node(name);
   if (keys === 0 || node.kind !== 'redis') return;
   const control = servers.controlOf(name);
-  await sendRequests(
-    control,
-    [['DEBUG', 'POPULATE', String(keys), 'key', String(valueBytes)]],
-    STARTUP_TIMEOUT_MS,
-  );
+  const populate = ['DEBUG', 'POPULATE', String(keys), 'key', String(valueBytes)];
+  const fill = ['EVAL', SET_KEYS, '0', String(keys), sampleValue(plan.scenario)];
+  await sendRequests(control, [plan.scenario.workload === undefined ? populate : fill], STARTUP_TIMEOUT_MS);
   if (!node.config.appendonly) return;
   await sendRequests(control, [['BGREWRITEAOF']]);
   await pollUntil(() => hasInfoField(servers, name, 'aof_rewrite_scheduled', '0'), interrupted);

@@ -22,12 +22,18 @@ function rateText(writesPerSecond: number): string {
   return `${writesPerSecond < 10 ? Number(writesPerSecond.toPrecision(2)) : formatNumber(Math.round(writesPerSecond))} writes/s`;
 }
 
-function clientText({ library, hasOptions, timeoutMs, writesPerSecond }: AssumedClient): string {
+function clientText({
+  library,
+  hasOptions,
+  timeoutMs,
+  writesPerSecond,
+  waitReplicas,
+}: AssumedClient): string {
   const timeout = timeoutMs === null ? 'no timeout' : `${formatExactMs(timeoutMs)} timeout`;
   const kind =
     library === null
-      ? `generic client, ${timeout}`
-      : `${library}, ${hasOptions ? 'given' : 'default'} options`;
+      ? `generic client, ${timeout}${waitReplicas ? `, WAIT ${waitReplicas}` : ''}`
+      : `${library}, ${hasOptions ? 'given' : 'default'} options${waitReplicas ? ', no WAIT (only the generic client sends it)' : ''}`;
   return writesPerSecond === null ? kind : `${kind}, ${rateText(writesPerSecond)}`;
 }
 

@@ -18,6 +18,8 @@ export interface AssumedClient {
   readonly timeoutMs: number | null;
   /** Null for a client that does not write. */
   readonly writesPerSecond: number | null;
+  /** The `wait` setting, which a library does not follow. Absent if it is 0. */
+  readonly waitReplicas?: number;
   /** The passwords that the client is not given, but takes from the deployment. Absent if there are none. */
   readonly assumedPasswords?: readonly ('server' | 'sentinel')[];
 }
@@ -46,7 +48,7 @@ function distinct<Item>(items: readonly Item[]): Item[] {
   return [...new Map(items.map((item) => [JSON.stringify(item), item])).values()];
 }
 
-function assumedClient(client: ClientPlan, deployment: Deployment): AssumedClient {
+function assumedClient(client: ClientPlan, { deployment, workload }: Scenario): AssumedClient {
   const { library, timeoutUs, writeUs } = client;
   const assumedPasswords = assumedPasswordsOf(client, deployment);
   return {
@@ -54,6 +56,7 @@ function assumedClient(client: ClientPlan, deployment: Deployment): AssumedClien
     hasOptions: library !== undefined && !hasDefaultOptions(library),
     timeoutMs: library === undefined && timeoutUs !== null ? timeoutUs / 1000 : null,
     writesPerSecond: writeUs === null ? null : 1_000_000 / writeUs,
+    ...(workload?.waitReplicas ? { waitReplicas: workload.waitReplicas } : {}),
     ...(assumedPasswords.length === 0 ? {} : { assumedPasswords }),
   };
 }
@@ -76,11 +79,12 @@ export function declaredPlacementOf(deployment: Deployment): Pick<Assumptions, '
 }
 
 /** The assumptions of an analysis that chooses its own faults. Pass the scenario with the clients that it uses. */
-export function assumptionsOf({ deployment, clients }: Scenario): Assumptions {
+export function assumptionsOf(scenario: Scenario): Assumptions {
+  const { deployment, clients } = scenario;
   const { hosts, isAssumed } = placementOf(deployment);
   return {
     servers: distinct([...deployment.redis, ...deployment.sentinels].flatMap(({ server }) => server ?? [])),
-    clients: distinct(clients.map((client) => assumedClient(client, deployment))),
+    clients: distinct(clients.map((client) => assumedClient(client, scenario))),
     hosts: { count: hosts.length, isAssumed },
     ...declaredPlacementOf(deployment),
     ...podTimingsOf([deployment]),

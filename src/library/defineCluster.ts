@@ -53,6 +53,8 @@ export interface ClusterDefinition {
   readonly data?: string;
   /** The write traffic of other clients, such as `'5mb/s'`. Default: none. */
   readonly load?: string;
+  /** The client counts a write only if `WAIT` reports this many replicas. Default: 0. */
+  readonly wait?: number;
   /** Any other name of `--change`, such as `{ appendonly: 'no', latency: '20ms' }`. */
   readonly settings?: Readonly<Record<string, string | number | boolean>>;
 }
@@ -92,6 +94,7 @@ const OPTIONS: OptionChecks<ClusterDefinition> = {
   server: aString,
   data: aString,
   load: aString,
+  wait: aWholeNumber(0),
   settings: recordOf(aScalar),
 };
 

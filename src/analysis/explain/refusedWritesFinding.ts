@@ -40,6 +40,11 @@ const REFUSAL_KINDS: Readonly<Record<string, RefusalKindInfo>> = {
     backMs: 13_000,
     ends: ['writes-accepted', '+switch-master'],
   },
+  UNCONFIRMED: {
+    phrase: 'gets too few confirmations',
+    why: 'WAIT reported fewer replicas than the client requires, although the master has applied the write',
+    rule: 'R-WAIT-4',
+  },
   READONLY: { why: 'the node is a replica', rule: 'R-ROLE-1', begins: ['role-changed'], backMs: 5000 },
   LOADING: {
     why: 'the node is loading its data',

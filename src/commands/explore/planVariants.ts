@@ -112,7 +112,7 @@ function conditionsOf({ scenario }: VariantBase, { dimensions }: StudyRequest): 
     const isTiming = TIMING_NAMES.includes(first!.name) && others.length === 0;
     return isClient ||
       isTiming ||
-      workloadSettingNamed(first!.name) ||
+      (workloadSettingNamed(first!.name) && first!.name !== 'wait') ||
       [LATENCY, 'jitter', 'loss', SITE_LATENCY].includes(first!.name)
       ? [first!]
       : [];

@@ -250,6 +250,7 @@ export function clientViewModel(trace: Trace, name: string, t: number): NodeView
     return labels(`${everyMs === null ? 'connected' : 'writes'} to ${server}`, `to ${server}`, 'plain');
   }
   if (failure === null) return labels('no write succeeds', 'writes fail', 'bad');
+  if (failure === 'UNCONFIRMED') return labels('WAIT times out', 'WAIT times out', 'bad');
   if (failure === 'NOMASTER') return labels('finds no master', 'finds no master', 'bad');
   return labels(failure === 'TIMEOUT' ? 'gets no reply' : `gets the error ${failure}`, failure, 'bad');
 }

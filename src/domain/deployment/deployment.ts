@@ -136,6 +136,10 @@ export type NodeGroups = ReadonlyMap<string, readonly string[]>;
 export interface Workload {
   /** In bytes of the replication stream, for each master. */
   readonly loadBytesPerSecond?: number;
+  /** How many replicas must confirm each write of a generic client. */
+  readonly waitReplicas?: number;
+  /** The size of each value of `data`. */
+  readonly valueBytes?: number;
   /** The size of a value, divided by its size in a snapshot. */
   readonly compressionRatio?: number;
   /** Both in bytes of the snapshot. */

@@ -35,6 +35,8 @@ export const SETTINGS: Readonly<Record<string, SettingRow>> = {
   'loading-speed': { group: 'snapshots', example: '200mb/s' },
   data: { group: 'workload', example: '2gb', option: 'data' },
   load: { group: 'workload', example: '5mb/s', option: 'load' },
+  'value-size': { group: 'workload', example: '1kb' },
+  wait: { group: 'workload', example: '1', option: 'wait' },
   client: { group: 'workload', example: 'ioredis (then also its options, such as socketTimeout=2000)' },
   'pod-start': { group: 'Kubernetes', example: '20s' },
   'dns-cache': { group: 'Kubernetes', example: '30s' },

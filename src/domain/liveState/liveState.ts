@@ -143,6 +143,8 @@ export interface LiveState {
    */
   readonly takenAt: string | null;
   readonly nodes: readonly NodeState[];
+  /** Only in a snapshot. */
+  readonly workload?: MeasuredWorkload;
   /** The output of `getent hosts` or `nslookup`. */
   readonly lookups?: readonly (SourceLine & {
     readonly host: string;
@@ -251,4 +253,11 @@ export function settingsInInfo({ info }: NodeState): Fields {
 export function isAtLeast(info: Fields, major: number, minor: number): boolean {
   const [own = Number.NaN, ownMinor = 0] = info.redis_version?.split('.').map(Number) ?? [];
   return !(own < major || (own === major && ownMinor < minor));
+}
+
+/** The data is absent if there is none, and the load if it could not be measured. */
+export interface MeasuredWorkload {
+  readonly dataBytes?: number;
+  readonly valueBytes?: number;
+  readonly loadBytesPerSecond?: number;
 }

@@ -12,7 +12,7 @@ const words = (text: string) => text.trim().split(/\s+/);
 
 const INFO_KEYS = new Set(
   words(`redis_version valkey_version redis_mode server_mode run_id tcp_port uptime_in_seconds
-  used_memory mem_not_counted_for_evict maxmemory maxmemory_policy loading aof_enabled rdb_last_bgsave_status aof_last_write_status
+  used_memory used_memory_dataset mem_not_counted_for_evict maxmemory maxmemory_policy loading aof_enabled rdb_last_bgsave_status aof_last_write_status
   aof_last_bgrewrite_status rejected_connections sync_full sync_partial_ok sync_partial_err
   client_output_buffer_limit_disconnections role master_host master_port master_link_status
   master_last_io_seconds_ago master_sync_in_progress master_link_down_since_seconds slave_repl_offset
@@ -29,7 +29,7 @@ export function inRedisTerms(word: string): string {
 }
 
 export function isInfoKey(key: string): boolean {
-  return INFO_KEYS.has(key) || /^(?:(?:slave|master)\d{1,4}|errorstat_[A-Z]{1,30})$/.test(key);
+  return INFO_KEYS.has(key) || /^(?:(?:slave|master|db)\d{1,4}|errorstat_[A-Z]{1,30})$/.test(key);
 }
 
 const NUMBER = /^-?\d+$/;

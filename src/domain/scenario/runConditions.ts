@@ -1,11 +1,15 @@
 import type { RunConditions } from '../deployment/deployment.ts';
 import type { Scenario } from './scenario.ts';
 
-const KEY_BYTES = 100;
+const DEFAULT_VALUE_BYTES = 100;
 
 /** Returns the scenario with an initial data set of this size in bytes. */
-export function withData(scenario: Scenario, bytes: number): Scenario {
-  return { ...scenario, dataset: { keys: Math.round(bytes / KEY_BYTES), valueBytes: KEY_BYTES } };
+export function withData(
+  scenario: Scenario,
+  bytes: number,
+  valueBytes = scenario.workload?.valueBytes ?? DEFAULT_VALUE_BYTES,
+): Scenario {
+  return { ...scenario, dataset: { keys: Math.round(bytes / valueBytes), valueBytes } };
 }
 
 export function withConditions(scenario: Scenario, conditions: RunConditions | undefined): Scenario {
@@ -15,7 +19,7 @@ export function withConditions(scenario: Scenario, conditions: RunConditions | u
   const link = Object.entries({ latencyUs, jitterUs, lossPerMillion, bandwidthBytesPerSecond });
   const network = Object.fromEntries(link.filter(([, value]) => value !== undefined));
   return {
-    ...(dataBytes === undefined ? scenario : withData(scenario, dataBytes)),
+    ...(dataBytes === undefined ? scenario : withData(scenario, dataBytes, workload.valueBytes)),
     ...(Object.keys(workload).length > 0 && { workload: { ...scenario.workload, ...workload } }),
     network: { ...scenario.network, ...network },
     // The modelled libraries find their master through Sentinels.

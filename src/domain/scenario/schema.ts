@@ -116,6 +116,8 @@ const commonFields = lazy(() => ({
   dataset: optionalKey(datasetSchema(), 'The initial data. Default: no keys.'),
   data: workloadField('data'),
   load: workloadField('load'),
+  wait: workloadField('wait'),
+  valueSize: workloadField('valueSize'),
   compression: workloadField('compression'),
   savingSpeed: workloadField('savingSpeed'),
   loadingSpeed: workloadField('loadingSpeed'),

@@ -20,8 +20,7 @@ function linksOf({ network, timeline, deployment }: Scenario): LinkConditions[] 
 
 export function serverMachineOf(scenario: Scenario): Machine {
   const { dataset, workload = {} } = scenario;
-  const base =
-    dataset.keys > 0 || Object.values(workload).some(Boolean) ? MACHINE_WITH_DATA : DEFAULT_MACHINE;
+  const base = dataset.keys > 0 || workload.loadBytesPerSecond ? MACHINE_WITH_DATA : DEFAULT_MACHINE;
   return {
     ...base,
     rdbBytesPerSecond: workload.savingBytesPerSecond ?? base.rdbBytesPerSecond,
@@ -46,6 +45,8 @@ export function effectiveWorkloadOf(
     dataBytes: keys * valueBytes,
     bandwidthBytesPerSecond: bandwidthOf(scenario.network),
     loadBytesPerSecond: 0,
+    waitReplicas: 0,
+    valueBytes,
     compressionRatio: Math.round((10 * valueBytes) / compressedBytes(valueBytes)) / 10 || 1,
     savingBytesPerSecond: machine.rdbBytesPerSecond,
     loadingBytesPerSecond: machine.loadBytesPerSecond,

@@ -234,5 +234,11 @@ export function readConfFolder(root: string, hosts: Hosts, problems: Problems): 
     };
   });
   const draft = draftFromNodes(root, nodes, new Map([...savedHosts, ...hosts]), problems);
-  return snapshot === null ? draft : { ...withSnapshotLogins(draft, snapshot), snapshot };
+  return snapshot === null
+    ? draft
+    : {
+        ...withSnapshotLogins(draft, snapshot),
+        snapshot,
+        ...(snapshot.workload && { conditions: snapshot.workload }),
+      };
 }

@@ -352,6 +352,7 @@ function deploymentFrom(source: DeploymentSource, options: LoadOptions): Deploym
       return { ...node, config, lines: directivePositionsOf(places) };
     }),
     boxes: hostGroups,
+    ...(draft.conditions && { conditions: draft.conditions }),
     ...workload,
     ...siteFields,
     aliases,

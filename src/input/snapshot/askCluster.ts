@@ -1,4 +1,5 @@
 /** Asks one Sentinel, and then every node that a reply names. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { leadsBack } from '../../../models/network/address.ts';
 import {
@@ -20,6 +21,7 @@ import { LIMITS } from '../../util/limits.ts';
 import { formatNumber } from '../../util/text/format.ts';
 import { type AskedNode, askNode } from './askNode.ts';
 import { type ConnectionOptions, mappedEndpoint } from './connectionOptions.ts';
+import { measureWorkload } from './measureWorkload.ts';
 
 const PARALLEL_CONNECTIONS = 32;
 /** A replica that lacks a write for this long lags. */
@@ -172,10 +174,14 @@ export async function askCluster(options: ConnectionOptions): Promise<LiveState>
     for (const [index, each] of answers.entries()) addNode(nodes, each, batch[index]!);
   }
   const left = waiting().length;
-  const [first, ...others] = await withLag(nodes, options);
+  const [[first, ...others], workload] = await Promise.all([
+    withLag(nodes, options),
+    measureWorkload(nodes, (node) => askInfo(node, options)),
+  ]);
   const addresses = first!.addresses.length > 0 ? first!.addresses : [start];
   return {
     takenAt,
+    workload,
     nodes: withPlaceholders([{ ...first!, name: addresses[0]!, addresses }, ...others]),
     assumptions: [
       ...(left === 0
@@ -210,6 +216,10 @@ function addNode(nodes: NodeState[], answer: AskedNode, mention: Mention): void 
   else nodes[index] = { ...nodes[index]!, addresses: [...nodes[index]!.addresses, address] };
 }
 
+async function askInfo({ addresses }: NodeState, options: ConnectionOptions): Promise<Fields> {
+  return (await askNode(routeTo(addresses[0]!, options)!, 'server', options, true)).info;
+}
+
 /** Nodes are not asked at one instant, so a replica that seems behind is asked again. */
 async function withLag(nodes: readonly NodeState[], options: ConnectionOptions): Promise<NodeState[]> {
   const lackingBytes = (info: Fields) => {
@@ -229,8 +239,7 @@ async function withLag(nodes: readonly NodeState[], options: ConnectionOptions):
     nodes.map(async (node) => {
       if (lackingBytes(node.info) <= 0) return node;
       await sleep(LAG_MS);
-      const { info } = await askNode(routeTo(node.addresses[0]!, options)!, 'server', options, true);
-      const bytes = lackingBytes(info);
+      const bytes = lackingBytes(await askInfo(node, options));
       return bytes > 0 ? { ...node, lag: { bytes, afterMs: LAG_MS } } : node;
     }),
   );

@@ -44,6 +44,7 @@ function snapshotSchema() {
       .optional(),
     lag: z.object({ bytes: z.number(), afterMs: z.number() }).optional(),
   });
+  const size = (min: number) => z.int().min(min).exactOptional();
   const file = z.object({
     name: z.string().regex(/^[\w-]+$/),
     node: z.string(),
@@ -55,13 +56,16 @@ function snapshotSchema() {
     schema: z.literal(SCHEMA),
     takenAt: z.string(),
     assumptions: z.array(z.string()),
+    workload: z
+      .object({ dataBytes: size(0), valueBytes: size(1), loadBytesPerSecond: size(0) })
+      .exactOptional(),
     files: z.array(file),
     nodes: z.array(node).max(LIMITS.nodes),
   });
 }
 
-export function snapshotJson({ takenAt, assumptions, files, nodes }: Snapshot): string {
-  return `${JSON.stringify({ schema: SCHEMA, takenAt, assumptions, files, nodes }, null, 2)}\n`;
+export function snapshotJson({ takenAt, assumptions, workload, files, nodes }: Snapshot): string {
+  return `${JSON.stringify({ schema: SCHEMA, takenAt, assumptions, workload, files, nodes }, null, 2)}\n`;
 }
 
 /**

@@ -186,6 +186,7 @@ function clientSpec(
     rediscover: plan.rediscover,
     writeUs,
     timeoutUs: plan.timeoutUs,
+    waitReplicas: scenario.workload?.waitReplicas ?? 0,
     subscribe: plan.subscribe,
     ...serverCredentialsOf(plan),
     firstWriteUs: randomPhaseUs(writeUs ?? 1, `${name}/start`, seed),

@@ -77,3 +77,13 @@ export const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.
  * `redis-1`, `min-replicas-to-write` or `--name`.
  */
 export const capitalizeWord = (text: string) => (/^[a-z]+,? /.test(text) ? capitalize(text) : text);
+
+/** To three digits, in the binary units of redis.conf, so that `256mb` reads 256 MB. */
+export function formatBytes(bytes: number): string {
+  const units = ['B', 'kB', 'MB', 'GB', 'TB'];
+  const power = Math.max(
+    0,
+    units.findLastIndex((_, index) => bytes >= 1024 ** index),
+  );
+  return `${Number((bytes / 1024 ** power).toPrecision(3))} ${units[power]}`;
+}

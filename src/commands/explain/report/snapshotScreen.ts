@@ -1,15 +1,23 @@
 /** The screen of `snapshot`: what was saved, then what `explain` says about it. */
+
 import type { Explanation } from '../../../analysis/explain/explanation.ts';
 import { cappedRow, labelledRow, nextRow } from '../../../cli/footer.ts';
 import { SCREEN_LINES } from '../../../cli/screen.ts';
+import type { MeasuredWorkload } from '../../../domain/liveState/liveState.ts';
 import type { Snapshot } from '../../../domain/liveState/snapshot.ts';
-import { pluralize } from '../../../util/text/format.ts';
+import { formatBytes, pluralize } from '../../../util/text/format.ts';
 import { sentinelsimCommand } from '../../../util/text/shellCommand.ts';
 import { PAGE_WIDTH, wrap } from '../../../util/text/wrap.ts';
 import { explainScreen, type ScreenOptions } from './explainScreen.ts';
 
+function workloadText({ dataBytes, loadBytesPerSecond: load }: MeasuredWorkload): string {
+  const dataText = dataBytes ? `${formatBytes(dataBytes)} of data` : 'no data';
+  if (load === undefined) return `Simulations use ${dataText}. The load could not be measured.`;
+  return `Simulations use what was measured: ${dataText} and ${load > 0 ? `a load of ${formatBytes(load)}/s` : 'no load'}.`;
+}
+
 export function snapshotScreen(
-  { nodes, files }: Snapshot,
+  { nodes, files, workload = {} }: Snapshot,
   explanation: Explanation,
   folder: string,
   options: ScreenOptions,
@@ -22,7 +30,7 @@ export function snapshotScreen(
       ? ''
       : `, and ${pluralize(nodes.length - answered.length, 'node')} did not`;
   const verdict = `Saved a ${isPartial ? 'partial ' : ''}snapshot in ${folder}: ${pluralize(count('server'), 'server')} and ${pluralize(count('sentinel'), 'Sentinel')} answered${silent}.`;
-  const head = [...wrap(verdict, PAGE_WIDTH), ''];
+  const head = [...wrap(verdict, PAGE_WIDTH), ...wrap(workloadText(workload), PAGE_WIDTH), ''];
   const names = files.map(({ name, node }) => `${name} is ${node}`);
   const foot = [
     ...(options.isVerbose ? labelledRow('Files', names) : cappedRow('Files', names)),

@@ -1,10 +1,12 @@
 /** `snapshot` against real Redis servers and Sentinels on loopback. */
-import { execFileSync, spawnSync } from 'node:child_process';
+
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { prepare } from '../../../../src/index.ts';
 import { runBuiltCli } from '../../../support/cli.ts';
 import { hasProgram } from '../../../support/programs.ts';
 import {
@@ -151,6 +153,22 @@ describe.skipIf(!hasProgram('redis-server', '7.0.15'))('a cluster with passwords
 });
 
 describe.skipIf(!hasProgram('redis-server', '7.0.15'))('other clusters', () => {
+  test('the data and the load are measured, and simulations use them', async () => {
+    const { master, sentinels } = await startCluster();
+    master.cli('eval', "for i = 1, 2000 do redis.call('SET', i, string.rep('x', 10000)) end", '0');
+    const idle = await snapshot(urlOf(sentinels[0]));
+    expect(idle.saved.workload.loadBytesPerSecond).toBe(0);
+    expect(idle.saved.workload.dataBytes / 20e6).toBeCloseTo(1, 1);
+    expect(prepare(idle.folder).scenario.dataset.keys).toBe(2000);
+
+    const words = ['-p', String(master.port), '-r', '10000', '-i', '0.01', 'set', '1', 'x'.repeat(10_000)];
+    const writer = spawn('redis-cli', words, { stdio: 'ignore' });
+    onTestFinished(() => void writer.kill());
+    const { text, folder, saved } = await snapshot(urlOf(sentinels[0]));
+    expect(text).toMatch(/MB of data and a load of [\d.]+ [kM]B\/s/);
+    expect(prepare(folder).scenario.workload.loadBytesPerSecond).toBe(saved.workload.loadBytesPerSecond);
+  });
+
   test('a Sentinel that is down and a paused replica give a partial snapshot that runs', async () => {
     const { replicas, sentinels } = await startCluster();
     await stopNode(sentinels[2]);
