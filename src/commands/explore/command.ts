@@ -20,12 +20,13 @@ import {
 } from '../../cli/printing.ts';
 import { linesLeftAfter, MAX_WARNING_LINES, screenLinesOf } from '../../cli/reportLength.ts';
 import { startProgressTable } from '../../cli/tableProgress.ts';
+import { writeReportPage } from '../../cli/writeReportPage.ts';
 import { maskPasswordsIn } from '../../domain/clients/maskPasswords.ts';
 import { type LoadOptions, loadOptionsToArgs } from '../../domain/deployment/loadOptions.ts';
 import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
 import { PRESETS } from '../../experiment/faults/yearlyRates.ts';
 import { assertWritableFolder } from '../../util/files/folders.ts';
-import { assertWritableFile, writeFile } from '../../util/files/writeFiles.ts';
+import { assertWritableFile } from '../../util/files/writeFiles.ts';
 import { fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { pluralize } from '../../util/text/format.ts';
 import { maskPasswords } from '../../util/text/knownPasswords.ts';
@@ -221,15 +222,16 @@ function formatAnswer(
 async function writeHtmlReport(
   file: string,
   answer: Answer,
-  labUrl: string | undefined,
+  request: ExploreRequest,
   labFolder: URL,
 ): Promise<void> {
+  const labUrl = request.labSite;
   const { studyPage } = await import('./report/studyPage.ts');
   const { hostedLabLinks, embeddedLabLinks } = await import('../lab/report/labLinks.ts');
   const inputs = (await import('./labInputs.ts')).worstRunInputs(answer);
   const { links, lab } =
     labUrl === undefined ? embeddedLabLinks(inputs, labFolder) : await hostedLabLinks(inputs, labUrl);
-  writeFile(file, studyPage(answer, links, lab), '--html');
+  writeReportPage(file, studyPage(answer, links, lab), request);
 }
 
 /**
@@ -261,7 +263,7 @@ export async function exploreCommand(
   if (request.shard !== undefined && request.shard.of > 1)
     return shardCommand(study, request.shard, request, worker, output, interrupted);
   const answer = await runStudy(study, request, worker, output, interrupted);
-  if (request.html !== undefined) await writeHtmlReport(request.html, answer, request.labSite, labFolder);
+  if (request.html !== undefined) await writeHtmlReport(request.html, answer, request, labFolder);
   const print = request.csv && !request.json ? printCsv : printText;
   print(
     output,

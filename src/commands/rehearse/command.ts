@@ -3,7 +3,8 @@
 import type { CommandHost } from '../../cli/command.ts';
 import { printText } from '../../cli/printing.ts';
 import { suggestedCommand } from '../../cli/suggestedCommand.ts';
-import { assertWritableFile, writeFile } from '../../util/files/writeFiles.ts';
+import { writeReportPage } from '../../cli/writeReportPage.ts';
+import { assertWritableFile } from '../../util/files/writeFiles.ts';
 import { createPaint } from '../../util/text/terminalColours.ts';
 import type { RehearseRequest } from './arguments.ts';
 import { rehearseInThread } from './rehearseInThread.ts';
@@ -41,7 +42,7 @@ export async function rehearseCommand(request: RehearseRequest, { output }: Comm
     seed,
     scriptArgs: given,
   });
-  if (request.html !== undefined) writeFile(request.html, rehearsalHtml(rehearsal), '--html');
+  if (request.html !== undefined) writeReportPage(request.html, rehearsalHtml(rehearsal), request);
   if (json) printText(output, rehearsalJson(rehearsal));
   else if (md) printText(output, rehearsalMarkdown(rehearsal));
   else {

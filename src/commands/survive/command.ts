@@ -10,13 +10,14 @@ import { clientArgs, requestedApplications } from '../../cli/options/deploymentO
 import { printConfigWarnings, printText, printToStderr, startProgress } from '../../cli/printing.ts';
 import { linesLeftAfter } from '../../cli/reportLength.ts';
 import { suggestedCommand } from '../../cli/suggestedCommand.ts';
+import { writeReportPage } from '../../cli/writeReportPage.ts';
 import { totalCpuMsOf } from '../../domain/scenario/workload.ts';
 import { loadNotesOf } from '../../domain/verdict/notChecked.ts';
 import type { KnownFailure } from '../../domain/verdict/verdict.ts';
 import { inProcessMsFor, Workers } from '../../experiment/pool/workers.ts';
 import { reportUnwritable } from '../../experiment/runner/reportUnwritable.ts';
 import { prepare } from '../../input/load/prepare.ts';
-import { assertWritableFile, writeFile } from '../../util/files/writeFiles.ts';
+import { assertWritableFile } from '../../util/files/writeFiles.ts';
 import { fileStart, type Problems, throwIfErrors } from '../../util/parsing/problems.ts';
 import { createPaint } from '../../util/text/terminalColours.ts';
 import { DEFAULT_POD_RUNS, type SurviveRequest } from './arguments.ts';
@@ -105,7 +106,8 @@ export async function surviveCommand(
     printToStderr(output, `Interrupted before every failure was simulated.${hint}`);
     return EXIT_INTERRUPTED;
   }
-  if (request.html !== undefined) writeFile(request.html, survivePage(survivals, knownFailures), '--html');
+  if (request.html !== undefined)
+    writeReportPage(request.html, survivePage(survivals, knownFailures), request);
   if (json) printText(output, surviveJson(survivals, knownFailures));
   else {
     const { target, verbose } = request;
