@@ -1,5 +1,5 @@
 /**
- * The calendar of a simulation. Its wall clocks count from near zero, as small numbers are faster; to whoever reads a log, INFO or
+ * The calendar of a simulation. Its wall clocks count from near zero, as small numbers are faster; in a log, INFO or
  * LASTSAVE the cluster was started at nine on a Monday.
  */
 const CLOCKS_BEGIN_SEC = 1000;

@@ -18,7 +18,7 @@ export interface Hello {
   readonly masterConfigEpoch: number;
 }
 
-/** The hello as it stands on the wire. */
+/** The hello as it is sent on the wire. */
 export function helloText(hello: Hello): string {
   return [
     hello.sentinelIp,
@@ -216,7 +216,7 @@ export type Push =
 
 // --- Replication ------------------------------------------------------------------------------------------------
 
-/** A command as it stands in a replication stream. */
+/** A command as it appears in a replication stream. */
 export type StreamCommand =
   | { readonly kind: 'SET'; readonly key: string; readonly value: string }
   | { readonly kind: 'DEL'; readonly keys: readonly string[] }

@@ -74,7 +74,7 @@ export interface Counts {
   readonly forkUs: number;
 }
 
-/** Of a server without data. */
+/** The counters of a server without data. */
 export const NO_COUNTS: Omit<Counts, 'connections' | 'commands' | 'uptimeSec'> = {
   syncFull: 0,
   syncPartialOk: 0,

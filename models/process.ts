@@ -128,7 +128,7 @@ export interface Behaviour<Spec, State, Disk> {
   /** The time asked for by `wakeAt` has come. Ordered after all deliveries of the same microsecond. */
   wake(state: State, host: Host): void;
   /**
-   * The process goes on after it was stopped (SIGSTOP) at `stoppedAtUs`. Called before its queued input.
+   * The process continues after it was stopped (SIGSTOP) at `stoppedAtUs`. Called before its queued input.
    * Timers that came due meanwhile run once, late, before that input (S-TIMER-6).
    */
   resumed(state: State, host: Host, stoppedAtUs: number): void;

@@ -1,6 +1,6 @@
 /**
  * Luck is named by what it decides, never by the order in which it is asked for: one more draw in one place moves nothing
- * elsewhere. What goes on for a life has a stream; what is decided once has {@link bitsOf} a name, or {@link bitsAt} an instant.
+ * elsewhere. Repeated draws use a stream; a single draw uses {@link bitsOf} a name, or {@link bitsAt} an instant.
  * Integers only in the interface; the state of a stream is four 32-bit integers of plain data (sfc32).
  */
 export type RandomStream = [number, number, number, number];

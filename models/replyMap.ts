@@ -1,6 +1,6 @@
 import type { Reply } from './commands.ts';
 
-/** What stands behind a name in a reply that has names and values in turn; nothing, if the name is not there. */
+/** The value of a name in a reply of alternating names and values. Empty if the name is missing. */
 export function wordBehind(reply: Reply, name: string): string {
   if (reply.kind === 'map') {
     const { fields } = reply;

@@ -3,7 +3,7 @@
 import type { Host } from './process.ts';
 import { productName, type ServerTraits } from './serverTraits.ts';
 
-/** Of the first process in a container. */
+/** The ID of the first process in a container. */
 export const PID = 1;
 
 /** X a Sentinel, M a master, S a replica; a server says C (as a child does) until it knows its role. */

@@ -41,7 +41,7 @@ export interface StreamEntry {
 /** Redis stores consecutive entries in one listpack, and approximate trimming removes only whole listpacks. */
 export interface StreamNode {
   readonly firstId: StreamId;
-  /** Of the first entry. A later entry with the same names does not store them again. */
+  /** The field names of the first entry. A later entry with the same names does not store them again. */
   readonly fieldNames: readonly string[];
   lastId: StreamId;
   bytes: number;

@@ -35,7 +35,7 @@ export interface Neighbour {
   sustained: boolean;
 }
 
-/** The entry for a machine that has left. With `hasLostCarrier`, the own link went down, which flushes all entries. */
+/** The entry for a machine that has left. With `hasLostCarrier`, its own link went down, which flushes all entries. */
 export function createNeighbour(nowUs: number, hasLostCarrier: boolean, luck: number): Neighbour {
   return {
     confirmedUntilUs: hasLostCarrier ? nowUs : nowUs + within(luck, CONFIRMED_US),

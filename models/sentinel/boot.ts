@@ -116,7 +116,7 @@ function refuseSettings(given: MonitoredMaster): Refusal {
   return given.masterRebootDownAfterMs < 0 ? 'negative time parameter.' : null;
 }
 
-/** Of the own vote the epoch is known again, the name is not (S-VOTE-6). */
+/** The epoch of its own vote is restored, but not the leader (S-VOTE-6). */
 function loadSettings(state: SentinelState, master: Instance, given: MonitoredMaster): void {
   master.downAfterMs = given.downAfterMs;
   master.failoverTimeoutMs = given.failoverTimeoutMs;

@@ -54,7 +54,7 @@ export interface SentinelConfig {
   /** 40 characters, or empty: drawn and saved at the first start. */
   readonly myId: string;
   readonly currentEpoch: number;
-  /** Null: not set (an empty text is kept as such, S-CMD-CONFIG-3). */
+  /** Null if not set (an empty text is kept as such, S-CMD-CONFIG-3). */
   readonly announceIp: string | null;
   readonly announcePort: number;
   readonly resolveHostnames: boolean;

@@ -21,7 +21,7 @@ import { requestTick } from './ticks.ts';
 
 /** The longest tick interval with room to spare: a smaller `tilt-trigger` can be exceeded by any tick. */
 const SAFE_TILT_TRIGGER_MS = 200;
-/** Of `earliestDueUs`: to be looked for. */
+/** The value of `earliestDueUs` when it must be recomputed. */
 const UNKNOWN = -1;
 
 /** S-PERIOD-1 to S-PERIOD-6. */

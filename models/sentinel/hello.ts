@@ -9,7 +9,7 @@ import { currentMasterAddress } from './masterAddress.ts';
 import { ASKED_PUBLISH, sendCounted } from './outbox.ts';
 import { type Instance, type Link, linkOf, masterOf, type SentinelState } from './state.ts';
 
-/** Only here `announce-ip` and `announce-port` matter, unchecked (S-HOST-9); without it the address of the socket is told. */
+/** Only here `announce-ip` and `announce-port` matter, unchecked (S-HOST-9); without it the address of the socket is announced. */
 const ownIp = (state: SentinelState, host: Host, link: Link) =>
   state.announceIp ?? host.localAddress(link.cc);
 const ownPort = (state: SentinelState) => state.announcePort || defaultAnnouncedPort(state);

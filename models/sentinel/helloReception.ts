@@ -65,7 +65,7 @@ function followEpoch(state: SentinelState, host: Host, master: Instance, epoch: 
 }
 
 /**
- * S-HELLO-10: only a strictly greater configuration epoch counts, also during an own failover (S-HELLO-12). It stays when the
+ * S-HELLO-10: only a strictly greater configuration epoch counts, also during its own failover (S-HELLO-12). It stays when the
  * address does not resolve and nothing is switched (S-HELLO-13).
  */
 function followConfiguration(

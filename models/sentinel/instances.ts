@@ -27,7 +27,7 @@ function insert(state: SentinelState, table: number[], instance: Instance): void
   table.splice(index, 0, instance.id);
 }
 
-/** The table that an instance of this type stands in. */
+/** The table that lists the instances of this type. */
 function tableFor(state: SentinelState, type: number, master: Instance | null): number[] {
   if (master === null) return state.masterIds;
   return type === SLAVE ? master.replicaIds : master.sentinelIds;

@@ -92,7 +92,7 @@ function convertToSlave(state: SentinelState, host: Host, replica: Instance, mas
   if (sendSlaveOf(state, host, replica, master.address)) announce(state, host, '+convert-to-slave', replica);
 }
 
-/** A replica of somebody else; compared with the record's address, also during a failover (S-ROLE-6). */
+/** A replica of another master; compared with the record's address, also during a failover (S-ROLE-6). */
 function fixSlaveConfig(state: SentinelState, host: Host, replica: Instance, master: Instance): void {
   const follows =
     replica.slaveMasterPort === master.address.port &&

@@ -180,7 +180,7 @@ export interface SentinelState {
   readonly spec: SentinelSpec;
   readonly traits: ServerTraits;
   readonly disk: SentinelDisk;
-  /** Null: any line may have changed. */
+  /** Null if any line may have changed. */
   lastFlush: LastFlush | null;
   readonly bootedAtUs: number;
   /** Id of this process, as INFO shows it. */

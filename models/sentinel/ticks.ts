@@ -38,7 +38,7 @@ function consume(ticks: TickCursor): void {
   ticks.head = (head + 1) & MASK;
 }
 
-/** Passes over the ticks before `nowUs` that nobody waits for: they had nothing to do (tick folding). */
+/** Skips the ticks before `nowUs`, which had nothing to do (tick folding). */
 export function advanceTicks(state: SentinelState, nowUs: number): void {
   const ticks = state.ticks;
   const limit = Math.min(nowUs, ticks.wakeUs);

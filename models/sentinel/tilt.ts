@@ -17,7 +17,7 @@ export function checkTilt(state: SentinelState, host: Host): void {
 
 /**
  * The gate before the acting half (S-TILT-4): true while TILT lasts; leaves it when the time is over (S-TILT-3), without
- * rebasing anything (S-TILT-6). What is not behind it goes on in TILT (S-TILT-5).
+ * rebasing anything (S-TILT-6). Whatever it does not guard continues in TILT (S-TILT-5).
  */
 export function tiltHolds(state: SentinelState, host: Host): boolean {
   if (!state.tilt) return false;

@@ -36,7 +36,7 @@ export interface SentinelView {
   readonly myId: string;
 }
 
-/** In the order in which Sentinel prints them; `disconnected` is no flag bit and stands after the types. */
+/** In the order in which Sentinel prints them; `disconnected` is no flag bit and comes after the types. */
 const WORDS_BEFORE_LINK: readonly (readonly [number, string])[] = [
   [S_DOWN, 's_down'],
   [O_DOWN, 'o_down'],

@@ -40,7 +40,7 @@ describe('a server', () => {
     ]);
   });
 
-  test('changes the kinds where HELLO stands in a transaction', () => {
+  test('changes the kinds where HELLO is in a transaction', () => {
     expect(shapeAfter('HELLO 3', 'MULTI', 'ZSCORE z a', 'HELLO 2', 'SMEMBERS s', 'EXEC')).toBe(
       'array(double array(bulk integer array()) array(bulk))',
     );

@@ -27,7 +27,7 @@ const NOT_AUTHENTICATED = errorReply('NOAUTH Authentication required.');
 const ONE = integer(1);
 const ONLY_HELLO = errorReply('ERR Only HELLO messages are accepted by Sentinel instances.');
 
-/** Replies that the command itself has sent, or that nobody is left to receive. */
+/** Replies that the command itself has sent, or whose client has disconnected. */
 const NO_REPLY = null;
 
 /** A peer has connected. */

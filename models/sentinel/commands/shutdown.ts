@@ -11,7 +11,7 @@ export function exitGracefully(state: SentinelState, host: Host): void {
   host.exit(0);
 }
 
-/** Null: the process has gone without a reply. */
+/** Null if the process has gone without a reply. */
 export function shutdown(
   state: SentinelState,
   host: Host,

@@ -16,7 +16,7 @@ import { podRestartDegradations } from './podFailures.ts';
 export interface FurtherEvidence {
   readonly podRestarts: readonly PodRestart[];
   readonly cornerTests: readonly CornerTest[];
-  /** Of the requested libraries, or else of the project's own. */
+  /** The forecasts for the requested libraries, or else for the project's own. */
   readonly forecasts: Forecasts | null;
   readonly knownFailures: readonly KnownFailure[];
 }

@@ -112,7 +112,7 @@ export const SERVER_SETTINGS =
   client-output-buffer-limit save stop-writes-on-bgsave-error appendonly appendfsync maxmemory maxmemory-policy
   timeout masteruser`);
 
-/** Of these, it keeps only whether they are set, and which are equal. */
+/** A snapshot keeps only whether these are set, and which are equal. */
 export const SECRET_SETTINGS = ['requirepass', 'masterauth'];
 
 /** The settings that each Sentinel has for a master, besides the quorum. */

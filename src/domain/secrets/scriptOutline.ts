@@ -102,7 +102,7 @@ export function outlineOf(script: string): ScriptOutline {
   return outline;
 }
 
-/** Of spans that overlap, the first one that changes is replaced. */
+/** If spans overlap, the first one that changes is replaced. */
 export function replaceSpans(text: string, edits: readonly (readonly [TextSpan, string])[]): string {
   let [result, copied] = ['', 0];
   for (const [span, replacement] of [...edits].sort(([a], [b]) => a.start - b.start)) {

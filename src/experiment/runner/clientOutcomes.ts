@@ -31,7 +31,7 @@ export interface ClientFault {
   readonly fault: (master: Target) => Fault;
   /** The fault hits every node on the master's host. */
   readonly hitsHost?: true;
-  /** Null: the fault never ends. */
+  /** Null if the fault never ends. */
   readonly forUs: number | null;
 }
 

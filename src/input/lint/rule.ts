@@ -55,7 +55,7 @@ export interface SimulatedHit extends Hit {
   readonly fault: FindingFault | null;
   /** Set if the hit depends on what scripts do, and so holds only if the run of `fault` shows a cost. */
   readonly needsProof?: true;
-  /** Of the hits that share this value, only the first proven one is reported. */
+  /** If several hits share this value, only the first proven one is reported. */
   readonly alternativeOf?: object;
 }
 

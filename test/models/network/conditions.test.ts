@@ -73,7 +73,7 @@ describe('conditions between 3 machines', () => {
     expect(isOpen(net, 1, 1)).toBe(false);
   });
 
-  test('cuts count, isolations part groups, a machine without power is reached by nobody', () => {
+  test('cuts count, isolations part groups, a machine without power is unreachable', () => {
     const net = network(4);
     changeCut(net, 0, 1, 1);
     changeCut(net, 0, 1, 1);
@@ -124,7 +124,7 @@ describe('2 machines, one isolated alone: when they know the way again (R-NET-2)
     expect([there.neighbour, back.neighbour]).toEqual([null, null]);
   });
 
-  test('where both probe, the earlier probe tells both', () => {
+  test('where both probe, the earlier probe resolves both', () => {
     const { net, there, back } = probing();
     startCycle(there.neighbour!, 100);
     const doubtUs = back.neighbour!.confirmedUntilUs;
@@ -139,7 +139,7 @@ describe('2 machines, one isolated alone: when they know the way again (R-NET-2)
     expect([there.resolvedAtUs, back.resolvedAtUs]).toEqual([Math.min(...probes), Math.min(...probes)]);
   });
 
-  test('where nobody probes, packets leave at once', () => {
+  test('without a probe, packets leave at once', () => {
     const { net, there, back } = probing();
     startCycle(there.neighbour!, 100);
     rejoin(net, [0], 40 * SECOND_US);

@@ -14,7 +14,7 @@ const SECOND_US = 1_000_000;
 const fresh = (lost: boolean, seed = 1) => createNeighbour(7 * SECOND_US, lost, bitsOf(seed, 'network'));
 
 describe('one machine’s entry for another that has left the network (R-NET-2)', () => {
-  test('is gone with the own link: the first packet starts three probes, the next packet the next three', () => {
+  test('is gone with its own link: the first packet starts three probes, the next packet the next three', () => {
     const neighbour = fresh(true);
     expect(isCycling(neighbour, 7 * SECOND_US)).toBe(false);
     expect(startCycle(neighbour, 8 * SECOND_US)).toBe(true);

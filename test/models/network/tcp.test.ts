@@ -6,7 +6,7 @@ import { connect, PORT, type ProbeState, ping, probeWorld, seenBy } from '../../
 const SECOND_US = 1_000_000;
 
 describe('a connection between two machines, 100 µs apart', () => {
-  test('stands after one round trip; what was sent meanwhile follows', () => {
+  test('is established after one round trip; what was sent meanwhile follows', () => {
     const world = probeWorld();
     const connection = connect(world, 0, 1);
     ping(world, 0, connection, 'early');
@@ -146,7 +146,7 @@ describe('a silent cut of both directions', () => {
     expect(arrivalMs).toBeLessThanOrEqual(1428 + 68 + 1);
   });
 
-  test('a stream that nobody answers waits longer for its first retransmission, by the time between two segments (R-NET-2)', () => {
+  test('an unanswered stream waits longer for its first retransmission, by the time between two segments (R-NET-2)', () => {
     const world = probeWorld();
     const connection = connect(world, 0, 1);
     world.runUntil(2000);
@@ -267,7 +267,7 @@ describe('an isolated machine', () => {
     expect(seenBy(world, 1)).toHaveLength(1);
   });
 
-  test('is heard again within about a second of its return, however long it was away', () => {
+  test('is reachable again within about a second of its return, however long it was away', () => {
     const world = probeWorld();
     const connection = connect(world, 0, 1);
     world.runUntil(2000);
@@ -296,7 +296,7 @@ describe('an isolated machine', () => {
     expect(asks()).toBe(true);
   });
 
-  test('a box is heard again with TCP’s own retransmission, as none of its machines has lost its link (R-NET-2)', () => {
+  test('a host is reachable again with TCP’s own retransmission, as none of its machines has lost its link (R-NET-2)', () => {
     const world = probeWorld(3);
     const connection = connect(world, 0, 2);
     world.runUntil(2000);

@@ -14,7 +14,7 @@ const answer = (harness: SentinelHarness, peer: string, reply: Reply | null) =>
 const wall = (harness: SentinelHarness) => harness.nowUs + harness.sentinel('s1').clockOffsetUs;
 
 describe('1 Sentinel, 2 peers: who is asked, and when', () => {
-  test('nobody while the master is up; everybody from +sdown on, before O_DOWN (S-ASK-1)', () => {
+  test('no peer while the master is up; every peer from +sdown on, before O_DOWN (S-ASK-1)', () => {
     const harness = scriptedCluster({ quorum: 3 });
     harness.run(20_000).mute('n1');
     const down = harness.untilEvent('s1', '+sdown', 'master mymaster');
@@ -81,7 +81,7 @@ describe('1 Sentinel, 2 peers: who is asked, and when', () => {
 });
 
 describe('1 Sentinel, 2 peers: the question', () => {
-  test('names the address, the epoch and nobody, as long as there is no failover (S-ASK-3)', () => {
+  test('names the address, the epoch and no candidate, as long as there is no failover (S-ASK-3)', () => {
     const harness = scriptedCluster({ quorum: 3 });
     harness.tell('s1', helloOf('p1', 'n1', { currentEpoch: 6 }));
     harness.mute('n1').untilEvent('s1', '+sdown', 'master mymaster');
@@ -95,7 +95,7 @@ describe('1 Sentinel, 2 peers: the question', () => {
     });
   });
 
-  test('during an own failover it asks for the vote, always with the epoch of the moment (S-ASK-3)', () => {
+  test('during its own failover it asks for the vote, always with the epoch of the moment (S-ASK-3)', () => {
     const harness = scriptedCluster({ quorum: 1 });
     harness.mute('n1').untilEvent('s1', '+try-failover');
     harness.run(1500);

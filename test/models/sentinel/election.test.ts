@@ -120,7 +120,7 @@ describe('1 Sentinel and its peers: who is elected', () => {
     expect([vote.atUs, vote.message]).toEqual([tried.atUs, `${harness.sentinel('s1').myId} 1`]);
   });
 
-  test('a candidate who leads among the others gets the own vote, if it is still free (S-ELECT-1)', () => {
+  test('a candidate who leads among the others gets its own vote, if it is still free (S-ELECT-1)', () => {
     // Votes of an epoch that this Sentinel reaches only by its own attempt.
     const harness = electorate(
       [
@@ -154,7 +154,7 @@ describe('1 Sentinel and its peers: who is elected', () => {
   });
 });
 
-test('1 master, 1 replica, 2 sentinels 100 ms apart: both try, nobody is elected, later one is (S-ELECT-6, S-TIME-7)', () => {
+test('1 master, 1 replica, 2 sentinels 100 ms apart: both try, neither is elected, later one is (S-ELECT-6, S-TIME-7)', () => {
   const harness = settledCluster({
     replicas: 1,
     sentinels: 2,
@@ -193,7 +193,7 @@ describe('1 Sentinel, 2 peers: the epoch moves on during its attempt', () => {
     expect(harness.sentinel('s1').currentEpoch).toBe(5);
   });
 
-  test('the own vote counts in the epoch of the attempt only, even if it is for itself (S-ELECT-3, S-ELECT-7)', () => {
+  test('its own vote counts in the epoch of the attempt only, even if it is for itself (S-ELECT-3, S-ELECT-7)', () => {
     const harness = electorate([null, null], 2);
     harness.untilEvent('s1', '+try-failover');
     const { myId } = harness.sentinel('s1');
@@ -202,7 +202,7 @@ describe('1 Sentinel, 2 peers: the epoch moves on during its attempt', () => {
     expect(harness.events('s1', '+elected-leader')).toEqual([]);
   });
 
-  test('by a rival who gets its vote: the own vote no longer counts (S-ELECT-7)', () => {
+  test('by a rival who gets its vote: its own vote no longer counts (S-ELECT-7)', () => {
     const harness = electorate([null, null], 2);
     harness.untilEvent('s1', '+try-failover');
     harness.run(200);

@@ -56,7 +56,7 @@ describe('votes', () => {
     expect(abortedMs).toBeLessThan(17_200);
   });
 
-  test('quirk 6, 1 Sentinel, 2 peers, the epoch moves on: old votes of others no longer count, the own one does (S-ELECT-3, S-ELECT-7)', () => {
+  test('quirk 6, 1 Sentinel, 2 peers, the epoch moves on: old votes of others no longer count, its own one does (S-ELECT-3, S-ELECT-7)', () => {
     const harness = scriptedCluster({ replicas: 1, quorum: 2 });
     const { myId } = harness.sentinel('s1');
     // The peer votes in epoch 1 while epoch 5 has come by way of another master.

@@ -77,7 +77,7 @@ describe('1 Sentinel, 1 replica: the states of a failover', () => {
     );
   });
 
-  test('forced: goes on though nobody has voted (S-FSM-2)', () => {
+  test('forced: continues though no Sentinel has voted (S-FSM-2)', () => {
     const harness = scriptedCluster({ replicas: 1, quorum: 9, peers: 4 });
     harness.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     harness.untilEvent('s1', '+elected-leader', '', 200);
@@ -218,7 +218,7 @@ describe('1 master, 2 replicas, 3 sentinels: the leader dies between SLAVEOF NO 
     expect(addressOf([...finals][0]!)).not.toBe(addressOf('r1'));
   });
 
-  test('the old master returns first: the promoted replica is told to follow it again (S-FSM-9, S-ROLE-5)', () => {
+  test('the old master returns first: the promoted replica is reconfigured to follow it again (S-FSM-9, S-ROLE-5)', () => {
     const harness = settledCluster({ failoverTimeoutMs: 60_000 });
     harness.kill('r1');
     harness.until(() => harness.eventLog.some(({ event }) => event === '+failover-state-wait-promotion'));

@@ -33,7 +33,7 @@ describe('1 Sentinel: SENTINEL FAILOVER', () => {
     expect(harness.untilEvent('s1', '+selected-slave').message).not.toContain(addressOf(best));
   });
 
-  test('goes on at its next tick without a single vote of others (S-FORCE-2)', () => {
+  test('continues at its next tick without a single vote of others (S-FORCE-2)', () => {
     const harness = scriptedCluster({ quorum: 5, peers: 4, fsyncUs: { min: 0, max: 0 } });
     harness.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     const vote = harness.untilEvent('s1', '+vote-for-leader');

@@ -12,7 +12,7 @@ const knownIds = (harness: SentinelHarness, masterName?: string) => {
     .sort();
 };
 
-describe('1 Sentinel: hellos heard at a data node', () => {
+describe('1 Sentinel: hellos received at a data node', () => {
   test('any message is a sign of life, the confirmation of the subscription too (S-HELLO-4)', () => {
     const harness = scriptedCluster({ replicas: 1, peers: 0, settleMs: 0 });
     harness.run(20);
@@ -36,7 +36,7 @@ describe('1 Sentinel: hellos heard at a data node', () => {
     }
   });
 
-  test('one that contains the own id anywhere is dropped (S-HELLO-4)', () => {
+  test('one that contains its own id anywhere is dropped (S-HELLO-4)', () => {
     const harness = scriptedCluster({ peers: 0 });
     const { myId } = harness.sentinel('s1');
     harness.publish('n1', helloOf('p5', 'n1', { sentinelRunId: myId, currentEpoch: 9 }));
@@ -47,7 +47,7 @@ describe('1 Sentinel: hellos heard at a data node', () => {
 });
 
 describe('1 Sentinel: PUBLISH to it', () => {
-  test('only the hello channel; the reply is 1 whatever it says; no filter of the own id (S-HELLO-5)', () => {
+  test('only the hello channel; the reply is 1 whatever it says; no filter of its own id (S-HELLO-5)', () => {
     const harness = scriptedCluster({ peers: 0 });
     expect(harness.ask('s1', 'PUBLISH', 'news', 'x')).toBe(
       '-ERR Only HELLO messages are accepted by Sentinel instances.',
@@ -219,7 +219,7 @@ describe('1 Sentinel: epochs and configurations of hellos', () => {
     expect(knownIds(harness)).toEqual([idOf('p1')]);
   });
 
-  test('a greater configuration epoch ends an own failover (S-HELLO-12)', () => {
+  test('a greater configuration epoch ends its own failover (S-HELLO-12)', () => {
     const harness = scriptedCluster({ quorum: 1 });
     harness.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     harness.untilEvent('s1', '+failover-state-wait-promotion');

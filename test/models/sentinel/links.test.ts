@@ -151,7 +151,7 @@ describe('1 Sentinel: reconnecting', () => {
 });
 
 describe('1 Sentinel: losing connections', () => {
-  test('closed by the node: only the slot becomes empty, and nobody is told (S-LINK-8)', () => {
+  test('closed by the node: only the slot becomes empty, and no event is emitted (S-LINK-8)', () => {
     const harness = scriptedCluster({ replicas: 1, peers: 0, literalTicks: true });
     harness.run(2000).untilTick('s1').run(1);
     const before = { ...linkTo(harness, 'n2') };
@@ -160,7 +160,7 @@ describe('1 Sentinel: losing connections', () => {
     expect(harness.events('s1')).toEqual([]);
   });
 
-  test('closed by the Sentinel: nothing is pending, and what was asked is never heard (S-LINK-9)', () => {
+  test('closed by the Sentinel: nothing is pending, and no outstanding reply is received (S-LINK-9)', () => {
     const harness = scriptedCluster({ replicas: 1, peers: 0 });
     harness.slow('s1', 'n1', 40).script('n1', { INFO: masterInfo('n1', ['n2', 'n3']) });
     harness.until(() => harness.heard('n1', 'INFO').length === 2, 20_000);

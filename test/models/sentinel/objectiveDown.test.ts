@@ -24,7 +24,7 @@ describe('1 Sentinel, 4 peers: O_DOWN', () => {
     },
   );
 
-  test('without the own S_DOWN the others do not count (S-ODOWN-1)', () => {
+  test('without its own S_DOWN the others do not count (S-ODOWN-1)', () => {
     const harness = scriptedCluster({ peers: 4, quorum: 2 });
     say(harness, 1, 'p1', 'p2', 'p3', 'p4');
     harness.run(10_000);

@@ -167,7 +167,7 @@ describe('hello', () => {
     expectWithin(gaps(times(harness, 'n2', 'PUBLISH', fromUs)), 51, 101);
   });
 
-  test('promotion detected: at the next tick everybody hears of the new master (S-PERIOD-7)', () => {
+  test('promotion detected: at the next tick every node receives a hello with the new master (S-PERIOD-7)', () => {
     const harness = scriptedCluster({ replicas: 2, peers: 2, quorum: 1 });
     harness.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     const waiting = harness.untilEvent('s1', '+failover-state-wait-promotion');

@@ -39,7 +39,7 @@ describe('1 Sentinel: the file', () => {
     expect(harness.nowUs - fromUs).toBe(25_200);
   });
 
-  test('cannot be written: logged, the change stands, commands say so (S-PERSIST-1, S-PERSIST-2)', () => {
+  test('cannot be written: logged, the change stays, commands say so (S-PERSIST-1, S-PERSIST-2)', () => {
     const harness = scriptedCluster();
     harness.setDisk('s1', false);
     for (const words of [

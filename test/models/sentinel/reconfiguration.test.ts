@@ -118,7 +118,7 @@ describe('1 Sentinel, 3 other replicas: RECONF_SLAVES', () => {
     ]);
   });
 
-  test('parallel-syncs 3, two do not obey: both time out after 10 s, are told again, and count as done (S-RECONF-4, S-RECONF-5)', () => {
+  test('parallel-syncs 3, two do not obey: both time out after 10 s, get SLAVEOF again, and count as done (S-RECONF-4, S-RECONF-5)', () => {
     const { harness } = promoted({
       replicas: 3,
       lines: ['sentinel parallel-syncs mymaster 3'],
@@ -148,7 +148,7 @@ describe('1 Sentinel, 3 other replicas: RECONF_SLAVES', () => {
     expect(sentTo(harness, last)).toEqual([ABOUT_N2]);
   });
 
-  test('one in progress has no time-out: with a free slot the others are told, it is waited for (S-RECONF-5)', () => {
+  test('one in progress has no time-out: with a free slot the others get SLAVEOF, it is waited for (S-RECONF-5)', () => {
     const { harness } = promoted({
       replicas: 3,
       lines: ['sentinel parallel-syncs mymaster 2'],
@@ -161,7 +161,7 @@ describe('1 Sentinel, 3 other replicas: RECONF_SLAVES', () => {
     expect(harness.events('s1', '-slave-reconf-sent-timeout', '+failover-end')).toEqual([]);
   });
 
-  test('one that is S_DOWN but connected is told too (S-RECONF-5)', () => {
+  test('one that is S_DOWN but connected gets SLAVEOF too (S-RECONF-5)', () => {
     const harness = scriptedCluster({ replicas: 2, peers: 0, quorum: 1, downAfterMs: 1000 });
     harness.script('n2', { INFO: replicaInfo('n2', 'n1', { slave_priority: 1 }) }).run(10_500);
     harness
@@ -198,7 +198,7 @@ describe('1 Sentinel: the end of a failover', () => {
     expect(harness.untilEvent('s1', '+switch-master').atUs - promotion.atUs).toBeLessThan(106_000);
   });
 
-  test('failover-timeout: end, a last try for the rest, switch, all in one tick, so the last try reaches nobody (S-RECONF-6, S-RECONF-7, S-TIMER-11)', () => {
+  test('failover-timeout: end, a last try for the rest, switch, all in one tick, so the last try reaches no replica (S-RECONF-6, S-RECONF-7, S-TIMER-11)', () => {
     const { harness } = promoted({ replicas: 4, failoverTimeoutMs: 8000 });
     const promotion = harness.lines('s1', '+promoted-slave')[0]!;
     const timedOut = harness.untilEvent('s1', '+failover-end-for-timeout');
@@ -249,7 +249,7 @@ describe('1 Sentinel: the end of a failover', () => {
     expect([stuck.masterOf('s1'), stuck.view('s1').failoverState]).toEqual(['n2', 'none']);
   });
 
-  test('whoever was left is repaired failover-timeout after its last change (S-RECONF-9, S-ROLE-6)', () => {
+  test('a replica that was left out is repaired failover-timeout after its last change (S-RECONF-9, S-ROLE-6)', () => {
     const { harness } = promoted({ replicas: 2, failoverTimeoutMs: 8000 });
     const switched = harness.untilEvent('s1', '+switch-master');
     harness.clearEvents();

@@ -96,7 +96,7 @@ describe('1 Sentinel: promotion is seen in INFO', () => {
 });
 
 describe('1 Sentinel: a replica entry that reports master', () => {
-  test('is told to follow at the second INFO, and at each one after (S-ROLE-5)', () => {
+  test('gets SLAVEOF at the second INFO, and at each one after (S-ROLE-5)', () => {
     const harness = scriptedCluster({ replicas: 1, peers: 0 });
     harness.script('n2', { INFO: masterInfo('n2') });
     const seen = harness.untilEvent('s1', '-role-change');
@@ -161,7 +161,7 @@ describe('1 Sentinel: a replica entry that reports master', () => {
   });
 });
 
-describe('1 Sentinel, failover-timeout 5 s: a replica that follows somebody else', () => {
+describe('1 Sentinel, failover-timeout 5 s: a replica that follows another master', () => {
   const setting = { replicas: 1, peers: 0, failoverTimeoutMs: 5000 };
 
   test.each([

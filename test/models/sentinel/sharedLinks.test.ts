@@ -39,7 +39,7 @@ describe('1 Sentinel, 2 masters, 1 peer known under both', () => {
     expect(harness.actor('n2').accepted).toHaveLength(4);
   });
 
-  test('a peer learned later from a hello joins the link that stands (S-LINK-15)', () => {
+  test('a peer discovered later shares the existing link (S-LINK-15)', () => {
     const harness = scriptedCluster({
       replicas: 1,
       peers: 1,

@@ -41,7 +41,7 @@ describe('1 Sentinel, 2 peers: starting a failover', () => {
     harness.untilEvent('s1', '+try-failover', addressOf('n2'), 10_000);
   });
 
-  test('raises the epoch, announces, notes its times, and saves nothing before the own vote (S-START-3)', () => {
+  test('raises the epoch, announces, notes its times, and saves nothing before its own vote (S-START-3)', () => {
     const harness = scriptedCluster();
     harness.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     expect(harness.events('s1')).toEqual(['user-failover', '+new-epoch', '+try-failover']);
@@ -80,7 +80,7 @@ describe('1 Sentinel, 2 peers: starting a failover', () => {
     expect(forced!.message).toMatchObject({ runId: harness.sentinel('s1').myId, epoch: 1 });
   });
 
-  test('by command asks nobody while the master is up (S-START-5, S-FORCE-2)', () => {
+  test('by command asks no peer while the master is up (S-START-5, S-FORCE-2)', () => {
     const harness = scriptedCluster();
     harness.ask('s1', 'SENTINEL', 'FAILOVER', 'mymaster');
     harness.run(5000);

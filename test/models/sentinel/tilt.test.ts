@@ -54,7 +54,7 @@ describe('1 Sentinel: entering and leaving TILT', () => {
 });
 
 describe('1 Sentinel in TILT', () => {
-  test('judges nobody down or up, starts nothing, and asks nobody (S-TILT-4)', () => {
+  test('marks no instance as down or up, starts nothing, and asks no peer (S-TILT-4)', () => {
     const harness = scriptedCluster({ quorum: 1 });
     harness.kill('n3').run(5000);
     expect(harness.events('s1', '+sdown')).toEqual(['+sdown']);
@@ -99,7 +99,7 @@ describe('1 Sentinel in TILT', () => {
     expect(harness.events('s1')).toContain('+convert-to-slave');
   });
 
-  test('goes on with PING, INFO, hellos and reconnecting (S-TILT-5)', () => {
+  test('continues with PING, INFO, hellos and reconnecting (S-TILT-5)', () => {
     const harness = scriptedCluster();
     harness.jumpClock('s1', 5000).run(200);
     const fromUs = harness.nowUs;

@@ -192,7 +192,7 @@ describe('1 Sentinel: order inside a tick', () => {
     expect(asked!.atUs - down.atUs).toBeLessThan(6000);
   });
 
-  test('questions of a starting failover leave after the flush of the own vote (S-TIMER-11)', () => {
+  test('questions of a starting failover leave after the flush of its own vote (S-TIMER-11)', () => {
     const harness = scriptedCluster({ quorum: 1, fsyncUs: { min: 30_000, max: 30_000 } });
     harness.mute('n1');
     const tried = harness.untilEvent('s1', '+try-failover');

@@ -37,7 +37,7 @@ describe('1 Sentinel: flags', () => {
     expect(flagWords(harness.sentinel('s1'), master)).toEqual([]);
   });
 
-  test('all at once stand in their order, disconnected after the types (S-CMD-3)', () => {
+  test('all at once are listed in their order, disconnected after the types (S-CMD-3)', () => {
     const harness = scriptedCluster({ peers: 0 });
     const master = harness.master('s1');
     master.flags = WORDS.reduce((all, [bit]) => all | bit, 0);

@@ -70,7 +70,7 @@ describe('1 Sentinel: the vote', () => {
     expect(askVote(harness, 1, 'stranger')).toEqual([0, 'stranger', 1]);
   });
 
-  test('is given during an own attempt, in a greater epoch (S-VOTE-3)', () => {
+  test('is given during its own attempt, in a greater epoch (S-VOTE-3)', () => {
     const harness = scriptedCluster({ quorum: 1 });
     harness.mute('n1').untilEvent('s1', '+vote-for-leader');
     const { myId } = harness.sentinel('s1');
@@ -78,7 +78,7 @@ describe('1 Sentinel: the vote', () => {
     expect(askVote(harness, 2, 'rival')).toEqual([1, 'rival', 2]);
   });
 
-  test('for another moves the own start time by 0 to 999 ms from now, for itself it does not (S-VOTE-1, S-VOTE-4)', () => {
+  test('for another moves its own start time by 0 to 999 ms from now, for itself it does not (S-VOTE-1, S-VOTE-4)', () => {
     const delays = new Set<number>();
     const harness = scriptedCluster();
     const { myId } = harness.sentinel('s1');
@@ -106,7 +106,7 @@ describe('1 Sentinel: the vote', () => {
     expect(tried.atUs - (startUs - harness.sentinel('s1').clockOffsetUs)).toBeLessThan(20_101_000);
   });
 
-  test('for another restarts the time-out of an own election (S-VOTE-4, S-FSM-3)', () => {
+  test('for another restarts the time-out of its own election (S-VOTE-4, S-FSM-3)', () => {
     const harness = scriptedCluster({ quorum: 1 });
     harness.mute('n1').untilEvent('s1', '+try-failover');
     harness.run(6000);

@@ -25,7 +25,7 @@ function findSentinel({ sentinels }: RedissonState, endpoint: Endpoint | null): 
   return sentinels.find((each) => endpoint !== null && isSameEndpoint(each.endpoint, endpoint));
 }
 
-/** Begins a scan, or goes on with one whose last query failed. Only the first scan keeps the configured order. */
+/** Begins a scan, or continues one whose last query failed. Only the first scan keeps the configured order. */
 export function scan(client: Client, host: Host): void {
   const { state, rng } = client;
   if (state.toAsk.length === 0) {

@@ -98,14 +98,14 @@ function onHandshakeReply(client: Client, host: Host, bridge: Bridge, reply: Rep
   for (const command of bridge.backlog.splice(0)) submit(client, host, bridge, command);
 }
 
-/** Ends a connection or an attempt on an error of the socket, and tells the multiplexer. */
+/** Ends a connection or an attempt on an error of the socket, and notifies the multiplexer. */
 export function failConnection(client: Client, host: Host, bridge: Bridge, reason: ClientErrorKind): void {
   disconnect(client, host, bridge, reason);
   if (!bridge.hasReportedFailure) client.state.events.push({ bridge, kind: 'failed' });
   bridge.hasReportedFailure = true;
 }
 
-/** When a heartbeat gives up a connection, it calls only this: the multiplexer hears of no failure. */
+/** When a heartbeat gives up a connection, it calls only this: the multiplexer is not notified. */
 function disconnect(client: Client, host: Host, bridge: Bridge, reason: ClientErrorKind): void {
   closeLink(host, bridge.link);
   bridge.link = null;

@@ -10,7 +10,7 @@ export const TIMER = { heartbeat: 0, deadlines: 1 } as const;
 
 /** A command that waits for a connection or for its reply. */
 export interface Command {
-  /** `ignored`: nobody waits for the reply. `handshake`: the last command of a new connection. */
+  /** `ignored`: no caller waits for the reply. `handshake`: the last command of a new connection. */
   readonly purpose: 'write' | 'role' | 'handshake' | 'probe' | 'query' | 'ignored';
   /** The number of the write, reconfiguration or query that the command belongs to. */
   readonly id: number;

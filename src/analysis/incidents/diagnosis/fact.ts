@@ -62,7 +62,7 @@ export interface MemberEntry extends Pick<Fact, 'node' | 't' | 'source' | 'perio
   readonly address: string;
   readonly quorum?: number | undefined;
   readonly downAfterMs?: number | undefined;
-  /** Of a master in a reply. `waiting`: it gives no valid reply, but is not marked as down yet. */
+  /** The state of a master in a reply. `waiting`: it gives no valid reply, but is not marked as down yet. */
   readonly state?: 'up' | 'waiting' | 'down' | undefined;
   /** Set if Sentinel told it to become a replica. */
   readonly wasConverted?: true | undefined;

@@ -22,7 +22,7 @@ import { withReasonForSdown } from './sdownReason.ts';
 import { serverFindings } from './serverFindings.ts';
 import { unresolvedIncidentFindings } from './unresolvedIncident.ts';
 
-/** Of a log with more incidents, the first and the last are explained. */
+/** If a log has more incidents, the first and the last are explained. */
 const MAX_INCIDENTS = 200;
 /** The detailed story reads all events for each failover. */
 const MAX_DETAILED_FAILOVERS = 30;
