@@ -20,7 +20,7 @@ duration: 15s
 clients:
   - { name: app, write: 100ms }
 timeline:
-  - { at: 0s, kill: r2 }
+  - { at: 0s, crash: r2 }
   - { at: 2s, start: r2 }
 expect:
   - { failover: false }

@@ -19,6 +19,6 @@ duration: 40s
 clients:
   - { name: app, write: 100ms }
 timeline:
-  - { at: 0s, kill: [r1, s1] }
+  - { at: 0s, crash: [r1, s1] }
 expect:
   - { failover: false }

@@ -18,7 +18,7 @@ topology:
 dataset: { keys: 50000, valueBytes: 100 }
 duration: 20s
 timeline:
-  - { at: 0s, kill: r1 }
+  - { at: 0s, crash: r1 }
   - { at: 1s, start: r1 }
 expect:
   - { failover: false }

@@ -24,7 +24,7 @@ duration: 20s
 clients:
   - { name: app, write: 100ms }
 timeline:
-  - { at: 0s, kill: r1 }
+  - { at: 0s, crash: r1 }
   - { at: 1s, start: r1 }
 expect:
   - { failover: false }

@@ -21,7 +21,7 @@ clients:
   - { name: app, write: 100ms }
 timeline:
   - { at: 0s, command: [r1, SAVE] }
-  - { at: 5s, kill: r1 }
+  - { at: 5s, crash: r1 }
   - { at: 6s, start: r1 }
 expect:
   - { failover: false }

@@ -20,7 +20,7 @@ duration: 40s
 clients:
   - { name: app, write: 100ms }
 timeline:
-  - { at: 0s, kill: [s2, s3] }
+  - { at: 0s, crash: [s2, s3] }
   - { at: 1s, pause: r1, for: 7s }
   - { at: 11s, pause: r1, for: 7s }
   - { at: 21s, pause: r1, for: 7s }

@@ -14,6 +14,6 @@ duration: 10s
 clients:
   - { name: app, connect: r1, write: 100ms }
 timeline:
-  - { at: 0s, kill: r1 }
+  - { at: 0s, crash: r1 }
 expect:
   - { failover: false }

@@ -20,7 +20,7 @@ duration: 45s
 clients:
   - { name: app, write: 100ms }
 timeline:
-  - { at: 0s, kill: r1 }
+  - { at: 0s, crash: r1 }
   - { at: 10s, start: r1 }
 expect:
   - { failover: true }

@@ -25,7 +25,7 @@ duration: 10s
 clients:
   - { name: app, write: 2ms, from: 0s }
 timeline:
-  - { at: 0s, kill: r2 }
+  - { at: 0s, crash: r2 }
   - { at: 1s, start: r2 }
 expect:
   - { failover: false }

@@ -24,6 +24,6 @@ duration: 40s
 clients:
   - { name: app, write: 100ms }
 timeline:
-  - { at: 0s, kill: r1 }
+  - { at: 0s, crash: r1 }
 expect:
   - { failover: false }

@@ -23,7 +23,7 @@ duration: 95s
 clients:
   - { name: app, write: 1s }
 timeline:
-  - { at: 0s, cut: [[r1], [r2, r3]] }
-  - { at: 75s, kill: r1 }
+  - { at: 0s, partition: [[r1], [r2, r3]] }
+  - { at: 75s, crash: r1 }
 expect:
   - { failover: false }

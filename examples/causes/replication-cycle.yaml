@@ -19,7 +19,7 @@ duration: 20s
 clients:
   - { name: app, write: 100ms }
 timeline:
-  - { at: 0s, kill: r1 }
+  - { at: 0s, crash: r1 }
   - { at: 50ms, start: r1 }
   - { at: 75ms, command: [r1, REPLICAOF, 10.0.0.12, "6379"] }
 expect:

@@ -23,7 +23,7 @@ duration: 20s
 clients:
   - { name: app, write: 100ms }
 timeline:
-  - { at: 0s, kill: r1 }
+  - { at: 0s, crash: r1 }
 expect:
   - { failover: true }
   - { event: config-not-saved }

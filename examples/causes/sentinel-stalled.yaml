@@ -22,7 +22,7 @@ clients:
   - { name: app, write: 100ms }
 timeline:
   - { at: 0s, pause: "@sentinels", for: 3s }
-  - { at: 4s, kill: r1 }
+  - { at: 4s, crash: r1 }
 expect:
   - { failover: false }
   - { event: +tilt }

@@ -23,7 +23,7 @@ clients:
   - { name: app, write: 100ms }
 timeline:
   - { at: 0s, names: { unresolvable: r1, after: 3s } }
-  - { at: 0s, kill: r1 }
+  - { at: 0s, crash: r1 }
 expect:
   - { failover: false }
   - { event: +tilt }

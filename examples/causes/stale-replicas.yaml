@@ -21,7 +21,7 @@ duration: 40s
 clients:
   - { name: app, write: 100ms }
 timeline:
-  - { at: 0s, kill: r3 }
+  - { at: 0s, crash: r3 }
   - { at: 1s, command: [r4, REPLICAOF, 10.0.0.11, "6379"] }
 expect:
   - { failover: false }

@@ -20,7 +20,7 @@ duration: 15s
 clients:
   - { name: app, write: 100ms }
 timeline:
-  - { at: 0s, stop: r2 }
+  - { at: 0s, shutdown: r2 }
 expect:
   - { failover: false }
   - { event: shutdown-requested }

@@ -8,7 +8,7 @@ clients:
   - { name: app, write: 100ms }
 timeline:
   - { at: 0s, names: { unresolvable: redis-0, after: 1s } }
-  - { at: 0s, kill: redis-0 }
+  - { at: 0s, crash: redis-0 }
 expect:
   - { failover: false }
   - { downtime: { atLeast: 85s } }

@@ -8,7 +8,7 @@ clients:
   - { name: app, discover: [redis-0-sentinel], write: 100ms }
   - { name: other, discover: [redis-2-sentinel], write: 100ms, from: 40s }
 timeline:
-  - { at: 0s, cut: [[redis-2], [redis-0, redis-1]], for: 30s }
+  - { at: 0s, partition: [[redis-2], [redis-0, redis-1]], for: 30s }
   - { at: 1s, delete-pod: redis-2 }
 expect:
   - { failover: false }

@@ -8,6 +8,6 @@ clients:
   - { name: app, write: 100ms }
 timeline:
   - { at: 0s, names: { unresolvable: redis-2, after: 3s } }
-  - { at: 0s, kill: redis-2 }
+  - { at: 0s, crash: redis-2 }
 expect:
   - { event: +tilt }

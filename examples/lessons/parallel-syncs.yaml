@@ -26,6 +26,6 @@ duration: 60s
 clients:
   - { name: app, discover: sentinel, write: 20ms }
 timeline:
-  - { at: 0s, kill: r1 }
+  - { at: 0s, crash: r1 }
 expect:
   - { failover: { within: 10s } }

@@ -22,6 +22,6 @@ duration: 50s
 clients:
   - { name: app, discover: sentinel, write: 50ms }
 timeline:
-  - { at: 0s, kill: r1 }
+  - { at: 0s, crash: r1 }
 expect:
   - { failovers: { atMost: 1 } }

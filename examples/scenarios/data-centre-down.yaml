@@ -24,7 +24,7 @@ duration: 90s
 clients:
   - { name: app, discover: sentinel, write: 20ms }
 timeline:
-  - { at: 0s, power-off: east }
+  - { at: 0s, down: east }
 expect:
   - { failover: false }
   - { event: { name: +odown, happens: false } }

@@ -21,7 +21,7 @@ duration: 70s
 clients:
   - { name: app, discover: sentinel, write: 20ms }
 timeline:
-  - { at: 0s, kill: r1 }
+  - { at: 0s, crash: r1 }
   - { at: 30s, start: r1 }
 expect:
   - { failover: { within: 10s } }

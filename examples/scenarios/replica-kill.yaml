@@ -20,7 +20,7 @@ duration: 60s
 clients:
   - { name: app, discover: sentinel, write: 20ms }
 timeline:
-  - { at: 0s, kill: r3 }
+  - { at: 0s, crash: r3 }
   - { at: 30s, start: r3 }
 expect:
   - { failover: false }

@@ -20,8 +20,8 @@ duration: 90s
 clients:
   - { name: app, discover: sentinel, write: 20ms }
 timeline:
-  - { at: -1s, kill: [s2, s3] }
-  - { at: 0s, kill: r1 }
+  - { at: -1s, crash: [s2, s3] }
+  - { at: 0s, crash: r1 }
 expect:
   - { failover: false }
   - { event: { name: +sdown, node: s1 } }

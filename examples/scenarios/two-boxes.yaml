@@ -28,7 +28,7 @@ duration: 90s
 clients:
   - { name: app, discover: sentinel, write: 20ms }
 timeline:
-  - { at: 0s, cut: [[east], [west]], for: 45s }
+  - { at: 0s, partition: [[east], [west]], for: 45s }
 expect:
   - { failover: false }
   - { master: r1 }

@@ -23,7 +23,7 @@ duration: 40s
 clients:
   - { name: app, discover: sentinel, write: 20ms }
 timeline:
-  - { at: 0s, stop: r1 }
+  - { at: 0s, shutdown: r1 }
 expect:
   - { failover: { within: 9s } }
   - { downtime: { atLeast: 5s, atMost: 8s } }

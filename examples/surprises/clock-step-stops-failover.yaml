@@ -22,7 +22,7 @@ clients:
   - { name: app, discover: sentinel, write: 20ms }
 timeline:
   - { at: -1s, clock: { node: [s1, s2, s3], by: 3s } }
-  - { at: 0s, kill: r1 }
+  - { at: 0s, crash: r1 }
 expect:
   - { event: +tilt }
   - { failover: { within: 40s } }

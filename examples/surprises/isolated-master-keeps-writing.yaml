@@ -24,7 +24,7 @@ clients:
   - { name: app, discover: sentinel, write: 20ms }
   - { name: pinned, at: r1, connect: r1, write: 20ms }
 timeline:
-  - { at: 0s, isolate: r1, for: 40s }
+  - { at: 0s, partition: r1, for: 40s }
 expect:
   - { failover: { within: 10s } }
   - { lostWrites: { client: pinned, atLeast: 440, atMost: 610 } }

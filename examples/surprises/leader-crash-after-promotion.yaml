@@ -23,7 +23,7 @@ clients:
   - { name: app, discover: sentinel, write: 20ms }
 timeline:
   - { at: -1s, command: ["@sentinels", SENTINEL, SIMULATE-FAILURE, crash-after-promotion] }
-  - { at: 0s, kill: r1 }
+  - { at: 0s, crash: r1 }
   - { at: 10s, command: ["@sentinels", SENTINEL, SIMULATE-FAILURE, help] }
 expect:
   - { event: simulated-crash }

@@ -22,7 +22,7 @@ clients:
   - { name: app, discover: sentinel, write: 20ms }
 timeline:
   - { at: 0s, names: { unresolvable: r1, after: 2s } }
-  - { at: 0s, kill: r1 }
+  - { at: 0s, crash: r1 }
 expect:
   - { event: +tilt }
   - { failover: false }

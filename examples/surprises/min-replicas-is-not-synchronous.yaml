@@ -23,7 +23,7 @@ duration: 40s
 clients:
   - { name: app, discover: sentinel, write: 20ms }
 timeline:
-  - { at: -500ms, cut: [[r1], [r2, r3]] }
+  - { at: -500ms, partition: [[r1], [r2, r3]] }
   - { at: 0s, power-off: r1 }
 expect:
   - { failover: { within: 10s } }

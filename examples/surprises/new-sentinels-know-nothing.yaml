@@ -23,7 +23,7 @@ duration: 60s
 clients:
   - { name: app, discover: sentinel, write: 20ms }
 timeline:
-  - { at: 0s, kill: r1 }
+  - { at: 0s, crash: r1 }
   - { at: 2s, command: ["@sentinels", SENTINEL, REMOVE, mymaster] }
   - { at: 3s, command: ["@sentinels", SENTINEL, MONITOR, mymaster, r1, 6379, 2] }
 expect:

@@ -23,7 +23,7 @@ clients:
   - { name: app, discover: sentinel, write: 20ms }
   - { name: pinned, at: r1, connect: r1, write: 20ms }
 timeline:
-  - { at: 0s, kill: r1 }
+  - { at: 0s, crash: r1 }
   - { at: 30s, start: r1 }
 expect:
   - { failover: { within: 10s } }

@@ -23,7 +23,7 @@ duration: 40s
 clients:
   - { name: app, discover: sentinel, write: 20ms }
 timeline:
-  - { at: 0s, kill: r3 }
+  - { at: 0s, crash: r3 }
   - { at: 20s, start: r3 }
 expect:
   - { failover: false }

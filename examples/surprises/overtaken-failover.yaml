@@ -25,8 +25,8 @@ duration: 90s
 clients:
   - { name: app, discover: [s1], write: 20ms }
 timeline:
-  - { at: 0s, kill: r1 }
-  - { at: 3s, cut: [[r3, s2], [r2]], for: 13s }
+  - { at: 0s, crash: r1 }
+  - { at: 3s, partition: [[r3, s2], [r2]], for: 13s }
   - { at: 7s, start: r1 }
 expect:
   - { failovers: { atLeast: 2 } }

@@ -22,7 +22,7 @@ duration: 40s
 clients:
   - { name: app, discover: sentinel, write: 20ms, from: -6s }
 timeline:
-  - { at: -4s, isolate: r3, for: 4500ms }
+  - { at: -4s, partition: r3, for: 4500ms }
   - { at: 0s, power-off: r1 }
 expect:
   - { failover: { within: 10s } }

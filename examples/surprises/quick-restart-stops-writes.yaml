@@ -23,7 +23,7 @@ duration: 40s
 clients:
   - { name: app, discover: sentinel, write: 20ms }
 timeline:
-  - { at: 0s, kill: r1 }
+  - { at: 0s, crash: r1 }
   - { at: 1s, start: r1 }
 expect:
   - { failover: false }

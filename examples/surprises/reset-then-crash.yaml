@@ -24,7 +24,7 @@ clients:
   - { name: app, discover: sentinel, write: 20ms }
 timeline:
   - { at: 0s, command: ["@sentinels", SENTINEL, RESET, mymaster] }
-  - { at: 10ms, kill: r1 }
+  - { at: 10ms, crash: r1 }
 expect:
   - { failover: false }
   - { event: +reset-master }

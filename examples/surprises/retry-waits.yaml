@@ -21,8 +21,8 @@ duration: 40s
 clients:
   - { name: app, discover: sentinel, write: 20ms }
 timeline:
-  - { at: -1s, kill: [r2, r3] }
-  - { at: 0s, kill: r1 }
+  - { at: -1s, crash: [r2, r3] }
+  - { at: 0s, crash: r1 }
   - { at: 8s, start: [r2, r3] }
 expect:
   - { event: -failover-abort-no-good-slave }

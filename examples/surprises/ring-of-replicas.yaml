@@ -21,7 +21,7 @@ duration: 90s
 clients:
   - { name: app, discover: sentinel, write: 20ms }
 timeline:
-  - { at: 0s, kill: r1 }
+  - { at: 0s, crash: r1 }
   - { at: 50ms, start: r1 }
   - { at: 75ms, command: [r1, REPLICAOF, r2, "6379"] }
 expect:

@@ -23,8 +23,8 @@ duration: 40s
 clients:
   - { name: app, discover: sentinel, write: 20ms }
 timeline:
-  - { at: 0s, kill: r1 }
-  - { at: 12s, kill: "@master" }
+  - { at: 0s, crash: r1 }
+  - { at: 12s, crash: "@master" }
 expect:
   - { failovers: { atLeast: 2, atMost: 2 } }
   - { downtime: { atMost: 8s } }

@@ -23,8 +23,8 @@ duration: 100s
 clients:
   - { name: app, discover: sentinel, write: 20ms }
 timeline:
-  - { at: -1s, kill: [s1, s2, s3] }
-  - { at: 0s, kill: r1 }
+  - { at: -1s, crash: [s1, s2, s3] }
+  - { at: 0s, crash: r1 }
   - { at: 60s, start: [s1, s2, s3] }
 expect:
   - { failover: false }

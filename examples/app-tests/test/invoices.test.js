@@ -36,7 +36,7 @@ async function bill(cluster, createInvoices) {
 }
 
 /** The application still reaches the old master, but its replicas and the Sentinels do not. */
-const PARTITION = { at: '4500ms', cut: ['@master', ['@replicas', '@sentinels']], for: '25s' };
+const PARTITION = { at: '4500ms', partition: ['@master', ['@replicas', '@sentinels']], for: '25s' };
 const billDuringPartition = (seed, createInvoices) =>
   withCluster({ seed, timeline: [PARTITION] }, (cluster) => bill(cluster, createInvoices));
 const EACH_ONCE = { accepted: ORDERS, neverCharged: [], chargedTwice: [] };

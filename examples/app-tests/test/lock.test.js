@@ -49,7 +49,7 @@ test.each(SEEDS)('limit: a master that restarts empty forgets a confirmed lock (
       );
     hold('a');
     // Too quick for a failover, so the replicas copy the empty master.
-    cluster.inject({ at: '1s', kill: 'r1' });
+    cluster.inject({ at: '1s', crash: 'r1' });
     cluster.inject({ at: '2s', start: 'r1' });
     await cluster.sleep('12s');
     hold('b');

@@ -6,7 +6,7 @@ import { SEEDS } from './faults.js';
 
 const duringCrash = (seed, code) =>
   withCluster({ seed }, (cluster) =>
-    sellTheLastOne(cluster, code, () => cluster.inject({ kill: '@master' })),
+    sellTheLastOne(cluster, code, () => cluster.inject({ crash: '@master' })),
   );
 
 test('without a fault, WATCH prevents the second sale', async () => {
